@@ -26,6 +26,8 @@ events:
   advance: [progress, complete, completed, done, finished, processed, downloaded, downloading, download, uploaded, uploading, upload, transferred, copied, copying, synced, syncing, migrated, imported, indexed, encoded, encoding, transcoding, rendered, rendering, advanced]
   write: [saved, stored, wrote, written, write, updated, update, set, now, committed, persisted, applied, bumped, checkpoint, checkpointed, advanced, state]
   read: [read, reads, served, serving, get, fetched, loaded, received, receiving, sent, sending, request, response, cache, cached, returned]
+  # Passing something on, which others see and which cannot be taken back.
+  emit: [sent, sending]
   merge: [crdt, merge, merged, merging]
 
 # What a value is, by the last word of its field's name or by the word before it. `id`, `name` and `number` are skipped.
@@ -58,5 +60,7 @@ qualifiers:
   state: [state, merkle, root, app, store, content, data, doc, document, tree, plan]
   # A hash or version that replicas need not share, or that is not the current one.
   other: [config, configuration, binary, build, image, git, wal, segment, sst, file, disk, password, cert, token, session, request, message, msg, payload, delta, software, api, client, protocol, schema, expected, old, prev, previous, before, parent, base, remote, peer, their, incoming, min, max, target]
+  # The value before an update.
+  former: [old, prev, previous, before]
   # An amount that rises and falls.
   gauge: [cpu, memory, mem, heap, disk, usage, used, free, load, utilization, utilisation, battery, hit, miss, rate, ratio, loss, error, errors, confidence, score, accuracy, coverage, remaining, left, full, capacity, discount, humidity, budget, context]

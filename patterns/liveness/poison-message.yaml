@@ -17,7 +17,7 @@ expects:
 contradicts:
   - different messages fail, and each succeeds on a later attempt
   - the failure names something outside of the message, such as a database that is down
-causes: [crash-loop, livelock, throughput-collapse, message-duplication, message-delay, message-loss, replication-lag, leader-election-churn, membership-flapping, network-partition]
+causes: [crash-loop, node-crash, orphaned-task, livelock, throughput-collapse, message-duplication, message-delay, message-loss, replication-lag, leader-election-churn, membership-flapping, network-partition]
 confusable:
   - { pattern: livelock, tell: 'In a livelock the participants interfere with each other and no single message is at fault; here the same id keeps failing.' }
   - { pattern: crash-loop, tell: 'If the process fails before it receives any message, the message is not the cause.' }
@@ -56,6 +56,17 @@ findings:
     summary:
       - <during>, <workers> failed <failures:count:time>, while <succeeded:count:other task> succeeded.
       - <othersSucceed?>The same work fails on several workers, so its content is the likely cause.
+    against:
+      no-othersSucceed: other tasks did not succeed either
+  fatal-task:
+    score: { base: 0.5, repeats: 0.12, severalWorkers: 0.13, othersSucceed: 0.25 }
+    title:
+      - workers crash whenever they take <tasks>
+      - workers crash whenever they take the same task
+    summary:
+      - <during>, <workers> died <crashes:count:time> while working on the same task, which no worker completed.
+      - 'Tasks: <tasks>.'
+      - <othersSucceed?>Other tasks succeeded, so its content is the likely cause.
     against:
       no-othersSucceed: other tasks did not succeed either
   retried:

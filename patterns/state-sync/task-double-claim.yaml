@@ -44,20 +44,11 @@ findings:
       - A second worker claimed <count> of <total:count:task> while the first still held it, typically <after:duration> after the first claim.
       - 'Tasks: <tasks>.'
       - 'Workers: <workers>.'
-      - Both workers completed <twice> of them.
+      - In <twice> of them, work that a task does once was done twice.
       - A task normally takes <usual:duration>, so these may have outlasted their lease.
     against:
       no-exclusive: nothing shows that a task should have only one worker, so the system may run them twice on purpose
     includes: [message-duplication]
-  shared-ids:
-    score: { base: 0.58, many: 0.17, replicas: -0.6, memberJoining: -0.6 }
-    title: <node> processed the same tasks
-    summary:
-      - <during>, both logged the same <ids:count:ID>, typically <apart:duration> apart. Previously each appeared on only one of them.
-      - The IDs are in the field "<field>".
-    against:
-      replicas: the nodes are replicas, which are meant to apply the same work
-      memberJoining: a member was joining at the time and had to catch up
   claim-lost:
     score: { base: 0.38, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3, takenOver: -0.45 }
     title: tasks are taken from <node> before they finish

@@ -19,6 +19,7 @@ const EVENTS = [
   'advance',
   'write',
   'read',
+  'emit',
   'merge',
 ] as const;
 const NAMES = [
@@ -38,7 +39,7 @@ const NAMES = [
   'percent',
   'step',
 ] as const;
-const QUALIFIERS = ['state', 'other', 'gauge'] as const;
+const QUALIFIERS = ['state', 'other', 'former', 'gauge'] as const;
 
 /** Content of `patterns/coordination.yaml`. */
 export const coordinationFile = z

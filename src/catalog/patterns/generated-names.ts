@@ -202,6 +202,7 @@ export interface WeightedFeatures {
   'poison-message/bad-input': 'duringMaintenance' | 'errorLevel' | 'frequent' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained' | 'workedBefore';
   'poison-message/failing-task': 'othersSucceed' | 'repeats';
+  'poison-message/fatal-task': 'othersSucceed' | 'repeats' | 'severalWorkers';
   'poison-message/head-of-line': 'sameMessage';
   'poison-message/retried': 'duringMaintenance' | 'failsToStart' | 'parseError' | 'repeats';
   'poison-message/too-large': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
@@ -261,7 +262,6 @@ export interface WeightedFeatures {
   'task-double-claim/claim-lost': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained' | 'takenOver';
   'task-double-claim/overlapping-claims': 'bothFinished' | 'exclusive' | 'many' | 'single';
-  'task-double-claim/shared-ids': 'many' | 'memberJoining' | 'replicas';
   'throughput-collapse/backlog': 'lessWork';
   'throughput-collapse/overload': 'rejections' | 'sustained';
   'throughput-collapse/stalled-consumer': 'absorbedBurst' | 'duringMaintenance' | 'logEndsEarly' | 'longWait'

@@ -25,7 +25,7 @@ export const contention: Detector = {
   detect: (timeline) => [
     ...[DEADLOCK, CONFLICT, BARRIER].flatMap((fault) => statedFaults(timeline, fault)),
     ...lockWaits(timeline),
-    ...factsOf(timeline, 'same-before').flatMap((fact) => racingUpdates(timeline, fact)),
+    ...factsOf(timeline.coordination(), 'same-before').flatMap((fact) => racingUpdates(timeline, fact)),
   ],
 };
 
@@ -169,10 +169,9 @@ const MIN_CONFLICTS = 2;
 
 /** Two updates of one key start from the same value, so the second overwrites the first. */
 function racingUpdates(timeline: ClusterTimeline, fact: FactOf<'same-before'>): Candidate[] {
-  const { node, conflicts, keyField, beforeField, writers, excerpts } = fact;
-  if (conflicts < MIN_CONFLICTS) return [];
-  const evidence = excerpts.flatMap((line, i) =>
-    citeLine(line, nodesNamed(timeline, [writers?.[i]])[0] ?? node, WEIGHT.key),
+  const { node, conflicts, keyField, beforeField, excerpts } = fact;
+  const evidence = excerpts.flatMap(({ stream, ...line }) =>
+    citeLine(line, nodesNamed(timeline, [stream])[0] ?? node, WEIGHT.key),
   );
   return [
     {

@@ -9,7 +9,7 @@ import { lineCount } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { arePeers } from '../topology/node.ts';
 import { asNonspecific, type Candidate, citeAll, type Detector, ramp, WEIGHT } from './detector.ts';
-import { errorsDuring, fromFact, nodesNamed } from './fact-candidate.ts';
+import { errorsDuring, fromFact, nodesNamed, reorderings } from './fact-candidate.ts';
 import { type StatedFault, statedFaults } from './stated-fault.ts';
 
 /** Messages that were lost, duplicated, reordered or late: from IDs and sequence numbers, and from lines that say so. */
@@ -28,7 +28,7 @@ export const delivery: Detector = {
       ...factsOf(timeline, 'duplicate').flatMap((fact) => repeatedIds(timeline, fact)),
       ...factsOf(timeline, 'sequence-hole').flatMap((fact) => sequenceGap(timeline, fact)),
       ...factsOf(timeline, 'missing-answer').flatMap((fact) => unhandledIds(timeline, fact)),
-      ...factsOf(timeline, 'out-of-order').flatMap((fact) => outOfOrder(timeline, fact)),
+      ...reorderings(timeline).flatMap((fact) => outOfOrder(timeline, fact)),
       ...factsOf(timeline, 'late-transfer').flatMap((fact) => lateArrivals(timeline, fact)),
       ...reports(timeline).flatMap((fault) => statedFaults(timeline, fault)),
     ].map(asNonspecific),
@@ -218,7 +218,7 @@ function lateArrivals(timeline: ClusterTimeline, fact: FactOf<'late-transfer'>):
           (shift) =>
             isSameTime(shift) && !isWaitName(shift.field) && shift.shiftedMs >= (lateMs - usualMs) / 2,
         ),
-        reordered: factsOf(timeline, 'out-of-order').some((other) => isSameTime(other) && other.sentBy),
+        reordered: reorderings(timeline).some((other) => isSameTime(other) && other.sentBy),
         duringMaintenance: isDuringMaintenance(timeline, fact),
       },
     },

@@ -1,4 +1,4 @@
-import type { NodeFact } from '../evidence/evidence.ts';
+import { type FactOf, factsOf, type NodeFact } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import type { PairKind } from '../facts/note.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -22,6 +22,11 @@ export function fromFact(
 /** The pairs of lines that show a fact. */
 export function pairsOf({ contrasts = [] }: Pick<NodeFact, 'contrasts'>, kind: PairKind): Pair[] {
   return contrasts.map((lines) => ({ kind, lines }));
+}
+
+/** The sequence numbers and the versions that arrived out of order. */
+export function reorderings(timeline: ClusterTimeline): FactOf<'out-of-order'>[] {
+  return [timeline, timeline.coordination()].flatMap((source) => factsOf(source, 'out-of-order'));
 }
 
 /** The nodes with some names. Facts refer to other nodes by name. */

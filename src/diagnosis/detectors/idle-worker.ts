@@ -1,8 +1,7 @@
-import { distinct } from '../../common/collections.ts';
+import type { Attempt, WorkerPool } from '../evidence/coordination/pool.ts';
 import { CLOCK_TOLERANCE_MS, contains, QUIET_GAP_MS } from '../evidence/time.ts';
 import { excerptOf } from '../facts/excerpt.ts';
 import type { Note } from '../facts/note.ts';
-import type { Attempt, WorkerPool } from '../facts/tasks.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { Period } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -15,11 +14,13 @@ export const idleWorker: Detector = {
   id: 'idle-worker',
   patterns: ['byzantine-silent-failure'],
   detect: (timeline) =>
-    timeline.tasks.pools.flatMap((pool) =>
-      nodesNamed(timeline, pool.workers).flatMap((node) =>
-        idlePeriods(timeline, pool, node).flatMap((idle) => candidateOf(timeline, pool, node, idle)),
+    timeline
+      .coordination()
+      .pools.flatMap((pool) =>
+        nodesNamed(timeline, pool.workers).flatMap((node) =>
+          idlePeriods(timeline, pool, node).flatMap((idle) => candidateOf(timeline, pool, node, idle)),
+        ),
       ),
-    ),
 };
 
 /** An idle period lasts at least this many times as long as a typical task. */
@@ -31,13 +32,14 @@ const MIN_RECORDS = 2;
 
 /** The long periods in which a worker mentions no task of its pool. */
 function idlePeriods(
-  { tasks, endMs }: ClusterTimeline,
-  { attempts, usualMs }: WorkerPool,
+  timeline: ClusterTimeline,
+  { attempts, usualMs, untilMs = -Infinity }: WorkerPool,
   { name }: Node,
 ): Period[] {
-  const mentions = tasks.mentions.get(name);
-  const times = distinct(attempts.map(({ id }) => id))
-    .flatMap((id) => mentions?.get(id) ?? [])
+  const endMs = Math.min(timeline.endMs, untilMs);
+  const times = attempts
+    .flatMap(({ steps }) => steps)
+    .filter(({ stream }) => stream === name)
     .map(({ timeMs }) => timeMs)
     .sort((a, b) => a - b);
   return times

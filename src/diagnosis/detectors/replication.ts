@@ -22,7 +22,7 @@ export const replication: Detector = {
       statedFaults(timeline, fault),
     ),
     ...resyncLoops(timeline),
-    ...factsOf(timeline, 'stale-version').map(staleVersions),
+    ...factsOf(timeline.coordination(), 'stale-version').map(staleVersions),
   ],
 };
 

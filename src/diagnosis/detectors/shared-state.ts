@@ -14,7 +14,7 @@ import {
   term,
   WEIGHT,
 } from './detector.ts';
-import { nodesNamed, pairsOf } from './fact-candidate.ts';
+import { nodesNamed, pairsOf, reorderings } from './fact-candidate.ts';
 
 /** State that the records themselves show to be wrong: replicas that differ at one version, and values that go back. */
 export const sharedState: Detector = {
@@ -80,9 +80,10 @@ function fallingValue(
   const falls = all.filter((fall) => !spansRestart(timeline, fall));
   const [first] = falls;
   // Versions that are each applied once, but late, are reordered messages.
-  const isReordered = factsOf(timeline, 'out-of-order').some((fact) => fact.templateId === templateId);
+  const isReordered = reorderings(timeline).some((fact) => fact.templateId === templateId);
   const isStaleRead =
-    !isStated && factsOf(timeline, 'stale-version').some((fact) => fact.templateId === templateId);
+    !isStated &&
+    factsOf(timeline.coordination(), 'stale-version').some((fact) => fact.templateId === templateId);
   if (first === undefined || (measure === 'version' && (isReordered || isStaleRead))) return [];
   const cited = citePairs(timeline, falls, 'regression');
   return [

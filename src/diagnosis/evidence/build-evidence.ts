@@ -4,7 +4,6 @@ import { sumBy } from '../../common/counting.ts';
 import { once } from '../../common/once.ts';
 import type { LogFile } from '../../logs/event.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
-import { taskLedger } from '../facts/tasks.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
 import type { Node } from '../topology/node.ts';
@@ -179,8 +178,7 @@ function collectEvidence(
     facts,
     serving: new Set([...lines].flatMap(([node, own]) => (own.some(({ callee }) => !callee) ? node : []))),
     callGraph: callGraph(lines),
-    tasks: taskLedger([...collectors.values()]),
-    coordination: coordinationOf([...written.values()], catalog.coordination, logs.templateText),
+    coordination: coordinationOf(written, catalog.coordination, logs.templateText),
     activity,
     templateText: logs.templateText,
   };

@@ -2,7 +2,6 @@ import type { Catalog } from '../../catalog/patterns/catalog.ts';
 import { groupBy } from '../../common/collections.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import type { Fact } from '../facts/fact.ts';
-import type { TaskLedger } from '../facts/tasks.ts';
 import type { Node } from '../topology/node.ts';
 import type { Coordination } from './coordination/coordination.ts';
 import type { Observation } from './observation.ts';
@@ -26,8 +25,6 @@ export interface ClusterEvidence {
   readonly serving: ReadonlySet<Node>;
   /** The direct callees of each node according to request logs. */
   readonly callGraph: ReadonlyMap<Node, readonly Node[]>;
-  /** Which worker held which task when. Its streams are node names. */
-  readonly tasks: TaskLedger;
   /** What the wording of the records says about claims, replicas and progress. Computed on first use. */
   coordination(): Coordination;
   /** Only nodes whose records have timestamps. */

@@ -11,12 +11,7 @@ import type { NodeFact } from './evidence.ts';
 import type { RequestLine } from './requests/request-line.ts';
 
 /** Facts that rest on the absence of a record. A reduced log shows them only in the windows that it has in full. */
-export const ABSENCE_FACTS: ReadonlySet<Fact['kind']> = new Set([
-  'sequence-hole',
-  'missing-answer',
-  'queue',
-  'same-before',
-]);
+export const ABSENCE_FACTS: ReadonlySet<Fact['kind']> = new Set(['sequence-hole', 'missing-answer', 'queue']);
 
 /** The structural facts between two times, of each node and across nodes. */
 export function nodeFacts(

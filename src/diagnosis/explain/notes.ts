@@ -33,7 +33,7 @@ const ROLES: Readonly<Record<LineRole, string>> = {
 const PAIRS: Readonly<Record<PairKind, readonly [earlier: string, later: string]>> = {
   'no-progress': ['start of the stall', 'no progress since'],
   'double-claim': ['first claim', 'claims the same task as'],
-  'same-id': ['first with this ID', 'same ID as'],
+  'repeated-effect': ['done once', 'done again after'],
   divergence: ['one replica', 'same version, other data than'],
   regression: ['before', 'lower than'],
   growth: ['before the growth', 'higher than'],

@@ -10,8 +10,6 @@ import { findNoProgress } from './fields/no-progress.ts';
 import type { Sequence } from './fields/sequence.ts';
 import { findLateArrivals, findSequenceHoles } from './fields/sequence-facts.ts';
 import { findFieldShifts } from './fields/shifts.ts';
-import { findLostUpdates } from './fields/update-chains.ts';
-import { findVersionFields, VersionLog } from './fields/version-log.ts';
 import { FileClock, findClockSteps } from './file-clock.ts';
 import type { Omitted } from './omitted.ts';
 import { RepeatedErrors } from './repeated-errors.ts';
@@ -25,10 +23,6 @@ const MAX_TEMPLATES_WITH_FIELDS = 200;
 const MAX_TEMPLATES_WITH_FIELDS_LONG = 64;
 /** After this many records in a stream, numbers are read from only every eighth record of a template. */
 const DENSE_RECORDS = 20_000;
-/** The number of records per template that are searched for a version field. */
-const PROBED = 32;
-const PROBED_SPARSE = 4;
-const PROBED_LONG = 2;
 /** In a long log, this many records of a template are searched for repeated errors, and then a sample. */
 const ALL_ERRORS = 64;
 const ERROR_STRIDE = 7;
@@ -47,7 +41,6 @@ export class FactCollector {
   readonly templates = new Map<number, TemplateStats>();
   /** Sequences by field name, shared by all templates. */
   readonly sequences = new Map<string, Sequence>();
-  readonly versions = new VersionLog();
   /** The periods from which a reduced log has only some records. */
   readonly thinned: Omitted[] = [];
   readonly #errors = new RepeatedErrors();
@@ -94,11 +87,6 @@ export class FactCollector {
     }
     const sparse = isLong || this.activity.total > DENSE_RECORDS;
     template.add(event, sparse, true, follower);
-    if (template.count <= (isLong ? PROBED_LONG : sparse ? PROBED_SPARSE : PROBED))
-      template.versionFields ??= findVersionFields(event);
-    const members = template.versionFields;
-    if (members && !(sparse && members.inText))
-      this.versions.add(event, members, templateId, this.#current.file);
   }
 
   /** Like `add`, but collects only rates, numbers and ids. */
@@ -146,7 +134,6 @@ export class FactCollector {
    */
   merge(other: FactCollector): void {
     this.activity.merge(other.activity);
-    this.versions.merge(other.versions);
     this.#errors.merge(other.#errors);
     for (const period of other.thinned) this.thinned.push(period);
     for (const clock of other.#clocks) this.#clocks.push(clock);
@@ -178,13 +165,12 @@ export class FactCollector {
       }),
     ];
     for (const template of this.templates.values()) template.columns?.finishWarmUp();
-    const startMs = activity.firstMs ?? span.startMs;
 
     // Templates share sequences, so each is reported only once.
     const reported = new Set<string>();
     for (const [id, template] of this.templates) {
       if (template.columns === undefined || template.columns.columns.length === 0) continue;
-      for (const fact of this.#fieldFacts(id, template.columns, startMs, startedMs, reported)) {
+      for (const fact of this.#fieldFacts(id, template.columns, startedMs, reported)) {
         if (fact.excerpts.length === 0) fact.excerpts = template.linesBetween(fact.startMs, fact.endMs, 4);
         if (fact.excerpts.length > 0) facts.push(fact);
       }
@@ -192,12 +178,9 @@ export class FactCollector {
     return facts;
   }
 
-  #fieldFacts(id: number, set: ColumnSet, startMs: number, startedMs: number, reported: Set<string>): Fact[] {
+  #fieldFacts(id: number, set: ColumnSet, startedMs: number, reported: Set<string>): Fact[] {
     const { stream } = this;
-    const facts: Fact[] = [
-      ...findNoProgress(stream, id, set.columns),
-      ...findLostUpdates(stream, id, set.chain, startMs),
-    ];
+    const facts: Fact[] = [...findNoProgress(stream, id, set.columns)];
     let duplicates: DuplicateFact[] = [];
     const idCount = (found: readonly DuplicateFact[]): number => sumBy(found, ({ ids }) => ids);
     for (const column of set.columns) {

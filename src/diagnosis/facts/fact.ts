@@ -149,8 +149,7 @@ export interface SameBeforeFact extends FactBase {
   beforeField: string;
   afterField: string;
   conflicts: number;
-  /** The stream of each excerpt, if several streams update the value. */
-  writers?: string[];
+  excerpts: StreamExcerpt[];
 }
 
 /** The same error recurs for the same inputs. */
@@ -194,17 +193,6 @@ export interface MissingAnswerFact extends FactBase {
   missing: number;
 }
 
-/** Two streams handle the same ids, although each id normally goes to only one. */
-export interface SharedIdFact extends FactBase {
-  kind: 'shared-id';
-  /** The median time between the two records of an id. The excerpts are such pairs, this stream's record first. */
-  apartMs: number;
-  other: string;
-  templateId: number;
-  field: string;
-  ids: number;
-}
-
 /** Two streams pass the same work items back and forth. */
 export interface HandedBackFact extends FactBase {
   kind: 'handed-back';
@@ -239,7 +227,6 @@ export type Fact =
   | TimeBackwardsFact
   | TimeForwardsFact
   | MissingAnswerFact
-  | SharedIdFact
   | HandedBackFact
   | BadRequestsFact
   | BadRouteFact;

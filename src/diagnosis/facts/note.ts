@@ -38,7 +38,7 @@ export type LineRole =
 export type PairKind =
   | 'no-progress'
   | 'double-claim'
-  | 'same-id'
+  | 'repeated-effect'
   | 'divergence'
   | 'regression'
   | 'growth'

@@ -3,7 +3,6 @@ import type { Excerpt } from './excerpt.ts';
 import { compareExcerpts } from './excerpt.ts';
 import { type ColumnSet, WARM_UP } from './fields/column-set.ts';
 import { copyRecord, type KeptRecord, type RecordData } from './fields/values.ts';
-import type { VersionFields } from './fields/version-log.ts';
 import type { Omitted } from './omitted.ts';
 import { exceptionLine, excerptWithException } from './stack-traces.ts';
 import { isPlausibleTime } from './time-bins.ts';
@@ -34,8 +33,6 @@ export class TemplateStats {
   afterPauses: Excerpt[] = [];
   /** Undefined if its fields are not read. */
   columns: ColumnSet | undefined;
-  /** Undefined if the template has no version field. */
-  versionFields: VersionFields | undefined;
   /** Its first records, for comparing counters and tasks across streams. Only a few are kept of a long log. */
   kept: KeptRecord[] = [];
   /** The records after those, if the template is followed. */
@@ -97,7 +94,11 @@ export class TemplateStats {
 
   /** Whether it has a unitless numeric field, which could be a counter. */
   get mayCount(): boolean {
-    return this.columns?.columns.some(({ role, unit }) => role === 'number' && unit === '') ?? false;
+    return (
+      this.columns?.columns.some(
+        ({ role, unit }) => (role === 'number' || role === 'sequence') && unit === '',
+      ) ?? false
+    );
   }
 
   #keep(event: LogEvent): void {

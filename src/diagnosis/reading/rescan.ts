@@ -36,7 +36,6 @@ const SAMPLED_FACTS: ReadonlySet<Fact['kind']> = new Set([
   'missing-answer',
   'late-transfer',
   'queue',
-  'shared-id',
 ]);
 
 /** A fact that starts this early in a window may have been true before it. */
@@ -176,7 +175,6 @@ const ID_FACTS: ReadonlySet<Fact['kind']> = new Set([
   'missing-answer',
   'late-transfer',
   'queue',
-  'shared-id',
 ]);
 /** Signals that end a period of memory growth. */
 const EXHAUSTION_SIGNALS: readonly Signal[] = ['out-of-memory', 'oom-killed'];

@@ -25,6 +25,17 @@ const takenAgain = (firstTakesS: number): Logs =>
     2: [tasks(2, 2, 120), ...[60, 70, 80].map((s) => task(`t9x${s}`, s + 5, s + 6))],
   });
 
+/** The same in unknown words. The second worker begins after 1 s. */
+function rendering(firstTakesS: number): Logs {
+  const page = (id: number, fromS: number, takesS: number): string =>
+    `${fromS} info "Rendering page-${id}"\n${fromS + takesS} info "page-${id} is on the shelf"`;
+  const log = (worker: number): string[] =>
+    Array.from({ length: 50 }, (_, n) => page(100 * worker + n, 2 + 2 * n, 0.5)).concat(
+      [60, 70, 80].map((s) => (worker === 1 ? page(s, s, firstTakesS) : page(s, s + 1, 0.5))),
+    );
+  return workers({ 1: log(1), 2: log(2) });
+}
+
 const RESTARTS_MID_TASK = [
   tasks(1, 2, 60),
   task('t9x1', 60),
@@ -85,6 +96,12 @@ describeDetector(detector, {
       culprits: ['packer1'],
       startS: 60,
       logs: takenAgain(8),
+    },
+    {
+      name: 'two workers hold the same items, which are not called tasks',
+      pattern: 'task-double-claim',
+      startS: 60,
+      logs: rendering(3),
     },
     {
       name: 'a worker reports losing its claims',
@@ -164,6 +181,7 @@ describeDetector(detector, {
       logs: jobs((worker, job) => job % 2 === worker),
     },
     { name: 'both workers always get every job', healthy: true, logs: jobs(() => true) },
+    { name: 'a second worker renders some pages again after the first', logs: rendering(0.4) },
     { name: 'a second subscriber begins later', logs: jobs((worker, job) => worker === 0 || job > 60) },
     { name: 'the first worker had finished before the second began', logs: takenAgain(1) },
     {

@@ -1,13 +1,13 @@
 import { distinct, groupBy } from '../../../common/collections.ts';
+import type { Attempt, WorkerPool } from '../../evidence/coordination/pool.ts';
 import { excerptOf } from '../../facts/excerpt.ts';
 import type { Note } from '../../facts/note.ts';
-import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
 import { citeLine, type EvidenceLine, idList, type Phrase, WEIGHT } from '../detector.ts';
 import { nodesNamed } from '../fact-candidate.ts';
 
-// Queries on the task ledger. An attempt is one time that a worker held a task.
+// Queries on a pool of workers. An attempt is one time that a worker held a task.
 
 const MAX_QUOTED_ATTEMPTS = 4;
 const LAST_LINE_NOTES: Readonly<Record<Attempt['outcome'], Note>> = {
@@ -40,9 +40,11 @@ export function workersOf(timeline: ClusterTimeline, attempts: readonly Attempt[
 }
 
 /** The nodes whose logs mention any of the tasks: workers, dispatchers and callers. */
-export function nodesMentioning({ nodes, tasks }: ClusterTimeline, attempts: readonly Attempt[]): Node[] {
-  const ids = distinct(attempts.map(({ id }) => id));
-  return nodes.filter(({ name }) => ids.some((id) => tasks.mentions.get(name)?.has(id)));
+export function nodesMentioning(timeline: ClusterTimeline, attempts: readonly Attempt[]): Node[] {
+  return nodesNamed(
+    timeline,
+    attempts.flatMap(({ history }) => history.map(({ stream }) => stream)),
+  );
 }
 
 /** The first and the last line of each attempt. */

@@ -1,15 +1,14 @@
 import { distinct, groupBy } from '../../../common/collections.ts';
 import { median } from '../../../common/statistics/quantile.ts';
+import type { Attempt, Mention, WorkerPool } from '../../evidence/coordination/pool.ts';
 import { quote } from '../../evidence/coordination/records.ts';
-import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
-import { contains, MIN_OUTAGE_MS, QUIET_GAP_MS, SAME_MOMENT_MS, TIMEOUT_MS } from '../../evidence/time.ts';
-import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
-import { isInMaintenance } from '../../timeline/maintenance.ts';
+import { placeOf, placesOf } from '../../evidence/evidence.ts';
+import { contains, overlap, SAME_MOMENT_MS, TIMEOUT_MS } from '../../evidence/time.ts';
+import type { Contrast } from '../../facts/excerpt.ts';
 import type { Spell } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import type { Node } from '../../topology/node.ts';
 import { asNonspecific, type Candidate, citeLine, idList, ramp, WEIGHT } from '../detector.ts';
-import { fromFact, nodesNamed, pairsOf } from '../fact-candidate.ts';
+import { nodesNamed, pairsOf } from '../fact-candidate.ts';
 import { type StatedFault, statedFaults } from '../stated-fault.ts';
 import {
   attemptsByTask,
@@ -22,7 +21,7 @@ import {
 
 /** Tasks with two owners or with none. */
 export function ownershipCandidates(timeline: ClusterTimeline): Candidate[] {
-  const pools = poolsOf(timeline);
+  const { pools } = timeline.coordination();
   return [
     ...oncePerTask(pools, (pool) => overlapsIn(timeline, pool)).flatMap(([pool, overlaps]) =>
       overlappingClaims(timeline, pool, overlaps),
@@ -30,7 +29,6 @@ export function ownershipCandidates(timeline: ClusterTimeline): Candidate[] {
     ...oncePerTask(pools, (pool) => abandonedAttempts(timeline, pool)).flatMap(([pool, abandoned]) =>
       orphans(timeline, pool, abandoned),
     ),
-    ...factsOf(timeline, 'shared-id').flatMap((fact) => sharedIds(timeline, fact)),
     // Leases also expire whenever a worker or its store is unavailable.
     ...LEASES.flatMap((fault) => statedFaults(timeline, fault)).map(asNonspecific),
   ];
@@ -85,21 +83,9 @@ const RELEASE_MS = 200;
 /** A task is overdue after this many times the usual duration. */
 const OVERDUE_FACTOR = 10;
 /** If a larger share of the tasks has several workers, that is by design. It depends on how a claim is worded. */
-const MAX_SHARED_SHARE = { claim: 1, take: 0.7, start: 0.4 } as const;
+const MAX_SHARED_SHARE = { claim: 1, take: 0.7, start: 0.4, finish: 0.4 } as const;
 /** If a larger share of the tasks stays open, their results are not all logged. */
 const MAX_OPEN_SHARE = 0.25;
-
-/** The pools whose records say what happens to a task, and those that only the order of the records shows. */
-function poolsOf(timeline: ClusterTimeline): WorkerPool[] {
-  const stated = timeline.coordination().pools;
-  const followed = new Set(
-    stated.flatMap(({ attempts }) => attempts.flatMap(({ id, outcome }) => (outcome === 'done' ? id : []))),
-  );
-  const inferred = timeline.tasks.pools.filter(
-    ({ attempts }) => attempts.filter(({ id }) => followed.has(id)).length * 2 < attempts.length,
-  );
-  return [...stated, ...inferred];
-}
 
 /** What is found in each pool. A dispatcher and its workers log the same tasks, so later pools may add nothing. */
 function oncePerTask<T extends { readonly id: string }>(
@@ -120,34 +106,41 @@ interface Overlap {
   readonly id: string;
   readonly first: Attempt;
   readonly second: Attempt;
+  /** The two records of a step that both did, although a task normally does it once. */
+  readonly repeated: readonly [Mention, Mention] | undefined;
 }
 
-/** The first overlap of each task, unless the first worker was down. */
+/** One overlap of each task, unless the first worker had exited. */
 function overlapsIn(timeline: ClusterTimeline, pool: WorkerPool): Overlap[] {
+  const lostClaims = placesOf(timeline.observations.find(['claim-lost'], { baseline: true }));
+  const isLostClaim = ({ record }: Mention): boolean =>
+    lostClaims.has(placeOf({ file: record.file, ...record.event }));
   const overlaps = attemptsByTask(pool).flatMap((attempts) => {
-    const pairs = attempts.flatMap((first, i) => {
+    const found = attempts.flatMap((first, i): Overlap | [] => {
       const second = attempts[i + 1];
-      return second && first.worker !== second.worker ? { id: first.id, first, second } : [];
+      if (second === undefined) return [];
+      const repeated = repeatedEffect(first, second);
+      const isHeld =
+        (first.worker !== second.worker && isOverlap(first, second, pool)) ||
+        (repeated !== undefined && (outlasts(first, second) || first.steps.some(isLostClaim)));
+      return isHeld && !wasDown(timeline, first, second) ? { id: first.id, first, second, repeated } : [];
     });
-    return (
-      pairs.find(
-        (pair) => isOverlap(pair, pool) && !wasDown(timeline, pair.first.worker, pair.second.taken.timeMs),
-      ) ?? []
-    );
+    return found.find(({ repeated }) => repeated) ?? found[0] ?? [];
   });
-  const isProven = pool.stated !== undefined && pool.stated.verb !== 'start' && overlaps.some(isDoneTwice);
-  const needed = isProven ? 1 : pool.stated?.verb === 'claim' ? 2 : MIN_OVERLAPS;
-  const isEstablished = isProven || pool.attempts.length - overlaps.length >= MIN_COMPLETED;
-  return isEstablished && overlaps.length >= needed ? overlaps : [];
+  const isRepeated = overlaps.some(({ repeated }) => repeated);
+  const isFirm = pool.verb === 'claim' || pool.verb === 'take';
+  const isEstablished = pool.attempts.length - 2 * overlaps.length >= MIN_COMPLETED;
+  if (isRepeated && (isFirm || (isEstablished && pool.verb === 'start' && !pool.isInferred))) return overlaps;
+  return isEstablished && overlaps.length >= (pool.verb === 'claim' ? 2 : MIN_OVERLAPS) ? overlaps : [];
 }
 
-function isOverlap({ first, second }: Overlap, { stated, usualMs }: WorkerPool): boolean {
-  const takenMs = second.taken.timeMs;
-  if (stated === undefined) return first.last.timeMs > takenMs + RELEASE_MS;
-  if (second.isIntended) return false;
-  if (first.outcome === 'expired') return false;
-  const afterMs = takenMs - first.taken.timeMs;
-  const heldMs = first.last.timeMs - takenMs;
+/** Whether the second attempt began while the claim of the first was in force. */
+function isOverlap(first: Attempt, second: Attempt, { verb, usualMs }: WorkerPool): boolean {
+  if (second.isIntended || first.outcome === 'expired') return false;
+  const afterMs = second.taken.timeMs - first.taken.timeMs;
+  // A much later result is that of a retry.
+  if (verb === 'finish') return afterMs <= TIMEOUT_MS;
+  const heldMs = first.last.timeMs - second.taken.timeMs;
   if (first.outcome === 'done') return heldMs > Math.min(RELEASE_MS, afterMs) || afterMs === 0;
   // The first worker logged no result. It may have died, but nobody would notice that so soon.
   const isSoon = afterMs <= Math.min(usualMs / 2 || Infinity, SAME_MOMENT_MS);
@@ -155,8 +148,26 @@ function isOverlap({ first, second }: Overlap, { stated, usualMs }: WorkerPool):
   return isSoon && (!hasEnded || heldMs > RELEASE_MS);
 }
 
-function isDoneTwice({ first, second }: Overlap): boolean {
-  return first.outcome === 'done' && second.outcome === 'done';
+/** Whether the first worker was still at the task after it was taken again, whether or not its claim had ended. */
+function outlasts(first: Attempt, second: Attempt): boolean {
+  // The steps of a worker that runs a task twice at once all follow the second claim.
+  if (first.worker === second.worker) return first.effects.length === 0;
+  return first.steps.some(({ timeMs }) => timeMs > second.taken.timeMs + RELEASE_MS);
+}
+
+function repeatedEffect(first: Attempt, second: Attempt): Overlap['repeated'] {
+  const effects = [...first.effects, ...second.effects].sort((a, b) => a.timeMs - b.timeMs);
+  const repeats = [...groupBy(effects, ({ slot }) => slot).values()].flatMap(([one, again]) =>
+    one && again ? [[one, again] as const] : [],
+  );
+  // The result says the least about what was done, and the step before it the most.
+  return repeats.findLast(([one]) => one.action !== 'finish') ?? repeats[0];
+}
+
+/** Whether the first worker exited before the task was taken again. */
+function wasDown({ downtime }: ClusterTimeline, { worker, taken }: Attempt, second: Attempt): boolean {
+  const between = { startMs: taken.timeMs, endMs: second.taken.timeMs };
+  return downtime.some((down) => down.node.name === worker && down.kind === 'exit' && overlap(down, between));
 }
 
 /** A second worker took tasks while the first was still working on them. */
@@ -174,16 +185,24 @@ function overlappingClaims(
   const tasks = attemptsByTask(pool);
   const sharedShare =
     tasks.filter((own) => own.some(({ worker }) => worker !== own[0]?.worker)).length / tasks.length;
-  const verb = pool.stated?.verb ?? 'start';
+  const { verb } = pool;
+  const repeats = overlaps.flatMap(({ repeated }) => (repeated ? [repeated] : []));
+  const before = pool.attempts.filter(({ outcome, last }) => outcome === 'done' && last.timeMs < startMs);
+  // A worker that had no tasks of its own before may be a new subscriber or replica.
+  if (verb === 'finish' && !attempts.every(({ worker }) => before.some((one) => one.worker === worker)))
+    return [];
   // Some systems give every task to several workers, or run every slow task twice.
   const exclusive =
     (sharedShare <= MAX_SHARED_SHARE[verb] && (!isLate || verb === 'claim')) ||
-    completedBetween(pool, -Infinity, startMs) >= MIN_COMPLETED;
+    distinct(before.map(({ id }) => id)).length >= MIN_COMPLETED ||
+    overlaps.some(
+      ({ first, repeated }) => repeated && first.history.some(({ action }) => action === 'expire'),
+    );
   if (!exclusive && sharedShare > MAX_SHARED_SHARE.take) return [];
-  const twice = overlaps.filter(isDoneTwice).length;
-  const contrasts = overlaps
-    .slice(0, 2)
-    .map(({ first, second }) => [quote(first.taken), quote(second.taken)] as const);
+  const twice = repeats.length;
+  const quotePair = ([one, other]: readonly [Mention, Mention]): Contrast => [quote(one), quote(other)];
+  const claims = overlaps.slice(0, 2).map(({ first, second }) => quotePair([first.taken, second.taken]));
+  const effects = repeats.slice(0, 2).map(quotePair);
   return [
     {
       pattern: 'task-double-claim',
@@ -202,64 +221,42 @@ function overlappingClaims(
       culprits: workersOf(timeline, isLate ? overlaps.map(({ first }) => first) : attempts),
       affected: distinct(workersOf(timeline, attempts), nodesMentioning(timeline, attempts)),
       interval: { startMs, endMs },
-      evidence: citeAttempts(timeline, attempts),
-      pairs: pairsOf({ contrasts }, 'double-claim'),
+      evidence: [
+        ...citeAttempts(timeline, attempts),
+        ...effects
+          .flat()
+          .flatMap(({ stream, ...line }) =>
+            nodesNamed(timeline, [stream]).flatMap((node) => citeLine(line, node, WEIGHT.key)),
+          ),
+      ],
+      pairs: [
+        ...pairsOf({ contrasts: claims.slice(0, twice > 0 ? 1 : 2) }, 'double-claim'),
+        ...pairsOf({ contrasts: effects }, 'repeated-effect'),
+      ],
       features: {
         many: ramp(overlaps.length, MIN_OVERLAPS, 10 * MIN_OVERLAPS),
         exclusive,
         bothFinished: exclusive && twice > 0,
-        single: overlaps.length === 1,
+        single: overlaps.length === 1 && twice === 0,
       },
+      showsHarm: twice > 0 && verb !== 'finish',
+      // Without claims, the logs do not show whether the first worker was slow or unavailable.
+      caveats: { nonspecific: verb === 'finish' },
     },
   ];
 }
 
-function wasDown({ downtime }: ClusterTimeline, worker: string, timeMs: number): boolean {
-  return downtime.some((down) => down.node.name === worker && contains(down, timeMs));
-}
-
-/** Two workers log the same IDs, which until then each appeared on one of them. */
-function sharedIds(timeline: ClusterTimeline, fact: FactOf<'shared-id'>): Candidate[] {
-  const { node, ids, field, apartMs, startMs, endMs, excerpts } = fact;
-  const workers = distinct([node], nodesNamed(timeline, [fact.other]));
-  // A much later repeat is a retry, and a short burst is a copy of data.
-  if (apartMs > TIMEOUT_MS || endMs - startMs < MIN_OUTAGE_MS) return [];
-  const isJoining = (peer: Node): boolean =>
-    peer.cluster === node.cluster &&
-    (isInMaintenance(timeline.maintenance, peer, startMs, ['startup', 'restart']) ||
-      Math.abs((timeline.activity.get(peer)?.firstMs ?? Infinity) - startMs) <= MIN_OUTAGE_MS);
-  return [
-    {
-      ...fromFact(fact, 'same-id'),
-      pattern: 'task-double-claim',
-      message: { id: 'shared-ids', data: { ids, field, apart: apartMs } },
-      culprits: workers,
-      evidence: excerpts.flatMap((line, i) => citeLine(line, workers[i % 2] ?? node, WEIGHT.key)),
-      support: 2 * ids,
-      features: {
-        many: ramp(ids, MIN_OVERLAPS, 10 * MIN_OVERLAPS),
-        replicas:
-          timeline.leadership.terms.some(({ leader }) => leader.cluster === node.cluster) ||
-          workers.some((observer) => timeline.observations.has(['role-replica'], { observer })),
-        memberJoining: timeline.nodes.some(isJoining),
-      },
-      // Another worker also repeats the work of one that is slow or unavailable.
-      caveats: { nonspecific: true },
-    },
-  ];
-}
-
-/** An unfinished attempt, when its task was resumed or the logs end, and when its worker exited with it. */
-type Abandoned = Attempt & { readonly resumedMs: number; readonly exitMs: number | undefined };
+/** An unfinished attempt, and when its worker exited with it. */
+type Abandoned = Attempt & { readonly exitMs: number | undefined };
 
 /** Tasks that nobody finished or took over while newer ones were completed. */
 function orphans(timeline: ClusterTimeline, pool: WorkerPool, held: readonly Abandoned[]): Candidate[] {
   const [first] = held;
   if (first === undefined) return [];
   const startMs = first.exitMs ?? first.last.timeMs;
-  const untilMs = held.reduce((latest, { resumedMs }) => Math.max(latest, resumedMs), startMs);
+  const untilMs = Math.min(timeline.endMs, pool.untilMs ?? startMs);
   const completed = pool.attempts.filter(({ outcome }) => outcome === 'done').length;
-  const needed = pool.stated ? Math.min(MIN_COMPLETED / 2, Math.max(2, completed / 4)) : MIN_COMPLETED;
+  const needed = Math.min(MIN_COMPLETED / 2, Math.max(2, completed / 4));
   return [
     {
       pattern: 'orphaned-task',
@@ -283,49 +280,36 @@ function orphans(timeline: ClusterTimeline, pool: WorkerPool, held: readonly Aba
         othersCompleted: completedBetween(pool, startMs, untilMs) >= needed,
         many: ramp(held.length, 1, MIN_COMPLETED),
       },
-      showsHarm: pool.stated !== undefined,
+      showsHarm: !pool.isInferred,
       caveats: {
         // Work also stays unfinished when something that it needs is unavailable.
         nonspecific: first.exitMs === undefined,
         // Work that was only started or accepted may have ended in words that are not known.
-        mayBePlanned: first.exitMs === undefined && pool.stated?.verb !== 'claim',
+        mayBePlanned: first.exitMs === undefined && pool.verb !== 'claim',
       },
     },
   ];
 }
 
 function abandonedAttempts(timeline: ClusterTimeline, pool: WorkerPool): Abandoned[] {
-  const { stated, usualMs } = pool;
-  const endMs = Math.min(timeline.endMs, stated ? (stated.untilMs ?? -Infinity) : Infinity);
-  if (stated === undefined && hasUnreadPeer(timeline, pool)) return [];
+  const { isInferred, usualMs, untilMs = -Infinity } = pool;
+  const endMs = Math.min(timeline.endMs, untilMs);
   const longestMs = pool.attempts.reduce(
     (longest, { outcome, taken, last }) =>
       outcome === 'done' ? Math.max(longest, last.timeMs - taken.timeMs) : longest,
     0,
   );
-  const overdueMs = Math.max(
-    stated ? TIMEOUT_MS : QUIET_GAP_MS,
-    OVERDUE_FACTOR * usualMs,
-    stated ? 2 * longestMs : 0,
-  );
+  const overdueMs = Math.max(TIMEOUT_MS, OVERDUE_FACTOR * usualMs, 2 * longestMs);
   const tasks = attemptsByTask(pool);
-  const abandoned = tasks.flatMap((attempts) =>
-    attempts.flatMap((attempt, i) => {
-      if (attempt.outcome !== 'open' && attempt.outcome !== 'expired') return [];
-      const retry = attempts[i + 1];
-      const resumedMs = Math.min(
-        retry?.taken.timeMs ?? endMs,
-        stated ? Infinity : nextStepElsewhere(timeline, pool, attempt),
-      );
-      if (resumedMs - attempt.last.timeMs < overdueMs) return [];
-      const exitMs = exitWith(timeline, attempt, usualMs);
-      // Without wording, only an exit shows that the last record was not the end of the work.
-      const isOrphan = stated
-        ? attempts.length === i + 1 && !attempts.some(({ outcome }) => outcome === 'done')
-        : exitMs !== undefined;
-      return isOrphan ? [{ ...attempt, resumedMs, exitMs }] : [];
-    }),
-  );
+  const abandoned = tasks.flatMap((attempts) => {
+    const attempt = attempts.at(-1);
+    if (attempt?.outcome !== 'open' && attempt?.outcome !== 'expired') return [];
+    if (endMs - attempt.last.timeMs < overdueMs || attempts.some(({ outcome }) => outcome === 'done'))
+      return [];
+    const exitMs = exitWith(timeline, attempt, usualMs);
+    // Without wording, only an exit shows that the last record was not the end of the work.
+    return isInferred && exitMs === undefined ? [] : [{ ...attempt, exitMs }];
+  });
   const finishers = new Set(
     pool.attempts.flatMap(({ outcome, worker }) => (outcome === 'done' ? worker : [])),
   );
@@ -333,14 +317,6 @@ function abandonedAttempts(timeline: ClusterTimeline, pool: WorkerPool): Abandon
   // The results of a worker that seems to finish nothing are in a log that is missing.
   const own = abandoned.filter(({ worker }) => finishers.has(worker) || byWorker.get(worker)?.length === 1);
   return finishers.size > 0 && own.length <= Math.max(1, tasks.length * MAX_OPEN_SHARE) ? own : [];
-}
-
-/** Whether the log of a peer, which may have taken over tasks, was too long to follow. */
-function hasUnreadPeer(timeline: ClusterTimeline, pool: WorkerPool): boolean {
-  const clusters = new Set(workersOf(timeline, pool.attempts).map(({ cluster }) => cluster));
-  return timeline.nodes.some(
-    ({ name, cluster }) => clusters.has(cluster) && !timeline.tasks.mentions.has(name),
-  );
 }
 
 /** When the worker's process ended, if that was during an attempt. */
@@ -352,16 +328,4 @@ function exitWith(timeline: ClusterTimeline, { worker, last }: Attempt, usualMs:
         ending !== 'running' &&
         contains({ startMs: endMs - OVERDUE_FACTOR * usualMs, endMs: endMs + SAME_MOMENT_MS }, last.timeMs),
     )?.endMs;
-}
-
-/** When a node outside the pool logs a later step of a task. A line that it repeats is a status report, not a step. */
-function nextStepElsewhere({ tasks }: ClusterTimeline, pool: WorkerPool, { id, last }: Attempt): number {
-  let firstMs = Infinity;
-  for (const [name, mentions] of tasks.mentions) {
-    const later = (mentions.get(id) ?? []).filter(({ timeMs }) => timeMs > last.timeMs + SAME_MOMENT_MS);
-    if (later.length === 0 || pool.workers.includes(name)) continue;
-    for (const [step, ...repeats] of groupBy(later, ({ slot }) => slot).values())
-      if (step && repeats.length === 0) firstMs = Math.min(firstMs, step.timeMs);
-  }
-  return firstMs;
 }

@@ -1,10 +1,10 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct, groupBy } from '../../../common/collections.ts';
+import type { Attempt, WorkerPool } from '../../evidence/coordination/pool.ts';
 import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
 import { type Observation, recordOf } from '../../evidence/observation.ts';
 import { UNREACHABLE } from '../../evidence/signal-groups.ts';
 import { MIN_OUTAGE_MS, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
-import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
 import { isInfo } from '../../timeline/observed.ts';
 import { durationOf, lineCount, type Spell, spellsOf } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
@@ -19,6 +19,7 @@ import {
   nodesMentioning,
   workersOf,
 } from './attempts.ts';
+import { fatalTasks } from './fatal-task.ts';
 
 /** Work that fails because of its content, whoever tries it. */
 export function poisonCandidates(timeline: ClusterTimeline): Candidate[] {
@@ -27,7 +28,9 @@ export function poisonCandidates(timeline: ClusterTimeline): Candidate[] {
   const byCluster = groupBy(errors, ({ observer }) => observer.cluster);
   return [
     ...statedFaults(timeline, TOO_LARGE),
-    ...timeline.tasks.pools.flatMap((pool) => failingTasks(timeline, pool)),
+    ...timeline
+      .coordination()
+      .pools.flatMap((pool) => [...failingTasks(timeline, pool), ...fatalTasks(timeline, pool)]),
     ...factsOf(timeline, 'repeated-error').flatMap((fact) =>
       retriedInput(timeline, fact, byNode.get(fact.node) ?? []),
     ),

@@ -1,15 +1,20 @@
 import type { CoordinationEntry } from '../../../catalog/patterns/coordination-schema.ts';
 import { once } from '../../../common/once.ts';
 import type { Watch } from '../../../common/statistics/usual-rate.ts';
+import type { Fact, SameBeforeFact } from '../../facts/fact.ts';
 import type { FactCollector } from '../../facts/fact-collector.ts';
-import type { WorkerPool } from '../../facts/tasks.ts';
 import { Vocabulary } from '../../scan/statements/vocabulary.ts';
+import type { Node } from '../../topology/node.ts';
 import { type Deviation, deviationsOf } from '../ids/deviations.ts';
 import { cohortsOf } from '../ids/stories.ts';
-import { statedPools } from './claims.ts';
+import { overlap } from '../time.ts';
+import { workerPools } from './claims.ts';
+import type { WorkerPool } from './pool.ts';
 import { type Regression, regressions } from './progress.ts';
 import { Records } from './records.ts';
 import { type Divergence, divergences } from './replica-states.ts';
+import { lostUpdates } from './updates.ts';
+import { versionFacts } from './versions.ts';
 
 /** What the records say about shared work and shared state. Its streams are node names. */
 export interface Coordination {
@@ -19,28 +24,35 @@ export interface Coordination {
   readonly deviations: readonly Deviation[];
   /** The time up to which all ids were followed. */
   readonly idsUntilMs: number;
+  /** Stale reads, lost updates and reordered versions. */
+  readonly facts: readonly (Fact & { readonly node: Node })[];
 }
 
 /** Returns a function that reads the records which the scan kept, once. It adds no work to the scan itself. */
 export function coordinationOf(
-  collectors: readonly FactCollector[],
+  collectors: ReadonlyMap<Node, FactCollector>,
   words: CoordinationEntry,
   templateText: (id: number) => string,
 ): () => Coordination {
-  const sources = collectors.flatMap(({ stream, templates }) =>
+  const sources = [...collectors.values()].flatMap(({ stream, templates }) =>
     [...templates].map(([templateId, stats]) => ({ stream, templateId, stats })),
   );
-  const periods = new Map(collectors.map(({ stream, activity }) => [stream, activity]));
+  const periods = new Map([...collectors.values()].map(({ stream, activity }) => [stream, activity]));
   const periodOf = (stream: string): Watch => ({
     startMs: periods.get(stream)?.firstMs ?? 0,
     endMs: periods.get(stream)?.lastMs ?? 0,
   });
   return once(() => {
     const records = new Records(sources, new Vocabulary(words));
+    const nodes = new Map([...collectors.keys()].map((node) => [node.name, node]));
     const stated = {
       divergences: divergences(records),
       regressions: regressions(records),
-      pools: statedPools(records),
+      pools: workerPools(records),
+      facts: withoutEchoes([...versionFacts(records), ...lostUpdates(sources)]).flatMap((fact) => {
+        const node = nodes.get(fact.stream);
+        return node ? [{ ...fact, node }] : [];
+      }),
     };
     const cohorts = cohortsOf(records, templateText);
     return {
@@ -49,4 +61,14 @@ export function coordinationOf(
       idsUntilMs: Math.min(...cohorts.map(({ untilMs }) => untilMs)),
     };
   });
+}
+
+/** Callers log the values that they get back, so only the records that show a lost update first are the writer's. */
+function withoutEchoes(facts: readonly Fact[]): Fact[] {
+  const lost = facts.filter((fact) => fact.kind === 'same-before');
+  const isEcho = (fact: SameBeforeFact): boolean =>
+    lost.some(
+      (other) => other.templateId !== fact.templateId && other.startMs < fact.startMs && overlap(other, fact),
+    );
+  return facts.filter((fact) => fact.kind !== 'same-before' || !isEcho(fact));
 }

@@ -2,7 +2,7 @@ import { append, groupBy, maxBy } from '../../../common/collections.ts';
 import type { StreamExcerpt } from '../../facts/excerpt.ts';
 import type { EventWord, Vocabulary } from '../../scan/statements/vocabulary.ts';
 import { SAME_MOMENT_MS } from '../time.ts';
-import { compareEntries, type Entry, quote, type Records, slotsOf } from './records.ts';
+import { compareEntries, type Entry, isNumberedName, quote, type Records, slotsOf } from './records.ts';
 
 /** The times that a value which should only rise went down, in one kind of record. */
 export interface Regression {
@@ -193,8 +193,12 @@ function seriesNames(
       !vocabulary.means(name, 'progress', 'percent', 'event', 'version', 'hash'),
   );
   const isIdentifier = ({ distinct, name }: (typeof slots)[number]): boolean =>
-    vocabulary.means(name, 'task', 'object') &&
-    (distinct.size > 1 || [...distinct].some((value) => /[\d.]/.test(value)));
+    vocabulary.means(name, 'task', 'object')
+      ? distinct.size > 1 || [...distinct].some((value) => /[\d.]/.test(value))
+      : distinct.size > 1 &&
+        distinct.size * 1.5 <= readings.length &&
+        !vocabulary.means(name, 'worker', 'unrelated') &&
+        [...distinct].every(isNumberedName);
   const objects = slots.filter(isIdentifier).map(({ name }) => name);
   const names = [...objects];
   const recurring = slots.filter(

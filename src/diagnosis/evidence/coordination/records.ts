@@ -1,6 +1,6 @@
-import { groupBy, maxBy } from '../../../common/collections.ts';
+import { groupBy, maxBy, distinct as unique } from '../../../common/collections.ts';
 import type { Level } from '../../../logs/event.ts';
-import { excerptOf, type StreamExcerpt } from '../../facts/excerpt.ts';
+import { type Contrast, excerptOf, type StreamExcerpt } from '../../facts/excerpt.ts';
 import type { KeptRecord } from '../../facts/fields/values.ts';
 import type { TemplateStats } from '../../facts/template-stats.ts';
 import { readStatement, type Statement } from '../../scan/statements/statement.ts';
@@ -20,7 +20,7 @@ export interface Entry extends Statement {
 export interface Source {
   readonly stream: string;
   readonly templateId: number;
-  readonly stats: Pick<TemplateStats, 'kept' | 'followed' | 'missingFromMs' | 'level'>;
+  readonly stats: Pick<TemplateStats, 'kept' | 'followed' | 'missingFromMs' | 'level' | 'mayCount'>;
 }
 
 /** Some records in time order. */
@@ -99,7 +99,11 @@ export class Records {
     const places = Array.from({ length: PROBES }, (_, i) =>
       Math.round((i * (kept.length - 1)) / (PROBES - 1)),
     );
-    return [...new Set(places)].flatMap((at) => (source && kept[at] ? this.#entry(source, kept[at]) : []));
+    // Structured records of one template may differ in their fields.
+    const shapes = new Map(kept.map(({ event }, at) => [Object.keys(event.fields ?? {}).length, at]));
+    return [...new Set([...places, ...[...shapes.values()].slice(0, PROBES)])].flatMap((at) =>
+      source && kept[at] ? this.#entry(source, kept[at]) : [],
+    );
   }
 
   #entry({ stream, templateId, stats: { level } }: Source, record: KeptRecord): Entry {
@@ -120,6 +124,32 @@ export function quote({ stream, record }: Pick<Entry, 'stream' | 'record'>): Str
   return { ...excerptOf(record.file, record.event), stream };
 }
 
+type Located = Pick<Entry, 'stream' | 'templateId' | 'timeMs' | 'record'>;
+
+const MAX_EXCERPTS = 8;
+
+/**
+ * The place, time and lines of a fact that shows in pairs of records. Empty without pairs.
+ * @param sides the members of each pair that show the fault
+ */
+export function contrastOf(
+  pairs: readonly (readonly [Located, Located])[],
+  sides: readonly (0 | 1)[] = [0, 1],
+) {
+  const all = unique(pairs.flatMap((pair) => sides.map((side) => pair[side]))).sort(
+    (a, b) => a.timeMs - b.timeMs,
+  );
+  const excerpts = all.slice(0, MAX_EXCERPTS).map(quote);
+  return all.slice(0, 1).map(({ stream, templateId, timeMs }) => ({
+    stream,
+    templateId,
+    startMs: timeMs,
+    endMs: all.at(-1)?.timeMs ?? timeMs,
+    excerpts,
+    contrasts: pairs.slice(0, 2).map(([a, b]): Contrast => [quote(a), quote(b)]),
+  }));
+}
+
 /** The values that one name has in some records. */
 export interface Slot {
   readonly name: string;
@@ -132,6 +162,13 @@ const NUMBER = /^\d+(?:\.\d+)?(?:%|[a-zµ]{1,3}|\/\d+)?$/i;
 /** Whether a value is a number, with or without a unit. */
 export function isNumeric(value: string): boolean {
   return value.length <= 20 && NUMBER.test(value);
+}
+
+const NUMBERED_NAME = /^[a-z]{1,40}[-_#]\d{1,20}$/i;
+
+/** Whether a value is a name with a number, such as `DOC-17`, which identifies something whatever its field is called. */
+export function isNumberedName(value: string): boolean {
+  return NUMBERED_NAME.test(value);
 }
 
 /** The names that most of some records have. */

@@ -5,9 +5,7 @@ import type { IdSource, ServiceOf } from './id-sources.ts';
 import { lateTransfers } from './late-transfers.ts';
 import { missingAnswers } from './missing-answers.ts';
 import { queues } from './queues.ts';
-import { racingUpdates } from './racing-updates.ts';
-import { failingWork, handedBack, sharedIds } from './repeated-work.ts';
-import { versionFacts } from './versions.ts';
+import { failingWork, handedBack } from './repeated-work.ts';
 
 /** The cost of comparison is quadratic in this. */
 const MAX_SOURCES = 64;
@@ -49,9 +47,6 @@ export function crossStreamFacts(
     ...missingAnswers(kept, sources),
     ...lateTransfers(kept),
     ...queues(all, recurring, serviceOf),
-    ...sharedIds(kept),
-    ...racingUpdates(collectors),
-    ...versionFacts(collectors),
     ...handedBack(recurring.slice(0, MAX_SOURCES), kept, serviceOf),
     ...failingWork(recurring, kept),
   ];

@@ -1,89 +1,9 @@
 import { groupBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
-import { median } from '../../../common/statistics/quantile.ts';
-import { isProblem } from '../../../logs/event.ts';
-import { isIdName, isRequestName, isTopologyName } from '../../../logs/fields/names.ts';
-import type { HandedBackFact, RepeatedErrorFact, SharedIdFact } from '../fact.ts';
+import { isTopologyName } from '../../../logs/fields/names.ts';
+import type { HandedBackFact, RepeatedErrorFact } from '../fact.ts';
 import { excerptsOfIds, type IdEntry, IdSet } from '../fields/id-set.ts';
-import { contrastsBetween, type IdSource, pairIds, type ServiceOf } from './id-sources.ts';
-
-/** The number of ids that only one of the streams handled before the overlap. */
-const MIN_EXCLUSIVE_BEFORE = 10;
-/**
- * Each stream must have done so in this many distinct seconds. That excludes a stream that had not started yet, and
- * setup work at startup, which comes in a burst or two.
- */
-const MIN_SECONDS_EACH = 4;
-/** If a smaller share of the interval's ids is shared, they are entities that both streams mention occasionally. */
-const MIN_SHARE = 0.5;
-/** The same for fields that are not named like ids: a returning customer can reach any instance. */
-const MIN_SHARE_UNNAMED = 0.8;
-
-/** Finds intervals in which two similar streams both handle ids that normally go to only one of them. */
-export function sharedIds(sources: readonly IdSource[]): SharedIdFact[] {
-  const facts: SharedIdFact[] = [];
-  for (let i = 0; i < sources.length; i++) {
-    for (let j = i + 1; j < sources.length; j++) {
-      const a = sources[i];
-      const b = sources[j];
-      if (a === undefined || b === undefined || a.collector === b.collector) continue;
-      if (a.templateId !== b.templateId || a.field !== b.field) continue;
-      // A request id is passed to every hop, and to another instance on each retry.
-      if (isRequestName(a.field)) continue;
-      // Work that fails on one instance is retried on the other.
-      if (isProblem(a.collector.templates.get(a.templateId)?.level)) continue;
-      const fact = findSharedIds(a, b);
-      if (fact !== undefined) facts.push(fact);
-    }
-  }
-  return facts;
-}
-
-function findSharedIds(a: IdSource, b: IdSource): SharedIdFact | undefined {
-  const pairs = pairIds(a, b);
-  if (pairs === undefined) return undefined;
-  let startMs = Number.POSITIVE_INFINITY;
-  let endMs = Number.NEGATIVE_INFINITY;
-  for (const pair of pairs.matched) {
-    const laterMs = Math.max(pair.a.firstMs, pair.b.firstMs);
-    startMs = Math.min(startMs, laterMs);
-    endMs = Math.max(endMs, laterMs);
-  }
-  const apart = [pairs.alone(), pairIds(b, a)?.alone() ?? []].map((alone) =>
-    alone.filter(({ firstMs }) => firstMs < startMs),
-  );
-  const seconds = apart.map((alone) => new Set(alone.map(({ firstMs }) => Math.floor(firstMs / 1000))).size);
-  if (apart.flat().length < MIN_EXCLUSIVE_BEFORE || Math.min(...seconds) < MIN_SECONDS_EACH) return undefined;
-  const during = pairs.alone().filter(({ firstMs }) => firstMs >= startMs && firstMs <= endMs).length;
-  const isDense =
-    pairs.matched.length >=
-    (pairs.matched.length + during) * (isIdName(a.field) ? MIN_SHARE : MIN_SHARE_UNNAMED);
-  if (!isDense && !isIdName(a.field)) return undefined;
-  let firstMs = startMs;
-  let lastMs = endMs;
-  for (const entry of pairs.alone()) {
-    firstMs = Math.min(firstMs, entry.firstMs);
-    lastMs = Math.max(lastMs, entry.firstMs);
-  }
-  // Ids that are occasionally shared throughout the log are entities that both streams mention.
-  if (!isDense && endMs - startMs > (lastMs - firstMs) / 2) return undefined;
-  const scale = (a.set.mask | b.set.mask) + 1;
-  return {
-    kind: 'shared-id',
-    stream: a.collector.stream,
-    other: b.collector.stream,
-    templateId: a.templateId,
-    field: a.field,
-    startMs,
-    endMs,
-    excerpts: pairs.matched
-      .flatMap(({ a, b }) => (a.excerpt && b.excerpt ? [a.excerpt, b.excerpt] : []))
-      .slice(0, 8),
-    contrasts: contrastsBetween(a, b, pairs.matched),
-    apartMs: median(pairs.matched.map(({ a, b }) => Math.abs(a.firstMs - b.firstMs))),
-    ids: pairs.matched.length * scale,
-  };
-}
+import type { IdSource, ServiceOf } from './id-sources.ts';
 
 /** How often each of two similar streams must log the same item. */
 const MIN_HANDOFFS = 6;

@@ -15,14 +15,6 @@ import {
 import { hashId, type IdSet } from './id-set.ts';
 import type { Sequence } from './sequence.ts';
 import { isPicked } from './series.ts';
-import {
-  addUpdate,
-  type ChainColumns,
-  findChain,
-  findCount,
-  RunningCount,
-  ValueChain,
-} from './update-chains.ts';
 import { copyRecord, hasVaryingText, type KeptRecord, type RecordData, type Value } from './values.ts';
 
 /** The records of a log of this size are sampled. */
@@ -30,7 +22,7 @@ const LONG_LOG_BYTES = 32 * 1024 * 1024;
 /** The stride of a long log doubles with its size, so that about this many bytes of records are parsed for numbers. */
 const SAMPLED_BYTES = 16 * 1024 * 1024;
 const MAX_LONG_STRIDE = 256;
-/** From this stride on, ids in fields are sampled too. Sequences and updates are always read in full. */
+/** From this stride on, ids in fields are sampled too. Sequences are always read in full. */
 const VERY_LONG_STRIDE = 16;
 /**
  * Numbers are read from every record up to this count, then from every second, every third, and finally every
@@ -69,8 +61,6 @@ const MAX_COLUMNS = 16;
 /** Infers the fields of one template from its first records, then collects their values. */
 export class ColumnSet implements FieldSink {
   readonly columns: Column[] = [];
-  /** Set if the template logs successive updates of a value. */
-  chain: ValueChain | undefined;
   readonly #sequences: Map<string, Sequence>;
   readonly #stride: number;
   readonly #byName = new Map<string, number>();
@@ -87,7 +77,6 @@ export class ColumnSet implements FieldSink {
   #allInText = false;
   #alwaysInText = false;
   #readsIdsInBlocks = false;
-  #chainColumns: ChainColumns | undefined;
   /** The id sets that already contained the current record's id. */
   readonly #repeatedIn: IdSet[] = [];
   /** The column expected next in the text, since a template has its values in a fixed order. */
@@ -124,7 +113,7 @@ export class ColumnSet implements FieldSink {
     this.#collect(this.#values, indexes, event, file, sampled);
   }
 
-  /** Infers the columns from the records buffered so far. Call it before reading `columns` or `chain`. */
+  /** Infers the columns from the records buffered so far. Call it before reading `columns`. */
   finishWarmUp(): void {
     const pending = this.#pending;
     if (pending === undefined) return;
@@ -142,10 +131,8 @@ export class ColumnSet implements FieldSink {
     const ours = this.#pending;
     if (ours !== undefined) {
       this.#pending = undefined;
-      this.#chainColumns = other.#chainColumns;
       this.#count = other.#count;
       for (const column of other.columns) this.#append(column);
-      this.chain = other.chain;
       this.#plan();
       for (const { event, file } of ours) this.add(event, file);
       return;
@@ -155,8 +142,6 @@ export class ColumnSet implements FieldSink {
       if (own === undefined) this.#append(column);
       else mergeColumns(own, column);
     }
-    if (this.chain === undefined) this.chain = other.chain;
-    else if (other.chain !== undefined) this.chain.merge(other.chain);
   }
 
   number(name: string, value: number, unit: Quantity['unit']): void {
@@ -222,13 +207,6 @@ export class ColumnSet implements FieldSink {
       this.#byName.clear();
       rows = this.#discoverRows(pending, true);
     }
-    const chain = findChain(this.columns, rows) ?? findCount(this.columns, rows);
-    this.#chainColumns = chain;
-    if (chain !== undefined) {
-      const name = (index: number) => this.columns[index]?.label ?? '';
-      const Chain = chain.item === undefined ? ValueChain : RunningCount;
-      this.chain = new Chain(name(chain.key), name(chain.before), name(chain.after));
-    }
     this.#plan();
     for (let i = 0; i < rows.length; i++) {
       const { event, file } = pending[i] ?? {};
@@ -260,25 +238,20 @@ export class ColumnSet implements FieldSink {
 
   /** Decides which columns are read from every record and which from sampled ones. */
   #plan(): void {
-    const chain = this.#chainColumns;
     this.#all = [];
     this.#always = [];
     for (let i = 0; i < this.columns.length; i++) {
       const column = this.columns[i];
-      const inChain = chain !== undefined && (i === chain.key || i === chain.before || i === chain.after);
       const kept = column?.ids ?? column?.recurringIds ?? column?.shares;
-      if (column === undefined || column.role === 'none' || (column.role === 'key' && !inChain && !kept))
-        continue;
+      if (column === undefined || column.role === 'none' || (column.role === 'key' && !kept)) continue;
       this.#all.push(i);
-      if (inChain || column.ids !== undefined || column.sequence !== undefined) this.#always.push(i);
+      if (column.ids !== undefined || column.sequence !== undefined) this.#always.push(i);
     }
     const isText = (index: number) => this.columns[index]?.key === undefined;
     this.#allInText = this.#all.some(isText);
     this.#alwaysInText = this.#always.some(isText);
     this.#readsIdsInBlocks =
-      this.#stride >= VERY_LONG_STRIDE &&
-      chain === undefined &&
-      this.columns.every(({ sequence }) => sequence === undefined);
+      this.#stride >= VERY_LONG_STRIDE && this.columns.every(({ sequence }) => sequence === undefined);
     this.#values = new Array<Value>(this.columns.length).fill(undefined);
   }
 
@@ -340,6 +313,5 @@ export class ColumnSet implements FieldSink {
       if (sampled && column.series !== undefined) column.series.add(value * column.factor, event, file);
     }
     if (hasNew) for (const ids of repeatedIn) ids.repeatsWithNewValue++;
-    if (this.#chainColumns && this.chain) addUpdate(this.chain, this.#chainColumns, values, event, file);
   }
 }

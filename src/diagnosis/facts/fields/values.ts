@@ -38,11 +38,6 @@ export function hasVaryingText(records: readonly KeptRecord[]): boolean {
   );
 }
 
-/** The field name for the resource in a request path: `orders/7` in `/orders/7/items`. */
-export const RESOURCE = 'resource';
-const PATH_KEYS = ['url', 'uri', 'path'];
-const IN_PATH = /\/([a-z_-]{2,40}\/(?!v\d+\b)[a-z_-]{0,20}\d[\w-]{0,40})/i;
-
 /** The values of a record that can identify or count something, by their last key: its words and plain integers. */
 export function identifiersOf(record: RecordData): Map<string, Value> {
   const values = new Map<string, Value>();
@@ -50,11 +45,7 @@ export function identifiersOf(record: RecordData): Map<string, Value> {
     const key = field?.key ?? name;
     if (typeof value !== 'string') {
       if (value.unit === '' && Number.isSafeInteger(value.value)) values.set(key, value.value);
-    } else if (typeof field?.value !== 'boolean') {
-      values.set(key, value);
-      const resource = PATH_KEYS.includes(key) ? IN_PATH.exec(value)?.[1] : undefined;
-      if (resource !== undefined) values.set(RESOURCE, resource);
-    }
+    } else if (typeof field?.value !== 'boolean') values.set(key, value);
   }
   return values;
 }

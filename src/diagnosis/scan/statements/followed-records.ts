@@ -18,7 +18,11 @@ export class CoordinationFollower implements RecordFollower {
     const has = (...meanings: Meaning[]): boolean =>
       names.some((name) => vocabulary.means(name, ...meanings));
     const isVersioned = vectors.size > 0 || has('version', 'position');
+    // Formats name their own version `v` or `@version`.
+    const [version = 'v'] = vocabulary.versionIn(values) ?? [];
     return (
+      !/^(?:v$|@)/.test(version) ||
+      [...values].some(([name, value]) => vocabulary.means(name, 'former') && /^\d+$/.test(value)) ||
       has('task', 'progress', 'percent') ||
       events.has('claim') ||
       (events.has('advance') && [...values.values()].some((value) => value.endsWith('%'))) ||

@@ -40,6 +40,8 @@ const BARE_COUNTERS =
   /(?<![\w.@-])[a-z][\w.@-]{0,40}[=:]\d{1,15}(?:[,;|] ?[\w.@-]{1,40}[=:]\d{1,15}){1,63}(?![\w.])/gi;
 const COUNTER = /^(?:([\w.@-]{1,64})[=:])?(\d{1,15})$/;
 const NAME_BEFORE = /([a-z_]{1,40})[\s"'=:\\]{0,4}(?:map|is |of )?$/i;
+const ERROR_FIELD = /^(?:err|error)(?:\.message)?$/;
+const NOUN_AND_ID = /\b([a-z]{3,20}) #?(?=([\w-]{1,64}))/gi;
 const EMPTY = /^(?:|null|nil|none|false|0|<nil>)$/i;
 
 /** Reads a record. */
@@ -184,6 +186,9 @@ class StatementReader {
       this.words.push(...(vocabulary.eventsIn([name]).has('claim') ? ['not', name] : []));
     else if (name === 'error' && !EMPTY.test(value)) this.words.push(name);
     if (!isEvent || vocabulary.means(name, 'value')) this.#add(name, value);
+    // An error that a library raises often names its task only in its text.
+    for (const [, noun = '', id = ''] of ERROR_FIELD.test(name) ? value.matchAll(NOUN_AND_ID) : [])
+      if (vocabulary.means(noun, 'task') && /\d/.test(id)) this.#add(`${name} ${noun}`, id);
   }
 
   /** Adds a value and returns its name, which is numbered if it repeats. An id displaces a plain word. */

@@ -47,6 +47,14 @@ export class Vocabulary {
     return meanings.some((meaning) => own.has(meaning));
   }
 
+  /** The name and number of the version among the values of a record. */
+  versionIn(values: ReadonlyMap<string, string>): [name: string, version: number] | undefined {
+    for (const [name, value] of values)
+      if (/^\d{1,15}$/.test(value) && this.means(name, 'version') && !this.means(name, 'other', 'unrelated'))
+        return [name, Number(value)];
+    return undefined;
+  }
+
   /** Orders the names of versions and positions, the most telling first. */
   rankOf(name: string): number {
     return Math.min(...this.wordsOf(name).map((word) => this.#ranks.get(word) ?? this.#ranks.size));

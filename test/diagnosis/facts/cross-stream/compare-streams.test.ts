@@ -132,22 +132,4 @@ describe('comparing two streams', () => {
     const inOrder = done.sort((a, b) => (a.timeMs ?? 0) - (b.timeMs ?? 0));
     expect(ofKind('missing-answer', compare(inOrder, looked))).toEqual([]);
   });
-
-  it('reports ids that two similar workers both handle for a while', () => {
-    const done = (seconds: number, i: number) => record(seconds, 'job done', { jobId: `j-${i}` });
-    const left = every(0.2, 0, 60, done).filter((_, i) => i % 2 === 0 || (i > 200 && i < 220));
-    const right = every(0.2, 0, 60, done).filter((_, i) => i % 2 === 1);
-    expect(ofKind('shared-id', compare(left, right))[0]).toMatchObject({ field: 'jobId', ids: 10 });
-    const apart = every(0.2, 0, 60, done).filter((_, i) => i % 2 === 0);
-    expect(compare(apart, right)).toEqual([]);
-  });
-
-  it('ignores shared ids if the only exclusive ones came in a burst at startup', () => {
-    const built = (seconds: number, id: string) => record(seconds, 'index built', { jobId: id });
-    const member = (name: string) => [
-      ...every(0.1, 0, 1.5, (s, i) => built(s, `${name}-${i}`)),
-      ...every(1, 20, 60, (s, i) => built(s, `j-${100 + i}`)),
-    ];
-    expect(ofKind('shared-id', compare(member('a'), member('b')))).toEqual([]);
-  });
 });

@@ -1,6 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import type { LogEvent } from '../../../../src/logs/event.ts';
-import { every, factsOf, record } from '../record.ts';
+import { lostUpdates } from '../../../src/diagnosis/evidence/coordination/updates.ts';
+import type { LogEvent } from '../../../src/logs/event.ts';
+import { collect, every, record } from '../facts/record.ts';
+
+/** The lost updates in the logs of some instances. */
+function lostIn(...logs: LogEvent[][]) {
+  return lostUpdates(
+    logs.flatMap((events, i) =>
+      [...collect(events, `s${i}`).templates].map(([templateId, stats]) => ({
+        stream: `s${i}`,
+        templateId,
+        stats,
+      })),
+    ),
+  );
+}
 
 /** Parcels taken in, one a half second; `onShelf` gives the count after the nth. */
 const shelf = (onShelf: (n: number) => number, parcel = (n: number) => `p-${n}`): LogEvent[] =>
@@ -14,47 +28,22 @@ const lossy = (n: number): number =>
 
 describe('a count that increases by one with each item', () => {
   it('shows lost updates if it stays the same for different items', () => {
-    const [fact] = factsOf('same-before', shelf(lossy));
+    const [fact] = lostIn(shelf(lossy));
     expect(fact).toMatchObject({ afterField: 'on_shelf', conflicts: 10 });
-    expect(fact?.excerpts[0]?.timeMs).toBe(record(31.5, '').timeMs);
+    expect(fact?.excerpts[0]?.timeMs).toBe(record(31, '').timeMs);
   });
   it('shows nothing if it continues or is reset', () => {
-    expect(
-      factsOf(
-        'same-before',
-        shelf((n) => n),
-      ),
-    ).toEqual([]);
-    expect(
-      factsOf(
-        'same-before',
-        shelf((n) => (n > 70 ? n - 70 : n)),
-      ),
-    ).toEqual([]);
+    expect(lostIn(shelf((n) => n))).toEqual([]);
+    expect(lostIn(shelf((n) => (n > 70 ? n - 70 : n)))).toEqual([]);
   });
   it('shows nothing if it is capped or counts only distinct items', () => {
-    expect(
-      factsOf(
-        'same-before',
-        shelf((n) => Math.min(n, 80)),
-      ),
-    ).toEqual([]);
-    expect(
-      factsOf(
-        'same-before',
-        shelf((n) => (n < 60 ? n : 60 + Math.floor((n - 60) / 3))),
-      ),
-    ).toEqual([]);
+    expect(lostIn(shelf((n) => Math.min(n, 80)))).toEqual([]);
+    expect(lostIn(shelf((n) => (n < 60 ? n : 60 + Math.floor((n - 60) / 3))))).toEqual([]);
   });
   it('shows nothing if it rises and falls, or if an item is logged twice', () => {
-    expect(
-      factsOf(
-        'same-before',
-        shelf((n) => (n < 30 ? n : 30 - (Math.floor(n / 2) % 5))),
-      ),
-    ).toEqual([]);
+    expect(lostIn(shelf((n) => (n < 30 ? n : 30 - (Math.floor(n / 2) % 5))))).toEqual([]);
     const same = (n: number): string => `p-${lossy(n)}`;
-    expect(factsOf('same-before', shelf(lossy, same))).toEqual([]);
+    expect(lostIn(shelf(lossy, same))).toEqual([]);
   });
 });
 
@@ -77,10 +66,7 @@ describe('lost updates', () => {
   }
 
   it('reports two updates that start from the same value', () => {
-    const [fact, ...others] = factsOf(
-      'same-before',
-      updates((i) => i > 150 && i < 200 && i % 10 === 0),
-    );
+    const [fact, ...others] = lostIn(updates((i) => i > 150 && i < 200 && i % 10 === 0));
     expect(others).toEqual([]);
     expect(fact).toMatchObject({
       keyField: 'sku',
@@ -96,15 +82,18 @@ describe('lost updates', () => {
       const message = `${sku}: ${qtyBefore} -> ${qtyAfter}`;
       return { ...event, message, raw: `{"message":"${message}"}`, fields: { message, order: `o-${i}` } };
     });
-    expect(factsOf('same-before', texts)).toMatchObject([{ conflicts: 4 }]);
+    expect(lostIn(texts)).toMatchObject([{ conflicts: 4 }]);
+  });
+
+  it('reports them across instances that share the value', () => {
+    const instances = (all: LogEvent[]) => [0, 1, 2].map((own) => all.filter((_, i) => i % 3 === own));
+    expect(lostIn(...instances(updates((i) => i > 150 && i < 200 && i % 10 === 0)))).toMatchObject([
+      { conflicts: 4 },
+    ]);
+    expect(lostIn(...instances(updates(() => false)))).toEqual([]);
   });
 
   it('ignores updates that each start from the previous result', () => {
-    expect(
-      factsOf(
-        'same-before',
-        updates(() => false),
-      ),
-    ).toEqual([]);
+    expect(lostIn(updates(() => false))).toEqual([]);
   });
 });
