@@ -54,16 +54,9 @@ findings:
     against:
       no-countsAttempts: the growing counter counts failures or queued work, which grow during any lasting fault
   handoff-loop:
-    score: { base: 0.4, many: 0.25, severalItems: 0.2, retried: -0.55, duringDowntime: -0.3 }
-    title: <node> pass the same work back and forth
-    summary: <during>, they handled the same <ids:count:work item> in turn, <times:count:time> in total. Other items appear once.
-    against:
-      retried: the work failed and was retried, not handed back
-      duringDowntime: a process exited at the time, which also causes work to be repeated
-  id-loop:
     score: { base: 0.62, many: 0.2, retried: -0.55 }
     title: <actors> pass <ids> back and forth
-    summary: <during>, <first> changed hands <times:count:time> and never finished. Similar ids finish.
+    summary: <during>, <first> changed hands <times:count:time>, far more often than similar ids.
     against:
       retried: the work failed and was retried, not handed back
   processing-timeout:

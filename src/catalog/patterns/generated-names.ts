@@ -131,8 +131,7 @@ export interface WeightedFeatures {
   'limit-reached/rate-limit': 'backlog' | 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
   'limit-reached/rejected-requests': never;
-  'livelock/handoff-loop': 'duringDowntime' | 'many' | 'retried' | 'severalItems';
-  'livelock/id-loop': 'many' | 'retried';
+  'livelock/handoff-loop': 'many' | 'retried';
   'livelock/processing-timeout': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
   'livelock/reported': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats' | 'severalObservers'

@@ -27,7 +27,7 @@ export function describeDeviation(ids: Deviation): string {
     case 'twice':
       return `${which} took a step twice that the others take once`;
     case 'repeating':
-      return `${which} repeated a step without finishing (${ids.times} times, usually at most ${ids.usual})`;
+      return `${which} repeated a step${ids.isOpen ? ' without finishing' : ''} (${ids.times} times, usually ${ids.usual})`;
     case 'absent':
       return `${shorten(ids.lastSeen.actor, NAME_CHARS)} took no part in ${which}`;
     case 'growing':

@@ -1,8 +1,8 @@
 /** Names what the actors of deviating ids do to each other. */
 
-import { distinct, maxBy, tally } from '../../../common/collections.ts';
+import { distinct, groupBy, maxBy, tally } from '../../../common/collections.ts';
 import { quote } from '../../evidence/coordination/records.ts';
-import type { Deviation } from '../../evidence/ids/deviations.ts';
+import { type Deviation, handoffsOf, isHandedBack } from '../../evidence/ids/deviations.ts';
 import { isSetback, type Step, type Story } from '../../evidence/ids/stories.ts';
 import { REACTION_MS } from '../../evidence/time.ts';
 import type { LineRole } from '../../facts/note.ts';
@@ -49,15 +49,18 @@ function handoffLoop(timeline: ClusterTimeline, deviation: Deviation): Candidate
   const { cases, isOngoing } = deviation;
   const [{ story, step }] = cases;
   const loop = story.steps.slice(story.steps.indexOf(step));
-  const turns = loop.filter(({ actor }, i) => actor !== loop[i + 1]?.actor);
-  const names = distinct(turns.map(({ actor }) => actor));
-  if (names.length < 2 || turns.length < MANY.from * names.length) return [];
-  const evidence = citeSteps(timeline, [...turns.slice(0, names.length), story.last]);
+  const turns = handoffsOf(cases[0]);
+  // Those that only finish the work are no part of the loop.
+  const passing = [...groupBy(turns, ({ actor }) => actor).values()].filter(({ length }) => length > 1);
+  if (passing.length < 2 || !isHandedBack(cases[0], deviation.times)) return [];
+  const names = passing.flatMap(([first]) => first?.actor ?? []);
+  const evidence = citeSteps(timeline, [...passing.flatMap((own) => own.slice(0, 1)), ...turns.slice(-1)]);
+  const endMs = Math.max(...cases.map((one) => one.story.last.entry.timeMs));
   return [
     {
       pattern: 'livelock',
       message: {
-        id: 'id-loop',
+        id: 'handoff-loop',
         data: {
           actors: idList(names),
           ids: idList(cases.map((one) => one.story.id)),
@@ -67,7 +70,7 @@ function handoffLoop(timeline: ClusterTimeline, deviation: Deviation): Candidate
       },
       culprits: writersOf(evidence),
       affected: [],
-      interval: { startMs: step.entry.timeMs, endMs: isOngoing ? undefined : story.last.entry.timeMs },
+      interval: { startMs: step.entry.timeMs, endMs: isOngoing ? undefined : endMs },
       evidence,
       support: loop.length,
       showsHarm: true,

@@ -20,8 +20,8 @@ export type Deviant =
   | { readonly type: 'stopped'; readonly missing: Step }
   /** They have a step twice that the others have once. */
   | { readonly type: 'twice'; readonly isLast: boolean }
-  /** They keep repeating a step, and do not end. */
-  | { readonly type: 'repeating'; readonly times: number; readonly usual: number }
+  /** They repeat a step far more often than others. `isOpen`: the first of them never finished. */
+  | { readonly type: 'repeating'; readonly times: number; readonly usual: number; readonly isOpen: boolean }
   /** They lack an actor that the others have. `lastSeen` is its last step before. */
   | {
       readonly type: 'absent';
@@ -52,8 +52,8 @@ const MAX_SCATTERED = 0.2;
 const PATIENCE = 2;
 /** An actor belongs to the routine if it took part in this many of the first ids. */
 const MIN_TAKEN_PART = 3;
-/** Ordinary retries give up before this. */
-const MIN_REPEATS = 10;
+/** Ordinary retries give up after three to five attempts. */
+const MIN_REPEATS = 6;
 
 /** What the ids of a cohort usually do. */
 interface Routine {
@@ -71,11 +71,14 @@ interface Routine {
 
 /** @param periodOf the time that the log of a node covers */
 export function deviationsOf(cohort: Cohort, periodOf: (stream: string) => Watch): Deviation[] {
-  const routine = routineOf(cohort, periodOf);
-  if (routine === undefined) return [];
-  const loops = repeating(routine);
+  const countsOf = memoize(({ steps }: Story) => tally(steps.map(({ kind }) => kind)));
+  const routine = routineOf(cohort, countsOf, periodOf);
+  const loops = repeating(cohort, countsOf, routine);
+  if (routine === undefined) return loops;
   const looping = new Set(loops.flatMap(({ cases }) => cases.map(({ story }) => story)));
-  return [...loops, ...stopped(routine, looping), ...twice(routine), ...absent(routine), ...growing(routine)];
+  const others = [...stopped(routine, looping), ...twice(routine), ...absent(routine)];
+  // Ids in a loop grow too.
+  return [...loops, ...others, ...(loops.length > 0 ? [] : growing(routine))];
 }
 
 /** A fault may hit all later ids, so the first ones show what is usual. */
@@ -83,9 +86,12 @@ function earliest(stories: readonly Story[]): readonly Story[] {
   return stories.slice(0, Math.max(MIN_IDS / 2, stories.length / 4));
 }
 
-function routineOf(cohort: Cohort, periodOf: (stream: string) => Watch): Routine | undefined {
+function routineOf(
+  cohort: Cohort,
+  countsOf: Routine['countsOf'],
+  periodOf: (stream: string) => Watch,
+): Routine | undefined {
   const { stories, untilMs } = cohort;
-  const countsOf = memoize(({ steps }: Story) => tally(steps.map(({ kind }) => kind)));
   const having = tally(stories.flatMap((story) => [...countsOf(story).keys()]));
   const openings = new Set(stories.map(({ first }) => first.kind));
   const endings = new Set(
@@ -191,30 +197,57 @@ function twice({ cohort, closing, complete, countsOf }: Routine): Deviation[] {
   return last.length > 0 ? last : found.slice(0, 1);
 }
 
-function repeating({ cohort, complete, ended, countsOf, watch }: Routine): Deviation[] {
+/** The steps of an id after which another actor takes over, from some step on. */
+export function handoffsOf({ story: { steps }, step }: Case): Step[] {
+  const loop = steps.slice(steps.indexOf(step));
+  return loop.filter(({ actor }, i) => actor !== (loop[i + 1]?.actor ?? actor));
+}
+
+/** Whether an id changed hands in most of the rounds of a loop. */
+export function isHandedBack(one: Case, rounds: number): boolean {
+  return handoffsOf(one).length >= Math.max(MIN_REPEATS, rounds / 2);
+}
+
+/** Without a routine, nothing shows whether an id has finished. */
+function repeating(cohort: Cohort, countsOf: Routine['countsOf'], routine: Routine | undefined): Deviation[] {
+  const reference = earliest(routine?.complete ?? cohort.stories);
   const usualOf = memoize((kind: string) =>
     quantile(
-      complete.map((story) => countsOf(story).get(kind) ?? 0),
-      ALWAYS,
+      reference.map((story) => countsOf(story).get(kind) ?? 0),
+      USUAL,
     ),
   );
-  const closed = new Set(complete);
+  const endMs =
+    routine?.watch.endMs ??
+    maxBy(
+      cohort.stories.map(({ last }) => last.entry.timeMs),
+      (ms) => ms,
+    ) ??
+    0;
   const loops = cohort.stories.flatMap((story) => {
     const [kind = '', times = 0] = maxBy(countsOf(story), ([, count]) => count) ?? [];
-    if (closed.has(story) || times < MIN_REPEATS || times < MIN_FACTOR * usualOf(kind)) return [];
-    // A job that gives up has ended, however often it was tried.
-    if (ended.has(story) && countsOf(story).get(story.last.kind) === 1) return [];
-    const own = story.steps.filter((step) => step.kind === kind);
+    // A step that all ids repeat reports their progress, and counts only how long they take.
+    const isUnusual =
+      times >= Math.max(MIN_REPEATS, MIN_FACTOR * usualOf(kind)) && usualOf(kind) < MIN_REPEATS;
+    if (!isUnusual || kind === story.first.kind) return [];
+    const step = story.steps.filter((one) => one.kind === kind)[1] ?? story.last;
+    const isOpen = (countsOf(story).get(story.last.kind) ?? 0) > 1;
+    // What one actor repeats and then ends is a long job or a retry.
+    const isPassed = isHandedBack({ story, step }, times) && story.steps.filter(isSetback).length * 2 < times;
+    if (!(isOpen && routine) && !isPassed) return [];
     const roundMs = (story.last.entry.timeMs - story.first.entry.timeMs) / times;
-    const isOngoing = watch.endMs - story.last.entry.timeMs <= MIN_FACTOR * Math.max(SAME_MOMENT_MS, roundMs);
-    return { story, step: own[1] ?? story.last, times, isOngoing };
+    const isOngoing =
+      isOpen && endMs - story.last.entry.timeMs <= MIN_FACTOR * Math.max(SAME_MOMENT_MS, roundMs);
+    return { story, step, times, isOpen, isOngoing };
   });
   const [first, ...later] = loops;
   if (first === undefined) return [];
-  const { times, step } = first;
+  const { times, step, isOpen } = first;
   const isOngoing = loops.some((one) => one.isOngoing);
   const usual = Math.round(usualOf(step.kind));
-  return [{ type: 'repeating', times, usual, cases: [first, ...later], cohort, hasOnset: false, isOngoing }];
+  return [
+    { type: 'repeating', times, usual, isOpen, cases: [first, ...later], cohort, hasOnset: false, isOngoing },
+  ];
 }
 
 function absent({ cohort, closing, ended, countsOf }: Routine): Deviation[] {
