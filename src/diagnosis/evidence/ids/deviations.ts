@@ -187,7 +187,8 @@ function twice({ cohort, closing, complete, countsOf }: Routine): Deviation[] {
       const step = story.steps.filter((one) => one.kind === kind)[1];
       // An id that begins again was sent again or reused. A retry repeats steps, but ends once.
       const isExplained =
-        (countsOf(story).get(story.first.kind) ?? 0) > 1 || (!isLast && story.steps.some(isSetback));
+        (countsOf(story).get(story.first.kind) ?? 0) > 1 ||
+        (!isLast && story.steps.some((one) => isSetback(one) || one.entry.events.has('release')));
       return step && !isExplained ? { story, step } : [];
     });
     return tested({ type: 'twice', isLast }, cases, complete, cohort, 1 - ALWAYS);

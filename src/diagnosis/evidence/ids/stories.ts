@@ -150,5 +150,5 @@ function actorsOf(entries: readonly Entry[], vocabulary: Vocabulary): (entry: En
 
 /** Whether a step reports that something went wrong or is tried again. */
 export function isSetback({ entry: { level, events } }: Step): boolean {
-  return isProblem(level) || (['fail', 'retry', 'expire', 'release'] as const).some((one) => events.has(one));
+  return isProblem(level) || events.has('fail') || events.has('retry') || events.has('expire');
 }
