@@ -21,6 +21,8 @@ const NAMES_SHOWN = 3;
 /** With more files, the suggested call repeats the caller's paths. Both tools accept logs under them. */
 const MAX_PATHS = 5;
 const MAX_EXAMINED_LOGS = 100;
+/** Exports of the OpenAI Agents SDK and of Langfuse, whose text a query can search like a transcript. */
+const AGENT_EXPORT = /"(?:span_data|parentObservationId|observations)"/;
 
 const READERS: Readonly<Record<OtherKind, string>> = {
   spans: 'reconstruct_trace',
@@ -48,6 +50,7 @@ export function findTelemetry(
         isMetricsFile(file, head);
       const kind =
         (isTranscriptHead(head) ? transcripts : undefined) ??
+        (transcripts === 'logs' && AGENT_EXPORT.test(head) ? 'logs' : undefined) ??
         (await classifyExport({ ...file, name: file.path }, head, options)) ??
         (isMetrics() ? 'metrics' : 'logs');
       return kinds.find((each) => each === kind);

@@ -170,3 +170,16 @@ describe('Langfuse', () => {
     expect((await ask('analyze_logs', { 'app.log': text })).summary.events).toBe(1);
   });
 });
+
+it('query_logs searches the text of an export of the OpenAI Agents SDK', async () => {
+  const span = (name: string) => ({
+    object: 'trace.span',
+    id: `span_${name}`,
+    trace_id: 'trace_1',
+    started_at: at(1),
+    ended_at: at(2),
+    span_data: { type: 'agent', name },
+  });
+  const files = { 't.jsonl': jsonLines([span('planner'), span('reader')]) };
+  expect((await ask('query_logs', files, { text: 'planner' })).total).toBe(1);
+});
