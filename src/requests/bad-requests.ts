@@ -299,7 +299,7 @@ function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hi
 }
 
 /** The operation at which most of some bad requests arose. */
-export function mainOperation({ origins }: Pick<BadRequests, 'origins'>): Operation {
+function mainOperation({ origins }: Pick<BadRequests, 'origins'>): Operation {
   const [most = origins[0].operation] =
     maxBy(tally(origins.map(({ operation }) => operation)), ([, count]) => count) ?? [];
   return most;

@@ -139,7 +139,7 @@ export function episodeEntry(episode: Episode, index: number, finding: Conclusio
   };
 }
 
-export function changeRow(change: Change): ChangeRow {
+function changeRow(change: Change): ChangeRow {
   const { sample, startMs, endMs, nodes, value } = change;
   const { trace, level, timeMs } = sample;
   const isWrapped = trace !== undefined && !trace.exception.includes(trace.cause);

@@ -193,17 +193,6 @@ export interface MissingAnswerFact extends FactBase {
   missing: number;
 }
 
-/** Two streams pass the same work items back and forth. */
-export interface HandedBackFact extends FactBase {
-  kind: 'handed-back';
-  /** For each of the two sides, its instances with some of their records. */
-  sides: { stream: string; excerpts: Excerpt[] }[][];
-  templateId: number;
-  ids: number;
-  /** The number of records about these items on both sides. */
-  times: number;
-}
-
 export type QueueFact = FactBase & Queue;
 export type BadRequestsFact = FactBase & BadRequests;
 type BadRouteFact = FactBase & BadRoute;
@@ -227,7 +216,6 @@ export type Fact =
   | TimeBackwardsFact
   | TimeForwardsFact
   | MissingAnswerFact
-  | HandedBackFact
   | BadRequestsFact
   | BadRouteFact;
 

@@ -48,7 +48,7 @@ export interface Fault {
   addMs?: number;
   factor?: number;
 }
-export interface Rollout {
+interface Rollout {
   service: string;
   version: string;
   at: number;

@@ -15,7 +15,7 @@ export interface Case {
 }
 
 /** What is unusual about some ids. */
-export type Deviant =
+type Deviant =
   /** They lack the usual last step, and have no ending of their own. */
   | { readonly type: 'stopped'; readonly missing: Step }
   /** They have a step twice that the others have once. */

@@ -1,11 +1,11 @@
 import type { Fact } from '../fact.ts';
 import type { FactCollector } from '../fact-collector.ts';
 import { sentHoles, sentInOrder } from './counters.ts';
+import { failingWork } from './failing-work.ts';
 import type { IdSource, ServiceOf } from './id-sources.ts';
 import { lateTransfers } from './late-transfers.ts';
 import { missingAnswers } from './missing-answers.ts';
 import { queues } from './queues.ts';
-import { failingWork, handedBack } from './repeated-work.ts';
 
 /** The cost of comparison is quadratic in this. */
 const MAX_SOURCES = 64;
@@ -47,7 +47,6 @@ export function crossStreamFacts(
     ...missingAnswers(kept, sources),
     ...lateTransfers(kept),
     ...queues(all, recurring, serviceOf),
-    ...handedBack(recurring.slice(0, MAX_SOURCES), kept, serviceOf),
     ...failingWork(recurring, kept),
   ];
 }
