@@ -61,7 +61,7 @@ findings:
   fatal-task:
     score: { base: 0.5, repeats: 0.12, severalWorkers: 0.13, othersSucceed: 0.25 }
     title:
-      - workers crash whenever they take <tasks>
+      - workers crash whenever they take task <tasks>
       - workers crash whenever they take the same task
     summary:
       - <during>, <workers> died <crashes:count:time> while working on the same task, which no worker completed.

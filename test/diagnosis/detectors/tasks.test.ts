@@ -182,6 +182,22 @@ describeDetector(detector, {
     },
     { name: 'both workers always get every job', healthy: true, logs: jobs(() => true) },
     { name: 'a second worker renders some pages again after the first', logs: rendering(0.4) },
+    {
+      name: 'a worker passes pages on in unknown words',
+      logs: workers(
+        Object.fromEntries(
+          [1, 2].map((worker) => [
+            worker,
+            [
+              every(2, 2, 100, (n) => `info "Rendering page-${100 * worker + n}"`),
+              every(2, 2.8, 100.8, (n) => `info "page-${100 * worker + n} is on the shelf"`),
+              every(10, 60 + worker / 10, 95, 'info "Rendering page-#"'),
+              worker === 2 ? every(10, 61, 96, 'info "page-# is on the shelf"') : '',
+            ],
+          ]),
+        ),
+      ),
+    },
     { name: 'a second subscriber begins later', logs: jobs((worker, job) => worker === 0 || job > 60) },
     { name: 'the first worker had finished before the second began', logs: takenAgain(1) },
     {

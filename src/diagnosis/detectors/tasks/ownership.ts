@@ -135,13 +135,15 @@ function overlapsIn(timeline: ClusterTimeline, pool: WorkerPool): Overlap[] {
 }
 
 /** Whether the second attempt began while the claim of the first was in force. */
-function isOverlap(first: Attempt, second: Attempt, { verb, usualMs }: WorkerPool): boolean {
+function isOverlap(first: Attempt, second: Attempt, { verb, usualMs, isInferred }: WorkerPool): boolean {
   if (second.isIntended || first.outcome === 'expired') return false;
   const afterMs = second.taken.timeMs - first.taken.timeMs;
   // A much later result is that of a retry.
   if (verb === 'finish') return afterMs <= TIMEOUT_MS;
   const heldMs = first.last.timeMs - second.taken.timeMs;
   if (first.outcome === 'done') return heldMs > Math.min(RELEASE_MS, afterMs) || afterMs === 0;
+  // Work that is not called a task may have been handed over in unknown words.
+  if (isInferred) return heldMs > RELEASE_MS;
   // The first worker logged no result. It may have died, but nobody would notice that so soon.
   const isSoon = afterMs <= Math.min(usualMs / 2 || Infinity, SAME_MOMENT_MS);
   const hasEnded = first.outcome !== 'open' && first.last !== first.taken;
@@ -179,7 +181,10 @@ function overlappingClaims(
   const attempts = overlaps.flatMap(({ first, second }) => [first, second]);
   const startMs = attempts[0]?.taken.timeMs;
   if (startMs === undefined) return [];
-  const endMs = attempts.reduce((latest, { last }) => Math.max(latest, last.timeMs), startMs);
+  const endMs = attempts.reduce(
+    (latest, { last, steps }) => Math.max(latest, last.timeMs, steps.at(-1)?.timeMs ?? 0),
+    startMs,
+  );
   const afterMs = median(overlaps.map(({ first, second }) => second.taken.timeMs - first.taken.timeMs));
   const isLate = pool.usualMs > 0 && afterMs > pool.usualMs;
   const tasks = attemptsByTask(pool);

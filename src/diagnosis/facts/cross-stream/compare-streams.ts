@@ -1,7 +1,6 @@
 import type { Fact } from '../fact.ts';
 import type { FactCollector } from '../fact-collector.ts';
 import { sentHoles, sentInOrder } from './counters.ts';
-import { failingWork } from './failing-work.ts';
 import type { IdSource, ServiceOf } from './id-sources.ts';
 import { lateTransfers } from './late-transfers.ts';
 import { missingAnswers } from './missing-answers.ts';
@@ -47,6 +46,5 @@ export function crossStreamFacts(
     ...missingAnswers(kept, sources),
     ...lateTransfers(kept),
     ...queues(all, recurring, serviceOf),
-    ...failingWork(recurring, kept),
   ];
 }
