@@ -87,6 +87,16 @@ describe('ids that stop early', () => {
     expect((await run(only([20], begun), { idOf })).rows).toMatchObject([{ change: 'stopped', count: 1 }]);
   });
 
+  it('are found if two queues log the same steps for them', async () => {
+    const queued = (id: string): Line[] =>
+      ['sorting', 'billing'].flatMap((queue, i): Line[] => [
+        [i / 2, queue, `job active queue=${queue} job=${id}`],
+        [i / 2 + 0.2, queue, `job completed queue=${queue} job=${id}`],
+      ]);
+    const { rows } = await run((_, n, id) => queued(id).slice(0, n === 20 ? 1 : 4));
+    expect(rows).toMatchObject([{ change: 'stopped', count: 1 }]);
+  });
+
   it('are found if one in seven stops', async () => {
     const { rows } = await run((lines, n) => (n % 7 === 5 && n < 55 ? begun(lines) : lines));
     expect(rows).toMatchObject([{ count: 8 }]);
@@ -99,6 +109,14 @@ describe('ids that stop early', () => {
     [
       'they have an ending of their own',
       only([20, 41], (lines, id) => [...begun(lines), [0.3, 'exit', `${id} goes by air instead`]]),
+      {},
+    ],
+    [
+      'they wait in a backlog that is being worked off',
+      (lines, n) =>
+        lines.map(([s, ...rest], i) =>
+          n < 50 ? [s, ...rest] : [i === 0 ? 50 - n : s + 4 * (n - 50), ...rest],
+        ),
       {},
     ],
     ['every other id ends there', (lines, n) => (n % 2 ? begun(lines) : lines), {}],

@@ -163,15 +163,18 @@ function stopped(routine: Routine, looping: ReadonlySet<Story>): Deviation[] {
       append(waits, kind, (steps[i + 1]?.entry.timeMs ?? entry.timeMs) - entry.timeMs);
   const longest = new Map([...waits].map(([kind, own]) => [kind, quantile(own, ALWAYS)]));
   const anyWait = maxBy(longest.values(), (ms) => ms) ?? 0;
-  // The others were cut off by the start or the end of the logs.
-  const settled = cohort.stories.filter(
-    (story) =>
-      ended.has(story) ||
-      (!looping.has(story) &&
-        story.first.entry.timeMs >= watch.startMs &&
-        watch.endMs - story.last.entry.timeMs >
-          PATIENCE * Math.max(SAME_MOMENT_MS, longest.get(story.last.kind) ?? anyWait)),
-  );
+  // An id in a queue has not stopped while the ids before it still leave that step.
+  const leftMs = new Map<string, number>();
+  const settled = cohort.stories.filter((story) => {
+    const { steps, first, last } = story;
+    const quietMs = watch.endMs - Math.max(last.entry.timeMs, leftMs.get(last.kind) ?? 0);
+    for (const [i, { kind }] of steps.entries())
+      leftMs.set(kind, Math.max(leftMs.get(kind) ?? 0, steps[i + 1]?.entry.timeMs ?? 0));
+    if (ended.has(story)) return true;
+    // The others may have been cut off by the start or the end of the logs.
+    const isOverdue = quietMs > PATIENCE * Math.max(SAME_MOMENT_MS, longest.get(last.kind) ?? anyWait);
+    return isOverdue && !looping.has(story) && first.entry.timeMs >= watch.startMs;
+  });
   const cases = settled.flatMap((story) => (ended.has(story) ? [] : { story, step: story.last }));
   return tested({ type: 'stopped', missing: closing }, cases, settled, cohort, MAX_SCATTERED);
 }

@@ -1,6 +1,6 @@
 /** Finds the ids in the logs by how they are used, and collects the records of each. */
 
-import { append, distinct, groupBy, memoize } from '../../../common/collections.ts';
+import { append, distinct, groupBy, memoize, tally } from '../../../common/collections.ts';
 import { isProblem } from '../../../logs/event.ts';
 import { isIdName, isTopologyName } from '../../../logs/fields/names.ts';
 import type { Vocabulary } from '../../scan/statements/vocabulary.ts';
@@ -74,17 +74,22 @@ export function cohortsOf(records: Records, templateText: (id: number) => string
     const { entries, untilMs } = records.select(has, limit);
     const timed = entries.filter((entry) => entry.timeMs > 0 && entry.timeMs <= untilMs && has(entry));
     const actorOf = actorsOf(timed, vocabulary);
-    const steps = new Map<string, Step[]>();
+    const byId = new Map<string, Entry[]>();
     const names = new Map<string, string>();
-    for (const entry of timed) {
-      const step = { kind: kindOf(entry, templateText), actor: actorOf(entry), entry };
+    for (const entry of timed)
       for (const { id, name } of idsOf(entry).filter((one) => one.form === form)) {
         // A line that was collected twice is one step.
-        if (steps.get(id)?.at(-1)?.entry.record.event.raw !== entry.record.event.raw) append(steps, id, step);
+        if (byId.get(id)?.at(-1)?.record.event.raw !== entry.record.event.raw) append(byId, id, entry);
         if (!names.has(id)) names.set(id, name);
       }
-    }
-    const stories = [...steps].flatMap(([id, own]): Story | [] => {
+    const stages = stagesOf([...byId.values()], vocabulary);
+    const stepOf = (entry: Entry): Step => ({
+      kind: kindOf(entry, templateText) + stages.map((name) => `,${entry.values.get(name) ?? ''}`).join(''),
+      actor: actorOf(entry),
+      entry,
+    });
+    const stories = [...byId].flatMap(([id, records]): Story | [] => {
+      const own = records.map(stepOf);
       const [first, last] = [own[0], own.at(-1)];
       return first && last ? { id, steps: own, first, last } : [];
     });
@@ -119,7 +124,21 @@ function openingsOf(stories: readonly Story[]): (kind: string) => string {
 
 /** One template may cover several events, as `job <*> <*>` does. */
 function kindOf({ templateId, events }: Entry, templateText: (id: number) => string): string {
-  return `${templateText(templateId)}|${[...events].sort().join()}`;
+  return `${templateText(templateId)} ${[...events].sort().join()}`;
+}
+
+/** The names, such as `queue` or `stage`, that tell the steps of one id apart. Most of the first ids have several values. */
+function stagesOf(stories: readonly (readonly Entry[])[], vocabulary: Vocabulary): string[] {
+  const first = stories.slice(0, MIN_IDS);
+  const varying = first.flatMap((entries) => {
+    const pairs = entries.flatMap(({ values }) =>
+      [...values].filter(([name, value]) => vocabulary.means(name, 'part') && !/\d/.test(value)),
+    );
+    return [...groupBy(pairs, ([name]) => name)].flatMap(([name, own]) =>
+      own.some(([, value]) => value !== own[0]?.[1]) ? name : [],
+    );
+  });
+  return [...tally(varying)].flatMap(([name, count]) => (count * 2 > first.length ? name : []));
 }
 
 function actorsOf(entries: readonly Entry[], vocabulary: Vocabulary): (entry: Entry) => string {
