@@ -55,6 +55,6 @@ export const DETECTORS: readonly Detector[] = [
   delivery,
   backlog,
   contention,
-  tasks,
   actors,
+  tasks,
 ];
