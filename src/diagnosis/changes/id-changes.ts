@@ -37,9 +37,10 @@ export function idChanges(deviations: readonly Deviation[]): Change[] {
   return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
 }
 
-/** Whether a change shows ids whose work went wrong. A few ids with another step or actor may be a rare branch. */
+/** Whether a change shows ids whose work went wrong. A few ids with another step, actor or result may be a rare branch. */
 export function isBrokenWork({ ids }: Change): boolean {
   if (ids === undefined) return false;
   if (ids.type === 'twice') return ids.isLast;
-  return ids.hasOnset || ids.type === 'repeating' || ids.type === 'stopped';
+  if (ids.type === 'stopped' && !ids.cases[0].step.entry.events.has('finish')) return true;
+  return ids.hasOnset || ids.type === 'repeating';
 }

@@ -178,6 +178,23 @@ describe('an id that repeats', () => {
     expect(patterns).not.toContain('livelock');
   });
 
+  it.each([
+    ['a step that others never take', (_, id) => ['sorterWest', `Counting ${id}`]],
+    [
+      'a step that several actors always take',
+      (i, id) => [i % 2 ? 'scale' : 'camera', `My opinion of ${id} is good`],
+    ],
+  ])('is no loop with %s', async (_, lineOf) => {
+    const { notes, patterns } = await run(only([25], rounds(40, lineOf)));
+    expect(notes.join()).not.toContain('repeated');
+    expect(patterns).not.toContain('livelock');
+  });
+
+  it('is no handoff loop if replicas apply the same updates to it', async () => {
+    const applied = (i, id) => [i % 2 ? 'sorterEast' : 'sorterWest', `Applied an update to ${id}`];
+    expect((await run(only([25], rounds(40, applied)))).patterns).not.toContain('livelock');
+  });
+
   it('is not reported if it then finishes', async () => {
     const { notes } = await run(
       only([25], (lines, id) => [...rounds(12, passed)(lines, id), [14, ...lines.at(-1).slice(1)]]),

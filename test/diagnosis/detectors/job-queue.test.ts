@@ -158,3 +158,15 @@ it('names the job that crashes its workers, and reports the crashes as its effec
   expect(first.title).toContain(String(ODD));
   expect(rest.filter(({ role }) => role === 'root-cause')).toEqual([]);
 });
+
+it.each([
+  ['stampCount', ['lost-update']],
+  ['connectionCount', []],
+])('a %s that stalls while new items arrive gives %j', (field, expected) => {
+  const countAt = (n: number): number => n - Math.min(10, Math.max(0, n - 30));
+  const lines = range(70).map(
+    (n): Line => [n / 2, 'desk', json({ msg: 'accepted', ticket: `tk-${n}x`, [field]: countAt(n) })],
+  );
+  const findings = diagnoseLogs(logsOf(lines));
+  expect(findings.map(({ pattern }) => pattern).filter((one) => one === 'lost-update')).toEqual(expected);
+});

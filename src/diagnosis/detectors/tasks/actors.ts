@@ -54,6 +54,10 @@ function handoffLoop(timeline: ClusterTimeline, deviation: Deviation): Candidate
   const passing = [...groupBy(turns, ({ actor }) => actor).values()].filter(({ length }) => length > 1);
   if (passing.length < 2 || !isHandedBack(cases[0], deviation.times)) return [];
   const names = passing.flatMap(([first]) => first?.actor ?? []);
+  // Replicas that apply the same updates alternate too. A step outside the routine must say who is next.
+  const isAddressed = (turn: Step): boolean =>
+    names.some((name) => name !== turn.actor && mentions(turn, name));
+  if (deviation.usual === 0 && turns.filter(isAddressed).length * 2 < turns.length) return [];
   const evidence = citeSteps(timeline, [...passing.flatMap((own) => own.slice(0, 1)), ...turns.slice(-1)]);
   const endMs = Math.max(...cases.map((one) => one.story.last.entry.timeMs));
   return [

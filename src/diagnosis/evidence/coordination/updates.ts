@@ -1,5 +1,5 @@
 import { groupBy } from '../../../common/collections.ts';
-import { isWorkName, roleOfField } from '../../../logs/fields/names.ts';
+import { isGaugeName, isWorkName, roleOfField } from '../../../logs/fields/names.ts';
 import type { SameBeforeFact } from '../../facts/fact.ts';
 import { identifiersOf, type KeptRecord, type Value } from '../../facts/fields/values.ts';
 import { CLOCK_TOLERANCE_MS } from '../time.ts';
@@ -49,6 +49,8 @@ interface Interpretation {
 }
 
 const MIN_RECORDS = 10;
+/** For each instance, if the old value is derived. Occasional reads of a growing count also rise by one. */
+const MIN_RECORDS_DERIVED = 40;
 const MAX_NAMES = 8;
 const MAX_TEMPLATES = 24;
 /** This many records show which fields vary and which are amounts. */
@@ -87,11 +89,15 @@ export function lostUpdates(sources: readonly Source[]): SameBeforeFact[] {
 function conflictsIn(updates: readonly Update[], isShared: boolean): SameBeforeFact[] {
   const probed = updates.slice(0, MAX_PROBED);
   const item = itemName(probed);
+  const streams = new Set(updates.map(({ stream }) => stream)).size;
   for (const interpretation of interpretations(probed)) {
     const { key = '', after, other, startOf } = interpretation;
     const isStated = startOf === asStated && other !== undefined;
     // Without an item, one log may just report the same value twice.
     if (!isShared && !isStated && item === undefined) continue;
+    // A gauge, such as a count of open connections, also falls between two lines.
+    if (other === undefined && isGaugeName(after)) continue;
+    if (isShared && !isStated && updates.length < streams * MIN_RECORDS_DERIVED) continue;
     const conflicts = findConflicts(updates, interpretation, isShared).filter(
       ([a, b]) => isStated || item === undefined || valuesOf(a).get(item) !== valuesOf(b).get(item),
     );

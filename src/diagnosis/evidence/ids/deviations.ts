@@ -54,6 +54,8 @@ const PATIENCE = 2;
 const MIN_TAKEN_PART = 3;
 /** Ordinary retries give up after three to five attempts. */
 const MIN_REPEATS = 6;
+/** The lines of actors that work side by side alternate too, but only briefly. */
+const MIN_LOOP_MS = 3_000;
 
 /** What the ids of a cohort usually do. */
 interface Routine {
@@ -209,7 +211,8 @@ export function handoffsOf({ story: { steps }, step }: Case): Step[] {
 
 /** Whether an id changed hands in most of the rounds of a loop. */
 export function isHandedBack(one: Case, rounds: number): boolean {
-  return handoffsOf(one).length >= Math.max(MIN_REPEATS, rounds / 2);
+  const lengthMs = one.story.last.entry.timeMs - one.step.entry.timeMs;
+  return handoffsOf(one).length >= Math.max(MIN_REPEATS, rounds / 2) && lengthMs >= MIN_LOOP_MS;
 }
 
 /** Without a routine, nothing shows whether an id has finished. */
@@ -228,12 +231,30 @@ function repeating(cohort: Cohort, countsOf: Routine['countsOf'], routine: Routi
       (ms) => ms,
     ) ??
     0;
+  // A loop goes over the usual steps again. One that all ids repeat reports progress, and one that several actors
+  // take for each id is copied to replicas. An id with many steps that others lack is another kind of thing.
+  const isRoutineStep = memoize((kind: string) => {
+    const actors = reference.map(
+      ({ steps }) => new Set(steps.flatMap((one) => (one.kind === kind ? one.actor : []))).size,
+    );
+    return usualOf(kind) > 0 && usualOf(kind) < MIN_REPEATS && median(actors) <= 1;
+  });
   const loops = cohort.stories.flatMap((story) => {
-    const [kind = '', times = 0] = maxBy(countsOf(story), ([, count]) => count) ?? [];
-    // A step that all ids repeat reports their progress, and counts only how long they take.
-    const isUnusual =
-      times >= Math.max(MIN_REPEATS, MIN_FACTOR * usualOf(kind)) && usualOf(kind) < MIN_REPEATS;
-    if (!isUnusual || kind === story.first.kind) return [];
+    if (story.steps.length <= MIN_REPEATS) return [];
+    const repeatable = [...groupBy(story.steps, (step) => step.kind)].flatMap(
+      ([kind, own]): [string, number][] => {
+        // Replicas that each take a step once or twice do not repeat it.
+        const repeaters = [...tally(own.map(({ actor }) => actor)).values()].filter(
+          (count) => count >= MIN_REPEATS,
+        ).length;
+        const isNewLoop = usualOf(kind) === 0 && (repeaters > 1 || own.some(isSetback));
+        return kind !== story.first.kind && repeaters > 0 && (isRoutineStep(kind) || isNewLoop)
+          ? [[kind, own.length]]
+          : [];
+      },
+    );
+    const [kind = '', times = 0] = maxBy(repeatable, ([, count]) => count) ?? [];
+    if (times < Math.max(MIN_REPEATS, MIN_FACTOR * usualOf(kind))) return [];
     const step = story.steps.filter((one) => one.kind === kind)[1] ?? story.last;
     const isOpen = (countsOf(story).get(story.last.kind) ?? 0) > 1;
     // What one actor repeats and then ends is a long job or a retry.
@@ -283,13 +304,15 @@ function absent({ cohort, closing, ended, countsOf }: Routine): Deviation[] {
   });
 }
 
-function growing({ cohort, ended, countsOf }: Routine): Deviation[] {
+function growing({ cohort, ended, countsOf, watch }: Routine): Deviation[] {
   const complete = cohort.stories.filter((story) => ended.has(story));
   const first = earliest(complete);
   const usual = median(first.map(({ steps }) => steps.length));
   const long = complete.filter(({ steps }) => steps.length >= MIN_FACTOR * usual);
   const latest = long.at(-1);
-  if (latest === undefined) return [];
+  // What is set up at the start differs without growing.
+  const sinceMs = median(long.map((story) => story.first.entry.timeMs));
+  if (latest === undefined || sinceMs - watch.startMs < (watch.endMs - watch.startMs) / 4) return [];
   const gain = ([kind, count]: [string, number]): number =>
     count - median(first.map((story) => countsOf(story).get(kind) ?? 0));
   const [kind] = maxBy(countsOf(latest), gain) ?? [];
