@@ -52,7 +52,10 @@ findings:
   absent-member:
     score: { base: 0.6, many: 0.2 }
     title: <actor> stopped taking part
-    summary: <during>, its peers handled <count:count:id> without it (<ids>). Before, it took part in nearly all.
+    summary: <during>, its peers handled <count:count:id> without it (<ids>). Those ids mostly end at another step than the ids that it handled.
+    advice:
+      lasting: look for an error that <actor> catches without logging it, and restart it
+      over: look for an error that <actor> catches without logging it
 verify:
   - the member acknowledges writes at the same rate as its peers; a passing health check is not enough
   - the member voting before it has fully caught up; a hung thread that the restart only hid

@@ -57,6 +57,9 @@ findings:
     score: { base: 0.62, many: 0.2, retried: -0.55 }
     title: <actors> pass <ids> back and forth
     summary: <during>, <first> changed hands <times:count:time>, far more often than similar ids.
+    advice:
+      lasting: take <ids> out of the loop, and limit how often work may be handed on
+      over: limit how often work may be handed on
     against:
       retried: the work failed and was retried, not handed back
   processing-timeout:

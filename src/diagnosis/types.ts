@@ -252,6 +252,8 @@ export interface ServiceRow {
   requests: number;
   per_minute: number;
   failed: number;
+  /** Refused without a failure of the service, as with HTTP 401 or 429. */
+  rejected?: number;
   p50_ms?: number;
   p95_ms?: number;
   p99_ms?: number;

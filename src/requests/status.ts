@@ -31,6 +31,8 @@ export interface ServiceStatus extends Vitals {
   readonly service: string;
   /** How many of its requests came from outside the system. */
   readonly entries: number;
+  /** How many it refused without failing, as with HTTP 401 or 429. */
+  readonly rejected: number;
 }
 
 /** The requests that came into each service during a period, the busiest entry services first. */
@@ -40,6 +42,7 @@ export function serviceStatus(requests: readonly Request[], period: Watch): Serv
     .map(([service, own]) => ({
       service,
       entries: own.filter(({ parent }) => !parent).length,
+      rejected: own.filter(({ outcome }) => outcome === 'rejected').length,
       ...vitalsOf(own),
     }))
     .sort((a, b) => b.entries - a.entries || b.requests - a.requests);

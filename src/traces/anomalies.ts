@@ -1,8 +1,8 @@
 import { groupBy } from '../common/collections.ts';
+import { formatMs } from '../common/format-numbers.ts';
 import { counted } from '../common/plural.ts';
 import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
 import { isAsyncChild, type PathSection } from './critical-path.ts';
-import { formatMs } from './format-ms.ts';
 import { classifyCall, hasFailedChild, type Profile } from './profile.ts';
 import { robustDeviation } from './statistics.ts';
 import type { TraceTree } from './tree.ts';

@@ -59,7 +59,9 @@ describe.each(SEEDS)('generated telemetry, seed %i', (seed) => {
     if (truth.healthy) {
       expect(answer.episodes).toBeUndefined();
       expect(answer.findings).toEqual([]);
-      expect(answer.verdict).toMatch(/^No incident stands out.* requests \(\d+\/min\), [\d.]+% failed, p50 /);
+      expect(answer.verdict).toMatch(
+        /^No incident stands out.* requests \(\d+\/min\), [\d.]+% failed, (?:[\d.]+% rejected, )?p50 /,
+      );
     } else {
       const origin = name === 'dead-service' ? episode?.summary : episode?.nodes[0];
       expect(origin).toContain(name === 'dead-service' ? 'ECONNREFUSED' : truth.service);

@@ -175,6 +175,7 @@ export const analyzeLogsOutput = z.object({
       requests: number,
       per_minute: number,
       failed: number,
+      rejected: optionalNumber,
       p50_ms: optionalNumber,
       p95_ms: optionalNumber,
       p99_ms: optionalNumber,

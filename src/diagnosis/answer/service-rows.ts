@@ -1,9 +1,9 @@
+import { perMinute } from '../../common/format-numbers.ts';
 import type { Watch } from '../../common/statistics/usual-rate.ts';
 import { serviceStatus } from '../../requests/status.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { shorten } from '../changes/record-text.ts';
-import { perMinute } from '../changes/units.ts';
 import type { Episode } from '../episodes/episode.ts';
 import type { Symptom } from '../episodes/symptom.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
@@ -47,11 +47,14 @@ function rowsOf(
     endMs: Math.min(requested.endMs, span.endMs),
   };
   const rounded = (ms: number): number => Number(ms.toPrecision(3));
-  return serviceStatus(requests, period).map(({ service, requests: count, failed, p50Ms, p95Ms, p99Ms }) => ({
-    service,
-    requests: Math.round(count * weightOf(service)),
-    per_minute: Number(perMinute(count * weightOf(service), period.endMs - period.startMs)),
-    failed: Math.round(failed * weightOf(service)),
-    ...(p50Ms >= 0 && { p50_ms: rounded(p50Ms), p95_ms: rounded(p95Ms), p99_ms: rounded(p99Ms) }),
-  }));
+  return serviceStatus(requests, period).map(
+    ({ service, requests: count, failed, rejected, p50Ms, p95Ms, p99Ms }) => ({
+      service,
+      requests: Math.round(count * weightOf(service)),
+      per_minute: Number(perMinute(count * weightOf(service), period.endMs - period.startMs)),
+      failed: Math.round(failed * weightOf(service)),
+      ...(rejected > 0 && { rejected: Math.round(rejected * weightOf(service)) }),
+      ...(p50Ms >= 0 && { p50_ms: rounded(p50Ms), p95_ms: rounded(p95Ms), p99_ms: rounded(p99Ms) }),
+    }),
+  );
 }

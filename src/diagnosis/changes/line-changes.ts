@@ -2,6 +2,7 @@
 
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import { perMinute } from '../../common/format-numbers.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import type { Watch } from '../../common/statistics/usual-rate.ts';
 import { behaviorOf, findLulls } from '../../common/statistics/usual-rate.ts';
@@ -21,7 +22,6 @@ import type { Judged } from './line-behavior.ts';
 import { isAtStartup, isOrdinary, judgeKinds, MAX_RUNS, watchOf } from './line-behavior.ts';
 import type { LineKind, NodeBucket } from './line-kinds.ts';
 import { countRecords, lastTimeOf, splitAtGaps, wholeKind } from './line-kinds.ts';
-import { perMinute } from './units.ts';
 
 interface Context extends ChangeInput {
   readonly requested: Interval;

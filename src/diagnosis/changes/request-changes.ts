@@ -2,6 +2,7 @@
 
 import { distinct, groupBy, tally } from '../../common/collections.ts';
 import { highestFirst } from '../../common/counting.ts';
+import { latency, percent, perMinute } from '../../common/format-numbers.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
 import { createEvent } from '../../logs/formats/format.ts';
@@ -18,7 +19,6 @@ import { contains, type Interval, overlap } from '../evidence/time.ts';
 import { makeExcerpt } from '../facts/excerpt.ts';
 import { type RecordSample, sampleOf } from '../scan/record-sample.ts';
 import type { Change, Reach, RequestGroup } from './change.ts';
-import { latency, percent, perMinute } from './units.ts';
 
 /** An attribute is typical of some requests if this share of them has it. */
 const TYPICAL_SHARE = 0.8;

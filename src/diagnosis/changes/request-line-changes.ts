@@ -2,6 +2,7 @@
 
 import { distinct, tally } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import { latency } from '../../common/format-numbers.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
 import { isRequestLine, type RequestLine } from '../evidence/requests/request-line.ts';
@@ -10,7 +11,6 @@ import { type Interval, overlap } from '../evidence/time.ts';
 import { sampleOf } from '../scan/record-sample.ts';
 import { type Change, type ChangeInput, isComplaint } from './change.ts';
 import { requestChanges } from './request-changes.ts';
-import { latency } from './units.ts';
 
 interface LineChange extends Change {
   /** The kind of the line that it quotes. */

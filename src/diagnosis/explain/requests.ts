@@ -1,5 +1,6 @@
 /** Requests in words: what went wrong with them, for whom, whom it reaches, and how a service is doing. */
 
+import { latency, percent } from '../../common/format-numbers.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { nameOf } from '../../requests/request.ts';
@@ -7,7 +8,6 @@ import { type Selector, shareOf } from '../../requests/split.ts';
 import type { Change, Reach, RequestGroup } from '../changes/change.ts';
 import { ownerOf, quantityOf } from '../changes/metric-changes.ts';
 import { maskedValue, shorten } from '../changes/record-text.ts';
-import { latency, percent } from '../changes/units.ts';
 import type { Episode } from '../episodes/episode.ts';
 import type { ServiceRow } from '../types.ts';
 import { duration } from './format.ts';
@@ -109,6 +109,7 @@ export function describeService({
   requests,
   per_minute,
   failed,
+  rejected,
   p50_ms,
   p95_ms,
   p99_ms,
@@ -119,6 +120,7 @@ export function describeService({
   return [
     `${service}: ${counted(requests, 'request')} (${per_minute}/min)`,
     `${percent(failed / requests)} failed`,
+    ...(rejected ? [`${percent(rejected / requests)} rejected`] : []),
     ...durations,
   ].join(', ');
 }

@@ -1,9 +1,9 @@
 import { distinct } from '../../common/collections.ts';
+import { percent } from '../../common/format-numbers.ts';
 import { shareOf } from '../../requests/split.ts';
 import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
 import { countRecords } from '../changes/line-kinds.ts';
 import { quoteBriefly, shorten } from '../changes/record-text.ts';
-import { percent } from '../changes/units.ts';
 import type { Candidate, Claim, EvidenceLine, MessageData } from '../detectors/detector.ts';
 import { WEIGHT } from '../detectors/detector.ts';
 import { keyLinesOf } from '../episodes/choose-lines.ts';

@@ -1,10 +1,10 @@
 /** What a report says about requests: the figures of an episode, whom it reaches, and the state of each service. */
 
+import { latency, percent } from '../../common/format-numbers.ts';
 import { counted } from '../../common/plural.ts';
 import type { Block, Text } from '../../pages/document.ts';
 import { type Share, shareOf } from '../../requests/split.ts';
 import type { RequestFigure } from '../answer/chart-data.ts';
-import { latency, percent } from '../changes/units.ts';
 import { describeNodes } from '../explain/fragments.ts';
 import type { EpisodeRow, ServiceRow } from '../types.ts';
 

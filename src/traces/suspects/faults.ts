@@ -1,6 +1,7 @@
 /** Suspects from requests that fail or are slow. */
 
 import { groupBy, maxBy } from '../../common/collections.ts';
+import { formatMs } from '../../common/format-numbers.ts';
 import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { type BadRequests, findBadRequests } from '../../requests/bad-requests.ts';
@@ -18,7 +19,6 @@ import {
   wholeSeries,
 } from '../../requests/series.ts';
 import { shareOf, splitByAttributes } from '../../requests/split.ts';
-import { formatMs } from '../format-ms.ts';
 import { blameFor } from './blame.ts';
 import { compare, describeExcess, type Excess, findRise, quote, type Reason, weightOf } from './excess.ts';
 import type { Observations } from './observations.ts';

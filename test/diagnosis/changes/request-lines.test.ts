@@ -81,6 +81,16 @@ describe('request lines', () => {
     },
   );
 
+  it('count rejected requests apart from failed ones', async () => {
+    const lines = Array.from({ length: 200 }, (_, i) => {
+      const time = new Date(START_MS + i * 500).toISOString();
+      const status = i % 20 === 7 ? 429 : 200;
+      return JSON.stringify({ time, level: 'info', msg: 'request', method: 'GET', path: '/cart', status });
+    });
+    const { services } = await analyzeFiles({ 'shop.log': lines.join('\n') });
+    expect(services).toMatchObject([{ requests: 200, failed: 0, rejected: 10 }]);
+  });
+
   it('are not reported beside the spans of their service', async () => {
     const { files } = generate('two-attributes', { seed: 1 });
     const analysis = await analyzeFiles({

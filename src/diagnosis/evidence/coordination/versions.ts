@@ -7,7 +7,7 @@ import { CLOCK_TOLERANCE_MS } from '../time.ts';
 import { compareEntries, contrastOf, type Entry, isNumeric, type Records, slotsOf } from './records.ts';
 
 /** A record that states the version of an object. */
-interface Sighting {
+interface VersionRecord {
   readonly entry: Entry;
   /** The name of the object's id. */
   readonly field: string;
@@ -17,7 +17,7 @@ interface Sighting {
   readonly version: number;
 }
 
-type Pair = readonly [Sighting, Sighting];
+type Pair = readonly [VersionRecord, VersionRecord];
 
 /** A read that is concurrent with a write may be this stale. */
 const OLD_MS = 500;
@@ -46,7 +46,7 @@ export function versionFacts(records: Records): Fact[] {
     compareEntries(a.entry, b.entry),
   );
   const origins = new Map(all.toReversed().map((one) => [`${one.object} ${one.version}`, one.entry]));
-  const originOf = ({ object, version, entry }: Sighting): Entry =>
+  const originOf = ({ object, version, entry }: VersionRecord): Entry =>
     origins.get(`${object} ${version}`) ?? entry;
   const newer = newerVersions(all);
   return [...groupBy(all, ({ entry }) => kindOf(entry, vocabulary)).values()].flatMap((kind) => [
@@ -64,11 +64,11 @@ function kindOf({ words, events, templateId }: Entry, vocabulary: Vocabulary): s
 }
 
 /** The ways to read one kind of record: one for each value that may name the object. */
-function readingsOf(entries: readonly Entry[], vocabulary: Vocabulary): Sighting[][] {
+function readingsOf(entries: readonly Entry[], vocabulary: Vocabulary): VersionRecord[][] {
   const lastWord = (name: string): string =>
     vocabulary.wordsOf(name).findLast((word) => word !== 'id') ?? name;
-  const readAs = (field: string): Sighting[] =>
-    entries.flatMap((entry): Sighting | [] => {
+  const readAs = (field: string): VersionRecord[] =>
+    entries.flatMap((entry): VersionRecord | [] => {
       const [name, version] = vocabulary.versionIn(entry.values) ?? [];
       const value = entry.values.get(field);
       if (name === undefined || version === undefined || value === undefined) return [];
@@ -94,28 +94,31 @@ function readingsOf(entries: readonly Entry[], vocabulary: Vocabulary): Sighting
  * Takes from each kind of record the reading under which the versions rise most steadily. Where they rise under none,
  * as in occasional reads, it takes the one whose objects the other kinds have.
  */
-function chooseObjects(kinds: readonly Sighting[][][]): Sighting[] {
-  const choose = (readings: Sighting[][], fitOf: (reading: Sighting[]) => number): Sighting[] | undefined => {
+function chooseObjects(kinds: readonly VersionRecord[][][]): VersionRecord[] {
+  const choose = (
+    readings: VersionRecord[][],
+    fitOf: (reading: VersionRecord[]) => number,
+  ): VersionRecord[] | undefined => {
     const best = maxBy(readings, fitOf);
     return best && fitOf(best) > 0 ? best : undefined;
   };
   // A fall counts twice, so that a value which has nothing to do with the version does not fit by chance.
-  const steadiness = (reading: Sighting[]): number =>
+  const steadiness = (reading: VersionRecord[]): number =>
     sumBy(
       consecutive(reading),
       ([a, b]) => Number(b.version > a.version) - 2 * Number(b.version < a.version),
     );
   const rising = kinds.map((readings) => choose(readings, steadiness));
   const known = new Set(rising.flatMap((reading) => reading?.map(({ object }) => object) ?? []));
-  const familiarity = (reading: Sighting[]): number =>
+  const familiarity = (reading: VersionRecord[]): number =>
     sumBy(reading, ({ object }) => (known.has(object) ? 1 : -1));
   return kinds.flatMap((readings, i) => rising[i] ?? choose(readings, familiarity) ?? []);
 }
 
 /** Each record with the one before it of the same object, in time order. */
-function consecutive(sightings: readonly Sighting[]): Pair[] {
-  const lasts = new Map<string, Sighting>();
-  return sightings.flatMap((one): Pair[] => {
+function consecutive(versions: readonly VersionRecord[]): Pair[] {
+  const lasts = new Map<string, VersionRecord>();
+  return versions.flatMap((one): Pair[] => {
     const last = lasts.get(one.object);
     lasts.set(one.object, one);
     return last ? [[last, one]] : [];
@@ -123,9 +126,9 @@ function consecutive(sightings: readonly Sighting[]): Pair[] {
 }
 
 /** For each record with an old version, a record that had a newer one well before. */
-function newerVersions(all: readonly Sighting[]): Map<Sighting, Sighting> {
-  const newer = new Map<Sighting, Sighting>();
-  const newest = new Map<string, Sighting>();
+function newerVersions(all: readonly VersionRecord[]): Map<VersionRecord, VersionRecord> {
+  const newer = new Map<VersionRecord, VersionRecord>();
+  const newest = new Map<string, VersionRecord>();
   let settled = 0;
   for (const one of all) {
     for (let old = all[settled]; old && old.entry.timeMs <= one.entry.timeMs - OLD_MS; old = all[++settled])
@@ -137,8 +140,11 @@ function newerVersions(all: readonly Sighting[]): Map<Sighting, Sighting> {
 }
 
 /** Finds a spell of stale versions in records that normally have the latest. */
-function staleReads(own: readonly Sighting[], newer: ReadonlyMap<Sighting, Sighting>): StaleVersionFact[] {
-  const pairsIn = (some: readonly Sighting[]): Pair[] =>
+function staleReads(
+  own: readonly VersionRecord[],
+  newer: ReadonlyMap<VersionRecord, VersionRecord>,
+): StaleVersionFact[] {
+  const pairsIn = (some: readonly VersionRecord[]): Pair[] =>
     some.flatMap((one): Pair[] => {
       const known = newer.get(one);
       return known ? [[known, one]] : [];
@@ -161,8 +167,11 @@ function staleReads(own: readonly Sighting[], newer: ReadonlyMap<Sighting, Sight
  * writer creates twice is a lost update. One that follows a higher version was reordered. Undefined if the records do
  * not behave this way.
  */
-function brokenSequence(own: readonly Sighting[], originOf: (one: Sighting) => Entry): Fact[] | undefined {
-  const newest = new Map<string, Sighting>();
+function brokenSequence(
+  own: readonly VersionRecord[],
+  originOf: (one: VersionRecord) => Entry,
+): Fact[] | undefined {
+  const newest = new Map<string, VersionRecord>();
   const seen = new Set<string>();
   const [twice, late]: [Pair[], Pair[]] = [[], []];
   let inOrder = 0;
@@ -204,13 +213,13 @@ function isTie([before, after]: Pair): boolean {
  * Finds versions that two nodes both wrote, with different changes, where each version normally has one writer. Both
  * started from the version before, so neither has the change of the other. One case is enough.
  */
-function concurrentWrites(kind: readonly Sighting[], records: Records): SameBeforeFact[] {
+function concurrentWrites(kind: readonly VersionRecord[], records: Records): SameBeforeFact[] {
   const { vocabulary } = records;
   const writes = kind.filter(({ entry }) => kindOf(entry, vocabulary) !== String(entry.templateId));
   const steps = consecutive(writes);
   const inOrder = steps.filter(([before, after]) => after.version === before.version + 1).length;
   if (inOrder < Math.max(MIN_IN_ORDER, steps.length * MIN_NEXT_SHARE)) return [];
-  const contentOf = ({ entry: { words, values } }: Sighting): string =>
+  const contentOf = ({ entry: { words, values } }: VersionRecord): string =>
     [...values]
       .filter(([name]) => !name.startsWith('@') && !vocabulary.means(name, 'worker', 'unrelated'))
       .flat()
