@@ -4,6 +4,8 @@ export interface RunContext {
   baseFolder: string;
   /** Whether a real path may be read; absent on the command line, which reads whatever its user may read. */
   mayRead?: (realPath: string) => boolean;
+  /** The real paths of a server's allowed folders; absent on the command line and in the library. */
+  roots?: readonly string[];
   signal?: AbortSignal;
   /** Called at most a few times a second during a long run. */
   onProgress?: (doneBytes: number, totalBytes: number) => void;

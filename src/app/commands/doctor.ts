@@ -7,6 +7,7 @@ import { sum } from '../../common/counting.ts';
 import { builtFile } from '../../common/package-files.ts';
 import { counted } from '../../common/plural.ts';
 import { errorMessage } from '../../common/problems.ts';
+import { projectFolders } from '../../common/project-folders.ts';
 import {
   type AllowedFolders,
   allowedFolders,
@@ -36,6 +37,7 @@ export const command = defineCommand({
       nodeCheck(node),
       catalogCheck(),
       ...folderChecks(allowed),
+      ...projectChecks(allowed),
       ...(await checkMemory()),
       ...checkCache(),
       ...(await sourceChecks(input.all('source'))),
@@ -108,6 +110,11 @@ function folderChecks(allowed: AllowedFolders): Check[] {
       ? [{ ...severity, text: `A server started this way cannot read or write log files. ${HOW_TO_ALLOW}` }]
       : []),
   ];
+}
+
+function projectChecks({ folders }: AllowedFolders): Check[] {
+  const context = { baseFolder: process.cwd(), roots: folders.map(({ realPath }) => realPath) };
+  return projectFolders(context, 'patterns').map((path) => ({ ok: true, text: `project patterns: ${path}` }));
 }
 
 /** Sends one request to each source. Without a source nothing is sent. */

@@ -60,6 +60,7 @@ export function createService(
     ...control,
     sources,
     mayRead,
+    roots: allowed.folders.map(({ realPath }) => realPath),
     baseFolder: baseFolder ?? process.cwd(),
   });
   const handlers: Handlers = {
