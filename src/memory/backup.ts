@@ -149,6 +149,9 @@ function fromLine(text: string): ExportedMemory {
     superseded_by: parsed.superseded_by === undefined ? undefined : safeLine(parsed.superseded_by),
     helped: parsed.helped,
     misled: parsed.misled,
+    expected: [],
+    fingerprint: undefined,
+    baseline: undefined,
     tags: readTags(parsed.tags),
     links: distinctLinks(parsed.links.map(readLink)),
   };

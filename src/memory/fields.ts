@@ -86,6 +86,9 @@ export function draftMemory(fields: MemoryFields, nowMs: number): NewRecord {
     superseded_by: undefined,
     helped: 0,
     misled: 0,
+    expected: [],
+    fingerprint: undefined,
+    baseline: undefined,
     tags,
     links: distinctLinks(links),
   };

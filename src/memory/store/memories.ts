@@ -3,6 +3,7 @@ import { increment } from '../../common/counting.ts';
 import type { Database } from './database.ts';
 import { type SqlValue, unlessDamaged } from './driver.ts';
 import { filterClause, type MemoryFilter } from './filter.ts';
+import { indexFingerprint } from './recall-index.ts';
 import { type MemoryRecord, memoryRow, type NewRecord } from './record.ts';
 
 /** Every column of a memory, with its tags and links as JSON lists in a fixed order. */
@@ -34,6 +35,9 @@ const COLUMNS = [
   'superseded_by',
   'helped',
   'misled',
+  'expected',
+  'fingerprint',
+  'baseline',
 ] as const;
 const INSERT = `INSERT INTO memories (${COLUMNS.join(', ')}) VALUES (${COLUMNS.map((name) => `@${name}`).join(', ')})`;
 const UPDATE = `UPDATE memories SET ${COLUMNS.map((name) => `${name} = @${name}`).join(', ')} WHERE seq = @seq`;
@@ -92,6 +96,7 @@ export function findTitled(db: Database, text: string, limit: number): z.infer<t
 export function insertRow(db: Database, record: NewRecord): number {
   const seq = db.run(INSERT, toColumns(record)).lastInsertRowid;
   insertTagsAndLinks(db, seq, record);
+  indexFingerprint(db, seq, record.fingerprint);
   return seq;
 }
 
@@ -101,6 +106,7 @@ export function updateRow(db: Database, record: MemoryRecord): void {
   db.run('DELETE FROM tags WHERE seq = ?', record.seq);
   db.run('DELETE FROM links WHERE seq = ?', record.seq);
   insertTagsAndLinks(db, record.seq, record);
+  indexFingerprint(db, record.seq, record.fingerprint);
 }
 
 /** Deletes a memory with its tags, links, incoming links and history. Returns the number of incoming links. */
@@ -119,6 +125,9 @@ function toColumns(record: NewRecord): Record<string, SqlValue> {
     symptoms: JSON.stringify(record.symptoms),
     ruled_out: JSON.stringify(record.ruled_out),
     evidence: JSON.stringify(record.evidence),
+    expected: JSON.stringify(record.expected),
+    fingerprint: record.fingerprint ? JSON.stringify(record.fingerprint) : null,
+    baseline: record.baseline ? JSON.stringify(record.baseline) : null,
     outcome: record.outcome ?? null,
     project: record.project ?? null,
     system: record.system ?? null,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { baselineSchema, fingerprintSchema } from '../../logs/templates/fingerprint.ts';
 
 export const MEMORY_TYPES = ['procedural', 'episodic', 'semantic', 'working'] as const;
 export type MemoryType = (typeof MEMORY_TYPES)[number];
@@ -23,12 +24,13 @@ const evidence = z.object({
 /** A line that supports a memory. */
 export type EvidenceLine = z.infer<typeof evidence>;
 
-/** A column that holds a JSON array. */
-const list = <T extends z.ZodType>(item: T) =>
+/** A column that holds JSON. */
+const json = <T extends z.ZodType>(value: T) =>
   z
     .string()
-    .transform((json): unknown => JSON.parse(json))
-    .pipe(z.array(item));
+    .transform((text): unknown => JSON.parse(text))
+    .pipe(value);
+const list = <T extends z.ZodType>(item: T) => json(z.array(item));
 const optional = <T extends z.ZodType>(value: T) => value.nullable().transform((given) => given ?? undefined);
 
 /** A row of `memories` with its tags and links. Times are epoch milliseconds. */
@@ -55,6 +57,10 @@ export const memoryRow = z.object({
   superseded_by: optional(z.string()),
   helped: z.number(),
   misled: z.number(),
+  /** Log messages that are harmless. */
+  expected: list(z.string()),
+  fingerprint: optional(json(fingerprintSchema)),
+  baseline: optional(json(baselineSchema)),
   tags: list(z.string()),
   links: list(link),
 });

@@ -1,5 +1,6 @@
 import type { Database } from '../database.ts';
 import { memories } from './0001-memories.ts';
+import { recognition } from './0002-recognition.ts';
 
 export interface Migration {
   id: string;
@@ -7,7 +8,7 @@ export interface Migration {
 }
 
 /** All migrations, oldest first. A database's schema version is the number of migrations applied to it. */
-export const MIGRATIONS: readonly Migration[] = [memories];
+export const MIGRATIONS: readonly Migration[] = [memories, recognition];
 
 /** Marks a file as a memory of this program: `DSDB` in ASCII. */
 export const APPLICATION_ID = 0x44534442;

@@ -1,0 +1,20 @@
+/**
+ * What a memory knows of an incident and its system: a fingerprint, expected lines and a baseline. `incident_keys`
+ * finds the fingerprints that share a line with another. Never edited after release: a test pins its hash.
+ */
+export const recognition = {
+  id: '0002-recognition',
+  sql: `
+ALTER TABLE memories ADD COLUMN expected TEXT NOT NULL DEFAULT '[]' CHECK (json_valid(expected));
+ALTER TABLE memories ADD COLUMN fingerprint TEXT CHECK (fingerprint IS NULL OR json_valid(fingerprint));
+ALTER TABLE memories ADD COLUMN baseline TEXT CHECK (baseline IS NULL OR json_valid(baseline));
+CREATE INDEX memories_with_normal ON memories (updated_ms) WHERE expected <> '[]' OR baseline IS NOT NULL;
+
+CREATE TABLE incident_keys (
+  key INTEGER NOT NULL,
+  seq INTEGER NOT NULL REFERENCES memories (seq) ON DELETE CASCADE,
+  PRIMARY KEY (key, seq)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX incident_keys_by_memory ON incident_keys (seq);
+`,
+} as const;
