@@ -118,7 +118,7 @@ export function deleteRow(db: Database, { seq, id }: MemoryRecord): number {
   return dropped;
 }
 
-function toColumns(record: NewRecord): Record<string, SqlValue> {
+function toColumns({ shared, ...record }: Omit<MemoryRecord, 'seq'>): Record<string, SqlValue> {
   return {
     ...record,
     is_json: record.is_json ? 1 : 0,

@@ -63,9 +63,14 @@ export const memoryRow = z.object({
   baseline: optional(json(baselineSchema)),
   tags: list(z.string()),
   links: list(link),
+  /** Set if it has a file in a repository. */
+  shared: z
+    .number()
+    .transform((value) => value === 1)
+    .optional(),
 });
 /** A memory as the store keeps it. */
 export type MemoryRecord = z.infer<typeof memoryRow>;
 
 /** A memory that has no row yet. */
-export type NewRecord = Omit<MemoryRecord, 'seq'>;
+export type NewRecord = Omit<MemoryRecord, 'seq' | 'shared'>;
