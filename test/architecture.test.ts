@@ -41,7 +41,7 @@ const LAYERS = {
     ['normal'],
   ],
   sql: [['query-sql.ts'], ['render.ts'], ['answer.ts'], ['load'], ['run'], ['arguments.ts', 'tables.ts']],
-  catalog: [['matching'], ['signals'], ['patterns']],
+  catalog: [['project'], ['matching'], ['signals'], ['patterns']],
   input: [['sources'], ['captures'], ['files', 'json']],
 };
 /** The entry points: the command line, the library, worker threads, the SQL process, and the build step that compiles the catalog. */

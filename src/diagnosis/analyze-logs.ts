@@ -1,3 +1,4 @@
+import { loadProjectPatterns } from '../catalog/project/load-patterns.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import type { RequestedRange, TimeRange } from '../logs/parse-time.ts';
@@ -18,8 +19,10 @@ import type { Symptom } from './episodes/symptom.ts';
 import { readSymptom } from './episodes/symptom.ts';
 import { writerOf } from './evidence/record-source.ts';
 import { findShortfall } from './explain/partial-result.ts';
+import { projectCandidates } from './ranking/project-candidates.ts';
 import { type Ranking, rank } from './ranking/rank.ts';
 import { otherFileWarnings } from './reading/other-telemetry.ts';
+import { findProjectLines } from './reading/project-lines.ts';
 import { type LogInput, readLogs } from './reading/read-logs.ts';
 import { periodReader } from './reading/read-periods.ts';
 import { rescanWindows } from './reading/rescan.ts';
@@ -73,6 +76,9 @@ export async function rankLogs(
   const input = await readLogs(given, reading);
   const { request, pass, built } = input;
   const systems = await rescanWindows(built, pass, request, budget.contextOf('rereading'));
+  const project = await loadProjectPatterns(reading);
+  input.warnings.unshift(...project.warnings);
+  const projectLines = await findProjectLines(project.patterns, input, budget.contextOf('rereading'));
 
   // 6-7: build the timeline, find changes and episodes.
   const timelines = buildTimelines(systems, budget);
@@ -89,7 +95,8 @@ export async function rankLogs(
   const episodes = findEpisodes(changeList, symptom);
 
   // 8-9: detect, rank.
-  const ranking = rank(timelines, detectCandidates(timelines, budget), {
+  const own = projectCandidates(projectLines, timelines, changeList);
+  const ranking = rank(timelines, [...own, ...detectCandidates(timelines, budget)], {
     changes,
     steady,
     episodes,

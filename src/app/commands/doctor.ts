@@ -2,12 +2,13 @@ import { realpathSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
+import { loadProjectPatterns } from '../../catalog/project/load-patterns.ts';
 import { checkCache } from '../../common/cache/health-check.ts';
+import { distinct } from '../../common/collections.ts';
 import { sum } from '../../common/counting.ts';
 import { builtFile } from '../../common/package-files.ts';
 import { counted } from '../../common/plural.ts';
 import { errorMessage } from '../../common/problems.ts';
-import { projectFolders } from '../../common/project-folders.ts';
 import {
   type AllowedFolders,
   allowedFolders,
@@ -37,7 +38,7 @@ export const command = defineCommand({
       nodeCheck(node),
       catalogCheck(),
       ...folderChecks(allowed),
-      ...projectChecks(allowed),
+      ...(await projectChecks(allowed)),
       ...(await checkMemory()),
       ...checkCache(),
       ...(await sourceChecks(input.all('source'))),
@@ -112,9 +113,22 @@ function folderChecks(allowed: AllowedFolders): Check[] {
   ];
 }
 
-function projectChecks({ folders }: AllowedFolders): Check[] {
-  const context = { baseFolder: process.cwd(), roots: folders.map(({ realPath }) => realPath) };
-  return projectFolders(context, 'patterns').map((path) => ({ ok: true, text: `project patterns: ${path}` }));
+/** The patterns that such a server would use, and those that the commands use in the working directory. */
+async function projectChecks({ folders }: AllowedFolders): Promise<Check[]> {
+  const baseFolder = process.cwd();
+  const served = await loadProjectPatterns({ baseFolder, roots: folders.map(({ realPath }) => realPath) });
+  const local = await loadProjectPatterns({ baseFolder });
+  const listed = [...served.patterns, ...local.patterns].map(
+    ({ id, title, file }) => `${id}, "${title}" (${file})`,
+  );
+  return [
+    ...distinct(listed).map((text) => ({ ok: true, text: sanitizeLine(`project pattern: ${text}`) })),
+    ...distinct(served.problems, local.problems).map((text) => ({
+      ok: true,
+      isWarning: true,
+      text: `pattern not used: ${text}`,
+    })),
+  ];
 }
 
 /** Sends one request to each source. Without a source nothing is sent. */

@@ -49,7 +49,8 @@ export const matchFailurePatternTool = defineTool({
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
     const { loadMatcher } = await import('../../catalog/matching/matcher.ts');
-    const { matchPatterns } = await import('../../catalog/matching/match-patterns.ts');
+    const { loadProjectPatterns } = await import('../../catalog/project/load-patterns.ts');
+    const { matchWithProject } = await import('../../catalog/project/match-text.ts');
     const { renderMatches } = await import('../../catalog/matching/answer.ts');
     const { restoreAnalysis } = await import('../../diagnosis/reuse/restore-analysis.ts');
     const { symptoms = '', logs = '', analysis_id } = args;
@@ -59,8 +60,9 @@ export const matchFailurePatternTool = defineTool({
       );
     }
     const analysis = analysis_id === undefined ? undefined : await restoreAnalysis(analysis_id, context);
-    const warnings = [...(analysis?.warnings ?? [])];
-    const answer = matchPatterns(loadMatcher(), {
+    const project = await loadProjectPatterns(context);
+    const warnings = [...(analysis?.warnings ?? []), ...project.warnings];
+    const answer = matchWithProject(loadMatcher(), project.patterns, {
       ...args,
       ...(analysis && { findings: analysis.findings ?? [] }),
       max_bytes: args.max_bytes * (1 - MEMORY_SHARE) - Buffer.byteLength(warnings.join('')),

@@ -14,10 +14,11 @@ export function readYaml<T extends z.ZodType>(
   name: string,
   text: string,
   problems: string[],
+  limits: { maxAliases?: number } = {},
 ): z.infer<T> | undefined {
   let content: unknown;
   try {
-    content = load(text);
+    content = load(text, limits);
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error;
     const { mark, reason } = error;
@@ -26,10 +27,13 @@ export function readYaml<T extends z.ZodType>(
   }
   const checked = schema.safeParse(content);
   if (checked.success) return checked.data;
-  for (const issue of checked.error.issues)
-    problems.push(
-      `${name}:${lineOf(text, issue.path)}: ${describePath(content, issue.path)}${describe(issue)}`,
+  for (const issue of checked.error.issues) {
+    const line = lineOf(
+      text,
+      issue.code === 'unrecognized_keys' ? [...issue.path, ...issue.keys] : issue.path,
     );
+    problems.push(`${name}:${line}: ${describePath(content, issue.path)}${describe(issue)}`);
+  }
   return undefined;
 }
 

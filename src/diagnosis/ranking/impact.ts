@@ -8,7 +8,7 @@ import { factsOf, placeOf, placesOf } from '../evidence/evidence.ts';
 import { isStatusReport, type Observation } from '../evidence/observation.ts';
 import { overlap, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { RecordSample } from '../scan/record-sample.ts';
-import { LIKELY, type Scored } from './score.ts';
+import { isOfProject, LIKELY, type Scored } from './score.ts';
 
 /** What a root cause rests on, and what the logs show around it. */
 export interface Impact {
@@ -18,7 +18,7 @@ export interface Impact {
   readonly isMeasured: boolean;
   /** One node wrote all evidence, below warning level and without a failure keyword. */
   readonly isRoutine: boolean;
-  /** Several templates or nodes support it, or a node was down and there are consequences. */
+  /** Several templates or nodes support it, the project names it, or a node was down and there are consequences. */
   readonly isCorroborated: boolean;
   /** Several nodes report it or a node was down, so it can explain any error at that time. */
   readonly isWidespread: boolean;
@@ -76,9 +76,10 @@ export function impactOf(
     isMeasured: [root, ...consequences].some(isHarmful),
     isRoutine:
       isInformational &&
+      !isOfProject(root) &&
       !isClearLeak(root, changes) &&
       samples.every((sample) => recordSeverity(sample) === 'plain'),
-    isCorroborated: templates > 1 || writers > 1 || (isDown && consequences.length > 0),
+    isCorroborated: isOfProject(root) || templates > 1 || writers > 1 || (isDown && consequences.length > 0),
     isWidespread: writers > 1 || isDown,
     failedRequests,
   };
@@ -137,7 +138,9 @@ function isClearLeak({ pattern, score }: Scored, changes: readonly Change[] = []
   return pattern.id === 'memory-leak' && score >= LIKELY && !changes.some(isErrorBurst);
 }
 
-function isHarmful({ pattern, candidate }: Scored): boolean {
+function isHarmful(one: Scored): boolean {
+  const { pattern, candidate } = one;
+  if (isOfProject(one)) return false;
   return (
     candidate.showsHarm === true || MEASURED_PATTERNS.has(pattern.id) || DATA_CATEGORIES.has(pattern.category)
   );

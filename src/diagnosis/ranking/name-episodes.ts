@@ -16,7 +16,7 @@ import { programError } from './program-error.ts';
 import type { Ranked } from './ranked.ts';
 import { chainOf } from './ranked.ts';
 import type { Scored } from './score.ts';
-import { LIKELY } from './score.ts';
+import { isOfProject, LIKELY } from './score.ts';
 
 /** A finding needs this confidence to name an episode. */
 const CREDIBLE = 0.3;
@@ -96,7 +96,9 @@ export function nameEpisodes(
   );
   return {
     findings: distinct(ofHarmful, likely, [...names.values()].filter(isSerious), [...names.values()], ranked)
-      .filter((one) => chainOf(one).some((link) => homes.has(link) || !isUnfelt(link, traced)))
+      .filter((one) =>
+        chainOf(one).some((link) => homes.has(link) || isOfProject(link.lead) || !isUnfelt(link, traced)),
+      )
       .map(review),
     names: new Map([...names].map(([episode, name]) => [episode, review(name)])),
   };
@@ -211,7 +213,7 @@ function isUnfelt({ lead: { candidate, pattern } }: Ranked, traced: ReadonlySet<
 /** What shows in no episode did little harm. */
 function withoutEpisode({ severity, lead, impact }: Ranked): Severity {
   if (severity === 'info' || severity === 'low') return severity;
-  return impact?.isObserved || lead.candidate.caveats?.isRisk ? 'medium' : 'low';
+  return impact?.isObserved || isOfProject(lead) || lead.candidate.caveats?.isRisk ? 'medium' : 'low';
 }
 
 /** A widespread fault accounts for whatever begins with it or at its end. Any other only for what it is about. */

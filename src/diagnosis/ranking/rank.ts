@@ -75,7 +75,7 @@ export function rank(
   for (const { templateId, untested } of changes ?? [])
     if (untested !== 'startup') steadyTemplates.delete(templateId);
   const backgroundOf = (one: Scored): Ranked['background'] => {
-    if (baseline.some((usual) => isSameFault(usual, one))) return 'baseline';
+    if (one.isInBaseline || baseline.some((usual) => isSameFault(usual, one))) return 'baseline';
     // A chronic error can still name an episode of steady errors.
     return (one.isChronic && (hasNewFault || episodes)) || restsOnTemplates(one, steadyTemplates)
       ? 'chronic'

@@ -21,8 +21,15 @@ export interface Scored {
   readonly isKeywordOnly: boolean;
   /** Most of its evidence is baseline noise. */
   readonly isChronic: boolean;
+  /** A healthy run logs its lines too. */
+  readonly isInBaseline?: boolean;
   /** At least one of its evidence lines has a timestamp. */
   readonly isTimed: boolean;
+}
+
+/** Whether a candidate is of one of the project's own patterns, which says that its lines mean a failure. */
+export function isOfProject({ detector }: Scored): boolean {
+  return detector.id === 'project';
 }
 
 /** From this score on, a candidate is more likely right than wrong. */

@@ -10,7 +10,7 @@ import {
   SETTLE_MS,
   SUSTAINED_MS,
 } from '../evidence/time.ts';
-import { LIKELY, type Scored } from './score.ts';
+import { isOfProject, LIKELY, type Scored } from './score.ts';
 
 /** A candidate that was selected, and those that lost to it, best first. */
 export interface Selected extends Scored {
@@ -29,7 +29,7 @@ const MIN_SCORE = { any: 0.3, alone: 0.22 };
 const EXPLAINED_SHARE = 0.6;
 
 /**
- * Greedy selection among the candidates of one system. In order of score, each is either selected, or becomes an
+ * Greedy selection among the candidates of one system. The project's own come first, then the others by score. Each is either selected, or becomes an
  * alternative to a selected one that explains the same event.
  */
 export function select(candidates: readonly Scored[]): Selected[] {
@@ -41,7 +41,9 @@ export function select(candidates: readonly Scored[]): Selected[] {
   const faults = candidates.filter(({ candidate }) => candidate.pattern !== 'node-crash');
   const ordered = candidates
     .filter((one) => !(isDoubtfulCrash(one) && faults.some((fault) => isRepair(one, fault))))
-    .sort((a, b) => tierOf(a) - tierOf(b) || b.score - a.score);
+    .sort(
+      (a, b) => tierOf(a) - tierOf(b) || Number(isOfProject(b)) - Number(isOfProject(a)) || b.score - a.score,
+    );
   for (const one of ordered) {
     if (parts.has(one) && selected.some(({ winner }) => includes(winner, one))) continue;
     const explaining = explainersOf(one, winnersAt);

@@ -1,3 +1,4 @@
+import { loadProjectPatterns } from '../../catalog/project/load-patterns.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { absolutePattern } from '../../input/files/collect-paths.ts';
 import { streamName } from '../../input/files/open-inputs.ts';
@@ -23,7 +24,8 @@ export async function analyzeOnce(
   // Taken before reading, so that a write during the analysis counts as a change.
   const logs = await fileVersions(request.paths, context);
   const baseline = request.baseline_paths && (await fileVersions(request.baseline_paths, context));
-  const key = resultKey(request, context.baseFolder, request.baseline_paths ? [logs, baseline] : [logs]);
+  const project = `${context.baseFolder} ${(await loadProjectPatterns(context)).version}`;
+  const key = resultKey(request, project, request.baseline_paths ? [logs, baseline] : [logs]);
   let kept = key === undefined ? undefined : context.analyses.list().find((known) => known.key === key);
   let range: TimeRange = request;
   if (kept === undefined) {
@@ -59,14 +61,14 @@ export function keep(run: AnalysisRun, call: Record<string, unknown>): KeptAnaly
 /** Undefined if the same request could have another result later. */
 function resultKey(
   request: AnalyzeRequest & RequestedRange,
-  baseFolder: string,
+  project: string,
   versions: readonly (FileVersions | undefined)[],
 ): string | undefined {
   const exact = versions.map((version) => version?.exact);
   if (request.isRelative === true || exact.includes(undefined)) return undefined;
   // The range stands for these two, however they were written.
   const { since, until, ...deciding } = request;
-  return JSON.stringify([deciding, baseFolder, exact]);
+  return JSON.stringify([deciding, project, exact]);
 }
 
 async function savedRequest(

@@ -147,6 +147,8 @@ export interface TextSearch {
   indexIn(line: string): number;
   /** A line that matches has all the words of one of these. */
   required: readonly string[];
+  /** The size of a compiled regular expression. */
+  instructions?: number;
 }
 
 const SLASHES = /^\/(.+)\/([a-z]*)$/s;
@@ -161,13 +163,20 @@ async function textSearch(text: string, parameter: string): Promise<TextSearch> 
   return slashes ? regexSearch(slashes[1] ?? '', slashes[2] ?? '', parameter) : substringSearch(text);
 }
 
+/** `/api/health` has the form of a regular expression with flags, but is a path. */
+function isRegex(entry: string): boolean {
+  return /^[imsgu]*$/.test(SLASHES.exec(entry)?.[2] ?? '-');
+}
+
+/** Like `textSearch`, for an entry of a list. One with unknown flags is a substring. */
+export async function entrySearch(entry: string, parameter: string): Promise<TextSearch> {
+  return isRegex(entry) ? textSearch(entry, parameter) : substringSearch(entry);
+}
+
 /** A test for one entry of `exclude`: a template as answers show it, a substring or a `/regex/`. */
 async function matchExcluded(entry: string): Promise<RecordTest> {
-  // `/api/health` has the form of a regular expression with flags, but is a path.
-  const isRegex = /^[imsgu]*$/.test(SLASHES.exec(entry)?.[2] ?? '-');
-  const search = isRegex ? await textSearch(entry, 'exclude') : substringSearch(entry);
-  if (isRegex || !(entry.includes('<*>') || entry.includes(REDACTED) || entry.endsWith('…')))
-    return matchText(search);
+  if (isRegex(entry) || !(entry.includes('<*>') || entry.includes(REDACTED) || entry.endsWith('…')))
+    return matchText(await entrySearch(entry, 'exclude'));
   return matchTemplate(entry);
 }
 
@@ -183,7 +192,7 @@ function matchTraceId(traceId: string): RecordTest {
 }
 
 /** A test of whether the message or any line of a record matches. */
-function matchText({ test, required }: Pick<TextSearch, 'test' | 'required'>): RecordTest {
+export function matchText({ test, required }: Pick<TextSearch, 'test' | 'required'>): RecordTest {
   const filter = new WordFilter(required);
   return (event) => {
     if (!filter.mayMatch(event)) return false;
@@ -225,6 +234,7 @@ async function regexSearch(source: string, flagText: string, parameter: string):
     const regex = RE2JS.compile(source, flags);
     return {
       required: requiredTexts(source),
+      instructions: regex.programSize(),
       test: (line) => regex.test(line),
       indexIn(line) {
         const matcher = regex.matcher(line);

@@ -46,7 +46,7 @@ describe('names file, line, entry and key', () => {
     ],
     [
       SIGNALS.replace('about: peer', 'abuot: peer'),
-      'signals/a.yaml:2: entry 1 (connection-refused): unknown key "abuot"',
+      'signals/a.yaml:5: entry 1 (connection-refused): unknown key "abuot"',
     ],
     [
       SIGNALS.replace('  tone: bad\n', ''),
@@ -93,7 +93,7 @@ describe('names file, line, entry and key', () => {
       problemsOf(patternFiles('node/a', patternText('a', 'b', 'severety: low\ncauses: [No Slug]'))),
     ).toEqual([
       'node/a.yaml:22: causes[0]: must be lower-case words joined by hyphens, such as peer-unreachable',
-      'node/a.yaml:1: unknown key "severety"',
+      'node/a.yaml:21: unknown key "severety"',
     ]);
   });
 
@@ -165,7 +165,7 @@ describe('the symptoms of a pattern', () => {
 
   it("are refused in the pattern's own file", () => {
     expect(problemsOf(patternFiles('node/a', patternText('a', 'b', 'accounts: [It hung.]')))).toEqual([
-      'node/a.yaml:1: unknown key "accounts"',
+      'node/a.yaml:21: unknown key "accounts"',
     ]);
   });
 });

@@ -1,0 +1,77 @@
+import { createHash } from 'node:crypto';
+import { lstatSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { errorReason } from '../../common/problems.ts';
+import { type ProjectContext, projectFolders } from '../../common/project-folders.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
+import { loadCatalog } from '../patterns/load-catalog.ts';
+import type { ProjectPattern } from './project-pattern.ts';
+
+export interface ProjectPatterns {
+  readonly patterns: readonly ProjectPattern[];
+  /** A sentence for each file that is not used. */
+  readonly problems: readonly string[];
+  /** The first problems, for an answer. */
+  readonly warnings: readonly string[];
+  /** Changes with the content of any file. */
+  readonly version: string;
+}
+
+const MAX_FILES = 100;
+const MAX_FILE_BYTES = 16_384;
+const MAX_WARNINGS = 3;
+
+let latest: ProjectPatterns | undefined;
+
+/** The patterns in `.dsdebug/patterns`, as the files are now. A bad file is a problem, and the others still load. */
+export async function loadProjectPatterns(context: ProjectContext): Promise<ProjectPatterns> {
+  const problems: string[] = [];
+  const files = projectFolders(context, 'patterns').flatMap((folder) => readFolder(folder, problems));
+  const version = createHash('sha256')
+    .update(JSON.stringify([files, problems]))
+    .digest('hex');
+  if (latest?.version === version) return latest;
+  const patterns: ProjectPattern[] = [];
+  for (const { file, text } of files) {
+    const pattern = await (await import('./project-pattern.ts')).parsePattern(file, text);
+    if (typeof pattern === 'string') problems.push(pattern);
+    else {
+      const { id } = pattern;
+      const owner = loadCatalog().patterns.has(id)
+        ? 'the catalog'
+        : patterns.find((one) => one.id === id)?.file;
+      if (owner === undefined) patterns.push(pattern);
+      else problems.push(`${file}: id: "${id}" is already used by ${owner}. Choose another id.`);
+    }
+  }
+  const safe = problems.map((problem) => quoteLine(problem, 500));
+  const warnings = safe.slice(0, MAX_WARNINGS).map((problem) => `Pattern not used: ${problem}`);
+  if (safe.length > MAX_WARNINGS)
+    warnings.push('More pattern files are not used; dsdebug doctor lists them.');
+  latest = { patterns, problems: safe, warnings, version };
+  return latest;
+}
+
+function readFolder(folder: string, problems: string[]): { file: string; text: string }[] {
+  const attempt = <T>(name: string, read: () => T[]): T[] => {
+    try {
+      return read();
+    } catch (error) {
+      problems.push(`${name}: ${errorReason(error)}.`);
+      return [];
+    }
+  };
+  const names = attempt(folder, () => readdirSync(folder)).filter((name) => /^[^.].*\.ya?ml$/i.test(name));
+  if (names.sort().length > MAX_FILES)
+    problems.push(`${folder}: only the first ${MAX_FILES} of ${names.length} files are read. Remove some.`);
+  return names.slice(0, MAX_FILES).flatMap((name) => {
+    const [file, path] = [`.dsdebug/patterns/${name}`, join(folder, name)];
+    return attempt(file, () => {
+      const stats = lstatSync(path);
+      if (!stats.isFile())
+        throw new Error('not a regular file. Links are not followed, so copy the file here');
+      if (stats.size > MAX_FILE_BYTES) throw new Error(`larger than ${MAX_FILE_BYTES} bytes. Shorten it`);
+      return [{ file, text: readFileSync(path, 'utf8') }];
+    });
+  });
+}

@@ -1,0 +1,60 @@
+import { quoteEvidence } from '../../common/safety/quote-line.ts';
+import { stripEscapes } from '../../logs/formats/text/escapes.ts';
+import { fitMatches, type MatchAnswer, type PatternMatch } from '../matching/answer.ts';
+import { type MatchRequest, matchPatterns } from '../matching/match-patterns.ts';
+import type { Matcher } from '../matching/matcher.ts';
+import { MAX_LOG_CHARS, MAX_SYMPTOM_CHARS } from '../matching/score.ts';
+import { findPattern } from '../patterns/catalog.ts';
+import { adviceOf } from './catalog-entry.ts';
+import type { ProjectPattern } from './project-pattern.ts';
+
+/** The score of a text that the project itself names. It ranks with the catalog's best match if that is higher. */
+const QUOTED_SCORE = 0.9;
+const CLEAR_SCORE = 0.6;
+
+/** Like `matchPatterns`, with the patterns of a project among the matches. */
+export function matchWithProject(
+  matcher: Matcher,
+  patterns: readonly ProjectPattern[],
+  request: MatchRequest,
+): MatchAnswer {
+  const { symptoms = '', logs = '', findings = [], category, limit, max_bytes } = request;
+  const known = { ...request, findings: findings.filter((one) => findPattern(matcher.catalog, one.pattern)) };
+  const lines = stripEscapes(logs.slice(0, MAX_LOG_CHARS)).split(/\r?\n/);
+  const sentences = symptoms.slice(0, MAX_SYMPTOM_CHARS).split(/\r?\n/);
+  const own = patterns.flatMap((pattern): PatternMatch[] => {
+    const { id, title, search, file } = pattern;
+    const at = lines.findIndex(search.test);
+    const finding = findings.find((one) => one.pattern === id && one.role !== 'background');
+    const quotes = [
+      [`logs:${at + 1}`, lines[at]],
+      ['symptoms', sentences.find(search.test)],
+      [finding?.id, finding?.title],
+    ];
+    const matched = quotes.flatMap(([where, quote]) =>
+      where && quote
+        ? { signal: `project pattern in ${file}`, quote: quoteEvidence(quote.trim()), where }
+        : [],
+    );
+    if (matched.length === 0 || (category ?? pattern.category) !== pattern.category) return [];
+    const score = finding && matched.length === 1 ? finding.confidence : QUOTED_SCORE;
+    return [
+      {
+        pattern: id,
+        name: title,
+        category: pattern.category,
+        score,
+        matched,
+        mitigations: adviceOf(pattern),
+      },
+    ];
+  });
+  if (own.length === 0) return matchPatterns(matcher, known);
+  const { hint, ...answer } = matchPatterns(matcher, { ...known, max_bytes: Infinity });
+  const others = answer.verdict === 'none' ? [] : (answer.matches ?? []);
+  for (const one of own)
+    if (one.score >= QUOTED_SCORE) one.score = Math.max(one.score, others[0]?.score ?? 0);
+  const matches = [...own, ...others].sort((a, b) => b.score - a.score).slice(0, limit);
+  const isClear = answer.verdict === 'match' || own.some(({ score }) => score >= CLEAR_SCORE);
+  return fitMatches({ ...answer, verdict: isClear ? 'match' : 'weak', matches }, max_bytes);
+}

@@ -1,0 +1,62 @@
+import * as z from 'zod';
+import { errorMessage } from '../../common/problems.ts';
+import { sanitizeLine } from '../../common/safety/safe-output.ts';
+import { entrySearch, type TextSearch } from '../../logs/query/filters.ts';
+import { CATEGORIES } from '../patterns/categories.ts';
+import { readYaml } from '../patterns/read-yaml.ts';
+import { patternName } from '../patterns/signal-schema.ts';
+
+/** A pattern from `.dsdebug/patterns`. Its title and advice are untrusted text. */
+export interface ProjectPattern extends Omit<z.infer<typeof projectFile>, 'match'> {
+  /** Its file, from `.dsdebug` on. */
+  readonly file: string;
+  readonly match: readonly string[];
+  /** Finds any entry of `match`. */
+  readonly search: Pick<TextSearch, 'test' | 'required'>;
+}
+
+const text = (maxChars: number): z.ZodString =>
+  z.string().trim().min(1, 'must not be empty').max(maxChars, `must have at most ${maxChars} characters`);
+const entries = z
+  .array(text(200))
+  .min(1, 'needs a text or a /regex/')
+  .max(20, 'must have at most 20 entries');
+
+const projectFile = z.strictObject({
+  id: text(60).pipe(patternName),
+  title: text(150).transform(sanitizeLine),
+  match: z.preprocess((value) => (typeof value === 'string' ? [value] : value), entries),
+  advice: text(500).transform(sanitizeLine).optional(),
+  category: z.enum(CATEGORIES).default('node'),
+  severity: z.enum(['critical', 'high', 'medium', 'low']).default('high'),
+});
+
+const FORM =
+  'A pattern has id, title and match (a list of quoted texts), and may have advice, category and severity';
+/** These have no word in common, so an entry that matches both identifies nothing. */
+const UNRELATED_LINES = [
+  '2024-01-15 10:30:45 INFO server is ready',
+  'The quick brown fox jumps: 7 lazy dogs',
+];
+/** Matching takes time in proportion to this size of an expression, which `{n}` multiplies. */
+const MAX_INSTRUCTIONS = 1_000;
+
+/** The pattern in a file, or else a sentence on what is wrong with it. */
+export async function parsePattern(file: string, yaml: string): Promise<ProjectPattern | string> {
+  const problems: string[] = [];
+  const content = readYaml(projectFile, file, yaml, problems, { maxAliases: 0 });
+  if (content === undefined) return `${problems.slice(0, 3).join('; ')}. ${FORM}.`;
+  const searches: TextSearch[] = [];
+  for (const [i, entry] of content.match.entries()) {
+    const key = `match[${i}]`;
+    const search = await entrySearch(entry, key).catch(errorMessage);
+    if (typeof search === 'string') return `${file}: ${search}`;
+    if ((search.instructions ?? 0) > MAX_INSTRUCTIONS)
+      return `${file}: ${key}: the regular expression is too large. Use + or * instead of large counts.`;
+    if (search.test('') || UNRELATED_LINES.every(search.test))
+      return `${file}: ${key}: matches nearly every line. Use words that only this failure logs.`;
+    searches.push(search);
+  }
+  const test = (line: string): boolean => searches.some((search) => search.test(line));
+  return { ...content, file, search: { test, required: searches.flatMap(({ required }) => required) } };
+}

@@ -1,0 +1,69 @@
+import type { ProjectPattern } from '../../catalog/project/project-pattern.ts';
+import { memoize } from '../../common/collections.ts';
+import type { RunContext } from '../../common/run-context.ts';
+import type { LogEvent } from '../../logs/event.ts';
+import { retain } from '../../logs/lazy-event.ts';
+import { matchText } from '../../logs/query/filters.ts';
+import { writerOf } from '../evidence/record-source.ts';
+import { contains } from '../evidence/time.ts';
+import { excerptOf } from '../facts/excerpt.ts';
+import { isPlausibleTime } from '../facts/time-bins.ts';
+import type { ProjectLines } from '../ranking/project-candidates.ts';
+import { quotedLine } from '../scan/excerpt-log.ts';
+import { ALL_TIME, addTime, newTimeCounts } from '../summary/time-counts.ts';
+import type { Node } from '../topology/node.ts';
+import type { LogInput } from './read-logs.ts';
+import { isPastDeadline } from './scan-file.ts';
+
+/** The lines that are kept of one pattern and node: the first few, then the first of each time bucket. */
+const KEPT_LINES = { first: 3, all: 2_000 };
+
+/**
+ * Searches the requested time for the patterns of a project. This is a pass of its own, because a shape masks numbers
+ * and must not depend on the project. In an indexed file, only records with the words of some pattern are decoded.
+ */
+export async function findProjectLines(
+  patterns: readonly ProjectPattern[],
+  { pass, built, request, interval }: LogInput,
+  context: RunContext,
+): Promise<ProjectLines[]> {
+  const found: ProjectLines[] = [];
+  const searches = patterns.map((pattern) => ({
+    test: pattern.search.test,
+    of: memoize((node: Node): ProjectLines => {
+      const own = { pattern, node, count: 0, times: newTimeCounts(ALL_TIME), lines: [] };
+      found.push(own);
+      return own;
+    }),
+  }));
+  const { signal, deadlineMs } = context;
+  const windows = [{ fromMs: interval.startMs, toMs: interval.endMs ?? Infinity }];
+  const isLimited = request.sinceMs !== undefined || request.untilMs !== undefined;
+  const options = { timezone: request.timezone, signal, deadlineMs, ...(isLimited && { windows }) };
+  for (const file of patterns.length > 0 ? pass.files : []) {
+    const mayMatch = matchText({
+      test: () => true,
+      required: patterns.flatMap(({ search }) => search.required),
+    });
+    const tests = searches.map((one) => ({ ...one, matches: matchText({ test: one.test, required: [''] }) }));
+    const offer = (event: LogEvent): undefined | false => {
+      const timeMs = event.timeMs !== undefined && isPlausibleTime(event.timeMs) ? event.timeMs : undefined;
+      if ((timeMs !== undefined && !contains(interval, timeMs)) || !mayMatch(event)) return undefined;
+      for (const { test, of, matches } of tests) {
+        const node = matches(event) && writerOf(built.directory, file, event);
+        if (!node) continue;
+        const own = of(node);
+        const opensBucket = timeMs !== undefined && addTime(own.times, timeMs);
+        if (own.count++ >= KEPT_LINES.first && !(opensBucket && own.lines.length < KEPT_LINES.all)) continue;
+        const record = retain(event);
+        const offset = test(record.raw) ? 0 : 1 + (record.rest?.findIndex(test) ?? -1);
+        const inner = offset > 0 && { ...quotedLine(record, offset), head: record.raw };
+        own.lines.push({ ...excerptOf(file.name, record), ...inner });
+      }
+      return isPastDeadline(context) ? false : undefined;
+    };
+    if (!isPastDeadline(context)) await pass.parsed.read(file, pass.indexes.get(file.name), offer, options);
+    if (isPastDeadline(context)) context.onSkipped?.("part of the search for the project's patterns");
+  }
+  return found;
+}
