@@ -129,6 +129,15 @@ describe('a project pattern in an analysis', () => {
     expect(findings[0].confirmed).toBeUndefined();
   });
 
+  it('counts errors as impact if only their number is new', async () => {
+    const text = log(
+      (second) => second % 10 === 0 && `ERROR refused LDG-${second > 800 ? 4412 : 1000 + second}`,
+    );
+    const { findings } = await analyze(project({ 'a.yaml': pattern('LDG-4412') }, text));
+    expect(findings).toMatchObject([{ pattern: 'ledger-sealed', role: 'root-cause', evidence_count: 39 }]);
+    expect(findings[0].summary).not.toContain('no impact');
+  });
+
   it('quotes the line of a stack trace that matches', async () => {
     const text = burst(
       'ERROR failed\njava.lang.IllegalStateException: posting window sealed\n\tat a.B.c(B.java:1)',

@@ -66,11 +66,14 @@ export function impactOf(
     return counts && overlap(candidate.interval, { startMs, endMs }, TIMEOUT_MS);
   };
   const failedRequests = failedRequestsDuring(root);
+  // Errors that differ from steady ones only in a number are no change, but a project's pattern can tell them apart.
+  const errors = samples.filter(({ level }) => level === 'error');
   const templates = new Set(samples.map(({ message }) => formOf(message).tokens.join(' '))).size;
   return {
     isObserved:
       isDown ||
       failedRequests > 0 ||
+      (isOfProject(root) && !root.isChronic && errors.length >= MIN_REPEATS) ||
       [root, ...consequences].some(isHarmful) ||
       (changes?.some(showsEffect) ?? true),
     isMeasured: [root, ...consequences].some(isHarmful),

@@ -2,6 +2,7 @@ import type { ProjectPattern } from '../../catalog/project/project-pattern.ts';
 import { memoize } from '../../common/collections.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import type { LogEvent } from '../../logs/event.ts';
+import { WordFilter } from '../../logs/indexing/word-filter.ts';
 import { retain } from '../../logs/lazy-event.ts';
 import { matchText } from '../../logs/query/filters.ts';
 import { writerOf } from '../evidence/record-source.ts';
@@ -28,34 +29,32 @@ export async function findProjectLines(
   context: RunContext,
 ): Promise<ProjectLines[]> {
   const found: ProjectLines[] = [];
-  const searches = patterns.map((pattern) => ({
-    test: pattern.search.test,
-    of: memoize((node: Node): ProjectLines => {
+  const linesOf = memoize((pattern: ProjectPattern) =>
+    memoize((node: Node): ProjectLines => {
       const own = { pattern, node, count: 0, times: newTimeCounts(ALL_TIME), lines: [] };
       found.push(own);
       return own;
     }),
-  }));
+  );
   const { signal, deadlineMs } = context;
   const windows = [{ fromMs: interval.startMs, toMs: interval.endMs ?? Infinity }];
   const isLimited = request.sinceMs !== undefined || request.untilMs !== undefined;
   const options = { timezone: request.timezone, signal, deadlineMs, ...(isLimited && { windows }) };
   for (const file of patterns.length > 0 ? pass.files : []) {
-    const mayMatch = matchText({
-      test: () => true,
-      required: patterns.flatMap(({ search }) => search.required),
-    });
-    const tests = searches.map((one) => ({ ...one, matches: matchText({ test: one.test, required: [''] }) }));
+    const anyWords = new WordFilter(patterns.flatMap(({ search }) => search.required));
+    const tests = patterns.map((pattern) => ({ pattern, matches: matchText(pattern.search) }));
     const offer = (event: LogEvent): undefined | false => {
       const timeMs = event.timeMs !== undefined && isPlausibleTime(event.timeMs) ? event.timeMs : undefined;
-      if ((timeMs !== undefined && !contains(interval, timeMs)) || !mayMatch(event)) return undefined;
-      for (const { test, of, matches } of tests) {
+      if ((timeMs !== undefined && !contains(interval, timeMs)) || !anyWords.mayMatch(event))
+        return undefined;
+      for (const { pattern, matches } of tests) {
         const node = matches(event) && writerOf(built.directory, file, event);
         if (!node) continue;
-        const own = of(node);
+        const own = linesOf(pattern)(node);
         const opensBucket = timeMs !== undefined && addTime(own.times, timeMs);
         if (own.count++ >= KEPT_LINES.first && !(opensBucket && own.lines.length < KEPT_LINES.all)) continue;
         const record = retain(event);
+        const { test } = pattern.search;
         const offset = test(record.raw) ? 0 : 1 + (record.rest?.findIndex(test) ?? -1);
         const inner = offset > 0 && { ...quotedLine(record, offset), head: record.raw };
         own.lines.push({ ...excerptOf(file.name, record), ...inner });
