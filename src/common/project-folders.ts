@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunContext } from './run-context.ts';
@@ -15,6 +16,19 @@ export function projectFolders({ baseFolder, roots }: ProjectContext, part: 'pat
   const within = roots ?? realFolder(baseFolder);
   const found = within.flatMap((root) => realFolder(join(root, '.dsdebug', part)));
   return [...new Set(found)].filter(isAllowed(within));
+}
+
+const current = new AsyncLocalStorage<ProjectContext>();
+
+/** Runs `work` so that the memory, wherever it is used, includes the shared memories of this project. */
+export function inProject<T>(context: ProjectContext, work: () => T): T {
+  return current.run(context, work);
+}
+
+/** The real paths of the folders that may hold `.dsdebug`. None outside `inProject`. */
+export function currentRoots(): string[] {
+  const context = current.getStore();
+  return context === undefined ? [] : (context.roots ?? [context.baseFolder]).flatMap(realFolder);
 }
 
 /** The real path of a folder; none if it is missing, inaccessible or a file. */

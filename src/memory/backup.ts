@@ -1,19 +1,9 @@
 import { existsSync } from 'node:fs';
-import { z } from 'zod';
-import { isObject } from '../common/json.ts';
 import { counted, countedOf } from '../common/plural.ts';
 import { UserError } from '../common/user-error.ts';
 import { changeMemory, explainFault } from './connection.ts';
-import { indexText, readContent, safeJson, safeLine } from './content.ts';
-import {
-  distinctLinks,
-  readEvidence,
-  readLink,
-  readPhrases,
-  readTags,
-  readTitle,
-  readWord,
-} from './fields.ts';
+import { indexText } from './content.ts';
+import { describeFault, deserialize, type MemoryWithHistory, serialize } from './serialize.ts';
 import { storeFault, unlessDamaged } from './store/driver.ts';
 import { storeLocation } from './store/location.ts';
 import {
@@ -22,7 +12,6 @@ import {
   findBySeq,
   findMemory,
   fullHistory,
-  type HistoryEntry,
   insertRow,
   mergeHistory,
   recentHistory,
@@ -30,138 +19,8 @@ import {
   updateRow,
 } from './store/memories.ts';
 import { openForExport, type Store } from './store/open.ts';
-import { MEMORY_TYPES, type MemoryRecord, type NewRecord, OUTCOMES, STATUSES } from './store/record.ts';
 import { indexMemory } from './store/search-index.ts';
-
-const time = z.iso.datetime({ offset: true }).transform((text) => Date.parse(text));
-const texts = z.array(z.string()).default([]);
-
-const historyEntry = z.strictObject({
-  at: time,
-  action: z.string().regex(/^[a-z-]{1,40}$/, 'must be a word such as created or updated'),
-  details: z.unknown().refine(hasValidTimes, 'contains a time that is out of range').optional(),
-});
-
-/** Former times are kept as epoch milliseconds and must be printable as dates. */
-function hasValidTimes(details: unknown): boolean {
-  const was = isObject(details) && isObject(details.was) ? details.was : {};
-  return Object.entries(was).every(
-    ([name, value]) =>
-      !name.endsWith('_ms') || typeof value !== 'number' || !Number.isNaN(new Date(value).getTime()),
-  );
-}
-
-/** One line of an export. Format 1 has no `history`. */
-const line = z.strictObject({
-  id: z.string().regex(/^mem-[0-9a-f]{12}$/, 'must look like mem-0123456789ab'),
-  type: z.enum(MEMORY_TYPES),
-  title: z.string(),
-  content: z.unknown(),
-  importance: z.number().min(0).max(1).default(0.5),
-  status: z.enum(STATUSES).default('hypothesis'),
-  outcome: z.enum(OUTCOMES).optional(),
-  project: z.string().optional(),
-  system: z.string().optional(),
-  tags: texts,
-  symptoms: texts,
-  ruled_out: texts,
-  evidence: z
-    .array(z.object({ file: z.string(), line: z.number().optional(), text: z.string().optional() }))
-    .default([]),
-  links: z.array(z.object({ rel: z.string(), to: z.string() })).default([]),
-  created_at: time,
-  updated_at: time,
-  started_at: time.optional(),
-  ended_at: time.optional(),
-  expires_at: time.optional(),
-  superseded_by: z.string().optional(),
-  helped: z.int().min(0).default(0),
-  misled: z.int().min(0).default(0),
-  history: z.array(historyEntry).default([]),
-});
-
-/** What one line of an export holds; the history is oldest first. */
-interface ExportedMemory {
-  record: NewRecord;
-  history: HistoryEntry[];
-}
-
-/** A memory and its history as one JSON line. */
-function toLine(record: MemoryRecord, history: readonly HistoryEntry[]): string {
-  const iso = (timeMs: number | undefined): string | undefined =>
-    timeMs === undefined ? undefined : new Date(timeMs).toISOString();
-  const given: z.input<typeof line> = {
-    id: record.id,
-    type: record.type,
-    title: record.title,
-    content: record.is_json ? JSON.parse(record.content) : record.content,
-    importance: record.importance,
-    status: record.status,
-    outcome: record.outcome,
-    project: record.project,
-    system: record.system,
-    tags: record.tags,
-    symptoms: record.symptoms,
-    ruled_out: record.ruled_out,
-    evidence: record.evidence,
-    links: record.links.map(({ rel, target }) => ({ rel, to: target })),
-    created_at: new Date(record.created_ms).toISOString(),
-    updated_at: new Date(record.updated_ms).toISOString(),
-    started_at: iso(record.started_ms),
-    ended_at: iso(record.ended_ms),
-    expires_at: iso(record.expires_ms),
-    superseded_by: record.superseded_by,
-    helped: record.helped,
-    misled: record.misled,
-    history: history.map(({ at_ms, action, details }) => ({
-      at: new Date(at_ms).toISOString(),
-      action,
-      details,
-    })),
-  };
-  return JSON.stringify(given);
-}
-
-/** Parses an exported line, then cleans and masks it again. Throws if the line is invalid. */
-function fromLine(text: string): ExportedMemory {
-  const parsed = line.parse(JSON.parse(text));
-  const content = readContent(parsed.content);
-  const record: NewRecord = {
-    id: parsed.id,
-    type: parsed.type,
-    title: readTitle(parsed.title),
-    content: content.text,
-    is_json: content.isJson,
-    importance: parsed.importance,
-    status: parsed.status,
-    outcome: parsed.outcome,
-    project: readWord(parsed.project),
-    system: readWord(parsed.system),
-    symptoms: readPhrases(parsed.symptoms),
-    // These two can grow beyond what one call may give, so they are read item by item.
-    ruled_out: [...new Set(parsed.ruled_out.flatMap((phrase) => readPhrases([phrase])))],
-    evidence: parsed.evidence.flatMap((item) => readEvidence([item])),
-    created_ms: parsed.created_at,
-    updated_ms: parsed.updated_at,
-    started_ms: parsed.started_at,
-    ended_ms: parsed.ended_at,
-    expires_ms: parsed.expires_at,
-    superseded_by: parsed.superseded_by === undefined ? undefined : safeLine(parsed.superseded_by),
-    helped: parsed.helped,
-    misled: parsed.misled,
-    expected: [],
-    fingerprint: undefined,
-    baseline: undefined,
-    tags: readTags(parsed.tags),
-    links: distinctLinks(parsed.links.map(readLink)),
-  };
-  const history = parsed.history.map(({ at, action, details }) => ({
-    at_ms: at,
-    action,
-    details: safeJson(details),
-  }));
-  return { record, history };
-}
+import { forgetFiles, isSharedByOthers, sharingOf } from './store/shared-files.ts';
 
 const WRITE_BUFFER_CHARS = 256 * 1024;
 
@@ -175,9 +34,9 @@ type Source = Awaited<ReturnType<typeof openForExport>>;
 type Write = (text: string) => void | Promise<void>;
 
 /**
- * Writes every memory with its history as a JSON line, oldest first, as of one point in time. Never creates, repairs or
- * sets aside the database: of a damaged one it writes what can be read. Throws a `UserError` where the database is
- * missing or cannot be opened; errors of `write` pass through.
+ * Writes each of the user's own memories with its history as a JSON line, oldest first, as of one point in time. Never
+ * creates, migrates, repairs or sets aside the database: of a damaged one it writes what can be read. Throws a
+ * `UserError` where the database is missing or cannot be opened; errors of `write` pass through.
  */
 export async function exportMemories(write: Write): Promise<ExportResult> {
   const location = await storeLocation();
@@ -214,8 +73,9 @@ async function writeLines(
   const { seqs, isExact } = rowNumbers(db);
   for (const seq of seqs) {
     const [record] = unlessDamaged(() => findBySeq(db, [seq])) ?? [];
+    if (record && unlessDamaged(() => isSharedByOthers(db, record.id))) continue;
     const history = record && unlessDamaged(() => fullHistory(db, record.id));
-    const line = record && unlessDamaged(() => toLine(record, history ?? []));
+    const line = record && unlessDamaged(() => JSON.stringify(serialize({ record, history: history ?? [] })));
     if (line === undefined) {
       lostMemories += 1;
       continue;
@@ -267,7 +127,7 @@ export async function importMemories(
     faultCount: 0,
     warnings: [],
   };
-  let batch: ExportedMemory[] = [];
+  let batch: MemoryWithHistory[] = [];
   let number = 0;
   const flush = async (): Promise<void> => {
     const records = batch;
@@ -282,11 +142,13 @@ export async function importMemories(
     number += 1;
     if (line.trim() === '') continue;
     try {
-      batch.push(fromLine(line));
+      batch.push(deserialize(JSON.parse(line)));
     } catch (error) {
       answer.faultCount += 1;
       if (answer.faults.length < MAX_FAULTS)
-        answer.faults.push(`line ${number}: ${describeLineError(error)}`);
+        answer.faults.push(
+          `line ${number}: ${describeFault(error)}; expected a line written by dsdebug memory export`,
+        );
     }
     if (batch.length >= IMPORT_BATCH) await flush();
   }
@@ -301,14 +163,16 @@ export async function importMemories(
 
 function storeOne(
   store: Store,
-  { record, history }: ExportedMemory,
+  { record, history }: MemoryWithHistory,
   nowMs: number,
 ): 'added' | 'updated' | 'unchanged' {
   const known = findMemory(store.db, record.id);
   const wasDeleted = known === undefined && recentHistory(store.db, record.id, 1).length > 0;
   const newEntries = mergeHistory(store.db, record.id, history);
-  if (known !== undefined && known.updated_ms >= record.updated_ms)
+  // The fields of a shared memory are those of its file.
+  if (sharingOf(store.db, record.id) === 'shared' || (known && known.updated_ms >= record.updated_ms))
     return newEntries > 0 ? 'updated' : 'unchanged';
+  forgetFiles(store.db, record.id);
   let seq = known?.seq;
   if (seq === undefined) seq = insertRow(store.db, record);
   else updateRow(store.db, { ...record, seq });
@@ -316,14 +180,4 @@ function storeOne(
   // A restored history explains the memory's state by itself, unless it ends in a deletion.
   if (history.length === 0 || wasDeleted) addHistory(store.db, record.id, nowMs, 'imported');
   return known === undefined ? 'added' : 'updated';
-}
-
-function describeLineError(error: unknown): string {
-  if (error instanceof z.ZodError) {
-    const field = error.issues[0]?.path.join('.');
-    const fault = field ? `the field ${field} is missing or invalid` : 'not a JSON object';
-    return `${fault}; expected a line written by dsdebug memory export`;
-  }
-  if (error instanceof UserError) return error.message;
-  return error instanceof SyntaxError ? 'not JSON' : String(error);
 }

@@ -3,7 +3,9 @@ import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorMessage } from '../common/problems.ts';
+import { currentRoots, projectFolders } from '../common/project-folders.ts';
 import { UserError } from '../common/user-error.ts';
+import { refreshShared } from './sharing/refresh.ts';
 import { type StoreFault, storeFault } from './store/driver.ts';
 import { loadDriver } from './store/load-driver.ts';
 import { type StoreLocation, storeLocation } from './store/location.ts';
@@ -30,15 +32,18 @@ export interface MemoryUse<T> {
 }
 
 /**
- * Reads from the memory. Returns undefined if the file does not exist; reading never creates it. With `quietly`, warnings
- * are kept for the next use. Throws a `UserError` for a missing driver or a file that cannot be opened.
+ * Reads from the memory, which includes the shared memories of the current project. Returns undefined if there are none
+ * and the file does not exist. With `quietly`, warnings are kept for the next use.
+ * Throws a `UserError` for a missing driver or a file that cannot be opened.
  */
 export async function readMemory<T>(
   work: (store: Store) => T,
   quietly = false,
 ): Promise<MemoryUse<T> | undefined> {
   const location = chosenLocation.getStore() ?? (await storeLocation());
-  return existsSync(location.path) ? run(location, work, quietly) : undefined;
+  const hasShared = (): boolean =>
+    projectFolders({ baseFolder: '', roots: currentRoots() }, 'memory').length > 0;
+  return existsSync(location.path) || hasShared() ? run(location, work, quietly) : undefined;
 }
 
 /**
@@ -47,13 +52,15 @@ export async function readMemory<T>(
  */
 export async function changeMemory<T>(work: (store: Store) => T): Promise<MemoryUse<T>> {
   const location = chosenLocation.getStore() ?? (await storeLocation());
-  return run(location, (store) => {
-    if (store.readOnly !== undefined)
-      throw new UserError(
-        `The memory at ${store.path} can only be read: ${store.readOnly}. Nothing was changed. To store memories, set DSDEBUG_DB to a writable file; dsdebug memory export and import copy these into it.`,
-      );
-    return store.db.transaction(() => work(store));
-  });
+  return run(location, (store) => requireWritable(store).db.transaction(() => work(store)));
+}
+
+/** Throws a `UserError` for a read-only file. */
+export function requireWritable(store: Store): Store {
+  if (store.readOnly === undefined) return store;
+  throw new UserError(
+    `The memory at ${store.path} can only be read: ${store.readOnly}. Nothing was changed. To store memories, set DSDEBUG_DB to a writable file; dsdebug memory export and import copy these into it.`,
+  );
 }
 
 async function run<T>(
@@ -75,9 +82,10 @@ async function run<T>(
         await closeMemory(location.path);
         continue;
       }
+      const problems = refreshShared(store);
       const value = work(store);
       store.notices.push(...repairs);
-      return { value, warnings: quietly ? [] : store.notices.splice(0) };
+      return { value, warnings: quietly ? [] : [...store.notices.splice(0), ...problems] };
     } catch (error) {
       const fault = storeFault(error);
       if (fault === undefined) throw error;

@@ -136,7 +136,7 @@ export function requireMemoryById({ db }: Store, id: string): MemoryRecord {
   return memory;
 }
 
-function unknownMemory(id: string): UserError {
+export function unknownMemory(id: string): UserError {
   const form = /^mem-[0-9a-f]{12}$/.test(id.trim())
     ? 'it may have been deleted'
     : 'ids look like mem-0123456789ab';

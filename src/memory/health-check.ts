@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { counted } from '../common/plural.ts';
+import { inProject } from '../common/project-folders.ts';
 import { UserError } from '../common/user-error.ts';
 import { readMemory } from './connection.ts';
 import { Database } from './store/database.ts';
@@ -47,7 +48,9 @@ function describeDriver(driver: Driver): string {
 async function checkFile(driver: Driver, path: string): Promise<MemoryCheck> {
   if (!existsSync(path)) return { ok: true, text: `memory: none yet; it will be created at ${path}` };
   const { state, details } = checkStore(driver, path);
-  return state === 'ok' ? describe(path) : { ok: false, text: recovery(path, state, details) };
+  return state === 'ok'
+    ? inProject({ baseFolder: '.' }, () => describe(path))
+    : { ok: false, text: recovery(path, state, details) };
 }
 
 async function describe(path: string): Promise<MemoryCheck> {

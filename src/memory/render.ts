@@ -21,6 +21,7 @@ export function renderSearch(
 
 function renderHit(hit: HitView, position: number): string[] {
   const facts = [
+    hit.shared ? 'shared' : undefined,
     hit.type,
     hit.outcome,
     hit.status,
@@ -82,9 +83,9 @@ export function renderModule(answer: ModuleAnswer, style: MarkdownStyle = PLAIN_
     for (const [name, value] of Object.entries(answer.metrics)) lines.push(`- ${name}: ${inline(value)}`);
   }
   lines.push('', 'Memories, newest first:');
-  for (const { id, title, type, status, outcome, created_at, text } of answer.sessions) {
+  for (const { id, title, shared, type, status, outcome, created_at, text } of answer.sessions) {
     lines.push(
-      `- **${title}** ${id}, ${[type, outcome, status, created_at].filter(Boolean).join(', ')}: ${text}`,
+      `- **${title}** ${id}, ${[shared && 'shared', type, outcome, status, created_at].filter(Boolean).join(', ')}: ${text}`,
     );
   }
   return [...lines, ...renderNotes(answer.warnings, answer.omissions, style)].join('\n');

@@ -11,6 +11,7 @@ import type { Store } from './store/open.ts';
 import type { MemoryRecord } from './store/record.ts';
 import {
   type Candidate,
+  countIndexed,
   countMemories,
   documentFrequency,
   findCandidates,
@@ -86,7 +87,10 @@ function search(
     const { seqs, total } = findNewest(db, filter, limit);
     return { hits: findBySeq(db, seqs).map(newestHit), total, stored };
   }
-  const query = readQuery(phrasings, { total: stored, documents: (stem) => documentFrequency(db, stem) });
+  const query = readQuery(phrasings, {
+    total: countIndexed(db),
+    documents: (stem) => documentFrequency(db, stem),
+  });
   if (query.match.length === 0) return { hits: [], total: 0, stored };
   const { candidates, total } = findCandidates(db, query.match, filter, Math.max(CANDIDATES, limit));
   const ranked = rank(candidates, query, (candidate: Candidate) => metadataBoost(candidate, nowMs)).slice(

@@ -3,12 +3,11 @@ import { stem } from './search/stem.ts';
 import { isStopWord, tokenize } from './search/words.ts';
 import type { Store } from './store/open.ts';
 import type { NewRecord } from './store/record.ts';
-import { countMemories, documentFrequency, findCandidates } from './store/search-index.ts';
+import { documentFrequency, findCandidates } from './store/search-index.ts';
+import { type NameView, nameView } from './views.ts';
 
 /** A near-duplicate of a new memory. */
-export interface Similar {
-  id: string;
-  title: string;
+export interface Similar extends NameView {
   /** Jaccard similarity of their words, 0..1. */
   score: number;
 }
@@ -29,7 +28,6 @@ const MAX_SIMILAR = 3;
  */
 export function findSimilar({ db }: Store, record: NewRecord, nowMs: number): Similar[] {
   const own = wordsByStem(indexText(record));
-  if (countMemories(db) === 0) return [];
   let postings = 0;
   const probes = [...own]
     .sort(([, a], [, b]) => b.length - a.length)
@@ -50,7 +48,7 @@ export function findSimilar({ db }: Store, record: NewRecord, nowMs: number): Si
     CANDIDATES,
   );
   return candidates
-    .map(({ id, ...text }) => ({ id, title: text.title, score: jaccard(own, wordsByStem(text)) }))
+    .map((found) => ({ ...nameView(found), score: jaccard(own, wordsByStem(found)) }))
     .filter(({ score }) => score >= MIN_SCORE)
     .sort((a, b) => b.score - a.score)
     .slice(0, MAX_SIMILAR);

@@ -18,7 +18,7 @@ import {
   type Span,
   unresolved,
 } from './store/stats.ts';
-import { iso } from './views.ts';
+import { iso, type NameView, nameView } from './views.ts';
 
 const MAX_GROUPS = 15;
 const MAX_MONTHS = 12;
@@ -106,6 +106,7 @@ interface GroupView {
   last: string;
 }
 
+type FeedbackView = NameView & { helped: number; misled: number };
 type MonthView = Partial<Omit<GroupView, 'last'>> & { month: string; helped?: number; misled?: number };
 
 /** The answer of `memory_stats`. */
@@ -123,9 +124,9 @@ export interface StatsAnswer {
   by_module?: (GroupView & { module: string })[];
   by_month?: MonthView[];
   time_to_resolution?: { sessions: number; median_ms: number; p90_ms: number };
-  helped?: { id: string; title: string; helped: number; misled: number }[];
-  misled?: { id: string; title: string; helped: number; misled: number }[];
-  unresolved?: { id: string; title: string; created_at: string }[];
+  helped?: FeedbackView[];
+  misled?: FeedbackView[];
+  unresolved?: (NameView & { created_at: string })[];
   store?: { path: string; bytes: number; journal_mode: string; read_only?: string };
   warnings?: string[];
 }
@@ -159,11 +160,7 @@ export function answerStats(found: { stats: MemoryStats; warnings: string[] } | 
     }),
     helped: stats.helped.map(feedbackView),
     misled: stats.misled.map(feedbackView),
-    unresolved: stats.unresolved.map(({ id, title, created_ms }) => ({
-      id,
-      title,
-      created_at: iso(created_ms),
-    })),
+    unresolved: stats.unresolved.map((row) => ({ ...nameView(row), created_at: iso(row.created_ms) })),
     store: {
       path: store.path,
       bytes: store.bytes,
@@ -195,11 +192,6 @@ function groupView({ memories, sessions, unresolved, last_ms }: GroupRow): Group
   return { memories, sessions, ...(unresolved > 0 && { unresolved }), last: iso(last_ms).slice(0, 10) };
 }
 
-function feedbackView({ id, title, helped, misled }: BriefRow): {
-  id: string;
-  title: string;
-  helped: number;
-  misled: number;
-} {
-  return { id, title, helped, misled };
+function feedbackView(row: BriefRow): FeedbackView {
+  return { ...nameView(row), helped: row.helped, misled: row.misled };
 }

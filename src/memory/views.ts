@@ -6,6 +6,29 @@ import type { SearchHit } from './search.ts';
 import type { HistoryRow } from './store/memories.ts';
 import type { MemoryRecord } from './store/record.ts';
 
+/** How an answer names a memory. */
+export interface NameView {
+  id: string;
+  title: string;
+  /** Set if it has a file in a repository, which others may have written. */
+  shared?: boolean;
+}
+
+export function nameView(memory: { id: string; title: string; shared?: unknown }): NameView {
+  return { id: memory.id, title: memory.title, ...(Boolean(memory.shared) && { shared: true }) };
+}
+
+interface HeaderView extends NameView {
+  type: string;
+  status: string;
+  outcome?: string;
+}
+
+export function headerView(memory: MemoryRecord): HeaderView {
+  const { type, status, outcome } = memory;
+  return { ...nameView(memory), type, status, ...(outcome !== undefined && { outcome }) };
+}
+
 /** A link as an answer shows it. */
 interface LinkView {
   rel: string;
@@ -14,12 +37,7 @@ interface LinkView {
 }
 
 /** A search result: enough of a memory to decide whether to read it. */
-export interface HitView {
-  id: string;
-  title: string;
-  type: string;
-  status: string;
-  outcome?: string;
+export interface HitView extends HeaderView {
   importance: number;
   score?: number;
   weak?: boolean;
@@ -40,11 +58,7 @@ const MAX_LINKS = 4;
 
 export function hitView({ memory, score, weak, snippet, why }: SearchHit, nowMs: number): HitView {
   return {
-    id: memory.id,
-    title: memory.title,
-    type: memory.type,
-    status: memory.status,
-    ...(memory.outcome !== undefined && { outcome: memory.outcome }),
+    ...headerView(memory),
     importance: memory.importance,
     ...(score !== undefined && { score }),
     ...(weak && { weak }),
@@ -89,12 +103,7 @@ export interface DetailLimits {
 }
 
 /** A memory in full. */
-export interface DetailView {
-  id: string;
-  title: string;
-  type: string;
-  status: string;
-  outcome?: string;
+export interface DetailView extends HeaderView {
   importance: number;
   /** Text, or an object if the content is JSON and not truncated. */
   content: unknown;
@@ -107,11 +116,7 @@ export function detailView(
   caps: DetailLimits,
 ): DetailView {
   return {
-    id: memory.id,
-    title: memory.title,
-    type: memory.type,
-    status: memory.status,
-    ...(memory.outcome !== undefined && { outcome: memory.outcome }),
+    ...headerView(memory),
     importance: memory.importance,
     system: memory.system,
     project: memory.project,
@@ -125,7 +130,7 @@ export function detailView(
       to: target,
       ...(title !== undefined && { title }),
     })),
-    linked_from: linkedFrom.slice(0, caps.lists),
+    linked_from: linkedFrom.slice(0, caps.lists).map((from) => ({ rel: from.rel, ...nameView(from) })),
     supersedes,
     superseded_by: memory.superseded_by,
     ...usedView(memory),
@@ -179,12 +184,7 @@ function formerValue(name: string, value: unknown): unknown {
 }
 
 /** A one-line summary of a memory in a module's answer. */
-export interface SessionView {
-  id: string;
-  title: string;
-  type: string;
-  status: string;
-  outcome?: string;
+export interface SessionView extends HeaderView {
   created_at: string;
   text: string;
 }
@@ -192,14 +192,9 @@ export interface SessionView {
 const SESSION_CHARS = 200;
 
 export function sessionView(memory: MemoryRecord): SessionView {
-  const { id, title, type, status, outcome } = memory;
   const words = contentWords(memory.content, memory.is_json).replace(/\s+/g, ' ');
   return {
-    id,
-    title,
-    type,
-    status,
-    ...(outcome !== undefined && { outcome }),
+    ...headerView(memory),
     created_at: iso(memory.created_ms),
     text: truncateText(words, SESSION_CHARS),
   };

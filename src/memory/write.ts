@@ -1,3 +1,4 @@
+import { currentRoots } from '../common/project-folders.ts';
 import { UserError } from '../common/user-error.ts';
 import type { CreateArguments, UpdateArguments } from './arguments.ts';
 import { changeMemory, readMemory } from './connection.ts';
@@ -20,11 +21,13 @@ import {
   workingExpiry,
 } from './fields.ts';
 import { requireMemoryById } from './get.ts';
+import { originOf } from './sharing/checkout.ts';
 import { findSimilar, type Similar } from './similar.ts';
-import { addHistory, deleteRow, insertRow, updateRow } from './store/memories.ts';
+import { addHistory, deleteRow, findMemory, insertRow, updateRow } from './store/memories.ts';
 import type { Store } from './store/open.ts';
 import type { MemoryRecord, NewRecord } from './store/record.ts';
-import { indexMemory, unindexMemory } from './store/search-index.ts';
+import { indexMemory } from './store/search-index.ts';
+import { markDeleted, sharingOf } from './store/shared-files.ts';
 
 export interface CreateAnswer {
   memory: NewRecord;
@@ -75,7 +78,7 @@ function insert(
   for (const old of replaced) checkSuccessor(old);
   const seq = insertRow(db, memory);
   indexMemory(db, seq, indexText(memory));
-  addHistory(db, memory.id, nowMs, 'created');
+  addHistory(db, memory.id, nowMs, 'created', { origin: originOf(currentRoots()) });
   for (const old of replaced) {
     updateRow(db, { ...old, superseded_by: memory.id, updated_ms: nowMs });
     addHistory(db, old.id, nowMs, 'superseded', { by: memory.id });
@@ -236,11 +239,14 @@ function checkSuccessor(old: MemoryRecord): void {
 /** Like `checkSuccessor`, and also rejects a successor that would form a cycle. */
 function checkExistingSuccessor(store: Store, old: MemoryRecord, successorId: string): void {
   checkSuccessor(old);
+  // Files and imports can bring a cycle.
+  const seen = new Set<string>();
   for (
     let id: string | undefined = successorId;
-    id !== undefined;
+    id !== undefined && !seen.has(id);
     id = requireMemoryById(store, id).superseded_by
   ) {
+    seen.add(id);
     if (id !== old.id) continue;
     throw new UserError(
       `${successorId} is ${old.id} itself or an older version of it; a memory cannot supersede itself`,
@@ -262,9 +268,14 @@ export interface DeleteAnswer {
  */
 export async function deleteMemory(id: string, nowMs = Date.now()): Promise<DeleteAnswer> {
   const { value, warnings } = await changeMemory((store) => {
-    const memory = requireMemoryById(store, id);
+    // A copy whose file is gone is hidden, but may still hold a secret.
+    const memory = findMemory(store.db, id, 'main.memories') ?? requireMemoryById(store, id);
+    if (sharingOf(store.db, memory.id) === 'shared')
+      store.notices.push(
+        'It was shared. Run dsdebug memory sync and commit to delete it for everyone; the git history keeps its text.',
+      );
     const linksDropped = deleteRow(store.db, memory);
-    unindexMemory(store.db, memory.seq);
+    markDeleted(store.db, memory.id);
     addHistory(store.db, memory.id, nowMs, 'deleted');
     return { id: memory.id, title: memory.title, linksDropped };
   });

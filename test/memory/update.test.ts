@@ -143,7 +143,7 @@ describe('reading a memory', () => {
     );
     expect(links.map(({ kind }) => kind).sort()).toEqual(['analysis', 'memory', 'pattern', 'url']);
     expect((await get(cause.memory.id)).linkedFrom).toEqual([
-      { rel: 'caused-by', id: memory.id, title: 'session' },
+      { rel: 'caused-by', id: memory.id, title: 'session', shared: 0 },
     ]);
   });
 });

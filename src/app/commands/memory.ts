@@ -14,6 +14,7 @@ import {
 } from '../tools/memory.ts';
 import { type CommandInput, defineCommand } from './define-command.ts';
 import { exportToFile, importFromFile } from './memory-backup.ts';
+import { runSync, SYNC_OPTIONS } from './memory-sync.ts';
 import { runTool } from './run-tool.ts';
 import { JSON_OPTION, type RawArguments, toolOptions } from './tool-options.ts';
 import { parameterFlag } from './translate.ts';
@@ -26,25 +27,32 @@ const TOOLS: Readonly<Record<string, ToolSpec>> = {
   delete: memoryDeleteTool,
   stats: memoryStatsTool,
 };
-const VERBS = [...Object.keys(TOOLS), 'export', 'import'];
+const VERBS = [...Object.keys(TOOLS), 'sync', 'export', 'import'];
 
 /** For create and update, these filters of a search are short for `--link NAME=TO`. */
 const LINK_FLAGS = ['module', 'pattern'];
 
 export const command = defineCommand({
   name: 'memory',
-  summary: 'Search, store, export and import the results of past investigations',
+  summary: 'Search, store, share, export and import the results of past investigations',
   usage: `${VERBS.join('|')} [ID...|WORDS...|FILE] [options]`,
   operands: { id: 'ID', ids: 'ID...' },
   options: { ...mergedOptions(), json: JSON_OPTION },
   async run(input, terminal) {
     const [verb = '', ...rest] = input.positionals;
+    if (verb === 'sync') {
+      checkApplicable(input, verb, SYNC_OPTIONS, ['ID...', '--project', '--dry-run']);
+      return runSync(rest, input, terminal);
+    }
     if (verb === 'export') return exportToFile(rest[0] ?? '-', terminal);
     if (verb === 'import') return importFromFile(rest[0], terminal, input.flag('json'));
     const tool = Object.hasOwn(TOOLS, verb) ? TOOLS[verb] : undefined;
     if (tool === undefined) throw new UserError(unknownVerb(verb));
     const operands = positionalArguments(verb, rest);
-    checkApplicable(input, verb, tool);
+    const accepted = Object.keys(tool.input.shape).flatMap(
+      (name) => parameterFlag(name, input.command) ?? [],
+    );
+    checkApplicable(input, verb, optionsOf(tool), accepted);
     const args = { ...(!input.flag('query') && operands), ...composedArguments(input, tool) };
     const answer = await runTool(tool, args, input, terminal);
     return answer === undefined ? 2 : 0;
@@ -62,8 +70,9 @@ function optionsOf(tool: ToolSpec): Flags {
 
 /** The subcommands share one list of options. The help of each says what it means for which of them. */
 function mergedOptions(): Flags {
-  const uses = Object.entries(TOOLS).flatMap(([verb, tool]) =>
-    Object.entries(optionsOf(tool)).map(([name, flag]) => ({ verb, name, flag })),
+  const verbs = Object.entries(TOOLS).map(([verb, tool]) => ({ verb, flags: optionsOf(tool) }));
+  const uses = [...verbs, { verb: 'sync', flags: SYNC_OPTIONS }].flatMap(({ verb, flags }) =>
+    Object.entries(flags).map(([name, flag]) => ({ verb, name, flag })),
   );
   const options: Record<string, Flag> = {};
   for (const { name, flag } of uses) {
@@ -87,11 +96,10 @@ function unknownVerb(verb: string): string {
 }
 
 /** Throws a `UserError` for an option that belongs to another subcommand. */
-function checkApplicable(input: CommandInput, verb: string, tool: ToolSpec): void {
-  const own = { ...optionsOf(tool), json: JSON_OPTION };
+function checkApplicable(input: CommandInput, verb: string, flags: Flags, accepted: readonly string[]): void {
+  const own = { ...flags, json: JSON_OPTION };
   const stray = Object.keys(command.options).find((name) => input.flag(name) && !Object.hasOwn(own, name));
   if (stray === undefined) return;
-  const accepted = Object.keys(tool.input.shape).flatMap((name) => parameterFlag(name, command) ?? []);
   throw new UserError(`--${stray} does not apply to memory ${verb}, which accepts ${accepted.join(', ')}.`);
 }
 

@@ -1,5 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import { nearestName } from '../../common/nearest-name.ts';
+import { inProject } from '../../common/project-folders.ts';
 import {
   type AllowedFolders,
   allowedPaths,
@@ -89,7 +90,9 @@ export function createService(
     completePrompt: async ({ argument, typed }, control) =>
       (await resources()).completePrompt(argument, typed, contextOf(control)),
   };
-  return { run: (name, input, control) => handlers[name](input, control) };
+  return {
+    run: (name, input, control) => inProject(contextOf(control), () => handlers[name](input, control)),
+  };
 }
 
 function toolNamed(name: string): ToolSpec {

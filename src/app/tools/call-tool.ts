@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { errorMessage } from '../../common/problems.ts';
+import { inProject } from '../../common/project-folders.ts';
 import { type FolderStatus, HOW_TO_ALLOW } from '../../common/safety/allowed-paths.ts';
 import { cleanText } from '../../common/safety/clean-text.ts';
 import { type MarkdownStyle, PLAIN_STYLE } from '../../common/safety/markup.ts';
@@ -36,7 +37,7 @@ export async function callTool<Output extends z.ZodObject>(
   style: MarkdownStyle = PLAIN_STYLE,
 ): Promise<ToolOutcome<z.output<Output>>> {
   try {
-    const result = await tool.handler(parseInput(tool, args), context);
+    const result = await inProject(context, () => tool.handler(parseInput(tool, args), context));
     const safe = sanitize(result.data);
     // `ToolSpec` ties the handler's data to `Output`; it was only masked, and loses only empty values here.
     const data = dropEmpty(safe) as z.output<Output> | undefined;

@@ -23,7 +23,7 @@ import {
 } from './answer-fields.ts';
 import { defineTool, type ToolResult, toolResult } from './define-tool.ts';
 
-const named = { id: string, title: string };
+const named = { id: string, title: string, ...secondary({ shared: optionalBoolean }) };
 const header = { ...named, type: string, status: string, outcome: optionalString };
 const feedback = { helped: optionalNumber, misled: optionalNumber };
 const link = { rel: string, to: optionalString };
@@ -137,7 +137,8 @@ export const memoryGetTool = defineTool({
 });
 
 export const memoryCreateOutput = z.object({
-  ...named,
+  id: string,
+  title: string,
   type: string,
   status: string,
   created_at: string,
@@ -178,6 +179,7 @@ export const memoryCreateTool = defineTool({
 
 export const memoryUpdateOutput = z.object({
   ...header,
+  shared: optionalBoolean,
   ...feedback,
   changed: strings,
   updated_at: string,
@@ -196,14 +198,10 @@ export const memoryUpdateTool = defineTool({
   async handler(args) {
     const { updateMemory } = await import('../../memory/write.ts');
     const { renderFacts } = await import('../../memory/render.ts');
-    const { iso, publicNames } = await import('../../memory/views.ts');
+    const { headerView, iso, publicNames } = await import('../../memory/views.ts');
     const { memory, changed, warnings } = await updateMemory(args);
     const data = {
-      id: memory.id,
-      title: memory.title,
-      type: memory.type,
-      status: memory.status,
-      outcome: memory.outcome,
+      ...headerView(memory),
       ...(memory.helped + memory.misled > 0 && { helped: memory.helped, misled: memory.misled }),
       changed: publicNames(changed),
       updated_at: iso(memory.updated_ms),

@@ -4,12 +4,15 @@ import type { Connection, RunResult, SqlParameters, Statement } from './driver.t
 export class Database {
   /** Whether later changes to the file are invisible to this connection. */
   readonly isSnapshot: boolean;
+  /** The folders whose shared memories are visible. In SQL, `project_roots()` is this list as JSON. */
+  roots: readonly string[] = [];
   readonly #connection: Connection;
   readonly #prepared = new Map<string, Statement>();
 
   constructor(connection: Connection, isSnapshot = false) {
     this.#connection = connection;
     this.isSnapshot = isSnapshot;
+    connection.defineFunction('project_roots', () => JSON.stringify(this.roots));
   }
 
   /** Runs one or more statements that take no parameters. */

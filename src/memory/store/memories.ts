@@ -5,13 +5,13 @@ import { type SqlValue, unlessDamaged } from './driver.ts';
 import { filterClause, type MemoryFilter } from './filter.ts';
 import { indexFingerprint } from './recall-index.ts';
 import { type MemoryRecord, memoryRow, type NewRecord } from './record.ts';
+import { recordEdits } from './shared-files.ts';
 
 /** Every column of a memory, with its tags and links as JSON lists in a fixed order. */
-const SELECT_MEMORY = `SELECT m.*,
+const SELECT = `SELECT m.*,
   (SELECT json_group_array(tag) FROM (SELECT tag FROM tags WHERE seq = m.seq ORDER BY tag)) AS tags,
   (SELECT json_group_array(json_object('rel', rel, 'kind', kind, 'target', target))
-     FROM (SELECT rel, kind, target FROM links WHERE seq = m.seq ORDER BY kind, target, rel)) AS links
-  FROM memories m`;
+     FROM (SELECT rel, kind, target FROM links WHERE seq = m.seq ORDER BY kind, target, rel)) AS links`;
 
 const COLUMNS = [
   'id',
@@ -39,18 +39,23 @@ const COLUMNS = [
   'fingerprint',
   'baseline',
 ] as const;
-const INSERT = `INSERT INTO memories (${COLUMNS.join(', ')}) VALUES (${COLUMNS.map((name) => `@${name}`).join(', ')})`;
-const UPDATE = `UPDATE memories SET ${COLUMNS.map((name) => `${name} = @${name}`).join(', ')} WHERE seq = @seq`;
+const INSERT = `INSERT INTO main.memories (${COLUMNS.join(', ')}) VALUES (${COLUMNS.map((name) => `@${name}`).join(', ')})`;
+const UPDATE = `UPDATE main.memories SET ${COLUMNS.map((name) => `${name} = @${name}`).join(', ')} WHERE seq = @seq`;
 
-export function findMemory(db: Database, id: string): MemoryRecord | undefined {
-  const row = db.all(`${SELECT_MEMORY} WHERE m.id = ?`, id)[0];
+/** `main.memories` also has the shared memories that are not visible in this call. */
+export function findMemory(
+  db: Database,
+  id: string,
+  from: 'memories' | 'main.memories' = 'memories',
+): MemoryRecord | undefined {
+  const row = db.all(`${SELECT} FROM ${from} m WHERE m.id = ?`, id)[0];
   return row === undefined ? undefined : memoryRow.parse(row);
 }
 
 /** The memories with these row numbers, in the given order. */
 export function findBySeq(db: Database, seqs: readonly number[]): MemoryRecord[] {
   const rows = db.all(
-    `${SELECT_MEMORY} WHERE m.seq IN (SELECT value FROM json_each(?))`,
+    `${SELECT} FROM memories m WHERE m.seq IN (SELECT value FROM json_each(?))`,
     JSON.stringify(seqs),
   );
   const found = new Map(rows.map((row) => memoryRow.parse(row)).map((record) => [record.seq, record]));
@@ -100,8 +105,10 @@ export function insertRow(db: Database, record: NewRecord): number {
   return seq;
 }
 
-/** Writes all columns, tags and links of a memory that exists. */
+/** Writes all columns, tags and links of a memory that exists. A change to a shared one is kept for the next sync. */
 export function updateRow(db: Database, record: MemoryRecord): void {
+  const before = record.shared && findMemory(db, record.id);
+  if (before) recordEdits(db, before, record);
   db.run(UPDATE, { ...toColumns(record), seq: record.seq });
   db.run('DELETE FROM tags WHERE seq = ?', record.seq);
   db.run('DELETE FROM links WHERE seq = ?', record.seq);
@@ -109,12 +116,13 @@ export function updateRow(db: Database, record: MemoryRecord): void {
   indexFingerprint(db, record.seq, record.fingerprint);
 }
 
-/** Deletes a memory with its tags, links, incoming links and history. Returns the number of incoming links. */
+/** Deletes a memory with its index entries, tags, links and history. Returns the number of incoming links. */
 export function deleteRow(db: Database, { seq, id }: MemoryRecord): number {
+  db.run('DELETE FROM words WHERE rowid = ?', seq);
   const dropped = db.run(`DELETE FROM links WHERE kind = 'memory' AND target = ?`, id).changes;
-  db.run('UPDATE memories SET superseded_by = NULL WHERE superseded_by = ?', id);
+  db.run('UPDATE main.memories SET superseded_by = NULL WHERE superseded_by = ?', id);
   db.run('DELETE FROM history WHERE memory_id = ?', id);
-  db.run('DELETE FROM memories WHERE seq = ?', seq);
+  db.run('DELETE FROM main.memories WHERE seq = ?', seq);
   return dropped;
 }
 
@@ -155,14 +163,14 @@ function insertTagsAndLinks(db: Database, seq: number, { tags, links }: NewRecor
 /** Drops links and `superseded_by` references to missing memories. Returns how many were dropped. */
 export function dropDangling(db: Database): number {
   const links = db.run(
-    `DELETE FROM links WHERE kind = 'memory' AND target NOT IN (SELECT id FROM memories)`,
+    `DELETE FROM links WHERE kind = 'memory' AND target NOT IN (SELECT id FROM main.memories)`,
   ).changes;
-  const successors = db.run(`UPDATE memories SET superseded_by = NULL
-     WHERE superseded_by IS NOT NULL AND superseded_by NOT IN (SELECT id FROM memories)`).changes;
+  const successors = db.run(`UPDATE main.memories SET superseded_by = NULL
+     WHERE superseded_by IS NOT NULL AND superseded_by NOT IN (SELECT id FROM main.memories)`).changes;
   return links + successors;
 }
 
-const incoming = z.object({ rel: z.string(), id: z.string(), title: z.string() });
+const incoming = z.object({ rel: z.string(), id: z.string(), title: z.string(), shared: z.number() });
 /** A memory that links to another. */
 export type IncomingLink = z.infer<typeof incoming>;
 
@@ -170,7 +178,7 @@ export type IncomingLink = z.infer<typeof incoming>;
 export function linksTo(db: Database, id: string, limit: number): IncomingLink[] {
   return db
     .all(
-      `SELECT l.rel, m.id, m.title FROM links l JOIN memories m ON m.seq = l.seq
+      `SELECT l.rel, m.id, m.title, m.shared FROM links l JOIN memories m ON m.seq = l.seq
      WHERE l.kind = 'memory' AND l.target = ? ORDER BY m.seq DESC LIMIT ?`,
       id,
       limit,

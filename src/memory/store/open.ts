@@ -10,6 +10,7 @@ import type { StoreLocation } from './location.ts';
 import { APPLICATION_ID, migrate, SCHEMA_VERSION, schemaVersion } from './migrations/index.ts';
 import { connectReadOnly, fileVersion, whyReadOnly } from './read-only.ts';
 import { salvageAdvice, setAside } from './set-aside.ts';
+import { createViews } from './views.ts';
 
 /** How long opening is retried where SQLite's busy timeout does not apply (the switch to WAL). */
 const OPEN_RETRY_MS = 5000;
@@ -111,6 +112,7 @@ function openOnce(driver: Driver, path: string, notices: string[]): Store {
     }
     const journalMode = setUp(db, notices);
     migrate(db);
+    createViews(db);
     return { db, path, journalMode, notices, isCurrent: watchInode(path) };
   } catch (error) {
     db.close();
@@ -125,6 +127,9 @@ function openReadOnly(driver: Driver, path: string, why: string, notices: string
   const db = connectReadOnly(driver, path);
   try {
     requireMemory(db, path);
+    db.pragma('query_only = OFF');
+    createViews(db);
+    db.pragma('query_only = ON');
     const journalMode = String(db.pragma('journal_mode'));
     const isCurrent = (): boolean =>
       isSameFile() && whyReadOnly(path) === access && (!db.isSnapshot || fileVersion(path) === version);

@@ -31,9 +31,9 @@ const json = <T extends z.ZodType>(value: T) =>
     .transform((text): unknown => JSON.parse(text))
     .pipe(value);
 const list = <T extends z.ZodType>(item: T) => json(z.array(item));
-const optional = <T extends z.ZodType>(value: T) => value.nullable().transform((given) => given ?? undefined);
+const optional = <T extends z.ZodType>(value: T) => value.nullish().transform((given) => given ?? undefined);
 
-/** A row of `memories` with its tags and links. Times are epoch milliseconds. */
+/** A row of `memories` with its tags and links. Times are epoch milliseconds. Format 1 lacks some columns. */
 export const memoryRow = z.object({
   seq: z.number(),
   id: z.string(),
@@ -58,7 +58,7 @@ export const memoryRow = z.object({
   helped: z.number(),
   misled: z.number(),
   /** Log messages that are harmless. */
-  expected: list(z.string()),
+  expected: list(z.string()).prefault('[]'),
   fingerprint: optional(json(fingerprintSchema)),
   baseline: optional(json(baselineSchema)),
   tags: list(z.string()),

@@ -15,6 +15,7 @@ export interface IndexedText {
 export interface Candidate extends IndexedText {
   seq: number;
   id: string;
+  shared: boolean;
   /** bm25 with the weights of the columns, higher is better. */
   bm25: number;
   importance: number;
@@ -44,10 +45,6 @@ export function indexMemory(db: Database, seq: number, text: IndexedText): void 
   );
 }
 
-export function unindexMemory(db: Database, seq: number): void {
-  db.run('DELETE FROM words WHERE rowid = ?', seq);
-}
-
 /** The number of memories that contain a stem in any column. */
 export function documentFrequency(db: Database, stem: string): number {
   return Number(db.value('SELECT doc FROM vocabulary WHERE term = ?', stem) ?? 0);
@@ -68,8 +65,13 @@ export function verifyIndex(db: Database): void {
   verified.add(db);
 }
 
+/** The total for `documentFrequency`, which counts hidden memories too. */
+export function countIndexed(db: Database): number {
+  return Number(db.value('SELECT count(*) FROM main.memories'));
+}
+
 export function countMemories(db: Database): number {
-  return Number(db.value('SELECT count(*) FROM memories'));
+  return countIndexed(db) - Number(db.value('SELECT count(*) FROM hidden'));
 }
 
 /**
@@ -97,7 +99,7 @@ export function findCandidates(
 }
 
 /**
- * The FROM and WHERE clauses of a search. If only expired and superseded memories are filtered out, those few rows
+ * The FROM and WHERE clauses of a search. If only hidden, expired and superseded memories are filtered out, those rows
  * are excluded by a subquery: joining every match to `memories` would double the cost of ranking.
  */
 function matchClause(filter: MemoryFilter): { from: string; params: SqlValue[] } {
@@ -108,10 +110,11 @@ function matchClause(filter: MemoryFilter): { from: string; params: SqlValue[] }
       params,
     };
   const excluded = [
+    'SELECT seq FROM hidden',
     ...(filter.include_superseded ? [] : ['SELECT seq FROM memories WHERE superseded_by IS NOT NULL']),
     ...(filter.include_expired ? [] : ['SELECT seq FROM memories WHERE expires_ms <= ?']),
   ];
-  const without = excluded.length > 0 ? ` AND words.rowid NOT IN (${excluded.join(' UNION ALL ')})` : '';
+  const without = ` AND words.rowid NOT IN (${excluded.join(' UNION ALL ')})`;
   return { from: `FROM words WHERE words MATCH ?${without}`, params };
 }
 
@@ -122,7 +125,7 @@ function matchClause(filter: MemoryFilter): { from: string; params: SqlValue[] }
 function loadCandidates(db: Database, found: readonly unknown[], limit: number): Candidate[] {
   const rows = db.arrays(
     `WITH best AS MATERIALIZED (
-       SELECT m.seq, wanted.value ->> 1 AS score, m.importance, m.status, m.created_ms, m.helped, m.misled, m.id
+       SELECT m.seq, wanted.value ->> 1 AS score, m.importance, m.status, m.created_ms, m.helped, m.misled, m.id, m.shared
        FROM json_each(?) AS wanted JOIN memories m ON m.seq = wanted.value ->> 0
        ORDER BY score * (0.7 + 0.6 * m.importance) DESC LIMIT ?)
      SELECT best.*, w.c0, w.c1, substr(w.c2, 1, ${RANKED_CHARS}), w.c3, w.c4
@@ -139,11 +142,12 @@ function loadCandidates(db: Database, found: readonly unknown[], limit: number):
     helped: Number(row[5]),
     misled: Number(row[6]),
     id: String(row[7]),
-    title: String(row[8]),
-    symptoms: String(row[9]),
-    content: String(row[10]),
-    tags: String(row[11]),
-    parts: String(row[12]),
+    shared: row[8] === 1,
+    title: String(row[9]),
+    symptoms: String(row[10]),
+    content: String(row[11]),
+    tags: String(row[12]),
+    parts: String(row[13]),
   }));
 }
 

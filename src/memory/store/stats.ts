@@ -92,6 +92,7 @@ export function feedbackByMonth(db: Database, span: Span, limit: number): (Count
     .all(
       `SELECT strftime('%Y-%m', at_ms / 1000, 'unixepoch') AS name, action, count(*) AS count FROM history
      WHERE action IN ('helped', 'misled') AND at_ms BETWEEN @sinceMs AND @untilMs
+       AND EXISTS (SELECT 1 FROM memories WHERE id = memory_id)
      GROUP BY 1, 2 ORDER BY 1 DESC LIMIT @limit`,
       { ...span, limit: limit * 2 },
     )
@@ -115,10 +116,11 @@ const brief = z.object({
   created_ms: z.number(),
   helped: z.number(),
   misled: z.number(),
+  shared: z.number(),
 });
 export type BriefRow = z.infer<typeof brief>;
 
-const BRIEF = 'SELECT m.id, m.title, m.created_ms, m.helped, m.misled FROM memories m WHERE';
+const BRIEF = 'SELECT m.id, m.title, m.created_ms, m.helped, m.misled, m.shared FROM memories m WHERE';
 
 /** The memories that helped or misled most. */
 export function mostUsed(db: Database, verdict: 'helped' | 'misled', span: Span, limit: number): BriefRow[] {

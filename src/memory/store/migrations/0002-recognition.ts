@@ -1,6 +1,7 @@
 /**
  * What a memory knows of an incident and its system: a fingerprint, expected lines and a baseline. `incident_keys`
- * finds the fingerprints that share a line with another. Never edited after release: a test pins its hash.
+ * finds the fingerprints that share a line with another. `shared_files` tracks the files of repositories; see
+ * `shared-files.ts`. Never edited after release: a test pins its hash.
  */
 export const recognition = {
   id: '0002-recognition',
@@ -16,5 +17,17 @@ CREATE TABLE incident_keys (
   PRIMARY KEY (key, seq)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX incident_keys_by_memory ON incident_keys (seq);
+
+CREATE TABLE shared_files (
+  id TEXT NOT NULL,
+  root TEXT NOT NULL,
+  state TEXT NOT NULL CHECK (state IN ('present', 'elsewhere', 'missing', 'tombstone', 'deleted')),
+  is_loaded INTEGER NOT NULL DEFAULT 0,
+  stamp TEXT NOT NULL,
+  version TEXT NOT NULL,
+  branch TEXT NOT NULL,
+  edits TEXT CHECK (edits IS NULL OR json_valid(edits)),
+  PRIMARY KEY (id, root)
+) STRICT, WITHOUT ROWID;
 `,
 } as const;

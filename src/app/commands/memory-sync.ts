@@ -1,0 +1,58 @@
+import { counted } from '../../common/plural.ts';
+import type { Flags } from '../../common/safety/command-line.ts';
+import { sanitize } from '../../common/safety/safe-output.ts';
+import { syncMemories } from '../../memory/sharing/sync.ts';
+import type { CommandInput, Terminal } from './define-command.ts';
+
+export const SYNC_OPTIONS: Flags = {
+  project: {
+    argument: 'project',
+    form: 'single',
+    type: 'string',
+    value: 'NAME',
+    help: "Share this project's memories (default: the name of the repository's folder)",
+  },
+  'dry-run': {
+    argument: 'dry_run',
+    form: 'single',
+    type: 'boolean',
+    help: 'Show what would change, and write no file',
+  },
+};
+
+const MAX_ABSENT = 5;
+
+/** Syncs the project in the working directory. Returns exit status 2 if a file or a memory was skipped. */
+export async function runSync(
+  ids: readonly string[],
+  input: CommandInput,
+  terminal: Terminal,
+): Promise<number> {
+  const isDryRun = input.flag('dry-run');
+  const answer = sanitize(
+    await syncMemories(process.cwd(), { ids, project: input.text('project'), isDryRun }),
+  );
+  const { folder, project, changes, found, absent, warnings } = answer;
+  const lines = [
+    ...changes.map(({ action, id, title = '' }) => `${action.padEnd(8)} ${id} ${title}`.trim()),
+    `${isDryRun ? 'Dry run: would make' : 'Made'} ${counted(changes.length, 'change')}. ${folder} had ${counted(found, 'shared memory')}.`,
+    `Sync shares the memories of project "${project}", and those without a project that were created in this repository. Working memories stay private.`,
+  ];
+  if (answer.private > 0)
+    lines.push(
+      `Kept private: ${counted(answer.private, 'other memory')}. To share more, give their ids or --project NAME.`,
+    );
+  if (absent.length > 0) {
+    const listed = absent.slice(0, MAX_ABSENT).join(', ') + (absent.length > MAX_ABSENT ? ', ...' : '');
+    lines.push(
+      `Shared by you, but removed or on another branch: ${listed}. To write one again, give its id.`,
+    );
+  }
+  if (!isDryRun && changes.some(({ action }) => action !== 'erased'))
+    lines.push('Review and commit the files. A shared memory is found only where this folder is in use.');
+  terminal.out(
+    `${input.flag('json') ? JSON.stringify({ dry_run: isDryRun, ...answer }) : lines.join('\n')}\n`,
+  );
+  for (const warning of warnings) terminal.err(`dsdebug: ${warning}\n`);
+  return warnings.length > 0 ? 2 : 0;
+}

@@ -1,0 +1,187 @@
+/** Keeps the database's copies of shared memories equal to the files of the current project. Never writes a file. */
+
+import { lstatSync } from 'node:fs';
+import { join } from 'node:path';
+import { membersOf } from '../../common/json.ts';
+import { counted } from '../../common/plural.ts';
+import { currentRoots, projectFolders } from '../../common/project-folders.ts';
+import { indexText } from '../content.ts';
+import { describeFault } from '../serialize.ts';
+import type { Database } from '../store/database.ts';
+import {
+  addHistory,
+  findMemory,
+  fullHistory,
+  type HistoryEntry,
+  insertRow,
+  mergeHistory,
+  updateRow,
+} from '../store/memories.ts';
+import type { Store } from '../store/open.ts';
+import type { NewRecord } from '../store/record.ts';
+import { indexMemory } from '../store/search-index.ts';
+import {
+  editsOf,
+  type FileEntry,
+  isLoaded,
+  loadedStamps,
+  noteCheckout,
+  saveEntry,
+  sharingOf,
+} from '../store/shared-files.ts';
+import { digest, findCheckout } from './checkout.ts';
+import { formatSharedFile, type Listing, listFiles, parseSharedFile, readSharedFile } from './files.ts';
+
+/** With more files than this, they are checked only when their folder changes, as it does whenever git writes one. */
+const ALWAYS_CHECKED = 1000;
+/** A folder that changed this recently may still be changing, within the resolution of its timestamp. */
+const SETTLE_MS = 2000;
+/** Files in one transaction, so that other writers get their turn. */
+const BATCH = 200;
+const MAX_WARNINGS = 5;
+
+const lastScans = new WeakMap<Database, { stamp: string; warnings: string[] }>();
+
+/** A project folder, with its `.dsdebug/memory` if it has one. */
+export interface Project {
+  root: string;
+  folder: string | undefined;
+  branch: string;
+}
+
+export function readProject(root: string): Project {
+  const [folder] = projectFolders({ baseFolder: root, roots: [root] }, 'memory');
+  return { root, folder, branch: findCheckout(root)?.branch ?? '' };
+}
+
+/** Makes the shared memories of the current project visible, and no others. Returns warnings about its files. */
+export function refreshShared({ db, readOnly }: Store): string[] {
+  db.roots = currentRoots();
+  const projects = db.roots.map(readProject);
+  if (readOnly !== undefined) {
+    db.roots = [];
+    return projects.flatMap(({ folder }) =>
+      folder
+        ? `The shared memories in ${folder} are left out: indexing them needs a writable DSDEBUG_DB.`
+        : [],
+    );
+  }
+  const times = projects.map(({ folder }) => (folder === undefined ? 0 : lstatSync(folder).ctimeMs));
+  const stamp = JSON.stringify([projects, times, db.pragma('data_version')]);
+  const last = lastScans.get(db);
+  if (last?.stamp === stamp) return last.warnings;
+  lastScans.delete(db);
+  const isSettled = Math.max(...times) < Date.now() - SETTLE_MS;
+  const scans = projects.map((project) => scanProject(db, project));
+  const problems = scans.flatMap((scan) => [...scan.problems.values()]);
+  const warnings = problems.slice(0, MAX_WARNINGS);
+  if (problems.length > MAX_WARNINGS)
+    warnings.push(
+      `${counted(problems.length - MAX_WARNINGS, 'more shared file')} cannot be used; dsdebug memory sync --dry-run lists all.`,
+    );
+  if (isSettled && scans.some(({ files }) => files.size > ALWAYS_CHECKED))
+    lastScans.set(db, { stamp, warnings });
+  return warnings;
+}
+
+/** Loads the files that changed. `problems` has a warning for each that is unusable, by id or else by name. */
+export function scanProject(
+  db: Database,
+  { root, folder, branch }: Project,
+): Listing & { problems: Map<string, string> } {
+  const problems = new Map<string, string>();
+  let listing = listFiles(undefined);
+  try {
+    listing = listFiles(folder);
+  } catch (error) {
+    problems.set('.', `The shared memories in ${folder} are left out: ${describeFault(error)}.`);
+  }
+  const ignore = (key: string, path: string, why: string): unknown =>
+    problems.set(key, `The shared file ${path} is ignored: ${why}.`);
+  for (const name of listing.misnamed)
+    ignore(name, join(folder ?? '', name), 'expected a name like mem-0123456789ab.json');
+  const stamps = loadedStamps(db, root);
+  const pending: (() => void)[] = [];
+  const flush = (): void => {
+    if (pending.length > 0) db.transaction(() => pending.splice(0).map((store) => store()));
+  };
+  for (const [id, path] of listing.files) {
+    const feedback = listing.feedback.get(id) ?? [];
+    try {
+      const { size, ctimeMs, ino } = lstatSync(path);
+      const stamp = `${size} ${ctimeMs} ${ino} ${feedback.length} ${feedback.at(-1)?.at_ms}`;
+      if (stamps.get(id) === stamp || sharingOf(db, id) === 'deleted') continue;
+      pending.push(prepareLoad(db, { id, root, stamp, branch }, readSharedFile(path), feedback));
+    } catch (error) {
+      ignore(id, path, describeFault(error));
+    }
+    if (pending.length === BATCH) flush();
+  }
+  flush();
+  noteCheckout(db, root, branch, listing.files);
+  return { ...listing, problems };
+}
+
+/** Parses a file, or throws. Returns the part of loading it that needs the write lock. */
+function prepareLoad(
+  db: Database,
+  file: Omit<FileEntry, 'state' | 'version'>,
+  text: string,
+  feedback: readonly HistoryEntry[],
+): () => void {
+  const { id, root } = file;
+  const isPrivate = (other: string): boolean => sharingOf(db, other) === 'private';
+  const own = isPrivate(id) ? findMemory(db, id) : undefined;
+  // The very same text is the user's own file, after an interrupted sync or a restored backup.
+  if (own && formatSharedFile(own, root, isPrivate) !== text) {
+    throw new Error(
+      `a private memory has its id. To share yours instead, run dsdebug memory sync ${id}; to use the file, delete yours`,
+    );
+  }
+  const record = parseSharedFile(text, id);
+  return () => {
+    if (sharingOf(db, id) === 'deleted') return;
+    const edits = editsOf(db, id, root);
+    const version = digest(text + (edits ?? ''));
+    if (record && !own && !isLoaded(db, id, version)) storeVersion(db, withEdits(record, edits));
+    if (own) addHistory(db, id, Date.now(), 'shared');
+    if (record && mergeHistory(db, id, feedback) > 0) countFeedback(db, id);
+    saveEntry(db, { ...file, version, state: record ? 'present' : 'tombstone' });
+  };
+}
+
+/** The user's unsynced fields replace those of the file, except in the lists that an update only appends to. */
+function withEdits(record: NewRecord, edits = '{}'): NewRecord {
+  const fields = Object.entries(membersOf(JSON.parse(edits))).map(([name, value]) => [
+    name,
+    value ?? undefined,
+  ]);
+  const edited: NewRecord = { ...record, ...Object.fromEntries(fields) };
+  const union = <T>(theirs: T[], ours: T[]): T[] => [
+    ...new Map([...theirs, ...ours].map((item) => [JSON.stringify(item), item])).values(),
+  ];
+  return {
+    ...edited,
+    evidence: union(record.evidence, edited.evidence),
+    links: union(record.links, edited.links),
+    ruled_out: union(record.ruled_out, edited.ruled_out),
+  };
+}
+
+function storeVersion(db: Database, record: NewRecord): void {
+  const known = findMemory(db, record.id, 'main.memories');
+  const seq = known?.seq ?? insertRow(db, record);
+  if (known) {
+    updateRow(db, { ...record, seq, helped: known.helped, misled: known.misled, updated_ms: Date.now() });
+  }
+  indexMemory(db, seq, indexText(record));
+}
+
+function countFeedback(db: Database, id: string): void {
+  const memory = findMemory(db, id, 'main.memories');
+  const actions = fullHistory(db, id).map(({ action }) => action);
+  if (memory === undefined) return;
+  for (const kind of ['helped', 'misled'] as const)
+    memory[kind] = Math.max(memory[kind], actions.filter((action) => action === kind).length);
+  updateRow(db, memory);
+}

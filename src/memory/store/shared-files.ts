@@ -1,0 +1,160 @@
+/**
+ * What the database knows of the files in repositories, with one entry for each memory and project folder (`root`).
+ * A memory without an entry is private. The row of any other is a copy of a file with the user's unsynced `edits`.
+ * Two checkouts may hold different versions; `is_loaded` marks those whose version is in the row.
+ */
+
+import { z } from 'zod';
+import type { Database } from './database.ts';
+import type { MemoryRecord } from './record.ts';
+
+/** Whether an entry makes its memory visible in the current call. */
+export const IS_VISIBLE = `is_loaded AND state IN ('present', 'elsewhere')
+  AND root IN (SELECT value FROM json_each(project_roots()))`;
+
+export interface FileEntry {
+  id: string;
+  root: string;
+  /** `elsewhere`: the user's own, last seen on another branch. `deleted`: by the user, whatever the file says. */
+  state: 'present' | 'elsewhere' | 'missing' | 'tombstone' | 'deleted';
+  /** Changes with the file and its feedback. */
+  stamp: string;
+  /** A hash of the file and the edits. */
+  version: string;
+  /** What was checked out when the file was last seen. */
+  branch: string;
+}
+
+/** Inserts or updates an entry. A present file becomes the loaded version, so the caller must have stored it. */
+export function saveEntry(db: Database, entry: FileEntry): void {
+  db.run(
+    `INSERT INTO shared_files (id, root, state, stamp, version, branch)
+     VALUES (@id, @root, @state, @stamp, @version, @branch)
+     ON CONFLICT DO UPDATE SET state = @state, stamp = @stamp, version = @version, branch = @branch, is_loaded = 0`,
+    { ...entry },
+  );
+  if (entry.state === 'present')
+    db.run('UPDATE shared_files SET is_loaded = (version = ?) WHERE id = ?', entry.version, entry.id);
+}
+
+/** By id, the stamps of the files that need not be read again unless they changed. */
+export function loadedStamps(db: Database, root: string): Map<unknown, unknown> {
+  const sql = `SELECT id, stamp FROM shared_files WHERE root = ? AND (state = 'tombstone' OR state = 'present' AND is_loaded)`;
+  return new Map(db.arrays(sql, root).map(([id, stamp]) => [id, stamp]));
+}
+
+/** Whether the row of a memory holds this version, or that of any checkout. */
+export function isLoaded(db: Database, id: string, version?: string): boolean {
+  const versions = db.column('SELECT version FROM shared_files WHERE id = ? AND is_loaded', id);
+  return version === undefined ? versions.length > 0 : versions.includes(version);
+}
+
+/** The ids that have one of some states in a folder. */
+export function idsInState(db: Database, root: string, ...states: FileEntry['state'][]): string[] {
+  const sql = 'SELECT id FROM shared_files WHERE root = ? AND state IN (SELECT value FROM json_each(?))';
+  return db.column(sql, root, JSON.stringify(states)).map(String);
+}
+
+/** Notes that a file is not in the checkout. On the branch where it was last seen, it was removed. */
+const MARK_ABSENT = `UPDATE shared_files SET state = iif(branch <> @branch AND
+  EXISTS (SELECT 1 FROM history WHERE memory_id = id AND action = 'shared'), 'elsewhere', 'missing')
+  WHERE root = @root AND id = @id`;
+
+/** Records which files a checkout has, and its branch. Takes the write lock only if that changed. */
+export function noteCheckout(
+  db: Database,
+  root: string,
+  branch: string,
+  files: ReadonlyMap<string, unknown>,
+): void {
+  const sql = `SELECT id, state = 'present', branch = ? FROM shared_files
+    WHERE root = ? AND state IN ('present', 'elsewhere')`;
+  const changed = db
+    .arrays(sql, branch, root)
+    .filter(([id, wasPresent, isSameBranch]) =>
+      wasPresent ? !isSameBranch || !files.has(String(id)) : isSameBranch,
+    )
+    .map(([id]) => String(id));
+  if (changed.length === 0) return;
+  const seen = 'UPDATE shared_files SET branch = @branch WHERE root = @root AND id = @id';
+  db.transaction(() => {
+    for (const id of changed) db.run(files.has(id) ? seen : MARK_ABSENT, { id, root, branch });
+  });
+}
+
+/** `deleted` if the user deleted it while it was shared; undefined if it is not stored. */
+export function sharingOf(db: Database, id: string): 'private' | 'shared' | 'deleted' | undefined {
+  const states = db.column('SELECT state FROM shared_files WHERE id = ?', id);
+  if (states.includes('deleted')) return 'deleted';
+  if (db.value('SELECT 1 FROM main.memories WHERE id = ?', id) === undefined) return undefined;
+  return states.length > 0 ? 'shared' : 'private';
+}
+
+/** Whether a memory only came from a repository. Throws for format 1. */
+export function isSharedByOthers(db: Database, id: string): boolean {
+  const sql = `SELECT 1 FROM history WHERE memory_id = ? AND action IN ('created', 'imported', 'shared')`;
+  return sharingOf(db, id) === 'shared' && db.value(sql, id) === undefined;
+}
+
+/** Keeps a memory from being loaded again, and makes the next sync replace its file by a tombstone. */
+export function markDeleted(db: Database, id: string): void {
+  db.run(`UPDATE shared_files SET state = 'deleted', is_loaded = 0, edits = NULL WHERE id = ?`, id);
+}
+
+export function forgetFiles(db: Database, id: string): void {
+  db.run('DELETE FROM shared_files WHERE id = ?', id);
+}
+
+/** Feedback has files of its own, and a file has no time of change. */
+const NOT_IN_FILE = new Set(['helped', 'misled', 'updated_ms']);
+
+/** Adds the fields that changed to the edits of the current project. Other checkouts load their own version again. */
+export function recordEdits(db: Database, before: MemoryRecord, after: MemoryRecord): void {
+  const was = new Map(Object.entries(before));
+  for (const [name, value] of Object.entries(after)) {
+    if (NOT_IN_FILE.has(name) || JSON.stringify(was.get(name)) === JSON.stringify(value)) continue;
+    db.run(`UPDATE shared_files SET is_loaded = (${IS_VISIBLE}) WHERE id = ?`, after.id);
+    db.run(
+      `UPDATE shared_files SET version = '', edits = json_set(coalesce(edits, '{}'), ?, json(?))
+       WHERE id = ? AND is_loaded`,
+      `$.${name}`,
+      JSON.stringify(value ?? null),
+      after.id,
+    );
+  }
+}
+
+/** The unsynced fields of a memory as a JSON object, with null for those that were cleared. */
+export function editsOf(db: Database, id: string, root: string): string | undefined {
+  const sql = 'SELECT edits FROM shared_files WHERE id = ? AND root = ? AND edits IS NOT NULL';
+  return z
+    .string()
+    .optional()
+    .parse(db.value(sql, id, root));
+}
+
+/** Drops edits, unless more were made since they were read. */
+export function clearEdits(db: Database, id: string, root: string, edits: string | undefined): void {
+  db.run(
+    'UPDATE shared_files SET edits = nullif(edits, ?) WHERE id = ? AND root = ?',
+    edits ?? null,
+    id,
+    root,
+  );
+}
+
+/** The private memories that could be shared, oldest first, with where they were created. */
+export function findUnshared(
+  db: Database,
+  nowMs: number,
+): { id: string; project: unknown; origin: unknown }[] {
+  return db
+    .arrays(
+      `SELECT id, project,
+         (SELECT details ->> 'origin' FROM history WHERE memory_id = m.id AND action = 'created')
+       FROM memories m WHERE NOT shared AND type <> 'working' AND coalesce(expires_ms > ?, TRUE)
+         AND NOT EXISTS (SELECT 1 FROM history WHERE memory_id = m.id AND action = 'shared') ORDER BY seq`,
+      nowMs,
+    )
+    .map(([id, project, origin]) => ({ id: String(id), project, origin }));
+}

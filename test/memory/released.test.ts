@@ -1,0 +1,102 @@
+import { chmodSync, copyFileSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { readMemory } from '../../src/memory/connection.ts';
+import { SCHEMA_VERSION, schemaVersion } from '../../src/memory/store/migrations/index.ts';
+import { findByTemplates, findWithNormal } from '../../src/memory/store/recall-index.ts';
+import { person, sharedFile } from './sharing/team.ts';
+import { temporaryMemory } from './temporary-memory.ts';
+
+/** Files that earlier releases wrote. */
+const released = (name: string): string => fileURLToPath(new URL(`released/${name}`, import.meta.url));
+
+const linesOf = (path: string): object[] =>
+  readFileSync(path, 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+
+function user(database?: string, name?: string) {
+  const { folder, path } = temporaryMemory(name);
+  if (database !== undefined) copyFileSync(released(database), path);
+  const who = person(folder, path);
+  const exported = async (): Promise<object[]> => {
+    expect((await who.run('export', 'out.jsonl')).status).toBe(0);
+    return linesOf(join(folder, 'out.jsonl'));
+  };
+  return { ...who, path, exported };
+}
+
+const FOUND = 'etcd3 cut off by a firewall change';
+const RELEASED_LINES = linesOf(released('memory-v2.export.jsonl'));
+
+describe('a database of format 1', () => {
+  it('is migrated with all that it holds', async () => {
+    const { titles, exported, create } = user('memory-v1.db');
+    expect(await titles('firewall')).toContain(FOUND);
+    expect((await readMemory(({ db }) => schemaVersion(db)))?.value).toBe(SCHEMA_VERSION);
+    expect(await exported()).toEqual(RELEASED_LINES);
+    await create('New');
+    expect(await exported()).toHaveLength(RELEASED_LINES.length + 1);
+  });
+
+  it('is exported without a change', async () => {
+    const { exported, path } = user('memory-v1.db');
+    expect(await exported()).toEqual(RELEASED_LINES);
+    expect(readFileSync(path).equals(readFileSync(released('memory-v1.db')))).toBe(true);
+  });
+
+  it('is read without a change if it is read-only', async () => {
+    // Root may write any file, but not one that was set aside.
+    const who = user('memory-v1.db', process.getuid?.() === 0 ? 'memory.db.corrupt-1' : undefined);
+    chmodSync(who.path, 0o400);
+    expect(await who.titles('firewall')).toContain(FOUND);
+    expect(await who.json('stats')).toMatchObject({ total: RELEASED_LINES.length });
+    expect(await who.get('mem-9d19ff997ba2')).toMatchObject({ title: FOUND });
+    const recalled = await readMemory(({ db }) => [
+      findByTemplates(db, ['a b'], 0, 5),
+      findWithNormal(db, 0, 5),
+    ]);
+    expect(recalled?.value).toEqual([[], []]);
+    expect(await who.exported()).toEqual(RELEASED_LINES);
+    who.write('mem-0123456789ab', sharedFile('mem-0123456789ab'));
+    expect((await who.json('search')).warnings).toEqual([expect.stringContaining('left out')]);
+    expect((await who.run('sync')).stderr).toContain('can only be read');
+    expect(readFileSync(who.path).equals(readFileSync(released('memory-v1.db')))).toBe(true);
+  });
+});
+
+describe('an export', () => {
+  it.each(['memory-v1.export.jsonl', 'memory-v2.export.jsonl'])(
+    'of a release imports whole: %s',
+    async (name) => {
+      const { run, exported } = user();
+      expect((await run('import', released(name))).status).toBe(0);
+      expect(await exported()).toMatchObject(linesOf(released(name)));
+    },
+  );
+
+  it('carries what a memory learned, as a shared file does', async () => {
+    const learned = {
+      expected: ['cache miss for key'],
+      fingerprint: {
+        incident: [{ change: 'logged', template: 'lost <*>', weight: 1 }],
+        system: ['served <*>'],
+      },
+      baseline: {
+        lines: [{ template: 'served <*>', count: 9, file: 'a.log', line: 1 }],
+        durations: [],
+        faults: [],
+      },
+    };
+    const { root, run, exported, sync, read, write, folder } = user();
+    const id = 'mem-0123456789ab';
+    write('line', sharedFile(id, { ...learned, updated_at: '2026-01-01T00:00:00Z' }));
+    await run('import', join(folder, 'line.json'));
+    expect(await exported()).toMatchObject([learned]);
+    await sync(id);
+    expect(JSON.parse(read(id))).toMatchObject(learned);
+    expect(await person(root, join(root, 'other.db')).titles()).toEqual(['Planted']);
+  });
+});
