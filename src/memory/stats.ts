@@ -24,81 +24,6 @@ const MAX_GROUPS = 15;
 const MAX_MONTHS = 12;
 const MAX_MEMORIES = 5;
 
-/** Statistics of the stored memories. Lists hold only their top entries. */
-export interface MemoryStats {
-  total: number;
-  expired: number;
-  superseded: number;
-  byType: CountRow[];
-  byStatus: CountRow[];
-  byOutcome: CountRow[];
-  bySystem: CountRow[];
-  byTag: CountRow[];
-  byPattern: GroupRow[];
-  byModule: GroupRow[];
-  byMonth: GroupRow[];
-  feedbackByMonth: { month: string; helped: number; misled: number }[];
-  /** Time from the start of a session to its resolution. */
-  timeToResolution?: { sessions: number; medianMs: number; p90Ms: number };
-  helped: BriefRow[];
-  misled: BriefRow[];
-  unresolved: BriefRow[];
-  store: { path: string; bytes: number; journalMode: string; readOnly?: string };
-}
-
-/** Statistics of the memories created in a time range; undefined if there is no database yet. */
-export async function memoryStats(
-  span: Span,
-  nowMs = Date.now(),
-): Promise<{ stats: MemoryStats; warnings: string[] } | undefined> {
-  const found = await readMemory((store) => computeStats(store, span, nowMs));
-  return found && { stats: found.value, warnings: found.warnings };
-}
-
-function computeStats(store: Store, span: Span, nowMs: number): MemoryStats {
-  const { db } = store;
-  const times = resolutionTimes(db, span);
-  const slugs = [...loadCatalog().patterns.keys()];
-  return {
-    ...countTotals(db, span, nowMs),
-    byType: countBy(db, 'type', span),
-    byStatus: countBy(db, 'status', span),
-    byOutcome: countBy(db, 'outcome', span),
-    bySystem: countBy(db, 'system', span).slice(0, MAX_GROUPS),
-    byTag: countTags(db, span, MAX_GROUPS),
-    byPattern: groupByLink(db, 'pattern', span, MAX_GROUPS, slugs),
-    byModule: groupByLink(db, 'module', span, MAX_GROUPS),
-    byMonth: groupByMonth(db, span, MAX_MONTHS),
-    feedbackByMonth: months(feedbackByMonth(db, span, MAX_MONTHS)),
-    ...(times.length > 0 && {
-      timeToResolution: {
-        sessions: times.length,
-        medianMs: quantileOfSorted(times, 0.5),
-        p90Ms: quantileOfSorted(times, 0.9),
-      },
-    }),
-    helped: mostUsed(db, 'helped', span, MAX_MEMORIES),
-    misled: mostUsed(db, 'misled', span, MAX_MEMORIES),
-    unresolved: unresolved(db, span, MAX_MEMORIES),
-    store: {
-      path: store.path,
-      bytes: statSync(store.path).size,
-      journalMode: store.journalMode,
-      ...(store.readOnly !== undefined && { readOnly: store.readOnly }),
-    },
-  };
-}
-
-function months(rows: readonly (CountRow & { action: string })[]): MemoryStats['feedbackByMonth'] {
-  const found = new Map<string, { month: string; helped: number; misled: number }>();
-  for (const { name, action, count } of rows) {
-    const row = found.get(name) ?? { month: name, helped: 0, misled: 0 };
-    row[action === 'helped' ? 'helped' : 'misled'] = count;
-    found.set(name, row);
-  }
-  return [...found.values()];
-}
-
 interface GroupView {
   memories: number;
   sessions: number;
@@ -134,54 +59,71 @@ export interface StatsAnswer {
 /** A pattern counts as recurring from this many sessions on. */
 const RECURRING_SESSIONS = 2;
 
-/** Converts statistics to the answer of `memory_stats`, or returns a hint if there are none. */
-export function answerStats(found: { stats: MemoryStats; warnings: string[] } | undefined): StatsAnswer {
+/** Statistics of the memories created in a time range, or a hint if there is no database. Lists hold their top entries. */
+export async function memoryStats(span: Span, nowMs = Date.now()): Promise<StatsAnswer> {
+  const found = await readMemory((store) => computeStats(store, span, nowMs));
   if (found === undefined) return { total: 0, hint: 'There is no memory yet. Store one with memory_create.' };
-  const { stats, warnings } = found;
-  const { timeToResolution: times, store } = stats;
+  return { ...found.value, ...(found.warnings.length > 0 && { warnings: found.warnings }) };
+}
+
+function computeStats(store: Store, span: Span, nowMs: number): StatsAnswer {
+  const { db, path, journalMode, readOnly } = store;
+  const { total, expired, superseded } = countTotals(db, span, nowMs);
+  const times = resolutionTimes(db, span);
+  const slugs = [...loadCatalog().patterns.keys()];
   return {
-    total: stats.total,
-    ...(stats.expired > 0 && { expired: stats.expired }),
-    ...(stats.superseded > 0 && { superseded: stats.superseded }),
-    by_type: countsByName(stats.byType),
-    by_status: countsByName(stats.byStatus),
-    by_outcome: countsByName(stats.byOutcome),
-    by_system: countsByName(stats.bySystem),
-    by_tag: countsByName(stats.byTag),
-    by_pattern: stats.byPattern.map((row) => ({
+    total,
+    ...(expired > 0 && { expired }),
+    ...(superseded > 0 && { superseded }),
+    by_type: countsByName(countBy(db, 'type', span)),
+    by_status: countsByName(countBy(db, 'status', span)),
+    by_outcome: countsByName(countBy(db, 'outcome', span)),
+    by_system: countsByName(countBy(db, 'system', span).slice(0, MAX_GROUPS)),
+    by_tag: countsByName(countTags(db, span, MAX_GROUPS)),
+    by_pattern: groupByLink(db, 'pattern', span, MAX_GROUPS, slugs).map((row) => ({
       pattern: row.name,
       ...groupView(row),
       ...(row.sessions >= RECURRING_SESSIONS && { recurring: true }),
     })),
-    by_module: stats.byModule.map((row) => ({ module: row.name, ...groupView(row) })),
-    by_month: monthViews(stats),
-    ...(times && {
-      time_to_resolution: { sessions: times.sessions, median_ms: times.medianMs, p90_ms: times.p90Ms },
+    by_module: groupByLink(db, 'module', span, MAX_GROUPS).map((row) => ({
+      module: row.name,
+      ...groupView(row),
+    })),
+    by_month: monthViews(store, span),
+    ...(times.length > 0 && {
+      time_to_resolution: {
+        sessions: times.length,
+        median_ms: quantileOfSorted(times, 0.5),
+        p90_ms: quantileOfSorted(times, 0.9),
+      },
     }),
-    helped: stats.helped.map(feedbackView),
-    misled: stats.misled.map(feedbackView),
-    unresolved: stats.unresolved.map((row) => ({ ...nameView(row), created_at: iso(row.created_ms) })),
+    helped: mostUsed(db, 'helped', span, MAX_MEMORIES).map(feedbackView),
+    misled: mostUsed(db, 'misled', span, MAX_MEMORIES).map(feedbackView),
+    unresolved: unresolved(db, span, MAX_MEMORIES).map((row) => ({
+      ...nameView(row),
+      created_at: iso(row.created_ms),
+    })),
     store: {
-      path: store.path,
-      bytes: store.bytes,
-      journal_mode: store.journalMode,
-      ...(store.readOnly !== undefined && { read_only: store.readOnly }),
+      path,
+      bytes: statSync(path).size,
+      journal_mode: journalMode,
+      ...(readOnly !== undefined && { read_only: readOnly }),
     },
-    ...(warnings.length > 0 && { warnings }),
   };
 }
 
 /** The months in which memories were created or got feedback, newest first. */
-function monthViews({ byMonth, feedbackByMonth }: MemoryStats): MonthView[] {
-  const made = new Map(byMonth.map((row) => [row.name, row]));
-  const used = new Map(feedbackByMonth.map((row) => [row.month, row]));
-  const months = [...new Set([...made.keys(), ...used.keys()])].sort().reverse();
-  return months.map((month) => {
-    const row = made.get(month);
-    if (row === undefined) return { month, ...used.get(month) };
+function monthViews({ db }: Store, span: Span): MonthView[] {
+  const months = new Map<string, MonthView>();
+  for (const row of groupByMonth(db, span, MAX_MONTHS)) {
     const { last: _last, ...group } = groupView(row);
-    return { month, ...group, ...used.get(month) };
-  });
+    months.set(row.name, { month: row.name, ...group });
+  }
+  for (const { name, action, count } of feedbackByMonth(db, span, MAX_MONTHS)) {
+    const { helped = 0, misled = 0, ...known } = months.get(name) ?? { month: name };
+    months.set(name, { ...known, helped, misled, [action]: count });
+  }
+  return [...months.values()].sort((a, b) => b.month.localeCompare(a.month));
 }
 
 function countsByName(rows: readonly CountRow[]): Record<string, number> {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { iso } from '../../src/common/iso.ts';
-import { answerStats, memoryStats } from '../../src/memory/stats.ts';
+import { memoryStats } from '../../src/memory/stats.ts';
 import { createMemory, updateMemory } from '../../src/memory/write.ts';
 import { temporaryMemory } from './temporary-memory.ts';
 
@@ -12,7 +12,7 @@ const november = Date.parse('2026-11-22T10:00:00Z');
 describe('statistics', () => {
   it('report a missing database', async () => {
     temporaryMemory();
-    expect(answerStats(await memoryStats(ALL))).toEqual({
+    expect(await memoryStats(ALL)).toEqual({
       total: 0,
       hint: expect.stringContaining('memory_create'),
     });
@@ -32,7 +32,7 @@ describe('statistics', () => {
     );
     await createMemory({ content: 'four', type: 'working' }, october);
     await updateMemory({ id: first.memory.id, feedback: 'helped' }, november);
-    const answer = answerStats(await memoryStats(ALL, november));
+    const answer = await memoryStats(ALL, november);
     expect(answer).toMatchObject({
       total: 4,
       expired: 1,
@@ -65,7 +65,7 @@ describe('statistics', () => {
     temporaryMemory();
     await createMemory({ content: 'one' }, october);
     await createMemory({ content: 'two' }, november);
-    const answer = answerStats(await memoryStats({ sinceMs: november - 1, untilMs: november + 1 }));
+    const answer = await memoryStats({ sinceMs: november - 1, untilMs: november + 1 });
     expect(answer.total).toBe(1);
     expect(answer.by_month).toHaveLength(1);
   });

@@ -282,10 +282,9 @@ export const memoryStatsTool = defineTool({
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler({ since, until }) {
     const { parseTimeRange } = await import('../../logs/parse-time.ts');
-    const { answerStats, memoryStats } = await import('../../memory/stats.ts');
+    const { memoryStats } = await import('../../memory/stats.ts');
     const { renderStats } = await import('../../memory/render.ts');
     const { sinceMs = 0, untilMs = Number.MAX_SAFE_INTEGER } = parseTimeRange(since, until);
-    const answer = answerStats(await memoryStats({ sinceMs, untilMs }));
-    return toolResult(answer, renderStats);
+    return toolResult(await memoryStats({ sinceMs, untilMs }), renderStats);
   },
 });

@@ -103,8 +103,9 @@ export function formatTombstone(id: string): string {
   return formatJson({ id, deleted: true });
 }
 
+/** A blank line separates the fields, because git does not merge changes to adjacent lines. */
 function formatJson(data: object): string {
-  return `${JSON.stringify(data, null, 2)}\n`;
+  return `${JSON.stringify(data, null, 2).replaceAll(',\n  "', ',\n\n  "')}\n`;
 }
 
 /** A word that starts like an absolute path. */

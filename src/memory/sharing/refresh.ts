@@ -23,9 +23,11 @@ import { indexMemory } from '../store/search-index.ts';
 import {
   editsOf,
   type FileEntry,
+  isFolderLoaded,
   isLoaded,
   loadedStamps,
   noteCheckout,
+  noteFolder,
   saveEntry,
   sharingOf,
 } from '../store/shared-files.ts';
@@ -39,8 +41,6 @@ const SETTLE_MS = 2000;
 /** Files in one transaction, so that other writers get their turn. */
 const BATCH = 200;
 const MAX_WARNINGS = 5;
-
-const lastScans = new WeakMap<Database, { stamp: string; warnings: string[] }>();
 
 /** A project folder, with its `.dsdebug/memory` if it has one. */
 export interface Project {
@@ -66,22 +66,23 @@ export function refreshShared({ db, readOnly }: Store): string[] {
         : [],
     );
   }
-  const times = projects.map(({ folder }) => (folder === undefined ? 0 : lstatSync(folder).ctimeMs));
-  const stamp = JSON.stringify([projects, times, db.pragma('data_version')]);
-  const last = lastScans.get(db);
-  if (last?.stamp === stamp) return last.warnings;
-  lastScans.delete(db);
-  const isSettled = Math.max(...times) < Date.now() - SETTLE_MS;
-  const scans = projects.map((project) => scanProject(db, project));
-  const problems = scans.flatMap((scan) => [...scan.problems.values()]);
-  const warnings = problems.slice(0, MAX_WARNINGS);
-  if (problems.length > MAX_WARNINGS)
-    warnings.push(
-      `${counted(problems.length - MAX_WARNINGS, 'more shared file')} cannot be used; dsdebug memory sync --dry-run lists all.`,
+  const problems = projects.flatMap((project) => refreshProject(db, project));
+  const more = problems.splice(MAX_WARNINGS).length;
+  if (more > 0)
+    problems.push(
+      `${counted(more, 'more shared file')} cannot be used; dsdebug memory sync --dry-run lists all.`,
     );
-  if (isSettled && scans.some(({ files }) => files.size > ALWAYS_CHECKED))
-    lastScans.set(db, { stamp, warnings });
-  return warnings;
+  return problems;
+}
+
+function refreshProject(db: Database, project: Project): string[] {
+  const changedMs = project.folder === undefined ? 0 : lstatSync(project.folder).ctimeMs;
+  const stamp = `${changedMs} ${project.branch}`;
+  if (isFolderLoaded(db, project.root, stamp)) return [];
+  const isSettled = changedMs < Date.now() - SETTLE_MS;
+  const { files, problems } = scanProject(db, project);
+  if (isSettled && files.size > ALWAYS_CHECKED && problems.size === 0) noteFolder(db, project.root, stamp);
+  return [...problems.values()];
 }
 
 /** Loads the files that changed. `problems` has a warning for each that is unusable, by id or else by name. */

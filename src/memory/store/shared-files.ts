@@ -49,6 +49,18 @@ export function isLoaded(db: Database, id: string, version?: string): boolean {
   return version === undefined ? versions.length > 0 : versions.includes(version);
 }
 
+/** Records that all files of a folder were loaded when it had this stamp. */
+export function noteFolder(db: Database, root: string, stamp: string): void {
+  db.run('INSERT OR REPLACE INTO shared_folders (root, stamp) VALUES (?, ?)', root, stamp);
+}
+
+/** Whether a folder was noted with this stamp, and no other checkout has loaded its own version of a file since. */
+export function isFolderLoaded(db: Database, root: string, stamp: string): boolean {
+  const sql = `SELECT 1 FROM shared_folders f WHERE root = ? AND stamp = ?
+    AND NOT EXISTS (SELECT 1 FROM shared_files WHERE root = f.root AND state = 'present' AND NOT is_loaded)`;
+  return db.value(sql, root, stamp) !== undefined;
+}
+
 /** The ids that have one of some states in a folder. */
 export function idsInState(db: Database, root: string, ...states: FileEntry['state'][]): string[] {
   const sql = 'SELECT id FROM shared_files WHERE root = ? AND state IN (SELECT value FROM json_each(?))';
@@ -78,6 +90,7 @@ export function noteCheckout(
   if (changed.length === 0) return;
   const seen = 'UPDATE shared_files SET branch = @branch WHERE root = @root AND id = @id';
   db.transaction(() => {
+    db.run('DELETE FROM shared_folders WHERE root = ?', root);
     for (const id of changed) db.run(files.has(id) ? seen : MARK_ABSENT, { id, root, branch });
   });
 }

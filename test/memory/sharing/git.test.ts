@@ -30,11 +30,16 @@ describe('two branches', () => {
 
   it('merge changes to different fields', async () => {
     const { alice, bob, id } = await teamWithMemory();
-    await alice.run('update', id, '--title', 'Ledger stalls at midnight');
-    await bob.run('update', id, '--tags', 'ledger');
+    await alice.run('update', id, '--title', 'Ledger stalls at midnight', '--importance', '0.9');
+    await bob.run('update', id, '--tags', 'ledger', '--status', 'confirmed');
     for (const who of [alice, bob, alice]) await who.exchange();
     for (const who of [alice, bob])
-      expect(await who.get(id)).toMatchObject({ title: 'Ledger stalls at midnight', tags: ['ledger'] });
+      expect(await who.get(id)).toMatchObject({
+        title: 'Ledger stalls at midnight',
+        importance: 0.9,
+        status: 'confirmed',
+        tags: ['ledger'],
+      });
   });
 
   it('keep an unsynced change through a pull', async () => {

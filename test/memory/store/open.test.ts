@@ -194,7 +194,7 @@ describe('a full disk', () => {
     expect((await searchMemory({ limit: 5 })).hits.map(({ memory }) => memory.id)).toEqual([first.memory.id]);
     db.pragma('max_page_count = 1000000');
     await createMemory(big);
-    expect((await memoryStats({ sinceMs: 0, untilMs: Number.MAX_SAFE_INTEGER }))?.stats.total).toBe(2);
+    expect((await memoryStats({ sinceMs: 0, untilMs: Number.MAX_SAFE_INTEGER })).total).toBe(2);
     expect(await doctor()).toContain('integrity check passed');
   });
 });
@@ -203,7 +203,7 @@ describe('the journal', () => {
   it('is a write-ahead log where that works, else what the database location allows', async () => {
     const { path } = temporaryMemory();
     await createMemory({ content: 'x' });
-    expect((await memoryStats({ sinceMs: 0, untilMs: 1 }))?.stats.store.journalMode).toBe('wal');
+    expect((await memoryStats({ sinceMs: 0, untilMs: 1 })).store?.journal_mode).toBe('wal');
     await closeMemory();
     const db = connect(path);
     expect(chooseJournal(db)).toBe('wal');

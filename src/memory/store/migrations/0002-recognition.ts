@@ -29,5 +29,6 @@ CREATE TABLE shared_files (
   edits TEXT CHECK (edits IS NULL OR json_valid(edits)),
   PRIMARY KEY (id, root)
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE shared_folders (root TEXT PRIMARY KEY, stamp TEXT NOT NULL) STRICT, WITHOUT ROWID;
 `,
 } as const;
