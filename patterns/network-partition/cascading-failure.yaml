@@ -2,6 +2,7 @@ id: cascading-failure
 title: Cascading failure
 status: stable
 severity: critical
+typical_effect: true
 summary: One component fails or slows down, its callers time out or run out of threads or connections, and the failure spreads up to the edge.
 aliases: [cascade, domino failure, knock-on failure, dependency failure]
 signals:

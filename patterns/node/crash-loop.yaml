@@ -2,6 +2,7 @@ id: crash-loop
 title: Crash loop
 status: stable
 severity: critical
+typical_effect: true
 summary: A process repeatedly starts, fails and is restarted, usually with the same error.
 aliases: [CrashLoopBackOff, restart loop, boot loop]
 signals:

@@ -2,6 +2,7 @@ id: node-crash
 title: Node crash
 status: stable
 severity: critical
+typical_effect: true
 summary: A process or host stopped without a graceful shutdown; it may have restarted later.
 aliases: [process died, killed, host failure, panic, segfault]
 signals:

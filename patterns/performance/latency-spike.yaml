@@ -3,6 +3,7 @@ title: Latency spike
 status: stable
 severity: medium
 role: symptom
+typical_effect: true
 summary: Requests or operations take many times longer than usual for a while.
 aliases: [slow requests, high latency, tail latency, slowness]
 signals:

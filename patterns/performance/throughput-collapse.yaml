@@ -3,6 +3,7 @@ title: Throughput collapse
 status: stable
 severity: high
 role: symptom
+typical_effect: true
 summary: The rate of completed work falls to a fraction of normal although requests keep arriving.
 aliases: [throughput drop, stalled processing, goodput collapse]
 signals:

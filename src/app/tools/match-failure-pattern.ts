@@ -25,6 +25,8 @@ export const matchFailurePatternOutput = z.object({
     mitigations: strings,
     incidents: rows({ title: string, url: string, system: string }),
     memories: recalledMemories,
+    effect: optionalString,
+    unexplained: rows({ quote: string, where: string }),
   }),
   hint: optionalString,
   warnings: strings,

@@ -9,13 +9,14 @@ export interface PatternMatch {
   pattern: string;
   name: string;
   category: string;
-  /**
-   * 0..1. On labeled reports the top match was right 2 times in 3 at scores from 0.4 to 0.7, 3 in 4 up to 0.9, and
-   * 19 in 20 above that.
-   */
+  /** 0..1. Below 0.6 for an effect, and while errors are `unexplained`. */
   score: number;
   /** Verbatim quotes and their source: `symptoms`, `logs:12`, or the id of a finding. */
   matched: { signal: string; quote: string; where: string }[];
+  /** Set if the pattern is probably an effect; says of what. */
+  effect?: string;
+  /** The first errors of the excerpt that the pattern does not explain, if they limit its score. */
+  unexplained?: { quote: string; where: string }[];
   /** What to collect to confirm or refute it. */
   missing?: string[];
   /** Observations that would contradict the pattern. */
@@ -115,7 +116,9 @@ function renderMatch(match: PatternMatch, rank: number, style: MarkdownStyle): s
   const lines = [`## ${rank}. ${match.name} (\`${match.pattern}\`, ${match.category}, score ${match.score})`];
   for (const { signal, quote, where } of match.matched) lines.push(`- ${where}: ${signal}: "${quote}"`);
   if (match.matched.length === 0) lines.push('- No specific phrase matched; the overall wording is similar.');
+  if (match.effect !== undefined) lines.push('', match.effect);
   const lists: [string, readonly string[] | undefined][] = [
+    ['Errors that it does not explain', match.unexplained?.map(({ quote, where }) => `${where}: "${quote}"`)],
     ['To confirm, collect', match.missing],
     ['Would rule it out', match.rules_out],
     ['What to do', match.mitigations],

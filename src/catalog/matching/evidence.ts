@@ -1,4 +1,4 @@
-import { increment } from '../../common/counting.ts';
+import { groupBy } from '../../common/collections.ts';
 import type { Catalog } from '../patterns/catalog.ts';
 import type { PatternId, Signal } from '../patterns/names.ts';
 import type { SignalHit } from './read-log.ts';
@@ -14,6 +14,8 @@ export interface Evidence {
   quote: string;
   /** `symptoms`, `logs:12` (line from 1), or the id of a finding. */
   where: string;
+  /** It names the pattern outright: a log signal of the largest weight, or a root cause of an analysis. */
+  identifies?: 'signal' | 'finding';
 }
 
 /** The fields of a finding that matching uses. */
@@ -44,6 +46,7 @@ export function findingEvidence(findings: readonly FindingEvidence[]): Evidence[
     signal: `${role} finding`,
     quote: evidence[0]?.text ?? title,
     where: id,
+    ...(role === 'root-cause' && { identifies: 'finding' as const }),
   }));
 }
 
@@ -52,6 +55,8 @@ interface SignalWeight {
   weight: number;
   /** The number of occurrences needed for the full weight. */
   times: number;
+  /** Whether the catalog gives it the largest weight. */
+  identifies: boolean;
 }
 
 /** Weights by signal, then by pattern. */
@@ -70,7 +75,8 @@ export function weighSignals({ patterns }: Pick<Catalog, 'patterns'>): SignalWei
     for (const { signal, weight, times } of signals) {
       const weights = bySignal.get(signal) ?? new Map<PatternId, SignalWeight>();
       const known = weights.get(id);
-      if (known === undefined || known.weight < weight) weights.set(id, { weight, times });
+      if (known === undefined || known.weight < weight)
+        weights.set(id, { weight, times, identifies: weight >= MAX_SIGNAL_WEIGHT });
       bySignal.set(signal, weights);
     }
   }
@@ -92,34 +98,37 @@ const UNITS_PER_WEIGHT = 1.8;
 /** Discount if no signal indicates a problem, as in the logs of a healthy cluster. */
 const NOTHING_BAD_FACTOR = 0.34;
 
-/** Converts signal hits to evidence. Each signal is quoted at its first occurrence. */
+/**
+ * Converts signal hits to evidence. Each signal is quoted at its first occurrence.
+ * @param isTroubled whether a warning or a description reports trouble, which a routine step such as a deletion may
+ * have caused
+ */
 export function signalEvidence(
   hits: readonly SignalHit[],
   weights: SignalWeights,
   signals: Catalog['signals'],
   locate: (hit: SignalHit) => string,
+  isTroubled = false,
 ): Evidence[] {
-  const first = new Map<Signal, SignalHit>();
-  const counts = new Map<Signal, number>();
-  for (const hit of hits) {
-    if (!first.has(hit.signal)) first.set(hit.signal, hit);
-    increment(counts, hit.signal);
-  }
+  const bySignal = groupBy(hits, ({ signal }) => signal);
   const tone = (signal: Signal): string | undefined => signals.get(signal)?.tone;
-  const nothingBad = ![...first.keys()].some((signal) => tone(signal) === 'bad');
+  const nothingBad = ![...bySignal.keys()].some((signal) => tone(signal) === 'bad');
   const evidence: Evidence[] = [];
-  for (const [signal, hit] of first) {
-    const count = counts.get(signal) ?? 1;
+  for (const [signal, [hit, ...repeats]] of bySignal) {
+    if (hit === undefined) continue;
+    const count = 1 + repeats.length;
     const countFactor = 1 + PER_DOUBLING * Math.log2(count);
-    for (const [pattern, { weight, times }] of weights.get(signal) ?? []) {
+    for (const [pattern, { weight, times, identifies }] of weights.get(signal) ?? []) {
       const tooRare = count < times;
-      const share = nothingBad ? NOTHING_BAD_FACTOR : tooRare ? TOO_RARE_FACTOR : 1;
+      const isHarmless = nothingBad && !(identifies && isTroubled && !tooRare);
+      const share = isHarmless ? NOTHING_BAD_FACTOR : tooRare ? TOO_RARE_FACTOR : 1;
       evidence.push({
         pattern,
         weight: weight * UNITS_PER_WEIGHT * countFactor * share,
         signal,
         quote: hit.text,
         where: locate(hit),
+        ...(identifies && !isHarmless && !tooRare && { identifies: 'signal' as const }),
       });
     }
   }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../common/collections.ts';
 import type { Omission } from '../../common/omission.ts';
 import { plural } from '../../common/plural.ts';
 import { quoteEvidence } from '../../common/safety/quote-line.ts';
@@ -85,6 +86,7 @@ function truncationNotes({ symptoms = '', logs = '' }: MatchInput, records: numb
 }
 
 const MAX_MATCHED = 4;
+const MAX_UNEXPLAINED = 2;
 const MAX_COLLECT = 3;
 const MAX_EXPECTED = 2;
 const MAX_CONTRADICTIONS = 2;
@@ -96,19 +98,24 @@ const MIN_OBSERVED_SHARE = 0.6;
 /** Describes a scored pattern: what matched, what is missing, what would rule it out and what to do. */
 function explain(
   matcher: Matcher,
-  { pattern, score, evidence }: ScoredPattern,
+  { pattern, score, evidence, effectOf, unexplained }: ScoredPattern,
   shown: readonly ScoredPattern[],
   passages: readonly Passage[],
 ): PatternMatch {
   const entry = findPattern(matcher.catalog, pattern);
   if (entry === undefined) throw new Error(`no pattern ${pattern} in the catalog`);
   const others = new Set(shown.map((each) => each.pattern));
+  const errors = unexplained
+    .slice(0, MAX_UNEXPLAINED)
+    .map(({ text, line }) => ({ quote: quoteEvidence(text.trim()), where: `logs:${line}` }));
   return {
     pattern,
     name: entry.title,
     category: entry.category,
     score: Math.round(score * 100) / 100,
     matched: topQuotes(evidence),
+    ...(effectOf && { effect: describeEffect(effectOf) }),
+    ...(errors.length > 0 && { unexplained: errors }),
     missing: [
       ...entry.collect.slice(0, MAX_COLLECT),
       ...entry.expects
@@ -122,16 +129,17 @@ function explain(
   };
 }
 
+function describeEffect(causes: readonly string[]): string {
+  return causes.length > 0
+    ? `Probably an effect of ${causes.join(' or ')}, which the input also supports.`
+    : 'Probably an effect: many faults look like this. Look for what happened just before it.';
+}
+
 function topQuotes(evidence: ScoredPattern['evidence']): PatternMatch['matched'] {
-  const matched: PatternMatch['matched'] = [];
-  const seen = new Set<string>();
-  for (const { signal, quote, where } of evidence) {
-    if (matched.length >= MAX_MATCHED) break;
-    if (seen.has(`${signal} ${where}`)) continue;
-    seen.add(`${signal} ${where}`);
-    matched.push({ signal, quote: quoteEvidence(quote.trim()), where });
-  }
-  return matched;
+  return [...groupBy(evidence, ({ signal, where }) => `${signal} ${where}`).values()]
+    .flatMap((same) => same.slice(0, 1))
+    .slice(0, MAX_MATCHED)
+    .map(({ signal, quote, where }) => ({ signal, quote: quoteEvidence(quote.trim()), where }));
 }
 
 /** How to distinguish a pattern from the other listed ones, or else from the one it is most often confused with. */

@@ -15,10 +15,17 @@ export interface SignalHit {
   stream: string;
 }
 
+/** The first record of one kind of error. */
+export type LoggedError = Pick<SignalHit, 'line' | 'text'> & { signals: Signal[] };
+
 export interface ParsedExcerpt {
   hits: SignalHit[];
   /** Record messages without headers. If the log has levels, only severe records and those with a bad signal. */
-  messages: { line: number; text: string }[];
+  messages: string[];
+  /** Records at error level or with a bad signal. Those that differ only in numbers and ids count once. */
+  errors: LoggedError[];
+  /** Whether the log has levels, and a severe record or a bad signal. */
+  hasWarnings: boolean;
   records: number;
 }
 
@@ -33,12 +40,19 @@ export function readLog(
 ): ParsedExcerpt {
   const { events } = eventsOfText(stripEscapes(text), { asLines: true });
   const hits: SignalHit[] = [];
-  const messages: ParsedExcerpt['messages'] = [];
+  const messages: string[] = [];
+  const errors = new Map<string, LoggedError>();
   const hasLevels = events.some(({ level }) => level !== undefined);
   for (const event of events) {
     const found = matcher.match(event);
-    if (!hasLevels || SEVERE_LEVELS.has(event.level ?? '') || found.some(({ signal }) => isBad(signal)))
-      messages.push({ line: event.line, text: event.message });
+    const signals = found.map(({ signal }) => signal);
+    const isSevere = SEVERE_LEVELS.has(event.level ?? '');
+    const isError = (isSevere && event.level !== 'warn') || signals.some(isBad);
+    if (!hasLevels || isSevere || isError) messages.push(event.message);
+    if (isError) {
+      const kind = [...signals, ...event.message.split(' ').filter((word) => !/\d/.test(word))].join(' ');
+      if (!errors.has(kind)) errors.set(kind, { line: event.line, text: event.raw, signals });
+    }
     for (const { signal, lineOffset } of found) {
       hits.push({
         signal,
@@ -48,7 +62,8 @@ export function readLog(
       });
     }
   }
-  return { hits, messages, records: events.length };
+  const hasWarnings = hasLevels && messages.length > 0;
+  return { hits, messages, errors: [...errors.values()], hasWarnings, records: events.length };
 }
 
 function rawLine(event: LogEvent, offset: number): string {

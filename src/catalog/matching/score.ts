@@ -1,7 +1,8 @@
-import { append } from '../../common/collections.ts';
+import { groupBy } from '../../common/collections.ts';
 import { increment } from '../../common/counting.ts';
-import type { Catalog } from '../patterns/catalog.ts';
+import { type Catalog, findPattern } from '../patterns/catalog.ts';
 import type { MatchArguments } from './arguments.ts';
+import { findCauses, findUnexplained } from './causes.ts';
 import {
   type Evidence,
   type FindingEvidence,
@@ -10,7 +11,7 @@ import {
   signalEvidence,
 } from './evidence.ts';
 import type { Matcher } from './matcher.ts';
-import { findQuotedSignals, readLog, type SignalHit } from './read-log.ts';
+import { findQuotedSignals, type LoggedError, readLog, type SignalHit } from './read-log.ts';
 import { type Passage, readText } from './read-text.ts';
 import { symptomEvidence } from './symptom-evidence.ts';
 
@@ -48,34 +49,22 @@ export function scoreRequest(
   );
   const reports = passages.filter(({ isRequest }) => !isRequest);
   const quoted = findQuotedSignals(description, reports, signals);
+  const inDescription = signalEvidence(quoted, signalWeights, catalog.signals, () => 'symptoms');
   const inLog = ({ line }: SignalHit): string => `logs:${line}`;
   const evidence: Evidence[] = [
     ...symptomEvidence(matcher, description, passages),
-    ...scaled(
-      signalEvidence(quoted, signalWeights, catalog.signals, () => 'symptoms'),
-      QUOTED_SIGNAL_FACTOR,
-    ),
-    ...signalEvidence(log.hits, signalWeights, catalog.signals, inLog),
+    ...inDescription.map((each) => ({ ...each, weight: each.weight * QUOTED_SIGNAL_FACTOR })),
+    ...signalEvidence(log.hits, signalWeights, catalog.signals, inLog, log.hasWarnings || reports.length > 0),
     ...sequenceEvidence(log.hits, inLog),
     ...findingEvidence(findings),
   ];
   const fits = words.fit(description);
-  for (const [pattern, fit] of words.fit(joinMessages(log.messages)))
+  const messages = log.messages.slice(0, MAX_MESSAGES).map((text) => text.slice(0, MAX_MESSAGE_CHARS));
+  for (const [pattern, fit] of words.fit(messages.join('\n')))
     increment(fits, pattern, fit * EXCERPT_FIT_FACTOR);
   const requestShare = passages.length === 0 ? 0 : 1 - reports.length / passages.length;
-  return { scored: scorePatterns(catalog, evidence, fits, requestShare), passages, records: log.records };
-}
-
-/** The beginnings of the first messages, as one text. */
-function joinMessages(messages: readonly { text: string }[]): string {
-  return messages
-    .slice(0, MAX_MESSAGES)
-    .map(({ text }) => text.slice(0, MAX_MESSAGE_CHARS))
-    .join('\n');
-}
-
-function scaled(evidence: readonly Evidence[], factor: number): Evidence[] {
-  return evidence.map((each) => ({ ...each, weight: each.weight * factor }));
+  const scored = scorePatterns(catalog, evidence, fits, requestShare, log.errors);
+  return { scored, passages, records: log.records };
 }
 
 export interface ScoredPattern {
@@ -84,6 +73,10 @@ export interface ScoredPattern {
   score: number;
   /** Strongest first. */
   evidence: Evidence[];
+  /** Set if it is an effect: the supported patterns that cause it, or none if nearly any fault does. */
+  effectOf: string[] | undefined;
+  /** The excerpt's errors that it does not explain, if they keep it from being a clear match. */
+  unexplained: LoggedError[];
 }
 
 /** The share of a consequence's evidence that is credited to its cause. */
@@ -101,19 +94,22 @@ const HALVING_GAP = 5;
  */
 const FAILURE = { evidence: 0.66, ordinary: -1, ordinaryFit: -0.25, requestShare: -3, intercept: -0.8 };
 
-/** The highest score of a pattern without specific evidence: just short of a clear match. */
-const UNSPECIFIC_SCORE = 0.55;
+/** The highest score of a pattern that is in doubt: just short of a clear match. */
+const DOUBTFUL_SCORE = 0.55;
 /**
  * Evidence is specific if it is worth this many units of information, and this share of the best supported
  * pattern's. Below that share, the first pattern was right in only 9 of 15 labeled reports.
  */
 const SPECIFIC = { units: 2, share: 0.75 };
+/** How far a cause that no line or finding names outright may trail the top pattern, in units of information. */
+const MAX_CAUSE_GAP = 1;
 
 /**
  * Sums the evidence for each pattern. A pattern with evidence of its own gains from a matched consequence, which
  * puts a full disk above the crash it caused. The score is the probability that something failed and that it was
  * this pattern. Similar wording can rank a pattern first, but only recognized symptoms, signals or findings make it
- * a clear match.
+ * a clear match. An effect ranks below its supported causes. It is no clear match, and neither is a pattern that
+ * leaves the excerpt's errors unexplained.
  * @param fits see `WordFit.fit`; a pattern with neither a fit nor evidence is left out
  * @param requestShare the share of the description's sentences that request a change
  */
@@ -122,13 +118,11 @@ export function scorePatterns(
   evidence: readonly Evidence[],
   fits: ReadonlyMap<string, number>,
   requestShare = 0,
+  errors: readonly LoggedError[] = [],
 ): ScoredPattern[] {
-  const byPattern = new Map<string, Evidence[]>();
+  const byPattern = groupBy(evidence, ({ pattern }) => pattern);
   const sums = new Map<string, number>();
-  for (const each of evidence) {
-    append(byPattern, each.pattern, each);
-    increment(sums, each.pattern, each.weight);
-  }
+  for (const { pattern, weight } of evidence) increment(sums, pattern, weight);
   const totals: [pattern: string, total: number][] = [];
   for (const [id, entry] of catalog.patterns) {
     const own = sums.get(id) ?? 0;
@@ -139,20 +133,46 @@ export function scorePatterns(
     totals.push([id, own + CAUSE_SHARE * Math.min(own, consequence) + (fit ?? 0)]);
   }
   totals.sort(([a, totalA], [b, totalB]) => totalB - totalA || (a < b ? -1 : 1));
-  const first = totals[0]?.[1] ?? 0;
+  const [top = '', first = 0] = totals[0] ?? [];
   const typical = totals[TYPICAL_RANK - 1]?.[1] ?? 0;
   const max = maxValue(catalog.patterns.keys(), sums);
   const doubt = ordinaryLogOdds(catalog, sums, fits) - FAILURE.requestShare * requestShare;
-  let last = 1;
-  return totals.map(([pattern, total]) => {
+  const isSpecific = (id: string) => (sums.get(id) ?? 0) >= Math.max(SPECIFIC.units, SPECIFIC.share * max);
+  // A line that states the top pattern does not also prove another, unless the top one is only a typical effect.
+  const stated = findPattern(catalog, top)?.typical_effect ? [] : (byPattern.get(top) ?? []);
+  const isProof = ({ identifies, weight, where }: Evidence) =>
+    identifies && weight >= SPECIFIC.units && !stated.some((each) => each.where === where);
+  const supported = totals
+    .filter(
+      ([id, total]) => byPattern.get(id)?.some(isProof) || (isSpecific(id) && first - total <= MAX_CAUSE_GAP),
+    )
+    .map(([id]) => id);
+  const scored = totals.map(([pattern, total]): ScoredPattern => {
     const failed = logistic((FAILURE.evidence * (max + (sums.get(pattern) ?? 0))) / 2 - doubt);
     const led = 1 - 0.5 ** (Math.max(0, total - typical) / EVEN_LEAD);
-    const isSpecific = (sums.get(pattern) ?? 0) >= Math.max(SPECIFIC.units, SPECIFIC.share * max);
-    const score = failed * led * 0.5 ** ((first - total) / HALVING_GAP);
-    last = Math.min(last, score, isSpecific ? 1 : UNSPECIFIC_SCORE);
-    const sorted = (byPattern.get(pattern) ?? []).sort((a, b) => b.weight - a.weight);
-    return { pattern, score: last, evidence: sorted };
+    const own = (byPattern.get(pattern) ?? []).sort((a, b) => b.weight - a.weight);
+    const effectOf = findCauses(catalog, pattern, own, supported);
+    const unexplained = findUnexplained(catalog, pattern, errors);
+    const limit =
+      isSpecific(pattern) && effectOf === undefined && unexplained.length === 0 ? 1 : DOUBTFUL_SCORE;
+    const score = Math.min(limit, failed * led * 0.5 ** ((first - total) / HALVING_GAP));
+    return { pattern, score, evidence: own, effectOf, unexplained };
   });
+  return causesFirst(scored);
+}
+
+/** Moves each cause above its effects, with at least their score, and makes the scores non-increasing. */
+function causesFirst(scored: readonly ScoredPattern[]): ScoredPattern[] {
+  const ranked: ScoredPattern[] = [];
+  const waiting = new Set(scored);
+  const place = (next: ScoredPattern, minScore: number): void => {
+    waiting.delete(next);
+    const score = Math.max(next.score, minScore);
+    for (const other of waiting) if (next.effectOf?.includes(other.pattern)) place(other, score);
+    ranked.push({ ...next, score: Math.min(score, ranked.at(-1)?.score ?? 1) });
+  };
+  for (const next of waiting) place(next, 0);
+  return ranked;
 }
 
 /** The log-odds that the input is about an ordinary topic, before the evidence for patterns. */
@@ -168,12 +188,8 @@ function ordinaryLogOdds(
 
 /** The largest value among `ids`; 0 if none has a value. */
 function maxValue(ids: Iterable<string>, values: ReadonlyMap<string, number>): number {
-  let max: number | undefined;
-  for (const id of ids) {
-    const value = values.get(id);
-    if (value !== undefined && (max === undefined || value > max)) max = value;
-  }
-  return max ?? 0;
+  const known = [...ids].flatMap((id) => values.get(id) ?? []);
+  return known.length > 0 ? Math.max(...known) : 0;
 }
 
 function logistic(nats: number): number {

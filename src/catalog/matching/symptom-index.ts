@@ -1,4 +1,4 @@
-import { append } from '../../common/collections.ts';
+import { append, maxBy } from '../../common/collections.ts';
 import { increment } from '../../common/counting.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import type { OrdinaryEntry } from '../patterns/word-schema.ts';
@@ -202,7 +202,9 @@ export class SymptomIndex {
         factor *
         (alone ? SINGLE_WORD_FACTOR : 1) *
         (phrase.name && !isContiguous(phrase.units, window) ? SCATTERED_NAME_FACTOR : 1);
-      const passage = bestPassage(window, features);
+      const passage = maxBy(window, (each) =>
+        [...features].reduce((held, [feature, units]) => held + (each.features.has(feature) ? units : 0), 0),
+      );
       if (passage !== undefined)
         matches.set(index, {
           subject: phrase.subject.id,
@@ -245,25 +247,5 @@ function isContiguous(name: readonly Unit[], window: readonly Passage[]): boolea
 
 /** Removes units with the same features, so that a concept that a phrase repeats needs only one match. */
 function distinct(units: readonly Unit[]): Unit[] {
-  const seen = new Set<string>();
-  return units.filter(({ features }) => {
-    const key = features.join(' ');
-    if (seen.has(key)) return false;
-    seen.add(key);
-    return true;
-  });
-}
-
-function bestPassage(window: readonly Passage[], features: ReadonlyMap<string, number>): Passage | undefined {
-  let best: Passage | undefined;
-  let bestSum = -1;
-  for (const passage of window) {
-    let sum = 0;
-    for (const [feature, weight] of features) if (passage.features.has(feature)) sum += weight;
-    if (sum > bestSum) {
-      bestSum = sum;
-      best = passage;
-    }
-  }
-  return best;
+  return [...new Map(units.map((unit) => [unit.features.join(' '), unit])).values()];
 }

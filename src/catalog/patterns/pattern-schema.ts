@@ -86,6 +86,10 @@ export const patternFile = z
       .describe(
         'How it links to other findings. local: only a fault of the same node causes it. symptom: any fault can cause it, and it explains only its own node and callers. independent: always a root cause',
       ),
+    typical_effect: z
+      .boolean()
+      .default(false)
+      .describe('Nearly any fault can look like this, so only an analysis makes it a clear match'),
     summary: text,
     aliases: texts.describe('Other common names'),
     signals: z

@@ -213,3 +213,73 @@ describe('renderMatches', () => {
     }
   });
 });
+
+describe('unexplained errors', () => {
+  const LOOKUP = '10:00:00 api ERROR dial tcp: lookup db.internal: no such host';
+  const LEDGER = '10:00:01 api ERROR ledger 7 is sealed';
+
+  it('keep a pattern from being a clear match, and are quoted once for each kind', () => {
+    const answer = match({ logs: [LOOKUP, LEDGER, LEDGER.replace('7', '8')].join('\n') });
+    expect(answer.verdict).toBe('weak');
+    expect(answer.matches?.[0]).toMatchObject({
+      pattern: 'dns-failure',
+      unexplained: [{ quote: LEDGER, where: 'logs:2' }],
+    });
+    expect(renderMatches(answer)).toContain(`Errors that it does not explain:\n- logs:2: "${LEDGER}"`);
+  });
+
+  it('limit a pattern that only the description supports', () => {
+    const symptoms = 'two masters at the same time, both take writes';
+    expect(match({ symptoms }).verdict).toBe('match');
+    expect(match({ symptoms, logs: LEDGER }).verdict).toBe('weak');
+  });
+
+  it.each([
+    ['a timeout', ['10:00:01 api ERROR request timed out']],
+    ['an error of a pattern that it causes', ['10:00:01 db FATAL:  sorry, too many clients already']],
+    ['an unknown warning', [LEDGER.replace('ERROR', 'WARN')]],
+    [
+      'one unknown error in four',
+      [LEDGER, '10:00:02 web ERROR getaddrinfo ENOTFOUND db', '10:00:03 job ERROR UnknownHostException: db'],
+    ],
+  ])('do not include %s', (_name, lines) => {
+    const top = first({ logs: [LOOKUP, ...lines].join('\n') });
+    expect(top?.score).toBeGreaterThanOrEqual(0.4);
+    expect([top?.pattern, top?.unexplained]).toEqual(['dns-failure', undefined]);
+  });
+});
+
+describe('effects', () => {
+  const LOOKUPS = Array(4).fill('10:00:09 api ERROR dial tcp: lookup db.shop.svc: no such host');
+
+  it('rank below a cause that has less evidence, and name it', () => {
+    const deletion = '10:00:00 flux INFO garbage collection completed: Service/shop/db deleted';
+    const answer = match({ logs: [deletion, ...LOOKUPS].join('\n') });
+    const [cause, effect] = answer.matches ?? [];
+    expect([cause?.pattern, cause?.effect]).toEqual(['automated-deletion', undefined]);
+    expect(effect?.pattern).toBe('dns-failure');
+    expect(effect?.score).toBeLessThan(0.6);
+    expect(renderMatches(answer)).toContain('Probably an effect of automated-deletion');
+  });
+
+  it('are not marked if the input shows no cause', () => {
+    const { verdict, matches } = match({ logs: LOOKUPS.join('\n') });
+    expect([verdict, matches?.[0]?.effect]).toEqual(['match', undefined]);
+  });
+
+  it.each([
+    ['refused connections', 'ERROR connect to 10.0.0.4:5432: connection refused'],
+    ['timeouts', 'ERROR connect to 10.0.0.4:5432: connection timed out'],
+    ['restarts', 'WARN Back-off restarting failed container api: CrashLoopBackOff'],
+  ])('of any fault are no clear match: %s', (_name, line) => {
+    const { verdict, matches } = match({ logs: Array(8).fill(`10:00:00 ${line}`).join('\n') });
+    expect(verdict).toBe('weak');
+    expect(matches?.[0]?.effect).toContain('many faults look like this');
+  });
+
+  it('do not include the root cause of an analysis', () => {
+    const crash = { id: 'F1', pattern: 'node-crash', confidence: 0.9, title: 'db-1 crashed', evidence: [] };
+    const { verdict, matches } = match({ findings: [{ ...crash, role: 'root-cause' }] });
+    expect([verdict, matches?.[0]?.effect]).toEqual(['match', undefined]);
+  });
+});

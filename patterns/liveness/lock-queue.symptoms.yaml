@@ -1,0 +1,28 @@
+symptoms:
+  - queries queue behind ALTER TABLE
+  - migration blocks all queries on the table
+  - schema change waits for an exclusive lock
+  - idle in transaction session blocks others
+  - long transaction keeps the table locked
+  - waiting for table metadata lock
+  - lock wait timeout exceeded
+  - lock convoy
+  - queries on one table hang while other tables work
+  - index build blocks writes to the table
+  - sessions pile up behind one row lock
+  - killing one session unblocked all queries
+accounts:
+  - A migration that only adds a column took the site down; it waited for a report query, and every SELECT waited for it.
+  - During the nightly dump a deploy ran its DDL, and requests for that table hung until we canceled it.
+  - Someone left BEGIN open in a console and went to lunch. Updates of those rows timed out.
+  - The process list is full of sessions in the state "Waiting for table metadata lock".
+  - The database has hardly any CPU load, but hundreds of active connections, all with the wait event Lock.
+  - The pool ran dry because each connection was stuck on the same UPDATE.
+  - CREATE INDEX without CONCURRENTLY stopped all inserts for twenty minutes.
+  - The handler calls the payment provider inside SELECT FOR UPDATE, so the other checkouts stand in line.
+  - We terminated the oldest backend, and all the waiting statements finished in the same second.
+  - A batch job updates a million rows in one transaction, and the API gets lock timeouts until it commits.
+  - VACUUM FULL was started at noon, and nothing could read the table.
+  - Refreshing the materialized view blocks every dashboard query until it is done.
+  - Pages that touch the users table hang; everything else is fast. No deadlock is reported.
+  - A TRUNCATE sat behind an analytics query, with the whole application behind it.

@@ -1,0 +1,29 @@
+symptoms:
+  - Argo CD deleted the applications
+  - sync pruned live resources
+  - Flux pruned the namespace
+  - terraform apply destroyed the database
+  - cleanup job deleted resources in use
+  - lifecycle rule deleted objects still needed
+  - operator deleted the volumes
+  - garbage collector deleted objects with an ownerReference
+  - deployments and namespaces were deleted and nobody did it
+  - audit log shows a service account deleting
+  - resource is deleted again after we recreate it
+  - empty desired state removed all resources
+accounts:
+  - We moved the manifests to another folder, and the GitOps controller pruned everything that had been in the old one.
+  - The pipeline ran with an empty variable, and the plan destroyed the production database.
+  - A renamed module made Terraform replace the bucket, with its contents.
+  - The namespace is simply not there any more. No person ran kubectl delete.
+  - The inventory API returned an empty list, and the reconciler removed every load balancer target.
+  - The registry's retention policy removed image tags that production still runs.
+  - Uninstalling the chart removed the CRD, and all custom resources went with it.
+  - A second external-dns with the same owner id keeps deleting our records.
+  - The janitor script for test environments matched production by its prefix.
+  - I recreate the secret by hand, and a minute later the controller has deleted it again.
+  - The index lifecycle policy was attached to the wrong pattern and deleted the customer indices.
+  - A sync with --delete ran while the source was not mounted, and emptied the destination.
+  - The directory sync saw no users and deprovisioned all accounts.
+  - Deployments, services and ingresses were all removed in the same second, and the sync is reported as successful.
+  - The CI log of the apply has "Destroying..." and "Destruction complete" for instances that nobody meant to touch.

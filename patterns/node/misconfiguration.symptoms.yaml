@@ -1,0 +1,36 @@
+symptoms:
+  - connects to localhost instead of the configured host
+  - connects to the wrong port
+  - calls go to the wrong endpoint
+  - connection string points to the wrong database
+  - production points at the staging URL
+  - broker advertises localhost
+  - advertised address is unreachable for clients
+  - listens only on localhost and is refused from other containers
+  - service selector matches no pods
+  - targetPort differs from the container port
+  - required environment variable is missing in the deployment
+  - client speaks https to a plain http port
+  - bucket is addressed in the wrong region
+  - proxy variable sends internal calls to the proxy
+accounts:
+  - The database is up and I can log in to it, but the application in its container tries 127.0.0.1 and is refused.
+  - Bootstrap works, and then the producer tries to reach the broker under an internal address that it was handed.
+  - All pods are running and ready, yet the service has no endpoints; its selector has another label.
+  - The ingress returns 502 for every request. The container listens on 8080 and the service targets port 80.
+  - The variable was renamed in the chart, so the worker fell back to its default URL.
+  - Orders from production showed up in staging, because the endpoint had been copied along with the manifest.
+  - The server binds to the loopback interface; curl works inside the pod and from nowhere else.
+  - Only this one client gets connection refused, on every attempt since it was installed. The server never sees it.
+  - The exporter sends gRPC to the collector's HTTP port, and no span ever arrives.
+  - With HTTP_PROXY set and no NO_PROXY, calls to internal services go to the corporate proxy.
+  - The secret has the key under another name, so the container is never created.
+  - After the migration one cron job still had the former host in its connection string.
+  - The base URL lacks its path prefix, and the gateway answers 404 to every call.
+  - Redirects send the browser to the internal hostname, since the external URL was never set.
+  - The node registered with the IP of the Docker bridge, which no other machine can route to.
+  - The application writes to the reader endpoint and gets read-only errors.
+  - The URL was given without http://, and every call ends in "unsupported protocol scheme" or "no scheme supplied".
+  - 'The API logs "Error: connect ECONNREFUSED 127.0.0.1:5432", although Postgres runs in another container.'
+  - 'It says "FATAL: database does not exist"; the connection string has the name from the other environment.'
+  - The registry speaks plain HTTP, and the pull fails with "server gave HTTP response to HTTPS client".

@@ -1,0 +1,28 @@
+symptoms:
+  - spot instance reclaimed
+  - spot interruption kills the job
+  - preemptible VM was preempted
+  - pod preempted by a higher priority pod
+  - autoscaler scales down a node with running jobs
+  - Karpenter consolidation evicts pods
+  - node drain kills running jobs
+  - node pool upgrade evicted all replicas
+  - descheduler evicts pods
+  - pods get SIGTERM without a deploy
+  - exit code 143 in the middle of a job
+  - evicted without a PodDisruptionBudget
+accounts:
+  - Long jobs die at random with exit code 143, and the node they ran on no longer exists afterward.
+  - Build runners disappear in the middle of a pipeline, mostly in the evening when the cluster shrinks.
+  - Training restarts from the last checkpoint several times a day since we moved to spot capacity.
+  - The managed upgrade drained two machines in a row, and both replicas were terminated together.
+  - The pod logs a graceful shutdown that nobody asked for. It was not OOMKilled, and its restart count is zero.
+  - Workers are replaced every few minutes as the autoscaler packs them onto cheaper instances.
+  - Tasks fail with "pod not found" after their underutilized node was consolidated.
+  - The provider took the instances back with a two-minute notice.
+  - Batch pods are preempted whenever a workload with a higher priority class is deployed.
+  - WebSocket clients are all dropped whenever a node reaches its maximum age and is rotated.
+  - The auto scaling group rebalanced its zones and terminated the instance that was running the import.
+  - The reboot daemon cordons a node every night, and whatever runs there starts from the beginning.
+  - The job was canceled and requeued due to preemption by another partition.
+  - A scale-in event picked a busy worker, and its half-finished work was thrown away.

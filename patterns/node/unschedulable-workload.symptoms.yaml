@@ -1,0 +1,28 @@
+symptoms:
+  - pods stuck in Pending
+  - pod cannot be scheduled
+  - pod is unschedulable
+  - scheduler reports insufficient cpu
+  - no node matches the affinity or selector
+  - untolerated taint
+  - volume node affinity conflict
+  - unbound PersistentVolumeClaim
+  - namespace ResourceQuota exceeded
+  - ReplicaSet cannot create pods
+  - autoscaler does not add a node for pending pods
+  - unable to place a task
+accounts:
+  - The rollout never finishes; the new pod has been Pending for an hour and has no logs.
+  - The autoscaler wants twelve replicas and we have five. The others are not even created, the namespace quota is used up.
+  - The nodes are nearly idle, but their CPU is fully requested, so nothing more fits.
+  - The volume is in one zone and the only free node in another, so the database pod does not come back.
+  - Anti-affinity wants one replica per node, and we have three replicas and two nodes.
+  - The GPU nodes carry a taint that the job does not tolerate.
+  - The node group is at its maximum size, and builds wait for a runner pod until they time out.
+  - Someone raised the memory request above what any machine has.
+  - Completed jobs count against the quota, and the cron job has not started a pod since Tuesday.
+  - The node selector names a label that the new node pool does not have.
+  - The service cannot place its tasks, since no container instance has the port free.
+  - Tasks stay queued, and their worker pods are never assigned to a node.
+  - The deployment shows 0 of 3 and there are no pods at all; the ReplicaSet's events say forbidden.
+  - The claim never binds because its storage class does not exist, and the pod waits for it.

@@ -1,0 +1,28 @@
+symptoms:
+  - Session ID unknown
+  - sticky sessions do not work
+  - load balancer has no session affinity
+  - users are logged out at random behind the load balancer
+  - login loop with multiple replicas
+  - session not found on the other pod
+  - in-memory sessions with round robin
+  - socket.io polling fails with 400
+  - CSRF token is invalid on another instance
+  - OAuth callback lands on a different instance
+  - affinity cookie is not sent
+  - session works with a single replica and breaks after scaling out
+accounts:
+  - With one pod the chat works. With two, browsers connect and disconnect in a loop, and half of the polling requests get 400.
+  - Since we scaled out, people have to sign in again every few clicks.
+  - The shopping cart is empty on one page load and full on the next.
+  - We replaced the ingress controller, and the cookie affinity annotation no longer has any effect.
+  - The handshake goes to one backend and the next POST to another, which has never heard of that sid.
+  - Single sign-on fails two times in three with a state mismatch; we run three instances.
+  - The event stream is open on one worker, and messages posted to the others get 404 session not found.
+  - Chunks of an upload land on different servers, and none can assemble the file.
+  - Behind the CDN the client address changes between requests, so ip_hash sends them to different upstreams.
+  - Each instance generates its own key at startup and cannot decrypt the cookies of the others.
+  - Stickiness was switched off on the new target group.
+  - The cross-origin client does not send credentials, so the load balancer's cookie never comes back.
+  - The hub's negotiate call succeeds, and the connection that follows gets 404 unless we run a single server.
+  - The multi-step form forgets its earlier pages whenever the autoscaler adds a web pod.
