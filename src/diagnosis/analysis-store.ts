@@ -1,4 +1,6 @@
+import type { RunContext } from '../common/run-context.ts';
 import type { LogEvent, LogFile } from '../logs/event.ts';
+import type { KnownNormal, Recognition, StoredBaseline } from '../logs/templates/fingerprint.ts';
 import type { DateOrder } from '../logs/times/numeric-date.ts';
 import type { ChartData } from './answer/chart-data.ts';
 import type { Analysis, Finding } from './types.ts';
@@ -47,6 +49,9 @@ export interface StoredAnalysis {
 export interface KeptAnalysis extends StoredAnalysis {
   analysis: Analysis;
   charts: ChartData;
+  /** What a memory that is linked to it can store. */
+  recognition: Recognition;
+  asBaseline: StoredBaseline;
   /** The arguments of `analyze_logs`, from which follow-up calls are built. */
   call: Record<string, unknown>;
   /** Identifies the request and the versions of its files. Set if the result may answer the same request again. */
@@ -61,6 +66,13 @@ export interface AnalysisStore {
   list(): KeptAnalysis[];
   /** The rebuilds in progress by id, which parallel calls share. */
   readonly rebuilds: Map<string, Promise<KeptAnalysis>>;
+}
+
+/** The context of a call that makes or uses analyses. */
+export interface AnalysisContext extends RunContext {
+  analyses: AnalysisStore;
+  /** Reads what memories say is normal. */
+  recallNormals?: () => Promise<readonly KnownNormal[]>;
 }
 
 /** Keeps the newest `limit` analyses. */

@@ -2,12 +2,16 @@ import { loadProjectPatterns } from '../catalog/project/load-patterns.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import type { RequestedRange, TimeRange } from '../logs/parse-time.ts';
+import type { KnownNormal, Recognition, StoredBaseline } from '../logs/templates/fingerprint.ts';
 import { surveyRequests } from '../requests/survey.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import { buildAnalysis } from './answer/build-analysis.ts';
 import { buildChartData, type ChartData } from './answer/chart-data.ts';
 import { readExitErrors } from './answer/exit-errors.ts';
+import { recognitionOf } from './answer/recognition.ts';
 import { nodesNamed } from './answer/select-nodes.ts';
+import { storedBaseline } from './baseline/profile.ts';
+import { expectedTest } from './baseline/remembered.ts';
 import type { ChangeList, Surveys } from './changes/find-changes.ts';
 import { findChanges } from './changes/find-changes.ts';
 import { selectLines } from './changes/line-selectors.ts';
@@ -20,7 +24,7 @@ import { readSymptom } from './episodes/symptom.ts';
 import { writerOf } from './evidence/record-source.ts';
 import { findShortfall } from './explain/partial-result.ts';
 import { projectCandidates } from './ranking/project-candidates.ts';
-import { type Ranking, rank } from './ranking/rank.ts';
+import { likelyFaults, type Ranking, rank } from './ranking/rank.ts';
 import { otherFileWarnings } from './reading/other-telemetry.ts';
 import { findProjectLines } from './reading/project-lines.ts';
 import { type LogInput, readLogs } from './reading/read-logs.ts';
@@ -38,6 +42,8 @@ export interface AnalysisRun {
   timelines: readonly ClusterTimeline[];
   stored: StoredAnalysis;
   charts: ChartData;
+  recognition: Recognition;
+  asBaseline: StoredBaseline;
   /** `since` and `until` as absolute times. */
   range: TimeRange;
   /** Whether the time budget cut the analysis short. */
@@ -52,24 +58,28 @@ interface RankedLogs {
   episodes: readonly Episode[];
   symptom: Symptom;
   ranking: Ranking;
+  faults: StoredBaseline['faults'];
 }
 
 /**
  * Diagnoses all logs under some paths together. The steps are numbered as in `docs/architecture.md`.
+ * @param normals what memories say is normal, for this system or others
  * @throws UserError if a path cannot be used. A problem with one of several files is a warning.
  */
 export async function analyzeLogs(
   given: AnalyzeRequest & RequestedRange,
   context: RunContext,
+  normals: readonly KnownNormal[] = [],
 ): Promise<AnalysisRun> {
   const budget = new TimeBudget(context);
-  return explainRanking(await rankLogs(given, budget), budget);
+  return explainRanking(await rankLogs(given, budget, normals), budget);
 }
 
 /** The steps that find and rank the faults. */
 export async function rankLogs(
   given: AnalyzeRequest & RequestedRange,
   budget: TimeBudget,
+  normals: readonly KnownNormal[] = [],
 ): Promise<RankedLogs> {
   // 1-5: read, parse, scan, identify nodes, collect evidence.
   const reading = budget.contextOf('reading');
@@ -89,23 +99,30 @@ export async function rankLogs(
     input.interval,
     input.baseline,
     await surveySignals(input, budget),
+    normals,
   );
   const { changes, steady } = changeList;
   const symptom = readSymptom(request.symptom ?? '', [...changes, ...steady]);
   const episodes = findEpisodes(changeList, symptom);
 
   // 8-9: detect, rank.
-  const own = projectCandidates(projectLines, timelines, changeList);
-  const ranking = rank(timelines, [...own, ...detectCandidates(timelines, budget)], {
+  const candidates = [
+    ...projectCandidates(projectLines, timelines, changeList),
+    ...detectCandidates(timelines, budget),
+  ];
+  const ranking = rank(timelines, candidates, {
     changes,
     steady,
     episodes,
     traced: changeList.traced,
     requested: input.interval,
     misreadFiles: new Set(pass.reports.flatMap(({ misread }) => misread?.file ?? [])),
-    baseline: input.baseline && detectInBaseline(input.baseline.built.systems, budget),
+    baseline: input.baseline
+      ? likelyFaults(detectInBaseline(input.baseline.built.systems, budget) ?? [])
+      : changeList.remembered.baseline?.baseline?.faults,
+    isExpected: expectedTest(changeList.expected, changes, pass.scan.miner),
   });
-  return { input, timelines, changeList, episodes, symptom, ranking };
+  return { input, timelines, changeList, episodes, symptom, ranking, faults: likelyFaults(candidates) };
 }
 
 /** Tests the spans and the metrics. */
@@ -136,7 +153,7 @@ async function surveySignals({ signals, range }: LogInput, budget: TimeBudget): 
 
 /** The steps that put a ranking into words. They only read it. */
 export async function explainRanking(
-  { input, ...diagnosis }: RankedLogs,
+  { input, faults, ...diagnosis }: RankedLogs,
   budget: TimeBudget,
 ): Promise<AnalysisRun> {
   // 10-11: explain, answer.
@@ -166,6 +183,14 @@ export async function explainRanking(
     ranking,
     timelines,
     charts,
+    recognition: recognitionOf(
+      changeList,
+      changes,
+      episodes.slice(0, analysis.episodes.length),
+      symptom,
+      analysis.findings,
+    ),
+    asBaseline: storedBaseline(changeList.profile, faults),
     stored: toStored(analysis, input),
     range: input.range,
     isOutOfTime,

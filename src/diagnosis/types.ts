@@ -141,7 +141,7 @@ export interface LatencyChange {
 
 /** The differences from a healthy run. New templates are in `templates.new_since_baseline`. */
 export interface BaselineComparison {
-  /** The folder that the baseline's files (those in `gone`) are relative to. */
+  /** The folder that the baseline's files (those in `gone`) are relative to, or the id of its memory. */
   root: string;
   summary: string;
   /** Records in this run per record in the baseline. */
@@ -301,6 +301,8 @@ export interface Analysis {
   episodes: EpisodeEntry[];
   changes: ChangeEntry[];
   steady: string[];
+  /** The steady rows of lines that a memory calls harmless. */
+  expected?: string[];
   /** How many changes and steady errors there are. The lists may have fewer. */
   totals: { changes: number; steady: number };
   /** One line of every other template. Undefined if there are too many. */
@@ -352,6 +354,7 @@ export interface AnalysisAnswer
     | 'episodes'
     | 'changes'
     | 'steady'
+    | 'expected'
     | 'totals'
     | 'otherLines'
     | 'interrupted'

@@ -49,7 +49,7 @@ const fields = {
   links: z
     .array(
       z.strictObject({
-        rel: text('Relation'),
+        rel: text('Relation; helped or misled rates a memory'),
         to: z.string().describe('Pattern, module path, memory or analysis id, URL'),
       }),
     )
@@ -62,6 +62,15 @@ const fields = {
       help: 'A related pattern, memory, analysis, module path or URL',
     }),
   ruled_out: texts('Rejected explanations').register(flag, { form: 'repeated' }),
+  expected: texts('Harmless log messages').register(flag, {
+    form: 'repeated',
+    help: 'A log message that is harmless; analyses list it as steady',
+  }),
+  baseline: z
+    .boolean()
+    .describe('The linked analysis is normal')
+    .optional()
+    .register(flag, { help: "Store the linked analysis as its system's normal" }),
   started_at: text('Incident start, ISO', 'TIME'),
   ended_at: text('Incident end, ISO', 'TIME'),
   expires_at: text('Expiry, ISO', 'TIME'),

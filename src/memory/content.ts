@@ -2,6 +2,7 @@ import { isObject, parseJson } from '../common/json.ts';
 import { cleanText } from '../common/safety/clean-text.ts';
 import { maskFields, maskSecrets } from '../common/safety/mask-secrets.ts';
 import { REDACTED } from '../common/safety/secrets/redaction.ts';
+import { truncateText } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
 import { identifierParts } from './search/words.ts';
 import type { MemoryType, NewRecord, Outcome } from './store/record.ts';
@@ -22,7 +23,8 @@ export function safeJson(value: unknown): unknown {
   return safeStrings(maskFields({ value }).value);
 }
 
-function safeStrings(value: unknown): unknown {
+/** A JSON value with every string made safe. */
+export function safeStrings(value: unknown): unknown {
   if (typeof value === 'string') return safeText(value);
   if (Array.isArray(value)) return value.map(safeStrings);
   if (typeof value !== 'object' || value === null) return value;
@@ -143,6 +145,7 @@ export function indexText(record: NewRecord): IndexedText {
   const content = [
     contentWords(record.content, record.is_json).slice(0, MAX_INDEXED_CHARS),
     ...record.ruled_out,
+    ...record.expected,
     ...record.evidence.map(({ file, text }) => `${text ?? ''} ${file}`),
   ].join('\n');
   const symptoms = record.symptoms.join('\n');
@@ -156,4 +159,40 @@ export function indexText(record: NewRecord): IndexedText {
     tags: [...tags, system ?? '', project ?? '', ...targets].join(' ').trim(),
     parts: identifierParts(`${title} ${symptoms} ${content}`).join(' '),
   };
+}
+
+const MAX_LESSON_CHARS = 200;
+const CAUSE = /^(?:the )?(?:root[ _-]?)?cause\b|\bcaused by\b/i;
+const FIX =
+  /^(?:the )?(?:fix|resolution|solution|mitigation|workaround|remedy)\b|\b(?:fixed|resolved|solved|mitigated) (?:it )?by\b/i;
+const LABEL = /^[\w -]{1,20}: /;
+
+/** The cause and the fix that a memory names: under a key, after a label or in a sentence. Else its first words. */
+export function lessonOf({ content, is_json, type }: NewRecord): {
+  cause?: string;
+  fix?: string;
+  snippet?: string;
+} {
+  const value = is_json ? parseJson(content) : undefined;
+  const parts = isObject(value)
+    ? Object.entries(value).map(([key, member]) => `${key}: ${contentWords(JSON.stringify(member), true)}`)
+    : content
+        .slice(0, MAX_INDEXED_CHARS)
+        .replace(/[*#]/g, '')
+        .split(/\n|(?<=[.!?;])\s/)
+        .map((part) => part.replace(/^\s*(?:- )?/, ''))
+        .filter((part) => part !== '');
+  const shorten = (text: string): string => truncateText(text.replace(/\s+/g, ' ').trim(), MAX_LESSON_CHARS);
+  const find = (wanted: RegExp): string | undefined => {
+    const at = parts.findIndex((part) => wanted.test(part));
+    if (at < 0) return undefined;
+    // A statement goes on up to the next label. A heading is followed by its text.
+    const [first = '', ...later] = parts.slice(at);
+    const end = later.findIndex((part) => LABEL.test(part) || CAUSE.test(part) || FIX.test(part));
+    const text = first.replace(wanted, '').length <= 1 ? '' : first.replace(LABEL, '');
+    return shorten([text, ...later.slice(0, end < 0 ? undefined : end)].join(' ')) || undefined;
+  };
+  const start = shorten(contentWords(content, is_json).slice(0, 2 * MAX_LESSON_CHARS));
+  const [cause, fix = type === 'procedural' ? start : undefined] = [find(CAUSE), find(FIX)];
+  return { ...(cause && { cause }), ...(fix ? { fix } : !cause && { snippet: start }) };
 }

@@ -4,6 +4,7 @@ import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
 import { truncateText } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
 import { parseTime } from '../logs/parse-time.ts';
+import { constantWords } from '../logs/templates/fingerprint.ts';
 import type { CreateArguments, UpdateArguments } from './arguments.ts';
 import { readContent, safeLine, safeText } from './content.ts';
 import {
@@ -25,6 +26,10 @@ const MAX_TAGS = 30;
 const MAX_PHRASES = 20;
 const MAX_LINKS = 50;
 const MAX_EVIDENCE = 50;
+const MAX_EXPECTED = 50;
+/** The relation of a link to a pattern of a project. */
+export const PROJECT_PATTERN = 'project-pattern';
+export const ANALYSIS_ID = /^an-[0-9a-f]{4,32}$/;
 
 /** The caller's fields that create and update share. */
 type MemoryFields = Pick<UpdateArguments, keyof CreateArguments & keyof UpdateArguments>;
@@ -86,7 +91,7 @@ export function draftMemory(fields: MemoryFields, nowMs: number): NewRecord {
     superseded_by: undefined,
     helped: 0,
     misled: 0,
-    expected: [],
+    expected: readExpected(fields.expected ?? []),
     fingerprint: undefined,
     baseline: undefined,
     tags,
@@ -132,6 +137,17 @@ export function readPhrases(given: readonly string[]): string[] {
     'symptoms and ruled_out',
     MAX_PHRASES,
   );
+}
+
+/** Harmless log messages. Throws a `UserError` for one that would fit almost any line. */
+export function readExpected(given: readonly string[]): string[] {
+  const lines = given.map((line) => safeLine(line).slice(0, MAX_PHRASE_CHARS).replace(/…$/, ''));
+  const vague = lines.find((line) => constantWords(line).length < 2 && !/\p{Lo}{4}|\p{L}{12}/u.test(line));
+  if (vague !== undefined)
+    throw new UserError(
+      `"expected": "${vague.slice(0, 60)}" would fit too many lines, since numbers and ids are ignored. Give the message as it is logged, with at least two words.`,
+    );
+  return distinct(lines, 'expected', MAX_EXPECTED);
 }
 
 export function readWord(given: string | undefined): string | undefined {
@@ -206,9 +222,11 @@ export function readLink({ rel, to }: NonNullable<MemoryFields['links']>[number]
   });
   if (/^https?:\/\//i.test(target)) return as('url', target, 'see');
   if (/^mem-[0-9a-f]{12}$/.test(target)) return as('memory', target, 'related');
-  if (/^an-[0-9a-f]{4,32}$/.test(target)) return as('analysis', target, 'analysis');
+  if (ANALYSIS_ID.test(target)) return as('analysis', target, 'analysis');
   const slug = target.split('/').at(-1) ?? '';
   if (findPattern(loadCatalog(), slug) && !/\.\w+$/.test(target)) return as('pattern', slug, 'pattern');
+  // A project's own pattern is not in the catalog.
+  if (rel === PROJECT_PATTERN && /^[\w-]{1,100}$/.test(target)) return as('pattern', target, rel);
   if (/[\\/]|\.\w{1,8}$/.test(target)) return as('module', modulePath(target), 'module');
   throw new UserError(
     `"links": "${target.slice(0, 60)}" is not a valid link target; expected the slug of a failure pattern (such as split-brain), a memory id (mem-...), an analysis id (an-...), the path of a module, or a URL`,

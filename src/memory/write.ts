@@ -1,8 +1,9 @@
 import { currentRoots } from '../common/project-folders.ts';
 import { UserError } from '../common/user-error.ts';
+import { baselineSchema, fingerprintSchema } from '../logs/templates/fingerprint.ts';
 import type { CreateArguments, UpdateArguments } from './arguments.ts';
 import { changeMemory, readMemory } from './connection.ts';
-import { type Content, indexText, readContent, safeLine } from './content.ts';
+import { type Content, indexText, readContent, safeLine, safeStrings } from './content.ts';
 import {
   checkSpan,
   distinctLinks,
@@ -11,6 +12,7 @@ import {
   inferStatus,
   type MemoryTimes,
   readEvidence,
+  readExpected,
   readExpiry,
   readLink,
   readPhrases,
@@ -29,6 +31,16 @@ import type { MemoryRecord, NewRecord } from './store/record.ts';
 import { indexMemory } from './store/search-index.ts';
 import { markDeleted, sharingOf } from './store/shared-files.ts';
 
+/** What a memory takes from the analysis that it is linked to. */
+export type Learned = Partial<Pick<NewRecord, 'fingerprint' | 'baseline'>>;
+
+/** Stores what was learned, masked like all other text. A baseline keeps the fingerprint of its own system. */
+function learn(memory: NewRecord, { fingerprint, baseline }: Learned = {}): void {
+  if (baseline) memory.baseline = baselineSchema.parse(safeStrings(baseline));
+  if (fingerprint && (baseline || !memory.baseline))
+    memory.fingerprint = fingerprintSchema.parse(safeStrings(fingerprint));
+}
+
 export interface CreateAnswer {
   memory: NewRecord;
   similar: Similar[];
@@ -38,10 +50,14 @@ export interface CreateAnswer {
 
 /**
  * Stores a memory and commits it before returning. It supersedes the working memories that it `promotes`, and rules
- * out those that were refuted. Throws a `UserError` for an invalid field or an unknown id.
+ * out those that were refuted. A link `helped` or `misled` is feedback on that memory. Throws a `UserError` for an invalid field or an unknown id.
  */
-export async function createMemory(request: CreateArguments, nowMs = Date.now()): Promise<CreateAnswer> {
+export async function createMemory(
+  request: CreateArguments & { learned?: Learned },
+  nowMs = Date.now(),
+): Promise<CreateAnswer> {
   const draft = draftMemory(request, nowMs);
+  learn(draft, request.learned);
   const found = await readMemory((store) => findSimilar(store, draft, nowMs));
   const { value, warnings } = await changeMemory((store) => insert(store, draft, request, nowMs));
   const replaced = new Set(value.superseded);
@@ -79,8 +95,11 @@ function insert(
   const seq = insertRow(db, memory);
   indexMemory(db, seq, indexText(memory));
   addHistory(db, memory.id, nowMs, 'created', { origin: originOf(currentRoots()) });
+  for (const { rel, kind, target } of draft.links)
+    if (kind === 'memory' && (rel === 'helped' || rel === 'misled'))
+      update(store, { id: target, feedback: rel, ...readTimes({}, nowMs) }, nowMs);
   for (const old of replaced) {
-    updateRow(db, { ...old, superseded_by: memory.id, updated_ms: nowMs });
+    updateRow(db, { ...requireMemoryById(store, old.id), superseded_by: memory.id, updated_ms: nowMs });
     addHistory(db, old.id, nowMs, 'superseded', { by: memory.id });
   }
   return { memory, superseded: replaced.map(({ id }) => id) };
@@ -102,7 +121,7 @@ function earliest(memories: readonly MemoryRecord[]): number | undefined {
   return memories.length > 0 ? Math.min(...memories.map(({ created_ms }) => created_ms)) : undefined;
 }
 
-type UpdateRequest = UpdateArguments & MemoryTimes;
+type UpdateRequest = UpdateArguments & MemoryTimes & { learned?: Learned };
 
 export interface UpdateAnswer {
   memory: MemoryRecord;
@@ -115,7 +134,10 @@ export interface UpdateAnswer {
  * Updates a memory and records its previous values. Evidence, links and ruled-out explanations are appended, not
  * replaced. Throws a `UserError` for an unknown id or an invalid field.
  */
-export async function updateMemory(args: UpdateArguments, nowMs = Date.now()): Promise<UpdateAnswer> {
+export async function updateMemory(
+  args: UpdateArguments & { learned?: Learned },
+  nowMs = Date.now(),
+): Promise<UpdateAnswer> {
   const request = { ...args, ...readTimes(args, nowMs) };
   const { value, warnings } = await changeMemory((store) => update(store, request, nowMs));
   return { ...value, warnings };
@@ -143,13 +165,18 @@ function update(
   const note = request.note === undefined ? {} : { note: safeLine(request.note).slice(0, 500) };
   if (request.feedback !== undefined) addHistory(store.db, memory.id, nowMs, request.feedback, note);
   if (changed.length > 0 || request.feedback === undefined) {
-    const was = Object.fromEntries(changed.map((name) => [name, before[name] ?? null]));
+    const was = Object.fromEntries(changed.map((name) => [name, formerValue(before, name)]));
     addHistory(store.db, memory.id, nowMs, 'updated', {
       ...(changed.length > 0 && { was }),
       ...(request.feedback === undefined && note),
     });
   }
   return { memory, changed };
+}
+
+/** The history does not keep fingerprints and baselines, which are large and made anew from logs. */
+function formerValue(before: MemoryRecord, name: keyof MemoryRecord): unknown {
+  return (name === 'fingerprint' || name === 'baseline' ? before[name] && 'stored' : before[name]) ?? null;
 }
 
 function changedMemory(
@@ -175,6 +202,9 @@ function changedMemory(
   if (request.ruled_out) memory.ruled_out = readPhrases([...before.ruled_out, ...request.ruled_out]);
   if (request.evidence) memory.evidence = [...before.evidence, ...readEvidence(request.evidence)];
   if (request.links) memory.links = appendLinks(store, before, request);
+  if (request.expected) memory.expected = readExpected(request.expected);
+  if (request.baseline === false) memory.baseline = undefined;
+  learn(memory, request.learned);
   if (request.feedback !== undefined) memory[request.feedback] += 1;
   if (request.superseded_by !== undefined) {
     checkExistingSuccessor(store, before, request.superseded_by);

@@ -6,6 +6,7 @@ import { sanitize } from '../../common/safety/safe-output.ts';
 import { createAnalysisStore } from '../../diagnosis/analysis-store.ts';
 import { callTool } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
+import { recallNormals } from '../tools/recall.ts';
 import type { CommandInput, Terminal } from './define-command.ts';
 import { type RawArguments, readArguments } from './tool-options.ts';
 import { inCommandLineTerms } from './translate.ts';
@@ -29,6 +30,7 @@ export async function runTool<Input extends z.ZodObject, Output extends z.ZodObj
   const progress = await startProgress(terminal);
   const context = {
     analyses: createAnalysisStore(),
+    recallNormals,
     baseFolder: process.cwd(),
     onProgress: progress.update,
     ...extra,

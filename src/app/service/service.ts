@@ -15,6 +15,7 @@ import { callTool, type ToolOutcome, withFolderErrors } from '../tools/call-tool
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
 import { TOOLS } from '../tools/index.ts';
 import { log } from '../tools/logger.ts';
+import { recallNormals } from '../tools/recall.ts';
 
 /** The requests of a server that compute or need its state. Inputs and outputs are plain data. */
 interface Operations {
@@ -51,7 +52,7 @@ export function createService(
   allowed: AllowedFolders,
   sources: NonNullable<ToolContext['sources']> = [],
 ): Service {
-  const state = { analyses: createAnalysisStore() };
+  const state = { analyses: createAnalysisStore(), recallNormals };
   const mayRead = isAllowed(allowedPaths(allowed));
   /** The paths of the files that this server wrote, by URI. No other file can be read as a resource. */
   const written = new Map<string, string>();

@@ -1,14 +1,10 @@
 import { z } from 'zod';
 import { CATEGORIES, SEVERITIES } from '../../catalog/patterns/categories.ts';
 import { withoutDefaults } from '../../common/arguments.ts';
-import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
-import { leadingRows } from '../../common/size/choose-rows.ts';
 import { UserError } from '../../common/user-error.ts';
 import { DEFAULT_BYTES } from '../../diagnosis/answer/size/size-caps.ts';
 import { type AnalyzeArguments, analyzeLogsInput } from '../../diagnosis/arguments.ts';
-import type { Finding } from '../../diagnosis/types.ts';
-import type { RecalledMemory } from '../../memory/search.ts';
 import {
   agentFields,
   call,
@@ -25,6 +21,7 @@ import {
   strings,
 } from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
+import { recallRows, renderRecalled } from './recall.ts';
 
 const nextSteps = rows({ ...call, why: string });
 
@@ -259,64 +256,29 @@ export const analyzeLogsTool = defineTool({
       withoutDefaults(analyzeLogsInput, { ...given, paths, max_findings }),
       context,
     );
-    const { analysis, call } = kept;
+    const { analysis, call, recognition } = kept;
     if (report !== undefined) {
       const { writeReport } = await import('../../diagnosis/report/write-report.ts');
       await writeReport(report, kept, context);
     }
     const limit = max_bytes ?? DEFAULT_BYTES[detail];
-    const memories = await recallForFindings(analysis.findings, args.symptom, limit);
+    const memories = await recallRows({ recognition, phrasings: [args.symptom ?? ''] }, limit);
+    const added = { ...(report !== undefined && { report }), ...(memories.length > 0 && { memories }) };
     const output = withoutDefaults(analyzeLogsInput, { detail, max_bytes, report_path });
     const fitted = fitSize(analysis, {
       detail,
-      maxBytes: limit - memories.bytes - (report === undefined ? 0 : jsonBytes({ report })),
+      maxBytes: limit - (Object.keys(added).length > 0 ? jsonBytes(added) : 0),
       call,
       output,
     });
-    const answer = {
-      ...fitted,
-      ...(report !== undefined && { report }),
-      ...(memories.rows.length > 0 && { memories: memories.rows }),
-    };
     return toolResult(
-      answer,
+      { ...fitted, ...added },
       (safe, style) =>
         [renderMarkdown(safe, style), ...renderRecalled(safe.memories ?? [], style)].join('\n\n'),
       report,
     );
   },
 });
-
-/** The part of an answer that memories may take. */
-const MEMORY_SHARE = 0.1;
-
-/** Memories that match the symptom, or the top root causes by pattern or wording, within their share of the answer. */
-async function recallForFindings(
-  findings: readonly Finding[],
-  symptom: string | undefined,
-  maxBytes: number,
-): Promise<{ rows: RecalledMemory[]; bytes: number }> {
-  const causes = findings.filter(({ role }) => role === 'root-cause').slice(0, 3);
-  if (causes.length === 0 && !symptom) return { rows: [], bytes: 0 };
-  const { recallMemories } = await import('../../memory/search.ts');
-  const recalled = await recallMemories({
-    patterns: [...new Set(causes.map(({ pattern }) => pattern))],
-    phrasings: [...causes.map(({ title, summary }) => `${title}. ${summary}`), ...(symptom ? [symptom] : [])],
-  });
-  // The last row has no comma.
-  const room = maxBytes * MEMORY_SHARE - jsonBytes({ memories: [] }) + 1;
-  const rows = leadingRows(recalled, room, (row) => row);
-  return { rows, bytes: rows.length === 0 ? 0 : jsonBytes({ memories: rows }) };
-}
-
-function renderRecalled(rows: readonly RecalledMemory[], style: MarkdownStyle): string[] {
-  if (rows.length === 0) return [];
-  const lines = rows.map(
-    ({ id, title, score, status, outcome }) =>
-      `- **${title}** ${[id, outcome, status, `score ${score}`].filter(Boolean).join(', ')}`,
-  );
-  return [[style.advice('## Seen before (read with memory_get)'), ...lines].join('\n')];
-}
 
 /** The paths to read; pasted text gets one that follow-up calls can name. */
 async function inputPaths({ paths, text }: AnalyzeArguments): Promise<string[]> {

@@ -77,5 +77,16 @@ export const recalledMemories = rows({
   id: string,
   title: string,
   score: number,
-  ...secondary({ status: optionalString, outcome: optionalString }),
+  ...secondary({
+    status: optionalString,
+    outcome: optionalString,
+    why: optionalString,
+    same_system: optionalBoolean,
+    cause: optionalString,
+    fix: optionalString,
+    snippet: optionalString,
+    helped: optionalNumber,
+    misled: optionalNumber,
+    shared: optionalBoolean,
+  }),
 });

@@ -1,12 +1,10 @@
 import type { z } from 'zod';
-import type { RunContext } from '../../common/run-context.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
-import type { AnalysisStore } from '../../diagnosis/analysis-store.ts';
+import type { AnalysisContext } from '../../diagnosis/analysis-store.ts';
 import type { SourceConfig } from '../../input/sources/source.ts';
 
 /** What a tool may use: the run's limits, and the analyses that later calls refer to. */
-export interface ToolContext extends RunContext {
-  analyses: AnalysisStore;
+export interface ToolContext extends AnalysisContext {
   /** The sources that the user configured. */
   sources?: readonly SourceConfig[];
 }

@@ -11,6 +11,7 @@ import {
   strings,
 } from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
+import { MEMORY_SHARE } from './recall.ts';
 
 export const matchFailurePatternOutput = z.object({
   verdict: z.enum(['match', 'weak', 'none']),
@@ -33,8 +34,6 @@ export const matchFailurePatternOutput = z.object({
   omissions,
 });
 
-/** The part of an answer that is kept free for memories. */
-const MEMORY_SHARE = 0.1;
 /** Characters of the input that are used to search the memory. */
 const MAX_PHRASING = 500;
 
@@ -71,11 +70,11 @@ export const matchFailurePatternTool = defineTool({
     });
     if (warnings.length > 0) answer.warnings = warnings;
     if (answer.verdict !== 'none' && answer.matches !== undefined) {
-      const { recallForMatches } = await import('../../memory/search.ts');
+      const { recallForMatches } = await import('../../memory/recall.ts');
       const phrasings = [symptoms.slice(0, MAX_PHRASING), logs.slice(0, MAX_PHRASING)];
       const recalled = await recallForMatches(
         answer.matches.map(({ pattern }) => pattern),
-        phrasings,
+        { recognition: analysis?.recognition, phrasings },
       );
       for (const match of answer.matches) {
         const memories = recalled.get(match.pattern);

@@ -15,7 +15,7 @@ import { placeOf } from '../evidence/evidence.ts';
 import { contains, SETTLE_MS } from '../evidence/time.ts';
 import { clock } from '../explain/format.ts';
 import { tellStory } from '../explain/ids.ts';
-import { describeChangeNote } from '../explain/notes.ts';
+import { describeChangeNote, memoryName } from '../explain/notes.ts';
 import { describeOrder, describeReach, describeSelectors, describeUnchanged } from '../explain/requests.ts';
 import { summarizeEpisode } from '../explain/verdict.ts';
 import type { Conclusion } from '../ranking/conclusions.ts';
@@ -174,20 +174,23 @@ function changeRow(change: Change): ChangeRow {
 
 /** `412x error api api.log:7 text`. */
 export function steadyRow(change: Change): string {
-  const { count, nodes, sample, versusBaseline } = change;
+  const { count, nodes, sample, versusBaseline, expectedBy } = change;
+  const reason = expectedBy
+    ? `expected by ${memoryName(expectedBy)}`
+    : versusBaseline && 'also in the baseline';
   const where = describeSelectors(change).at(-1);
   const head = [
     `${count}x`,
     sample.level,
     listAndCount(nodes, 1),
-    `(${sample.file}:${sample.line}${versusBaseline ? ', also in the baseline' : ''})`,
+    `(${sample.file}:${sample.line}${reason ? `, ${reason}` : ''})`,
   ];
   return `${head.filter(Boolean).join(' ')}: ${quoteRecord(sample, LINE_CHARS)}${where ? ` [only ${where}]` : ''}`;
 }
 
 /** One line of every kind that is neither a change nor a steady error. Undefined if there are too many. */
-export function otherLines({ kinds, changes, steady, span }: ChangeList): string[] | undefined {
-  const listed = new Set([...changes, ...steady].map(({ sample }) => sample));
+export function otherLines({ kinds, changes, steady, expected, span }: ChangeList): string[] | undefined {
+  const listed = new Set([...changes, ...steady, ...expected].map(({ sample }) => sample));
   const others = kinds.filter(({ sample }) => !listed.has(sample));
   if (
     others.length > MAX_UNCHANGED ||

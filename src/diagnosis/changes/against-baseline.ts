@@ -3,41 +3,41 @@
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
-import type { Run } from '../baseline/compare-runs.ts';
-import { shareTemplates } from '../baseline/compare-runs.ts';
-import type { BaselineComparison } from '../types.ts';
+import { asStored } from '../../logs/templates/fingerprint.ts';
+import type { RunComparison } from '../baseline/compare-runs.ts';
+import type { Profile, ProfileLine } from '../baseline/profile.ts';
+import { makeExcerpt } from '../facts/excerpt.ts';
 import type { Change } from './change.ts';
 import { isError } from './change.ts';
 import type { LineKind } from './line-kinds.ts';
 import { wholeKind } from './line-kinds.ts';
-
-/** The lines of a run, judged by themselves. */
-export interface JudgedRun {
-  readonly run: Run;
-  readonly lines: ReadonlyMap<LineKind, readonly Change[]>;
-}
+import { parseSample } from './record-text.ts';
 
 /**
  * Revises the changes of a run. A line that the baseline lacks is new, even at start-up or at a constant rate. What the
  * baseline shows about as often is steady.
  */
 export function againstBaseline(
-  ours: JudgedRun,
-  theirs: JudgedRun,
-  comparison: BaselineComparison,
+  ours: Profile,
+  judged: ReadonlyMap<LineKind, readonly Change[]>,
+  theirs: Profile,
+  { comparison, shared }: RunComparison,
 ): Change[] {
-  const { sharedId, text } = shareTemplates(ours.run, theirs.run);
-  const keyOf = ({ run }: JudgedRun, { variant }: LineKind): string =>
-    `${sharedId(run, variant.templateId)} ${variant.level} ${variant.detail}`;
-  const known = groupBy(theirs.lines.keys(), (kind) => keyOf(theirs, kind));
+  const keyOf = ({ template, level, detail = '' }: ProfileLine): string =>
+    `${shared(template)} ${level} ${asStored(detail)}`;
+  const known = groupBy(theirs.lines, keyOf);
+  const lineOf = new Map(ours.lines.map((line) => [line.kind, line]));
   const scale = Math.max(1, comparison.scale);
-  const revised = [...ours.lines].flatMap(([kind, changes]): Change[] => {
-    const alike = known.get(keyOf(ours, kind)) ?? [];
+  const revised = [...judged].flatMap(([kind, changes]): readonly Change[] => {
+    const line = lineOf.get(kind);
+    // It was logged only outside the requested time.
+    if (line === undefined) return changes;
+    const alike = known.get(keyOf(line)) ?? [];
     const whole = changes.find(({ untested }) => untested === 'steady') ?? wholeKind(kind);
-    const usual = sumBy(alike, (other) => wholeKind(other).count);
+    const usual = sumBy(alike, ({ count }) => count);
     const isSurge =
       whole.count >= MIN_FACTOR * scale * usual &&
-      likelihoodRatio(whole.count, usual, scale / (1 + scale)) >= limitFor(ours.lines.size);
+      likelihoodRatio(whole.count, usual, scale / (1 + scale)) >= limitFor(judged.size);
     const own = changes.length > 0 || !isSurge ? changes : [whole];
     if (usual === 0)
       return own.map((one) => ({
@@ -50,18 +50,18 @@ export function againstBaseline(
         versusBaseline: 'new',
       }));
     const value = { field: 'lines', before: String(Math.ceil(usual * scale)), during: String(whole.count) };
-    const theirChanges = alike.flatMap((other) => theirs.lines.get(other) ?? []);
+    const theirChanges = alike.flatMap((other) => other.changes ?? []);
     return own.flatMap((one): Change[] => {
       if (one.change === 'new' && isSurge) return [{ ...one, change: 'surge', untested: undefined, value }];
       if (!isUsual(one, theirChanges, scale)) return [one];
       return one.change === 'stopped' ? [] : [{ ...one, untested: 'steady', versusBaseline: 'same' }];
     });
   });
-  const find = (side: JudgedRun, template: string): Change[] =>
-    [...side.lines.keys()]
-      .filter(({ variant }) => text(sharedId(side.run, variant.templateId) ?? -1) === template)
+  const find = ({ lines }: Profile, template: string): Change[] =>
+    lines
+      .filter((line) => shared(line.template) === template)
       .slice(0, 1)
-      .map((kind) => ({ ...wholeKind(kind), startMs: undefined, endMs: undefined, severity: 'plain' }));
+      .map((line) => ({ ...wholeLine(line), startMs: undefined, endMs: undefined, severity: 'plain' }));
   const slower = (comparison.latencies ?? []).flatMap(
     ({ template, nodes, field, p50_ms, baseline_p50_ms }) => {
       const value = { field, before: `${baseline_p50_ms}ms`, during: `${p50_ms}ms` };
@@ -86,9 +86,26 @@ export function againstBaseline(
   return [...revised, ...slower, ...missing];
 }
 
+/** A stored line is quoted by its template. */
+function wholeLine({
+  kind,
+  file,
+  line,
+  template,
+  count,
+}: ProfileLine): Omit<Change, 'startMs' | 'endMs' | 'severity'> {
+  if (kind) return wholeKind(kind);
+  const sample = { ...parseSample(makeExcerpt(file, line, undefined, template)), message: template };
+  return { change: 'new', sample, nodes: [], count, templateId: undefined, detail: '' };
+}
+
 /** A healthy run elects a leader at start-up, but a later election is still new. */
-function isUsual({ change, untested, count }: Change, theirs: readonly Change[], scale: number): boolean {
+function isUsual(
+  { change, untested, count }: Change,
+  theirs: NonNullable<ProfileLine['changes']>,
+  scale: number,
+): boolean {
   if (untested === 'steady' || untested === 'startup') return true;
-  if (change === 'new') return theirs.length === 0 || theirs.some((other) => other.untested !== 'startup');
+  if (change === 'new') return theirs.length === 0 || theirs.some((other) => other.change !== 'startup');
   return theirs.some((other) => other.change === change && other.count * scale * MIN_FACTOR >= count);
 }

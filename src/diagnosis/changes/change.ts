@@ -1,5 +1,6 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import type { Watch } from '../../common/statistics/usual-rate.ts';
+import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
 import type { Anomaly } from '../../metrics/detect/anomalies.ts';
 import type { BadRequests } from '../../requests/bad-requests.ts';
 import type { Operation } from '../../requests/request.ts';
@@ -131,6 +132,8 @@ export interface Change {
   points?: [timeMs: number, value: number][];
   /** How it relates to the baseline: only here, only there, in both, or a duration with another median. */
   versusBaseline?: 'new' | 'gone' | 'same' | 'median';
+  /** The memory that calls it harmless. */
+  expectedBy?: KnownNormal;
   /** The service of its first node. */
   service?: string | undefined;
   /** The attribute values that select its requests or records. */

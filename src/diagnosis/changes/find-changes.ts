@@ -5,16 +5,17 @@ import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import type { Watch } from '../../common/statistics/usual-rate.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
+import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
-import type { Run } from '../baseline/compare-runs.ts';
-import { compareRuns } from '../baseline/compare-runs.ts';
+import { compareRuns, type RunComparison } from '../baseline/compare-runs.ts';
+import { type Baseline, type Profile, profileOf, type Run } from '../baseline/profile.ts';
+import { applyNormals, type Remembered } from '../baseline/remembered.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import type { RequestLine } from '../evidence/requests/request-line.ts';
 import type { Interval } from '../evidence/time.ts';
 import { contains, LONG_TIMEOUT_MS, overlap, QUIET_GAP_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
-import type { JudgedRun } from './against-baseline.ts';
 import { againstBaseline } from './against-baseline.ts';
 import type { Change, ChangeInput, NodeLog } from './change.ts';
 import { inTimeOrder, isComplaint } from './change.ts';
@@ -42,6 +43,8 @@ export interface ChangeList extends Surveys, TracedLines {
   readonly changes: readonly Change[];
   /** The errors and warnings that occur all the time. */
   readonly steady: readonly Change[];
+  /** The lines that a memory calls harmless. They are in no other list. */
+  readonly expected: readonly Change[];
   readonly kinds: readonly LineKind[];
   /** The services whose spans show how they are doing. */
   readonly traced: ReadonlySet<string>;
@@ -51,7 +54,9 @@ export interface ChangeList extends Surveys, TracedLines {
   readonly span: Watch;
   /** The quiet time that separates two incidents. */
   readonly gapMs: number;
-  readonly baseline: ReturnType<typeof compareRuns> | undefined;
+  readonly profile: Profile;
+  readonly baseline: RunComparison | undefined;
+  readonly remembered: Remembered;
 }
 
 const GAPS_PER_LOG = 40;
@@ -63,13 +68,27 @@ export function findChanges(
   run: Run,
   timelines: readonly ClusterTimeline[],
   requested: Interval,
-  healthy: (Run & { root: string }) | undefined,
-  surveys: Surveys = { requests: undefined, metrics: undefined },
+  given: (Run & { root: string }) | undefined,
+  surveys: Surveys,
+  normals: readonly KnownNormal[],
 ): ChangeList {
   const input = inputOf(run, timelines);
-  const ours = judgeRun(run, input, requested);
-  const kinds = [...ours.lines.keys()];
-  const baseline = healthy && compareRuns(run, healthy, healthy.root, requested);
+  const ours = lineChanges(lineKinds(input), input, requested);
+  const kinds = [...ours.keys()];
+  const profile = profileOf(run, ours, requested);
+  const remembered = applyNormals(
+    profile,
+    given ? normals.map((one) => ({ ...one, baseline: undefined })) : normals,
+  );
+  const healthy = given ? baselineOf(given) : rememberedBaseline(remembered.baseline);
+  const baseline = healthy && compareRuns(profile, healthy);
+  const expected = profile.lines.flatMap(({ kind, count }): Change[] => {
+    const expectedBy = kind && remembered.expected.get(kind);
+    if (kind === undefined || expectedBy === undefined) return [];
+    const isListed = kind.severity !== 'plain' || Boolean(ours.get(kind)?.length);
+    ours.delete(kind);
+    return isListed ? [{ ...wholeKind(kind), count, untested: 'steady', expectedBy }] : [];
+  });
   const services = new Map(input.nodes.map(({ name, service }) => [name, service]));
   const spanned = new Set([...(surveys.requests?.byOperation.keys() ?? [])].map(({ service }) => service));
   // The spans of a callee do not show the calls that never reached it.
@@ -77,17 +96,17 @@ export function findChanges(
     spanned.has(services.get(node) ?? '') || (spanned.has(operation.service) && !isUnanswered);
   const served = requestLineChanges(run.built.requests, input, requested, isTraced);
   const judged =
-    healthy && baseline
-      ? againstBaseline(ours, judgeRun(healthy, inputOf(healthy, []), ALL_TIME), baseline.comparison)
-      : [...ours.lines.values()].flat();
+    healthy && baseline ? againstBaseline(profile, ours, healthy, baseline) : [...ours.values()].flat();
   const lines = judged.filter((one) => !isRetold(one, served));
   const quoted = placesOf(lines.filter(isComplaint).map(({ sample }) => sample));
   const others = [
     ...timelines.flatMap(nodeEvents).filter(isUnrefuted(surveys.requests)),
     ...valueChanges(input)
       .filter(
-        ({ sample, severity, startMs = Infinity }) =>
-          !quoted.has(placeOf(sample)) && (severity !== 'plain' || startMs >= requested.startMs),
+        ({ sample, severity, templateId, startMs = Infinity }) =>
+          !quoted.has(placeOf(sample)) &&
+          !expected.some((one) => one.templateId === templateId) &&
+          (severity !== 'plain' || startMs >= requested.startMs),
       )
       .map((one) => ({
         ...one,
@@ -135,10 +154,13 @@ export function findChanges(
       )
       .map((one) => withService({ ...one, share: one.count / workOf(one.nodes) }))
       .concat(measured.filter(isSteady)),
+    expected,
     kinds,
     span,
     gapMs,
+    profile,
     baseline,
+    remembered,
   };
 }
 
@@ -198,8 +220,13 @@ function workDone(
     );
 }
 
-function judgeRun(run: Run, input: ChangeInput, requested: Interval): JudgedRun {
-  return { run, lines: lineChanges(lineKinds(input), input, requested) };
+function baselineOf(run: Run & { root: string }): Baseline {
+  const input = inputOf(run, []);
+  return { ...profileOf(run, lineChanges(lineKinds(input), input, ALL_TIME), ALL_TIME), root: run.root };
+}
+
+function rememberedBaseline(normal: KnownNormal | undefined): Baseline | undefined {
+  return normal?.baseline && { ...normal.baseline, root: normal.id };
 }
 
 function inputOf({ scan, built }: Run, timelines: readonly ClusterTimeline[]): ChangeInput {

@@ -7,7 +7,7 @@ import { isProblem, type LogEvent } from '../../logs/event.ts';
 import { retain } from '../../logs/lazy-event.ts';
 import type { Attribute } from '../../requests/attributes.ts';
 import { matches, type Selector, type Share, splitByAttributes } from '../../requests/split.ts';
-import type { Run } from '../baseline/compare-runs.ts';
+import type { Run } from '../baseline/profile.ts';
 import { RecordAttributes } from '../evidence/requests/record-attributes.ts';
 import { contains } from '../evidence/time.ts';
 import type { Variant } from '../summary/summary.ts';

@@ -1,3 +1,4 @@
+import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
 import type { Change, NodeEvent } from '../changes/change.ts';
 import type { Pair } from '../detectors/detector.ts';
 import type { LineRole, Note, PairKind } from '../facts/note.ts';
@@ -77,6 +78,11 @@ export function describeChangeNote({
   return untested === 'startup' && !versusBaseline
     ? 'at the start of its log'
     : versusBaseline && VERSUS_BASELINE[versusBaseline];
+}
+
+/** The id of a memory, and whether it came from a repository. */
+export function memoryName({ id, isShared }: KnownNormal): string {
+  return `${isShared ? 'shared memory ' : ''}${id}`;
 }
 
 /** The words for the note on a single line. */

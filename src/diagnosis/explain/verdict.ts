@@ -1,10 +1,13 @@
 /** The verdict and the one-line summaries of episodes. They state what was observed. */
 
+import { distinct } from '../../common/collections.ts';
 import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount, truncateText } from '../../common/shorten.ts';
+import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
 import type { Change, NodeEvent } from '../changes/change.ts';
 import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
+import { countRecords } from '../changes/line-kinds.ts';
 import { maskedValue, quoteBriefly, shorten } from '../changes/record-text.ts';
 import { keyLinesOf, unlike } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
@@ -15,6 +18,7 @@ import { CONFIDENT } from './findings.ts';
 import { clock, duration } from './format.ts';
 import { describeInput, describeTimeSpan } from './fragments.ts';
 import { describeIdChange } from './ids.ts';
+import { memoryName } from './notes.ts';
 import type { Shortfall } from './partial-result.ts';
 import {
   describeOrder,
@@ -33,6 +37,9 @@ export interface VerdictInput {
   /** The most important first. */
   readonly changes: readonly Change[];
   readonly steady: readonly Change[];
+  /** The lines that a memory calls harmless, and the memory whose baseline was used. */
+  readonly expected?: readonly Change[];
+  readonly remembered?: KnownNormal | undefined;
   /** The first finding, also if `check` or `nodes` exclude it. */
   readonly finding: Finding | undefined;
   readonly isExcluded: boolean;
@@ -79,6 +86,8 @@ export function writeVerdict(input: VerdictInput): string {
     texts.find(({ length }) => length <= VERDICT_CHARS) ?? texts.at(-1),
     !isNamed && referral,
     !isNamed && input.episodes.length > 0 && input.agents?.hasFault && input.agents.text,
+    describeExpected(input.expected ?? []),
+    input.remembered && `Compared with the baseline in ${memoryName(input.remembered)}.`,
     shortfall.reduction && `The source ${shortfall.reduction}.`,
   );
   // A quoted line may have those words too.
@@ -87,6 +96,19 @@ export function writeVerdict(input: VerdictInput): string {
 
 function sentences(...parts: (string | false | undefined)[]): string {
   return parts.filter(Boolean).join(' ');
+}
+
+function describeExpected(expected: readonly Change[]): string | false {
+  const complaints = expected.filter(isComplaint);
+  const what = complaints.every(isError) ? 'error' : complaints.some(isError) ? 'record' : 'warning';
+  // Shared memories come first: the reader did not write them.
+  const memories = distinct(complaints.flatMap(({ expectedBy }) => expectedBy ?? []))
+    .sort((a, b) => Number(b.isShared) - Number(a.isShared))
+    .map(memoryName);
+  return (
+    complaints.length > 0 &&
+    `${counted(countRecords(complaints), what)} set aside as expected by ${listAndCount(memories, 2)} (see steady).`
+  );
 }
 
 function describeCause(
@@ -200,7 +222,11 @@ function describeCalm(input: VerdictInput, chars: number): string {
   const hasLead = finding !== undefined && finding.role !== 'background';
   const moved = changes.filter(({ untested, versusBaseline }) => untested !== 'startup' || versusBaseline);
   const isClear =
-    notable.length + usual.length + moved.length === 0 && !hasLead && !shortfall.reason && !referral;
+    notable.length + usual.length + moved.length === 0 &&
+    !input.expected?.some(isComplaint) &&
+    !hasLead &&
+    !shortfall.reason &&
+    !referral;
   const read = describeInput(summary, summary.nodes.length);
   const status = describeStatus(input);
   const isTraced = status !== undefined && input.isTraced === true;
@@ -248,7 +274,7 @@ function describeAction(one: Change, chars: number): string {
 
 function describeEvent(one: Change, chars: number): string {
   const { change, event, nodes, sample, count, value, startMs = 0, endMs } = one;
-  const who = listAndCount(nodes, 1, (name) => truncateText(name, NAME_CHARS));
+  const who = listAndCount(nodes, 1, (name) => truncateText(name, NAME_CHARS)) || 'the system';
   if (one.requests) return `${who} "${quoteBriefly(sample, chars)}" (${describeShare(one)})`;
   if (one.metric) return `${one.service ?? who}: ${shorten(sample.message, Math.max(chars, METRIC_CHARS))}`;
   const quote = `"${quoteBriefly(sample, chars)}"`;

@@ -1,8 +1,10 @@
 import { groupBy, maxBy } from '../../common/collections.ts';
+import type { StoredBaseline } from '../../logs/templates/fingerprint.ts';
 import type { Change } from '../changes/change.ts';
 import type { Candidate, Detector } from '../detectors/detector.ts';
 import type { Episode } from '../episodes/episode.ts';
 import { type Interval, overlap } from '../evidence/time.ts';
+import type { Excerpt } from '../facts/excerpt.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { linkCauses, rootOf } from './causes.ts';
 import { confidenceOf, featuresOf, limitOf, severityOf } from './confidence.ts';
@@ -32,8 +34,10 @@ export interface RankingContext {
   /** The services whose spans show how they are doing. */
   readonly traced?: ReadonlySet<string> | undefined;
   readonly requested?: Interval | undefined;
-  /** The candidates of a healthy run. */
-  readonly baseline?: readonly Scored[] | undefined;
+  /** What a healthy run shows too. */
+  readonly baseline?: StoredBaseline['faults'] | undefined;
+  /** Whether a memory calls a line harmless. No finding rests on such lines. */
+  readonly isExpected?: ((line: Excerpt) => boolean) | undefined;
   /** The files whose records were misread. No finding rests on them. */
   readonly misreadFiles?: ReadonlySet<string> | undefined;
 }
@@ -64,9 +68,19 @@ export function rank(
   proposed: readonly Scored[],
   context: RankingContext = {},
 ): Ranking {
-  const { changes, steady = [], episodes, requested, baseline = [], misreadFiles = new Set() } = context;
+  const {
+    changes,
+    steady = [],
+    episodes,
+    requested,
+    isExpected,
+    baseline = [],
+    misreadFiles = new Set(),
+  } = context;
+  const isMisread = ({ file }: Excerpt): boolean => misreadFiles.has(file);
   const candidates = proposed.filter(
-    ({ candidate, isKeywordOnly }) => !isKeywordOnly && !restsOn(candidate, misreadFiles),
+    ({ candidate, isKeywordOnly }) =>
+      !isKeywordOnly && !restsOn(candidate, isMisread) && !(isExpected && restsOn(candidate, isExpected)),
   );
   const isRequested = ({ candidate, isTimed }: Scored): boolean =>
     requested === undefined || !isTimed || overlap(candidate.interval, requested);
@@ -99,15 +113,14 @@ export function rank(
   };
 }
 
-/** Whether at least half of a candidate's weightiest lines are in some files. */
-function restsOn({ evidence, pairs = [] }: Candidate, files: ReadonlySet<string>): boolean {
-  if (files.size === 0) return false;
+/** Whether at least half of a candidate's weightiest lines pass a test. */
+function restsOn({ evidence, pairs = [] }: Candidate, test: (line: Excerpt) => boolean): boolean {
   const highest = maxBy(evidence, ({ weight }) => weight)?.weight;
   const lines = [
     ...evidence.filter(({ weight }) => weight === highest),
     ...pairs.flatMap(({ lines }) => lines),
   ];
-  return 2 * lines.filter(({ file }) => files.has(file)).length >= lines.length;
+  return 2 * lines.filter(test).length >= lines.length;
 }
 
 function assessSystem(
@@ -161,12 +174,16 @@ function restsOnTemplates(
   );
 }
 
-function isSameFault(usual: Scored, { candidate }: Scored): boolean {
-  return (
-    usual.score >= LIKELY &&
-    usual.candidate.pattern === candidate.pattern &&
-    usual.candidate.culprits.some(({ name }) => candidate.culprits.some((node) => node.name === name))
-  );
+/** The likely faults among some candidates, once for each culprit. */
+export function likelyFaults(candidates: readonly Scored[]): StoredBaseline['faults'] {
+  const faults = candidates
+    .filter(({ score }) => score >= LIKELY)
+    .flatMap(({ candidate: { pattern, culprits } }) => culprits.map(({ name }) => ({ pattern, node: name })));
+  return [...new Map(faults.map((fault) => [`${fault.pattern} ${fault.node}`, fault])).values()];
+}
+
+function isSameFault({ pattern, node }: StoredBaseline['faults'][number], { candidate }: Scored): boolean {
+  return pattern === candidate.pattern && candidate.culprits.some(({ name }) => name === node);
 }
 
 function inOrder(findings: readonly Ranked[]): Ranked[] {

@@ -1,10 +1,9 @@
 import { loadProjectPatterns } from '../../catalog/project/load-patterns.ts';
-import type { RunContext } from '../../common/run-context.ts';
 import { absolutePattern } from '../../input/files/collect-paths.ts';
 import { streamName } from '../../input/files/open-inputs.ts';
 import type { RequestedRange, TimeRange } from '../../logs/parse-time.ts';
 import { absoluteArguments } from '../../logs/time-range.ts';
-import type { AnalysisStore, KeptAnalysis } from '../analysis-store.ts';
+import type { AnalysisContext, KeptAnalysis } from '../analysis-store.ts';
 import { type AnalysisRun, analyzeLogs } from '../analyze-logs.ts';
 import type { AnalyzeRequest } from '../types.ts';
 import { type FileVersions, fileVersions, stampInputs } from './file-versions.ts';
@@ -19,17 +18,22 @@ import { type SavedCall, saveCall } from './saved-call.ts';
 export async function analyzeOnce(
   request: AnalyzeRequest & RequestedRange,
   call: Record<string, unknown>,
-  context: RunContext & { analyses: AnalysisStore },
+  context: AnalysisContext,
 ): Promise<KeptAnalysis> {
   // Taken before reading, so that a write during the analysis counts as a change.
   const logs = await fileVersions(request.paths, context);
   const baseline = request.baseline_paths && (await fileVersions(request.baseline_paths, context));
-  const project = `${context.baseFolder} ${(await loadProjectPatterns(context)).version}`;
-  const key = resultKey(request, project, request.baseline_paths ? [logs, baseline] : [logs]);
-  let kept = key === undefined ? undefined : context.analyses.list().find((known) => known.key === key);
+  const normals = (await context.recallNormals?.()) ?? [];
+  const known = normals.map(({ id, updatedMs }) => `${id} ${updatedMs}`);
+  const key = resultKey(
+    request,
+    [context.baseFolder, (await loadProjectPatterns(context)).version, ...known],
+    request.baseline_paths ? [logs, baseline] : [logs],
+  );
+  let kept = key === undefined ? undefined : context.analyses.list().find((one) => one.key === key);
   let range: TimeRange = request;
   if (kept === undefined) {
-    const run = await analyzeLogs(request, context);
+    const run = await analyzeLogs(request, context, normals);
     const isComplete = run.analysis.unread === undefined && !run.isOutOfTime;
     range = run.range;
     kept = { ...keep(run, call), ...(isComplete && key !== undefined && { key }) };
@@ -54,21 +58,22 @@ export async function analyzeOnce(
 /** What the store keeps of a run. */
 export function keep(run: AnalysisRun, call: Record<string, unknown>): KeptAnalysis {
   // A quoted line can be a slice that keeps a whole chunk of its file alive. Its copy is not.
-  const { analysis, charts } = structuredClone({ analysis: run.analysis, charts: run.charts });
-  return { ...run.stored, findings: analysis.findings, analysis, charts, call };
+  const { analysis, charts, recognition, asBaseline } = run;
+  const copy = structuredClone({ analysis, charts, recognition, asBaseline });
+  return { ...run.stored, ...copy, findings: copy.analysis.findings, call };
 }
 
 /** Undefined if the same request could have another result later. */
 function resultKey(
   request: AnalyzeRequest & RequestedRange,
-  project: string,
+  circumstances: readonly string[],
   versions: readonly (FileVersions | undefined)[],
 ): string | undefined {
   const exact = versions.map((version) => version?.exact);
   if (request.isRelative === true || exact.includes(undefined)) return undefined;
   // The range stands for these two, however they were written.
   const { since, until, ...deciding } = request;
-  return JSON.stringify([deciding, project, exact]);
+  return JSON.stringify([deciding, circumstances, exact]);
 }
 
 async function savedRequest(

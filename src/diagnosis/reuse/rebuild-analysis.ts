@@ -1,7 +1,7 @@
 import type { RunContext } from '../../common/run-context.ts';
 import { ignoreUserError, UserError } from '../../common/user-error.ts';
 import { absoluteArguments } from '../../logs/time-range.ts';
-import type { AnalysisStore, KeptAnalysis } from '../analysis-store.ts';
+import type { AnalysisContext, KeptAnalysis } from '../analysis-store.ts';
 import { analyzeLogs } from '../analyze-logs.ts';
 import { keep } from './analyze-once.ts';
 import { STALE } from './current-files.ts';
@@ -26,7 +26,7 @@ const PARTIAL =
 export async function rebuildAnalysis(
   id: string,
   saved: SavedCall,
-  context: RunContext & { analyses: AnalysisStore },
+  context: AnalysisContext,
 ): Promise<KeptAnalysis> {
   try {
     const kept = await runAgain(id, saved, context);
@@ -39,13 +39,13 @@ export async function rebuildAnalysis(
   }
 }
 
-async function runAgain(id: string, saved: SavedCall, context: RunContext): Promise<KeptAnalysis> {
+async function runAgain(id: string, saved: SavedCall, context: AnalysisContext): Promise<KeptAnalysis> {
   const { baseline_paths, ...withoutBaseline } = saved.request;
   const logs = await fileVersions(saved.request.paths, context);
   const version = logs?.stable;
   const baselineVersion = await readableVersion(baseline_paths ?? [], context);
   const request = baselineVersion === undefined ? withoutBaseline : saved.request;
-  const run = await analyzeLogs({ ...request, analysisId: id }, context);
+  const run = await analyzeLogs({ ...request, analysisId: id }, context, await context.recallNormals?.());
   const isChanged =
     version !== saved.version || (baselineVersion ?? saved.baselineVersion) !== saved.baselineVersion;
   const warnings = [

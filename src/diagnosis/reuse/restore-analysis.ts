@@ -1,9 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RunContext } from '../../common/run-context.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { AnalysisStore, KeptAnalysis } from '../analysis-store.ts';
-
-type StoreContext = RunContext & { analyses: AnalysisStore };
+import type { AnalysisContext, KeptAnalysis } from '../analysis-store.ts';
 
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
@@ -14,7 +12,7 @@ const MAX_TIMEOUT_MS = 2 ** 31 - 1;
  */
 export async function findAnalysis(
   id: string,
-  context: StoreContext,
+  context: AnalysisContext,
   budgetShare: number = 1,
 ): Promise<KeptAnalysis | undefined> {
   const { analyses } = context;
@@ -35,7 +33,7 @@ export async function findAnalysis(
 /** Like `findAnalysis`. @throws UserError that lists the known ids, if the id is unknown. */
 export async function restoreAnalysis(
   id: string,
-  context: StoreContext,
+  context: AnalysisContext,
   budgetShare?: number,
 ): Promise<KeptAnalysis> {
   const found = await findAnalysis(id, context, budgetShare);
@@ -48,7 +46,7 @@ export async function restoreAnalysis(
   );
 }
 
-function withBudgetShare(context: StoreContext, share: number): StoreContext {
+function withBudgetShare(context: AnalysisContext, share: number): AnalysisContext {
   if (context.deadlineMs === undefined) return context;
   const nowMs = performance.now();
   return { ...context, deadlineMs: nowMs + (context.deadlineMs - nowMs) * share };

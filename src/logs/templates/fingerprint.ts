@@ -1,16 +1,21 @@
 /** What a memory keeps of an analysis. It is made of templates, so it holds in another run on other hosts. */
 
 import { z } from 'zod';
+import { groupBy, memoize, tally } from '../../common/collections.ts';
+import { maskSecrets } from '../../common/safety/mask-secrets.ts';
+import { REDACTED } from '../../common/safety/secrets/redaction.ts';
+import { WILDCARD } from './message-form.ts';
 
 export const MAX_INCIDENT_LINES = 24;
 export const MAX_SYSTEM_LINES = 40;
 export const MAX_BASELINE_LINES = 3_000;
 export const MAX_BASELINE_DURATIONS = 200;
 export const MAX_DURATION_VALUES = 50;
-export const MAX_TEMPLATE_CHARS = 2_000;
+/** Longer templates are cut. */
+const MAX_TEMPLATE_CHARS = 1_000;
 
-const template = z.string().max(MAX_TEMPLATE_CHARS);
-const name = z.string().max(200);
+const template = z.string().transform((text) => text.slice(0, MAX_TEMPLATE_CHARS));
+const name = template;
 const count = z.number().nonnegative();
 
 /** Identifies an incident, and the system that had it. */
@@ -19,6 +24,8 @@ export const fingerprintSchema = z.object({
   incident: z
     .array(z.object({ change: z.enum(['logged', 'stopped', 'value']), template, weight: count }))
     .max(MAX_INCIDENT_LINES),
+  /** The pattern of its root cause, if the analysis named one. */
+  cause: name.optional(),
   /** The system's usual templates, the most frequent first. */
   system: z.array(template).max(MAX_SYSTEM_LINES),
 });
@@ -54,10 +61,98 @@ export const baselineSchema = z.object({
 });
 export type StoredBaseline = z.infer<typeof baselineSchema>;
 
+/** A template as it is after it was stored: cut, and with a wildcard for each secret. */
+export function asStored(template: string): string {
+  return maskSecrets(template.slice(0, MAX_TEMPLATE_CHARS)).replaceAll(REDACTED, WILDCARD);
+}
+
 const WORD = /[\p{L}\p{N}]+/gu;
 const DIGIT = /\p{N}/u;
 
 /** The words that stay the same from run to run: those without a digit, in lower case. */
 export function constantWords(text: string): string[] {
-  return (text.toLowerCase().match(WORD) ?? []).filter((word) => !DIGIT.test(word));
+  return (text.replaceAll(REDACTED, ' ').toLowerCase().match(WORD) ?? []).filter((word) => !DIGIT.test(word));
+}
+
+/**
+ * The share of their words that two templates of the same line have in common. It is lower if one only lacks words,
+ * since a word that is constant in one run may vary in the other.
+ */
+const MIN_LIKENESS = { replaced: 0.82, lacking: 0.7 };
+
+/** Returns a search for the items whose template is the same line as another template. */
+export function templateFinder<Item>(
+  items: readonly Item[],
+  templateOf: (item: Item) => string,
+): (template: string) => Item[] {
+  const entries = items.flatMap((item) => {
+    const words = new Set(constantWords(templateOf(item)));
+    const holder = { item, size: words.size };
+    return [...words].map((word) => ({ word, holder }));
+  });
+  const byWord = groupBy(entries, ({ word }) => word);
+  return memoize((template: string): Item[] => {
+    const words = new Set(constantWords(template));
+    const common = tally([...words].flatMap((word) => byWord.get(word) ?? []).map(({ holder }) => holder));
+    return [...common].flatMap(([{ item, size }, count]) => {
+      const least = count === Math.min(size, words.size) ? MIN_LIKENESS.lacking : MIN_LIKENESS.replaced;
+      return count >= least * Math.max(size, words.size) ? [item] : [];
+    });
+  });
+}
+
+/** Returns a test of whether one of `templates` is the same line as another template. */
+export function templateTest(templates: readonly string[]): (template: string) => boolean {
+  const find = templateFinder(templates, (template) => template);
+  return (template) => find(template).length > 0;
+}
+
+/** The share of a system's usual templates that every run of it has, and the share that other software may have. */
+const SAME_SYSTEM = 0.6;
+const OTHER_SYSTEM = 0.2;
+
+/**
+ * Whether a run is of a system. Undefined if the logs cannot tell, as when they are an excerpt.
+ * @param has whether the run has a template
+ */
+export function isSameSystem(
+  system: readonly string[],
+  has: (template: string) => boolean,
+  usual: readonly string[],
+): boolean | undefined {
+  if (system.length === 0) return undefined;
+  const share = system.filter(has).length / system.length;
+  if (share >= SAME_SYSTEM) return true;
+  if (usual.length === 0) return undefined;
+  // The run may be of a part of the system.
+  const ownShare = usual.filter(templateTest(system)).length / usual.length;
+  if (ownShare >= SAME_SYSTEM) return true;
+  return Math.max(share, ownShare) <= OTHER_SYSTEM ? false : undefined;
+}
+
+/** What an analysis offers to the memory. */
+export interface Recognition {
+  /** Like a fingerprint's incident, for each of the first episodes. */
+  incidents: Fingerprint['incident'][];
+  /** The patterns of the root causes that the analysis names, the first one first. */
+  causes: string[];
+  /** All that differs from normal. */
+  changes: Fingerprint['incident'];
+  /** The usual templates, and all others that a comparison of systems needs. */
+  system: string[];
+  templates: string[];
+  /** The messages of the key errors, as they were logged. */
+  errors: string[];
+}
+
+/** What one memory says is normal. */
+export interface KnownNormal {
+  id: string;
+  updatedMs: number;
+  /** It came from a repository. */
+  isShared: boolean;
+  /** Empty if the memory is linked to no analysis. */
+  system: readonly string[];
+  expected: readonly string[];
+  baseline: StoredBaseline | undefined;
 }

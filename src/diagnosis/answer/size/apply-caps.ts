@@ -34,7 +34,7 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
   );
   const changes = keepChanges(analysis, findings, kept, caps);
   omitted.count('changes', analysis.totals.changes - changes.length);
-  const steady = analysis.steady.slice(0, caps.steady);
+  const steady = [analysis.steady, analysis.expected ?? []].flatMap((rows) => rows.slice(0, caps.steady));
   omitted.count('steady errors', analysis.totals.steady - steady.length);
   const isComplete =
     caps.otherLines && changes.length + steady.length === analysis.totals.changes + analysis.totals.steady;

@@ -1,0 +1,112 @@
+/** How the tools that diagnose use the memory. It is loaded only when a call needs it. */
+
+import type { MarkdownStyle } from '../../common/safety/markup.ts';
+import { jsonBytes } from '../../common/safety/safe-output.ts';
+import { leadingRows } from '../../common/size/choose-rows.ts';
+import { ignoreUserError, UserError } from '../../common/user-error.ts';
+import type { AnalysisContext } from '../../diagnosis/analysis-store.ts';
+import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
+import type { UpdateArguments } from '../../memory/arguments.ts';
+import type { RecalledMemory, RecallQuery } from '../../memory/recall.ts';
+import type { Learned } from '../../memory/write.ts';
+
+/** The part of an answer that memories may take. */
+export const MEMORY_SHARE = 0.15;
+
+export async function recallNormals(): Promise<KnownNormal[]> {
+  return (await import('../../memory/recall.ts')).recallNormals();
+}
+
+/** The memories of an incident, within their share of an answer. Later ones lose their text first. */
+export async function recallRows(query: RecallQuery, maxBytes: number): Promise<RecalledMemory[]> {
+  const { briefly, recallMemories } = await import('../../memory/recall.ts');
+  const recalled = await recallMemories(query);
+  // The last row has no comma.
+  const room = maxBytes * MEMORY_SHARE - jsonBytes({ memories: [] }) + 1;
+  const whole = leadingRows(recalled, room, (row) => row);
+  return leadingRows([...whole, ...recalled.slice(whole.length).map(briefly)], room, (row) => row);
+}
+
+export function renderRecalled(rows: readonly RecalledMemory[], style: MarkdownStyle): string[] {
+  if (rows.length === 0) return [];
+  const lines = rows.map((row) => {
+    const facts = [
+      row.id,
+      row.shared && 'shared',
+      row.outcome,
+      row.status,
+      `score ${row.score}`,
+      row.same_system !== undefined && (row.same_system ? 'same system' : 'another system'),
+      row.helped && `helped ${row.helped}x`,
+      row.misled && `misled ${row.misled}x`,
+      row.why,
+    ];
+    const lessons = [row.cause && `Cause: ${row.cause}`, row.fix && `Fix: ${row.fix}`, row.snippet];
+    return [`- **${row.title}** ${facts.filter(Boolean).join(', ')}`, ...lessons.filter(Boolean)].join(
+      '\n  ',
+    );
+  });
+  return [[style.advice('## Seen before (read with memory_get)'), ...lines].join('\n')];
+}
+
+/** The arguments of a write, with what they say of a project's patterns and of an analysis. */
+export async function withLinked<Fields extends Linking>(
+  fields: Fields,
+  context: AnalysisContext,
+): Promise<Fields & { learned: Learned & { warnings: string[] } }> {
+  if (fields.links === undefined) return { ...fields, learned: await learnFromAnalysis(fields, context) };
+  const { PROJECT_PATTERN } = await import('../../memory/fields.ts');
+  const { loadProjectPatterns } = await import('../../catalog/project/load-patterns.ts');
+  const { patterns } = await loadProjectPatterns(context);
+  const links = fields.links.map((link) =>
+    patterns.some(({ id }) => id === link.to) ? { ...link, rel: PROJECT_PATTERN } : link,
+  );
+  return { ...fields, links, learned: await learnFromAnalysis(fields, context) };
+}
+
+type Linking = Pick<UpdateArguments, 'links' | 'baseline' | 'expected'>;
+
+/**
+ * What a memory stores of the first analysis that it is linked to.
+ * @throws UserError if it is to be a baseline and cannot be one.
+ */
+async function learnFromAnalysis(
+  { links = [], baseline, expected }: Linking,
+  context: AnalysisContext,
+): Promise<Learned & { warnings: string[] }> {
+  const { ANALYSIS_ID } = await import('../../memory/fields.ts');
+  const id = links.map(({ to }) => to.trim()).find((to) => ANALYSIS_ID.test(to));
+  if (id === undefined && baseline === true)
+    throw new UserError(
+      '"baseline" needs the analysis of a healthy run. Call analyze_logs on its logs, and add the analysis_id to "links".',
+    );
+  if (id === undefined) return { warnings: [] };
+  const { findAnalysis, restoreAnalysis } = await import('../../diagnosis/reuse/restore-analysis.ts');
+  const kept = baseline
+    ? await restoreAnalysis(id, context)
+    : await findAnalysis(id, context).catch(ignoreUserError);
+  if (kept === undefined)
+    return {
+      warnings: [
+        `${id} is no longer available, so no fingerprint was stored. Analyze the logs again, and link the new id with memory_update.`,
+      ],
+    };
+  const { analysis, recognition, asBaseline } = kept;
+  const [incident = []] = recognition.incidents;
+  const warnings = [...(kept.warnings ?? [])];
+  if (!baseline && expected === undefined && analysis.episodes.length === 0 && analysis.findings.length === 0)
+    warnings.push(
+      `${id} shows no incident, so this memory will hardly be recognized from logs. Give "symptoms", and quote a line in "evidence".`,
+    );
+  if (!baseline)
+    return { fingerprint: { incident, cause: recognition.causes[0], system: recognition.system }, warnings };
+  if (analysis.unread !== undefined || recognition.system.length === 0)
+    throw new UserError(
+      `${id} cannot be a baseline: ${analysis.unread ?? 'it has no ordinary log lines by which its system could be recognized'}. Expected a complete analysis of unfiltered logs.`,
+    );
+  if (analysis.episodes.some(({ isSerious }) => isSerious))
+    warnings.push(
+      `${id} has an incident, whose errors now count as normal. If that is wrong, call memory_update with "baseline" false.`,
+    );
+  return { fingerprint: { incident: [], system: recognition.system }, baseline: asBaseline, warnings };
+}

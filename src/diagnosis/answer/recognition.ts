@@ -1,0 +1,117 @@
+/** What identifies the incident and the system of an analysis, without times, ids or host names. */
+
+import { distinct } from '../../common/collections.ts';
+import { maskSecrets } from '../../common/safety/mask-secrets.ts';
+import {
+  constantWords,
+  type Fingerprint,
+  MAX_INCIDENT_LINES,
+  type Recognition,
+} from '../../logs/templates/fingerprint.ts';
+import { formOf, textOf, WILDCARD } from '../../logs/templates/message-form.ts';
+import { usualTemplates } from '../baseline/remembered.ts';
+import { type Change, isComplaint, isError } from '../changes/change.ts';
+import type { ChangeList } from '../changes/find-changes.ts';
+import { isBrokenWork } from '../changes/id-changes.ts';
+import { parseSample, quoteRecord } from '../changes/record-text.ts';
+import { keyLinesOf, preludeOf } from '../episodes/choose-lines.ts';
+import { type Episode, weightOf } from '../episodes/episode.ts';
+import type { Symptom } from '../episodes/symptom.ts';
+import type { Finding } from '../types.ts';
+
+const MAX_EPISODES = 3;
+const MAX_CHANGES = 200;
+const MAX_TEMPLATES = 2_000;
+const MAX_LINE_CHARS = 240;
+/** Work that breaks without an error is as telling as an error. */
+const BROKEN_WORK_WEIGHT = 3;
+const NAME = /[\p{L}\p{N}][\p{L}\p{N}_.-]{0,200}/gu;
+
+/**
+ * @param changes the most important first
+ * @param episodes those that the answer lists
+ */
+export function recognitionOf(
+  list: ChangeList,
+  changes: readonly Change[],
+  episodes: readonly Episode[],
+  symptom: Symptom,
+  findings: readonly Finding[],
+): Recognition {
+  const { lines } = list.profile;
+  const hosts = new Set(lines.flatMap(({ nodes = [] }) => nodes));
+  const templates = new Map(lines.map(({ kind, template }) => [kind?.templateId, template]));
+  const mask = (template: string): string =>
+    maskSecrets(template)
+      .replace(NAME, (name) => (hosts.has(name) ? WILDCARD : name))
+      .slice(0, MAX_LINE_CHARS);
+  const describe = (some: readonly Change[]): Fingerprint['incident'] => {
+    const found = new Map<string, Fingerprint['incident'][number]>();
+    for (const one of some) {
+      const template = mask(templateOf(one, templates.get(one.templateId)));
+      const change = one.change === 'new' || one.change === 'surge' ? 'logged' : one.change;
+      const words = constantWords(template);
+      if (words.length > 1 && !found.has(`${change} ${words}`))
+        found.set(`${change} ${words}`, { change, template, weight: tellingWeight(one) });
+    }
+    return [...found.values()];
+  };
+  const ranked = distinct(
+    changes,
+    episodes.flatMap((episode) => episode.changes),
+  );
+  const first = episodes.slice(0, MAX_EPISODES);
+  const incidents = first.map((episode) => {
+    const members = new Set([...episode.changes, ...preludeOf(episode, list, symptom)]);
+    return ranked.filter((one) => members.has(one));
+  });
+  const moved = changes.filter(({ untested }) => untested !== 'startup' && untested !== 'stray');
+  // A fault of coordination may change no line. Then only the lines of its finding show it.
+  const [finding] = findings;
+  const cited = (first.length === 0 && finding?.role === 'root-cause' ? finding.evidence : [])
+    .slice(0, 1)
+    .map(({ file, line, text = '' }) => {
+      const { message } = parseSample({ file, line, text, timeMs: undefined });
+      const template = mask(`${finding?.pattern} | ${formText(message)}`);
+      return { change: 'logged' as const, template, weight: BROKEN_WORK_WEIGHT };
+    });
+  return {
+    incidents: (incidents.length > 0 ? incidents : [moved]).map((own) =>
+      [...cited, ...describe(own.slice(0, MAX_CHANGES))].slice(0, MAX_INCIDENT_LINES),
+    ),
+    changes: [...cited, ...describe(distinct(...incidents, ranked).slice(0, MAX_CHANGES))],
+    causes: findings.flatMap(({ confirmed, role, pattern }) =>
+      confirmed && role === 'root-cause' ? pattern : [],
+    ),
+    system: usualTemplates(list.profile).map(mask),
+    templates: distinct(lines.toSorted((a, b) => b.count - a.count).map(({ template }) => template))
+      .slice(0, MAX_TEMPLATES)
+      .map((template) => template.slice(0, MAX_LINE_CHARS)),
+    errors: first
+      .flatMap(keyLinesOf)
+      .filter(isComplaint)
+      .map(({ sample }) => quoteRecord(sample)),
+  };
+}
+
+/** A change of lines is its template and its error. The others are told by what happened. */
+function templateOf(
+  { event, ids, sample, value, detail, change }: Change,
+  mined: string | undefined,
+): string {
+  if (event) return `node ${event}`;
+  const template = mined ?? formText(sample.message);
+  return [ids?.type, change === 'value' && value?.field, detail, template].filter(Boolean).join(' | ');
+}
+
+function formText(message: string): string {
+  const { tokens, spaced } = formOf(message);
+  return textOf(tokens, spaced);
+}
+
+/** Any system has nodes that stop, and any run has a few rare warnings, so these tell half as much. */
+function tellingWeight(change: Change): number {
+  if (isBrokenWork(change)) return BROKEN_WORK_WEIGHT;
+  const isCommonplace = change.event !== undefined || (change.untested !== undefined && !isError(change));
+  return Math.round((isCommonplace ? 5 : 10) * weightOf(change)) / 10;
+}

@@ -1,0 +1,129 @@
+/** What memories say is normal for the system that is analyzed: its baseline, and the lines that are expected. */
+
+import { maxBy, memoize } from '../../common/collections.ts';
+import { eventsOfText } from '../../logs/read-events.ts';
+import {
+  constantWords,
+  isSameSystem,
+  type KnownNormal,
+  MAX_SYSTEM_LINES,
+  templateTest,
+} from '../../logs/templates/fingerprint.ts';
+import { WILDCARD } from '../../logs/templates/message-form.ts';
+import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
+import { type Change, isComplaint } from '../changes/change.ts';
+import type { LineKind } from '../changes/line-kinds.ts';
+import { parseSample, quoteWithLogger } from '../changes/record-text.ts';
+import type { Excerpt } from '../facts/excerpt.ts';
+import { codesInText } from '../scan/error-codes.ts';
+import type { Profile, ProfileLine } from './profile.ts';
+
+export interface Remembered {
+  /** The memory whose baseline is of this system. */
+  readonly baseline: KnownNormal | undefined;
+  /** The memory that expects each kind of line. */
+  readonly expected: ReadonlyMap<LineKind, KnownNormal>;
+}
+
+/** Against a baseline that lacks more of the usual lines, whole services would look new. */
+const MIN_COVERED = 0.7;
+const MAX_COMPARED_CHARS = 2_000;
+
+/** The templates that a run logs all the time or at start-up, the most frequent first. */
+export function usualTemplates({ lines }: Profile): string[] {
+  const isUsual = ({ changes = [], kind }: ProfileLine): boolean =>
+    kind?.severity === 'plain' && changes.every(({ change }) => change !== 'new');
+  const usual = lines
+    .filter((line) => isUsual(line) && constantWords(line.template).length > 0)
+    .sort((a, b) => b.count - a.count);
+  return [...new Set(usual.map(({ template }) => template))].slice(0, MAX_SYSTEM_LINES);
+}
+
+/** Chooses what applies to a run. Expected lines apply unless their memory is of another system. */
+export function applyNormals(profile: Profile, normals: readonly KnownNormal[]): Remembered {
+  if (normals.length === 0) return { baseline: undefined, expected: new Map() };
+  const usual = usualTemplates(profile);
+  const has = templateTest(profile.lines.map(({ template }) => template));
+  const isSame = memoize(({ system }: KnownNormal) => isSameSystem(system, has, usual));
+  const covered = ({ baseline }: KnownNormal): number =>
+    usual.filter(templateTest(baseline?.lines.map(({ template }) => template) ?? [])).length / usual.length;
+  const fitting = normals.filter((one) => one.baseline && isSame(one) && covered(one) >= MIN_COVERED);
+  const rules = normals
+    .filter((normal) => normal.expected.length > 0 && isSame(normal) !== false)
+    .flatMap((normal) => normal.expected.map((text) => ({ normal, ...readExpected(text) })));
+  const expected = new Map<LineKind, KnownNormal>();
+  for (const { kind, template } of rules.length > 0 ? profile.lines : []) {
+    if (kind === undefined) continue;
+    const logged = quoteWithLogger(kind.sample, MAX_COMPARED_CHARS);
+    const line = { words: phrase(`${logged} ${kind.sample.message}`), parts: phrases(template) };
+    const rule = rules.find((one) => isExpected(one, line, kind.variant.detail));
+    if (rule) expected.set(kind, rule.normal);
+  }
+  // The user's own baseline wins over a shared one, then the newest.
+  return { baseline: maxBy(fitting, ({ isShared }) => Number(!isShared)), expected };
+}
+
+/** A test of whether a quoted line is expected. Undefined if none is. */
+export function expectedTest(
+  expected: readonly Change[],
+  changes: readonly Change[],
+  miner: TemplateMiner,
+): ((line: Excerpt & { head?: string | undefined }) => boolean) | undefined {
+  const ids = new Set(expected.map(({ templateId }) => templateId));
+  // The same message may also carry an error that nobody expects.
+  for (const { templateId } of changes.filter(isComplaint)) ids.delete(templateId);
+  if (ids.size === 0) return undefined;
+  return (line) => {
+    const id = miner.idOf(parseSample({ ...line, text: line.head ?? line.text }).message);
+    return id !== undefined && ids.has(miner.resolve(id));
+  };
+}
+
+/** A message as all its constant words, and as the runs of them between wildcards. Each has a space at both ends. */
+interface Wording {
+  words: string;
+  parts: string[];
+}
+
+function phrase(text: string): string {
+  return ` ${constantWords(text).join(' ')} `;
+}
+
+function phrases(template: string): string[] {
+  return template
+    .split(WILDCARD)
+    .map(phrase)
+    .filter((part) => part.trim() !== '');
+}
+
+/** People give a message, a part of it, a template or a whole line with its header. */
+function readExpected(text: string): Wording & { codes: string } {
+  const [event] = eventsOfText(text).events;
+  const message = event?.timeMs !== undefined || event?.level !== undefined ? event.message : text;
+  return { words: phrase(message), parts: phrases(message), codes: codesInText(text) };
+}
+
+function hasInOrder(words: string, parts: readonly string[]): boolean {
+  let at = 0;
+  for (const part of parts) {
+    at = words.indexOf(part, at);
+    if (at < 0) return false;
+    at += part.length - 1;
+  }
+  return parts.length > 0;
+}
+
+/** The line has the expected words, or the expected message is mostly the line's template. A status code must agree. */
+function isExpected(rule: Wording & { codes: string }, line: Wording, detail: string): boolean {
+  const [, codes] = detail.split('code=');
+  if (rule.codes !== '' && codes !== undefined && codes !== rule.codes) return false;
+  if (hasInOrder(line.words, rule.parts)) return true;
+  // The template leaves out the error, so it would stand for any.
+  const hasError = detail !== '' && !detail.startsWith('code=');
+  return (
+    !hasError &&
+    line.parts.length > 0 &&
+    hasInOrder(rule.words, line.parts) &&
+    2 * line.parts.join('').length >= rule.words.length
+  );
+}

@@ -1,0 +1,262 @@
+/** The memories that an analysis or a pattern match brings up, and what they say is normal. */
+
+import { sumBy } from '../common/counting.ts';
+import { counted } from '../common/plural.ts';
+import { truncateText } from '../common/shorten.ts';
+import {
+  constantWords,
+  type Fingerprint,
+  isSameSystem,
+  type KnownNormal,
+  type Recognition,
+  templateFinder,
+  templateTest,
+} from '../logs/templates/fingerprint.ts';
+import { readMemory } from './connection.ts';
+import { contentWords, lessonOf } from './content.ts';
+import { stem } from './search/stem.ts';
+import { isStopWord } from './search/words.ts';
+import { searchMemory } from './search.ts';
+import { findBySeq } from './store/memories.ts';
+import type { Store } from './store/open.ts';
+import { findByTemplates, findWithNormal } from './store/recall-index.ts';
+import type { MemoryRecord } from './store/record.ts';
+import { documentFrequency, findCandidates } from './store/search-index.ts';
+
+/** What is known of the current incident. */
+export interface RecallQuery {
+  recognition?: Recognition | undefined;
+  /** Symptoms in a person's words, or pasted lines. */
+  phrasings: readonly string[];
+}
+
+/** A related memory as an answer lists it. */
+export interface RecalledMemory {
+  id: string;
+  title: string;
+  score: number;
+  status: string;
+  outcome?: string | undefined;
+  why?: string | undefined;
+  /** Absent if the memory has no fingerprint, or the logs cannot tell. */
+  same_system?: boolean | undefined;
+  cause?: string | undefined;
+  fix?: string | undefined;
+  /** The start of a memory that names neither. */
+  snippet?: string | undefined;
+  helped?: number | undefined;
+  misled?: number | undefined;
+  shared?: boolean | undefined;
+}
+
+interface Hit {
+  memory: MemoryRecord;
+  score: number;
+  why: string;
+}
+
+const MAX_RECALLED = 3;
+const CANDIDATES = 20;
+const MAX_NORMALS = 200;
+/** Two incidents are the same if they share most of their changes by weight, and at least as much as one warning. */
+const MIN_OVERLAP = 0.6;
+const MIN_COMMON_WEIGHT = 4;
+/** Different faults of one system have many of the same effects, so it counts if the analyses disagree on the cause. */
+const AGREEMENT = { otherCause: 0.6, oneCause: 0.8 };
+const MIN_SCORE = 0.3;
+/** A quoted error says less than a fingerprint, and words less than an error. A pattern only fills a list. */
+const SCORE = { quote: 0.6, words: 0.55, pattern: MIN_SCORE };
+const OTHER_SYSTEM = 0.7;
+const REFUTED = 0.7;
+
+/** Recall only supplements an answer, so it finds nothing if the database is missing or unreadable. */
+async function quietly<T>(work: (store: Store) => T[]): Promise<T[]> {
+  return (await readMemory(work, true).catch(() => undefined))?.value ?? [];
+}
+
+/** The expected lines and baselines of all current memories, the last changed first. */
+export function recallNormals(nowMs: number = Date.now()): Promise<KnownNormal[]> {
+  return quietly(({ db }) =>
+    findBySeq(db, findWithNormal(db, nowMs, MAX_NORMALS))
+      .filter(({ helped, misled }) => misled <= helped)
+      .map((memory) => ({
+        id: memory.id,
+        updatedMs: memory.updated_ms,
+        isShared: Boolean(memory.shared),
+        system: memory.fingerprint?.system ?? [],
+        expected: memory.expected,
+        baseline: memory.baseline,
+      })),
+  );
+}
+
+/** Finds the memories of this incident: by its fingerprint, by errors that they quote, and by the symptom. */
+export async function recallMemories(
+  { recognition, phrasings }: RecallQuery,
+  nowMs: number = Date.now(),
+): Promise<RecalledMemory[]> {
+  const hits = [
+    ...(recognition ? await quietly((store) => byFingerprint(store, recognition, nowMs)) : []),
+    ...(recognition ? await quietly((store) => byQuote(store, recognition.errors, nowMs)) : []),
+    ...(await byWords(phrasings, nowMs)),
+  ];
+  if (hits.length === 0) return [];
+  const has = templateTest(recognition?.templates ?? []);
+  const rows = hits.map((hit) => {
+    const system = hit.memory.fingerprint?.system ?? [];
+    return toRow(hit, recognition && isSameSystem(system, has, recognition.system));
+  });
+  const best = new Map<string, RecalledMemory>();
+  for (const row of rows.sort((a, b) => b.score - a.score))
+    if (row.score >= MIN_SCORE && !best.has(row.id)) best.set(row.id, row);
+  return [...best.values()].slice(0, MAX_RECALLED);
+}
+
+/** A memory of what is normal records no incident. */
+function isOfIncident({ baseline, expected, outcome }: MemoryRecord): boolean {
+  return baseline === undefined && (expected.length === 0 || outcome !== undefined);
+}
+
+function byFingerprint({ db }: Store, { incidents, changes, causes }: Recognition, nowMs: number): Hit[] {
+  const templates = changes.map(({ template }) => template);
+  const current = weightIn(changes);
+  return findBySeq(db, findByTemplates(db, templates, nowMs, CANDIDATES)).flatMap((memory) => {
+    const { incident: stored = [], cause } = memory.fingerprint ?? {};
+    const remembered = weightIn(stored);
+    // The logs may hold other incidents too.
+    const explained = Math.max(0, ...incidents.map((incident) => commonShare(incident, remembered)));
+    const isAgreed = cause === undefined ? causes.length === 0 : causes.includes(cause);
+    const agreement = isAgreed ? 1 : cause && causes.length > 0 ? AGREEMENT.otherCause : AGREEMENT.oneCause;
+    const score = agreement * Math.sqrt(commonShare(stored, current) * explained);
+    if (score < MIN_OVERLAP || commonWeight(stored, current) < MIN_COMMON_WEIGHT || !isOfIncident(memory))
+      return [];
+    const recurring = stored.filter((line) => current(line) > 0).length;
+    return { memory, score, why: `the logs have ${recurring} of its ${counted(stored.length, 'change')}` };
+  });
+}
+
+type Line = Fingerprint['incident'][number];
+
+/** Returns the weight that a change has among `lines`, or 0. */
+function weightIn(lines: readonly Line[]): (line: Line) => number {
+  const find = templateFinder(lines, ({ template }) => template);
+  return ({ change, template }) =>
+    Math.max(0, ...find(template).map((other) => (other.change === change ? other.weight : 0)));
+}
+
+/** Weights are multiplied, so that an error outweighs the ordinary lines around it, and a stray line is no burst. */
+function commonWeight(lines: readonly Line[], theirs: (line: Line) => number): number {
+  return sumBy(lines, (line) => line.weight * Math.min(line.weight, theirs(line)));
+}
+
+function commonShare(lines: readonly Line[], theirs: (line: Line) => number): number {
+  return commonWeight(lines, theirs) / (commonWeight(lines, ({ weight }) => weight) || 1);
+}
+
+/** Shorter phrases, such as "context deadline exceeded", are logged by all kinds of failures. */
+const MIN_QUOTED_WORDS = 4;
+/** A quote of this many words is enough, however long the error is. */
+const LONG_QUOTE_WORDS = 8;
+const PROBE_WORDS = 3;
+const MAX_QUOTE_CHARS = 80;
+
+function byQuote({ db }: Store, errors: readonly string[], nowMs: number): Hit[] {
+  const phrases = errors.map(constantWords).filter(({ length }) => length >= MIN_QUOTED_WORDS);
+  const probes = phrases.flatMap((words) =>
+    [...new Set(words.filter((word) => !isStopWord(word)))]
+      .map((word) => ({ word, memories: documentFrequency(db, stem(word)) }))
+      .filter(({ memories }) => memories > 0)
+      .sort((a, b) => a.memories - b.memories)
+      .slice(0, PROBE_WORDS)
+      .map(({ word }) => word),
+  );
+  if (probes.length === 0) return [];
+  const { candidates } = findCandidates(db, [...new Set(probes)], { nowMs }, CANDIDATES);
+  const seqs = candidates.map(({ seq }) => seq);
+  return findBySeq(db, seqs).flatMap((memory) => {
+    const { title, symptoms, evidence, content, is_json } = memory;
+    const texts = [
+      title,
+      ...symptoms,
+      ...evidence.map(({ text = '' }) => text),
+      contentWords(content, is_json),
+    ];
+    const own = ` ${texts.map((text) => constantWords(text).join(' ')).join(' | ')} `;
+    const [quote] = phrases.flatMap((words) => quotedPart(words, own) ?? []);
+    if (quote === undefined || !isOfIncident(memory)) return [];
+    return { memory, score: SCORE.quote, why: `it quotes "${truncateText(quote, MAX_QUOTE_CHARS)}"` };
+  });
+}
+
+/** A run of at least half of an error's words that a text has too. */
+function quotedPart(words: readonly string[], text: string): string | undefined {
+  const length = Math.min(LONG_QUOTE_WORDS, Math.max(MIN_QUOTED_WORDS, Math.ceil(words.length / 2)));
+  for (let at = 0; at + length <= words.length; at++) {
+    const part = words.slice(at, at + length).join(' ');
+    if (text.includes(` ${part} `)) return part;
+  }
+  return undefined;
+}
+
+async function byWords(phrasings: readonly string[], nowMs: number): Promise<Hit[]> {
+  const [query, ...alternatives] = phrasings.filter((phrasing) => phrasing.trim() !== '');
+  if (query === undefined) return [];
+  const request = { query, alternatives, limit: 2 * MAX_RECALLED };
+  const found = await searchMemory(request, { nowMs, quietly: true }).catch(() => undefined);
+  return (found?.hits ?? []).flatMap(({ memory, score = 0, weak, why }) =>
+    weak !== true && score >= MIN_SCORE && isOfIncident(memory)
+      ? { memory, score: MIN_SCORE + score * (SCORE.words - MIN_SCORE), why: `it has the words ${why}` }
+      : [],
+  );
+}
+
+function toRow({ memory, score, why }: Hit, isSame: boolean | undefined): RecalledMemory {
+  const { id, title, status, outcome, helped, misled } = memory;
+  // 1 without feedback. It approaches 0.5 for a memory that always misleads, and 1.5 for one that always helps.
+  const trust = 0.5 + (helped + 1) / (helped + misled + 2);
+  const factor = trust * (isSame === false ? OTHER_SYSTEM : 1) * (status === 'refuted' ? REFUTED : 1);
+  // Above 1 the factor closes part of the distance to certainty, so that it also orders equal matches.
+  const weighted = factor <= 1 ? score * factor : score + (1 - score) * (factor - 1);
+  return {
+    id,
+    title,
+    score: Math.round(100 * weighted) / 100,
+    status,
+    outcome,
+    why,
+    same_system: isSame,
+    ...lessonOf(memory),
+    helped: helped || undefined,
+    misled: misled || undefined,
+    shared: memory.shared ? true : undefined,
+  };
+}
+
+/** Memories for each of the first matched patterns: those of the incident under the first, then those linked to it. */
+export async function recallForMatches(
+  patterns: readonly string[],
+  query: RecallQuery,
+): Promise<ReadonlyMap<string, RecalledMemory[]>> {
+  const recalled = new Map<string, RecalledMemory[]>();
+  for (const [rank, pattern] of patterns.slice(0, MAX_RECALLED).entries()) {
+    const own = rank === 0 ? await recallMemories(query) : [];
+    const found = await searchMemory({ pattern, limit: MAX_RECALLED }, { quietly: true }).catch(
+      () => undefined,
+    );
+    const linked = (found?.hits ?? [])
+      .filter(({ memory }) => !own.some(({ id }) => id === memory.id))
+      .map(({ memory }) =>
+        toRow({ memory, score: SCORE.pattern, why: 'it is linked to the pattern' }, undefined),
+      );
+    const rows = [...own, ...linked].slice(0, rank === 0 ? MAX_RECALLED : 1);
+    // The answer has room for one memory in full.
+    const brief = rows.map((row, i) => (rank + i === 0 ? row : briefly(row)));
+    if (rows.length > 0) recalled.set(pattern, brief);
+  }
+  return recalled;
+}
+
+/** A row without the memory's text. */
+export function briefly({ cause, fix, snippet, why, ...row }: RecalledMemory): RecalledMemory {
+  return row;
+}
