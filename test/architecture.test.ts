@@ -30,7 +30,6 @@ const LAYERS = {
     ['ranking'],
     ['episodes'],
     ['changes'],
-    ['baseline'],
     ['types.ts'],
     ['detectors', 'arguments.ts'],
     ['timeline'],

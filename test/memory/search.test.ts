@@ -1,7 +1,7 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { answerSearch } from '../../src/memory/answers.ts';
-import { recallMemories, searchMemory } from '../../src/memory/search.ts';
+import { searchMemory } from '../../src/memory/search.ts';
 import { createMemory, updateMemory } from '../../src/memory/write.ts';
 import { temporaryMemory } from './temporary-memory.ts';
 
@@ -160,43 +160,5 @@ describe('search', () => {
     expect(answer.omissions).toEqual([
       { what: expect.stringContaining('over the size limit'), count: 30 - answer.results.length },
     ]);
-  });
-});
-
-const RECALL_QUERY = {
-  patterns: ['network-partition'],
-  phrasings: ['etcd3 was cut off. From 16:32:42 to 16:33:07 etcd3 could not reach etcd1 and etcd2'],
-};
-
-describe('recalling memories of a finding', () => {
-  it('returns only memories that match by pattern or by words', async () => {
-    temporaryMemory();
-    const linked = await createMemory({
-      content: 'A firewall change.',
-      links: [{ to: 'network-partition' }],
-      outcome: 'resolved',
-    });
-    const worded = await createMemory({
-      content: 'etcd3 was cut off and could not reach etcd1 and etcd2: a VLAN typo.',
-    });
-    await createMemory({ content: 'Invoices were rendered twice.' });
-    const found = await recallMemories(RECALL_QUERY);
-    expect(found.map(({ id }) => id).sort()).toEqual([linked.memory.id, worded.memory.id].sort());
-    expect(found.find(({ id }) => id === linked.memory.id)).toMatchObject({
-      score: 0.5,
-      outcome: 'resolved',
-    });
-  });
-
-  it('returns nothing and creates no file if there is no database', async () => {
-    const { path } = temporaryMemory();
-    expect(await recallMemories(RECALL_QUERY)).toEqual([]);
-    expect(existsSync(path)).toBe(false);
-  });
-
-  it('returns nothing if the database is unreadable', async () => {
-    const { path } = temporaryMemory('notes.txt');
-    writeFileSync(path, 'my notes, no database at all\n'.repeat(100));
-    expect(await recallMemories(RECALL_QUERY)).toEqual([]);
   });
 });

@@ -9,7 +9,7 @@ import {
   type Recognition,
 } from '../../logs/templates/fingerprint.ts';
 import { formOf, textOf, WILDCARD } from '../../logs/templates/message-form.ts';
-import { usualTemplates } from '../baseline/remembered.ts';
+import { usualTemplates } from '../changes/baseline/remembered.ts';
 import { type Change, isComplaint, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { isBrokenWork } from '../changes/id-changes.ts';

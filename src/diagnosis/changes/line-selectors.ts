@@ -7,11 +7,11 @@ import { isProblem, type LogEvent } from '../../logs/event.ts';
 import { retain } from '../../logs/lazy-event.ts';
 import type { Attribute } from '../../requests/attributes.ts';
 import { matches, type Selector, type Share, splitByAttributes } from '../../requests/split.ts';
-import type { Run } from '../baseline/profile.ts';
 import { RecordAttributes } from '../evidence/requests/record-attributes.ts';
 import { contains } from '../evidence/time.ts';
 import type { Variant } from '../summary/summary.ts';
 import type { Node } from '../topology/node.ts';
+import type { Run } from './baseline/profile.ts';
 import { type Change, isErrorBurst } from './change.ts';
 import type { LineKind } from './line-kinds.ts';
 

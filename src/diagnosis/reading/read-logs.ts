@@ -12,7 +12,7 @@ import { describeRange, describeSpans, resolveRange } from '../../logs/time-rang
 import { readTimeSpans } from '../../logs/time-spans.ts';
 import { inferTimeZones } from '../../logs/time-zones.ts';
 import { inferYears } from '../../logs/years.ts';
-import type { Run } from '../baseline/profile.ts';
+import type { Run } from '../changes/baseline/profile.ts';
 import { type BuiltEvidence, buildEvidence } from '../evidence/build-evidence.ts';
 import { type Interval, overlap } from '../evidence/time.ts';
 import { standardVocabulary } from '../scan/shape-catalog.ts';

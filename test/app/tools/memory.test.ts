@@ -121,23 +121,6 @@ describe('the memory tools', () => {
 });
 
 describe('analyze_logs', () => {
-  it('lists only the memories related to its findings', async () => {
-    const { call } = await startServer(PARTITION, { DSDEBUG_DB: join(temporaryFolder(), 'memory.db') });
-    const before = await call('analyze_logs', { paths: ['.'] });
-    expect(before.structuredContent?.memories).toBeUndefined();
-    const { structuredContent } = await call('memory_create', {
-      content: 'A VLAN typo isolated the leader.',
-      links: [{ to: 'network-partition' }],
-    });
-    await call('memory_create', { content: 'Invoices were rendered twice.' });
-    const after = await call('analyze_logs', { paths: ['.'] });
-    expect(after.structuredContent?.memories).toMatchObject([{ id: structuredContent?.id, score: 0.5 }]);
-    expect(textOf(after)).toContain('Seen before');
-    expect(Buffer.byteLength(JSON.stringify(after.structuredContent))).toBeLessThanOrEqual(16_000);
-    const small = await call('analyze_logs', { paths: ['.'], max_bytes: 3000 });
-    expect(Buffer.byteLength(JSON.stringify(small.structuredContent))).toBeLessThanOrEqual(3000);
-  });
-
   it('creates no database', async () => {
     const db = join(temporaryFolder(), 'memory.db');
     const { call } = await startServer(PARTITION, { DSDEBUG_DB: db });

@@ -1,21 +1,21 @@
 /** What memories say is normal for the system that is analyzed: its baseline, and the lines that are expected. */
 
-import { maxBy, memoize } from '../../common/collections.ts';
-import { eventsOfText } from '../../logs/read-events.ts';
+import { maxBy, memoize } from '../../../common/collections.ts';
+import { eventsOfText } from '../../../logs/read-events.ts';
 import {
   constantWords,
   isSameSystem,
   type KnownNormal,
   MAX_SYSTEM_LINES,
   templateTest,
-} from '../../logs/templates/fingerprint.ts';
-import { WILDCARD } from '../../logs/templates/message-form.ts';
-import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
-import { type Change, isComplaint } from '../changes/change.ts';
-import type { LineKind } from '../changes/line-kinds.ts';
-import { parseSample, quoteWithLogger } from '../changes/record-text.ts';
-import type { Excerpt } from '../facts/excerpt.ts';
-import { codesInText } from '../scan/error-codes.ts';
+} from '../../../logs/templates/fingerprint.ts';
+import { WILDCARD } from '../../../logs/templates/message-form.ts';
+import type { TemplateMiner } from '../../../logs/templates/template-miner.ts';
+import type { Excerpt } from '../../facts/excerpt.ts';
+import { codesInText } from '../../scan/error-codes.ts';
+import { type Change, isComplaint } from '../change.ts';
+import type { LineKind } from '../line-kinds.ts';
+import { parseSample, quoteWithLogger } from '../record-text.ts';
 import type { Profile, ProfileLine } from './profile.ts';
 
 export interface Remembered {

@@ -1,12 +1,12 @@
-import { distinct, groupBy } from '../../common/collections.ts';
-import { sumBy } from '../../common/counting.ts';
-import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
-import { median, quantile } from '../../common/statistics/quantile.ts';
-import { rankSum } from '../../common/statistics/significance.ts';
-import { asStored } from '../../logs/templates/fingerprint.ts';
-import { WILDCARD } from '../../logs/templates/message-form.ts';
-import { TemplateMiner } from '../../logs/templates/template-miner.ts';
-import type { BaselineComparison, LatencyChange, TemplateChange } from '../types.ts';
+import { distinct, groupBy } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
+import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../../common/statistics/change-test.ts';
+import { median, quantile } from '../../../common/statistics/quantile.ts';
+import { rankSum } from '../../../common/statistics/significance.ts';
+import { asStored } from '../../../logs/templates/fingerprint.ts';
+import { WILDCARD } from '../../../logs/templates/message-form.ts';
+import { TemplateMiner } from '../../../logs/templates/template-miner.ts';
+import type { BaselineComparison, LatencyChange, TemplateChange } from '../../types.ts';
 import type { Baseline, Durations, Profile, ProfileLine } from './profile.ts';
 
 const MAX_ROWS = 12;

@@ -1,19 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { UserError } from '../../../src/common/user-error.ts';
-import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
-import { compareRuns } from '../../../src/diagnosis/baseline/compare-runs.ts';
-import { readLogs } from '../../../src/diagnosis/reading/read-logs.ts';
-import type { Analysis } from '../../../src/diagnosis/types.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
-import { REQUEST } from '../../synthetic/diagnose-logs.ts';
-import { CRASH } from '../../synthetic/incidents.ts';
-import { every, service } from '../../synthetic/write-log.ts';
+import { UserError } from '../../../../src/common/user-error.ts';
+import { analyzeLogs } from '../../../../src/diagnosis/analyze-logs.ts';
+import type { Analysis } from '../../../../src/diagnosis/types.ts';
+import { temporaryFolder } from '../../../input/files/temporary-folder.ts';
+import { REQUEST } from '../../../synthetic/diagnose-logs.ts';
+import { CRASH } from '../../../synthetic/incidents.ts';
+import { atSecond, every, service } from '../../../synthetic/write-log.ts';
 
 type Logs = Record<string, string>;
 
-async function compare(logs: Logs, baseline: Logs): Promise<Analysis> {
+async function compare(logs: Logs, baseline: Logs, more = {}): Promise<Analysis> {
   const { analysis } = await analyzeLogs(
-    { ...REQUEST, paths: ['.'], baseline_paths: [temporaryFolder(baseline)] },
+    { ...REQUEST, ...more, paths: ['.'], baseline_paths: [temporaryFolder(baseline)] },
     { baseFolder: temporaryFolder(logs) },
   );
   return analysis;
@@ -50,21 +48,12 @@ describe('against a baseline', () => {
   });
 
   it('counts only the requested interval', async () => {
-    const read = async (logs: Logs) => {
-      const { pass, built } = await readLogs(
-        { ...REQUEST, paths: ['.'] },
-        { baseFolder: temporaryFolder(logs) },
-      );
-      return { scan: pass.scan, built };
-    };
-    const run = await read(working(120, every(1, 10, 20, 'warn "disk is busy"')));
-    const healthy = await read(working(60));
-    const later = { startMs: run.built.input.startMs + 60_000, endMs: undefined };
-    expect(compareRuns(run, healthy, '').added).toMatchObject([{ level: 'warn', nodes: ['api'] }]);
-    expect(compareRuns(run, healthy, '', later)).toMatchObject({
-      added: [],
-      comparison: { scale: expect.closeTo(1, 1) },
-    });
+    const logs = working(120, every(1, 10, 20, 'warn "disk is busy"'));
+    const whole = await compare(logs, working(60));
+    expect(whole.templates.new_since_baseline).toMatchObject([{ level: 'warn', nodes: ['api'] }]);
+    const later = await compare(logs, working(60), { sinceMs: atSecond(60) });
+    expect(later.templates.new_since_baseline).toBeUndefined();
+    expect(later.baseline?.scale).toBeCloseTo(1, 1);
   });
 
   it('finds no difference to a run three times as long', async () => {

@@ -1,17 +1,17 @@
 /** A healthy run as more data on what is normal. */
 
-import { groupBy } from '../../common/collections.ts';
-import { sumBy } from '../../common/counting.ts';
-import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
-import { asStored } from '../../logs/templates/fingerprint.ts';
-import type { RunComparison } from '../baseline/compare-runs.ts';
-import type { Profile, ProfileLine } from '../baseline/profile.ts';
-import { makeExcerpt } from '../facts/excerpt.ts';
-import type { Change } from './change.ts';
-import { isError } from './change.ts';
-import type { LineKind } from './line-kinds.ts';
-import { wholeKind } from './line-kinds.ts';
-import { parseSample } from './record-text.ts';
+import { groupBy } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
+import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../../common/statistics/change-test.ts';
+import { asStored } from '../../../logs/templates/fingerprint.ts';
+import { makeExcerpt } from '../../facts/excerpt.ts';
+import type { Change } from '../change.ts';
+import { isError } from '../change.ts';
+import type { LineKind } from '../line-kinds.ts';
+import { wholeKind } from '../line-kinds.ts';
+import { parseSample } from '../record-text.ts';
+import type { RunComparison } from './compare-runs.ts';
+import type { Profile, ProfileLine } from './profile.ts';
 
 /**
  * Revises the changes of a run. A line that the baseline lacks is new, even at start-up or at a constant rate. What the

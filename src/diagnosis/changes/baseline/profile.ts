@@ -1,19 +1,19 @@
 /** A run reduced to counts and durations by template, so that it can be compared with another, or stored. */
 
-import { distinct, groupBy } from '../../common/collections.ts';
-import { sumBy } from '../../common/counting.ts';
+import { distinct, groupBy } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
 import {
   MAX_BASELINE_DURATIONS,
   MAX_BASELINE_LINES,
   MAX_DURATION_VALUES,
   type StoredBaseline,
-} from '../../logs/templates/fingerprint.ts';
-import type { Change } from '../changes/change.ts';
-import type { LineKind } from '../changes/line-kinds.ts';
-import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import { contains, type Interval } from '../evidence/time.ts';
-import type { LogScan } from '../scan/log-scan.ts';
-import { bucketsOf } from '../summary/summary.ts';
+} from '../../../logs/templates/fingerprint.ts';
+import type { BuiltEvidence } from '../../evidence/build-evidence.ts';
+import { contains, type Interval } from '../../evidence/time.ts';
+import type { LogScan } from '../../scan/log-scan.ts';
+import { bucketsOf } from '../../summary/summary.ts';
+import type { Change } from '../change.ts';
+import type { LineKind } from '../line-kinds.ts';
 
 /** Logs that were read. */
 export interface Run {

@@ -1,0 +1,257 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { lessonOf } from '../../../src/memory/content.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { startServer, textOf } from '../start-server.ts';
+
+const SEALED = (i) => `ERROR [ledger] LDG-4412 posting window sealed for book ${i}`;
+const COLOR = (i) => `ERROR [thumbs] IMG-77 unsupported color profile in upload ${i}`;
+const SHOP = [
+  (i, ms) => `INFO [http] request finished status=200 took=${ms + ((i * 7) % 10)}ms`,
+  (i) => `INFO [cart] basket ${i} was priced`,
+  (i) => `INFO [stock] reserved ${i % 5} items`,
+];
+const MAILER = [(i) => `INFO [smtp] delivered message ${i}`, (i) => `INFO [queue] polled ${i % 3} jobs`];
+
+/** A server with a fresh memory. `analyze` writes three minutes of one host's log, a week later each time. */
+async function setUp(env = {}) {
+  const folder = temporaryFolder();
+  const { call } = await startServer(folder, env);
+  let week = 0;
+  const data = async (name, args) => {
+    const result = await call(name, args);
+    expect(result.isError, textOf(result)).not.toBe(true);
+    return { ...result.structuredContent, text: textOf(result) };
+  };
+  const analyze = ({ errors = [], usual = SHOP, host = 'alpha', ms = 20, always, ...args } = {}) => {
+    const dir = join(folder, `week${++week}`);
+    const lines = Array.from({ length: 900 }, (_, i) => {
+      const texts = [usual[i % usual.length](i, ms)];
+      if (i >= 600 && i < 800 && i % 10 === 0) texts.push(...errors.map((error) => error(i + week, host)));
+      if (always && i % 10 === 5) texts.push(always(i));
+      const time = new Date(Date.UTC(2026, 0, 7 * week, 8) + i * 200).toISOString();
+      return texts.map((text) => `${time} ${text}\n`).join('');
+    });
+    mkdirSync(dir);
+    writeFileSync(join(dir, `${host}.log`), lines.join(''));
+    return data('analyze_logs', { paths: [dir], ...args });
+  };
+  const remember = async (logs, fields = {}) => {
+    const links = [{ to: (await analyze(logs)).analysis_id }];
+    return data('memory_create', { content: 'Cause: month-end job. Fix: unseal.', links, ...fields });
+  };
+  return { folder, call, data, analyze, remember };
+}
+
+describe('recall by fingerprint', () => {
+  it('gives the cause, the fix and the outcome when the incident returns on another host', async () => {
+    const { analyze, remember } = await setUp();
+    const named = (i, host) => `ERROR [ledger] ${host} cannot post ${i}`;
+    const { id } = await remember({ errors: [named] }, { outcome: 'resolved' });
+    const later = await analyze({ errors: [named], host: 'beta' });
+    expect(later.memories).toMatchObject([
+      { id, cause: 'month-end job.', fix: 'unseal.', outcome: 'resolved', same_system: true },
+    ]);
+    expect(later.text).toContain('Fix: unseal.');
+  });
+
+  it('stays quiet for another error, a healthy run and a shared pattern', async () => {
+    const { analyze, remember, data } = await setUp();
+    await remember({ errors: [SEALED] });
+    await data('memory_create', { content: 'Something threw.', links: [{ to: 'program-error' }] });
+    expect((await analyze({ errors: [COLOR] })).memories).toBeUndefined();
+    expect((await analyze()).memories).toBeUndefined();
+  });
+
+  it('puts the same system before newer memories of another, and says which is which', async () => {
+    const { analyze, remember } = await setUp();
+    const { id } = await remember({ errors: [SEALED] });
+    for (let i = 0; i < 3; i++) await remember({ errors: [SEALED], usual: MAILER });
+    const { memories } = await analyze({ errors: [SEALED], max_bytes: 16_000 });
+    expect(memories[0]).toMatchObject({ id, same_system: true });
+    expect(memories[1].same_system).toBe(false);
+  });
+
+  it('counts feedback that comes as a link of the next session', async () => {
+    const { analyze, remember, data } = await setUp();
+    const [good, bad] = [await remember({ errors: [SEALED] }), await remember({ errors: [SEALED] })];
+    const links = [
+      { rel: 'helped', to: good.id },
+      { rel: 'misled', to: bad.id },
+    ];
+    await data('memory_create', { content: 'Again.', links });
+    expect((await analyze({ errors: [SEALED] })).memories).toMatchObject([
+      { id: good.id, helped: 1 },
+      { id: bad.id, misled: 1 },
+    ]);
+  });
+
+  it('forgets a superseded memory', async () => {
+    const { analyze, remember, data } = await setUp();
+    const { id } = await remember({ errors: [SEALED] });
+    await data('memory_create', { content: 'No longer true.', supersedes: id });
+    expect((await analyze({ errors: [SEALED] })).memories).toBeUndefined();
+  });
+
+  it('stores no secret, id or host name', async () => {
+    const { folder, remember, data } = await setUp();
+    const leak = (i, host) => `ERROR [db] login from ${host} failed password=swordfish session 77${i}`;
+    const { id } = await remember({ errors: [leak], host: 'gandalf' });
+    await data('memory_get', { id });
+    const bytes = ['memory.db', 'memory.db-wal'].map((name) => readFileSync(join(folder, '.memory', name)));
+    expect(bytes.join()).toContain('login from');
+    expect(bytes.join()).not.toMatch(/swordfish|gandalf|77601/);
+  });
+
+  it('warns if the analysis is gone or shows nothing', async () => {
+    const { data, remember } = await setUp();
+    const gone = await data('memory_create', { content: 'x y', links: [{ to: 'an-00000000' }] });
+    expect(gone.warnings).toEqual([expect.stringContaining('no fingerprint was stored')]);
+    expect((await remember({})).warnings).toEqual([expect.stringContaining('shows no incident')]);
+  });
+
+  it('keeps to a small answer', async () => {
+    const { analyze, remember } = await setUp();
+    const { id } = await remember({ errors: [SEALED] }, { content: `Fix: ${'unseal '.repeat(99)}` });
+    const { text, ...answer } = await analyze({ errors: [SEALED], max_bytes: 2500 });
+    expect(Buffer.byteLength(JSON.stringify(answer))).toBeLessThanOrEqual(2500);
+    expect(answer.memories).toMatchObject([{ id }]);
+  });
+});
+
+describe('recall by text', () => {
+  it('finds a memory that quotes the error, but not one with a few of its words', async () => {
+    const { analyze, data } = await setUp();
+    const evidence = [{ file: 'old.log', text: SEALED(3) }];
+    const { id } = await data('memory_create', { content: 'The job ran early.', evidence });
+    await data('memory_create', { content: 'A book on posting, and a sealed window.' });
+    const { memories } = await analyze({ errors: [SEALED] });
+    expect(memories).toMatchObject([{ id, why: expect.stringContaining('it quotes') }]);
+    expect(memories[0].same_system).toBeUndefined();
+  });
+
+  it('finds a memory by the symptom', async () => {
+    const { analyze, data } = await setUp();
+    const { id } = await data('memory_create', {
+      content: 'Clock.',
+      symptoms: ['invoices vanish at midnight'],
+    });
+    expect((await analyze({ symptom: 'invoices vanish at midnight' })).memories).toMatchObject([{ id }]);
+    expect((await analyze({ symptom: 'logins are slow' })).memories).toBeUndefined();
+  });
+
+  it('does not fail an analysis if the database is unreadable', async () => {
+    const db = join(temporaryFolder({ 'notes.txt': 'no database\n'.repeat(100) }), 'notes.txt');
+    const { analyze } = await setUp({ DSDEBUG_DB: db });
+    expect((await analyze({ errors: [SEALED], symptom: 'postings fail' })).verdict).toContain('LDG-4412');
+  });
+});
+
+describe('expected lines', () => {
+  it.each([
+    'IMG-77 unsupported color profile in upload 12',
+    'unsupported color profile',
+    'thumbs: IMG-77 unsupported color profile in upload <*>',
+    `2026-01-01T08:00:00.000Z ${COLOR(5)}`,
+  ])('move to the steady rows: %s', async (line) => {
+    const { analyze, data } = await setUp();
+    const { id } = await data('memory_create', { content: 'Harmless.', type: 'semantic', expected: [line] });
+    const answer = await analyze({ errors: [COLOR], symptom: 'unsupported color profile' });
+    expect(answer.steady).toEqual([
+      expect.stringMatching(new RegExp(`^20x error .*expected by ${id}.*IMG-77`)),
+    ]);
+    expect(answer.verdict).toMatch(new RegExp(`^No incident.* 20 errors set aside as expected by ${id}`));
+    expect([answer.episodes, answer.findings, answer.memories]).toEqual([undefined, undefined, undefined]);
+  });
+
+  it('leave other errors and other status codes in the lead', async () => {
+    const { analyze, data } = await setUp();
+    const status = (code) => (i) => `ERROR [api] lookup of item ${i} failed status=${code}`;
+    await data('memory_create', { content: 'Harmless.', expected: [COLOR(1), status(404)(1)] });
+    const answer = await analyze({ errors: [COLOR, status(404), status(503)] });
+    expect(answer.verdict).toContain('status=503');
+    expect(answer.verdict).not.toMatch(/IMG-77|404/);
+    expect(answer.steady).toHaveLength(2);
+  });
+
+  it('apply to the same call as soon as they are stored, and end when refuted', async () => {
+    const { analyze, data } = await setUp();
+    const first = await analyze({ errors: [COLOR] });
+    const again = async () => (await data('analyze_logs', { paths: [first.root] })).verdict;
+    const { id } = await data('memory_create', { content: 'Harmless.', expected: [COLOR(1)] });
+    expect(await again()).not.toContain('IMG-77');
+    await data('memory_update', { id, status: 'refuted' });
+    expect(await again()).toContain('IMG-77');
+  });
+
+  it('do not apply to another system than that of their analysis', async () => {
+    const { analyze, remember } = await setUp();
+    await remember({ errors: [COLOR] }, { expected: [COLOR(1)] });
+    expect((await analyze({ errors: [COLOR] })).verdict).not.toContain('IMG-77');
+    expect((await analyze({ errors: [COLOR], usual: MAILER })).verdict).toContain('IMG-77');
+  });
+
+  it('are refused if they would fit almost any line', async () => {
+    const { call } = await setUp();
+    const result = await call('memory_create', { content: 'Harmless.', expected: ['error 42'] });
+    expect(result.isError).toBe(true);
+    expect(textOf(result)).toContain('would fit too many lines');
+  });
+});
+
+describe('a remembered baseline', () => {
+  it('shows an error that fills the whole log as new, and says so', async () => {
+    const { analyze, remember } = await setUp();
+    const { id } = await remember({ always: COLOR }, { baseline: true });
+    const same = await analyze({ always: COLOR, host: 'beta' });
+    expect(same.verdict).toMatch(new RegExp(`^No failure.*baseline in ${id}`));
+    expect(same.steady).toEqual([expect.stringContaining('also in the baseline')]);
+    const broken = await analyze({ always: SEALED });
+    expect(broken.baseline.root).toBe(id);
+    expect(broken.changes).toEqual(
+      expect.arrayContaining([
+        expect.objectContaining({ change: 'new', note: 'not in the baseline', level: 'error' }),
+        expect.objectContaining({ change: 'stopped', text: expect.stringContaining('color profile') }),
+      ]),
+    );
+    expect(broken.memories).toBeUndefined();
+  });
+
+  it('shows a duration that is longer throughout', async () => {
+    const { analyze, remember } = await setUp();
+    await remember({}, { baseline: true });
+    expect((await analyze({ ms: 200 })).baseline.summary).toBe('longer durations: 1');
+  });
+
+  it('is not used for another system, beside baseline_paths, or after it was removed', async () => {
+    const { analyze, remember, data } = await setUp();
+    const { id } = await remember({}, { baseline: true });
+    expect((await analyze({ usual: MAILER })).baseline).toBeUndefined();
+    const { root } = await analyze();
+    expect((await analyze({ baseline_paths: [root] })).baseline.root).toBe(root);
+    await data('memory_update', { id, baseline: false });
+    expect((await analyze()).baseline).toBeUndefined();
+  });
+
+  it('needs an analysis, and warns of one with an incident', async () => {
+    const { call, remember } = await setUp();
+    expect(textOf(await call('memory_create', { content: 'Normal.', baseline: true }))).toContain('"links"');
+    const { warnings } = await remember({ errors: [SEALED] }, { baseline: true });
+    expect(warnings).toEqual([expect.stringContaining('has an incident')]);
+  });
+});
+
+describe('the lesson of a memory', () => {
+  it.each([
+    ['Symptom: slow. Root cause: a lock. It was held. Fix: an index.', 'a lock. It was held.', 'an index.'],
+    ['## Cause\nA lock.\n\n## Resolution\n- An index.', 'A lock.', 'An index.'],
+    ['It hung. We fixed it by adding an index.', undefined, 'We fixed it by adding an index.'],
+    ['{"rootCause":"a lock","resolution":"an index","lessons":"none"}', 'a lock', 'an index'],
+    ['The fixture broke because of a prefix.', undefined, undefined],
+  ])('%s', (content, cause, fix) => {
+    const snippet = cause || fix ? undefined : content;
+    const lesson = lessonOf({ content, is_json: content.startsWith('{'), type: 'episodic' });
+    expect(lesson).toEqual({ cause, fix, snippet });
+  });
+});
