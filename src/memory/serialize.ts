@@ -5,12 +5,12 @@ import { z } from 'zod';
 import { formatTime, iso } from '../common/iso.ts';
 import { isObject } from '../common/json.ts';
 import { errorMessage } from '../common/problems.ts';
-import { mapStrings } from '../common/safety/safe-output.ts';
 import { baselineSchema, fingerprintSchema } from '../logs/templates/fingerprint.ts';
-import { readContent, safeJson, safeLine, safeText } from './content.ts';
+import { readContent, safeJson, safeLine, safeStrings } from './content.ts';
 import {
   distinctLinks,
   readEvidence,
+  readExpected,
   readLink,
   readPhrases,
   readTags,
@@ -140,10 +140,10 @@ export function deserialize(data: unknown): MemoryWithHistory {
     superseded_by: parsed.superseded_by === undefined ? undefined : safeLine(parsed.superseded_by),
     helped: parsed.helped,
     misled: parsed.misled,
-    expected: readPhrases(parsed.expected),
+    expected: readExpected(parsed.expected),
     // Masking can make a text longer, so the limits are checked again.
-    fingerprint: parsed.fingerprint && fingerprintSchema.parse(mapStrings(parsed.fingerprint, safeText)),
-    baseline: parsed.baseline && baselineSchema.parse(mapStrings(parsed.baseline, safeText)),
+    fingerprint: parsed.fingerprint && fingerprintSchema.parse(safeStrings(parsed.fingerprint)),
+    baseline: parsed.baseline && baselineSchema.parse(safeStrings(parsed.baseline)),
     tags: readTags(parsed.tags),
     links: distinctLinks(parsed.links.map(readLink)),
   };

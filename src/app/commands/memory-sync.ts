@@ -32,10 +32,10 @@ export async function runSync(
   const answer = sanitize(
     await syncMemories(process.cwd(), { ids, project: input.text('project'), isDryRun }),
   );
-  const { folder, project, changes, found, absent, warnings } = answer;
+  const { folder, project, changes, shared, absent, warnings } = answer;
   const lines = [
     ...changes.map(({ action, id, title = '' }) => `${action.padEnd(8)} ${id} ${title}`.trim()),
-    `${isDryRun ? 'Dry run: would make' : 'Made'} ${counted(changes.length, 'change')}. ${folder} had ${counted(found, 'shared memory')}.`,
+    `${isDryRun ? 'Dry run: would make' : 'Made'} ${counted(changes.length, 'change')}, leaving ${counted(shared, 'shared memory')} in ${folder}.`,
     `Sync shares the memories of project "${project}", and those without a project that were created in this repository. Working memories stay private.`,
   ];
   if (answer.private > 0)

@@ -50,8 +50,8 @@ export interface SyncAnswer {
   folder: string;
   project: string;
   changes: Change[];
-  /** Shared memories in the folder before the sync. */
-  found: number;
+  /** The folder's memories after the sync. */
+  shared: number;
   /** Memories that stay private because they belong to another project or to none. */
   private: number;
   /** The user's own shared memories that have no file in this checkout. */
@@ -70,7 +70,13 @@ export function syncMemories(baseFolder: string, request: SyncRequest): Promise<
       true,
     );
     if (found === undefined && request.ids[0] !== undefined) throw unknownMemory(request.ids[0]);
-    const { steps, ...state } = found?.value ?? { steps: [], found: 0, private: 0, absent: [], warnings: [] };
+    const { steps, ...state } = found?.value ?? {
+      steps: [],
+      shared: 0,
+      private: 0,
+      absent: [],
+      warnings: [],
+    };
     if (!request.isDryRun) await carryOut(steps, root);
     const changes = steps.map(({ file, record, ...change }) => change);
     return { folder, project: name, changes, ...state };
@@ -131,7 +137,8 @@ function planSync(db: Database, project: Project, name: string, { ids }: SyncReq
   );
   steps.push(...planDeletions(db, root, files).filter(({ id }) => !chosen.has(id)));
   const kept = unshared.filter(({ id }) => !chosen.has(id)).length;
-  return { steps, found: present.length, private: kept, absent, warnings: [...problems.values()] };
+  const shared = new Set([...present, ...[...chosen].filter((id) => !problems.has(id))]).size;
+  return { steps, shared, private: kept, absent, warnings: [...problems.values()] };
 }
 
 function planDeletions(db: Database, root: string, files: ReadonlyMap<string, string>): Step[] {

@@ -20,7 +20,9 @@ describe('sync', () => {
     const billing = await alice.create('Billing', '--project', 'billing');
     const foreign = await namesake.create('Made elsewhere');
     const dry = await alice.run('sync', '--dry-run');
-    expect(dry.stdout).toMatch(/would make 2 changes.*project "shop".*Kept private: 2 other memories/s);
+    expect(dry.stdout).toMatch(
+      /would make 2 changes, leaving 2 shared.*project "shop".*Kept private: 2 other memories/s,
+    );
     expect(alice.files()).toEqual([]);
     await alice.sync();
     expect(alice.files()).toEqual(ours.map((id) => `${id}.json`).sort());
@@ -86,6 +88,7 @@ describe('a file from a repository', () => {
       sharedFile(ID, { fingerprint: { incident: [], system: Array(41).fill('a') } }),
     ],
     ['field color is unknown', sharedFile(ID, { color: 'red' })],
+    ['would fit too many lines', sharedFile(ID, { expected: ['error'] })],
     ['working memory', sharedFile(ID, { type: 'working' })],
     ['lists have more', sharedFile(ID, { ruled_out: Array(50_000).fill('a') })],
     ['larger than', ' '.repeat(5_000_000)],

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { startServer, textOf } from '../../app/start-server.ts';
@@ -150,6 +150,43 @@ describe('a checkout', () => {
     await second.create('From the worktree');
     expect(await alice.titles()).toEqual(['First', 'From the worktree']);
     expect((await alice.sync()).sort()).toEqual(['added', 'updated']);
+  });
+});
+
+describe('an analysis', () => {
+  const ERROR = 'ledger replica refused the posting batch';
+  const log = (isFaulty: boolean): string =>
+    Array.from({ length: 900 }, (_, n) => {
+      const message =
+        isFaulty && n > 600 && n % 2 === 0
+          ? `ERROR ${ERROR} ${n}`
+          : `INFO ${['served order', 'stored cart', 'sent receipt'][n % 3]} ${n}`;
+      return `${new Date(Date.UTC(2026, 0, 1, 0, 0, n)).toISOString()} ${message}`;
+    }).join('\n');
+
+  async function analyst({ root, env }: { root: string; env: Record<string, string> }, isFaulty = true) {
+    writeFileSync(join(root, 'app.log'), log(isFaulty));
+    const server = await startServer(root, env);
+    return { server, analyze: () => server.call('analyze_logs', { paths: ['app.log'] }) };
+  }
+
+  it.each([
+    ['incident', true, { content: 'Cause: a sealed ledger. Fix: unseal it.', outcome: 'resolved' }],
+    ['expected line', true, { content: 'Retried later.', expected: [ERROR] }],
+    ['baseline', false, { content: 'A normal day.', baseline: true }],
+  ])('uses a shared %s, but only in its repository', async (_, isFaulty, fields) => {
+    const { alice, bob, at } = team();
+    const author = await analyst(alice, isFaulty);
+    const links = [{ to: (await author.analyze()).structuredContent?.analysis_id }];
+    const id = String(
+      (await author.server.call('memory_create', { ...fields, links })).structuredContent?.id,
+    );
+    await alice.exchange();
+    expect(alice.read(id)).not.toContain(alice.root);
+    bob.git('pull');
+    expect(textOf(await (await analyst(bob)).analyze())).toMatch(new RegExp(`shared.*${id}|${id}.*shared`));
+    for (const name of ['alice', 'bob'])
+      expect(textOf(await (await analyst(at(name, 'other'))).analyze())).not.toContain(id);
   });
 });
 
