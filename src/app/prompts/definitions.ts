@@ -67,7 +67,7 @@ const investigate: PromptSpec = {
 3. Hypothesize: write down at least two explanations of its earliest change, using findings and ruled_out; for each, what the faulty node, its peers and its clients would have logged, and what would contradict it. Save them with memory_create, type working.
 4. Test: try to refute the leading hypothesis with query_logs (its next_steps first): the seconds before the onset on all nodes, the silent nodes, the lines each alternative predicts. Use reconstruct_trace for spans or trace ids, analyze_metrics for metrics, and compare_state for snapshots.
 5. Conclude: what broke first, where, when; what followed; what refuted the alternatives; what is unknown and which log or metric would settle it.
-6. Store the session: memory_create, type episodic, with symptoms as someone would search for them, evidence, outcome, and links to the pattern and the module.`,
+6. Store the session: memory_create, type episodic, with symptoms as someone would search for them, evidence, outcome, and links to the analysis_id, the pattern and the module.`,
     resource: 'dsdebug://reference/methodology',
   }),
 };
@@ -169,7 +169,7 @@ const writePostmortem: PromptSpec = {
 3. Add what the draft lacks: the effect on users (who, how long, what was lost, with measured figures only); detection (what revealed it, what could have revealed it sooner); what went well and what was luck; an owner to be named and a test of completion for each action.
 4. Cut the evidence and the appendix to what a reader needs. For a timeline with charts, repeat the call with "report_path": "incident.html".
 
-Do not blame individuals. Quote lines as evidence, with secrets left as [REDACTED]. Where the logs do not say, write "not known" rather than a guess. Then store it: memory_create, type episodic, outcome, evidence, links to the pattern.`,
+Do not blame individuals. Quote lines as evidence, with secrets left as [REDACTED]. Where the logs do not say, write "not known" rather than a guess. Then store it: memory_create, type episodic, outcome, evidence, links to the analysis_id and the pattern.`,
     ...(analysis_id !== undefined && { resource: `dsdebug://analysis/${analysis_id}` }),
   }),
 };

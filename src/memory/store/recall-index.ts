@@ -8,16 +8,22 @@ import { filterClause } from './filter.ts';
 /** A run of the same incident has at least one of this many leading lines. */
 const INDEXED_LINES = 8;
 
-/** Stored in the database, so a change needs a migration. */
-function keyOf(template: string): number {
-  return createHash('sha256').update(constantWords(template).join(' ')).digest().readUIntBE(0, 6);
+const KEY_WORDS = 3;
+
+/** The start and the end of a template, since a word of it may vary. They are stored, so a change needs a migration. */
+function keysOf(template: string): number[] {
+  const words = constantWords(template);
+  return [words.slice(0, KEY_WORDS), words.slice(-KEY_WORDS)].map((part) =>
+    createHash('sha256').update(part.join(' ')).digest().readUIntBE(0, 6),
+  );
 }
 
 /** Replaces the index entries of a memory's fingerprint. */
 export function indexFingerprint(db: Database, seq: number, fingerprint: Fingerprint | undefined): void {
   db.run('DELETE FROM incident_keys WHERE seq = ?', seq);
-  for (const { template } of fingerprint?.incident.slice(0, INDEXED_LINES) ?? [])
-    db.run('INSERT OR IGNORE INTO incident_keys (key, seq) VALUES (?, ?)', keyOf(template), seq);
+  const lines = fingerprint?.incident.slice(0, INDEXED_LINES) ?? [];
+  for (const key of lines.flatMap(({ template }) => keysOf(template)))
+    db.run('INSERT OR IGNORE INTO incident_keys (key, seq) VALUES (?, ?)', key, seq);
 }
 
 /** Row numbers of the current memories whose incident has some of these templates, those with the most first. */
@@ -34,7 +40,7 @@ export function findByTemplates(
          WHERE key IN (SELECT value FROM json_each(?)) GROUP BY seq) AS found
        JOIN memories m ON m.seq = found.seq WHERE ${sql}
        ORDER BY found.common DESC, m.helped - m.misled DESC, m.seq DESC LIMIT ?`,
-      JSON.stringify(templates.map(keyOf)),
+      JSON.stringify(templates.flatMap(keysOf)),
       ...params,
       limit,
     )

@@ -191,7 +191,18 @@ const TABLES: Table[] = [
       'superseded-by': ['mem-2', 'dsdebug memory search', UPDATE],
       feedback: ['helpd', '--feedback: unknown value "helpd"; did you mean helped?', UPDATE],
     },
-    freeText: ['query', 'tags', 'pattern', 'symptom', 'project', 'system', 'evidence', 'ruled-out', 'note'],
+    freeText: [
+      'query',
+      'tags',
+      'pattern',
+      'symptom',
+      'project',
+      'system',
+      'evidence',
+      'ruled-out',
+      'expected',
+      'note',
+    ],
   },
 ];
 

@@ -192,6 +192,20 @@ describe('expected lines', () => {
     expect((await analyze({ errors: [COLOR], usual: MAILER })).verdict).toContain('IMG-77');
   });
 
+  it('are named as shared if they come from a repository', async () => {
+    const { folder, analyze } = await setUp();
+    const [id, shared] = ['mem-00000000abcd', join(folder, '.dsdebug', 'memory')];
+    const memory = { id, type: 'semantic', title: 'Old phones', content: 'Harmless.', expected: [COLOR(1)] };
+    mkdirSync(shared, { recursive: true });
+    writeFileSync(
+      join(shared, `${id}.json`),
+      JSON.stringify({ ...memory, created_at: '2026-01-01T00:00:00Z' }),
+    );
+    const { verdict, steady } = await analyze({ errors: [COLOR] });
+    expect(verdict).toContain(`expected by shared memory ${id}`);
+    expect(steady).toEqual([expect.stringContaining('shared memory')]);
+  });
+
   it('are refused if they would fit almost any line', async () => {
     const { call } = await setUp();
     const result = await call('memory_create', { content: 'Harmless.', expected: ['error 42'] });
