@@ -29,6 +29,8 @@ export const command = defineCommand({
     // A request without a name means the one source that this command defines, or else the only one there is.
     const implied = definitions.length > 0 ? parseSources(definitions, {}) : sources;
     const isImplied = implied.length === 1 && asked.length > 0 && !input.flag('resume');
+    const broken = sources.find(({ problem }) => problem !== undefined);
+    if (broken?.problem && names.length === 0) throw new UserError(broken.problem);
     const source = names[0] ?? (isImplied ? implied[0]?.name : undefined);
 
     // The first signal keeps what has arrived as a capture that can be continued. A second one ends the process.

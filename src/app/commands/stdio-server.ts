@@ -36,7 +36,8 @@ export async function serve(folders: readonly string[], definitions: readonly st
   const allowed = allowedFolders(folders, process.env);
   if (sources.length > 0) await allowCaptures(allowed);
   const { baseFolder, problems } = folderStatus(allowed);
-  for (const problem of problems) await log('warn', problem);
+  for (const problem of [...problems, ...sources.flatMap((source) => source.problem ?? [])])
+    await log('warn', problem);
   if (baseFolder === undefined) await log('warn', `No log file can be read or written. ${HOW_TO_ALLOW}`);
   const budgetMs = Number(process.env.DSDEBUG_BUDGET_MS);
   const service = new WorkerService(() => startWorker(allowed, sources), createService(allowed, sources));

@@ -17,9 +17,18 @@ const manifestSchema = z.object({
   kind: z.string(),
   /** A hash of the source's address and options, without credentials. */
   source_hash: z.string(),
+  /** The same for the server that answered, whose address may come from a variable. */
+  server_hash: z.string().optional(),
   signal: z.enum(['logs', 'traces', 'metrics']),
   /** `until` is inclusive. */
-  asked: z.object({ since: z.iso.datetime(), until: z.iso.datetime(), selector: z.string() }),
+  asked: z.object({
+    since: z.iso.datetime(),
+    until: z.iso.datetime(),
+    selector: z.string(),
+    scope: z.string().optional(),
+  }),
+  /** A selector for the surroundings of what was asked, if there are any. */
+  wider: z.string().optional(),
   fetched_at: z.string(),
   records: z.number(),
   received_bytes: z.number(),

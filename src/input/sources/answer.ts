@@ -9,6 +9,7 @@ import { type StoredCapture, sizeOf } from '../captures/retention.ts';
 import { MANIFEST_FILE, META_FOLDER } from '../files/capture-layout.ts';
 import { describeReduction, listGaps } from '../files/capture-manifest.ts';
 import { HOW_TO_CONFIGURE, loadKind } from './config.ts';
+import type { ListingRow } from './discovery.ts';
 import type { SourceConfig } from './source.ts';
 
 const GAPS_SHOWN = 8;
@@ -33,7 +34,15 @@ export interface FetchAnswer {
   complete?: boolean;
   reduced?: boolean;
   missing?: Missing[];
-  sources?: { name: string; kind: string; signal: Signal; selector: string }[];
+  sources?: {
+    name: string;
+    kind: string;
+    signal: Signal;
+    selector: string;
+    newest?: string;
+    scopes?: ListingRow;
+    labels?: ListingRow[];
+  }[];
   warnings?: string[];
   next_steps?: Step[];
   omissions?: Omission[];
@@ -46,17 +55,20 @@ export async function listSources(
 ): Promise<FetchAnswer> {
   if (configs.length === 0) return { summary: `No source is configured. ${HOW_TO_CONFIGURE}` };
   const sources = await Promise.all(
-    configs.map(async (config) => {
-      const { signal, selectorHelp } = await loadKind({ ...config, options: {} });
-      return { name: config.name, kind: config.kind, signal, selector: selectorHelp };
-    }),
+    configs
+      .filter(({ problem }) => problem === undefined)
+      .map(async (config) => {
+        const { signal, selectorHelp } = await loadKind({ ...config, options: {} });
+        return { name: config.name, kind: config.kind, signal, selector: selectorHelp };
+      }),
   );
   const cut = captures.filter(
     ({ manifest }) => manifest.cut && configs.some(({ name }) => name === manifest.source),
   );
   return {
-    summary: `${counted(sources.length, 'source is', 'sources are')} configured. Nothing was fetched: name one, with a time window.`,
+    summary: `${counted(sources.length, 'source is', 'sources are')} configured. Nothing was fetched: name one, with a time window. With "describe", they list what they hold.`,
     sources,
+    warnings: configs.flatMap(({ problem }) => problem ?? []),
     next_steps: cut.slice(0, CUT_CAPTURES_SHOWN).map(resumeStep),
   };
 }
@@ -107,19 +119,29 @@ export function renderFetchMarkdown(answer: FetchAnswer, style: MarkdownStyle): 
   const { summary, path, sources = [], missing = [], warnings = [], next_steps: steps = [] } = answer;
   const section = (title: string, rows: readonly string[]): string[] =>
     rows.length > 0 ? ['', listSection(title, rows)] : [];
+  const listed = ({ name, values, more }: ListingRow): string =>
+    `${name}: ${style.quote(values.join(', '))}${more ? ` and ${more} more` : ''}`;
   return [
     summary,
     ...(path === undefined ? [] : ['', `Capture of ${answer.signal}: ${style.code(path)}`]),
     ...section(
       'Sources',
-      sources.map(
-        ({ name, kind, signal, selector }) => `**${name}** (${kind}, ${signal}). Selector: ${selector}`,
+      sources.map(({ name, kind, signal, selector, newest, scopes, labels = [] }) =>
+        [
+          `**${name}** (${kind}, ${signal}${newest ? `, newest record ${newest}` : ''}). Selector: ${selector}`,
+          ...(scopes ? [`scope, a ${listed(scopes)}`] : []),
+          ...labels.map(listed),
+        ].join('\n  - '),
       ),
     ),
-    ...section('Missing', [
-      ...missing.map(({ what, why }) => `${what}: ${why}`),
-      ...(answer.omissions ?? []).map(({ what, count }) => `${count} more ${what}`),
-    ]),
+    ...section(
+      'Missing',
+      missing.map(({ what, why }) => `${what}: ${why}`),
+    ),
+    ...section(
+      'Not listed',
+      (answer.omissions ?? []).map(({ what, count }) => `${count} more ${what}`),
+    ),
     ...section('Warnings', warnings),
     ...section(
       'Next steps',

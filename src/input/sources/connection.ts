@@ -11,6 +11,8 @@ export interface Connection {
   kind: SourceKind;
   source: Source;
   receivedBytes: number;
+  /** What the source has registered with `identify`. */
+  identity: Set<string>;
   /** Removes the source's credentials, and anything else that looks like a secret, from a message. */
   scrub(text: string): string;
 }
@@ -23,8 +25,10 @@ export async function connect(
 ): Promise<Connection> {
   const kind = await loadKind(config);
   const secrets: string[] = [];
+  const identity = new Set<string>();
   const connection: Connection = {
     kind,
+    identity,
     receivedBytes: 0,
     scrub: (text) => maskSecrets(removeSecrets(text, secrets)),
     source: kind.open(config, {
@@ -34,6 +38,7 @@ export async function connect(
         connection.receivedBytes += bytes;
       },
       addSecret: (secret) => void secrets.push(secret),
+      identify: (part) => void identity.add(part),
     }),
   };
   return connection;
@@ -45,7 +50,7 @@ export async function checkSource(
   env: Environment,
 ): Promise<{ ok: boolean; text: string }> {
   const signal = AbortSignal.timeout(CHECK_TIMEOUT_MS);
-  const label = `source ${config.name} (${config.kind})`;
+  const label = config.problem ? 'sources' : `source ${config.name} (${config.kind})`;
   let connection: Connection | undefined;
   try {
     connection = await connect(config, env, signal);

@@ -9,9 +9,11 @@ import { CaptureWriter, MAX_CAPTURE_FILES } from '../captures/capture-writer.ts'
 import { pruneCaptures, type StoredCapture } from '../captures/retention.ts';
 import type { CaptureSettings } from '../captures/settings.ts';
 import type { Manifest } from '../files/capture-manifest.ts';
-import { hashSource } from './config.ts';
+import { requestOf } from './arguments.ts';
+import { digestOf, hashSource } from './config.ts';
 import { type Connection, connect } from './connection.ts';
-import type { Cursor, Environment, Page, SourceConfig } from './source.ts';
+import { suggestNames } from './discovery.ts';
+import { type Cursor, type Environment, type Page, type SourceConfig, UnknownName } from './source.ts';
 
 const MAX_GAPS = 200;
 const MAX_WARNINGS = 10;
@@ -38,7 +40,7 @@ export interface FetchContext {
 }
 
 /** What the pages so far have said, besides their records. */
-type Notes = Pick<Manifest, 'missing' | 'more_missing' | 'warnings' | 'reduced'> & {
+type Notes = Pick<Manifest, 'missing' | 'more_missing' | 'warnings' | 'reduced' | 'signal'> & {
   cursor: Cursor | undefined;
 };
 
@@ -47,6 +49,8 @@ interface Cut {
   why: string;
   /** Whether the source failed, rather than a limit being reached. */
   isFailure?: boolean;
+  /** Whether it failed for a name in the request. */
+  isUnknownName?: boolean;
 }
 
 /**
@@ -67,14 +71,21 @@ export async function fetchCapture(job: FetchJob, context: FetchContext): Promis
       more_missing = 0,
       warnings = [],
       reduced,
+      signal = connection.kind.signal,
       cut: earlierCut,
     } = earlier?.manifest ?? {};
-    const notes: Notes = { missing, more_missing, warnings, reduced, cursor: earlierCut?.cursor };
+    const notes: Notes = { missing, more_missing, warnings, reduced, signal, cursor: earlierCut?.cursor };
     const bytesBefore = writer.bytes;
     const cut = await storePages(connection, writer, notes, job, { ...context, signal: stop.signal });
-    if (writer.bytes === bytesBefore && cut?.isFailure) throw new UserError(`${config.name}: ${cut.why}`);
+    const isEmpty = writer.records === 0 && (cut === undefined || cut.isUnknownName);
+    const hints = isEmpty ? await suggestNames(connection, requestOf(job.asked, connection.kind)) : [];
+    if (writer.bytes === bytesBefore && cut?.isFailure)
+      throw new UserError([`${config.name}: ${cut.why}`, ...hints].join(' '));
     // A search that was cut before its first match is kept, so that it can go on.
-    if (writer.bytes === 0 && !(cut && notes.cursor)) throw nothingFetched(job, connection, notes, cut);
+    if (writer.bytes === 0 && !(cut && notes.cursor))
+      throw nothingFetched(job, connection, notes, hints, cut);
+    if (isEmpty)
+      notes.warnings.unshift(['No records were found.', ...hints].join(' '), connection.kind.emptyHelp);
     const manifest = buildManifest(job, connection, writer, notes, cut);
     await writer.commit(manifest);
     pruneCaptures(context.settings);
@@ -91,7 +102,10 @@ export async function fetchCapture(job: FetchJob, context: FetchContext): Promis
 }
 
 /** Aborts on cancellation, shortly before the deadline, and on `release`, which ends requests still in flight. */
-function stopSignal({ signal, deadlineMs }: FetchContext): { signal: AbortSignal; release(): void } {
+export function stopSignal({ signal, deadlineMs }: Pick<FetchContext, 'signal' | 'deadlineMs'>): {
+  signal: AbortSignal;
+  release(): void;
+} {
   const controller = new AbortController();
   const leftMs = ((deadlineMs ?? Infinity) - performance.now()) * (1 - COMMIT_SHARE);
   const timer =
@@ -106,18 +120,16 @@ function stopSignal({ signal, deadlineMs }: FetchContext): { signal: AbortSignal
 }
 
 async function storePages(
-  { source, scrub }: Connection,
+  { kind, source, scrub, identity }: Connection,
   writer: CaptureWriter,
   notes: Notes,
-  { asked, maxRecords }: FetchJob,
+  { asked, maxRecords, earlier }: FetchJob,
   { settings, signal, onProgress }: FetchContext,
 ): Promise<Cut | undefined> {
   const maxBytes = settings.limitBytes / 2;
   const lastRecord = writer.records + maxRecords;
   const pages = source.fetch({
-    sinceMs: Date.parse(asked.since),
-    untilMs: Date.parse(asked.until) + 1,
-    selector: asked.selector,
+    ...requestOf(asked, kind),
     maxRecords,
     ...(notes.cursor && { cursor: notes.cursor }),
   });
@@ -127,6 +139,11 @@ async function storePages(
   let isWriting = false;
   try {
     for await (const page of pages) {
+      const server = earlier?.manifest.server_hash;
+      if (server !== undefined && server !== digestOf([...identity].sort()))
+        throw new UserError(
+          'The capture came from another server, tenant or cluster than the one that the source names now. Restore the earlier setting, or fetch the window again.',
+        );
       isWriting = true;
       const limit = writer.append(page.entries, maxBytes);
       isWriting = false;
@@ -149,13 +166,18 @@ async function storePages(
     if (signal?.aborted) return stopped();
     const message = scrub(errorMessage(error));
     const why = error instanceof UserError ? message : `its answer could not be processed: ${message}`;
-    return { why: truncateText(why, MAX_MESSAGE_CHARS), isFailure: true };
+    return {
+      why: truncateText(why, MAX_MESSAGE_CHARS),
+      isFailure: true,
+      isUnknownName: error instanceof UnknownName,
+    };
   }
 }
 
 function takeNotes(notes: Notes, page: Page, scrub: Connection['scrub']): void {
   const clean = (text: string): string => truncateText(scrub(text), MAX_MESSAGE_CHARS);
   notes.cursor = page.cursor;
+  notes.signal = page.signal ?? notes.signal;
   notes.reduced = page.reduction ?? notes.reduced;
   for (const gap of page.missing ?? []) {
     const what = clean(gap.what);
@@ -170,21 +192,22 @@ function takeNotes(notes: Notes, page: Page, scrub: Connection['scrub']): void {
 
 function buildManifest(
   { config, asked, earlier }: FetchJob,
-  { kind, receivedBytes }: Connection,
+  { kind, receivedBytes, identity }: Connection,
   { records, files }: CaptureWriter,
   { cursor, ...notes }: Notes,
   cut: Cut | undefined,
 ): Manifest {
-  if (records === 0 && cut === undefined) notes.warnings.push(`No records were found. ${kind.emptyHelp}`);
   if (Date.parse(asked.until) > Date.now() + 60_000)
     notes.warnings.push('The window ends in the future, so records that arrive later are not included.');
+  const wider = kind.widen?.(asked.selector) ?? '';
   return {
     format: 1,
     source: config.name,
     kind: config.kind,
     source_hash: hashSource(config),
-    signal: kind.signal,
+    server_hash: digestOf([...identity].sort()),
     asked,
+    ...(wider !== asked.selector && !requestOf(asked, kind).traceId && { wider }),
     fetched_at: new Date().toISOString(),
     records,
     received_bytes: receivedBytes + (earlier?.manifest.received_bytes ?? 0),
@@ -200,6 +223,7 @@ function nothingFetched(
   { config, asked }: FetchJob,
   { kind }: Connection,
   notes: Notes,
+  hints: readonly string[],
   cut?: Cut,
 ): UserError {
   if (cut)
@@ -210,6 +234,7 @@ function nothingFetched(
   return new UserError(
     [
       `${config.name} returned no ${kind.signal} from ${asked.since} to ${asked.until}.`,
+      ...hints,
       kind.emptyHelp,
       ...remarks.slice(0, 3),
     ].join(' '),

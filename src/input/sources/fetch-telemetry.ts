@@ -1,4 +1,4 @@
-/** The `fetch_telemetry` tool: lists the sources, starts a fetch or continues one. */
+/** The `fetch_telemetry` tool: lists or describes the sources, starts a fetch or continues one. */
 
 import { basename } from 'node:path';
 import { UserError } from '../../common/user-error.ts';
@@ -7,6 +7,7 @@ import { captureSettings } from '../captures/settings.ts';
 import { describeCapture, type FetchAnswer, listSources } from './answer.ts';
 import type { FetchArguments } from './arguments.ts';
 import { HOW_TO_CONFIGURE, hashSource } from './config.ts';
+import { describeSources } from './describe-sources.ts';
 import { type FetchContext, type FetchJob, fetchCapture } from './fetch-capture.ts';
 import type { SourceConfig } from './source.ts';
 
@@ -21,6 +22,11 @@ export async function fetchTelemetry(
   run: Omit<FetchContext, 'env' | 'settings'>,
 ): Promise<FetchAnswer> {
   const { source, resume, max_records: maxRecords = Infinity } = args;
+  if (args.describe) {
+    if (resume !== undefined) throw new UserError('Give "describe" or "resume", not both.');
+    const configs = source === undefined ? sources : [sourceNamed(source, sources)];
+    if (configs.length > 0) return describeSources(configs, askedFor(args), run);
+  }
   if (source === undefined && resume === undefined)
     return listSources(sources, sources.length > 0 ? listCaptures(captureSettings().folder) : []);
   const settings = captureSettings();
@@ -43,14 +49,14 @@ function sourceNamed(name: string, sources: readonly SourceConfig[]): SourceConf
   );
 }
 
-function askedFor({ untilMs = Date.now(), sinceMs, selector = '' }: FetchRequest): FetchJob['asked'] {
+function askedFor({ untilMs = Date.now(), sinceMs, selector = '', scope }: FetchRequest): FetchJob['asked'] {
   const startMs = sinceMs ?? untilMs - DEFAULT_WINDOW_MS;
   const [since = '', until = ''] = [startMs, untilMs].map((ms) => new Date(Math.floor(ms)).toISOString());
   if (startMs > untilMs)
     throw new UserError(`"since" (${since}) is in the future. Times without a zone are UTC.`);
   if (startMs < 0 || untilMs >= Date.UTC(2100, 0))
     throw new UserError(`"since" and "until" must be between 1970 and 2099, not ${since} and ${until}.`);
-  return { since, until, selector: selector.trim() };
+  return { since, until, selector: selector.trim(), ...(scope !== undefined && { scope: scope.trim() }) };
 }
 
 function captureNamed(path: string, folder: string): StoredCapture {
@@ -62,14 +68,14 @@ function captureNamed(path: string, folder: string): StoredCapture {
 }
 
 function continuation(
-  { source, sinceMs, untilMs, selector }: FetchRequest,
+  { source, sinceMs, untilMs, selector, scope }: FetchRequest,
   earlier: StoredCapture,
   sources: readonly SourceConfig[],
 ): Omit<FetchJob, 'maxRecords'> {
   const { manifest } = earlier;
-  if ((sinceMs ?? untilMs ?? selector) !== undefined)
+  if ((sinceMs ?? untilMs ?? selector ?? scope) !== undefined)
     throw new UserError(
-      '"resume" keeps the window and selector of its capture. Leave out "since", "until" and "selector".',
+      '"resume" keeps the window and selector of its capture. Leave out "since", "until", "selector" and "scope".',
     );
   if (manifest.cut === undefined)
     throw new UserError(`The fetch of ${earlier.path} has finished, so there is nothing to continue.`);

@@ -14,13 +14,22 @@ const ATTEMPTS = 4;
 const FIRST_DELAY_MS = 250;
 /** A server that asks for a longer pause is not waited for. */
 const MAX_DELAY_MS = 60_000;
+/** How long a server may say nothing, over all attempts. The first gets most of it: an idle service must wake up. */
+const PATIENCE_MS = 60_000;
+const FIRST_WAIT_SHARE = 2 / 3;
+/** For a query that is known to take long. */
+const SLOW_FACTOR = 5;
+/** The HTTP library's limit for making a connection. */
+const CONNECT_MS = 10_000;
 const MAX_REDIRECTS = 3;
 const MAX_BODY_BYTES = 128 * 2 ** 20;
 const MAX_ERROR_BYTES = 64 * 2 ** 10;
-const RETRIED = new Set([408, 429, 502, 503, 504]);
+const RETRIED = new Set([429, 502, 503]);
+const TIMED_OUT = new Set([408, 504]);
+const SILENCE = /^(?:ETIMEDOUT|UND_ERR_\w+_TIMEOUT)$/;
+const TENANT_HEADER = /tenant|orgid|accountid|projectid/;
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
-const TRANSIENT =
-  /^(?:ECONNRESET|ECONNREFUSED|EPIPE|ETIMEDOUT|EAI_AGAIN|UND_ERR_(?:SOCKET|\w+_TIMEOUT|RES_\w+))$/;
+const TRANSIENT = /^(?:ECONNRESET|ECONNREFUSED|EPIPE|EAI_AGAIN|UND_ERR_(?:SOCKET|RES_\w+))$/;
 const LOOPBACK = /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/;
 
 /** A server and how to sign in. Empty values count as absent. */
@@ -33,7 +42,13 @@ export interface Endpoint {
   token?: string | undefined;
   /** Default `Bearer`. */
   tokenScheme?: string;
+  /** The header that carries the token. Default `authorization`. */
+  tokenHeader?: string | undefined;
   headers?: Readonly<Record<string, string | undefined>>;
+  /** Values that no message may show. */
+  secrets?: readonly string[];
+  /** How long the server may be silent. */
+  patienceMs?: number | undefined;
   /** Paths of PEM files. */
   caFile?: string | undefined;
   certFile?: string | undefined;
@@ -52,6 +67,10 @@ export interface HttpRequest {
   body?: string | object;
   /** Releases something on the server: sent once, briefly, even if the fetch was aborted. */
   isCleanup?: boolean;
+  /** The caller asks for less after a timeout, so the same request is not repeated. */
+  mayShrink?: boolean;
+  /** The server has just answered, and may need minutes for this. */
+  isSlow?: boolean;
 }
 
 /** A response that is not a success. */
@@ -70,6 +89,18 @@ export class HttpError extends UserError {
 /** A response that is larger than the client holds in memory. A smaller page may work. */
 export class ResponseTooLarge extends UserError {}
 
+/** No answer came in time. `isFinal`: the server has used up its time, so nothing more should be asked. */
+export class ServerSilent extends UserError {
+  readonly isFinal: boolean;
+
+  constructor(silentMs: number, isFinal: boolean) {
+    super(
+      `The server did not answer within ${Math.round(silentMs / 1000)} s. Check that it runs; if it is only slow, narrow the request or raise the source's option "timeout".`,
+    );
+    this.isFinal = isFinal;
+  }
+}
+
 /** Requests to one server. Every request must be safe to repeat. Throws `UserError`, or the reason of an abort. */
 export class HttpClient {
   readonly #base: URL;
@@ -78,6 +109,8 @@ export class HttpClient {
   readonly #endpoint: Endpoint;
   readonly #context: SourceContext;
   readonly #secrets: string[] = [];
+  /** How long it was waited for since its last answer. */
+  #silentMs = 0;
 
   constructor(endpoint: Endpoint, context: SourceContext) {
     this.#endpoint = endpoint;
@@ -87,11 +120,16 @@ export class HttpClient {
       this.#secrets.push(secret);
       context.addSecret(secret);
     };
-    const headers = { ...endpoint.headers, authorization: authorization(endpoint, this.#base, addSecret) };
+    endpoint.secrets?.forEach(addSecret);
+    const login = authorization(endpoint, this.#base, addSecret);
+    const loginHeader = (endpoint.token && !this.#base.username && endpoint.tokenHeader) || 'authorization';
+    const headers = { [loginHeader.toLowerCase()]: login, ...endpoint.headers };
     this.#headers = { 'accept-encoding': 'gzip', 'user-agent': 'dsdebug' };
     for (const [name, value] of Object.entries(headers)) if (value) this.#headers[name] = value;
     this.#base.username = '';
     this.#base.password = '';
+    const tenant = Object.entries(this.#headers).filter(([name]) => TENANT_HEADER.test(name));
+    context.identify(`${this.#base.origin}${this.#base.pathname} ${tenant}`);
     this.#dispatcher = createDispatcher(endpoint, this.#base, context);
   }
 
@@ -128,17 +166,29 @@ export class HttpClient {
     for (let attempt = 1; ; attempt++) {
       const isFinal = attempt === ATTEMPTS || call.isCleanup === true;
       let delayMs = FIRST_DELAY_MS * 2 ** (attempt - 1) * (1 + Math.random() / 2);
+      const patienceMs = (this.#endpoint.patienceMs ?? PATIENCE_MS) * (call.isSlow ? SLOW_FACTOR : 1);
+      const waitMs = Math.min(patienceMs * FIRST_WAIT_SHARE, patienceMs - this.#silentMs);
+      if (waitMs < 1) throw new ServerSilent(this.#silentMs, true);
       try {
-        const { status, body, retryAfterMs } = await this.#send(call, signal);
-        if (status < 300) return await read(body);
+        const { status, body, retryAfterMs } = await this.#send(call, signal, Math.ceil(waitMs));
+        if (status < 300) {
+          const result = await read(body);
+          this.#silentMs = 0;
+          return result;
+        }
         const text = await readText(body, MAX_ERROR_BYTES).catch(() => '');
-        if (isFinal || !RETRIED.has(status) || retryAfterMs > MAX_DELAY_MS)
+        const isRetried = RETRIED.has(status) || (TIMED_OUT.has(status) && !call.mayShrink);
+        if (isFinal || !isRetried || retryAfterMs > MAX_DELAY_MS)
           throw this.#refusal(status, text, retryAfterMs);
         delayMs = Math.max(delayMs, retryAfterMs);
       } catch (error) {
         signal.throwIfAborted();
         if (error instanceof UserError) throw error;
-        if (isFinal || !TRANSIENT.test(codeOf(error)))
+        if (SILENCE.test(codeOf(error))) {
+          this.#silentMs += codeOf(error).includes('CONNECT') ? Math.min(waitMs, CONNECT_MS) : waitMs;
+          const isOver = isFinal || this.#silentMs >= patienceMs - 1;
+          if (isOver || call.mayShrink) throw new ServerSilent(this.#silentMs, isOver);
+        } else if (isFinal || !TRANSIENT.test(codeOf(error)))
           throw new UserError(
             `The request to the server failed (${describe(error)}). Check that it runs, and its address and CA file; dsdebug doctor tests each source.`,
           );
@@ -150,6 +200,7 @@ export class HttpClient {
   async #send(
     call: HttpRequest,
     signal: AbortSignal,
+    waitMs: number,
   ): Promise<{ status: number; body: Readable; retryAfterMs: number }> {
     const payload = encodeBody(call.body);
     let url = this.#urlOf(call);
@@ -159,6 +210,8 @@ export class HttpClient {
         headers: { ...this.#headers, ...(payload && { 'content-type': payload.type }) },
         body: payload?.text ?? null,
         dispatcher: this.#dispatcher,
+        headersTimeout: waitMs,
+        bodyTimeout: waitMs,
         signal,
       });
       if (!REDIRECTS.has(statusCode)) {
@@ -203,8 +256,9 @@ export class HttpClient {
     if (status === 401 || status === 403)
       advice = ` Check the credentials in ${this.#endpoint.credentialVariables}.`;
     else if (retryAfterMs > 0) advice = ` It asks to try again in ${Math.ceil(retryAfterMs / 1000)} s.`;
+    const meaning = status === 429 ? ' (too many requests)' : '';
     const said = body.trim() === '' ? '.' : `: ${this.#excerpt(body)}`;
-    return new HttpError(`The server answered HTTP ${status}${said}${advice}`, status, body);
+    return new HttpError(`The server answered HTTP ${status}${meaning}${said}${advice}`, status, body);
   }
 }
 

@@ -1,5 +1,6 @@
 /** The interface between a fetch and the systems that store telemetry. */
 
+import { UserError } from '../../common/user-error.ts';
 import type { Entry, Missing, Signal } from '../captures/entry.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -11,18 +12,30 @@ export interface SourceConfig {
   /** A URL; for Kubernetes a context. May be empty, and may hold credentials: never show it. */
   address: string;
   options: Readonly<Record<string, string>>;
+  /** Why its definition is unusable. Only a call that uses the source fails. */
+  problem?: string;
+  /** The kinds of the sources at other addresses that have no login of their own. */
+  rivals?: readonly string[];
 }
 
 /** Where a fetch goes on. Plain JSON that is stored in the manifest, so it must hold no credential. */
 export type Cursor = Readonly<Record<string, unknown>>;
 
-export interface FetchRequest {
+/** What a call is about. */
+export interface Window {
   /** Inclusive. */
   sinceMs: number;
   /** Exclusive. */
   untilMs: number;
   /** In the source's own language; untrusted. Empty if none was given. */
   selector: string;
+  /** A namespace, table or index; untrusted. The source refuses one that its configuration does not allow. */
+  scope?: string | undefined;
+}
+
+export interface FetchRequest extends Window {
+  /** In lower-case hex. If set, the selector is empty and this one trace is wanted, also outside the window. */
+  traceId?: string | undefined;
   /** The most records that this call may yield. Infinite if there is no limit. */
   maxRecords: number;
   /** The cursor of the last page that was stored, if an earlier fetch is continued. */
@@ -45,6 +58,8 @@ export interface Page {
   progress?: number;
   /** Set if the source sent counts in place of some records. */
   reduction?: Reduction;
+  /** What the capture holds so far, if that is not the signal of the kind. */
+  signal?: Signal;
 }
 
 /** The size of what a source reduced to counts and samples. */
@@ -62,7 +77,34 @@ export interface SourceContext {
   onBytes(bytes: number): void;
   /** Registers a credential, which is then removed from every message. */
   addSecret(secret: string): void;
+  /** Registers, before the first page, what identifies the data: a server, a tenant, a cluster. A capture has one. */
+  identify(part: string): void;
 }
+
+/** A name that a selector or a scope can use, with values that occur. Counts are of records or streams in the window. */
+export interface Listing {
+  name: string;
+  values: readonly { value: string; count?: number | undefined }[];
+  /** How many values there are, if that is known to be more. */
+  total?: number | undefined;
+}
+
+/** What a source holds in a window. Give up to some hundred values of each label: near misses are sought among them. */
+export interface Description {
+  /** The most useful first. */
+  labels: readonly Listing[];
+  /** The values that `scope` may take. Its name is `namespace`, `table` or `index`. */
+  scopes?: Listing | undefined;
+  /** The time of the newest record. It may lie before the window. */
+  newestMs?: number | undefined;
+  /** Arguments that fetch what was described, if the request's own do not. */
+  selector?: string | undefined;
+  scope?: string | undefined;
+  warnings?: readonly string[];
+}
+
+/** A request lacks a name or has an unknown one. The caller adds what the source has instead. */
+export class UnknownName extends UserError {}
 
 export interface Source {
   /**
@@ -71,6 +113,8 @@ export interface Source {
    * @throws UserError if the selector is unusable or the server fails. Pages that were yielded before are kept.
    */
   fetch(request: FetchRequest): AsyncIterable<Page>;
+  /** Describes what the selector selects, or everything if it is empty, with a few cheap requests. */
+  describe?(request: Window): Promise<Description>;
   /** Tests address, credentials and options with a cheap request, and describes the server in a few words. */
   check(): Promise<string>;
 }
@@ -81,8 +125,16 @@ export interface SourceKind {
   selectorHelp: string;
   /** Why a result may be empty and what to try, in one sentence. */
   emptyHelp: string;
-  /** The names of the options that the kind accepts. */
+  /** The names of the options that the kind accepts. A kind that is no `program` also has those of a login. */
   options: readonly string[];
+  /** The command through which it reads, if it sends no requests itself. */
+  program?: string;
+  /** What `scope` names. Absent if it takes none. */
+  scope?: string;
+  /** Whether it can fetch a trace by its id. */
+  hasTraceIds?: boolean;
+  /** A selector for the surroundings of what `selector` selects. By default that is the empty one. */
+  widen?(selector: string): string;
   /** Sends nothing yet. @throws UserError if the configuration is unusable */
   open(config: SourceConfig, context: SourceContext): Source;
 }

@@ -259,7 +259,7 @@ describe('retention', () => {
 describe('the configuration', () => {
   it('joins the variable and the flags, which win', () => {
     const env = { DSDEBUG_SOURCES: 'a=scripted:http://x#table=t%201&y=1,2\n b=scripted:y,c=scripted:z' };
-    expect(parseSources(['b=scripted'], env)).toEqual([
+    expect(parseSources(['b=scripted'], env)).toMatchObject([
       { name: 'a', kind: 'scripted', address: 'http://x', options: { table: 't 1', y: '1,2' } },
       { name: 'b', kind: 'scripted', address: '', options: {} },
       { name: 'c', kind: 'scripted', address: 'z', options: {} },
@@ -271,8 +271,10 @@ describe('the configuration', () => {
     [['a=scriptd:http://me:hunter22@x'], /did you mean scripted/],
     [['a=scripted', 'a=scripted'], /twice/],
   ])('rejects %j without repeating the address', (definitions, message) => {
-    expect(() => parseSources(definitions, {})).toThrow(message);
-    expect(() => parseSources(definitions, {})).not.toThrow('hunter22');
+    const [bad, good] = parseSources([...definitions, 'good=scripted'], {});
+    expect(bad.problem).toMatch(message);
+    expect(JSON.stringify(bad)).not.toContain('hunter22');
+    expect(good.problem).toBeUndefined();
   });
 
   it('rejects a misspelled option, an address in a call and an unknown name', async () => {

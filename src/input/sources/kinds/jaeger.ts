@@ -9,6 +9,7 @@ import { listAndCount } from '../../../common/shorten.ts';
 import { UserError } from '../../../common/user-error.ts';
 import type { Entry, Missing } from '../../captures/entry.ts';
 import { formatNanos } from '../../captures/log-entry.ts';
+import { endpointOf, standardVariables } from '../endpoint.ts';
 import { HttpClient, ResponseTooLarge } from '../http.ts';
 import type {
   Cursor,
@@ -99,23 +100,16 @@ class Jaeger implements Source {
   readonly #http: HttpClient;
   readonly #limit: number;
 
-  constructor({ address, options }: SourceConfig, context: SourceContext) {
+  constructor(config: SourceConfig, context: SourceContext) {
+    const { options } = config;
     const { env } = context;
     this.#limit = Number(options.limit ?? DEFAULT_LIMIT);
     if (!Number.isInteger(this.#limit) || this.#limit < 2)
       throw new UserError('The option "limit" must be a number of traces, at least 2, such as limit=100.');
-    this.#http = new HttpClient(
-      {
-        url: address || env.JAEGER_URL || '',
-        user: env.JAEGER_USERNAME,
-        password: env.JAEGER_PASSWORD,
-        token: env.JAEGER_TOKEN,
-        caFile: env.JAEGER_CA_CERT_PATH,
-        headers: { 'x-tenant': options.tenant },
-        credentialVariables: 'JAEGER_TOKEN or JAEGER_USERNAME and JAEGER_PASSWORD',
-      },
-      context,
-    );
+    const endpoint = endpointOf(config, env, [standardVariables('JAEGER', env)], {
+      'x-tenant': options.tenant,
+    });
+    this.#http = new HttpClient(endpoint, context);
   }
 
   async check(): Promise<string> {

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { UserError } from '../../../common/user-error.ts';
 import type { Entry, Missing } from '../../captures/entry.ts';
 import { formatNanos, logEntry, toNanos } from '../../captures/log-entry.ts';
+import { endpointOf } from '../endpoint.ts';
 import { HttpClient, HttpError, ResponseTooLarge } from '../http.ts';
 import type { FetchRequest, Page, Source, SourceConfig, SourceContext, SourceKind } from '../source.ts';
 
@@ -92,28 +93,30 @@ class Loki implements Source {
   #missing: Missing[] = [];
   #warnings: string[] = [];
 
-  constructor({ address, options }: SourceConfig, context: SourceContext) {
+  constructor(config: SourceConfig, context: SourceContext) {
+    const { options } = config;
     const { env } = context;
     this.#nodeLabels = options.node?.split(',').map((name) => name.trim()) ?? [];
-    this.#http = new HttpClient(
-      {
-        url: address || env.LOKI_ADDR || '',
-        user: env.LOKI_USERNAME,
-        password: env.LOKI_PASSWORD,
-        token: env.LOKI_BEARER_TOKEN,
-        caFile: env.LOKI_CA_CERT_PATH,
-        certFile: env.LOKI_CLIENT_CERT_PATH,
-        keyFile: env.LOKI_CLIENT_KEY_PATH,
-        headers: {
-          'x-scope-orgid': options.tenant ?? env.LOKI_ORG_ID,
-          // Keeps structured metadata and parsed labels out of the stream's labels.
-          'x-loki-response-encoding-flags': 'categorize-labels',
-        },
-        credentialVariables:
-          'LOKI_BEARER_TOKEN or LOKI_USERNAME and LOKI_PASSWORD, and the tenant in LOKI_ORG_ID',
-      },
-      context,
-    );
+    const variables = {
+      url: env.LOKI_ADDR ?? '',
+      user: env.LOKI_USERNAME,
+      password: env.LOKI_PASSWORD,
+      token: env.LOKI_BEARER_TOKEN,
+      tokenFile: env.LOKI_BEARER_TOKEN_FILE,
+      tokenHeader: env.LOKI_AUTH_HEADER,
+      caFile: env.LOKI_CA_CERT_PATH,
+      certFile: env.LOKI_CLIENT_CERT_PATH,
+      keyFile: env.LOKI_CLIENT_KEY_PATH,
+      headers: { 'x-scope-orgid': env.LOKI_ORG_ID },
+      credentialVariables:
+        'LOKI_BEARER_TOKEN or LOKI_USERNAME and LOKI_PASSWORD, and the tenant in LOKI_ORG_ID',
+    };
+    const headers = {
+      'x-scope-orgid': options.tenant,
+      // Keeps structured metadata and parsed labels out of the stream's labels.
+      'x-loki-response-encoding-flags': 'categorize-labels',
+    };
+    this.#http = new HttpClient(endpointOf(config, env, [variables], headers), context);
   }
 
   async check(): Promise<string> {

@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { UserError } from '../../../common/user-error.ts';
 import type { Entry, Missing } from '../../captures/entry.ts';
+import { endpointOf, standardVariables } from '../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest, ResponseTooLarge } from '../http.ts';
 import type { FetchRequest, Page, Source, SourceConfig, SourceContext, SourceKind } from '../source.ts';
 
@@ -99,21 +100,14 @@ class Prometheus implements Source {
   readonly #http: HttpClient;
   readonly #stepMs: number | undefined;
 
-  constructor({ address, options }: SourceConfig, context: SourceContext) {
+  constructor(config: SourceConfig, context: SourceContext) {
+    const { options } = config;
     const { env } = context;
     this.#stepMs = options.step === undefined ? undefined : parseStep(options.step);
-    this.#http = new HttpClient(
-      {
-        url: address || env.PROMETHEUS_URL || '',
-        user: env.PROMETHEUS_USERNAME,
-        password: env.PROMETHEUS_PASSWORD,
-        token: env.PROMETHEUS_TOKEN,
-        caFile: env.PROMETHEUS_CA_CERT_PATH,
-        headers: { 'x-scope-orgid': options.tenant },
-        credentialVariables: 'PROMETHEUS_TOKEN or PROMETHEUS_USERNAME and PROMETHEUS_PASSWORD',
-      },
-      context,
-    );
+    const endpoint = endpointOf(config, env, [standardVariables('PROMETHEUS', env)], {
+      'x-scope-orgid': options.tenant,
+    });
+    this.#http = new HttpClient(endpoint, context);
   }
 
   async check(): Promise<string> {

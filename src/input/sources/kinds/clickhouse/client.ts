@@ -3,6 +3,7 @@
 import { StringDecoder } from 'node:string_decoder';
 import { z } from 'zod';
 import { UserError } from '../../../../common/user-error.ts';
+import { endpointOf } from '../../endpoint.ts';
 import { HttpClient } from '../../http.ts';
 import type { Environment, SourceConfig, SourceContext } from '../../source.ts';
 
@@ -52,19 +53,19 @@ export class ClickHouseClient {
   readonly #database: string | undefined;
   #settings: Promise<Record<string, string>> | undefined;
 
-  constructor({ address, options }: SourceConfig, context: SourceContext) {
+  constructor(config: SourceConfig, context: SourceContext) {
+    const { options } = config;
     const { env } = context;
     this.#database = options.database || env.CLICKHOUSE_DATABASE || undefined;
-    this.#http = new HttpClient(
-      {
-        url: address || addressFrom(env),
-        user: env.CLICKHOUSE_USER || (env.CLICKHOUSE_PASSWORD && 'default'),
-        password: env.CLICKHOUSE_PASSWORD,
-        caFile: env.CLICKHOUSE_CA_CERT,
-        credentialVariables: 'CLICKHOUSE_USER and CLICKHOUSE_PASSWORD',
-      },
-      context,
-    );
+    context.identify(`database ${this.#database}`);
+    const variables = {
+      url: addressFrom(env),
+      user: env.CLICKHOUSE_USER || (env.CLICKHOUSE_PASSWORD && 'default'),
+      password: env.CLICKHOUSE_PASSWORD,
+      caFile: env.CLICKHOUSE_CA_CERT,
+      credentialVariables: 'CLICKHOUSE_USER and CLICKHOUSE_PASSWORD',
+    };
+    this.#http = new HttpClient(endpointOf(config, env, [variables]), context);
   }
 
   /** The rows of a query in batches, as they arrive. @throws UserError, possibly after some batches */

@@ -47,6 +47,7 @@ type Progress = z.infer<typeof cursorSchema>;
 
 export const kubernetesSource: SourceKind = {
   signal: 'logs',
+  program: 'kubectl',
   selectorHelp: SELECTOR_HELP,
   emptyHelp:
     'No selected pod logged in this window: check the labels and the "namespace" option of the source; the logs of deleted pods are gone.',

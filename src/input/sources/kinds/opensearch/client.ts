@@ -5,7 +5,8 @@ import { z } from 'zod';
 import { parseJson } from '../../../../common/json.ts';
 import { counted, countedOf } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
-import { type Endpoint, HttpClient, HttpError, type HttpRequest } from '../../http.ts';
+import { endpointOf, type Variables } from '../../endpoint.ts';
+import { HttpClient, HttpError, type HttpRequest } from '../../http.ts';
 import type { Environment, SourceConfig, SourceContext } from '../../source.ts';
 
 /** Where the common collectors write by default. */
@@ -113,12 +114,14 @@ export class SearchClient {
   readonly index: string;
   readonly #http: HttpClient;
 
-  constructor({ address, options }: SourceConfig, context: SourceContext) {
-    const endpoint = endpointOf(address, context.env);
+  constructor(config: SourceConfig, context: SourceContext) {
+    const { options } = config;
+    const endpoint = endpointOf(config, context.env, variablesOf(config.kind, context.env));
     const { url, index } = options.index
       ? { url: endpoint.url, index: options.index }
       : splitIndex(endpoint.url);
     this.index = index;
+    context.identify(`index ${index}`);
     this.#http = new HttpClient({ ...endpoint, url }, context);
   }
 
@@ -284,16 +287,18 @@ function parse<Value>(schema: z.ZodType<Value>, text: string): Value {
   );
 }
 
-/** Uses the variables of one product only, so that one cluster is not sent the credentials of another. */
-function endpointOf(address: string, env: Environment): Endpoint {
-  const opensearch: Endpoint = {
+/** The variables of both products, those of the source's kind first. */
+function variablesOf(kind: string, env: Environment): [Variables, Variables] {
+  const opensearch: Variables = {
+    kind: 'opensearch',
     url: env.OPENSEARCH_ENDPOINT || env.OPENSEARCH_URL || '',
     user: env.OPENSEARCH_USER || env.OPENSEARCH_USERNAME,
     password: env.OPENSEARCH_PASSWORD,
     caFile: env.OPENSEARCH_CA_CERT,
     credentialVariables: 'OPENSEARCH_USER and OPENSEARCH_PASSWORD',
   };
-  const elasticsearch: Endpoint = {
+  const elasticsearch: Variables = {
+    kind: 'elasticsearch',
     url: env.ES_URL || '',
     user: env.ES_USERNAME,
     password: env.ES_PASSWORD,
@@ -302,17 +307,7 @@ function endpointOf(address: string, env: Environment): Endpoint {
     caFile: env.ES_CA_CERT,
     credentialVariables: 'ES_API_KEY, or ES_USERNAME and ES_PASSWORD',
   };
-  const both = [opensearch, elasticsearch];
-  const url = address || opensearch.url || elasticsearch.url;
-  const chosen =
-    both.find((variables) => originOf(variables.url) === originOf(url)) ??
-    both.find((variables) => variables.url === '' && (variables.user || variables.token || variables.caFile));
-  const credentialVariables = `${opensearch.credentialVariables}, or ES_API_KEY. They are not used if OPENSEARCH_ENDPOINT or ES_URL names another server`;
-  return { credentialVariables, ...chosen, url };
-}
-
-function originOf(url: string): string {
-  return URL.canParse(url) ? new URL(url).origin : '';
+  return kind === 'elasticsearch' ? [elasticsearch, opensearch] : [opensearch, elasticsearch];
 }
 
 /** The last segment of a URL's path is the index. */

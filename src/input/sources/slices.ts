@@ -1,0 +1,50 @@
+/** Asks a server for as much at once as it can give. */
+
+import { HttpError, ResponseTooLarge, ServerSilent } from './http.ts';
+
+/** A size that worked this many times in a row is doubled, up to the first one. */
+const GROW_AFTER = 4;
+const TOO_MUCH = new Set([408, 413, 504]);
+
+/** Whether an error says, in any server's terms, that a request was too large or took too long. */
+export function isOverload(error: unknown): boolean {
+  if (error instanceof HttpError) return TOO_MUCH.has(error.status);
+  return error instanceof ResponseTooLarge || (error instanceof ServerSilent && !error.isFinal);
+}
+
+/** The size of the next request: rows, or a length of time. Send such requests with `mayShrink`. */
+export class SliceSize {
+  readonly #largest: number;
+  readonly #smallest: number;
+  readonly #isLimit: (error: unknown) => boolean;
+  #size: number;
+  #successes = 0;
+
+  /** @param isLimit recognizes the server's own errors for a row limit, a memory limit or a timeout */
+  constructor(largest: number, smallest: number, isLimit: (error: unknown) => boolean = () => false) {
+    this.#largest = largest;
+    this.#size = largest;
+    this.#smallest = smallest;
+    this.#isLimit = isLimit;
+  }
+
+  /**
+   * Runs `attempt`, and again with half the size while the server finds it too much.
+   * @param most what is left to ask for
+   * @throws the server's error if the smallest size fails too
+   */
+  async run<Result>(attempt: (size: number) => Promise<Result>, most: number = Infinity): Promise<Result> {
+    for (;;) {
+      const size = Math.min(this.#size, most);
+      try {
+        const result = await attempt(size);
+        if (++this.#successes % GROW_AFTER === 0) this.#size = Math.min(this.#largest, 2 * this.#size);
+        return result;
+      } catch (error) {
+        if (size <= this.#smallest || !(isOverload(error) || this.#isLimit(error))) throw error;
+        this.#size = Math.max(this.#smallest, Math.floor(size / 2));
+        this.#successes = 0;
+      }
+    }
+  }
+}
