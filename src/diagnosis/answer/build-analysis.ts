@@ -14,7 +14,7 @@ import { agentSteps, describeAgents } from '../explain/agents.ts';
 import { alternativesOf } from '../explain/alternatives.ts';
 import { listEvents } from '../explain/event-list.ts';
 import { buildFindings, type FindingContext, hasConfidentCause } from '../explain/findings.ts';
-import { stepsWithoutFinding } from '../explain/next-steps.ts';
+import { stepsWithoutFinding, widerFetch } from '../explain/next-steps.ts';
 import type { Shortfall } from '../explain/partial-result.ts';
 import { writeVerdict } from '../explain/verdict.ts';
 import type { Conclusion } from '../ranking/conclusions.ts';
@@ -101,6 +101,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const agents = input.signals.agents(input.range);
   const toAgents = agentSteps(agents, request.paths);
   const steps = [
+    ...widerFetch(input.found.captures, episodes[0]?.startMs),
     ...toAgents,
     ...(selected.some(isSerious) ? [] : stepsWithoutFinding([...changes, ...steady], context)).filter(
       ({ tool }) => tool !== toAgents[0]?.tool,

@@ -1,4 +1,5 @@
 import { iso } from '../../common/iso.ts';
+import type { Capture } from '../../input/files/capture-manifest.ts';
 import { traceIdInText } from '../../logs/fields/trace-ids.ts';
 import type { Change } from '../changes/change.ts';
 import { isError } from '../changes/change.ts';
@@ -99,6 +100,36 @@ export function stepsWithoutFinding(
   const first = change?.sample;
   const why = 'context of the most important change: start here if users saw a failure';
   return first ? [linesAround(first, analysisId, why)] : [];
+}
+
+/** A capture should show this much of the time before an incident. */
+const NORMAL_MS = 600_000;
+
+/**
+ * The fetch of what a narrow capture leaves out: the records around its selector, or the time before its incident.
+ * @param onsetMs when the first episode began
+ */
+export function widerFetch(captures: readonly Capture[], onsetMs: number | undefined): NextStep[] {
+  const [{ manifest } = {}, ...others] = captures;
+  // Whoever passes several captures has already looked further.
+  if (manifest === undefined || others.length > 0) return [];
+  const { source, asked, wider } = manifest;
+  const [sinceMs, untilMs] = [Date.parse(asked.since), Date.parse(asked.until)];
+  const beforeMs = (onsetMs ?? untilMs) - sinceMs;
+  const isLate = beforeMs >= 0 && beforeMs < NORMAL_MS / 2;
+  if (wider === undefined && !isLate) return [];
+  const lacking = [
+    ...(wider === undefined ? [] : ['what its selector leaves out']),
+    ...(isLate ? ['the time before, which shows what is normal'] : []),
+  ];
+  const since = isLate ? iso(Math.max(0, sinceMs - NORMAL_MS)) : asked.since;
+  return [
+    {
+      tool: 'fetch_telemetry',
+      arguments: { source, ...asked, since, selector: wider ?? asked.selector },
+      why: `the capture is narrow: also fetch ${lacking.join(', and ')}`,
+    },
+  ];
 }
 
 function linesAround(

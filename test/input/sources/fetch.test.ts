@@ -17,6 +17,7 @@ import { captureSettings } from '../../../src/input/captures/settings.ts';
 import { parseSources } from '../../../src/input/sources/config.ts';
 import { KINDS } from '../../../src/input/sources/kinds/index.ts';
 import type { Page, SourceContext, SourceKind } from '../../../src/input/sources/source.ts';
+import { UnknownName } from '../../../src/input/sources/source.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { analyze, fetchFrom, runTool } from '../../servers/support/run.ts';
 import { temporaryFolder } from '../files/temporary-folder.ts';
@@ -34,9 +35,22 @@ const scripted: SourceKind = {
   selectorHelp: 'Anything.',
   emptyHelp: 'Try another day.',
   options: ['table'],
+  scope: 'table',
   open: (_, context) => ({
     check: async () => 'fine',
-    async *fetch({ cursor }) {
+    async describe({ scope }) {
+      if (scope === 'nowhere') throw new UnknownName('There is no such table.');
+      const values = ['cart', 'checkout-api', ...Array.from({ length: 300 }, (_, i) => `worker-${i}`)];
+      return {
+        labels: [{ name: 'app', values: values.map((value, i) => ({ value, count: i === 1 ? 9 : 1 })) }],
+        scopes: { name: 'table', values: [{ value: 'logs' }] },
+        newestMs: Date.parse(WINDOW.until),
+        selector: 'app=*',
+      };
+    },
+    async *fetch({ cursor, selector }) {
+      context.identify(context.env.SCRIPTED_SERVER ?? '');
+      if (selector.includes('checkout')) return;
       for (let page = Number(cursor?.page ?? 0); page < PAGES; page++) {
         const entries = ['a', 'b'].map((node) =>
           logEntry({ node, timeNs: timeNs + BigInt(page), text: `INFO ${node} served request ${page}` }),
@@ -256,7 +270,64 @@ describe('retention', () => {
   });
 });
 
+describe('discovery', () => {
+  it('lists the commonest values of every source, and the call that fetches them', async () => {
+    const sources = parseSources(['a=scripted', 'b=scriptd'], {});
+    const answer = await runTool('fetch_telemetry', { describe: true, ...WINDOW }, { sources });
+    const [{ labels, scopes, newest }] = answer.sources;
+    expect([labels[0].values[0], labels[0].more]).toEqual(['checkout-api (9)', 262]);
+    expect([scopes.values, newest]).toEqual([['logs'], '2026-11-02T10:10:00.000Z']);
+    expect(answer.warnings).toEqual([expect.stringContaining('did you mean scripted')]);
+    const fetched = await runTool('fetch_telemetry', answer.next_steps[0].arguments, { sources });
+    expect(fetched.records).toBe(10);
+  });
+
+  it('offers no fetch of a window after the newest record', async () => {
+    const answer = await fetch({
+      describe: true,
+      since: '2026-11-03T10:00:00Z',
+      until: '2026-11-03T11:00:00Z',
+    });
+    expect(answer.next_steps).toBeUndefined();
+    expect(answer.summary).toContain('has nothing in this window');
+  });
+
+  it('names the nearest values after an empty fetch or an unknown scope', async () => {
+    await expect(fetch({ ...WINDOW, selector: 'app=checkout' })).rejects.toThrow(
+      'Nearest: app=checkout-api.',
+    );
+    await expect(fetch({ describe: true, scope: 'nowhere' })).rejects.toThrow('"scope" takes a table: logs.');
+  });
+
+  it('refuses a scope that the kind does not have', async () => {
+    Object.assign(KINDS, { scripted: async () => ({ ...scripted, scope: undefined }) });
+    await expect(fetch({ ...WINDOW, scope: 'logs' })).rejects.toThrow('This source has no "scope"');
+  });
+
+  it('lets the analysis of a narrow capture offer the wider fetch', async () => {
+    const widerOf = async (args) =>
+      (await analyze((await fetch(args)).path)).next_steps?.find(({ tool }) => tool === 'fetch_telemetry');
+    expect((await widerOf({ ...WINDOW, selector: 'app=x' })).arguments).toEqual({
+      source: 'test',
+      since: '2026-11-02T10:00:00.000Z',
+      until: expect.stringContaining('10:10:00'),
+    });
+    const short = await widerOf({ ...WINDOW, until: '2026-11-02T10:01:00Z' });
+    expect(short.arguments.since).toBe('2026-11-02T09:50:00.000Z');
+    expect(await widerOf(WINDOW)).toBeUndefined();
+  });
+});
+
 describe('the configuration', () => {
+  it('must name the same server when a fetch is continued', async () => {
+    vi.stubEnv('SCRIPTED_SERVER', 'staging');
+    const { path } = await fetch({ ...WINDOW, max_records: 2 });
+    vi.stubEnv('SCRIPTED_SERVER', 'production');
+    await expect(fetch({ resume: path })).rejects.toThrow('another server');
+    vi.stubEnv('SCRIPTED_SERVER', 'staging');
+    expect(await fetch({ resume: path })).toMatchObject({ records: 10, complete: true });
+  });
+
   it('joins the variable and the flags, which win', () => {
     const env = { DSDEBUG_SOURCES: 'a=scripted:http://x#table=t%201&y=1,2\n b=scripted:y,c=scripted:z' };
     expect(parseSources(['b=scripted'], env)).toMatchObject([
