@@ -41,10 +41,20 @@ export class SliceSize {
         if (++this.#successes % GROW_AFTER === 0) this.#size = Math.min(this.#largest, 2 * this.#size);
         return result;
       } catch (error) {
-        if (size <= this.#smallest || !(isOverload(error) || this.#isLimit(error))) throw error;
-        this.#size = Math.max(this.#smallest, Math.floor(size / 2));
-        this.#successes = 0;
+        if (!this.shrink(error, size)) throw error;
       }
     }
+  }
+
+  get size(): number {
+    return this.#size;
+  }
+
+  /** Halves the size if a request of `size` failed for being too much. False if asking for less cannot help. */
+  shrink(error: unknown, size: number): boolean {
+    if (size <= this.#smallest || !(isOverload(error) || this.#isLimit(error))) return false;
+    this.#size = Math.max(this.#smallest, Math.floor(size / 2));
+    this.#successes = 0;
+    return true;
   }
 }

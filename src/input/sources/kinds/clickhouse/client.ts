@@ -4,7 +4,8 @@ import { StringDecoder } from 'node:string_decoder';
 import { z } from 'zod';
 import { UserError } from '../../../../common/user-error.ts';
 import { endpointOf } from '../../endpoint.ts';
-import { HttpClient } from '../../http.ts';
+import { HttpClient, type HttpRequest } from '../../http.ts';
+import { SliceSize } from '../../slices.ts';
 import type { Environment, SourceConfig, SourceContext } from '../../source.ts';
 
 const MAX_ROW_CHARS = 64 * 2 ** 20;
@@ -29,7 +30,19 @@ const HELPFUL_SETTINGS: ReadonlyMap<string, string> = new Map([
   ['cancel_http_readonly_queries_on_client_close', '1'],
 ]);
 
+/** Too many rows or bytes read or returned, too slow, out of memory, or silent in mid-answer. */
+const SERVER_LIMIT = /Code: (?:15[89]|160|241|307|396)\b|broke off \(Body Timeout/;
+/** A window is counted in at most this many parts. */
+const MAX_PARTS = 1024;
+
+type Pace = Pick<HttpRequest, 'isSlow' | 'mayShrink'>;
+
 const Setting = z.object({ name: z.string(), value: z.string() });
+
+/** Whether a query exceeded a limit of the server, before or after its first rows. */
+export function isServerLimit(error: unknown): boolean {
+  return error instanceof UserError && SERVER_LIMIT.test(error.message);
+}
 
 /** Text as an SQL string. Old servers have no query parameters. */
 export function literal(text: string): string {
@@ -49,15 +62,18 @@ function escapeText(text: string): string {
 
 /** Queries have no `FORMAT` clause. Select 64-bit integers with `toString`: servers differ in how they send them. */
 export class ClickHouseClient {
+  /** The configured one. */
+  readonly database: string | undefined;
+  readonly signal: AbortSignal;
   readonly #http: HttpClient;
-  readonly #database: string | undefined;
   #settings: Promise<Record<string, string>> | undefined;
 
   constructor(config: SourceConfig, context: SourceContext) {
     const { options } = config;
     const { env } = context;
-    this.#database = options.database || env.CLICKHOUSE_DATABASE || undefined;
-    context.identify(`database ${this.#database}`);
+    this.signal = context.signal;
+    this.database = options.database || env.CLICKHOUSE_DATABASE || undefined;
+    context.identify(`database ${this.database}`);
     const variables = {
       url: addressFrom(env),
       user: env.CLICKHOUSE_USER || (env.CLICKHOUSE_PASSWORD && 'default'),
@@ -69,14 +85,32 @@ export class ClickHouseClient {
   }
 
   /** The rows of a query in batches, as they arrive. @throws UserError, possibly after some batches */
-  async *stream<Row>(sql: string, row: z.ZodType<Row>): AsyncGenerator<Row[]> {
+  async *stream<Row>(sql: string, row: z.ZodType<Row>, pace: Pace = {}): AsyncGenerator<Row[]> {
     this.#settings ??= this.#chooseSettings();
-    yield* this.#run(sql, row, await this.#settings);
+    yield* this.#run(sql, row, await this.#settings, pace);
   }
 
   /** All rows of a query with a small result. */
-  all<Row>(sql: string, row: z.ZodType<Row>): Promise<Row[]> {
-    return collect(this.stream(sql, row));
+  all<Row>(sql: string, row: z.ZodType<Row>, pace: Pace = {}): Promise<Row[]> {
+    return collect(this.stream(sql, row, pace));
+  }
+
+  /** The rows of a query that groups by time. If the window is too much for the server, it is asked for parts of it. */
+  async inParts<Row>(
+    sinceNs: bigint,
+    untilNs: bigint,
+    sql: (sinceNs: bigint, untilNs: bigint) => string,
+    row: z.ZodType<Row>,
+  ): Promise<Row[]> {
+    const at = (part: number): bigint => sinceNs + ((untilNs - sinceNs) * BigInt(part)) / BigInt(MAX_PARTS);
+    const size = new SliceSize(MAX_PARTS, 1, isServerLimit);
+    const all: Row[][] = [];
+    for (let done = 0; done < MAX_PARTS; )
+      await size.run(async (parts) => {
+        all.push(await this.all(sql(at(done), at(done + parts)), row, { mayShrink: true }));
+        done += parts;
+      }, MAX_PARTS - done);
+    return all.flat();
   }
 
   /** A server rejects settings that it does not know, and every setting from a user with `readonly=1`. */
@@ -111,14 +145,20 @@ export class ClickHouseClient {
     sql: string,
     row: z.ZodType<Row>,
     settings: Record<string, string>,
+    pace: Pace = {},
   ): AsyncGenerator<Row[]> {
-    const query = { database: this.#database, ...settings };
+    const query = { database: this.database, ...settings };
     const decoder = new StringDecoder('utf8');
     let rest = '';
     /** Everything from the first line that is not a row. */
     let failure: string | undefined;
     try {
-      for await (const chunk of this.#http.stream({ path: '/', query, body: `${sql} FORMAT JSONEachRow` })) {
+      for await (const chunk of this.#http.stream({
+        path: '/',
+        query,
+        body: `${sql} FORMAT JSONEachRow`,
+        ...pace,
+      })) {
         const text = decoder.write(chunk);
         if (failure !== undefined) {
           failure = `${failure}${text}`.slice(-MAX_EXCEPTION_CHARS);

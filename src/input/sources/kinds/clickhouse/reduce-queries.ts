@@ -39,6 +39,7 @@ const SAMPLE_ONE_IN = 64;
 const MAX_LISTED = 9_000;
 /** Of identical records, and of those of a template that share the time at the end of a gap, this many are fetched. */
 const ROWS_PER_EDGE = 4;
+const PACE = { isSlow: true, mayShrink: true };
 
 /** Bounds on the counts of one step. */
 export interface CountLimits {
@@ -112,6 +113,7 @@ export class StepQueries {
     const [sample] = await this.#client.all(
       `SELECT uniq(${this.#nodeHash}) AS _ds_nodes, uniq(${this.#seriesHash}) AS _ds_series ${this.#source} AND rand() % ${SAMPLE_ONE_IN} = 0`,
       z.object({ _ds_nodes: number, _ds_series: number }),
+      PACE,
     );
     const { _ds_nodes: nodes = 1, _ds_series: series = 1 } = sample ?? {};
     const buckets = Math.max(MIN_BUCKETS, Math.min(MAX_BUCKETS, cells / Math.max(1, series)));
@@ -134,6 +136,7 @@ export class StepQueries {
         arraySlice(arrayReverseSort(${gaps}), 1, ${GAPS_PER_NODE}) AS _g
       FROM (${slots}) GROUP BY _n ORDER BY _r DESC, _h LIMIT ${MAX_NODES + 1}`,
       NodeRow,
+      PACE,
     );
     return rows.map((row) => ({
       ...toHistogram(row),
@@ -157,7 +160,7 @@ export class StepQueries {
     const series: Series[] = [];
     // The width of the buckets rests on an estimate, which leaves out the rare series.
     let cellsLeft = 2 * limits.cells + MIN_BUCKETS * limits.series;
-    for await (const rows of this.#client.stream(sql, SeriesRow)) {
+    for await (const rows of this.#client.stream(sql, SeriesRow, PACE)) {
       for (const row of rows) {
         const node = byHash.get(row._o);
         cellsLeft -= row._c[0].length + row._i.length;
@@ -198,7 +201,7 @@ export class StepQueries {
           (${whole}) AS _ds_whole, (${among('_ds_row')[0] ?? '_ds_ms < 0'}) AS _ds_listed
         ${selectRows(this.#table)}, ${this.#seriesHash} AS _s ${this.#source} AND (${wanted})
         ${orderRows(this.#table)} LIMIT ${ROWS_PER_EDGE} BY multiIf(_ds_whole, rand64(), _ds_listed, _ds_row, _s + _ds_ms)`;
-      for await (const rows of this.#client.stream(sql, ChosenRow)) yield { query, rows };
+      for await (const rows of this.#client.stream(sql, ChosenRow, PACE)) yield { query, rows };
     }
   }
 }

@@ -14,8 +14,9 @@ import { UserError } from '../../../../common/user-error.ts';
 import { countsEntry, type SeriesCounts } from '../../../captures/counts.ts';
 import type { Entry, Missing } from '../../../captures/entry.ts';
 import { logEntry, toNanos } from '../../../captures/log-entry.ts';
+import { SliceSize } from '../../slices.ts';
 import type { FetchRequest, Page, SourceConfig } from '../../source.ts';
-import type { ClickHouseClient } from './client.ts';
+import { type ClickHouseClient, isServerLimit } from './client.ts';
 import {
   type Choice,
   type Counts,
@@ -46,11 +47,17 @@ const MIN_CELLS = 20_000;
 const ROW_SYNTAX_BYTES = 80;
 const SAMPLE_ROWS = 10_000;
 const TIME_SLOTS = 4096;
+const MIN_STEP_MS = 1_000;
+/** If a call ends within its first step, the next call tries this share of it. */
+const RETRY_SHARE = 1 / 4;
 
 const Plan = z.object({
   /** The starts of the steps that are left, and the end of the last. */
   bounds: z.array(z.number()),
   steps: z.number(),
+  /** How much of the first of them is done, and the most to reduce at once. Both matter only if steps were too much. */
+  doneMs: z.number().default(0),
+  maxMs: z.number().optional(),
   /** What a row takes in the answer to a query besides its text. */
   rowOverhead: z.number(),
   /** The estimated size of a step. */
@@ -82,23 +89,31 @@ export async function planReduction(
   sizes: ReduceSizes,
 ): Promise<Plan | undefined> {
   if (cursor !== undefined) return cursor.reduce === undefined ? undefined : Plan.parse(cursor.reduce);
-  const source = `FROM ${table.from} WHERE ${table.where(toNanos(sinceMs), toNanos(untilMs), selector)}`;
+  const source = (fromNs: bigint, toNs: bigint): string =>
+    `FROM ${table.from} WHERE ${table.where(fromNs, toNs, selector)}`;
   const number = z.coerce.number();
   // Neither query reads the text of the whole window.
-  const others = [table.node, table.level, ...table.fields.map(({ sql }) => `toString(${sql})`)];
-  const [sample] = await client.all(
-    `SELECT count() AS _r, sum(_ds_text) AS _b, sum(_ds_others) AS _o FROM (SELECT length(${table.text}) AS _ds_text,
-      ${others.map((sql) => `length(${sql})`).join(' + ')} AS _ds_others ${source} LIMIT ${SAMPLE_ROWS})`,
-    z.object({ _r: number, _b: number, _o: number }),
-  );
-  if (sample === undefined || sample._r === 0) return undefined;
-  const storedBytes = (sample._b + sample._o) / sample._r;
   const ms = `intDiv(${table.timeNs}, 1000000)`;
-  const slots = await client.all(
-    `SELECT min(${ms}) AS _a, max(${ms}) AS _z, count() AS _r ${source}
+  const slots = await client.inParts(
+    toNanos(sinceMs),
+    toNanos(untilMs),
+    (fromNs, toNs) => `SELECT min(${ms}) AS _a, max(${ms}) AS _z, count() AS _r ${source(fromNs, toNs)}
       GROUP BY intDiv(${ms}, ${Math.ceil((untilMs - sinceMs) / TIME_SLOTS)}) ORDER BY _a`,
     z.object({ _a: number, _z: number, _r: number }),
   );
+  const others = [table.node, table.level, ...table.fields.map(({ sql }) => `toString(${sql})`)];
+  const fromMs = slots[0]?._a ?? sinceMs;
+  const [sample] = await new SliceSize(untilMs - fromMs, MIN_STEP_MS, isServerLimit).run((lengthMs) =>
+    client.all(
+      `SELECT count() AS _r, sum(_ds_text) AS _b, sum(_ds_others) AS _o FROM (SELECT length(${table.text}) AS _ds_text,
+        ${others.map((sql) => `length(${sql})`).join(' + ')} AS _ds_others
+        ${source(toNanos(fromMs), toNanos(fromMs + lengthMs))} LIMIT ${SAMPLE_ROWS})`,
+      z.object({ _r: number, _b: number, _o: number }),
+      { mayShrink: true },
+    ),
+  );
+  if (sample === undefined || sample._r === 0) return undefined;
+  const storedBytes = (sample._b + sample._o) / sample._r;
   const records = sumBy(slots, ({ _r }) => _r);
   if (Math.min(records, maxRecords) * storedBytes <= sizes.reduce_above_mb) return undefined;
   const stepRecords = records / Math.max(1, Math.round((records * storedBytes) / sizes.reduce_step_mb));
@@ -112,6 +127,7 @@ export async function planReduction(
   return {
     bounds: [...bounds, (slots.at(-1)?._z ?? 0) + 1],
     steps: bounds.length,
+    doneMs: 0,
     rowOverhead,
     stepBytes: (records * storedBytes) / bounds.length,
     records: 0,
@@ -119,25 +135,31 @@ export async function planReduction(
   };
 }
 
-/** One page for each step of a plan. */
+/** One page for each step of a plan, or for each part of a step that is too much for the server or for one call. */
 export async function* fetchReduced(
   client: ClickHouseClient,
   table: LogTable,
   { selector, maxRecords }: FetchRequest,
   first: Plan,
 ): AsyncGenerator<Page> {
-  const bytes = Math.min(MAX_ROWS_BYTES, Math.max(MIN_ROWS_BYTES, first.stepBytes * ROWS_SHARE));
-  const limits = {
-    series: Math.max(MIN_SERIES, Math.floor(bytes / BYTES_PER_SERIES)),
-    cells: Math.max(MIN_CELLS, bytes / BYTES_PER_CELL),
-  };
+  const size = new SliceSize(first.maxMs ?? Infinity, MIN_STEP_MS, isServerLimit);
   let recordsLeft = maxRecords;
   for (let plan = first; plan.bounds.length > 1; ) {
-    const [startMs = 0, endMs = 0] = plan.bounds;
-    const queries = new StepQueries(client, table, startMs, endMs, selector);
-    const counts = await queries.count(limits);
-    const choice = chooseRecords(counts, { bytes, rowOverhead: plan.rowOverhead });
-    const { rows, isCut } = await collectRows(table, queries.rows(counts, choice));
+    const [fromMs = 0, toMs = 0] = plan.bounds;
+    const startMs = fromMs + plan.doneMs;
+    const endMs = Math.min(toMs, startMs + size.size);
+    let step: Step;
+    try {
+      const queries = new StepQueries(client, table, startMs, endMs, selector);
+      step = await reduceStep(table, queries, plan, (endMs - startMs) / (toMs - fromMs));
+    } catch (error) {
+      if (size.shrink(error, endMs - startMs)) continue;
+      const maxMs = Math.max(MIN_STEP_MS, Math.floor((endMs - startMs) * RETRY_SHARE));
+      if (client.signal.aborted && plan === first)
+        yield { entries: [], cursor: { reduce: { ...plan, maxMs } } };
+      throw error;
+    }
+    const { counts, choice, rows, isCut } = step;
     recordsLeft -= rows.length;
     if (recordsLeft < 0)
       throw new UserError(
@@ -145,7 +167,8 @@ export async function* fetchReduced(
       );
     const sum = (key: 'records' | 'bytes'): number =>
       counts.nodes.reduce((all, node) => all + node[key], plan[key]);
-    plan = { ...plan, bounds: plan.bounds.slice(1), records: sum('records'), bytes: sum('bytes') };
+    const next = endMs < toMs ? { doneMs: endMs - fromMs } : { doneMs: 0, bounds: plan.bounds.slice(1) };
+    plan = { ...plan, ...next, records: sum('records'), bytes: sum('bytes') };
     const span = `from ${new Date(startMs).toISOString()} to ${new Date(endMs).toISOString()}`;
     const { entries, mixedRecords } = toEntries(counts, choice, rows, startMs);
     yield {
@@ -157,6 +180,24 @@ export async function* fetchReduced(
       reduction: { records: plan.records, bytes: plan.bytes },
     };
   }
+}
+
+type Step = Awaited<ReturnType<typeof reduceStep>>;
+
+/** Counts, chooses and fetches `share` of a step. */
+async function reduceStep(
+  table: LogTable,
+  queries: StepQueries,
+  { stepBytes, rowOverhead }: Plan,
+  share: number,
+) {
+  const bytes = Math.min(MAX_ROWS_BYTES, Math.max(MIN_ROWS_BYTES, stepBytes * share * ROWS_SHARE));
+  const counts = await queries.count({
+    series: Math.max(MIN_SERIES, Math.floor(bytes / BYTES_PER_SERIES)),
+    cells: Math.max(MIN_CELLS, bytes / BYTES_PER_CELL),
+  });
+  const choice = chooseRecords(counts, { bytes, rowOverhead });
+  return { counts, choice, ...(await collectRows(table, queries.rows(counts, choice))) };
 }
 
 /** A row as it is written. */

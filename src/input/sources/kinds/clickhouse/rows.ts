@@ -10,13 +10,15 @@ import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import type { Entry, Missing } from '../../../captures/entry.ts';
 import { formatNanos, logEntry, type StoredLog, toNanos } from '../../../captures/log-entry.ts';
+import { SliceSize } from '../../slices.ts';
 import type { FetchRequest, Page } from '../../source.ts';
 import { flatten } from '../flatten.ts';
 import { NamespaceClashes } from '../namespace-clashes.ts';
-import type { ClickHouseClient } from './client.ts';
+import { type ClickHouseClient, isServerLimit } from './client.ts';
 import type { LogTable } from './table.ts';
 
 const SLICE_ROWS = 200_000;
+const MIN_SLICE_ROWS = 16;
 const BUCKETS = 4096n;
 const PAGE_ROWS = 10_000;
 const PAGE_CHARS = 2 * 2 ** 20;
@@ -66,7 +68,7 @@ export interface RowOptions {
 
 /**
  * The rows of a request as pages. A cursor may have further members, which are ignored. A long answer may break off, so
- * after a failure the rest is asked for again, as long as each attempt brings rows.
+ * after a failure the rest is asked for again, as long as each attempt brings rows or the slices can shrink.
  */
 export async function* fetchRows(
   client: ClickHouseClient,
@@ -74,13 +76,18 @@ export async function* fetchRows(
   request: FetchRequest,
   options: RowOptions = {},
 ): AsyncGenerator<Page> {
+  const size = new SliceSize(options.sliceRows ?? SLICE_ROWS, MIN_SLICE_ROWS, isServerLimit);
   let rest = request;
   let progress = 0;
   for (;;) {
     const before = progress;
     let hasRows = false;
+    let askedRows = 0;
+    const onQuery = (rows: number): void => {
+      askedRows = rows;
+    };
     try {
-      for await (const page of readRows(client, table, rest, options)) {
+      for await (const page of readRows(client, table, rest, { ...options, sliceRows: size.size }, onQuery)) {
         hasRows ||= page.entries.length > 0;
         rest = { ...rest, cursor: page.cursor, maxRecords: rest.maxRecords - page.entries.length };
         progress = before + (1 - before) * (page.progress ?? 0);
@@ -88,6 +95,7 @@ export async function* fetchRows(
       }
       return;
     } catch (error) {
+      if (size.shrink(error, askedRows)) continue;
       if (!hasRows || !(error instanceof UserError)) throw error;
     }
   }
@@ -98,6 +106,7 @@ async function* readRows(
   table: LogTable,
   request: FetchRequest,
   { condition, sliceRows = SLICE_ROWS }: RowOptions,
+  onQuery: (rows: number) => void,
 ): AsyncGenerator<Page> {
   const source = (sinceNs: bigint, untilNs: bigint): string =>
     `FROM ${table.from} WHERE ${table.where(sinceNs, untilNs, request.selector)}${condition ? ` AND (${condition})` : ''}`;
@@ -119,17 +128,25 @@ async function* readRows(
     // The row before the position is read again, to compare it.
     const isResumed = index === 0 && start.skip > 0 && slice.sinceNs === BigInt(start.timeNs);
     const offset = isResumed ? Math.min(start.skip - 1, await countAt(client, source, slice.sinceNs)) : 0;
-    const limit = Math.min(request.maxRecords - pager.rows + 2, Number.MAX_SAFE_INTEGER);
-    const sql = `${selectRows(table)}${table.namespace ? `, ${table.namespace} AS _s` : ''} ${source(slice.sinceNs, slice.untilNs)} ${orderRows(table)}${table.namespace ? ', _s' : ''} LIMIT ${offset}, ${limit}`;
+    const sql = `${selectRows(table)}${table.namespace ? `, ${table.namespace} AS _s` : ''} ${source(slice.sinceNs, slice.untilNs)} ${orderRows(table)}${table.namespace ? ', _s' : ''}`;
     if (index === 0) pager.resume(isResumed);
     let received = offset;
-    for await (const rows of client.stream(sql, Row)) {
-      received += rows.length;
-      for (const row of rows) {
-        if (pager.isRepeat(row)) continue;
-        if (pager.rows >= request.maxRecords) return yield pager.take();
-        if (pager.isFull()) yield pager.take();
-        pager.add(row);
+    // Only the rows of one timestamp exceed a slice. They are read in several queries.
+    const most = slice.rows > sliceRows ? sliceRows : Number.MAX_SAFE_INTEGER;
+    for (let end = received; received === end; ) {
+      const limit = Math.min(request.maxRecords - pager.rows + 2, most);
+      end += limit;
+      onQuery(Math.min(limit, slice.rows));
+      for await (const rows of client.stream(`${sql} LIMIT ${received}, ${limit}`, Row, {
+        mayShrink: true,
+      })) {
+        received += rows.length;
+        for (const row of rows) {
+          if (pager.isRepeat(row)) continue;
+          if (pager.rows >= request.maxRecords) return yield pager.take();
+          if (pager.isFull()) yield pager.take();
+          pager.add(row);
+        }
       }
     }
     if (received < slice.rows)
@@ -222,8 +239,11 @@ async function planSlices(
   sliceRows: number,
 ): Promise<Slice[]> {
   const { timeNs } = table;
-  const buckets = await client.all(
-    `SELECT toString(min(${timeNs})) AS _ds_first, toString(max(${timeNs})) AS _ds_last, toString(count()) AS _ds_rows ${source(sinceNs, untilNs)} GROUP BY intDiv(${timeNs}, ${(untilNs - sinceNs) / BUCKETS + 1n})`,
+  const buckets = await client.inParts(
+    sinceNs,
+    untilNs,
+    (fromNs, toNs) =>
+      `SELECT toString(min(${timeNs})) AS _ds_first, toString(max(${timeNs})) AS _ds_last, toString(count()) AS _ds_rows ${source(fromNs, toNs)} GROUP BY intDiv(${timeNs}, ${(untilNs - sinceNs) / BUCKETS + 1n})`,
     Bucket,
   );
   const slices: Slice[] = [];
