@@ -6,6 +6,7 @@ import { UserError } from '../common/user-error.ts';
 import { findCaptureFolders, isCaptureMetadata } from '../input/files/capture-layout.ts';
 import type { Capture } from '../input/files/capture-manifest.ts';
 import { type Collected, collectPaths, commonFolder } from '../input/files/collect-paths.ts';
+import { readNodePaths } from '../input/files/node-paths.ts';
 import { InputOpener, streamName, type TextFile } from '../input/files/open-inputs.ts';
 import { compareRotations, type Rotation, readRotation } from '../input/files/rotation.ts';
 import type { LogFile } from './event.ts';
@@ -211,9 +212,11 @@ function asUnpacked(texts: readonly TextFile[]): { root: string; nameOf: (file: 
 function inReadingOrder(texts: readonly TextFile[], nameOf: (path: string) => string): LogFile[] {
   const unpacked = asUnpacked(texts);
   const names = new Set(texts.map(unpacked.nameOf));
+  const stated = readNodePaths([...names], unpacked.root);
   const ranked: { file: LogFile; rotation: Rotation }[] = texts.map((text) => {
     const { path, content, bytes, modifiedMs } = text;
     const rotation = readRotation(unpacked.nameOf(text), (name) => names.has(name), unpacked.root);
+    rotation.source = stated.get(unpacked.nameOf(text)) ?? rotation.source;
     return {
       file: { path, content, bytes, modifiedMs, name: nameOf(path), source: rotation.source },
       rotation,

@@ -11,6 +11,8 @@ export interface StoredLog {
   level?: string;
   /** What a collector parsed out of the line or added to it: trace id, logger, error. Not the labels of the node. */
   fields?: Readonly<Record<string, unknown>>;
+  /** What describes the writer beyond its name: version, machine, zone. */
+  sender?: Readonly<Record<string, unknown>>;
 }
 
 /** Formatting a date is slow, and consecutive records mostly share their second. */
@@ -26,21 +28,25 @@ export function formatNanos(timeNs: bigint): string {
 
 /** JSON, or a time of day near the start. */
 const OWN_HEADER = /^(?:\{|.{0,100}?\d\d:\d\d:\d\d)/;
+/** A field of such a name would take the place of the record's own time, level or text. */
+const OWN_KEYS = new Set(['time', 'level', 'log', 'message', 'msg']);
 
 /**
  * A record as lines of its node's file. Text gets the stored time as a prefix, as with `kubectl logs --timestamps`.
  * A record becomes JSON if it has fields, or a level that its text may lack.
  */
-export function logEntry({ node, timeNs, text: stored, level, fields = {} }: StoredLog): Entry {
+export function logEntry({ node, timeNs, text: stored, level, fields = {}, sender }: StoredLog): Entry {
   const file = [`${node || 'unknown'}.log`];
   const time = formatNanos(timeNs);
   const text = stored.replace(/\r?\n$/, '');
   const hasHeader = OWN_HEADER.test(text);
-  if (Object.keys(fields).length === 0 && (hasHeader || !level))
-    return { file, text: `${time} ${text.replaceAll('\n', `\n${time} `)}` };
+  const isLine = hasHeader || (!level && Object.keys(fields).length === 0);
+  const members = Object.entries({ ...sender, ...fields });
+  if (isLine && members.length === 0) return { file, text: `${time} ${text.replaceAll('\n', `\n${time} `)}` };
   // A line under `log` is parsed like a line of a file, and a `message` is taken as it is.
-  const record = { time, ...(level && { level }), [hasHeader ? 'log' : 'message']: text };
-  return { file, text: JSON.stringify({ ...record, ...fields, ...record }) };
+  const record = { time, ...(level && { level }), [isLine ? 'log' : 'message']: text };
+  const rest = members.map(([name, value]) => [OWN_KEYS.has(name) ? `attribute.${name}` : name, value]);
+  return { file, text: JSON.stringify({ ...record, ...Object.fromEntries(rest) }) };
 }
 
 /** Milliseconds as nanoseconds. A fraction of a millisecond is rounded. */

@@ -7,7 +7,7 @@ import { basename, dirname, join } from 'node:path';
 export const META_FOLDER = '_capture';
 export const MANIFEST_FILE = 'manifest.json';
 /** The most path segments of a file in a capture. */
-export const MAX_CAPTURE_DEPTH = 4;
+export const MAX_CAPTURE_DEPTH = 8;
 
 /** The captures that the files on disk belong to. */
 export function findCaptureFolders(paths: readonly string[]): string[] {

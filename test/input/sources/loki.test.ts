@@ -23,7 +23,7 @@ const many = (count: number, make: (index: number) => LokiRecord) =>
 const textsOf = (files: Record<string, string[]>) =>
   Object.values(files)
     .flat()
-    .map((line) => line.slice(31));
+    .map((line) => (line.startsWith('{') ? JSON.parse(line).log : line.slice(31)));
 
 async function started(starting: ReturnType<typeof serve>) {
   const server = await starting;
@@ -76,8 +76,8 @@ describe('loki paging', () => {
     ];
     const { config } = await started(startLoki(records, { maxEntries: 10 }));
     const { files, missing } = await drain(lokiSource, config, request);
-    expect(files['loud.log']).toHaveLength(10);
-    expect(files['quiet.log']).toHaveLength(2);
+    expect(files['service=a/pod=loud.log']).toHaveLength(10);
+    expect(files['service=a/pod=quiet.log']).toHaveLength(2);
     expect(missing).toMatchObject([
       { what: expect.stringMatching(/00\.000000005Z beyond the first 10 .*loud/) },
     ]);
@@ -111,12 +111,16 @@ describe('loki paging', () => {
 
 describe('loki records', () => {
   it.each([
-    [{ namespace: 'shop', pod: 'web-1', container: 'app', host: 'h1' }, {}, 'shop/web-1/app.log'],
-    [{ host: 'db1', filename: '/var/log/patroni.log' }, {}, 'db1/patroni.log'],
-    [{ host: 'h1', container: '/etcd1' }, {}, 'h1/etcd1.log'],
+    [
+      { namespace: 'shop', pod: 'web-1', container: 'app', host: 'h1' },
+      {},
+      'namespace=shop/service=a/pod=web-1/app.log',
+    ],
+    [{ host: 'db1', filename: '/var/log/patroni.log' }, {}, 'service=a/host=db1/patroni.log'],
+    [{ host: 'h1', container: '/etcd1' }, {}, 'service=a/host=h1/container=etcd1.log'],
     [{ service_name: 'cart' }, {}, 'cart.log'],
     [{ pod: 'web-1', dc: 'eu', member: 'm2' }, { node: 'dc,member' }, 'eu-m2.log'],
-    [{ pod: 'web-1' }, { node: 'constructor' }, 'web-1.log'],
+    [{ pod: 'web-1' }, { node: 'constructor' }, 'service=a/pod=web-1.log'],
   ])('writes %o with the options %o to %s', async (labels, options, file) => {
     const { config } = await started(startLoki([record(0, 'x', labels)]));
     expect(Object.keys((await drain(lokiSource, { ...config, options }, request)).files)).toEqual([file]);
@@ -130,7 +134,7 @@ describe('loki records', () => {
     ];
     const { files } = await drain(lokiSource, (await started(startLoki(records))).config, request);
     const time = '2026-11-02T10:00:00.000000000Z';
-    expect(JSON.parse(files['cart-1.log'][0])).toEqual({
+    expect(JSON.parse(files['service=a/pod=cart-1.log'][0])).toEqual({
       time,
       level: 'ERROR',
       message: 'no stock',

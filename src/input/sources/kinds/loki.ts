@@ -3,14 +3,16 @@
 import * as z from 'zod';
 import { UserError } from '../../../common/user-error.ts';
 import type { Entry, Missing } from '../../captures/entry.ts';
-import { formatNanos, logEntry, toNanos } from '../../captures/log-entry.ts';
+import { formatNanos, toNanos } from '../../captures/log-entry.ts';
 import { endpointOf } from '../endpoint.ts';
 import { HttpClient, HttpError, ResponseTooLarge } from '../http.ts';
+import { SliceSize } from '../slices.ts';
 import type { FetchRequest, Page, Source, SourceConfig, SourceContext, SourceKind } from '../source.ts';
+import { recordEntry } from './log-record.ts';
 
 /** Loki's default for `max_entries_limit_per_query`. */
 const PAGE_ENTRIES = 5000;
-const MIN_RANGE_NS = 1_000_000_000n;
+const MIN_RANGE_MS = 1000;
 /** Bounds on splitting one timestamp by stream: requests, values in a matcher, and characters added to the query. */
 const MAX_SPLITS = 200;
 const MAX_SPLIT_VALUES = 32;
@@ -22,18 +24,6 @@ const RANGE_TOO_LONG =
   /time range exceeds the limit|too many bytes|too large to execute|max number of chunks/;
 const PAGE_TOO_LARGE = /larger than (?:the )?max/;
 const PARTIAL = /partial|incomplete|truncat|fail|error|limit/i;
-
-/** The labels that Promtail, Alloy, Fluent Bit, the Docker driver and OTLP use, in order of preference. */
-const NAMESPACE = ['namespace', 'k8s_namespace_name', 'namespace_name', 'kubernetes_namespace_name'];
-const POD = ['pod', 'k8s_pod_name', 'pod_name', 'kubernetes_pod_name'];
-const CONTAINER = ['container', 'k8s_container_name', 'container_name', 'kubernetes_container_name'];
-const HOST = ['instance', 'host', 'hostname', 'host_name', 'node', 'node_name', 'service_instance_id'];
-const PROGRAM = ['unit', 'app', 'application', 'service', 'service_name', 'job'];
-/** Not `detected_level`, which is Loki's guess from the words of the line. */
-const LEVEL = ['severity_text', 'level', 'severity'];
-/** Structured metadata that describes the sender or the transport, not the record. */
-const NOT_A_FIELD =
-  /^(?:k8s|host|os|process|container|cloud|service|telemetry|severity|observed|detected)_|^(?:flags$|__)/;
 
 const labelsSchema = z.record(z.string(), z.string());
 const streamsSchema = z.object({
@@ -131,18 +121,13 @@ class Loki implements Source {
     const cursor = cursorSchema.parse(request.cursor ?? { startNs: `${sinceNs}`, skip: 0 });
     let startNs = BigInt(cursor.startNs);
     let { skip } = cursor;
-    let rangeNs = untilNs - startNs;
+    const ranges = new SliceSize(request.untilMs - request.sinceMs, MIN_RANGE_MS, isRangeTooLong);
     for (let room = request.maxRecords; startNs < untilNs && room > 0; ) {
-      if (startNs + rangeNs > untilNs) rangeNs = untilNs - startNs;
-      const endNs = startNs + rangeNs;
-      const part = await this.#readPart(request.selector, startNs, endNs).catch((error: unknown) => {
-        if (error instanceof HttpError && RANGE_TOO_LONG.test(error.body) && rangeNs > MIN_RANGE_NS) return;
-        throw error;
-      });
-      if (part === undefined) {
-        rangeNs /= 2n;
-        continue;
-      }
+      const leftMs = Math.ceil(Number(untilNs - startNs) / 1e6);
+      const part = await ranges.run((rangeMs) => {
+        const endNs = startNs + toNanos(rangeMs);
+        return this.#readPart(request.selector, startNs, rangeMs < leftMs ? endNs : untilNs);
+      }, leftMs);
       const written = part.rows.slice(0, skip).filter(({ timeNs }) => timeNs === startNs).length;
       const rows = part.rows.slice(written, written + room);
       const end = written + rows.length;
@@ -224,6 +209,7 @@ class Loki implements Source {
       json = await this.#http.json({
         path: '/loki/api/v1/query_range',
         query: { query, start: `${startNs}`, end: `${endNs}`, limit: `${limit}`, direction: 'forward' },
+        mayShrink: true,
       });
     } catch (error) {
       const body = error instanceof HttpError ? error.body : '';
@@ -261,46 +247,17 @@ class Loki implements Source {
   }
 
   #toEntry({ timeNs, line, stream, metadata }: Row): Entry {
-    const labels = metadata === undefined ? stream : { ...metadata, ...stream };
-    const path = pathOf(labels, this.#nodeLabels);
-    const level = firstOf(labels, LEVEL);
-    const fields = Object.entries(metadata ?? {}).filter(
-      ([name, value]) => !NOT_A_FIELD.test(name) && !LEVEL.includes(name) && !path.includes(value),
-    );
-    const entry = logEntry({
-      node: path.at(-1) ?? '',
+    const all = { ...metadata, ...stream };
+    // Loki's guides move the pod from the labels to the metadata, to keep the index small.
+    const pod = metadata?.pod === undefined ? {} : { pod: metadata.pod };
+    return recordEntry({
       timeNs,
       text: line,
-      ...(level !== undefined && { level }),
-      ...(fields.length > 0 && { fields: Object.fromEntries(fields) }),
+      node: this.#nodeLabels.flatMap((name) => (Object.hasOwn(all, name) && all[name]) || []).join('-'),
+      labels: Object.entries({ ...pod, ...stream }),
+      attributes: Object.entries(metadata ?? {}),
     });
-    return { ...entry, file: [...path.slice(0, -1), ...entry.file] };
   }
-}
-
-/** Where a record belongs: `namespace/pod/container`, `host/program`, or what there is of these. */
-function pathOf(labels: Labels, nodeLabels: readonly string[]): string[] {
-  const chosen = nodeLabels.flatMap((name) => firstOf(labels, [name]) ?? []);
-  if (chosen.length > 0) return [chosen.join('-')];
-  const pod = firstOf(labels, POD);
-  // Docker's container names start with a slash.
-  const container = firstOf(labels, CONTAINER)?.replace(/^\//, '');
-  const program =
-    labels.filename
-      ?.replace(/\.log$/, '')
-      .split('/')
-      .at(-1) || firstOf(labels, PROGRAM);
-  const parts =
-    pod === undefined
-      ? [firstOf(labels, HOST), container ?? program]
-      : [firstOf(labels, NAMESPACE), pod, container];
-  const path = [...new Set(parts.flatMap((part) => part || []))];
-  return path.length > 0 ? path : [Object.values(labels).join('-') || 'unknown'];
-}
-
-function firstOf(labels: Labels, names: readonly string[]): string | undefined {
-  for (const name of names) if (Object.hasOwn(labels, name) && labels[name] !== '') return labels[name];
-  return undefined;
 }
 
 /** Two matchers that divide the streams by the label with the most values. None if every label has been tried. */
@@ -325,6 +282,10 @@ function oppositeMatchers(rows: readonly Row[], used: readonly string[]): string
 function compareRows(a: Row, b: Row): number {
   if (a.timeNs !== b.timeNs) return a.timeNs < b.timeNs ? -1 : 1;
   return a.streamKey === b.streamKey ? 0 : a.streamKey < b.streamKey ? -1 : 1;
+}
+
+function isRangeTooLong(error: unknown): boolean {
+  return error instanceof HttpError && RANGE_TOO_LONG.test(error.body);
 }
 
 function notLoki(): UserError {

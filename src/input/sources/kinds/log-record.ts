@@ -1,0 +1,178 @@
+/** Turns a record of any log store into a line of its writer's file. */
+
+import type { Entry } from '../../captures/entry.ts';
+import { logEntry } from '../../captures/log-entry.ts';
+import { type NodeParts, nodePath } from '../../files/node-paths.ts';
+
+type Pairs = Iterable<readonly [name: string, value: unknown]>;
+
+export interface LogRecord {
+  timeNs: bigint;
+  text: string;
+  /** Default: the level among the labels and attributes. */
+  level?: string | undefined;
+  /** The name of the writer, if the user's options say where it is. */
+  node?: string | undefined;
+  /** What describes the writer: the labels of a stream, the attributes of a resource. */
+  labels: Pairs;
+  /** What the record says. A short name such as `host` may mean a peer here, so only standard names identify the writer. */
+  attributes?: Pairs;
+}
+
+/**
+ * The names that collectors use for each role, best first: the standard ones, then the short ones. Case and separators
+ * do not count, so `k8s_pod_name` is `k8s.pod.name`.
+ */
+const ROLES = {
+  cluster: ['k8s.cluster.name orchestrator.cluster.name', 'cluster cluster_name'],
+  env: ['deployment.environment.name deployment.environment service.environment', 'env environment'],
+  namespace: [
+    'k8s.namespace.name kubernetes.namespace kubernetes.namespace_name kubernetes.pod_namespace service.namespace',
+    'namespace namespace_name compose_project',
+  ],
+  pod: ['k8s.pod.name kubernetes.pod.name', 'pod pod_name'],
+  container: ['k8s.container.name kubernetes.container.name container.name', 'container'],
+  instance: ['', 'instance'],
+  host: [
+    'k8s.node.name kubernetes.node.name kubernetes.host kubernetes.pod_node_name host.name host.hostname',
+    'host node node_name service.instance.id service.node.name agent.hostname',
+  ],
+  service: ['service.name', 'compose_service service app application unit _systemd_unit app_name job'],
+  file: ['log.file.path log.file.name', 'filename'],
+  // Not `detected_level`, which is Loki's guess from the words of the line.
+  level: ['severity_text log.level level severity loglevel', ''],
+  severity: ['severity_number', ''],
+} as const;
+
+type Role = keyof typeof ROLES;
+
+/** How a line was collected, and the inventory of its sender. Versions, images, zones and exit codes are not among them. */
+const BOOKKEEPING = new RegExp(
+  `^(?:${[
+    '__(?:stream|time)_shard|@version|_p|logtag|flags|trace_?flags|schema_?url|detected_level|observed_?time(?:stamp)?|dropped_?attributes_?count',
+    '(?:elastic_)?agent_(?:id|ephemeral_id|name|type|version|snapshot)|beat|ecs|data_stream|fileset|input_type|telemetry_(?:sdk|distro|auto)',
+    'log_(?:file|flags|iostream|offset|record_uid)|event_(?:agent_id_status|created|dataset|ingested|module|timezone)',
+    'os_(?:type|description|name|version)|host_(?:id|ip|mac|os|arch|architecture|containerized|cpu)',
+    'process_(?:command|executable|owner|runtime)|container_(?:id|runtime|labels)|docker_container',
+    '(?:k8s|kubernetes)_(?:(?:pod|node|namespace|container|cluster)_)?(?:uid|id|ips?|start_time|hostname|hash|docker_id|annotations)',
+    '(?:k8s|kubernetes)_(?:(?:deployment|replicaset|statefulset|daemonset)_(?:name|uid)|(?:(?:pod|node|namespace)_)?labels(?!.{0,60}(?:version|zone|region)$))',
+  ].join('|')})(?:_|$)`,
+);
+/** Folders that hold the logs of any program. */
+const COMMON_FOLDER = /^(?:var|logs?|opt|srv|usr|local|home|[^a-z]*)$/i;
+/** OpenTelemetry has four severity numbers for each. */
+const SEVERITIES = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
+const MAX_CACHED_NAMES = 10_000;
+
+interface Meaning {
+  role?: Role;
+  rank: number;
+  isStandard?: boolean;
+  isBookkeeping?: boolean;
+}
+
+const plain = (name: string): string => name.toLowerCase().replace(/[_.@-]/g, '');
+const BY_PLAIN_NAME = new Map<string, Meaning>();
+for (const role of Object.keys(ROLES) as Role[])
+  for (const [at, names] of ROLES[role].entries())
+    for (const name of names.match(/\S+/g) ?? [])
+      BY_PLAIN_NAME.set(plain(name), { role, rank: BY_PLAIN_NAME.size, isStandard: at === 0 });
+const meanings = new Map<string, Meaning>();
+
+function meaningOf(name: string): Meaning {
+  const meaning = meanings.get(name) ??
+    BY_PLAIN_NAME.get(plain(name)) ?? {
+      rank: Infinity,
+      isBookkeeping: BOOKKEEPING.test(name.toLowerCase().replaceAll('.', '_')),
+    };
+  if (meanings.size < MAX_CACHED_NAMES) meanings.set(name, meaning);
+  return meaning;
+}
+
+/** Orders names by how well they select services: namespaces and services first, bookkeeping last. */
+export function byUsefulness(a: string, b: string): number {
+  const order: (Role | undefined)[] = [
+    'namespace',
+    'service',
+    'cluster',
+    'env',
+    'level',
+    'pod',
+    'container',
+    'host',
+  ];
+  const placeOf = (name: string): number => {
+    const { role, isBookkeeping } = meaningOf(name);
+    return order.includes(role) ? order.indexOf(role) : order.length + (isBookkeeping ? 2 : role ? 0 : 1);
+  };
+  return placeOf(a) - placeOf(b) || meaningOf(a).rank - meaningOf(b).rank || 0;
+}
+
+/** What a label says about the writer, such as `namespace` or `pod`. */
+export function roleOf(name: string): Role | undefined {
+  return meaningOf(name).role;
+}
+
+/**
+ * The file depends on the record alone, and differs for different services, namespaces and clusters. The line keeps
+ * every label and attribute that is neither in the path nor bookkeeping.
+ */
+export function recordEntry({ timeNs, text, level, node, labels, attributes = [] }: LogRecord): Entry {
+  const found: Partial<Record<Role, { value: string; rank: number }>> = {};
+  const sort = (pairs: Pairs, areLabels: boolean): [string, unknown][] => {
+    const rest: [string, unknown][] = [];
+    for (const [name, value] of pairs) {
+      const { role, rank, isStandard, isBookkeeping } = meaningOf(name);
+      if (value === '' || value === null || value === undefined || isBookkeeping) continue;
+      if (name === 'stream' && (value === 'stdout' || value === 'stderr')) continue;
+      const mayFill = role !== undefined && typeof value !== 'object' && (areLabels || isStandard);
+      const order = areLabels ? rank : rank + BY_PLAIN_NAME.size;
+      if (mayFill && order < (found[role]?.rank ?? Infinity))
+        found[role] = { value: `${value}`, rank: order };
+      if (!(mayFill && areLabels)) rest.push([name, value]);
+    }
+    return rest;
+  };
+  const sender = sort(labels, true);
+  const fields = sort(attributes, false).filter(([name, value]) => {
+    const role = roleOf(name);
+    return role === undefined || (found[role]?.value !== `${value}` && role !== 'severity');
+  });
+  const roles: Roles = Object.fromEntries(Object.entries(found).map(([role, { value }]) => [role, value]));
+  const { pod, host } = roles;
+  if (!node && pod && host && host !== pod) sender.push(['k8s.pod.name', pod], ['k8s.node.name', host]);
+  const severity = level || roles.level || SEVERITIES[Math.floor((Number(roles.severity) - 1) / 4)];
+  const entry = logEntry({
+    node: '',
+    timeNs,
+    text,
+    ...(severity && { level: severity }),
+    fields: Object.fromEntries(fields),
+    sender: Object.fromEntries(sender),
+  });
+  return { ...entry, file: pathOf(roles, node, sender) };
+}
+
+type Roles = Partial<Record<Role, string>>;
+
+/** A node is a pod, else a container, else a service on a host. */
+function pathOf(roles: Roles, node: string | undefined, others: readonly [string, unknown][]): string[] {
+  const { cluster, env, namespace, pod, instance, host } = roles;
+  const place: NodeParts = { cluster, env, namespace };
+  if (node) return nodePath({ ...place, node }, undefined);
+  // Docker's container names start with a slash, and a job is often `namespace/name`.
+  const container = roles.container?.replace(/^\//, '');
+  const named = roles.service?.replace(`${namespace}/`, '');
+  const service = named === container || named?.startsWith('unknown_service') ? undefined : named;
+  if (pod) return nodePath({ ...place, service, pod }, container);
+  if (container) return nodePath({ ...place, service, host: host ?? instance, container }, undefined);
+  const folders = roles.file?.replace(/\.log$/, '').split(/[\\/]/) ?? [];
+  const log = folders.pop();
+  const folder = folders.filter((one) => one !== service && !COMMON_FOLDER.test(one)).join('_');
+  if (host || instance)
+    return nodePath({ ...place, service, folder, host: host ?? instance, ...(host && { instance }) }, log);
+  if (service && folder) return nodePath({ ...place, folder, node: service }, log);
+  if (service || folder) return nodePath({ ...place, service, folder }, log);
+  const name = others.map(([, value]) => value).join('-');
+  return nodePath({ ...place, node: log || name || 'unknown' }, undefined);
+}
