@@ -271,10 +271,38 @@ describe('users and failures of a real server', () => {
     );
   });
 
-  it('fails where the profile would cut the result silently', async () => {
-    await expect(read(cluster.url, { table: 'tied' }, {}, { CLICKHOUSE_USER: 'lossy' })).rejects.toThrow(
-      /Limit for result exceeded/,
+  it.each(['lossy', 'few_rows'])(
+    'reads all rows in smaller slices under the row limit of %s',
+    async (user) => {
+      const limited = await read(cluster.url, { table: 'tied' }, {}, { CLICKHOUSE_USER: user });
+      expect(texts(limited)).toEqual(texts(await read(cluster.url, { table: 'tied' })));
+      expect(limited.missing).toEqual([]);
+    },
+  );
+
+  it('counts and reads a window in parts under a limit on the rows that a query reads', async () => {
+    await cluster.load('long', []);
+    await cluster.onShards(
+      `INSERT INTO long_local SELECT ${START_NS} + number * 500000, 'n1', '', 'x' FROM numbers(100000)`,
     );
+    const env = { CLICKHOUSE_USER: 'short_reads' };
+    await expect(read(cluster.url, { table: 'long' }, {}, env)).rejects.toThrow(/Set the option time_unit/);
+    const limited = await read(cluster.url, { table: 'long', time_unit: 'ns' }, {}, env);
+    expect(texts(limited)).toHaveLength(200_000);
+  });
+
+  it.each([
+    [241, true],
+    [395, false],
+  ])('after code %i in mid-answer, asks for fewer rows: %s', async (code, isShrunk) => {
+    const proxy = await serve(async ({ body }, response) => {
+      const lines = (await cluster.sql(body)).split('\n');
+      const broken = [...lines.slice(0, 100), `Code: ${code}. DB::Exception: failed\n`];
+      return response.end((lines.length > 5000 ? broken : lines).join('\n'));
+    });
+    const result = read(proxy.url, { table: 'tied' }).finally(proxy.close);
+    if (isShrunk) expect(texts(await result)).toEqual(texts(await read(cluster.url, { table: 'tied' })));
+    else await expect(result).rejects.toThrow(/Code: 395/);
   });
 
   it('signs in with the usual variables', async () => {

@@ -24,6 +24,8 @@ const PROFILES = {
   readonly2: '<readonly>2</readonly>',
   lossy: `<skip_unavailable_shards>1</skip_unavailable_shards><max_result_rows>100</max_result_rows>
     <result_overflow_mode>break</result_overflow_mode>`,
+  few_rows: '<readonly>1</readonly><max_result_rows>1500</max_result_rows>',
+  short_reads: '<readonly>1</readonly><max_rows_to_read>60000</max_rows_to_read>',
   lossy_readonly1: '<skip_unavailable_shards>1</skip_unavailable_shards><readonly>1</readonly>',
 };
 

@@ -2,8 +2,8 @@
 
 import { z } from 'zod';
 import { UserError } from '../../../../common/user-error.ts';
-import type { SourceConfig } from '../../source.ts';
-import { type ClickHouseClient, identifier, literal } from './client.ts';
+import { type SourceConfig, UnknownName } from '../../source.ts';
+import { type ClickHouseClient, identifier, isServerLimit, literal } from './client.ts';
 import { selectorConditions } from './selector.ts';
 
 export const TABLE_OPTIONS = [
@@ -63,6 +63,7 @@ export interface LogTable {
   node: string;
   text: string;
   level: string;
+  service: { name: string; text: string } | undefined;
   /** The Kubernetes namespace, if the table has it. */
   namespace?: string | undefined;
   /** Each is a String, or if `isMap` a Map or JSON column whose members are the fields. */
@@ -76,6 +77,17 @@ export interface LogTable {
   where(sinceNs: bigint, untilNs: bigint, selector: string): string;
 }
 
+export class UnknownTable extends UserError {}
+
+/** The columns and map keys that may have a role, best first. */
+export function candidatesOf(role: keyof typeof DEFAULTS, options: SourceConfig['options']): string[] {
+  return options[role] ? options[role].split(',').map((name) => name.trim()) : DEFAULTS[role].split(/\s+/);
+}
+
+export function foldName(name: string): string {
+  return name.toLowerCase().replaceAll('_', '');
+}
+
 /** Asks the server for the table's columns. @throws UserError if the table or a column that it needs is absent */
 export async function describeTable(
   client: ClickHouseClient,
@@ -86,9 +98,7 @@ export async function describeTable(
   const from = (dot < 0 ? [name] : [name.slice(0, dot), name.slice(dot + 1)]).map(identifier).join('.');
   const columns = await client.all(`DESCRIBE TABLE ${from}`, ColumnRow).catch((error: unknown) => {
     if (!(error instanceof UserError) || !/Code: (?:60|81)\b/.test(error.message)) throw error;
-    throw new UserError(
-      `ClickHouse has no table '${name}' in that database. Name the table in the source: NAME=clickhouse:URL#table=DATABASE.TABLE.`,
-    );
+    throw new UnknownTable(`ClickHouse has no table '${name}'.`);
   });
   const listed = `Its columns: ${columns
     .map((column) => column.name)
@@ -97,14 +107,14 @@ export async function describeTable(
   const resolve = (reference: string): Reference => {
     const found = findReference(columns, reference);
     if (found) return found;
-    throw new UserError(
+    throw new UnknownName(
       `The table '${name}' has no column '${reference.slice(0, 100)}'. Write a key of a map as COLUMN.KEY. ${listed}`,
     );
   };
   const choose = (role: keyof typeof DEFAULTS): Reference[] =>
-    options[role]
-      ? options[role].split(',').map((reference) => resolve(reference.trim()))
-      : DEFAULTS[role].split(/\s+/).flatMap((reference) => findReference(columns, reference) ?? []);
+    candidatesOf(role, options).flatMap((reference) =>
+      options[role] ? resolve(reference) : (findReference(columns, reference) ?? []),
+    );
   const lacks = (role: string): UserError =>
     new UserError(
       `The ${role} column of the table '${name}' is not known. Name it in the source: NAME=clickhouse:URL#${role}=COLUMN. ${listed}`,
@@ -139,6 +149,7 @@ export async function describeTable(
     node: roles.node,
     text: roles.message,
     level: roles.level,
+    service,
     namespace: (
       findReference(columns, 'ResourceAttributes.k8s.namespace.name') ?? findReference(columns, 'namespace')
     )?.text,
@@ -161,10 +172,9 @@ export async function describeTable(
 }
 
 function findReference(columns: readonly Column[], reference: string): Reference | undefined {
-  const fold = (name: string): string => name.toLowerCase().replaceAll('_', '');
   const find = (name: string): Column | undefined =>
     columns.find((column) => column.name === name) ??
-    columns.find((column) => fold(column.name) === fold(name));
+    columns.find((column) => foldName(column.name) === foldName(name));
   const whole = find(reference);
   if (whole) {
     const sql = identifier(whole.name);
@@ -266,10 +276,15 @@ async function clockOf(
 
 /** Dates from 1973 to 5138 have a different magnitude in each unit. */
 async function guessUnit(client: ClickHouseClient, from: string, { sql }: Reference): Promise<string> {
-  const [row] = await client.all(
-    `SELECT toString(${sql}) AS _ds_time FROM ${from} WHERE ${sql} > 100000000 LIMIT 1`,
-    z.object({ _ds_time: z.coerce.number() }),
-  );
+  const [row] = await client
+    .all(
+      `SELECT toString(${sql}) AS _ds_time FROM ${from} WHERE ${sql} > 100000000 LIMIT 1`,
+      z.object({ _ds_time: z.coerce.number() }),
+    )
+    .catch((error: unknown) => {
+      if (!isServerLimit(error)) throw error;
+      throw new UserError("The server's limits forbid a look at the time column. Set the option time_unit.");
+    });
   const value = row?._ds_time ?? 0;
   if (value < 1e11) return 's';
   if (value < 1e14) return 'ms';

@@ -1,0 +1,130 @@
+/** What a ClickHouse source holds: its tables, and the columns and map keys of one of them. */
+
+import { z } from 'zod';
+import { increment } from '../../../../common/counting.ts';
+import { counted } from '../../../../common/plural.ts';
+import { toNanos } from '../../../captures/log-entry.ts';
+import { SliceSize } from '../../slices.ts';
+import { type Description, type Listing, type SourceConfig, UnknownName, type Window } from '../../source.ts';
+import { flatten } from '../flatten.ts';
+import { type ClickHouseClient, isServerLimit } from './client.ts';
+import { listTables, openTable } from './scopes.ts';
+import type { LogTable } from './table.ts';
+
+/** The sample is drawn from the first rows that the server reads. Services often lead the key, so they are counted further. */
+const SAMPLE_ROWS = 1_000;
+const SCANNED_ROWS = 100_000;
+const SERVICE_ROWS = 20_000_000;
+const MAX_VALUES = 300;
+const HOUR_MS = 3_600_000;
+const LOOK_BACK_MS = [HOUR_MS, 24 * HOUR_MS, 30 * 24 * HOUR_MS, Infinity];
+
+/** Describes the table that a fetch would read, or else the likeliest one. */
+export async function describeLogs(
+  client: ClickHouseClient,
+  options: SourceConfig['options'],
+  request: Window,
+): Promise<Description> {
+  const tables = options.table ? [{ name: options.table, isLogs: true }] : await listTables(client, options);
+  const logs = tables.filter(({ isLogs }) => isLogs);
+  const warnings: string[] = [];
+  const isSpans = tables.some(({ name, isLogs }) => !isLogs && `.${name}`.endsWith(`.${request.scope}`));
+  const roles = isSpans ? { message: 'SpanName' } : options;
+  const table = await openTable(client, roles, request.scope).catch((error: unknown) => {
+    if (request.scope || !(error instanceof UnknownName)) throw error;
+    return openTable(client, options, logs[0]?.name);
+  });
+  if (!request.scope && logs.length > 1)
+    warnings.push(`This describes the table ${table.name}. "scope" chooses another.`);
+  const size = new SliceSize(request.untilMs - request.sinceMs, 1_000, isServerLimit);
+  const { labels, isWhole } = await size.run(async (lengthMs) => {
+    const where = table.where(
+      toNanos(request.untilMs - lengthMs),
+      toNanos(request.untilMs),
+      request.selector,
+    );
+    const sample = await sampleLabels(client, table, `FROM ${table.from} WHERE ${where}`);
+    return { ...sample, isWhole: sample.isWhole && lengthMs === request.untilMs - request.sinceMs };
+  });
+  if (!isWhole)
+    warnings.push(
+      `Values are counted in a sample of at most ${counted(SAMPLE_ROWS, 'record')}${table.service ? ` (${table.service.name}: ${counted(SERVICE_ROWS, 'record')})` : ''}, so others may exist.`,
+    );
+  return {
+    labels,
+    scopes: { name: 'table', values: tables.map(({ name }) => ({ value: name })) },
+    newestMs: await findNewest(client, table, Math.max(request.untilMs, Date.now())),
+    ...(!options.table && table.name.includes('.') && { scope: table.name }),
+    warnings,
+  };
+}
+
+/** Service, node and level first, then what divides the records into few groups. */
+async function sampleLabels(
+  client: ClickHouseClient,
+  { service, node, level, fields }: LogTable,
+  source: string,
+): Promise<{ labels: Listing[]; isWhole: boolean }> {
+  const columns = [{ name: 'node', sql: node }, { name: 'level', sql: level }, ...fields];
+  const rows = await client.all(
+    `SELECT * FROM (SELECT ${columns.map(({ sql }, i) => `${sql} AS _f${i}`)} ${source} LIMIT ${SCANNED_ROWS})
+      ORDER BY rand() LIMIT ${SAMPLE_ROWS}`,
+    z.record(z.string(), z.unknown()),
+    { mayShrink: true },
+  );
+  const counts = new Map<string, Map<string, number>>();
+  for (const row of rows)
+    for (const [name, value] of flatten(
+      Object.fromEntries(columns.map(({ name }, i) => [name, row[`_f${i}`]])),
+    )) {
+      const values = counts.get(name) ?? new Map<string, number>();
+      if (value !== '') increment(values, `${value}`);
+      counts.set(name, values);
+    }
+  const rank = ({ name, values }: Listing): number =>
+    name === 'node' || name === 'level' ? 0 : values.length === 1 ? MAX_VALUES : values.length;
+  const labels = Array.from(
+    counts,
+    ([name, values]): Listing => ({
+      name,
+      values: Array.from(values, ([value, count]) => ({ value, count })),
+    }),
+  )
+    .filter(({ name, values }) => name !== service?.name && values.length > 0)
+    .sort((a, b) => rank(a) - rank(b));
+  if (service) {
+    const values = await client.all(
+      `SELECT _ds_value, count() AS _ds_rows FROM (SELECT ${service.text} AS _ds_value ${source} LIMIT ${SERVICE_ROWS})
+        WHERE _ds_value != '' GROUP BY _ds_value ORDER BY _ds_rows DESC LIMIT ${MAX_VALUES}`,
+      z.object({ _ds_value: z.string(), _ds_rows: z.coerce.number() }),
+      { mayShrink: true },
+    );
+    labels.unshift({
+      name: service.name,
+      values: values.map((row) => ({ value: row._ds_value, count: row._ds_rows })),
+    });
+  }
+  return { labels, isWhole: rows.length < SAMPLE_ROWS };
+}
+
+/** Looks back further only while it finds nothing, so that it reads little. Undefined if the server's limits forbid it. */
+async function findNewest(
+  client: ClickHouseClient,
+  table: LogTable,
+  untilMs: number,
+): Promise<number | undefined> {
+  try {
+    for (const backMs of LOOK_BACK_MS) {
+      const where = table.where(toNanos(Math.max(0, untilMs - backMs)), toNanos(untilMs), '');
+      const [row] = await client.all(
+        `SELECT intDiv(max(${table.timeNs}), 1000000) AS _ds_ms FROM ${table.from} WHERE ${where}`,
+        z.object({ _ds_ms: z.coerce.number() }),
+        { mayShrink: true },
+      );
+      if (row?._ds_ms) return row._ds_ms;
+    }
+  } catch (error) {
+    if (!isServerLimit(error)) throw error;
+  }
+  return undefined;
+}
