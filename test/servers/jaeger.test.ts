@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { serve } from '../input/sources/harness.ts';
 import { captureLines } from './support/capture-lines.ts';
 import { PROXY_TOKEN, startProxy } from './support/grafana-proxy.ts';
 import { startJaeger, type ZipkinSpan } from './support/jaeger.ts';
@@ -73,17 +74,22 @@ const spansIn = (path: string) =>
     .map((line) => JSON.parse(line));
 const idsIn = (path: string) =>
   spansIn(path)
-    .map(({ spanID }) => spanID)
+    .map(({ spanID, spanId }) => spanID ?? spanId)
     .sort();
 const idsOf = (spans: ZipkinSpan[]) => spans.map(({ id }) => id).sort();
 
-describe('jaeger', () => {
+describe.each(['api/v3', 'the old API'])('jaeger through %s', (api) => {
   let server: Awaited<ReturnType<typeof startJaeger>>;
-  const source = (limit = 8) => `jaeger:${server.url}#limit=${limit}`;
+  let front: Awaited<ReturnType<typeof serve>>;
+  const source = (limit = 8) => `jaeger:${api === 'api/v3' ? server.url : front.url}#limit=${limit}`;
   beforeAll(async () => {
     server = await startJaeger([...recorded, ...burst, ...long]);
+    front = await serve(async ({ url }, response) => {
+      const answer = await fetch(server.url + url.pathname.replace('/v3', '/unknown') + url.search);
+      return response.writeHead(answer.status).end(await answer.text());
+    });
   });
-  afterAll(() => server?.kill());
+  afterAll(() => Promise.all([server?.kill(), front?.close()]));
   afterEach(() => vi.unstubAllEnvs());
 
   it('gives every span once, and the same suspect as the recorded file', async () => {
@@ -97,14 +103,21 @@ describe('jaeger', () => {
     expect(actual.warnings).toBeUndefined();
   });
 
-  it('writes spans that the log tools read as records of their service', async () => {
-    const { path } = await fetchFrom(source(), incident);
-    const { records } = await runTool('query_logs', {
-      paths: [path],
-      levels: ['error'],
-      text: 'POST /charge failed: connect ECONNREFUSED',
-    });
-    expect(records[0]).toMatchObject({ node: 'orders', time: expect.stringMatching(/^2026-11-22T16:56:4/) });
+  it('leads from a description to a diagnosis', async () => {
+    const { sources, next_steps } = await fetchFrom(source(), { ...incident, describe: true });
+    expect(sources[0].labels[0].values).toContain('payment');
+    expect(sources[0].labels[1].values).toContain('POST /charge');
+    expect(Date.parse(sources[0].newest)).toBeGreaterThan(Date.parse(later.since));
+    const { path } = await fetchFrom(source(), next_steps[0].arguments);
+    expect(Object.keys(spansIn(path)[0])).toContain(api === 'api/v3' ? 'spanId' : 'spanID');
+    expect((await analyze(path)).verdict).toMatch(/orders .POST .charge failed.*payment.*15 of 15 requests/);
+  });
+
+  it('fetches a trace by its id, outside the window too', async () => {
+    const [{ traceId }] = recorded;
+    const { path } = await fetchFrom(source(), { scope: traceId });
+    expect(idsIn(path)).toEqual(idsOf(recorded.filter((span) => span.traceId === traceId)));
+    await expect(fetchFrom(source(), { scope: 'f'.repeat(32) })).rejects.toThrow(/returned no trace f{32}/);
   });
 
   it.each([

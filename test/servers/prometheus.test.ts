@@ -118,6 +118,8 @@ describe('prometheus', () => {
       timeout: 60_000,
       interval: 500,
     });
+    const { sources } = await fetchFrom(source, { since: '5m', describe: true });
+    expect(Date.parse(sources[0].newest)).toBeGreaterThan(Date.now() - 300_000);
     expect(Object.values(captureLines(path)).flat()).toEqual(
       expect.arrayContaining(['# TYPE go_goroutines gauge', '# TYPE go_gc_duration_seconds summary']),
     );
@@ -132,13 +134,30 @@ describe('prometheus', () => {
   });
 
   it.each([
-    ['wdie', /returned no metrics/],
+    ['wid', /returned no metrics.*Nearest: __name__=wide/],
+    ['', /needs a "selector".*job: agents/],
     ['wide{pod="p1&query=slow"}', /returned no metrics/],
     ['wide{pod="p1"', /HTTP 400.*parse error/],
     ['wide[5m]', /HTTP 400.*range vector/],
     ['../admin/tsdb/snapshot', /HTTP 400/],
   ])('rejects %s', async (selector, message) => {
     await expect(fetchFrom(source, { ...hour, selector })).rejects.toThrow(message);
+  });
+
+  it('describes itself, and its next step finds the anomaly', async () => {
+    const { sources, next_steps } = await fetchFrom(source, { ...hour, describe: true });
+    expect(sources[0].labels).toContainEqual({ name: 'job', values: ['agents'] });
+    const { path } = await fetchFrom(source, next_steps[0].arguments);
+    const { anomalies } = await runTool('analyze_metrics', { paths: [path] });
+    expect(anomalies.map(({ series }) => series).join()).toContain('heap_mb');
+  });
+
+  it.each(['slow{pod="a"}', 'rate(slow[1m])'])('describes only what %s selects', async (selector) => {
+    const { sources } = await fetchFrom(source, { ...hour, selector, describe: true });
+    expect(sources[0].labels).toEqual([
+      { name: '__name__', values: ['slow'] },
+      { name: 'pod', values: ['a'] },
+    ]);
   });
 
   it("works behind Grafana's proxy", async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { prometheusSource } from '../../../src/input/sources/kinds/prometheus.ts';
-import { drain, serve } from './harness.ts';
+import { drain, serve, sourceContext } from './harness.ts';
 
 const sinceMs = Date.parse('2026-11-02T10:00:00Z');
 const request = { sinceMs, untilMs: sinceMs + 60_000, selector: 'up' };
@@ -96,6 +96,80 @@ describe('prometheus', () => {
     await expect(drain(prometheusSource, { address: server.url }, request)).rejects.toThrow(
       /too many samples/,
     );
+  });
+
+  it.each([
+    [504, 'gateway'],
+    [422, 'query processing would load too many samples'],
+    [500, 'context deadline exceeded'],
+  ])('asks for shorter ranges after HTTP %d: %s', async (status, text) => {
+    const served: number[] = [];
+    const server = await serve(({ url: { searchParams } }, response) => {
+      const points = searchParams.get('end') - searchParams.get('start') + 1;
+      if (points > 20) return response.writeHead(status).end(text);
+      if (searchParams.has('end')) served.push(points);
+      return { status: 'success', data: { result: [] } };
+    });
+    onTestFinished(() => server.close());
+    await drain(
+      prometheusSource,
+      { address: server.url, options: { step: '1s' } },
+      { ...request, selector: 'up * 1' },
+    );
+    expect(served.reduce((sum, count) => sum + count)).toBe(60);
+  });
+
+  it('does not take a rate limit for a size limit', async () => {
+    const server = await serve((_, response) =>
+      response.writeHead(429, { 'retry-after': '600' }).end('the tenant exceeded the limit of requests'),
+    );
+    onTestFinished(() => server.close());
+    await expect(drain(prometheusSource, { address: server.url }, request)).rejects.toThrow(/HTTP 429/);
+    expect(server.requests).toHaveLength(2);
+  });
+
+  it.each([
+    ['calls{pod="a,b", job=~"x|y"}', 'calls{job=~"x|y"}'],
+    ['calls{pod="a"}', 'calls'],
+    ['{namespace="shop",pod="a"}', '{namespace="shop"}'],
+    ['{pod="a"}', '{pod="a"}'],
+    ['{job!="a",pod="a"}', '{job!="a",pod="a"}'],
+    ['calls{ job="x", }', 'calls{ job="x", }'],
+    ['rate(calls{pod="a"}[1m])', 'rate(calls{pod="a"}[1m])'],
+  ])('widens %s to %s', (selector, wider) => {
+    expect(prometheusSource.widen?.(selector)).toBe(wider);
+  });
+
+  it.each([
+    [
+      { up: 10, api_errors: 20, huge_requests: 1e6, go_threads: 1, rpc_bucket: 1 },
+      0,
+      'up|api_errors',
+      undefined,
+    ],
+    [{}, 0, undefined, sinceMs - 60_000],
+    [{ up: 1 }, 422, 'up', undefined],
+  ])('suggests metrics that fit into one fetch, of %j', async (sizes, refusal, names, newestMs) => {
+    const server = await serve(({ url: { pathname, searchParams } }, response) => {
+      if (pathname.endsWith('/labels')) return { data: Object.keys(sizes).length > 0 ? ['__name__'] : [] };
+      if (pathname.endsWith('/values')) return { data: Object.keys(sizes) };
+      if (refusal) return response.writeHead(refusal).end();
+      if (searchParams.has('step'))
+        return { data: { result: [{ values: [[0, `${sinceMs / 1000 - 60}`]] }] } };
+      const result = Object.entries(sizes).map(([__name__, size]) => ({
+        metric: { __name__ },
+        value: [0, `${size}`],
+      }));
+      return { data: { result } };
+    });
+    onTestFinished(() => server.close());
+    const source = prometheusSource.open(
+      { name: 'm', kind: 'prometheus', address: server.url, options: {} },
+      sourceContext(),
+    );
+    const described = await source.describe?.({ ...request, selector: '' });
+    expect(described).toMatchObject({ selector: names && `{__name__=~"${names}"}`, newestMs });
+    expect([...server.requests[0].url.searchParams.keys()]).toEqual(['start', 'end', 'limit']);
   });
 
   it('rejects an empty selector, an unusable step and an answer that is no success', async () => {

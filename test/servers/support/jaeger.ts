@@ -46,7 +46,8 @@ export async function startJaeger(spans: ZipkinSpan[]) {
     // Otherwise it sends traces of its own to the default port.
     env: { JAEGER_DISABLED: 'true' },
     folder,
-    ready: `${url}/api/services`,
+    // Its api/v3 is a gateway to gRPC, which connects a second later.
+    ready: `${url}/api/v3/services`,
   });
   const kill = async () => {
     await server.kill();

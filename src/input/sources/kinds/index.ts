@@ -9,4 +9,5 @@ export const KINDS: Readonly<Record<string, () => Promise<SourceKind>>> = {
   loki: async () => (await import('./loki.ts')).lokiSource,
   opensearch: async () => (await import('./opensearch/index.ts')).opensearchSource,
   prometheus: async () => (await import('./prometheus.ts')).prometheusSource,
+  tempo: async () => (await import('./tempo.ts')).tempoSource,
 };

@@ -1,90 +1,55 @@
-/**
- * Traces from Jaeger's query service. A search returns at most `limit` traces and does not say whether there are more,
- * so the window is divided until every search stays below the limit.
- */
+/** Traces from Jaeger's query service, through `api/v3` or the older API of its UI. */
 
 import * as z from 'zod';
-import { highestFirst } from '../../../common/counting.ts';
-import { listAndCount } from '../../../common/shorten.ts';
+import { distinct, groupBy } from '../../../common/collections.ts';
+import { membersOf, objectsIn, parseJson } from '../../../common/json.ts';
 import { UserError } from '../../../common/user-error.ts';
-import type { Entry, Missing } from '../../captures/entry.ts';
-import { formatNanos } from '../../captures/log-entry.ts';
 import { endpointOf, standardVariables } from '../endpoint.ts';
-import { HttpClient, ResponseTooLarge } from '../http.ts';
-import type {
-  Cursor,
-  FetchRequest,
-  Page,
-  Source,
-  SourceConfig,
-  SourceContext,
-  SourceKind,
+import { HttpClient, HttpError, type HttpRequest } from '../http.ts';
+import {
+  type Description,
+  type FetchRequest,
+  type Page,
+  type Source,
+  type SourceConfig,
+  type SourceContext,
+  type SourceKind,
+  UnknownName,
+  type Window,
 } from '../source.ts';
+import { formatUs, spansOfJaeger, spansOfOtlp, toHex } from './span-lines.ts';
+import { type Found, type Loaded, pageOfTrace, parseLimit, searchWindow } from './trace-search.ts';
 
-const DEFAULT_LIMIT = 500;
-/** Some storage backends index milliseconds, so a shorter part gets a higher limit instead. */
-const MIN_PART_US = 1000;
-const BURST_FACTOR = 10;
-const PAGE_SPANS = 4000;
-/** A trace is remembered this long after its last span starts, for backends that round or adjust times. */
-const MARGIN_US = 1_000_000;
-const MAX_CURSOR_TRACES = 10_000;
+/** Some storage backends index milliseconds. */
+const UNIT_US = 1000;
+const DESCRIBED_SERVICES = 10;
+/** How far before a window the newest trace is sought. */
+const LOOKBACK_MS = 7 * 86_400_000;
 /** Jaeger traces its own searches, and so those of this fetch. */
 const OWN_SERVICE = /^jaeger(?:-query|-all-in-one)?$/;
-/** Process tags that would be repeated on every span and say nothing about a failure. */
-const RUNTIME_TAG = /^(?:telemetry|os|process)\./;
-const ERROR_TEXT_KEYS = ['otel.status_description', 'exception.message', 'error.message', 'error.object'];
 /** `word`, `"two words"`, `key=value` or `key="two words"`, and the separators after it. */
 const TERM = /(?:([^\s,="]+)=)?(?:"((?:[^"\\]|\\.)*)"|([^\s,="]+))(?:[\s,]+|$)/y;
+/** The names in `api/v3` of the old API's parameters. Servers ignore the spellings that they do not know. */
+const V3_NAMES: Readonly<Record<string, readonly string[]>> = {
+  service: ['serviceName', 'service_name'],
+  operation: ['operationName', 'operation_name'],
+  start: ['startTimeMin', 'start_time_min'],
+  end: ['startTimeMax', 'start_time_max'],
+  limit: ['searchDepth', 'search_depth', 'num_traces'],
+  minDuration: ['durationMin', 'duration_min'],
+  maxDuration: ['durationMax', 'duration_max'],
+  tags: ['attributes'],
+};
 
-const tagsSchema = z.array(z.looseObject({ key: z.string(), value: z.unknown() })).nullish();
-const processSchema = z.object({ serviceName: z.string(), tags: tagsSchema });
-const spanSchema = z.object({
-  traceID: z.string(),
-  spanID: z.string(),
-  operationName: z.string(),
-  references: z.unknown().optional(),
-  startTime: z.number().min(0).max(1e17),
-  duration: z.number(),
-  tags: tagsSchema,
-  logs: z.array(z.looseObject({ fields: tagsSchema })).nullish(),
-  processID: z.string(),
-});
-const traceSchema = z.object({
-  traceID: z.string(),
-  spans: z.array(spanSchema),
-  processes: z.record(z.string(), processSchema),
-});
-const errorsSchema = z.array(z.object({ msg: z.string(), traceID: z.string().optional() })).nullish();
-/** Most traces come once for each of their services, so each is checked only when it is new. */
-const tracesSchema = z.object({
-  data: z.array(z.looseObject({ traceID: z.string() })).nullable(),
-  errors: errorsSchema,
-});
-const servicesSchema = z.object({ data: z.array(z.string()).nullable() });
-const cursorSchema = z.object({
-  fromUs: z.number(),
-  /** The traces that were written and may be found again, each with the start of its last span. */
-  written: z.array(z.tuple([z.string(), z.number()])),
-  hasForgotten: z.boolean().optional(),
-});
+const namesSchema = z.array(z.string()).nullable();
+const servicesSchema = z.union([
+  z.object({ services: namesSchema }).transform(({ services }) => services),
+  z.object({ data: namesSchema }).transform(({ data }) => data),
+  z.strictObject({}).transform(() => null),
+]);
 
-type Trace = z.infer<typeof traceSchema>;
-type Span = z.infer<typeof spanSchema>;
-
-interface Search {
-  services: string[];
-  /** The other parameters of the request. */
-  filters: Record<string, string>;
-}
-
-/** The traces of a part of the window. */
-interface Part {
-  traces: Trace[];
-  missing: Missing[];
-  /** The size of the largest answer, as a share of the limit. */
-  fill: number;
-}
+type Api = '/api/v3' | '/api';
+type Filters = Record<string, string>;
 
 export const jaegerSource: SourceKind = {
   signal: 'traces',
@@ -93,19 +58,19 @@ export const jaegerSource: SourceKind = {
   emptyHelp:
     "Check the operation and tags, which must match one span exactly, and that the window lies within Jaeger's retention.",
   options: ['tenant', 'limit'],
+  hasTraceIds: true,
   open: (config, context) => new Jaeger(config, context),
 };
 
 class Jaeger implements Source {
   readonly #http: HttpClient;
   readonly #limit: number;
+  #api: Api = '/api/v3';
 
   constructor(config: SourceConfig, context: SourceContext) {
     const { options } = config;
     const { env } = context;
-    this.#limit = Number(options.limit ?? DEFAULT_LIMIT);
-    if (!Number.isInteger(this.#limit) || this.#limit < 2)
-      throw new UserError('The option "limit" must be a number of traces, at least 2, such as limit=100.');
+    this.#limit = parseLimit(options.limit ?? '500');
     const endpoint = endpointOf(config, env, [standardVariables('JAEGER', env)], {
       'x-tenant': options.tenant,
     });
@@ -113,112 +78,117 @@ class Jaeger implements Source {
   }
 
   async check(): Promise<string> {
-    return `Jaeger, services: ${(await this.#services()).slice(0, 12).join(', ') || 'none'}`;
+    return `Jaeger, services: ${(await this.#connect()).slice(0, 12).join(', ') || 'none'}`;
   }
 
-  /** Traces are never cut, so the last one may exceed `maxRecords`. */
   async *fetch(request: FetchRequest): AsyncGenerator<Page> {
-    const search = parseSelector(request.selector);
-    search.services = chooseServices(search.services, await this.#services());
-    const [sinceUs, untilUs] = [request.sinceMs * 1000, request.untilMs * 1000];
-    const cursor = cursorSchema.parse(request.cursor ?? { fromUs: sinceUs, written: [] });
-    const written = new Map(cursor.written);
-    const warnings = cursor.hasForgotten ? ['Some traces may be in the capture twice.'] : [];
-    let { fromUs } = cursor;
-    let partUs = untilUs - fromUs;
-    for (let room = request.maxRecords; fromUs < untilUs && room > 0; ) {
-      const toUs = Math.min(fromUs + partUs, untilUs);
-      const part = await this.#readPart(search, fromUs, toUs);
-      if (part === undefined) {
-        partUs = Math.max(Math.ceil((toUs - fromUs) / 4), MIN_PART_US);
-        continue;
-      }
-      // Aims at searches that are half full.
-      partUs = Math.max(Math.ceil((toUs - fromUs) * Math.min(0.5 / part.fill, 4)), MIN_PART_US);
-      const traces = part.traces.filter(
-        ({ traceID, spans }) =>
-          !written.has(traceID) && spans.some(({ startTime }) => startTime >= sinceUs && startTime < untilUs),
-      );
-      do {
-        const taken = takeSpans(traces, Math.min(room, PAGE_SPANS));
-        for (const { traceID, spans } of taken) written.set(traceID, lastStartUs(spans));
-        if (traces.length === 0) fromUs = toUs;
-        for (const [id, lastUs] of written) if (lastUs < fromUs - MARGIN_US) written.delete(id);
-        const entries = toEntries(taken);
-        room -= entries.length;
-        yield {
-          entries,
-          cursor: toCursor(fromUs, written),
-          isLast: fromUs >= untilUs,
-          missing: part.missing.splice(0),
-          warnings: warnings.splice(0),
-          progress: (fromUs - sinceUs) / (untilUs - sinceUs),
-        };
-      } while (traces.length > 0 && room > 0);
+    const { services, filters } = parseSelector(request.selector);
+    // Many releases ignore tags in `api/v3`. Those that have no other API do not.
+    const known = await this.#connect(filters.tags ? ['/api', '/api/v3'] : undefined);
+    const { traceId } = request;
+    if (traceId)
+      return yield pageOfTrace(traceId, await this.#read({ path: `/traces/${toHex(traceId) ?? 0}` }));
+    const searches = chooseServices(services, known).map((service) => ({
+      what: `traces of ${service}`,
+      run: (fromUs: number, toUs: number, limit: number) =>
+        this.#search({ ...filters, service, limit: `${limit}` }, fromUs, toUs),
+    }));
+    yield* searchWindow({ limit: this.#limit, unitUs: UNIT_US, searches }, request);
+  }
+
+  async describe({ selector, sinceMs, untilMs }: Window): Promise<Description> {
+    const known = await this.#connect();
+    const chosen = chooseServices(parseSelector(selector).services, known);
+    const asked = chosen.slice(0, DESCRIBED_SERVICES);
+    const operations = await Promise.all(
+      asked.map(async (service) => {
+        const answer = membersOf(
+          await this.#http.json({ path: `${this.#api}/operations`, query: { service } }),
+        );
+        return objectsIn(answer.operations ?? answer.data).map(({ name }) => `${name}`);
+      }),
+    );
+    // A search returns the latest traces.
+    const [fromUs, toUs] = [(sinceMs - LOOKBACK_MS) * 1000, Math.max(untilMs, Date.now()) * 1000];
+    const latest = await Promise.all(
+      asked.map((service) => this.#search({ service, limit: '1' }, fromUs, toUs)),
+    ).catch(() => []);
+    const newestMs = Math.max(...latest.flatMap(({ hits }) => hits.map(({ startUs }) => startUs / 1000)));
+    const isAll = asked.length === chosen.length;
+    return {
+      labels: [
+        { name: 'service', values: known.map((value) => ({ value })) },
+        { name: 'operation', values: distinct(...operations).map((value) => ({ value })) },
+      ],
+      newestMs: newestMs >= (isAll ? 0 : sinceMs) ? newestMs : undefined,
+      warnings: [
+        'Jaeger lists names for its whole retention, not for the window.',
+        ...(isAll ? [] : [`Operations and the newest trace are of the first ${asked.length} services.`]),
+      ],
+    };
+  }
+
+  /** Chooses the first API that answers, and returns the services. An unknown path may answer with the UI's page. */
+  async #connect(apis: readonly Api[] = ['/api/v3', '/api']): Promise<string[]> {
+    let failure: HttpError | undefined;
+    for (const api of apis) {
+      const text = await this.#http.text({ path: `${api}/services` }).catch((error: unknown) => {
+        if (!(error instanceof HttpError) || error.status === 429) throw error;
+        if (error.status !== 404) failure = error;
+        return '';
+      });
+      const services = servicesSchema.safeParse(parseJson(text));
+      this.#api = api;
+      if (services.success) return (services.data ?? []).sort();
     }
+    throw failure ?? notJaeger();
   }
 
-  async #services(): Promise<string[]> {
-    const answer = servicesSchema.safeParse(await this.#http.json({ path: '/api/services' }));
-    if (!answer.success) throw notJaeger();
-    return (answer.data.data ?? []).sort();
+  async #search(filters: Filters, fromUs: number, toUs: number): Promise<Found> {
+    const isV3 = this.#api === '/api/v3';
+    const format = isV3 ? formatUs : String;
+    // Backends differ in whether they include the bounds.
+    const all = { ...filters, start: format(Math.max(fromUs - 1, 0)), end: format(toUs) };
+    const renamed = Object.entries(all).flatMap(([name, value]) =>
+      (V3_NAMES[name] ?? []).map((spelling) => [`query.${spelling}`, value]),
+    );
+    const query = isV3 ? Object.fromEntries(renamed) : all;
+    const { spans, missing } = await this.#read({ path: '/traces', query, mayShrink: true });
+    const hits = [...groupBy(spans, ({ traceId }) => traceId)].map(([id, own]) => ({
+      id,
+      startUs: own.reduce((us, { startUs }) => Math.min(us, startUs), Infinity),
+      load: () => ({ spans: own, missing: [] }),
+    }));
+    return { hits, missing };
   }
 
-  /** Undefined if the part must be divided. Moves the service that is to blame to the front, to be searched first. */
-  async #readPart({ services, filters }: Search, fromUs: number, toUs: number): Promise<Part | undefined> {
-    const isDivisible = toUs - fromUs > MIN_PART_US;
-    const limit = isDivisible ? this.#limit : this.#limit * BURST_FACTOR;
-    const traces = new Map<string, Trace>();
-    const missing: Missing[] = [];
-    let fill = 0;
-    for (const [index, service] of services.entries()) {
-      // Backends differ in whether they include the bounds.
-      const bounds = { start: `${Math.max(fromUs - 1, 0)}`, end: `${toUs}` };
-      const found = await this.#search({ ...filters, ...bounds, service, limit: `${limit}` }).catch(
-        (error: unknown) => {
-          if (error instanceof ResponseTooLarge && isDivisible) return;
-          throw error;
-        },
-      );
-      const count = (found?.data?.length ?? 0) + (found?.errors?.length ?? 0);
-      if (found === undefined || (count >= limit && isDivisible)) {
-        services.unshift(...services.splice(index, 1));
-        return undefined;
-      }
-      if (count >= limit)
-        missing.push({
-          what: `traces of ${service} beyond the first ${limit} at ${formatUs(fromUs)}`,
-          why: 'Jaeger cannot page within one millisecond. Select by operation or tag, or raise the option "limit" of the source.',
-        });
-      for (const { msg, traceID } of found.errors?.slice(0, 5) ?? [])
-        missing.push({
-          what: traceID ? `trace ${traceID}` : `some traces of ${service}`,
-          why: `Jaeger reported: ${msg.slice(0, 300)}`,
-        });
-      for (const given of found.data ?? []) {
-        if (traces.has(given.traceID)) continue;
-        const trace = traceSchema.safeParse(given);
-        if (!trace.success) throw notJaeger();
-        traces.set(given.traceID, trace.data);
-      }
-      fill = Math.max(fill, count / this.#limit);
-    }
-    const firstUs = ({ spans }: Trace): number => spans[0]?.startTime ?? 0;
-    for (const { spans } of traces.values()) spans.sort((a, b) => a.startTime - b.startTime);
-    return { traces: [...traces.values()].sort((a, b) => firstUs(a) - firstUs(b)), missing, fill };
-  }
-
-  async #search(query: Record<string, string>): Promise<z.infer<typeof tracesSchema>> {
-    const answer = tracesSchema.safeParse(await this.#http.json({ path: '/api/traces', query }));
-    if (!answer.success) throw notJaeger();
-    return answer.data;
+  /** Older releases of `api/v3` answer with one document a line, and with none if nothing matches. */
+  async #read(call: HttpRequest): Promise<Loaded> {
+    const text = await this.#http.text({ ...call, path: this.#api + call.path }).catch((error: unknown) => {
+      if (error instanceof HttpError && /no traces found|trace not found/i.test(error.body)) return '';
+      throw error;
+    });
+    const whole = parseJson(text);
+    const documents = (whole ? [whole] : text.split('\n').filter(Boolean).map(parseJson)).map(membersOf);
+    if (documents.some((one) => !('result' in one || 'data' in one || 'error' in one))) throw notJaeger();
+    return {
+      spans: documents.flatMap(({ result, data }) =>
+        result ? spansOfOtlp(membersOf(result).resourceSpans) : objectsIn(data).flatMap(spansOfJaeger),
+      ),
+      missing: documents
+        .flatMap(({ error, errors }) => objectsIn(errors ?? [error]))
+        .map(({ traceID, msg, message }) => ({
+          what: traceID ? `trace ${traceID}` : 'some traces',
+          why: `Jaeger reported: ${`${msg ?? message}`.slice(0, 300)}`,
+        })),
+    };
   }
 }
 
-function parseSelector(selector: string): Search {
+function parseSelector(selector: string): { services: string[]; filters: Filters } {
   const text = selector.trim();
   const services = new Set<string>();
-  const filters: Record<string, string> = {};
+  const filters: Filters = {};
   const tags = new Map<string, string>();
   for (let at = 0; at < text.length; at = TERM.lastIndex) {
     TERM.lastIndex = at;
@@ -243,75 +213,8 @@ function parseSelector(selector: string): Search {
 /** Jaeger answers a search for an unknown service with an empty success. */
 function chooseServices(wanted: string[], known: readonly string[]): string[] {
   const unknown = wanted.find((service) => !known.includes(service));
-  if (unknown === undefined)
-    return wanted.length > 0 ? wanted : known.filter((name) => !OWN_SERVICE.test(name));
-  throw new UserError(
-    `Jaeger has no service "${unknown.slice(0, 100)}". Its services: ${listAndCount(known, 40) || 'none'}.`,
-  );
-}
-
-/** Removes and returns the first traces, until they have `spans` spans or more. */
-function takeSpans(traces: Trace[], spans: number): Trace[] {
-  let count = 0;
-  for (let left = spans; left > 0 && count < traces.length; count++) left -= traces[count]?.spans.length ?? 0;
-  return traces.splice(0, count);
-}
-
-function lastStartUs(spans: readonly Span[]): number {
-  return spans.at(-1)?.startTime ?? 0;
-}
-
-function toCursor(fromUs: number, written: ReadonlyMap<string, number>): Cursor {
-  if (written.size <= MAX_CURSOR_TRACES) return { fromUs, written: [...written] };
-  const latest = highestFirst(written).slice(0, MAX_CURSOR_TRACES);
-  return { fromUs, written: latest, hasForgotten: true };
-}
-
-/**
- * One line a span, in the file of its service. A line is a Jaeger span with its process inline, which the trace reader
- * takes, after a time, a level and a message, which make it a log record too.
- */
-function toEntries(traces: readonly Trace[]): Entry[] {
-  const spans = traces.flatMap(({ spans, processes }) => spans.map((span) => ({ span, processes })));
-  spans.sort((a, b) => a.span.startTime - b.span.startTime);
-  return spans.map(({ span, processes }) => {
-    const { processID, logs, ...rest } = span;
-    const service = processes[processID]?.serviceName ?? 'unknown';
-    const tags = processes[processID]?.tags?.filter(({ key }) => !RUNTIME_TAG.test(key));
-    const failure = describeFailure(span);
-    const line = {
-      time: formatUs(span.startTime),
-      level: failure === undefined ? 'info' : 'error',
-      service,
-      msg: `${span.operationName}${failure ?? ''}`,
-      duration_ms: span.duration / 1000,
-      ...rest,
-      ...(logs?.length && { logs }),
-      process: { serviceName: service, tags },
-    };
-    return { file: [`${service}.jsonl`], text: JSON.stringify(line) };
-  });
-}
-
-/** What follows the operation in the message of a failed span. */
-function describeFailure({ tags, logs }: Span): string | undefined {
-  const own = new Map(tags?.map(({ key, value }) => [key, String(value)]));
-  const status = own.get('http.response.status_code') ?? own.get('http.status_code');
-  const isServerError = Number(status) >= 500;
-  if (own.get('error') !== 'true' && own.get('otel.status_code') !== 'ERROR' && !isServerError)
-    return undefined;
-  const logged = new Map(
-    logs?.flatMap(({ fields }) => fields ?? []).map(({ key, value }) => [key, String(value)]),
-  );
-  const text =
-    ERROR_TEXT_KEYS.map((key) => own.get(key) ?? logged.get(key)).find(Boolean) ??
-    logged.get('message') ??
-    (status && `HTTP ${status}`);
-  return text ? ` failed: ${text}` : ' failed';
-}
-
-function formatUs(timeUs: number): string {
-  return `${formatNanos(BigInt(Math.round(timeUs)) * 1000n).slice(0, -4)}Z`;
+  if (unknown !== undefined) throw new UnknownName(`Jaeger has no service "${unknown.slice(0, 100)}".`);
+  return wanted.length > 0 ? wanted : known.filter((name) => !OWN_SERVICE.test(name));
 }
 
 function notJaeger(): UserError {

@@ -5,10 +5,23 @@ import { UserError } from '../../../common/user-error.ts';
 import type { Entry, Missing } from '../../captures/entry.ts';
 import { endpointOf, standardVariables } from '../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest, ResponseTooLarge } from '../http.ts';
-import type { FetchRequest, Page, Source, SourceConfig, SourceContext, SourceKind } from '../source.ts';
+import { SliceSize } from '../slices.ts';
+import {
+  type Description,
+  type FetchRequest,
+  type Page,
+  type Source,
+  type SourceConfig,
+  type SourceContext,
+  type SourceKind,
+  UnknownName,
+  type Window,
+} from '../source.ts';
+import { describeMetrics } from './prometheus-names.ts';
 
 /** The first part is short, because nothing is known yet about the number of series. */
 const FIRST_PART_MS = 60_000;
+const MAX_GROWTH = 8;
 const PAGE_SAMPLES = 40_000;
 /** Prometheus refuses more than 11,000 points a series. */
 const MAX_STEPS = 10_000;
@@ -17,7 +30,7 @@ const DEFAULT_STEPS = 1000;
 const MIN_DEFAULT_STEP_MS = 15_000;
 
 const TOO_LARGE =
-  /too many samples|maximum resolution|exceed\w{0,3} the (?:limit|max)|max number of|cannot select more/i;
+  /too many samples|maximum resolution|exceed\w{0,3} the (?:limit|max)|max number of|cannot select more|timed out|timeout|deadline exceeded/i;
 /** Remarks of the query engine. Other warnings come from storage that failed or cut the result. */
 const REMARK = /^PromQL (?:info|warning)/;
 const NODE_LABELS = [
@@ -39,6 +52,8 @@ const LABEL_LIST = /^(?:by|without|on|ignoring|group_left|group_right)$/i;
 const OPERATOR = /^(?:and|or|unless|bool|offset|atan2|inf|nan)$/i;
 /** Aggregations whose result is the same kind of quantity as their input. */
 const SAME_QUANTITY = /^(?:sum|avg|min|max)$/i;
+/** A matcher that chooses metrics or a whole system, not a part of one. */
+const BROAD_MATCHER = /^(?:__name__|job|namespace|cluster)=/;
 
 const answerSchema = z.object({
   status: z.literal('success'),
@@ -93,6 +108,7 @@ export const prometheusSource: SourceKind = {
   emptyHelp:
     'An unknown metric or label value gives an empty result: check the names, try {job="NAME"} alone, and check that the window lies within the retention.',
   options: ['tenant', 'step'],
+  widen,
   open: (config, context) => new Prometheus(config, context),
 };
 
@@ -115,11 +131,17 @@ class Prometheus implements Source {
     return 'answers PromQL queries';
   }
 
+  describe(request: Window): Promise<Description> {
+    const tokens = tokensOf(request.selector);
+    const matches = isSeriesSelector(tokens) ? [request.selector] : namesIn(tokens).metrics;
+    return describeMetrics(this.#http, request, matches.filter(Boolean));
+  }
+
   async *fetch(request: FetchRequest): AsyncGenerator<Page> {
     const { sinceMs, untilMs } = request;
     const query = await this.#plan(request);
     const unitMs = query.stepMs ?? 1;
-    const maxPartMs = query.stepMs === undefined ? Number.POSITIVE_INFINITY : MAX_STEPS * unitMs;
+    const slices = new SliceSize(MAX_STEPS * (query.stepMs ?? Infinity), query.stepMs ?? 1000, isTooLarge);
     // Steps lie on multiples of their length, because caching front ends move them there.
     const align = (ms: number): number => Math.ceil(ms / unitMs) * unitMs;
     let { fromMs, skip } = cursorSchema.parse(request.cursor ?? { fromMs: align(sinceMs), skip: 0 });
@@ -127,17 +149,16 @@ class Prometheus implements Source {
     const warnings =
       query.stepMs === undefined ? [] : [`The expression was evaluated every ${unitMs / 1000} s.`];
     let partMs = align(FIRST_PART_MS);
-    let growth = 8;
     for (let room = request.maxRecords; fromMs < untilMs && room > 0; ) {
-      const toMs = Math.min(fromMs + partMs, align(untilMs));
-      const answer = await this.#readPart(query, fromMs, toMs);
-      if (answer === undefined) {
-        partMs = align((toMs - fromMs) / 4);
-        growth = 1.25;
-        continue;
-      }
+      const { answer, toMs } = await slices.run(
+        async (sizeMs) => {
+          const endMs = fromMs + sizeMs - (sizeMs % unitMs);
+          return { answer: await this.#readPart(query, fromMs, endMs), toMs: endMs };
+        },
+        Math.min(partMs, align(untilMs) - fromMs),
+      );
       const samples = toSamples(answer, query).filter(({ timeMs }) => timeMs >= fromMs && timeMs < toMs);
-      partMs = Math.min(align((toMs - fromMs) * Math.min(PAGE_SAMPLES / samples.length, growth)), maxPartMs);
+      partMs = align((toMs - fromMs) * Math.min(PAGE_SAMPLES / samples.length, MAX_GROWTH));
       const notes = readNotes(answer);
       warnings.push(...notes.warnings);
       let at = samples.slice(0, skip).filter(({ timeMs }) => timeMs === fromMs).length;
@@ -160,9 +181,9 @@ class Prometheus implements Source {
   }
 
   async #plan({ selector, sinceMs, untilMs }: FetchRequest): Promise<Query> {
-    const tokens = (selector.match(TOKEN) ?? []).filter((token) => !token.startsWith('#'));
+    const tokens = tokensOf(selector);
     if (tokens.length === 0)
-      throw new UserError(`Prometheus needs a "selector". ${prometheusSource.selectorHelp}`);
+      throw new UnknownName(`Prometheus needs a "selector". ${prometheusSource.selectorHelp}`);
     const types = await this.#types();
     if (isSeriesSelector(tokens)) return { text: selector, stepMs: undefined, name: 'value', types };
     const { metrics, functions } = namesIn(tokens);
@@ -188,26 +209,15 @@ class Prometheus implements Source {
     return types;
   }
 
-  /** Covers `fromMs` up to `toMs`, and may reach beyond. Undefined if the server needs a shorter part. */
-  async #readPart({ text, stepMs }: Query, fromMs: number, toMs: number): Promise<Answer | undefined> {
-    try {
-      if (stepMs !== undefined) {
-        const range = {
-          start: `${fromMs / 1000}`,
-          end: `${(toMs - stepMs) / 1000}`,
-          step: `${stepMs / 1000}`,
-        };
-        return await this.#ask({ path: '/api/v1/query_range', query: { query: text, ...range } });
-      }
-      // Prometheus 3 leaves out the start of a range. The line feed ends a comment.
-      const query = `${text}\n[${toMs - fromMs + 1}ms]`;
-      return await this.#ask({ path: '/api/v1/query', query: { query, time: `${toMs / 1000}` } });
-    } catch (error) {
-      const isTooLarge =
-        error instanceof HttpError ? TOO_LARGE.test(error.body) : error instanceof ResponseTooLarge;
-      if (isTooLarge && toMs - fromMs > (stepMs ?? 1000)) return undefined;
-      throw error;
+  /** Covers `fromMs` up to `toMs`, and may reach beyond. */
+  #readPart({ text, stepMs }: Query, fromMs: number, toMs: number): Promise<Answer> {
+    if (stepMs !== undefined) {
+      const range = { start: `${fromMs / 1000}`, end: `${(toMs - stepMs) / 1000}`, step: `${stepMs / 1000}` };
+      return this.#ask({ path: '/api/v1/query_range', query: { query: text, ...range }, mayShrink: true });
     }
+    // Prometheus 3 leaves out the start of a range. The line feed ends a comment.
+    const query = `${text}\n[${toMs - fromMs + 1}ms]`;
+    return this.#ask({ path: '/api/v1/query', query: { query, time: `${toMs / 1000}` }, mayShrink: true });
   }
 
   async #ask(call: HttpRequest): Promise<Answer> {
@@ -223,6 +233,26 @@ function parseStep(text: string): number {
   const [, count, unit] = /^([1-9]\d{0,5})([smh]?)$/.exec(text) ?? [];
   if (count === undefined) throw new UserError('The option "step" must be a duration such as 5s, 1m or 1h.');
   return Number(count) * (unit === 'h' ? 3_600_000 : unit === 'm' ? 60_000 : 1000);
+}
+
+function isTooLarge(error: unknown): boolean {
+  return error instanceof HttpError && error.status !== 429 && TOO_LARGE.test(error.body);
+}
+
+function tokensOf(selector: string): string[] {
+  return (selector.match(TOKEN) ?? []).filter((token) => !token.startsWith('#'));
+}
+
+/** The same metrics of the peers too. An expression stays as it is. */
+function widen(selector: string): string {
+  const tokens = tokensOf(selector);
+  const open = tokens.indexOf('{');
+  if (open < 0 || !isSeriesSelector(tokens)) return selector;
+  const parts = tokens.slice(open + 1, -1).map((token) => (token === ',' ? '\0' : token));
+  const matchers = parts.join('').split('\0').filter(Boolean);
+  const kept = matchers.filter((matcher) => BROAD_MATCHER.test(matcher));
+  const wider = `${open > 0 ? tokens[0] : ''}${kept.length > 0 ? `{${kept.join(',')}}` : ''}`;
+  return wider && kept.length < matchers.length ? wider : selector;
 }
 
 /** `name`, `{matchers}` or both. */

@@ -1,0 +1,65 @@
+/** Spans as a capture stores them: one a line, in Jaeger's or OTLP's layout, each with its process inline. */
+
+import { type JsonObject, membersOf, objectsIn } from '../../../common/json.ts';
+import type { Entry } from '../../captures/entry.ts';
+import { formatNanos } from '../../captures/log-entry.ts';
+
+export interface Span {
+  traceId: string;
+  service: string;
+  startUs: number;
+  durationUs: number;
+  /** All that the server sent. */
+  record: JsonObject;
+}
+
+/** From a trace of Jaeger's old API. */
+export function spansOfJaeger({ spans, processes }: JsonObject): Span[] {
+  return objectsIn(spans).map(({ processID, ...span }) => {
+    const process = membersOf(membersOf(processes)[`${processID}`]);
+    return {
+      traceId: `${span.traceID}`,
+      service: `${process.serviceName ?? 'unknown'}`,
+      startUs: Number(span.startTime),
+      durationUs: Number(span.duration),
+      record: { ...span, process },
+    };
+  });
+}
+
+export function spansOfOtlp(resourceSpans: unknown): Span[] {
+  return objectsIn(resourceSpans).flatMap(({ resource, scopeSpans, instrumentationLibrarySpans }) => {
+    const named = objectsIn(membersOf(resource).attributes).find(({ key }) => key === 'service.name');
+    const service = `${membersOf(named?.value).stringValue ?? 'unknown'}`;
+    return objectsIn(scopeSpans ?? instrumentationLibrarySpans).flatMap(({ spans, ...scope }) =>
+      objectsIn(spans).map((span) => {
+        const [traceId, spanId, parentSpanId] = [span.traceId, span.spanId, span.parentSpanId].map(toHex);
+        const startUs = toMicros(span.startTimeUnixNano);
+        const record = { ...span, traceId, spanId, parentSpanId, ...scope, resource };
+        const durationUs = toMicros(span.endTimeUnixNano) - startUs;
+        return { traceId: `${traceId}`, service, startUs, durationUs, record };
+      }),
+    );
+  });
+}
+
+/** An id from hex or base64, as Jaeger writes it: with 16 digits if they suffice, else with 32. Undefined for 0. */
+export function toHex(id: unknown = ''): string | undefined {
+  const hex = `${id}`.endsWith('=') ? Buffer.from(`${id}`, 'base64').toString('hex') : `${id}`;
+  return /[^0]/.test(hex) ? hex.padStart(32, '0').replace(/^0{16}/, '') : undefined;
+}
+
+export function toMicros(nanos: unknown): number {
+  return Number(`${nanos}`.slice(0, -3)) || 0;
+}
+
+/** In the order of time, in the file of each service. */
+export function spanEntries(spans: readonly Span[]): Entry[] {
+  return spans
+    .toSorted((a, b) => a.startUs - b.startUs)
+    .map(({ service, record }) => ({ file: [`${service}.jsonl`], text: JSON.stringify(record) }));
+}
+
+export function formatUs(timeUs: number): string {
+  return `${formatNanos(BigInt(Math.round(timeUs)) * 1000n).slice(0, -4)}Z`;
+}
