@@ -1,5 +1,6 @@
 /** Stores the pages of a source as a capture, until the window, a limit or the time budget ends. */
 
+import { setMaxListeners } from 'node:events';
 import { basename } from 'node:path';
 import { counted } from '../../common/plural.ts';
 import { errorCode, errorMessage } from '../../common/problems.ts';
@@ -110,8 +111,11 @@ export function stopSignal({ signal, deadlineMs }: Pick<FetchContext, 'signal' |
   const leftMs = ((deadlineMs ?? Infinity) - performance.now()) * (1 - COMMIT_SHARE);
   const timer =
     leftMs < 2 ** 31 ? setTimeout(() => controller.abort(OUT_OF_TIME), Math.max(0, leftMs)) : undefined;
+  const stop = AbortSignal.any([controller.signal, ...(signal ? [signal] : [])]);
+  // Each request in flight listens, and more than ten are no leak.
+  setMaxListeners(0, stop);
   return {
-    signal: AbortSignal.any([controller.signal, ...(signal ? [signal] : [])]),
+    signal: stop,
     release() {
       clearTimeout(timer);
       controller.abort();
