@@ -42,7 +42,7 @@ export const INSTRUCTIONS = [
   '',
   'Tools',
   '- analyze_logs: call it first, before you read or grep log files, with the folder or archive of all logs, spans and metrics, or pasted text. Pass what the user reported as symptom.',
-  '- fetch_telemetry: if the data is in Kubernetes, Loki, OpenSearch, ClickHouse, Jaeger or Prometheus.',
+  '- fetch_telemetry: if the data is in Kubernetes, Docker, Loki, ClickHouse, Jaeger or the like.',
   '- query_logs: drill down by analysis_id. Filter by node, time, text or field; count.',
   '- query_sql: any other question, in SQL.',
   '- reconstruct_trace: spans, agent transcripts, logs with trace ids, vector clocks. One trace, or suspects.',

@@ -4,6 +4,7 @@ import { groupBy } from '../../common/collections.ts';
 import { plural } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { UserError } from '../../common/user-error.ts';
+import { isCapturedSpans } from '../../input/files/capture-layout.ts';
 import {
   type FindOptions,
   type FoundFiles,
@@ -31,7 +32,7 @@ const READERS: Readonly<Record<OtherKind, string>> = {
 
 /**
  * Like `findFiles`, but sets files of the given kinds apart, even if the caller names them.
- * @param transcripts what the transcripts of agents are read as
+ * @param transcripts what the transcripts of agents and captured spans are read as
  */
 export function findTelemetry(
   paths: readonly string[],
@@ -49,7 +50,7 @@ export function findTelemetry(
         (file.named || !file.path.endsWith('.log') || examinedLogs++ < MAX_EXAMINED_LOGS) &&
         isMetricsFile(file, head);
       const kind =
-        (isTranscriptHead(head) ? transcripts : undefined) ??
+        (isTranscriptHead(head) || isCapturedSpans(head) ? transcripts : undefined) ??
         (transcripts === 'logs' && AGENT_EXPORT.test(head) ? 'logs' : undefined) ??
         (await classifyExport({ ...file, name: file.path }, head, options)) ??
         (isMetrics() ? 'metrics' : 'logs');

@@ -24,3 +24,10 @@ export function findCaptureFolders(paths: readonly string[]): string[] {
 export function isCaptureMetadata(path: string): boolean {
   return basename(dirname(path)) === META_FOLDER && /\.jsonl?$/.test(path);
 }
+
+/** The first member of a captured span. Its line is a log record too, but an analysis reads it only as a span. */
+export const SPAN_MARK = { signal: 'span' };
+
+export function isCapturedSpans(head: string): boolean {
+  return head.startsWith(JSON.stringify(SPAN_MARK).slice(0, -1));
+}

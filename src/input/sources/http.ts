@@ -25,7 +25,6 @@ const MAX_REDIRECTS = 3;
 const MAX_BODY_BYTES = 128 * 2 ** 20;
 const MAX_ERROR_BYTES = 64 * 2 ** 10;
 const RETRIED = new Set([429, 502, 503]);
-const TIMED_OUT = new Set([408, 504]);
 const SILENCE = /^(?:ETIMEDOUT|UND_ERR_\w+_TIMEOUT)$/;
 const TENANT_HEADER = /tenant|orgid|accountid|projectid/;
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
@@ -177,7 +176,7 @@ export class HttpClient {
           return result;
         }
         const text = await readText(body, MAX_ERROR_BYTES).catch(() => '');
-        const isRetried = RETRIED.has(status) || (TIMED_OUT.has(status) && !call.mayShrink);
+        const isRetried = isTimeout(status, text) ? !call.mayShrink : RETRIED.has(status);
         if (isFinal || !isRetried || retryAfterMs > MAX_DELAY_MS)
           throw this.#refusal(status, text, retryAfterMs);
         delayMs = Math.max(delayMs, retryAfterMs);
@@ -260,6 +259,11 @@ export class HttpClient {
     const said = body.trim() === '' ? '.' : `: ${this.#excerpt(body)}`;
     return new HttpError(`The server answered HTTP ${status}${meaning}${said}${advice}`, status, body);
   }
+}
+
+/** Whether a response says that the server gave up on a slow request. */
+export function isTimeout(status: number, body: string): boolean {
+  return status === 408 || status === 504 || (status === 503 && /timed out|timeout/i.test(body));
 }
 
 /** The pause that a `Retry-After` header asks for, given as seconds or as a date. 0 if it is neither. */

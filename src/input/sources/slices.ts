@@ -1,14 +1,13 @@
 /** Asks a server for as much at once as it can give. */
 
-import { HttpError, ResponseTooLarge, ServerSilent } from './http.ts';
+import { HttpError, isTimeout, ResponseTooLarge, ServerSilent } from './http.ts';
 
 /** A size that worked this many times in a row is doubled, up to the first one. */
 const GROW_AFTER = 4;
-const TOO_MUCH = new Set([408, 413, 504]);
 
 /** Whether an error says, in any server's terms, that a request was too large or took too long. */
 export function isOverload(error: unknown): boolean {
-  if (error instanceof HttpError) return TOO_MUCH.has(error.status);
+  if (error instanceof HttpError) return error.status === 413 || isTimeout(error.status, error.body);
   return error instanceof ResponseTooLarge || (error instanceof ServerSilent && !error.isFinal);
 }
 

@@ -3,6 +3,7 @@
 import { type JsonObject, membersOf, objectsIn } from '../../../common/json.ts';
 import type { Entry } from '../../captures/entry.ts';
 import { formatNanos } from '../../captures/log-entry.ts';
+import { SPAN_MARK } from '../../files/capture-layout.ts';
 
 export interface Span {
   traceId: string;
@@ -53,11 +54,23 @@ export function toMicros(nanos: unknown): number {
   return Number(`${nanos}`.slice(0, -3)) || 0;
 }
 
-/** In the order of time, in the file of each service. */
+const FAILURE = /^(?:error=true|otel\.status_code=ERROR|http\.(?:response\.)?status_code=5\d\d)$/;
+
+function hasFailed({ status, tags }: JsonObject): boolean {
+  const isError = /2|ERROR/.test(`${membersOf(status).code}`);
+  return isError || objectsIn(tags).some(({ key, value }) => FAILURE.test(`${key}=${value}`));
+}
+
+/** In the order of time, in the file of each service. A time, a level and a message let `query_logs` search them too. */
 export function spanEntries(spans: readonly Span[]): Entry[] {
   return spans
     .toSorted((a, b) => a.startUs - b.startUs)
-    .map(({ service, record }) => ({ file: [`${service}.jsonl`], text: JSON.stringify(record) }));
+    .map(({ service, startUs, durationUs, record }) => {
+      const [level, outcome] = hasFailed(record) ? ['error', ' failed'] : ['info', ''];
+      const msg = `${record.operationName ?? record.name}${outcome}`;
+      const head = { time: formatUs(startUs), level, service, msg, duration_ms: durationUs / 1000 };
+      return { file: [`${service}.jsonl`], text: JSON.stringify({ ...SPAN_MARK, ...head, ...record }) };
+    });
 }
 
 export function formatUs(timeUs: number): string {
