@@ -82,8 +82,8 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^node:readline/, /^$/, 'too slow for logs: src/input/files reads lines'],
   [
     /^node:child_process$/,
-    /^(input\/sources\/kinds\/kubernetes\/kubectl|sql\/run\/processes)\.ts$/,
-    'only kubectl and the SQL process are started',
+    /^(input\/sources\/kinds\/containers\/program|sql\/run\/processes)\.ts$/,
+    'only kubectl, docker and the SQL process are started',
   ],
   [/^undici$/, /^input\/sources\/http\.ts$/, 'all requests go through one client'],
   [/^node:(https?|dgram|tls)$/, /^$/, 'all requests go through one client'],

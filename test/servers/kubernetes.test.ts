@@ -1,6 +1,7 @@
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { formatNanos } from '../../src/input/captures/log-entry.ts';
 import { kubernetesSource } from '../../src/input/sources/kinds/kubernetes/index.ts';
 import { sourceContext } from '../input/sources/harness.ts';
@@ -66,6 +67,80 @@ function filesOf(path: string): Record<string, string[]> {
 }
 const logsOf = (path: string) =>
   Object.fromEntries(Object.entries(filesOf(path)).filter(([name]) => name.endsWith('.log')));
+
+// This comes first, while the cluster has few namespaces.
+describe('without knowing a name', () => {
+  const times = { firstTimestamp: at(-310), lastTimestamp: at(-310) };
+  const window = { since: at(-600), until: at(-1) };
+
+  beforeAll(async () => {
+    const status = { restartCount: 1, state: running(-290), lastState: ended(-600, -300, 137, 'OOMKilled') };
+    const of = (app: string) => ({ startTime: at(-600), metadata: { labels: { app } } });
+    const logs = { previous: steady(-600, -300), log: steady(-290, 0, 10) };
+    await cluster.addPod('shop', pod('checkout-7d9c8b6f5-bcdfg', { status, ...logs }, of('checkout')));
+    await cluster.addPod('shop', pod('cart-0', { log: steady(-599, 1, 4) }, of('cart')));
+    for (const [kind, name, reason, message] of [
+      ['Deployment', 'checkout', 'ScalingReplicaSet', 'Scaled up replica set checkout-7d9c8b6f5 from 0 to 1'],
+      [
+        'HorizontalPodAutoscaler',
+        'checkout-hpa',
+        'SuccessfulRescale',
+        'New size: 1; reason: All metrics below target',
+      ],
+      ['StatefulSet', 'cart', 'SuccessfulCreate', 'create Pod cart-0 in StatefulSet cart successful'],
+    ])
+      await cluster.addEvent('shop', { kind, name }, { reason, message, ...times });
+    for (const name of ['worker', 'elsewhere']) {
+      const message = `Node ${name} status is now: NodeHasInsufficientMemory`;
+      await cluster.addEvent(
+        'default',
+        { kind: 'Node', name, namespace: '' },
+        { reason: 'NodeHasInsufficientMemory', message, ...times },
+      );
+    }
+  });
+
+  it('three calls give a diagnosis with the events of rollouts and nodes', async () => {
+    const described = await fetchFrom('kubernetes:', { describe: true, ...window });
+    expect(described.sources?.[0].labels).toContainEqual({
+      name: 'app',
+      values: ['cart (1)', 'checkout (1)'],
+    });
+    expect(described.warnings).toEqual([
+      expect.stringContaining('checkout-7d9c8b6f5-bcdfg (not ready, 1 restart)'),
+    ]);
+    const { path } = await fetchFrom('kubernetes:', described.next_steps?.[0].arguments ?? {});
+    const analysis = await analyze(path);
+    expect(analysis.findings?.[0].pattern).toBe('memory-exhaustion');
+    for (const text of ['Scaled up replica set', 'NodeHasInsufficientMemory'])
+      expect(JSON.stringify(analysis)).toContain(text);
+  });
+
+  it.each([
+    ['app=checkout', ['checkout', 'checkout-hpa', 'worker']],
+    ['app=none', ['cart', 'checkout', 'checkout-hpa', 'elsewhere', 'worker']],
+  ])('the selector %s brings the events of %j', async (selector, names) => {
+    const { path } = await fetchFrom('kubernetes:', { ...window, scope: 'shop', selector });
+    const { items } = JSON.parse(filesOf(path)['events.json'].join('\n'));
+    expect(items.map(({ involvedObject }) => involvedObject.name).sort()).toEqual(names);
+  });
+
+  it('a fetch is not continued after the context or its namespace has changed', async () => {
+    await cluster.addPod('first', healthy('web-0'));
+    const configure = (...args: string[]) => execFileSync(cluster.kubectl, ['config', ...args]);
+    onTestFinished(() => void configure('set-context', 'admin', '--namespace='));
+    configure('set-context', 'admin', '--namespace=first');
+    const { path } = await fetchFrom('kubernetes:', { ...WINDOW, max_records: 10 });
+    configure('set-context', 'admin', '--namespace=shop');
+    await expect(fetchFrom('kubernetes:', { resume: path })).rejects.toThrow('another server');
+    configure('set-context', 'admin', '--namespace=first');
+    configure('set-context', 'other', '--cluster=test', '--user=admin', '--namespace=first');
+    configure('use-context', 'other');
+    await expect(fetchFrom('kubernetes:', { resume: path })).rejects.toThrow('another server');
+    configure('use-context', 'admin');
+    expect(await fetchFrom('kubernetes:', { resume: path })).toMatchObject({ complete: true, records: 120 });
+  });
+});
 
 describe('the analysis of a capture', () => {
   it.each(INCIDENTS)('has the same first finding as the files of %s', async (name) => {
@@ -431,6 +506,7 @@ describe('rights', () => {
 
   beforeAll(async () => {
     await cluster.grant('guarded', 'reader', [PODS, LOGS, EVENTS]);
+    for (const user of ['reader', 'no-logs']) await cluster.grant('default', user, [EVENTS]);
     await cluster.grant('guarded', 'no-events', [PODS, LOGS]);
     await cluster.grant('guarded', 'no-logs', [PODS, EVENTS]);
     const uid = await cluster.addPod('guarded', healthy('web-0'));
@@ -450,13 +526,21 @@ describe('rights', () => {
     expect(await checkAs('reader')).toMatch(/^Kubernetes v1\./);
   });
 
+  it('for one namespace are enough to describe it', async () => {
+    const { sources } = await fetchFrom('kubernetes:no-events', { describe: true, scope: 'guarded' });
+    expect(sources?.[0]).toMatchObject({
+      scopes: { values: ['guarded (1)'] },
+      labels: [{ values: ['web (1)'] }],
+    });
+  });
+
   it.each([
-    ['no-events', 'events'],
-    ['no-logs', 'log of guarded/web-0 container app'],
-  ])('of %s leave a gap', async (user, what) => {
+    ['no-events', ['events', 'events of nodes']],
+    ['no-logs', ['log of guarded/web-0 container app']],
+  ])('of %s leave a gap', async (user, gaps) => {
     expect(await fetchAs(user)).toMatchObject({
       complete: false,
-      missing: [{ what, why: expect.stringContaining('Forbidden') }],
+      missing: gaps.map((what) => ({ what, why: expect.stringContaining('Forbidden') })),
     });
   });
 

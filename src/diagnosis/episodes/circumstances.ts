@@ -9,7 +9,7 @@ import type { ChangeList } from '../changes/find-changes.ts';
 import { ownerOf, quantityOf } from '../changes/metric-changes.ts';
 import { placeOf } from '../evidence/evidence.ts';
 import { overlap } from '../evidence/time.ts';
-import { workloadOf } from '../topology/names.ts';
+import { isPod, workloadOf } from '../topology/names.ts';
 import type { Circumstances, Episode } from './episode.ts';
 import { originsOf, periodOf } from './request-groups.ts';
 import { type Symptom, textOf } from './symptom.ts';
@@ -66,10 +66,12 @@ export function circumstancesOf(episode: Episode, list: ChangeList, symptom: Sym
   };
 }
 
-/** Whether a change has one of some names as a word, or the name of one of their pods. */
+/** Whether a change has one of some names as a word, or the name of one of their pods or replica sets. */
 function mentions(change: Change, names: ReadonlySet<string>): boolean {
-  return (textOf(change).match(/[\w.-]{2,120}/g) ?? []).some((word) =>
-    [word, workloadOf(word), word.replace(/\.$/, '')].some((name) => names.has(name)),
+  const owners = new Set([...names].filter(isPod).map((pod) => pod.slice(0, pod.lastIndexOf('-'))));
+  return (textOf(change).match(/[\w.-]{2,120}/g) ?? []).some(
+    (word) =>
+      owners.has(word) || [word, workloadOf(word), word.replace(/\.$/, '')].some((name) => names.has(name)),
   );
 }
 

@@ -28,7 +28,7 @@ function readKubernetesEvent(text: string, context: FormatContext): ReadResult {
 
 /** Whether objects of this kind run processes. Deployments, services and volumes are not nodes. */
 export function isNodeKind(kind = ''): boolean {
-  return /^(?:pod|node)$/i.test(kind);
+  return /^(?:pod|node|container)$/i.test(kind);
 }
 
 /** Converts a `kubectl` age (`3h12m`) to a time, counting back from the file's modification time. */

@@ -1,6 +1,6 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { keepStatus } from '../../../src/input/sources/kinds/kubernetes/describe.ts';
 import { kubernetesSource } from '../../../src/input/sources/kinds/kubernetes/index.ts';
@@ -13,7 +13,7 @@ const WINDOW = { sinceMs: Date.parse('2026-11-02T10:00:00Z'), untilMs: Date.pars
 const LINE = '2026-11-02T10:00:01.000000000Z hello';
 
 /** A shell script in kubectl's place, with running pods of the given names. `logs` is what it does for that verb. */
-function fakeKubectl(logs: string, pods = ['web-0']) {
+function fakeKubectl(logs: string, pods = ['web-0'], version = '') {
   const folder = mkdtempSync(join(root, 'bin-'));
   const containerStatuses = [{ name: 'app', state: { running: { startedAt: '2026-11-02T10:00:00Z' } } }];
   const items = pods.map((name) => ({
@@ -26,6 +26,7 @@ cd ${folder}
 echo "$*" >> calls
 case "$1 $*" in
   logs*) echo $$ >> pids; ${logs} ;;
+  version*) ${version} ;;
   get*pods*) echo '${JSON.stringify({ items })}' ;;
   get*) echo '{"items":[]}' ;;
 esac`;
@@ -65,9 +66,11 @@ describe('kubectl', () => {
     const { files, missing } = await fetchWith({ address: '-x', options }, { selector: '--raw=/' });
     expect(files).toEqual({ 'shop_web-0_u/app/0.log': [LINE] });
     expect(missing).toEqual([]);
-    expect(calls()[0]).toBe('get --context=-x pods --selector=--raw=/ --output=json');
+    expect(calls()[1]).toBe('get --context=-x pods --selector=--raw=/ --output=json');
     for (const call of calls())
-      expect(call).toMatch(/^get --context=-x |^(describe|logs) --context=-x .* -- web-0$/);
+      expect(call).toMatch(
+        /^get --context=-x |^config --context=-x view |^(describe|logs) --context=-x .* -- web-0$/,
+      );
   });
 
   it.each(['a=$(id)', 'a=b;c', 'a\0', 'a\nb', 'a'.repeat(5000)])(
@@ -78,6 +81,13 @@ describe('kubectl', () => {
       expect(calls).toThrow(/ENOENT/);
     },
   );
+
+  it.each(['--all-namespaces', '-A', 'a b', 'other'])('is not started for the scope %s', async (scope) => {
+    const { options, calls } = fakeKubectl('');
+    const config = { options: { ...options, namespace: 'shop' } };
+    await expect(fetchWith(config, { scope })).rejects.toThrow(/Expected a name|does not allow/);
+    expect(calls).toThrow(/ENOENT/);
+  });
 
   it('cannot wait for input', async () => {
     const { options } = fakeKubectl('read name || { echo "error: EOF" >&2; exit 1; }');
@@ -145,6 +155,28 @@ describe('a log', () => {
       missing.push(...(page.missing ?? []));
     }
     expect(missing).toEqual([{ what: 'log of shop/b container app', why: 'Nothing came for 25 s.' }]);
+  });
+
+  it('fails the fetch within a minute, and is no gap, if the API server is silent too', async () => {
+    const { options, calls } = fakeKubectl('exec sleep 600', ['a'], 'exec sleep 600');
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const failure = fetchWith({ options }).catch((error) => error.message);
+    for (const [verb, ms] of [
+      ['logs', 25_000],
+      ['version', 30_000],
+    ] as const) {
+      const hasBegun = () =>
+        existsSync(join(dirname(options.kubectl), 'calls')) && calls().at(-1)?.startsWith(verb);
+      while (!hasBegun()) await new Promise(setImmediate);
+      vi.advanceTimersByTime(ms);
+    }
+    expect(await failure).toMatch(/^kubectl version failed: Nothing came for 30 s/);
+  });
+
+  it('fails the fetch, and is no gap, after a 429', async () => {
+    const limited = fakeKubectl('echo "Error from server (TooManyRequests): try again later" >&2; exit 1');
+    await expect(fetchWith(limited)).rejects.toThrow('HTTP 429 (too many requests)');
   });
 
   it('is not read far beyond the window', async () => {

@@ -178,6 +178,7 @@ export async function startKubernetes() {
   return {
     api,
     updatePod,
+    kubectl: join(clientRoot, 'bin/kubectl'),
     /** With these, `kubectl` is the one from conda-forge and knows only this cluster. */
     env: { KUBECONFIG: kubeconfig, HOME: folder, PATH: `${join(clientRoot, 'bin')}:${process.env.PATH}` },
     /** Returns the pod's uid. */

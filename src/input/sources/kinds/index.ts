@@ -3,6 +3,7 @@ import type { SourceKind } from '../source.ts';
 /** The kinds of source by name. Each is loaded when it is used. */
 export const KINDS: Readonly<Record<string, () => Promise<SourceKind>>> = {
   clickhouse: async () => (await import('./clickhouse/index.ts')).clickhouseSource,
+  docker: async () => (await import('./docker/index.ts')).dockerSource,
   elasticsearch: async () => (await import('./opensearch/index.ts')).opensearchSource,
   jaeger: async () => (await import('./jaeger.ts')).jaegerSource,
   kubernetes: async () => (await import('./kubernetes/index.ts')).kubernetesSource,

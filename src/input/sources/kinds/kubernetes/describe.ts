@@ -1,6 +1,6 @@
 /** The output of `kubectl describe pods`, without the parts that may hold credentials. */
 
-import { type Kubectl, KubectlError } from './kubectl.ts';
+import type { Program } from '../containers/program.ts';
 
 // These are lists of what is kept. Environment values, annotations, commands, arguments, probes and volumes are not.
 const POD_FIELDS = new Set([
@@ -41,19 +41,16 @@ const ROW = /^ {2,40}[\w./-]{1,320}(?:=[\w.-]{0,63}| {1,320}(?:Status|True|False
  * @returns the descriptions that came, and kubectl's message if the cluster refused some
  */
 export async function describePods(
-  kubectl: Kubectl,
+  kubectl: Program,
   namespace: string,
   names: readonly string[],
-): Promise<{ description: string; refusal?: string }> {
-  let output = '';
+): Promise<{ description: string; refusal: string | undefined }> {
+  let refusal: string | undefined;
   const flags = [`--namespace=${namespace}`, '--show-events=false'];
-  try {
-    for await (const chunk of kubectl.stream(['describe', 'pods', ...flags, '--', ...names])) output += chunk;
-    return { description: keepStatus(output) };
-  } catch (error) {
-    if (!(error instanceof KubectlError && error.isRefusal)) throw error;
-    return { description: keepStatus(output), refusal: error.reason };
-  }
+  const output = await kubectl.text(['describe', 'pods', ...flags, '--', ...names], ({ reason }) => {
+    refusal = reason;
+  });
+  return { description: keepStatus(output), refusal };
 }
 
 /** Keeps the lines of a description that tell which pod it is and how its containers fare. */

@@ -1,13 +1,15 @@
-/** The events of the selected pods, and the deleted pods that they reveal. */
+/** The events of the selected pods, their workloads and machines, and the deleted pods that they reveal. */
 
 import { z } from 'zod';
+import { groupBy } from '../../../../common/collections.ts';
 import type { Missing } from '../../../captures/entry.ts';
 import type { FetchRequest } from '../../source.ts';
-import { type Kubectl, KubectlError } from './kubectl.ts';
-import { namespaceFlags, type Pod, timeOf } from './pods.ts';
+import { asRefusal, type Program, Refusal } from '../containers/program.ts';
+import { getItems, namespaceFlags, type Pod, timeOf, workloadOf } from './pods.ts';
 
 /** The default of the API server's `--event-ttl`, which a client cannot read, plus a minute for "the last hour". */
 const EVENT_TTL_MS = 3_660_000;
+const ROLLOUT_KIND = /^(?:Deployment|ReplicaSet|StatefulSet|DaemonSet|HorizontalPodAutoscaler)$/;
 
 const time = z.string().nullish();
 const eventSchema = z
@@ -41,44 +43,37 @@ const eventSchema = z
       lastTimestamp: series?.lastObservedTime ?? event.lastTimestamp ?? first,
     };
   });
-const eventList = z.object({ items: z.array(eventSchema) });
 
-export type Event = z.infer<typeof eventSchema>;
+type Event = z.infer<typeof eventSchema>;
 
-export interface Events {
+interface Events {
   events: Event[];
   missing: Missing[];
   warnings: string[];
 }
 
 /**
- * The events in the window, oldest first. Without a selector these are all events of the namespace.
+ * The events of a namespace in the window. Without a selector these are all but those of machines.
  * @param namespace as for `namespaceFlags`
  * @param pods the selected pods of that namespace
  */
 export async function readEvents(
-  kubectl: Kubectl,
+  kubectl: Program,
   namespace: string,
   pods: readonly Pod[],
-  { sinceMs, untilMs, selector }: FetchRequest,
+  request: FetchRequest,
 ): Promise<Events> {
-  let all: Event[];
-  try {
-    all = (await kubectl.json(['get', 'events', ...namespaceFlags(namespace)], eventList)).items;
-  } catch (error) {
-    if (!(error instanceof KubectlError && error.isRefusal)) throw error;
-    return { events: [], missing: [{ what: 'events', why: error.reason }], warnings: [] };
-  }
+  const { sinceMs, untilMs, selector } = request;
+  const all = await getItems(kubectl, ['events', ...namespaceFlags(namespace)], eventSchema).catch(asRefusal);
+  if (all instanceof Refusal)
+    return { events: [], missing: [{ what: 'events', why: all.reason }], warnings: [] };
   const selected = new Set(pods.map(({ metadata }) => metadata.uid));
-  const related = all.filter(selector === '' ? () => true : relatedTo(pods));
+  const related = all.filter(selector === '' ? (event) => !isOfMachine(event) : relatedTo(pods));
   const isOfOtherPod = ({ involvedObject: { kind, uid } }: Event): boolean =>
     kind === 'Pod' && uid !== undefined && !selected.has(uid);
   // Another pod of the same workload either was deleted or exists and does not match the selector.
   const existing = related.some(isOfOtherPod) ? await podIds(kubectl, namespace) : new Set();
   const wanted = related.filter((event) => !(isOfOtherPod(event) && existing.has(event.involvedObject.uid)));
-  const events = wanted
-    .filter((event) => lastMs(event) + 1000 > sinceMs && firstMs(event) < untilMs)
-    .sort((a, b) => firstMs(a) - firstMs(b));
   // Pods of finished jobs are removed without this event.
   const deleted = wanted
     .filter((event) => isOfOtherPod(event) && event.reason === 'Killing' && lastMs(event) >= sinceMs)
@@ -92,7 +87,7 @@ export async function readEvents(
   const mayHaveExpired =
     sinceMs < Date.now() - EVENT_TTL_MS && !all.some((event) => lastMs(event) <= sinceMs);
   return {
-    events,
+    events: inWindow(wanted, request),
     missing: [...lost].map((pod) => ({
       what: `logs of the deleted pod ${pod}`,
       why: 'Kubernetes removes logs with their pod. Only a log store has them.',
@@ -103,25 +98,48 @@ export async function readEvents(
   };
 }
 
-/** Events have no labels. They belong to a selection by its pods, their owners, siblings and machines. */
+/** The events of the machines of some pods, or of all machines. They are kept in the namespace `default`. */
+export async function readNodeEvents(
+  kubectl: Program,
+  pods: readonly Pod[],
+  request: FetchRequest,
+): Promise<Events> {
+  const flags = ['--namespace=default', '--field-selector=involvedObject.kind=Node'];
+  const all = await getItems(kubectl, ['events', ...flags], eventSchema).catch(asRefusal);
+  if (all instanceof Refusal)
+    return { events: [], missing: [{ what: 'events of nodes', why: all.reason }], warnings: [] };
+  const machines = new Set(pods.flatMap(({ spec }) => spec.nodeName ?? []));
+  const own = all.filter(({ involvedObject }) => machines.size === 0 || machines.has(involvedObject.name));
+  return { events: inWindow(own.filter(isOfMachine), request), missing: [], warnings: [] };
+}
+
+function isOfMachine({ involvedObject }: Event): boolean {
+  return involvedObject.kind === 'Node';
+}
+
+function inWindow(events: readonly Event[], { sinceMs, untilMs }: FetchRequest): Event[] {
+  return events
+    .filter((event) => lastMs(event) + 1000 > sinceMs && firstMs(event) < untilMs)
+    .sort((a, b) => firstMs(a) - firstMs(b));
+}
+
+/**
+ * Events have no labels. They belong to a selection by its pods, their owners and siblings, and by the name of their
+ * workload. If no pod is left, any rollout or deleted pod may be the reason.
+ */
 function relatedTo(pods: readonly Pod[]): (event: Event) => boolean {
   const owners = new Set(pods.flatMap(({ metadata }) => metadata.ownerReferences.map(({ uid }) => uid)));
-  const machines = new Set(pods.map(({ spec }) => spec.nodeName));
-  const workloads = new Set(pods.map(({ metadata }) => `${metadata.namespace}/${workloadOf(metadata.name)}`));
+  const workloads = groupBy(pods, ({ metadata }) => workloadOf(metadata.name));
   return ({ involvedObject: { kind, name, namespace, uid = '' } }) => {
-    if (kind === 'Pod') return workloads.has(`${namespace}/${workloadOf(name)}`);
-    return kind === 'Node' ? machines.has(name) : owners.has(uid);
+    if (kind !== 'Pod' && !ROLLOUT_KIND.test(kind)) return owners.has(uid);
+    const isNamed = ([workload, own]: [string, Pod[]]): boolean =>
+      (kind === 'Pod' ? workloadOf(name) === workload : `-${name}-`.includes(`-${workload}-`)) &&
+      own.some(({ metadata }) => metadata.namespace === namespace);
+    return pods.length === 0 || owners.has(uid) || [...workloads].some(isNamed);
   };
 }
 
-/** The ordinal of a StatefulSet's pod, or a random suffix, which in a Deployment follows the hash of the release. */
-const POD_SUFFIX = /-\d{1,6}$|(?:-[bcdfghjklmnpqrstvwxz2456789]{6,10})?-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
-
-function workloadOf(pod: string): string {
-  return pod.replace(POD_SUFFIX, '');
-}
-
-async function podIds(kubectl: Kubectl, namespace: string): Promise<Set<string | undefined>> {
+async function podIds(kubectl: Program, namespace: string): Promise<Set<string | undefined>> {
   const output = '--output=jsonpath={.items[*].metadata.uid}';
   return new Set((await kubectl.text(['get', 'pods', ...namespaceFlags(namespace), output])).split(/\s+/));
 }

@@ -3,12 +3,15 @@
 import { z } from 'zod';
 import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
-import type { Entry, Missing } from '../../../captures/entry.ts';
+import type { Missing } from '../../../captures/entry.ts';
 import type { FetchRequest, Page, SourceKind } from '../../source.ts';
-import { advance, type Batch, ContainerLog, positionSchema, RESTARTED, START } from './container-log.ts';
+import { ContainerLog, LARGE_LOG_CHARS, RESTARTED } from '../containers/container-log.ts';
+import { logCursorSchema, logPages, parseCursor } from '../containers/log-pages.ts';
+import { Program } from '../containers/program.ts';
+import { eventEntries } from '../containers/reports.ts';
 import { describePods } from './describe.ts';
-import { type Event, readEvents } from './events.ts';
-import { Kubectl } from './kubectl.ts';
+import { readEvents, readNodeEvents } from './events.ts';
+import { describeCluster, namespacesIn, parseNamespaces } from './inventory.ts';
 import {
   containerName,
   existedBy,
@@ -20,26 +23,19 @@ import {
   podName,
   type Run,
   runsIn,
+  STATUS_TOLERANCE_MS,
 } from './pods.ts';
 
-/** The number of logs that are requested at a time. */
-const CONCURRENCY = 4;
 const PODS_PER_DESCRIBE = 50;
-const NAMESPACE = /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/;
 /** The characters of a label selector. The API server checks the grammar. */
 const SELECTOR = /^[\w./=!<>(), -]{0,4096}$/;
 const SELECTOR_HELP =
-  'A label selector such as "app=web,tier in (api,db)"; without one, all pods of the namespaces of the source.';
+  'A label selector such as "app=web,tier in (api,db)"; without one, all pods. "scope" is a namespace, or several.';
 
-/** Events come first, then descriptions and logs in the order of their keys. Pods are listed anew in every call. */
-const cursorSchema = z.object({
+/** Events come first, then descriptions and logs in the order of their keys. */
+const cursorSchema = logCursorSchema.extend({
   /** The key of the last pod that was described. */
   described: z.string(),
-  /** The key of the last log that was begun, and the position in it unless it was finished. */
-  log: z.string(),
-  position: positionSchema.optional(),
-  /** The number of unfinished logs, which shows whether some vanish before the next call. */
-  logsLeft: z.number(),
   /** The pod names that occur in several namespaces. */
   sharedNames: z.array(z.string()),
 });
@@ -48,55 +44,59 @@ type Progress = z.infer<typeof cursorSchema>;
 export const kubernetesSource: SourceKind = {
   signal: 'logs',
   program: 'kubectl',
+  scope: 'namespace',
   selectorHelp: SELECTOR_HELP,
   emptyHelp:
-    'No selected pod logged in this window: check the labels and the "namespace" option of the source; the logs of deleted pods are gone.',
+    'No selected pod logged in this window: check the labels and "scope"; the logs of deleted pods are gone.',
   options: ['namespace', 'kubectl'],
   open({ address, options }, context) {
     if (/^https?:\/\//.test(address))
       throw new UserError(
         'The address of a Kubernetes source is the name of a context, not a URL. Take one from "kubectl config get-contexts", or leave it empty for the current one.',
       );
-    const namespaces = parseNamespaces(options.namespace ?? '');
-    const connect = (signal: AbortSignal): Kubectl =>
-      new Kubectl(options.kubectl || 'kubectl', address, { ...context, signal });
+    const configured = parseNamespaces(options.namespace ?? '', 'The option "namespace"');
+    const flags = address === '' ? [] : [`--context=${address}`];
+    const connect = (selector = ''): Program => {
+      if (!SELECTOR.test(selector))
+        throw new UserError(`"selector" has characters that no label has, or is too long. ${SELECTOR_HELP}`);
+      return new Program('kubectl', options.kubectl, ([verb, ...args]) => [verb, ...flags, ...args], context);
+    };
     return {
       async *fetch(request) {
-        if (!SELECTOR.test(request.selector))
-          throw new UserError(
-            `"selector" has characters that no label has, or is too long. ${SELECTOR_HELP}`,
-          );
-        // Ends the requests that were started ahead, if the caller stops early.
-        const done = new AbortController();
-        const abort = (): void => done.abort(context.signal.reason);
-        context.signal.throwIfAborted();
-        context.signal.addEventListener('abort', abort);
+        const kubectl = connect(request.selector);
+        const namespaces = namespacesIn(request.scope, configured);
         try {
-          yield* new PodFetch(connect(done.signal), namespaces, request).pages();
+          const { cluster, namespace } = await currentContext(kubectl);
+          context.identify(
+            `${cluster || context.env.KUBERNETES_SERVICE_HOST} ${namespaces[0] ? '' : namespace}`,
+          );
+          yield* new PodFetch(kubectl, namespaces, request).pages();
         } finally {
-          context.signal.removeEventListener('abort', abort);
-          done.abort();
+          kubectl.close();
         }
       },
-      check: () => check(connect(context.signal), namespaces),
+      async describe(request) {
+        const kubectl = connect(request.selector);
+        return describeCluster(kubectl, configured, request, (await currentContext(kubectl)).namespace);
+      },
+      check: () => check(connect(), configured),
     };
   },
 };
 
-/** The namespaces as `namespaceFlags` takes them. */
-function parseNamespaces(option: string): string[] {
-  if (option === '') return [''];
-  if (option === '*' || option === 'all') return ['*'];
-  const names = [...new Set(option.split(',').map((name) => name.trim()))];
-  if (names.every((name) => NAMESPACE.test(name))) return names;
-  throw new UserError(
-    `The option "namespace" is "${option.slice(0, 100)}". Expected a name, names separated by commas, or "all".`,
-  );
+/** What the kubeconfig selects now. It sends no request, and is empty in a pod that has only its service account. */
+async function currentContext(kubectl: Program): Promise<{ cluster: string; namespace: string }> {
+  const fields = '{.contexts[0].context.namespace} {.contexts[0].name} {.clusters[0].cluster.server}';
+  const text = await kubectl
+    .text(['config', 'view', '--minify', `--output=jsonpath=${fields}`])
+    .catch(() => '');
+  const [namespace = '', ...cluster] = text.trimEnd().split(' ');
+  return { cluster: cluster.join(' '), namespace };
 }
 
-async function check(kubectl: Kubectl, namespaces: readonly string[]): Promise<string> {
+async function check(kubectl: Program, namespaces: readonly string[]): Promise<string> {
   const versions = z.object({ serverVersion: z.object({ gitVersion: z.string() }) });
-  const { serverVersion } = await kubectl.json(['version'], versions);
+  const { serverVersion } = kubectl.parse(await kubectl.text(['version', '--output=json']), versions);
   // No object has this name, so the request tests the right to list and transfers nothing.
   for (const namespace of namespaces)
     await kubectl.text([
@@ -110,12 +110,12 @@ async function check(kubectl: Kubectl, namespaces: readonly string[]): Promise<s
 
 /** One call of a fetch. */
 class PodFetch {
-  readonly #kubectl: Kubectl;
+  readonly #kubectl: Program;
   readonly #namespaces: readonly string[];
   readonly #request: FetchRequest;
   #sharedNames: ReadonlySet<string> = new Set();
 
-  constructor(kubectl: Kubectl, namespaces: readonly string[], request: FetchRequest) {
+  constructor(kubectl: Program, namespaces: readonly string[], request: FetchRequest) {
     this.#kubectl = kubectl;
     this.#namespaces = namespaces;
     this.#request = request;
@@ -126,42 +126,39 @@ class PodFetch {
     const listed = await this.#listPods();
     const pods = listed.filter((pod) => existedBy(pod, this.#request));
     const sharedNames = namesInSeveralNamespaces(pods);
-    const from = cursor ? parseCursor(cursor) : { described: '', log: '', logsLeft: 0, sharedNames };
-    this.#sharedNames = new Set(from.sharedNames);
-    const runs = sortedBy(runKey, this.#runsOf(pods)).filter((run) =>
-      from.position ? runKey(run) >= from.log : runKey(run) > from.log,
-    );
-    const at: Progress = { ...from, logsLeft: runs.length };
+    const runs = pods.flatMap((pod) => runsIn(pod, this.#request));
+    const at = cursor
+      ? parseCursor(cursor, cursorSchema)
+      : { described: '', log: '', logsLeft: runs.length, sharedNames };
+    this.#sharedNames = new Set(at.sharedNames);
     if (cursor === undefined) yield { ...(await this.#overview(listed, pods)), cursor: at };
-    else if (runs.length < from.logsLeft) {
-      const what = counted(from.logsLeft - runs.length, 'container log');
-      const why = 'Pods were deleted or restarted before the fetch was continued.';
-      yield { entries: [], cursor: at, missing: [{ what, why }] };
-    }
-    const undescribed = sortedBy(podKey, pods).filter((pod) => podKey(pod) > at.described);
+    const undescribed = pods
+      .filter((pod) => podKey(pod) > at.described)
+      .sort((a, b) => (podKey(a) < podKey(b) ? -1 : 1));
     yield* this.#descriptions(undescribed, at);
-    yield* this.#logs(runs, { ...at, described: undescribed.map(podKey).at(-1) ?? at.described });
+    const logs = new Map(runs.map((run) => [run, this.#logOf(run)]));
+    const from = { ...at, described: undescribed.map(podKey).at(-1) ?? at.described };
+    const end = yield* logPages([...logs.values()], from, this.#request.maxRecords);
+    if (end) yield { entries: [], cursor: end, missing: await this.#replacedLogs(logs), isLast: true };
   }
 
   /** The events, and the gaps that are known before any log is read. */
   async #overview(listed: readonly Pod[], pods: readonly Pod[]): Promise<Omit<Page, 'cursor'>> {
-    const items: Event[] = [];
-    const missing = pods.flatMap((pod) => lostRuns(pod, this.#request));
+    const found = [];
     const warnings = new Set<string>();
     for (const namespace of this.#namespaces) {
       const own = listed.filter(({ metadata }) => ['', '*', metadata.namespace].includes(namespace));
       if (own.length === 0 && this.#namespaces.length > 1)
         warnings.add(`No pod matches in namespace ${namespace}.`);
-      if (own.length === 0 && this.#request.selector !== '') continue;
-      const found = await readEvents(this.#kubectl, namespace, own, this.#request);
-      for (const event of found.events) {
-        const about = event.involvedObject;
-        const name = about.kind === 'Pod' ? this.#nodeName(about) : about.name;
-        items.push({ ...event, involvedObject: { ...about, name } });
-      }
-      for (const gap of found.missing) missing.push(gap);
-      for (const warning of found.warnings) warnings.add(warning);
+      found.push(await readEvents(this.#kubectl, namespace, own, this.#request));
     }
+    // The machine of a pod that is gone is unknown, so then all count.
+    const uids = new Set(listed.map(({ metadata }) => metadata.uid));
+    const isAnyGone = found.some(({ events }) =>
+      events.some(({ involvedObject: { kind, uid } }) => kind === 'Pod' && uid && !uids.has(uid)),
+    );
+    found.push(await readNodeEvents(this.#kubectl, isAnyGone ? [] : listed, this.#request));
+    for (const warning of found.flatMap((one) => one.warnings)) warnings.add(warning);
     const later = listed.length - pods.length;
     if (later > 0)
       warnings.add(
@@ -171,9 +168,17 @@ class PodFetch {
       warnings.add(
         'Descriptions show the pods as they are now, including containers that ended after the window. Pass "until" to analyze_logs to leave those out.',
       );
-    const text = JSON.stringify({ apiVersion: 'v1', items, kind: 'List' }, undefined, 2);
-    const entries = items.length === 0 ? [] : [{ file: ['events.json'], text, records: 0 }];
-    return { entries, missing, warnings: [...warnings] };
+    const items = found
+      .flatMap(({ events }) => events)
+      .map(({ involvedObject: about, ...event }) => ({
+        involvedObject: { ...about, name: about.kind === 'Pod' ? this.#nodeName(about) : about.name },
+        ...event,
+      }));
+    const missing = [
+      ...pods.flatMap((pod) => lostRuns(pod, this.#request)),
+      ...found.flatMap((one) => one.missing),
+    ];
+    return { entries: eventEntries(items), missing, warnings: [...warnings] };
   }
 
   async *#descriptions(pods: readonly Pod[], at: Progress): AsyncGenerator<Page> {
@@ -196,63 +201,39 @@ class PodFetch {
     }
   }
 
-  async *#logs(runs: readonly Run[], from: Progress): AsyncGenerator<Page> {
-    const logs = runs.map((run) => {
-      const start = (runKey(run) === from.log && from.position) || START;
-      const log = new ContainerLog(this.#kubectl, run, this.#request, start);
-      return { run, start, log, batches: new ReadAhead(log.read()) };
-    });
-    let recordsLeft = this.#request.maxRecords;
-    const { described, sharedNames } = from;
-    let cursor = from;
-    for (const [index, { run, start, batches }] of logs.entries()) {
-      for (const next of logs.slice(index, index + CONCURRENCY)) next.batches.start();
-      const finished = { described, sharedNames, log: runKey(run), logsLeft: runs.length - index - 1 };
-      const progress = index / runs.length;
-      let position = start;
-      for await (const { lines, missing, warnings } of batches) {
-        const taken = lines.slice(0, recordsLeft);
-        recordsLeft -= taken.length;
-        position = advance(position, taken);
-        const isCut = taken.length < lines.length;
-        const entries = taken.length === 0 ? [] : [this.#logEntry(run, taken)];
-        yield {
-          entries,
-          cursor: { ...finished, position, logsLeft: finished.logsLeft + 1 },
-          missing,
-          warnings,
-          progress,
-        };
-        if (isCut) return;
-      }
-      cursor = finished;
-      yield { entries: [], cursor, progress };
-    }
-    yield { entries: [], cursor, missing: await this.#replacedLogs(logs), isLast: true };
-  }
-
   /** kubectl can ask only for the current or the previous log, so a restart since the listing changes which one comes. */
-  async #replacedLogs(logs: readonly { run: Run; log: ContainerLog }[]): Promise<Missing[]> {
-    const current = logs.filter(({ run }) => !run.isPrevious && run.finishedMs === undefined);
+  async #replacedLogs(logs: ReadonlyMap<Run, ContainerLog>): Promise<Missing[]> {
+    const current = [...logs].filter(
+      ([run, log]) => log.wasRead && !run.isPrevious && run.finishedMs === undefined,
+    );
     if (current.length === 0) return [];
     const always = { sinceMs: -Infinity, untilMs: Infinity };
     const now = (await this.#listPods()).flatMap((pod) => runsIn(pod, always));
     const byKey = new Map(now.map((run) => [runKey(run), run]));
-    return current.flatMap(({ run, log: { firstMs = Infinity } }) => {
+    return current.flatMap(([run, { firstMs }]) => {
       const nextMs = byKey.get(runKey({ ...run, number: run.number + 1 }))?.startedMs;
-      const isReplaced = nextMs !== undefined && firstMs >= nextMs;
+      const isReplaced = nextMs !== undefined && (firstMs ?? Infinity) >= nextMs;
       return isReplaced ? { what: `log of ${containerName(run)}`, why: RESTARTED } : [];
     });
   }
 
-  /** The layout of the kubelet's own log folder, in which the analysis takes all runs and containers of a pod as one node. */
-  #logEntry({ pod: { metadata }, container, number }: Run, lines: readonly string[]): Entry {
-    const file = [
-      `${metadata.namespace}_${this.#nodeName(metadata)}_${metadata.uid}`,
-      container,
-      `${number}.log`,
-    ];
-    return { file, text: lines.join('\n'), records: lines.length };
+  #logOf(run: Run): ContainerLog {
+    const { pod, container, number, isPrevious, startedMs, finishedMs = Infinity } = run;
+    const { namespace, name, uid } = pod.metadata;
+    const flags = [`--namespace=${namespace}`, `--container=${container}`, `--previous=${isPrevious}`];
+    const origin = {
+      key: runKey(run),
+      name: `${isPrevious ? 'previous log' : 'log'} of ${containerName(run)}`,
+      // The layout of the kubelet's own folder, in which the analysis takes all logs of a pod as one node.
+      file: [`${namespace}_${this.#nodeName(pod.metadata)}_${uid}`, container, `${number}.log`],
+      startsMs: startedMs === undefined ? [] : [startedMs],
+      endMs: finishedMs + STATUS_TOLERANCE_MS,
+      open: (since?: string) => {
+        const range = since ? `--since-time=${since}` : `--limit-bytes=${LARGE_LOG_CHARS}`;
+        return this.#kubectl.stream(['logs', ...flags, '--timestamps', '--tail=-1', range, '--', name]);
+      },
+    };
+    return new ContainerLog(origin, this.#request);
   }
 
   /** The analysis identifies a pod by its name, so namesakes are told apart as in DNS: `db-0.eu`, `db-0.us`. */
@@ -263,39 +244,6 @@ class PodFetch {
   #listPods(): Promise<Pod[]> {
     return listPods(this.#kubectl, this.#namespaces, this.#request.selector);
   }
-
-  #runsOf(pods: readonly Pod[]): Run[] {
-    return pods.flatMap((pod) => runsIn(pod, this.#request));
-  }
-}
-
-/** Lets a log's first batch be requested before its turn. An error is thrown only when the batch is read. */
-class ReadAhead {
-  readonly #batches: AsyncGenerator<Batch>;
-  #next: Promise<IteratorResult<Batch>> | undefined;
-
-  constructor(batches: AsyncGenerator<Batch>) {
-    this.#batches = batches;
-  }
-
-  start(): void {
-    this.#next ??= this.#batches.next();
-    this.#next.catch(() => {});
-  }
-
-  async *[Symbol.asyncIterator](): AsyncGenerator<Batch> {
-    const first = await (this.#next ?? this.#batches.next());
-    this.#next = undefined;
-    if (!first.done) yield first.value;
-    yield* this.#batches;
-  }
-}
-
-function parseCursor(cursor: unknown): Progress {
-  const { data } = cursorSchema.safeParse(cursor);
-  if (data === undefined)
-    throw new UserError('The position of the earlier fetch cannot be read. Fetch anew.');
-  return data;
 }
 
 function namesInSeveralNamespaces(pods: readonly Pod[]): string[] {
@@ -309,8 +257,4 @@ function podKey(pod: Pod): string {
 
 function runKey({ pod, container, number }: Run): string {
   return `${podKey(pod)}/${container}/${String(number).padStart(9, '0')}`;
-}
-
-function sortedBy<Item>(keyOf: (item: Item) => string, items: readonly Item[]): Item[] {
-  return items.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
 }

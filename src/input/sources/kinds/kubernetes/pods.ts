@@ -4,9 +4,9 @@ import { z } from 'zod';
 import { counted } from '../../../../common/plural.ts';
 import type { Missing } from '../../../captures/entry.ts';
 import type { FetchRequest } from '../../source.ts';
-import type { Kubectl } from './kubectl.ts';
+import type { Program } from '../containers/program.ts';
 
-export type Window = Pick<FetchRequest, 'sinceMs' | 'untilMs'>;
+type Window = Pick<FetchRequest, 'sinceMs' | 'untilMs'>;
 
 /** A status has times in whole seconds, and a container's output may be stamped shortly after it ended. */
 export const STATUS_TOLERANCE_MS = 5000;
@@ -18,7 +18,15 @@ const times = z.object({
 });
 const state = z.object({ running: times.optional(), terminated: times.optional() }).default({});
 const containers = z
-  .array(z.object({ name: z.string(), restartCount: z.number().default(0), state, lastState: state }))
+  .array(
+    z.object({
+      name: z.string(),
+      ready: z.boolean().optional(),
+      restartCount: z.number().default(0),
+      state,
+      lastState: state,
+    }),
+  )
   .default([]);
 const podSchema = z.object({
   metadata: z.object({
@@ -26,17 +34,18 @@ const podSchema = z.object({
     namespace: z.string(),
     uid: z.string(),
     creationTimestamp: z.string().nullish(),
+    labels: z.record(z.string(), z.string()).default({}),
     ownerReferences: z.array(z.object({ uid: z.string() })).default([]),
   }),
   spec: z.object({ nodeName: z.string().optional() }),
   status: z.object({
+    phase: z.string().optional(),
     startTime: z.string().nullish(),
     initContainerStatuses: containers,
     containerStatuses: containers,
     ephemeralContainerStatuses: containers,
   }),
 });
-const podList = z.object({ items: z.array(podSchema) });
 
 export type Pod = z.infer<typeof podSchema>;
 type Container = z.infer<typeof containers>[number];
@@ -58,15 +67,24 @@ export function namespaceFlags(namespace: string): string[] {
   return [namespace === '*' ? '--all-namespaces' : `--namespace=${namespace}`];
 }
 
+export async function getItems<Item>(
+  kubectl: Program,
+  args: string[],
+  item: z.ZodType<Item>,
+): Promise<Item[]> {
+  const text = await kubectl.text(['get', ...args, '--output=json']);
+  return kubectl.parse(text, z.object({ items: z.array(item) })).items;
+}
+
 export async function listPods(
-  kubectl: Kubectl,
+  kubectl: Program,
   namespaces: readonly string[],
   selector: string,
 ): Promise<Pod[]> {
   const lists: Pod[][] = [];
   for (const namespace of namespaces) {
     const flags = [...namespaceFlags(namespace), `--selector=${selector}`];
-    lists.push((await kubectl.json(['get', 'pods', ...flags], podList)).items);
+    lists.push(await getItems(kubectl, ['pods', ...flags], podSchema));
   }
   return lists.flat();
 }
@@ -118,13 +136,20 @@ export function podName({ metadata }: Pod): string {
   return `${metadata.namespace}/${metadata.name}`;
 }
 
+/** The ordinal of a StatefulSet's pod, or a random suffix, which in a Deployment follows the hash of the release. */
+const POD_SUFFIX = /-\d{1,6}$|(?:-[bcdfghjklmnpqrstvwxz2456789]{6,10})?-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
+
+export function workloadOf(pod: string): string {
+  return pod.replace(POD_SUFFIX, '');
+}
+
 /** Milliseconds since the epoch. A container that failed to start has the epoch as its start, which counts as no time. */
 export function timeOf(text: string | null | undefined): number | undefined {
   const ms = Date.parse(text ?? '');
   return ms > 0 ? ms : undefined;
 }
 
-function containersOf({ status }: Pod): Container[] {
+export function containersOf({ status }: Pod): Container[] {
   return [...status.initContainerStatuses, ...status.containerStatuses, ...status.ephemeralContainerStatuses];
 }
 

@@ -1,24 +1,23 @@
-/** Reads the log of one run of a container within a time window, from any position. */
+/** Reads the timestamped log of a container within a time window, from any position. */
 
 import { z } from 'zod';
 import { sumBy } from '../../../../common/counting.ts';
 import type { Missing } from '../../../captures/entry.ts';
-import { type Command, type Kubectl, KubectlError } from './kubectl.ts';
-import { containerName, type Run, STATUS_TOLERANCE_MS, type Window } from './pods.ts';
+import type { Window } from '../../source.ts';
+import { asRefusal } from './program.ts';
 
 const BATCH_CHARS = 2 ** 20;
-const MAX_LINE_CHARS = 4 * 2 ** 20;
+export const MAX_LINE_CHARS = 4 * 2 ** 20;
 /** stdout and stderr are stamped separately, so the lines of a log are slightly out of order. */
 const DISORDER_MS = 5000;
-/** A machine that hangs must not use up the time budget of every call. */
-const PATIENCE_MS = 25_000;
 /** A program that logs at all usually does so this soon after it starts. */
 const FIRST_LINE_MS = 30_000;
 /** A log of this size belongs to a busy program, and takes long enough to send that the transfer may break off. */
-const LARGE_LOG_CHARS = 64 * 2 ** 10;
+export const LARGE_LOG_CHARS = 64 * 2 ** 10;
 /** The lengths of `2026-11-02T10:00:00` and `2026-11-02T10:00:00.123456789Z`. Such stamps sort as text. */
-const [SECOND_LENGTH, STAMP_LENGTH] = [19, 30];
-const UTC_STAMP = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}Z /;
+const SECOND_LENGTH = 19;
+export const STAMP_LENGTH = 30;
+export const UTC_STAMP = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}Z /;
 const ANY_STAMP = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d)(?: |$)/;
 
 /** How far a log was read. Logs have no offsets, so reading resumes at a second and skips the lines already taken. */
@@ -32,6 +31,21 @@ export const positionSchema = z.object({
 export type Position = z.infer<typeof positionSchema>;
 
 export const START: Position = { lines: 0, newest: '', recent: [] };
+
+/** A container's log, and where it goes. */
+interface LogOrigin {
+  /** Identifies the log in every call. */
+  key: string;
+  /** `log of shop/web-0 container app` */
+  name: string;
+  file: readonly string[];
+  /** When the container may have begun to log, in order. Empty if the log is never rotated. */
+  startsMs: readonly number[];
+  /** A log that begins after this time is that of a later run. */
+  endMs?: number;
+  /** The text from an RFC 3339 time on. Without one, at least `LARGE_LOG_CHARS` from its start. */
+  open(since?: string): AsyncIterable<string>;
+}
 
 /** The next lines, each with a UTC stamp, and the gaps found so far. */
 export interface Batch {
@@ -58,34 +72,34 @@ export function advance(from: Position, lines: readonly string[]): Position {
   return { lines: from.lines + lines.length, newest, ...(recent && { recent }) };
 }
 
-/** Reads one log. A log that the cluster refuses is reported as missing. */
+/** Reads one log. A log that the server refuses is reported as missing. */
 export class ContainerLog {
-  /** The time of the first line that kubectl printed, in the window or not. */
+  /** The time of the first line that came, in the window or not. */
   firstMs: number | undefined;
-  readonly #kubectl: Kubectl;
-  readonly #run: Run;
+  /** False for a log that an earlier call finished. */
+  wasRead = false;
+  readonly origin: LogOrigin;
   readonly #window: Window;
-  #position: Position;
+  #position = START;
   #batch: Batch = { lines: [], missing: [], warnings: [] };
   /** The text after the last line feed of the last request. */
   #tail = '';
   #hasGap = false;
 
-  constructor(kubectl: Kubectl, run: Run, window: Window, from: Position) {
-    this.#kubectl = kubectl;
-    this.#run = run;
+  constructor(origin: LogOrigin, window: Window) {
+    this.origin = origin;
     this.#window = window;
-    this.#position = from;
   }
 
-  /** Yields at least one batch. @throws UserError if kubectl fails for another reason than a refusal */
-  async *read(): AsyncGenerator<Batch> {
+  /** Yields at least one batch. @throws UserError if the program fails for another reason than a refusal */
+  async *read(from: Position): AsyncGenerator<Batch> {
+    this.#position = from;
+    this.wasRead = true;
     try {
       let isDone = false;
       while (!isDone && !this.#hasGap) isDone = yield* this.#request();
     } catch (error) {
-      if (!(error instanceof KubectlError && error.isRefusal)) throw error;
-      this.#addGap(error.reason);
+      this.#addGap(asRefusal(error).reason);
     }
     yield this.#takeBatch();
   }
@@ -101,20 +115,20 @@ export class ContainerLog {
     if (this.#batch.lines.length > 0) yield this.#takeBatch();
     const { lines: taken, newest, recent } = this.#position;
     const resume = recent ? resumeSecond(newest) : '';
-    const sinceTime = resume > since ? resume : since.slice(0, SECOND_LENGTH);
+    const from = resume > since.slice(0, SECOND_LENGTH) ? resume : since;
     let skip = recent ? sumBy(recent, ([, count]) => count) : taken;
     let [chars, batchChars, isPastWindow] = [0, 0, false];
     const add = (printed: string): void => {
       const line = withUtcStamp(printed);
       if (line === undefined) {
-        // The kubelet reports its own errors in the body of a successful answer.
-        if (printed.trim() !== '') this.#addGap(`The kubelet answered: ${printed.slice(0, 300)}`);
+        // A server reports its own errors in the body of a successful answer.
+        if (printed.trim() !== '') this.#addGap(`The server answered: ${printed.slice(0, 300)}`);
         return;
       }
       const stamp = line.slice(0, STAMP_LENGTH);
       this.firstMs ??= Date.parse(stamp);
       isPastWindow ||= stamp >= stop;
-      if (isPastWindow || stamp < since || stamp >= until) return;
+      if (isPastWindow || stamp < from || stamp >= until) return;
       if (skip > 0 && stamp <= newest) skip--;
       else {
         if (skip > 0) this.#addRotation(newest);
@@ -126,11 +140,11 @@ export class ContainerLog {
     };
 
     const lastTail = this.#tail;
-    for await (const lines of this.#lines(this.#command(`--since-time=${sinceTime}Z`))) {
+    for await (const lines of this.#lines(`${from.slice(0, SECOND_LENGTH)}Z`)) {
       const isFirst = this.firstMs === undefined;
       for (const line of lines) add(line);
       if (isFirst && this.firstMs !== undefined) {
-        if (this.firstMs > (this.#run.finishedMs ?? Infinity) + STATUS_TOLERANCE_MS) {
+        if (this.firstMs > (this.origin.endMs ?? Infinity)) {
           this.#batch.lines = [];
           this.#addGap(RESTARTED);
           return true;
@@ -153,56 +167,50 @@ export class ContainerLog {
   }
 
   /** The complete lines of each piece of output. */
-  async *#lines(command: Command): AsyncGenerator<string[]> {
+  async *#lines(since: string): AsyncGenerator<string[]> {
     this.#tail = '';
     let isCut = false;
-    for await (const chunk of this.#kubectl.stream(command, PATIENCE_MS)) {
+    for await (const chunk of this.origin.open(since)) {
       const lines = chunk.split('\n');
       const first = `${this.#tail}${lines[0]}`;
       lines[0] = first.length > MAX_LINE_CHARS ? first.slice(0, MAX_LINE_CHARS) : first;
       if (first.length > MAX_LINE_CHARS && !isCut) {
         isCut = true;
-        this.#batch.warnings.push(`${this.#name()}: lines were cut at ${MAX_LINE_CHARS / 2 ** 20} MiB.`);
+        this.#batch.warnings.push(`${this.origin.name}: lines were cut at ${MAX_LINE_CHARS / 2 ** 20} MiB.`);
       }
       this.#tail = lines.pop() ?? '';
       yield lines;
     }
   }
 
-  /**
-   * kubectl reads only the newest of a log's rotated files, and says nothing of the others. The sign of them is a file
-   * that begins long after its container started.
-   */
+  /** Rotated files are left out without a word. The sign of them is a log that begins long after its container. */
   async #checkRotation(firstMs: number): Promise<void> {
     const { sinceMs } = this.#window;
-    const { startedMs } = this.#run;
+    const startedMs = this.origin.startsMs.findLast((ms) => ms <= firstMs);
     if (startedMs === undefined || firstMs <= Math.max(sinceMs, startedMs + FIRST_LINE_MS)) return;
-    const head = await this.#kubectl.text(this.#command(`--limit-bytes=${LARGE_LOG_CHARS}`), PATIENCE_MS);
+    let head = '';
+    for await (const chunk of this.origin.open()) {
+      head += chunk;
+      if (head.length >= LARGE_LOG_CHARS) break;
+    }
     const beginsMs = Date.parse(withUtcStamp(head)?.slice(0, STAMP_LENGTH) ?? '');
     if (!(beginsMs >= firstMs)) return;
     const begins = new Date(beginsMs).toISOString();
     const started = new Date(startedMs).toISOString();
     if (Buffer.byteLength(head) >= LARGE_LOG_CHARS)
       this.#batch.missing.push({
-        what: `${this.#name()} before ${begins}`,
-        why: `The container has run since ${started}, so its log was probably rotated. kubectl reads only the newest file.`,
+        what: `${this.origin.name} before ${begins}`,
+        why: `The container has run since ${started}, so its log was probably rotated. Only a log store has the rest.`,
       });
     else
       this.#batch.warnings.push(
-        `${this.#name()} begins at ${begins}. The container has run since ${started}: it was silent, or its log was rotated.`,
+        `${this.origin.name} begins at ${begins}. The container has run since ${started}: it was silent, or its log was rotated.`,
       );
-  }
-
-  #command(range: string): Command {
-    const { pod, container, isPrevious } = this.#run;
-    const target = [`--namespace=${pod.metadata.namespace}`, `--container=${container}`];
-    const flags = [`--previous=${isPrevious}`, '--timestamps', '--tail=-1', range];
-    return ['logs', ...target, ...flags, '--', pod.metadata.name];
   }
 
   #addRotation(newest: string): void {
     this.#batch.missing.push({
-      what: `lines of the ${this.#name()} after ${newest}`,
+      what: `lines of the ${this.origin.name} after ${newest}`,
       why: 'The log was rotated or replaced while it was read.',
     });
   }
@@ -210,7 +218,7 @@ export class ContainerLog {
   #addGap(why: string): void {
     const hasLines = this.#position.lines + this.#batch.lines.length > 0;
     if (!this.#hasGap)
-      this.#batch.missing.push({ what: `${hasLines ? 'part of the ' : ''}${this.#name()}`, why });
+      this.#batch.missing.push({ what: `${hasLines ? 'part of the ' : ''}${this.origin.name}`, why });
     this.#hasGap = true;
   }
 
@@ -218,10 +226,6 @@ export class ContainerLog {
     const batch = this.#batch;
     this.#batch = { lines: [], missing: [], warnings: [] };
     return batch;
-  }
-
-  #name(): string {
-    return `${this.#run.isPrevious ? 'previous log' : 'log'} of ${containerName(this.#run)}`;
   }
 }
 

@@ -1,0 +1,180 @@
+/** Docker and Compose, through the user's docker: the events, states and logs of the selected containers. */
+
+import { z } from 'zod';
+import { distinct } from '../../../../common/collections.ts';
+import { counted } from '../../../../common/plural.ts';
+import { UserError } from '../../../../common/user-error.ts';
+import { nodePath } from '../../../files/node-paths.ts';
+import {
+  type Description,
+  type FetchRequest,
+  type Page,
+  type SourceKind,
+  UnknownName,
+  type Window,
+} from '../../source.ts';
+import { ContainerLog } from '../containers/container-log.ts';
+import { logCursorSchema, logPages, parseCursor } from '../containers/log-pages.ts';
+import { Program } from '../containers/program.ts';
+import { labelListings, listingOf, troubleWarnings } from '../containers/reports.ts';
+import {
+  type Container,
+  type Labels,
+  listContainers,
+  matcherOf,
+  PROJECT_LABEL,
+  SERVICE_LABEL,
+} from './containers.ts';
+import { CLEAN_EXITS, readEvents } from './events.ts';
+import { mergePipes } from './merge-pipes.ts';
+
+/** A label that names something. Others hold paths, hashes and the settings of proxies. */
+const PLAIN_LABEL = /^(?!com\.docker\.|org\.opencontainers\.)[\w./-]{1,100}=[\w.-]{1,40}$/;
+
+export const dockerSource: SourceKind = {
+  signal: 'logs',
+  program: 'docker',
+  scope: 'project',
+  selectorHelp:
+    'Names of containers or Compose services, or labels, such as "web,db" or "tier=api"; without one, all containers. "scope" is a Compose project.',
+  emptyHelp: 'No selected container logged in this window; the logs of removed containers are gone.',
+  options: ['project', 'docker'],
+  open({ address, options }, context) {
+    if (address.includes('://'))
+      throw new UserError(
+        'The address of a Docker source is the name of a context, not a URL. Leave it empty and set DOCKER_HOST.',
+      );
+    const flags = address === '' ? [] : [`--context=${address}`];
+    const connect = (): Program =>
+      new Program('docker', options.docker, (command) => [...flags, ...command], context);
+    const allowed = distinct(options.project?.match(/[^\s,]+/g) ?? []);
+    const projectsIn = ({ scope }: Window): string[] => {
+      if (!scope) return allowed;
+      if (allowed.length > 0 ? allowed.includes(scope) : /^[\w-]+$/.test(scope)) return [scope];
+      throw new UnknownName(`"${scope}" is not a Compose project that the source may read.`);
+    };
+    return {
+      async *fetch(request) {
+        const [docker, projects] = [connect(), projectsIn(request)];
+        try {
+          const { ID, SystemTime } = await engineInfo(docker);
+          context.identify(ID);
+          yield* pages(docker, projects, SystemTime, request);
+        } finally {
+          docker.close();
+        }
+      },
+      describe: async (request) => describe(await listContainers(connect(), projectsIn(request)), request),
+      check: async () => `Docker ${(await engineInfo(connect())).ServerVersion}`,
+    };
+  },
+};
+
+async function engineInfo(docker: Program): Promise<Record<'ID' | 'SystemTime' | 'ServerVersion', string>> {
+  // Unlike `info`, this fails in every release if the engine cannot be reached.
+  await docker.text(['version']);
+  const schema = z.object({ ID: z.string(), SystemTime: z.string(), ServerVersion: z.string() });
+  return docker.parse(await docker.text(['info', '--format={{json .}}']), schema);
+}
+
+async function* pages(
+  docker: Program,
+  projects: string[],
+  now: string,
+  request: FetchRequest,
+): AsyncGenerator<Page> {
+  const { cursor, selector, sinceMs, untilMs } = request;
+  const matches = matcherOf(selector);
+  const isSelected = (name: string, labels: Labels): boolean =>
+    matches(name, labels) && (projects.length === 0 || projects.includes(labels?.[PROJECT_LABEL] ?? ''));
+  const selected = (await listContainers(docker, projects)).filter((one) =>
+    isSelected(one.Name, one.Config.Labels),
+  );
+  const containers = selected.filter(
+    (one) => Date.parse(one.Created) < untilMs && lastAliveMs(one) >= sinceMs,
+  );
+  const from = cursor ? parseCursor(cursor, logCursorSchema) : { log: '', logsLeft: containers.length };
+  if (cursor === undefined) {
+    const {
+      entries,
+      warnings = [],
+      ...page
+    } = await readEvents(docker, now, containers, isSelected, request);
+    const states = containers
+      .filter(hasNews)
+      .map(({ Config: _labels, HostConfig: _settings, ...state }) => state);
+    const inspected = { file: ['containers.json'], text: JSON.stringify(states, undefined, 2), records: 0 };
+    const later = selected.filter(({ Created }) => Date.parse(Created) >= untilMs).length;
+    const left = `Left out ${counted(later, 'container')} created after the window. The logs of replaced ones are gone.`;
+    yield {
+      ...page,
+      entries: states.length > 0 ? [...entries, inspected] : entries,
+      warnings: later > 0 ? [...warnings, left] : warnings,
+      cursor: from,
+    };
+  }
+  const end = yield* logPages(
+    containers.map((one) => logOf(docker, one, request)),
+    from,
+    request.maxRecords,
+  );
+  if (end) yield { entries: [], cursor: end, isLast: true };
+}
+
+/** Whether its state tells the analysis anything: a restart, a failure or an address. */
+function hasNews({ RestartCount, State, NetworkSettings }: Container): boolean {
+  const hasAddress = Object.values(NetworkSettings.Networks ?? {}).some(({ IPAddress }) => IPAddress);
+  return RestartCount > 0 || !CLEAN_EXITS.includes(String(State.ExitCode)) || hasAddress;
+}
+
+/** Infinite unless the container has stopped. */
+function lastAliveMs({ Created, State }: Container): number {
+  const isStopped = ['created', 'exited', 'dead'].includes(State.Status);
+  return isStopped ? Math.max(Date.parse(Created), Date.parse(State.FinishedAt)) : Infinity;
+}
+
+function logOf(
+  docker: Program,
+  { Id, Name, Created, State, Config, HostConfig }: Container,
+  window: Window,
+): ContainerLog {
+  const isWhole = HostConfig.LogConfig.Type === 'json-file' && !HostConfig.LogConfig.Config?.['max-size'];
+  const origin = {
+    key: `${Name}/${Id}`,
+    name: `log of ${Name}`,
+    file: nodePath({ service: Config.Labels?.[SERVICE_LABEL], container: Name }, undefined),
+    // One log spans all runs, and the first start is not recorded.
+    startsMs: isWhole ? [] : [Created, State.StartedAt].map(Date.parse).filter((ms) => ms > 0),
+    open: (since = '1') => mergePipes(docker.pieces(['logs', '--timestamps', `--since=${since}`, '--', Id])),
+  };
+  return new ContainerLog(origin, window);
+}
+
+function describe(all: readonly Container[], { selector, sinceMs }: Window): Description {
+  const matches = matcherOf(selector);
+  const selected = all.filter(({ Name, Config }) => matches(Name, Config.Labels));
+  const recent = selected.filter((one) => lastAliveMs(one) >= sinceMs);
+  const shown = recent.length > 0 ? recent : selected;
+  const pairs = shown.flatMap(({ Config }) => Object.entries(Config.Labels ?? {}));
+  const valuesOf = (label: string): string[] => shown.flatMap(({ Config }) => Config.Labels?.[label] ?? []);
+  const newestMs = Math.max(...selected.map(lastAliveMs));
+  const troubles = recent.map(({ Name, RestartCount, State: { Status, OOMKilled, ExitCode, Health } }) => ({
+    name: Name,
+    problems: [
+      RestartCount > 0 && counted(RestartCount, 'restart'),
+      OOMKilled && 'OOMKilled',
+      ExitCode !== 0 && `exit code ${ExitCode}`,
+      Status === 'running' && Health?.Status === 'unhealthy' && 'unhealthy',
+    ],
+  }));
+  return {
+    labels: [
+      listingOf('service', valuesOf(SERVICE_LABEL)),
+      { name: 'name', values: shown.map(({ Name }) => ({ value: Name })) },
+      ...labelListings(pairs.filter((pair) => PLAIN_LABEL.test(pair.join('=')))),
+    ],
+    scopes: listingOf('project', valuesOf(PROJECT_LABEL)),
+    newestMs: Number.isFinite(newestMs) ? newestMs : undefined,
+    warnings: troubleWarnings(troubles),
+  };
+}
