@@ -126,7 +126,7 @@ describe('tempo', () => {
     const { path } = await fetchFrom(source, next_steps[0].arguments);
     expect((await analyze(path)).verdict).toMatch(/checkout.*pool exhausted/);
     const errors = await runTool('query_logs', { paths: [path], levels: ['error'], limit: 1 });
-    expect(errors.records).toMatchObject([{ node: 'checkout', text: expect.stringContaining('failed') }]);
+    expect(errors.records).toMatchObject([{ node: 'web', text: expect.stringContaining('failed') }]);
     const traced = await runTool('reconstruct_trace', { paths: [path], trace_id: idOf(150) });
     expect(JSON.stringify(traced)).toContain('pool exhausted');
   });
