@@ -57,8 +57,8 @@ describe('the stand-in, read by logcli', () => {
     const { path } = await fetchFrom(`${source}#tenant=lab`, { ...window, selector: query });
     const expected: Record<string, string[]> = {};
     for (const { labels, line } of theirs) {
-      expected[`${labels.instance}/lab.log`] ??= [];
-      expected[`${labels.instance}/lab.log`].push(line);
+      expected[`service=lab/host=${labels.instance}.log`] ??= [];
+      expected[`service=lab/host=${labels.instance}.log`].push(line);
     }
     const ours = Object.entries(captureLines(path)).map(([file, lines]) => [
       file,

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { formatNanos } from '../../src/input/captures/log-entry.ts';
 import { opensearchSource } from '../../src/input/sources/kinds/opensearch/index.ts';
 import { drain, sourceContext } from '../input/sources/harness.ts';
@@ -174,21 +174,91 @@ describe('OpenSearch', () => {
     ]);
   });
 
-  it('warns if two namespaces have a pod of one name', async () => {
+  it('separates pods of one name in two namespaces', async () => {
     const pod = (namespace: string) => ({
       ...line(0, 'up'),
       kubernetes: { namespace, pod: { name: 'db-0' } },
     });
     await server.load('pods', ['prod', 'prod', 'test'].map(pod));
-    expect((await read('pods')).warnings).toEqual([expect.stringContaining("both have a node 'db-0'")]);
-    expect((await read('pods', { selector: 'kubernetes.namespace:prod' })).warnings).toEqual([]);
+    expect(Object.keys((await read('pods')).files).sort()).toEqual([
+      'namespace=prod/pod=db-0.log',
+      'namespace=test/pod=db-0.log',
+    ]);
   });
 
-  it('fails if the shards of one index are unassigned', async () => {
+  it('keeps the rest if the shards of one index are unassigned', async () => {
     await server.load('red-good', [line(0, 'kept')]);
     const settings = { 'index.routing.allocation.require._name': 'no-such-node' };
     await server.call('PUT', '/red-lost?wait_for_active_shards=0', { settings, mappings: NANOS });
-    await expect(read('red-*')).rejects.toThrow(/shard/i);
+    const result = await read('red-*');
+    expect(texts(result)).toEqual(['kept']);
+    expect(result.missing).toEqual([expect.objectContaining({ what: expect.stringContaining('1 shard') })]);
+  });
+
+  it('keeps the rest if one shard of an index is unassigned', async () => {
+    const settings = {
+      number_of_shards: 2,
+      number_of_replicas: 0,
+      'routing.allocation.total_shards_per_node': 1,
+    };
+    await server.call('PUT', '/half?wait_for_active_shards=0', { settings, mappings: NANOS });
+    for (const routing of ['a', 'b', 'c', 'd'])
+      await server
+        .call('POST', `/half/_doc?refresh=true&timeout=500ms&routing=${routing}`, line(0, 'kept'))
+        .catch(() => {});
+    const result = await read('half');
+    expect(texts(result)).toContain('kept');
+    expect(result.missing[0].what).toContain('1 shard');
+  });
+
+  it('opens only the indices of the window, and reports a limit on open shards as a 429', async () => {
+    await server.load('days-old', [line(-86_400_000, 'old')]);
+    await server.load('days-new', [line(0, 'new')]);
+    const limit = (max: number | null) =>
+      server.call('PUT', '/_cluster/settings', { transient: { 'search.max_open_pit_context': max } });
+    await limit(4);
+    onTestFinished(() => limit(null));
+    expect(await read('days-*').then((result) => [texts(result), result.missing])).toEqual([['new'], []]);
+    await expect(read('days-*', { sinceMs: 0 })).rejects.toThrow(/429/);
+    expect(await openViews()).toEqual([]);
+  });
+
+  it('keeps the filter of an alias', async () => {
+    await server.call('PUT', '/few/_alias/first', { filter: { term: { host: 'n1' } } });
+    expect(texts(await read('first'))).toEqual(['disk full']);
+  });
+
+  it('describes indices and fields, and fetches one index', async () => {
+    const pod = (at: number) => ({
+      ...line(at, 'up'),
+      id: `r${at}`,
+      kubernetes: { namespace: at ? 'shop' : 'test' },
+    });
+    await server.load('shop-a', [0, 1, 2].map(pod));
+    await server.load('shop-b', [line(-5000, 'old')]);
+    const config = { name: 'test', kind: 'opensearch', address: `${server.url}/shop-*`, options: {} };
+    const source = opensearchSource.open(config, sourceContext());
+    expect(await source.describe({ ...WINDOW, selector: '' })).toEqual({
+      labels: [
+        {
+          name: 'kubernetes.namespace.keyword',
+          values: [
+            { value: 'shop', count: 2 },
+            { value: 'test', count: 1 },
+          ],
+        },
+        { name: 'host.keyword', values: [{ value: 'n1', count: 3 }] },
+      ],
+      scopes: { name: 'index', values: [{ value: 'shop-a', count: 3 }, { value: 'shop-b' }] },
+      newestMs: START_MS + 2,
+      warnings: [],
+    });
+    expect((await source.describe({ ...WINDOW, selector: '', scope: 'shop-b' })).newestMs).toBe(
+      START_MS - 5000,
+    );
+    expect(texts(await read('shop-*', { scope: 'shop-b', sinceMs: 0 }))).toEqual(['old']);
+    await expect(read('shop-*', { scope: 'few' })).rejects.toThrow(/within the source's own/);
+    await expect(read('shop-*', { scope: 'shop-c' })).rejects.toThrow(/No index fits the "scope"/);
   });
 
   it('describes the server and its indices', async () => {
@@ -198,7 +268,7 @@ describe('OpenSearch', () => {
     );
   });
 
-  it('fails if an index is deleted in mid-fetch', async () => {
+  it('says so if an index is deleted in mid-fetch', async () => {
     const documents = Array.from({ length: 1000 }, (_, at) => line(at, 'x'));
     for (const index of ['gone-a', 'gone-b']) await server.load(index, documents);
     const config = { name: 'test', kind: 'opensearch', address: `${server.url}/gone-*`, options: {} };
@@ -206,7 +276,9 @@ describe('OpenSearch', () => {
     const pages = source.fetch({ ...WINDOW, selector: '', maxRecords: Infinity })[Symbol.asyncIterator]();
     await pages.next();
     await server.call('DELETE', '/gone-b');
-    await expect(pages.next()).rejects.toThrow(/gone-b|shard|context/);
+    const said = await pages.next().then(({ value }) => JSON.stringify(value.missing), String);
+    await pages.return();
+    expect(said).toMatch(/gone-b|shard|context/);
   });
 
   it('is incomplete if the server dies in mid-fetch', async () => {

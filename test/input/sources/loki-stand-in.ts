@@ -1,5 +1,6 @@
 // A stand-in for Loki, of which no server is packaged. It follows the documented HTTP API, for stream selectors and
 // line filters. test/servers/loki.test.ts checks it with the real logcli.
+import { increment } from '../../../src/common/counting.ts';
 import { type Received, serve } from './harness.ts';
 
 type Labels = Record<string, string>;
@@ -14,6 +15,9 @@ export interface LokiRecord {
 interface Limits {
   maxEntries?: number;
   maxRangeNs?: bigint;
+  /** Longer ranges time out. */
+  slowRangeNs?: bigint;
+  hasVolumes?: boolean;
   /** The only tenant that has records. If set, a request must name a tenant. */
   tenant?: string;
 }
@@ -72,7 +76,10 @@ function toStreams(records: LokiRecord[], isCategorized: boolean) {
   return [...streams.values()];
 }
 
-export function startLoki(records: LokiRecord[], { maxEntries = 5000, maxRangeNs, tenant }: Limits = {}) {
+export function startLoki(
+  records: LokiRecord[],
+  { maxEntries = 5000, maxRangeNs, slowRangeNs, hasVolumes = true, tenant }: Limits = {},
+) {
   const sorted = records.toSorted((a, b) => Number(a.timeNs - b.timeNs));
   let queries = 0;
 
@@ -89,9 +96,23 @@ export function startLoki(records: LokiRecord[], { maxEntries = 5000, maxRangeNs
       );
     const isOwner = tenant === undefined || headers['x-scope-orgid'] === tenant;
     const inRange = isOwner ? sorted.filter(({ timeNs }) => timeNs >= start && timeNs < end) : [];
-    if (url.pathname === '/loki/api/v1/labels') {
-      const names = [...new Set(inRange.flatMap(({ labels }) => Object.keys(labels)))].sort();
-      return { status: 'success', ...(names.length > 0 && { data: names }) };
+    if (slowRangeNs !== undefined && end - start > slowRangeNs)
+      throw Object.assign(new Refusal('gateway timeout'), { status: 504 });
+    const found = get('query') === null ? inRange : inRange.filter(parseQuery(get('query') ?? ''));
+    const label = /\/label\/(\w+)\/values$/.exec(url.pathname)?.[1];
+    if (label || url.pathname === '/loki/api/v1/labels') {
+      const all = found.flatMap(({ labels }) => (label ? (labels[label] ?? []) : Object.keys(labels)));
+      return { status: 'success', ...(all.length > 0 && { data: [...new Set(all)].sort() }) };
+    }
+    if (hasVolumes && url.pathname === '/loki/api/v1/index/volume') {
+      const name = get('targetLabels') ?? '';
+      const bytes = new Map<string, number>();
+      for (const { labels, line } of found) if (labels[name]) increment(bytes, labels[name], line.length);
+      const result = [...bytes].map(([value, size]) => ({
+        metric: { [name]: value },
+        value: [0, `${size}`],
+      }));
+      return { status: 'success', data: { resultType: 'vector', result } };
     }
     if (url.pathname !== '/loki/api/v1/query_range')
       throw Object.assign(new Refusal('404 page not found'), { status: 404 });
@@ -100,7 +121,6 @@ export function startLoki(records: LokiRecord[], { maxEntries = 5000, maxRangeNs
       throw new Refusal(
         `max entries limit per query exceeded, limit > max_entries_limit_per_query (${limit} > ${maxEntries})`,
       );
-    const found = inRange.filter(parseQuery(get('query') ?? ''));
     if (get('direction')?.toLowerCase() !== 'forward') found.reverse();
     const isCategorized = headers['x-loki-response-encoding-flags'] === 'categorize-labels';
     const result = toStreams(found.slice(0, limit), isCategorized);

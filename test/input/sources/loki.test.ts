@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { lokiSource } from '../../../src/input/sources/kinds/loki.ts';
+import { lokiSource } from '../../../src/input/sources/kinds/loki/index.ts';
 import { drain, serve, sourceContext } from './harness.ts';
 import { type LokiRecord, startLoki } from './loki-stand-in.ts';
 
@@ -46,11 +46,11 @@ describe('loki paging', () => {
     expect(textsOf((await drain(lokiSource, config, request)).files)).toEqual(['0', `${3.6e12 - 1}`]);
   });
 
-  it('divides a window that is longer than the server allows', async () => {
+  it.each(['maxRangeNs', 'slowRangeNs'])('divides a window that is longer than %s', async (limit) => {
     const { config } = await started(
       startLoki(
         many(60, (i) => record(i * 6e10, `${i}`)),
-        { maxRangeNs: 10n ** 11n },
+        { [limit]: 10n ** 11n },
       ),
     );
     expect(textsOf((await drain(lokiSource, config, request)).files)).toEqual(
@@ -165,7 +165,7 @@ describe('loki requests', () => {
   });
 
   it.each([
-    ['', /needs a "selector".*job, pod/],
+    ['', /needs a "selector"/],
     ['sum(rate({job="a"}[1m]))', /not a log query/],
     ['job=a', /stream selector in braces/],
     ['{job="a"}&limit=1', /HTTP 400: parse error/],
@@ -183,5 +183,53 @@ describe('loki requests', () => {
     const { url } = await answering(['__stream_shard__', 'job']);
     const source = lokiSource.open({ name: 'x', kind: 'loki', address: url, options: {} }, sourceContext());
     expect(await source.check()).toBe('Loki, recent labels: job');
+  });
+});
+
+describe('loki discovery', () => {
+  const records = [
+    record(1e9, 'x'.repeat(9000), { namespace: 'shop', zone: 'eu' }),
+    record(2e9, 'x'.repeat(5000), { job: 'b' }),
+  ];
+  async function described(asked: object, limits = {}) {
+    const { url } = await started(startLoki(records, limits));
+    const source = lokiSource.open({ name: 'x', kind: 'loki', address: url, options: {} }, sourceContext());
+    return source.describe({ ...request, selector: '', ...asked });
+  }
+
+  it('lists values with their sizes, and selects by the label that covers the most', async () => {
+    expect(await described({})).toMatchObject({
+      labels: [
+        { name: 'namespace', values: [{ value: 'shop', count: 9 }] },
+        {
+          name: 'job',
+          values: [
+            { value: 'a', count: 9 },
+            { value: 'b', count: 5 },
+          ],
+        },
+        { name: 'zone' },
+      ],
+      selector: '{job=~".+"}',
+      newestMs: sinceMs + 2000,
+    });
+  });
+
+  it('lists the values of a selector on a server without volumes', async () => {
+    const { labels, selector } = await described({ selector: '{job="b"} |= "x"' }, { hasVolumes: false });
+    expect(labels).toEqual([{ name: 'job', values: [{ value: 'b' }], total: 1 }]);
+    expect(selector).toBeUndefined();
+  });
+
+  it('finds the newest record before an empty window', async () => {
+    expect((await described({ sinceMs: sinceMs + 60_000 })).newestMs).toBe(sinceMs + 2000);
+  });
+
+  it.each([
+    ['{namespace="shop", app="a,b}"} |= "error"', '{namespace="shop"}'],
+    ['{cluster="eu",namespace="shop"}', '{cluster="eu",namespace="shop"}'],
+    ['{app="cart", namespace!="test"}', '{app=~".+"}'],
+  ])('widens %s to %s', (selector, wider) => {
+    expect(lokiSource.widen(selector)).toBe(wider);
   });
 });

@@ -7,8 +7,9 @@ export const KINDS: Readonly<Record<string, () => Promise<SourceKind>>> = {
   elasticsearch: async () => (await import('./opensearch/index.ts')).opensearchSource,
   jaeger: async () => (await import('./jaeger.ts')).jaegerSource,
   kubernetes: async () => (await import('./kubernetes/index.ts')).kubernetesSource,
-  loki: async () => (await import('./loki.ts')).lokiSource,
+  loki: async () => (await import('./loki/index.ts')).lokiSource,
   opensearch: async () => (await import('./opensearch/index.ts')).opensearchSource,
   prometheus: async () => (await import('./prometheus.ts')).prometheusSource,
   tempo: async () => (await import('./tempo.ts')).tempoSource,
+  victorialogs: async () => (await import('./victorialogs.ts')).victorialogsSource,
 };

@@ -30,14 +30,17 @@ const ROLES = {
     'k8s.namespace.name kubernetes.namespace kubernetes.namespace_name kubernetes.pod_namespace service.namespace',
     'namespace namespace_name compose_project',
   ],
+  service: ['service.name', 'compose_service service app application unit _systemd_unit app_name job'],
   pod: ['k8s.pod.name kubernetes.pod.name', 'pod pod_name'],
-  container: ['k8s.container.name kubernetes.container.name container.name', 'container'],
+  container: [
+    'k8s.container.name kubernetes.container.name container.name docker.container.name',
+    'container',
+  ],
   instance: ['', 'instance'],
   host: [
     'k8s.node.name kubernetes.node.name kubernetes.host kubernetes.pod_node_name host.name host.hostname',
     'host node node_name service.instance.id service.node.name agent.hostname',
   ],
-  service: ['service.name', 'compose_service service app application unit _systemd_unit app_name job'],
   file: ['log.file.path log.file.name', 'filename'],
   // Not `detected_level`, which is Loki's guess from the words of the line.
   level: ['severity_text log.level level severity loglevel', ''],
@@ -49,15 +52,19 @@ type Role = keyof typeof ROLES;
 /** How a line was collected, and the inventory of its sender. Versions, images, zones and exit codes are not among them. */
 const BOOKKEEPING = new RegExp(
   `^(?:${[
-    '__(?:stream|time)_shard|@version|_p|logtag|flags|trace_?flags|schema_?url|detected_level|observed_?time(?:stamp)?|dropped_?attributes_?count',
-    '(?:elastic_)?agent_(?:id|ephemeral_id|name|type|version|snapshot)|beat|ecs|data_stream|fileset|input_type|telemetry_(?:sdk|distro|auto)',
-    'log_(?:file|flags|iostream|offset|record_uid)|event_(?:agent_id_status|created|dataset|ingested|module|timezone)',
-    'os_(?:type|description|name|version)|host_(?:id|ip|mac|os|arch|architecture|containerized|cpu)',
-    'process_(?:command|executable|owner|runtime)|container_(?:id|runtime|labels)|docker_container',
+    '__(?:stream|time)_shard|@version|_p$|logtag|trace_?flags|schema_?url|detected_level|observed_?time(?:stamp)?',
+    'dropped_?attributes_?count|telemetry_(?:sdk|distro|auto)|log_(?:iostream|record_uid)',
+    'os_(?:type|description)|host_arch|process_(?:command_args|executable|owner|runtime)',
     '(?:k8s|kubernetes)_(?:(?:pod|node|namespace|container|cluster)_)?(?:uid|id|ips?|start_time|hostname|hash|docker_id|annotations)',
     '(?:k8s|kubernetes)_(?:(?:deployment|replicaset|statefulset|daemonset)_(?:name|uid)|(?:(?:pod|node|namespace)_)?labels(?!.{0,60}(?:version|zone|region)$))',
   ].join('|')})(?:_|$)`,
 );
+/** The same, but only among labels: a record's own `container_id` or `agent_name` says what it is about. */
+const INVENTORY =
+  /^(?:(?:elastic_)?agent|beat|ecs|data_stream|fileset|input|docker|os|log_(?:file|flags|offset)|event_(?:agent_id_status|created|dataset|ingested|module|timezone)|host_(?:id|ip|mac|os|architecture|containerized|cpu)|process_command|container_(?:id|runtime|labels))(?:_|$)/;
+/** The objects in which collectors describe the writer. */
+const WRITER =
+  /^(?:resource|kubernetes|k8s|orchestrator|cloud|host|container|docker|service|(?:elastic_)?agent|beat|ecs|data_stream|fileset|log\.file)\.|^(?:input\.type|log\.flags|event\.(?:agent_id_status|created|dataset|ingested|module|timezone))$/;
 /** Folders that hold the logs of any program. */
 const COMMON_FOLDER = /^(?:var|logs?|opt|srv|usr|local|home|[^a-z]*)$/i;
 /** OpenTelemetry has four severity numbers for each. */
@@ -69,6 +76,7 @@ interface Meaning {
   rank: number;
   isStandard?: boolean;
   isBookkeeping?: boolean;
+  isInventory?: boolean;
 }
 
 const plain = (name: string): string => name.toLowerCase().replace(/[_.@-]/g, '');
@@ -80,32 +88,50 @@ for (const role of Object.keys(ROLES) as Role[])
 const meanings = new Map<string, Meaning>();
 
 function meaningOf(name: string): Meaning {
-  const meaning = meanings.get(name) ??
-    BY_PLAIN_NAME.get(plain(name)) ?? {
-      rank: Infinity,
-      isBookkeeping: BOOKKEEPING.test(name.toLowerCase().replaceAll('.', '_')),
-    };
+  const known = meanings.get(name);
+  if (known) return known;
+  const words = name.toLowerCase().replaceAll('.', '_');
+  const meaning = BY_PLAIN_NAME.get(plain(name)) ?? {
+    rank: Infinity,
+    isBookkeeping: BOOKKEEPING.test(words),
+    isInventory: INVENTORY.test(words),
+  };
   if (meanings.size < MAX_CACHED_NAMES) meanings.set(name, meaning);
   return meaning;
 }
 
 /** Orders names by how well they select services: namespaces and services first, bookkeeping last. */
 export function byUsefulness(a: string, b: string): number {
-  const order: (Role | undefined)[] = [
-    'namespace',
-    'service',
-    'cluster',
-    'env',
-    'level',
-    'pod',
-    'container',
-    'host',
-  ];
   const placeOf = (name: string): number => {
-    const { role, isBookkeeping } = meaningOf(name);
-    return order.includes(role) ? order.indexOf(role) : order.length + (isBookkeeping ? 2 : role ? 0 : 1);
+    const { role, isBookkeeping, isInventory } = meaningOf(name);
+    return role
+      ? Object.keys(ROLES).indexOf(role)
+      : BY_PLAIN_NAME.size + Number(isBookkeeping || isInventory);
   };
-  return placeOf(a) - placeOf(b) || meaningOf(a).rank - meaningOf(b).rank || 0;
+  return placeOf(a) - placeOf(b);
+}
+
+/**
+ * Divides the fields of a flat document. Short names such as `host` describe the writer only if no collector did.
+ * @param isLabel which other fields are known to describe it
+ */
+export function splitFields(
+  fields: ReadonlyMap<string, unknown>,
+  isLabel: (name: string) => boolean = () => false,
+): Pick<LogRecord, 'labels' | 'attributes'> {
+  const isCollected = [...fields.keys()].some(
+    (name) => /^(?:resource|kubernetes|k8s)\./.test(name) || isLabel(name),
+  );
+  const labels: [string, unknown][] = [];
+  const attributes: [string, unknown][] = [];
+  for (const [name, value] of fields) {
+    const isShort =
+      !isCollected &&
+      /^(?:host|node|node\.name|pod|namespace|cluster|env|environment|service|app)$/.test(name);
+    if (isShort || isLabel(name) || WRITER.test(name)) labels.push([name.replace(/^resource\./, ''), value]);
+    else attributes.push([name, value]);
+  }
+  return { labels, attributes };
 }
 
 /** What a label says about the writer, such as `namespace` or `pod`. */
@@ -122,8 +148,9 @@ export function recordEntry({ timeNs, text, level, node, labels, attributes = []
   const sort = (pairs: Pairs, areLabels: boolean): [string, unknown][] => {
     const rest: [string, unknown][] = [];
     for (const [name, value] of pairs) {
-      const { role, rank, isStandard, isBookkeeping } = meaningOf(name);
+      const { role, rank, isStandard, isBookkeeping, isInventory } = meaningOf(name);
       if (value === '' || value === null || value === undefined || isBookkeeping) continue;
+      if ((isInventory && areLabels) || (name === 'flags' && Number(value) <= 1)) continue;
       if (name === 'stream' && (value === 'stdout' || value === 'stderr')) continue;
       const mayFill = role !== undefined && typeof value !== 'object' && (areLabels || isStandard);
       const order = areLabels ? rank : rank + BY_PLAIN_NAME.size;
@@ -141,6 +168,7 @@ export function recordEntry({ timeNs, text, level, node, labels, attributes = []
   const roles: Roles = Object.fromEntries(Object.entries(found).map(([role, { value }]) => [role, value]));
   const { pod, host } = roles;
   if (!node && pod && host && host !== pod) sender.push(['k8s.pod.name', pod], ['k8s.node.name', host]);
+  if (node && host && host !== node) sender.push(['sender.host', host]);
   const severity = level || roles.level || SEVERITIES[Math.floor((Number(roles.severity) - 1) / 4)];
   const entry = logEntry({
     node: '',

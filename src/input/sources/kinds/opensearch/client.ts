@@ -5,21 +5,26 @@ import { z } from 'zod';
 import { parseJson } from '../../../../common/json.ts';
 import { counted, countedOf } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
+import type { Missing } from '../../../captures/entry.ts';
 import { endpointOf, type Variables } from '../../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest } from '../../http.ts';
-import type { Environment, SourceConfig, SourceContext } from '../../source.ts';
+import { type Environment, type SourceConfig, type SourceContext, UnknownName } from '../../source.ts';
+import { allows, streamOf } from './index-names.ts';
 
 /** Where the common collectors write by default. */
 const DEFAULT_INDEX = 'logs-*,filebeat-*,logstash-*,fluent*,ss4o_logs-*,otel-logs*';
 const TIME_FIELDS = ['@timestamp', 'timestamp', 'time', 'Timestamp', 'observedTimestamp'];
 const KEEP_ALIVE = '2m';
+/** A request line may have 4 KiB. */
+const MAX_INDEX_CHARS = 3000;
 
 interface Product {
   name: string;
   /** The first version with all that a fetch needs. */
   minimum: readonly [major: number, minor: number];
   openPath: string;
-  openQuery: Readonly<Record<string, string>>;
+  /** The parameters that keep the shards that answer and, if the version can, leave out those outside a filter. */
+  open(version: string, filter: object): Pick<HttpRequest, 'query' | 'body'>;
   close(id: string): Pick<HttpRequest, 'path' | 'body'>;
   /** The second sort key. OpenSearch has `_shard_doc` only from 3.3 on, and sorting by `_id` can fill the server's heap. */
   tiebreaker: string;
@@ -29,7 +34,7 @@ const OPENSEARCH: Product = {
   name: 'OpenSearch',
   minimum: [2, 4],
   openPath: '_search/point_in_time',
-  openQuery: { allow_partial_pit_creation: 'false' },
+  open: () => ({ query: { allow_partial_pit_creation: 'true' } }),
   close: (id) => ({ path: '/_search/point_in_time', body: { pit_id: [id] } }),
   tiebreaker: '_doc',
 };
@@ -38,7 +43,10 @@ const ELASTICSEARCH: Product = {
   name: 'Elasticsearch',
   minimum: [7, 12],
   openPath: '_pit',
-  openQuery: {},
+  open: (version, filter) => ({
+    ...(isAtLeast(version, [8, 12]) && { body: { index_filter: filter } }),
+    ...(isAtLeast(version, [8, 16]) && { query: { allow_partial_search_results: 'true' } }),
+  }),
   close: (id) => ({ path: '/_pit', body: { id } }),
   tiebreaker: '_shard_doc',
 };
@@ -62,7 +70,7 @@ const Shards = z.object({
   total: z.number(),
   successful: z.number(),
   failed: z.number().default(0),
-  failures: z.array(z.object({ reason: Cause.optional() })).optional(),
+  failures: z.array(z.object({ index: z.string().nullish(), reason: Cause.optional() })).optional(),
 });
 
 const Opened = z.union([
@@ -79,7 +87,11 @@ const Hit = z.object({
 });
 export type Hit = z.infer<typeof Hit>;
 
+const Buckets = z.array(z.object({ key: z.coerce.string(), doc_count: z.number() }));
+
 const Result = z.object({
+  terminated_early: z.boolean().optional(),
+  aggregations: z.record(z.string(), z.object({ buckets: Buckets })).optional(),
   pit_id: z.string().optional(),
   timed_out: z.boolean(),
   _shards: Shards,
@@ -88,23 +100,25 @@ const Result = z.object({
 });
 
 /** The indices of a source and their time field. */
-export interface Layout {
-  indices: number;
+interface Layout {
+  indices: string[];
   timeField: string;
   warnings: string[];
 }
 
-export interface Batch {
+interface Batch {
   hits: Hit[];
   /** Set if the search asked for it. */
   total: number | undefined;
   chars: number;
+  missing: Missing[];
+  aggregations: z.infer<typeof Result>['aggregations'];
+  isSample: boolean;
 }
 
 /** A view of the indices that does not change while it is open. */
 export interface PointInTime {
   tiebreaker: string;
-  /** @throws UserError unless every shard answered in full */
   search(body: object): Promise<Batch>;
   /** Never throws: the server also closes it after a short while. */
   close(): Promise<void>;
@@ -113,14 +127,22 @@ export interface PointInTime {
 export class SearchClient {
   readonly index: string;
   readonly #http: HttpClient;
+  readonly #timeField: string | undefined;
+  readonly #isScoped: boolean;
 
-  constructor(config: SourceConfig, context: SourceContext) {
+  /** @throws UnknownName if the configured pattern does not cover the scope */
+  constructor(config: SourceConfig, context: SourceContext, scope?: string) {
     const { options } = config;
     const endpoint = endpointOf(config, context.env, variablesOf(config.kind, context.env));
     const { url, index } = options.index
       ? { url: endpoint.url, index: options.index }
       : splitIndex(endpoint.url);
-    this.index = index;
+    if (scope && !scope.split(',').every((name) => allows(index, name)))
+      throw new UnknownName(`"scope" must be an index or a pattern within the source's own, '${index}'.`);
+    const excluded = scope?.includes('*') ? index.split(',').filter((part) => part.startsWith('-')) : [];
+    this.index = scope ? [scope, ...excluded].join(',') : index;
+    this.#isScoped = Boolean(scope);
+    this.#timeField = options.time;
     context.identify(`index ${index}`);
     this.#http = new HttpClient({ ...endpoint, url }, context);
   }
@@ -138,8 +160,7 @@ export class SearchClient {
     // In its compatibility mode, OpenSearch claims to be Elasticsearch 7.10.2 in all but its tagline.
     if (!distribution && root.tagline?.includes('OpenSearch')) return { product: OPENSEARCH, version: '' };
     const product = distribution === 'opensearch' ? OPENSEARCH : ELASTICSEARCH;
-    const [major = 0, minor = 0] = number.split('.').map(Number);
-    if ((major - product.minimum[0] || minor - product.minimum[1]) < 0)
+    if (!isAtLeast(number, product.minimum))
       throw new UserError(
         `The server is ${product.name} ${number}. Version ${product.minimum.join('.')} or later is needed, for its point-in-time search.`,
       );
@@ -147,19 +168,9 @@ export class SearchClient {
   }
 
   /** @throws UserError if no index fits, or none has a date in the time field */
-  async describe(timeField?: string): Promise<Layout> {
-    const candidates = timeField ? [timeField] : TIME_FIELDS;
-    const { indices, fields } = parse(
-      FieldCaps,
-      await this.#send({
-        path: `/${encodeURIComponent(this.index)}/_field_caps`,
-        query: {
-          fields: candidates.join(','),
-          include_unmapped: 'true',
-          allow_no_indices: `${this.index === DEFAULT_INDEX}`,
-        },
-      }),
-    );
+  async layout(): Promise<Layout> {
+    const candidates = this.#timeField ? [this.#timeField] : TIME_FIELDS;
+    const { indices, fields } = await this.#fieldCaps(candidates.join(','));
     if (indices.length === 0) throw this.#noIndex();
     for (const name of candidates) {
       const { date, date_nanos, unmapped, ...others } = (Object.hasOwn(fields, name) && fields[name]) || {};
@@ -171,51 +182,94 @@ export class SearchClient {
         );
       const skipped = unmapped?.indices ?? [];
       const warning = `Not searched, because they have no field '${name}': ${listed(skipped)}.`;
-      return { indices: indices.length, timeField: name, warnings: skipped.length > 0 ? [warning] : [] };
+      return { indices, timeField: name, warnings: skipped.length > 0 ? [warning] : [] };
     }
     throw new UserError(
       `No index in '${this.index}' has a field of type date among: ${candidates.join(', ')}. Name it in the source: NAME=opensearch:URL#time=FIELD.`,
     );
   }
 
-  async openPointInTime(): Promise<PointInTime> {
-    const known = (await this.identify())?.product;
-    if (known) return this.#open(known);
-    return this.#open(OPENSEARCH).catch((error: unknown) => {
-      const isOtherProduct = error instanceof HttpError && [400, 404, 405].includes(error.status);
-      if (isOtherProduct) return this.#open(ELASTICSEARCH);
+  /** The fields that are keywords in every index that has them. */
+  async keywords(): Promise<string[]> {
+    const { fields } = await this.#fieldCaps('*');
+    return Object.entries(fields).flatMap(([name, types]) =>
+      Object.keys(types).every((type) => /^(?:constant_)?keyword$/.test(type)) ? name : [],
+    );
+  }
+
+  async #fieldCaps(fields: string, filter?: object): Promise<z.infer<typeof FieldCaps>> {
+    const text = await this.#send({
+      path: `/${encodeURIComponent(this.index)}/_field_caps`,
+      query: {
+        fields,
+        include_unmapped: `${fields !== '*'}`,
+        allow_no_indices: `${this.index === DEFAULT_INDEX}`,
+      },
+      ...(filter && { body: { index_filter: filter } }),
+    });
+    return parse(FieldCaps, text);
+  }
+
+  /** One search of the indices, or of the point in time that the body names. Shards that fail are missing. */
+  async search(body: object, onPitId?: (id: string) => void): Promise<Batch> {
+    const path = 'pit' in body ? '/_search' : `/${encodeURIComponent(this.index)}/_search`;
+    const text = await this.#send({
+      path,
+      query: { allow_partial_search_results: 'true' },
+      body,
+      mayShrink: true,
+    });
+    const result = parse(Result, text);
+    const { hits, aggregations, terminated_early: isSample = false } = result;
+    if (result.pit_id) onPitId?.(result.pit_id);
+    const missing = missingIn(result);
+    return {
+      hits: hits.hits,
+      total: hits.total?.value,
+      chars: text.length,
+      missing,
+      aggregations,
+      isSample,
+    };
+  }
+
+  /**
+   * Opens the indices that have documents in a range, since a node holds few shards open. Undefined if none has.
+   * An alias is opened whole, because its indices alone would lack its filter.
+   */
+  async openPointInTime(timeField: string, range: object): Promise<PointInTime | undefined> {
+    const { indices } = await this.#fieldCaps(timeField, range);
+    if (indices.length === 0) return undefined;
+    const canName =
+      `${indices}`.length < MAX_INDEX_CHARS && indices.every((name) => allows(this.index, streamOf(name)));
+    const { product, version = '' } = (await this.identify()) ?? {};
+    const open = (one: Product): Promise<PointInTime> =>
+      this.#open(one, canName ? indices.join(',') : this.index, one.open(version, range));
+    return open(product ?? OPENSEARCH).catch((error: unknown) => {
+      if (!product && error instanceof HttpError && [400, 404, 405].includes(error.status))
+        return open(ELASTICSEARCH);
       throw error;
     });
   }
 
-  async #open(product: Product): Promise<PointInTime> {
-    const opened = parse(
-      Opened,
-      await this.#send({
-        method: 'POST',
-        path: `/${encodeURIComponent(this.index)}/${product.openPath}`,
-        query: { keep_alive: KEEP_ALIVE, ...product.openQuery },
-      }),
-    );
+  async #open(
+    product: Product,
+    index: string,
+    call: Pick<HttpRequest, 'query' | 'body'>,
+  ): Promise<PointInTime> {
+    const path = `/${encodeURIComponent(index)}/${product.openPath}`;
+    const query = { keep_alive: KEEP_ALIVE, ...call.query };
+    const opened = parse(Opened, await this.#send({ ...call, method: 'POST', path, query }));
     let id = 'id' in opened ? opened.id : opened.pit_id;
     const close = async (): Promise<void> => {
       await this.#http.text({ method: 'DELETE', ...product.close(id), isCleanup: true }).catch(() => '');
     };
-    const failure = opened._shards && shardFailure(opened._shards);
-    if (failure) {
-      await close();
-      throw failure;
-    }
     const search = async (body: object): Promise<Batch> => {
-      const text = await this.#send({
-        path: '/_search',
-        query: { allow_partial_search_results: 'false' },
-        body: { ...body, pit: { id, keep_alive: KEEP_ALIVE } },
+      const unopened = opened._shards ? missingShards(opened._shards) : [];
+      const batch = await this.search({ ...body, pit: { id, keep_alive: KEEP_ALIVE } }, (renewed) => {
+        id = renewed;
       });
-      const result = parse(Result, text);
-      id = result.pit_id ?? id;
-      requireWhole(result);
-      return { hits: result.hits.hits, total: result.hits.total?.value, chars: text.length };
+      return { ...batch, missing: batch.missing.length > 0 ? batch.missing : unopened };
     };
     return { tiebreaker: product.tiebreaker, search, close };
   }
@@ -232,12 +286,13 @@ export class SearchClient {
       if (cause.type === 'index_not_found_exception') throw this.#noIndex(cause.reason);
       const message = /^(?:query_shard|parse)_exception$/.test(cause.type)
         ? `The server rejects "selector" (${describeCause(cause)}). Expected a Lucene query, such as service.name:cart AND NOT log.level:debug; put values with / or : in double quotes.`
-        : `The server answered HTTP ${error.status} (${describeCause(cause)}).`;
+        : `The server answered HTTP ${error.status} (${error.status === 429 ? 'too many requests; ' : ''}${describeCause(cause)}).`;
       throw new HttpError(message, error.status, error.body);
     }
   }
 
   #noIndex(reason?: string | null): UserError {
+    if (this.#isScoped) return new UnknownName(`No index fits the "scope" '${this.index}'.`);
     return new UserError(
       `No index fits '${this.index}'${reason ? ` (${reason.slice(0, 200)})` : ''}. Name an index, alias, data stream or pattern in the source: NAME=opensearch:URL#index=PATTERN.`,
     );
@@ -245,29 +300,37 @@ export class SearchClient {
 }
 
 /** A search with failed shards, skipped clusters or a timeout can have HTTP status 200. */
-function requireWhole({ _shards, _clusters, timed_out }: z.infer<typeof Result>): void {
-  const failure = shardFailure(_shards);
-  if (failure) throw failure;
+function missingIn({ _shards, _clusters, timed_out }: z.infer<typeof Result>): Missing[] {
   if (timed_out)
-    throw new UserError('The search timed out on the server. Narrow "selector" or the time window.');
-  if (_clusters && _clusters.successful < _clusters.total)
-    throw new UserError(
-      `${countedOf(_clusters.total - _clusters.successful, _clusters.total, 'cluster')} did not answer in full. Try again later.`,
-    );
+    throw new HttpError('The search timed out on the server. Narrow "selector" or the time window.', 504, '');
+  const missing = missingShards(_shards);
+  if (_clusters && _clusters.successful < _clusters.total) {
+    const what = `documents of ${countedOf(_clusters.total - _clusters.successful, _clusters.total, 'cluster')}`;
+    missing.push({ what, why: 'The search there was skipped or failed.' });
+  }
+  return missing;
 }
 
-function shardFailure({
-  total,
-  successful,
-  failed,
-  failures,
-}: z.infer<typeof Shards>): UserError | undefined {
+/** @throws HttpError if a shard is only busy, since its documents can still be fetched */
+function missingShards({ total, successful, failed, failures = [] }: z.infer<typeof Shards>): Missing[] {
   const absent = Math.max(failed, total - successful);
-  if (absent === 0) return undefined;
-  const cause = failures?.[0]?.reason;
-  return new UserError(
-    `${countedOf(absent, total, 'shard')} did not answer${cause ? ` (${describeCause(cause)})` : ''}. Check the cluster's health.`,
-  );
+  if (absent === 0) return [];
+  const causes = failures.flatMap(({ reason }) => (reason ? describeCause(reason) : []));
+  const busy = causes.find((cause) => /rejected_execution|circuit_breaking/.test(cause));
+  if (busy) throw new HttpError(`A shard answered 429 (too many requests; ${busy}).`, 429, busy);
+  const indices = [...new Set(failures.flatMap(({ index }) => index ?? []))];
+  const what = `any documents in ${counted(absent, 'shard')}${indices.length > 0 ? ` of ${listed(indices)}` : ''}`;
+  return [
+    {
+      what,
+      why: `No answer came from there${causes[0] ? ` (${causes[0]})` : ''}. Check the cluster's health.`,
+    },
+  ];
+}
+
+function isAtLeast(version: string, [major, minor]: readonly [number, number]): boolean {
+  const [ownMajor = 0, ownMinor = 0] = version.split('.').map(Number);
+  return (ownMajor - major || ownMinor - minor) >= 0;
 }
 
 function describeCause({ type, reason }: z.infer<typeof Cause>): string {

@@ -1,43 +1,26 @@
 /** Reads the documents of Filebeat and ECS, Fluent Bit, Logstash, Data Prepper and the OpenTelemetry exporters as logs. */
 
-import type { StoredLog } from '../../../captures/log-entry.ts';
+import { membersOf, parseJson } from '../../../../common/json.ts';
+import type { Entry } from '../../../captures/entry.ts';
 import type { SourceConfig } from '../../source.ts';
 import { flatten } from '../flatten.ts';
+import { recordEntry, roleOf, splitFields } from '../log-record.ts';
 
 export const DOCUMENT_OPTIONS = ['node', 'message', 'level', 'fields', 'order'] as const;
 
 /** The fields that are tried in each document if no option names one, best first. The line as it was written is best. */
 const DEFAULTS = {
-  node: `kubernetes.pod.name kubernetes.pod_name resource.k8s.pod.name k8s.pod.name container.name container_name
-    resource.container.name`,
+  node: '',
   message: 'event.original log message body body.text Body msg MESSAGE short_message',
-  level: 'log.level level severity_text severityText SeverityText severity.text severity loglevel',
+  level: '',
   order: 'log.offset offset',
 };
 
-/** Without a pod or a container, the node is `service@host`, since a host may run several services. */
-const HOSTS =
-  `host.name host.hostname resource.host.name hostname host resource.service.instance.id service.node.name
-  node.name node agent.hostname`.split(/\s+/);
-const SERVICES = ['service.name', 'resource.service.name', 'serviceName', 'service'];
-const NAMESPACES = ['kubernetes.namespace', 'kubernetes.namespace_name', 'resource.k8s.namespace.name'];
-
-/** What a collector adds to say where and how it found a line. */
-const METADATA = new RegExp(
-  `^(?:${[
-    'agent|beat|cloud|container|data_stream|docker|ecs|elastic_agent|fileset|host|input|k8s|kubernetes|orchestrator',
-    'resource|instrumentationScope|log\\.(?:file|flags|iostream|offset|source)',
-    'event\\.(?:agent_id_status|created|dataset|ingested|module|original|timezone)',
-    '@timestamp|@version|_p|container_id|container_name|logtag|offset|stream|tags|time',
-    'observed_?Time(?:stamp)?|schemaUrl|flags|TraceFlags|droppedAttributesCount|dropped_attributes_count|severity[._]?Number',
-  ].join('|')})(?:\\.|$)`,
-  'i',
-);
-
-export interface LogDocument extends StoredLog {
+export interface LogDocument {
+  entry: Entry;
+  timeNs: bigint;
   /** Orders the records of a node that share a timestamp. */
   order: number;
-  namespace: string | undefined;
   /** The roles that no field filled. */
   lacks: readonly ('node' | 'message')[];
 }
@@ -55,46 +38,40 @@ export function documentReader(options: SourceConfig['options'], timeField: stri
   const orders = candidates('order');
   const wanted = options.fields ? named(options.fields) : undefined;
   const timeName = usualName(timeField);
-  const isField = (name: string): boolean =>
-    wanted ? wanted.some((field) => name === field || name.startsWith(`${field}.`)) : !METADATA.test(name);
 
   return (source, timeMs) => {
     const members = new Map<string, unknown>();
     for (const [name, value] of flatten(source)) if (value !== '') members.set(usualName(name), value);
     const timeNs = BigInt(timeMs) * 1_000_000n + BigInt(nanosBeyondMs(members.get(timeName)));
     members.delete(timeName);
-    const node = take(members, nodes) ?? (options.node ? undefined : serviceOnHost(members));
-    const namespace = take(members, NAMESPACES);
+    const node = take(members, nodes);
     const order = Number(take(members, orders)) || 0;
     const level = take(members, levels);
     const text = take(members, messages);
-    // The fields of a JSON line are in the line already.
-    const isJson = !wanted && text?.startsWith('{') === true;
-    const fields = isJson ? [] : [...members].filter(([name, value]) => value !== text && isField(name));
+    // Collectors copy the line to a second field, and the members of a JSON line to fields of their own.
+    const inLine = text?.startsWith('{') && !wanted ? flatten(membersOf(parseJson(text))) : undefined;
+    const { labels, attributes = [] } = splitFields(members);
+    const fields = [...attributes].filter(([name, value]) =>
+      wanted
+        ? roleOf(name) || wanted.some((field) => name === field || name.startsWith(`${field}.`))
+        : value !== text && !inLine?.has(name) && !isCollectorNote(name, value),
+    );
+    const entry = recordEntry({ timeNs, text: text ?? '', level, node, labels, attributes: fields });
     const lacks: ('node' | 'message')[] = [];
-    if (node === undefined) lacks.push('node');
+    if (entry.file.at(-1)?.endsWith('unknown.log') || (options.node && !node)) lacks.push('node');
     if (text === undefined && fields.length > 0) lacks.push('message');
-    return {
-      node: node ?? 'unknown',
-      timeNs,
-      text: text ?? '',
-      ...(level !== undefined && { level }),
-      fields: Object.fromEntries(fields),
-      order,
-      namespace,
-      lacks,
-    };
+    return { entry, timeNs, order, lacks };
   };
 }
 
-function serviceOnHost(members: Map<string, unknown>): string | undefined {
-  const host = take(members, HOSTS);
-  const service = take(members, SERVICES);
-  return host && service && !host.includes(service) ? `${service}@${host}` : (host ?? service);
+/** The time once more, and the tags that Logstash adds to whatever comes from Beats. */
+function isCollectorNote(name: string, value: unknown): boolean {
+  if (name === 'tags') return [value].flat().every((tag) => `${tag}`.startsWith('beats'));
+  return name === '@timestamp' || (name === 'time' && /^\d{4}-\d\d-\d\dT/.test(`${value}`));
 }
 
 /** One name for the ways in which OpenTelemetry's attributes are stored. Data Prepper writes their dots as `@`. */
-function usualName(name: string): string {
+export function usualName(name: string): string {
   const match = /^(?:(resource\.(?:attributes\.)?)|(?:log\.)?attributes\.)/i.exec(name);
   if (!match) return name;
   return `${match[1] ? 'resource.' : ''}${name.slice(match[0].length).replaceAll('@', '.')}`;
@@ -114,6 +91,7 @@ function take(members: Map<string, unknown>, names: readonly string[]): string |
 
 /** A field of type `date` is indexed in milliseconds, but the document often has more digits. */
 function nanosBeyondMs(time: unknown): number {
-  const digits = typeof time === 'string' ? /:\d\d[.,]\d{3}(\d{1,6})/.exec(time)?.[1] : undefined;
+  // The OpenTelemetry exporter writes milliseconds with a fraction.
+  const digits = /(?::\d\d[.,]\d{3}|^\d{12,13}\.)(\d{1,6})/.exec(`${time}`)?.[1];
   return digits ? Number(digits.padEnd(6, '0')) : 0;
 }

@@ -3,13 +3,11 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { counted } from '../../../../common/plural.ts';
-import type { Missing } from '../../../captures/entry.ts';
-import { logEntry } from '../../../captures/log-entry.ts';
 import type { FetchRequest, Page, SourceKind } from '../../source.ts';
-import { NamespaceClashes } from '../namespace-clashes.ts';
 import { type Hit, SearchClient } from './client.ts';
+import { describeIndices } from './describe.ts';
 import { DOCUMENT_OPTIONS, documentReader, type LogDocument, type ReadDocument } from './documents.ts';
-import { keyOf, type Scanned, scan } from './scan.ts';
+import { keyOf, queryOf, type Scanned, scan } from './scan.ts';
 
 /** The most documents of one millisecond that wait for the rest of it, to be sorted together. */
 const MAX_HELD = 20_000;
@@ -27,28 +25,44 @@ export const opensearchSource: SourceKind = {
   selectorHelp: 'A Lucene query, such as kubernetes.namespace:prod AND NOT log.level:debug.',
   emptyHelp: 'A field that does not exist matches nothing; try without "selector" or with a wider window.',
   options: ['index', 'time', ...DOCUMENT_OPTIONS],
+  scope: 'index',
   open(config, context) {
-    const client = new SearchClient(config, context);
+    const whole = new SearchClient(config, context);
+    const clientFor = (scope: string | undefined): SearchClient =>
+      scope ? new SearchClient(config, context, scope) : whole;
     return {
       async *fetch(request): AsyncGenerator<Page> {
-        const { timeField, warnings } = await client.describe(config.options.time);
+        const client = clientFor(request.scope);
+        const { timeField, warnings } = await client.layout();
         const start = Position.parse(request.cursor ?? { timeMs: request.sinceMs, stored: '' });
-        const view = await client.openPointInTime();
+        const window = { ...request, timeField, sinceMs: start.timeMs };
+        // An index without a working shard is absent from the other answers, and only a search says so.
+        const { missing } = await client.search({ size: 0, track_total_hits: false, query: queryOf(window) });
+        const view = await client.openPointInTime(timeField, queryOf({ ...window, selector: '' }));
+        if (!view) return yield { entries: [], cursor: start, isLast: true, missing, warnings };
         try {
-          const batches = scan(view, { ...request, timeField, sinceMs: start.timeMs });
-          yield* toPages(batches, documentReader(config.options, timeField), start, request, warnings);
+          const read = documentReader(config.options, timeField);
+          for await (const page of toPages(scan(view, window), read, start, request, warnings))
+            yield { ...page, missing: [...missing, ...(page.missing ?? [])] };
         } finally {
           await view.close();
         }
       },
+      describe: (request) => describeIndices(clientFor(request.scope), request),
       async check(): Promise<string> {
-        const { indices, timeField } = await client.describe(config.options.time);
-        await (await client.openPointInTime()).close();
-        const server = await client.identify();
+        const { indices, timeField } = await whole.layout();
+        const recent = queryOf({
+          timeField,
+          sinceMs: Date.now() - 86_400_000,
+          untilMs: Date.now(),
+          selector: '',
+        });
+        await (await whole.openPointInTime(timeField, recent))?.close();
+        const server = await whole.identify();
         const name = server
           ? `${server.product.name} ${server.version}`.trim()
           : 'OpenSearch or Elasticsearch';
-        return `${name}, ${counted(indices, 'index', 'indices')} in ${client.index}, time field ${timeField}`;
+        return `${name}, ${counted(indices.length, 'index', 'indices')} in ${whole.index}, time field ${timeField}`;
       },
     };
   },
@@ -68,18 +82,16 @@ async function* toPages(
   warnings: readonly string[],
 ): AsyncGenerator<Page> {
   const earlier = new Set(start.stored.match(new RegExp(`.{${DIGEST_CHARS}}`, 'g')));
-  const clashes = new NamespaceClashes();
   let position = start;
   let held: Found[] = [];
   let received = 0;
   let room = maxRecords;
-  for await (const { hits, total, isLast } of batches) {
+  for await (const { hits, total, missing, isLast } of batches) {
     received += hits.length;
-    const missing: Missing[] = [];
     for (const hit of hits) {
       if (hit.sort[0] === start.timeMs && earlier.has(digestOf(hit))) continue;
       if (hit._source) held.push({ hit, document: read(hit._source, hit.sort[0]) });
-      else if (missing.length === 0)
+      else if (!missing.some(({ what }) => what.endsWith(hit._index)))
         missing.push({
           what: `documents of the index ${hit._index}`,
           why: 'The index does not store _source.',
@@ -98,14 +110,13 @@ async function* toPages(
         what: counted(total - received, 'document'),
         why: 'The server counted them but did not send them.',
       });
-    for (const { document } of ready) clashes.add(document.node, document.namespace);
     const lacking = new Set(ready.flatMap(({ document }) => document.lacks));
     yield {
-      entries: ready.map(({ document }) => logEntry(document)),
+      entries: ready.map(({ document }) => document.entry),
       cursor: position,
       isLast: isLast && !isCut,
       missing,
-      warnings: [...warnings, ...clashes.warnings, ...[...lacking].map(explain)],
+      warnings: [...warnings, ...[...lacking].map(explain)],
       progress: received < total ? received / total : 1,
     };
     if (room === 0) return;

@@ -1,8 +1,10 @@
 /** Pages through a window of a point in time with `search_after`. */
 
 import { UserError } from '../../../../common/user-error.ts';
-import { HttpError, ResponseTooLarge } from '../../http.ts';
-import type { Batch, Hit, PointInTime } from './client.ts';
+import type { Missing } from '../../../captures/entry.ts';
+import { HttpError } from '../../http.ts';
+import { SliceSize } from '../../slices.ts';
+import type { Hit, PointInTime } from './client.ts';
 
 const FIRST_SIZE = 500;
 const MAX_SIZE = 5000;
@@ -21,6 +23,7 @@ export interface Scanned {
   hits: Hit[];
   /** The documents in the whole window. */
   total: number;
+  missing: Missing[];
   isLast: boolean;
 }
 
@@ -36,51 +39,43 @@ export function keyOf({ _index, _id }: Hit): string {
 export async function* scan(view: PointInTime, window: Window): AsyncGenerator<Scanned> {
   let { sinceMs, untilMs } = window;
   let size = FIRST_SIZE;
-  let maxSize = MAX_SIZE;
+  const sizes = new SliceSize(MAX_SIZE, 1, isTooLarge);
   let total: number | undefined;
   let after: Hit['sort'] | undefined;
   let seen = new Set<string>();
   for (;;) {
-    let batch: Batch;
-    try {
-      batch = await view.search({
+    const wanted = size;
+    const batch = await sizes.run((allowed) => {
+      size = allowed;
+      return view.search({
         size,
         query: queryOf({ ...window, sinceMs, untilMs }),
-        sort: [
-          // Milliseconds also for `date_nanos`, whose own values a JSON number cannot hold.
-          { [window.timeField]: { order: 'asc', numeric_type: 'date', unmapped_type: 'date' } },
-          { [view.tiebreaker]: 'asc' },
-        ],
+        sort: [sortOf(window.timeField, 'asc'), { [view.tiebreaker]: 'asc' }],
         track_total_hits: total === undefined,
         ...(after && { search_after: [after[0], after[1] - 1] }),
       });
-    } catch (error) {
-      if (size === 1 || !isTooLarge(error)) throw error;
-      size = Math.ceil(size / 4);
-      maxSize = size;
-      continue;
-    }
+    }, wanted);
     total ??= batch.total ?? 0;
     const hits = batch.hits.filter((hit) => !seen.has(keyOf(hit)));
     const last = batch.hits.length < size ? undefined : batch.hits.at(-1);
     const isLast = last === undefined && untilMs === window.untilMs;
-    yield { hits, total, isLast };
+    yield { hits, total, missing: batch.missing, isLast };
     if (isLast) return;
     if (last === undefined) {
       [sinceMs, untilMs, after] = [untilMs, window.untilMs, undefined];
     } else if (hits.length === 0) {
-      if (size >= maxSize)
+      if (size < wanted || size === MAX_SIZE)
         throw new UserError(
           'More shards than a page has documents tie at one time. Narrow the index pattern.',
         );
-      size = Math.min(size * 2, maxSize);
+      size = Math.min(size * 2, MAX_SIZE);
     } else {
       const [lastMs, lastTie] = last.sort;
       const tied = batch.hits.filter(({ sort }) => sort[0] === lastMs && sort[1] === lastTie);
       if (after?.[0] !== lastMs || after[1] !== lastTie) seen = new Set();
       for (const hit of tied) seen.add(keyOf(hit));
       after = last.sort;
-      size = Math.min(Math.ceil((BATCH_CHARS * size) / batch.chars) + seen.size, maxSize);
+      size = Math.min(Math.ceil((BATCH_CHARS * size) / batch.chars) + seen.size, MAX_SIZE);
       // Without a near end, each search would sort all that is left of the window.
       const spanMs = lastMs - (batch.hits[0]?.sort[0] ?? lastMs) + 1;
       sinceMs = Math.max(lastMs, sinceMs);
@@ -89,15 +84,17 @@ export async function* scan(view: PointInTime, window: Window): AsyncGenerator<S
   }
 }
 
-function queryOf({ timeField, sinceMs, untilMs, selector }: Window): object {
+/** Milliseconds also for `date_nanos`, whose own values a JSON number cannot hold. */
+export function sortOf(timeField: string, order: 'asc' | 'desc'): object {
+  return { [timeField]: { order, numeric_type: 'date', unmapped_type: 'date' } };
+}
+
+export function queryOf({ timeField, sinceMs, untilMs, selector }: Window): object {
   const range = { range: { [timeField]: { gte: sinceMs, lt: untilMs, format: 'epoch_millis' } } };
   const lucene = { query_string: { query: selector, default_operator: 'AND' } };
   return { bool: { filter: selector.trim() === '' ? [range] : [range, lucene] } };
 }
 
 function isTooLarge(error: unknown): boolean {
-  return (
-    error instanceof ResponseTooLarge ||
-    (error instanceof HttpError && error.body.includes('max_result_window'))
-  );
+  return error instanceof HttpError && /max_result_window|circuit_breaking/.test(error.body);
 }

@@ -1,18 +1,30 @@
-/** Logs from Grafana Loki, through `query_range`. Loki has no cursor, so pages are cut between timestamps. */
+/** Logs from Grafana Loki, through `query_range`. */
 
 import * as z from 'zod';
-import { UserError } from '../../../common/user-error.ts';
-import type { Entry, Missing } from '../../captures/entry.ts';
-import { formatNanos, toNanos } from '../../captures/log-entry.ts';
-import { endpointOf } from '../endpoint.ts';
-import { HttpClient, HttpError, ResponseTooLarge } from '../http.ts';
-import { SliceSize } from '../slices.ts';
-import type { FetchRequest, Page, Source, SourceConfig, SourceContext, SourceKind } from '../source.ts';
-import { recordEntry } from './log-record.ts';
+import { UserError } from '../../../../common/user-error.ts';
+import type { Entry, Missing } from '../../../captures/entry.ts';
+import { formatNanos, toNanos } from '../../../captures/log-entry.ts';
+import { endpointOf } from '../../endpoint.ts';
+import { HttpClient, HttpError, ResponseTooLarge } from '../../http.ts';
+import type {
+  Description,
+  FetchRequest,
+  Page,
+  Source,
+  SourceConfig,
+  SourceContext,
+  SourceKind,
+  Window,
+} from '../../source.ts';
+import { UnknownName } from '../../source.ts';
+import { recordEntry } from '../log-record.ts';
+import { type Batch, pageByTime } from '../time-pages.ts';
+import { describeLabels, listNames, notLoki, optional, widen } from './labels.ts';
 
 /** Loki's default for `max_entries_limit_per_query`. */
 const PAGE_ENTRIES = 5000;
-const MIN_RANGE_MS = 1000;
+/** How far before an empty window the newest record is sought. */
+const LOOKBACK_MS = 7 * 86_400_000;
 /** Bounds on splitting one timestamp by stream: requests, values in a matcher, and characters added to the query. */
 const MAX_SPLITS = 200;
 const MAX_SPLIT_VALUES = 32;
@@ -21,7 +33,7 @@ const MAX_MATCHER_CHARS = 3000;
 const LOG_QUERY = /^[\s(]*\{/;
 const ENTRY_LIMIT = /max entries limit[^(]{0,80}\(\d{1,12} > (\d{1,12})\)/;
 const RANGE_TOO_LONG =
-  /time range exceeds the limit|too many bytes|too large to execute|max number of chunks/;
+  /time range exceeds the limit|too many bytes|too large to execute|max number of chunks|request timed out|deadline exceeded/;
 const PAGE_TOO_LARGE = /larger than (?:the )?max/;
 const PARTIAL = /partial|incomplete|truncat|fail|error|limit/i;
 
@@ -44,9 +56,6 @@ const streamsSchema = z.object({
     ),
   }),
 });
-const namesSchema = z.object({ status: z.literal('success'), data: z.array(z.string()).nullish() });
-/** The next timestamp, and how many of its records were written. */
-const cursorSchema = z.object({ startNs: z.string().regex(/^\d+$/), skip: z.int().nonnegative() });
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -59,19 +68,13 @@ interface Row {
   metadata: Labels | undefined;
 }
 
-/** Rows in the order of time, then of streams. */
-interface Batch {
-  rows: Row[];
-  /** Whether the limit was reached, so that more may follow. */
-  isFull: boolean;
-}
-
 export const lokiSource: SourceKind = {
   signal: 'logs',
   selectorHelp: 'A LogQL log query, such as {namespace="shop"} or {app="etcd"} |= "error".',
   emptyHelp:
-    "Check the label values, the tenant, and that the window lies within Loki's retention and max_query_lookback; without a selector the labels are listed.",
+    "Check the label values, the tenant, and that the window lies within Loki's retention and max_query_lookback.",
   options: ['tenant', 'node'],
+  widen,
   open: (config, context) => new Loki(config, context),
 };
 
@@ -110,72 +113,46 @@ class Loki implements Source {
   }
 
   async check(): Promise<string> {
-    const names = await this.#labelNames({});
+    const names = await listNames(this.#http, 'labels');
     return `Loki, recent labels: ${names.slice(0, 12).join(', ') || 'none'}`;
   }
 
   async *fetch(request: FetchRequest): AsyncGenerator<Page> {
-    const sinceNs = toNanos(request.sinceMs);
-    const untilNs = toNanos(request.untilMs);
-    await this.#requireLogQuery(request.selector, sinceNs, untilNs);
-    const cursor = cursorSchema.parse(request.cursor ?? { startNs: `${sinceNs}`, skip: 0 });
-    let startNs = BigInt(cursor.startNs);
-    let { skip } = cursor;
-    const ranges = new SliceSize(request.untilMs - request.sinceMs, MIN_RANGE_MS, isRangeTooLong);
-    for (let room = request.maxRecords; startNs < untilNs && room > 0; ) {
-      const leftMs = Math.ceil(Number(untilNs - startNs) / 1e6);
-      const part = await ranges.run((rangeMs) => {
-        const endNs = startNs + toNanos(rangeMs);
-        return this.#readPart(request.selector, startNs, rangeMs < leftMs ? endNs : untilNs);
-      }, leftMs);
-      const written = part.rows.slice(0, skip).filter(({ timeNs }) => timeNs === startNs).length;
-      const rows = part.rows.slice(written, written + room);
-      const end = written + rows.length;
-      const next = part.rows[end];
-      room -= rows.length;
-      startNs = next?.timeNs ?? part.endNs;
-      skip = next === undefined ? 0 : end - part.rows.findIndex(({ timeNs }) => timeNs === startNs);
-      yield {
-        entries: rows.map((row) => this.#toEntry(row)),
-        cursor: { startNs: `${startNs}`, skip },
-        isLast: startNs >= untilNs,
-        missing: this.#missing.splice(0),
-        warnings: [...new Set(this.#warnings.splice(0))],
-        progress: Number(startNs - sinceNs) / Number(untilNs - sinceNs),
-      };
-    }
+    const { selector } = request;
+    if (selector === '') throw new UnknownName('Loki needs a "selector", such as {namespace="shop"}.');
+    requireLogQuery(selector);
+    const pages = pageByTime<Row>(request, {
+      read: (startNs, endNs) => this.#query(selector, startNs, endNs),
+      readTimestamp: (timeNs, first) => this.#readTimestamp(selector, timeNs, first),
+      toEntry: (row) => this.#toEntry(row),
+      tooLong: RANGE_TOO_LONG,
+    });
+    for await (const page of pages)
+      yield { ...page, missing: this.#missing.splice(0), warnings: [...new Set(this.#warnings.splice(0))] };
   }
 
-  async #requireLogQuery(selector: string, sinceNs: bigint, untilNs: bigint): Promise<void> {
-    if (LOG_QUERY.test(selector)) return;
-    if (selector.trim() !== '')
-      throw new UserError(
-        `"selector" is not a log query. It must start with a stream selector in braces, such as {app="etcd"}. Of a metric query such as rate({app="etcd"}[5m]), pass only the log query inside.`,
-      );
-    const names = await this.#labelNames({ start: `${sinceNs}`, end: `${untilNs}` });
-    throw new UserError(
-      `Loki needs a "selector", such as {${names[0] ?? 'app'}=~".+"}. Labels in this window: ${names.slice(0, 40).join(', ') || 'none'}.`,
-    );
-  }
-
-  async #labelNames(query: Record<string, string>): Promise<string[]> {
-    const answer = namesSchema.safeParse(await this.#http.json({ path: '/loki/api/v1/labels', query }));
-    if (!answer.success) throw notLoki();
-    return (answer.data.data ?? []).filter((name) => !name.startsWith('__'));
-  }
-
-  /** All rows from `startNs` up to the returned `endNs`, which lies after it. */
-  async #readPart(query: string, startNs: bigint, endNs: bigint): Promise<{ rows: Row[]; endNs: bigint }> {
-    const batch = await this.#query(query, startNs, endNs);
-    const lastNs = batch.rows.at(-1)?.timeNs;
-    if (!batch.isFull || lastNs === undefined) return { rows: batch.rows, endNs };
-    // The limit may have cut the last timestamp, so that is left to the next part.
-    if (lastNs > startNs) return { rows: batch.rows.filter(({ timeNs }) => timeNs < lastNs), endNs: lastNs };
-    return { rows: await this.#readTimestamp(query, startNs, batch), endNs: startNs + 1n };
+  async describe({ selector, sinceMs, untilMs }: Window): Promise<Description> {
+    if (selector !== '') requireLogQuery(selector);
+    const look = async (fromMs: number, toMs: number): Promise<Description> => {
+      const range = { start: `${toNanos(fromMs)}`, end: `${toNanos(toMs)}` };
+      const found = await describeLabels(this.#http, selector, range);
+      if (found.labels.length === 0) return found;
+      const query = { ...range, query: found.selector ?? selector, limit: '1', direction: 'backward' };
+      const json = await this.#http
+        .json({ path: '/loki/api/v1/query_range', query, mayShrink: true })
+        .catch(optional);
+      const time = streamsSchema.safeParse(json).data?.data.result[0]?.values[0]?.[0];
+      return { ...found, newestMs: time === undefined ? undefined : Number(BigInt(time) / 1_000_000n) };
+    };
+    const found = await look(sinceMs, untilMs);
+    if (found.newestMs !== undefined) return found;
+    // The end is that of the window, in case the search of the window only failed.
+    const wider = await look(Math.max(0, sinceMs - LOOKBACK_MS), untilMs).catch(optional);
+    return (wider?.newestMs ?? Infinity) < sinceMs ? (wider ?? found) : found;
   }
 
   /** Reads a timestamp that fills a page. Pairs of opposite matchers divide its streams until each part fits. */
-  async #readTimestamp(query: string, timeNs: bigint, first: Batch): Promise<Row[]> {
+  async #readTimestamp(query: string, timeNs: bigint, first: Batch<Row>): Promise<Row[]> {
     const parts: Row[][] = [];
     const pending = [{ matchers: [] as string[], batch: first }];
     let splits = 0;
@@ -202,7 +179,7 @@ class Loki implements Source {
   }
 
   /** One request, repeated with a lower limit if the server refuses its size. */
-  async #query(query: string, startNs: bigint, endNs: bigint): Promise<Batch> {
+  async #query(query: string, startNs: bigint, endNs: bigint): Promise<Batch<Row>> {
     const limit = this.#limit;
     let json: unknown;
     try {
@@ -284,12 +261,9 @@ function compareRows(a: Row, b: Row): number {
   return a.streamKey === b.streamKey ? 0 : a.streamKey < b.streamKey ? -1 : 1;
 }
 
-function isRangeTooLong(error: unknown): boolean {
-  return error instanceof HttpError && RANGE_TOO_LONG.test(error.body);
-}
-
-function notLoki(): UserError {
-  return new UserError(
-    "The answer is not that of a Loki log query. Check that the source's URL is Loki's address without /loki/api/v1, and that the selector is no metric query.",
-  );
+function requireLogQuery(selector: string): void {
+  if (!LOG_QUERY.test(selector))
+    throw new UserError(
+      `"selector" is not a log query. It must start with a stream selector in braces, such as {app="etcd"}. Of a metric query such as rate({app="etcd"}[5m]), pass only the log query inside.`,
+    );
 }

@@ -1,0 +1,98 @@
+/** What Loki's index knows about its streams. */
+
+import * as z from 'zod';
+import { sumBy } from '../../../../common/counting.ts';
+import { UserError } from '../../../../common/user-error.ts';
+import { type HttpClient, HttpError } from '../../http.ts';
+import type { Description, Listing } from '../../source.ts';
+import { byUsefulness, roleOf } from '../log-record.ts';
+
+const MAX_LABELS = 12;
+const MAX_VALUES = 500;
+/** Loki 3 gives every stream a `service_name`, and most collectors give it a `job`. */
+const UNIVERSAL = ['service_name', 'job'];
+const MATCHER = /\s*([a-zA-Z_]\w*)\s*(?:=~?|![=~])\s*(?:"(?:[^"\\]|\\.)*"|`[^`]*`)\s*([,}])/y;
+
+const namesSchema = z.object({ status: z.literal('success'), data: z.array(z.string()).nullish() });
+const volume = z.object({
+  metric: z.record(z.string(), z.string()),
+  value: z.tuple([z.number(), z.string()]),
+});
+const volumesSchema = z.object({ data: z.object({ result: z.array(volume) }) });
+
+type Query = Record<string, string | undefined>;
+
+/** The matchers of a query's stream selector. */
+function matchersOf(selector: string): { name: string; text: string }[] {
+  const matchers = [];
+  MATCHER.lastIndex = selector.indexOf('{') + 1;
+  for (let match = MATCHER.exec(selector); match; match = match[2] === ',' ? MATCHER.exec(selector) : null)
+    matchers.push({ name: match[1] ?? '', text: match[0].slice(0, -1).trim() });
+  return matchers;
+}
+
+/** All of the namespace, cluster or environment that a query names, or else all streams with its first label. */
+export function widen(selector: string): string {
+  const matchers = matchersOf(selector);
+  const places = matchers.filter(
+    ({ name, text }) => /^(?:namespace|cluster|env)$/.test(roleOf(name) ?? '') && /^\w+\s*=/.test(text),
+  );
+  if (places.length === matchers.length && selector.endsWith('}')) return selector;
+  return `{${places.map(({ text }) => text).join(', ') || `${matchers[0]?.name}=~".+"`}}`;
+}
+
+export async function listNames(http: HttpClient, path: string, query: Query = {}): Promise<string[]> {
+  const answer = namesSchema.safeParse(await http.json({ path: `/loki/api/v1/${path}`, query }));
+  if (!answer.success) throw notLoki();
+  return (answer.data.data ?? []).filter((name) => !name.startsWith('__'));
+}
+
+/** The labels in a range of time, and for an empty selector one that selects the most. */
+export async function describeLabels(http: HttpClient, selector: string, range: Query): Promise<Description> {
+  const streams = selector ? `{${matchersOf(selector).map(({ text }) => text)}}` : undefined;
+  const all = (await listNames(http, 'labels', { ...range, query: streams })).sort(byUsefulness);
+  const names = all.filter((name, at) => at < MAX_LABELS || selector.includes(name));
+  const list = async (name: string): Promise<Listing> => {
+    const query = {
+      ...range,
+      query: streams ?? `{${name}=~".+"}`,
+      targetLabels: name,
+      limit: `${MAX_VALUES}`,
+    };
+    const json = await http
+      .json({ path: '/loki/api/v1/index/volume', query, mayShrink: true })
+      .catch(optional);
+    const values = (volumesSchema.safeParse(json).data?.data.result ?? []).flatMap(({ metric, value }) =>
+      metric[name] ? { value: metric[name], count: Math.ceil(Number(value[1]) / 1000) } : [],
+    );
+    if (values.length > 0) return { name, values };
+    const found = await listNames(http, `label/${encodeURIComponent(name)}/values`, {
+      ...range,
+      query: streams,
+    });
+    return { name, values: found.slice(0, MAX_VALUES).map((value) => ({ value })), total: found.length };
+  };
+  const labels: Listing[] = [];
+  // One at a time, since Loki limits the requests of a tenant.
+  for (const name of all) labels.push(names.includes(name) ? await list(name) : { name, values: [] });
+  const sizeOf = ({ values }: Listing): number => sumBy(values, ({ count = 0 }) => count);
+  // Sizes are rounded up, so those that are nearly the largest count as equal.
+  const most = Math.max(0, ...labels.map((label) => sizeOf(label) - label.values.length));
+  const widest = labels.filter((label) => sizeOf(label) >= most).map(({ name }) => name);
+  const name = selector ? undefined : (UNIVERSAL.find((one) => widest.includes(one)) ?? widest[0]);
+  const warnings = labels.some(sizeOf) ? ['The counts are kB of logs.'] : [];
+  if (name && name !== UNIVERSAL[0])
+    warnings.push(`The next step leaves out any stream without the label ${name}.`);
+  return { labels, warnings, selector: name && `{${name}=~".+"}` };
+}
+
+/** For a request that a server may not offer or may find too costly. */
+export function optional(error: unknown): undefined {
+  if (!(error instanceof HttpError) || error.status === 429) throw error;
+}
+
+export function notLoki(): UserError {
+  return new UserError(
+    "The answer is not that of a Loki log query. Check that the source's URL is Loki's address without /loki/api/v1, and that the selector is no metric query.",
+  );
+}
