@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { formatNanos } from '../../../src/input/captures/log-entry.ts';
 import { victorialogsSource } from '../../../src/input/sources/kinds/victorialogs.ts';
-import { drain, sourceContext } from './harness.ts';
+import { drain, serve, sourceContext } from './harness.ts';
 import { startVictoriaLogs } from './victorialogs-stand-in.ts';
 
 const sinceMs = Date.parse('2026-11-02T10:00:00Z');
@@ -46,6 +46,19 @@ describe('victorialogs', () => {
     const rows = many(60, (at) => at * 6e10);
     const config = await started(rows, { maxRangeMs: 600_000 });
     expect(textsOf(await drain(victorialogsSource, config, request))).toEqual(rows.map(({ _msg }) => _msg));
+  });
+
+  it('does not repeat a request that timed out with status 503', async () => {
+    const server = await serve((_, response) =>
+      server.requests.length === 1
+        ? response
+            .writeHead(503)
+            .end("the request couldn't be executed in 30 seconds; pass a bigger 'timeout' query arg")
+        : response.end(),
+    );
+    onTestFinished(() => server.close());
+    await drain(victorialogsSource, { address: server.url }, request);
+    expect(new Set(server.requests.map(({ body }) => body)).size).toBe(server.requests.length);
   });
 
   it('takes the writer from the stream and the collector, and keeps the other fields', async () => {
