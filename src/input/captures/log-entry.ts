@@ -1,3 +1,4 @@
+import { isObject, parseJson } from '../../common/json.ts';
 import type { Entry } from './entry.ts';
 
 /** A log record as a database stores it. */
@@ -28,6 +29,8 @@ export function formatNanos(timeNs: bigint): string {
 
 /** JSON, or a time of day near the start. */
 const OWN_HEADER = /^(?:\{|.{0,100}?\d\d:\d\d:\d\d)/;
+/** A line's own level is among its first characters. */
+const LEVEL_CHARS = 100;
 /** A field of such a name would take the place of the record's own time, level or text. */
 const OWN_KEYS = new Set(['time', 'level', 'log', 'message', 'msg']);
 
@@ -42,11 +45,25 @@ export function logEntry({ node, timeNs, text: stored, level, fields = {}, sende
   const hasHeader = OWN_HEADER.test(text);
   const isLine = hasHeader || (!level && Object.keys(fields).length === 0);
   const members = Object.entries({ ...sender, ...fields });
-  if (isLine && members.length === 0) return { file, text: `${time} ${text.replaceAll('\n', `\n${time} `)}` };
+  const saysLevel =
+    !level ||
+    /^info/i.test(level) ||
+    text.slice(0, LEVEL_CHARS).toLowerCase().includes(level.slice(0, 3).toLowerCase());
+  const line = members.length === 0 ? text : Object.keys(fields).length === 0 && withMembers(text, members);
+  if (isLine && saysLevel && line !== false)
+    return { file, text: `${time} ${line.replaceAll('\n', `\n${time} `)}` };
   // A line under `log` is parsed like a line of a file, and a `message` is taken as it is.
   const record = { time, ...(level && { level }), [isLine ? 'log' : 'message']: text };
   const rest = members.map(([name, value]) => [OWN_KEYS.has(name) ? `attribute.${name}` : name, value]);
   return { file, text: JSON.stringify({ ...record, ...Object.fromEntries(rest) }) };
+}
+
+/** A JSON line with more members, which reads better than the line in an envelope. False for other text or a clash. */
+function withMembers(text: string, members: readonly [string, unknown][]): string | false {
+  const own = text.startsWith('{"') && text.endsWith('}') && parseJson(text);
+  if (!isObject(own) || members.some(([name]) => Object.hasOwn(own, name) || OWN_KEYS.has(name)))
+    return false;
+  return `${text.slice(0, -1)},${JSON.stringify(Object.fromEntries(members)).slice(1)}`;
 }
 
 /** Milliseconds as nanoseconds. A fraction of a millisecond is rounded. */

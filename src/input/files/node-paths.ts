@@ -5,7 +5,7 @@
 
 import { distinct, groupBy } from '../../common/collections.ts';
 
-export const NODE_PATH_KEYS = [
+const NODE_PATH_KEYS = [
   'cluster',
   'env',
   'namespace',

@@ -131,6 +131,27 @@ describe('the line of a stored record', () => {
     expect(JSON.parse(entry(labels).text)).toEqual({ time: TIME, log: 'up', ...labels });
   });
 
+  it('adds the sender to a JSON line, unless a name clashes', () => {
+    const line = '{"msg":"up","id":12345678901234567890}';
+    expect(entry({ pod: 'p', zone: 'a' }, {}, line).text).toBe(`${TIME} ${line.slice(0, -1)},"zone":"a"}`);
+    expect(JSON.parse(entry({ pod: 'p', id: 'a' }, {}, line).text)).toMatchObject({ log: line, id: 'a' });
+  });
+
+  it('keeps a level that a line with a header does not state', () => {
+    expect(JSON.parse(entry({}, { severity_number: 17 }, '10:00:00 gone').text).level).toBe('error');
+    expect(entry({}, { severity_number: 17 }, '10:00:00 ERR gone').text).toBe(`${TIME} 10:00:00 ERR gone`);
+  });
+
+  it('keeps the ids that a record is about, and not those of its sender', () => {
+    const { text } = entry({ pod: 'p', 'agent.id': 'x' }, { container_id: 'c1', agent_name: 'planner' });
+    expect(JSON.parse(text)).toEqual({
+      time: TIME,
+      message: 'up',
+      container_id: 'c1',
+      agent_name: 'planner',
+    });
+  });
+
   it('stays text if the rest is bookkeeping', () => {
     const labels = { pod: 'p', stream: 'stderr', 'k8s.pod.uid': '1', 'kubernetes.labels.tier': 'db' };
     expect(entry(labels, { telemetry_sdk_name: 'otel', severity_number: 0 }).text).toBe(`${TIME} up`);
