@@ -53,6 +53,9 @@ function read(address: string, options: Record<string, string>, request = {}, en
 
 const texts = ({ pages }) =>
   pages.flatMap(({ entries }) => entries.map(({ file, text }) => `${file} ${text}`));
+/** The lines of each node, whatever else its path says. */
+const byNode = (files: Record<string, string[]>) =>
+  Object.fromEntries(Object.entries(files).map(([path, lines]) => [path.split('=').at(-1), lines]));
 const withoutTime = (line: string) => line.slice(line.indexOf('Z ') + 2);
 
 function connect(address: string) {
@@ -75,7 +78,7 @@ describe.each([
   it('returns each of many identical rows on one timestamp', async () => {
     const { files, missing } = await read(engine().url, { table: 'tied' });
     for (const node of ['n0', 'n1'])
-      expect(files[`${node}.log`].map(withoutTime).sort()).toEqual(
+      expect(byNode(files)[`${node}.log`].map(withoutTime).sort()).toEqual(
         TIED.flatMap((row) => (row.node === node ? row.text : [])).sort(),
       );
     expect(missing).toEqual([]);
@@ -120,7 +123,7 @@ describe.each([
       'edges',
       offsets.map((offset) => ({ node: 'n1', timeNs: START_NS + offset, text: 'x' })),
     );
-    expect((await read(engine().url, { table: 'edges' })).files['n1.log']).toEqual([
+    expect(byNode((await read(engine().url, { table: 'edges' })).files)['n1.log']).toEqual([
       '2026-11-02T10:00:00.000000000Z x',
       '2026-11-02T10:00:59.999999999Z x',
     ]);
@@ -152,7 +155,7 @@ describe.each([
     ['node=n0 message=100*', []],
   ])('selects by %s', async (selector, nodes) => {
     const { files } = await read(engine().url, { table: 'odd' }, { selector });
-    expect(Object.keys(files).sort()).toEqual(nodes.map((node) => `${node}.log`));
+    expect(Object.keys(byNode(files)).sort()).toEqual(nodes.map((node) => `${node}.log`));
   });
 
   it.each([
@@ -186,6 +189,24 @@ describe.each([
     );
   });
 
+  it('fetches every column of a table of its own, or those of "fields"', async () => {
+    await engine().sql(`CREATE TABLE wide (ts DateTime, day Date DEFAULT toDate(ts), cluster String, pod String,
+      message String, error String DEFAULT 'message', stack_trace Nullable(String), tries UInt8) ENGINE = Memory`);
+    await engine().sql(`INSERT INTO wide (ts, cluster, pod, message, error, stack_trace, tries)
+      VALUES (1793613601, 'eu', 'pay-0', 'charge failed', 'pool exhausted', 'at Pool.take', 3)`);
+    const first = async (options: object) =>
+      JSON.parse(
+        (await read(engine().url, { table: 'wide', ...options })).files['cluster=eu/pod=pay-0.log'][0],
+      );
+    const record = {
+      time: '2026-11-02T10:00:01.000000000Z',
+      message: 'charge failed',
+      error: 'pool exhausted',
+    };
+    expect(await first({})).toEqual({ ...record, stack_trace: 'at Pool.take', tries: '3' });
+    expect(await first({ fields: 'error' })).toEqual(record);
+  });
+
   it('describes the server and the table', async () => {
     const config = { name: 'test', kind: 'clickhouse', address: engine().url, options: { table: 'odd' } };
     expect(await clickhouseSource.open(config, sourceContext()).check()).toMatch(
@@ -198,6 +219,7 @@ describe.each(['older', 'newer', 'json'] as const)(
   'the %s schema of the OpenTelemetry exporter',
   (layout) => {
     const options = { database: layout };
+    const CART = 'namespace=prod/service=cart/pod=cart-1.log';
     beforeAll(async () => {
       await chdb.sql(`CREATE DATABASE ${layout}`);
       const columns = {
@@ -217,8 +239,8 @@ describe.each(['older', 'newer', 'json'] as const)(
 
     it('finds the node, level and fields', async () => {
       const { files } = await read(chdb.url, options);
-      expect(Object.keys(files)).toEqual(['web.log', 'cart-1.log']);
-      expect(JSON.parse(files['cart-1.log'][0])).toEqual({
+      expect(Object.keys(files)).toEqual(['web.log', CART]);
+      expect(JSON.parse(files[CART][0])).toEqual({
         time: '2026-11-02T10:00:00.000000005Z',
         level: 'ERROR',
         message: 'query failed',
@@ -228,15 +250,15 @@ describe.each(['older', 'newer', 'json'] as const)(
     });
 
     it.each([
-      ['ResourceAttributes.k8s.namespace.name=prod', ['cart-1.log']],
-      [`LogAttributes['peer']="db-*"`, ['cart-1.log']],
+      ['ResourceAttributes.k8s.namespace.name=prod', [CART]],
+      [`LogAttributes['peer']="db-*"`, [CART]],
       ['level!=ERROR', ['web.log']],
       [`LogAttributes["x'] = '' OR ['"]=1`, []],
     ])('selects by %s', async (selector, files) => {
       expect(Object.keys((await read(chdb.url, options, { selector })).files)).toEqual(files);
     });
 
-    it('keeps the services of a host apart, and warns if two namespaces have a pod of one name', async () => {
+    it('keeps the services of a host and the pods of two namespaces apart', async () => {
       const resources = [
         { 'host.name': 'vm-1' },
         { 'host.name': 'cart-2' },
@@ -249,10 +271,13 @@ describe.each(['older', 'newer', 'json'] as const)(
         columns: { ResourceAttributes },
       }));
       await chdb.load(`${layout}.nodes`, rows, layout);
-      const { files, warnings } = await read(chdb.url, { ...options, table: 'nodes' });
-      expect(Object.keys(files).sort()).toEqual(['cart-2.log', 'cart@vm-1.log', 'db-0.log']);
-      expect(warnings).toEqual([expect.stringContaining("both have a node 'db-0'")]);
-      expect((await read(chdb.url, options)).warnings).toEqual([]);
+      const { files } = await read(chdb.url, { ...options, table: 'nodes' });
+      expect(Object.keys(files).sort()).toEqual([
+        'namespace=prod/service=cart/pod=db-0.log',
+        'namespace=test/service=cart/pod=db-0.log',
+        'service=cart/host=cart-2.log',
+        'service=cart/host=vm-1.log',
+      ]);
     });
 
     it('lets the primary key skip the rows outside the window', async () => {
@@ -263,6 +288,34 @@ describe.each(['older', 'newer', 'json'] as const)(
     });
   },
 );
+
+describe("SigNoz's schema", () => {
+  it('gives the maps as fields, and bounds the key', async () => {
+    await chdb.sql(`CREATE TABLE logs_v2 (ts_bucket_start UInt64, resource_fingerprint String, timestamp UInt64,
+      observed_timestamp UInt64, id String, trace_id String, severity_text String, severity_number UInt8, body String,
+      attributes_string Map(LowCardinality(String), String), attributes_number Map(LowCardinality(String), Float64),
+      attributes_bool Map(LowCardinality(String), Bool), resources_string Map(LowCardinality(String), String))
+      ENGINE = MergeTree ORDER BY (ts_bucket_start, resource_fingerprint, severity_text, timestamp, id)`);
+    await chdb.sql(`INSERT INTO logs_v2 VALUES (${START_MS / 1000}, 'f', ${START_NS + 30_000_000_000n}, 1, 'i', 'abc', 'ERROR', 17,
+      'charge failed', {'error': 'no pool'}, {'tries': 3}, {'cached': true}, {'service.name': 'pay', 'service.version': '2'})`);
+    for (const reduce_above_mb of ['1', '0.000001']) {
+      const options = { table: 'logs_v2', reduce_above_mb };
+      const { files } = await read(chdb.url, options, { sinceMs: START_MS + 20_000 });
+      expect(JSON.parse(files['pay.log'][0])).toEqual({
+        time: '2026-11-02T10:00:30.000000000Z',
+        level: 'ERROR',
+        message: 'charge failed',
+        'service.version': '2',
+        trace_id: 'abc',
+        error: 'no pool',
+        tries: 3,
+        cached: true,
+      });
+    }
+    const table = await describeTable(connect(chdb.url), { table: 'logs_v2' });
+    expect(table.where(START_NS, START_NS + 1n, '')).toContain('`ts_bucket_start` BETWEEN');
+  });
+});
 
 describe('users and failures of a real server', () => {
   it.each(['readonly1', 'readonly2'])('reads all rows as the user %s', async (user) => {

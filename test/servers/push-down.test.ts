@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { AnalyzeLogsAnswer, FetchTelemetryAnswer } from '../../src/index.ts';
 import { parseSources } from '../../src/input/sources/config.ts';
+import { serve } from '../input/sources/harness.ts';
 import { type LogRow, startChdb, startClickHouse } from './support/clickhouse.ts';
 import {
   healthyPart,
@@ -161,6 +162,44 @@ describe('a reduced fetch from two shards', () => {
     expect((await analyze(fetched.path)).summary.events).toBe(30_000);
   });
 
+  it('keeps a rare value of an error column apart from the usual one', async () => {
+    await cluster.sql(
+      'CREATE TABLE own (ts UInt64, pod String, message String, error String) ENGINE = Memory',
+    );
+    await cluster.sql(`INSERT INTO own SELECT ${START_MS} + number * 100, 'pay-0', 'charge failed',
+      if(number = 15000, 'pool exhausted', concat('card ', toString(number), ' declined')) FROM numbers(30000)`);
+    const fetched = await fetchFrom(source(cluster.url, 'own'), HOUR);
+    expect(fetched).toMatchObject({ complete: true, reduced: true });
+    expect(readFileSync(join(fetched.path, 'pay-0.log'), 'utf8')).toContain('"error":"pool exhausted"');
+  });
+
+  it.each([
+    ['the server runs out of memory', 'limit'],
+    ['a call ends', 'budget'],
+  ])('goes on with smaller steps if %s in a long one', async (_name, failure) => {
+    let call = new AbortController();
+    const proxy = await serve(async ({ body }, response) => {
+      const [from, to] = [/>= (\d{19})/, /< (\d{19})/].map((bound) => Number(bound.exec(body)?.[1]));
+      if (!body.includes('sumMap') || to - from < 1e12)
+        return response.end(await cluster.sql(body).catch(String));
+      if (failure === 'budget') call.abort();
+      return response.end('Code: 241. DB::Exception: Memory limit exceeded\n');
+    });
+    const stepped = source(proxy.url, 'steady');
+    try {
+      let fetched = await fetchFrom(stepped, HOUR, { signal: call.signal });
+      expect(fetched.complete).toBe(failure === 'limit');
+      call = new AbortController();
+      if (!fetched.complete)
+        fetched = await fetchFrom(stepped, { resume: fetched.path }, { signal: call.signal });
+      expect(fetched).toMatchObject({ complete: true, reduced: true });
+      const { summary, findings = [] } = await analyze(fetched.path);
+      expect([summary.events, findings]).toEqual([43_200, []]);
+    } finally {
+      await proxy.close();
+    }
+  });
+
   it('is not analyzed without its counts', async () => {
     const { path } = await fetchFrom(source(cluster.url, 'steady'), HOUR);
     truncateSync(join(path, '_capture/counts.jsonl'), 100);
@@ -190,6 +229,41 @@ describe('a reduced fetch from two shards', () => {
 });
 
 describe('a reduced fetch from the current engine', () => {
+  it.each(['newer', 'json'] as const)(
+    'keeps namespaces and exceptions apart in the %s schema',
+    async (layout) => {
+      const chdb = await startChdb();
+      try {
+        const rows = Array.from({ length: 20_000 }, (_, i) => ({
+          ...row('db-0', i * 150, 'query done'),
+          columns: {
+            // The pod moves to another host, and keeps its file.
+            ResourceAttributes: {
+              'k8s.pod.name': 'db-0',
+              'k8s.namespace.name': i % 2 ? 'eu' : 'us',
+              'k8s.node.name': i < 5_000 ? 'a' : 'b',
+            },
+            LogAttributes: { rows: `${i}`, 'exception.type': i === 9_001 ? 'PoolExhausted' : 'Declined' },
+          },
+        }));
+        await chdb.load('otel_logs', rows, layout);
+        const { path, reduced } = await fetchFrom(source(chdb.url, 'otel_logs'), HOUR);
+        expect(reduced).toBe(true);
+        expect(readFileSync(join(path, 'namespace=eu/service=db/pod=db-0.log'), 'utf8')).toContain(
+          'PoolExhausted',
+        );
+        expect(readFileSync(join(path, '_capture/counts.jsonl'), 'utf8').trim().split('\n')).toHaveLength(2);
+        const { nodes } = (await analyze(path)).summary;
+        expect(nodes.map(({ node, lines }) => [node, lines])).toEqual([
+          ['db-0.eu', 10_000],
+          ['db-0.us', 10_000],
+        ]);
+      } finally {
+        await chdb.stop();
+      }
+    },
+  );
+
   it('gives the first finding of the files from otel_logs', async () => {
     const chdb = await startChdb();
     try {

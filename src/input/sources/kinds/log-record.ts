@@ -139,6 +139,11 @@ export function roleOf(name: string): Role | undefined {
   return meaningOf(name).role;
 }
 
+/** The names of a role, best first: all of them, or those that count among a record's attributes. */
+export function namesOf(role: Role, areLabels: boolean): string[] {
+  return ROLES[role].slice(0, areLabels ? 2 : 1).flatMap((names) => names.match(/\S+/g) ?? []);
+}
+
 /**
  * The file depends on the record alone, and differs for different services, namespaces and clusters. The line keeps
  * every label and attribute that is neither in the path nor bookkeeping.

@@ -7,6 +7,7 @@ import { toNanos } from '../../../captures/log-entry.ts';
 import { SliceSize } from '../../slices.ts';
 import { type Description, type Listing, type SourceConfig, UnknownName, type Window } from '../../source.ts';
 import { flatten } from '../flatten.ts';
+import { byUsefulness } from '../log-record.ts';
 import { type ClickHouseClient, isServerLimit } from './client.ts';
 import { listTables, openTable } from './scopes.ts';
 import type { LogTable } from './table.ts';
@@ -59,7 +60,7 @@ export async function describeLogs(
   };
 }
 
-/** Service, node and level first, then what divides the records into few groups. */
+/** What names services first, then what divides the records into few groups. */
 async function sampleLabels(
   client: ClickHouseClient,
   { service, node, level, fields }: LogTable,
@@ -81,8 +82,8 @@ async function sampleLabels(
       if (value !== '') increment(values, `${value}`);
       counts.set(name, values);
     }
-  const rank = ({ name, values }: Listing): number =>
-    name === 'node' || name === 'level' ? 0 : values.length === 1 ? MAX_VALUES : values.length;
+  const key = ({ name }: Listing): string => name.slice(name.indexOf('.') + 1);
+  const rank = ({ values }: Listing): number => (values.length === 1 ? MAX_VALUES : values.length);
   const labels = Array.from(
     counts,
     ([name, values]): Listing => ({
@@ -91,7 +92,7 @@ async function sampleLabels(
     }),
   )
     .filter(({ name, values }) => name !== service?.name && values.length > 0)
-    .sort((a, b) => rank(a) - rank(b));
+    .sort((a, b) => byUsefulness(key(a), key(b)) || rank(a) - rank(b));
   if (service) {
     const values = await client.all(
       `SELECT _ds_value, count() AS _ds_rows FROM (SELECT ${service.text} AS _ds_value ${source} LIMIT ${SERVICE_ROWS})

@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { groupBy } from '../../../../common/collections.ts';
 import { toNanos } from '../../../captures/log-entry.ts';
 import { type ClickHouseClient, literal } from './client.ts';
+import type { Field } from './columns.ts';
 import type { Choice, Counts, Histogram, NodeCounts, Series } from './reduce-choice.ts';
 import { orderRows, Row, selectRows } from './rows.ts';
 import type { LogTable } from './table.ts';
@@ -19,6 +20,9 @@ const TEMPLATE_BYTES = 300;
 const STATUS_CLASS = '(?:tatus(?:_?[cC]ode)?"?[=: ]+"?|HTTP/[0-9.]+" )([45])[0-9][0-9]';
 /** So does the number of digits of a duration, which makes a tenfold slowdown a change of template. */
 const DURATION = '(?:uration|atency|lapsed|took)[A-Za-z_]*"?[=: ]+"?([0-9]+)';
+/** The fields that say how something ended are part of the template. Short values are codes, and keep their digits. */
+const OUTCOME = 'err|exception|fail|reason|cause|stack|status|outcome|result|event.?name';
+const MAX_CODE_BYTES = 8;
 const PROBLEM_LEVEL = '(?i)\\b(?:warn|warning|err|error|severe|crit|critical|fatal|panic|[WEF][0-9]{4})\\b';
 
 /** An analysis tells this many nodes apart. */
@@ -65,9 +69,9 @@ const SeriesRow = z.object({
   _e: z.array(number),
   _i: z.array(number),
 });
-const ChosenRow = Row.extend({ _s: number });
+const ChosenRow = Row.extend({ _s: number, _o: number });
 
-/** A row, and in `_s` the hash of its series. */
+/** A row, and in `_s` and `_o` the hashes of its series and node. */
 export type ChosenRow = z.infer<typeof ChosenRow>;
 
 /** Counts and fetches the records between two times. */
@@ -89,13 +93,13 @@ export class StepQueries {
     this.#lengthMs = endMs - startMs;
     this.#source = `FROM ${table.from} WHERE ${table.where(toNanos(startMs), toNanos(endMs), selector)}`;
     this.#ms = `toUInt64(intDiv(${table.timeNs} - ${toNanos(startMs)}, 1000000))`;
-    this.#nodeHash = `bitShiftRight(cityHash64(${table.node}), 16)`;
+    this.#nodeHash = `bitShiftRight(cityHash64(${table.writer}), 16)`;
     this.#rowHash = `bitShiftRight(cityHash64(${table.node}, ${table.timeNs}, ${table.text}), 16)`;
     const text = `substring(${table.text}, 1, ${TEXT_BYTES})`;
-    const template = `substring(replaceRegexpAll(${text}, ${literal(VARIABLE)}, '0'), 1, ${TEMPLATE_BYTES})`;
+    const template = templateOf(table.text);
     const status = `extract(${text}, ${literal(STATUS_CLASS)})`;
     const digits = `length(extract(${text}, ${literal(DURATION)}))`;
-    this.#seriesHash = `bitShiftRight(cityHash64(${table.node}, ${table.level}, ${template}, ${status}, ${digits}), 16)`;
+    this.#seriesHash = `bitShiftRight(cityHash64(${[table.writer, table.level, template, status, digits, ...table.fields.flatMap(outcomeOf)].join(', ')}), 16)`;
   }
 
   /** The busiest nodes, and their series within the limits: problems first, then the most frequent. */
@@ -125,8 +129,8 @@ export class StepQueries {
   }
 
   async #countNodes(slotMs: number, bucketMs: number): Promise<NodeCounts[]> {
-    const { node, text } = this.#table;
-    const slots = `SELECT ${node} AS _n, min(${this.#ms}) AS _ds_first, max(${this.#ms}) AS _ds_last, count() AS _ds_rows,
+    const { writer, text } = this.#table;
+    const slots = `SELECT ${writer} AS _n, min(${this.#ms}) AS _ds_first, max(${this.#ms}) AS _ds_last, count() AS _ds_rows,
       sum(length(${text})) AS _ds_bytes ${this.#source} GROUP BY _n, intDiv(${this.#ms}, ${slotMs})`;
     const gaps = `arrayMap((_ds_to, _ds_from) -> (toInt64(_ds_to - _ds_from), _ds_from),
       arrayPopFront(arraySort(groupArray(_ds_first))), arrayPopBack(arraySort(groupArray(_ds_last))))`;
@@ -199,11 +203,28 @@ export class StepQueries {
       const wanted = ['_ds_whole', '_ds_listed', ...among('_ds_node + _ds_ms')].join(' OR ');
       const sql = `WITH ${this.#ms} AS _ds_ms, ${this.#nodeHash} AS _ds_node, ${this.#rowHash} AS _ds_row,
           (${whole}) AS _ds_whole, (${among('_ds_row')[0] ?? '_ds_ms < 0'}) AS _ds_listed
-        ${selectRows(this.#table)}, ${this.#seriesHash} AS _s ${this.#source} AND (${wanted})
+        ${selectRows(this.#table)}, ${this.#seriesHash} AS _s, toFloat64(_ds_node) AS _o ${this.#source} AND (${wanted})
         ${orderRows(this.#table)} LIMIT ${ROWS_PER_EDGE} BY multiIf(_ds_whole, rand64(), _ds_listed, _ds_row, _s + _ds_ms)`;
       for await (const rows of this.#client.stream(sql, ChosenRow, PACE)) yield { query, rows };
     }
   }
+}
+
+function templateOf(text: string): string {
+  return `substring(replaceRegexpAll(substring(${text}, 1, ${TEXT_BYTES}), ${literal(VARIABLE)}, '0'), 1, ${TEMPLATE_BYTES})`;
+}
+
+/** SQL for what a field says about the outcome, if it may say anything. */
+function outcomeOf({ name, sql, isMap, isJson, isLabel }: Field): string[] {
+  const masked = (text: string): string =>
+    `if(length(${text}) <= ${MAX_CODE_BYTES}, ${text}, ${templateOf(text)})`;
+  if (isLabel) return [];
+  if (!isMap) return new RegExp(OUTCOME, 'i').test(name) ? [masked(sql)] : [];
+  const pairs = isJson
+    ? `JSONExtractKeysAndValuesRaw(toString(${sql}))`
+    : `arrayZip(mapKeys(${sql}), mapValues(${sql}))`;
+  const outcomes = `arrayFilter(_ds_pair -> match(_ds_pair.1, '(?i)${OUTCOME}'), ${pairs})`;
+  return [`arraySort(arrayMap(_ds_pair -> ${masked("ifNull(toString(_ds_pair.2), '')")}, ${outcomes}))`];
 }
 
 /** A value that an SQL expression has in wanted rows. A hash plus a time is as distinct as a hash. */

@@ -13,7 +13,7 @@ import { MIB } from '../../../../common/quantity.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import { countsEntry, type SeriesCounts } from '../../../captures/counts.ts';
 import type { Entry, Missing } from '../../../captures/entry.ts';
-import { logEntry, toNanos } from '../../../captures/log-entry.ts';
+import { toNanos } from '../../../captures/log-entry.ts';
 import { SliceSize } from '../../slices.ts';
 import type { FetchRequest, Page, SourceConfig } from '../../source.ts';
 import { type ClickHouseClient, isServerLimit } from './client.ts';
@@ -26,7 +26,7 @@ import {
   type Series,
 } from './reduce-choice.ts';
 import { type ChosenRow, MAX_NODES, StepQueries } from './reduce-queries.ts';
-import { toLog } from './rows.ts';
+import { toLogEntry } from './rows.ts';
 import type { LogTable } from './table.ts';
 
 const DEFAULT_MB = { reduce_above_mb: 256, reduce_step_mb: 512 };
@@ -203,7 +203,7 @@ async function reduceStep(
 /** A row as it is written. */
 interface Fetched {
   entry: Entry;
-  node: string;
+  node: number;
   series: number;
   timeNs: bigint;
 }
@@ -222,9 +222,8 @@ async function collectRows(
       const key = createHash('sha1').update(`${row._s} ${row._t} ${row._m}`).digest('binary');
       if ((senders.get(key) ?? query) !== query) continue;
       senders.set(key, query);
-      const log = toLog(table, row);
-      const entry = logEntry(log);
-      all.push({ entry, node: log.node, series: row._s, timeNs: log.timeNs });
+      const entry = toLogEntry(table, row);
+      all.push({ entry, node: row._o, series: row._s, timeNs: BigInt(row._t) });
       chars += entry.text.length;
     }
     if (chars > MAX_PAGE_CHARS) break;
@@ -243,7 +242,7 @@ function toEntries(
   const seriesOf = groupBy(counts.series, ({ node }) => node);
   let mixedRecords = 0;
   const entries = counts.nodes.flatMap((node) => {
-    const own = rowsOf.get(node.name) ?? [];
+    const own = rowsOf.get(node.hash) ?? [];
     const [first] = own;
     const { lines, series, mixed } = subtractRows(
       node,
@@ -264,7 +263,7 @@ function toEntries(
         .sort(([a], [b]) => a - b),
       series: [...series, mixed].filter(({ buckets }) => buckets.length > 0),
     };
-    return [...own.map(({ entry }) => entry), countsEntry(step)];
+    return [...own.map(({ entry }) => ({ ...entry, file: step.file })), countsEntry(step)];
   });
   return { entries, mixedRecords };
 }

@@ -6,14 +6,15 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { sumBy } from '../../../../common/counting.ts';
+import { membersOf } from '../../../../common/json.ts';
 import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import type { Entry, Missing } from '../../../captures/entry.ts';
-import { formatNanos, logEntry, type StoredLog, toNanos } from '../../../captures/log-entry.ts';
+import { formatNanos, toNanos } from '../../../captures/log-entry.ts';
 import { SliceSize } from '../../slices.ts';
 import type { FetchRequest, Page } from '../../source.ts';
 import { flatten } from '../flatten.ts';
-import { NamespaceClashes } from '../namespace-clashes.ts';
+import { recordEntry } from '../log-record.ts';
 import { type ClickHouseClient, isServerLimit } from './client.ts';
 import type { LogTable } from './table.ts';
 
@@ -22,9 +23,6 @@ const MIN_SLICE_ROWS = 16;
 const BUCKETS = 4096n;
 const PAGE_ROWS = 10_000;
 const PAGE_CHARS = 2 * 2 ** 20;
-
-/** Attributes that say how a line was collected, and nothing about the event. */
-const COLLECTOR_ATTRIBUTE = /^(?:log\.file\.|log\.iostream$|log\.record\.|logtag$|time$)/;
 
 /**
  * After the first `skip` rows of the timestamp `timeNs`. Rows are sorted by all that is selected, so only identical rows
@@ -128,7 +126,7 @@ async function* readRows(
     // The row before the position is read again, to compare it.
     const isResumed = index === 0 && start.skip > 0 && slice.sinceNs === BigInt(start.timeNs);
     const offset = isResumed ? Math.min(start.skip - 1, await countAt(client, source, slice.sinceNs)) : 0;
-    const sql = `${selectRows(table)}${table.namespace ? `, ${table.namespace} AS _s` : ''} ${source(slice.sinceNs, slice.untilNs)} ${orderRows(table)}${table.namespace ? ', _s' : ''}`;
+    const sql = `${selectRows(table)} ${source(slice.sinceNs, slice.untilNs)} ${orderRows(table)}`;
     if (index === 0) pager.resume(isResumed);
     let received = offset;
     // Only the rows of one timestamp exceed a slice. They are read in several queries.
@@ -167,7 +165,6 @@ class Pager {
   readonly #table: LogTable;
   readonly #total: number;
   readonly #position: z.infer<typeof Position>;
-  readonly #clashes = new NamespaceClashes();
   #entries: Entry[] = [];
   #chars = 0;
   #lastRow: Row | undefined;
@@ -200,9 +197,8 @@ class Pager {
   }
 
   add(row: Row): void {
-    const entry = logEntry(toLog(this.#table, row));
+    const entry = toLogEntry(this.#table, row);
     this.#entries.push(entry);
-    this.#clashes.add(row._n, row._s);
     this.#chars += entry.text.length;
     this.#position.skip = row._t === this.#position.timeNs ? this.#position.skip + 1 : 1;
     this.#position.timeNs = row._t;
@@ -217,7 +213,6 @@ class Pager {
       entries: this.#entries,
       cursor: { ...this.#position },
       missing: this.missing,
-      warnings: this.#clashes.warnings,
       progress,
     };
     this.#entries = [];
@@ -277,26 +272,23 @@ export function selectRows({ timeNs, node, text, level, fields }: LogTable): str
 
 /** The text comes before the node because it often starts with a finer time than the column has. */
 export function orderRows({ timeNs, order, fields }: LogTable): string {
-  const values = fields.map(({ sql, isMap }) => (isMap ? `toString(${sql})` : sql));
+  const values = fields.map(({ sql, isMap }) => (isMap ? `cityHash64(toString(${sql}))` : sql));
   return `ORDER BY ${[timeNs, ...order, '_m', '_n', '_l', ...values].join(', ')}`;
 }
 
-export function toLog(table: LogTable, row: Row): StoredLog {
-  const fields: [string, unknown][] = [];
-  for (const [index, { name, isMap }] of table.fields.entries()) {
+/** A row as a line of its writer's file. */
+export function toLogEntry({ fields, hasOwnNode }: LogTable, row: Row): Entry {
+  const labels: [string, unknown][] = [];
+  const attributes: [string, unknown][] = [];
+  for (const [index, { name, isMap, isLabel }] of fields.entries()) {
     const value = row[`_f${index}`];
-    if (!isMap) {
-      if (value !== '') fields.push([name, value]);
-    } else if (typeof value === 'object' && value !== null)
-      for (const member of flatten(value)) if (!COLLECTOR_ATTRIBUTE.test(member[0])) fields.push(member);
+    if (isMap) for (const member of flatten(membersOf(value))) (isLabel ? labels : attributes).push(member);
+    else if (value !== row._m) attributes.push([name, value]);
+    // A column stays among the attributes too, in case another one has its role.
+    if (isLabel && !isMap) labels.push([name, value]);
   }
-  return {
-    node: row._n,
-    timeNs: BigInt(row._t),
-    text: row._m,
-    ...(row._l !== '' && { level: row._l }),
-    ...(fields.length > 0 && { fields: Object.fromEntries(fields) }),
-  };
+  const node = hasOwnNode ? row._n : undefined;
+  return recordEntry({ timeNs: BigInt(row._t), text: row._m, level: row._l, node, labels, attributes });
 }
 
 function hashOf(row: Row): string {

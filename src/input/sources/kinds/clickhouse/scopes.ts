@@ -5,7 +5,8 @@ import { listAndCount } from '../../../../common/shorten.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import { type SourceConfig, UnknownName } from '../../source.ts';
 import { type ClickHouseClient, literal } from './client.ts';
-import { candidatesOf, describeTable, foldName, type LogTable, UnknownTable } from './table.ts';
+import { foldName } from './columns.ts';
+import { candidatesOf, describeTable, type LogTable, UnknownTable } from './table.ts';
 
 type Options = SourceConfig['options'];
 

@@ -3,7 +3,18 @@
 import { z } from 'zod';
 import { UserError } from '../../../../common/user-error.ts';
 import { type SourceConfig, UnknownName } from '../../source.ts';
-import { type ClickHouseClient, identifier, isServerLimit, literal } from './client.ts';
+import { type ClickHouseClient, identifier, isServerLimit } from './client.ts';
+import {
+  type Column,
+  ColumnRow,
+  type Field,
+  fieldsOf,
+  findReference,
+  firstFilled,
+  type Reference,
+  SIGNOZ_BUCKET,
+  writerOf,
+} from './columns.ts';
 import { selectorConditions } from './selector.ts';
 
 export const TABLE_OPTIONS = [
@@ -23,10 +34,10 @@ const DEFAULTS = {
   time: 'Timestamp @timestamp time ts event_time_microseconds event_time datetime',
   node: `ResourceAttributes.k8s.pod.name ResourceAttributes.container.name ResourceAttributes.host.name
     ResourceAttributes.service.instance.id pod_name pod node node_name host hostname instance container_name
-    ServiceName service app`,
+    ServiceName ResourceAttributes.service.name service app`,
   message: 'Body message msg log line text',
   level: 'SeverityText level severity log_level',
-  fields: 'TraceId SpanId ScopeName LogAttributes',
+  fields: '',
   order: '',
 };
 
@@ -38,19 +49,6 @@ const UNITS_NS: ReadonlyMap<string, bigint> = new Map([
   ['us', 1000n],
   ['ns', 1n],
 ]);
-
-const ColumnRow = z.object({ name: z.string(), type: z.string(), default_expression: z.string() });
-type Column = z.infer<typeof ColumnRow>;
-
-/** A column, or a key in a Map or JSON column. */
-interface Reference {
-  name: string;
-  sql: string;
-  /** Without `LowCardinality` and `Nullable`. */
-  type: string;
-  /** The value as a String that is never NULL. */
-  text: string;
-}
 
 /** A log table. Strings are SQL. Aliases hide columns in ClickHouse, so start those of a query with `_ds_`. */
 export interface LogTable {
@@ -64,10 +62,11 @@ export interface LogTable {
   text: string;
   level: string;
   service: { name: string; text: string } | undefined;
-  /** The Kubernetes namespace, if the table has it. */
-  namespace?: string | undefined;
-  /** Each is a String, or if `isMap` a Map or JSON column whose members are the fields. */
-  fields: readonly { name: string; sql: string; isMap: boolean }[];
+  /** Tells writers apart, also those of one name. */
+  writer: string;
+  /** Whether the user has said which column names the node. */
+  hasOwnNode: boolean;
+  fields: readonly Field[];
   /** What orders the rows of one timestamp, such as an offset in the file. May be empty. */
   order: readonly string[];
   /**
@@ -82,10 +81,6 @@ export class UnknownTable extends UserError {}
 /** The columns and map keys that may have a role, best first. */
 export function candidatesOf(role: keyof typeof DEFAULTS, options: SourceConfig['options']): string[] {
   return options[role] ? options[role].split(',').map((name) => name.trim()) : DEFAULTS[role].split(/\s+/);
-}
-
-export function foldName(name: string): string {
-  return name.toLowerCase().replaceAll('_', '');
 }
 
 /** Asks the server for the table's columns. @throws UserError if the table or a column that it needs is absent */
@@ -131,12 +126,22 @@ export async function describeTable(
   if (severity) levels.push(severityName(severity.sql));
 
   const clock = await clockOf(client, from, time, options.time_unit);
-  const service = options.node ? undefined : findReference(columns, 'ServiceName');
+  const service = findReference(columns, 'ServiceName') ?? findReference(columns, 'service');
   const roles = {
-    node: firstFilled([...nodes.map((node) => nodeName(node, service)), "'unknown'"]),
+    node: firstFilled([
+      ...nodes.map((node) => nodeName(node, options.node ? undefined : service)),
+      "'unknown'",
+    ]),
     message: firstFilled(messages.map(({ text }) => text)),
     level: firstFilled(levels),
   };
+  const hasOwnNode = Boolean(options.node);
+  const used = [
+    ...candidatesOf('time', {}).flatMap((name) => findReference(columns, name) ?? []),
+    ...[time, ...messages.slice(0, 1), ...choose('level'), ...choose('order')],
+    ...(hasOwnNode ? nodes : []),
+  ];
+  const fields = fieldsOf(columns, used, options.fields ? choose('fields') : undefined, hasOwnNode);
   const textOf = (reference: string): string =>
     (reference === 'node' || reference === 'message' || reference === 'level') &&
     !findReference(columns, reference)
@@ -150,13 +155,9 @@ export async function describeTable(
     text: roles.message,
     level: roles.level,
     service,
-    namespace: (
-      findReference(columns, 'ResourceAttributes.k8s.namespace.name') ?? findReference(columns, 'namespace')
-    )?.text,
-    fields: choose('fields').map((field) => {
-      const isMap = hasKeys(field.type);
-      return { name: field.name, sql: isMap ? field.sql : field.text, isMap };
-    }),
+    writer: writerOf(columns, fields, hasOwnNode ? roles.node : undefined),
+    hasOwnNode,
+    fields,
     order: choose('order').map(({ sql }) => sql),
     where(sinceNs, untilNs, selector): string {
       const first = clampSeconds(sinceNs / SECOND_NS);
@@ -169,43 +170,6 @@ export async function describeTable(
       ].join(' AND ');
     },
   };
-}
-
-function findReference(columns: readonly Column[], reference: string): Reference | undefined {
-  const find = (name: string): Column | undefined =>
-    columns.find((column) => column.name === name) ??
-    columns.find((column) => foldName(column.name) === foldName(name));
-  const whole = find(reference);
-  if (whole) {
-    const sql = identifier(whole.name);
-    const isString = whole.type === 'String' || whole.type === 'LowCardinality(String)';
-    return { name: whole.name, sql, type: bareType(whole), text: isString ? sql : asText(sql) };
-  }
-  const dot = reference.indexOf('.');
-  const parent = dot > 0 ? find(reference.slice(0, dot)) : undefined;
-  if (!parent || !hasKeys(parent.type)) return undefined;
-  const key = reference.slice(dot + 1);
-  const sql = `${identifier(parent.name)}${parent.type.startsWith('Map') ? `[${literal(key)}]` : `.${identifier(key)}`}`;
-  // The plain expression lets the server use a skipping index on the map.
-  return { name: key, sql, type: 'String', text: /^Map.*, String\)$/.test(parent.type) ? sql : asText(sql) };
-}
-
-function bareType({ type }: Column): string {
-  return type.replace(/^(?:LowCardinality\(|Nullable\()+/, '');
-}
-
-function hasKeys(type: string): boolean {
-  return /^(?:Map\(|JSON)/.test(type);
-}
-
-function asText(sql: string): string {
-  return `ifNull(toString(${sql}), '')`;
-}
-
-function firstFilled(texts: readonly string[]): string {
-  if (texts.length <= 1) return texts[0] ?? "''";
-  const cases = texts.slice(0, -1).map((text) => `${text} != '', ${text}`);
-  return `multiIf(${cases.join(', ')}, ${texts.at(-1)})`;
 }
 
 /** A host may run several services, and an instance id does not say of which: those nodes are `service@host`. */
@@ -231,6 +195,8 @@ function clampSeconds(seconds: bigint): bigint {
 function derivedBounds(columns: readonly Column[], time: Reference, first: bigint, last: bigint): string[] {
   return columns.flatMap(({ name, default_expression }) => {
     const between = (low: string, high: string): string => `${identifier(name)} BETWEEN ${low} AND ${high}`;
+    if (name === SIGNOZ_BUCKET.column)
+      return between(`${clampSeconds(first - SIGNOZ_BUCKET.seconds)}`, `${last}`);
     if (!time.type.startsWith('DateTime')) return [];
     if (default_expression === `toDateTime(${time.name})`)
       return between(`toDateTime(${first})`, `toDateTime(${last})`);
