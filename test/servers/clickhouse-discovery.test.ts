@@ -82,7 +82,7 @@ describe.each([
 
   it('asks for a scope if no log table stands out', async () => {
     await engine.sql(`CREATE TABLE team.${table.split('.')[1]} ${OWN}`);
-    await expect(call({})).rejects.toThrow(/Several tables hold logs.*"scope" takes a table: .*team\./);
+    await expect(call({})).rejects.toThrow(/Several tables hold logs.*Each table is a "scope": .*team\./);
     await expect(call({ scope: table.split('.')[1] })).rejects.toThrow(/Several databases/);
     const { warnings, next_steps } = await call({ describe: true });
     expect(warnings).toContainEqual(expect.stringContaining(`describes the table ${table}`));

@@ -129,7 +129,7 @@ export function renderFetchMarkdown(answer: FetchAnswer, style: MarkdownStyle): 
       sources.map(({ name, kind, signal, selector, newest, scopes, labels = [] }) =>
         [
           `**${name}** (${kind}, ${signal}${newest ? `, newest record ${newest}` : ''}). Selector: ${selector}`,
-          ...(scopes ? [`scope, a ${listed(scopes)}`] : []),
+          ...(scopes ? [`scope by ${listed(scopes)}`] : []),
           ...labels.map(listed),
         ].join('\n  - '),
       ),

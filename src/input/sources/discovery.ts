@@ -69,7 +69,7 @@ export async function suggestNames(connection: Connection, request: Window): Pro
   return [
     near.length > 0 && `Nearest: ${near.join(', ')}.`,
     newestMs !== undefined && newestMs < request.sinceMs && `Its newest record is from ${iso(newestMs)}.`,
-    scopes?.values.length && `"scope" takes a ${scopes.name}: ${list(scopes, HINT.scopes)}.`,
+    scopes?.values.length && `Each ${scopes.name} is a "scope": ${list(scopes, HINT.scopes)}.`,
     shown.length > 0 && `It has ${shown.map((one) => `${one.name}: ${list(one, HINT.values)}`).join('; ')}.`,
     '"describe" lists what it holds.',
   ].flatMap((sentence) => (sentence ? connection.scrub(sentence) : []));

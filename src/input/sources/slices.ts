@@ -6,7 +6,7 @@ import { HttpError, isTimeout, ResponseTooLarge, ServerSilent } from './http.ts'
 const GROW_AFTER = 4;
 
 /** Whether an error says, in any server's terms, that a request was too large or took too long. */
-export function isOverload(error: unknown): boolean {
+function isOverload(error: unknown): boolean {
   if (error instanceof HttpError) return error.status === 413 || isTimeout(error.status, error.body);
   return error instanceof ResponseTooLarge || (error instanceof ServerSilent && !error.isFinal);
 }
