@@ -17,6 +17,8 @@ const SAMPLE_ROWS = 1_000;
 const SCANNED_ROWS = 100_000;
 const SERVICE_ROWS = 20_000_000;
 const MAX_VALUES = 300;
+const ID_SHARE = 0.9;
+const ID_VALUES = 2;
 const HOUR_MS = 3_600_000;
 const LOOK_BACK_MS = [HOUR_MS, 24 * HOUR_MS, 30 * 24 * HOUR_MS, Infinity];
 
@@ -83,7 +85,7 @@ async function sampleLabels(
       counts.set(name, values);
     }
   const key = ({ name }: Listing): string => name.slice(name.indexOf('.') + 1);
-  const rank = ({ values }: Listing): number => (values.length === 1 ? MAX_VALUES : values.length);
+  const rank = ({ values, total = values.length }: Listing): number => (total === 1 ? MAX_VALUES : total);
   const labels = Array.from(
     counts,
     ([name, values]): Listing => ({
@@ -92,6 +94,7 @@ async function sampleLabels(
     }),
   )
     .filter(({ name, values }) => name !== service?.name && values.length > 0)
+    .map(shortenIds)
     .sort((a, b) => byUsefulness(key(a), key(b)) || rank(a) - rank(b));
   if (service) {
     const values = await client.all(
@@ -106,6 +109,12 @@ async function sampleLabels(
     });
   }
   return { labels, isWhole: rows.length < SAMPLE_ROWS };
+}
+
+/** Of a label that differs in nearly every record, a few values show enough. */
+function shortenIds({ name, values }: Listing): Listing {
+  const isId = values.length > SAMPLE_ROWS * ID_SHARE;
+  return { name, values: isId ? values.slice(0, ID_VALUES) : values, total: values.length };
 }
 
 /** Looks back further only while it finds nothing, so that it reads little. Undefined if the server's limits forbid it. */
