@@ -296,7 +296,9 @@ describe('discovery', () => {
     await expect(fetch({ ...WINDOW, selector: 'app=checkout' })).rejects.toThrow(
       'Nearest: app=checkout-api.',
     );
-    await expect(fetch({ describe: true, scope: 'nowhere' })).rejects.toThrow('Each table is a "scope": logs.');
+    await expect(fetch({ describe: true, scope: 'nowhere' })).rejects.toThrow(
+      'Each table is a "scope": logs.',
+    );
   });
 
   it('refuses a scope that the kind does not have', async () => {

@@ -116,6 +116,20 @@ export function fieldsOf(
   }));
 }
 
+/** A key that may name the writer. In a Map with LowCardinality keys, `indexOf` is several times faster than brackets. */
+function lookUp(
+  columns: readonly Column[],
+  { name, sql, isJson }: Field,
+  key: string,
+): { name: string; text: string }[] {
+  const found = findReference(columns, `${name}.${key}`);
+  if (found === undefined || /^scope/i.test(name)) return [];
+  const { type = '' } = columns.find((column) => column.name === name) ?? {};
+  if (type.endsWith(', String)'))
+    return [{ name: key, text: `mapValues(${sql})[indexOf(mapKeys(${sql}), ${literal(key)})]` }];
+  return isJson || type.endsWith('String))') ? [found] : [];
+}
+
 /** A String that differs where the files of `recordEntry` do. @param node its SQL, if the user has said where it is */
 export function writerOf(
   columns: readonly Column[],
@@ -126,13 +140,10 @@ export function writerOf(
     const among = (areLabels: boolean): { name: string; text: string }[] =>
       fields
         .filter(({ isLabel }) => isLabel === areLabels)
-        .flatMap(({ name, sql, isMap }) =>
-          isMap
-            ? namesOf(role, areLabels).flatMap((key) => findReference(columns, `${name}.${key}`) ?? [])
-            : areLabels && roleOf(name) === role
-              ? { name, text: sql }
-              : [],
-        )
+        .flatMap((field) => {
+          if (field.isMap) return namesOf(role, areLabels).flatMap((key) => lookUp(columns, field, key));
+          return areLabels && roleOf(field.name) === role ? { name: field.name, text: field.sql } : [];
+        })
         .sort((a, b) => byUsefulness(a.name, b.name));
     return firstFilled([...among(true), ...among(false)].map(({ text }) => text));
   };
