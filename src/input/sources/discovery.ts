@@ -25,7 +25,7 @@ export interface ListingRow {
 
 /** Asks a source, and orders each listing by count. */
 export async function describeSource({ source }: Connection, request: Window): Promise<Description> {
-  const description = (await source.describe?.(request)) ?? { labels: [] };
+  const description = await source.describe(request);
   const ordered = (listing: Listing): Listing => ({
     ...listing,
     values: listing.values.toSorted((a, b) => (b.count ?? 0) - (a.count ?? 0)),

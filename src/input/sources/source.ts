@@ -114,7 +114,7 @@ export interface Source {
    */
   fetch(request: FetchRequest): AsyncIterable<Page>;
   /** Describes what the selector selects, or everything if it is empty, with a few cheap requests. */
-  describe?(request: Window): Promise<Description>;
+  describe(request: Window): Promise<Description>;
   /** Tests address, credentials and options with a cheap request, and describes the server in a few words. */
   check(): Promise<string>;
 }
