@@ -1,6 +1,6 @@
 /** Finds the periods in which requests began to fail or to be slow, where that arose, and for whom. */
 
-import { distinct, groupBy, maxBy, tally } from '../common/collections.ts';
+import { distinct, groupBy } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
 import {
   findShareRises,
@@ -11,6 +11,7 @@ import {
 } from '../common/statistics/change-test.ts';
 import { logLikelihoodRatio } from '../common/statistics/significance.ts';
 import { contextOf, valueInContext } from './context.ts';
+import { countedRises, unitOfShare } from './counted-rises.ts';
 import { inOrder, type Operation, type Request } from './request.ts';
 import {
   errorTests,
@@ -26,6 +27,7 @@ import {
   wholeSeries,
 } from './series.ts';
 import { type Selector, type Share, shareOf, splitByAttributes } from './split.ts';
+import { countOf, hasExamples, largestFirst, unitOf, weightAmong, weightIn, weightOf } from './weights.ts';
 
 /** A period in which far more requests than usual were bad in one way. */
 export interface BadRequests {
@@ -123,7 +125,10 @@ function hitsOf(series: Series, tried: number): Hit[] {
   const traces = new Set<Request['trace']>();
   for (const [i, request] of tested.entries())
     if (test.originOf(request) && traces.size < traces.add(request.trace).size) events.push(i);
-  return findShareRises(events, tested.length, tried).flatMap(({ events: run, score }) => {
+  const rises = hasExamples(tested)
+    ? countedRises(series, events, tried)
+    : findShareRises(events, tested.length, tried);
+  return rises.flatMap(({ events: run, score }) => {
     const times = run.flatMap((i) => (tested[i]?.trace.isBaseline === false ? tested[i].timeMs : []));
     const [startMs = 0, endMs = 0] = [times[0], times.at(-1)];
     const isHiccup = test.problem === 'slow' && endMs - startMs < HICCUP_MS;
@@ -145,15 +150,16 @@ function narrow(hit: Hit, told: ReadonlySet<Request>): Test {
   }
   if (test.problem !== 'slow') {
     const [example] = origins.keys();
-    const exposure = tested.filter((request) => isIn(hit, request)).length / tested.length;
+    const exposure = sumBy(tested, (request) => weightIn(hit, request)) / sumBy(tested, weightOf);
     const members = new Set(tested);
     const failed = all.filter(
       (one) => one.outcome === test.problem && one.error !== undefined && !told.has(one),
     );
     for (const own of groupBy(failed, kindOf).values()) {
       const counted = own.filter((request) => members.has(request));
-      const inside = counted.filter((request) => isIn(hit, request)).length;
-      const outside = counted.length - inside;
+      const unit = unitOf(counted, all);
+      const inside = countOf(counted.filter((request) => isIn(hit, request))) / unit;
+      const outside = countOf(counted) / unit - inside;
       const hasRisen =
         inside > 0 &&
         inside * (1 - exposure) >= MIN_FACTOR * outside * exposure &&
@@ -176,13 +182,21 @@ function areAlike(a: Request | undefined, b: Request | undefined): boolean {
   return shared > 0 && shared >= SAME_WORDS * Math.min(ours.length, theirs.length);
 }
 
+/** A bad example counts where it is, and a good one in the times of the requests that it stands for. */
 function sharesOf(requests: readonly Request[], hit: Hit): { during: Share; usual: Share } {
   const during = { bad: 0, all: 0 };
   const usual = { bad: 0, all: 0 };
   for (const request of requests) {
-    const share = isIn(hit, request) ? during : usual;
-    share.all++;
-    if (hit.test.originOf(request)) share.bad++;
+    const weight = weightOf(request);
+    if (hit.test.originOf(request)) {
+      const share = isIn(hit, request) ? during : usual;
+      share.all += weight;
+      share.bad += weight;
+    } else {
+      const inside = weightIn(hit, request);
+      during.all += inside;
+      usual.all += weight - inside;
+    }
   }
   return { during, usual };
 }
@@ -195,9 +209,10 @@ function stillHolds(whole: Hit, told: ReadonlySet<Request>, tried: number): bool
   };
   const hit = { ...whole, test: { ...whole.test, originOf } };
   const { during, usual } = sharesOf(hit.tested, hit);
+  const bad = hit.tested.filter(originOf);
   if (
-    during.bad < MIN_BAD ||
-    logLikelihoodRatio(during.bad, during.all, usual.bad, usual.all) < limitFor(tried)
+    bad.filter((request) => isIn(hit, request)).length < MIN_BAD ||
+    logLikelihoodRatio(during.bad, during.all, usual.bad, usual.all) / unitOfShare(bad, hit) < limitFor(tried)
   )
     return false;
   const expected = sumBy(groupBy(hit.tested, ({ operation }) => operation).values(), (requests) => {
@@ -234,8 +249,13 @@ function focus(hit: Hit, byOperation: ReadonlyMap<Operation, readonly Request[]>
 function describe(hit: Hit): BadRequests | undefined {
   const { test, all, tested } = hit;
   const bad = new Set(all.filter(test.originOf));
+  const items = all.filter((request) => isIn(hit, request));
+  const shares = sharesOf(all, hit).during;
+  // The good examples of the period share the good requests that were counted in it.
+  const scale = (shares.all - shares.bad) / sumBy(items, (one) => (bad.has(one) ? 0 : weightOf(one)));
   const { selectors, selects } = splitByAttributes({
-    items: all.filter((request) => isIn(hit, request)),
+    items,
+    weigh: (request, names) => (bad.has(request) ? weightOf(request) : weightAmong(request, names) * scale),
     usual: all.filter((request) => !isIn(hit, request) && !bad.has(request)),
     isBad: (request) => bad.has(request),
     attributesOf: contextOf,
@@ -249,15 +269,18 @@ function describe(hit: Hit): BadRequests | undefined {
   const period = { ...hit, startMs: members[0]?.timeMs ?? 0, endMs: members.at(-1)?.timeMs ?? 0 };
   const own = sharesOf(segment, period);
   if (shareOf(own.during) < MIN_FACTOR * shareOf(own.usual)) return undefined;
+  const unit = unitOf([...bad], all);
   const isRiseIn = (requests: readonly Request[]): boolean => {
     const earlier = requests.filter(({ timeMs, trace }) => timeMs < period.startMs || trace.isBaseline);
     const [{ during }, { usual }] = [sharesOf(requests, period), sharesOf(earlier, period)];
     return (
       shareOf(during) > shareOf(usual) &&
-      logLikelihoodRatio(during.bad, during.all, usual.bad, usual.all) >= limitFor(1)
+      logLikelihoodRatio(during.bad, during.all, usual.bad, usual.all) / unit >= limitFor(1)
     );
   };
-  const afterward = segment.filter(({ timeMs, trace }) => timeMs > period.endMs && !trace.isBaseline).length;
+  const afterward = countOf(
+    segment.filter(({ timeMs, trace }) => timeMs > period.endMs && !trace.isBaseline),
+  );
   const hasEnded =
     (all.at(-1)?.timeMs ?? 0) - (segment.at(-1)?.timeMs ?? 0) >
     10 * ((period.endMs - period.startMs) / members.length);
@@ -268,7 +291,7 @@ function describe(hit: Hit): BadRequests | undefined {
     bad,
     startMs: period.startMs,
     endMs: period.endMs,
-    isOngoing: !hasEnded && afterward * shareOf(own.during) < MISSED_AT_RECOVERY,
+    isOngoing: !hasEnded && afterward * shareOf(own.during) < MISSED_AT_RECOVERY * unitOf(members),
     ...sharesOf(all, period),
     hasHistory: isRiseIn(segment) || isRiseIn(all),
     factor: test.factor,
@@ -284,8 +307,9 @@ function describe(hit: Hit): BadRequests | undefined {
 function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hit): Request[] {
   const { during, usual } = sharesOf(segment, hit);
   const [high, low] = [during.bad / (during.all + 1), (usual.bad + 0.5) / (usual.all + 1)];
-  // A segment that exists only during the fault, such as a release, has no usual share.
-  if (high < MIN_FACTOR * low) return segment.filter((request) => bad.has(request) && isIn(hit, request));
+  // A segment that exists only during the fault, such as a release, has no usual share. Examples are too sparse.
+  if (high < MIN_FACTOR * low || hasExamples(segment))
+    return segment.filter((request) => bad.has(request) && isIn(hit, request));
   const [gain, loss] = [Math.log(high / low), Math.log((1 - high) / (1 - low))];
   let [sum, from] = [0, 0];
   let best = { sum: 0, from: 0, to: 0 };
@@ -300,14 +324,12 @@ function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hi
 
 /** The operation at which most of some bad requests arose. */
 function mainOperation({ origins }: Pick<BadRequests, 'origins'>): Operation {
-  const [most = origins[0].operation] =
-    maxBy(tally(origins.map(({ operation }) => operation)), ([, count]) => count) ?? [];
-  return most;
+  return largestFirst(origins, ({ operation }) => operation)[0]?.[0] ?? origins[0].operation;
 }
 
 /** The first of some failed requests that has their most frequent wording. */
 export function mainError(origins: BadRequests['origins']): Request {
-  return maxBy(groupBy(origins, kindOf).values(), ({ length }) => length)?.[0] ?? origins[0];
+  return largestFirst(origins, kindOf)[0]?.[1][0] ?? origins[0];
 }
 
 /** One fault can show in several operations of a service, at several limits of duration, or in several wordings. */

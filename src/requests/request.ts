@@ -1,3 +1,4 @@
+import type { Bucket } from '../common/statistics/usual-rate.ts';
 import type { Attribute } from './attributes.ts';
 
 /** One kind of work of one service. Requests of the same kind share the object. */
@@ -27,6 +28,8 @@ export interface Request {
   readonly trace: Trace;
   readonly file: string;
   readonly line: number;
+  /** Set if it is an example from a reduced capture: the requests like it, itself included. See `weights.ts`. */
+  readonly standsFor?: (Bucket & { readonly kind: string }) | undefined;
 }
 
 /** The requests that one request from outside gave rise to. A line of a log is a trace by itself. */

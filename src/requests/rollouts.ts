@@ -1,10 +1,11 @@
 /** The releases that began to serve requests, from the versions that the requests carry. */
 
-import { distinct, groupBy, maxBy } from '../common/collections.ts';
+import { distinct, groupBy } from '../common/collections.ts';
 import { limitFor } from '../common/statistics/change-test.ts';
 import type { Attribute } from './attributes.ts';
 import { instanceOf } from './context.ts';
 import { inOrder, type Request } from './request.ts';
+import { countOf, largestFirst } from './weights.ts';
 
 export interface Rollout {
   /** The first request of the new version. */
@@ -37,7 +38,7 @@ export function findRollouts(requests: readonly Request[]): Rollout[] {
       const isAbsentFrom = (count: number): boolean =>
         -own.length * Math.log(1 - count / (count + to - from)) >= limitFor(services.size * versions.size) &&
         count * share >= limitFor(services.size);
-      const [previous] = maxBy(groupBy(all.slice(0, from), versionOf), ([, { length }]) => length) ?? [];
+      const [previous] = largestFirst(all.slice(0, from), versionOf)[0] ?? [];
       if (previous === undefined || !isAbsentFrom(from)) return [];
       const instancesOf = (some: readonly Request[]): string[] =>
         distinct(some.flatMap((one) => instanceOf(one) ?? []));
@@ -45,7 +46,7 @@ export function findRollouts(requests: readonly Request[]): Rollout[] {
         first,
         version,
         previous: previous.value,
-        count: own.length,
+        count: countOf(own),
         withdrawnMs: isAbsentFrom(all.length - to) ? own.at(-1)?.timeMs : undefined,
         instances: instancesOf(own),
         // Those that it replaced no longer count.

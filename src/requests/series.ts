@@ -2,11 +2,11 @@
 
 import { append, groupBy, maxBy, memoize } from '../common/collections.ts';
 import { increment, sumBy } from '../common/counting.ts';
-import { median } from '../common/statistics/quantile.ts';
 import { shapeOf } from '../logs/templates/shape.ts';
 import type { Attribute } from './attributes.ts';
 import { segmentsOf } from './context.ts';
 import type { Operation, Request } from './request.ts';
+import { countOf, medianOf, weightOf } from './weights.ts';
 
 export type Problem = 'failed' | 'rejected' | 'slow';
 
@@ -49,9 +49,13 @@ export function usualDurations(byOperation: ReadonlyMap<Operation, readonly Requ
       ({ outcome, durationMs }) => outcome === 'ok' && durationMs >= 0,
     );
     const healthy = done.filter(({ trace }) => trace.isBaseline);
-    const opening = done.slice(0, Math.max(OPENING.requests, done.length * OPENING.share, healthy.length));
+    let left = Math.floor(Math.max(OPENING.requests, countOf(done) * OPENING.share, countOf(healthy)));
+    const opening = done.filter((request, i) => {
+      left -= weightOf(request);
+      return left >= 0 || i < OPENING.requests;
+    });
     const usualOf = (read: (request: Request) => number): number =>
-      Math.min(median(opening.map(read)), median(done.map(read)));
+      Math.min(medianOf(opening, read), medianOf(done, read));
     return { durationMs: usualOf(({ durationMs }) => durationMs), ownMs: usualOf(({ ownMs }) => ownMs) };
   });
 }

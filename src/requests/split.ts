@@ -43,6 +43,8 @@ export interface SplitInput<Item> {
   readonly usual: readonly Item[] | undefined;
   /** A value in which the fault is known to be. It is the first selector if usual bad items hide every other. */
   readonly segment?: Attribute | undefined;
+  /** How many items one stands for. Shares use it; significance rests on the items themselves. */
+  readonly weigh?: (item: Item, selectors: readonly string[]) => number;
   isBad(item: Item): boolean;
   attributesOf(item: Item): AttributeView;
   readValue(item: Item, name: string): string | undefined;
@@ -87,6 +89,7 @@ export function splitByAttributes<Item>({
   attributesOf,
   readValue,
   segment,
+  weigh = () => 1,
 }: SplitInput<Item>): Split<Item> {
   const bad = items.filter(isBad);
   const good = items.filter((item) => !isBad(item));
@@ -94,6 +97,13 @@ export function splitByAttributes<Item>({
     evenSample(some, MAX_SAMPLED).map((item) => ({ view: attributesOf(item), isBad }));
   let rows = [...rowsOf(bad, true), ...rowsOf(good, false)];
   let inside = { bad, good };
+  const count = (some: typeof inside, names: readonly string[]): Share => {
+    const [ofBad = 0, ofGood = 0] = [some.bad, some.good].map((own) =>
+      sumBy(own, (item) => weigh(item, names)),
+    );
+    return { bad: ofBad, all: ofBad + ofGood };
+  };
+  const whole = count(inside, []);
   const selectors: Selector[] = [];
   const passed = new Set<string>();
   while (selectors.length < MAX_DEPTH) {
@@ -105,20 +115,21 @@ export function splitByAttributes<Item>({
     passed.add(choice.name);
     const has = (item: Item): boolean => matches(choice, readValue(item, choice.name));
     const next = { bad: inside.bad.filter(has), good: inside.good.filter(has) };
-    const [now, before] = [next, inside].map((one) => ({
-      bad: one.bad.length,
-      all: one.bad.length + one.good.length,
-    }));
-    if (!now || !before || shareOf(now) < MIN_FACTOR * shareOf(without(before, now))) continue;
+    const now = count(
+      next,
+      [...selectors, choice].map(({ name }) => name),
+    );
+    const before = selectors.at(-1)?.inside ?? whole;
+    if (shareOf(now) < MIN_FACTOR * shareOf(without(before, now))) continue;
     const isEffect =
       (choice.role === 'request' || choice.role === 'related') &&
-      next.good.length <= now.all * MAX_GOOD_SHARE &&
+      now.all - now.bad <= now.all * MAX_GOOD_SHARE &&
       !evenSample(usual ?? [], MAX_SAMPLED).some(has) &&
       // Without other times, only the name of a value tells that it is an effect.
       usual !== undefined;
     if (isEffect) continue;
     const { name, role, values, range, among } = choice;
-    const outside = without({ bad: bad.length, all: items.length }, now);
+    const outside = without(whole, now);
     selectors.push({ name, role, values, range, among, inside: now, outside });
     inside = next;
     rows = rows.filter(({ view }) => matches(choice, view.get(choice.name)?.value));
@@ -143,7 +154,7 @@ export function shareOf({ bad, all }: Share): number {
 }
 
 function without(whole: Share, part: Share): Share {
-  return { bad: whole.bad - part.bad, all: whole.all - part.all };
+  return { bad: whole.bad - part.bad, all: Math.max(whole.all - part.all, whole.bad - part.bad) };
 }
 
 /** At most `limit` items, spread over all. The golden ratio keeps the choice from falling in step with a rotation. */

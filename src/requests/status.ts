@@ -1,55 +1,50 @@
 /** Traffic, errors and latency in numbers: of each service, and of the dependencies of a fault. */
 
 import { groupBy } from '../common/collections.ts';
-import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
+import { sumBy } from '../common/counting.ts';
 import type { Watch } from '../common/statistics/usual-rate.ts';
 import type { BadRequests } from './bad-requests.ts';
 import { entryOf, isServed, type Request } from './request.ts';
+import { before, quantilesOf, weightIn, weightOf } from './weights.ts';
 
 export interface Vitals {
   readonly requests: number;
   readonly failed: number;
+  /** How many were refused without failing, as with HTTP 401 or 429. */
+  readonly rejected: number;
+  /** How many came from outside the system. */
+  readonly entries: number;
   /** NaN without durations. */
   readonly p50Ms: number;
   readonly p95Ms: number;
   readonly p99Ms: number;
 }
 
-export function vitalsOf(requests: readonly Request[]): Vitals {
-  const sorted = sortedCopy(requests.flatMap(({ durationMs }) => (durationMs >= 0 ? durationMs : [])));
-  const at = (share: number): number => (sorted.length > 0 ? quantileOfSorted(sorted, share) : Number.NaN);
+/** Of some requests, as far as they are in a period. */
+export function vitalsOf(all: readonly Request[], period: Watch, withBaseline = false): Vitals {
+  const weigh = (one: Request): number =>
+    withBaseline && one.trace.isBaseline ? weightOf(one) : weightIn(period, one);
+  const requests = all.filter(weigh);
+  const timed = requests.filter(({ durationMs }) => durationMs >= 0);
+  const at = quantilesOf(timed, ({ durationMs }) => durationMs, weigh);
+  const count = (isCounted: (one: Request) => boolean): number => sumBy(requests.filter(isCounted), weigh);
   return {
-    requests: requests.length,
-    failed: requests.filter(({ outcome }) => outcome === 'failed').length,
+    requests: count(() => true),
+    failed: count(({ outcome }) => outcome === 'failed'),
+    rejected: count(({ outcome }) => outcome === 'rejected'),
+    entries: count(({ parent }) => !parent),
     p50Ms: at(0.5),
     p95Ms: at(0.95),
     p99Ms: at(0.99),
   };
 }
 
-export interface ServiceStatus extends Vitals {
-  readonly service: string;
-  /** How many of its requests came from outside the system. */
-  readonly entries: number;
-  /** How many it refused without failing, as with HTTP 401 or 429. */
-  readonly rejected: number;
-}
-
 /** The requests that came into each service during a period, the busiest entry services first. */
-export function serviceStatus(requests: readonly Request[], period: Watch): ServiceStatus[] {
-  const served = requests.filter((request) => isServed(request) && isWithin(period, request));
+export function serviceStatus(requests: readonly Request[], period: Watch): (Vitals & { service: string })[] {
+  const served = requests.filter((request) => isServed(request) && weightIn(period, request) > 0);
   return [...groupBy(served, ({ operation }) => operation.service)]
-    .map(([service, own]) => ({
-      service,
-      entries: own.filter(({ parent }) => !parent).length,
-      rejected: own.filter(({ outcome }) => outcome === 'rejected').length,
-      ...vitalsOf(own),
-    }))
+    .map(([service, own]) => ({ service, ...vitalsOf(own, period) }))
     .sort((a, b) => b.entries - a.entries || b.requests - a.requests);
-}
-
-function isWithin({ startMs, endMs }: Watch, { timeMs, trace }: Request): boolean {
-  return timeMs >= startMs && timeMs <= endMs && !trace.isBaseline;
 }
 
 /** A service or a server, as its callers saw it before and during a fault. */
@@ -84,14 +79,14 @@ export function flatDependencies(faults: readonly BadRequests[], requests: reado
   return [...groupBy(calls, dependencyOf)]
     .flatMap(([name, own]): Dependency | [] => {
       if (name === undefined || affected.has(name)) return [];
-      const before = vitalsOf(own.filter(({ timeMs, trace }) => timeMs < period.startMs || trace.isBaseline));
-      const during = vitalsOf(own.filter((call) => isWithin(period, call)));
-      const expectedFailures = (before.failed * during.requests) / before.requests;
+      const earlier = vitalsOf(own, before(period.startMs), true);
+      const during = vitalsOf(own, period);
+      const expectedFailures = (earlier.failed * during.requests) / earlier.requests;
       const isFlat =
-        Math.min(before.requests, during.requests) >= MIN_CALLS &&
+        Math.min(earlier.requests, during.requests) >= MIN_CALLS &&
         during.failed <= MAX_GROWTH * expectedFailures + 2 &&
-        during.p95Ms <= MAX_GROWTH * before.p95Ms;
-      return isFlat ? { name, before, during } : [];
+        during.p95Ms <= MAX_GROWTH * earlier.p95Ms;
+      return isFlat ? { name, before: earlier, during } : [];
     })
     .sort((a, b) => b.during.requests - a.during.requests);
 }

@@ -10,6 +10,7 @@ import { findRollouts, type Rollout } from './rollouts.ts';
 import { FACTORS, kindOf, slowFrom, type Usual, usualDurations } from './series.ts';
 import { type Selector, splitByAttributes } from './split.ts';
 import { findTrafficShifts, type TrafficShift } from './traffic.ts';
+import { weightOf } from './weights.ts';
 
 export interface RequestSurvey {
   readonly requests: readonly Request[];
@@ -73,6 +74,7 @@ function findLaggards(requests: readonly Request[], usual: Usual): Laggards[] {
     const { selectors, selects } = splitByAttributes({
       items: items.filter(isSlow).length >= MIN_LAGGING ? items : [],
       usual: undefined,
+      weigh: weightOf,
       isBad: isSlow,
       attributesOf: ({ resource }) => new Map(resource.map((one) => [one.name, one])),
       readValue: valueInContext,

@@ -1,12 +1,14 @@
 /** Shifts of traffic. They are tested over time, not as shares, so a fall in one operation is no rise in the others. */
 
 import { tally } from '../common/collections.ts';
+import { sumBy } from '../common/counting.ts';
 import { coarsen, findShifts, likelihoodRatio, limitFor } from '../common/statistics/change-test.ts';
 import { logLikelihoodRatio } from '../common/statistics/significance.ts';
 import type { Watch } from '../common/statistics/usual-rate.ts';
 import type { Attribute } from './attributes.ts';
 import type { Operation, Request } from './request.ts';
 import { segmentsAmong } from './series.ts';
+import { binsOf, countOf, hasExamples, unitOf } from './weights.ts';
 
 /** A period in which some operations had far more or far fewer requests than usual. */
 export interface TrafficShift {
@@ -44,7 +46,7 @@ export function findTrafficShifts(
 ): TrafficShift[] {
   const wholes = [...byOperation.values()]
     .map((all) => all.filter(({ trace }) => !trace.isBaseline))
-    .filter(({ length }) => length >= MIN_REQUESTS)
+    .filter((requests) => countOf(requests) >= MIN_REQUESTS)
     .map((requests): Series => ({ requests, all: requests, segment: undefined }));
   const segments = wholes.flatMap(({ requests }) => (requests[0]?.parent ? [] : commonSegments(requests)));
   const found: TrafficShift[] = [];
@@ -83,10 +85,18 @@ function shiftsOf(series: Series, span: Watch, edgeMs: number, tried: number): T
   const length = span.endMs - span.startMs;
   // The calls that one trace makes are one arrival.
   const arrivals = requests.filter(({ trace }, i) => trace !== requests[i - 1]?.trace);
+  const isReduced = hasExamples(requests);
+  const unit = unitOf(requests, series.all);
+  const scale = arrivals.length / requests.length / unit;
   const cells = coarsen(
-    arrivals.map(({ timeMs }) => ({ from: timeMs - span.startMs, to: timeMs - span.startMs, count: 1 })),
+    isReduced
+      ? binsOf(requests, span, 4 * CELLS).flatMap((bin) =>
+          bin.count > 0 ? { ...bin, count: bin.count * scale } : [],
+        )
+      : arrivals.map(({ timeMs }) => ({ from: timeMs - span.startMs, to: timeMs - span.startMs, count: 1 })),
     length / CELLS,
   );
+  const total = sumBy(cells, ({ count }) => count);
   // Values such as sessions come and go, and one that another replaces shows as the other's rise.
   return (segment ? (['rise'] as const) : (['rise', 'fall'] as const)).flatMap((direction) =>
     findShifts({ cells, length, moment: MOMENT_MS }, direction, tried).flatMap((shift): TrafficShift | [] => {
@@ -94,7 +104,7 @@ function shiftsOf(series: Series, span: Watch, edgeMs: number, tried: number): T
       // More traffic at first and less afterward is a fall.
       if (direction === 'rise' ? from <= edgeMs : from >= length - edgeMs) return [];
       // Coarse cells look more regular than the requests are, so the plain counts must pass too.
-      if (likelihoodRatio(count, arrivals.length - count, (to - from) / length) < limitFor(tried, CELLS ** 2))
+      if (likelihoodRatio(count, total - count, (to - from) / length) < limitFor(tried, CELLS ** 2))
         return [];
       const period = { startMs: span.startMs + from, endMs: span.startMs + to };
       if (segment && !outgrows(series, period)) return [];
@@ -106,8 +116,8 @@ function shiftsOf(series: Series, span: Watch, edgeMs: number, tried: number): T
         operations,
         ...period,
         isOngoing: length - to <= edgeMs,
-        count,
-        expected,
+        count: Math.round(count * unit),
+        expected: expected * unit,
         score,
       };
     }),

@@ -2,6 +2,7 @@
 
 import type { Attribute } from '../requests/attributes.ts';
 import type { OperationTable, Request, Trace } from '../requests/request.ts';
+import type { ExampleWeights } from './example-weights.ts';
 import { classifyCall, hasFailedChild, localTimes } from './profile.ts';
 import { normalizeId, type Span } from './span.ts';
 import type { TraceTree } from './tree.ts';
@@ -13,10 +14,16 @@ const ADDRESS = /^(?:server\.address|net\.peer\.name)$/;
 const ERROR_TYPE = /^(?:error|exception)\.(?:type|kind)$/;
 
 /** An error belongs to the deepest failing span. Spans without a time are left out. */
-export function traceOf(tree: TraceTree, operations: OperationTable, isBaseline: boolean): Trace {
+export function traceOf(
+  tree: TraceTree,
+  operations: OperationTable,
+  isBaseline: boolean,
+  weights?: ExampleWeights,
+): Trace {
   const requests: Request[] = [];
   const trace = { id: normalizeId(tree.spans[0]?.traceId ?? ''), requests, isBaseline };
   const own = localTimes(tree);
+  const standsFor = weights?.add(tree.spans);
   const byIndex: Request[] = [];
   for (const at of tree.order) {
     const span = tree.spans[at];
@@ -42,6 +49,7 @@ export function traceOf(tree: TraceTree, operations: OperationTable, isBaseline:
       trace,
       file,
       line,
+      standsFor: standsFor?.(span),
     };
     byIndex[at] = request;
     requests.push(request);

@@ -1,4 +1,5 @@
 import { membersOf, objectsIn } from '../common/json.ts';
+import { readStratum } from '../input/captures/stratum.ts';
 import type { Attribute, AttributeTable } from '../requests/attributes.ts';
 import { assignAgents } from './agents/assign-agents.ts';
 import { isContentName } from './agents/step.ts';
@@ -338,6 +339,7 @@ function detailsOf({ step }: Span, { file, line, value }: SpanRecord, table: Att
     line,
     attributes: step ? attributes.filter(({ name }) => !isContentName(name)) : attributes,
     resource: internAttributes(table, resources, true),
+    stratum: readStratum(value),
   };
 }
 

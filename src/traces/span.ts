@@ -1,4 +1,5 @@
 import type { JsonObject } from '../common/json.ts';
+import type { Stratum } from '../input/captures/stratum.ts';
 import type { Request } from '../requests/request.ts';
 
 /** OpenTelemetry's span kinds. The default is `internal`. */
@@ -63,7 +64,10 @@ export interface AgentStep {
   line: number;
 }
 
-export type SpanDetails = Pick<Request, 'file' | 'line' | 'attributes' | 'resource'>;
+export type SpanDetails = Pick<Request, 'file' | 'line' | 'attributes' | 'resource'> & {
+  /** Set in a reduced capture. */
+  stratum: Stratum | undefined;
+};
 
 /** A span as it stands in its file. */
 export interface SpanRecord {

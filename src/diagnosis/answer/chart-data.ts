@@ -2,6 +2,7 @@
 
 import type { PatternId } from '../../catalog/patterns/names.ts';
 import { groupBy, maxBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import type { Anomaly } from '../../metrics/detect/anomalies.ts';
@@ -20,6 +21,7 @@ import { valueInContext } from '../../requests/context.ts';
 import type { Request } from '../../requests/request.ts';
 import { matches, type Selector } from '../../requests/split.ts';
 import { vitalsOf } from '../../requests/status.ts';
+import { before, hasExamples, weightIn } from '../../requests/weights.ts';
 import type { Change } from '../changes/change.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import type { Interval } from '../evidence/time.ts';
@@ -279,21 +281,20 @@ function figureOf(
     endMs: Math.min(traced.endMs, endMs + marginMs),
   };
   const during = { startMs, endMs: change.isOngoing ? view.endMs : endMs };
-  const within = (some: readonly Request[], period: Period): Request[] =>
-    some.filter((one) => !one.trace.isBaseline && one.timeMs >= period.startMs && one.timeMs < period.endMs);
-  const measure = (own: readonly Request[], lengthMs: number): Measures => {
-    const { failed, p50Ms, p95Ms } = vitalsOf(own);
-    const bad = fault ? own.filter((one) => fault.bad.has(one)).length : failed;
+  const measure = (some: readonly Request[], fromMs: number, toMs: number): Measures => {
+    const period = { ...before(toMs), startMs: fromMs };
+    const { requests: count, failed, p50Ms, p95Ms } = vitalsOf(some, period);
+    const bad = fault ? sumBy(some, (one) => (fault.bad.has(one) ? weightIn(period, one) : 0)) : failed;
     const known = (value: number): number | null => (value >= 0 ? Number(value.toPrecision(4)) : null);
     return {
-      rate: known((own.length * sampling * 60_000) / Math.max(SAME_MOMENT_MS, lengthMs)) ?? 0,
-      share: known(bad / own.length),
+      rate: known((count * sampling * 60_000) / Math.max(SAME_MOMENT_MS, toMs - fromMs)) ?? 0,
+      share: known(bad / count),
       median: known(p50Ms),
       p95: known(p95Ms),
     };
   };
   const sides = groupBy(
-    within(fault?.all ?? traffic?.requests ?? [], { ...view, endMs: view.endMs + 1 }),
+    (fault?.all ?? traffic?.requests ?? []).filter((one) => weightIn(view, one) > 0),
     (request) => selectors.every((selector) => matches(selector, valueInContext(request, selector.name))),
   );
   const groups = [sides.get(true) ?? [], ...(selectors.length > 0 ? [sides.get(false) ?? []] : [])];
@@ -310,9 +311,16 @@ function figureOf(
     for (const { startMs: fromMs, endMs: toMs } of phases) {
       const length = Math.max(1, Math.round((toMs - fromMs) / Math.max(1, stepMs)));
       const binMs = (toMs - fromMs) / length;
-      const bins = groupBy(some, ({ timeMs }) => Math.floor((timeMs - fromMs) / binMs));
+      // An example stands for requests in several bins.
+      const bins = hasExamples(some)
+        ? undefined
+        : groupBy(some, ({ timeMs }) => Math.floor((timeMs - fromMs) / binMs));
       for (let bin = 0; bin < length; bin++) {
-        const measures = measure(bins.get(bin) ?? [], binMs);
+        const measures = measure(
+          bins ? (bins.get(bin) ?? []) : some,
+          fromMs + bin * binMs,
+          fromMs + (bin + 1) * binMs,
+        );
         const values = { ...measures, share: measures.share && 100 * measures.share };
         for (const key of ['rate', 'share', 'median', 'p95'] as const)
           series[key].push([Math.round(fromMs + (bin + 0.5) * binMs), values[key]]);
@@ -330,7 +338,7 @@ function figureOf(
       deploymentsMs: deploymentsMs.filter((timeMs) => timeMs >= view.startMs && timeMs <= view.endMs),
     },
     phases: groups.map((some) =>
-      phases.map((one) => ({ phase: one.phase, ...measure(within(some, one), one.endMs - one.startMs) })),
+      phases.map((one) => ({ phase: one.phase, ...measure(some, one.startMs, one.endMs) })),
     ),
     split: selectors.map(({ inside, outside }, i) => ({ condition: conditions[i] ?? '', inside, outside })),
   };

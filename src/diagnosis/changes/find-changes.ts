@@ -138,7 +138,7 @@ export function findChanges(
   return {
     ...surveys,
     traced: tracedServices(surveys),
-    ...tracedLines(kinds, input),
+    ...tracedLines(kinds, input, surveys.requests?.requests),
     changes: markStrays(
       [
         ...fold([...listed, ...others].sort(inTimeOrder), gapMs).map(withService),

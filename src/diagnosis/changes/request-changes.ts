@@ -1,9 +1,7 @@
 /** The results of the tests on requests, as changes. */
 
 import { distinct, groupBy, tally } from '../../common/collections.ts';
-import { highestFirst } from '../../common/counting.ts';
 import { latency, percent, perMinute } from '../../common/format-numbers.ts';
-import { median } from '../../common/statistics/quantile.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
 import { createEvent } from '../../logs/formats/format.ts';
 import type { Attribute } from '../../requests/attributes.ts';
@@ -15,6 +13,7 @@ import { FACTORS, slowFrom } from '../../requests/series.ts';
 import { evenSample, type Selector, shareOf, splitByAttributes } from '../../requests/split.ts';
 import type { Laggards, RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
+import { countOf, largestFirst, medianOf, weightAmong } from '../../requests/weights.ts';
 import { contains, type Interval, overlap } from '../evidence/time.ts';
 import { makeExcerpt } from '../facts/excerpt.ts';
 import { type RecordSample, sampleOf } from '../scan/record-sample.ts';
@@ -40,7 +39,7 @@ export function requestChanges(survey: RequestSurvey, requested: Interval): Chan
       hasHistory || isOngoing || problem !== 'slow' || 2 * (endMs - startMs) < lengthMs,
   );
   const origins = new Set(faults.flatMap((fault) => fault.origins));
-  const others = survey.otherErrors.toSorted((a, b) => b.length - a.length).slice(0, MAX_OTHER_ERRORS);
+  const others = survey.otherErrors.toSorted((a, b) => countOf(b) - countOf(a)).slice(0, MAX_OTHER_ERRORS);
   return [
     ...faults.map((fault) => faultChange(fault, survey)),
     ...others.flatMap((errors, rank) => otherErrorChange(errors, rank, survey, requested)),
@@ -48,7 +47,7 @@ export function requestChanges(survey: RequestSurvey, requested: Interval): Chan
     ...survey.traffic
       .filter(
         ({ requests, direction }) =>
-          direction === 'fall' || 2 * requests.filter((one) => origins.has(one)).length < requests.length,
+          direction === 'fall' || 2 * countOf(requests.filter((one) => origins.has(one))) < countOf(requests),
       )
       .flatMap(trafficChange),
     ...survey.rollouts.map(rolloutChange),
@@ -121,7 +120,7 @@ function common(
   origins: readonly Request[],
 ): Pick<Change, 'nodes' | 'service' | 'count' | 'templateId' | 'detail'> {
   const nodes = distinct(origins.map(({ operation }) => operation.service));
-  return { nodes, service: nodes[0], count: origins.length, templateId: undefined, detail: '' };
+  return { nodes, service: nodes[0], count: countOf(origins), templateId: undefined, detail: '' };
 }
 
 /** Errors whose share did not rise are steady, rare, or new with the operation that has them. */
@@ -144,16 +143,19 @@ function otherErrorChange(
   const isUsual = own.length < all.length;
   const behavior = behaviorOf(times, survey.span, survey.otherErrors.length).kind;
   // Their share passed no test, so their times count only if their operations have little else.
-  const kind = isUsual ? 'steady' : behavior === 'new' && 2 * all.length < tried.length ? 'rare' : behavior;
+  const share = shareOf({ bad: countOf(all), all: countOf(tried) });
+  const kind = isUsual ? 'steady' : behavior === 'new' && share < 0.5 ? 'rare' : behavior;
   const isSplit = kind === 'steady' && rank < STEADY_SPLITS.kinds && all.length >= STEADY_SPLITS.errors;
   const { selectors } = splitByAttributes({
     items: isSplit ? tried : [],
     usual: undefined,
+    weigh: weightAmong,
     isBad: (request) => failed.has(request),
     attributesOf: contextOf,
     readValue: valueInContext,
   });
   const sample = errorSample([first, ...later], traitsOf(errors, selectors, survey));
+  const selected = selectors.at(-1)?.inside;
   const pauseMs = (endMs - startMs) / errors.length;
   return [
     {
@@ -165,7 +167,7 @@ function otherErrorChange(
       ...common(errors),
       severity: 'error',
       untested: kind === 'new' ? undefined : kind,
-      share: shareOf(selectors.at(-1)?.inside ?? { bad: all.length, all: tried.length }),
+      share: selected ? shareOf(selected) : share,
       ...(isUsual && { versusBaseline: 'same' }),
       selectors,
       requests: groupOf('failed', errors, survey),
@@ -200,13 +202,11 @@ function groupOf(
   survey: RequestSurvey,
   fault?: BadRequests,
 ): RequestGroup {
-  const operations = highestFirst(tally(origins.map(({ operation }) => operation))).map(
-    ([operation]) => operation,
-  );
+  const operations = largestFirst(origins, ({ operation }) => operation).map(([operation]) => operation);
   const main = origins.filter(({ operation }) => operation === operations[0]);
-  const tookMs = median(main.map(({ ownMs }) => ownMs));
+  const tookMs = medianOf(main, ({ ownMs }) => ownMs);
   const usualMs = operations[0] && survey.usual(operations[0]).ownMs;
-  const [callee, calls = 0] = highestFirst(tally(main.map((one) => one.callee)))[0] ?? [];
+  const [callee, calls = []] = largestFirst(main, (one) => one.callee)[0] ?? [];
   const sampled = evenSample(origins, MAX_SAMPLED);
   const callers = new Set<string>();
   let depth = 0;
@@ -227,7 +227,7 @@ function groupOf(
     example: (main.find(({ ownMs }) => ownMs >= tookMs) ?? main[0])?.trace.id,
     reaches: reachOf(origins, problem, survey),
     callers: [...callers],
-    callee: 2 * calls > main.length ? callee : undefined,
+    callee: 2 * countOf(calls) > countOf(main) ? callee : undefined,
     depth: depth / sampled.length,
     tookMs,
     usualMs: usualMs !== undefined && slowFrom(usualMs, FACTORS[0]) < tookMs ? usualMs : undefined,
@@ -242,14 +242,17 @@ function reachOf(
   problem: RequestGroup['problem'],
   { usual }: RequestSurvey,
 ): Reach[] {
-  return [...groupBy(distinct(origins.map(entryOf)), ({ operation }) => operation)]
+  // An entry stands for as many as its origin does, so that the two counts agree.
+  const reached = new Map(origins.map((origin) => [entryOf(origin), origin.standsFor]));
+  const all = Array.from(reached, ([entry, standsFor]) => (standsFor ? { ...entry, standsFor } : entry));
+  return [...groupBy(all, ({ operation }) => operation)]
     .map(([operation, entries]): Reach => {
       const usualMs = usual(operation).durationMs;
       const suffered = entries.filter(({ outcome, durationMs }) =>
         problem === 'slow' ? durationMs > slowFrom(usualMs, FACTORS[0]) : outcome !== 'ok',
       );
-      const tookMs = median((suffered.length > 0 ? suffered : entries).map(({ durationMs }) => durationMs));
-      return { operation, count: entries.length, suffered: suffered.length, tookMs, usualMs };
+      const tookMs = medianOf(suffered.length > 0 ? suffered : entries, ({ durationMs }) => durationMs);
+      return { operation, count: countOf(entries), suffered: countOf(suffered), tookMs, usualMs };
     })
     .sort((a, b) => b.suffered - a.suffered || b.count - a.count);
 }
@@ -318,7 +321,7 @@ function trafficChange(shift: TrafficShift): Change[] {
         [service],
         operations.map((one) => one.service),
       ),
-      count: isRise ? count : requests.length,
+      count: isRise ? count : countOf(requests),
       severity: 'plain',
       value: { field: 'requests/min', before: rate(expected), during: rate(count) },
       traffic: shift,

@@ -2,6 +2,8 @@
 
 import { groupBy, memoize } from '../../common/collections.ts';
 import { findTraceIds } from '../../logs/fields/trace-ids.ts';
+import type { Request } from '../../requests/request.ts';
+import { hasExamples } from '../../requests/weights.ts';
 import { normalizeId } from '../../traces/span.ts';
 import { contains, type Interval, TIMEOUT_MS } from '../evidence/time.ts';
 import type { StoredRecord } from '../summary/summary.ts';
@@ -16,7 +18,13 @@ export interface TracedLines {
   linesOf(traces: ReadonlySet<string>, period: Interval): Change[];
 }
 
-export function tracedLines(kinds: readonly LineKind[], { scan }: ChangeInput): TracedLines {
+export function tracedLines(
+  kinds: readonly LineKind[],
+  { scan }: ChangeInput,
+  spans: readonly Request[] = [],
+): TracedLines {
+  // Of a trace that stayed in the source, it is unknown which fault it is in.
+  const fetched = hasExamples(spans) ? new Set(spans.map(({ trace }) => trace.id)) : undefined;
   const idOf = memoize((record: StoredRecord): string | undefined => {
     const ids = findTraceIds(scan.recordOf(record));
     return ids && !ids.isRequest ? normalizeId(ids.traceId) : undefined;
@@ -34,7 +42,8 @@ export function tracedLines(kinds: readonly LineKind[], { scan }: ChangeInput): 
       return (byTemplate.get(templateId) ?? [])
         .filter((kind) => kind.variant.detail === detail && kind.severity === severity)
         .flatMap((kind) => recordsOf(kind, { startMs, endMs }, 0))
-        .flatMap(({ record }) => idOf(record) ?? []);
+        .flatMap(({ record }) => idOf(record) ?? [])
+        .filter((id) => fetched?.has(id) ?? true);
     },
     linesOf: (traces, period) =>
       kinds

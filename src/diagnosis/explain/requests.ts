@@ -51,7 +51,7 @@ export function describeShare({ count, requests, share, untested, selectors = []
   const { fault, operations = [] } = requests ?? {};
   const others = operations.length > 1 ? `, in ${operations.length} operations` : '';
   if (fault)
-    return `${fault.during.bad} of ${fault.during.all} requests${others}; ${percent(shareOf(fault.usual))} otherwise`;
+    return `${Math.round(fault.during.bad)} of ${Math.round(fault.during.all)} requests${others}; ${percent(shareOf(fault.usual))} otherwise`;
   return `${counted(count, 'request')}${others}${untested === 'steady' && share !== undefined && selectors.length === 0 ? `, ${percent(share)}` : ''}`;
 }
 

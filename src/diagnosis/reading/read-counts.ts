@@ -32,6 +32,8 @@ export async function readCounts(
     const nameOf = new Map(manifest.files.map(({ key, name }) => [key, names.get(join(folder, name))]));
     const path = join(folder, META_FOLDER, COUNTS_FILE);
     const bytes = manifest.files.find(({ name }) => join(folder, name) === path)?.bytes;
+    // Only its spans were reduced.
+    if (bytes === undefined) continue;
     let content: OpenContent | undefined;
     try {
       content = fileContent(path, mayRead).open();

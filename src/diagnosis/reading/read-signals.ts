@@ -14,6 +14,7 @@ import type { Metrics } from '../../metrics/read/read-metrics.ts';
 import { AttributeTable } from '../../requests/attributes.ts';
 import { OperationTable, type Trace } from '../../requests/request.ts';
 import { type AgentReport, AgentSurvey } from '../../traces/agents/survey-agents.ts';
+import { ExampleWeights } from '../../traces/example-weights.ts';
 import { loadTraces } from '../../traces/load-traces.ts';
 import type { Span } from '../../traces/span.ts';
 import { traceOf } from '../../traces/span-requests.ts';
@@ -123,14 +124,17 @@ export class SignalReader {
   /** The traces of both runs. Those of the run itself begin no later than `untilMs`. */
   traces(untilMs = Infinity): Trace[] {
     const operations = new OperationTable();
-    return this.#stores.flatMap((store, i) =>
-      store.traceNumbers().flatMap((number) => {
+    return this.#stores.flatMap((store, i) => {
+      const weights = new ExampleWeights();
+      const traces = store.traceNumbers().flatMap((number) => {
         const spans = store.getSpans(number);
         if (spans[0]?.step?.isConversation) return [];
-        const trace = traceOf(buildTree(spans), operations, i > 0);
+        const trace = traceOf(buildTree(spans), operations, i > 0, weights);
         return (trace.requests[0]?.timeMs ?? Number.NaN) <= (i > 0 ? Infinity : untilMs) ? trace : [];
-      }),
-    );
+      });
+      weights.finish();
+      return traces;
+    });
   }
 
   /** The agents of the traces that overlap a range or have no times. */

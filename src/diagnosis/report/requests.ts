@@ -26,7 +26,7 @@ export function figureBlocks({ row, chart, phases, split }: RequestFigure): Bloc
   const bad = `${problem.charAt(0).toUpperCase()}${problem.slice(1)}`;
   const describe = (share: Share): Text => [
     { strong: percent(shareOf(share)) },
-    ` (${share.bad} of ${share.all})`,
+    ` (${Math.round(share.bad)} of ${Math.round(share.all)})`,
   ];
   const splitRows = split.map(({ condition, inside, outside }, i): Text[] => [
     [{ code: condition }, i === split.length - 1 ? { faint: ' (selected)' } : ''],

@@ -104,7 +104,7 @@ export function captureWarnings(capture: Capture): string[] {
     ...(reduction === undefined
       ? []
       : [
-          `Reduced input: ${reduction}. Only analyze_logs uses the counts; to search or count all records, fetch a shorter window.`,
+          `Reduced input: ${reduction}. Only analyze_logs uses the counts; the records favor what is rare, failed or slow, so their shares and percentiles are not those of the window. For all records, fetch a shorter window.`,
         ]),
   ];
 }
