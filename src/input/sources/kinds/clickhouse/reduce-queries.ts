@@ -186,9 +186,16 @@ export class StepQueries {
   /**
    * The chosen rows, the first and last of each series and node, and those at the ends of each gap. Rows of one query
    * are in time order. `query` numbers the queries, which may send the same rows.
+   * @param traces the hashes of the trace ids whose rows are wanted too
    */
-  async *rows(counts: Counts, choice: Choice): AsyncGenerator<{ query: number; rows: ChosenRow[] }> {
+  async *rows(
+    counts: Counts,
+    choice: Choice,
+    traces: readonly number[],
+  ): AsyncGenerator<{ query: number; rows: ChosenRow[] }> {
+    const { traceId } = this.#table;
     const listed = listConditions(counts, choice);
+    for (const value of traceId ? traces : []) listed.push({ key: '_ds_trace', value });
     const windows = choice.windows.map(({ from, to, nodes }) => {
       const hashes = nodes.map(({ hash }) => hash).join(',');
       return `(_ds_ms >= ${from * counts.bucketMs} AND _ds_ms < ${(to + 1) * counts.bucketMs} AND _ds_node IN (${hashes}))`;
@@ -200,8 +207,11 @@ export class StepQueries {
         return values ? [`${key} IN (${values.join(',')})`] : [];
       };
       const whole = (query === 0 && windows.join(' OR ')) || '_ds_ms < 0';
-      const wanted = ['_ds_whole', '_ds_listed', ...among('_ds_node + _ds_ms')].join(' OR ');
+      const wanted = ['_ds_whole', '_ds_listed', ...among('_ds_node + _ds_ms'), ...among('_ds_trace')].join(
+        ' OR ',
+      );
       const sql = `WITH ${this.#ms} AS _ds_ms, ${this.#nodeHash} AS _ds_node, ${this.#rowHash} AS _ds_row,
+          bitShiftRight(cityHash64(${traceId ?? "''"}), 16) AS _ds_trace,
           (${whole}) AS _ds_whole, (${among('_ds_row')[0] ?? '_ds_ms < 0'}) AS _ds_listed
         ${selectRows(this.#table)}, ${this.#seriesHash} AS _s, toFloat64(_ds_node) AS _o ${this.#source} AND (${wanted})
         ${orderRows(this.#table)} LIMIT ${ROWS_PER_EDGE} BY multiIf(_ds_whole, rand64(), _ds_listed, _ds_row, _s + _ds_ms)`;
@@ -229,7 +239,7 @@ function outcomeOf({ name, sql, isMap, isJson, isLabel }: Field): string[] {
 
 /** A value that an SQL expression has in wanted rows. A hash plus a time is as distinct as a hash. */
 interface Listed {
-  key: '_ds_row' | '_ds_node + _ds_ms';
+  key: '_ds_row' | '_ds_node + _ds_ms' | '_ds_trace';
   value: number;
 }
 

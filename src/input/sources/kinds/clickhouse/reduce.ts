@@ -141,6 +141,7 @@ export async function* fetchReduced(
   table: LogTable,
   { selector, maxRecords }: FetchRequest,
   first: Plan,
+  traces: readonly number[] = [],
 ): AsyncGenerator<Page> {
   const size = new SliceSize(first.maxMs ?? Infinity, MIN_STEP_MS, isServerLimit);
   let recordsLeft = maxRecords;
@@ -151,7 +152,7 @@ export async function* fetchReduced(
     let step: Step;
     try {
       const queries = new StepQueries(client, table, startMs, endMs, selector);
-      step = await reduceStep(table, queries, plan, (endMs - startMs) / (toMs - fromMs));
+      step = await reduceStep(table, queries, plan, (endMs - startMs) / (toMs - fromMs), traces);
     } catch (error) {
       if (size.shrink(error, endMs - startMs)) continue;
       const maxMs = Math.max(MIN_STEP_MS, Math.floor((endMs - startMs) * RETRY_SHARE));
@@ -190,6 +191,7 @@ async function reduceStep(
   queries: StepQueries,
   { stepBytes, rowOverhead }: Plan,
   share: number,
+  traces: readonly number[],
 ) {
   const bytes = Math.min(MAX_ROWS_BYTES, Math.max(MIN_ROWS_BYTES, stepBytes * share * ROWS_SHARE));
   const counts = await queries.count({
@@ -197,7 +199,7 @@ async function reduceStep(
     cells: Math.max(MIN_CELLS, bytes / BYTES_PER_CELL),
   });
   const choice = chooseRecords(counts, { bytes, rowOverhead });
-  return { counts, choice, ...(await collectRows(table, queries.rows(counts, choice))) };
+  return { counts, choice, ...(await collectRows(table, queries.rows(counts, choice, traces))) };
 }
 
 /** A row as it is written. */

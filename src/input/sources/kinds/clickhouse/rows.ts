@@ -62,6 +62,8 @@ export interface RowOptions {
   condition?: string;
   /** The most rows that the server sorts for one query, unless they share a timestamp. */
   sliceRows?: number;
+  /** For rows that are not log records. */
+  toEntry?: (row: Row) => Entry;
 }
 
 /**
@@ -103,7 +105,7 @@ async function* readRows(
   client: ClickHouseClient,
   table: LogTable,
   request: FetchRequest,
-  { condition, sliceRows = SLICE_ROWS }: RowOptions,
+  { condition, sliceRows = SLICE_ROWS, toEntry = (row) => toLogEntry(table, row) }: RowOptions,
   onQuery: (rows: number) => void,
 ): AsyncGenerator<Page> {
   const source = (sinceNs: bigint, untilNs: bigint): string =>
@@ -120,7 +122,7 @@ async function* readRows(
     sliceRows,
   );
   const total = sumBy(slices, ({ rows }) => rows);
-  const pager = new Pager(table, start, total);
+  const pager = new Pager(toEntry, start, total);
 
   for (const [index, slice] of slices.entries()) {
     // The row before the position is read again, to compare it.
@@ -162,7 +164,7 @@ class Pager {
   /** All rows that were added. */
   rows = 0;
   missing: Missing[] = [];
-  readonly #table: LogTable;
+  readonly #toEntry: (row: Row) => Entry;
   readonly #total: number;
   readonly #position: z.infer<typeof Position>;
   #entries: Entry[] = [];
@@ -170,8 +172,8 @@ class Pager {
   #lastRow: Row | undefined;
   #expectsRepeat = false;
 
-  constructor(table: LogTable, start: z.infer<typeof Position>, total: number) {
-    this.#table = table;
+  constructor(toEntry: (row: Row) => Entry, start: z.infer<typeof Position>, total: number) {
+    this.#toEntry = toEntry;
     this.#position = { ...start };
     this.#total = total - start.skip;
   }
@@ -197,7 +199,7 @@ class Pager {
   }
 
   add(row: Row): void {
-    const entry = toLogEntry(this.#table, row);
+    const entry = this.#toEntry(row);
     this.#entries.push(entry);
     this.#chars += entry.text.length;
     this.#position.skip = row._t === this.#position.timeNs ? this.#position.skip + 1 : 1;

@@ -13,16 +13,9 @@ const PAIR =
  * @param textOf the SQL for the text of a column; throws if there is no such column
  */
 export function selectorConditions(selector: string, textOf: (column: string) => string): string[] {
-  const text = selector.trim();
   const alternatives = new Map<string, string[]>();
   const exclusions: string[] = [];
-  for (let at = 0; at < text.length; at = PAIR.lastIndex) {
-    PAIR.lastIndex = at;
-    const match = PAIR.exec(text);
-    if (!match)
-      throw new UserError(
-        `"selector" is not understood at '${text.slice(at, at + 60)}'. Expected column=value or column!=value pairs, separated by commas, such as ServiceName=cart, Body='*timed out*'. It is not SQL.`,
-      );
+  for (const match of selectorPairs(selector)) {
     const [, name = '', singleKey, doubleKey, operator, single, double, bare = ''] = match;
     const key = singleKey ?? doubleKey;
     const column = textOf(key === undefined ? name : `${name}.${key}`);
@@ -31,6 +24,22 @@ export function selectorConditions(selector: string, textOf: (column: string) =>
     else alternatives.set(column, [...(alternatives.get(column) ?? []), test]);
   }
   return [...[...alternatives.values()].map((tests) => `(${tests.join(' OR ')})`), ...exclusions];
+}
+
+/** The pairs of a selector, each with the separator after it. @throws UserError if it has anything else */
+export function selectorPairs(selector: string): RegExpExecArray[] {
+  const text = selector.trim();
+  const pairs: RegExpExecArray[] = [];
+  for (let at = 0; at < text.length; at = PAIR.lastIndex) {
+    PAIR.lastIndex = at;
+    const match = PAIR.exec(text);
+    if (!match)
+      throw new UserError(
+        `"selector" is not understood at '${text.slice(at, at + 60)}'. Expected column=value or column!=value pairs, separated by commas, such as ServiceName=cart, Body='*timed out*'. It is not SQL.`,
+      );
+    pairs.push(match);
+  }
+  return pairs;
 }
 
 /** A backslash makes a following `*`, quote or backslash plain text. */

@@ -66,6 +66,7 @@ export interface LogTable {
   writer: string;
   /** Whether the user has said which column names the node. */
   hasOwnNode: boolean;
+  traceId: string | undefined;
   fields: readonly Field[];
   /** What orders the rows of one timestamp, such as an offset in the file. May be empty. */
   order: readonly string[];
@@ -157,13 +158,15 @@ export async function describeTable(
     service,
     writer: writerOf(columns, fields, hasOwnNode ? roles.node : undefined),
     hasOwnNode,
+    traceId: findReference(columns, 'TraceId')?.text,
     fields,
     order: choose('order').map(({ sql }) => sql),
     where(sinceNs, untilNs, selector): string {
       const first = clampSeconds(sinceNs / SECOND_NS);
       const last = clampSeconds(untilNs / SECOND_NS + 1n);
       return [
-        `${time.sql} >= ${clock.valueAt(first)} AND ${time.sql} < ${clock.valueAt(last)}`,
+        // With `<`, engine 26.7 skips the parts that begin within the last second.
+        `${time.sql} >= ${clock.valueAt(first)} AND ${time.sql} <= ${clock.valueAt(last)}`,
         ...derivedBounds(columns, time, first, last),
         `${clock.timeNs} >= ${sinceNs} AND ${clock.timeNs} < ${untilNs}`,
         ...selectorConditions(selector, textOf),
