@@ -12,13 +12,16 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 import { createGunzip } from 'node:zlib';
 import { createViteServer } from 'vitest/node';
 import { measureCommand } from './measure-command.mjs';
+import { measureScenarios } from './otel-scenarios.mjs';
 
 const USAGE = `Usage: node eval/bench/sources.mjs [--mib 1024] [--incidents 10] [--hours 4] [--options TEXT] [--others]
+       node eval/bench/sources.mjs --otel FOLDER
 
   --mib        the size of the unrelated healthy logs around each incident
   --hours      how long the incident's own nodes run before it
   --options    further options of the source, such as reduce_above_mb=1
   --others     the half of the recordings that the published figures do not use
+  --otel       instead, reduce the spans and logs of FOLDER/NAME/logs/*.jsonl.gz (OTLP JSON) in the current engine
 
 Incidents are every other recording of eval/recordings/subset.tar.gz in name order. One is taken if its own logs can be
 lengthened by a record a second or more, are then quiet before the fault, and still
@@ -150,6 +153,7 @@ async function main() {
       incidents: text('10'),
       hours: text('4'),
       options: text(''),
+      otel: text(''),
       others: flag,
       help: flag,
     },
@@ -164,7 +168,8 @@ async function main() {
     server: { middlewareMode: true, ws: false, watch: null },
   });
   const haystack = await loader.ssrLoadModule('/test/servers/support/haystack.ts');
-  const cluster = await (await loader.ssrLoadModule('/test/servers/support/clickhouse.ts')).startClickHouse();
+  const engines = await loader.ssrLoadModule('/test/servers/support/clickhouse.ts');
+  const cluster = await (options.otel ? engines.startChdb() : engines.startClickHouse());
   const work = mkdtempSync(join(tmpdir(), 'dsdebug-bench-'));
   process.env.DSDEBUG_CACHE = join(work, 'cache');
   // Commands are measured synchronously, so the meter needs its own thread.
@@ -174,6 +179,12 @@ async function main() {
     const meter = { url: (await once(worker, 'message'))[0], counts };
     const results = [];
     const print = (cells) => say(`| ${cells.join(' | ')} |`);
+    if (options.otel) {
+      const { loadOtel } = await loader.ssrLoadModule('/test/servers/support/otel-tables.ts');
+      for await (const row of measureScenarios(options.otel, { cli: CLI, engine: cluster, loadOtel, meter }))
+        for (const [title, value] of Object.entries(row)) say(`${title}: ${value}`);
+      return;
+    }
     for (const incident of chooseIncidents(haystack, work, options)) {
       const result = await measure(incident, { haystack, cluster, meter, options });
       const titles = Object.keys(result.cells);
