@@ -48,7 +48,7 @@ export async function openTables(
     failure = error;
     return undefined;
   });
-  const beside = logs ? logs.name.replace(/[^.]*$/, 'otel_traces') : 'otel_traces';
+  const beside = `${logs?.name.slice(0, logs.name.indexOf('.') + 1) ?? ''}otel_traces`;
   const spans = configured || !table ? await describeSpans(client, configured || beside) : undefined;
   if (configured && !spans)
     throw new UserError(
