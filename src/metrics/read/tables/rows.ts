@@ -1,10 +1,7 @@
-import Papa from 'papaparse';
-import { QUOTE, SPACE } from '../../../common/chars.ts';
+import { continueCell, opensCell, splitCells } from '../../../logs/formats/tables/cells.ts';
 
-/** Lines are parsed in batches of about this size. Small batches die young, which keeps the heap small. */
-const BATCH_CHARS = 32 * 1024;
 /** A quote that stays open for this long is a stray one. */
-const MAX_BATCH_CHARS = 1024 * 1024;
+const MAX_ROW_CHARS = 1024 * 1024;
 
 export interface Row {
   /** The line on which it starts, from 1. */
@@ -16,10 +13,10 @@ export interface Row {
 export class RowSplitter {
   readonly #delimiter: string;
   readonly #onRow: (cells: string[], line: number) => void;
+  /** The lines of a row that has a quote open. */
   #lines: string[] = [];
   #firstLine = 1;
   #chars = 0;
-  #isInQuotes = false;
 
   constructor(delimiter: string, onRow: (cells: string[], line: number) => void) {
     this.#delimiter = delimiter;
@@ -29,61 +26,31 @@ export class RowSplitter {
   /** Takes the next line. Lines must be consecutive. */
   push(text: string, line: number): void {
     if (this.#lines.length === 0) {
-      const cells = splitSimple(text, this.#delimiter);
-      if (cells !== undefined) {
-        this.#onRow(cells, line);
-        return;
-      }
       this.#firstLine = line;
+      this.#chars = text.length;
+      if (opensCell(text, this.#delimiter)) this.#lines.push(text);
+      else this.#emit(text, line);
+      return;
     }
-    for (let at = text.indexOf('"'); at >= 0; at = text.indexOf('"', at + 1))
-      this.#isInQuotes = !this.#isInQuotes;
-    // The parser takes a quote for text if a space precedes it.
-    const padded = `${this.#delimiter} "`;
-    this.#lines.push(text.includes(' "') ? text.replaceAll(padded, `${this.#delimiter}"`) : text);
+    this.#lines.push(text);
     this.#chars += text.length + 1;
-    if (this.#chars > (this.#isInQuotes ? MAX_BATCH_CHARS : BATCH_CHARS)) this.flush();
+    const state = continueCell(text, this.#delimiter);
+    if (state === 'closed') this.#emit(this.#lines.splice(0).join('\n'), this.#firstLine);
+    else if (state === 'malformed' || this.#chars > MAX_ROW_CHARS) this.flush();
   }
 
+  /** Gives up on an open quote. Line by line, a stray one spoils only its own row. */
   flush(): void {
-    const lines = this.#lines;
-    if (lines.length === 0) return;
-    this.#lines = [];
-    this.#chars = 0;
-    this.#isInQuotes = false;
-    const { data, errors } = this.#parse(lines.join('\n'));
-    // Line by line, a stray quote spoils only its own row.
-    const rows = errors.length === 0 ? data : lines.map((text) => this.#parse(text).data[0] ?? []);
-    let line = this.#firstLine;
-    for (const cells of rows) {
-      this.#onRow(cells, line);
-      line += rows.length === lines.length ? 1 : cells.join('').split('\n').length;
-    }
+    for (const [i, text] of this.#lines.splice(0).entries()) this.#emit(text, this.#firstLine + i);
   }
 
-  #parse(text: string): Papa.ParseResult<string[]> {
-    return Papa.parse<string[]>(text, { delimiter: this.#delimiter, newline: '\n' });
+  /** Unquoted cells keep their padding, because they may be the parts of a name with labels. */
+  #emit(row: string, line: number): void {
+    const cells = splitCells(row, this.#delimiter).map(({ quoting, value, start, end }) =>
+      quoting === 'none' ? row.slice(start, end) : value,
+    );
+    this.#onRow(cells, line);
   }
-}
-
-/**
- * Splits a line whose quoted cells have no padding, quote or delimiter; undefined for any other. It is much faster
- * than the parser, which matters for tables with one point per line.
- */
-function splitSimple(text: string, delimiter: string): string[] | undefined {
-  const cells: string[] = [];
-  for (let start = 0; start <= text.length; ) {
-    const next = text.indexOf(delimiter, start);
-    const end = next < 0 ? text.length : next;
-    const first = start < end ? text.charCodeAt(start) : 0;
-    if (first === QUOTE) {
-      if (text.indexOf('"', start + 1) !== end - 1) return undefined;
-      cells.push(text.slice(start + 1, end - 1));
-    } else if (first === SPACE && text.charCodeAt(start + 1) === QUOTE) return undefined;
-    else cells.push(text.slice(start, end));
-    start = end + 1;
-  }
-  return cells;
 }
 
 /** The rows of some lines, trimmed, without the empty ones. */
