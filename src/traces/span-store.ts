@@ -1,3 +1,4 @@
+import { type GroupedIndexes, groupIndexes } from '../common/group-indexes.ts';
 import { membersOf, objectsIn } from '../common/json.ts';
 import { readStratum } from '../input/captures/stratum.ts';
 import type { Attribute, AttributeTable } from '../requests/attributes.ts';
@@ -63,7 +64,7 @@ export class SpanStore implements SpanSink {
   readonly #messages = new Interner();
   /** Where each open part of a document began, in the columns and in the requested trace. */
   readonly #marks: { row: number; requested: number }[] = [];
-  #byTrace: { rows: Int32Array; starts: Int32Array } | undefined;
+  #byTrace: GroupedIndexes | undefined;
 
   /**
    * @param requestedId the normalized id of the requested trace
@@ -200,7 +201,7 @@ export class SpanStore implements SpanSink {
   }
 
   traceNumbers(): number[] {
-    const { starts } = this.#group();
+    const { starts } = this.#rowsByTrace();
     const numbers: number[] = [];
     for (let trace = 1; trace < this.#traces.names.length; trace++)
       if ((starts[trace + 1] ?? 0) > (starts[trace] ?? 0)) numbers.push(trace);
@@ -215,11 +216,6 @@ export class SpanStore implements SpanSink {
       : [];
   }
 
-  /** The id of a trace as it was first written. */
-  getTraceId(trace: number): string {
-    return this.#traceNames[trace] ?? '';
-  }
-
   /** The ids of the stored traces, as first written. */
   traceIds(): string[] {
     return this.#traceNames.slice(1);
@@ -227,11 +223,9 @@ export class SpanStore implements SpanSink {
 
   /** The spans of a trace, in input order. */
   getSpans(trace: number): Span[] {
-    const { rows, starts } = this.#group();
-    const spans: Span[] = [];
-    for (let at = starts[trace] ?? 0; at < (starts[trace + 1] ?? 0); at++)
-      spans.push(this.#span(rows[at] ?? 0));
-    return assignAgents(spans);
+    const { members, starts } = this.#rowsByTrace();
+    const rows = members.subarray(starts[trace] ?? 0, starts[trace + 1] ?? 0);
+    return assignAgents(Array.from(rows, (row) => this.#span(row)));
   }
 
   #span(row: number): Span {
@@ -259,25 +253,8 @@ export class SpanStore implements SpanSink {
     });
   }
 
-  /** Groups the rows by trace with a counting sort. */
-  #group(): { rows: Int32Array; starts: Int32Array } {
-    if (this.#byTrace !== undefined) return this.#byTrace;
-    const starts = new Int32Array(this.#traces.names.length + 1);
-    const { trace } = this.#columns;
-    for (let row = 0; row < this.#rows; row++) {
-      const after = (trace[row] ?? 0) + 1;
-      starts[after] = (starts[after] ?? 0) + 1;
-    }
-    for (let i = 1; i < starts.length; i++) starts[i] = (starts[i] ?? 0) + (starts[i - 1] ?? 0);
-    const next = starts.slice();
-    const rows = new Int32Array(this.#rows);
-    for (let row = 0; row < this.#rows; row++) {
-      const number = trace[row] ?? 0;
-      const at = next[number] ?? 0;
-      rows[at] = row;
-      next[number] = at + 1;
-    }
-    this.#byTrace = { rows, starts };
+  #rowsByTrace(): GroupedIndexes {
+    this.#byTrace ??= groupIndexes(this.#columns.trace.subarray(0, this.#rows), this.#traces.names.length);
     return this.#byTrace;
   }
 
@@ -351,20 +328,9 @@ function isSampled(trace: string, sampling: number): boolean {
 }
 
 /** Columnar storage with one row per span. */
-interface Columns {
-  trace: Int32Array;
-  service: Int32Array;
-  operation: Int32Array;
-  host: Int32Array;
-  peer: Int32Array;
-  message: Int32Array;
-  kind: Uint8Array;
-  flags: Uint8Array;
-  startUs: Float64Array;
-  durationUs: Float64Array;
-}
+type Columns = ReturnType<typeof createColumns>;
 
-function createColumns(size: number): Columns {
+function createColumns(size: number) {
   return {
     trace: new Int32Array(size),
     service: new Int32Array(size),
@@ -382,16 +348,8 @@ function createColumns(size: number): Columns {
 /** A copy with twice the capacity. */
 function growColumns(columns: Columns): Columns {
   const larger = createColumns(columns.trace.length * 2);
-  larger.trace.set(columns.trace);
-  larger.service.set(columns.service);
-  larger.operation.set(columns.operation);
-  larger.host.set(columns.host);
-  larger.peer.set(columns.peer);
-  larger.message.set(columns.message);
-  larger.kind.set(columns.kind);
-  larger.flags.set(columns.flags);
-  larger.startUs.set(columns.startUs);
-  larger.durationUs.set(columns.durationUs);
+  const old = Object.values(columns);
+  for (const [i, column] of Object.values(larger).entries()) column.set(old[i] ?? []);
   return larger;
 }
 

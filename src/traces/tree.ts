@@ -1,3 +1,4 @@
+import { groupIndexes } from '../common/group-indexes.ts';
 import { counted, plural } from '../common/plural.ts';
 import { mergePartialSpans, normalizeId, type Span } from './span.ts';
 
@@ -219,21 +220,7 @@ function listChildren(
   startUs: Float64Array,
 ): { childFrom: Int32Array; childList: Int32Array } {
   const count = parent.length;
-  const childFrom = new Int32Array(count + 1);
-  for (let i = 0; i < count; i++) {
-    const above = parent[i] ?? -1;
-    if (above >= 0) childFrom[above + 1] = (childFrom[above + 1] ?? 0) + 1;
-  }
-  for (let i = 1; i <= count; i++) childFrom[i] = (childFrom[i] ?? 0) + (childFrom[i - 1] ?? 0);
-  const next = childFrom.slice();
-  const childList = new Int32Array(childFrom[count] ?? 0);
-  for (let i = 0; i < count; i++) {
-    const above = parent[i] ?? -1;
-    if (above < 0) continue;
-    const at = next[above] ?? 0;
-    next[above] = at + 1;
-    childList[at] = i;
-  }
+  const { starts: childFrom, members: childList } = groupIndexes(parent, count);
   for (let i = 0; i < count; i++) {
     const from = childFrom[i] ?? 0;
     const to = childFrom[i + 1] ?? 0;

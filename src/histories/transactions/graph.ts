@@ -1,3 +1,5 @@
+import { groupIndexes } from '../../common/group-indexes.ts';
+
 /** An edge is identified by its index in the list that the graph was built from. */
 export interface Edge {
   from: number;
@@ -14,19 +16,11 @@ export class Graph {
 
   constructor(size: number, list: readonly Edge[]) {
     this.size = size;
-    this.offsets = new Int32Array(size + 1);
-    this.edges = new Int32Array(list.length);
-    this.targets = new Int32Array(list.length);
-    for (const { from } of list) this.offsets[from + 1] = (this.offsets[from + 1] ?? 0) + 1;
-    for (let node = 0; node < size; node++)
-      this.offsets[node + 1] = (this.offsets[node + 1] ?? 0) + (this.offsets[node] ?? 0);
-    const next = this.offsets.slice();
-    for (const [index, { from, to }] of list.entries()) {
-      const at = next[from] ?? 0;
-      next[from] = at + 1;
-      this.edges[at] = index;
-      this.targets[at] = to;
-    }
+    const sources = Int32Array.from(list.map(({ from }) => from));
+    const { starts, members } = groupIndexes(sources, size);
+    this.offsets = starts;
+    this.edges = members;
+    this.targets = members.map((index) => list[index]?.to ?? 0);
   }
 
   /**

@@ -1,0 +1,26 @@
+/** Indexes by group, in compressed sparse row form. */
+export interface GroupedIndexes {
+  /** The members of group `g` run from `members[starts[g]]` up to `members[starts[g + 1]]`, in ascending order. */
+  readonly starts: Int32Array;
+  readonly members: Int32Array;
+}
+
+/**
+ * Groups indexes with a counting sort, which makes no object for a group.
+ * @param groupOf the group of each index: less than `groups`, and negative for none
+ */
+export function groupIndexes(groupOf: Int32Array, groups: number): GroupedIndexes {
+  const starts = new Int32Array(groups + 1);
+  for (const group of groupOf) if (group >= 0) starts[group + 1] = (starts[group + 1] ?? 0) + 1;
+  for (let i = 1; i <= groups; i++) starts[i] = (starts[i] ?? 0) + (starts[i - 1] ?? 0);
+  const next = starts.slice();
+  const members = new Int32Array(starts[groups] ?? 0);
+  for (let index = 0; index < groupOf.length; index++) {
+    const group = groupOf[index] ?? -1;
+    if (group < 0) continue;
+    const at = next[group] ?? 0;
+    next[group] = at + 1;
+    members[at] = index;
+  }
+  return { starts, members };
+}
