@@ -1,48 +1,42 @@
 import { omissionLines } from '../common/omission.ts';
 import { counted } from '../common/plural.ts';
 import { cleanName } from '../common/safety/clean-text.ts';
-import { codeBlock, listSection, type MarkdownStyle, PLAIN_STYLE, section } from '../common/safety/markup.ts';
+import {
+  codeBlock,
+  joinParts,
+  listSection,
+  type MarkdownStyle,
+  PLAIN_STYLE,
+  section,
+} from '../common/safety/markup.ts';
 import { truncateText } from '../common/shorten.ts';
 import type { HistoryAnswer, OperationRow } from './answer.ts';
 import { describeOperation, type Operation } from './operation.ts';
 
 /** Renders the answer of `check_history` as compact Markdown with the same content as the JSON. */
 export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyle = PLAIN_STYLE): string {
-  const {
-    verdict,
-    summary,
-    model,
-    model_reason: reason,
-    operations,
-    elapsed_ms: elapsed,
-    file,
-    root,
-  } = answer;
+  const { verdict, summary, model, model_reason: reason, operations, elapsed_ms, file, root } = answer;
   const where = file === undefined ? '' : ` in ${root}/${file}`;
-  const parts = [
-    `**${verdict}: ${summary}**`,
-    `${counted(operations, 'operation')}${where}, model ${model}${reason === undefined ? '' : ` (${reason})`}, ${elapsed} ms`,
-  ];
   const levels = [
     answer.consistency_models && `Checked against: ${answer.consistency_models.join(', ')}`,
     answer.ruled_out && `Ruled out: ${answer.ruled_out.join(', ')}`,
   ].filter((line) => line !== undefined);
-  if (levels.length > 0) parts.push(levels.join('\n'));
-  if (answer.progress !== undefined) parts.push(`Progress: ${answer.progress}`);
   const smallest = answer.smallest_counterexample ?? [];
-  if (smallest.length > 0) parts.push(section('Smallest counterexample', smallest.map(operationLine)));
-  if (answer.visualization !== undefined) parts.push(codeBlock(answer.visualization, 'text'));
-  const anomalies = answer.anomalies ?? [];
-  if (anomalies.length > 0) {
-    const lines = anomalies.flatMap(({ type, summary, pattern, count, operations: rows }) => [
-      `- **${type}**${count === undefined ? '' : ` (${counted(count, 'occurrence')})`}: ${summary}${pattern === undefined ? '' : ` [pattern ${pattern}]`}`,
-      ...(isSameRows(rows, smallest) ? [] : rows.map((row) => `  ${operationLine(row)}`)),
-    ]);
-    parts.push(section('Anomalies', lines));
-  }
-  if (answer.warnings) parts.push(listSection('Warnings', answer.warnings));
-  if (answer.omissions) parts.push(section('Left out', omissionLines(answer.omissions, style)));
-  return parts.join('\n\n');
+  const anomalies = answer.anomalies?.flatMap(({ type, summary, pattern, count, operations: rows }) => [
+    `- **${type}**${count === undefined ? '' : ` (${counted(count, 'occurrence')})`}: ${summary}${pattern === undefined ? '' : ` [pattern ${pattern}]`}`,
+    ...(isSameRows(rows, smallest) ? [] : rows.map((row) => `  ${operationLine(row)}`)),
+  ]);
+  return joinParts([
+    `**${verdict}: ${summary}**`,
+    `${counted(operations, 'operation')}${where}, model ${model}${reason === undefined ? '' : ` (${reason})`}, ${elapsed_ms} ms`,
+    levels.join('\n'),
+    answer.progress && `Progress: ${answer.progress}`,
+    section('Smallest counterexample', smallest.map(operationLine)),
+    answer.visualization && codeBlock(answer.visualization, 'text'),
+    section('Anomalies', anomalies),
+    listSection('Warnings', answer.warnings),
+    section('Left out', omissionLines(answer.omissions ?? [], style)),
+  ]);
 }
 
 /** Whether the rows repeat the smallest counterexample, which is already shown. */

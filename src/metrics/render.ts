@@ -1,7 +1,13 @@
 /** An answer as Markdown, and the parts of it that the report shares. */
 
 import { counted } from '../common/plural.ts';
-import { escapeLineStart, listSection, type MarkdownStyle, section } from '../common/safety/markup.ts';
+import {
+  escapeLineStart,
+  joinParts,
+  listSection,
+  type MarkdownStyle,
+  section,
+} from '../common/safety/markup.ts';
 import type { MetricsAnswer } from './answer.ts';
 import { WEAK_EVIDENCE } from './verdict.ts';
 
@@ -57,19 +63,15 @@ export function renderMetricsMarkdown(answer: MetricsAnswer, style: MarkdownStyl
   const [findings, advice] = splitVerdict(answer.verdict);
   const line = (cells: readonly string[]): string =>
     `| ${cells.map((cell) => cell.replace(/(?<!\\)\|/g, '\\|')).join(' | ')} |`;
-  const list = (title: string, items: readonly string[]): string[] =>
-    items.length > 0 ? [listSection(title, items.map(escapeLineStart))] : [];
-  return [
+  const omitted = answer.omissions.map(({ what, see }) => (see ? `${what} See: ${style.call(see)}` : what));
+  return joinParts([
     `**${findings}${style.advice(advice)}**`,
     describeInput(answer),
-    ...(answer.report_path === undefined ? [] : [`Report: ${answer.report_path}`]),
+    answer.report_path && `Report: ${answer.report_path}`,
     ...tablesOf(answer).map(({ title, columns, rows }) =>
       section(title, [line(columns), `|${'---|'.repeat(columns.length)}`, ...rows.map(line)]),
     ),
-    ...list('Warnings', answer.warnings),
-    ...list(
-      'Omitted',
-      answer.omissions.map(({ what, see }) => (see ? `${what} See: ${style.call(see)}` : what)),
-    ),
-  ].join('\n\n');
+    listSection('Warnings', answer.warnings.map(escapeLineStart)),
+    listSection('Omitted', omitted.map(escapeLineStart)),
+  ]);
 }

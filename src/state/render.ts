@@ -1,5 +1,5 @@
 import { omissionLines } from '../common/omission.ts';
-import { listSection, type MarkdownStyle, section } from '../common/safety/markup.ts';
+import { joinParts, listSection, type MarkdownStyle, section } from '../common/safety/markup.ts';
 import type { StateAnswer } from './answer.ts';
 import type { DifferenceRow, ValueRow } from './describe.ts';
 
@@ -23,15 +23,13 @@ export function renderStateMarkdown(answer: StateAnswer, style: MarkdownStyle): 
   ];
   const { differences = [], warnings = [], omissions = [] } = answer;
   const lines = differences.flatMap((row) => differenceLines(row, style));
-  return [
+  return joinParts([
     `**${verdict}: ${summary}**`,
     facts.flatMap(([label, text]) => (text ? `${label}: ${text}` : [])).join('\n'),
-    lines.length > 0 ? section('Differences', lines) : '',
-    warnings.length > 0 ? listSection('Warnings', warnings) : '',
-    omissions.length > 0 ? section('Left out', omissionLines(omissions, style)) : '',
-  ]
-    .filter((part) => part !== '')
-    .join('\n\n');
+    section('Differences', lines),
+    listSection('Warnings', warnings),
+    section('Left out', omissionLines(omissions, style)),
+  ]);
 }
 
 function differenceLines(row: DifferenceRow, style: MarkdownStyle): string[] {

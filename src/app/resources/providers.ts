@@ -157,10 +157,7 @@ const analyses: ResourceProvider = {
   description: 'The full answer of an analyze_logs call.',
   listed: true,
   async names(context) {
-    const kept = context.analyses.list();
-    if (kept.length === 0) return [];
-
-    return kept.map(({ id, root, analysis }) => ({
+    return context.analyses.list().map(({ id, root, analysis }) => ({
       name: id,
       title: `Analysis of ${root}`,
       description: analysis.verdict.slice(0, 200),

@@ -73,13 +73,18 @@ export const PLAIN_STYLE: MarkdownStyle = {
   quote: (text) => text,
 };
 
-/** A Markdown section with its lines. */
-export function section(title: string, lines: readonly string[]): string {
-  return [`## ${title}`, ...lines].join('\n');
+/** A Markdown section with its lines. Empty if there are none. */
+export function section(title: string, lines: readonly string[] = []): string {
+  return lines.length === 0 ? '' : [`## ${title}`, ...lines].join('\n');
 }
 
-/** A Markdown section that is one list. */
-export function listSection(title: string, items: readonly string[]): string {
+/** A Markdown section that is one list. Empty if it has no items. */
+export function listSection(title: string, items: readonly string[] = []): string {
   const lines = items.map((item) => `- ${item}`);
   return section(title, lines);
+}
+
+/** Joins the parts of an answer that it has, with a blank line between them. */
+export function joinParts(parts: readonly (string | false | null | undefined)[]): string {
+  return parts.filter(Boolean).join('\n\n');
 }

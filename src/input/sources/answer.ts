@@ -2,8 +2,8 @@
 
 import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
-import { listSection, type MarkdownStyle } from '../../common/safety/markup.ts';
-import { truncateText } from '../../common/shorten.ts';
+import { joinParts, listSection, type MarkdownStyle } from '../../common/safety/markup.ts';
+import { andMore, truncateText } from '../../common/shorten.ts';
 import type { Missing, Signal } from '../captures/entry.ts';
 import { type StoredCapture, sizeOf } from '../captures/retention.ts';
 import { MANIFEST_FILE, META_FOLDER } from '../files/capture-layout.ts';
@@ -116,36 +116,25 @@ function resumeStep({ path, manifest: { source, asked } }: StoredCapture): Step 
 }
 
 export function renderFetchMarkdown(answer: FetchAnswer, style: MarkdownStyle): string {
-  const { summary, path, sources = [], missing = [], warnings = [], next_steps: steps = [] } = answer;
-  const section = (title: string, rows: readonly string[]): string[] =>
-    rows.length > 0 ? ['', listSection(title, rows)] : [];
-  const listed = ({ name, values, more }: ListingRow): string =>
-    `${name}: ${style.quote(values.join(', '))}${more ? ` and ${more} more` : ''}`;
-  return [
-    summary,
-    ...(path === undefined ? [] : ['', `Capture of ${answer.signal}: ${style.code(path)}`]),
-    ...section(
-      'Sources',
-      sources.map(({ name, kind, signal, selector, newest, scopes, labels = [] }) =>
-        [
-          `**${name}** (${kind}, ${signal}${newest ? `, newest record ${newest}` : ''}). Selector: ${selector}`,
-          ...(scopes ? [`scope by ${listed(scopes)}`] : []),
-          ...labels.map(listed),
-        ].join('\n  - '),
-      ),
-    ),
-    ...section(
-      'Missing',
-      missing.map(({ what, why }) => `${what}: ${why}`),
-    ),
-    ...section(
-      'Not listed',
-      (answer.omissions ?? []).map(({ what, count }) => `${count} more ${what}`),
-    ),
-    ...section('Warnings', warnings),
-    ...section(
-      'Next steps',
-      steps.map((step) => `${step.why}: ${style.quote(style.call(step))}`),
-    ),
-  ].join('\n');
+  const listed = ({ name, values, more = 0 }: ListingRow): string =>
+    `${name}: ${style.quote(values.join(', '))}${andMore(more)}`;
+  const sources = answer.sources?.map(({ name, kind, signal, selector, newest, scopes, labels = [] }) =>
+    [
+      `**${name}** (${kind}, ${signal}${newest ? `, newest record ${newest}` : ''}). Selector: ${selector}`,
+      ...(scopes ? [`scope by ${listed(scopes)}`] : []),
+      ...labels.map(listed),
+    ].join('\n  - '),
+  );
+  const missing = answer.missing?.map(({ what, why }) => `${what}: ${why}`);
+  const omitted = answer.omissions?.map(({ what, count }) => `${count} more ${what}`);
+  const steps = answer.next_steps?.map((step) => `${step.why}: ${style.quote(style.call(step))}`);
+  return joinParts([
+    answer.summary,
+    answer.path && `Capture of ${answer.signal}: ${style.code(answer.path)}`,
+    listSection('Sources', sources),
+    listSection('Missing', missing),
+    listSection('Not listed', omitted),
+    listSection('Warnings', answer.warnings),
+    listSection('Next steps', steps),
+  ]);
 }

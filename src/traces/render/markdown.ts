@@ -1,9 +1,22 @@
 import { omissionLines } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
-import type { MarkdownStyle } from '../../common/safety/markup.ts';
-import { codeBlock, listSection, section } from '../../common/safety/markup.ts';
+import {
+  codeBlock,
+  joinParts,
+  listSection,
+  type MarkdownStyle,
+  section,
+} from '../../common/safety/markup.ts';
 import { describeAgent, describeProblem } from '../agents/survey-agents.ts';
-import type { LogRow, SpanDetails, SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
+import type {
+  LogRow,
+  SpanDetails,
+  SpanRow,
+  TraceAnswer,
+  TraceDetail,
+  TraceRow,
+  Visualization,
+} from '../answer.ts';
 import type { CausalityAnswer, ExecutionAnswer } from '../causality/answer.ts';
 import type { SkewRow } from '../clock-skew.ts';
 import type { Flows } from '../flows.ts';
@@ -11,43 +24,31 @@ import { percent } from './layout.ts';
 
 /** Renders the answer of `reconstruct_trace` as compact Markdown with the same content as the JSON. */
 export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): string {
-  const { summary } = answer;
-  const parts: string[] = [];
+  const { summary, trace, traces, flows, causality, visualization } = answer;
   const formats = summary.formats.map(({ format, spans }) => `${format} ${spans}`).join(', ');
-  if (summary.traces > 0)
-    parts.push(
+  const suspects = answer.suspects?.map(({ service, score, why }) => `${service} (${score}): ${why}`);
+  const agents = answer.agents?.map((row) => `${'  '.repeat(row.depth)}- ${describeAgent(row)}`);
+  return joinParts([
+    summary.traces > 0 &&
       `${counted(summary.traces, 'trace')}, ${counted(summary.spans, 'span')} (${formats}) in ${counted(summary.files, 'file')} under ${answer.root}`,
-    );
-  if (answer.suspects?.length)
-    parts.push(
-      section(
-        'Suspects',
-        answer.suspects.map(({ service, score, why }) => `- ${service} (${score}): ${why}`),
-      ),
-    );
-  if (answer.agents?.length)
-    parts.push(
-      section(
-        'Agents',
-        answer.agents.map((row) => `${'  '.repeat(row.depth)}- ${describeAgent(row)}`),
-      ),
-    );
-  if (answer.agent_problems?.length)
-    parts.push(listSection('Problems of agents', answer.agent_problems.map(describeProblem)));
-  if (answer.trace) parts.push(...renderDetail(answer.trace, answer.traces?.[0]));
-  else if (answer.traces && answer.traces.length > 0) parts.push(renderOverview(answer.traces));
-  if (answer.clock_skew?.length) parts.push(section('Clock skew', answer.clock_skew.map(skewLine)));
-  if (answer.flows) parts.push(renderFlows(answer.flows));
-  if (answer.causality) parts.push(renderCausality(answer.causality));
-  if (answer.visualization) {
-    const { format, text, path } = answer.visualization;
-    const language = format === 'sequence' ? 'mermaid' : 'text';
-    const body = text ? [codeBlock(text, language)] : [];
-    parts.push(section(`Diagram (${format})`, path === undefined ? body : [`Written to ${path}`, ...body]));
-  }
-  if (answer.warnings?.length) parts.push(listSection('Warnings', answer.warnings));
-  if (answer.omissions) parts.push(section('Left out', omissionLines(answer.omissions, style)));
-  return parts.join('\n\n');
+    listSection('Suspects', suspects),
+    section('Agents', agents),
+    listSection('Problems of agents', answer.agent_problems?.map(describeProblem)),
+    trace
+      ? renderDetail(trace, traces?.[0])
+      : section('Traces, most anomalous first', traces?.map(traceLine)),
+    section('Clock skew', answer.clock_skew?.map(skewLine)),
+    flows && renderFlows(flows),
+    causality && renderCausality(causality),
+    visualization && renderDiagram(visualization),
+    listSection('Warnings', answer.warnings),
+    section('Left out', omissionLines(answer.omissions ?? [], style)),
+  ]);
+}
+
+function renderDiagram({ format, text, path }: Visualization): string {
+  const body = text ? [codeBlock(text, format === 'sequence' ? 'mermaid' : 'text')] : [];
+  return section(`Diagram (${format})`, path === undefined ? body : [`Written to ${path}`, ...body]);
 }
 
 function skewLine({ caller, callee, calls, min_ms, max_ms, skew_ms, varies, pairs }: SkewRow): string {
@@ -57,76 +58,39 @@ function skewLine({ caller, callee, calls, min_ms, max_ms, skew_ms, varies, pair
   return `- ${lead}${callee} relative to ${caller}${skew} (between ${min_ms} and ${max_ms} ms, ${counted(calls, 'call')})`;
 }
 
-function renderOverview(traces: NonNullable<TraceAnswer['traces']>): string {
-  return section(
-    'Traces, most anomalous first',
-    traces.map(
-      ({ trace_id, start, duration_ms, spans, services, errors, anomaly_score, root }) =>
-        `- ${trace_id} ${start ?? ''} ${root.service} ${root.operation}: ${duration_ms} ms, ${counted(spans, 'span')}, ${counted(errors, 'error')}, anomaly score ${anomaly_score}; ${services.join(', ')}`,
-    ),
-  );
+function traceLine(row: TraceRow): string {
+  const { trace_id, start, duration_ms, spans, services, errors, anomaly_score, root } = row;
+  return `- ${trace_id} ${start ?? ''} ${root.service} ${root.operation}: ${duration_ms} ms, ${counted(spans, 'span')}, ${counted(errors, 'error')}, anomaly score ${anomaly_score}; ${services.join(', ')}`;
 }
 
-function renderDetail(trace: TraceDetail, row: TraceRow | undefined): string[] {
-  const parts = [
+function renderDetail(trace: TraceDetail, row: TraceRow | undefined): string {
+  const adjusted = trace.adjusted_skew?.map(({ service, skew_ms }) => `${service} by ${-skew_ms} ms`);
+  const bottlenecks = trace.bottlenecks.map(
+    ({ service, operation, critical_ms, share, saves_ms }) =>
+      `${service} ${operation}: ${critical_ms} ms (${percent(share)}); without it the trace ends ${saves_ms} ms sooner`,
+  );
+  const anomalies = trace.anomalies.map(
+    ({ type, severity, service, summary, evidence, span_ids }) =>
+      `${severity} ${type} (${service}): ${summary}. ${evidence} [${span_ids.join(', ')}]`,
+  );
+  const details = trace.span_details?.flatMap(detailLines);
+  const logs = trace.logs?.map((log) => logLine(log, trace.start));
+  const spans = trace.spans.map((span) => spanLine(span, trace.start));
+  const path = trace.critical_path.map(
+    ({ span_id, service, operation, start_us, end_us }) =>
+      `${offset(start_us - (trace.start_us ?? 0))} for ${(end_us - start_us) / 1000} ms: ${service} ${operation} [${span_id}]`,
+  );
+  return joinParts([
     `# Trace ${trace.trace_id}\n${trace.start ?? 'no start time'}, ${trace.duration_ms} ms, ${counted(trace.span_count, 'span')}, ${counted(row?.errors ?? 0, 'error')}, ${counted(trace.orphans, 'orphan')}, anomaly score ${row?.anomaly_score ?? 0}; services: ${trace.services.join(', ')}`,
-  ];
-  if (trace.adjusted_skew)
-    parts.push(
-      `Clocks adjusted: ${trace.adjusted_skew.map(({ service, skew_ms }) => `${service} by ${-skew_ms} ms`).join(', ') || 'none needed'}. Start times are raw; adjusted times follow in brackets.`,
-    );
-  if (trace.bottlenecks.length > 0)
-    parts.push(
-      section(
-        'Bottlenecks (time on the critical path)',
-        trace.bottlenecks.map(
-          ({ service, operation, critical_ms, share, saves_ms }) =>
-            `- ${service} ${operation}: ${critical_ms} ms (${percent(share)}); without it the trace ends ${saves_ms} ms sooner`,
-        ),
-      ),
-    );
-  if (trace.anomalies.length > 0)
-    parts.push(
-      section(
-        'Anomalies',
-        trace.anomalies.map(
-          ({ type, severity, service, summary, evidence, span_ids }) =>
-            `- ${severity} ${type} (${service}): ${summary}. ${evidence} [${span_ids.join(', ')}]`,
-        ),
-      ),
-    );
-  if (trace.span_details?.length)
-    parts.push(
-      section(
-        'Span details (values that an ancestor shows are not repeated)',
-        trace.span_details.flatMap(detailLines),
-      ),
-    );
-  if (trace.logs?.length)
-    parts.push(
-      section(
-        'Logs',
-        trace.logs.map((row) => logLine(row, trace.start)),
-      ),
-    );
-  if (trace.spans.length > 0)
-    parts.push(
-      section(
-        'Spans (offsets from the start of the trace)',
-        trace.spans.map((span) => spanLine(span, trace.start)),
-      ),
-    );
-  if (trace.critical_path.length > 0)
-    parts.push(
-      section(
-        'Critical path',
-        trace.critical_path.map(
-          ({ span_id, service, operation, start_us, end_us }) =>
-            `- ${offset(start_us - (trace.start_us ?? 0))} for ${(end_us - start_us) / 1000} ms: ${service} ${operation} [${span_id}]`,
-        ),
-      ),
-    );
-  return parts;
+    adjusted &&
+      `Clocks adjusted: ${adjusted.join(', ') || 'none needed'}. Start times are raw; adjusted times follow in brackets.`,
+    listSection('Bottlenecks (time on the critical path)', bottlenecks),
+    listSection('Anomalies', anomalies),
+    section('Span details (values that an ancestor shows are not repeated)', details),
+    section('Logs', logs),
+    section('Spans (offsets from the start of the trace)', spans),
+    listSection('Critical path', path),
+  ]);
 }
 
 const times = (count: number | undefined): string => (count === undefined ? '' : ` (${count} times)`);
