@@ -1,4 +1,4 @@
-import { continueCell, opensCell, splitCells } from '../../../logs/formats/tables/cells.ts';
+import { type Cell, continueCell, splitCells } from '../../../logs/formats/tables/cells.ts';
 
 /** A quote that stays open for this long is a stray one. */
 const MAX_ROW_CHARS = 1024 * 1024;
@@ -26,10 +26,14 @@ export class RowSplitter {
   /** Takes the next line. Lines must be consecutive. */
   push(text: string, line: number): void {
     if (this.#lines.length === 0) {
+      const cells = splitCells(text, this.#delimiter);
+      if (cells.at(-1)?.quoting !== 'open') {
+        this.#onRow(textsOf(cells, text), line);
+        return;
+      }
       this.#firstLine = line;
       this.#chars = text.length;
-      if (opensCell(text, this.#delimiter)) this.#lines.push(text);
-      else this.#emit(text, line);
+      this.#lines.push(text);
       return;
     }
     this.#lines.push(text);
@@ -44,13 +48,16 @@ export class RowSplitter {
     for (const [i, text] of this.#lines.splice(0).entries()) this.#emit(text, this.#firstLine + i);
   }
 
-  /** Unquoted cells keep their padding, because they may be the parts of a name with labels. */
   #emit(row: string, line: number): void {
-    const cells = splitCells(row, this.#delimiter).map(({ quoting, value, start, end }) =>
-      quoting === 'none' ? row.slice(start, end) : value,
-    );
-    this.#onRow(cells, line);
+    this.#onRow(textsOf(splitCells(row, this.#delimiter), row), line);
   }
+}
+
+/** Unquoted cells keep their padding, because they may be the parts of a name with labels. */
+function textsOf(cells: readonly Cell[], row: string): string[] {
+  return cells.map(({ quoting, value, start, end }) =>
+    quoting === 'none' && value.length < end - start ? row.slice(start, end) : value,
+  );
 }
 
 /** The rows of some lines, trimmed, without the empty ones. */
