@@ -1,4 +1,4 @@
-// Prints how the defects of real log collection change the diagnosis, as the table in docs/accuracy.md.
+// Prints how the defects of real log collection change the diagnosis, for docs/accuracy.md.
 // Run after a build: node eval/scripts/imperfect.mjs [FOLDER...]   (default: the recordings in the tree)
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

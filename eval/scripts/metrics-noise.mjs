@@ -1,4 +1,4 @@
-// Prints how many series of seeded noise analyze_metrics reports as anomalous, as the table in docs/accuracy.md.
+// Prints how many series of seeded noise analyze_metrics reports as anomalous, for docs/accuracy.md.
 // Run after a build: node eval/scripts/metrics-noise.mjs
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
