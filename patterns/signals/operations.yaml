@@ -51,7 +51,7 @@
   about: either
   phrases:
     kubernetes:
-      - '0/<n> nodes are available'
+      - '<n>/<n> nodes are available'
       - 'failed to fit in any node'
       - 'is forbidden: {exceeded|failed} quota'
       - 'Unable to schedule pod; no fit'
@@ -191,7 +191,7 @@
       - 'Connection to {localhost|127.0.0.1}:<n> refused'
       - 'Connection refused: localhost/127.0.0.1'
     kafka:
-      - '{(localhost|(}/127.0.0.1:<n>) could not be established'
+      - '(localhost/127.0.0.1:<n>) could not be established'
   cases:
     says:
       - 'Error: connect ECONNREFUSED 127.0.0.1:5432'

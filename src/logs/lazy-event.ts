@@ -138,6 +138,10 @@ export class LazyEvent implements LogEvent, RecordLocation {
     return this.label.hasEnvelope ? this.parse().envelope : undefined;
   }
 
+  get isParsed(): boolean {
+    return this.#parsed !== undefined;
+  }
+
   /** The fully parsed record, which may be kept. */
   parse(): LogEvent {
     this.#parsed ??= parseAt(this);

@@ -60,6 +60,8 @@ function negatingZeros({ segments }: Phrase): string[] {
 }
 
 const WORD = /[a-z0-9]+/g;
+/** The first number of an address is enough. Its zeros would split the shapes of all lines that have a zero. */
+const LATER_OCTETS = /(?<=\d)(?:\.\d{1,3}){3}/g;
 const NUMBER = /^\d+$/;
 /** A shorter word is too ambiguous as the context of a number. */
 const MIN_CONTEXT_CHARS = 2;
@@ -72,7 +74,7 @@ function addSignificantTokens(phrase: Phrase, tokens: Set<string>): void {
   for (const { parts } of phrase.segments) {
     for (const part of parts) {
       if (part.kind !== 'text' || !/[0-9]/.test(part.text)) continue;
-      const words = part.text.match(WORD) ?? [];
+      const words = part.text.replace(LATER_OCTETS, '').match(WORD) ?? [];
       for (const [i, word] of words.entries())
         if (/[0-9]/.test(word))
           tokens.add(NUMBER.test(word) ? withContext(word, words[i - 1], words[i + 1]) : word);

@@ -32,6 +32,8 @@ export interface NodeLog {
   count: number;
   /** The first records of each template, by final template id. */
   records: ReadonlyMap<number, readonly KeptRecord[]>;
+  /** The number of all records of each. */
+  counts: ReadonlyMap<number, number>;
   /** The facts that the scan derived from its rates and numbers. */
   facts: readonly Fact[];
 }

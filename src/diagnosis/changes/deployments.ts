@@ -23,7 +23,7 @@ export function deploymentLines(nodes: readonly NodeLog[]): Change[] {
       [...node.records].flatMap(([templateId, records]) => {
         const { message = '', fields } = records[0]?.event ?? {};
         const text =
-          records.length > MAX_RECORDS
+          (node.counts.get(templateId) ?? 0) > MAX_RECORDS
             ? ''
             : `${asString(fields?.['event.name']) ?? ''} ${message}`.slice(0, MAX_CHARS);
         // Every start reports its settings. A release may be the first thing that a new instance logs.

@@ -247,12 +247,11 @@ function inputOf({ scan, built }: Run, timelines: readonly ClusterTimeline[]): C
   const factsByNode = groupBy(facts, ({ node }) => node);
   const nodes = [...built.collectors].map(([node, collector]): NodeLog => {
     const { activity, templates } = collector;
-    const records = [...groupBy(templates, ([id]) => finalId(id))].map(
-      ([id, own]): [number, KeptRecord[]] => [
-        id,
-        own.flatMap(([, { kept }]) => kept).sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0)),
-      ],
-    );
+    const merged = [...groupBy(templates, ([id]) => finalId(id))];
+    const records = merged.map(([id, own]): [number, KeptRecord[]] => [
+      id,
+      own.flatMap(([, { kept }]) => kept).sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0)),
+    ]);
     const resource = built.streamsOf.get(node)?.[0]?.resources?.[0];
     // A log of complaints alone is empty while all is well. If it begins late or has mostly errors, it shows no start.
     const onlyComplains =
@@ -274,6 +273,7 @@ function inputOf({ scan, built }: Run, timelines: readonly ClusterTimeline[]): C
       restartsMs: restarts.get(node.name)?.map((one) => one.startMs) ?? [],
       count: activity.total,
       records: new Map(records),
+      counts: new Map(merged.map(([id, own]) => [id, sumBy(own, ([, { count }]) => count)])),
       facts: factsByNode.get(node) ?? [],
     };
   });

@@ -146,8 +146,8 @@ function describeNodes(
 
 /** The first lines of each frequent template. */
 function firstLines({ templates }: FactCollector): string[] {
-  return [...templates.values()].flatMap(({ kept }) =>
-    kept.length < WARM_UP ? [] : kept.slice(0, WARM_UP).map(({ event }) => event.raw),
+  return [...templates.values()].flatMap((stats) =>
+    stats.count < WARM_UP ? [] : stats.kept.slice(0, WARM_UP).map(({ event }) => event.raw),
   );
 }
 

@@ -3,7 +3,7 @@ import type { Level, LogEvent } from '../../logs/event.ts';
 import { startupEndMs } from '../normal/startup.ts';
 import { Activity } from './activity.ts';
 import type { DuplicateFact, Fact } from './fact.ts';
-import { ColumnSet } from './fields/column-set.ts';
+import { type ColumnLayouts, ColumnSet } from './fields/column-set.ts';
 import { findDuplicates } from './fields/duplicates.ts';
 import { findGrowth } from './fields/growth.ts';
 import { findNoProgress } from './fields/no-progress.ts';
@@ -12,20 +12,29 @@ import { findLateArrivals, findSequenceHoles } from './fields/sequence-facts.ts'
 import { findFieldShifts } from './fields/shifts.ts';
 import { FileClock, findClockSteps } from './file-clock.ts';
 import type { Omitted } from './omitted.ts';
+import { RecordBudget } from './record-budget.ts';
 import { RepeatedErrors } from './repeated-errors.ts';
 import { findSilences } from './silence.ts';
-import { type RecordFollower, TemplateStats } from './template-stats.ts';
+import { TemplateStats } from './template-stats.ts';
 
 /** Records of further templates only count toward the stream's totals. */
 const MAX_TEMPLATES = 20_000;
-/** The number of templates whose fields are parsed, in a normal and in a long log. */
+/** The number of templates whose fields are parsed. Each has a fixed cost, so a sampled log has fewer. */
 const MAX_TEMPLATES_WITH_FIELDS = 200;
-const MAX_TEMPLATES_WITH_FIELDS_LONG = 64;
-/** After this many records in a stream, numbers are read from only every eighth record of a template. */
-const DENSE_RECORDS = 20_000;
-/** In a long log, this many records of a template are searched for repeated errors, and then a sample. */
+/** This many records of a template are searched for repeated errors, and then a sample. */
 const ALL_ERRORS = 64;
-const ERROR_STRIDE = 7;
+/** It is odd, so that it does not fall in step with errors that alternate. */
+const MAX_ERROR_STRIDE = 7;
+
+/** What the collectors of one pass share. */
+export interface SharedFacts {
+  readonly budget: RecordBudget;
+  readonly layouts: ColumnLayouts;
+}
+
+export function sharedFacts(budget: RecordBudget = new RecordBudget()): SharedFacts {
+  return { budget, layouts: new Map() };
+}
 
 /** The omitted records of one template. */
 export interface OmittedTemplate extends Omitted {
@@ -46,15 +55,17 @@ export class FactCollector {
   readonly #errors = new RepeatedErrors();
   #current: FileClock;
   readonly #stride: number;
+  readonly #shared: SharedFacts;
   readonly #clocks: FileClock[];
 
   /**
    * @param stream a key that identifies the stream
    * @param file the file name for excerpts
-   * @param stride see `strideFor`
+   * @param stride see `stridesFor`
    */
-  constructor(stream: string, file: string, stride = 1) {
+  constructor(stream: string, file: string, stride = 1, shared: SharedFacts = sharedFacts()) {
     this.stream = stream;
+    this.#shared = shared;
     this.#stride = stride;
     this.#current = new FileClock(file);
     this.#clocks = [this.#current];
@@ -72,28 +83,23 @@ export class FactCollector {
    * Adds the next record of the current file.
    * @param isSample it was chosen from a period of a reduced log, so its values may be unusual for its template
    */
-  add(event: LogEvent, templateId: number, follower?: RecordFollower, isSample = false): void {
+  add(event: LogEvent, templateId: number, isSample = false): void {
     this.activity.add(event.timeMs, event.level);
     this.#current.add(event);
-    const isLong = this.#stride > 1;
-    const template = this.#statsOf(templateId);
+    const template = this.#statsOf(templateId, event.level, event.timeMs);
     const seen = template?.count ?? 0;
-    const weight = isLong && seen >= ALL_ERRORS ? ERROR_STRIDE : 1;
+    const weight = seen < ALL_ERRORS ? 1 : Math.min(MAX_ERROR_STRIDE, this.#stride | 1);
     if (seen % weight === 0) this.#errors.add(event, this.#current.file, weight);
     if (template === undefined) return;
-    if (isSample && template.isThinned) {
-      template.addWithoutValues(event);
-      return;
-    }
-    const sparse = isLong || this.activity.total > DENSE_RECORDS;
-    template.add(event, sparse, true, follower);
+    if (isSample && template.isThinned) template.addWithoutValues(event);
+    else template.add(event);
   }
 
   /** Like `add`, but collects only rates, numbers and ids. */
   addValues(event: LogEvent, templateId: number): void {
     this.activity.add(event.timeMs, event.level);
-    const template = this.#statsOf(templateId);
-    if (template?.columns !== undefined) template.add(event, this.activity.total > DENSE_RECORDS, false);
+    const template = this.#statsOf(templateId, event.level, event.timeMs);
+    if (template?.columns !== undefined) template.add(event, false);
   }
 
   /** Counts the omitted records of a period. `period` includes those of unknown templates. */
@@ -101,7 +107,7 @@ export class FactCollector {
     let [warnings, errors] = [0, 0];
     for (const omitted of templates) {
       const { templateId, level, count } = omitted;
-      this.#statsOf(templateId)?.addOmitted(omitted, level);
+      this.#statsOf(templateId, level, omitted.fromMs)?.addOmitted(omitted, level);
       if (level === 'warn') warnings += count;
       else if (level === 'error' || level === 'fatal') errors += count;
     }
@@ -116,14 +122,20 @@ export class FactCollector {
   }
 
   /** Undefined if there are too many templates. */
-  #statsOf(templateId: number): TemplateStats | undefined {
+  #statsOf(
+    templateId: number,
+    level: Level | undefined,
+    timeMs: number | undefined,
+  ): TemplateStats | undefined {
     const known = this.templates.get(templateId);
     if (known !== undefined || this.templates.size >= MAX_TEMPLATES) return known;
-    const isLong = this.#stride > 1;
-    const readsFields =
-      this.templates.size < (isLong ? MAX_TEMPLATES_WITH_FIELDS_LONG : MAX_TEMPLATES_WITH_FIELDS);
-    const columns = readsFields ? new ColumnSet(this.sequences, this.#stride) : undefined;
-    const template = new TemplateStats(this.#current.file, columns, isLong);
+    const { budget, layouts } = this.#shared;
+    const readsFields = this.templates.size < MAX_TEMPLATES_WITH_FIELDS / Math.sqrt(this.#stride);
+    const columns = readsFields
+      ? new ColumnSet(templateId, this.sequences, layouts, this.#stride)
+      : undefined;
+    const kept = budget.open(templateId, level, timeMs);
+    const template = new TemplateStats(this.#current.file, kept, columns, this.#stride > 1);
     this.templates.set(templateId, template);
     return template;
   }

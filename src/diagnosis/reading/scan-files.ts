@@ -8,9 +8,10 @@ import type { FileReport, LogFile } from '../../logs/event.ts';
 import { groupWarnings } from '../../logs/group-warnings.ts';
 import type { FileIndex } from '../../logs/indexing/file-index.ts';
 import { indexFiles } from '../../logs/indexing/index-files.ts';
-import type { Window } from '../../logs/indexing/read-records.ts';
+import { overlap, type Window } from '../../logs/indexing/read-records.ts';
 import { inTurns, type Pace } from '../../logs/indexing/turns.ts';
 import { isStatusReport } from '../../logs/states/status-report.ts';
+import { stridesFor } from '../facts/record-budget.ts';
 import { LogScan } from '../scan/log-scan.ts';
 import { dropRoutineRecurrences } from '../scan/routine-openings.ts';
 import { type ScanVocabulary, ShapeCatalog } from '../scan/shape-catalog.ts';
@@ -22,11 +23,8 @@ import { bridgeFileBorders, groupRotated } from './rotation.ts';
 import type { FilePass } from './scan-file.ts';
 import { type LogPass, scanLog } from './scan-log.ts';
 
-/**
- * A log of this size is sampled according to the total size of all logs. Smaller ones are sampled by their own
- * size.
- */
-const LARGE_LOG_BYTES = 2 * 2 ** 20;
+/** The usual size of a record, for files without an index. */
+const RECORD_BYTES = 200;
 /** The share of the time for reading in which files are indexed. The rest is for scanning what was indexed. */
 const INDEXING_SHARE = 0.55;
 const MAX_CONTEXT_BYTES = 128 * 2 ** 20;
@@ -68,7 +66,6 @@ export async function scanFiles(
     earlier?.indexes ?? (await buildIndexes(logs.flat(), request, context, vocabulary, progress));
   const sizeOf = (some: readonly LogFile[]): number =>
     sumBy(some, ({ name, bytes }) => indexes.get(name)?.text.bytes ?? bytes);
-  const totalBytes = sizeOf(files);
   const { sinceMs = -Infinity, untilMs = Infinity, aroundMs = 0 } = request;
   const bounds = { sinceMs, untilMs };
   const wider = {
@@ -76,6 +73,8 @@ export async function scanFiles(
     sinceMs: aroundMs === 0 ? sinceMs : contextStart(sinceMs, aroundMs, indexes),
     untilMs: untilMs + aroundMs,
   };
+  const strides = stridesFor(logs.map((pieces) => sumBy(pieces, (file) => recordsIn(file, indexes, wider))));
+  const strideOf = new Map(logs.map((pieces, i) => [pieces[0]?.name, strides[i]]));
   const shapes = new ShapeCatalog(vocabulary);
   const scan = new LogScan(shapes);
   const readLog = (pieces: readonly LogFile[], pace: Pace): Promise<LogPass> => {
@@ -96,7 +95,7 @@ export async function scanFiles(
     return scanLog(pieces, wider, run, {
       shapes,
       bounds,
-      bytes: bytes >= LARGE_LOG_BYTES ? totalBytes : bytes,
+      stride: strideOf.get(pieces[0]?.name) ?? 1,
     });
   };
   const readAll = async (some: readonly LogFile[][]): Promise<FilePass[]> => {
@@ -109,11 +108,25 @@ export async function scanFiles(
   const [written, reported] = [byKind.get(false) ?? [], byKind.get(true) ?? []];
   const reads = await readAll(written);
   reads.push(...(await readAll(reported.map((pieces) => limitStatusReports(pieces, scan)))));
+  shapes.facts.budget.divide();
   replaceVariants(scan.summary, shapes.variants.replacements());
   return {
     parsed,
     ...assemble(scan, [...written, ...reported].flat(), reads, { indexes, request, progress }),
   };
+}
+
+/** About how many records of a file will be read. */
+function recordsIn(
+  { name, bytes }: LogFile,
+  indexes: Pass['indexes'],
+  { sinceMs, untilMs }: { sinceMs: number; untilMs: number },
+): number {
+  const blocks = indexes.get(name)?.blocks;
+  if (blocks === undefined) return bytes / RECORD_BYTES;
+  return sumBy(blocks, ({ span, events }) =>
+    !span || overlap(span, { fromMs: sinceMs, toMs: untilMs }) ? events : 0,
+  );
 }
 
 const LONG_CONTEXT = { ms: 24 * 3_600_000, bytes: 16 * 2 ** 20 };

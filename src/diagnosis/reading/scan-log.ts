@@ -10,8 +10,8 @@ import { type FilePass, isPastDeadline, type RecordSink, type ScanContext, scanF
 /** How the records of a log are scanned. */
 export interface ScanPlan {
   shapes: ShapeCatalog;
-  /** The input size that sampling is based on. */
-  bytes: number;
+  /** See `stridesFor`. */
+  stride: number;
   /** The requested time without its context. */
   bounds: Bounds;
 }
@@ -42,7 +42,7 @@ export async function scanLog(
     run: ScanContext,
     roles?: RolesByStream,
   ): Promise<LogPass> => {
-    const scan = new LogScan(plan.shapes, plan.bytes, roles, plan.bounds);
+    const scan = new LogScan(plan.shapes, plan.stride, roles, plan.bounds);
     const reads = await scanPieces(
       files,
       request,

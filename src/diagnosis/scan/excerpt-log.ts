@@ -201,17 +201,14 @@ export interface Sampling {
   lastMs: number;
 }
 
-/** Fewer records are kept in a long log, and for a template that first appears late. */
-const FULL_RATE_RECORDS = 64;
-const FULL_RATE_RECORDS_LONG = 24;
-const LATE_RECORDS = 200_000;
+const FULL_RATE_RECORDS = { most: 64, least: 24 };
 
-/** The sampling state for a template that first appears after `records` records. */
-export function newSampling(records: number, isLong: boolean): Sampling {
+/** The sampling state of a template in a log with some stride; see `stridesFor`. */
+export function newSampling(stride: number): Sampling {
   return {
     records: 0,
     matched: 0,
-    fullRate: isLong || records > LATE_RECORDS ? FULL_RATE_RECORDS_LONG : FULL_RATE_RECORDS,
+    fullRate: Math.max(FULL_RATE_RECORDS.least, Math.floor(FULL_RATE_RECORDS.most / stride)),
     burst: 0,
     firstMs: Number.NaN,
     lastMs: Number.NaN,

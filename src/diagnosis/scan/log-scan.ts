@@ -7,7 +7,6 @@ import { isOrchestratorFormat } from '../../logs/states/status-report.ts';
 import { ShapeTable, shapeOfRecord } from '../../logs/templates/record-shape.ts';
 import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import { FactCollector, type OmittedTemplate } from '../facts/fact-collector.ts';
-import { strideFor } from '../facts/fields/column-set.ts';
 import { type Omitted, spread } from '../facts/omitted.ts';
 import {
   countOmitted,
@@ -31,7 +30,6 @@ import type { RequestSample } from './request-sample.ts';
 import { addRequested, addRequestedShare } from './requested-counts.ts';
 import { inferPreviousEnd, RestartTracker } from './restarts.ts';
 import type { ScanVocabulary, ShapeCatalog } from './shape-catalog.ts';
-import { CoordinationFollower } from './statements/followed-records.ts';
 import {
   addResource,
   countSignals,
@@ -78,15 +76,12 @@ export class LogScan {
   readonly requests: RequestSample;
   readonly #catalog: ShapeCatalog;
   readonly #stride: number;
-  /** Undefined for a long log, most of whose records are never parsed. */
-  readonly #follower: CoordinationFollower | undefined;
   #shapes = new ShapeTable<ShapeInfo>();
   /** The current source. `#clockMs` is its latest timestamp. */
   #source = '';
   #clockMs: number | undefined;
   /** The stream of the previous record. */
   #last: StreamScan | undefined;
-  #records = 0;
   /** The current record is from a period of which a reduced log has only some. */
   #isSample = false;
   readonly #samplings = new Map<number, Sampling>();
@@ -95,20 +90,19 @@ export class LogScan {
   readonly #bounds: Bounds;
 
   /**
-   * @param bytes the input size, if known. The numbers of a long log are sampled.
+   * @param stride see `stridesFor`
    * @param roles the program roles that an earlier pass found.
    * @param bounds the requested time. Records outside it are its context.
    */
-  constructor(catalog: ShapeCatalog, bytes = 0, roles: RolesByStream = new Map(), bounds = ALL_TIME) {
+  constructor(catalog: ShapeCatalog, stride = 1, roles: RolesByStream = new Map(), bounds = ALL_TIME) {
     this.#bounds = bounds;
     this.#roles = roles;
     this.#catalog = catalog;
     this.vocabulary = catalog.vocabulary;
     this.miner = catalog.miner;
     this.requests = catalog.requests;
-    this.#stride = strideFor(bytes);
-    this.#follower = this.#stride === 1 ? new CoordinationFollower() : undefined;
-    this.#streams = new StreamTable(this.#stride, catalog.excerpts);
+    this.#stride = stride;
+    this.#streams = new StreamTable(stride, catalog);
     this.streams = this.#streams.byKey;
   }
 
@@ -161,7 +155,6 @@ export class LogScan {
     if (stream.records++ === 0)
       stream.isStatusStream = event.node !== undefined && isOrchestratorFormat(event.format);
     if (event.resource !== undefined) addResource(stream, event.resource);
-    this.#records++;
     addRequested(stream.requested, this.#bounds, event, this.#clockMs);
     const info = this.#infoFor(stream, event);
     const { template, signals, nameSearch } = info.known;
@@ -175,7 +168,7 @@ export class LogScan {
       names.read(nameSearch, stream.nameSearch, event, stream.hints);
     if (program !== undefined) stream.programs.add(program, event, signals);
     if (program !== undefined && stream.programs.isColocated(roles, program)) {
-      stream.colocatedFacts ??= new FactCollector(stream.key, file, this.#stride);
+      stream.colocatedFacts ??= new FactCollector(stream.key, file, this.#stride, this.#catalog.facts);
       stream.colocatedFacts.switchFile(file);
       stream.colocatedFacts.add(event, template.id);
       this.#addSignals(stream, event, info);
@@ -279,7 +272,7 @@ export class LogScan {
   /** Adds a record of the stream's own service, as opposed to a co-located process. */
   #addServiceRecord(file: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
     const { known } = info;
-    stream.facts.add(event, known.template.id, this.#follower, this.#isSample);
+    stream.facts.add(event, known.template.id, this.#isSample);
     // A sample favors rare records, so its share of failed requests is too high.
     if (known.readRequest !== undefined && !this.#isSample)
       this.requests.offer(stream, file, event, known.readRequest);
@@ -321,6 +314,8 @@ export class LogScan {
     for (const stream of this.streams.values()) {
       stream.excerpts.replace([]);
       this.requests.discard(stream);
+      for (const { templates } of factCollectors(stream))
+        for (const stats of templates.values()) stats.release();
     }
   }
 
@@ -335,7 +330,7 @@ export class LogScan {
     increment(stream.formats, event.format);
     let sampling = this.#samplings.get(template.id);
     if (!sampling) {
-      sampling = newSampling(this.#records, this.#stride > 1);
+      sampling = newSampling(this.#stride);
       this.#samplings.set(template.id, sampling);
     }
     const info: ShapeInfo = { known, sampling };

@@ -9,9 +9,8 @@ import {
 import { MAX_SIGNAL_TEXT } from './excerpt-log.ts';
 import { isSystemProgram } from './programs.ts';
 
-/** Records per stream, in a normal and in a long log. */
+/** Records per stream. */
 const MAX_PER_STREAM = 1_500;
-const MAX_PER_STREAM_LONG = 500;
 /** Records per shape and stream. A record without a new name counts as several. */
 const MAX_PER_SHAPE = 20;
 const NO_NEW_NAME_COST = 7;
@@ -36,7 +35,6 @@ export interface ShapeNames {
 
 /** The state of the search for one stream. */
 export interface StreamNames {
-  readonly limit: number;
   searched: number;
   /** The records searched past the allowance whose shapes only mention other nodes. */
   mentions: number;
@@ -46,8 +44,8 @@ export function newShapeNames(): ShapeNames {
   return { searched: 0, kind: 'none', used: undefined };
 }
 
-export function newStreamNames(isLong: boolean): StreamNames {
-  return { limit: isLong ? MAX_PER_STREAM_LONG : MAX_PER_STREAM, searched: 0, mentions: 0 };
+export function newStreamNames(): StreamNames {
+  return { searched: 0, mentions: 0 };
 }
 
 /**
@@ -69,7 +67,7 @@ export class NameSearch {
 
   /** Whether to `read` the next record of a shape and stream. It does not need the record. */
   wants(shape: ShapeNames, stream: StreamNames): boolean {
-    if (stream.searched >= stream.limit) return false;
+    if (stream.searched >= MAX_PER_STREAM) return false;
     if (this.#isRationed(shape) && (shape.kind === 'none' || !this.#hasMentionsLeft(stream))) return false;
     return (shape.used?.get(stream) ?? 0) < MAX_PER_SHAPE;
   }

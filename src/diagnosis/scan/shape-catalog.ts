@@ -8,12 +8,15 @@ import { parseStackTrace } from '../../logs/stack-trace.ts';
 import { mix, ShapeTable } from '../../logs/templates/record-shape.ts';
 import { type KeptTokens, keepTokens } from '../../logs/templates/shape.ts';
 import { TemplateMiner } from '../../logs/templates/template-miner.ts';
+import { sharedFacts } from '../facts/fact-collector.ts';
+import { RecordBudget } from '../facts/record-budget.ts';
 import { ExcerptBudget } from './excerpt-log.ts';
 import { endsProcess, signalsExit } from './excerpts.ts';
 import { NameSearch, newShapeNames } from './name-search.ts';
 import { RecordStore } from './record-sample.ts';
 import { type KnownShape, templateInput } from './record-template.ts';
 import { RequestSample } from './request-sample.ts';
+import { CoordinationFollower } from './statements/followed-records.ts';
 import { Variants } from './variants.ts';
 
 const MAX_SHAPES = 100_000;
@@ -46,6 +49,8 @@ export class ShapeCatalog {
   readonly names = new NameSearch();
   readonly excerpts = new ExcerptBudget();
   readonly requests = new RequestSample();
+  readonly #follower = new CoordinationFollower();
+  readonly facts = sharedFacts(new RecordBudget((record) => this.#follower.follows(record)));
   #shapes = new ShapeTable<KnownShape>();
 
   constructor(vocabulary: ScanVocabulary) {

@@ -5,7 +5,7 @@ import { isProblem } from '../../logs/event.ts';
 import { HeldRecord } from '../../logs/lazy-event.ts';
 import { isRequest } from '../../logs/requests/served-request.ts';
 import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
-import { FactCollector } from '../facts/fact-collector.ts';
+import { FactCollector, type SharedFacts } from '../facts/fact-collector.ts';
 import { isPlausibleTime } from '../facts/time-bins.ts';
 import type { Series, Variant } from '../summary/summary.ts';
 import type { TimeCounts } from '../summary/time-counts.ts';
@@ -88,7 +88,7 @@ function newStreamScan(
   file: string,
   source: string,
   node: string | undefined,
-  stride: number,
+  facts: FactCollector,
 ): StreamScan {
   return {
     key,
@@ -102,8 +102,8 @@ function newStreamScan(
     file,
     files: new Set(),
     hints: newIdentityHints(),
-    nameSearch: newStreamNames(stride > 1),
-    facts: new FactCollector(key, file, stride),
+    nameSearch: newStreamNames(),
+    facts,
     programs: new Programs(),
     server: undefined,
     parentKey: undefined,
@@ -251,6 +251,12 @@ export function rememberRecord(stream: StreamScan, event: LogEvent, { known, sam
 /** Past this limit, further nodes and aggregated logs of a file are attributed to the file itself. */
 export const MAX_STREAMS = 2_000;
 
+/** The budgets of all streams. */
+interface Shared {
+  readonly excerpts: ExcerptBudget;
+  readonly facts: SharedFacts;
+}
+
 /** The streams of a scan. Those of the current file are cached, so that most lookups build no key. */
 export class StreamTable {
   readonly byKey = new Map<string, StreamScan>();
@@ -259,12 +265,12 @@ export class StreamTable {
   #last: StreamScan | undefined;
   /** The streams of the current file, by node. */
   readonly #byNode = new Map<string | undefined, StreamScan>();
-  readonly #budget: ExcerptBudget;
+  readonly #shared: Shared;
   readonly #stride: number;
 
-  /** @param stride see `strideFor` */
-  constructor(stride: number, budget: ExcerptBudget) {
-    this.#budget = budget;
+  /** @param stride see `stridesFor` */
+  constructor(stride: number, shared: Shared) {
+    this.#shared = shared;
     this.#stride = stride;
   }
 
@@ -282,7 +288,7 @@ export class StreamTable {
   /** Finds or creates the stream of an extra server in another stream's log. */
   substream({ key: from, file, source, rawNode }: StreamScan, server: string): StreamScan {
     const key = substreamKey(from, server);
-    const stream = this.byKey.get(key) ?? newStreamScan(key, file, source, rawNode, this.#stride);
+    const stream = this.byKey.get(key) ?? this.#create(key, file, source, rawNode);
     if (stream.parentKey === undefined) this.#store(stream);
     stream.parentKey = from;
     return turnTo(stream, file);
@@ -295,9 +301,19 @@ export class StreamTable {
     this.#byNode.clear();
   }
 
+  #create(key: string, file: string, source: string, node: string | undefined): StreamScan {
+    return newStreamScan(
+      key,
+      file,
+      source,
+      node,
+      new FactCollector(key, file, this.#stride, this.#shared.facts),
+    );
+  }
+
   #store(stream: StreamScan): void {
     this.byKey.set(stream.key, stream);
-    this.#budget.include(stream.excerpts);
+    this.#shared.excerpts.include(stream.excerpts);
   }
 
   #open(file: string, source: string, node: string | undefined): StreamScan {
@@ -308,7 +324,7 @@ export class StreamTable {
       return this.#open(file, node === undefined ? file : source, undefined);
     }
     if (stream === undefined) {
-      stream = newStreamScan(key, file, source, node, this.#stride);
+      stream = this.#create(key, file, source, node);
       this.#store(stream);
     }
     this.#byNode.set(stream.rawNode, stream);

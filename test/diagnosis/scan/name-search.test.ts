@@ -11,7 +11,7 @@ function search(
 ): { searched: number; hints: IdentityHints }[] {
   const shape = newShapeNames();
   return Array.from({ length: streams }, (_, i) => {
-    const [stream, hints] = [newStreamNames(false), newIdentityHints()];
+    const [stream, hints] = [newStreamNames(), newIdentityHints()];
     const lines = messagesOf(i).map((message) => `2026-03-01T10:00:00Z INFO ${message}`);
     for (const event of eventsOfText(lines.join('\n')).events)
       if (names.wants(shape, stream)) names.read(shape, stream, event, hints);

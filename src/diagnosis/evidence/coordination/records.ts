@@ -20,7 +20,7 @@ export interface Entry extends Statement {
 export interface Source {
   readonly stream: string;
   readonly templateId: number;
-  readonly stats: Pick<TemplateStats, 'kept' | 'followed' | 'missingFromMs' | 'level' | 'mayCount'>;
+  readonly stats: Pick<TemplateStats, 'kept' | 'missingFromMs' | 'level' | 'mayCount'>;
 }
 
 /** Some records in time order. */
@@ -72,7 +72,7 @@ export class Records {
   select(test: (probe: Entry) => boolean, limit = MAX_ENTRIES): Selection {
     const sources = this.#templates.flatMap(({ sources: own, probes }) => (probes.some(test) ? own : []));
     const unread = sources.filter((source) => !this.#read.has(source));
-    const wanted = unread.reduce((sum, { stats }) => sum + stats.kept.length + stats.followed.length, 0);
+    const wanted = unread.reduce((sum, { stats }) => sum + stats.kept.length, 0);
     // The same share of each template covers about the same time.
     const share = Math.min(1, Math.max(0, limit - this.#count) / Math.max(1, wanted));
     const parts = sources.map((source) => this.#read.get(source) ?? this.#readShare(source, share));
@@ -83,8 +83,8 @@ export class Records {
   }
 
   #readShare(source: Source, share: number): Selection {
-    const { kept, followed, missingFromMs } = source.stats;
-    const all = [...kept, ...followed].sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0));
+    const { kept, missingFromMs } = source.stats;
+    const all = kept.toSorted((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0));
     const count = Math.ceil(all.length * share);
     const entries = all.slice(0, count).map((record) => this.#entry(source, record));
     const part = { entries, untilMs: Math.min(missingFromMs, all[count]?.event.timeMs ?? Infinity) - 1 };

@@ -24,8 +24,8 @@ function valuesOf(update: Update): ReadonlyMap<string, Value> {
 function updatesIn(sources: readonly Source[]): Update[] {
   const untilMs = Math.min(...sources.map(({ stats }) => stats.missingFromMs));
   return sources
-    .flatMap(({ stream, templateId, stats: { kept, followed } }) =>
-      [...kept, ...followed].map(
+    .flatMap(({ stream, templateId, stats: { kept } }) =>
+      kept.map(
         (record): Update => ({
           stream,
           templateId,

@@ -8,75 +8,74 @@ import {
   classifyColumn,
   createColumn,
   isPartitionOffset,
-  markSampled,
   mergeColumns,
   varies,
 } from './column.ts';
 import { hashId, type IdSet } from './id-set.ts';
 import type { Sequence } from './sequence.ts';
 import { isPicked } from './series.ts';
-import { copyRecord, hasVaryingText, type KeptRecord, type RecordData, type Value } from './values.ts';
+import {
+  type HeldLine,
+  hasVaryingText,
+  holdLine,
+  type KeptRecord,
+  type RecordData,
+  readHeld,
+  type Value,
+} from './values.ts';
 
-/** The records of a log of this size are sampled. */
-const LONG_LOG_BYTES = 32 * 1024 * 1024;
-/** The stride of a long log doubles with its size, so that about this many bytes of records are parsed for numbers. */
-const SAMPLED_BYTES = 16 * 1024 * 1024;
-const MAX_LONG_STRIDE = 256;
-/** From this stride on, ids in fields are sampled too. Sequences are always read in full. */
-const VERY_LONG_STRIDE = 16;
 /**
- * Numbers are read from every record up to this count, then from every second, every third, and finally every
- * eighth.
+ * Numbers are read from every record up to this count, then from every second, every third, and finally every eighth.
+ * In a sampled log the distance grows faster, up to the log's stride.
  */
-const SAMPLING_STEP = 500;
-const MAX_STRIDE = 8;
-/** In a long log, every message up to this count is searched for ids, then blocks of this size at growing distances. */
-const TEXT_BLOCK = 256;
-
-/** Numbers are read from one in this many records of a long log. 1 if the log is not long. */
-export function strideFor(bytes: number): number {
-  if (bytes < LONG_LOG_BYTES) return 1;
-  return Math.min(MAX_LONG_STRIDE, Math.max(MAX_STRIDE, 2 ** Math.ceil(Math.log2(bytes / SAMPLED_BYTES))));
-}
+const SAMPLING_STEP = { whole: 500, sampled: 2 };
+const MAX_WHOLE_STRIDE = 8;
+/** In a sampled log, ids are read in blocks of this many records, so that one meets its repeats. */
+const ID_BLOCK = 256;
+/** Ids are read from this many times as many records as numbers are. A field is cheaper to read than a message. */
+const IDS_PER_NUMBER = { inText: 2, inField: 8 };
 
 /** Whether numbers are read from the `count`th record of a template. */
-function isSampled(count: number, sparse: boolean, stride: number): boolean {
-  if (sparse) return isPicked(count, Math.max(MAX_STRIDE, stride));
-  return isPicked(count, Math.min(MAX_STRIDE, 1 + Math.floor(count / SAMPLING_STEP)));
+function isSampled(count: number, stride: number): boolean {
+  const whole = Math.min(MAX_WHOLE_STRIDE, 1 + Math.floor(count / SAMPLING_STEP.whole));
+  return isPicked(count, Math.max(whole, Math.min(stride, 1 + Math.floor(count / SAMPLING_STEP.sampled))));
 }
 
-/**
- * Whether a record's text is skipped in the search for ids. Short logs skip nothing, because queue detection needs
- * every id.
- */
-function isBetweenBlocks(count: number, sparse: boolean): boolean {
-  return sparse && count > TEXT_BLOCK && (count >> 8) % (1 + Math.floor(count / TEXT_BLOCK)) !== 0;
+/** Where the values of a template are. One stream finds that out for all. */
+interface ColumnLayout {
+  columns: readonly Pick<Column, 'name' | 'key' | 'sub' | 'unit'>[];
+  /** The number of records that it was learned from. */
+  records: number;
 }
+
+/** By template and the keys of its fields. */
+export type ColumnLayouts = Map<string, ColumnLayout>;
 
 /** The number of records that are buffered to infer a template's columns. */
 export const WARM_UP = 20;
-/** A template with fewer records gets no columns. */
+/** A template with fewer records, times the log's stride, gets no columns. */
 const MIN_RECORDS = 4;
 const MAX_COLUMNS = 16;
 /** Infers the fields of one template from its first records, then collects their values. */
 export class ColumnSet implements FieldSink {
   readonly columns: Column[] = [];
+  readonly #templateId: number;
+  readonly #layouts: ColumnLayouts;
   readonly #sequences: Map<string, Sequence>;
   readonly #stride: number;
   readonly #byName = new Map<string, number>();
-  #pending: KeptRecord[] | undefined = [];
+  #pending: HeldLine[] | undefined = [];
   #discovering = false;
   #values: Value[] = [];
   #count = 0;
-  /** Whether records were skipped in the search for ids. */
-  #hasSkipped = false;
   /** The columns read from sampled records, and those read from every record. */
   #all: number[] = [];
   #always: number[] = [];
   /** Whether each of these lists has a column in the message text. */
   #allInText = false;
   #alwaysInText = false;
-  #readsIdsInBlocks = false;
+  /** Ids are read from one block in this many. */
+  #idStride = 1;
   /** The id sets that already contained the current record's id. */
   readonly #repeatedIn: IdSet[] = [];
   /** The column expected next in the text, since a template has its values in a fixed order. */
@@ -84,32 +83,29 @@ export class ColumnSet implements FieldSink {
 
   /**
    * @param sequences the stream's sequences by name, shared by its templates
-   * @param stride see `strideFor`. In a long log, the message text of structured records with usable fields is skipped.
+   * @param stride see `stridesFor`
    */
-  constructor(sequences: Map<string, Sequence>, stride = 1) {
+  constructor(templateId: number, sequences: Map<string, Sequence>, layouts: ColumnLayouts, stride: number) {
+    this.#templateId = templateId;
+    this.#layouts = layouts;
     this.#sequences = sequences;
     this.#stride = stride;
   }
 
-  add(event: RecordData, file: string, sparse = false): void {
+  add(event: RecordData, file: string): void {
     if (this.#pending !== undefined) {
-      this.#pending.push(copyRecord(event, file));
+      this.#pending.push(holdLine(event, file));
       if (this.#pending.length >= WARM_UP) this.finishWarmUp();
       return;
     }
     if (this.#all.length === 0) return;
     const count = ++this.#count;
-    const sampled = isSampled(count, sparse, this.#stride);
+    const sampled = isSampled(count, this.#stride);
     const indexes = sampled ? this.#all : this.#always;
     if (indexes.length === 0) return;
     const inText = sampled ? this.#allInText : this.#alwaysInText;
-    if ((inText || this.#readsIdsInBlocks) && !sampled && this.#skips(count, sparse)) return;
-    for (let i = 0; i < indexes.length; i++) this.#values[indexes[i] ?? 0] = undefined;
-    this.#readFields(event, indexes);
-    if (inText) {
-      this.#next = 0;
-      scanFields(event.message, this);
-    }
+    if (!sampled && this.#skips(count)) return;
+    this.#read(event, indexes, inText);
     this.#collect(this.#values, indexes, event, file, sampled);
   }
 
@@ -117,7 +113,8 @@ export class ColumnSet implements FieldSink {
   finishWarmUp(): void {
     const pending = this.#pending;
     if (pending === undefined) return;
-    if (pending.length >= MIN_RECORDS) this.#inferColumns(pending);
+    if (pending.length >= Math.min(WARM_UP, MIN_RECORDS * this.#stride))
+      this.#inferColumns(readHeld(pending));
     this.#pending = undefined;
   }
 
@@ -125,7 +122,7 @@ export class ColumnSet implements FieldSink {
   merge(other: ColumnSet): void {
     const theirs = other.#pending;
     if (theirs !== undefined) {
-      for (const { event, file } of theirs) this.add(event, file);
+      for (const { event, file } of readHeld(theirs)) this.add(event, file);
       return;
     }
     const ours = this.#pending;
@@ -134,7 +131,7 @@ export class ColumnSet implements FieldSink {
       this.#count = other.#count;
       for (const column of other.columns) this.#append(column);
       this.#plan();
-      for (const { event, file } of ours) this.add(event, file);
+      for (const { event, file } of readHeld(ours)) this.add(event, file);
       return;
     }
     for (const column of other.columns) {
@@ -196,23 +193,43 @@ export class ColumnSet implements FieldSink {
     }
   }
 
-  /** Infers the columns from the buffered records' fields, or else from their text, and collects their values. */
+  /** Finds the columns of the buffered records, or takes them from another stream, and collects their values. */
   #inferColumns(pending: readonly KeptRecord[]): void {
-    const hasFields = pending.some(({ event }) => event.fields !== undefined);
-    let rows = hasFields ? this.#discoverRows(pending, this.#stride === 1 && hasVaryingText(pending)) : [];
-    if (
-      !this.columns.some((column, i) => column.role !== 'none' && column.role !== 'key' && varies(rows, i))
-    ) {
-      this.columns.length = 0;
-      this.#byName.clear();
-      rows = this.#discoverRows(pending, true);
-    }
+    const key = `${this.#templateId} ${this.#stride === 1} ${Object.keys(pending[0]?.event.fields ?? {})}`;
+    const layout = this.#layouts.get(key);
+    const isKnown = layout !== undefined && 2 * layout.records > pending.length;
+    const rows = isKnown ? this.#adopt(layout, pending) : this.#discover(pending);
+    if (!isKnown) this.#layouts.set(key, { columns: [...this.columns], records: pending.length });
     this.#plan();
     for (let i = 0; i < rows.length; i++) {
       const { event, file } = pending[i] ?? {};
       if (event !== undefined && file !== undefined)
         this.#collect(rows[i] ?? [], this.#all, event, file, true);
     }
+  }
+
+  /** The columns are in the records' fields, or else in their text. A log that is read whole has both. */
+  #discover(pending: readonly KeptRecord[]): Value[][] {
+    const hasFields = pending.some(({ event }) => event.fields !== undefined);
+    const rows = hasFields ? this.#discoverRows(pending, this.#stride === 1 && hasVaryingText(pending)) : [];
+    if (this.columns.some((column, i) => column.role !== 'none' && column.role !== 'key' && varies(rows, i)))
+      return rows;
+    this.columns.length = 0;
+    this.#byName.clear();
+    return this.#discoverRows(pending, true);
+  }
+
+  #adopt({ columns }: ColumnLayout, pending: readonly KeptRecord[]): Value[][] {
+    const indexes = columns.map(({ name, key, sub, unit }) =>
+      this.#append({ ...createColumn(name, key, sub), unit }),
+    );
+    const inText = columns.some(({ key }) => key === undefined);
+    const rows = pending.map(({ event }) => {
+      this.#values = [];
+      this.#read(event, indexes, inText);
+      return this.#values;
+    });
+    return this.#classify(pending, rows);
   }
 
   /** Creates and classifies the columns, and returns each record's values by column. */
@@ -226,6 +243,11 @@ export class ColumnSet implements FieldSink {
       rows.push(this.#values);
     }
     this.#discovering = false;
+    return this.#classify(pending, rows);
+  }
+
+  /** Each stream classifies its own values: what counts up in a client's log need not in the server's. */
+  #classify(pending: readonly KeptRecord[], rows: Value[][]): Value[][] {
     const times = pending.map(({ event }) => event.timeMs);
     for (let i = 0; i < this.columns.length; i++) {
       const values = rows.map((row) => row[i]);
@@ -250,24 +272,28 @@ export class ColumnSet implements FieldSink {
     const isText = (index: number) => this.columns[index]?.key === undefined;
     this.#allInText = this.#all.some(isText);
     this.#alwaysInText = this.#always.some(isText);
-    this.#readsIdsInBlocks =
-      this.#stride >= VERY_LONG_STRIDE && this.columns.every(({ sequence }) => sequence === undefined);
+    const stride = Math.floor(this.#stride / IDS_PER_NUMBER[this.#alwaysInText ? 'inText' : 'inField']);
+    // A sequence is read in full, since a skipped value would look lost.
+    this.#idStride = this.columns.some(({ sequence }) => sequence) ? 1 : Math.max(1, stride);
     this.#values = new Array<Value>(this.columns.length).fill(undefined);
   }
 
-  /**
-   * Whether a record lies between two blocks that are searched for ids. The first skip marks the columns as
-   * sampled.
-   */
-  #skips(count: number, sparse: boolean): boolean {
-    if (!isBetweenBlocks(count, sparse)) return false;
-    if (!this.#hasSkipped)
-      for (const index of this.#always) markSampled(this.columns[index], this.#readsIdsInBlocks);
-    this.#hasSkipped = true;
+  /** Whether a record lies between two blocks that are searched for ids. The first one marks the ids as sampled. */
+  #skips(count: number): boolean {
+    if (Math.floor(count / ID_BLOCK) % this.#idStride === 0) return false;
+    if (count < 2 * ID_BLOCK) for (const { ids } of this.columns) if (ids !== undefined) ids.sampled = true;
     return true;
   }
 
-  /** Reads the known columns of a structured record. */
+  /** Reads known columns into `#values`. */
+  #read(event: RecordData, indexes: readonly number[], inText: boolean): void {
+    for (let i = 0; i < indexes.length; i++) this.#values[indexes[i] ?? 0] = undefined;
+    this.#readFields(event, indexes);
+    if (!inText) return;
+    this.#next = 0;
+    scanFields(event.message, this);
+  }
+
   #readFields(event: RecordData, indexes: readonly number[]): void {
     for (let i = 0; i < indexes.length; i++) {
       const index = indexes[i] ?? 0;

@@ -189,13 +189,6 @@ function isNumericId(name: string, values: readonly Value[]): boolean {
   return distinct.size >= present * 0.9;
 }
 
-/** Marks a column in the message text, or with `anywhere` any column, as incomplete because records were skipped. */
-export function markSampled(column: Column | undefined, anywhere: boolean): void {
-  if (column === undefined || (column.key !== undefined && !anywhere)) return;
-  if (column.ids !== undefined) column.ids.sampled = true;
-  if (column.sequence !== undefined) column.sequence.isUnusable = true;
-}
-
 /** Merges `other` into `own`. The collector merges sequences, because templates share them. */
 export function mergeColumns(own: Column, other: Column): void {
   if (own.series === undefined) own.series = other.series;

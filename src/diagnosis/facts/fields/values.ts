@@ -1,5 +1,6 @@
 import type { LogEvent } from '../../../logs/event.ts';
 import { namedValues } from '../../../logs/fields/record-values.ts';
+import { LazyEvent, parseAt, type RecordLocation } from '../../../logs/lazy-event.ts';
 import { quotablePart, type RecordRef } from '../excerpt.ts';
 
 /** A field value: a number (durations in ms) or a word. */
@@ -23,6 +24,25 @@ export function copyRecord(event: RecordData & RecordRef, file: string): KeptRec
   const { timeMs, message, fields, component } = event;
   const { line, raw, content } = quotablePart(event);
   return { event: { line, timeMs, raw, message, fields, component, content }, file };
+}
+
+/** A record that may be needed later. That of an index is only its place. */
+export type HeldLine = KeptRecord | (RecordLocation & { file: string });
+
+export function holdLine(event: RecordData & RecordRef, file: string): HeldLine {
+  if (!(event instanceof LazyEvent) || event.isParsed) return copyRecord(event, file);
+  const { source, start, end, line, timeMs } = event;
+  return { source, start, end, line, timeMs, file };
+}
+
+/** Parses the records of a list in place. */
+export function readHeld(lines: HeldLine[]): KeptRecord[] {
+  return lines.map((held, i) => {
+    if ('event' in held) return held;
+    const record = copyRecord(parseAt(held), held.file);
+    lines[i] = record;
+    return record;
+  });
 }
 
 /**

@@ -1,13 +1,11 @@
 import { loadCatalog } from '../../../catalog/patterns/load-catalog.ts';
 import type { FactCollector } from '../../facts/fact-collector.ts';
 import type { RecordData } from '../../facts/fields/values.ts';
-import { MAX_FOLLOWED, type RecordFollower } from '../../facts/template-stats.ts';
 import { readStatement } from './statement.ts';
 import { type Meaning, Vocabulary } from './vocabulary.ts';
 
-/** Follows the templates that speak of tasks, progress or versions. Only one record of each template is examined. */
-export class CoordinationFollower implements RecordFollower {
-  left = MAX_FOLLOWED;
+/** Recognizes the records that speak of tasks, progress or versions. */
+export class CoordinationFollower {
   #vocabulary: Vocabulary | undefined;
 
   follows(record: RecordData): boolean {

@@ -171,8 +171,10 @@ export function recordEntry({ timeNs, text, level, node, labels, attributes = []
     return role === undefined || (found[role]?.value !== `${value}` && role !== 'severity');
   });
   const roles: Roles = Object.fromEntries(Object.entries(found).map(([role, { value }]) => [role, value]));
-  const { pod, host } = roles;
+  const { pod, host, service } = roles;
   if (!node && pod && host && host !== pod) sender.push(['k8s.pod.name', pod], ['k8s.node.name', host]);
+  // The analysis joins a pod with the spans of its service by this name.
+  if (!node && pod && service && fields.length > 0) sender.push(['service.name', service]);
   if (node && host && host !== node) sender.push(['sender.host', host]);
   const severity = level || roles.level || SEVERITIES[Math.floor((Number(roles.severity) - 1) / 4)];
   const entry = logEntry({
