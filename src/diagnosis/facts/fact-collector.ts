@@ -95,6 +95,13 @@ export class FactCollector {
     else template.add(event);
   }
 
+  /** Like `add`, for a record without an error whose template is known. */
+  addRoutine(event: LogEvent, template: TemplateStats): void {
+    this.activity.add(event.timeMs, event.level);
+    this.#current.add(event);
+    template.add(event);
+  }
+
   /** Like `add`, but collects only rates, numbers and ids. */
   addValues(event: LogEvent, templateId: number): void {
     this.activity.add(event.timeMs, event.level);

@@ -1,13 +1,14 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import type { SignalMatch } from '../../catalog/signals/signal.ts';
 import { increment } from '../../common/counting.ts';
-import type { FileReport, LogEvent } from '../../logs/event.ts';
-import { hasRest, LazyEvent, retain } from '../../logs/lazy-event.ts';
+import { type FileReport, isProblem, type LogEvent } from '../../logs/event.ts';
+import { hasRest, LazyEvent, type RecordLabel, retain } from '../../logs/lazy-event.ts';
 import { isOrchestratorFormat } from '../../logs/states/status-report.ts';
 import { ShapeTable, shapeOfRecord } from '../../logs/templates/record-shape.ts';
 import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import { FactCollector, type OmittedTemplate } from '../facts/fact-collector.ts';
 import { type Omitted, spread } from '../facts/omitted.ts';
+import type { TemplateStats } from '../facts/template-stats.ts';
 import {
   countOmitted,
   countRecord,
@@ -46,9 +47,21 @@ import {
 const STABLE_PID_RECORDS = 20;
 const MAX_PID_SWITCHES = 2;
 const MAX_SHAPES = 100_000;
+/** A rarer template does not repay the memory for a shortcut. */
+const MIN_ROUTINE_RECORDS = 20;
 /** Omitted records with a signal get an excerpt this often, so that a spell of them stays one. */
 const OMITTED_EXCERPT_MS = 10_000;
 const MAX_OMITTED_EXCERPTS = 8;
+
+/** The counters of the records with one shape and label, once nothing more can be learned from one of them. */
+interface Routine {
+  readonly source: string;
+  readonly stream: StreamScan;
+  readonly series: Series;
+  readonly stats: TemplateStats;
+}
+
+type ScannedShape = ShapeInfo & { routines: Map<RecordLabel, Routine> | undefined };
 
 /** Omitted records of a reduced log. */
 export interface OmittedRecords extends Omitted {
@@ -76,7 +89,7 @@ export class LogScan {
   readonly requests: RequestSample;
   readonly #catalog: ShapeCatalog;
   readonly #stride: number;
-  #shapes = new ShapeTable<ShapeInfo>();
+  #shapes = new ShapeTable<ScannedShape>();
   /** The current source. `#clockMs` is its latest timestamp. */
   #source = '';
   #clockMs: number | undefined;
@@ -148,6 +161,7 @@ export class LogScan {
       this.#clockMs = undefined;
     }
     if (event.timeMs !== undefined) this.#clockMs = event.timeMs;
+    if (event instanceof LazyEvent && this.#addRoutine(file, source, event)) return;
     const { program } = event;
     const writer = this.#streams.of(file, source, event.node);
     const roles = program === undefined ? undefined : this.#roles.get(writer.key);
@@ -173,6 +187,43 @@ export class LogScan {
       stream.colocatedFacts.add(event, template.id);
       this.#addSignals(stream, event, info);
     } else this.#addServiceRecord(file, stream, event, info);
+    if (event instanceof LazyEvent && series && this.#isRoutine(stream, event, info)) {
+      const stats = stream.facts.templates.get(template.id);
+      info.routines ??= new Map();
+      if (stats !== undefined) info.routines.set(event.label, { source, stream, series, stats });
+    }
+  }
+
+  /** Whether later records with this shape and label need only be counted. */
+  #isRoutine(stream: StreamScan, event: LazyEvent, { known, sampling }: ShapeInfo): boolean {
+    return (
+      known.signals.length === 0 &&
+      sampling.records > MIN_ROUTINE_RECORDS &&
+      !(known.hasTraceField || hasRest(event) || isProblem(event.level) || endsProcess(event)) &&
+      event.program === undefined &&
+      !this.#restarts.watches(stream, known.template.id) &&
+      !this.#catalog.names.wants(known.nameSearch, stream.nameSearch)
+    );
+  }
+
+  /** Counts a routine record from the columns of the index: its time, shape and label. False if it is none. */
+  #addRoutine(file: string, source: string, event: LazyEvent): boolean {
+    const info = this.#shapes.get(event.shape);
+    const routine = info?.routines?.get(event.label);
+    if (info === undefined || routine === undefined || routine.source !== source || this.#isSample)
+      return false;
+    const { stream, series, stats } = routine;
+    if (stream.file !== file || (event.pid !== undefined && event.pid !== stream.previousPid)) return false;
+    const { template, readRequest } = info.known;
+    addRequested(stream.requested, this.#bounds, event, this.#clockMs);
+    info.sampling.records++;
+    this.miner.count(template);
+    countRecord(series, this.#catalog.records.store(file, event, ++stream.records, this.#clockMs));
+    stream.facts.addRoutine(event, stats);
+    if (readRequest !== undefined) this.requests.offer(stream, file, event, readRequest);
+    rememberRecord(stream, event, info);
+    this.#last = stream;
+    return true;
   }
 
   #streamOf(writer: StreamScan, roles: ProgramRoles | undefined, program: string | undefined): StreamScan {
@@ -319,12 +370,12 @@ export class LogScan {
     }
   }
 
-  #infoFor(stream: StreamScan, event: LogEvent): ShapeInfo {
+  #infoFor(stream: StreamScan, event: LogEvent): ScannedShape {
     const shape = event instanceof LazyEvent ? event.shape : shapeOfRecord(event, this.vocabulary.kept);
     return this.#shapes.get(shape) ?? this.#learn(shape, stream, retain(event));
   }
 
-  #learn(shape: number, stream: StreamScan, event: LogEvent): ShapeInfo {
+  #learn(shape: number, stream: StreamScan, event: LogEvent): ScannedShape {
     const known = this.#catalog.describe(shape, event);
     const { template } = known;
     increment(stream.formats, event.format);
@@ -333,7 +384,7 @@ export class LogScan {
       sampling = newSampling(this.#stride);
       this.#samplings.set(template.id, sampling);
     }
-    const info: ShapeInfo = { known, sampling };
+    const info: ScannedShape = { known, sampling, routines: undefined };
     if (this.#shapes.size >= MAX_SHAPES) this.#shapes = new ShapeTable();
     this.#shapes.add(shape, info);
     return info;

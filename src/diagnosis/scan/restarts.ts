@@ -39,6 +39,15 @@ export class RestartTracker {
     return true;
   }
 
+  /** Whether a later record of a template could still be an opening line or its recurrence. */
+  watches({ records, firstTemplates, recurrences }: StreamScan, templateId: number): boolean {
+    const first = firstTemplates.indexOf(templateId);
+    return (
+      records <= MAX_BANNER_LINES + FIRST_RECORDS ||
+      (first >= 0 && (recurrences[first] ?? 0) < MAX_RECURRENCES)
+    );
+  }
+
   /** Counts a recurrence of an opening template and returns its index. Undefined for other templates. */
   countRecurrence({ firstTemplates, recurrences }: StreamScan, templateId: number): number | undefined {
     const first = firstTemplates.indexOf(templateId);

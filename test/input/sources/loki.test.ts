@@ -139,6 +139,7 @@ describe('loki records', () => {
       level: 'ERROR',
       message: 'no stock',
       trace_id: 'abc',
+      'service.name': 'a',
     });
     expect(files['a.log']).toEqual(['2026-11-02T10:00:00.000000001Z no error']);
   });
