@@ -47,14 +47,28 @@ export function tally<T>(items: Iterable<T>): Map<T, number> {
 
 /** Caches the results of a function for as long as the returned one lives. */
 export function memoize<Key, Result>(compute: (key: Key) => Result): (key: Key) => Result {
-  const results = new Map<Key, { result: Result }>();
+  const results = new Map<Key, Result>();
   return (key) => {
-    let known = results.get(key);
-    if (known === undefined) {
-      known = { result: compute(key) };
-      results.set(key, known);
+    const known = results.get(key);
+    if (known !== undefined || results.has(key)) return known as Result;
+    const result = compute(key);
+    results.set(key, result);
+    return result;
+  };
+}
+
+/** Caches the result of a function for as long as its argument lives. */
+export function memoizeWeakly<Key extends object, Result extends object>(
+  compute: (key: Key) => Result,
+): (key: Key) => Result {
+  const results = new WeakMap<Key, Result>();
+  return (key) => {
+    let result = results.get(key);
+    if (result === undefined) {
+      result = compute(key);
+      results.set(key, result);
     }
-    return known.result;
+    return result;
   };
 }
 

@@ -16,6 +16,7 @@ import { inOrder, type Operation, type Request } from './request.ts';
 import {
   errorTests,
   kindOf,
+  type MarkedSeries,
   MIN_BAD,
   ownTimeTests,
   type Problem,
@@ -85,11 +86,12 @@ export function findBadRequests(
   const services = [...groupBy(byOperation, ([{ service }]) => service).values()]
     .filter(({ length }) => length > 1)
     .map((own) => own.flatMap(([, requests]) => requests).sort(inOrder));
+  const isReduced = operations.some(hasExamples);
   const told = new Set<Request>();
   const found: { hit: Hit; change: BadRequests; twins: Hit[] }[] = [];
-  const search = (family: readonly Series[]): void => {
+  const search = (family: readonly MarkedSeries[]): void => {
     const tried = FAMILIES * family.length;
-    const hits = hasTime() ? family.flatMap((series) => hitsOf(series, tried)) : [];
+    const hits = hasTime() ? family.flatMap((series) => hitsOf(series, tried, isReduced)) : [];
     for (const hit of hits.sort(
       (a, b) => Number(a.test.isMixed ?? 0) - Number(b.test.isMixed ?? 0) || b.score - a.score,
     )) {
@@ -118,16 +120,15 @@ export function findBadRequests(
   return found.map(({ change }) => change);
 }
 
-function hitsOf(series: Series, tried: number): Hit[] {
-  const { tested, test } = series;
-  const events: number[] = [];
+function hitsOf(series: MarkedSeries, tried: number, isReduced: boolean): Hit[] {
+  const { tested, test, badAt } = series;
   // The retries and the parallel calls of one trace are one event.
-  const traces = new Set<Request['trace']>();
-  for (const [i, request] of tested.entries())
-    if (test.originOf(request) && traces.size < traces.add(request.trace).size) events.push(i);
-  const rises = hasExamples(tested)
-    ? countedRises(series, events, tried)
-    : findShareRises(events, tested.length, tried);
+  const traces = new Set<Request['trace'] | undefined>();
+  const events = badAt.filter((i) => traces.size < traces.add(tested[i]?.trace).size);
+  const rises =
+    isReduced && hasExamples(tested)
+      ? countedRises(series, events, tried)
+      : findShareRises(events, tested.length, tried);
   return rises.flatMap(({ events: run, score }) => {
     const times = run.flatMap((i) => (tested[i]?.trace.isBaseline === false ? tested[i].timeMs : []));
     const [startMs = 0, endMs = 0] = [times[0], times.at(-1)];

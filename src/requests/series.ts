@@ -1,6 +1,6 @@
 /** The series in which requests are tested: the bad ones out of all, by operation, by service, and inside common values. */
 
-import { append, groupBy, maxBy, memoize } from '../common/collections.ts';
+import { append, groupBy, maxBy, memoize, tally } from '../common/collections.ts';
 import { increment, sumBy } from '../common/counting.ts';
 import { shapeOf } from '../logs/templates/shape.ts';
 import type { Attribute } from './attributes.ts';
@@ -28,6 +28,11 @@ export interface Series {
   /** Those of them that are tested: all, or those with one value of an attribute. */
   readonly tested: readonly Request[];
   readonly segment?: Attribute | undefined;
+}
+
+/** A series with the positions of its bad requests in `tested`. */
+export interface MarkedSeries extends Series {
+  readonly badAt: readonly number[];
 }
 
 /** Fewer bad requests cannot pass the test, so such series do not raise its limit. */
@@ -136,13 +141,21 @@ function spenderOf(entry: Request): Request {
 }
 
 /** The series of some requests as a whole. */
-export function wholeSeries(requests: readonly Request[], tests: readonly Test[]): Series[] {
+export function wholeSeries(requests: readonly Request[], tests: readonly Test[]): MarkedSeries[] {
   // A request that failed is neither slow nor fast.
   const all =
     tests[0]?.problem === 'slow' ? requests.filter(({ outcome }) => outcome !== 'failed') : requests;
   return tests
-    .filter(({ originOf }) => all.filter(originOf).length >= MIN_BAD)
-    .map((test) => ({ test, all, tested: all }));
+    .map((test) => ({ test, all, tested: all, badAt: positionsWhere(all, test.originOf) }))
+    .filter(({ badAt }) => badAt.length >= MIN_BAD);
+}
+
+function positionsWhere<Item>(items: readonly Item[], test: (item: Item) => unknown): number[] {
+  const positions: number[] = [];
+  items.forEach((item, i) => {
+    if (test(item)) positions.push(i);
+  });
+  return positions;
 }
 
 /** A value that more of the requests have is tested well enough with all of them. */
@@ -151,38 +164,56 @@ const MAX_SEGMENT_SHARE = 0.5;
 const MIN_SEGMENT_BAD_SHARE = 0.05;
 
 /** The series inside each common value of an attribute. A fault in a small segment is significant only there. */
-export function segmentSeries(wholes: readonly Series[]): Series[] {
+export function segmentSeries(wholes: readonly MarkedSeries[]): MarkedSeries[] {
   const all = wholes[0]?.all ?? [];
-  const wanted = new Map<Attribute, Test[]>();
-  for (const { test } of wholes) {
-    const bad = all.filter(test.originOf);
-    const least = Math.min(10 * MIN_BAD, Math.max(MIN_BAD, bad.length * MIN_SEGMENT_BAD_SHARE));
+  const wanted = new Map<Attribute, { test: Test; isBad: Uint8Array }[]>();
+  for (const { test, badAt } of wholes) {
+    const least = Math.min(10 * MIN_BAD, Math.max(MIN_BAD, badAt.length * MIN_SEGMENT_BAD_SHARE));
+    const isBad = new Uint8Array(all.length);
+    for (const i of badAt) isBad[i] = 1;
     const counts = new Map<Attribute, number>();
-    for (const request of bad)
-      for (const attributes of segmentsOf(request))
-        for (const attribute of attributes) increment(counts, attribute);
+    // The requests of a process share the list of its attributes.
+    for (const [attributes, count] of tally(itemsAt(all, badAt).flatMap(segmentsOf)))
+      for (const attribute of attributes) increment(counts, attribute, count);
     for (const [attribute, count] of counts)
-      if (count >= least && attribute.role !== 'outcome') append(wanted, attribute, test);
+      if (count >= least && attribute.role !== 'outcome') append(wanted, attribute, { test, isBad });
   }
   // Many attributes name the same process, or the same route.
   const seen = new Set<string>();
-  return [...segmentsAmong(all, wanted)].flatMap(([attribute, tested]) => {
+  return [...segmentsAmong(all, wanted)].flatMap(([segment, positions]) => {
+    if (positions.length > all.length * MAX_SEGMENT_SHARE) return [];
+    const tested = itemsAt(all, positions);
     const key = `${tested.length} ${sumBy(tested, ({ timeMs }) => timeMs % 1_000_000)}`;
-    if (tested.length > all.length * MAX_SEGMENT_SHARE || seen.size === seen.add(key).size) return [];
-    return (wanted.get(attribute) ?? []).map((test) => ({ test, all, tested, segment: attribute }));
+    if (seen.size === seen.add(key).size) return [];
+    return (wanted.get(segment) ?? []).map(({ test, isBad }) => ({
+      test,
+      all,
+      tested,
+      segment,
+      badAt: positionsWhere(positions, (i) => isBad[i]),
+    }));
   });
 }
 
-/** The requests that have each of some attributes, in order. */
+/** The positions of the requests that have each of some attributes, in order. */
 export function segmentsAmong(
   requests: readonly Request[],
   wanted: Pick<ReadonlySet<Attribute>, 'has' | 'size'>,
-): Map<Attribute, Request[]> {
-  const segments = new Map<Attribute, Request[]>();
-  for (const request of wanted.size > 0 ? requests : [])
-    for (const attributes of segmentsOf(request))
-      for (const attribute of attributes)
-        if (wanted.has(attribute) && segments.get(attribute)?.at(-1) !== request)
-          append(segments, attribute, request);
+): Map<Attribute, number[]> {
+  const segments = new Map<Attribute, number[]>();
+  if (wanted.size > 0)
+    requests.forEach((request, i) => {
+      for (const attributes of segmentsOf(request))
+        for (const attribute of attributes) {
+          const positions = segments.get(attribute);
+          if (positions === undefined) {
+            if (wanted.has(attribute)) segments.set(attribute, [i]);
+          } else if (positions[positions.length - 1] !== i) positions.push(i);
+        }
+    });
   return segments;
+}
+
+export function itemsAt<Item>(items: readonly Item[], positions: readonly number[]): Item[] {
+  return positions.map((i) => items[i]).filter((item) => item !== undefined);
 }

@@ -7,7 +7,7 @@ import { logLikelihoodRatio } from '../common/statistics/significance.ts';
 import type { Watch } from '../common/statistics/usual-rate.ts';
 import type { Attribute } from './attributes.ts';
 import type { Operation, Request } from './request.ts';
-import { segmentsAmong } from './series.ts';
+import { itemsAt, segmentsAmong } from './series.ts';
 import { binsOf, countOf, hasExamples, unitOf } from './weights.ts';
 
 /** A period in which some operations had far more or far fewer requests than usual. */
@@ -73,8 +73,8 @@ function commonSegments(requests: readonly Request[]): Series[] {
       attribute.role === 'request' && count >= least && count <= requests.length - least ? attribute : [],
     ),
   );
-  return [...segmentsAmong(requests, common)].map(([segment, own]) => ({
-    requests: own,
+  return [...segmentsAmong(requests, common)].map(([segment, positions]) => ({
+    requests: itemsAt(requests, positions),
     all: requests,
     segment,
   }));

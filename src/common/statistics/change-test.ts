@@ -193,14 +193,16 @@ function bestInterval(
   // Nothing can fall before it has begun.
   for (let first = isRise ? 0 : 1; first < starts.length; first++) {
     const from = starts[first] ?? 0;
-    const barriers = taken.flatMap((one) => (one.end + Number(!isRise) > first ? one.first : []));
-    const lastEnd = Math.min(cells.length, Math.min(...barriers) - Number(!isRise));
+    let lastEnd = cells.length;
+    for (const one of taken)
+      if (one.end + Number(!isRise) > first) lastEnd = Math.min(lastEnd, one.first - Number(!isRise));
     for (let end = first, count = 0; end <= lastEnd; count += cells[end++]?.count ?? 0) {
       // The rate of most events is the usual one, however dense the others are.
       if (!isRise && count > total / 2) break;
       const to = ends[end] ?? 0;
       const width = isRise ? to - from + (moment ?? 0) : to - from - (moment ?? 0);
-      const [inside, outside] = [count * (room - width), (total - count) * width];
+      const inside = count * (room - width);
+      const outside = (total - count) * width;
       if (width <= 0 || width >= room || (isRise && end === first)) continue;
       if (isRise ? inside < MIN_FACTOR * outside : outside < MIN_FACTOR * inside) continue;
       // A rise was chosen to begin at an event, so that one proves nothing.

@@ -6,10 +6,9 @@ import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { eventAttributes } from '../../logs/fields/attributes.ts';
 import { isBareDuration, roleOfField } from '../../logs/fields/names.ts';
-import { namedValues } from '../../logs/fields/record-values.ts';
 import type { Fact } from '../facts/fact.ts';
 import { isPicked } from '../facts/fields/series.ts';
-import type { KeptRecord } from '../facts/fields/values.ts';
+import { type KeptRecord, keptValues } from '../facts/fields/values.ts';
 import { MIN_USUAL, numberShifts, type Point, stateShifts, type ValueShift } from '../normal/value-shifts.ts';
 import type { Change, ChangeInput, NodeLog } from './change.ts';
 import { parseKeptSample, parseSample, recordBody } from './record-text.ts';
@@ -156,7 +155,7 @@ function sample(records: readonly KeptRecord[], limit: number): KeptRecord[] {
 
 function toRow(record: KeptRecord): Row {
   const values = new Map<string, Value>();
-  const all = namedValues(record.event, eventAttributes(record.event));
+  const all = keptValues(record, eventAttributes(record.event));
   for (const { name, value } of all.sort(
     (a, b) => Number(a.field !== undefined) - Number(b.field !== undefined),
   )) {

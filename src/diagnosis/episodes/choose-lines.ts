@@ -1,6 +1,6 @@
 /** Decides which changes a reader sees first. */
 
-import { distinct, groupBy, maxBy, memoize } from '../../common/collections.ts';
+import { distinct, groupBy, maxBy, memoize, memoizeWeakly } from '../../common/collections.ts';
 import { isProblem } from '../../logs/event.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
@@ -45,13 +45,7 @@ const POINTS = {
 /** Lines that share this much of their words say the same. */
 const SAME_SHARE = 0.7;
 
-const knownWords = new WeakMap<Change, Set<string>>();
-
-function wordsOf(change: Change): Set<string> {
-  const words = knownWords.get(change) ?? tellingWords(textOf(change));
-  knownWords.set(change, words);
-  return words;
-}
+const wordsOf = memoizeWeakly((change: Change) => tellingWords(textOf(change)));
 
 /** From 0 to 1. Errors with the same innermost cause say the same, whatever wraps them. */
 function likeness(a: Change, b: Change): number {

@@ -92,7 +92,12 @@ export function buildEvidence(
         : identifyNodes(scanned, own);
     for (const node of directory.nodes)
       directory.rename(node, all.directory.ofStream(node.streams[0] ?? '')?.name ?? node.name);
-    return collectEvidence(groupByNode(scanned, directory, own), { tailed, requests }, budgetOf(own));
+    return collectEvidence(
+      groupByNode(scanned, directory, own),
+      { tailed, requests },
+      budgetOf(own),
+      all.input,
+    );
   };
   const systemsOf = ({ input, streamsOf }: Collected): ClusterEvidence[] => {
     const observations = input.observations.filter(
@@ -127,6 +132,7 @@ function collectEvidence(
   logs: NodeLogs,
   { tailed, requests }: Pick<BuiltEvidence, 'tailed' | 'requests'>,
   budget: number,
+  whole?: ClusterEvidence,
 ): Collected {
   const { catalog, streamsOf, collectors } = logs;
   const activities = [...collectors.values()].map(({ activity }) => activity);
@@ -178,7 +184,7 @@ function collectEvidence(
     facts,
     serving: new Set([...lines].flatMap(([node, own]) => (own.some(({ callee }) => !callee) ? node : []))),
     callGraph: callGraph(lines),
-    coordination: coordinationOf(written, catalog.coordination, logs.templateText),
+    coordination: coordinationOf(written, catalog.coordination, logs.templateText, whole?.coordination),
     activity,
     templateText: logs.templateText,
   };

@@ -1,5 +1,5 @@
 import type { Catalog } from '../../catalog/patterns/catalog.ts';
-import { groupBy } from '../../common/collections.ts';
+import { groupBy, memoizeWeakly } from '../../common/collections.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import type { Fact } from '../facts/fact.ts';
 import type { Node } from '../topology/node.ts';
@@ -85,16 +85,14 @@ export type NodeFact = Fact & { node: Node };
 export type FactOf<K extends Fact['kind']> = Extract<Fact, { kind: K }> & { node: Node };
 
 /** Detectors select facts once for each candidate, and a large cluster has thousands of both. */
-const factsByKind = new WeakMap<readonly NodeFact[], Map<Fact['kind'], NodeFact[]>>();
+const factsByKind = memoizeWeakly((facts: readonly NodeFact[]) => groupBy(facts, ({ kind }) => kind));
 
 /** Selects the facts of one kind. */
 export function factsOf<K extends Fact['kind']>(
   { facts }: Pick<ClusterEvidence, 'facts'>,
   kind: K,
 ): FactOf<K>[] {
-  const byKind = factsByKind.get(facts) ?? groupBy(facts, (fact) => fact.kind);
-  factsByKind.set(facts, byKind);
-  return (byKind.get(kind) ?? []).filter((fact): fact is FactOf<K> => fact.kind === kind);
+  return (factsByKind(facts).get(kind) ?? []).filter((fact): fact is FactOf<K> => fact.kind === kind);
 }
 
 /** An excerpt, an observation or a row of an answer. */

@@ -26,10 +26,12 @@ export interface NamedValue {
 /**
  * The numbers and words of a record: those of its attributes, then those in its message. The counters of a vector
  * clock are not among them.
+ * @param inMessage the values of its message, if they are known
  */
 export function namedValues(
   record: Pick<LogEvent, 'fields' | 'message'>,
   attributes: readonly Field[] = attributesOf(record, ({ key }) => !isClockName(key)),
+  inMessage: readonly NamedValue[] = valuesInText(record.message),
 ): NamedValue[] {
   const values: NamedValue[] = [];
   for (const field of attributes) {
@@ -41,7 +43,14 @@ export function namedValues(
         field,
       });
   }
-  scanFields(record.message, {
+  values.push(...inMessage);
+  return values;
+}
+
+/** The numbers and id-like words in a text. */
+export function valuesInText(text: string): NamedValue[] {
+  const values: NamedValue[] = [];
+  scanFields(text, {
     number: (name, value, unit) => values.push({ name, value: { value, unit }, field: undefined }),
     word: (name, value) => values.push({ name, value, field: undefined }),
   });
@@ -225,7 +234,7 @@ function requestFields(event: LogEvent): JsonObject | undefined {
 /** Numbers named by the word before them: `took 12 ms`, `duration: 3.5s`, `at term 7`. */
 function numbersInProse(event: LogEvent): JsonObject {
   const numbers: JsonObject = Object.create(null);
-  for (const { name: words, value } of namedValues(event, [])) {
+  for (const { name: words, value } of valuesInText(event.message)) {
     const name = words.slice(words.lastIndexOf(' ') + 1);
     if (typeof value !== 'string' && /^[a-z]/i.test(name))
       numbers[name] ??= value.unit === '' ? value.value : `${value.value}${value.unit}`;

@@ -28,11 +28,15 @@ export interface Coordination {
   readonly facts: readonly (Fact & { readonly node: Node })[];
 }
 
-/** Returns a function that reads the records which the scan kept, once. It adds no work to the scan itself. */
+/**
+ * Returns a function that reads the records which the scan kept, once. It adds no work to the scan itself.
+ * @param whole that of all nodes, if these are one system among several. Ids are followed once, through all logs.
+ */
 export function coordinationOf(
   collectors: ReadonlyMap<Node, FactCollector>,
   words: CoordinationEntry,
   templateText: (id: number) => string,
+  whole?: () => Coordination,
 ): () => Coordination {
   const sources = [...collectors.values()].flatMap(({ stream, templates }) =>
     [...templates].map(([templateId, stats]) => ({ stream, templateId, stats })),
@@ -54,6 +58,11 @@ export function coordinationOf(
         return node ? [{ ...fact, node }] : [];
       }),
     };
+    if (whole) {
+      const { deviations, idsUntilMs } = whole();
+      const own = deviations.filter(({ cases }) => nodes.has(cases[0].step.entry.stream));
+      return { ...stated, deviations: own, idsUntilMs };
+    }
     const cohorts = cohortsOf(records, templateText);
     return {
       ...stated,

@@ -3,7 +3,7 @@ import type { Level } from '../../../logs/event.ts';
 import { type Contrast, excerptOf, type StreamExcerpt } from '../../facts/excerpt.ts';
 import type { KeptRecord } from '../../facts/fields/values.ts';
 import type { TemplateStats } from '../../facts/template-stats.ts';
-import { readStatement, type Statement } from '../../scan/statements/statement.ts';
+import { type Statement, statementOf } from '../../scan/statements/statement.ts';
 import type { Vocabulary } from '../../scan/statements/vocabulary.ts';
 
 /** A record with what it says. */
@@ -107,7 +107,7 @@ export class Records {
   }
 
   #entry({ stream, templateId, stats: { level } }: Source, record: KeptRecord): Entry {
-    const { words, events, values, vectors } = readStatement(record.event, this.vocabulary);
+    const { words, events, values, vectors } = statementOf(record, this.vocabulary);
     const timeMs = record.event.timeMs ?? 0;
     return { words, events, values, vectors, stream, templateId, level, timeMs, record };
   }

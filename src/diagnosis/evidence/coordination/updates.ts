@@ -16,7 +16,7 @@ interface Update {
 }
 
 function valuesOf(update: Update): ReadonlyMap<string, Value> {
-  update.values ??= identifiersOf(update.record.event);
+  update.values ??= identifiersOf(update.record);
   return update.values;
 }
 

@@ -55,12 +55,14 @@ function formOf(name: string, value: string, vocabulary: Vocabulary): string | u
 /** The ids of some records that can be compared, by the step with which they began. */
 export function cohortsOf(records: Records, templateText: (id: number) => string): Cohort[] {
   const { vocabulary } = records;
-  const idsOf = memoize(({ values }: Entry) =>
-    [...values].flatMap(([name, id]) => {
+  const idsOf = memoize(({ values }: Entry) => {
+    const ids: { form: string; id: string; name: string }[] = [];
+    for (const [name, id] of values) {
       const form = formOf(name, id, vocabulary);
-      return form === undefined ? [] : { form, id, name };
-    }),
-  );
+      if (form !== undefined) ids.push({ form, id, name });
+    }
+    return ids;
+  });
   // An id links several kinds of records, and one kind of record has many ids.
   const seen = records.probes.flatMap((probe) => idsOf(probe).map((one) => ({ ...one, probe })));
   const forms = [...groupBy(seen, ({ form }) => form)].flatMap(([form, own]) => {
@@ -142,12 +144,14 @@ function stagesOf(stories: readonly (readonly Entry[])[], vocabulary: Vocabulary
 }
 
 function actorsOf(entries: readonly Entry[], vocabulary: Vocabulary): (entry: Entry) => string {
-  const nameOf = ({ record: { event }, values }: Entry): string | undefined => {
-    for (const [name, value] of values)
-      if (vocabulary.means(name, 'worker') && !vocabulary.means(name, 'unrelated') && event.fields?.[name])
-        return value;
+  const isWorker = memoize(
+    (name: string) => vocabulary.means(name, 'worker') && !vocabulary.means(name, 'unrelated'),
+  );
+  const nameOf = memoize(({ record: { event }, values }: Entry): string | undefined => {
+    for (const name of event.fields ? values.keys() : [])
+      if (isWorker(name) && event.fields?.[name]) return values.get(name);
     return event.component;
-  };
+  });
   const streams = new Map<string | undefined, Set<string>>();
   for (const entry of entries) {
     const name = nameOf(entry);

@@ -1,3 +1,4 @@
+import { memoize, memoizeWeakly } from '../../../common/collections.ts';
 import { type Contrast, toContrasts } from '../excerpt.ts';
 import type { FactCollector } from '../fact-collector.ts';
 import type { IdEntry, IdSet } from '../fields/id-set.ts';
@@ -26,17 +27,11 @@ const PROBES = 48;
 /** With fewer common ids, the two fields are unrelated. */
 const MIN_COMMON = 8;
 
-const pairCache = new WeakMap<IdSource, Map<IdSource, IdPairs | undefined>>();
+const pairsOf = memoizeWeakly((a: IdSource) => memoize((b: IdSource) => lookUp(a, b)));
 
 /** Joins two sources by id. Undefined if they share hardly any. The result is cached. */
 export function pairIds(a: IdSource, b: IdSource): IdPairs | undefined {
-  let cached = pairCache.get(a);
-  if (cached === undefined) {
-    cached = new Map();
-    pairCache.set(a, cached);
-  }
-  if (!cached.has(b)) cached.set(b, lookUp(a, b));
-  return cached.get(b);
+  return pairsOf(a)(b);
 }
 
 function lookUp(a: IdSource, b: IdSource): IdPairs | undefined {
@@ -61,15 +56,10 @@ function lookUp(a: IdSource, b: IdSource): IdPairs | undefined {
   return matched.length >= MIN_COMMON ? { matched, alone } : undefined;
 }
 
-const entryCache = new WeakMap<IdSource, Map<number, HashedEntry>>();
-
 /** A source's entries as objects. Cached, because forty services that share request ids make thousands of pairs. */
-function hashedEntries(source: IdSource): Map<number, HashedEntry> {
-  const own =
-    entryCache.get(source) ?? new Map([...source.set.ids].map(([hash, entry]) => [hash, { hash, ...entry }]));
-  entryCache.set(source, own);
-  return own;
-}
+const hashedEntries = memoizeWeakly(
+  ({ set }: IdSource) => new Map([...set.ids].map(([hash, entry]) => [hash, { hash, ...entry }])),
+);
 
 /** Contrasts the two sources' records for the same ids. */
 export function contrastsBetween(a: IdSource, b: IdSource, matched: IdPairs['matched']): Contrast[] {

@@ -1,3 +1,4 @@
+import { memoizeWeakly } from '../../../common/collections.ts';
 import { median, quantile } from '../../../common/statistics/quantile.ts';
 import { isProblem } from '../../../logs/event.ts';
 import { isIdName } from '../../../logs/fields/names.ts';
@@ -211,19 +212,15 @@ function failedIds(sources: readonly IdSource[]): Set<number> {
   ]);
 }
 
-const rareIdCache = new WeakMap<FactCollector, Set<number>>();
-
 /** The ids in a stream's rare templates. Each failure mode tends to have its own template. */
-function idsInRareTemplates(stream: FactCollector): Set<number> {
-  const ids = rareIdCache.get(stream) ?? new Set(rareTemplateIds([...stream.templates.values()]));
-  rareIdCache.set(stream, ids);
-  return ids;
-}
+const idsInRareTemplates = memoizeWeakly(
+  ({ templates }: FactCollector) => new Set(rareTemplateIds([...templates.values()])),
+);
 
 function rareTemplateIds(templates: readonly TemplateStats[]): number[] {
   return templates
     .flatMap(({ count, kept }) => (count <= RARE_RECORDS ? kept : []))
-    .flatMap(({ event }) => [...identifiersOf(event).values()])
+    .flatMap((record) => [...identifiersOf(record).values()])
     .filter((value) => typeof value === 'string')
     .map(hashId);
 }

@@ -1,5 +1,7 @@
+import { memoizeWeakly } from '../../../common/collections.ts';
 import type { LogEvent } from '../../../logs/event.ts';
-import { namedValues } from '../../../logs/fields/record-values.ts';
+import type { Field } from '../../../logs/fields/attributes.ts';
+import { type NamedValue, namedValues, valuesInText } from '../../../logs/fields/record-values.ts';
 import { LazyEvent, parseAt, type RecordLocation } from '../../../logs/lazy-event.ts';
 import { quotablePart, type RecordRef } from '../excerpt.ts';
 
@@ -58,10 +60,17 @@ export function hasVaryingText(records: readonly KeptRecord[]): boolean {
   );
 }
 
+const valuesInMessage = memoizeWeakly(({ event }: KeptRecord) => valuesInText(event.message));
+
+/** The `namedValues` of a kept record. Its message is scanned once for all readers. */
+export function keptValues(record: KeptRecord, attributes?: readonly Field[]): NamedValue[] {
+  return namedValues(record.event, attributes, valuesInMessage(record));
+}
+
 /** The values of a record that can identify or count something, by their last key: its words and plain integers. */
-export function identifiersOf(record: RecordData): Map<string, Value> {
+export function identifiersOf(record: KeptRecord): Map<string, Value> {
   const values = new Map<string, Value>();
-  for (const { name, value, field } of namedValues(record)) {
+  for (const { name, value, field } of keptValues(record)) {
     const key = field?.key ?? name;
     if (typeof value !== 'string') {
       if (value.unit === '' && Number.isSafeInteger(value.value)) values.set(key, value.value);

@@ -1,7 +1,7 @@
 import { isObject } from '../../../common/json.ts';
 import { attributesOf, type Field } from '../../../logs/fields/attributes.ts';
 import { isClockName } from '../../../logs/fields/names.ts';
-import type { RecordData } from '../../facts/fields/values.ts';
+import type { KeptRecord, RecordData } from '../../facts/fields/values.ts';
 import type { EventWord, Vocabulary } from './vocabulary.ts';
 
 /** What a record says, in the same form whether it is JSON, logfmt or prose. */
@@ -38,11 +38,24 @@ const COUNT_OF_TOTAL = /( \d{1,15}) (?:out )?of (?=\d)/g;
 const BRACKETED = /[{[(<]([^{}[\]()<>]{3,400})[}\])>]/g;
 const BARE_COUNTERS =
   /(?<![\w.@-])[a-z][\w.@-]{0,40}[=:]\d{1,15}(?:[,;|] ?[\w.@-]{1,40}[=:]\d{1,15}){1,63}(?![\w.])/gi;
+/** A quick test for `BARE_COUNTERS`, which is slow to fail. */
+const NEXT_COUNTER = /\d[,;|] ?[\w.@-]{1,40}[=:]\d/;
 const COUNTER = /^(?:([\w.@-]{1,64})[=:])?(\d{1,15})$/;
 const NAME_BEFORE = /([a-z_]{1,40})[\s"'=:\\]{0,4}(?:map|is |of )?$/i;
 const ERROR_FIELD = /^(?:err|error)(?:\.message)?$/;
 const NOUN_AND_ID = /\b([a-z]{3,20}) #?(?=([\w-]{1,64}))/gi;
 const EMPTY = /^(?:|null|nil|none|false|0|<nil>)$/i;
+
+const NO_VECTORS: Statement['vectors'] = new Map();
+
+const statements = new WeakMap<KeptRecord, Statement>();
+
+/** Reads a kept record once, however many systems and readers ask for it. */
+export function statementOf(record: KeptRecord, vocabulary: Vocabulary): Statement {
+  const statement = statements.get(record) ?? readStatement(record.event, vocabulary);
+  statements.set(record, statement);
+  return statement;
+}
 
 /** Reads a record. */
 export function readStatement(record: RecordData, vocabulary: Vocabulary): Statement {
@@ -57,13 +70,13 @@ export function readStatement(record: RecordData, vocabulary: Vocabulary): State
   }
   if (!isJson || message !== raw) reader.readText(message, false);
   const { words, values, vectors } = reader;
-  return { words, values, vectors, events: vocabulary.eventsIn(words) };
+  return { words, values, vectors: vectors ?? NO_VECTORS, events: vocabulary.eventsIn(words) };
 }
 
 class StatementReader {
   readonly words: string[] = [];
   readonly values = new Map<string, string>();
-  readonly vectors = new Map<string, string>();
+  vectors: Map<string, string> | undefined;
   readonly #vocabulary: Vocabulary;
   #headerWords = 0;
 
@@ -95,7 +108,9 @@ class StatementReader {
     let key: string | undefined;
     let word = '';
     let last = { name: '', end: -1 };
-    for (const { 0: token, index } of text.matchAll(TOKEN)) {
+    TOKEN.lastIndex = 0;
+    for (let match = TOKEN.exec(text); match !== null; match = TOKEN.exec(text)) {
+      const { 0: token, index } = match;
       const end = index + token.length;
       const isQuoted = token[0] === '"' || token[0] === "'";
       const bare = isQuoted ? token.slice(1, -1) : trimPunctuation(token);
@@ -111,7 +126,7 @@ class StatementReader {
         key = text[end + 1] === ' ' && !isQuoted ? undefined : bare;
         word = bare;
         last = { name: '', end };
-      } else if (ARROW.test(token)) {
+      } else if (token.length <= 2 && ARROW.test(token)) {
         // In `40 -> 30` the second value is the current one.
         if (word === '' && /^\d/.test(this.values.get(last.name) ?? '')) {
           this.values.delete(last.name);
@@ -208,11 +223,13 @@ class StatementReader {
       return this.#addVector(name, counters) && isClockName(name) ? '_' : match;
     };
     const rest = text.replace(BRACKETED, (match, inner, at) => take(text, match, inner, at));
+    if (!NEXT_COUNTER.test(rest)) return rest;
     return rest.replace(BARE_COUNTERS, (match, at) => take(rest, match, match, at));
   }
 
   /** Adds `a:1, b:2` or `1,2,3`. Returns false for any other text. */
   #addVector(name: string, text: string): boolean {
+    if (!/\d/.test(text)) return false;
     const entries = text
       .replace(/["'\\]/g, '')
       .replace(/ ?(?:=>|->|[=:]) ?/g, ':')
@@ -225,6 +242,7 @@ class StatementReader {
       if (Number(count) > 0) counters.push(`${owner ?? i}:${count}`);
     }
     if (entries.length < (isClockName(name) ? 1 : 2)) return false;
+    this.vectors ??= new Map();
     if (!this.vectors.has(name)) this.vectors.set(name, counters.sort().join());
     return true;
   }

@@ -13,6 +13,8 @@ const ID_SUFFIXES = new Set(['id', 'uuid', 'name', 'no', 'nr', 'num', 'number', 
 /** Looks up words and names in `patterns/coordination.yaml`. */
 export class Vocabulary {
   readonly #events: ReadonlyMap<string, EventWord[]>;
+  /** The first words of the entries that have two. */
+  readonly #openers: ReadonlySet<string | undefined>;
   readonly #names: ReadonlyMap<string, NameRole[]>;
   readonly #qualifiers: ReadonlyMap<string, Qualifier[]>;
   readonly #ranks: ReadonlyMap<string, number>;
@@ -21,6 +23,7 @@ export class Vocabulary {
 
   constructor({ events, names, qualifiers }: CoordinationEntry) {
     this.#events = byWord(events);
+    this.#openers = new Set([...this.#events.keys()].map((entry) => entry.split(' ').at(-2)));
     this.#names = byWord(names);
     this.#qualifiers = byWord(qualifiers);
     this.#ranks = new Map([...(names.version ?? []), ...(names.position ?? [])].map((word, i) => [word, i]));
@@ -30,7 +33,7 @@ export class Vocabulary {
   eventsIn(words: readonly string[]): Set<EventWord> {
     const events = new Set<EventWord>();
     for (let i = 0; i < words.length; i++) {
-      const pair = this.#events.get(`${words[i]} ${words[i + 1]}`);
+      const pair = this.#openers.has(words[i]) ? this.#events.get(`${words[i]} ${words[i + 1]}`) : undefined;
       for (const event of pair ?? this.#events.get(words[i] ?? '') ?? []) events.add(event);
       if (pair) i++;
     }
@@ -44,7 +47,8 @@ export class Vocabulary {
   /** Whether a name has any of some meanings. */
   means(name: string, ...meanings: Meaning[]): boolean {
     const own = this.#meaningsOf(name);
-    return meanings.some((meaning) => own.has(meaning));
+    if (own.size > 0) for (const meaning of meanings) if (own.has(meaning)) return true;
+    return false;
   }
 
   /** The name and number of the version among the values of a record. */

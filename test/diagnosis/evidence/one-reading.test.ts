@@ -1,0 +1,49 @@
+import { describe, expect, it } from 'vitest';
+import { loadCatalog } from '../../../src/catalog/patterns/load-catalog.ts';
+import { Records } from '../../../src/diagnosis/evidence/coordination/records.ts';
+import { identifiersOf, type KeptRecord, keptValues } from '../../../src/diagnosis/facts/fields/values.ts';
+import { Vocabulary } from '../../../src/diagnosis/scan/statements/vocabulary.ts';
+
+/** Records that count how often their message is read. */
+function countedRecords(length: number): { kept: KeptRecord[]; reads: () => number } {
+  let reads = 0;
+  const kept = Array.from({ length }, (_, i): KeptRecord => {
+    const raw = `worker-1 claimed job-${i} at version ${i}`;
+    const event = {
+      line: i + 1,
+      timeMs: i + 1,
+      raw,
+      fields: undefined,
+      component: undefined,
+      get message(): string {
+        reads++;
+        return raw;
+      },
+    };
+    return { event, file: 'worker.log' };
+  });
+  return { kept, reads: () => reads };
+}
+
+describe('a kept record', () => {
+  it('is read as a statement once, for probes, selections and several systems', () => {
+    const { kept, reads } = countedRecords(50);
+    const stats = { kept, missingFromMs: Infinity, level: undefined, mayCount: false };
+    for (let system = 0; system < 3; system++) {
+      const vocabulary = new Vocabulary(loadCatalog().coordination);
+      const records = new Records([{ stream: 'worker', templateId: 1, stats }], vocabulary);
+      expect(records.select(({ events }) => events.has('claim')).entries).toHaveLength(50);
+    }
+    expect(reads()).toBe(50);
+  });
+
+  it('has its message scanned for values once, for the changes and for the updates', () => {
+    const { kept, reads } = countedRecords(50);
+    for (const [i, record] of kept.entries()) {
+      expect(identifiersOf(record).get('at version')).toBe(i);
+      const before = reads();
+      expect(keptValues(record, []).map(({ name }) => name)).toContain('at version');
+      expect(reads()).toBe(before);
+    }
+  });
+});
