@@ -43,12 +43,17 @@ export function ownText(
   return string ?? line.slice(Math.max(0, line.indexOf(written.slice(0, LOCATOR_CHARS))));
 }
 
+/** Several readers quote the same record in turn, and escaping is slow. */
+let last: { text: string; line: string; escaped: string | undefined } | undefined;
+
 /** A text as a line has it: as it is, or escaped for JSON or CSV. */
 function asWritten(text: string, line: string): string | undefined {
+  if (last?.line === line && last.text === text) return last.escaped;
   if (line.includes(text)) return text;
-  return [JSON.stringify(text).slice(1, -1), text.replaceAll('"', '""')].find((escaped) =>
-    line.includes(escaped),
-  );
+  const json = JSON.stringify(text).slice(1, -1);
+  const escaped = line.includes(json) ? json : [text.replaceAll('"', '""')].find((csv) => line.includes(csv));
+  last = { text, line, escaped };
+  return escaped;
 }
 
 /** The first string in a line of JSON whose value has a text, from the start of that text's line in it. */
