@@ -1,6 +1,6 @@
 /** The series in which requests are tested: the bad ones out of all, by operation, by service, and inside common values. */
 
-import { append, groupBy, maxBy, memoize, tally } from '../common/collections.ts';
+import { append, groupBy, maxBy, memoize } from '../common/collections.ts';
 import { increment, sumBy } from '../common/counting.ts';
 import { shapeOf } from '../logs/templates/shape.ts';
 import type { Attribute } from './attributes.ts';
@@ -172,9 +172,9 @@ export function segmentSeries(wholes: readonly MarkedSeries[]): MarkedSeries[] {
     const isBad = new Uint8Array(all.length);
     for (const i of badAt) isBad[i] = 1;
     const counts = new Map<Attribute, number>();
-    // The requests of a process share the list of its attributes.
-    for (const [attributes, count] of tally(itemsAt(all, badAt).flatMap(segmentsOf)))
-      for (const attribute of attributes) increment(counts, attribute, count);
+    for (const request of itemsAt(all, badAt))
+      for (const attributes of segmentsOf(request))
+        for (const attribute of attributes) increment(counts, attribute);
     for (const [attribute, count] of counts)
       if (count >= least && attribute.role !== 'outcome') append(wanted, attribute, { test, isBad });
   }
