@@ -7,8 +7,9 @@ import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { LogEvent } from '../event.ts';
 import type { FieldValue } from '../fields/record-values.ts';
-import { shapeOf } from '../templates/shape.ts';
+import { FieldFilter } from './field-filter.ts';
 import type { QueryRecord } from './record-fields.ts';
+import { MessageShapes } from './shape-memo.ts';
 
 const MAX_NODES = 5_000;
 
@@ -113,11 +114,18 @@ export class FieldCatalog {
   readonly #found = new Map<string, { count: number; examples: Set<FieldValue> }>();
   readonly #names = new Map<string, number>();
   readonly #shapes = new Set<number>();
+  readonly #messageShapes = new MessageShapes();
+  readonly #filters = new Map<string, FieldFilter>();
   #misses = 0;
 
   /** Reads a field of a record and notes the outcome. */
   read(record: QueryRecord, name: string): FieldValue | undefined {
-    const value = record.field(name);
+    let filter = this.#filters.get(name);
+    if (filter === undefined) {
+      filter = new FieldFilter(name);
+      this.#filters.set(name, filter);
+    }
+    const value = filter.mayHave(record.event) ? record.field(name) : undefined;
     let found = this.#found.get(name);
     if (value === undefined) {
       if (found === undefined) this.#sample(record);
@@ -159,7 +167,7 @@ export class FieldCatalog {
 
   #sample(record: QueryRecord): void {
     const known = this.#shapes.size;
-    if (known < MAX_SHAPES) this.#shapes.add(shapeOf(record.event.message));
+    if (known < MAX_SHAPES) this.#shapes.add(this.#messageShapes.of(record.event));
     if (this.#misses++ % SAMPLE_EVERY !== 0 && this.#shapes.size === known) return;
     for (const name of record.fieldNames()) {
       const count = this.#names.get(name);

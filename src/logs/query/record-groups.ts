@@ -6,7 +6,6 @@ import { quoteLine } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { LogEvent } from '../event.ts';
-import { shapeOf } from '../templates/shape.ts';
 import { type Template, TemplateMiner } from '../templates/template-miner.ts';
 import { MINUTE_MS } from '../times/calendar.ts';
 import { parseBucket } from './bucket.ts';
@@ -14,7 +13,7 @@ import type { FieldCatalog } from './empty-result.ts';
 import { toQuantity, unitFromName } from './field-conditions.ts';
 import { Distribution, type StatsRow, type ValueBudget } from './field-stats.ts';
 import type { QueryRecord } from './record-fields.ts';
-import { ShapeMemo } from './shape-memo.ts';
+import { MessageShapes } from './shape-memo.ts';
 
 /** What records are counted by. */
 export type Grouping =
@@ -141,7 +140,7 @@ export class RecordGroups {
   readonly #groups = new Map<Key, Group>();
   readonly #miner = new TemplateMiner();
   readonly #templates = new Map<number, Template>();
-  readonly #messageShapes = new ShapeMemo(({ message }) => shapeOf(message));
+  readonly #messageShapes = new MessageShapes();
   /** Masked keys by field value: masking is too slow to repeat for every record. */
   readonly #fieldKeys = new Map<string, string>();
 
@@ -228,7 +227,7 @@ export class RecordGroups {
   }
 
   #templateId(event: LogEvent): number {
-    const shape = this.#messageShapes.of(event) ?? shapeOf(event.message);
+    const shape = this.#messageShapes.of(event);
     const known = this.#templates.get(shape);
     if (known !== undefined) {
       this.#miner.count(known);

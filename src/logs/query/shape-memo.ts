@@ -1,6 +1,7 @@
 import type { LogEvent } from '../event.ts';
 import { LazyEvent } from '../lazy-event.ts';
 import { ShapeTable } from '../templates/record-shape.ts';
+import { shapeOf } from '../templates/shape.ts';
 
 const MAX_SHAPES = 200_000;
 
@@ -30,5 +31,14 @@ export class ShapeMemo<Value> {
       this.#size++;
     }
     return value;
+  }
+}
+
+/** The shapes of the messages of records. */
+export class MessageShapes {
+  readonly #memo = new ShapeMemo(({ message }) => shapeOf(message));
+
+  of(event: LogEvent): number {
+    return this.#memo.of(event) ?? shapeOf(event.message);
   }
 }

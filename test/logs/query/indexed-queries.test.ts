@@ -8,11 +8,14 @@ import type { StoredAnalysis } from '../../../src/diagnosis/analysis-store.ts';
 import { sourceOf } from '../../../src/diagnosis/evidence/record-source.ts';
 import type { LogFile } from '../../../src/logs/event.ts';
 import { findFiles } from '../../../src/logs/find-files.ts';
+import { FORMATS } from '../../../src/logs/formats/registry.ts';
 import { FileIndex } from '../../../src/logs/indexing/file-index.ts';
 import type { IndexOptions } from '../../../src/logs/indexing/index-files.ts';
 import { IndexedText } from '../../../src/logs/indexing/indexed-text.ts';
 import type { QueryArguments } from '../../../src/logs/query/arguments.ts';
 import type { QueryAnswer } from '../../../src/logs/query/fit-answer.ts';
+import { QueryRecord } from '../../../src/logs/query/record-fields.ts';
+import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { LOGS, PLAIN_LOG, RECORDS, START_MS, STEP_MS, traceAt } from './generated-logs.ts';
 import { runQuery } from './run-query.ts';
 
@@ -155,6 +158,61 @@ describe('a query through the index', () => {
   });
 });
 
+describe('a query on a field', () => {
+  const time = (i: number): string => iso(at(i));
+  const json = (members: string) => (i: number) =>
+    `{"ts":"${time(i)}","level":"info","msg":"done",${members}}`;
+  const text = (message: string) => (i: number) => `${time(i)} INFO [main] a.B - ${message}`;
+  const docker = (line: (i: number) => string) => (i: number) =>
+    JSON.stringify({ log: `${line(i)}\n`, stream: 'stdout', time: time(i) });
+  const access = (request: string) => (i: number) =>
+    `10.0.0.1 - - [06/May/2024:10:00:00 +0000] "${request}" 200 ${i} "-" "curl"`;
+  const plain = json('"n":1');
+  let files = 0;
+
+  /** The usual records have the shape of the odd ones, wherever the format allows that. */
+  it.each<[string, (i: number) => string, (i: number) => string]>([
+    ['depth', plain, json(String.raw`"d\u0065pth":7`)],
+    ['DEPTH', plain, json('"Depth":7')],
+    ['größe', plain, json(String.raw`"gr\u00f6\u00dfe":7`)],
+    ['io/wait', plain, json(String.raw`"io\/wait":7`)],
+    ['queue.depth', plain, json('"queue":{"depth":7}')],
+    ['queue.depth', plain, json('"queue.depth":7')],
+    ['queue.depth', plain, json(String.raw`"queue":"{\"depth\":7}"`)],
+    ['items.10', plain, json('"items":[1,1,1,1,1,1,1,1,1,1,7]')],
+    ['items.length', plain, json('"items":[1]')],
+    ['trace_id', json('"url":"a"'), json(`"traceId":"${traceAt(1)}"`)],
+    ['exception', plain, json('"err":"no space left"')],
+    ['pid', plain, json('"process_id":7')],
+    ['depth', text('done'), text('done depth=7')],
+    ['depth', text('done'), text('done de\u001b[1mpth=7')],
+    ['took', text('done'), text('took 7 ms')],
+    ['path', text('GET 7'), text('GET /7')],
+    ['bytes', text('done'), access('GET /a HTTP/1.1')],
+    ['status', text('done'), access('-')],
+    ['user_agent', text('done'), access('GET /a HTTP/1.1')],
+    ['method', docker(text('done')), docker(access('GET /a HTTP/1.1'))],
+    ['depth', docker(plain), docker(json('"depth":7'))],
+    ['stream', text('done'), docker(text('done'))],
+  ])('finds %s in the same records as without the index (%#)', async (name, usual, odd) => {
+    const lines = Array.from({ length: 600 }, (_, i) => (i % 100 === 99 ? odd : usual)(i));
+    const paths = [write(`field-${files++}.log`, `${lines.join('\n')}\n`)];
+    expect((await bothWays({ paths, where: [`${name}!=nothing`] })).total).toBe(6);
+    await bothWays({ paths, group_by: `field:${name}`, stats: name });
+  });
+
+  it('finds each field of the samples of each format', async () => {
+    for (const { samples } of FORMATS) {
+      const lines = samples.map((sample) => `${sample.text}\n`.repeat(3)).join('');
+      const names = eventsOfText(lines).events.flatMap((event) => [
+        ...new QueryRecord(event, 'file', undefined).fieldNames(),
+      ]);
+      const paths = [write(`field-${files++}.log`, lines)];
+      for (const name of new Set(names)) await bothWays({ paths, group_by: `field:${name}` });
+    }
+  });
+});
+
 describe('the work of a query', () => {
   const from = { paths: [write('plain.jsonl', PLAIN_LOG)] };
   /** Three nodes at four levels. */
@@ -181,8 +239,17 @@ describe('the work of a query', () => {
     [{ template: 'request <*> served in <*> ms' }, MAX_SHAPES],
     // The first values of a field are parsed for examples.
     [{ where: ['http.status>=500'], stats: 'took_ms' }, 250],
+    // Until a field is found, every 50th record is parsed for the names that exist.
+    [{ where: ['depth!=3'] }, MAX_SHAPES + RECORDS / 50],
+    [{ group_by: 'field:queue.depth' }, MAX_SHAPES + RECORDS / 50],
+    [{ stats: 'duration_ms' }, MAX_SHAPES + RECORDS / 50],
   ])('is one parsed record per label, and few more: %j', async (request, more) => {
     expect((await workOf(request)).parsed).toBeLessThanOrEqual(LABELS + more);
+  });
+
+  it.each(['size', 'status'])('spares the lines of text that lack the field %s', async (name) => {
+    const { parsed } = await workOf({ from: { paths: ['store.log'] }, group_by: `field:${name}` });
+    expect(parsed).toBeLessThan(RECORDS / 4);
   });
 
   it('is one block for a short time range', async () => {
