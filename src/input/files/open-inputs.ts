@@ -8,7 +8,7 @@ import type { Unpacked } from './archives/unpack.ts';
 import { type ArchivePart, type Candidate, isInPart } from './collect-paths.ts';
 import { type Content, fileContent } from './content.ts';
 import { type Inspection, inspectFile } from './inspect-file.ts';
-import { rememberIfSmall } from './small-file.ts';
+import { rememberEnds } from './remembered-ends.ts';
 import { Spool } from './spool.ts';
 import { isPasted, PASTED_NAME, pastedContent, pipeName, readPipe } from './streams.ts';
 
@@ -66,7 +66,7 @@ export class InputOpener {
       problems.add('not opened within the time budget: pass fewer files', path);
       return;
     }
-    const content = rememberIfSmall(path, fileContent(path, mayRead));
+    const content = rememberEnds(path, fileContent(path, mayRead));
     await this.#add({ path, origin: path, named, content }, parts);
   }
 

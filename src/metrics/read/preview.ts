@@ -15,7 +15,8 @@ export class Preview implements RowSink {
   /** Undefined for other text, such as CSV or a log. */
   readonly kind: 'json' | 'printed' | undefined;
 
-  constructor(head: string) {
+  /** @param isDecisive whether a skipped line makes the rest irrelevant */
+  constructor(head: string, isDecisive?: (skipped: string) => boolean) {
     if (JSON_START.test(head)) {
       const { reader } = new JsonDocuments(this);
       reader.push(Buffer.from(head));
@@ -26,7 +27,8 @@ export class Preview implements RowSink {
     const reader = new PrintedReader(this);
     for (const [i, text] of head.split(/\r\n?|\n/, LINES).entries()) {
       reader.push(text, i + 1);
-      if (this.skipped.length > LINES_BEFORE_ROWS + this.rows.length) break;
+      if (this.skipped.length > LINES_BEFORE_ROWS + this.rows.length || isDecisive?.(this.skipped.at(-1) ?? ''))
+        break;
     }
     const hasTabs = reader.hasTabs || (this.rows[0]?.table.isHeadless && head.includes('\t'));
     const hasBlocks = reader.timeLines > 1 && soleTime(head.split('\n', 1)[0]?.trim() ?? '') !== undefined;

@@ -110,10 +110,8 @@ export function isMetricsFile(file: Located & { bytes: number }, head: string): 
 
 /** Whether a file is the output of a tool, or JSON, whose rows all are measurements. */
 function hasOnlyMeasurements(file: Located & { bytes: number }, head: string): boolean {
-  const { kind, rows, skipped } = new Preview(Buffer.from(head, 'latin1').toString());
-  if (kind === undefined || rows.length < MIN_ROWS) return false;
-  // A time with words is a log record.
-  if (skipped.some((line) => /\d:\d\d:\d/.test(line) && / [a-z]{2,20} [a-z]{2}/i.test(line))) return false;
+  const { kind, rows, skipped } = new Preview(Buffer.from(head, 'latin1').toString(), isLogRecord);
+  if (kind === undefined || rows.length < MIN_ROWS || skipped.some(isLogRecord)) return false;
   if (skipped.length > (kind === 'json' ? 0 : rows.length * STRAY_SHARE)) return false;
   if (!rows.every((row) => isMeasurementRow(row))) return false;
   // A program may print figures for a long time before it logs its failure.
@@ -127,6 +125,11 @@ function hasOnlyMeasurements(file: Located & { bytes: number }, head: string): b
   return (
     !LOG_MEMBER.test(ends) && !ends.split('\n').some((line) => !line.includes('"') && FAILURE.test(line))
   );
+}
+
+/** Whether a line has a time and words. */
+function isLogRecord(line: string): boolean {
+  return /\d:\d\d:\d/.test(line) && / [a-z]{2,20} [a-z]{2}/i.test(line);
 }
 
 function isMeasurementRow({ table, time, cells }: Preview['rows'][number]): boolean {

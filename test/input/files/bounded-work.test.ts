@@ -1,10 +1,13 @@
 import { rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { describe, expect, it } from 'vitest';
-import { bufferContent, fileContent } from '../../../src/input/files/content.ts';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { GroupedWarnings } from '../../../src/common/problems.ts';
+import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
+import { collectPaths } from '../../../src/input/files/collect-paths.ts';
+import { bufferContent, fileContent, readPart } from '../../../src/input/files/content.ts';
 import { readBytes } from '../../../src/input/files/read-bytes.ts';
-import { rememberIfSmall } from '../../../src/input/files/small-file.ts';
+import { rememberEnds } from '../../../src/input/files/remembered-ends.ts';
 import { findFiles } from '../../../src/logs/find-files.ts';
 import { fileHead } from '../../../src/logs/formats/probe/file-ends.ts';
 import { temporaryFolder } from './temporary-folder.ts';
@@ -17,7 +20,7 @@ describe('a small file', () => {
     utimesSync(path, 1, 1);
     const checked: string[] = [];
     const mayRead = (realPath: string): boolean => checked.push(realPath) > 0 && realPath.endsWith('a.log');
-    return { path, content: rememberIfSmall(path, fileContent(path, mayRead)), checked };
+    return { path, content: rememberEnds(path, fileContent(path, mayRead)), checked };
   }
 
   it('is opened once until it changes', () => {
@@ -34,6 +37,56 @@ describe('a small file', () => {
     rmSync(file.path);
     symlinkSync(join(temporaryFolder({ 'b.log': 'two\n' }), 'b.log'), file.path);
     expect(() => file.content.open()).toThrow(/outside the allowed folders/);
+  });
+});
+
+describe('the ends of a file', () => {
+  const record = (i: number): string =>
+    `2024-05-06T10:00:00.${String(i).padStart(4, '0')}Z INFO served ${i}\n`;
+  const log = (first: number, records: number): string =>
+    Array.from({ length: records }, (_, i) => record(first + i)).join('');
+
+  function settled(logs: Record<string, string>): string {
+    const folder = temporaryFolder(logs);
+    for (const name of Object.keys(logs)) utimesSync(join(folder, name), 1_715_000_000, 1_715_000_000);
+    return folder;
+  }
+
+  it.each([0, 300, 600, 1_500])(
+    'give the same bytes as a file of %i records, at any position',
+    async (records) => {
+      const text = log(0, records);
+      const path = join(settled({ 'a.log': text }), 'a.log');
+      const content = rememberEnds(path, fileContent(path));
+      const edges = [0, 16_384, text.length - 16_384, text.length];
+      for (const from of edges.flatMap((at) => [at - 9, at - 1, at, at + 1]).filter((at) => at >= 0))
+        for (const length of [1, 9, 16_384, MIB]) {
+          const opened = content.open();
+          const read = [readPart(opened, from, length), await opened.read(Buffer.alloc(length), from)];
+          opened.close();
+          expect(read.map(String)).toEqual([0, 1].map(() => text.slice(from, from + length)));
+        }
+    },
+  );
+
+  it('spare an analysis all opens but two: one to probe the file and one to read it', async () => {
+    // The counts must not depend on when garbage is collected.
+    vi.stubGlobal('WeakRef', function hold(value: object) {
+      return { deref: () => value };
+    });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const logs = Object.fromEntries([0, 1, 2, 3, 4].map((i) => [`node-${i}.log`, log(i, 1_500)]));
+    const baseFolder = settled(logs);
+    const checked: string[] = [];
+    const mayRead = (path: string): boolean => checked.push(path) > 0;
+    const checksOf = (): number[] =>
+      Object.keys(logs).map((name) => checked.filter((path) => path.endsWith(name)).length);
+    // The allowed folders are asked while the paths are collected, and then at each open.
+    await collectPaths(['.'], { baseFolder, mayRead, maxFiles: 9, problems: new GroupedWarnings() });
+    const collecting = checksOf();
+    checked.length = 0;
+    await analyzeLogs({ paths: ['.'] }, { baseFolder, mayRead });
+    expect(checksOf()).toEqual(collecting.map((count) => count + 2));
   });
 });
 

@@ -2,9 +2,10 @@ import { detectCompression } from '../../../input/files/compression.ts';
 import { type Located, type OpenContent, openContent, readPart } from '../../../input/files/content.ts';
 import { toUtf8 } from '../../../input/files/encoding.ts';
 import { readHead } from '../../../input/files/inspect-file.ts';
+import { END_BYTES } from '../../../input/files/remembered-ends.ts';
 
-/** Bytes at each end of a file that are sampled before it is read. */
-export const END_BYTES = 16_384;
+export { END_BYTES };
+
 const BYTE_ORDER_MARK = /^\xef\xbb\xbf/;
 
 /** The start of a file's text, one character per UTF-8 byte. Empty if the file cannot be read. */
