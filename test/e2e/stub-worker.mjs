@@ -5,7 +5,10 @@ import { answerCalls } from '../../dist/app/service/answer-calls.js';
 import { replaceFile } from '../../dist/common/safety/output-file.js';
 import { UserError } from '../../dist/common/user-error.js';
 
+let warmUps = 0;
+
 const BEHAVIORS = {
+  warmUps: () => String(warmUps),
   thread: () => String(threadId),
   remaining: ({ deadlineMs }) => String(deadlineMs - performance.now()),
   refuse() {
@@ -33,9 +36,17 @@ const BEHAVIORS = {
   },
 };
 
-answerCalls(parentPort, {
-  async run(_name, { uri }, control) {
-    const [behavior, argument] = uri.split('|');
-    return BEHAVIORS[behavior](control, argument);
+answerCalls(
+  parentPort,
+  {
+    async run(_name, { uri }, control) {
+      const [behavior, argument] = uri.split('|');
+      return BEHAVIORS[behavior](control, argument);
+    },
   },
-});
+  async (signal) => {
+    warmUps++;
+    parentPort.postMessage({ type: 'progress', id: 0 });
+    for (;;) signal.throwIfAborted();
+  },
+);

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
@@ -49,6 +50,24 @@ describe('a service in a worker', () => {
     await Promise.all([run('thread'), run('thread')]);
     await expect(run('refuse')).rejects.toThrow(UserError);
     expect(workers).toHaveLength(1);
+  });
+
+  it('stops warming up for the first call, but not for a list of resources', async () => {
+    const { service, workers, run } = stubService();
+    service.warmUp();
+    await once(workers[0], 'message');
+    expect(await service.run('listResources', undefined, {})).not.toEqual([]);
+    expect(await run('warmUps')).toBe('1');
+    expect(workers).toHaveLength(1);
+  });
+
+  it('does not warm up after a call, or after it was closed', async () => {
+    const [called, closed] = [stubService(), stubService()];
+    await called.run('thread');
+    await closed.service.close();
+    for (const { service } of [called, closed]) service.warmUp();
+    expect(await called.run('warmUps')).toBe('0');
+    expect(closed.workers).toHaveLength(0);
   });
 
   it('gets the deadline on its own clock', async () => {

@@ -24,6 +24,9 @@ const DEFAULT_BUDGET_MS = 45_000;
 /** How long running calls may still answer after stdin has ended, as when a script pipes its requests in. */
 const SHUTDOWN_GRACE_MS = 1500;
 
+/** A script calls at once and gains nothing from a warm-up. A model takes seconds to make its first call. */
+const WARM_UP_DELAY_MS = 500;
+
 /** The bundle of `src/app/service/worker.ts`. */
 const WORKER_ENTRY = builtFile('chunks/service-worker.js');
 
@@ -47,6 +50,7 @@ export async function serve(folders: readonly string[], definitions: readonly st
     allowed,
     budgetMs: budgetMs > 0 ? budgetMs : DEFAULT_BUDGET_MS,
   });
+  server.oninitialized = () => void setTimeout(() => service.warmUp(), WARM_UP_DELAY_MS);
   // The SDK's transport closes permanently at its own size limit, so oversized lines are filtered out before it.
   const requests = limitRequests((request) => void sendUncounted(tooLarge(request)));
   const transport = new StdioServerTransport(requests, process.stdout, {

@@ -11,11 +11,18 @@ const PROGRESS_INTERVAL_MS = 50;
 type Send = (message: FromWorker) => void;
 
 /** The worker's side of a `WorkerService`: runs the calls that arrive on a port, concurrently. */
-export function answerCalls(port: MessagePort, service: Service): void {
+export function answerCalls(
+  port: MessagePort,
+  service: Service,
+  warmUp: (signal: AbortSignal) => Promise<void>,
+): void {
   const send: Send = (message) => port.postMessage(message);
   const running = new Map<number, AbortController>();
   watchTemporaryFiles((path, exists) => send({ type: 'temporary-file', path, exists }));
   port.on('message', async (request: ToWorker) => {
+    // A warm-up ends with an error when it is canceled. Any other error recurs in a call, which reports it.
+    if (request.type === 'warm-up')
+      return warmUp(sharedSignal(new AbortController(), request.canceled)).catch(() => {});
     const { id } = request;
     if (request.type === 'cancel') return running.get(id)?.abort();
     const controller = new AbortController();

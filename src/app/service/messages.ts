@@ -1,7 +1,10 @@
 import type { InputOf, Operation, OutputOf } from './service.ts';
 
 /** What the server's thread sends to its worker. */
-export type ToWorker = RunMessage | { type: 'cancel'; id: number };
+export type ToWorker =
+  | RunMessage
+  | { type: 'cancel'; id: number }
+  | { type: 'warm-up'; canceled: Int32Array };
 
 export interface RunMessage {
   type: 'run';
@@ -15,7 +18,7 @@ export interface RunMessage {
   canceled: Int32Array;
 }
 
-/** What the worker sends back. Each call ends with one `result` or `error`, even if it was canceled. */
+/** What the worker sends back. A warm-up has no reply. Each call ends with one `result` or `error`, even if it was canceled. */
 export type FromWorker =
   | { type: 'progress'; id: number; done: number; total: number }
   | { type: 'result'; id: number; output: OutputOf<Operation> }

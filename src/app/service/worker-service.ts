@@ -29,7 +29,7 @@ interface Call {
 
 /**
  * Runs a service in one long-lived worker thread, so that this thread answers pings and cancellations whatever a tool
- * does. The worker starts on first use, and again after it has died. It is terminated if only canceled calls keep it
+ * does. The worker starts on first use or to warm up, and again after it has died. It is terminated if only canceled calls keep it
  * busy.
  *
  * The memory tools run there too: SQLite blocks while it waits for a lock, and a process must not open the database
@@ -48,10 +48,12 @@ export class WorkerService implements Service {
   /** Runs while the worker has only canceled calls. */
   #grace: NodeJS.Timeout | undefined;
   #lastId = 0;
+  /** Set by the first call, and on closing. */
+  readonly #warmUpCanceled = sharedFlag();
 
   /**
    * @param start starts a worker that runs `answerCalls`
-   * @param local lists the resources while there is no worker, because hosts ask for them when they connect
+   * @param local lists the resources while no worker has had a call, because hosts ask for them when they connect
    */
   constructor(start: () => Worker, local: Service) {
     this.#start = start;
@@ -63,9 +65,11 @@ export class WorkerService implements Service {
     input: InputOf<Name>,
     control: CallControl,
   ): Promise<OutputOf<Name>> {
-    if (name === 'listResources' && this.#worker === undefined) return this.#local.run(name, input, control);
+    if (name === 'listResources' && (this.#worker === undefined || this.#lastId === 0))
+      return this.#local.run(name, input, control);
     const { signal, onProgress, deadlineMs } = control;
     signal?.throwIfAborted();
+    Atomics.store(this.#warmUpCanceled, 0, 1);
     const request: RunMessage = {
       type: 'run',
       id: ++this.#lastId,
@@ -73,7 +77,7 @@ export class WorkerService implements Service {
       input,
       deadlineMs: deadlineMs === undefined ? undefined : deadlineMs - performance.now() + processClockMs(),
       wantsProgress: onProgress !== undefined,
-      canceled: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
+      canceled: sharedFlag(),
     };
     const finished = new AbortController();
     const overrunInMs = Math.min((deadlineMs ?? Infinity) + MAX_OVERRUN_MS - performance.now(), MAX_TIMER_MS);
@@ -93,8 +97,20 @@ export class WorkerService implements Service {
     }
   }
 
+  /** Starts the worker and lets it prepare for the first call, until that arrives. Does nothing after it. */
+  warmUp(): void {
+    if (this.#worker !== undefined || Atomics.load(this.#warmUpCanceled, 0) === 1) return;
+    try {
+      this.#worker = this.#launch();
+      this.#worker.postMessage({ type: 'warm-up', canceled: this.#warmUpCanceled } satisfies ToWorker);
+    } catch {
+      // The first call tries again, and reports the reason.
+    }
+  }
+
   /** Cancels all calls, ends the worker and removes its temporary files. */
   async close(): Promise<void> {
+    Atomics.store(this.#warmUpCanceled, 0, 1);
     for (const call of [...this.#held, ...this.#running.values()])
       this.#cancel(call, new UserError('The server is shutting down.'));
     const untilMs = performance.now() + CLOSE_GRACE_MS;
@@ -186,6 +202,10 @@ export class WorkerService implements Service {
     this.#running.clear();
     this.#dispatch();
   }
+}
+
+function sharedFlag(): Int32Array {
+  return new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
 }
 
 function describeDeath(failure: unknown): string {
