@@ -1,22 +1,36 @@
-// Compares the analysis of generated logs with a `JSON.parse` loop, ripgrep and DuckDB: npm run bench -- [MIB]
+// Compares the analysis of logs with a `JSON.parse` loop, ripgrep, lnav and DuckDB: npm run bench -- [MIB]
 // Runs on Linux and macOS. Exits with 1 if an analysis skips lines or misses the planted fault.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { availableParallelism, cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { CLI } from './mcp-client.mjs';
 import { canMeasureMemory } from './measure-command.mjs';
 import { withServer } from './measure-server.mjs';
-import { ABSENT_TEXT, duckDbRows, parseLoopRow, ripgrepRows } from './peers.mjs';
+import { ABSENT_TEXT, duckDbRows, lnavRows, parseLoopRow, ripgrepRows } from './peers.mjs';
 import { medianCost, renderTable } from './table.mjs';
 
 const DEFAULT_MIB = 200;
-const STARTUP_ROUNDS = 7;
+const STARTUP_ROUNDS = 5;
+/** Long enough for a server to warm up. */
+const IDLE_MS = 4_000;
 /** Long enough for any size, so that every analysis reads all of its input. */
 const BUDGET_MS = 3_600_000;
-const GENERATOR = ['generate-logs.mjs', 'log-formats.mjs', 'log-messages.mjs', 'random.mjs'];
+const GENERATOR = [
+  'generate-logs.mjs',
+  'generate-otlp.mjs',
+  'log-formats.mjs',
+  'log-messages.mjs',
+  'random.mjs',
+];
+/** Logs of real programs, from the archives in `eval/recordings`. */
+const RECORDED = {
+  'small case': { archive: 'subset.tar.gz', paths: 'nestjs-release-leaks/logs' },
+  'medium case': { archive: 'fixtures/combine.tar.gz', paths: 'mongodb-*/logs/*' },
+};
 
 const beside = (name) => fileURLToPath(new URL(name, import.meta.url));
 const progress = (text) => process.stderr.write(`${text}\n`);
@@ -51,16 +65,16 @@ function withDsdebug(logs, home, use) {
 }
 
 /** Names the first finding, and says what is wrong with the analysis. */
-function checkAnalysis({ findings: [first] = [], summary }, lines, culprit) {
+function checkAnalysis({ findings: [first] = [], summary }, unit, count, culprit) {
   const finding = first === undefined ? 'no finding' : `${first.pattern} on ${first.culprits ?? 'no node'}`;
-  if (summary.lines !== lines)
-    return { isWrong: true, result: `WRONG: read ${summary.lines} of ${lines} lines` };
+  if (summary[unit] !== count)
+    return { isWrong: true, result: `WRONG: read ${summary[unit]} of ${count} ${unit}` };
   const isWrong = String(first?.culprits) !== culprit;
   return { isWrong, result: `${finding}: ${isWrong ? `WRONG, the fault is on ${culprit}` : 'correct'}` };
 }
 
 async function dsdebugRows(logs, work) {
-  const { lines, dealtMib, culprit, middleMs } = JSON.parse(readFileSync(join(logs, 'meta.json'), 'utf8'));
+  const { lines, dealt, otlp, culprit, middleMs } = JSON.parse(readFileSync(join(logs, 'meta.json'), 'utf8'));
   const rows = [];
   const measure = async ({ call }, task, tool, input, describe) => {
     progress(`dsdebug: ${task}`);
@@ -70,13 +84,40 @@ async function dsdebugRows(logs, work) {
   };
   const analyze = (server, task, name) =>
     measure(server, task, 'analyze_logs', { paths: [join(logs, name)] }, (answer) =>
-      checkAnalysis(answer, lines[name], culprit),
+      name === 'otlp'
+        ? checkAnalysis(answer, 'spans', otlp.spans, otlp.culprit)
+        : checkAnalysis(answer, 'lines', lines[name], culprit),
     );
   const query = (server, task, input) =>
     measure(server, task, 'query_logs', input, ({ total = 0 }) => ({ result: `${total} records` }));
   // All servers for one input share a cache, which is empty for the first.
   const serve = (name, use) => withDsdebug(logs, join(work, name), use);
 
+  for (const [task, { archive, paths }] of Object.entries(RECORDED)) {
+    const folder = mkdtempSync(join(work, 'recorded-'));
+    execFileSync('tar', ['-xzf', beside(`../recordings/${archive}`), '-C', folder]);
+    for (const [idleMs, suffix] of [
+      [0, ''],
+      [IDLE_MS, ', warm server'],
+    ])
+      await withDsdebug(folder, join(work, task + suffix), async (server) => {
+        await sleep(idleMs);
+        await measure(
+          server,
+          task + suffix,
+          'analyze_logs',
+          { paths: [join(folder, paths)] },
+          ({ summary }) => ({
+            result: `${(summary.bytes / 2 ** 20).toFixed(1)} MiB in ${summary.files} files`,
+          }),
+        );
+      });
+  }
+  await serve('otlp', (server) => analyze(server, `${otlp.mib} MiB of OTLP logs and spans`, 'otlp'));
+  for (const { nodes, mib } of dealt) {
+    const name = `nodes-${nodes}`;
+    await serve(name, (server) => analyze(server, `${mib} MiB in ${nodes} files, JSON`, name));
+  }
   for (const [name, kind] of Object.entries({ 'app.jsonl': 'JSON', 'mixed.log': 'text' })) {
     await serve(name, async (server) => {
       const { analysis_id } = await analyze(server, `first analysis, ${kind}`, name);
@@ -84,18 +125,22 @@ async function dsdebugRows(logs, work) {
       await query(server, `query for absent text, ${kind}`, { analysis_id, text: ABSENT_TEXT });
       await query(server, `query for one minute, ${kind}`, { analysis_id, since, until });
       await query(server, `query by template, ${kind}`, { analysis_id, group_by: 'template' });
+      await query(server, `query on a field, ${kind}`, { analysis_id, where: ['items>60'] });
       await analyze(server, `same analysis again, ${kind}`, name);
     });
-    await serve(name, (server) => analyze(server, `again in a new server, ${kind}`, name));
   }
-  for (const nodes of [5, 500]) {
-    const name = `nodes-${nodes}`;
-    await serve(name, (server) => analyze(server, `${dealtMib} MiB in ${nodes} nodes, JSON`, name));
-  }
-  const { task, pingMs } = rows.reduce((worst, row) => (row.pingMs > worst.pingMs ? row : worst));
+  await serve('app.jsonl', (server) => analyze(server, 'again in a new server, JSON', 'app.jsonl'));
+  const worstOf = (key) => rows.reduce((worst, row) => (row[key] > worst[key] ? row : worst));
+  const [slowest, largest] = ['pingMs', 'peakMib'].map(worstOf);
   return [
     ...rows,
-    { program: 'dsdebug', task: 'longest unanswered ping', wallS: pingMs / 1000, result: task },
+    {
+      program: 'dsdebug',
+      task: 'longest unanswered ping',
+      wallS: slowest.pingMs / 1000,
+      result: slowest.task,
+    },
+    { program: 'dsdebug', task: 'peak memory', peakMib: largest.peakMib, result: largest.task },
   ];
 }
 
@@ -120,11 +165,12 @@ async function run(mib) {
   const [jsonFile, textFile] = [join(logs, 'app.jsonl'), join(logs, 'mixed.log')];
   const work = mkdtempSync(join(tmpdir(), 'dsdebug-bench-work-'));
   try {
-    progress('JSON.parse, ripgrep and DuckDB');
+    progress('JSON.parse, ripgrep, lnav and DuckDB');
     const reference = parseLoopRow(jsonFile);
     const rows = [
       reference,
       ...ripgrepRows(jsonFile),
+      ...lnavRows(textFile, work),
       ...duckDbRows(jsonFile, textFile),
       ...(await dsdebugRows(logs, work)),
       ...(await startupRows(logs, work)),
@@ -133,7 +179,7 @@ async function run(mib) {
     const notes = [
       `${mib} MiB per file; ${machine}, Node ${process.versions.node}.`,
       'J is the CPU time of the first row. CPU time covers all threads.',
-      "A tool call is measured once, and its memory is the server's peak so far. Other rows are medians.",
+      "A tool call is measured once, and its memory is the server's peak so far. lnav runs once too. Other rows are medians.",
       ...(canMeasureMemory
         ? []
         : ['Peak memory of the other programs needs /usr/bin/time: apt install time.']),

@@ -17,8 +17,8 @@ const PARSE_LOOP = `
   }
   console.log(count);`;
 
-function measure(command, expectedStatus) {
-  const runs = Array.from({ length: ROUNDS }, () => measureCommand(command, expectedStatus));
+function measure(command, expectedStatus, rounds = ROUNDS) {
+  const runs = Array.from({ length: rounds }, () => measureCommand(command, expectedStatus));
   return { ...medianCost(runs), output: runs[0].output };
 }
 
@@ -47,6 +47,16 @@ export function ripgrepRows(jsonFile) {
     const command = ['rg', '--no-config', '--count', '--include-zero', '-F', ABSENT_TEXT, jsonFile];
     const cost = measure(command, NO_MATCH_STATUS);
     return [{ task: 'search for absent text, JSON', ...cost, result: `${cost.output} lines` }];
+  });
+}
+
+/** lnav indexes the text file and counts its records by level. It keeps its settings in `home`. */
+export function lnavRows(textFile, home) {
+  return peerRows('lnav', 'lnav', 'brew install lnav, or apt install lnav', () => {
+    const sql = ';SELECT sum(records) FROM (SELECT count(*) AS records FROM all_logs GROUP BY log_level)';
+    const command = ['env', `HOME=${home}`, `XDG_CONFIG_HOME=${home}`, 'lnav', '-n', '-c', sql, textFile];
+    const cost = measure(command, 0, 1);
+    return [{ task: 'count by level, text', ...cost, result: `${/\d*$/.exec(cost.output)[0] || 0} records` }];
   });
 }
 

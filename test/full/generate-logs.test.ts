@@ -16,6 +16,13 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
+it('generates OTLP with the spans and the culprit that the benchmark expects', async () => {
+  const { otlp } = JSON.parse(readFileSync(join(first, 'meta.json'), 'utf8'));
+  const { summary, findings } = await analyzeLogs({ paths: [join(first, 'otlp')] });
+  expect(summary).toMatchObject({ spans: otlp.spans, unparsed_lines: 0 });
+  expect(findings?.[0]).toMatchObject({ culprits: [otlp.culprit] });
+});
+
 describe.each(['app.jsonl', 'mixed.log'])('the generated %s', (name) => {
   it('is the same on every run', () => {
     expect(readFileSync(join(first, name)).equals(readFileSync(join(second, name)))).toBe(true);
