@@ -31,6 +31,17 @@ export function groupBy<Item, Key>(
   return groups;
 }
 
+/** The first `limit` items with each key, in their order. */
+export function firstOfEach<Item>(items: readonly Item[], keyOf: (item: Item) => unknown, limit = 1): Item[] {
+  const counts = new Map<unknown, number>();
+  return items.filter((item) => {
+    const key = keyOf(item);
+    const count = counts.get(key) ?? 0;
+    counts.set(key, count + 1);
+    return count < limit;
+  });
+}
+
 /** Adds an item to the list under a key. */
 export function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
   const list = lists.get(key);

@@ -1,3 +1,4 @@
+import { groupBy } from '../common/collections.ts';
 import { quoteLine } from '../common/safety/quote-line.ts';
 import { UserError } from '../common/user-error.ts';
 import { formatValue, isList, type Value } from './value.ts';
@@ -118,16 +119,9 @@ export interface Partition {
  * linearizable exactly if each key is (Herlihy and Wing, 1990).
  */
 export function partition(operations: readonly Operation[]): Partition[] {
-  const paired = hasKeyValuePairs(operations);
-  const parts = new Map<string, Partition>();
-  for (const operation of operations) {
-    const lifted = paired ? extractKey(operation) : operation;
-    const key = lifted.key === undefined ? undefined : formatValue(lifted.key);
-    const part = parts.get(key ?? '');
-    if (part === undefined) parts.set(key ?? '', { key, operations: [lifted] });
-    else part.operations.push(lifted);
-  }
-  return [...parts.values()];
+  const keyed = hasKeyValuePairs(operations) ? operations.map(extractKey) : operations;
+  const parts = groupBy(keyed, ({ key }) => (key === undefined ? undefined : formatValue(key)));
+  return Array.from(parts, ([key, own]) => ({ key, operations: own }));
 }
 
 function hasKeyValuePairs(operations: readonly Operation[]): boolean {

@@ -1,4 +1,4 @@
-import { isObject, parseJson } from '../common/json.ts';
+import { isObject, membersOf, parseJson } from '../common/json.ts';
 import { cleanText } from '../common/safety/clean-text.ts';
 import { maskFields, maskSecrets } from '../common/safety/mask-secrets.ts';
 import { REDACTED } from '../common/safety/secrets/redaction.ts';
@@ -42,13 +42,8 @@ function safeMember(key: string, value: string): string {
   const pair = JSON.stringify({ [key]: safe });
   const masked = maskSecrets(pair);
   if (masked === pair) return safe;
-  try {
-    const parsed: unknown = JSON.parse(masked);
-    const [member] = Object.values(Object(parsed));
-    return typeof member === 'string' ? member : REDACTED;
-  } catch {
-    return REDACTED;
-  }
+  const [member] = Object.values(membersOf(parseJson(masked)));
+  return typeof member === 'string' ? member : REDACTED;
 }
 
 /** Logs belong in files that a memory refers to, not in its content. */

@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
+import { iso } from '../common/iso.ts';
 import { quantileOfSorted } from '../common/statistics/quantile.ts';
 import { readMemory } from './connection.ts';
 import type { Store } from './store/open.ts';
@@ -18,7 +19,7 @@ import {
   type Span,
   unresolved,
 } from './store/stats.ts';
-import { iso, type NameView, nameView } from './views.ts';
+import { type NameView, nameView } from './views.ts';
 
 const MAX_GROUPS = 15;
 const MAX_MONTHS = 12;

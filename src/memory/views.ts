@@ -1,3 +1,4 @@
+import { formatTime, iso } from '../common/iso.ts';
 import { isObject } from '../common/json.ts';
 import { truncateText } from '../common/shorten.ts';
 import { contentWords } from './content.ts';
@@ -136,9 +137,9 @@ export function detailView(
     ...usedView(memory),
     created_at: iso(memory.created_ms),
     ...(memory.updated_ms !== memory.created_ms && { updated_at: iso(memory.updated_ms) }),
-    started_at: memory.started_ms === undefined ? undefined : iso(memory.started_ms),
-    ended_at: memory.ended_ms === undefined ? undefined : iso(memory.ended_ms),
-    expires_at: memory.expires_ms === undefined ? undefined : iso(memory.expires_ms),
+    started_at: formatTime(memory.started_ms),
+    ended_at: formatTime(memory.ended_ms),
+    expires_at: formatTime(memory.expires_ms),
     history: history.slice(0, caps.history).map((row) => historyView(row, caps.was)),
   };
 }
@@ -198,8 +199,4 @@ export function sessionView(memory: MemoryRecord): SessionView {
     created_at: iso(memory.created_ms),
     text: truncateText(words, SESSION_CHARS),
   };
-}
-
-export function iso(timeMs: number): string {
-  return new Date(timeMs).toISOString();
 }

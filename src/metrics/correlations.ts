@@ -2,7 +2,7 @@
 
 import { sampleCorrelation } from 'simple-statistics';
 import { countBelow } from '../common/binary-search.ts';
-import { groupBy, maxBy } from '../common/collections.ts';
+import { firstOfEach, maxBy } from '../common/collections.ts';
 import type { CorrelationRow } from './answer.ts';
 import { shortName, twoDecimals } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
@@ -21,11 +21,10 @@ const MIN_R = 0.7;
 export function findCorrelations(anomalies: readonly Anomaly[]): CorrelationRow[] {
   const moved = anomalies.filter(({ change }) => change !== 'gap' && change !== 'reset');
   // Near copies, such as the percentiles of one latency, would fill the list with trivial pairs.
-  const kinds = groupBy(
+  const distinct = firstOfEach(
     moved,
     ({ signal: { series, role } }) => `${series.node ?? series.id} ${role === 'other' ? series.id : role}`,
   );
-  const distinct = [...kinds.values()].flatMap((same) => same.slice(0, 1));
   const chosen = (moved.length <= MAX_SERIES / 2 ? moved : distinct).slice(0, MAX_SERIES);
   const rows = chosen.flatMap((a, i) => chosen.slice(0, i).flatMap((b) => correlate(b, a) ?? []));
   // Series that are already linked through others need no row of their own.

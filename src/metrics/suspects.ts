@@ -1,7 +1,7 @@
 /** Ranks anomalies by how near they are to a cause, and the services that they belong to. */
 
 import { countBelow } from '../common/binary-search.ts';
-import { groupBy } from '../common/collections.ts';
+import { firstOfEach, groupBy } from '../common/collections.ts';
 import type { SuspectRow } from './answer.ts';
 import { findCallees, serviceOf } from './callees.ts';
 import { MAX_LAG_STEPS } from './correlations.ts';
@@ -160,7 +160,7 @@ export function rankSuspects(
     isOneService ? (series.node ?? series.group) : (series.group ?? series.node);
   const suspects = [...groupBy(evidence, ownerOf)].flatMap(([service, all]) => {
     if (service === undefined) return [];
-    const kinds = [...groupBy(all, ({ kind }) => kind).values()].flatMap((same) => same.slice(0, 1));
+    const kinds = firstOfEach(all, ({ kind }) => kind);
     const doubt = kinds.reduce((product, { weight }, i) => product * (1 - weight * CORROBORATION ** i), 1);
     const why = kinds
       .filter(({ isSignificant }, i) => isSignificant || i === 0)

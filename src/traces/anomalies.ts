@@ -1,12 +1,12 @@
-import { groupBy } from '../common/collections.ts';
+import { firstOfEach, groupBy, memoize } from '../common/collections.ts';
+import { increment, sum, sumBy } from '../common/counting.ts';
 import { formatMs } from '../common/format-numbers.ts';
 import { counted } from '../common/plural.ts';
 import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
 import { isAsyncChild, type PathSection } from './critical-path.ts';
 import { classifyCall, hasFailedChild, type Profile } from './profile.ts';
 import { robustDeviation } from './statistics.ts';
-import type { TraceTree } from './tree.ts';
-import { children } from './tree.ts';
+import { children, durationUs, type TraceTree } from './tree.ts';
 
 /** Something unusual in one trace. */
 export interface Anomaly {
@@ -46,14 +46,8 @@ export function findAnomalies(tree: TraceTree, profile: Profile, path: readonly 
     ...repeatedCalls(tree),
   ];
   const order = { high: 0, medium: 1, low: 2 };
-  const counts = new Map<string, number>();
-  return found
-    .sort((a, b) => order[a.severity] - order[b.severity])
-    .filter(({ type }) => {
-      const count = (counts.get(type) ?? 0) + 1;
-      counts.set(type, count);
-      return count <= MAX_PER_TYPE;
-    });
+  const sorted = found.sort((a, b) => order[a.severity] - order[b.severity]);
+  return firstOfEach(sorted, ({ type }) => type, MAX_PER_TYPE);
 }
 
 /** A score in 0..1 that combines the anomalies, weighted by severity, with the slowdown relative to the median. */
@@ -69,40 +63,29 @@ export function anomalyScore(anomalies: readonly Anomaly[], slowdown: number): n
  * Errors of spans that have no failed child, grouped by operation and message. Propagated errors are only counted.
  */
 function errorOrigins(tree: TraceTree): Anomaly[] {
-  const found = new Map<string, { anomaly: Anomaly; ids: string[] }>();
-  let propagated = 0;
-  for (const at of tree.order) {
+  const failed = [...tree.order].filter((at) => tree.spans[at]?.error);
+  const origins = failed.flatMap((at) => {
     const span = tree.spans[at];
-    if (span?.error !== true) continue;
-    if (hasFailedChild(tree, at)) {
-      propagated += 1;
-      continue;
-    }
+    if (span === undefined || hasFailedChild(tree, at)) return [];
     const call = classifyCall(tree, at);
     const where = call.unanswered && call.callee !== undefined ? `, calling ${call.callee}` : '';
     const summary = `${span.service} ${span.operation} failed${where}; none of its child spans failed`;
-    const evidence = span.message ?? 'the span has error status but no message';
-    const key = `${summary}\n${evidence}`;
-    const known = found.get(key);
-    if (known !== undefined) known.ids.push(span.spanId);
-    else
-      found.set(key, {
-        anomaly: {
-          type: 'error-origin',
-          severity: 'high',
-          span_ids: [],
-          service: span.service,
-          summary,
-          evidence,
-        },
-        ids: [span.spanId],
-      });
-  }
-  const anomalies = [...found.values()].map(({ anomaly, ids }) => ({
-    ...anomaly,
-    ...(ids.length > 1 && { summary: `${anomaly.summary} (${ids.length} times)` }),
-    span_ids: ids.slice(0, MAX_IDS),
-  }));
+    return { span, summary, evidence: span.message ?? 'the span has error status but no message' };
+  });
+  const groups = groupBy(origins, ({ summary, evidence }) => `${summary}\n${evidence}`);
+  const anomalies = [...groups.values()].flatMap((group) =>
+    group.slice(0, 1).map(
+      ({ span, summary, evidence }): Anomaly => ({
+        type: 'error-origin',
+        severity: 'high',
+        span_ids: group.slice(0, MAX_IDS).map((origin) => origin.span.spanId),
+        service: span.service,
+        summary: group.length > 1 ? `${summary} (${group.length} times)` : summary,
+        evidence,
+      }),
+    ),
+  );
+  const propagated = failed.length - origins.length;
   const first = anomalies[0];
   if (first !== undefined && propagated > 0)
     first.evidence += ` (propagated by ${counted(propagated, 'ancestor span')})`;
@@ -111,18 +94,15 @@ function errorOrigins(tree: TraceTree): Anomaly[] {
 
 function slowSpans(tree: TraceTree, profile: Profile, path: readonly PathSection[]): Anomaly[] {
   const critical = new Map<number, number>();
-  for (const { span, startUs, endUs } of path)
-    critical.set(span, (critical.get(span) ?? 0) + endUs - startUs);
-  const total = path.reduce((sum, section) => sum + section.endUs - section.startUs, 0);
-  const baselines = new Map<string, { limit: number; median: number; count: number } | undefined>();
+  for (const { span, startUs, endUs } of path) increment(critical, span, endUs - startUs);
+  const total = sum([...critical.values()]);
+  const baselineOf = memoize((key: string) => baselineLatency(profile, key));
   const found: (Anomaly & { us: number })[] = [];
   for (const [at, us] of critical) {
     const span = tree.spans[at];
     if (span === undefined || us < total * 0.05 || us < MIN_SLOW_US) continue;
     const { callee, gapMs, unanswered } = classifyCall(tree, at);
-    const key = `${span.service}\n${span.operation}\n${callee ?? ''}`;
-    if (!baselines.has(key)) baselines.set(key, baselineLatency(profile, key));
-    const known = baselines.get(key);
+    const known = baselineOf(`${span.service}\n${span.operation}\n${callee ?? ''}`);
     const ownMs = gapMs ?? us / 1000;
     if (known === undefined || ownMs <= known.limit) continue;
     const between =
@@ -263,7 +243,7 @@ function classifyRepeats(tree: TraceTree, parent: number, group: readonly number
     if (follows) serial += 1;
     if (follows && tree.spans[before]?.error === true) retried += 1;
   }
-  const took = group.reduce((sum, at) => sum + (tree.endUs[at] ?? 0) - (tree.startUs[at] ?? 0), 0) / 1000;
+  const took = sumBy(group, (at) => durationUs(tree, at)) / 1000;
   const base = {
     span_ids: group.slice(0, MAX_IDS).map((at) => tree.spans[at]?.spanId ?? ''),
     service: above.service,

@@ -1,7 +1,7 @@
 import { median } from '../common/statistics/quantile.ts';
 import { isAsyncChild } from './critical-path.ts';
 import { Sample } from './statistics.ts';
-import type { TraceTree } from './tree.ts';
+import { durationUs, type TraceTree } from './tree.ts';
 
 /** Bounds on the clock offset of a callee relative to its caller, derived from their calls. */
 export interface SkewRow {
@@ -205,7 +205,7 @@ function requiredShift(tree: TraceTree, adjusted: Float64Array, at: number, abov
   const start = tree.startUs[at] ?? 0;
   const length = (tree.endUs[at] ?? 0) - start;
   const from = adjusted[above] ?? 0;
-  const parentLength = (tree.endUs[above] ?? 0) - (tree.startUs[above] ?? 0);
+  const parentLength = durationUs(tree, above);
   const isCall = tree.spans[above]?.kind === 'client' && tree.spans[at]?.kind === 'server';
   // A client span without a duration is a one-way send, which arrives just afterward.
   if (length > parentLength || (isCall && parentLength === 0))

@@ -7,7 +7,7 @@ import type { PathRow, SpanRow, TraceDetail, TraceRow } from './answer.ts';
 import { type AdjustedStarts, adjustSkew } from './clock-skew.ts';
 import { criticalPath, findBottlenecks, type PathSection, selfTimes } from './critical-path.ts';
 import type { Profile } from './profile.ts';
-import type { TraceTree } from './tree.ts';
+import { durationUs, type TraceTree } from './tree.ts';
 
 /** The range of `Date`. */
 const MAX_US = 8.64e18;
@@ -152,7 +152,7 @@ function spanRow(
     kind: span?.kind ?? 'internal',
     ...startField(span === undefined || Number.isNaN(span.startUs) ? Number.NaN : (tree.startUs[at] ?? 0)),
     ...(adjustedStart !== undefined && { adjusted_start: adjustedStart }),
-    duration_ms: ((tree.endUs[at] ?? 0) - (tree.startUs[at] ?? 0)) / 1000,
+    duration_ms: durationUs(tree, at) / 1000,
     self_ms: (self[at] ?? 0) / 1000,
     status: span?.error === true ? 'error' : 'ok',
     ...(span?.message !== undefined && span.error && { message: quoteLine(span.message, 160) }),

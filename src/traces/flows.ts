@@ -2,7 +2,7 @@ import { increment, sumBy } from '../common/counting.ts';
 import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
 import type { LoggedMessage } from './readers/log-messages.ts';
 import { Sample } from './statistics.ts';
-import type { TraceTree } from './tree.ts';
+import { children, durationUs, type TraceTree } from './tree.ts';
 
 export interface ServiceEdge {
   from: string;
@@ -70,7 +70,7 @@ export class FlowCounter {
   }
 
   #countEdges(tree: TraceTree): void {
-    const { spans, parent, startUs, endUs, childFrom, childList } = tree;
+    const { spans, parent, startUs, childFrom } = tree;
     const orphans = new Set(tree.orphans);
     const sent = new Map<number, number>();
     for (let at = 0; at < spans.length; at++) {
@@ -89,13 +89,13 @@ export class FlowCounter {
         // Use the caller's duration if it waited for this call alone, otherwise the callee's.
         const single = (childFrom[above + 1] ?? 0) - (childFrom[above] ?? 0) === 1;
         const timed = single && span.kind !== 'consumer' ? above : at;
-        edge.ms.add(((endUs[timed] ?? 0) - (startUs[timed] ?? 0)) / 1000);
+        edge.ms.add(durationUs(tree, timed) / 1000);
         if (span.kind === 'consumer' && edge.deliveries.length < MAX_ORDERED_MESSAGES)
           edge.deliveries.push({ sentUs: startUs[above] ?? 0, receivedUs: startUs[at] ?? 0 });
       }
       if (orphans.has(at) && (span.kind === 'server' || span.kind === 'consumer'))
         this.#unmatchedReceives += 1;
-      this.#duplicates += countDuplicates(tree, at, childList);
+      this.#duplicates += countDuplicates(tree, at);
     }
     for (const [at, messages] of sent) {
       const span = spans[at];
@@ -196,20 +196,13 @@ export class FlowCounter {
 }
 
 /** Counts the repeated deliveries of a producer's message to the same consumer. */
-function countDuplicates(tree: TraceTree, at: number, childList: Int32Array): number {
-  const from = tree.childFrom[at] ?? 0;
-  const to = tree.childFrom[at + 1] ?? 0;
-  if (to - from < 2 || tree.spans[at]?.kind !== 'producer') return 0;
-  const received = new Map<string, number>();
-  for (let c = from; c < to; c++) {
-    const child = tree.spans[childList[c] ?? 0];
-    if (child?.kind !== 'consumer') continue;
-    const key = `${child.service}\n${child.operation}`;
-    increment(received, key);
-  }
-  let duplicates = 0;
-  for (const count of received.values()) duplicates += count - 1;
-  return duplicates;
+function countDuplicates(tree: TraceTree, at: number): number {
+  if (tree.spans[at]?.kind !== 'producer') return 0;
+  const consumers = [...children(tree, at)].flatMap((child) => {
+    const span = tree.spans[child];
+    return span?.kind === 'consumer' ? `${span.service}\n${span.operation}` : [];
+  });
+  return consumers.length - new Set(consumers).size;
 }
 
 /** Counts the messages that were received before one that was sent earlier. */

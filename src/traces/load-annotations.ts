@@ -1,4 +1,4 @@
-import { groupBy } from '../common/collections.ts';
+import { groupBy, maxBy } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
 import type { JsonObject } from '../common/json.ts';
 import { counted } from '../common/plural.ts';
@@ -123,10 +123,7 @@ function findSpan(candidates: readonly Span[], record: Span): Span | undefined {
     4 * Number(span.startUs === record.startUs) +
     2 * Number(span.service === record.service) +
     Number(span.kind === record.kind);
-  return candidates.reduce<Span | undefined>(
-    (best, span) => (best === undefined || fit(span) > fit(best) ? span : best),
-    undefined,
-  );
+  return maxBy(candidates, fit);
 }
 
 function merge(known: Annotations, part: Annotations): Annotations {

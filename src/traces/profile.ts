@@ -1,6 +1,6 @@
 import { selfTimes } from './critical-path.ts';
 import { Sample } from './statistics.ts';
-import type { TraceTree } from './tree.ts';
+import { durationUs, type TraceTree } from './tree.ts';
 
 /** Bounds memory if every span has a unique name. Further operations are ignored. */
 const MAX_OPERATIONS = 20_000;
@@ -51,13 +51,8 @@ export function classifyCall(tree: TraceTree, at: number): Call {
   const child = tree.childList[from] ?? 0;
   const other = tree.spans[child];
   if (count > 1 || other === undefined || other.service === span.service) return none;
-  const gapUs =
-    (tree.endUs[at] ?? 0) - (tree.startUs[at] ?? 0) - ((tree.endUs[child] ?? 0) - (tree.startUs[child] ?? 0));
-  return {
-    callee: other.service,
-    gapMs: Math.max(0, gapUs / 1000),
-    unanswered: false,
-  };
+  const gapUs = durationUs(tree, at) - durationUs(tree, child);
+  return { callee: other.service, gapMs: Math.max(0, gapUs / 1000), unanswered: false };
 }
 
 export function hasFailedChild(tree: TraceTree, at: number): boolean {

@@ -1,6 +1,6 @@
 /** The attributes, events and log lines of the spans that explain one trace, as an answer shows them. */
 
-import { groupBy } from '../common/collections.ts';
+import { firstOfEach, groupBy } from '../common/collections.ts';
 import { highestFirst, increment } from '../common/counting.ts';
 import { truncateText } from '../common/shorten.ts';
 import { leadingRows } from '../common/size/choose-rows.ts';
@@ -24,13 +24,11 @@ const MAX_VALUE_CHARS = 200;
  * same result, one is taken.
  */
 export function keySpans({ tree, path, detail, problemIds = [] }: DescribedTrace): number[] {
-  const distinct = (list: readonly number[]): number[] => {
-    const alike = groupBy(list, (at) => {
+  const distinct = (list: readonly number[]): number[] =>
+    firstOfEach(list, (at) => {
       const span = tree.spans[at];
       return `${span?.service}\n${span?.host}\n${span?.operation}\n${span?.error}\n${span?.message}`;
     });
-    return [...alike.values()].flatMap((group) => group.slice(0, 1));
-  };
   const hasFailed = (at: number): boolean => tree.spans[at]?.error === true;
   const failed = [...tree.order]
     .filter(hasFailed)

@@ -8,7 +8,7 @@ import { FlowCounter, type Flows } from './flows.ts';
 import type { LoadedTraces } from './load-traces.ts';
 import { Profile } from './profile.ts';
 import type { ServiceGraph } from './service-graph.ts';
-import { buildTree, type TraceTree } from './tree.ts';
+import { buildTree, durationUs, type TraceTree } from './tree.ts';
 
 /** The properties of a trace that ranking uses. */
 export interface TraceSummary {
@@ -112,7 +112,7 @@ function summarizeTrace(number: number, tree: TraceTree): TraceSummary {
     number,
     rootOperation: `${span?.service}\n${span?.operation}`,
     startUs: tree.startUs[root] ?? 0,
-    durationUs: (tree.endUs[root] ?? 0) - (tree.startUs[root] ?? 0),
+    durationUs: durationUs(tree, root),
     spans: tree.spans.length,
     errors: sumBy(tree.spans, (one) => (one.error ? 1 : 0)),
     isConversation: span?.step?.isConversation === true,

@@ -256,3 +256,8 @@ function walkOrder(
 export function children(tree: TraceTree, at: number): Int32Array {
   return tree.childList.subarray(tree.childFrom[at] ?? 0, tree.childFrom[at + 1] ?? 0);
 }
+
+/** The duration of a span as calculations use it. */
+export function durationUs({ startUs, endUs }: TraceTree, at: number): number {
+  return (endUs[at] ?? 0) - (startUs[at] ?? 0);
+}

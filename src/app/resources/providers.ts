@@ -1,5 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { findPattern } from '../../catalog/patterns/catalog.ts';
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { renderPattern } from '../../catalog/patterns/render-pattern.ts';
@@ -89,7 +88,10 @@ const catalog: ResourceProvider = {
   },
 };
 
-const PAGES: ReadonlyMap<string, string> = new Map([
+/** The paths of Markdown files in the package, by name. */
+type Pages = ReadonlyMap<string, string>;
+
+const PAGES: Pages = new Map([
   ['methodology', 'reference/methodology.md'],
   ['monitoring', 'reference/monitoring.md'],
   ['memory', 'reference/memory.md'],
@@ -104,14 +106,9 @@ const reference: ResourceProvider = {
   title: 'Methodology and monitoring',
   description: 'How to find a root cause in four steps; what to measure and when to alert.',
   listed: true,
-  names: () => [...PAGES].map(([name, path]) => ({ name, ...titleAndSummary(readInPackage(path)) })),
-  read: (name) => {
-    const path = PAGES.get(ACCURACY_ALIASES.includes(name) ? 'accuracy' : name);
-    return path === undefined ? undefined : readInPackage(path);
-  },
+  names: () => listPages(PAGES),
+  read: (name) => readPage(PAGES, ACCURACY_ALIASES.includes(name) ? 'accuracy' : name),
 };
-
-const CHECKLIST_FOLDER = 'reference/checklists';
 
 const checklists: ResourceProvider = {
   uri: 'dsdebug://checklist/{name}',
@@ -119,18 +116,9 @@ const checklists: ResourceProvider = {
   description:
     'Steps for one type of failure: what to collect, how to diagnose it, how to fix it and verify the fix.',
   listed: true,
-  names: () =>
-    namesInPackage(CHECKLIST_FOLDER, '.md').map((name) => ({
-      name,
-      ...titleAndSummary(readInPackage(`${CHECKLIST_FOLDER}/${name}.md`)),
-    })),
-  read: (name) =>
-    namesInPackage(CHECKLIST_FOLDER, '.md').includes(name)
-      ? readInPackage(`${CHECKLIST_FOLDER}/${name}.md`)
-      : undefined,
+  names: () => listPages(pagesIn('reference/checklists', '.md')),
+  read: (name) => readPage(pagesIn('reference/checklists', '.md'), name),
 };
-
-const SESSION_FOLDER = 'sessions';
 
 const sessions: ResourceProvider = {
   uri: 'dsdebug://session/{name}',
@@ -138,18 +126,9 @@ const sessions: ResourceProvider = {
   description:
     'Sessions on real recordings: symptom, evidence, hypotheses, what refuted them, root cause, fix, lessons.',
   listed: true,
-  names: () => [...pathsByName()].map(([name, path]) => ({ name, ...titleAndSummary(readInPackage(path)) })),
-  read: (name) => {
-    const path = pathsByName().get(name);
-    return path === undefined ? undefined : readInPackage(path);
-  },
+  names: () => listPages(pagesIn('sessions', '/README.md')),
+  read: (name) => readPage(pagesIn('sessions', '/README.md'), name),
 };
-
-/** The file of each session. */
-function pathsByName(): Map<string, string> {
-  const folders = namesInPackage(SESSION_FOLDER, '').filter((name) => !name.endsWith('.md'));
-  return new Map(folders.map((name) => [name, `${SESSION_FOLDER}/${name}/README.md`]));
-}
 
 const analyses: ResourceProvider = {
   uri: 'dsdebug://analysis/{id}',
@@ -212,17 +191,20 @@ export const RESOURCES: readonly ResourceProvider[] = [
   memories,
 ];
 
-/** The sorted names in a package folder that end in `ending`, with it removed. Skips hidden files. */
-function namesInPackage(folder: string, ending: string): string[] {
-  return readdirSync(fileURLToPath(packageFile(folder)))
-    .filter((name) => name.endsWith(ending) && !name.startsWith('.'))
-    .map((name) => (ending === '' ? name : name.slice(0, -ending.length)))
-    .sort();
+/** The pages `FOLDER/NAME` + `ending` of the package, sorted by name. Skips hidden files. */
+function pagesIn(folder: string, ending: string): Pages {
+  const names = readdirSync(packageFile(folder)).map((entry) => entry.replace(/\.md$/, ''));
+  const pages = names.sort().map((name) => [name, `${folder}/${name}${ending}`] as const);
+  return new Map(pages.filter(([name, path]) => !name.startsWith('.') && existsSync(packageFile(path))));
 }
 
-/** A text file of the package. */
-function readInPackage(path: string): string {
-  return readFileSync(fileURLToPath(packageFile(path)), 'utf8');
+function listPages(pages: Pages): ResourceName[] {
+  return [...pages.keys()].map((name) => ({ name, ...titleAndSummary(readPage(pages, name) ?? '') }));
+}
+
+function readPage(pages: Pages, name: string): string | undefined {
+  const path = pages.get(name);
+  return path && readFileSync(packageFile(path), 'utf8');
 }
 
 /** The first heading of a Markdown text and the start of its first paragraph. */

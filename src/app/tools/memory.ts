@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { DEFAULT_MAX_BYTES } from '../../common/arguments.ts';
+import { formatTime, iso } from '../../common/iso.ts';
 import { UserError } from '../../common/user-error.ts';
 import {
   memoryCreateInput,
@@ -161,7 +162,6 @@ export const memoryCreateTool = defineTool({
   async handler(args, context) {
     const { createMemory } = await import('../../memory/write.ts');
     const { renderFacts } = await import('../../memory/render.ts');
-    const { iso } = await import('../../memory/views.ts');
     const request = await withLinked(args, context);
     const { memory, similar, superseded, warnings } = await createMemory(request);
     const data = {
@@ -170,7 +170,7 @@ export const memoryCreateTool = defineTool({
       title: memory.title,
       status: memory.status,
       created_at: iso(memory.created_ms),
-      expires_at: memory.expires_ms === undefined ? undefined : iso(memory.expires_ms),
+      expires_at: formatTime(memory.expires_ms),
       superseded,
       similar,
       warnings: [...request.learned.warnings, ...warnings],
@@ -200,7 +200,7 @@ export const memoryUpdateTool = defineTool({
   async handler(args, context) {
     const { updateMemory } = await import('../../memory/write.ts');
     const { renderFacts } = await import('../../memory/render.ts');
-    const { headerView, iso, publicNames } = await import('../../memory/views.ts');
+    const { headerView, publicNames } = await import('../../memory/views.ts');
     const request = await withLinked(args, context);
     const { memory, changed, warnings } = await updateMemory(request);
     const data = {

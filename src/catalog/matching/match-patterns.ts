@@ -1,4 +1,4 @@
-import { groupBy } from '../../common/collections.ts';
+import { firstOfEach } from '../../common/collections.ts';
 import type { Omission } from '../../common/omission.ts';
 import { plural } from '../../common/plural.ts';
 import { quoteEvidence } from '../../common/safety/quote-line.ts';
@@ -136,8 +136,7 @@ function describeEffect(causes: readonly string[]): string {
 }
 
 function topQuotes(evidence: ScoredPattern['evidence']): PatternMatch['matched'] {
-  return [...groupBy(evidence, ({ signal, where }) => `${signal} ${where}`).values()]
-    .flatMap((same) => same.slice(0, 1))
+  return firstOfEach(evidence, ({ signal, where }) => `${signal} ${where}`)
     .slice(0, MAX_MATCHED)
     .map(({ signal, quote, where }) => ({ signal, quote: quoteEvidence(quote.trim()), where }));
 }

@@ -1,3 +1,4 @@
+import { isObject, membersOf } from '../../common/json.ts';
 import type { Calibration } from './calibration-schema.ts';
 import type { CoordinationEntry } from './coordination-schema.ts';
 import type { PatternId, Signal } from './names.ts';
@@ -31,17 +32,10 @@ export function findPattern({ patterns }: Catalog, slug: string): PatternEntry |
 }
 
 /** The catalog as one JSON file. It is validated at build time, not at startup. */
-interface CompiledCatalog {
+interface CompiledCatalog extends Omit<Catalog, 'signals' | 'patterns'> {
   format: typeof FORMAT;
   signals: SignalEntry[];
-  phraseSummary: PhraseSummary;
-  hints: readonly HintEntry[];
   patterns: PatternEntry[];
-  words: WordsEntry;
-  products: ProductsEntry;
-  coordination: CoordinationEntry;
-  ordinary: readonly OrdinaryEntry[];
-  calibration?: Calibration | undefined;
 }
 
 const FORMAT = 'dsdebug catalog 6';
@@ -49,16 +43,11 @@ const FORMAT = 'dsdebug catalog 6';
 /** Serializes a catalog for `catalogFromJson`. */
 export function catalogToJson(catalog: Catalog): string {
   const compiled: CompiledCatalog = {
+    ...catalog,
     format: FORMAT,
     signals: [...catalog.signals.values()],
     phraseSummary: summarizePhrases(catalog.signals.values()),
-    hints: catalog.hints,
     patterns: [...catalog.patterns.values()],
-    words: catalog.words,
-    products: catalog.products,
-    coordination: catalog.coordination,
-    ordinary: catalog.ordinary,
-    calibration: catalog.calibration,
   };
   return JSON.stringify(compiled).replace(NON_ASCII, escapeChar);
 }
@@ -76,33 +65,16 @@ export function catalogFromJson(json: string): Catalog {
   if (!isCompiledCatalog(compiled)) {
     throw new Error(`The compiled catalog is not in format "${FORMAT}". Rebuild the project: npm run build.`);
   }
+  const { format: _, signals, patterns, ...parts } = compiled;
   return {
-    signals: new Map(compiled.signals.map((entry) => [entry.signal, entry])),
-    phraseSummary: compiled.phraseSummary,
-    hints: compiled.hints,
-    patterns: new Map(compiled.patterns.map((entry) => [entry.id, entry])),
-    words: compiled.words,
-    products: compiled.products,
-    coordination: compiled.coordination,
-    ordinary: compiled.ordinary,
-    calibration: compiled.calibration,
+    ...parts,
+    signals: new Map(signals.map((entry) => [entry.signal, entry])),
+    patterns: new Map(patterns.map((entry) => [entry.id, entry])),
   };
 }
 
 function isCompiledCatalog(value: unknown): value is CompiledCatalog {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'format' in value &&
-    value.format === FORMAT &&
-    'signals' in value &&
-    Array.isArray(value.signals) &&
-    'patterns' in value &&
-    Array.isArray(value.patterns) &&
-    'words' in value &&
-    'products' in value &&
-    'coordination' in value &&
-    'ordinary' in value &&
-    Array.isArray(value.ordinary)
-  );
+  const { format, signals, patterns, ordinary, words, products, coordination } = membersOf(value);
+  const hasLists = [signals, patterns, ordinary].every(Array.isArray);
+  return format === FORMAT && hasLists && [words, products, coordination].every(isObject);
 }

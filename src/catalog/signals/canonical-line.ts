@@ -1,6 +1,4 @@
-const SPACE = 32;
-const QUOTE = 34;
-const BACKSLASH = 92;
+import { BACKSLASH, QUOTE, SPACE } from '../../common/chars.ts';
 
 const NO_BREAK_SPACE = 0xa0;
 

@@ -1,3 +1,4 @@
+import { COMMA, DOT, MINUS, SPACE } from '../../common/chars.ts';
 import { allMatches } from '../../common/text-search.ts';
 import type { CaptureName } from '../patterns/phrase.ts';
 import { isAlphanumeric } from './canonical-line.ts';
@@ -110,18 +111,9 @@ function units(factor: number, ...names: string[]): [string, number][] {
   return names.map((name) => [name, factor]);
 }
 
-/** The milliseconds in a time unit (`s`, `msec`, `minutes`). Undefined for any other word. */
-function unitMs(unit: string): number | undefined {
-  return MS_PER_UNIT.get(unit);
-}
-
 const MAX_UNIT_CHARS = 12;
 const MAX_DIGITS = 20;
 const MAX_DURATION_PARTS = 6;
-const SPACE = 32;
-const COMMA = 44;
-const MINUS = 45;
-const DOT = 46;
 const ZERO = 48;
 
 /**
@@ -261,7 +253,7 @@ export function longestDurationMs(text: string): number | undefined {
     )
     .replace(ISO_SECONDS, '$1s');
   for (const [, number, unit = ''] of allMatches(inSeconds, DURATION)) {
-    const factor = unitMs(unit);
+    const factor = MS_PER_UNIT.get(unit);
     if (factor === undefined || factor > MAX_UNIT_MS) continue;
     const ms = Number(number) * factor;
     if (longest === undefined || ms > longest) longest = ms;

@@ -11,13 +11,12 @@ import {
   renameSync,
   statfsSync,
   truncateSync,
-  unlinkSync,
   writeSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { sumBy } from '../counting.ts';
 import { HEADER_BYTES, readEntry, writeEntry } from './entry-file.ts';
-import { makePrivateFolder, ownFolder } from './private-folder.ts';
+import { makePrivateFolder, ownFolder, removeQuietly } from './private-folder.ts';
 
 /** Only files with such a name are ever counted or deleted. */
 const OWN_FILE = /^[0-9a-f]{32}\.dsdebug$/;
@@ -80,8 +79,8 @@ export class DiskCache {
       writeEntry(partial, key, bytes);
       renameSync(partial, this.#pathOf(key));
     } catch (error) {
-      remove(partial);
-      remove(this.#pathOf(key));
+      removeQuietly(partial);
+      removeQuietly(this.#pathOf(key));
       throw error;
     }
   }
@@ -140,14 +139,15 @@ export class DiskCache {
     let blocks = sumBy(files, ({ size }) => blocksOf(size, limitBytes));
     for (const { path, size } of files) {
       if (blocks <= maxBlocks) break;
-      remove(path);
+      removeQuietly(path);
       blocks -= blocksOf(size, limitBytes);
     }
     return blocks;
   }
 
   #removeStale(): void {
-    for (const { path, usedMs } of listFiles(this.#partial)) if (Date.now() - usedMs > STALE_MS) remove(path);
+    for (const { path, usedMs } of listFiles(this.#partial))
+      if (Date.now() - usedMs > STALE_MS) removeQuietly(path);
   }
 }
 
@@ -164,12 +164,4 @@ function listFiles(folder: string): CachedFile[] {
     const stats = OWN_FILE.test(name) ? lstatSync(path, { throwIfNoEntry: false }) : undefined;
     return stats?.isFile() ? { path, size: stats.size, usedMs: stats.mtimeMs } : [];
   });
-}
-
-function remove(path: string): void {
-  try {
-    unlinkSync(path);
-  } catch {
-    // Another process removed it first, or it was never created.
-  }
 }

@@ -1,4 +1,4 @@
-import { chmodSync, lstatSync, mkdirSync, type Stats } from 'node:fs';
+import { chmodSync, lstatSync, mkdirSync, type Stats, unlinkSync } from 'node:fs';
 
 /** Whether a file belongs to this user. Windows has no user ids, and its cache folder is private by default. */
 export function isOwn(stats: Stats): boolean {
@@ -23,4 +23,13 @@ export function makePrivateFolder(path: string): void {
   const stats = ownFolder(path);
   if (stats === undefined) mkdirSync(path, { recursive: true, mode: 0o700 });
   else if ((stats.mode & 0o077) !== 0) chmodSync(path, 0o700);
+}
+
+/** Removes a file that other processes may remove too. */
+export function removeQuietly(path: string): void {
+  try {
+    unlinkSync(path);
+  } catch {
+    // Another process removed it first, or it was never created.
+  }
 }

@@ -1,5 +1,6 @@
 /** Writes tool calls as shell commands, quoted so that no name from a log can add to them. */
 
+import { isObject } from '../json.ts';
 import { PLAIN_STYLE, type SuggestedCall } from './markup.ts';
 
 /** An option as Node's `parseArgs` defines it, plus its help text. */
@@ -118,8 +119,4 @@ function toStrings(value: unknown): string[] {
 
 export function shellQuote(word: string): string {
   return /^[\w./:,@%+-][\w./:,@%+=-]*$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,4 +1,4 @@
-import { append } from '../../common/collections.ts';
+import { append, firstOfEach, maxBy } from '../../common/collections.ts';
 import type { AnomalyList } from '../check.ts';
 import type { Operation } from '../operation.ts';
 import { formatValue, isList, type Value, valueKey } from '../value.ts';
@@ -45,8 +45,7 @@ export function analyzeListAppend(
 
 /** The version order of a key is the longest list read. Every other read must be a prefix of it. */
 function versionOrder(key: string, reads: readonly ListRead[], anomalies: AnomalyList): Value[] {
-  let longest: ListRead | undefined;
-  for (const read of reads) if (read.list.length > (longest?.list.length ?? 0)) longest = read;
+  const longest = maxBy(reads, ({ list }) => list.length);
   if (longest === undefined) return [];
   const names = longest.list.map(valueKey);
   for (const { transaction, list } of reads) {
@@ -61,8 +60,7 @@ function versionOrder(key: string, reads: readonly ListRead[], anomalies: Anomal
         `${key} was read as ${shown(list)} (line ${both[0]?.endLine ?? both[0]?.line}) and as ${shown(longest.list)} (line ${both[1]?.endLine ?? both[1]?.line}): neither list is a prefix of the other`,
     );
   }
-  const distinct = new Set<string | number>();
-  return longest.list.filter((element) => distinct.size < distinct.add(valueKey(element)).size);
+  return firstOfEach(longest.list, valueKey);
 }
 
 function checkRead(

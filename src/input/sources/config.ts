@@ -1,7 +1,7 @@
 /** Reads the sources that the user configured. No message repeats an address, which may hold a password. */
 
-import { createHash } from 'node:crypto';
 import { unescape as percentDecode } from 'node:querystring';
+import { digestOf } from '../../common/json.ts';
 import { nearestName } from '../../common/nearest-name.ts';
 import { UserError } from '../../common/user-error.ts';
 import { originOf } from './endpoint.ts';
@@ -106,8 +106,4 @@ export function hashSource({ kind, address, options }: SourceConfig): string {
   const place = url ? `${url.origin}${url.pathname}` : address;
   const deciding = Object.entries(options).filter(([name]) => !LOGIN_OPTIONS.includes(name));
   return digestOf([kind, place, deciding.sort()]);
-}
-
-export function digestOf(parts: readonly unknown[]): string {
-  return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 16);
 }

@@ -2,6 +2,7 @@
 
 import { setMaxListeners } from 'node:events';
 import { basename } from 'node:path';
+import { digestOf } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
 import { errorCode, errorMessage } from '../../common/problems.ts';
 import { truncateText } from '../../common/shorten.ts';
@@ -11,7 +12,7 @@ import { pruneCaptures, type StoredCapture } from '../captures/retention.ts';
 import type { CaptureSettings } from '../captures/settings.ts';
 import type { Manifest } from '../files/capture-manifest.ts';
 import { requestOf } from './arguments.ts';
-import { digestOf, hashSource } from './config.ts';
+import { hashSource } from './config.ts';
 import { type Connection, connect } from './connection.ts';
 import { suggestNames } from './discovery.ts';
 import { type Cursor, type Environment, type Page, type SourceConfig, UnknownName } from './source.ts';

@@ -6,6 +6,7 @@ import { pipeline, type Readable, Transform } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createGunzip } from 'node:zlib';
 import { Agent, type Dispatcher, EnvHttpProxyAgent, request } from 'undici';
+import { errorCode } from '../../common/problems.ts';
 import { isSecretName, removeSecrets } from '../../common/safety/mask-secrets.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { SourceContext } from './source.ts';
@@ -183,11 +184,12 @@ export class HttpClient {
       } catch (error) {
         signal.throwIfAborted();
         if (error instanceof UserError) throw error;
-        if (SILENCE.test(codeOf(error))) {
-          this.#silentMs += codeOf(error).includes('CONNECT') ? Math.min(waitMs, CONNECT_MS) : waitMs;
+        const code = errorCode(error) ?? '';
+        if (SILENCE.test(code)) {
+          this.#silentMs += code.includes('CONNECT') ? Math.min(waitMs, CONNECT_MS) : waitMs;
           const isOver = isFinal || this.#silentMs >= patienceMs - 1;
           if (isOver || call.mayShrink) throw new ServerSilent(this.#silentMs, isOver);
-        } else if (isFinal || !TRANSIENT.test(codeOf(error)))
+        } else if (isFinal || !TRANSIENT.test(code))
           throw new UserError(
             `The request to the server failed (${describe(error)}). Check that it runs, and its address and CA file; dsdebug doctor tests each source.`,
           );
@@ -319,7 +321,7 @@ function readPem(path: string): Buffer {
   try {
     return readFileSync(path);
   } catch (error) {
-    throw new UserError(`The certificate or key file ${path} cannot be read (${codeOf(error)}).`);
+    throw new UserError(`The certificate or key file ${path} cannot be read (${errorCode(error)}).`);
   }
 }
 
@@ -356,10 +358,6 @@ async function readText(body: Readable, maxBytes: number): Promise<string> {
   return Buffer.concat(chunks).toString('utf8');
 }
 
-function codeOf(error: unknown): string {
-  return error instanceof Error && 'code' in error ? String(error.code) : '';
-}
-
 function describe(error: unknown): string {
-  return (error instanceof Error && error.message) || codeOf(error) || 'unknown error';
+  return (error instanceof Error && error.message) || errorCode(error) || 'unknown error';
 }

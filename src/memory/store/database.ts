@@ -1,3 +1,4 @@
+import type { ZodType } from 'zod';
 import type { Connection, RunResult, SqlParameters, Statement } from './driver.ts';
 
 /** Queries and transactions on a connection of either driver. Each statement is prepared once. */
@@ -28,6 +29,11 @@ export class Database {
   /** The rows of a query as objects. */
   all(sql: string, ...parameters: SqlParameters): unknown[] {
     return this.#statement(sql).all(parameters, false);
+  }
+
+  /** The rows of a query, each checked against a schema. */
+  rows<Row>(schema: ZodType<Row>, sql: string, ...parameters: SqlParameters): Row[] {
+    return this.all(sql, ...parameters).map((row) => schema.parse(row));
   }
 
   /** The rows of a query as arrays. */

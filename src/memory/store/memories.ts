@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { increment } from '../../common/counting.ts';
+import { tally } from '../../common/collections.ts';
 import type { Database } from './database.ts';
 import { type SqlValue, unlessDamaged } from './driver.ts';
 import { filterClause, type MemoryFilter } from './filter.ts';
@@ -48,17 +48,13 @@ export function findMemory(
   id: string,
   from: 'memories' | 'main.memories' = 'memories',
 ): MemoryRecord | undefined {
-  const row = db.all(`${SELECT} FROM ${from} m WHERE m.id = ?`, id)[0];
-  return row === undefined ? undefined : memoryRow.parse(row);
+  return db.rows(memoryRow, `${SELECT} FROM ${from} m WHERE m.id = ?`, id)[0];
 }
 
 /** The memories with these row numbers, in the given order. */
 export function findBySeq(db: Database, seqs: readonly number[]): MemoryRecord[] {
-  const rows = db.all(
-    `${SELECT} FROM memories m WHERE m.seq IN (SELECT value FROM json_each(?))`,
-    JSON.stringify(seqs),
-  );
-  const found = new Map(rows.map((row) => memoryRow.parse(row)).map((record) => [record.seq, record]));
+  const sql = `${SELECT} FROM memories m WHERE m.seq IN (SELECT value FROM json_each(?))`;
+  const found = new Map(db.rows(memoryRow, sql, JSON.stringify(seqs)).map((record) => [record.seq, record]));
   return seqs.flatMap((seq) => found.get(seq) ?? []);
 }
 
@@ -94,7 +90,7 @@ const titled = z.object({ id: z.string(), title: z.string() });
 export function findTitled(db: Database, text: string, limit: number): z.infer<typeof titled>[] {
   const sql =
     "SELECT id, title FROM memories WHERE instr(lower(id || ' ' || title), lower(?)) > 0 ORDER BY seq DESC LIMIT ?";
-  return db.all(sql, text, limit).map((row) => titled.parse(row));
+  return db.rows(titled, sql, text, limit);
 }
 
 /** Stores a new memory with its tags and links; returns its row number. */
@@ -176,14 +172,9 @@ export type IncomingLink = z.infer<typeof incoming>;
 
 /** The memories that link to one. */
 export function linksTo(db: Database, id: string, limit: number): IncomingLink[] {
-  return db
-    .all(
-      `SELECT l.rel, m.id, m.title, m.shared FROM links l JOIN memories m ON m.seq = l.seq
-     WHERE l.kind = 'memory' AND l.target = ? ORDER BY m.seq DESC LIMIT ?`,
-      id,
-      limit,
-    )
-    .map((row) => incoming.parse(row));
+  const sql = `SELECT l.rel, m.id, m.title, m.shared FROM links l JOIN memories m ON m.seq = l.seq
+     WHERE l.kind = 'memory' AND l.target = ? ORDER BY m.seq DESC LIMIT ?`;
+  return db.rows(incoming, sql, id, limit);
 }
 
 /** The memories that a memory replaced, oldest first. */
@@ -240,13 +231,9 @@ export function addHistory(
 
 /** The history of a memory, newest first. */
 export function recentHistory(db: Database, memoryId: string, limit: number): HistoryRow[] {
-  return db
-    .all(
-      'SELECT memory_id, at_ms, action, details FROM history WHERE memory_id = ? ORDER BY n DESC LIMIT ?',
-      memoryId,
-      limit,
-    )
-    .map((row) => historyRow.parse(row));
+  const sql =
+    'SELECT memory_id, at_ms, action, details FROM history WHERE memory_id = ? ORDER BY n DESC LIMIT ?';
+  return db.rows(historyRow, sql, memoryId, limit);
 }
 
 /** The complete history of a memory, oldest first. */
@@ -261,8 +248,7 @@ export function fullHistory(db: Database, memoryId: string): HistoryRow[] {
 export function mergeHistory(db: Database, memoryId: string, entries: readonly HistoryEntry[]): number {
   const keyOf = ({ at_ms, action }: HistoryEntry): string => `${at_ms} ${action}`;
   const known = fullHistory(db, memoryId);
-  const unmatched = new Map<string, number>();
-  for (const key of known.map(keyOf)) increment(unmatched, key);
+  const unmatched = tally(known.map(keyOf));
   const missing: HistoryEntry[] = [];
   for (const entry of entries) {
     const left = unmatched.get(keyOf(entry)) ?? 0;

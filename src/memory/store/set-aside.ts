@@ -1,6 +1,7 @@
 import { closeSync, existsSync, openSync, readdirSync, renameSync, statSync, unlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { removeQuietly } from '../../common/cache/private-folder.ts';
 import { errorCode } from '../../common/problems.ts';
 
 const LOCK_WAIT_MS = 10_000;
@@ -60,16 +61,8 @@ async function takeLock(lock: string): Promise<void> {
       const isHeld = errorCode(error) === 'EEXIST';
       if (!isHeld || performance.now() > deadlineMs) throw error;
       const age = Date.now() - (statSync(lock, { throwIfNoEntry: false })?.mtimeMs ?? Date.now());
-      if (age > LOCK_STALE_MS) removeIfThere(lock);
+      if (age > LOCK_STALE_MS) removeQuietly(lock);
       await sleep(20);
     }
-  }
-}
-
-function removeIfThere(path: string): void {
-  try {
-    unlinkSync(path);
-  } catch {
-    // Another process removed it first.
   }
 }

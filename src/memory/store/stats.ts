@@ -12,33 +12,22 @@ export type CountRow = z.infer<typeof countRow>;
 
 const WITHIN = 'm.created_ms BETWEEN @sinceMs AND @untilMs';
 
-function counts(db: Database, sql: string, span: Span, limit = 1000): CountRow[] {
-  return db.all(sql, { ...span, limit }).map((row) => countRow.parse(row));
-}
-
 /** Counts memories by the value of a column, most frequent first. */
 export function countBy(
   db: Database,
   column: 'type' | 'status' | 'outcome' | 'system',
   span: Span,
 ): CountRow[] {
-  return counts(
-    db,
-    `SELECT m.${column} AS name, count(*) AS count FROM memories m
-     WHERE m.${column} IS NOT NULL AND ${WITHIN} GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT @limit`,
-    span,
-  );
+  const sql = `SELECT m.${column} AS name, count(*) AS count FROM memories m
+     WHERE m.${column} IS NOT NULL AND ${WITHIN} GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT 1000`;
+  return db.rows(countRow, sql, { ...span });
 }
 
 /** The most frequent tags. */
 export function countTags(db: Database, span: Span, limit: number): CountRow[] {
-  return counts(
-    db,
-    `SELECT t.tag AS name, count(*) AS count FROM tags t JOIN memories m ON m.seq = t.seq
-     WHERE ${WITHIN} GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT @limit`,
-    span,
-    limit,
-  );
+  const sql = `SELECT t.tag AS name, count(*) AS count FROM tags t JOIN memories m ON m.seq = t.seq
+     WHERE ${WITHIN} GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT @limit`;
+  return db.rows(countRow, sql, { ...span, limit });
 }
 
 const groupRow = z.object({
@@ -62,41 +51,29 @@ export function groupByLink(
   limit: number,
   patternSlugs: readonly string[] = [],
 ): GroupRow[] {
-  return db
-    .all(
-      `SELECT l.name AS name, ${GROUP_COLUMNS}
+  const sql = `SELECT l.name AS name, ${GROUP_COLUMNS}
      FROM (SELECT seq, target AS name FROM links WHERE kind = @kind
            UNION SELECT seq, tag FROM tags WHERE tag IN (SELECT value FROM json_each(@slugs))) l
      JOIN memories m ON m.seq = l.seq WHERE ${WITHIN}
-     GROUP BY 1 ORDER BY 3 DESC, 2 DESC, 1 LIMIT @limit`,
-      { ...span, kind, limit, slugs: JSON.stringify(patternSlugs) },
-    )
-    .map((row) => groupRow.parse(row));
+     GROUP BY 1 ORDER BY 3 DESC, 2 DESC, 1 LIMIT @limit`;
+  return db.rows(groupRow, sql, { ...span, kind, limit, slugs: JSON.stringify(patternSlugs) });
 }
 
 /** Memories by the month of their creation (UTC), newest first. */
 export function groupByMonth(db: Database, span: Span, limit: number): GroupRow[] {
-  return db
-    .all(
-      `SELECT strftime('%Y-%m', m.created_ms / 1000, 'unixepoch') AS name, ${GROUP_COLUMNS}
-     FROM memories m WHERE ${WITHIN} GROUP BY 1 ORDER BY 1 DESC LIMIT @limit`,
-      { ...span, limit },
-    )
-    .map((row) => groupRow.parse(row));
+  const sql = `SELECT strftime('%Y-%m', m.created_ms / 1000, 'unixepoch') AS name, ${GROUP_COLUMNS}
+     FROM memories m WHERE ${WITHIN} GROUP BY 1 ORDER BY 1 DESC LIMIT @limit`;
+  return db.rows(groupRow, sql, { ...span, limit });
 }
 
 /** How often memories helped and misled in each month (UTC), newest first. */
 export function feedbackByMonth(db: Database, span: Span, limit: number): (CountRow & { action: string })[] {
   const row = countRow.extend({ action: z.string() });
-  return db
-    .all(
-      `SELECT strftime('%Y-%m', at_ms / 1000, 'unixepoch') AS name, action, count(*) AS count FROM history
+  const sql = `SELECT strftime('%Y-%m', at_ms / 1000, 'unixepoch') AS name, action, count(*) AS count FROM history
      WHERE action IN ('helped', 'misled') AND at_ms BETWEEN @sinceMs AND @untilMs
        AND EXISTS (SELECT 1 FROM memories WHERE id = memory_id)
-     GROUP BY 1, 2 ORDER BY 1 DESC LIMIT @limit`,
-      { ...span, limit: limit * 2 },
-    )
-    .map((found) => row.parse(found));
+     GROUP BY 1, 2 ORDER BY 1 DESC LIMIT @limit`;
+  return db.rows(row, sql, { ...span, limit: limit * 2 });
 }
 
 /** Each session's time to resolution in milliseconds, ascending. */
@@ -124,22 +101,14 @@ const BRIEF = 'SELECT m.id, m.title, m.created_ms, m.helped, m.misled, m.shared 
 
 /** The memories that helped or misled most. */
 export function mostUsed(db: Database, verdict: 'helped' | 'misled', span: Span, limit: number): BriefRow[] {
-  return db
-    .all(`${BRIEF} m.${verdict} > 0 AND ${WITHIN} ORDER BY m.${verdict} DESC, m.seq DESC LIMIT @limit`, {
-      ...span,
-      limit,
-    })
-    .map((row) => brief.parse(row));
+  const sql = `${BRIEF} m.${verdict} > 0 AND ${WITHIN} ORDER BY m.${verdict} DESC, m.seq DESC LIMIT @limit`;
+  return db.rows(brief, sql, { ...span, limit });
 }
 
 /** Unresolved memories that are not superseded, newest first. */
 export function unresolved(db: Database, span: Span, limit: number): BriefRow[] {
-  return db
-    .all(
-      `${BRIEF} m.outcome = 'unresolved' AND m.superseded_by IS NULL AND ${WITHIN} ORDER BY m.seq DESC LIMIT @limit`,
-      { ...span, limit },
-    )
-    .map((row) => brief.parse(row));
+  const sql = `${BRIEF} m.outcome = 'unresolved' AND m.superseded_by IS NULL AND ${WITHIN} ORDER BY m.seq DESC LIMIT @limit`;
+  return db.rows(brief, sql, { ...span, limit });
 }
 
 const totals = z.object({ total: z.number(), expired: z.number(), superseded: z.number() });

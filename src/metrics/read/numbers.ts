@@ -1,3 +1,4 @@
+import { DOT, MINUS } from '../../common/chars.ts';
 import { parseDurationMs } from '../../common/quantity.ts';
 import { knownUnit, parseUnit, type Unit } from './units.ts';
 
@@ -14,8 +15,6 @@ const GROUPED = /^[1-9]\d{0,2}(?:([.,' ])(?:\d{2}\1){0,6}\d{3}(?:\1\d{3})*)$/;
 const MAX_CELL_CHARS = 64;
 const MAX_CACHED_UNITS = 256;
 
-const MINUS = 45;
-const DOT = 46;
 const ZERO = 48;
 /** Up to this many digits, the integer and the power of ten are exact, and so is their rounded quotient. */
 const EXACT_DIGITS = 15;

@@ -1,9 +1,9 @@
 /** What the readers of transcripts and MCP logs share. Both pair requests with results that come lines or files later. */
 
-import { asString, type JsonObject, objectsIn } from '../../common/json.ts';
+import { asString, digestOf, type JsonObject, objectsIn } from '../../common/json.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { SpanRecord } from '../span.ts';
-import { CALL_DIGEST, CALL_STATE, digestOf, type StepParts, stepToOtlp } from './step.ts';
+import { CALL_DIGEST, CALL_STATE, type StepParts, stepToOtlp } from './step.ts';
 
 export type Place = Pick<SpanRecord, 'file' | 'line'>;
 
@@ -46,7 +46,7 @@ export function openCall(input: unknown): JsonObject {
   if (input === undefined) return { [CALL_STATE]: 'pending' };
   return {
     [CALL_STATE]: 'pending',
-    [CALL_DIGEST]: digestOf(input),
+    [CALL_DIGEST]: digestOf([input]),
     'gen_ai.tool.call.arguments': preview(JSON.stringify(input)),
   };
 }
@@ -60,7 +60,7 @@ export function answerCall(call: Draft, content: unknown, isError: boolean, endM
   const { attributes } = call;
   const text = preview(textOf(content));
   attributes[CALL_STATE] = undefined;
-  attributes[CALL_DIGEST] &&= digestOf(attributes[CALL_DIGEST], content);
+  attributes[CALL_DIGEST] &&= digestOf([attributes[CALL_DIGEST], content]);
   call.endMs = endMs;
   if (isError) call.error = text;
   else attributes['gen_ai.tool.call.result'] = text;

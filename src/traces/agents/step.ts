@@ -1,7 +1,6 @@
 /** What a span means in a run of agents, by OpenTelemetry's GenAI conventions or those of OpenInference. */
 
-import { createHash } from 'node:crypto';
-import { asNumber, asString, type JsonObject } from '../../common/json.ts';
+import { asNumber, asString, digestOf, type JsonObject } from '../../common/json.ts';
 import { forEachAttribute } from '../readers/span-fields.ts';
 import type { AgentStep, Span, SpanRecord } from '../span.ts';
 
@@ -46,11 +45,6 @@ export function isContentName(name: string): boolean {
   return CONTENT.test(name);
 }
 
-/** A short hash of JSON values. */
-export function digestOf(...values: unknown[]): string {
-  return createHash('sha256').update(JSON.stringify(values)).digest('hex').slice(0, 16);
-}
-
 /**
  * Reads the step of a span; undefined if it has no part in a run of agents. Adds the token counts to the record under
  * their standard names.
@@ -80,7 +74,7 @@ export function readStep(span: Span, { value, file, line }: SpanRecord): AgentSt
     role,
     agent: asString(get('agent')) ?? (role === 'agent' ? name : undefined),
     name: asString(get('tool')) ?? name,
-    digest: asString(all.get(CALL_DIGEST)) ?? (isComparable ? digestOf(input, result) : undefined),
+    digest: asString(all.get(CALL_DIGEST)) ?? (isComparable ? digestOf([input, result]) : undefined),
     state: state === 'pending' || state === 'unanswered' ? state : undefined,
     inputTokens: inputTokens ?? 0,
     outputTokens: outputTokens ?? 0,

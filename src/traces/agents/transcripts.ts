@@ -2,7 +2,15 @@
 
 import { append } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import { asNumber, asString, type JsonObject, membersOf, objectsIn, parseJson } from '../../common/json.ts';
+import {
+  asNumber,
+  asString,
+  digestOf,
+  type JsonObject,
+  membersOf,
+  objectsIn,
+  parseJson,
+} from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
 import {
   abandonCall,
@@ -15,7 +23,7 @@ import {
   preview,
   textOf,
 } from './conversation.ts';
-import { CACHED_TOKENS, digestOf, INPUT_TOKENS, OUTPUT_TOKENS } from './step.ts';
+import { CACHED_TOKENS, INPUT_TOKENS, OUTPUT_TOKENS } from './step.ts';
 
 const MAIN = 'main';
 
@@ -92,7 +100,7 @@ class Session {
     let run = this.#threads.get(thread);
     if (run === undefined || (thread === MAIN && (run.isOver || (isPrompt && run.steps.length > 0)))) {
       run = this.#startRun(thread, timeMs, place);
-      if (isPrompt) run.prompt = digestOf(textOf(content));
+      if (isPrompt) run.prompt = digestOf([textOf(content)]);
     }
     if (type === 'assistant') this.#addMessage(run, record, timeMs, place);
     if (type === 'result') endRun(run, record);
@@ -177,7 +185,7 @@ class Session {
       if (block.name === 'Task' || block.name === 'Agent')
         this.#delegations.set(callId, {
           agent: asString(name ?? kind) ?? 'subagent',
-          prompt: digestOf(prompt),
+          prompt: digestOf([prompt]),
           call,
         });
     }

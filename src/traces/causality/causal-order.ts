@@ -1,5 +1,5 @@
 import { partitionPoint } from '../../common/binary-search.ts';
-import { append } from '../../common/collections.ts';
+import { append, firstOfEach, tally } from '../../common/collections.ts';
 import { increment } from '../../common/counting.ts';
 import { counted, plural } from '../../common/plural.ts';
 import { type ClockEvent, type Execution, findDecrease } from './vector-clock.ts';
@@ -252,14 +252,8 @@ function longestChain(
 }
 
 function limitViolations(violations: readonly Violation[]): Violation[] {
-  const counts = new Map<string, number>();
-  const kept: Violation[] = [];
-  for (const violation of violations) {
-    const count = (counts.get(violation.type) ?? 0) + 1;
-    counts.set(violation.type, count);
-    if (count <= MAX_VIOLATIONS_PER_TYPE) kept.push(violation);
-  }
-  for (const [type, count] of counts) {
+  const kept = firstOfEach(violations, ({ type }) => type, MAX_VIOLATIONS_PER_TYPE);
+  for (const [type, count] of tally(violations.map(({ type }) => type))) {
     const last = kept.findLast((violation) => violation.type === type);
     if (count > MAX_VIOLATIONS_PER_TYPE && last !== undefined)
       last.summary += ` (and ${count - MAX_VIOLATIONS_PER_TYPE} more of this type)`;

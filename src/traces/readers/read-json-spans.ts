@@ -1,3 +1,4 @@
+import { increment } from '../../common/counting.ts';
 import { asString, isObject, type JsonObject, membersOf } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
@@ -75,7 +76,7 @@ export async function readJsonSpans(
     warnings: [],
   };
   const units = new Map<string, number>();
-  const onUnit = (unit: string): void => void units.set(unit, (units.get(unit) ?? 0) + 1);
+  const onUnit = (unit: string): void => increment(units, unit);
   let unknown = 0;
   let documents = 0;
   let depth = 0;
@@ -103,7 +104,7 @@ export async function readJsonSpans(
     sink.add(found.span, record);
     if (inspector?.wants(found.span)) inspector.add(found.span, value, found.format);
     report.spans += 1;
-    report.formats.set(found.format, (report.formats.get(found.format) ?? 0) + 1);
+    increment(report.formats, found.format);
   };
   const addDocument = (document: unknown): void => {
     if (isObject(document) && hasSpanOnlyFields(document)) {

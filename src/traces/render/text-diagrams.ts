@@ -1,6 +1,7 @@
 import { counted } from '../../common/plural.ts';
 import { type DescribedTrace, timeExtent } from '../describe-trace.ts';
 import { isUnanswered, type ServiceGraph } from '../service-graph.ts';
+import { durationUs } from '../tree.ts';
 import { chooseSpans, criticalSections, label } from './layout.ts';
 
 const BAR = 48;
@@ -22,7 +23,7 @@ export function drawTree(described: DescribedTrace, maxBytes: number): string {
     const indent = '  '.repeat(Math.min(tree.depth[at] ?? 0, MAX_INDENT));
     if (skipped > 0) lines.push(`${indent}... ${skipped} more`);
     const marks = `${critical.has(at) ? '*' : ' '}${span.error ? '!' : ' '}`;
-    const took = ms((tree.endUs[at] ?? 0) - (tree.startUs[at] ?? 0));
+    const took = ms(durationUs(tree, at));
     lines.push(`${marks}${indent}${label(span.service, 30)} ${label(span.operation, 50)} ${took}`);
   }
   return lines.join('\n');
@@ -49,7 +50,7 @@ export function drawTimeline(described: DescribedTrace, maxBytes: number): strin
     };
     paint(tree.startUs[at] ?? 0, tree.endUs[at] ?? 0, '=');
     for (const section of critical.get(at) ?? []) paint(section.startUs, section.endUs, '#');
-    const took = ms((tree.endUs[at] ?? 0) - (tree.startUs[at] ?? 0));
+    const took = ms(durationUs(tree, at));
     lines.push(
       `|${bar.join('')}| ${label(span.service, 24)} ${label(span.operation, 36)} ${took}${span.error ? ' !' : ''}`,
     );

@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { parseJson } from '../../../common/json.ts';
+import { listFirst } from '../../../common/shorten.ts';
 import { UserError } from '../../../common/user-error.ts';
 import type { Entry } from '../../captures/entry.ts';
 import { formatNanos, toNanos } from '../../captures/log-entry.ts';
@@ -63,12 +64,7 @@ export const victorialogsSource: SourceKind = {
       describe: (request) => describe(http, request),
       async check(): Promise<string> {
         const names = await list(http, 'field_names', { query: '_time:5m' });
-        return `VictoriaLogs, recent fields: ${
-          names
-            .slice(0, 12)
-            .map(({ value }) => value)
-            .join(', ') || 'none'
-        }`;
+        return `VictoriaLogs, recent fields: ${listFirst(names, 12, ({ value }) => value) || 'none'}`;
       },
     };
   },

@@ -7,7 +7,8 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { groupBy } from '../../../../common/collections.ts';
-import { sumBy } from '../../../../common/counting.ts';
+import { increment, sum, sumBy } from '../../../../common/counting.ts';
+import { iso } from '../../../../common/iso.ts';
 import { counted } from '../../../../common/plural.ts';
 import { MIB } from '../../../../common/quantity.ts';
 import { UserError } from '../../../../common/user-error.ts';
@@ -166,11 +167,10 @@ export async function* fetchReduced(
       throw new UserError(
         `The window is reduced, and its next part has ${counted(rows.length, 'record')}, which "max_records" does not allow. Leave it out.`,
       );
-    const sum = (key: 'records' | 'bytes'): number =>
-      counts.nodes.reduce((all, node) => all + node[key], plan[key]);
+    const total = (key: 'records' | 'bytes'): number => plan[key] + sumBy(counts.nodes, (node) => node[key]);
     const next = endMs < toMs ? { doneMs: endMs - fromMs } : { doneMs: 0, bounds: plan.bounds.slice(1) };
-    plan = { ...plan, ...next, records: sum('records'), bytes: sum('bytes') };
-    const span = `from ${new Date(startMs).toISOString()} to ${new Date(endMs).toISOString()}`;
+    plan = { ...plan, ...next, records: total('records'), bytes: total('bytes') };
+    const span = `from ${iso(startMs)} to ${iso(endMs)}`;
     const { entries, mixedRecords } = toEntries(counts, choice, rows, startMs);
     yield {
       entries,
@@ -253,7 +253,7 @@ function toEntries(
       startMs,
       counts.bucketMs,
     );
-    mixedRecords += mixed.counts.reduce((sum, count) => sum + count, 0);
+    mixedRecords += sum(mixed.counts);
     if (first === undefined) return [];
     const step = {
       file: [...first.entry.file],
@@ -278,20 +278,19 @@ function subtractRows(
   bucketMs: number,
 ): { lines: number; series: SeriesCounts[]; mixed: SeriesCounts } {
   const rest = (of: Histogram) => ({ of, lines: [] as number[], counts: new Map(of.counts) });
-  const take = ({ counts }: ReturnType<typeof rest>, bucket: number, count: number): void =>
-    void counts.set(bucket, (counts.get(bucket) ?? 0) - count);
   const byHash = new Map(all.map((one) => [one.hash, rest(one)]));
   const mixed = rest(node);
   let lines = 0;
   for (const { entry, series, timeNs } of rows) {
     const own = byHash.get(series);
-    take(own ?? mixed, Math.floor((Number(timeNs / 1_000_000n) - startMs) / bucketMs), 1);
+    increment((own ?? mixed).counts, Math.floor((Number(timeNs / 1_000_000n) - startMs) / bucketMs), -1);
     own?.lines.push(lines);
     lines += entry.text.split('\n').length;
   }
   // Without a row nothing is known of a template, so its records stay among the mixed ones.
   const known = [...byHash.values()].filter((one) => one.lines.length > 0);
-  for (const { of } of known) for (const [bucket, count] of of.counts) take(mixed, bucket, count);
+  for (const { of } of known)
+    for (const [bucket, count] of of.counts) increment(mixed.counts, bucket, -count);
   const toCounts = ({ of, lines: own, counts }: ReturnType<typeof rest>): SeriesCounts => {
     // Rows that arrive between two queries can make a count negative.
     const left = [...counts].filter(([, count]) => count > 0).sort(([a], [b]) => a - b);

@@ -3,10 +3,9 @@
  * one sorted query, so the server reads each row about twice and never sorts the whole window.
  */
 
-import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { sumBy } from '../../../../common/counting.ts';
-import { membersOf } from '../../../../common/json.ts';
+import { digestOf, membersOf } from '../../../../common/json.ts';
 import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import type { Entry, Missing } from '../../../captures/entry.ts';
@@ -186,7 +185,7 @@ class Pager {
   isRepeat(row: Row): boolean {
     if (!this.#expectsRepeat) return false;
     this.#expectsRepeat = false;
-    if (hashOf(row) !== this.#position.last)
+    if (digestOf(row) !== this.#position.last)
       this.missing.push({
         what: `rows at ${formatNanos(BigInt(this.#position.timeNs))}`,
         why: 'Rows with this timestamp were added or removed before the fetch was continued, so some may be absent or repeated.',
@@ -209,7 +208,7 @@ class Pager {
   }
 
   take(): Page {
-    if (this.#lastRow) this.#position.last = hashOf(this.#lastRow);
+    if (this.#lastRow) this.#position.last = digestOf(this.#lastRow);
     const progress = this.rows < this.#total ? this.rows / this.#total : 1;
     const page = {
       entries: this.#entries,
@@ -291,8 +290,4 @@ export function toLogEntry({ fields, hasOwnNode }: LogTable, row: Row): Entry {
   }
   const node = hasOwnNode ? row._n : undefined;
   return recordEntry({ timeNs: BigInt(row._t), text: row._m, level: row._l, node, labels, attributes });
-}
-
-function hashOf(row: Row): string {
-  return createHash('sha256').update(JSON.stringify(row)).digest('hex').slice(0, 16);
 }

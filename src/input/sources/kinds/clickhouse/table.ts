@@ -1,6 +1,7 @@
 /** Finds the time, node, text, level and fields of a log table, as SQL expressions. */
 
 import { z } from 'zod';
+import { truncateText } from '../../../../common/shorten.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import { type SourceConfig, UnknownName } from '../../source.ts';
 import { type ClickHouseClient, identifier, isServerLimit } from './client.ts';
@@ -96,10 +97,8 @@ export async function describeTable(
     if (!(error instanceof UserError) || !/Code: (?:60|81)\b/.test(error.message)) throw error;
     throw new UnknownTable(`ClickHouse has no table '${name}'.`);
   });
-  const listed = `Its columns: ${columns
-    .map((column) => column.name)
-    .join(', ')
-    .slice(0, 900)}.`;
+  const names = columns.map((column) => column.name).join(', ');
+  const listed = `Its columns: ${truncateText(names, 900)}.`;
   const resolve = (reference: string): Reference => {
     const found = findReference(columns, reference);
     if (found) return found;

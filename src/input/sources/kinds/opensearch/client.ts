@@ -4,6 +4,7 @@ import { unescape as percentDecode } from 'node:querystring';
 import { z } from 'zod';
 import { parseJson } from '../../../../common/json.ts';
 import { counted, countedOf } from '../../../../common/plural.ts';
+import { listAndCount } from '../../../../common/shorten.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import type { Missing } from '../../../captures/entry.ts';
 import { endpointOf, type Variables } from '../../endpoint.ts';
@@ -15,6 +16,7 @@ import { allows, streamOf } from './index-names.ts';
 const DEFAULT_INDEX = 'logs-*,filebeat-*,logstash-*,fluent*,ss4o_logs-*,otel-logs*';
 const TIME_FIELDS = ['@timestamp', 'timestamp', 'time', 'Timestamp', 'observedTimestamp'];
 const KEEP_ALIVE = '2m';
+const MAX_LISTED = 5;
 /** A request line may have 4 KiB. */
 const MAX_INDEX_CHARS = 3000;
 
@@ -178,10 +180,10 @@ export class SearchClient {
       const conflicts = Object.values(others).flatMap((type) => type.indices ?? []);
       if (conflicts.length > 0)
         throw new UserError(
-          `The field '${name}' is not a date in these indices: ${listed(conflicts)}. Leave them out of the source's index pattern.`,
+          `The field '${name}' is not a date in these indices: ${listAndCount(conflicts, MAX_LISTED)}. Leave them out of the source's index pattern.`,
         );
       const skipped = unmapped?.indices ?? [];
-      const warning = `Not searched, because they have no field '${name}': ${listed(skipped)}.`;
+      const warning = `Not searched, because they have no field '${name}': ${listAndCount(skipped, MAX_LISTED)}.`;
       return { indices, timeField: name, warnings: skipped.length > 0 ? [warning] : [] };
     }
     throw new UserError(
@@ -319,7 +321,7 @@ function missingShards({ total, successful, failed, failures = [] }: z.infer<typ
   const busy = causes.find((cause) => /rejected_execution|circuit_breaking/.test(cause));
   if (busy) throw new HttpError(`A shard answered 429 (too many requests; ${busy}).`, 429, busy);
   const indices = [...new Set(failures.flatMap(({ index }) => index ?? []))];
-  const what = `any documents in ${counted(absent, 'shard')}${indices.length > 0 ? ` of ${listed(indices)}` : ''}`;
+  const what = `any documents in ${counted(absent, 'shard')}${indices.length > 0 ? ` of ${listAndCount(indices, MAX_LISTED)}` : ''}`;
   return [
     {
       what,
@@ -335,11 +337,6 @@ function isAtLeast(version: string, [major, minor]: readonly [number, number]): 
 
 function describeCause({ type, reason }: z.infer<typeof Cause>): string {
   return (reason ? `${type}: ${reason}` : type).slice(0, 300);
-}
-
-function listed(names: readonly string[]): string {
-  const rest = names.length > 5 ? ` and ${counted(names.length - 5, 'other')}` : '';
-  return `${names.slice(0, 5).join(', ')}${rest}`;
 }
 
 function parse<Value>(schema: z.ZodType<Value>, text: string): Value {
