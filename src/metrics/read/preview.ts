@@ -27,7 +27,10 @@ export class Preview implements RowSink {
     const reader = new PrintedReader(this);
     for (const [i, text] of head.split(/\r\n?|\n/, LINES).entries()) {
       reader.push(text, i + 1);
-      if (this.skipped.length > LINES_BEFORE_ROWS + this.rows.length || isDecisive?.(this.skipped.at(-1) ?? ''))
+      if (
+        this.skipped.length > LINES_BEFORE_ROWS + this.rows.length ||
+        isDecisive?.(this.skipped.at(-1) ?? '')
+      )
         break;
     }
     const hasTabs = reader.hasTabs || (this.rows[0]?.table.isHeadless && head.includes('\t'));
