@@ -27,9 +27,7 @@ type Node = Pick<NodeLog, 'name' | 'records' | 'facts' | 'startupEndMs'>;
 /** `weight`: the factor by which a number changed. */
 type Candidate = Change & { weight: number };
 
-const ROWS = { min: 24, max: 400 };
-/** Bounds the work for all templates and nodes together. */
-const MAX_TOTAL_ROWS = 60_000;
+const MAX_ROWS = 400;
 /** A record has about this many fields that vary. */
 const FIELDS_PER_TEMPLATE = 4;
 const MAX_STATE_CHARS = 40;
@@ -50,13 +48,12 @@ const CALENDAR_VALUE = /\d{4}[-/.]\d\d[-/.]\d\d|\d\/\w{1,3}\/\d\d|^\d\d?:\d\d\b|
 export function valueChanges(input: Input): Change[] {
   const isTested = (records: readonly KeptRecord[]): boolean => records.length > MIN_USUAL;
   const templates = sumBy(input.nodes, ({ records }) => [...records.values()].filter(isTested).length);
-  const maxRows = Math.min(ROWS.max, Math.max(ROWS.min, MAX_TOTAL_ROWS / templates));
   return input.nodes.flatMap((node) => {
     const { startupEndMs = -Infinity } = node;
     const sampled = [...node.records].flatMap(([templateId, all]) => {
       const records = all.filter(({ event }) => (event.timeMs ?? Infinity) >= startupEndMs);
       if (!isTested(records)) return [];
-      return bySubject(sample(records, maxRows).map(toRow)).flatMap((rows) =>
+      return bySubject(sample(records, MAX_ROWS).map(toRow)).flatMap((rows) =>
         changesIn(rows, templateId, node, templates * FIELDS_PER_TEMPLATE),
       );
     });

@@ -136,16 +136,8 @@ function collectEvidence(
 ): Collected {
   const { catalog, streamsOf, collectors } = logs;
   const activities = [...collectors.values()].map(({ activity }) => activity);
-  const startMs =
-    extreme(
-      Math.min,
-      activities.map(({ firstMs }) => firstMs),
-    ) ?? 0;
-  const endMs =
-    extreme(
-      Math.max,
-      activities.map(({ lastMs }) => lastMs),
-    ) ?? 0;
+  const startMs = extreme(Math.min, activities, ({ firstMs }) => firstMs) ?? 0;
+  const endMs = extreme(Math.max, activities, ({ lastMs }) => lastMs) ?? 0;
   const service = new Map([...streamsOf].map(([node, own]) => [node, serviceLogs(own, endMs)]));
   const templates = serviceFacts(service, collectors);
   // Status reports from Kubernetes do not show that a node is running, and their absence is not a gap in its log.
@@ -212,10 +204,9 @@ function serviceRecords(
     const own = activity.get(observer);
     const watch = { startMs: own ? watchedFromMs(own) : startMs, endMs: own?.lastMs ?? endMs };
     const parts = splitBaseline(excerpts, streams, logs.catalog, watch);
-    const starts = streams.map(({ facts }) =>
+    const firstMs = extreme(Math.min, streams, ({ facts }) =>
       facts.activity.hasTimestamps ? facts.activity.firstMs : undefined,
     );
-    const firstMs = extreme(Math.min, starts);
     baseline.push({ observer, firstMs, excerpts: parts.baseline });
     notable.push({ observer, firstMs, excerpts: parts.notable });
   }
@@ -249,10 +240,11 @@ function mergeFacts(node: Node, streams: readonly StreamScan[], factsOf = factCo
 }
 
 /** The minimum or maximum of the times that are known. */
-function extreme(
+function extreme<Item>(
   pick: (a: number, b: number) => number,
-  times: readonly (number | undefined)[],
+  items: readonly Item[],
+  timeOf: (item: Item) => number | undefined,
 ): number | undefined {
-  const known = times.filter((ms) => ms !== undefined);
+  const known = items.map(timeOf).filter((ms) => ms !== undefined);
   return known.length > 0 ? known.reduce((a, b) => pick(a, b)) : undefined;
 }

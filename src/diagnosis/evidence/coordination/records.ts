@@ -1,4 +1,4 @@
-import { groupBy, maxBy, distinct as unique } from '../../../common/collections.ts';
+import { groupBy, maxBy, memoize, distinct as unique } from '../../../common/collections.ts';
 import type { Level } from '../../../logs/event.ts';
 import { type Contrast, excerptOf, type StreamExcerpt } from '../../facts/excerpt.ts';
 import type { KeptRecord } from '../../facts/fields/values.ts';
@@ -32,15 +32,14 @@ interface Selection {
 
 /** This many records of a template, evenly spaced, decide whether the others are read. */
 const PROBES = 5;
-/** The number of records that are read in full. */
-const MAX_ENTRIES = 100_000;
 
 /** The records that the scan kept. Each is read at most once, and only if its template is of interest. */
 export class Records {
   readonly vocabulary: Vocabulary;
   readonly #templates: readonly { sources: readonly Source[]; probes: readonly Entry[] }[];
-  readonly #read = new Map<Source, Selection>();
-  #count = 0;
+  readonly #entriesOf = memoize((source: Source) =>
+    source.stats.kept.map((record) => this.#entry(source, record)),
+  );
 
   constructor(sources: readonly Source[], vocabulary: Vocabulary) {
     this.vocabulary = vocabulary;
@@ -55,42 +54,18 @@ export class Records {
     return this.#templates.some(({ probes }) => probes.length === 0);
   }
 
-  /** How many records were read so far. */
-  get count(): number {
-    return this.#count;
-  }
-
   /** A few records of each template. */
   get probes(): Entry[] {
     return this.#templates.flatMap(({ probes }) => probes);
   }
 
-  /**
-   * The records of the templates in which a probe passes a test.
-   * @param limit how many records may have been read in all, for any purpose
-   */
-  select(test: (probe: Entry) => boolean, limit = MAX_ENTRIES): Selection {
+  /** The records of the templates in which a probe passes a test. */
+  select(test: (probe: Entry) => boolean): Selection {
     const sources = this.#templates.flatMap(({ sources: own, probes }) => (probes.some(test) ? own : []));
-    const unread = sources.filter((source) => !this.#read.has(source));
-    const wanted = unread.reduce((sum, { stats }) => sum + stats.kept.length, 0);
-    // The same share of each template covers about the same time.
-    const share = Math.min(1, Math.max(0, limit - this.#count) / Math.max(1, wanted));
-    const parts = sources.map((source) => this.#read.get(source) ?? this.#readShare(source, share));
     return {
-      entries: parts.flatMap(({ entries }) => entries).sort(compareEntries),
-      untilMs: parts.reduce((earliest, { untilMs }) => Math.min(earliest, untilMs), Infinity),
+      entries: sources.flatMap(this.#entriesOf).sort(compareEntries),
+      untilMs: sources.reduce((earliest, { stats }) => Math.min(earliest, stats.missingFromMs - 1), Infinity),
     };
-  }
-
-  #readShare(source: Source, share: number): Selection {
-    const { kept, missingFromMs } = source.stats;
-    const all = kept.toSorted((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0));
-    const count = Math.ceil(all.length * share);
-    const entries = all.slice(0, count).map((record) => this.#entry(source, record));
-    const part = { entries, untilMs: Math.min(missingFromMs, all[count]?.event.timeMs ?? Infinity) - 1 };
-    this.#count += count;
-    this.#read.set(source, part);
-    return part;
   }
 
   #probe(sources: readonly Source[]): Entry[] {

@@ -33,8 +33,6 @@ export interface Cohort {
 
 /** Fewer ids do not show what is usual. */
 export const MIN_IDS = 20;
-/** The number of records that are read for ids. Beyond it, only the first part of the logs is examined. */
-const MAX_STEPS = 20_000;
 const MAX_ID_CHARS = 64;
 const RANDOM_ID = /^[\da-f][\da-f-]{6,62}[\da-f]$|^[\dA-Z]{20,32}$/i;
 /** `TKT-7`, `job_17`, `req-9f3c1a`. */
@@ -70,10 +68,9 @@ export function cohortsOf(records: Records, templateText: (id: number) => string
     const varies = [...kinds.values()].some((some) => new Set(some.map(({ id }) => id)).size > 2);
     return (kinds.size > 1 && varies) || new Set(own.map(({ id }) => id)).size > 4 ? form : [];
   });
-  const limit = records.count + MAX_STEPS;
   return forms.flatMap((form) => {
     const has = (entry: Entry): boolean => idsOf(entry).some((one) => one.form === form);
-    const { entries, untilMs } = records.select(has, limit);
+    const { entries, untilMs } = records.select(has);
     const timed = entries.filter((entry) => entry.timeMs > 0 && entry.timeMs <= untilMs && has(entry));
     const actorOf = actorsOf(timed, vocabulary);
     const byId = new Map<string, Entry[]>();
