@@ -11,7 +11,7 @@ const claim = (n: number) => ({ msg: 'task claimed', taskId: `t-${n}` });
 
 describe('the warning that tasks were not followed', () => {
   it('names the time from which claims were left out', async () => {
-    expect(await warningsOf(45_000, claim)).toMatch(/double claims.* from \S+T10:07:00\S+ on can be missed/);
+    expect(await warningsOf(45_000, claim)).toMatch(/double claims.* from \S+T10:04:10\S+ on can be missed/);
   });
 
   it.each([

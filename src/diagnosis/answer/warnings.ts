@@ -155,6 +155,6 @@ export function unfollowedWarnings({ streams }: LogScan, idsUntilMs: number): st
       : [];
   const after = fromMs > 0 ? `from ${iso(fromMs)} on` : 'in the later records';
   return [
-    `The logs are too long to follow every task, version and progress value, so stuck ids, double claims, lost updates, stale reads, divergence and regressions ${after} can be missed. To check for them, pass an extract of under 40,000 records.`,
+    `The logs are too long to follow every task, version and progress value, so stuck ids, double claims, lost updates, stale reads, divergence and regressions ${after} can be missed. To check for them, pass an extract of under 25,000 records.`,
   ];
 }

@@ -274,7 +274,7 @@ describe('ids with more lines', () => {
 });
 
 it('says until when ids were followed in a long log', async () => {
-  expect(String((await run((lines) => lines, { count: 3_500 })).warnings)).toContain(
+  expect(String((await run((lines) => lines, { count: 5_000 })).warnings)).toContain(
     'Ids were followed only until',
   );
   expect(String((await run((lines) => lines)).warnings)).not.toContain('Ids were followed');
