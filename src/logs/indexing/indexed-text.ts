@@ -30,6 +30,10 @@ const NOTHING: Loaded = {
 /** A block is read as a whole once this many of its records were needed. */
 const MAX_SINGLE_READS = 24;
 
+/** Records are often needed in order, so this much is read at once after two that are near each other. */
+const READ_AHEAD_BYTES = 32 * 1024;
+let ahead = NOTHING;
+
 /** All files share one buffer, which holds the block that was needed last. */
 let memory: Buffer | undefined;
 let loaded = NOTHING;
@@ -151,15 +155,27 @@ export class IndexedText implements RecordSource {
   #load(start: number, end: number): Loaded {
     const block = this.#block;
     if (block === undefined || start < block.offset || end > block.offset + block.bytes)
-      return this.#read(start, Buffer.allocUnsafe(end - start));
+      return this.#readOne(start, end);
     if (loaded.owner === this) return loaded;
-    if (end - start < block.bytes && this.#singleReads++ < MAX_SINGLE_READS)
-      return this.#read(start, Buffer.allocUnsafe(end - start));
+    if (end - start < block.bytes && this.#singleReads++ < MAX_SINGLE_READS) return this.#readOne(start, end);
     memory ??= Buffer.allocUnsafeSlow(MAX_BLOCK_BYTES);
     const buffer =
       block.bytes <= memory.length ? memory.subarray(0, block.bytes) : Buffer.allocUnsafe(block.bytes);
     loaded = this.#read(block.offset, buffer);
     return loaded;
+  }
+
+  #readOne(start: number, end: number): Loaded {
+    const [from, to] = [start - ahead.offset, end - ahead.offset];
+    const follows = ahead.owner === this && from >= 0;
+    if (follows && to <= ahead.bytes.length)
+      return { owner: this, ...describe(ahead.bytes.subarray(from, to), start) };
+    const isNear = follows && from < ahead.bytes.length + READ_AHEAD_BYTES / 4;
+    const length = Math.max(end - start, isNear ? Math.min(READ_AHEAD_BYTES, this.#index.end - start) : 0);
+    ahead = this.#read(start, Buffer.allocUnsafe(length));
+    return length === end - start
+      ? ahead
+      : { owner: this, ...describe(ahead.bytes.subarray(0, end - start), start) };
   }
 
   #read(offset: number, buffer: Buffer): Loaded {
@@ -171,6 +187,10 @@ export class IndexedText implements RecordSource {
     } catch (error) {
       this.problem ??= `could not be read completely: ${errorReason(error)}`;
     }
-    return { owner: this, offset, bytes, encoding: encodingOf(bytes), hasNul: bytes.includes(0) };
+    return { owner: this, ...describe(bytes, offset) };
   }
+}
+
+function describe(bytes: Buffer, offset: number): Omit<Loaded, 'owner'> {
+  return { offset, bytes, encoding: encodingOf(bytes), hasNul: bytes.includes(0) };
 }
