@@ -20,8 +20,6 @@ export async function warmUp(signal: AbortSignal): Promise<void> {
   for (const path of EXAMPLES) {
     const { analysis } = await analyzeLogs({ paths: [path], max_findings: 10 }, context);
     signal.throwIfAborted();
-    sanitize(
-      fitSize(analysis, { detail: 'concise', maxBytes: DEFAULT_BYTES.concise, call: {}, output: {} }),
-    );
+    sanitize(fitSize(analysis, { detail: 'concise', maxBytes: DEFAULT_BYTES.concise, call: {}, output: {} }));
   }
 }
