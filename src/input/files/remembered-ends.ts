@@ -13,9 +13,14 @@ interface Ends extends Pick<OpenContent, 'size' | 'modifiedMs'> {
   tail: Buffer;
 }
 
+/** The ends of a thousand files are safe from the garbage collector for as long as probing them takes. */
+const MAX_HELD_BYTES = 1_024 * 2 * END_BYTES;
+const HELD_MS = 5_000;
+let held: { all: Ends[]; bytes: number } | undefined;
+
 /**
  * The content of a file on disk. About ten probes look at the ends of a log before it is read, so these are served from
- * memory while the file is unchanged. They are held weakly, so stored analyses do not retain them.
+ * memory while the file is unchanged. They are soon held only weakly, so stored analyses do not retain them.
  */
 export function rememberEnds(path: string, content: Content): Content {
   let remembered: WeakRef<Ends> | undefined;
@@ -25,10 +30,22 @@ export function rememberEnds(path: string, content: Content): Content {
       if (known !== undefined && known.version === currentVersion(path)) return withEnds(known, content);
       const opened = content.open();
       const ends = readEnds(opened);
-      remembered = ends && new WeakRef(ends);
+      remembered = ends && hold(ends);
       return ends === undefined ? opened : withEnds(ends, content, opened);
     },
   };
+}
+
+function hold(ends: Ends): WeakRef<Ends> {
+  if (held === undefined) {
+    held = { all: [], bytes: 0 };
+    setTimeout(() => {
+      held = undefined;
+    }, HELD_MS).unref();
+  }
+  held.bytes += Math.min(ends.size, 2 * END_BYTES);
+  if (held.bytes <= MAX_HELD_BYTES) held.all.push(ends);
+  return new WeakRef(ends);
 }
 
 /** Opens the file only for bytes between its ends. */
