@@ -84,6 +84,7 @@ const FARTHEST_ZONE_MS = (14 / 24) * DAY_MS;
 export function inferYear(tail: string, context: FormatContext): void {
   const { time } = context;
   const lines = tail.slice(-END_BYTES).split('\n').slice(1);
+  if (hasOnlyFullDates(lines, context)) return;
   const newestMs = Math.max(...recordTimes(lines, context));
   if (time.sawYearless && newestMs + DAY_MS < time.latestMs) time.setLatest(newestMs + DAY_MS, false);
   // Without times at the end, allow for any time zone.
@@ -91,6 +92,19 @@ export function inferYear(tail: string, context: FormatContext): void {
   else if (time.sawDateless)
     time.setLatest(datedEndMs(lines, context) ?? nearestDay(newestMs, time.latestMs - DAY_MS), false);
   time.forgetLines();
+}
+
+const ISO_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:[+-]\d\d:\d\d)?/g;
+const CLOCK = /\d:\d\d:\d|\d\.\d\d\.\d|(?<![\d.])\d\d?:\d\d(?!\d)/;
+
+/** Parses only the lines with a time of day that follows no ISO date, and the last ones. False if that saves little. */
+function hasOnlyFullDates(lines: readonly string[], context: FormatContext): boolean {
+  const { time } = context;
+  const doubtful = lines.filter((line, i) => i >= lines.length - 3 || CLOCK.test(line.replace(ISO_TIME, '')));
+  if (doubtful.length > lines.length / 2) return false;
+  const isDated = recordTimes(doubtful, context).length > 0 && !time.sawYearless && !time.sawDateless;
+  time.forgetLines();
+  return isDated;
 }
 
 const YEAR_MS = 365.25 * DAY_MS;
