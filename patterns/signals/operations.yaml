@@ -51,7 +51,7 @@
   about: either
   phrases:
     kubernetes:
-      - '<n>/<n> nodes are available'
+      - '<n>/<n> nodes are available:'
       - 'failed to fit in any node'
       - 'is forbidden: {exceeded|failed} quota'
       - 'Unable to schedule pod; no fit'

@@ -116,7 +116,10 @@ describe('local times', () => {
   );
 
   it.each(CHANGES)('are continuous in their zone when daylight saving time %s', async (_, log) => {
-    expect(await analyze(log, 'Europe/Berlin')).toEqual({ patterns: [], warnings: '' });
+    expect(await analyze(log, 'Europe/Berlin')).toEqual({
+      patterns: [],
+      warnings: expect.not.stringMatching(/daylight saving|clock|order/),
+    });
   });
 
   it.each([

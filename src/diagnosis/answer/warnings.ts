@@ -9,6 +9,7 @@ import { findNeighbors } from '../evidence/colocated.ts';
 import type { ClusterEvidence, EmptyLog } from '../evidence/evidence.ts';
 import { contains, type Interval } from '../evidence/time.ts';
 import { candidateTitle } from '../explain/explain.ts';
+import { MAX_KEPT_RECORDS } from '../facts/record-budget.ts';
 import type { Ranked } from '../ranking/ranked.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import { unfollowedFromMs } from '../scan/statements/followed-records.ts';
@@ -155,6 +156,6 @@ export function unfollowedWarnings({ streams }: LogScan, idsUntilMs: number): st
       : [];
   const after = fromMs > 0 ? `from ${iso(fromMs)} on` : 'in the later records';
   return [
-    `The logs are too long to follow every task, version and progress value, so stuck ids, double claims, lost updates, stale reads, divergence and regressions ${after} can be missed. To check for them, pass an extract of under 25,000 records.`,
+    `The logs are too long to follow every task, version and progress value, so stuck ids, double claims, lost updates, stale reads, divergence and regressions ${after} can be missed. To check for them, pass an extract of under ${counted(MAX_KEPT_RECORDS, 'record')}.`,
   ];
 }

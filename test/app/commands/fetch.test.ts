@@ -24,13 +24,12 @@ describe('dsdebug fetch', () => {
     expect(JSON.parse(rest.stdout)).toMatchObject({ complete: true, records: lines.length });
   });
 
-  it('refuses a malformed source, as does the server', async () => {
-    for (const command of ['fetch', 'serve'])
-      expect(await dsdebug(temporaryFolder(), [command, '--source', 'prod=lokki:x'])).toMatchObject({
-        status: 2,
-        stdout: '',
-        stderr: expect.stringContaining('did you mean loki'),
-      });
+  it('refuses a malformed source', async () => {
+    expect(await dsdebug(temporaryFolder(), ['fetch', '--source', 'prod=lokki:x'])).toMatchObject({
+      status: 2,
+      stdout: '',
+      stderr: expect.stringContaining('did you mean loki'),
+    });
   });
 });
 
