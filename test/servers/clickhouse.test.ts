@@ -242,6 +242,7 @@ describe.each(['older', 'newer', 'json'] as const)(
       expect(Object.keys(files)).toEqual(['web.log', CART]);
       expect(JSON.parse(files[CART][0])).toEqual({
         time: '2026-11-02T10:00:00.000000005Z',
+        'service.name': 'cart',
         level: 'ERROR',
         message: 'query failed',
         TraceId: 'abc123',

@@ -148,7 +148,7 @@ describe('what is fetched', () => {
     expect(await logs({ selector: 'tier=front' })).toEqual(['shop-web-1.log']);
     expect(await logs({ scope: 'mail' })).toEqual(['mail-db-1.log']);
     expect(await logs({ selector: 'service=db' }, '&project=shop')).toEqual(['shop-db-1.log']);
-    await expect(logs({ scope: 'mail' }, '&project=shop')).rejects.toThrow(/may read.*project: shop\./);
+    await expect(logs({ scope: 'mail' }, '&project=shop')).rejects.toThrow(/may read.*"scope": shop\./);
     await expect(logs({ selector: 'wen' })).rejects.toThrow('Nearest: service=web');
   });
 

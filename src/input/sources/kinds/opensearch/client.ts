@@ -287,7 +287,7 @@ export class SearchClient {
       const cause = refusal.root_cause?.[0] ?? refusal.caused_by ?? refusal;
       if (cause.type === 'index_not_found_exception') throw this.#noIndex(cause.reason);
       const message = /^(?:query_shard|parse)_exception$/.test(cause.type)
-        ? `The server rejects "selector" (${describeCause(cause)}). Expected a Lucene query, such as service.name:cart AND NOT log.level:debug; put values with / or : in double quotes.`
+        ? rejectedSelector(describeCause(cause))
         : `The server answered HTTP ${error.status} (${error.status === 429 ? 'too many requests; ' : ''}${describeCause(cause)}).`;
       throw new HttpError(message, error.status, error.body);
     }
@@ -313,11 +313,18 @@ function missingIn({ _shards, _clusters, timed_out }: z.infer<typeof Result>): M
   return missing;
 }
 
-/** @throws HttpError if a shard is only busy, since its documents can still be fetched */
+function rejectedSelector(cause: string): string {
+  return `The server rejects "selector" (${cause}). Expected a Lucene query, such as service.name:cart AND NOT log.level:debug; put values with / or : in double quotes.`;
+}
+
+/** @throws UserError if the selector is at fault, or a shard is only busy: its documents can still be fetched */
 function missingShards({ total, successful, failed, failures = [] }: z.infer<typeof Shards>): Missing[] {
   const absent = Math.max(failed, total - successful);
   if (absent === 0) return [];
   const causes = failures.flatMap(({ reason }) => (reason ? describeCause(reason) : []));
+  // If other shards were skipped, the search as a whole succeeds.
+  const unparsed = causes.find((cause) => cause.includes('Failed to parse query'));
+  if (unparsed) throw new UserError(rejectedSelector(unparsed));
   const busy = causes.find((cause) => /rejected_execution|circuit_breaking/.test(cause));
   if (busy) throw new HttpError(`A shard answered 429 (too many requests; ${busy}).`, 429, busy);
   const indices = [...new Set(failures.flatMap(({ index }) => index ?? []))];
