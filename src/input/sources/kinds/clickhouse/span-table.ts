@@ -46,7 +46,7 @@ export async function describeSpans(client: ClickHouseClient, name: string): Pro
     .split(/\.(.*)/s, 2)
     .map(identifier)
     .join('.');
-  const Column = z.object({ name: z.string(), type: z.string(), default_type: z.string() });
+  const Column = z.object({ name: z.string(), type: z.string(), default_type: z.string().default('') });
   const columns = await client.all(`DESCRIBE TABLE ${from}`, Column).catch((error: unknown) => {
     if (error instanceof UserError && /Code: (?:60|81|497)\b/.test(error.message)) return [];
     throw error;
