@@ -48,7 +48,7 @@ interface ColumnLayout {
   records: number;
 }
 
-/** By template and the keys of its fields. */
+/** By template, the keys of its fields, and whether the log is read whole. */
 export type ColumnLayouts = Map<string, ColumnLayout>;
 
 /** The number of records that are buffered to infer a template's columns. */
@@ -195,7 +195,7 @@ export class ColumnSet implements FieldSink {
 
   /** Finds the columns of the buffered records, or takes them from another stream, and collects their values. */
   #inferColumns(pending: readonly KeptRecord[]): void {
-    const key = `${this.#templateId} ${this.#stride === 1} ${Object.keys(pending[0]?.event.fields ?? {})}`;
+    const key = `${this.#templateId} ${this.#isWhole} ${Object.keys(pending[0]?.event.fields ?? {})}`;
     const layout = this.#layouts.get(key);
     const isKnown = layout !== undefined && 2 * layout.records > pending.length;
     const rows = isKnown ? this.#adopt(layout, pending) : this.#discover(pending);
@@ -208,10 +208,15 @@ export class ColumnSet implements FieldSink {
     }
   }
 
+  /** Whether the log fits its share of the budget, so that no record is skipped for its sake. */
+  get #isWhole(): boolean {
+    return this.#stride === 1;
+  }
+
   /** The columns are in the records' fields, or else in their text. A log that is read whole has both. */
   #discover(pending: readonly KeptRecord[]): Value[][] {
     const hasFields = pending.some(({ event }) => event.fields !== undefined);
-    const rows = hasFields ? this.#discoverRows(pending, this.#stride === 1 && hasVaryingText(pending)) : [];
+    const rows = hasFields ? this.#discoverRows(pending, this.#isWhole && hasVaryingText(pending)) : [];
     if (this.columns.some((column, i) => column.role !== 'none' && column.role !== 'key' && varies(rows, i)))
       return rows;
     this.columns.length = 0;
