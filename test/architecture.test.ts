@@ -31,7 +31,7 @@ const LAYERS = {
     ['episodes'],
     ['changes'],
     ['types.ts'],
-    ['detectors', 'arguments.ts'],
+    ['detectors', 'arguments.ts', 'answer-schema.ts'],
     ['timeline'],
     ['evidence'],
     ['scan'],

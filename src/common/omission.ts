@@ -1,12 +1,10 @@
+import type { z } from 'zod';
+import type { omissions, RowOf } from './answer-fields.ts';
 import { groupBy } from './collections.ts';
-import type { MarkdownStyle, SuggestedCall } from './safety/markup.ts';
+import type { MarkdownStyle } from './safety/markup.ts';
 
 /** What was left out of an answer and how to see it. */
-export interface Omission {
-  what: string;
-  count?: number;
-  see?: SuggestedCall;
-}
+export type Omission = RowOf<z.output<typeof omissions>>;
 
 /** Collects what is left out while an answer is built, in the order in which it is first reported. */
 export class OmissionList {

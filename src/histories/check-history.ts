@@ -1,7 +1,8 @@
 import { counted } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { UserError } from '../common/user-error.ts';
-import { ANOMALY_PATTERNS, type AnomalyRow, type HistoryAnswer, type OperationRow } from './answer.ts';
+import { ANOMALY_PATTERNS } from './answer.ts';
+import type { AnomalyRow, HistoryAnswer, OperationRow } from './answer-schema.ts';
 import { type HistoryArguments, MODELS, type ModelName } from './arguments.ts';
 import { type Anomaly, Budget, type CheckResult } from './check.ts';
 import { checkBank, checkCounter, checkLongFork, checkSet } from './invariants.ts';

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { increment } from '../common/counting.ts';
 import type { Operation } from './operation.ts';
 
-export type Verdict = 'valid' | 'invalid' | 'unknown';
+type Verdict = 'valid' | 'invalid' | 'unknown';
 
 /** Behavior that a correct system does not show. */
 export interface Anomaly {

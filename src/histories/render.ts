@@ -10,7 +10,7 @@ import {
   section,
 } from '../common/safety/markup.ts';
 import { truncateText } from '../common/shorten.ts';
-import type { HistoryAnswer, OperationRow } from './answer.ts';
+import type { HistoryAnswer, OperationRow } from './answer-schema.ts';
 import { describeOperation, type Operation } from './operation.ts';
 
 /** Renders the answer of `check_history` as compact Markdown with the same content as the JSON. */

@@ -2,27 +2,11 @@ import type { Omission } from '../common/omission.ts';
 import { counted, plural } from '../common/plural.ts';
 import { jsonBytes } from '../common/safety/safe-output.ts';
 import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
+import type { GetAnswer, SearchResults } from './answer-schema.ts';
 import type { SearchArguments } from './arguments.ts';
 import type { MemoryDetails, ModuleHealth } from './get.ts';
 import type { SearchAnswer } from './search.ts';
-import {
-  type DetailLimits,
-  type DetailView,
-  detailView,
-  type HitView,
-  hitView,
-  type SessionView,
-  sessionView,
-} from './views.ts';
-
-/** The answer of `memory_search`. */
-export interface SearchResults {
-  results: HitView[];
-  total: number;
-  hint?: string;
-  warnings?: string[];
-  omissions?: Omission[];
-}
+import { type DetailLimits, detailView, hitView, sessionView } from './views.ts';
 
 /** Builds a search answer of at most `maxBytes` as JSON, dropping the lowest-ranked results first. */
 export function answerSearch(
@@ -84,13 +68,6 @@ export interface GetOptions {
   history: boolean;
   /** Size limit of the answer as JSON. */
   maxBytes: number;
-}
-
-/** The answer of `memory_get` by ids. */
-export interface GetAnswer {
-  memories: DetailView[];
-  warnings?: string[];
-  omissions?: Omission[];
 }
 
 const FULL_HISTORY = 20;
@@ -176,25 +153,13 @@ function excess(count: number, max: number): number {
   return Math.max(0, count - max);
 }
 
-/** The answer of `memory_get` by module. */
-export interface ModuleAnswer {
-  module: string;
-  last_checked?: string;
-  known_issues?: { issue: string; state: string; from: string }[];
-  metrics?: Record<string, unknown>;
-  sessions: SessionView[];
-  total: number;
-  warnings?: string[];
-  omissions?: Omission[];
-}
-
 /** Builds a module's answer within `maxBytes`, dropping the oldest sessions first. */
-export function answerModule(health: ModuleHealth, maxBytes: number): ModuleAnswer {
+export function answerModule(health: ModuleHealth, maxBytes: number): GetAnswer {
   const see = { tool: 'memory_search', arguments: { module: health.module, limit: 50 } };
   return fitToSize(maxBytes, {
     caps: { sessions: health.memories.length },
     reductions: [{ shrink: 'sessions', to: 1 }],
-    build({ sessions }, omitted): ModuleAnswer {
+    build({ sessions }, omitted): GetAnswer {
       const older = health.total - sessions;
       omitted.add({ what: `older ${plural(older, 'memory')} of the module`, count: older, see });
       return {

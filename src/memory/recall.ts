@@ -1,5 +1,6 @@
 /** The memories that an analysis or a pattern match brings up, and what they say is normal. */
 
+import type { RecalledMemory } from '../common/answer-fields.ts';
 import { sumBy } from '../common/counting.ts';
 import { counted } from '../common/plural.ts';
 import { truncateText } from '../common/shorten.ts';
@@ -28,25 +29,6 @@ export interface RecallQuery {
   recognition?: Recognition | undefined;
   /** Symptoms in a person's words, or pasted lines. */
   phrasings: readonly string[];
-}
-
-/** A related memory as an answer lists it. */
-export interface RecalledMemory {
-  id: string;
-  title: string;
-  score: number;
-  status: string;
-  outcome?: string | undefined;
-  why?: string | undefined;
-  /** Absent if the memory has no fingerprint, or the logs cannot tell. */
-  same_system?: boolean | undefined;
-  cause?: string | undefined;
-  fix?: string | undefined;
-  /** The start of a memory that names neither. */
-  snippet?: string | undefined;
-  helped?: number | undefined;
-  misled?: number | undefined;
-  shared?: boolean | undefined;
 }
 
 interface Hit {

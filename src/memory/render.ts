@@ -2,9 +2,7 @@ import { isObject } from '../common/json.ts';
 import type { Omission } from '../common/omission.ts';
 import { counted, countedOf } from '../common/plural.ts';
 import { type MarkdownStyle, PLAIN_STYLE } from '../common/safety/markup.ts';
-import type { GetAnswer, ModuleAnswer, SearchResults } from './answers.ts';
-import type { StatsAnswer } from './stats.ts';
-import type { DetailView, HitView } from './views.ts';
+import type { DetailView, GetAnswer, HitView, SearchResults, StatsAnswer } from './answer-schema.ts';
 
 /** The answer of a search as compact Markdown. */
 export function renderSearch(
@@ -46,7 +44,7 @@ function renderHit(hit: HitView, position: number): string[] {
 
 /** The answer of `memory_get` by ids as Markdown. */
 export function renderGet(
-  { memories, warnings, omissions }: GetAnswer,
+  { memories = [], warnings, omissions }: GetAnswer,
   style: MarkdownStyle = PLAIN_STYLE,
 ): string {
   return [
@@ -71,9 +69,9 @@ function renderDetails(view: DetailView): string[] {
 }
 
 /** The answer of `memory_get` by module as Markdown. */
-export function renderModule(answer: ModuleAnswer, style: MarkdownStyle = PLAIN_STYLE): string {
+export function renderModule(answer: GetAnswer, style: MarkdownStyle = PLAIN_STYLE): string {
   const checked = answer.last_checked === undefined ? '' : `, last checked ${answer.last_checked}`;
-  const lines = [`## ${answer.module}`, `${counted(answer.total, 'memory')}${checked}`];
+  const lines = [`## ${answer.module}`, `${counted(answer.total ?? 0, 'memory')}${checked}`];
   if (answer.known_issues) {
     lines.push('', 'Known issues:');
     for (const { issue, state, from } of answer.known_issues) lines.push(`- ${issue}: ${state} (${from})`);
@@ -83,7 +81,7 @@ export function renderModule(answer: ModuleAnswer, style: MarkdownStyle = PLAIN_
     for (const [name, value] of Object.entries(answer.metrics)) lines.push(`- ${name}: ${inline(value)}`);
   }
   lines.push('', 'Memories, newest first:');
-  for (const { id, title, shared, type, status, outcome, created_at, text } of answer.sessions) {
+  for (const { id, title, shared, type, status, outcome, created_at, text } of answer.sessions ?? []) {
     lines.push(
       `- **${title}** ${id}, ${[shared && 'shared', type, outcome, status, created_at].filter(Boolean).join(', ')}: ${text}`,
     );
@@ -124,7 +122,7 @@ function renderNotes(
   return lines.length > 0 ? ['', ...lines] : [];
 }
 
-function used({ helped, misled }: { helped?: number; misled?: number }): (string | undefined)[] {
+function used({ helped, misled }: HitView): (string | undefined)[] {
   return [
     helped === undefined ? undefined : `helped ${counted(helped, 'time')}`,
     misled === undefined ? undefined : `misled ${counted(misled, 'time')}`,

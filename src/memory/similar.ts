@@ -1,10 +1,11 @@
+import type { NameView } from './answer-schema.ts';
 import { indexText } from './content.ts';
 import { stem } from './search/stem.ts';
 import { isStopWord, tokenize } from './search/words.ts';
 import type { Store } from './store/open.ts';
 import type { NewRecord } from './store/record.ts';
 import { documentFrequency, findCandidates } from './store/search-index.ts';
-import { type NameView, nameView } from './views.ts';
+import { nameView } from './views.ts';
 
 /** A near-duplicate of a new memory. */
 export interface Similar extends NameView {

@@ -1,7 +1,9 @@
 import { statSync } from 'node:fs';
 import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
+import type { RowOf } from '../common/answer-fields.ts';
 import { iso } from '../common/iso.ts';
 import { quantileOfSorted } from '../common/statistics/quantile.ts';
+import type { StatsAnswer } from './answer-schema.ts';
 import { readMemory } from './connection.ts';
 import type { Store } from './store/open.ts';
 import {
@@ -19,43 +21,14 @@ import {
   type Span,
   unresolved,
 } from './store/stats.ts';
-import { type NameView, nameView } from './views.ts';
+import { nameView } from './views.ts';
 
 const MAX_GROUPS = 15;
 const MAX_MONTHS = 12;
 const MAX_MEMORIES = 5;
 
-interface GroupView {
-  memories: number;
-  sessions: number;
-  unresolved?: number;
-  last: string;
-}
-
-type FeedbackView = NameView & { helped: number; misled: number };
-type MonthView = Partial<Omit<GroupView, 'last'>> & { month: string; helped?: number; misled?: number };
-
-/** The answer of `memory_stats`. */
-export interface StatsAnswer {
-  total: number;
-  expired?: number;
-  superseded?: number;
-  hint?: string;
-  by_type?: Record<string, number>;
-  by_status?: Record<string, number>;
-  by_outcome?: Record<string, number>;
-  by_system?: Record<string, number>;
-  by_tag?: Record<string, number>;
-  by_pattern?: (GroupView & { pattern: string; recurring?: boolean })[];
-  by_module?: (GroupView & { module: string })[];
-  by_month?: MonthView[];
-  time_to_resolution?: { sessions: number; median_ms: number; p90_ms: number };
-  helped?: FeedbackView[];
-  misled?: FeedbackView[];
-  unresolved?: (NameView & { created_at: string })[];
-  store?: { path: string; bytes: number; journal_mode: string; read_only?: string };
-  warnings?: string[];
-}
+type GroupView = Omit<RowOf<StatsAnswer['by_module']>, 'module'>;
+type MonthView = RowOf<StatsAnswer['by_month']>;
 
 /** A pattern counts as recurring from this many sessions on. */
 const RECURRING_SESSIONS = 2;
@@ -135,6 +108,6 @@ function groupView({ memories, sessions, unresolved, last_ms }: GroupRow): Group
   return { memories, sessions, ...(unresolved > 0 && { unresolved }), last: iso(last_ms).slice(0, 10) };
 }
 
-function feedbackView(row: BriefRow): FeedbackView {
+function feedbackView(row: BriefRow): RowOf<StatsAnswer['helped']> {
   return { ...nameView(row), helped: row.helped, misled: row.misled };
 }

@@ -1,57 +1,20 @@
 import { formatTime, iso } from '../common/iso.ts';
 import { isObject } from '../common/json.ts';
 import { truncateText } from '../common/shorten.ts';
+import type { DetailView, HeaderView, HistoryView, HitView, NameView, SessionView } from './answer-schema.ts';
 import { contentWords } from './content.ts';
 import type { MemoryDetails } from './get.ts';
 import type { SearchHit } from './search.ts';
 import type { HistoryRow } from './store/memories.ts';
 import type { MemoryRecord } from './store/record.ts';
 
-/** How an answer names a memory. */
-export interface NameView {
-  id: string;
-  title: string;
-  /** Set if it has a file in a repository, which others may have written. */
-  shared?: boolean;
-}
-
 export function nameView(memory: { id: string; title: string; shared?: unknown }): NameView {
   return { id: memory.id, title: memory.title, ...(Boolean(memory.shared) && { shared: true }) };
-}
-
-interface HeaderView extends NameView {
-  type: string;
-  status: string;
-  outcome?: string;
 }
 
 export function headerView(memory: MemoryRecord): HeaderView {
   const { type, status, outcome } = memory;
   return { ...nameView(memory), type, status, ...(outcome !== undefined && { outcome }) };
-}
-
-/** A link as an answer shows it. */
-interface LinkView {
-  rel: string;
-  to: string;
-  title?: string;
-}
-
-/** A search result: enough of a memory to decide whether to read it. */
-export interface HitView extends HeaderView {
-  importance: number;
-  score?: number;
-  weak?: boolean;
-  why: string;
-  snippet: string;
-  tags: string[];
-  system?: string;
-  helped?: number;
-  misled?: number;
-  links: LinkView[];
-  created_at: string;
-  superseded_by?: string;
-  expired?: boolean;
 }
 
 const MAX_TAGS = 8;
@@ -80,17 +43,6 @@ function usedView({ helped, misled }: MemoryRecord): { helped?: number; misled?:
   return { ...(helped > 0 && { helped }), ...(misled > 0 && { misled }) };
 }
 
-/** One history entry. */
-interface HistoryView {
-  at: string;
-  action: string;
-  changed?: string[];
-  note?: string;
-  by?: string;
-  /** The previous values of the changed fields. */
-  was?: Record<string, unknown>;
-}
-
 /** How much of a memory is shown. */
 export interface DetailLimits {
   /** Characters of the content, from `offset` on. */
@@ -101,14 +53,6 @@ export interface DetailLimits {
   was: boolean;
   /** Maximum number of evidence lines, and of links in each direction. */
   lists: number;
-}
-
-/** A memory in full. */
-export interface DetailView extends HeaderView {
-  importance: number;
-  /** Text, or an object if the content is JSON and not truncated. */
-  content: unknown;
-  [field: string]: unknown;
 }
 
 /** A memory as `memory_get` shows it, within limits. */
@@ -144,7 +88,7 @@ export function detailView(
   };
 }
 
-function contentView(memory: MemoryRecord, { offset, contentChars }: DetailLimits): unknown {
+function contentView(memory: MemoryRecord, { offset, contentChars }: DetailLimits): DetailView['content'] {
   if (offset === 0 && memory.content.length <= contentChars)
     return memory.is_json ? JSON.parse(memory.content) : memory.content;
   return memory.content.slice(offset, offset + contentChars);
@@ -182,12 +126,6 @@ function formerValue(name: string, value: unknown): unknown {
   if (typeof value === 'number' && name.endsWith('_ms')) return iso(value);
   if (typeof value === 'string') return truncateText(value, 1000);
   return value ?? 'none';
-}
-
-/** A one-line summary of a memory in a module's answer. */
-export interface SessionView extends HeaderView {
-  created_at: string;
-  text: string;
 }
 
 const SESSION_CHARS = 200;

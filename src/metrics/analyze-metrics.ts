@@ -6,13 +6,8 @@ import { counted, countedOf } from '../common/plural.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { UserError } from '../common/user-error.ts';
 import { checkTimezone } from '../logs/parse-time.ts';
-import {
-  type FullAnswer,
-  MAX_LIMIT,
-  type MetricsAnswer,
-  type ScalingRow,
-  type ThresholdRow,
-} from './answer.ts';
+import { type FullAnswer, MAX_LIMIT } from './answer.ts';
+import { COMPLEXITIES, type MetricsAnswer, type ScalingRow, type ThresholdRow } from './answer-schema.ts';
 import type { MetricsArguments } from './arguments.ts';
 import { findCorrelations } from './correlations.ts';
 import { formatTime, shortName, toAnomalyRow } from './describe.ts';
@@ -30,7 +25,7 @@ import { matcherOf } from './find-series.ts';
 import { findOutliers, groupRows, percentilesOf } from './groups.ts';
 import { type Metrics, type MetricsContext, readMetrics } from './read/read-metrics.ts';
 import type { Evidence } from './report/figures.ts';
-import { COMPLEXITIES, type Curve, findCurves, fitComplexity } from './scaling.ts';
+import { type Curve, findCurves, fitComplexity } from './scaling.ts';
 import type { Series } from './series.ts';
 import { type Signal, type TimeWindow, toSignal } from './signal.ts';
 import { rankSuspects, weighAnomalies } from './suspects.ts';

@@ -1,98 +1,10 @@
-/** The answer of `analyze_metrics`, and how it is cut to size. */
+/** Cuts the answer of `analyze_metrics` to size. */
 
 import { tally } from '../common/collections.ts';
-import type { Omission } from '../common/omission.ts';
 import { jsonBytes } from '../common/safety/safe-output.ts';
 import { truncateText } from '../common/shorten.ts';
 import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
-import type { Change } from './detect/anomalies.ts';
-
-type Optional<Fields> = { [Name in keyof Fields]?: Fields[Name] | undefined };
-
-export interface AnomalyRow
-  extends Optional<{
-    node: string;
-    end: string;
-    before: number;
-    during: number;
-    unit: string;
-    period_ms: number;
-    values: number[];
-    note: string;
-  }> {
-  series: string;
-  change: Change;
-  start: string;
-  score: number;
-}
-
-export interface SuspectRow {
-  service: string;
-  score: number;
-  why: string;
-}
-
-export interface Percentiles
-  extends Optional<{ p50: number; p95: number; p99: number; max: number; unit: string }> {
-  points: number;
-}
-
-interface SeriesRow extends Percentiles, Optional<{ node: string }> {
-  series: string;
-}
-
-export interface GroupRow extends Percentiles, Optional<{ name: string; outlier: string }> {
-  metric: string;
-  level: 'overall' | 'group' | 'node';
-  series: number;
-}
-
-export interface CorrelationRow {
-  a: string;
-  b: string;
-  r: number;
-  /** How long `b` follows `a`. */
-  lag_ms?: number | undefined;
-  lag_rows?: number | undefined;
-  first?: string | undefined;
-}
-
-export type Complexity = 'O(1)' | 'O(log n)' | 'O(n)' | 'O(n log n)' | 'O(n^2)' | 'O(n^3)';
-
-export interface ScalingRow
-  extends Optional<{
-    exponent: number;
-    r2: number;
-    next_best: Complexity;
-    candidates: Complexity[];
-    reason: string;
-  }> {
-  series: string;
-  best_fit: Complexity | 'undecided';
-  sizes: number;
-}
-
-export interface ThresholdRow
-  extends Optional<{ first_breach: string; series: string; value: number; note: string }> {
-  rule: string;
-  holds: boolean;
-}
-
-export interface MetricsAnswer {
-  verdict: string;
-  root: string;
-  summary: { series: number; points: number } & Optional<{ start: string; end: string; baseline: string }>;
-  thresholds: ThresholdRow[];
-  scaling: ScalingRow[];
-  suspects: SuspectRow[];
-  anomalies: AnomalyRow[];
-  correlations: CorrelationRow[];
-  groups: GroupRow[];
-  series: SeriesRow[];
-  report_path?: string;
-  warnings: string[];
-  omissions: Omission[];
-}
+import type { MetricsAnswer } from './answer-schema.ts';
 
 /** The lists of an answer. When space is short, each keeps a number of rows in proportion to its weight. */
 const WEIGHTS = {

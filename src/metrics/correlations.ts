@@ -3,7 +3,7 @@
 import { sampleCorrelation } from 'simple-statistics';
 import { countBelow } from '../common/binary-search.ts';
 import { firstOfEach, maxBy } from '../common/collections.ts';
-import type { CorrelationRow } from './answer.ts';
+import type { CorrelationRow } from './answer-schema.ts';
 import { shortName, twoDecimals } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 import { type Signal, usualInterval } from './signal.ts';

@@ -2,7 +2,7 @@
 
 import { counted } from '../common/plural.ts';
 import { truncateText } from '../common/shorten.ts';
-import type { AnomalyRow } from './answer.ts';
+import type { AnomalyRow } from './answer-schema.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 import { isOwnerKey, parseSelector } from './read/labels.ts';
 import { knownUnit, unitOfName } from './read/units.ts';

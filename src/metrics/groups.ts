@@ -3,7 +3,7 @@
 import { groupBy } from '../common/collections.ts';
 import { median, quantileOfSorted } from '../common/statistics/quantile.ts';
 import { concatenate, robustSpread } from '../common/statistics/robust.ts';
-import type { GroupRow, Percentiles } from './answer.ts';
+import type { GroupRow, Percentiles } from './answer-schema.ts';
 import { rounded, shortName, unitOf } from './describe.ts';
 import type { Subject } from './detect/anomalies.ts';
 import type { Series } from './series.ts';

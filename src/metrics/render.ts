@@ -8,7 +8,7 @@ import {
   type MarkdownStyle,
   section,
 } from '../common/safety/markup.ts';
-import type { MetricsAnswer } from './answer.ts';
+import type { MetricsAnswer } from './answer-schema.ts';
 import { WEAK_EVIDENCE } from './verdict.ts';
 
 export interface Table {

@@ -12,7 +12,8 @@ import { counted } from '../common/plural.ts';
 import { median } from '../common/statistics/quantile.ts';
 import { normalScore } from '../common/statistics/robust.ts';
 import { UserError } from '../common/user-error.ts';
-import type { Complexity, ScalingRow } from './answer.ts';
+import type { Complexity, ScalingRow } from './answer-schema.ts';
+import { COMPLEXITIES } from './answer-schema.ts';
 import { rounded, shortName, twoDecimals } from './describe.ts';
 import { matcherOf, suggestNames } from './find-series.ts';
 import { type Points, pointsWithin, type Signal, type TimeWindow, usualInterval } from './signal.ts';
@@ -142,8 +143,6 @@ const MODELS: readonly (readonly [Complexity, (n: number) => number])[] = [
   ['O(n^2)', (n) => n ** 2],
   ['O(n^3)', (n) => n ** 3],
 ];
-/** The complexity classes, from the slowest growth to the fastest. */
-export const COMPLEXITIES: readonly Complexity[] = ['O(1)', ...MODELS.map(([name]) => name)];
 
 /** The normal score by which a model must fit worse than the best to be ruled out: about 97% confidence. */
 const DECISIVE = 2.1;

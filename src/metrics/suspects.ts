@@ -2,7 +2,7 @@
 
 import { countBelow } from '../common/binary-search.ts';
 import { firstOfEach, groupBy } from '../common/collections.ts';
-import type { SuspectRow } from './answer.ts';
+import type { SuspectRow } from './answer-schema.ts';
 import { findCallees, serviceOf } from './callees.ts';
 import { MAX_LAG_STEPS } from './correlations.ts';
 import { describeWithTime, quantityOf, shortName, twoDecimals } from './describe.ts';

@@ -4,7 +4,7 @@ import { countedOf } from '../common/plural.ts';
 import { findUnit } from '../common/quantity.ts';
 import { quantile } from '../common/statistics/quantile.ts';
 import { UserError } from '../common/user-error.ts';
-import type { ThresholdRow } from './answer.ts';
+import type { ThresholdRow } from './answer-schema.ts';
 import { formatTime, rounded, shortName } from './describe.ts';
 import { matcherOf, suggestNames } from './find-series.ts';
 import { fullScaleOf, unitWordOf } from './metric-names.ts';

@@ -1,7 +1,7 @@
 /** The opening sentences of an answer. */
 
 import { counted, countedOf } from '../common/plural.ts';
-import type { MetricsAnswer, ScalingRow, SuspectRow, ThresholdRow } from './answer.ts';
+import type { MetricsAnswer, ScalingRow, SuspectRow, ThresholdRow } from './answer-schema.ts';
 import { describeWithTime, formatTime, shortName } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 import { describeOutlier, type Outlier } from './groups.ts';

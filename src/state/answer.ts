@@ -1,4 +1,4 @@
-/** The answer of `compare_state`, and how it is cut to size. */
+/** Cuts the answer of `compare_state` to size. */
 
 import { memoize } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
@@ -8,29 +8,10 @@ import { jsonBytes } from '../common/safety/safe-output.ts';
 import { truncateText } from '../common/shorten.ts';
 import { leadingRows } from '../common/size/choose-rows.ts';
 import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
-import { type DifferenceRow, describeDifference } from './describe.ts';
+import type { DifferenceRow, StateAnswer } from './answer-schema.ts';
+import { describeDifference } from './describe.ts';
 import type { Difference } from './differences.ts';
-import type { Relation } from './relation.ts';
 import type { Value } from './value.ts';
-
-export interface StateAnswer {
-  /** `unknown` if a limit cut the comparison short before it found a difference. */
-  verdict: 'equal' | 'lagging' | 'diverged' | 'unknown';
-  summary: string;
-  partial?: boolean;
-  root: string;
-  nodes: string[];
-  /** The file of each node, in the same order. Absent if the files are named after the nodes. */
-  files?: string[];
-  groups: string[][];
-  totals?: Partial<Record<Relation, number>>;
-  differences?: DifferenceRow[];
-  /** The fields that were taken to identify the rows of lists. */
-  inferred_keys?: string[];
-  ignored?: string[];
-  warnings?: string[];
-  omissions?: Omission[];
-}
 
 /** A comparison before it is cut to size. */
 export interface Comparison {

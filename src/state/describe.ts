@@ -2,33 +2,16 @@
 
 import { counted, plural } from '../common/plural.ts';
 import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
+import type { DifferenceRow, ValueRow } from './answer-schema.ts';
 import type { Difference } from './differences.ts';
 import { formatPath } from './path.ts';
 import { type Caveat, RELATIONS, type Relation, writeTimeOf } from './relation.ts';
 import { numberByValue } from './scalars.ts';
 import { surroundingsAt } from './secrecy.ts';
-import { type ShownValue, showValues } from './show-value.ts';
+import { showValues } from './show-value.ts';
 import type { Tally } from './tally.ts';
 import { isScalar, rowKeyOf, type Value } from './value.ts';
 import { formatVersion } from './version.ts';
-
-export interface ValueRow extends ShownValue {
-  nodes: string[];
-  /** The version under which these nodes hold the value. */
-  version?: string;
-}
-
-export interface DifferenceRow {
-  path: string;
-  relation: Relation;
-  /** The nodes whose value is older than another node's. */
-  behind?: string[];
-  /** The path of the version that decided the relation, and its value if all nodes have the same. */
-  judged_by?: string;
-  version?: string;
-  values: ValueRow[];
-  note?: string;
-}
 
 const NOTES: Readonly<Record<Caveat, string>> = {
   'never-seen': 'Taken as not yet received; a delete without a tombstone would look the same.',

@@ -1,7 +1,6 @@
 import { omissionLines } from '../common/omission.ts';
 import { joinParts, listSection, type MarkdownStyle, section } from '../common/safety/markup.ts';
-import type { StateAnswer } from './answer.ts';
-import type { DifferenceRow, ValueRow } from './describe.ts';
+import type { DifferenceRow, StateAnswer, ValueRow } from './answer-schema.ts';
 
 /** Renders the answer of `compare_state` as compact Markdown with the same content as the JSON. */
 export function renderStateMarkdown(answer: StateAnswer, style: MarkdownStyle): string {

@@ -1,4 +1,4 @@
-import type { HistoryAnswer } from '../../src/histories/answer.ts';
+import type { HistoryAnswer } from '../../src/histories/answer-schema.ts';
 import type { HistoryArguments } from '../../src/histories/arguments.ts';
 import { checkHistory } from '../../src/histories/check-history.ts';
 

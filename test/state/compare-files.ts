@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { compareStateOutput } from '../../src/app/tools/compare-state.ts';
 import { compareState } from '../../src/index.ts';
+import { compareStateOutput } from '../../src/state/answer-schema.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
 /** Writes files into a temporary folder. Anything but text and bytes is written as JSON. */
@@ -18,7 +18,8 @@ export function writeFiles(files) {
 /** Compares files by name and content, and checks the answer against the tool's schema. */
 export async function compareFiles(files, args = {}, options = {}) {
   const answer = await compareState({ paths: ['.'], ...args }, { baseFolder: writeFiles(files), ...options });
-  return compareStateOutput.strict().parse(answer);
+  compareStateOutput.strict().parse(answer);
+  return answer;
 }
 
 /** Compares JSON snapshots of the nodes a, b, c and so on. */

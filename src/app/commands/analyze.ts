@@ -1,7 +1,7 @@
+import { SEVERITIES } from '../../catalog/patterns/categories.ts';
 import { unknownValue } from '../../common/nearest-name.ts';
 import { UserError } from '../../common/user-error.ts';
 import { createAnalysisStore } from '../../diagnosis/analysis-store.ts';
-import { SEVERITIES } from '../../diagnosis/types.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
 import { defineCommand } from './define-command.ts';
 import { runTool } from './run-tool.ts';

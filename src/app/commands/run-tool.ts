@@ -22,7 +22,7 @@ export async function runTool<Input extends z.ZodObject, Output extends z.ZodObj
   input: CommandInput,
   terminal: Terminal,
   extra: Partial<Pick<ToolContext, 'sources' | 'signal' | 'analyses'>> = {},
-): Promise<z.output<Output> | undefined> {
+): Promise<z.input<Output> | undefined> {
   const args = { ...readArguments(tool, input), ...own };
   const readPaths = sanitize(pathArguments(args));
   // Loaded late, since a command's help needs only its own tool.

@@ -125,7 +125,7 @@ export async function openMemory(options?: OpenMemoryOptions): Promise<Memory> {
 
   const method =
     <Input extends z.ZodObject, Output extends z.ZodObject>(tool: ToolSpec<Input, Output>) =>
-    async (args?: z.input<Input>): Promise<z.output<Output>> => {
+    async (args?: z.input<Input>): Promise<z.input<Output>> => {
       if (isClosed) throw new UserError(`The memory at ${location.path} is closed. Call openMemory again.`);
       const call = withMemoryAt(location, () => invoke(tool, args));
       running.add(call);
@@ -182,7 +182,7 @@ async function invoke<Input extends z.ZodObject, Output extends z.ZodObject>(
   args: z.input<Input> | undefined,
   options?: CallOptions,
   sources: NonNullable<ToolContext['sources']> = [],
-): Promise<z.output<Output>> {
+): Promise<z.input<Output>> {
   const { baseFolder = '.', signal, timeBudgetMs, onProgress } = parseOptions(callOptions, options);
   signal?.throwIfAborted();
   const outcome = await callTool(tool, args, {

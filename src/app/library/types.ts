@@ -1,26 +1,26 @@
 /**
  * The public types. They are derived from the tools' schemas and import nothing else, which keeps the .d.ts files few.
- * For the same reason, the tools that share a file with their output schemas are marked as internal.
+ * For the same reason, a tool that shares a file with its output schema is marked as internal.
  */
 import type { z } from 'zod';
+import type { matchFailurePatternOutput } from '../../catalog/matching/answer-schema.ts';
 import type { matchFailurePatternInput } from '../../catalog/matching/arguments.ts';
+import type { analyzeLogsOutput } from '../../diagnosis/answer-schema.ts';
 import type { analyzeLogsInput } from '../../diagnosis/arguments.ts';
+import type { checkHistoryOutput } from '../../histories/answer-schema.ts';
 import type { checkHistoryInput } from '../../histories/arguments.ts';
+import type { fetchTelemetryOutput } from '../../input/sources/answer-schema.ts';
 import type { fetchTelemetryInput } from '../../input/sources/arguments.ts';
+import type { queryLogsOutput } from '../../logs/query/answer-schema.ts';
 import type { queryLogsInput } from '../../logs/query/arguments.ts';
+import type * as answers from '../../memory/answer-schema.ts';
 import type * as parameters from '../../memory/arguments.ts';
+import type { analyzeMetricsOutput } from '../../metrics/answer-schema.ts';
 import type { analyzeMetricsInput } from '../../metrics/arguments.ts';
 import type { querySqlInput } from '../../sql/arguments.ts';
+import type { compareStateOutput } from '../../state/answer-schema.ts';
 import type { compareStateInput } from '../../state/arguments.ts';
 import type { reconstructTraceInput } from '../../traces/arguments.ts';
-import type { analyzeLogsOutput } from '../tools/analyze-logs.ts';
-import type { analyzeMetricsOutput } from '../tools/analyze-metrics.ts';
-import type { checkHistoryOutput } from '../tools/check-history.ts';
-import type { compareStateOutput } from '../tools/compare-state.ts';
-import type { fetchTelemetryOutput } from '../tools/fetch-telemetry.ts';
-import type { matchFailurePatternOutput } from '../tools/match-failure-pattern.ts';
-import type * as answers from '../tools/memory.ts';
-import type { queryLogsOutput } from '../tools/query-logs.ts';
 import type { querySqlOutput } from '../tools/query-sql.ts';
 import type { reconstructTraceOutput } from '../tools/reconstruct-trace.ts';
 
@@ -37,36 +37,36 @@ export interface CallOptions {
 }
 
 export type AnalyzeLogsArguments = z.input<typeof analyzeLogsInput>;
-export type AnalyzeLogsAnswer = z.output<typeof analyzeLogsOutput>;
+export type AnalyzeLogsAnswer = z.input<typeof analyzeLogsOutput>;
 export type Finding = NonNullable<AnalyzeLogsAnswer['findings']>[number];
 export type Episode = NonNullable<AnalyzeLogsAnswer['episodes']>[number];
 export type Change = NonNullable<AnalyzeLogsAnswer['changes']>[number];
 
 export type QueryLogsArguments = z.input<typeof queryLogsInput>;
-export type QueryLogsAnswer = z.output<typeof queryLogsOutput>;
+export type QueryLogsAnswer = z.input<typeof queryLogsOutput>;
 
 export type QuerySqlArguments = z.input<typeof querySqlInput>;
-export type QuerySqlAnswer = z.output<typeof querySqlOutput>;
+export type QuerySqlAnswer = z.input<typeof querySqlOutput>;
 
 export type ReconstructTraceArguments = z.input<typeof reconstructTraceInput>;
-export type ReconstructTraceAnswer = z.output<typeof reconstructTraceOutput>;
+export type ReconstructTraceAnswer = z.input<typeof reconstructTraceOutput>;
 
 export type AnalyzeMetricsArguments = z.input<typeof analyzeMetricsInput>;
-export type AnalyzeMetricsAnswer = z.output<typeof analyzeMetricsOutput>;
+export type AnalyzeMetricsAnswer = z.input<typeof analyzeMetricsOutput>;
 
 export type MatchFailurePatternArguments = z.input<typeof matchFailurePatternInput>;
-export type MatchFailurePatternAnswer = z.output<typeof matchFailurePatternOutput>;
+export type MatchFailurePatternAnswer = z.input<typeof matchFailurePatternOutput>;
 
 export type CheckHistoryArguments = z.input<typeof checkHistoryInput>;
-export type CheckHistoryAnswer = z.output<typeof checkHistoryOutput>;
+export type CheckHistoryAnswer = z.input<typeof checkHistoryOutput>;
 
 export type CompareStateArguments = z.input<typeof compareStateInput>;
-export type CompareStateAnswer = z.output<typeof compareStateOutput>;
+export type CompareStateAnswer = z.input<typeof compareStateOutput>;
 
 /** The arguments of `fetchTelemetry`. */
 export type FetchTelemetryArguments = z.input<typeof fetchTelemetryInput>;
 /** The answer of `fetchTelemetry`. */
-export type FetchTelemetryAnswer = z.output<typeof fetchTelemetryOutput>;
+export type FetchTelemetryAnswer = z.input<typeof fetchTelemetryOutput>;
 
 /** The options of `fetchTelemetry`. */
 export interface FetchOptions extends CallOptions {
@@ -75,22 +75,22 @@ export interface FetchOptions extends CallOptions {
 }
 
 export type MemoryCreateArguments = z.input<typeof parameters.memoryCreateInput>;
-export type MemoryCreateAnswer = z.output<typeof answers.memoryCreateOutput>;
+export type MemoryCreateAnswer = z.input<typeof answers.memoryCreateOutput>;
 
 export type MemorySearchArguments = z.input<typeof parameters.memorySearchInput>;
-export type MemorySearchAnswer = z.output<typeof answers.memorySearchOutput>;
+export type MemorySearchAnswer = z.input<typeof answers.memorySearchOutput>;
 
 export type MemoryGetArguments = z.input<typeof parameters.memoryGetInput>;
-export type MemoryGetAnswer = z.output<typeof answers.memoryGetOutput>;
+export type MemoryGetAnswer = z.input<typeof answers.memoryGetOutput>;
 
 export type MemoryUpdateArguments = z.input<typeof parameters.memoryUpdateInput>;
-export type MemoryUpdateAnswer = z.output<typeof answers.memoryUpdateOutput>;
+export type MemoryUpdateAnswer = z.input<typeof answers.memoryUpdateOutput>;
 
 export type MemoryDeleteArguments = z.input<typeof parameters.memoryDeleteInput>;
-export type MemoryDeleteAnswer = z.output<typeof answers.memoryDeleteOutput>;
+export type MemoryDeleteAnswer = z.input<typeof answers.memoryDeleteOutput>;
 
 export type MemoryStatsArguments = z.input<typeof parameters.memoryStatsInput>;
-export type MemoryStatsAnswer = z.output<typeof answers.memoryStatsOutput>;
+export type MemoryStatsAnswer = z.input<typeof answers.memoryStatsOutput>;
 
 export interface OpenMemoryOptions {
   /** The SQLite file. Default: `DSDEBUG_DB`, else `memory.db` in the user's data folder. */

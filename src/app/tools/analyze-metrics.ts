@@ -1,86 +1,8 @@
-import { z } from 'zod';
 import { withoutDefaults } from '../../common/arguments.ts';
+import { analyzeMetricsOutput } from '../../metrics/answer-schema.ts';
 import { analyzeMetricsInput } from '../../metrics/arguments.ts';
-import {
-  number,
-  omissions,
-  optionalNumber,
-  optionalString,
-  rows,
-  secondary,
-  string,
-  strings,
-} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 
-const percentiles = { p50: optionalNumber, p95: optionalNumber, p99: optionalNumber, max: optionalNumber };
-
-export const analyzeMetricsOutput = z.object({
-  verdict: string,
-  root: optionalString,
-  summary: z.object({
-    series: number,
-    points: number,
-    ...secondary({ start: optionalString, end: optionalString, baseline: optionalString }),
-  }),
-  thresholds: rows({
-    rule: string,
-    holds: z.boolean(),
-    first_breach: optionalString,
-    ...secondary({ series: optionalString, value: optionalNumber, note: optionalString }),
-  }),
-  scaling: rows({
-    series: string,
-    best_fit: z.enum(['O(1)', 'O(log n)', 'O(n)', 'O(n log n)', 'O(n^2)', 'O(n^3)', 'undecided']),
-    exponent: optionalNumber,
-    r2: optionalNumber,
-    next_best: optionalString,
-    ...secondary({ sizes: number, candidates: strings, reason: optionalString }),
-  }),
-  suspects: rows({ service: string, score: number, why: string }),
-  anomalies: rows({
-    series: string,
-    node: optionalString,
-    change: z.enum(['step', 'spike', 'trend', 'gap', 'reset', 'saturation']),
-    start: string,
-    end: optionalString,
-    before: optionalNumber,
-    during: optionalNumber,
-    score: number,
-    ...secondary({
-      unit: optionalString,
-      period_ms: optionalNumber,
-      values: z.array(number).optional(),
-      note: optionalString,
-    }),
-  }),
-  correlations: rows({
-    a: string,
-    b: string,
-    r: number,
-    lag_ms: optionalNumber,
-    ...secondary({ lag_rows: optionalNumber, first: optionalString }),
-  }),
-  groups: rows({
-    metric: string,
-    level: z.enum(['overall', 'group', 'node']),
-    name: optionalString,
-    outlier: optionalString,
-    ...secondary({ series: number, points: number, ...percentiles, unit: optionalString }),
-  }),
-  series: rows({
-    series: string,
-    node: optionalString,
-    points: number,
-    ...percentiles,
-    ...secondary({ unit: optionalString }),
-  }),
-  report_path: optionalString,
-  warnings: strings,
-  omissions,
-});
-
-/** @internal */
 export const analyzeMetricsTool = defineTool({
   name: 'analyze_metrics',
   title: 'Analyze metrics',

@@ -35,12 +35,12 @@ export async function callTool<Output extends z.ZodObject>(
   args: unknown,
   context: ToolContext,
   style: MarkdownStyle = PLAIN_STYLE,
-): Promise<ToolOutcome<z.output<Output>>> {
+): Promise<ToolOutcome<z.input<Output>>> {
   try {
     const result = await inProject(context, () => tool.handler(parseInput(tool, args), context));
     const safe = sanitize(result.data);
     // `ToolSpec` ties the handler's data to `Output`; it was only masked, and loses only empty values here.
-    const data = dropEmpty(safe) as z.output<Output> | undefined;
+    const data = dropEmpty(safe) as z.input<Output> | undefined;
     if (typeof data !== 'object' || data === null) throw new Error(`${tool.name} returned an empty answer`);
     const styled = mapStrings(safe, (text, field) => (ADVICE_FIELD.test(field) ? style.advice(text) : text));
     // Adjacent fields could spell a tag, so the text is cleaned. Masking it again could remove a shell quote.

@@ -1,51 +1,8 @@
-import { z } from 'zod';
 import { withoutDefaults } from '../../common/arguments.ts';
+import { checkHistoryOutput } from '../../histories/answer-schema.ts';
 import { checkHistoryInput } from '../../histories/arguments.ts';
-import {
-  number,
-  omissions,
-  optionalNumber,
-  optionalString,
-  rows,
-  secondary,
-  string,
-  strings,
-} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 
-const operations = rows({
-  line: number,
-  process: optionalString,
-  operation: string,
-  ...secondary({ end_line: optionalNumber, outcome: optionalString }),
-});
-
-export const checkHistoryOutput = z.object({
-  verdict: z.enum(['valid', 'invalid', 'unknown']),
-  summary: string,
-  file: optionalString,
-  root: optionalString,
-  model: string,
-  model_reason: optionalString,
-  consistency_models: strings,
-  ruled_out: strings,
-  operations: number,
-  anomalies: rows({
-    type: string,
-    summary: string,
-    count: optionalNumber,
-    pattern: optionalString,
-    operations,
-  }),
-  smallest_counterexample: operations,
-  visualization: optionalString,
-  progress: optionalString,
-  elapsed_ms: number,
-  warnings: strings,
-  omissions,
-});
-
-/** @internal */
 export const checkHistoryTool = defineTool({
   name: 'check_history',
   title: 'Check history',

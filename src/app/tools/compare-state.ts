@@ -1,60 +1,8 @@
-import { z } from 'zod';
-import { anyOfParam, OBJECT, withoutDefaults } from '../../common/arguments.ts';
+import { withoutDefaults } from '../../common/arguments.ts';
+import { compareStateOutput } from '../../state/answer-schema.ts';
 import { compareStateInput } from '../../state/arguments.ts';
-import {
-  omissions,
-  optionalBoolean,
-  optionalNumber,
-  optionalString,
-  rows,
-  secondary,
-  string,
-  strings,
-} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 
-const value = anyOfParam<string | number | boolean | object>(
-  { type: 'string' },
-  { type: 'number' },
-  { type: 'boolean' },
-  OBJECT,
-);
-
-export const compareStateOutput = z.object({
-  verdict: z.enum(['equal', 'lagging', 'diverged', 'unknown']),
-  summary: string,
-  partial: optionalBoolean,
-  root: string,
-  nodes: strings,
-  files: strings,
-  groups: z.array(z.array(string)).optional(),
-  totals: z
-    .object({
-      'same-version': optionalNumber,
-      concurrent: optionalNumber,
-      unknown: optionalNumber,
-      behind: optionalNumber,
-    })
-    .optional(),
-  differences: rows({
-    path: string,
-    relation: z.enum(['behind', 'concurrent', 'same-version', 'unknown']),
-    behind: strings,
-    values: rows({
-      nodes: strings,
-      value: value.optional(),
-      missing: optionalBoolean,
-      ...secondary({ version: optionalString, as_json: optionalBoolean, shortened: optionalString }),
-    }),
-    ...secondary({ judged_by: optionalString, version: optionalString, note: optionalString }),
-  }),
-  inferred_keys: strings,
-  ignored: strings,
-  warnings: strings,
-  omissions,
-});
-
-/** @internal */
 export const compareStateTool = defineTool({
   name: 'compare_state',
   title: 'Compare state',

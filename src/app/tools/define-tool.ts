@@ -38,7 +38,7 @@ export interface ToolSpec<Input extends z.ZodObject = z.ZodObject, Output extend
   output: Output;
   annotations: ToolAnnotations;
   /** Throws `UserError` for problems that the caller can fix. */
-  handler(args: z.output<Input>, context: ToolContext): Promise<ToolResult<NoInfer<z.output<Output>>>>;
+  handler(args: z.output<Input>, context: ToolContext): Promise<ToolResult<NoInfer<z.input<Output>>>>;
 }
 
 /** Identity function that infers a tool's input and output types. */

@@ -1,43 +1,7 @@
-import { z } from 'zod';
+import { fetchTelemetryOutput } from '../../input/sources/answer-schema.ts';
 import { fetchTelemetryInput } from '../../input/sources/arguments.ts';
-import {
-  call,
-  omissions,
-  optionalBoolean,
-  optionalNumber,
-  optionalString,
-  rows,
-  secondary,
-  string,
-  strings,
-} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 
-const signal = z.enum(['logs', 'traces', 'metrics']);
-
-const listing = { name: string, values: strings, more: optionalNumber };
-
-export const fetchTelemetryOutput = z.object({
-  summary: string,
-  path: optionalString,
-  signal: signal.optional(),
-  records: optionalNumber,
-  complete: optionalBoolean,
-  reduced: optionalBoolean,
-  missing: rows({ what: string, why: string }),
-  sources: rows({
-    name: string,
-    kind: string,
-    signal,
-    selector: string,
-    ...secondary({ newest: optionalString, scopes: z.object(listing).optional(), labels: rows(listing) }),
-  }),
-  warnings: strings,
-  next_steps: rows({ ...call, why: string }),
-  omissions,
-});
-
-/** @internal */
 export const fetchTelemetryTool = defineTool({
   name: 'fetch_telemetry',
   title: 'Fetch telemetry',

@@ -24,6 +24,7 @@ export function toOutputSchema(schema: z.ZodObject): ObjectSchema {
  */
 function relax(node: JsonSchema): void {
   delete node.required;
+  delete node.default;
   // Strict hosts reject the type arrays that zod writes for nullable values.
   if (Array.isArray(node.type)) {
     node.anyOf = node.type.map((type) => ({ type }));

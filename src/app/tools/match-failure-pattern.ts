@@ -1,43 +1,12 @@
-import { z } from 'zod';
+import { matchFailurePatternOutput } from '../../catalog/matching/answer-schema.ts';
 import { matchFailurePatternInput } from '../../catalog/matching/arguments.ts';
 import { UserError } from '../../common/user-error.ts';
-import {
-  number,
-  omissions,
-  optionalString,
-  recalledMemories,
-  rows,
-  string,
-  strings,
-} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 import { MEMORY_SHARE } from './recall.ts';
-
-export const matchFailurePatternOutput = z.object({
-  verdict: z.enum(['match', 'weak', 'none']),
-  matches: rows({
-    pattern: string,
-    name: string,
-    category: string,
-    score: number,
-    matched: rows({ signal: string, quote: optionalString, where: string }),
-    missing: strings,
-    rules_out: strings,
-    mitigations: strings,
-    incidents: rows({ title: string, url: string, system: string }),
-    memories: recalledMemories,
-    effect: optionalString,
-    unexplained: rows({ quote: string, where: string }),
-  }),
-  hint: optionalString,
-  warnings: strings,
-  omissions,
-});
 
 /** Characters of the input that are used to search the memory. */
 const MAX_PHRASING = 500;
 
-/** @internal */
 export const matchFailurePatternTool = defineTool({
   name: 'match_failure_pattern',
   title: 'Match failure pattern',

@@ -1,7 +1,14 @@
-import { z } from 'zod';
 import { DEFAULT_MAX_BYTES } from '../../common/arguments.ts';
 import { formatTime, iso } from '../../common/iso.ts';
 import { UserError } from '../../common/user-error.ts';
+import {
+  memoryCreateOutput,
+  memoryDeleteOutput,
+  memoryGetOutput,
+  memorySearchOutput,
+  memoryStatsOutput,
+  memoryUpdateOutput,
+} from '../../memory/answer-schema.ts';
 import {
   memoryCreateInput,
   memoryDeleteInput,
@@ -10,50 +17,9 @@ import {
   memoryStatsInput,
   memoryUpdateInput,
 } from '../../memory/arguments.ts';
-import {
-  freeForm,
-  number,
-  omissions,
-  optionalBoolean,
-  optionalNumber,
-  optionalString,
-  rows,
-  secondary,
-  string,
-  strings,
-} from './answer-fields.ts';
-import { defineTool, type ToolResult, toolResult } from './define-tool.ts';
+import { defineTool, toolResult } from './define-tool.ts';
 import { withLinked } from './recall.ts';
 
-const named = { id: string, title: string, ...secondary({ shared: optionalBoolean }) };
-const header = { ...named, type: string, status: string, outcome: optionalString };
-const feedback = { helped: optionalNumber, misled: optionalNumber };
-const link = { rel: string, to: optionalString };
-
-const overview = {
-  ...header,
-  importance: number,
-  tags: strings,
-  created_at: string,
-  ...secondary({ system: optionalString, ...feedback, superseded_by: optionalString }),
-};
-
-export const memorySearchOutput = z.object({
-  results: rows({
-    ...overview,
-    score: optionalNumber,
-    weak: optionalBoolean,
-    why: optionalString,
-    snippet: optionalString,
-    ...secondary({ links: rows(link), expired: optionalBoolean }),
-  }),
-  total: number,
-  hint: optionalString,
-  warnings: strings,
-  omissions,
-});
-
-/** @internal */
 export const memorySearchTool = defineTool({
   name: 'memory_search',
   title: 'Search memory',
@@ -71,44 +37,6 @@ export const memorySearchTool = defineTool({
   },
 });
 
-/** `memories` answers a request by id; `module` and the fields after it, a request by module. */
-export const memoryGetOutput = z.object({
-  memories: rows({
-    ...overview,
-    content: z.union([string, freeForm]).optional(),
-    symptoms: strings,
-    ruled_out: strings,
-    evidence: rows({ file: optionalString, line: optionalNumber, text: optionalString }),
-    links: rows({ ...link, title: optionalString }),
-    ...secondary({
-      project: optionalString,
-      linked_from: rows({ ...named, rel: string }),
-      supersedes: strings,
-      updated_at: optionalString,
-      started_at: optionalString,
-      ended_at: optionalString,
-      expires_at: optionalString,
-      history: rows({
-        at: string,
-        action: string,
-        changed: strings,
-        note: optionalString,
-        by: optionalString,
-        was: freeForm.optional(),
-      }),
-    }),
-  }),
-  module: optionalString,
-  last_checked: optionalString,
-  known_issues: rows({ issue: optionalString, state: optionalString, from: string }),
-  metrics: freeForm.optional(),
-  sessions: rows({ ...header, created_at: string, text: optionalString }),
-  total: optionalNumber,
-  warnings: strings,
-  omissions,
-});
-
-/** @internal */
 export const memoryGetTool = defineTool({
   name: 'memory_get',
   title: 'Read memory',
@@ -132,25 +60,10 @@ export const memoryGetTool = defineTool({
     const ids = (args.ids ?? [args.id ?? '']).flatMap((id) => id.split(',')).filter((id) => id.trim() !== '');
     const options = { offset: args.offset, history: args.history === true, maxBytes };
     const answer = answerGet(await getMemories(ids), options);
-    // `WholeView` declares most fields through an index signature, so only the tests can check them.
-    const result: ToolResult = toolResult(answer, renderGet);
-    return result as ToolResult<z.output<typeof memoryGetOutput>>;
+    return toolResult(answer, renderGet);
   },
 });
 
-export const memoryCreateOutput = z.object({
-  id: string,
-  title: string,
-  type: string,
-  status: string,
-  created_at: string,
-  expires_at: optionalString,
-  superseded: strings,
-  similar: rows({ ...named, score: number }),
-  warnings: strings,
-});
-
-/** @internal */
 export const memoryCreateTool = defineTool({
   name: 'memory_create',
   title: 'Create memory',
@@ -179,16 +92,6 @@ export const memoryCreateTool = defineTool({
   },
 });
 
-export const memoryUpdateOutput = z.object({
-  ...header,
-  shared: optionalBoolean,
-  ...feedback,
-  changed: strings,
-  updated_at: string,
-  warnings: strings,
-});
-
-/** @internal */
 export const memoryUpdateTool = defineTool({
   name: 'memory_update',
   title: 'Update memory',
@@ -214,14 +117,6 @@ export const memoryUpdateTool = defineTool({
   },
 });
 
-export const memoryDeleteOutput = z.object({
-  deleted: string,
-  title: string,
-  links_dropped: number,
-  warnings: strings,
-});
-
-/** @internal */
 export const memoryDeleteTool = defineTool({
   name: 'memory_delete',
   title: 'Delete memory',
@@ -244,37 +139,6 @@ export const memoryDeleteTool = defineTool({
   },
 });
 
-const counts = z.record(string, number).optional();
-const group = {
-  memories: optionalNumber,
-  ...secondary({ sessions: optionalNumber, unresolved: optionalNumber }),
-};
-const rated = rows({ ...named, ...secondary({ helped: number, misled: number }) });
-
-export const memoryStatsOutput = z.object({
-  total: number,
-  expired: optionalNumber,
-  superseded: optionalNumber,
-  hint: optionalString,
-  by_type: counts,
-  by_status: counts,
-  by_outcome: counts,
-  by_system: counts,
-  by_tag: counts,
-  by_pattern: rows({ pattern: string, ...group, last: string, recurring: optionalBoolean }),
-  by_module: rows({ module: optionalString, ...group, last: string }),
-  by_month: rows({ month: string, ...group, ...feedback }),
-  time_to_resolution: z.object({ sessions: number, median_ms: number, p90_ms: number }).optional(),
-  helped: rated,
-  misled: rated,
-  unresolved: rows({ ...named, created_at: string }),
-  store: z
-    .object({ path: string, bytes: number, journal_mode: string, read_only: optionalString })
-    .optional(),
-  warnings: strings,
-});
-
-/** @internal */
 export const memoryStatsTool = defineTool({
   name: 'memory_stats',
   title: 'Memory statistics',

@@ -1,64 +1,8 @@
-import { z } from 'zod';
 import { withoutDefaults } from '../../common/arguments.ts';
 import { UserError } from '../../common/user-error.ts';
+import { queryLogsOutput } from '../../logs/query/answer-schema.ts';
 import { type QueryArguments, queryLogsInput } from '../../logs/query/arguments.ts';
-import {
-  freeForm,
-  number,
-  omissions,
-  optionalBoolean,
-  optionalNumber,
-  optionalString,
-  place,
-  rows,
-  secondary,
-  string,
-  strings,
-} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
-
-const distribution = {
-  count: number,
-  p50: number,
-  p95: number,
-  p99: number,
-  max: number,
-  ...secondary({ approximate: optionalBoolean }),
-};
-
-export const queryLogsOutput = z.object({
-  notice: optionalString,
-  root: string,
-  records: rows({
-    ...place,
-    time: optionalString,
-    node: optionalString,
-    level: optionalString,
-    text: optionalString,
-    fields: freeForm.optional(),
-    ...secondary({
-      more_lines: optionalNumber,
-      matches: rows({ line: number, text: optionalString }),
-      more_matches: optionalNumber,
-    }),
-  }),
-  date: string.describe('UTC date of the times in lines').optional(),
-  lines: strings,
-  groups: rows({
-    key: optionalString,
-    count: number,
-    first: z.object(place),
-    start: optionalString,
-    end: optionalString,
-    stats: z.object(distribution).optional(),
-  }),
-  stats: z.object({ field: string, unit: optionalString, ...distribution }).optional(),
-  total: number,
-  next_cursor: optionalString,
-  hint: optionalString,
-  warnings: strings,
-  omissions,
-});
 
 /** The arguments that go with `around`. Any other would hide lines around the one that is asked for. */
 const WITH_AROUND: ReadonlySet<string> = new Set<keyof QueryArguments>([
@@ -75,7 +19,6 @@ const WITH_AROUND: ReadonlySet<string> = new Set<keyof QueryArguments>([
 /** The part of the time budget that rebuilding an analysis may take. The query has the rest. */
 const REBUILD_SHARE = 0.6;
 
-/** @internal */
 export const queryLogsTool = defineTool({
   name: 'query_logs',
   title: 'Query logs',

@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { number, omissions, optionalString, string, strings } from '../../common/answer-fields.ts';
 import { querySqlInput } from '../../sql/arguments.ts';
 import { FUNCTIONS, TABLE_NAMES, tableSignature } from '../../sql/tables.ts';
-import { number, omissions, optionalString, string, strings } from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 
 export const querySqlOutput = z.object({

@@ -1,5 +1,6 @@
 /** How the tools that diagnose use the memory. It is loaded only when a call needs it. */
 
+import type { RecalledMemory } from '../../common/answer-fields.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { leadingRows } from '../../common/size/choose-rows.ts';
@@ -7,7 +8,7 @@ import { ignoreUserError, UserError } from '../../common/user-error.ts';
 import type { AnalysisContext } from '../../diagnosis/analysis-store.ts';
 import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
 import type { UpdateArguments } from '../../memory/arguments.ts';
-import type { RecalledMemory, RecallQuery } from '../../memory/recall.ts';
+import type { RecallQuery } from '../../memory/recall.ts';
 import type { Learned } from '../../memory/write.ts';
 
 /** The part of an answer that memories may take. */

@@ -1,6 +1,4 @@
 import { z } from 'zod';
-import { withoutDefaults } from '../../common/arguments.ts';
-import { reconstructTraceInput } from '../../traces/arguments.ts';
 import {
   agentFields,
   freeForm,
@@ -14,7 +12,9 @@ import {
   secondary,
   string,
   strings,
-} from './answer-fields.ts';
+} from '../../common/answer-fields.ts';
+import { withoutDefaults } from '../../common/arguments.ts';
+import { reconstructTraceInput } from '../../traces/arguments.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 
 const work = { service: string, operation: optionalString };

@@ -1,43 +1,8 @@
-import type { Omission } from '../../common/omission.ts';
 import { plural } from '../../common/plural.ts';
 import { joinParts, type MarkdownStyle, PLAIN_STYLE } from '../../common/safety/markup.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { fitToSize } from '../../common/size/fit-to-size.ts';
-
-/** A matching pattern, with its evidence and the checks that would confirm or refute it. */
-export interface PatternMatch {
-  pattern: string;
-  name: string;
-  category: string;
-  /** 0..1. Below 0.6 for an effect, and while errors are `unexplained`. */
-  score: number;
-  /** Verbatim quotes and their source: `symptoms`, `logs:12`, or the id of a finding. */
-  matched: { signal: string; quote: string; where: string }[];
-  /** Set if the pattern is probably an effect; says of what. */
-  effect?: string;
-  /** The first errors of the excerpt that the pattern does not explain, if they limit its score. */
-  unexplained?: { quote: string; where: string }[];
-  /** What to collect to confirm or refute it. */
-  missing?: string[];
-  /** Observations that would contradict the pattern. */
-  rules_out?: string[];
-  mitigations?: string[];
-  incidents?: { title: string; url: string; system: string }[];
-  /** Related past sessions. The tool adds them from the memory. */
-  memories?: { id: string; title: string; score: number }[];
-}
-
-/** The answer of `match_failure_pattern`. */
-export interface MatchAnswer {
-  /** `match` from a score of 0.6 on, `none` below 0.4. */
-  verdict: 'match' | 'weak' | 'none';
-  matches?: PatternMatch[];
-  /** What to try where nothing matched. */
-  hint?: string;
-  /** How a rebuilt analysis may differ from the original. */
-  warnings?: string[];
-  omissions?: Omission[];
-}
+import type { MatchAnswer, PatternMatch } from './answer-schema.ts';
 
 /** Headroom below the size limit. */
 const MARGIN_BYTES = 300;

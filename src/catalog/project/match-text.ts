@@ -1,6 +1,7 @@
 import { quoteEvidence } from '../../common/safety/quote-line.ts';
 import { stripEscapes } from '../../logs/formats/text/escapes.ts';
-import { fitMatches, type MatchAnswer, type PatternMatch } from '../matching/answer.ts';
+import { fitMatches } from '../matching/answer.ts';
+import type { MatchAnswer, PatternMatch } from '../matching/answer-schema.ts';
 import { type MatchRequest, matchPatterns } from '../matching/match-patterns.ts';
 import type { Matcher } from '../matching/matcher.ts';
 import { MAX_LOG_CHARS, MAX_SYMPTOM_CHARS } from '../matching/score.ts';

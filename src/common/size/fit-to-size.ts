@@ -42,7 +42,7 @@ export interface SizePolicy<Caps, Answer> {
  * The largest answer of a policy that takes at most `maxBytes` as the caller receives it: sanitized, without empty
  * fields, as UTF-8 JSON. If none does, the smallest. The result itself is not sanitized.
  */
-export function fitToSize<Caps extends object, Answer extends { omissions?: Omission[] }>(
+export function fitToSize<Caps extends object, Answer extends { omissions?: Omission[] | undefined }>(
   maxBytes: number,
   policy: SizePolicy<Caps, Answer>,
 ): Answer {
@@ -65,7 +65,7 @@ interface Attempt<Answer> {
 }
 
 /** Applies the reductions in order. Returns the first answer that fits, or the smallest. */
-function search<Caps extends object, Answer extends { omissions?: Omission[] }>(
+function search<Caps extends object, Answer extends { omissions?: Omission[] | undefined }>(
   policy: SizePolicy<Caps, Answer>,
   maxBytes: number,
   isDeliverable: (answer: Answer) => boolean,
@@ -112,7 +112,7 @@ function applyLevel<Caps extends object>(caps: Caps, level: Partial<Caps>): Caps
   return changes.length === 0 ? caps : { ...caps, ...Object.fromEntries(changes) };
 }
 
-function buildAnswer<Caps, Answer extends { omissions?: Omission[] }>(
+function buildAnswer<Caps, Answer extends { omissions?: Omission[] | undefined }>(
   policy: SizePolicy<Caps, Answer>,
   caps: Caps,
 ): Answer {

@@ -1,5 +1,6 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import type { PatternEntry } from '../../catalog/patterns/pattern-schema.ts';
+import type { Alternative } from '../answer-schema.ts';
 import { placesOf } from '../evidence/evidence.ts';
 import { MIN_OUTAGE_MS } from '../evidence/time.ts';
 import type { Ranked } from '../ranking/ranked.ts';
@@ -7,16 +8,6 @@ import type { Scored } from '../ranking/score.ts';
 import type { Selected } from '../ranking/select.ts';
 import { givenNames, listNames } from '../topology/node.ts';
 import { featureNamed, render } from './messages.ts';
-
-/** Another explanation of a root cause, and the observation that would decide. */
-export interface Alternative {
-  pattern: string;
-  culprits: string[];
-  /** `open`: nothing in the logs contradicts it. */
-  status: 'ruled out' | 'open';
-  why: string;
-  would_tell: string;
-}
 
 const MAX_CAUSES = 3;
 /** Alternatives to the first root cause, and to each of the others. */

@@ -1,15 +1,15 @@
 /** The answers of `fetch_telemetry`, as data and as Markdown. */
 
-import type { Omission } from '../../common/omission.ts';
+import type { NextStep } from '../../common/answer-fields.ts';
 import { counted } from '../../common/plural.ts';
 import { joinParts, listSection, type MarkdownStyle } from '../../common/safety/markup.ts';
 import { andMore, truncateText } from '../../common/shorten.ts';
-import type { Missing, Signal } from '../captures/entry.ts';
+import type { Signal } from '../captures/entry.ts';
 import { type StoredCapture, sizeOf } from '../captures/retention.ts';
 import { MANIFEST_FILE, META_FOLDER } from '../files/capture-layout.ts';
 import { describeReduction, listGaps } from '../files/capture-manifest.ts';
+import type { FetchAnswer, ListingRow } from './answer-schema.ts';
 import { HOW_TO_CONFIGURE, loadKind } from './config.ts';
-import type { ListingRow } from './discovery.ts';
 import type { SourceConfig } from './source.ts';
 
 const GAPS_SHOWN = 8;
@@ -19,34 +19,6 @@ const READERS: Readonly<Record<Signal, { tool: string; why: string }>> = {
   traces: { tool: 'reconstruct_trace', why: 'the slow or failing service' },
   metrics: { tool: 'analyze_metrics', why: 'what moved first' },
 };
-
-interface Step {
-  tool: string;
-  arguments: Record<string, unknown>;
-  why: string;
-}
-
-export interface FetchAnswer {
-  summary: string;
-  path?: string;
-  signal?: Signal;
-  records?: number;
-  complete?: boolean;
-  reduced?: boolean;
-  missing?: Missing[];
-  sources?: {
-    name: string;
-    kind: string;
-    signal: Signal;
-    selector: string;
-    newest?: string;
-    scopes?: ListingRow;
-    labels?: ListingRow[];
-  }[];
-  warnings?: string[];
-  next_steps?: Step[];
-  omissions?: Omission[];
-}
 
 /** Sends no request. Captures that were cut are offered, since a canceled call returns no path. */
 export async function listSources(
@@ -110,7 +82,7 @@ export function describeCapture(capture: StoredCapture): FetchAnswer {
   };
 }
 
-function resumeStep({ path, manifest: { source, asked } }: StoredCapture): Step {
+function resumeStep({ path, manifest: { source, asked } }: StoredCapture): NextStep {
   const why = `continue the fetch of ${asked.since} to ${asked.until}`;
   return { tool: 'fetch_telemetry', arguments: { source, resume: path }, why };
 }

@@ -8,7 +8,7 @@ import { truncateText } from '../../common/shorten.ts';
 import { fitToSize } from '../../common/size/fit-to-size.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { Manifest } from '../files/capture-manifest.ts';
-import type { FetchAnswer } from './answer.ts';
+import type { FetchAnswer } from './answer-schema.ts';
 import { requestOf } from './arguments.ts';
 import { type Connection, connect } from './connection.ts';
 import { describeSource, listingRow, suggestNames } from './discovery.ts';

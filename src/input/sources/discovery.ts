@@ -4,6 +4,7 @@ import { distinct } from '../../common/collections.ts';
 import { iso } from '../../common/iso.ts';
 import { editDistance } from '../../common/nearest-name.ts';
 import { listAndCount, truncateText } from '../../common/shorten.ts';
+import type { ListingRow } from './answer-schema.ts';
 import type { Connection } from './connection.ts';
 import type { Description, Listing, Window } from './source.ts';
 
@@ -13,15 +14,6 @@ const HINT = { labels: 6, values: 4, scopes: 8 };
 const WORD = /[\p{L}\p{N}][\p{L}\p{N}_./:-]{1,100}/gu;
 /** Longer lists are compared only by containment, since an edit distance is slow. */
 const MAX_COMPARED = 2_000;
-
-/** A label, or the scopes, as an answer lists it. */
-export interface ListingRow {
-  name: string;
-  /** `checkout (1200)`, the commonest first. */
-  values: string[];
-  /** The number of known values that are not listed. */
-  more?: number;
-}
 
 /** Asks a source, and orders each listing by count. */
 export async function describeSource({ source }: Connection, request: Window): Promise<Description> {

@@ -7,10 +7,11 @@ import { eventAttributes, withoutTraceIds } from '../fields/attributes.ts';
 import { exactNumber, type FieldValue, isJsonRecord, ownLine } from '../fields/record-values.ts';
 import { findMembers } from '../formats/json/members.ts';
 import { shapeOf } from '../templates/shape.ts';
+import type { RecordRow } from './answer-schema.ts';
 import type { TextSearch } from './filters.ts';
 import { isMaskedByContext, type QueryRecord } from './record-fields.ts';
 import { comparePositions, type Position, type RecordPage } from './record-page.ts';
-import { hiddenMatches, type RecordRow, recordRow, selectFields } from './record-row.ts';
+import { hiddenMatches, recordRow, selectFields } from './record-row.ts';
 
 /** A record and its repeats. */
 export interface FoldedRow extends RecordRow {

@@ -1,17 +1,6 @@
 import { increment } from '../../common/counting.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
-
-/** The distribution of a numeric field. Percentiles are by nearest rank. */
-export interface StatsRow {
-  /** Records that have a numeric value in the field. */
-  count: number;
-  p50: number;
-  p95: number;
-  p99: number;
-  max: number;
-  /** Present if the percentiles are estimates, within 1%. */
-  approximate?: true;
-}
+import type { StatsRow } from './answer-schema.ts';
 
 /** How many more values the distributions of one query may store exactly. */
 export interface ValueBudget {

@@ -1,31 +1,10 @@
-import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { fitToSize } from '../../common/size/fit-to-size.ts';
+import type { QueryAnswer } from './answer-schema.ts';
 import { type FoldedRow, formatLines } from './compact-lines.ts';
-import type { GroupRow, OverallStats, RecordGroups } from './record-groups.ts';
+import type { RecordGroups } from './record-groups.ts';
 import { groupCursor, type RecordPage } from './record-page.ts';
-import type { RecordRow } from './record-row.ts';
-
-/** The answer of `query_logs`. */
-export interface QueryAnswer {
-  /** Says that the answer is partial or stale. It comes first. */
-  notice?: string;
-  root: string;
-  records: RecordRow[];
-  /** The UTC date of the times in `lines` that have none. */
-  date?: string;
-  lines?: string[];
-  groups?: GroupRow[];
-  stats?: OverallStats;
-  /** The number of matching records on all pages. A multi-line record counts once. */
-  total: number;
-  next_cursor?: string;
-  /** Why an empty answer is empty and what to try. */
-  hint?: string;
-  warnings?: string[];
-  omissions?: Omission[];
-}
 
 export interface PageLimits {
   limit: number;

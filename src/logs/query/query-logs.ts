@@ -7,19 +7,13 @@ import { UserError } from '../../common/user-error.ts';
 import { LazyEvent, parseAt } from '../lazy-event.ts';
 import { parseRequestedRange, type RequestedRange } from '../parse-time.ts';
 import { absoluteArguments, cursorSuffix, describeRange, resolveRange, splitCursor } from '../time-range.ts';
+import type { QueryAnswer, RecordRow } from './answer-schema.ts';
 import { type QueryArguments, queryLogsInput } from './arguments.ts';
 import { compactText, RepeatFolder } from './compact-lines.ts';
 import { DataProfile, FieldCatalog } from './empty-result.ts';
 import type { TextSearch } from './filters.ts';
 import { type NamedTest, passes, type RecordFilters, recordTests } from './filters.ts';
-import {
-  fitAround,
-  fitGroups,
-  fitRecords,
-  type PageLimits,
-  type QueryAnswer,
-  showRows,
-} from './fit-answer.ts';
+import { fitAround, fitGroups, fitRecords, type PageLimits, showRows } from './fit-answer.ts';
 import { findFile, type LogSource } from './log-source.ts';
 import { type QueryContext, type QueryIndexes, queryIndexes } from './query-indexes.ts';
 import { readAround } from './read-around.ts';
@@ -27,7 +21,7 @@ import { type Scan, scanRecords } from './read-records.ts';
 import type { QueryRecord } from './record-fields.ts';
 import { FieldSummary, type Grouping, MAX_GROUPS, parseGrouping, RecordGroups } from './record-groups.ts';
 import { type Position, parseGroupCursor, RecordPage } from './record-page.ts';
-import { fieldsRow, hiddenMatches, type RecordRow, recordRow } from './record-row.ts';
+import { fieldsRow, hiddenMatches, recordRow } from './record-row.ts';
 import {
   describeMark,
   isStart,

@@ -11,9 +11,10 @@ import { readAt } from '../indexing/log-text.ts';
 import { readRecords } from '../indexing/read-records.ts';
 import { retain } from '../lazy-event.ts';
 import { RecordLines } from '../record-lines.ts';
+import type { RecordRow } from './answer-schema.ts';
 import type { LogSource } from './log-source.ts';
 import { indexedLines, type QueryContext, queryIndexes } from './query-indexes.ts';
-import { type RecordRow, recordRow } from './record-row.ts';
+import { recordRow } from './record-row.ts';
 
 /** Reading this many lines is faster than indexing a large file. */
 const MAX_SEQUENTIAL_LINES = 20_000;

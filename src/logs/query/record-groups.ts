@@ -8,10 +8,11 @@ import { UserError } from '../../common/user-error.ts';
 import type { LogEvent } from '../event.ts';
 import { type Template, TemplateMiner } from '../templates/template-miner.ts';
 import { MINUTE_MS } from '../times/calendar.ts';
+import type { GroupRow, OverallStats } from './answer-schema.ts';
 import { parseBucket } from './bucket.ts';
 import type { FieldCatalog } from './empty-result.ts';
 import { toQuantity, unitFromName } from './field-conditions.ts';
-import { Distribution, type StatsRow, type ValueBudget } from './field-stats.ts';
+import { Distribution, type ValueBudget } from './field-stats.ts';
 import type { QueryRecord } from './record-fields.ts';
 import { MessageShapes } from './shape-memo.ts';
 
@@ -39,23 +40,6 @@ export function parseGrouping(groupBy: string | undefined, bucket: string | unde
   const name = groupBy.startsWith(FIELD_PREFIX) ? groupBy.slice(FIELD_PREFIX.length).trim() : '';
   if (name !== '') return { by: 'field', name };
   throw new UserError(unknownValue('"group_by"', groupBy, GROUPINGS));
-}
-
-/** Records that have something in common. */
-export interface GroupRow {
-  /** The template, node, level or field value, or the start of the time bucket. */
-  key: string;
-  count: number;
-  first: { file: string; line: number };
-  start?: string;
-  end?: string;
-  stats?: StatsRow;
-}
-
-/** The distribution of a field over all matching records. The unit applies to the groups too. */
-export interface OverallStats extends StatsRow {
-  field: string;
-  unit?: Quantity['unit'];
 }
 
 interface Group {

@@ -6,30 +6,9 @@ import { truncateText } from '../../common/shorten.ts';
 import { type LogEvent, lineNumberAt } from '../event.ts';
 import type { FieldValue } from '../fields/record-values.ts';
 import { messageOffset, ownText } from '../own-text.ts';
+import type { Matches, RecordRow } from './answer-schema.ts';
 import type { TextSearch } from './filters.ts';
 import type { QueryRecord } from './record-fields.ts';
-
-/** Where the `text` filter matched, if the quoted start of the record does not show it. */
-export interface Matches {
-  matches?: { line: number; text: string }[];
-  /** Matching lines beyond those in `matches`. */
-  more_matches?: number;
-}
-
-/** One record as an answer shows it. */
-export interface RecordRow extends Matches {
-  /** Relative to the root of the answer. */
-  file: string;
-  line: number;
-  time?: string;
-  node?: string;
-  level?: string;
-  /** Absent when `fields` were asked for. */
-  text?: string;
-  fields?: Record<string, FieldValue>;
-  /** How many further lines the record has (a stack trace); `around` shows them. */
-  more_lines?: number;
-}
 
 const MAX_MATCHES = 3;
 /** Characters kept before a match that lies beyond the quoted start of its line. */

@@ -2,10 +2,7 @@ import { renderOmissions } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import { codeBlock } from '../../common/safety/markup.ts';
-import type { StatsRow } from './field-stats.ts';
-import type { QueryAnswer } from './fit-answer.ts';
-import type { GroupRow } from './record-groups.ts';
-import type { RecordRow } from './record-row.ts';
+import type { GroupRow, QueryAnswer, RecordRow, StatsRow } from './answer-schema.ts';
 
 /** The answer of `query_logs` as Markdown: its notice and how many match, then the records, lines or groups in one block. */
 export function renderRecords(answer: QueryAnswer, style: MarkdownStyle): string {

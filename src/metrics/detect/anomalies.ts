@@ -27,7 +27,7 @@ import {
 } from './significance.ts';
 import { findTrend, isGradual } from './trend.ts';
 
-export type Change = 'step' | 'spike' | 'trend' | 'gap' | 'reset' | 'saturation';
+type Change = 'step' | 'spike' | 'trend' | 'gap' | 'reset' | 'saturation';
 
 export interface Anomaly {
   readonly signal: Signal;

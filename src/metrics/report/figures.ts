@@ -4,7 +4,7 @@ import { groupBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import { quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
 import type { Interval, ScalingChart, SeriesChart, Trace } from '../../pages/metrics-charts.ts';
-import type { ScalingRow } from '../answer.ts';
+import type { ScalingRow } from '../answer-schema.ts';
 import { describeWithTime, rounded, shortName, unitOf } from '../describe.ts';
 import type { Anomaly, Subject } from '../detect/anomalies.ts';
 import { MIN_BASELINE_POINTS } from '../detect/episodes.ts';

@@ -7,7 +7,7 @@ import { sanitize } from '../../common/safety/safe-output.ts';
 import { type Block, type PageDocument, section, type Tone } from '../../pages/document.ts';
 import { renderHtmlPage } from '../../pages/html.ts';
 import { renderMarkdownPage } from '../../pages/markdown.ts';
-import type { MetricsAnswer } from '../answer.ts';
+import type { MetricsAnswer } from '../answer-schema.ts';
 import { describeInput, splitVerdict, type Table, tablesOf } from '../render.ts';
 import { type Evidence, type Figure, type Figures, scalingFigures, seriesFigures } from './figures.ts';
 

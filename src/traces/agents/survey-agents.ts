@@ -1,5 +1,7 @@
 /** The tree of agents in some traces, with their tokens, and what went wrong with their calls. */
 
+import type { z } from 'zod';
+import type { agentFields, RowOf } from '../../common/answer-fields.ts';
 import { append } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
@@ -7,37 +9,11 @@ import { hasFailedChild } from '../profile.ts';
 import type { AgentStep, Span } from '../span.ts';
 import { children, type TraceTree } from '../tree.ts';
 
-/** All runs of one agent under one parent. The counts leave out its subagents. */
-export interface AgentRow {
-  agent: string;
-  parent?: string;
-  depth: number;
-  runs: number;
-  model_calls: number;
-  tool_calls: number;
-  /** Includes `cached_tokens`. */
-  input_tokens: number;
-  output_tokens: number;
-  cached_tokens?: number;
-}
-
 /** The gravest first. `pending` is no fault if the run is still going on. */
 const TYPES = ['failed', 'repeated', 'no-result', 'failing-tool', 'pending'] as const;
 
-export interface AgentProblem {
-  type: (typeof TYPES)[number];
-  agent: string;
-  count: number;
-  /** It quotes nothing that the agent read or wrote. */
-  summary: string;
-  /** These four locate the first occurrence. */
-  trace_id: string;
-  span_id: string;
-  file: string;
-  line: number;
-  /** What the tool returned. It is content, not evidence. */
-  result?: string;
-}
+export type AgentRow = RowOf<z.output<typeof agentFields.agents>>;
+export type AgentProblem = RowOf<z.output<typeof agentFields.agent_problems>>;
 
 export interface AgentReport {
   /** In preorder. */

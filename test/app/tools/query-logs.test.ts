@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { QueryAnswer } from '../../../src/logs/query/fit-answer.ts';
+import type { QueryAnswer } from '../../../src/logs/query/answer-schema.ts';
 import { runCommand } from '../run-command.ts';
 import { openServer, type RunningServer, textOf } from '../start-server.ts';
 

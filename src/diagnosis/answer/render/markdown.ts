@@ -17,6 +17,7 @@ import {
 } from '../../explain/fragments.ts';
 import { describeService } from '../../explain/requests.ts';
 import type {
+  Alternative,
   AnalysisAnswer,
   BaselineComparison,
   ChangeRow,
@@ -203,7 +204,7 @@ function renderStep(step: NextStep, style: MarkdownStyle): string {
   return `- Next: ${style.quote(style.call(step))} (${step.why})`;
 }
 
-function renderRuledOut(other: NonNullable<AnalysisAnswer['ruled_out']>[number]): string {
+function renderRuledOut(other: Alternative): string {
   const where = other.culprits && other.culprits.length > 0 ? ` on ${other.culprits.join(', ')}` : '';
   const status = other.status === 'ruled out' ? 'ruled out: ' : '';
   return `${other.pattern}${where}: ${status}${other.why}. To distinguish: ${other.would_tell}`;

@@ -274,7 +274,7 @@ function capCulprits(culprits: readonly string[], caps: SizeCaps, omitted: Omiss
   return omitted.head('node names', culprits, Math.max(4, caps.names));
 }
 
-function byTime(a: { time?: string }, b: { time?: string }): number {
+function byTime(a: Pick<Evidence, 'time'>, b: Pick<Evidence, 'time'>): number {
   return compareText(a.time ?? '', b.time ?? '');
 }
 

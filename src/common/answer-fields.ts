@@ -1,6 +1,6 @@
 /**
- * Building blocks of output schemas. Answers omit empty strings, lists and objects, so every list is optional, and so
- * is every string that comes from the input and can be empty.
+ * Building blocks of the schemas of answers. Callers receive no empty string, list or object, so each schema has two
+ * types: `z.output` is the answer as a tool builds it, and `z.input` is what callers receive.
  */
 import { z } from 'zod';
 
@@ -18,6 +18,30 @@ export function rows<Shape extends z.ZodRawShape>(
   return z.array(z.object(shape)).optional();
 }
 
+/** Like `optionalString` and `strings`, for a field that tools always set and that can be empty. */
+export const text = string.default('');
+export const texts = z.array(string).default([]);
+
+/** A list that tools always set and that can be empty. */
+export function list<Item extends z.ZodType>(item: Item): z.ZodDefault<z.ZodArray<Item>> {
+  return z.array(item).default([]);
+}
+
+/** Like `rows`, for a field that tools always set. */
+export function table<Shape extends z.ZodRawShape>(
+  shape: Shape,
+): z.ZodDefault<z.ZodArray<z.ZodObject<Shape>>> {
+  return list(z.object(shape));
+}
+
+/** One of some words. Callers are promised only a string, so that a later release may add others. */
+export function word<Word extends string>(): z.ZodType<Word, string> {
+  return string as z.ZodType<string, string> as z.ZodType<Word, string>;
+}
+
+/** The type of one row of a list. */
+export type RowOf<List extends readonly unknown[] | undefined> = NonNullable<List>[number];
+
 /**
  * Marks nested fields that `tools/list` leaves out to stay within its size limit. They are still part of the library's
  * types and are checked by the compiler and the tests. Top-level fields and parameters are always listed.
@@ -34,7 +58,11 @@ export const freeForm = z.record(string, z.unknown()).meta({ additionalPropertie
 export const place = { file: string, line: number };
 
 /** A follow-up tool call. */
-export const call = { tool: string, arguments: freeForm.optional() };
+const call = { tool: string, arguments: freeForm.default({}) };
+
+/** Suggested follow-up calls. */
+export const nextSteps = rows({ ...call, why: string });
+export type NextStep = RowOf<z.output<typeof nextSteps>>;
 
 /** What the answer leaves out, and the call that shows it. */
 export const omissions = rows({
@@ -45,6 +73,7 @@ export const omissions = rows({
 
 /** The agents of a run, and what went wrong with their calls. */
 export const agentFields = {
+  /** All runs of one agent under one parent. The counts leave out its subagents. */
   agents: rows({
     agent: string,
     ...secondary({
@@ -53,20 +82,24 @@ export const agentFields = {
       runs: number,
       model_calls: number,
       tool_calls: number,
+      /** Includes `cached_tokens`. */
       input_tokens: number,
       output_tokens: number,
       cached_tokens: optionalNumber,
     }),
   }),
   agent_problems: rows({
+    /** It quotes nothing that the agent read or wrote. */
     summary: string,
     ...secondary({
       type: z.enum(['failed', 'repeated', 'no-result', 'failing-tool', 'pending']),
       agent: string,
       count: number,
+      /** These four locate the first occurrence. */
       trace_id: string,
       span_id: string,
       ...place,
+      /** What the tool returned. It is content, not evidence. */
       result: optionalString,
     }),
   }),
@@ -81,12 +114,16 @@ export const recalledMemories = rows({
     status: optionalString,
     outcome: optionalString,
     why: optionalString,
+    /** Absent if the memory has no fingerprint, or the logs cannot tell. */
     same_system: optionalBoolean,
     cause: optionalString,
     fix: optionalString,
+    /** The start of a memory that names neither. */
     snippet: optionalString,
     helped: optionalNumber,
     misled: optionalNumber,
     shared: optionalBoolean,
   }),
 });
+
+export type RecalledMemory = RowOf<z.output<typeof recalledMemories>>;
