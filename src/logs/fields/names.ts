@@ -188,6 +188,11 @@ export function isClockName(name: string): boolean {
   return CLOCK_NAME.test(name);
 }
 
+/** A quick test for whether a text contains such a name. */
+export function mayNameClock(text: string): boolean {
+  return /clock|v(?:ector|c|v)|frontier/i.test(text);
+}
+
 const FAILURE_WORDS = new Set('failed failures fails errors err errs timeouts'.split(' '));
 
 /** Whether a name denotes failed work. */

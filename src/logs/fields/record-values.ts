@@ -13,6 +13,7 @@ import { isClockName } from './names.ts';
 import { scanFields } from './text-fields.ts';
 import { textPairs } from './text-pairs.ts';
 import { findTraceIds } from './trace-ids.ts';
+import { type SplitText, splitWords } from './words.ts';
 
 /** A number with its unit, or a word. */
 export interface NamedValue {
@@ -23,15 +24,10 @@ export interface NamedValue {
   field: Field | undefined;
 }
 
-/**
- * The numbers and words of a record: those of its attributes, then those in its message. The counters of a vector
- * clock are not among them.
- * @param inMessage the values of its message, if they are known
- */
-export function namedValues(
+/** The numbers and words in the attributes of a record. The counters of a vector clock are not among them. */
+export function valuesInAttributes(
   record: Pick<LogEvent, 'fields' | 'message'>,
   attributes: readonly Field[] = attributesOf(record, ({ key }) => !isClockName(key)),
-  inMessage: readonly NamedValue[] = valuesInText(record.message),
 ): NamedValue[] {
   const values: NamedValue[] = [];
   for (const field of attributes) {
@@ -43,12 +39,11 @@ export function namedValues(
         field,
       });
   }
-  values.push(...inMessage);
   return values;
 }
 
 /** The numbers and id-like words in a text. */
-export function valuesInText(text: string): NamedValue[] {
+export function valuesInText(text: SplitText): NamedValue[] {
   const values: NamedValue[] = [];
   scanFields(text, {
     number: (name, value, unit) => values.push({ name, value: { value, unit }, field: undefined }),
@@ -234,7 +229,7 @@ function requestFields(event: LogEvent): JsonObject | undefined {
 /** Numbers named by the word before them: `took 12 ms`, `duration: 3.5s`, `at term 7`. */
 function numbersInProse(event: LogEvent): JsonObject {
   const numbers: JsonObject = Object.create(null);
-  for (const { name: words, value } of valuesInText(event.message)) {
+  for (const { name: words, value } of valuesInText(splitWords(event.message))) {
     const name = words.slice(words.lastIndexOf(' ') + 1);
     if (typeof value !== 'string' && /^[a-z]/i.test(name))
       numbers[name] ??= value.unit === '' ? value.value : `${value.value}${value.unit}`;

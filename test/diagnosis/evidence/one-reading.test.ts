@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { loadCatalog } from '../../../src/catalog/patterns/load-catalog.ts';
 import { Records } from '../../../src/diagnosis/evidence/coordination/records.ts';
 import { identifiersOf, type KeptRecord, keptValues } from '../../../src/diagnosis/facts/fields/values.ts';
+import { statementOf } from '../../../src/diagnosis/scan/statements/statement.ts';
 import { Vocabulary } from '../../../src/diagnosis/scan/statements/vocabulary.ts';
+import { splitWords } from '../../../src/logs/fields/words.ts';
 
 /** Records that count how often their message is read. */
 function countedRecords(length: number): { kept: KeptRecord[]; reads: () => number } {
@@ -34,16 +36,27 @@ describe('a kept record', () => {
       const records = new Records([{ stream: 'worker', templateId: 1, stats }], vocabulary);
       expect(records.select(({ events }) => events.has('claim')).entries).toHaveLength(50);
     }
+    // Once to find the header before it, and once to split it.
+    expect(reads()).toBe(2 * 50);
+  });
+
+  it('is split into words once, for the changes and for the updates', () => {
+    const { kept, reads } = countedRecords(50);
+    for (const [i, record] of kept.entries()) {
+      for (let reader = 0; reader < 3; reader++)
+        expect(keptValues(record, [])).toContainEqual({ name: 'at version', value: { value: i, unit: '' } });
+    }
     expect(reads()).toBe(50);
   });
 
-  it('has its message scanned for values once, for the changes and for the updates', () => {
-    const { kept, reads } = countedRecords(50);
-    for (const [i, record] of kept.entries()) {
-      expect(identifiersOf(record).get('at version')).toBe(i);
-      const before = reads();
-      expect(keptValues(record, []).map(({ name }) => name)).toContain('at version');
-      expect(reads()).toBe(before);
-    }
+  it('gives every reader the words that it holds', () => {
+    const vocabulary = new Vocabulary(loadCatalog().coordination);
+    const { kept } = countedRecords(50);
+    const split = splitWords('worker-1 claimed job-99 at version 99');
+    for (const record of kept) record.split = split;
+    expect(kept.filter((record) => identifiersOf(record).get('at version') === 99)).toHaveLength(50);
+    expect(
+      kept.filter((record) => statementOf(record, vocabulary).values.get('job') === 'job-99'),
+    ).toHaveLength(50);
   });
 });

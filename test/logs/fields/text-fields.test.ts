@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { parseQuantity } from '../../../src/common/quantity.ts';
 import { scanFields } from '../../../src/logs/fields/text-fields.ts';
+import { splitWords } from '../../../src/logs/fields/words.ts';
 
 function fieldsOf(text: string): Record<string, string | number> {
   const fields: Record<string, string | number> = {};
-  scanFields(text, {
+  scanFields(splitWords(text), {
     number: (name, value) => {
       fields[name] = Math.round(value * 1000) / 1000;
     },
@@ -60,7 +61,7 @@ describe('parseQuantity', () => {
 
 function namesIn(text: string): string[] {
   const names: string[] = [];
-  scanFields(text, { number: (name) => names.push(name), word: () => undefined });
+  scanFields(splitWords(text), { number: (name) => names.push(name), word: () => undefined });
   return names;
 }
 

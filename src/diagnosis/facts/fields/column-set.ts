@@ -1,7 +1,8 @@
 import type { Quantity } from '../../../common/quantity.ts';
 import { pathOf } from '../../../logs/fields/attributes.ts';
-import { namedValues, toValue } from '../../../logs/fields/record-values.ts';
+import { toValue, valuesInAttributes } from '../../../logs/fields/record-values.ts';
 import { type FieldSink, scanFields } from '../../../logs/fields/text-fields.ts';
+import { splitWords } from '../../../logs/fields/words.ts';
 import { getField } from '../../../logs/lazy-event.ts';
 import {
   type Column,
@@ -22,6 +23,7 @@ import {
   type RecordData,
   readHeld,
   type Value,
+  wordsOf,
 } from './values.ts';
 
 /**
@@ -182,7 +184,7 @@ export class ColumnSet implements FieldSink {
 
   /** Reads the attributes of a record, one level deep. */
   #discoverFields(record: RecordData): void {
-    for (const { name, value, field } of namedValues(record)) {
+    for (const { name, value, field } of valuesInAttributes(record)) {
       if (field === undefined || field.parent?.parent !== undefined || typeof field.value === 'boolean')
         continue;
       const [key, sub] = pathOf(field);
@@ -241,10 +243,10 @@ export class ColumnSet implements FieldSink {
   #discoverRows(pending: readonly KeptRecord[], readsText: boolean): Value[][] {
     const rows: Value[][] = [];
     this.#discovering = true;
-    for (const { event } of pending) {
+    for (const record of pending) {
       this.#values = [];
-      if (event.fields !== undefined) this.#discoverFields(event);
-      if (readsText) scanFields(event.message, this);
+      if (record.event.fields !== undefined) this.#discoverFields(record.event);
+      if (readsText) scanFields(wordsOf(record), this);
       rows.push(this.#values);
     }
     this.#discovering = false;
@@ -296,7 +298,7 @@ export class ColumnSet implements FieldSink {
     this.#readFields(event, indexes);
     if (!inText) return;
     this.#next = 0;
-    scanFields(event.message, this);
+    scanFields(splitWords(event.message), this);
   }
 
   #readFields(event: RecordData, indexes: readonly number[]): void {

@@ -1,7 +1,7 @@
-import { memoizeWeakly } from '../../../common/collections.ts';
 import type { LogEvent } from '../../../logs/event.ts';
 import type { Field } from '../../../logs/fields/attributes.ts';
-import { type NamedValue, namedValues, valuesInText } from '../../../logs/fields/record-values.ts';
+import { type NamedValue, valuesInAttributes, valuesInText } from '../../../logs/fields/record-values.ts';
+import { type SplitText, splitWords } from '../../../logs/fields/words.ts';
 import { LazyEvent, parseAt, type RecordLocation } from '../../../logs/lazy-event.ts';
 import { quotablePart, type RecordRef } from '../excerpt.ts';
 
@@ -19,13 +19,15 @@ export type RecordData = Pick<LogEvent, 'line' | 'timeMs' | 'raw' | 'message' | 
 export interface KeptRecord {
   event: RecordData;
   file: string;
+  /** Its message, once `wordsOf` has split it. */
+  split?: SplitText | undefined;
 }
 
 /** Copies a record for storage. If its first line is only a header, the second line is used. */
 function copyRecord(event: RecordData & RecordRef, file: string): KeptRecord {
   const { timeMs, message, fields, component } = event;
   const { line, raw, content } = quotablePart(event);
-  return { event: { line, timeMs, raw, message, fields, component, content }, file };
+  return { event: { line, timeMs, raw, message, fields, component, content }, file, split: undefined };
 }
 
 /** A record that may be needed later. That of an index is only its place. */
@@ -60,11 +62,15 @@ export function hasVaryingText(records: readonly KeptRecord[]): boolean {
   );
 }
 
-const valuesInMessage = memoizeWeakly(({ event }: KeptRecord) => valuesInText(event.message));
+/** The words of a kept record's message, which is split once for all readers. */
+export function wordsOf(record: KeptRecord): SplitText {
+  record.split ??= splitWords(record.event.message);
+  return record.split;
+}
 
-/** The `namedValues` of a kept record. Its message is scanned once for all readers. */
+/** The numbers and words of a kept record: those of its attributes, then those in its message. */
 export function keptValues(record: KeptRecord, attributes?: readonly Field[]): NamedValue[] {
-  return namedValues(record.event, attributes, valuesInMessage(record));
+  return [...valuesInAttributes(record.event, attributes), ...valuesInText(wordsOf(record))];
 }
 
 /** The values of a record that can identify or count something, by their last key: its words and plain integers. */

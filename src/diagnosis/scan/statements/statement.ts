@@ -1,7 +1,21 @@
 import { isObject } from '../../../common/json.ts';
 import { attributesOf, type Field } from '../../../logs/fields/attributes.ts';
+import { findCounterLists, parseCounters } from '../../../logs/fields/counter-lists.ts';
 import { isClockName } from '../../../logs/fields/names.ts';
-import type { KeptRecord, RecordData } from '../../facts/fields/values.ts';
+import {
+  endOf,
+  HAS_DIGIT,
+  has,
+  IS_ARROW,
+  IS_CLOCK,
+  IS_QUOTE,
+  MAX_TEXT,
+  type SplitText,
+  splitWords,
+  startOf,
+  substanceStart,
+} from '../../../logs/fields/words.ts';
+import { type KeptRecord, type RecordData, wordsOf } from '../../facts/fields/values.ts';
 import type { EventWord, Vocabulary } from './vocabulary.ts';
 
 /** What a record says, in the same form whether it is JSON, logfmt or prose. */
@@ -18,14 +32,11 @@ export interface Statement {
   readonly vectors: ReadonlyMap<string, string>;
 }
 
-const MAX_TEXT = 600;
+const MAX_QUOTED = 200;
 const MAX_VALUES = 40;
 const MAX_DEPTH = 3;
 const MAX_COUNTERS = 256;
 
-/** A quoted string, an arrow, or a run of the characters that ids, paths and numbers consist of. */
-const TOKEN = /"[^"]{0,200}"|(?<!\w)'[^']{0,200}'|->|=>|→|[\w\u00c0-\u1fff/][\w\u00c0-\u1fff.@/+:%-]{0,200}/g;
-const ARROW = /^(?:->|=>|→)$/;
 const TIME = /^\d{4}[-/]\d\d[-/]\d\d|^\d\d?:\d\d:\d\d/;
 /** `job:17`, `version:3`. */
 const JOINED_PAIR = /^([a-z_]\w{0,40}):([^/].*)$/i;
@@ -34,14 +45,8 @@ const PREFIXED_ID = /^([a-z]{2,40})(?:[-_.]?\d|[-_][a-z]$)/i;
 const SHORT_VERSION = /^v\d{1,15}$/;
 /** `notes@7`. */
 const AT_VERSION = /^([^@]{1,100})@v?(\d{1,15})$/;
-const COUNT_OF_TOTAL = /( \d{1,15}) (?:out )?of (?=\d)/g;
-const BRACKETED = /[{[(<]([^{}[\]()<>]{3,400})[}\])>]/g;
-const BARE_COUNTERS =
-  /(?<![\w.@-])[a-z][\w.@-]{0,40}[=:]\d{1,15}(?:[,;|] ?[\w.@-]{1,40}[=:]\d{1,15}){1,63}(?![\w.])/gi;
-/** A quick test for `BARE_COUNTERS`, which is slow to fail. */
-const NEXT_COUNTER = /\d[,;|] ?[\w.@-]{1,40}[=:]\d/;
-const COUNTER = /^(?:([\w.@-]{1,64})[=:])?(\d{1,15})$/;
-const NAME_BEFORE = /([a-z_]{1,40})[\s"'=:\\]{0,4}(?:map|is |of )?$/i;
+/** What joins `3 of 10`, which is read as `3/10`. */
+const OUT_OF = /(?<= \d{1,15}) (?:out )?of (?=\d)/y;
 const ERROR_FIELD = /^(?:err|error)(?:\.message)?$/;
 const NOUN_AND_ID = /\b([a-z]{3,20}) #?(?=([\w-]{1,64}))/gi;
 const EMPTY = /^(?:|null|nil|none|false|0|<nil>)$/i;
@@ -52,23 +57,28 @@ const statements = new WeakMap<KeptRecord, Statement>();
 
 /** Reads a kept record once, however many systems and readers ask for it. */
 export function statementOf(record: KeptRecord, vocabulary: Vocabulary): Statement {
-  const statement = statements.get(record) ?? readStatement(record.event, vocabulary);
+  const statement = statements.get(record) ?? read(record, vocabulary);
   statements.set(record, statement);
   return statement;
 }
 
-/** Reads a record. */
-export function readStatement(record: RecordData, vocabulary: Vocabulary): Statement {
+/** Reads a record that is not kept. */
+export function readStatement(event: RecordData, vocabulary: Vocabulary): Statement {
+  return read({ event, file: '' }, vocabulary);
+}
+
+function read(kept: KeptRecord, vocabulary: Vocabulary): Statement {
+  const record = kept.event;
   const { raw, message, fields } = record;
   const reader = new StatementReader(vocabulary);
   const isJson = raw.startsWith('{') && fields !== undefined;
   const at = isJson || (record.content && raw === message) ? -1 : raw.lastIndexOf(message);
   if (at < 0) reader.readAttributes(record);
   else {
-    reader.readText(raw.slice(0, at), true);
-    reader.readText(raw.slice(at + message.length).replace(/^"/, ''), true);
+    reader.readText(splitWords(raw.slice(0, at)), true);
+    reader.readText(splitWords(raw.slice(at + message.length).replace(/^"/, '')), true);
   }
-  if (!isJson || message !== raw) reader.readText(message, false);
+  if (!isJson || message !== raw) reader.readText(wordsOf(kept), false);
   const { words, values, vectors } = reader;
   return { words, values, vectors: vectors ?? NO_VECTORS, events: vocabulary.eventsIn(words) };
 }
@@ -90,8 +100,7 @@ class StatementReader {
       if (Array.isArray(value)) this.#addComposite(field);
       if (typeof value === 'object') continue;
       const text = String(value).slice(0, MAX_TEXT);
-      if (!isClockName(key) || !this.#addVector(name, text.replace(/^map|[{}[\]()<>]/g, '')))
-        this.#addField(name, text);
+      if (!isClockName(key) || !this.#addVector(name, text)) this.#addField(name, text);
     }
   }
 
@@ -103,17 +112,28 @@ class StatementReader {
   }
 
   /** Reads prose and `key=value` pairs. The bare words of a header are values, since any of them may name the writer. */
-  readText(whole: string, isHeader: boolean): void {
-    const text = this.#takeClocks(whole.slice(0, MAX_TEXT)).replace(COUNT_OF_TOTAL, '$1/');
+  readText({ text, words }: SplitText, isHeader: boolean): void {
+    for (const { name, start, end } of findCounterLists(text)) this.#addVector(name, text.slice(start, end));
     let key: string | undefined;
     let word = '';
     let last = { name: '', end: -1 };
-    TOKEN.lastIndex = 0;
-    for (let match = TOKEN.exec(text); match !== null; match = TOKEN.exec(text)) {
-      const { 0: token, index } = match;
-      const end = index + token.length;
-      const isQuoted = token[0] === '"' || token[0] === "'";
-      const bare = isQuoted ? token.slice(1, -1) : trimPunctuation(token);
+    let end = 0;
+    for (let i = 0; i < words.length; i++) {
+      const token = words[i] ?? 0;
+      const isMark = has(token, IS_QUOTE | IS_ARROW | IS_CLOCK);
+      const index = isMark ? startOf(token) : substanceStart(text, token);
+      if (index < end || index === endOf(token)) continue;
+      const isQuoted = has(token, IS_QUOTE);
+      end = isQuoted ? quoteEnd(text, index) : endOf(token);
+      if (end === index) continue;
+      let bare = isQuoted ? text.slice(index + 1, end - 1) : trimPunctuation(text, index, end);
+      if (has(isQuoted && bare !== '' ? (words[i + 1] ?? 0) : token, IS_CLOCK)) bare = '_';
+      const hasDigit = isQuoted ? /\d/.test(bare) : has(token, HAS_DIGIT);
+      OUT_OF.lastIndex = end;
+      if (hasDigit && OUT_OF.test(text)) {
+        end = endOf(words.find((total) => startOf(total) === OUT_OF.lastIndex) ?? token);
+        bare += `/${trimPunctuation(text, OUT_OF.lastIndex, end)}`;
+      }
       if (key !== undefined && index - last.end <= 3) {
         this.#addField(key, bare);
         last = { name: key, end };
@@ -126,7 +146,7 @@ class StatementReader {
         key = text[end + 1] === ' ' && !isQuoted ? undefined : bare;
         word = bare;
         last = { name: '', end };
-      } else if (token.length <= 2 && ARROW.test(token)) {
+      } else if (has(token, IS_ARROW)) {
         // In `40 -> 30` the second value is the current one.
         if (word === '' && /^\d/.test(this.values.get(last.name) ?? '')) {
           this.values.delete(last.name);
@@ -136,42 +156,56 @@ class StatementReader {
           if (this.words.at(-1) === word) this.words.pop();
           word = 'to';
         }
-      } else if (TIME.test(bare)) word = '';
+      } else if (hasDigit && TIME.test(bare)) word = '';
       else if (isHeader) this.#addHeader(bare);
       else {
         if (index <= 1) this.#add('@', bare);
         // In `send_mail[7f3a]` the brackets hold the id.
         const isSubscript = index === last.end + 1 && text[last.end] === '[';
         if (isSubscript) this.values.delete(last.name);
-        const name = this.#addProse(isSubscript ? last.name : word, bare, isQuoted);
+        const before = isSubscript ? last.name : word;
+        const name = hasDigit
+          ? this.#addNumbered(before, bare, isQuoted)
+          : this.#addProse(before, bare, isQuoted);
         if (name !== undefined) last = { name, end };
         word = name === undefined ? bare.toLowerCase() : '';
       }
     }
   }
 
-  /** Adds a token that follows `word`. Returns its name if it is a value. */
-  #addProse(word: string, token: string, isQuoted: boolean): string | undefined {
+  /** Adds a token with a digit that follows `word`, and returns its name. */
+  #addNumbered(word: string, token: string, isQuoted: boolean): string {
     const vocabulary = this.#vocabulary;
-    const [, key, value] = (!isQuoted && JOINED_PAIR.exec(token)) || [];
+    const [, key, value] = (!isQuoted && token.includes(':') && JOINED_PAIR.exec(token)) || [];
     // In `node1:2379` the first part is no key.
     const isKey = key !== undefined && (!/\d/.test(key) || vocabulary.means(key, 'hash'));
     if (isKey && value !== undefined && /\d/.test(value)) return this.#add(key, value);
     if (SHORT_VERSION.test(token) && !vocabulary.means(word, 'worker', 'task', 'object'))
       return this.#add(word === 'from' ? 'previous version' : 'version', token.slice(1));
-    const [, object, version] = AT_VERSION.exec(token) ?? [];
+    const [, object, version] = (token.includes('@') && AT_VERSION.exec(token)) || [];
     if (object !== undefined && version !== undefined && vocabulary.means(word, 'object')) {
       this.#add(word, object);
       return this.#add('version', version);
     }
+    return this.#add(this.#nameByPrefix(word, token) ?? word, token);
+  }
+
+  /** The name of an id such as `worker-2` that follows `word`. */
+  #nameByPrefix(word: string, token: string): string | undefined {
     const noun = PREFIXED_ID.exec(token)?.[1];
-    if (noun !== undefined && vocabulary.means(noun, 'worker', 'task', 'object'))
-      return this.#add(vocabulary.means(word, 'unrelated') ? word : noun, token);
-    if (/\d/.test(token) || (isQuoted && word !== '')) return this.#add(word, token);
+    if (noun === undefined || !this.#vocabulary.means(noun, 'worker', 'task', 'object')) return undefined;
+    return this.#vocabulary.means(word, 'unrelated') ? word : noun;
+  }
+
+  /** Adds a token without a digit that follows `word`. Returns its name if it is a value. */
+  #addProse(word: string, token: string, isQuoted: boolean): string | undefined {
+    const vocabulary = this.#vocabulary;
     const words = vocabulary.wordsOf(token);
+    const name = words.length > 1 ? this.#nameByPrefix(word, token) : undefined;
+    if (name !== undefined || (isQuoted && word !== '')) return this.#add(name ?? word, token);
     const isNamed = word === 'to' || vocabulary.means(word, 'worker', 'task', 'object', 'part', 'hash');
     const isNoun =
-      words.length === 1 && vocabulary.means(token, 'worker', 'task', 'object', 'version', 'hash');
+      isNamed && words.length === 1 && vocabulary.means(token, 'worker', 'task', 'object', 'version', 'hash');
     if (isNamed && words.length > 1 && !vocabulary.eventsIn(words).has('retry') && !/^re-/i.test(token))
       return this.#add(word, token);
     if ((isNamed && !isNoun && !vocabulary.isEventWord(words[0] ?? '')) || /[./]/.test(token))
@@ -216,42 +250,28 @@ class StatementReader {
     return free;
   }
 
-  /** Collects the lists of counters in a text, and removes those that are named as clocks. */
-  #takeClocks(text: string): string {
-    const take = (whole: string, match: string, counters: string, at: number): string => {
-      const name = NAME_BEFORE.exec(whole.slice(Math.max(0, at - 48), at))?.[1] ?? '';
-      return this.#addVector(name, counters) && isClockName(name) ? '_' : match;
-    };
-    const rest = text.replace(BRACKETED, (match, inner, at) => take(text, match, inner, at));
-    if (!NEXT_COUNTER.test(rest)) return rest;
-    return rest.replace(BARE_COUNTERS, (match, at) => take(rest, match, match, at));
-  }
-
   /** Adds `a:1, b:2` or `1,2,3`. Returns false for any other text. */
   #addVector(name: string, text: string): boolean {
-    if (!/\d/.test(text)) return false;
-    const entries = text
-      .replace(/["'\\]/g, '')
-      .replace(/ ?(?:=>|->|[=:]) ?/g, ':')
-      .split(/[,;| ]+/)
-      .filter((entry) => entry !== '');
-    const counters: string[] = [];
-    for (const [i, entry] of entries.entries()) {
-      const [, owner, count] = COUNTER.exec(entry) ?? [];
-      if (count === undefined || (owner === undefined && entries.length < 2)) return false;
-      if (Number(count) > 0) counters.push(`${owner ?? i}:${count}`);
-    }
-    if (entries.length < (isClockName(name) ? 1 : 2)) return false;
+    const counters = parseCounters(name, text);
+    if (counters === undefined) return false;
     this.vectors ??= new Map();
-    if (!this.vectors.has(name)) this.vectors.set(name, counters.sort().join());
+    if (!this.vectors.has(name)) this.vectors.set(name, counters);
     return true;
   }
 }
 
-function trimPunctuation(token: string): string {
-  let end = token.length;
-  while (end > 1 && '.:-'.includes(token[end - 1] ?? '')) end--;
-  return token.slice(0, end);
+/** The end of the quoted string that starts at `start`, or `start` if the mark is an apostrophe or is not closed. */
+function quoteEnd(text: string, start: number): number {
+  const mark = text.charAt(start);
+  if (mark === "'" && /\w/.test(text.charAt(start - 1))) return start;
+  const close = text.indexOf(mark, start + 1);
+  return close < 0 || close > start + MAX_QUOTED + 1 ? start : close + 1;
+}
+
+function trimPunctuation(text: string, start: number, end: number): string {
+  let stop = end;
+  while (stop > start + 1 && '.:-'.includes(text.charAt(stop - 1))) stop--;
+  return text.slice(start, stop);
 }
 
 /** The members of an object or array of numbers as text. Empty for anything else. */
