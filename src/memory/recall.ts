@@ -15,8 +15,7 @@ import {
 } from '../logs/templates/fingerprint.ts';
 import { readMemory } from './connection.ts';
 import { contentWords, lessonOf } from './content.ts';
-import { stem } from './search/stem.ts';
-import { isStopWord } from './search/words.ts';
+import { isStopWord, stem } from './search/words.ts';
 import { searchMemory } from './search.ts';
 import { findBySeq } from './store/memories.ts';
 import type { Store } from './store/open.ts';

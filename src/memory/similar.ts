@@ -1,7 +1,6 @@
 import type { NameView } from './answer-schema.ts';
 import { indexText } from './content.ts';
-import { stem } from './search/stem.ts';
-import { isStopWord, tokenize } from './search/words.ts';
+import { isStopWord, stem, tokenize } from './search/words.ts';
 import type { Store } from './store/open.ts';
 import type { NewRecord } from './store/record.ts';
 import { documentFrequency, findCandidates } from './store/search-index.ts';

@@ -1,5 +1,4 @@
-import { stem } from './stem.ts';
-import { identifierParts, isStopWord, tokenize } from './words.ts';
+import { identifierParts, isStopWord, stem, tokenize } from './words.ts';
 
 /** Limits on the length of a phrasing and on the distinct words of a search. */
 const MAX_CHARS = 4000;

@@ -2,8 +2,7 @@ import { sum, sumBy } from '../../common/counting.ts';
 import { truncateText } from '../../common/shorten.ts';
 import type { Candidate } from '../store/search-index.ts';
 import { type QueryWord, type SearchQuery, synonyms } from './query.ts';
-import { stem } from './stem.ts';
-import { stemAll, WORD } from './words.ts';
+import { stem, stemAll, WORD } from './words.ts';
 
 /** Weights of the terms that are added to BM25: query words present, adjacent word pairs, and synonyms. */
 const COVERAGE = 1;

@@ -1,4 +1,4 @@
-import { stem } from './stem.ts';
+import { stemmer } from 'stemmer';
 
 /** Articles, prepositions of place and question words. `after` and `before` often matter, so they are kept. */
 const STOP = new Set(
@@ -17,6 +17,34 @@ export function tokenize(text: string): string[] {
 function fold(text: string): string {
   // The micro sign folds to the letter mu.
   return text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().replaceAll('\u00b5', '\u03bc');
+}
+
+/** SQLite does not stem words outside this range of lengths, measured in bytes. */
+const MIN_BYTES = 3;
+const MAX_BYTES = 64;
+
+const cache = new Map<string, string>();
+const MAX_CACHED = 50_000;
+
+/**
+ * Stems a folded word exactly as the `porter` tokenizer of SQLite's FTS5 does, so that stems match the index. See
+ * Porter, "An algorithm for suffix stripping" (1980).
+ */
+export function stem(word: string): string {
+  let found = cache.get(word);
+  if (found === undefined) {
+    found = porterStem(word);
+    if (cache.size >= MAX_CACHED) cache.clear();
+    cache.set(word, found);
+  }
+  return found;
+}
+
+function porterStem(word: string): string {
+  const bytes = Buffer.byteLength(word);
+  if (bytes < MIN_BYTES || bytes > MAX_BYTES) return word;
+  // The library counts characters, so it would keep the ending of `μs`.
+  return word.length < MIN_BYTES && word.endsWith('s') ? word.slice(0, -1) : stemmer(word);
 }
 
 /** The stems of the words of a text, in order. */

@@ -1,8 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { stem } from '../../../src/memory/search/stem.ts';
-import { identifierParts, isStopWord, tokenize } from '../../../src/memory/search/words.ts';
+import { identifierParts, isStopWord, stem, tokenize } from '../../../src/memory/search/words.ts';
 import { connect } from '../store/connect.ts';
 
 describe('words', () => {
