@@ -7,7 +7,7 @@ import type { FormatContext } from './formats/format.ts';
 import { closesBlock, openingIndent, opensDocument } from './formats/records/json-block.ts';
 import type { TableHeader } from './formats/tables/columns.ts';
 import { findHeader, isHeadComplete, unknownTableWarning } from './formats/tables/header.ts';
-import { maskSecretCells, TableRows } from './formats/tables/rows.ts';
+import { maskSecretCells, type RowJoiner, tableRows } from './formats/tables/rows.ts';
 import { isW3cDirective, parseW3cHeader } from './formats/tables/w3c.ts';
 
 /** Receives a line or a joined table row, with the number of its first line. */
@@ -35,7 +35,7 @@ export class RecordLines {
   readonly #kept: Line[] | undefined;
   /** The first lines of the file, held until it is known whether they include a header. */
   #head: string[] | undefined = [];
-  #rows: TableRows | undefined;
+  #rows: RowJoiner | undefined;
   readonly #pairs = new SecretPairs();
   /** Whether the text was pasted with the code block around it. */
   #isFenced = false;
@@ -92,7 +92,7 @@ export class RecordLines {
     // What only the rows start with is no margin but their first column: a row number, or padding.
     if (this.#withoutMargin(written) === written) this.#context.margin = undefined;
     this.#context.columns = header;
-    this.#rows = new TableRows(header, (row, line) => this.#emit(row, line));
+    this.#rows = tableRows(header, (row, line) => this.#emit(row, line));
   }
 
   #pushBody(written: string, line: number): boolean {

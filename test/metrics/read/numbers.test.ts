@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NumberReader, plainNumber } from '../../../src/metrics/read/numbers.ts';
-import { RowSplitter } from '../../../src/metrics/read/tables/rows.ts';
+import { rowSplitter } from '../../../src/metrics/read/tables/rows.ts';
 
 describe('plainNumber', () => {
   it('reads numbers as Number does', () => {
@@ -11,12 +11,12 @@ describe('plainNumber', () => {
   });
 });
 
-describe('RowSplitter', () => {
+describe('rowSplitter', () => {
   it('lets a stray quote spoil only its own row', () => {
     const split = [];
-    const splitter = new RowSplitter(',', (cells, line) => split.push([line, ...cells]));
+    const splitter = rowSplitter(',', (cells, line) => split.push([line, ...cells]));
     for (const [i, text] of ['1,"a', '2,b', '3,"c"', '4,"d', '5,e'].entries()) splitter.push(text, i + 1);
-    splitter.flush();
+    splitter.end();
     expect(split).toEqual([...'abcde'].map((cell, i) => [i + 1, `${i + 1}`, cell]));
   });
 
@@ -27,11 +27,11 @@ describe('RowSplitter', () => {
     fc.assert(
       fc.property(table, fc.boolean(), (rows, quotes) => {
         const split = [];
-        const splitter = new RowSplitter(',', (cells) => split.push(cells));
+        const splitter = rowSplitter(',', (cells) => split.push(cells));
         const write = (cell) => (quotes || /[,"\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
         const lines = rows.flatMap((row) => row.map(write).join(',').split('\n'));
         for (const [i, text] of lines.entries()) splitter.push(text, i + 1);
-        splitter.flush();
+        splitter.end();
         expect(split).toEqual(rows);
       }),
     );

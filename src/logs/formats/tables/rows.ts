@@ -1,42 +1,44 @@
-import { type Cell, continueCell, opensCell, splitCells } from './cells.ts';
+import { type Cell, continueCell, splitCells } from './cells.ts';
 import type { TableHeader } from './columns.ts';
 
-/** Takes a row and the number of its first line; false stops the reading. */
-type RowReceiver = (row: string, line: number) => boolean;
+/**
+ * Takes a row and the number of its first line, and its cells if they were split already. False stops the reading.
+ */
+type RowReceiver = (row: string, line: number, cells?: Cell[]) => boolean;
 
 const MAX_ROW_LINES = 10_000;
 const MAX_ROW_CHARS = 4 * 2 ** 20;
 
-/** Joins the lines below a header to rows. Empty rows and repeats of the header are dropped. */
-export class TableRows {
-  readonly #header: TableHeader;
+/** Joins consecutive lines to rows. A quoted cell may span lines. */
+export class RowJoiner {
+  readonly #separator: string;
   readonly #onRow: RowReceiver;
   /** The lines of a row whose quoted cell is still open. */
   #lines: string[] = [];
   #firstLine = 0;
   #chars = 0;
 
-  constructor(header: TableHeader, onRow: RowReceiver) {
-    this.#header = header;
+  constructor(separator: string, onRow: RowReceiver) {
+    this.#separator = separator;
     this.#onRow = onRow;
   }
 
   /** Takes the next line; false when no more are wanted. */
   push(text: string, line: number): boolean {
-    const { separator } = this.#header;
     if (this.#lines.length === 0) {
-      if (!opensCell(text, separator)) return this.#give(text, line);
+      const cells = text.includes('"') ? splitCells(text, this.#separator) : undefined;
+      if (cells?.at(-1)?.quoting !== 'open') return this.#onRow(text, line, cells);
       this.#lines = [text];
       this.#firstLine = line;
       this.#chars = text.length;
       return true;
     }
-    const state = continueCell(text, separator);
+    const state = continueCell(text, this.#separator);
     this.#chars += text.length;
     if (state === 'malformed' || this.#lines.length >= MAX_ROW_LINES || this.#chars > MAX_ROW_CHARS)
       return this.end() && this.push(text, line);
     this.#lines.push(text);
-    return state === 'open' || this.#give(this.#lines.splice(0).join('\n'), this.#firstLine);
+    return state === 'open' || this.#onRow(this.#lines.splice(0).join('\n'), this.#firstLine);
   }
 
   /**
@@ -44,18 +46,16 @@ export class TableRows {
    * others.
    */
   end(): boolean {
-    return this.#lines.splice(0).every((text, index) => this.#give(text, this.#firstLine + index));
+    return this.#lines.splice(0).every((text, index) => this.#onRow(text, this.#firstLine + index));
   }
+}
 
-  #give(row: string, line: number): boolean {
-    return isEmptyRow(row) || this.#isHeader(row) || this.#onRow(row, line);
-  }
-
-  #isHeader(row: string): boolean {
-    const { names, separator } = this.#header;
-    if (!names.every((name) => row.includes(name))) return false;
-    return splitCells(row, separator).every(({ value }, i) => value === (names[i] ?? ''));
-  }
+/** Joins the lines below a header to rows. Empty rows and repeats of the header are dropped. */
+export function tableRows({ names, separator }: TableHeader, onRow: RowReceiver): RowJoiner {
+  const isHeader = (row: string): boolean =>
+    names.every((name) => row.includes(name)) &&
+    splitCells(row, separator).every(({ value }, i) => value === (names[i] ?? ''));
+  return new RowJoiner(separator, (row, line) => isEmptyRow(row) || isHeader(row) || onRow(row, line));
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { MetricsFile } from '../metrics-file.ts';
 import { type Table, tableOf } from '../row-sink.ts';
 import { nextHeader, type TableLayout } from './layout.ts';
-import { RowSplitter } from './rows.ts';
+import { rowSplitter } from './rows.ts';
 import { TableReader } from './table.ts';
 import { TableSet } from './table-set.ts';
 
@@ -16,7 +16,7 @@ export async function readDelimited(input: MetricsFile, layout: TableLayout): Pr
   const isFirstHeader = (names: readonly string[]): boolean =>
     names.length === header.width && names.every((name, i) => `:${header.names?.[i]}`.endsWith(`:${name}`));
   let table: Table | undefined;
-  const splitter = new RowSplitter(header.delimiter, (cells, line) => {
+  const splitter = rowSplitter(header.delimiter, (cells, line) => {
     const names = timeName && cells[timeColumn]?.endsWith(timeName) ? nextHeader(cells) : undefined;
     if (names !== undefined) table = isFirstHeader(names) ? undefined : tableOf(names);
     else if (table === undefined) reader.read(cells, line);
@@ -32,7 +32,7 @@ export async function readDelimited(input: MetricsFile, layout: TableLayout): Pr
     if (isUnterminated) reader.unterminatedLine = line;
     if (line >= header.dataLine) splitter.push(text, line);
   });
-  splitter.flush();
+  splitter.end();
   reader.finish();
   later.end();
 }

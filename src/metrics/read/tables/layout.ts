@@ -5,7 +5,7 @@ import { isQuantity } from '../numbers.ts';
 import { type Columns, classifyColumns } from './columns.ts';
 import { applyFields, type Field, findFields } from './conventions.ts';
 import { findHeader, type Header, isSummaryRow } from './header.ts';
-import { RowSplitter, splitRows } from './rows.ts';
+import { rowSplitter, splitRows } from './rows.ts';
 import { DateOrderSurvey, isTimeName, type TimeOptions } from './time-column.ts';
 
 /** The layout is inferred from this much of the start of a file, and at least from a few lines. */
@@ -137,7 +137,7 @@ async function searchDateOrder(layout: TableLayout, input: MetricsFile): Promise
   const { header } = layout;
   const survey = surveyDates({ ...layout, sample: [] });
   if (survey === undefined) return layout;
-  const splitter = new RowSplitter(header.delimiter, (cells) => survey.add(cells));
+  const splitter = rowSplitter(header.delimiter, (cells) => survey.add(cells));
   const nowMs = performance.now();
   await input.previewLines(
     (text, line) => {
@@ -147,7 +147,7 @@ async function searchDateOrder(layout: TableLayout, input: MetricsFile): Promise
     },
     { deadlineMs: nowMs + (input.run.deadlineMs - nowMs) * DATE_SEARCH_SHARE },
   );
-  splitter.flush();
+  splitter.end();
   return withDateOrder(layout, survey);
 }
 
