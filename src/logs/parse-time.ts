@@ -1,4 +1,5 @@
 import { nearestName } from '../common/nearest-name.ts';
+import { parseDuration } from '../common/units.ts';
 import { UserError } from '../common/user-error.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from './times/calendar.ts';
 import { fixedZone, localClock, parseOffset, wallClockMs } from './times/zones.ts';
@@ -127,16 +128,6 @@ export interface TimeOfDay {
 
 const MAX_LENGTH = 80;
 
-const UNIT_NAMES: readonly (readonly [string, number])[] = [
-  ['ms msec millisecond', 1],
-  ['s sec second', 1000],
-  ['m min minute', MINUTE_MS],
-  ['h hr hour', HOUR_MS],
-  ['d day', DAY_MS],
-  ['w week', 7 * DAY_MS],
-];
-const UNITS = new Map(UNIT_NAMES.flatMap(([names, ms]) => names.split(' ').map((name) => [name, ms])));
-
 const TIME_OF_DAY = /^(\d\d?)(?::(\d\d)(?::(\d\d)(?:[.,](\d{1,9}))?)?)?\s?(?:([ap])\.?\s?m\.?)?\s?(z|utc)?$/i;
 
 /** Reads `13:00`, `13:00:04.5`, `1pm` or `1:30 p.m.`; undefined for anything else. `1pm` is 13:00. */
@@ -179,17 +170,4 @@ function parseRelativeTime(given: string, edge: Edge, timezone: string, nowMs: n
   const zone = time.isUtc ? 'UTC' : timezone;
   const today = Math.floor(wallClockMs(zone, nowMs) / DAY_MS);
   return localClock(zone).toUtc((day === 'today' ? today : today - 1) * DAY_MS + time.ms, 0);
-}
-
-/** The sum of numbers with units, such as `1h30m` or `1 hour 30 minutes`, in ms. */
-function parseDuration(text: string): number | undefined {
-  let totalMs = 0;
-  let length = 0;
-  for (const [part, count, name = ''] of text.matchAll(/(\d{1,9}(?:\.\d{1,9})?) ?([a-z]{1,12}) ?/gy)) {
-    const unitMs = UNITS.get(name) ?? (name.length > 2 ? UNITS.get(name.replace(/s$/, '')) : undefined);
-    if (unitMs === undefined) return undefined;
-    totalMs += Number(count) * unitMs;
-    length += part.length;
-  }
-  return length > 0 && length === text.length ? totalMs : undefined;
 }

@@ -1,6 +1,6 @@
-import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Worker } from 'node:worker_threads';
+import { removeQuietly } from '../../common/cache/private-folder.ts';
 import { errorCode } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { log } from '../tools/logger.ts';
@@ -214,12 +214,4 @@ function describeDeath(failure: unknown): string {
   return errorCode(failure) === 'ERR_WORKER_OUT_OF_MEMORY'
     ? `The call ran out of memory. Pass fewer files or make one call at a time, or start the server with a larger heap (NODE_OPTIONS=--max-old-space-size=MEGABYTES). ${after}`
     : `The call was interrupted by an internal error (a bug in dsdebug, not in the arguments; see the server's log). Try again. ${after}`;
-}
-
-function removeQuietly(path: string): void {
-  try {
-    rmSync(path, { force: true });
-  } catch {
-    // Its folder is no longer writable; nothing more can be done.
-  }
 }

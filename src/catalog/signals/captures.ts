@@ -1,5 +1,6 @@
 import { COMMA, DOT, MINUS, SPACE } from '../../common/chars.ts';
 import { allMatches } from '../../common/text-search.ts';
+import { BYTES_PER_UNIT, MS_PER_UNIT } from '../../common/units.ts';
 import type { CaptureName } from '../patterns/phrase.ts';
 import { isAlphanumeric } from './canonical-line.ts';
 
@@ -86,29 +87,6 @@ interface Quantity {
   value: number;
   /** Whether it had a unit. */
   unit: boolean;
-}
-
-const MS_PER_UNIT = new Map<string, number>([
-  ...units(1e-6, 'ns', 'nanosecond', 'nanoseconds', 'nanos'),
-  ...units(1e-3, 'us', '\u00b5s', '\u03bcs', 'usec', 'usecs', 'microsecond', 'microseconds', 'micros'),
-  ...units(1, 'ms', 'msec', 'msecs', 'millis', 'millisecond', 'milliseconds'),
-  ...units(1e3, 's', 'sec', 'secs', 'second', 'seconds'),
-  ...units(60e3, 'm', 'min', 'mins', 'minute', 'minutes'),
-  ...units(3600e3, 'h', 'hr', 'hrs', 'hour', 'hours'),
-  ...units(86400e3, 'd', 'day', 'days'),
-]);
-
-/** Logs rarely distinguish decimal from binary units, so all are powers of 1,024. */
-const BYTES_PER_UNIT = new Map<string, number>([
-  ...units(1, 'b', 'byte', 'bytes'),
-  ...units(1024, 'k', 'kb', 'kib', 'kilobyte', 'kilobytes'),
-  ...units(1024 ** 2, 'm', 'mb', 'mib', 'megabyte', 'megabytes'),
-  ...units(1024 ** 3, 'g', 'gb', 'gib', 'gigabyte', 'gigabytes'),
-  ...units(1024 ** 4, 't', 'tb', 'tib', 'terabyte', 'terabytes'),
-]);
-
-function units(factor: number, ...names: string[]): [string, number][] {
-  return names.map((name) => [name, factor]);
 }
 
 const MAX_UNIT_CHARS = 12;

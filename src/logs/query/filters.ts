@@ -3,6 +3,7 @@ import { errorMessage } from '../../common/problems.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { Level, LogEvent } from '../event.ts';
+import { LEVELS, levelBetween } from '../formats/text/levels.ts';
 import { WordFilter } from '../indexing/word-filter.ts';
 import type { TimeRange } from '../parse-time.ts';
 import type { QueryArguments } from './arguments.ts';
@@ -93,28 +94,12 @@ export function passes(tests: readonly NamedTest[], record: QueryRecord, profile
   return true;
 }
 
-const LEVEL_NAMES: Readonly<Record<string, Level>> = {
-  trace: 'trace',
-  debug: 'debug',
-  info: 'info',
-  information: 'info',
-  notice: 'info',
-  warn: 'warn',
-  warning: 'warn',
-  error: 'error',
-  err: 'error',
-  fatal: 'fatal',
-  critical: 'fatal',
-  panic: 'fatal',
-};
-
 /** Parses level names. Throws a `UserError` that lists the valid ones. */
 function parseLevels(names: readonly string[]): Level[] {
   const levels = new Set<Level>();
   for (const name of names.flatMap((list) => list.split(','))) {
-    const level = LEVEL_NAMES[name.trim().toLowerCase()];
-    if (level === undefined)
-      throw new UserError(unknownValue('"levels"', name, [...new Set(Object.values(LEVEL_NAMES))]));
+    const level = levelBetween(name.trim(), 0, name.trim().length);
+    if (level === undefined) throw new UserError(unknownValue('"levels"', name, LEVELS));
     levels.add(level);
   }
   return [...levels];

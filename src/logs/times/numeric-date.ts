@@ -1,4 +1,4 @@
-import { DAY_MS, daysSinceEpoch, fullYear, isDate } from './calendar.ts';
+import { DAY_MS, fullYear, isDate } from './calendar.ts';
 
 /** How a date such as `03/11/26` is read. `year-first` applies to two-digit years only. */
 export const DATE_ORDERS = ['day-first', 'month-first', 'year-first'] as const;
@@ -46,7 +46,7 @@ function parseNumericDate(text: string): NumericDate | undefined {
 
 /** Midnight at the start of a date, ms since the epoch, as if it were UTC. */
 function startOfDateMs({ year, month, day }: CalendarDate): number {
-  return daysSinceEpoch(year, month, day) * DAY_MS;
+  return Date.UTC(year, month - 1, day);
 }
 
 /** Whether the layout has dots, with which no locale puts the month first. */

@@ -13,16 +13,7 @@ import {
   shortNumberEnd,
   UNDERSCORE,
 } from '../../common/chars.ts';
-import {
-  DAY_MS,
-  daysSinceEpoch,
-  fullYear,
-  HOUR_MS,
-  isDate,
-  isLeapYear,
-  isMonthAndDay,
-  isWeekdayAt,
-} from './calendar.ts';
+import { DAY_MS, fullYear, HOUR_MS, isDate, isLeapYear, isMonthAndDay, isWeekdayAt } from './calendar.ts';
 import { ClockReader, clockStartAfterDate, readTrailingDate } from './clock-reader.ts';
 import { DateNameReader, isLatinLetter } from './date-names.ts';
 import { epochEnd, epochTextToMs } from './epoch.ts';
@@ -345,7 +336,7 @@ export class TimestampParser {
     const key = (year << 9) | (month << 5) | day;
     if (key !== this.#dateKey) {
       this.#dateKey = key;
-      this.#dateMs = daysSinceEpoch(year, month, day) * DAY_MS;
+      this.#dateMs = Date.UTC(year, month - 1, day);
     }
     return this.#dateMs;
   }

@@ -13,32 +13,7 @@ const SELECT = `SELECT m.*,
   (SELECT json_group_array(json_object('rel', rel, 'kind', kind, 'target', target))
      FROM (SELECT rel, kind, target FROM links WHERE seq = m.seq ORDER BY kind, target, rel)) AS links`;
 
-const COLUMNS = [
-  'id',
-  'type',
-  'title',
-  'content',
-  'is_json',
-  'importance',
-  'status',
-  'outcome',
-  'project',
-  'system',
-  'symptoms',
-  'ruled_out',
-  'evidence',
-  'created_ms',
-  'updated_ms',
-  'started_ms',
-  'ended_ms',
-  'expires_ms',
-  'superseded_by',
-  'helped',
-  'misled',
-  'expected',
-  'fingerprint',
-  'baseline',
-] as const;
+const COLUMNS = Object.keys(memoryRow.omit({ seq: true, tags: true, links: true, shared: true }).shape);
 const INSERT = `INSERT INTO main.memories (${COLUMNS.join(', ')}) VALUES (${COLUMNS.map((name) => `@${name}`).join(', ')})`;
 const UPDATE = `UPDATE main.memories SET ${COLUMNS.map((name) => `${name} = @${name}`).join(', ')} WHERE seq = @seq`;
 
@@ -122,26 +97,16 @@ export function deleteRow(db: Database, { seq, id }: MemoryRecord): number {
   return dropped;
 }
 
-function toColumns({ shared, ...record }: Omit<MemoryRecord, 'seq'>): Record<string, SqlValue> {
-  return {
-    ...record,
-    is_json: record.is_json ? 1 : 0,
-    symptoms: JSON.stringify(record.symptoms),
-    ruled_out: JSON.stringify(record.ruled_out),
-    evidence: JSON.stringify(record.evidence),
-    expected: JSON.stringify(record.expected),
-    fingerprint: record.fingerprint ? JSON.stringify(record.fingerprint) : null,
-    baseline: record.baseline ? JSON.stringify(record.baseline) : null,
-    outcome: record.outcome ?? null,
-    project: record.project ?? null,
-    system: record.system ?? null,
-    started_ms: record.started_ms ?? null,
-    ended_ms: record.ended_ms ?? null,
-    expires_ms: record.expires_ms ?? null,
-    superseded_by: record.superseded_by ?? null,
-    tags: null,
-    links: null,
-  };
+function toColumns(record: NewRecord): Record<string, SqlValue> {
+  const fields: Record<string, NewRecord[keyof NewRecord]> = record;
+  return Object.fromEntries(COLUMNS.map((name) => [name, toSql(fields[name])]));
+}
+
+/** The reverse of `memoryRow`. */
+function toSql(value: NewRecord[keyof NewRecord]): SqlValue {
+  if (value === undefined || value === null) return null;
+  if (typeof value === 'object') return JSON.stringify(value);
+  return typeof value === 'boolean' ? Number(value) : value;
 }
 
 function insertTagsAndLinks(db: Database, seq: number, { tags, links }: NewRecord): void {

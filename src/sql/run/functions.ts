@@ -6,7 +6,7 @@ import { type JsonObject, membersOf, parseJson } from '../../common/json.ts';
 import { errorMessage } from '../../common/problems.ts';
 import { parseQuantity } from '../../common/quantity.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
-import { parseBucket } from '../../logs/query/bucket.ts';
+import { parseBucket } from '../../common/units.ts';
 import type { Connection, SqlValue } from '../../memory/store/driver.ts';
 
 /** What the functions have met so far. */

@@ -1,18 +1,5 @@
-import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { daysSinceEpoch, fullYear, isMonthAndDay, monthAt } from '../../../src/logs/times/calendar.ts';
-
-it('counts days as the platform does', () => {
-  void fc.assert(
-    fc.property(
-      fc.date({ min: new Date('1970-01-01'), max: new Date('2199-12-31'), noInvalidDate: true }),
-      (date) => {
-        const days = daysSinceEpoch(date.getUTCFullYear(), date.getUTCMonth() + 1, date.getUTCDate());
-        expect(days).toBe(Math.floor(date.getTime() / 86_400_000));
-      },
-    ),
-  );
-});
+import { fullYear, isMonthAndDay, monthAt } from '../../../src/logs/times/calendar.ts';
 
 it('reads month names in any case, and no other words', () => {
   expect(['Jan', 'sep', 'DEC', 'Juni'].map((name) => monthAt(name, 0))).toEqual([1, 9, 12, 6]);

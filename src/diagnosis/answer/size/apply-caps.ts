@@ -104,7 +104,17 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
       .head('warnings', analysis.warnings, caps.warnings)
       .map((text) => quoteLine(text, 300));
   }
-  return dropEmpty(answer);
+  for (const finding of findings) dropEmptyLists(finding, ['recommendations', 'verify', 'next_steps']);
+  dropEmptyLists(answer.templates);
+  dropEmptyLists(
+    answer,
+    Object.keys(answer).filter((key) => key !== 'findings'),
+  );
+  return answer;
+}
+
+function dropEmptyLists(fields: Record<string, unknown>, keys = Object.keys(fields)): void {
+  for (const key of keys) if (Array.isArray(fields[key]) && fields[key].length === 0) delete fields[key];
 }
 
 /** The event list without the findings that were left out. In a short one, only the first finding repeats its start. */
@@ -323,34 +333,6 @@ function keepNodes({ summary: { nodes }, findings, interrupted }: Analysis, caps
   return nodes.filter((node) => chosen.has(node));
 }
 
-/** Removes empty lists. */
-function dropEmpty(answer: AnalysisAnswer): AnalysisAnswer {
-  for (const key of [
-    'episodes',
-    'changes',
-    'steady',
-    'other_lines',
-    'ruled_out',
-    'warnings',
-    'next_steps',
-    'peers',
-    'services',
-    'agents',
-    'agent_problems',
-  ] as const)
-    if (answer[key]?.length === 0) delete answer[key];
-  for (const key of ['rare', 'surging', 'new_since_baseline'] as const) {
-    if (answer.templates[key]?.length === 0) delete answer.templates[key];
-  }
-  for (const finding of answer.findings) {
-    for (const key of ['recommendations', 'verify', 'next_steps'] as const) {
-      if (finding[key]?.length === 0) delete finding[key];
-    }
-  }
-  return answer;
-}
-
-const LISTS = ['gone', 'surging', 'fading', 'latencies'] as const;
 const MAX_NODES = 6;
 
 /** Limits each list of a baseline comparison and sanitizes its templates. */
@@ -370,6 +352,6 @@ function capBaseline(
   if (lists.surging) capped.surging = quoted(lists.surging);
   if (lists.fading) capped.fading = quoted(lists.fading);
   if (lists.latencies) capped.latencies = quoted(lists.latencies);
-  for (const name of LISTS) if (capped[name]?.length === 0) delete capped[name];
+  dropEmptyLists(capped);
   return capped;
 }

@@ -17,6 +17,8 @@ import {
 } from '../../../common/chars.ts';
 import type { Level } from '../../event.ts';
 
+export const LEVELS: readonly Level[] = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
+
 const WORDS: Record<Level, string> = {
   trace: 'trace trc trce finest finer',
   debug: 'debug dbg debu dbug verbose vrb verb fine',
@@ -33,7 +35,7 @@ interface Entry {
 
 /** Level words, keyed by their first five letters and their length packed into one number. */
 const BY_KEY = new Map<number, Entry>();
-for (const level of ['trace', 'debug', 'info', 'warn', 'error', 'fatal'] as const) {
+for (const level of LEVELS) {
   for (const word of WORDS[level].split(' ')) {
     const key = packWord(word, 0, word.length);
     if (BY_KEY.has(key)) throw new Error(`level words ${word} and ${BY_KEY.get(key)?.word} share a key`);
