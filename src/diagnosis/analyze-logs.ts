@@ -15,6 +15,7 @@ import { expectedTest } from './changes/baseline/remembered.ts';
 import type { ChangeList, Surveys } from './changes/find-changes.ts';
 import { findChanges } from './changes/find-changes.ts';
 import { selectLines } from './changes/line-selectors.ts';
+import { countRequestLines } from './changes/request-counts.ts';
 import { buildTimelines, detectCandidates, detectInBaseline } from './diagnose-in-time.ts';
 import { byImportance } from './episodes/choose-lines.ts';
 import type { Episode } from './episodes/episode.ts';
@@ -30,6 +31,7 @@ import { findProjectLines } from './reading/project-lines.ts';
 import { type LogInput, readLogs } from './reading/read-logs.ts';
 import { periodReader } from './reading/read-periods.ts';
 import { rescanWindows } from './reading/rescan.ts';
+import { isPastDeadline } from './reading/scan-file.ts';
 import { TimeBudget } from './time-budget.ts';
 import type { ClusterTimeline } from './timeline/timeline.ts';
 import type { Analysis, AnalyzeRequest } from './types.ts';
@@ -102,6 +104,10 @@ export async function rankLogs(
     normals,
   );
   const { changes, steady } = changeList;
+  const counting = budget.contextOf('rereading');
+  await countRequestLines(changes, { scan: pass.scan, built }, periodReader(input, counting));
+  if (isPastDeadline(counting) && changes.some((one) => one.isEstimate && one.requestLines?.fault))
+    budget.skipped.add('the exact counts of some requests');
   const symptom = readSymptom(request.symptom ?? '', [...changes, ...steady]);
   const episodes = findEpisodes(changeList, symptom);
 

@@ -11,7 +11,7 @@ import {
 } from '../common/statistics/change-test.ts';
 import { logLikelihoodRatio } from '../common/statistics/significance.ts';
 import { contextOf, valueInContext } from './context.ts';
-import { countedRises, unitOfShare } from './counted-rises.ts';
+import { countedRises, sampledRises, unitOfShare } from './counted-rises.ts';
 import { inOrder, type Operation, type Request } from './request.ts';
 import {
   errorTests,
@@ -28,7 +28,16 @@ import {
   wholeSeries,
 } from './series.ts';
 import { type Selector, type Share, shareOf, splitByAttributes } from './split.ts';
-import { countOf, hasExamples, largestFirst, unitOf, weightAmong, weightIn, weightOf } from './weights.ts';
+import {
+  countOf,
+  hasExamples,
+  isSampled,
+  largestFirst,
+  unitOf,
+  weightAmong,
+  weightIn,
+  weightOf,
+} from './weights.ts';
 
 /** A period in which far more requests than usual were bad in one way. */
 export interface BadRequests {
@@ -86,7 +95,7 @@ export function findBadRequests(
   const services = [...groupBy(byOperation, ([{ service }]) => service).values()]
     .filter(({ length }) => length > 1)
     .map((own) => own.flatMap(([, requests]) => requests).sort(inOrder));
-  const isReduced = operations.some(hasExamples);
+  const isReduced = operations.some((own) => hasExamples(own) || isSampled(own));
   const told = new Set<Request>();
   const found: { hit: Hit; change: BadRequests; twins: Hit[] }[] = [];
   const search = (family: readonly MarkedSeries[]): void => {
@@ -128,7 +137,9 @@ function hitsOf(series: MarkedSeries, tried: number, isReduced: boolean): Hit[] 
   const rises =
     isReduced && hasExamples(tested)
       ? countedRises(series, events, tried)
-      : findShareRises(events, tested.length, tried);
+      : isReduced && isSampled(tested)
+        ? sampledRises(series, events, tried)
+        : findShareRises(events, tested.length, tried);
   return rises.flatMap(({ events: run, score }) => {
     const times = run.flatMap((i) => (tested[i]?.trace.isBaseline === false ? tested[i].timeMs : []));
     const [startMs = 0, endMs = 0] = [times[0], times.at(-1)];
@@ -307,7 +318,8 @@ function describe(hit: Hit): BadRequests | undefined {
  */
 function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hit): Request[] {
   const { during, usual } = sharesOf(segment, hit);
-  const [high, low] = [during.bad / (during.all + 1), (usual.bad + 0.5) / (usual.all + 1)];
+  const unit = unitOf([...bad]);
+  const [high, low] = [during.bad / (during.all + unit), (usual.bad + unit / 2) / (usual.all + unit)];
   // A segment that exists only during the fault, such as a release, has no usual share. Examples are too sparse.
   if (high < MIN_FACTOR * low || hasExamples(segment))
     return segment.filter((request) => bad.has(request) && isIn(hit, request));
@@ -316,7 +328,7 @@ function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hi
   let best = { sum: 0, from: 0, to: 0 };
   for (const [i, request] of segment.entries()) {
     if (request.trace.isBaseline || sum <= 0) [sum, from] = [0, i];
-    sum += bad.has(request) && !request.trace.isBaseline ? gain : loss;
+    sum += weightOf(request) * (bad.has(request) && !request.trace.isBaseline ? gain : loss);
     const overlaps = request.timeMs >= hit.startMs && (segment[from]?.timeMs ?? 0) <= hit.endMs;
     if (overlaps && sum > best.sum) best = { sum, from, to: i + 1 };
   }

@@ -1,15 +1,49 @@
-/** The test for a rise in a share, on examples that stand for many requests. */
+/** The test for a rise in a share, on requests that stand for many. */
 
-import { type findShareRises, findShifts } from '../common/statistics/change-test.ts';
+import { sumBy } from '../common/counting.ts';
+import { findShareRises, findShifts } from '../common/statistics/change-test.ts';
 import type { Request } from './request.ts';
-import type { Series } from './series.ts';
-import { binsOf, countOf, unitOf } from './weights.ts';
+import { itemsAt, type Series } from './series.ts';
+import { binsOf, countOf, hasExamples, unitOf, weightOf } from './weights.ts';
 
 const BINS = 240;
+/** The bad requests of a sample that are tested: at most this share of the others, which leaves it room to rise. */
+const MAX_TESTED = { share: 0.1, least: 30 };
 
-/** A share is as uncertain as the less certain of its two counts. */
+/** A share is as uncertain as the less certain of its two counts. `sampledRises` allows for the second. */
 export function unitOfShare(bad: readonly Request[], { tested, all }: Series): number {
-  return Math.max(unitOf(bad, all), unitOf(tested, all));
+  return Math.max(unitOf(bad, all), hasExamples(tested) ? unitOf(tested, all) : 1);
+}
+
+/**
+ * `findShareRises` for a sample that favors errors. It is thinned to one weight for the events and one for the other
+ * requests. As in a case-control study, their ratio is then constant if it is constant among all requests.
+ */
+export function sampledRises(
+  { tested }: Series,
+  events: readonly number[],
+  tried: number,
+): ReturnType<typeof findShareRises> {
+  const heaviest = (some: readonly Request[]): number =>
+    some.reduce((most, one) => Math.max(most, weightOf(one)), 1);
+  const bad = itemsAt(tested, events);
+  const unit = heaviest(tested);
+  const room = Math.max(MAX_TESTED.least, (MAX_TESTED.share * (countOf(tested) - countOf(bad))) / unit);
+  const badUnit = Math.min(unit, Math.max(heaviest(bad), sumBy(bad, weightOf) / room));
+  const kept = new Map<number, number>();
+  let [others, due, next] = [0, 0, 0];
+  tested.forEach((request, i) => {
+    if (i !== events[next]) others += weightOf(request) / unit;
+    else {
+      next++;
+      due += weightOf(request) / badUnit;
+      if (due > kept.size) kept.set(Math.floor(others) + kept.size, i);
+    }
+  });
+  return findShareRises([...kept.keys()], Math.floor(others) + kept.size, tried).map((rise) => ({
+    ...rise,
+    events: rise.events.flatMap((at) => kept.get(at) ?? []),
+  }));
 }
 
 /** `findShareRises` for examples, on an axis of all the requests that they stand for. */

@@ -28,6 +28,8 @@ export interface Request {
   readonly trace: Trace;
   readonly file: string;
   readonly line: number;
+  /** Set if it is from a random sample: how many requests it stands for. */
+  readonly weight?: number;
   /** Set if it is an example from a reduced capture: the requests like it, itself included. See `weights.ts`. */
   readonly standsFor?: (Bucket & { readonly kind: string }) | undefined;
 }

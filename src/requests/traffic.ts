@@ -46,7 +46,7 @@ export function findTrafficShifts(
 ): TrafficShift[] {
   const wholes = [...byOperation.values()]
     .map((all) => all.filter(({ trace }) => !trace.isBaseline))
-    .filter((requests) => countOf(requests) >= MIN_REQUESTS)
+    .filter((requests) => (hasExamples(requests) ? countOf(requests) : requests.length) >= MIN_REQUESTS)
     .map((requests): Series => ({ requests, all: requests, segment: undefined }));
   const segments = wholes.flatMap(({ requests }) => (requests[0]?.parent ? [] : commonSegments(requests)));
   const found: TrafficShift[] = [];
@@ -93,7 +93,11 @@ function shiftsOf(series: Series, span: Watch, edgeMs: number, tried: number): T
       ? binsOf(requests, span, 4 * CELLS).flatMap((bin) =>
           bin.count > 0 ? { ...bin, count: bin.count * scale } : [],
         )
-      : arrivals.map(({ timeMs }) => ({ from: timeMs - span.startMs, to: timeMs - span.startMs, count: 1 })),
+      : arrivals.map(({ timeMs, weight = 1 }) => ({
+          from: timeMs - span.startMs,
+          to: timeMs - span.startMs,
+          count: weight / unit,
+        })),
     length / CELLS,
   );
   const total = sumBy(cells, ({ count }) => count);
@@ -126,10 +130,13 @@ function shiftsOf(series: Series, span: Watch, edgeMs: number, tried: number): T
 
 /** Whether a segment rose against the rest of its operation, and not merely with it. */
 function outgrows({ requests, all }: Series, { startMs, endMs }: Watch): boolean {
-  const countIn = (some: readonly Request[]): number =>
-    some.filter(({ timeMs }) => timeMs >= startMs && timeMs <= endMs).length;
-  const [inside, among] = [countIn(requests), countIn(all)];
-  const [outside, rest] = [requests.length - inside, all.length - among];
+  const unit = hasExamples(all) ? 1 : unitOf(all);
+  const count = (some: readonly Request[], isInside: boolean): number =>
+    sumBy(some, ({ timeMs, weight = 1 }) =>
+      (timeMs >= startMs && timeMs <= endMs) === isInside ? weight / unit : 0,
+    );
+  const [inside, among] = [count(requests, true), count(all, true)];
+  const [outside, rest] = [count(requests, false), count(all, false)];
   return (
     inside * rest > outside * among &&
     logLikelihoodRatio(inside, among, outside, rest) >= limitFor(CELLS ** 2)

@@ -1,6 +1,6 @@
 /**
- * Counts over requests of which some are examples that stand for many. For all other requests, each function gives the
- * plain count or quantile.
+ * Counts over requests of which some stand for many: the examples of a reduced capture, and random samples. For all
+ * other requests, each function gives the plain count or quantile.
  */
 
 import { groupBy } from '../common/collections.ts';
@@ -10,8 +10,8 @@ import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
 import type { Watch } from '../common/statistics/usual-rate.ts';
 import { entryOf, type Request } from './request.ts';
 
-export function weightOf({ standsFor }: Request): number {
-  return standsFor?.count ?? 1;
+export function weightOf({ standsFor, weight = 1 }: Request): number {
+  return standsFor?.count ?? weight;
 }
 
 /** The weight for a share among some attributes. The source counted one of the entry request at that request. */
@@ -27,15 +27,22 @@ export function hasExamples(requests: readonly Request[]): boolean {
   return requests.some(({ standsFor }) => standsFor !== undefined);
 }
 
+export function isSampled(requests: readonly Request[]): boolean {
+  return requests.some((request) => weightOf(request) !== 1);
+}
+
 /** The number of requests that some stand for. */
 export function countOf(requests: readonly Request[]): number {
   return Math.round(sumBy(requests, weightOf));
 }
 
 /** How many of the requests that one stands for are in a period, with both its ends. They are evenly spread. */
-export function weightIn({ startMs, endMs }: Watch, { timeMs, standsFor, trace }: Request): number {
+export function weightIn(
+  { startMs, endMs }: Watch,
+  { timeMs, standsFor, trace, weight = 1 }: Request,
+): number {
   if (trace.isBaseline) return 0;
-  if (!standsFor) return Number(timeMs >= startMs && timeMs <= endMs);
+  if (!standsFor) return timeMs >= startMs && timeMs <= endMs ? weight : 0;
   const sharedMs = Math.min(endMs, standsFor.endMs) - Math.max(startMs, standsFor.startMs) + 1;
   return (standsFor.count * Math.max(0, sharedMs)) / (standsFor.endMs - standsFor.startMs + 1);
 }
@@ -51,7 +58,8 @@ export function before(timeMs: number): Watch {
  * @param all the requests from which they were picked. A kind that was picked in full was counted, not estimated.
  */
 export function unitOf(picked: readonly Request[], all?: readonly Request[]): number {
-  if (!hasExamples(picked)) return 1;
+  if (!hasExamples(picked))
+    return isSampled(picked) ? sumBy(picked, (one) => weightOf(one) ** 2) / sumBy(picked, weightOf) : 1;
   const members = new Set(picked);
   const mixed = new Set(all?.flatMap((one) => (members.has(one) ? [] : one.standsFor?.kind)));
   const variance = sumBy(picked, (one) => weightOf(one) ** (all && !mixed.has(one.standsFor?.kind) ? 1 : 2));
@@ -64,7 +72,7 @@ export function quantilesOf(
   read: (request: Request) => number,
   weigh = weightOf,
 ): (share: number) => number {
-  if (!hasExamples(requests)) {
+  if (!hasExamples(requests) && requests.every(({ weight }) => weight === requests[0]?.weight)) {
     const values = sortedCopy(requests.map(read));
     return (share) => quantileOfSorted(values, share);
   }

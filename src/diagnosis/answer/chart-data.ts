@@ -130,7 +130,7 @@ export function buildChartData(
       change,
       change.requestLines?.span ?? changeList.requests?.span ?? all,
       deployments,
-      change.requestLines?.weight ?? run.sampling,
+      change.requestLines ? 1 : run.sampling,
     ),
   }));
   const trends = listed

@@ -22,10 +22,10 @@ export function serviceRows(
   sampling: number,
   { requests: lines, collectors }: Pick<BuiltEvidence, 'requests' | 'collectors'>,
 ): ServiceRow[] {
-  const traced = requests ? rowsOf(requests, span, () => sampling) : [];
+  const traced = requests ? rowsOf(requests, span, sampling) : [];
   // A reduced log lacks the requests of whole periods.
   const isReduced = [...collectors.values()].some(({ thinned }) => thinned.length > 0);
-  const logged = (isReduced ? [] : rowsOf(lines.survey, span, lines.weightOf)).filter(({ service }) =>
+  const logged = (isReduced ? [] : rowsOf(lines.survey, span, 1)).filter(({ service }) =>
     traced.every((row) => row.service !== service),
   );
   const rankOf = (service: string): number =>
@@ -37,11 +37,7 @@ export function serviceRows(
     .map((row) => ({ ...row, service: shorten(row.service, NAME_CHARS) }));
 }
 
-function rowsOf(
-  { requests, span }: RequestSurvey,
-  requested: Watch,
-  weightOf: (service: string) => number,
-): ServiceRow[] {
+function rowsOf({ requests, span }: RequestSurvey, requested: Watch, sampling: number): ServiceRow[] {
   const period = {
     startMs: Math.max(requested.startMs, span.startMs),
     endMs: Math.min(requested.endMs, span.endMs),
@@ -50,10 +46,10 @@ function rowsOf(
   return serviceStatus(requests, period).map(
     ({ service, requests: count, failed, rejected, p50Ms, p95Ms, p99Ms }) => ({
       service,
-      requests: Math.round(count * weightOf(service)),
-      per_minute: Number(perMinute(count * weightOf(service), period.endMs - period.startMs)),
-      failed: Math.round(failed * weightOf(service)),
-      ...(rejected > 0 && { rejected: Math.round(rejected * weightOf(service)) }),
+      requests: Math.round(count * sampling),
+      per_minute: Number(perMinute(count * sampling, period.endMs - period.startMs)),
+      failed: Math.round(failed * sampling),
+      ...(rejected > 0 && { rejected: Math.round(rejected * sampling) }),
       ...(p50Ms >= 0 && { p50_ms: rounded(p50Ms), p95_ms: rounded(p95Ms), p99_ms: rounded(p99Ms) }),
     }),
   );

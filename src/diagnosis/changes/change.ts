@@ -146,8 +146,10 @@ export interface Change {
   metric?: { anomaly: Anomaly; values: readonly number[] };
   /** Set if it is about ids that deviate from their usual steps. */
   ids?: Deviation;
-  /** For request lines: the fault that they show, their time, and how many requests each stands for. */
-  requestLines?: { fault: BadRequests | undefined; span: Watch; weight: number };
+  /** For request lines: the fault that they show, and their time. */
+  requestLines?: { fault: BadRequests | undefined; span: Watch };
+  /** Its count and shares are computed from a sample. */
+  isEstimate?: boolean;
   /** It is a release, or a change of settings. */
   isDeployment?: boolean;
   /** It is listed because it was logged in the traces of an episode. */

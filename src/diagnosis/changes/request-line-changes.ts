@@ -1,10 +1,11 @@
 /** The results of the tests on request lines, as changes that quote the lines. */
 
-import { distinct, tally } from '../../common/collections.ts';
+import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { latency } from '../../common/format-numbers.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
+import { countOf, isSampled } from '../../requests/weights.ts';
 import { isRequestLine, type RequestLine } from '../evidence/requests/request-line.ts';
 import { type LineSurvey, NO_ROUTE } from '../evidence/requests/survey-lines.ts';
 import { type Interval, overlap } from '../evidence/time.ts';
@@ -24,19 +25,14 @@ interface LineChange extends Change {
  * @param isTraced whether a line reports a request that spans report too
  */
 export function requestLineChanges(
-  { survey, weightOf }: LineSurvey,
+  { survey }: LineSurvey,
   { scan, finalId }: ChangeInput,
   requested: Interval,
   isTraced: (line: RequestLine) => boolean,
 ): LineChange[] {
-  const traffic = survey.traffic.flatMap((shift): TrafficShift | [] => {
-    const weight = weightOf(shift.operations[0]?.service ?? '');
-    return isOfPart(shift, survey)
-      ? { ...shift, count: shift.count * weight, expected: shift.expected * weight }
-      : [];
-  });
+  const traffic = survey.traffic.filter((shift) => isOfPart(shift, survey));
   const lines = survey.requests.filter(isRequestLine);
-  const totals = tally(lines.map(({ operation }) => operation.service));
+  const byService = groupBy(lines, ({ operation }) => operation.service);
   return requestChanges({ ...survey, traffic }, requested).flatMap(
     ({ requests, ...change }): LineChange | [] => {
       const { sample, value, untested, count } = change;
@@ -48,11 +44,11 @@ export function requestLineChanges(
       if (line === undefined || isTraced(line)) return [];
       const event = line.parse();
       const record = sampleOf(line.file, event);
-      const weight = weightOf(line.operation.service);
+      const own = byService.get(line.operation.service) ?? [];
       const common = {
         nodes: distinct([line.node], requests?.instances ?? []),
-        count: Math.round(change.traffic ? count : count * weight),
-        requestLines: { fault: requests?.fault, span: survey.span, weight },
+        isEstimate: isSampled(own),
+        requestLines: { fault: requests?.fault, span: survey.span },
       };
       if (requests === undefined) return { ...change, ...common, sample: { ...sample, quote: record.quote } };
       const { problem, tookMs, usualMs } = requests;
@@ -64,7 +60,7 @@ export function requestLineChanges(
         change: isOther ? change.change : 'surge',
         sample: record,
         // As for other steady lines, it is their share of all the work.
-        ...(isOther && { share: count / (totals.get(line.operation.service) ?? count) }),
+        ...(isOther && { share: count / countOf(own) }),
         lineKind: variant && { templateId: finalId(variant.templateId), detail: variant.detail },
         ...(value && { value: { ...value, field: value.field + took } }),
       };
@@ -75,8 +71,8 @@ export function requestLineChanges(
 /** Whether a shift concerns only a segment or a few routes, and not most of the lines of its service. */
 function isOfPart({ segment, operations }: TrafficShift, { byOperation }: RequestSurvey): boolean {
   const own = [...byOperation].filter(([{ service }]) => service === operations[0]?.service);
-  const balance = sumBy(own, ([operation, { length }]) =>
-    operations.includes(operation) ? -length : length,
+  const balance = sumBy(own, ([operation, lines]) =>
+    operations.includes(operation) ? -countOf(lines) : countOf(lines),
   );
   return segment !== undefined || (balance > 0 && operations[0]?.name !== NO_ROUTE);
 }

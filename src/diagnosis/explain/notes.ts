@@ -70,8 +70,10 @@ export function describeChangeNote({
   versusBaseline,
   isInTraces,
   ids,
+  isEstimate,
 }: Change): string | undefined {
   if (ids) return describeDeviation(ids);
+  if (isEstimate) return 'counts and shares are estimates from a sample';
   if (isInTraces) return 'logged in the same traces';
   if (event) return EVENTS[event];
   if (isOutlier) return 'at the start of its log, but not on its peers';

@@ -77,8 +77,13 @@ export class SignalReader {
   ): Promise<LogFile[]> {
     const store = this.#stores[Number(isBaseline)];
     if (files.length === 0 || store === undefined) return [];
+    const { sampling } = store;
     const loaded = await loadTraces({ root, files, warnings: [] }, context, { store, onlySpans: true });
     this.warnings.push(...loaded.warnings);
+    if (store.sampling > sampling && !isBaseline)
+      this.warnings.push(
+        `1 in ${store.sampling} traces is tested, so changes count only those and their shares are estimates. Pass a shorter export for exact counts.`,
+      );
     const unread = files.length - loaded.spanFiles.filter(({ isDamaged }) => !isDamaged).length;
     if (loaded.unread.length > 0) {
       const names = listAndCount(loaded.unread, NAMES_SHOWN, ({ name }) => name);

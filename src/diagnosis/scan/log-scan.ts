@@ -3,6 +3,7 @@ import type { SignalMatch } from '../../catalog/signals/signal.ts';
 import { increment } from '../../common/counting.ts';
 import { type FileReport, isProblem, type LogEvent } from '../../logs/event.ts';
 import { hasRest, LazyEvent, type RecordLabel, retain } from '../../logs/lazy-event.ts';
+import type { RequestReader } from '../../logs/requests/served-request.ts';
 import { isOrchestratorFormat } from '../../logs/states/status-report.ts';
 import { ShapeTable, shapeOfRecord } from '../../logs/templates/record-shape.ts';
 import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
@@ -137,8 +138,21 @@ export class LogScan {
 
   /** The variant of a record that is read again. */
   variantOf(event: LogEvent): Variant | undefined {
-    const shape = event instanceof LazyEvent ? event.shape : shapeOfRecord(event, this.vocabulary.kept);
-    return this.#catalog.variants.of(event, this.#catalog.describe(shape, retain(event)));
+    return this.#catalog.variants.of(event, this.#catalog.describe(this.#shapeOf(event), retain(event)));
+  }
+
+  /** Finds the readers of request lines that are read again. Only the first record of a shape is parsed. */
+  requestReaders(): (event: LogEvent) => RequestReader | undefined {
+    const readers = new Map<number, RequestReader | undefined>();
+    return (event) => {
+      const shape = this.#shapeOf(event);
+      if (!readers.has(shape)) readers.set(shape, this.#catalog.describe(shape, retain(event)).readRequest);
+      return readers.get(shape);
+    };
+  }
+
+  #shapeOf(event: LogEvent): number {
+    return event instanceof LazyEvent ? event.shape : shapeOfRecord(event, this.vocabulary.kept);
   }
 
   recordOf(record: StoredRecord): LogEvent {
@@ -371,7 +385,7 @@ export class LogScan {
   }
 
   #infoFor(stream: StreamScan, event: LogEvent): ScannedShape {
-    const shape = event instanceof LazyEvent ? event.shape : shapeOfRecord(event, this.vocabulary.kept);
+    const shape = this.#shapeOf(event);
     return this.#shapes.get(shape) ?? this.#learn(shape, stream, retain(event));
   }
 

@@ -3,6 +3,7 @@ import { RequestSample } from '../../../src/diagnosis/scan/request-sample.ts';
 import { record } from '../facts/record.ts';
 
 const [busy, quiet] = [{ key: 'busy' }, { key: 'quiet' }];
+const LIMITS = { any: 1_000, errors: 100 };
 
 function offer(sample: RequestSample, stream: { key: string }, count: number): void {
   for (let n = 0; n < count; n++) sample.offer(stream, 'a.log', record(n, String(n)), () => undefined);
@@ -15,7 +16,7 @@ const numbersIn = (sample: RequestSample, key: string): number[] =>
     .map(({ record }) => ('raw' in record ? Number(record.raw) : Number.NaN));
 
 it('keeps a quiet log whole and samples a busy one evenly, within the limit', () => {
-  const sample = new RequestSample(1_000);
+  const sample = new RequestSample(LIMITS);
   offer(sample, busy, 50_000);
   offer(sample, quiet, 100);
   const kept = numbersIn(sample, 'busy');
@@ -27,7 +28,7 @@ it('keeps a quiet log whole and samples a busy one evenly, within the limit', ()
 });
 
 it('does not depend on the order of the logs', () => {
-  const [first, second] = [new RequestSample(1_000), new RequestSample(1_000)];
+  const [first, second] = [new RequestSample(LIMITS), new RequestSample(LIMITS)];
   offer(first, busy, 5_000);
   offer(first, quiet, 700);
   offer(second, quiet, 700);
@@ -36,7 +37,7 @@ it('does not depend on the order of the logs', () => {
 });
 
 it('forgets a discarded scan', () => {
-  const sample = new RequestSample(1_000);
+  const sample = new RequestSample(LIMITS);
   offer(sample, busy, 900);
   sample.discard(busy);
   offer(sample, quiet, 900);

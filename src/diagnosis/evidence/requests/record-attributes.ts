@@ -1,6 +1,7 @@
 import { memoize } from '../../../common/collections.ts';
 import type { LogEvent } from '../../../logs/event.ts';
 import { eventAttributes, flattenFields } from '../../../logs/fields/attributes.ts';
+import { getField, retain } from '../../../logs/lazy-event.ts';
 import { type Attribute, AttributeTable, isVersionName } from '../../../requests/attributes.ts';
 import type { Request } from '../../../requests/request.ts';
 
@@ -35,6 +36,16 @@ export class RecordAttributes {
       else if (attribute && attributes.push(attribute) >= MAX_ATTRIBUTES) break;
     }
     return { attributes, resource: this.#resources(node)(this.#versionOf(event)) };
+  }
+
+  /** One value of `read`. Most are found without parsing the record. */
+  valueOf(name: string, event: LogEvent, node: string, upstream?: string): string | undefined {
+    if (name === 'instance') return node;
+    if (name === 'upstream' && upstream !== undefined) return upstream;
+    const value = name === 'version' ? undefined : getField(event, name);
+    if (typeof value === 'string' || typeof value === 'number') return String(value);
+    const { attributes, resource } = this.read(retain(event), node, upstream);
+    return [...resource, ...attributes].find((one) => one.name === name)?.value;
   }
 
   #versionOf({ fields, envelope }: LogEvent): Attribute | undefined {

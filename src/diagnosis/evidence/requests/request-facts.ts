@@ -1,6 +1,6 @@
 /** What the faults in the request lines mean for each node, in the terms that the detectors read. */
 
-import { distinct, groupBy, maxBy, tally } from '../../../common/collections.ts';
+import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { MIN_FACTOR } from '../../../common/statistics/change-test.ts';
 import { median } from '../../../common/statistics/quantile.ts';
@@ -8,6 +8,7 @@ import type { Watch } from '../../../common/statistics/usual-rate.ts';
 import type { Failure } from '../../../logs/requests/served-request.ts';
 import { inOrder } from '../../../requests/request.ts';
 import { MIN_BAD } from '../../../requests/series.ts';
+import { countOf, unitOf } from '../../../requests/weights.ts';
 import { excerptOf } from '../../facts/excerpt.ts';
 import type { BadRequestsFact } from '../../facts/fact.ts';
 import type { Node } from '../../topology/node.ts';
@@ -36,10 +37,7 @@ const HEALTHY_ROUTE = { requests: 5, badShare: 0.2 };
 const MIN_SKIPPED_REQUESTS = 10;
 
 /** @param written the request lines of each node */
-export function requestFacts(
-  { survey, weightOf }: LineSurvey,
-  written: ReadonlyMap<Node, Lines>,
-): NodeFact[] {
+export function requestFacts({ survey }: LineSurvey, written: ReadonlyMap<Node, Lines>): NodeFact[] {
   const isNotable = ({ outcome, durationMs, operation }: RequestLine): boolean => {
     const usualMs = survey.usual(operation).durationMs;
     return outcome !== 'ok' || durationMs > Math.max(usualMs * SLOW.times, usualMs + SLOW.byMs);
@@ -64,7 +62,7 @@ export function requestFacts(
     }));
     return affected(parts).flatMap(({ node, all, bad }) => {
       if (bad.length < MIN_BAD) return [];
-      const scope = { node, all, problem, weight: weightOf(service), usualMsOf };
+      const scope = { node, all, problem, usualMsOf };
       const fact = describe(bad, scope);
       const isOutage = fact.count >= Math.max(OUTAGE.count, fact.among * OUTAGE.share);
       if (!isOutage && !bad.some((line) => tested.has(line))) return [];
@@ -121,8 +119,8 @@ function joinConcurrent(faults: readonly Lines[]): Incident[] {
 
 /** Of some instances, those whose share of bad requests is comparable to that of the one with the most. */
 function affected<Part extends { bad: Lines; during: Lines }>(parts: readonly Part[]): Part[] {
-  const shareOf = ({ bad, during }: Part): number => bad.length / during.length;
-  const worst = maxBy(parts, ({ bad }) => bad.length);
+  const shareOf = ({ bad, during }: Part): number => countOf(bad) / countOf(during);
+  const worst = maxBy(parts, ({ bad }) => countOf(bad));
   return parts.filter((part) => worst && shareOf(part) * MIN_FACTOR >= shareOf(worst));
 }
 
@@ -131,11 +129,10 @@ interface Scope {
   readonly node: Node;
   readonly all: Lines;
   readonly problem: Problem;
-  readonly weight: number;
   usualMsOf(line: RequestLine): number;
 }
 
-function describe(found: Lines, { node, all, problem, weight, usualMsOf }: Scope): FactOf<'bad-requests'> {
+function describe(found: Lines, { node, all, problem, usualMsOf }: Scope): FactOf<'bad-requests'> {
   const { servers, healthyServers } = blame(found, all);
   const isBlamed = ({ upstream }: RequestLine): boolean =>
     healthyServers.length === 0 || upstream === undefined || servers.includes(upstream);
@@ -143,9 +140,8 @@ function describe(found: Lines, { node, all, problem, weight, usualMsOf }: Scope
   const period = periodOf(bad);
   const during = within(period, all).filter(isBlamed);
   const endMs = maxBy(bad, ({ loggedMs }) => loggedMs)?.loggedMs ?? period.endMs;
-  const isDown = problem === 'unanswered' && bad.length >= during.length * OUTAGE.share;
+  const isDown = problem === 'unanswered' && countOf(bad) >= countOf(during) * OUTAGE.share;
   const usualMs = median(bad.map(usualMsOf).filter(Number.isFinite));
-  const scaled = ({ length }: Lines): number => Math.round(length * weight);
   return {
     kind: 'bad-requests',
     node,
@@ -154,13 +150,17 @@ function describe(found: Lines, { node, all, problem, weight, usualMsOf }: Scope
     endMs: Math.max(endMs, ...(isDown ? servers.map((server) => ejectedUntil(server, period, all)) : [])),
     excerpts: distinct(bad.slice(0, 3), bad.slice(-1)).map((line) => excerptOf(line.file, line.parse())),
     problem: problem === 'unanswered' ? commonestFailure(bad) : problem,
-    status: maxBy(tally(bad.map(({ status }) => status)), ([, count]) => count)?.[0] ?? 0,
+    status:
+      maxBy(
+        groupBy(bad, ({ status }) => status),
+        ([, own]) => countOf(own),
+      )?.[0] ?? 0,
     service: bad[0]?.callee,
     servers,
     healthyServers,
-    count: scaled(bad),
-    among: scaled(during),
-    retried: scaled(bad.filter(({ failure, status }) => failure && status > 0 && status < 500)),
+    count: countOf(bad),
+    among: countOf(during),
+    retried: countOf(bad.filter(({ failure, status }) => failure && status > 0 && status < 500)),
     usualMs: usualMs >= 0 ? Math.max(1, usualMs) : undefined,
     tookMs: Math.exp(sumBy(bad, ({ durationMs }) => Math.log(Math.max(1, durationMs || 0))) / bad.length),
   };
@@ -177,7 +177,7 @@ function blame(bad: Lines, all: Lines): Pick<BadRequestsFact, 'servers' | 'healt
   });
   const blamed = affected(inUse).filter((part) => part.bad.length > 0);
   const namesOf = (parts: typeof inUse): string[] => parts.map(({ server }) => server).sort();
-  const isSpecific = 2 * sumBy(blamed, (part) => part.bad.length) >= bad.length;
+  const isSpecific = 2 * sumBy(blamed, (part) => countOf(part.bad)) >= countOf(bad);
   return {
     servers: isSpecific || bad[0]?.callee !== undefined ? namesOf(blamed) : [],
     healthyServers: isSpecific ? namesOf(inUse.filter((part) => !blamed.includes(part))) : [],
@@ -197,13 +197,15 @@ function ejectedUntil(server: string, { endMs }: Watch, all: Lines): number {
   );
   const untilMs =
     own.find(({ timeMs }) => timeMs > endMs)?.timeMs ?? (isReplaced ? endMs : periodOf(all).endMs);
-  return expectedIn({ startMs: endMs, endMs: untilMs }, own) >= MIN_SKIPPED_REQUESTS ? untilMs : endMs;
+  return expectedIn({ startMs: endMs, endMs: untilMs }, own) >= MIN_SKIPPED_REQUESTS * unitOf(own)
+    ? untilMs
+    : endMs;
 }
 
 /** The number of requests that the mean rate of some lines predicts for a period. */
 function expectedIn({ startMs, endMs }: Watch, lines: Lines): number {
   const used = periodOf(lines);
-  return (lines.length * (endMs - startMs + 1)) / (used.endMs - used.startMs + 1);
+  return (countOf(lines) * (endMs - startMs + 1)) / (used.endMs - used.startMs + 1);
 }
 
 /**
@@ -213,9 +215,9 @@ function expectedIn({ startMs, endMs }: Watch, lines: Lines): number {
 const FAILURES: readonly Failure[] = ['refused', 'unreachable', 'timeout', 'overflow'];
 
 function commonestFailure(bad: Lines): Failure {
-  const counts = tally(bad.map(({ failure }) => failure));
-  const seen = FAILURES.filter((failure) => counts.has(failure));
-  return maxBy(seen, (failure) => counts.get(failure) ?? 0) ?? 'none-healthy';
+  const failed = groupBy(bad, ({ failure }) => failure);
+  const seen = FAILURES.filter((failure) => failed.has(failure));
+  return maxBy(seen, (failure) => countOf(failed.get(failure) ?? [])) ?? 'none-healthy';
 }
 
 /** A route that fails completely may be only 1% of its service's traffic. */
@@ -227,7 +229,7 @@ function routeFacts(bad: Lines, scope: Scope, isBad: (line: RequestLine) => bool
   const healthy = [...routes].flatMap(([route, own]) => {
     const during = within(period, own);
     const isInUse = during.length >= HEALTHY_ROUTE.requests;
-    return isInUse && during.filter(isBad).length <= during.length * HEALTHY_ROUTE.badShare ? route : [];
+    return isInUse && countOf(during.filter(isBad)) <= countOf(during) * HEALTHY_ROUTE.badShare ? route : [];
   });
   return [...groupBy(bad, routeOf)].flatMap(([route, own]) => {
     const all = routes.get(route);
@@ -236,7 +238,7 @@ function routeFacts(bad: Lines, scope: Scope, isBad: (line: RequestLine) => bool
       ...describe(own, { ...scope, all }),
       kind: 'bad-route' as const,
       route,
-      expected: expectedIn(periodOf(own), all) * scope.weight,
+      expected: expectedIn(periodOf(own), all),
       healthyRoutes: healthy.filter((other) => other !== route).length,
     };
   });

@@ -1,5 +1,4 @@
 import type { LogEvent } from '../../../logs/event.ts';
-import { findTraceIds } from '../../../logs/fields/trace-ids.ts';
 import { parseAt } from '../../../logs/lazy-event.ts';
 import type { Failure, ServedRequest } from '../../../logs/requests/served-request.ts';
 import { FAILURE_TEXTS } from '../../../logs/requests/served-request.ts';
@@ -11,10 +10,12 @@ import type { SampledLine } from '../../scan/request-sample.ts';
 const CLIENT_CLOSED = 499;
 
 /** What is known about a line besides its request. */
-export interface LineContext extends Pick<Request, 'operation' | 'attributes' | 'resource'> {
+interface LineContext {
+  readonly operation: Operation;
   /** The key of the stream that wrote it, and the name of its node. */
   readonly stream: string;
   readonly node: string;
+  readonly weight: number;
 }
 
 /** A request that a line of a log reports. It is a trace by itself. */
@@ -26,10 +27,13 @@ export class RequestLine implements Request, Trace {
   readonly error: string | undefined;
   readonly attributes: readonly Attribute[];
   readonly resource: readonly Attribute[];
+  /** Its change quotes the line, with any trace id. */
+  readonly id = undefined;
   readonly parent = undefined;
   readonly isBaseline = false;
   readonly stream: string;
   readonly node: string;
+  readonly weight: number;
   readonly status: number;
   readonly failure: Failure | undefined;
   /** The writer's names for the service that it called and for the server that it tried. */
@@ -38,7 +42,12 @@ export class RequestLine implements Request, Trace {
   readonly file: string;
   readonly #record: SampledLine['record'];
 
-  constructor({ file, record }: SampledLine, served: ServedRequest, context: LineContext) {
+  constructor(
+    { file, record }: Pick<SampledLine, 'file' | 'record'>,
+    served: ServedRequest,
+    context: LineContext,
+    { attributes, resource }: Pick<Request, 'attributes' | 'resource'> = { attributes: [], resource: [] },
+  ) {
     const { status = 0, failure, durationMs, isLoggedAtEnd } = served;
     const isRejected = status >= 400 && status !== CLIENT_CLOSED;
     this.operation = context.operation;
@@ -46,10 +55,11 @@ export class RequestLine implements Request, Trace {
     this.durationMs = durationMs ?? Number.NaN;
     this.outcome = failure || status >= 500 ? 'failed' : isRejected ? 'rejected' : 'ok';
     this.error = failure ? FAILURE_TEXTS[failure] : this.outcome === 'ok' ? undefined : `status ${status}`;
-    this.attributes = context.attributes;
-    this.resource = context.resource;
+    this.attributes = attributes;
+    this.resource = resource;
     this.stream = context.stream;
     this.node = context.node;
+    this.weight = context.weight;
     this.status = status;
     this.failure = failure;
     this.callee = served.service;
@@ -81,10 +91,6 @@ export class RequestLine implements Request, Trace {
 
   get requests(): readonly Request[] {
     return [this];
-  }
-
-  get id(): string | undefined {
-    return findTraceIds(this.parse())?.traceId;
   }
 
   parse(): LogEvent {

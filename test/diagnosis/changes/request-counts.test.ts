@@ -1,0 +1,128 @@
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { percent } from '../../../src/common/format-numbers.ts';
+import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
+import { LogScan } from '../../../src/diagnosis/scan/log-scan.ts';
+import type { Analysis } from '../../../src/diagnosis/types.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { REQUEST } from '../../synthetic/diagnose-logs.ts';
+import { analyzeFiles } from '../analyze-files.ts';
+
+const START_MS = Date.parse('2026-03-01T00:00:00Z');
+const STEP_MS = 50;
+
+interface Served {
+  n: number;
+  tenant: string;
+  /** Uniform from 0 to 1. */
+  luck: number;
+}
+
+function requests(count: number): Served[] {
+  let state = 7;
+  const random = (): number => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return state / 2 ** 32;
+  };
+  return Array.from({ length: count }, (_, n) => ({
+    n,
+    tenant: `t${'abcdefghij'[Math.floor(random() * 10)]}`,
+    luck: random(),
+  }));
+}
+
+const timeOf = ({ n }: Served): string => new Date(START_MS + n * STEP_MS).toISOString();
+
+function logOf(all: readonly Served[], fields: (one: Served) => object): Record<string, string> {
+  const lines = all.map((one) =>
+    JSON.stringify({ time: timeOf(one), level: 'info', msg: 'request', tenant: one.tenant, ...fields(one) }),
+  );
+  return { 'shop.log': `${lines.join('\n')}\n` };
+}
+
+const http = (status: number, ms = 30) => ({ method: 'GET', path: '/cart', status, duration_ms: ms });
+
+const rowsOf = ({ changes }: Analysis) =>
+  changes.map(({ row }) => row).filter(({ field }) => field?.includes(' requests'));
+
+/** The row of a fault of tenant `tc`, counted from all requests between its first and its last. */
+function expectedRow(all: readonly Served[], isBad: (one: Served) => boolean) {
+  const during = all.slice(all.findIndex(isBad), all.findLastIndex(isBad) + 1);
+  const count = during.filter(isBad).length;
+  const own = during.filter(({ tenant }) => tenant === 'tc');
+  return {
+    count,
+    during: percent(count / during.length),
+    only_where: [`tenant=tc: ${percent(count / own.length)} against 0%`],
+  };
+}
+
+const faultOf =
+  (from: number, to: number, share: number) =>
+  ({ n, tenant, luck }: Served): boolean =>
+    tenant === 'tc' && n >= from && n < to && luck < share;
+
+describe('more request lines than the sample holds', () => {
+  afterEach(() => vi.restoreAllMocks());
+  const all = requests(100_001);
+
+  it.each([
+    ['a few failures', faultOf(60_000, 62_400, 0.08), http(500)],
+    ['failures within seconds', faultOf(60_000, 60_150, 1), http(500)],
+    ['a few rejections', faultOf(60_000, 62_400, 0.08), http(429)],
+    ['more failures than are kept', faultOf(40_000, 98_000, 0.95), http(500)],
+    ['slow requests', faultOf(60_000, 80_000, 0.7), http(200, 900)],
+  ])('give the exact count and split of %s', async (_, isBad, bad) => {
+    const log = logOf(all, (one) => (isBad(one) ? bad : http(one.luck > 0.98 ? 404 : 200)));
+    const rows = rowsOf(await analyzeFiles(log));
+    expect(rows).toMatchObject([expectedRow(all, isBad)]);
+    expect(rows[0]?.note).toBeUndefined();
+  });
+
+  it('show a few failures that have no status number', async () => {
+    const isBad = faultOf(60_000, 62_400, 0.08);
+    const log = logOf(all, (one) => ({
+      'grpc.service': 'Cart',
+      'grpc.method': 'Get',
+      'grpc.code': isBad(one) ? 'Internal' : 'OK',
+    }));
+    expect(rowsOf(await analyzeFiles(log))).toMatchObject([expectedRow(all, isBad)]);
+  });
+
+  it.each([
+    ['rare', ({ luck }: Served) => luck < 0.002],
+    ['frequent for one tenant', ({ luck, tenant }: Served) => tenant === 'tc' && luck < 0.3],
+  ])('stay quiet, and are not read again, when errors are steady and %s', async (_, isBad) => {
+    const readers = vi.spyOn(LogScan.prototype, 'requestReaders');
+    const analysis = await analyzeFiles(logOf(all, (one) => http(isBad(one) ? 500 : 200)));
+    expect(analysis.episodes).toEqual([]);
+    expect(analysis.services).toMatchObject([
+      { requests: expect.closeTo(all.length, -2), failed: all.filter(isBad).length },
+    ]);
+    expect(readers).not.toHaveBeenCalled();
+  });
+
+  it('say that their counts are estimates when the time ends before they are counted', async () => {
+    const isBad = faultOf(60_000, 80_000, 0.7);
+    const baseFolder = temporaryFolder(logOf(all, (one) => http(200, isBad(one) ? 900 : 30)));
+    const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+    const { requestReaders } = LogScan.prototype;
+    vi.spyOn(LogScan.prototype, 'requestReaders').mockImplementation(function (this: LogScan) {
+      now.mockReturnValue(90_000);
+      return requestReaders.call(this);
+    });
+    const run = await analyzeLogs({ ...REQUEST, paths: ['.'] }, { baseFolder, deadlineMs: 100_000 });
+    expect(rowsOf(run.analysis)).toMatchObject([{ note: 'counts and shares are estimates from a sample' }]);
+    expect(run.isOutOfTime).toBe(true);
+  });
+
+  it('give the exact split of a new error that is no request', async () => {
+    const isBad = faultOf(60_000, 90_000, 0.4);
+    const log = logOf(all, (one) => (isBad(one) ? { level: 'error', msg: 'cannot store the invoice' } : {}));
+    const { changes } = await analyzeFiles(log);
+    const { count, only_where } = expectedRow(all, isBad);
+    expect(changes.find(({ row }) => row.text.includes('cannot store'))?.row).toMatchObject({
+      count,
+      only_where,
+    });
+  });
+});
