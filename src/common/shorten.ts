@@ -40,3 +40,11 @@ export function andMore(count: number): string {
 function isHighSurrogate(code: number): boolean {
   return code >= 0xd800 && code <= 0xdbff;
 }
+
+/** V8 stores a substring of this length or more as a view, which keeps the text of the entire file alive. */
+const MIN_VIEW_CHARS = 13;
+
+/** A copy of a text that does not refer to the text it was cut from. */
+export function detach(text: string): string {
+  return text.length < MIN_VIEW_CHARS ? text : ` ${text}`.slice(1);
+}

@@ -26,6 +26,7 @@ import { writerOf } from './evidence/record-source.ts';
 import { findShortfall } from './explain/partial-result.ts';
 import { projectCandidates } from './ranking/project-candidates.ts';
 import { likelyFaults, type Ranking, rank } from './ranking/rank.ts';
+import { followIds, keepEpisodes } from './reading/beyond-budget.ts';
 import { otherFileWarnings } from './reading/other-telemetry.ts';
 import { findProjectLines } from './reading/project-lines.ts';
 import { type LogInput, readLogs } from './reading/read-logs.ts';
@@ -92,23 +93,30 @@ export async function rankLogs(
   input.warnings.unshift(...project.warnings);
   const projectLines = await findProjectLines(project.patterns, input, budget.contextOf('rereading'));
 
+  await followIds(input, budget.contextOf('rereading'));
+
   // 6-7: build the timeline, find changes and episodes.
   const timelines = buildTimelines(systems, budget);
   reading.signal?.throwIfAborted();
-  const changeList = findChanges(
+  const symptomIn = ({ changes, steady }: ChangeList): Symptom =>
+    readSymptom(request.symptom ?? '', [...changes, ...steady]);
+  const keepRecords = (draft: ChangeList): Promise<void> =>
+    keepEpisodes(findEpisodes(draft, symptomIn(draft)), input, budget.contextOf('rereading'));
+  const changeList = await findChanges(
     { scan: pass.scan, built: input.built },
     timelines,
     input.interval,
     input.baseline,
     await surveySignals(input, budget),
     normals,
+    pass.scan.budget.isExceeded ? keepRecords : undefined,
   );
   const { changes, steady } = changeList;
   const counting = budget.contextOf('rereading');
   await countRequestLines(changes, { scan: pass.scan, built }, periodReader(input, counting));
   if (isPastDeadline(counting) && changes.some((one) => one.isEstimate && one.requestLines?.fault))
     budget.skipped.add('the exact counts of some requests');
-  const symptom = readSymptom(request.symptom ?? '', [...changes, ...steady]);
+  const symptom = symptomIn(changeList);
   const episodes = findEpisodes(changeList, symptom);
 
   // 8-9: detect, rank.

@@ -1,6 +1,6 @@
+import { detach } from '../common/shorten.ts';
 import { Members } from './members.ts';
 import {
-  detach,
   isEqual,
   isMapping,
   type Mapping,

@@ -160,11 +160,3 @@ export function canonicalText(value: Value | undefined): string {
   const names = [...namesOf(value)].sort();
   return `{${names.map((name) => `${JSON.stringify(name)}:${canonicalText(memberOf(value, name))}`).join(',')}}`;
 }
-
-/** V8 stores a substring of this length or more as a view, which keeps the text of the entire file alive. */
-const MIN_VIEW_CHARS = 13;
-
-/** A copy of a text that does not refer to the text it was cut from. */
-export function detach(text: string): string {
-  return text.length < MIN_VIEW_CHARS ? text : ` ${text}`.slice(1);
-}

@@ -204,7 +204,7 @@ function collectWarnings(
     // New instances begin late.
     ...(hasRollouts ? [] : truncatedLogWarnings(built)),
     ...missingLogWarnings(findings, built),
-    ...unfollowedWarnings(pass.scan, built.input.coordination().idsUntilMs),
+    ...unfollowedWarnings(pass.scan, built.followed.ids.untilMs),
     ...emptyLogWarnings(emptyLogs(files)),
     ...colocatedProgramWarnings(built),
     ...outOfRangeWarnings(interval, ranking.outside, findings),

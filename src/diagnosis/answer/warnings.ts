@@ -9,7 +9,6 @@ import { findNeighbors } from '../evidence/colocated.ts';
 import type { ClusterEvidence, EmptyLog } from '../evidence/evidence.ts';
 import { contains, type Interval } from '../evidence/time.ts';
 import { candidateTitle } from '../explain/explain.ts';
-import { MAX_KEPT_RECORDS } from '../facts/record-budget.ts';
 import type { Ranked } from '../ranking/ranked.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import { unfollowedFromMs } from '../scan/statements/followed-records.ts';
@@ -150,12 +149,13 @@ export function outOfRangeWarnings(
 /** Warns if a log has more records about tasks and shared state than are followed. */
 export function unfollowedWarnings({ streams }: LogScan, idsUntilMs: number): string[] {
   const fromMs = unfollowedFromMs([...streams.values()].map(({ facts }) => facts));
-  if (fromMs === undefined)
-    return Number.isFinite(idsUntilMs)
-      ? [`Ids were followed only until ${iso(idsUntilMs)}. Use query_sql for later ones.`]
-      : [];
+  const ids = Number.isFinite(idsUntilMs)
+    ? [`Ids were followed only until ${iso(idsUntilMs)}. Pass "since" for later ones.`]
+    : [];
+  if (fromMs === undefined) return ids;
   const after = fromMs > 0 ? `from ${iso(fromMs)} on` : 'in the later records';
   return [
-    `The logs are too long to follow every task, version and progress value, so stuck ids, double claims, lost updates, stale reads, divergence and regressions ${after} can be missed. To check for them, pass an extract of under ${counted(MAX_KEPT_RECORDS, 'record')}.`,
+    ...ids,
+    `The logs are too long to follow every task, version and progress value. Outside the leading episodes, double claims, lost updates, stale reads, divergence and regressions ${after} can be missed. To check a time for them, pass it as "since".`,
   ];
 }

@@ -30,12 +30,18 @@ export interface NodeLog {
   restartsMs: readonly number[];
   /** How many records it wrote. */
   count: number;
-  /** The first records of each template, by final template id. */
-  records: ReadonlyMap<number, readonly KeptRecord[]>;
-  /** The number of all records of each. */
+  /** The number of records of each template, by final template id. */
   counts: ReadonlyMap<number, number>;
   /** The facts that the scan derived from its rates and numbers. */
   facts: readonly Fact[];
+}
+
+/** A log with the records that the budget kept, by final template id and in time order. */
+export interface KeptLog extends NodeLog {
+  /** The first records of each template. */
+  records: ReadonlyMap<number, readonly KeptRecord[]>;
+  /** Those around each episode that the first ones do not reach. */
+  inEpisodes: readonly KeptLog['records'][];
 }
 
 /** The logs in which changes are sought. It contains no diagnosis. */

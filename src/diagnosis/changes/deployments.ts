@@ -1,7 +1,7 @@
 /** The lines that report a release or a change of settings, however often such lines occur. */
 
 import { asString } from '../../common/json.ts';
-import type { Change, NodeLog } from './change.ts';
+import type { Change, KeptLog } from './change.ts';
 import { watchOf } from './line-behavior.ts';
 import { parseKeptSample } from './record-text.ts';
 
@@ -16,7 +16,7 @@ const MAX_RECORDS = 200;
 const MAX_DEPLOYMENTS = 1_000;
 
 /** One change for each such record after start-up. They are shown only with an episode that they concern. */
-export function deploymentLines(nodes: readonly NodeLog[]): Change[] {
+export function deploymentLines(nodes: readonly KeptLog[]): Change[] {
   const watchedFromMs = watchOf(nodes).startMs;
   return nodes
     .flatMap((node) =>

@@ -1,8 +1,6 @@
-import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy, tally } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
-import { quantile } from '../../common/statistics/quantile.ts';
 import type { Watch } from '../../common/statistics/usual-rate.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
 import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
@@ -10,14 +8,13 @@ import type { RequestSurvey } from '../../requests/survey.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import type { RequestLine } from '../evidence/requests/request-line.ts';
 import type { Interval } from '../evidence/time.ts';
-import { contains, LONG_TIMEOUT_MS, overlap, QUIET_GAP_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import type { KeptRecord } from '../facts/fields/values.ts';
+import { contains, overlap, QUIET_GAP_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { againstBaseline } from './baseline/against-baseline.ts';
 import { compareRuns, type RunComparison } from './baseline/compare-runs.ts';
 import { type Baseline, type Profile, profileOf, type Run } from './baseline/profile.ts';
 import { applyNormals, type Remembered } from './baseline/remembered.ts';
-import type { Change, ChangeInput, NodeLog } from './change.ts';
+import type { Change, ChangeInput, KeptLog, NodeLog } from './change.ts';
 import { inTimeOrder, isComplaint } from './change.ts';
 import { deploymentLines } from './deployments.ts';
 import { idChanges } from './id-changes.ts';
@@ -26,6 +23,7 @@ import type { LineKind } from './line-kinds.ts';
 import { lineKinds, wholeKind } from './line-kinds.ts';
 import { type MetricSurvey, metricChanges, ownerOf } from './metric-changes.ts';
 import { isUnrefuted, nodeEvents } from './node-changes.ts';
+import { gapFor, inputOf, keptLogs } from './node-logs.ts';
 import { requestChanges } from './request-changes.ts';
 import { isRetold, requestLineChanges } from './request-line-changes.ts';
 import { type TracedLines, tracedLines } from './traced-lines.ts';
@@ -59,19 +57,21 @@ export interface ChangeList extends Surveys, TracedLines {
   readonly remembered: Remembered;
 }
 
-const GAPS_PER_LOG = 40;
-const MAX_GAP_MS = 300_000;
 const ALL_TIME: Interval = { startMs: -Infinity, endMs: undefined };
 
-/** Finds the changes in the requested time. The rest of the logs, and a baseline, only show what is normal. */
-export function findChanges(
+/**
+ * Finds the changes in the requested time. The rest of the logs, and a baseline, only show what is normal.
+ * @param keepEpisodes gets a list without the changes in kept records, and may then choose which are kept
+ */
+export async function findChanges(
   run: Run,
   timelines: readonly ClusterTimeline[],
   requested: Interval,
   given: (Run & { root: string }) | undefined,
   surveys: Surveys,
   normals: readonly KnownNormal[],
-): ChangeList {
+  keepEpisodes?: (draft: ChangeList) => Promise<void>,
+): Promise<ChangeList> {
   const input = inputOf(run, timelines);
   const ours = lineChanges(lineKinds(input), input, requested);
   const kinds = [...ours.keys()];
@@ -99,20 +99,22 @@ export function findChanges(
     healthy && baseline ? againstBaseline(profile, ours, healthy, baseline) : [...ours.values()].flat();
   const lines = judged.filter((one) => !isRetold(one, served));
   const quoted = placesOf(lines.filter(isComplaint).map(({ sample }) => sample));
-  const others = [
-    ...timelines.flatMap(nodeEvents).filter(isUnrefuted(surveys.requests)),
-    ...valueChanges(input)
-      .filter(
-        ({ sample, severity, templateId, startMs = Infinity }) =>
-          !quoted.has(placeOf(sample)) &&
-          !expected.some((one) => one.templateId === templateId) &&
-          (severity !== 'plain' || startMs >= requested.startMs),
-      )
-      .map((one) => ({
-        ...one,
-        isOngoing: one.value?.after === undefined && input.span.endMs - (one.endMs ?? 0) <= input.gapMs / 2,
-      })),
-  ].filter(({ startMs, endMs }) => startMs === undefined || overlap(requested, { startMs, endMs }));
+  const events = timelines.flatMap(nodeEvents).filter(isUnrefuted(surveys.requests));
+  const othersIn = (nodes: readonly KeptLog[]): Change[] =>
+    [
+      ...events,
+      ...valueChanges({ ...input, nodes })
+        .filter(
+          ({ sample, severity, templateId, startMs = Infinity }) =>
+            !quoted.has(placeOf(sample)) &&
+            !expected.some((one) => one.templateId === templateId) &&
+            (severity !== 'plain' || startMs >= requested.startMs),
+        )
+        .map((one) => ({
+          ...one,
+          isOngoing: one.value?.after === undefined && input.span.endMs - (one.endMs ?? 0) <= input.gapMs / 2,
+        })),
+    ].filter(({ startMs, endMs }) => startMs === undefined || overlap(requested, { startMs, endMs }));
   const whole = wholeSpan(input.span, surveys);
   const span = {
     startMs: Math.max(whole.startMs, requested.startMs),
@@ -122,7 +124,7 @@ export function findChanges(
   const withService = (one: Change): Change => ({ ...one, service: services.get(one.nodes[0] ?? '') });
   const measured = [
     ...served.map(withService),
-    ...idChanges(run.built.input.coordination().deviations)
+    ...idChanges(run.built.followed.ids.deviations)
       .filter(({ startMs = 0, endMs }) => overlap(requested, { startMs, endMs }))
       .map(withService),
     ...(surveys.requests ? requestChanges(surveys.requests, requested) : []),
@@ -135,18 +137,18 @@ export function findChanges(
       untested !== 'steady' &&
       (untested !== 'startup' || severity !== 'plain' || isOutlier || versusBaseline),
   );
-  return {
-    ...surveys,
-    traced: tracedServices(surveys),
-    ...tracedLines(kinds, input, surveys.requests?.requests),
-    changes: markStrays(
+  const changesIn = (nodes: readonly KeptLog[]): Change[] =>
+    markStrays(
       [
-        ...fold([...listed, ...others].sort(inTimeOrder), gapMs).map(withService),
+        ...fold([...listed, ...othersIn(nodes)].sort(inTimeOrder), gapMs).map(withService),
         ...measured.filter((one) => !isSteady(one)),
       ].sort(inTimeOrder),
       { ...input, span: whole },
-    ),
-    deployments: deploymentLines(input.nodes),
+    );
+  const list = {
+    ...surveys,
+    traced: tracedServices(surveys),
+    ...tracedLines(kinds, input, surveys.requests?.requests),
     steady: lines
       .filter(
         (one) =>
@@ -162,6 +164,12 @@ export function findChanges(
     baseline,
     remembered,
   };
+  const withoutRecords = input.nodes.map(
+    (node): KeptLog => ({ ...node, records: new Map(), inEpisodes: [] }),
+  );
+  await keepEpisodes?.({ ...list, changes: changesIn(withoutRecords), deployments: [] });
+  const logs = keptLogs(input, run.built);
+  return { ...list, changes: changesIn(logs), deployments: deploymentLines(logs) };
 }
 
 /** Fewer requests are too few for their tests to see a fault. */
@@ -190,11 +198,6 @@ function wholeSpan(logs: Watch, { requests, metrics }: Surveys): Watch {
     (all, one) => ({ startMs: Math.min(all.startMs, one.startMs), endMs: Math.max(all.endMs, one.endMs) }),
     spans[0] ?? logs,
   );
-}
-
-/** Slow systems are watched for longer, so the gap between incidents grows with the length of a log. */
-function gapFor(lengthMs: number): number {
-  return Math.min(MAX_GAP_MS, Math.max(LONG_TIMEOUT_MS, lengthMs / GAPS_PER_LOG));
 }
 
 /** Estimates how much work some nodes did by their most frequent ordinary line. Nodes that log little of it share the system's. */
@@ -227,62 +230,6 @@ function baselineOf(run: Run & { root: string }): Baseline {
 
 function rememberedBaseline(normal: KnownNormal | undefined): Baseline | undefined {
   return normal?.baseline && { ...normal.baseline, root: normal.id };
-}
-
-function inputOf({ scan, built }: Run, timelines: readonly ClusterTimeline[]): ChangeInput {
-  const { facts, startMs, endMs, catalog } = built.input;
-  const finalId = (templateId: number): number => scan.miner.resolve(templateId);
-  const restarts = groupBy(
-    timelines
-      .flatMap(({ incarnations }) => [...incarnations.values()].flatMap((own) => own.slice(1)))
-      .filter(({ ending }) => ending === 'running' || ending === 'graceful'),
-    ({ node }) => node.name,
-  );
-  // Start-up is over at the latest when the first process begins to shut down.
-  const stops = new Map(
-    timelines.flatMap(({ incarnations }) =>
-      [...incarnations].map(([{ name }, [first]]) => [name, first?.endLine?.timeMs] as const),
-    ),
-  );
-  const factsByNode = groupBy(facts, ({ node }) => node);
-  const nodes = [...built.collectors].map(([node, collector]): NodeLog => {
-    const { activity, templates } = collector;
-    const merged = [...groupBy(templates, ([id]) => finalId(id))];
-    const records = merged.map(([id, own]): [number, KeptRecord[]] => [
-      id,
-      own.flatMap(([, { kept }]) => kept).sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0)),
-    ]);
-    const resource = built.streamsOf.get(node)?.[0]?.resources?.[0];
-    // A log of complaints alone is empty while all is well. If it begins late or has mostly errors, it shows no start.
-    const onlyComplains =
-      activity.errors + activity.warnings === activity.total &&
-      (activity.errors > activity.warnings || (activity.firstMs ?? 0) > startMs + SETTLE_MS);
-    return {
-      name: node.name,
-      cluster: (resource?.isDeclared && resource.service) || node.cluster,
-      service: resource?.service ?? node.service ?? node.cluster,
-      streams: node.streams,
-      startMs: activity.firstMs,
-      endMs: activity.lastMs,
-      startupEndMs: onlyComplains
-        ? startMs
-        : Math.min(
-            stops.get(node.name) ?? Infinity,
-            built.input.activity.get(node)?.startupEndMs ?? collector.startupEndMs(endMs),
-          ),
-      restartsMs: restarts.get(node.name)?.map((one) => one.startMs) ?? [],
-      count: activity.total,
-      records: new Map(records),
-      counts: new Map(merged.map(([id, own]) => [id, sumBy(own, ([, { count }]) => count)])),
-      facts: factsByNode.get(node) ?? [],
-    };
-  });
-  const isFailureSignal = (signal: Signal): boolean => catalog.signals.get(signal)?.tone === 'bad';
-  const typicalMs = quantile(
-    nodes.map(({ startMs = endMs }) => endMs - startMs),
-    0.75,
-  );
-  return { nodes, scan, span: { startMs, endMs }, gapMs: gapFor(typicalMs), finalId, isFailureSignal };
 }
 
 const MIN_PEERS = 3;

@@ -41,6 +41,6 @@ export function idChanges(deviations: readonly Deviation[]): Change[] {
 export function isBrokenWork({ ids }: Change): boolean {
   if (ids === undefined) return false;
   if (ids.type === 'twice') return ids.isLast;
-  if (ids.type === 'stopped' && !ids.cases[0].step.entry.events.has('finish')) return true;
+  if (ids.type === 'stopped' && !ids.cases[0].step.entry.kind.events.has('finish')) return true;
   return ids.hasOnset || ids.type === 'repeating';
 }

@@ -20,10 +20,10 @@ import type { Run } from './baseline/profile.ts';
 import { type Change, isErrorBurst } from './change.ts';
 import type { LineKind } from './line-kinds.ts';
 
-/** Delivers the records that some nodes wrote in a period. False if it could not read them all. */
+/** Delivers the records that some nodes wrote in some periods. False if it could not read them all. */
 export type ReadPeriods = (
   nodes: readonly Node[],
-  period: Watch,
+  periods: readonly Watch[],
   take: (event: LogEvent, node: Node, file: string) => void,
 ) => Promise<boolean>;
 
@@ -106,14 +106,14 @@ async function select(
   // The records at the level of the change are sampled apart, since they may be few.
   const [alike, other, earlier] = [sampler(during, problems), sampler(during, total), sampler(before, 0)];
   const fromMs = startMs - (endMs - startMs) * Math.min(1, MAX_PARSED / total);
-  const isSampled = await read(nodes, { startMs: fromMs, endMs }, (event, node) =>
+  const isSampled = await read(nodes, [{ startMs: fromMs, endMs }], (event, node) =>
     ((event.timeMs ?? 0) < startMs ? earlier : event.level === sample.level ? alike : other)(event, node),
   );
   if (!isSampled) return undefined;
   const { names, selectors } = split(during, before, variants);
   if (selectors.length === 0) return [];
   const all: Counted[] = [];
-  const isCounted = await read(nodes, { startMs, endMs }, (event, node) => {
+  const isCounted = await read(nodes, [{ startMs, endMs }], (event, node) => {
     const readValue = (name: string): string | undefined => attributes.valueOf(name, event, node.name);
     if (names.some((name) => readValue(name) === undefined)) return;
     const isBad = event.level === sample.level && variants.has(scan.variantOf(event));

@@ -73,7 +73,7 @@ async function countFault(
   };
   // A request may be logged at its end.
   const longestMs = fault.all.reduce((most, { durationMs }) => Math.max(most, durationMs || 0), 0);
-  if (!(await read(nodes, { ...period, endMs: period.endMs + 2 * longestMs }, take))) return;
+  if (!(await read(nodes, [{ ...period, endMs: period.endMs + 2 * longestMs }], take))) return;
   if (held) {
     const split = splitByAttributes({
       items: held.filter(({ timeMs }) => contains(fault, timeMs)),

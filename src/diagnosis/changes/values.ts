@@ -10,7 +10,7 @@ import type { Fact } from '../facts/fact.ts';
 import { isPicked } from '../facts/fields/series.ts';
 import { type KeptRecord, keptValues } from '../facts/fields/values.ts';
 import { MIN_USUAL, numberShifts, type Point, stateShifts, type ValueShift } from '../normal/value-shifts.ts';
-import type { Change, ChangeInput, NodeLog } from './change.ts';
+import type { Change, ChangeInput, KeptLog } from './change.ts';
 import { parseKeptSample, parseSample, recordBody } from './record-text.ts';
 
 type Value = Quantity | string;
@@ -22,7 +22,7 @@ interface Row {
 }
 
 type Input = Pick<ChangeInput, 'finalId'> & { nodes: readonly Node[] };
-type Node = Pick<NodeLog, 'name' | 'records' | 'facts' | 'startupEndMs'>;
+type Node = Pick<KeptLog, 'name' | 'records' | 'inEpisodes' | 'facts' | 'startupEndMs'>;
 
 /** `weight`: the factor by which a number changed. */
 type Candidate = Change & { weight: number };
@@ -47,10 +47,13 @@ const CALENDAR_VALUE = /\d{4}[-/.]\d\d[-/.]\d\d|\d\/\w{1,3}\/\d\d|^\d\d?:\d\d\b|
 /** Numbers and states that changed, with their values before, during and after. */
 export function valueChanges(input: Input): Change[] {
   const isTested = (records: readonly KeptRecord[]): boolean => records.length > MIN_USUAL;
-  const templates = sumBy(input.nodes, ({ records }) => [...records.values()].filter(isTested).length);
+  // A value that changed between two periods has no known onset, so each is tested alone.
+  const listsOf = ({ records, inEpisodes }: Node) =>
+    [records, ...inEpisodes].flatMap((period) => [...period]);
+  const templates = sumBy(input.nodes, (node) => listsOf(node).filter(([, all]) => isTested(all)).length);
   return input.nodes.flatMap((node) => {
     const { startupEndMs = -Infinity } = node;
-    const sampled = [...node.records].flatMap(([templateId, all]) => {
+    const sampled = listsOf(node).flatMap(([templateId, all]) => {
       const records = all.filter(({ event }) => (event.timeMs ?? Infinity) >= startupEndMs);
       if (!isTested(records)) return [];
       return bySubject(sample(records, MAX_ROWS).map(toRow)).flatMap((rows) =>

@@ -11,7 +11,7 @@ import type { FrozenDirectory, NodeDirectory } from '../topology/node-directory.
 import { sitesOf, withinSite } from '../topology/sites.ts';
 import { splitBaseline } from './baseline-noise.ts';
 import { colocatedServers } from './colocated.ts';
-import { coordinationOf } from './coordination/coordination.ts';
+import { coordinationOf, type Followed, followedIn } from './coordination/coordination.ts';
 import type { ClusterEvidence } from './evidence.ts';
 import { keywordSearch } from './keyword-matches.ts';
 import { activityOf, emptyLogs, type TailedLogs, tailedLogs, watchedFromMs } from './log-coverage.ts';
@@ -41,6 +41,7 @@ export interface BuiltEvidence {
   streamsOf: ReadonlyMap<Node, StreamScan[]>;
   /** The structural facts in all logs of each node. */
   collectors: ReadonlyMap<Node, FactCollector>;
+  followed: Followed;
   tailed: TailedLogs | undefined;
   requests: LineSurvey;
 }
@@ -96,7 +97,7 @@ export function buildEvidence(
       groupByNode(scanned, directory, own),
       { tailed, requests },
       budgetOf(own),
-      all.input,
+      all.followed,
     );
   };
   const systemsOf = ({ input, streamsOf }: Collected): ClusterEvidence[] => {
@@ -132,7 +133,7 @@ function collectEvidence(
   logs: NodeLogs,
   { tailed, requests }: Pick<BuiltEvidence, 'tailed' | 'requests'>,
   budget: number,
-  whole?: ClusterEvidence,
+  whole?: Followed,
 ): Collected {
   const { catalog, streamsOf, collectors } = logs;
   const activities = [...collectors.values()].map(({ activity }) => activity);
@@ -163,6 +164,7 @@ function collectEvidence(
     facts,
     budget,
   );
+  const followed = whole ?? followedIn(written, catalog.coordination, logs.templateText);
   const input: ClusterEvidence = {
     catalog,
     nodes: [...streamsOf.keys()],
@@ -176,11 +178,11 @@ function collectEvidence(
     facts,
     serving: new Set([...lines].flatMap(([node, own]) => (own.some(({ callee }) => !callee) ? node : []))),
     callGraph: callGraph(lines),
-    coordination: coordinationOf(written, catalog.coordination, logs.templateText, whole?.coordination),
+    coordination: coordinationOf(written, followed),
     activity,
     templateText: logs.templateText,
   };
-  return { input, directory, streamsOf, collectors };
+  return { input, directory, streamsOf, collectors, followed };
 }
 
 /** The logs of each node's service. */

@@ -86,7 +86,7 @@ export class FactCollector {
   add(event: LogEvent, templateId: number, isSample = false): void {
     this.activity.add(event.timeMs, event.level);
     this.#current.add(event);
-    const template = this.#statsOf(templateId, event.level, event.timeMs);
+    const template = this.#statsOf(templateId, event.level);
     const seen = template?.count ?? 0;
     const weight = seen < ALL_ERRORS ? 1 : Math.min(MAX_ERROR_STRIDE, this.#stride | 1);
     if (seen % weight === 0) this.#errors.add(event, this.#current.file, weight);
@@ -105,7 +105,7 @@ export class FactCollector {
   /** Like `add`, but collects only rates, numbers and ids. */
   addValues(event: LogEvent, templateId: number): void {
     this.activity.add(event.timeMs, event.level);
-    const template = this.#statsOf(templateId, event.level, event.timeMs);
+    const template = this.#statsOf(templateId, event.level);
     if (template?.columns !== undefined) template.add(event, false);
   }
 
@@ -114,7 +114,7 @@ export class FactCollector {
     let [warnings, errors] = [0, 0];
     for (const omitted of templates) {
       const { templateId, level, count } = omitted;
-      this.#statsOf(templateId, level, omitted.fromMs)?.addOmitted(omitted, level);
+      this.#statsOf(templateId, level)?.addOmitted(omitted, level);
       if (level === 'warn') warnings += count;
       else if (level === 'error' || level === 'fatal') errors += count;
     }
@@ -129,11 +129,7 @@ export class FactCollector {
   }
 
   /** Undefined if there are too many templates. */
-  #statsOf(
-    templateId: number,
-    level: Level | undefined,
-    timeMs: number | undefined,
-  ): TemplateStats | undefined {
+  #statsOf(templateId: number, level: Level | undefined): TemplateStats | undefined {
     const known = this.templates.get(templateId);
     if (known !== undefined || this.templates.size >= MAX_TEMPLATES) return known;
     const { budget, layouts } = this.#shared;
@@ -141,8 +137,8 @@ export class FactCollector {
     const columns = readsFields
       ? new ColumnSet(templateId, this.sequences, layouts, this.#stride)
       : undefined;
-    const kept = budget.open(templateId, level, timeMs);
-    const template = new TemplateStats(this.#current.file, kept, columns, this.#stride > 1);
+    const kept = budget.open(templateId, level);
+    const template = new TemplateStats(this.#current.file, kept, columns);
     this.templates.set(templateId, template);
     return template;
   }

@@ -10,24 +10,33 @@ import { type HeldLine, holdLine, type KeptRecord, type RecordData, readHeld } f
 export const MAX_KEPT_RECORDS = 25_000;
 /** Between two divisions of the budget, this many times as many are held. */
 const SLACK = 1.5;
-/** The share of a template that shows a fault or follows work, against that of a routine one. */
+/** The share of records that show a fault, follow work or lie in an episode, against that of routine ones. */
 const PRIORITY = 4;
-/** A template that first appears after this part of the logs belongs to an episode, not to start-up. */
-const LATE_SHARE = 0.1;
 /** Numbers are read from this many times as many records as are kept, since that is cheaper. */
 const VALUES_PER_KEPT = 2;
 
-/** The first records of one template in one log stream. They are parsed when they are first used. */
+/** This part of the records that are kept around an onset shows what was usual before it. */
+const LEAD_IN_SHARE = 0.25;
+
+/**
+ * Consecutive records of one template in one log: the first ones, or those around the onset of an episode. They are
+ * parsed when they are first used.
+ */
 export class KeptRecords {
-  /** The time of the first record that is not kept. */
+  /** No record is missing after the first of these times and before the second. */
+  missingUntilMs = Number.NEGATIVE_INFINITY;
   missingFromMs = Number.POSITIVE_INFINITY;
   limit: number;
   readonly #budget: RecordBudget;
   readonly #held: HeldLine[] = [];
+  readonly #onsetMs: number;
+  /** How many of the records came before the onset. */
+  #leadIn = 0;
 
-  constructor(budget: RecordBudget, limit: number) {
+  constructor(budget: RecordBudget, limit: number, onsetMs: number = Number.NEGATIVE_INFINITY) {
     this.#budget = budget;
     this.limit = limit;
+    this.#onsetMs = onsetMs;
   }
 
   get length(): number {
@@ -44,8 +53,11 @@ export class KeptRecords {
 
   add(event: LogEvent, file: string): void {
     if (this.missingFromMs !== Number.POSITIVE_INFINITY) return;
-    if (this.#held.length >= this.limit) this.missingFromMs = event.timeMs ?? 0;
+    const { timeMs = 0 } = event;
+    if (this.#held.length >= this.limit) this.#shortenLeadIn();
+    if (this.#held.length >= this.limit) this.missingFromMs = timeMs;
     else {
+      if (timeMs < this.#onsetMs && this.#leadIn === this.#held.length) this.#leadIn++;
       this.#held.push(holdLine(event, file));
       this.#budget.spend();
     }
@@ -53,17 +65,27 @@ export class KeptRecords {
 
   truncate(limit: number): void {
     this.limit = Math.min(this.limit, limit);
+    if (this.#held.length > this.limit) this.#shortenLeadIn();
     const [first] = this.#held.splice(this.limit);
-    if (first === undefined) return;
-    const { timeMs = 0 } = 'event' in first ? first.event : first;
-    this.missingFromMs = Math.min(this.missingFromMs, timeMs);
+    if (first !== undefined) this.missingFromMs = Math.min(this.missingFromMs, timeOf(first));
+  }
+
+  #shortenLeadIn(): void {
+    const dropped = this.#held.splice(0, Math.max(0, this.#leadIn - Math.floor(this.limit * LEAD_IN_SHARE)));
+    const last = dropped.at(-1);
+    this.#leadIn -= dropped.length;
+    if (last !== undefined) this.missingUntilMs = timeOf(last);
   }
 }
 
-/** The kept records of one template in all streams. */
+function timeOf(held: HeldLine): number {
+  return ('event' in held ? held.event : held).timeMs ?? 0;
+}
+
+/** The first records of one template in all streams, or its records in all episodes. */
 interface Share {
   readonly lists: KeptRecords[];
-  firstMs: number;
+  readonly isInEpisodes: boolean;
   hasPriority: boolean;
   /** Whether `isOfWork` was asked. */
   isExamined: boolean;
@@ -73,12 +95,12 @@ interface Share {
 
 /**
  * Keeps all records up to the limit. Beyond it, templates get equal shares, and so do the streams of a template. What a
- * rare template does not need goes to the others. Errors, templates that begin late and records of work get more.
+ * rare template does not need goes to the others. Errors, records of work and records in episodes get more.
  */
 export class RecordBudget {
   readonly #limit: number;
   readonly #isOfWork: (record: RecordData) => boolean;
-  readonly #shares = new Map<number, Share>();
+  readonly #shares = new Map<number | string, Share>();
   #credit: number;
 
   /** @param isOfWork whether a record is about tasks or versions, which can be followed only without gaps */
@@ -93,16 +115,27 @@ export class RecordBudget {
     return sumBy(this.#shares.values(), sizeOf);
   }
 
-  /** A list for the records of a template in one more stream. */
-  open(templateId: number, level: Level | undefined, timeMs = Number.POSITIVE_INFINITY): KeptRecords {
-    let share = this.#shares.get(templateId);
+  /** Whether some records could not be kept. */
+  get isExceeded(): boolean {
+    return [...this.#shares.values()].some(({ lists }) =>
+      lists.some(({ missingFromMs }) => Number.isFinite(missingFromMs)),
+    );
+  }
+
+  /**
+   * A list for the records of a template in one more log.
+   * @param onsetMs the start of an episode, to keep the records around it instead of the first ones
+   */
+  open(templateId: number, level: Level | undefined, onsetMs?: number): KeptRecords {
+    const isInEpisodes = onsetMs !== undefined;
+    const key = isInEpisodes ? `episodes ${templateId}` : templateId;
+    let share = this.#shares.get(key);
     if (share === undefined) {
-      share = { lists: [], firstMs: timeMs, hasPriority: false, isExamined: false, limit: this.#limit };
-      this.#shares.set(templateId, share);
+      share = { lists: [], isInEpisodes, hasPriority: false, isExamined: false, limit: this.#limit };
+      this.#shares.set(key, share);
     }
-    share.firstMs = Math.min(share.firstMs, timeMs);
     share.hasPriority ||= isProblem(level);
-    const list = new KeptRecords(this, share.limit);
+    const list = new KeptRecords(this, share.limit, onsetMs);
     share.lists.push(list);
     return list;
   }
@@ -115,13 +148,8 @@ export class RecordBudget {
   divide(): void {
     const shares = [...this.#shares.values()];
     if (this.size > this.#limit) {
-      const starts = shares.map(({ firstMs }) => firstMs).filter(Number.isFinite);
-      const [fromMs, toMs] = [Math.min, Math.max].map((pick) =>
-        starts.reduce((a, b) => pick(a, b), starts[0] ?? 0),
-      );
-      const lateMs = (fromMs ?? 0) + LATE_SHARE * ((toMs ?? 0) - (fromMs ?? 0));
-      const weights = shares.map((share) =>
-        this.#hasPriority(share) || share.firstMs > lateMs ? PRIORITY : 1,
+      const weights = shares.map(
+        (share) => (this.#hasPriority(share) ? PRIORITY : 1) * (share.isInEpisodes ? PRIORITY : 1),
       );
       const level = fairLevel(shares.map(sizeOf), this.#limit, weights);
       for (const [i, share] of shares.entries()) divideShare(share, Math.floor(level * (weights[i] ?? 1)));

@@ -1,4 +1,5 @@
 import { distinct } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import type { Level, LogEvent } from '../../logs/event.ts';
 import type { Excerpt } from './excerpt.ts';
 import { compareExcerpts } from './excerpt.ts';
@@ -11,7 +12,7 @@ import { isPlausibleTime } from './time-bins.ts';
 
 /** A record that follows a pause this long is kept as an excerpt. */
 const PAUSE_MS = 4000;
-/** In a sampled log, a pause must also be this many times the template's mean interval. */
+/** Once `MAX_AFTER_PAUSES` were seen, a pause must also be this many times the template's mean interval. */
 const UNUSUAL_INTERVALS = 6;
 const MAX_AFTER_PAUSES = 16;
 
@@ -35,11 +36,9 @@ export class TemplateStats {
   #omittedFromMs = Number.POSITIVE_INFINITY;
   #lastMs = 0;
   #pauseMs = PAUSE_MS;
-  readonly #isSampled: boolean;
 
-  constructor(file: string, kept: KeptRecords, columns: ColumnSet | undefined, isSampled: boolean) {
+  constructor(file: string, kept: KeptRecords, columns: ColumnSet | undefined) {
     this.#lists = [kept];
-    this.#isSampled = isSampled;
     this.file = file;
     this.columns = columns;
   }
@@ -47,7 +46,10 @@ export class TemplateStats {
   /** Its first records, as many as the budget allows. Read it only after the scan. */
   get kept(): readonly KeptRecord[] {
     // A node's streams may be merged more than once.
-    this.#kept ??= distinct(this.#lists).flatMap(({ all }) => all);
+    const lists = distinct(this.#lists);
+    // The budget shortens the lists when it makes room for episodes.
+    if (this.#kept?.length !== sumBy(lists, ({ length }) => length))
+      this.#kept = lists.flatMap(({ all }) => all);
     return this.#kept;
   }
 
@@ -105,8 +107,7 @@ export class TemplateStats {
 
   #isPause(gapMs: number): boolean {
     if (gapMs <= this.#pauseMs) return false;
-    // Two records give no mean.
-    if (!this.#isSampled || this.count <= 3) return true;
+    if (this.#pauseMs === PAUSE_MS) return true;
     return gapMs * (this.count - 2) > UNUSUAL_INTERVALS * (this.#lastMs - this.firstMs);
   }
 
@@ -125,7 +126,6 @@ export class TemplateStats {
       .sort(compareExcerpts)
       .slice(0, 2 * MAX_AFTER_PAUSES);
     for (const list of other.#lists) this.#lists.push(list);
-    this.#kept = undefined;
     this.#omittedFromMs = Math.min(this.#omittedFromMs, other.#omittedFromMs);
     if (other.columns === undefined) return;
     if (this.columns === undefined) this.columns = other.columns;

@@ -5,9 +5,6 @@ import { quantile } from '../../common/statistics/quantile.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { isGaugeName } from '../../logs/fields/names.ts';
 import { overlap, type Window } from '../../logs/indexing/read-records.ts';
-import { LazyEvent } from '../../logs/lazy-event.ts';
-import { shapeOf } from '../../logs/templates/shape.ts';
-import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { type ClusterEvidence, factsOf, type NodeFact } from '../evidence/evidence.ts';
 import { ABSENCE_FACTS, nodeFacts } from '../evidence/node-facts.ts';
@@ -17,7 +14,6 @@ import type { Activity } from '../facts/activity.ts';
 import type { Fact } from '../facts/fact.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
 import type { Excursion } from '../facts/fields/series.ts';
-import { templateInput } from '../scan/record-template.ts';
 import type { Node } from '../topology/node.ts';
 import type { FrozenDirectory } from '../topology/node-directory.ts';
 import type { AnalyzeRequest } from '../types.ts';
@@ -90,7 +86,7 @@ async function readInto(
   context: RunContext,
 ): Promise<void> {
   const byName = new Map(nodes.map((node) => [node.name, node]));
-  const templateOf = templateFinder(pass.scan.miner);
+  const templateOf = pass.scan.templateFinder();
   for (const [file, span] of pass.spans) {
     if (!windows.some((window) => overlap(window, span)) || isPastDeadline(context)) continue;
     const parts = windows.map((window) => ({ window, own: new Map<Node, FactCollector>() }));
@@ -99,9 +95,8 @@ async function readInto(
       const { own, window } =
         parts.find(({ window: { fromMs, toMs } }) => timeMs >= fromMs && timeMs <= toMs) ?? {};
       const node = own && byName.get(writerOf(directory, file, event)?.name ?? '');
-      const template = node && templateOf(event);
-      if (own && node && template !== undefined && !window?.thinned.has(node.name))
-        ensureCollector(own, node, file.name).addValues(event, template);
+      if (own && node && !window?.thinned.has(node.name))
+        ensureCollector(own, node, file.name).addValues(event, templateOf(event));
     };
     const sorted = file.needsSorting ? sortedByTime(take) : undefined;
     const options = { windows, timezone, signal: context.signal, deadlineMs: context.deadlineMs };
@@ -117,17 +112,6 @@ function ensureCollector(collectors: Map<Node, FactCollector>, node: Node, file:
   const collector = collectors.get(node) ?? new FactCollector(node.name, file);
   collectors.set(node, collector);
   return collector;
-}
-
-/** The id that the scan gave the template of a record. */
-function templateFinder(miner: TemplateMiner): (event: LogEvent) => number | undefined {
-  const byShape = new Map<number, number | undefined>();
-  return (event) => {
-    const shape = event instanceof LazyEvent ? event.shape : shapeOf(templateInput(event));
-    const id = byShape.get(shape) ?? miner.idOf(templateInput(event));
-    byShape.set(shape, id);
-    return id;
-  };
 }
 
 /** Replaces sampled facts with those from the windows. A fact that extends beyond its window is kept. */

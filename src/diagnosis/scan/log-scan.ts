@@ -9,6 +9,7 @@ import { ShapeTable, shapeOfRecord } from '../../logs/templates/record-shape.ts'
 import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import { FactCollector, type OmittedTemplate } from '../facts/fact-collector.ts';
 import { type Omitted, spread } from '../facts/omitted.ts';
+import type { RecordBudget } from '../facts/record-budget.ts';
 import type { TemplateStats } from '../facts/template-stats.ts';
 import {
   countOmitted,
@@ -88,6 +89,7 @@ export class LogScan {
   readonly vocabulary: ScanVocabulary;
   /** Shared by all scans with the same shapes. */
   readonly requests: RequestSample;
+  readonly budget: RecordBudget;
   readonly #catalog: ShapeCatalog;
   readonly #stride: number;
   #shapes = new ShapeTable<ScannedShape>();
@@ -115,6 +117,7 @@ export class LogScan {
     this.vocabulary = catalog.vocabulary;
     this.miner = catalog.miner;
     this.requests = catalog.requests;
+    this.budget = catalog.facts.budget;
     this.#stride = stride;
     this.#streams = new StreamTable(stride, catalog);
     this.streams = this.#streams.byKey;
@@ -153,6 +156,20 @@ export class LogScan {
 
   #shapeOf(event: LogEvent): number {
     return event instanceof LazyEvent ? event.shape : shapeOfRecord(event, this.vocabulary.kept);
+  }
+
+  /** Returns a function that gives the template of records that are read again. Each shape is parsed once. */
+  templateFinder(): (event: LogEvent) => number {
+    const known = new ShapeTable<number>();
+    return (event) => {
+      const shape = event instanceof LazyEvent ? event.shape : shapeOfRecord(event, this.vocabulary.kept);
+      let id = known.get(shape);
+      if (id === undefined) {
+        id = this.#catalog.describe(shape, retain(event)).template.id;
+        known.add(shape, id);
+      }
+      return id;
+    };
   }
 
   recordOf(record: StoredRecord): LogEvent {

@@ -4,6 +4,7 @@ import type { Quantity } from '../../common/quantity.ts';
 import { isSecretField, isSecretName } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
+import { detach } from '../../common/shorten.ts';
 import { parseBucket } from '../../common/units.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { LogEvent } from '../event.ts';
@@ -251,9 +252,4 @@ export class RecordGroups {
     if (stats !== undefined) row.stats = stats;
     return row;
   }
-}
-
-/** Copies a substring, which would otherwise keep its whole log line in memory. */
-function detach(text: string): string {
-  return Buffer.from(text).toString();
 }

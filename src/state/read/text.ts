@@ -1,7 +1,7 @@
 /** What the readers share: lines, positions, names and the error for a malformed text. */
 import { isUtf8 } from 'node:buffer';
 import { isDigit } from '../../common/chars.ts';
-import { detach } from '../value.ts';
+import { detach } from '../../common/shorten.ts';
 
 /** A snapshot that cannot be compared. The message says why, and reads well after the file's name and a colon. */
 export class MalformedSnapshot extends Error {}

@@ -273,9 +273,37 @@ describe('ids with more lines', () => {
   });
 });
 
-it('says until when ids were followed in a long log', async () => {
-  expect(String((await run((lines) => lines, { count: 5_000 })).warnings)).toContain(
-    'Ids were followed only until',
-  );
-  expect(String((await run((lines) => lines)).warnings)).not.toContain('Ids were followed');
+describe('ids beyond the budget of kept records', () => {
+  const count = 6_000;
+  const late = only([5_900, 5_910, 5_920], begun);
+
+  it.each(Object.keys(LAYOUTS))('are all followed and counted in %s', async (layout) => {
+    const { notes, warnings } = await run(late, { count, layout });
+    expect(notes).toEqual([expect.stringContaining('3 of 6000 similar ids (PX-6600, PX-6610')]);
+    expect(String(warnings)).not.toContain('Ids were followed');
+  });
+
+  it('raise no alarm if all finish', async () => {
+    expect((await run((lines) => lines, { count })).notes).toEqual([]);
+  });
+
+  it.each([
+    ['all come back', (n) => (n * n) % 499],
+    ['a few come back often', (n) => (n % 10 === 0 ? n % 70 : 100 + n)],
+  ])('raise no alarm for customers of whom %s', async (_, customerOf) => {
+    const named = (lines, n) =>
+      lines.map(([s, writer, text]) => [s, writer, `${text} for cust-${customerOf(n)}`]);
+    expect((await run(named, { count })).notes).toEqual([]);
+  });
+
+  it('are told apart from a number that happens to be equal', async () => {
+    const numbered = (lines, n, id) =>
+      late(lines, n, id).map(([s, writer, text]) => [
+        s,
+        writer,
+        `${text.replace(id, `job ${id}`)} on lane ${n % 7}`,
+      ]);
+    const { notes } = await run(numbered, { count, idOf: String });
+    expect(notes).toEqual([expect.stringContaining('3 of 6000 similar ids (5900, 5910')]);
+  });
 });

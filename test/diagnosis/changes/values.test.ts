@@ -29,6 +29,7 @@ function changesOf(count: number, line: Line, startupSeconds = 5): Change[] {
     name: 'a',
     facts: collector.facts({ startMs: START_MS, endMs: START_MS + count * 1000 }),
     records: new Map([...collector.templates].map(([id, { kept }]) => [id, kept])),
+    inEpisodes: [],
     startupEndMs: START_MS + startupSeconds * 1000,
   };
   return valueChanges({ nodes: [node], finalId: (id) => id });

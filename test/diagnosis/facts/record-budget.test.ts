@@ -6,10 +6,9 @@ import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 
 /** Adds `count` records of a template to a list of their own. */
-function fill(budget, templateId, count, { level = 'info', startMs = 0, message = 'done' } = {}) {
-  const list = budget.open(templateId, level, startMs);
-  for (let i = 0; i < count; i++)
-    list.add({ line: i + 1, timeMs: startMs + i, raw: message, message }, 'a.log');
+function fill(budget, templateId, count, { level = 'info', onsetMs = undefined, message = 'done' } = {}) {
+  const list = budget.open(templateId, level, onsetMs);
+  for (let i = 0; i < count; i++) list.add({ line: i + 1, timeMs: i, raw: message, message }, 'a.log');
   return list;
 }
 
@@ -35,11 +34,21 @@ describe('the budget of kept records', () => {
 
   it.each([
     ['errors', { level: 'error' }],
-    ['a template that begins late', { startMs: 5_000 }],
+    ['the records in an episode', { onsetMs: 0 }],
     ['records of work', { message: 'claimed' }],
   ])('gives more to %s', (_, kind) => {
     const budget = new RecordBudget(({ message }) => message === 'claimed', 100);
     expect(lengths(budget, [fill(budget, 1, 100), fill(budget, 2, 900, kind)])).toEqual([20, 80]);
+  });
+
+  it('keeps the records around the onset of an episode, a quarter of them before it', () => {
+    const budget = new RecordBudget(undefined, 100);
+    const list = fill(budget, 1, 9_000, { onsetMs: 5_000 });
+    budget.divide();
+    expect(list.all.map(({ event }) => event.timeMs)).toEqual(
+      Array.from({ length: 100 }, (_, i) => 4_975 + i),
+    );
+    expect([list.missingUntilMs, list.missingFromMs]).toEqual([4_974, 5_075]);
   });
 
   it('samples the numbers of a busy log, but not those of a quiet one beside it', () => {

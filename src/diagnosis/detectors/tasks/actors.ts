@@ -59,7 +59,7 @@ function handoffLoop(timeline: ClusterTimeline, deviation: Deviation): Candidate
     names.some((name) => name !== turn.actor && mentions(turn, name));
   if (deviation.usual === 0 && turns.filter(isAddressed).length * 2 < turns.length) return [];
   const evidence = citeSteps(timeline, [...passing.flatMap((own) => own.slice(0, 1)), ...turns.slice(-1)]);
-  const endMs = Math.max(...cases.map((one) => one.story.last.entry.timeMs));
+  const endMs = cases.reduce((latest, one) => Math.max(latest, one.story.last.entry.timeMs), 0);
   return [
     {
       pattern: 'livelock',

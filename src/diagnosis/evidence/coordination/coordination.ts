@@ -1,17 +1,16 @@
 import type { CoordinationEntry } from '../../../catalog/patterns/coordination-schema.ts';
 import { once } from '../../../common/once.ts';
-import type { Watch } from '../../../common/statistics/usual-rate.ts';
 import type { Fact, SameBeforeFact } from '../../facts/fact.ts';
 import type { FactCollector } from '../../facts/fact-collector.ts';
 import { Vocabulary } from '../../scan/statements/vocabulary.ts';
 import type { Node } from '../../topology/node.ts';
-import { type Deviation, deviationsOf } from '../ids/deviations.ts';
-import { cohortsOf } from '../ids/stories.ts';
+import type { Deviation } from '../ids/deviations.ts';
+import { FollowedIds } from '../ids/followed-ids.ts';
 import { overlap } from '../time.ts';
 import { workerPools } from './claims.ts';
 import type { WorkerPool } from './pool.ts';
 import { type Regression, regressions } from './progress.ts';
-import { Records } from './records.ts';
+import { Records, type Source, sourcesOf } from './records.ts';
 import { type Divergence, divergences } from './replica-states.ts';
 import { lostUpdates } from './updates.ts';
 import { versionFacts } from './versions.ts';
@@ -22,52 +21,54 @@ export interface Coordination {
   readonly divergences: readonly Divergence[];
   readonly regressions: readonly Regression[];
   readonly deviations: readonly Deviation[];
-  /** The time up to which all ids were followed. */
-  readonly idsUntilMs: number;
   /** Stale reads, lost updates and reordered versions. */
   readonly facts: readonly (Fact & { readonly node: Node })[];
 }
 
-/**
- * Returns a function that reads the records which the scan kept, once. It adds no work to the scan itself.
- * @param whole that of all nodes, if these are one system among several. Ids are followed once, through all logs.
- */
-export function coordinationOf(
+/** What is followed through the logs of all systems together. Later readings add to it. */
+export interface Followed {
+  readonly vocabulary: Vocabulary;
+  /** The first records of each template and node. */
+  readonly sources: readonly Source[];
+  readonly ids: FollowedIds;
+  /** For each episode that those do not reach, the records around it. */
+  readonly episodes: Source[][];
+}
+
+export function followedIn(
   collectors: ReadonlyMap<Node, FactCollector>,
   words: CoordinationEntry,
   templateText: (id: number) => string,
-  whole?: () => Coordination,
+): Followed {
+  const vocabulary = new Vocabulary(words);
+  const ids = new FollowedIds([...collectors.values()], vocabulary, templateText);
+  return { vocabulary, sources: sourcesOf(collectors.values()), ids, episodes: [] };
+}
+
+/** Returns a function that reads the kept records of some nodes, once. It adds no work to the scan itself. */
+export function coordinationOf(
+  collectors: ReadonlyMap<Node, FactCollector>,
+  { vocabulary, ids, episodes }: Followed,
 ): () => Coordination {
-  const sources = [...collectors.values()].flatMap(({ stream, templates }) =>
-    [...templates].map(([templateId, stats]) => ({ stream, templateId, stats })),
-  );
-  const periods = new Map([...collectors.values()].map(({ stream, activity }) => [stream, activity]));
-  const periodOf = (stream: string): Watch => ({
-    startMs: periods.get(stream)?.firstMs ?? 0,
-    endMs: periods.get(stream)?.lastMs ?? 0,
-  });
+  const first = sourcesOf(collectors.values());
   return once(() => {
-    const records = new Records(sources, new Vocabulary(words));
     const nodes = new Map([...collectors.keys()].map((node) => [node.name, node]));
-    const stated = {
-      divergences: divergences(records),
-      regressions: regressions(records),
-      pools: workerPools(records),
-      facts: withoutEchoes([...versionFacts(records), ...lostUpdates(sources)]).flatMap((fact) => {
+    const periods = [first, ...episodes.map((all) => all.filter(({ stream }) => nodes.has(stream)))].map(
+      (sources) => ({ sources, records: new Records(sources, vocabulary) }),
+    );
+    const facts = periods.flatMap(({ sources, records }) => [
+      ...versionFacts(records),
+      ...lostUpdates(sources),
+    ]);
+    return {
+      divergences: periods.flatMap(({ records }) => divergences(records)),
+      regressions: periods.flatMap(({ records }) => regressions(records)),
+      pools: periods.flatMap(({ records }) => workerPools(records)),
+      facts: withoutEchoes(facts).flatMap((fact) => {
         const node = nodes.get(fact.stream);
         return node ? [{ ...fact, node }] : [];
       }),
-    };
-    if (whole) {
-      const { deviations, idsUntilMs } = whole();
-      const own = deviations.filter(({ cases }) => nodes.has(cases[0].step.entry.stream));
-      return { ...stated, deviations: own, idsUntilMs };
-    }
-    const cohorts = cohortsOf(records, templateText);
-    return {
-      ...stated,
-      deviations: cohorts.flatMap((cohort) => deviationsOf(cohort, periodOf)),
-      idsUntilMs: Math.min(...cohorts.map(({ untilMs }) => untilMs)),
+      deviations: ids.deviations.filter(({ cases }) => nodes.has(cases[0].step.entry.stream)),
     };
   });
 }

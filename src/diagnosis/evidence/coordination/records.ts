@@ -1,6 +1,7 @@
 import { groupBy, maxBy, memoize, distinct as unique } from '../../../common/collections.ts';
 import type { Level } from '../../../logs/event.ts';
 import { type Contrast, excerptOf, type StreamExcerpt } from '../../facts/excerpt.ts';
+import type { FactCollector } from '../../facts/fact-collector.ts';
 import type { KeptRecord } from '../../facts/fields/values.ts';
 import type { TemplateStats } from '../../facts/template-stats.ts';
 import { type Statement, statementOf } from '../../scan/statements/statement.ts';
@@ -21,6 +22,31 @@ export interface Source {
   readonly stream: string;
   readonly templateId: number;
   readonly stats: Pick<TemplateStats, 'kept' | 'missingFromMs' | 'level' | 'mayCount'>;
+  /** Set for the records around an episode. */
+  readonly episode?: {
+    /** The time of the last record before them. */
+    readonly afterMs: number;
+    /** Up to this time, the first records of the template cover the stream. */
+    readonly knownUntilMs: number;
+  };
+}
+
+/** The first records of each template in some streams. */
+export function sourcesOf(collectors: Iterable<FactCollector>): (Source & { stats: TemplateStats })[] {
+  return [...collectors].flatMap(({ stream, templates }) =>
+    [...templates].map(([templateId, stats]) => ({ stream, templateId, stats })),
+  );
+}
+
+/** The time in which no record of some sources is missing, without what their first records already showed. */
+export function gaplessPeriod(sources: readonly Source[]): { afterMs: number; untilMs: number } {
+  let [afterMs, knownUntilMs, untilMs] = [-Infinity, Infinity, Infinity];
+  for (const { stats, episode } of sources) {
+    afterMs = Math.max(afterMs, episode?.afterMs ?? -Infinity);
+    knownUntilMs = Math.min(knownUntilMs, episode?.knownUntilMs ?? -Infinity);
+    untilMs = Math.min(untilMs, stats.missingFromMs - 1);
+  }
+  return { afterMs: Math.max(afterMs, knownUntilMs), untilMs };
 }
 
 /** Some records in time order. */
@@ -62,10 +88,9 @@ export class Records {
   /** The records of the templates in which a probe passes a test. */
   select(test: (probe: Entry) => boolean): Selection {
     const sources = this.#templates.flatMap(({ sources: own, probes }) => (probes.some(test) ? own : []));
-    return {
-      entries: sources.flatMap(this.#entriesOf).sort(compareEntries),
-      untilMs: sources.reduce((earliest, { stats }) => Math.min(earliest, stats.missingFromMs - 1), Infinity),
-    };
+    const { afterMs, untilMs } = gaplessPeriod(sources);
+    const entries = afterMs < untilMs ? sources.flatMap(this.#entriesOf) : [];
+    return { entries: entries.filter(({ timeMs }) => timeMs > afterMs).sort(compareEntries), untilMs };
   }
 
   #probe(sources: readonly Source[]): Entry[] {

@@ -3,7 +3,7 @@ import { isGaugeName, isWorkName, roleOfField } from '../../../logs/fields/names
 import type { SameBeforeFact } from '../../facts/fact.ts';
 import { identifiersOf, type KeptRecord, type Value } from '../../facts/fields/values.ts';
 import { CLOCK_TOLERANCE_MS } from '../time.ts';
-import { contrastOf, type Source } from './records.ts';
+import { contrastOf, gaplessPeriod, type Source } from './records.ts';
 
 /** A record that may be an update. */
 interface Update {
@@ -20,9 +20,9 @@ function valuesOf(update: Update): ReadonlyMap<string, Value> {
   return update.values;
 }
 
-/** The records of one template in time order, up to the point where any stream's are incomplete. */
+/** The records of one template in time order, from the time in which no stream's are incomplete. */
 function updatesIn(sources: readonly Source[]): Update[] {
-  const untilMs = Math.min(...sources.map(({ stats }) => stats.missingFromMs));
+  const { afterMs, untilMs } = gaplessPeriod(sources);
   return sources
     .flatMap(({ stream, templateId, stats: { kept } }) =>
       kept.map(
@@ -35,7 +35,7 @@ function updatesIn(sources: readonly Source[]): Update[] {
         }),
       ),
     )
-    .filter(({ timeMs }) => timeMs < untilMs)
+    .filter(({ timeMs }) => timeMs > afterMs && timeMs <= untilMs)
     .sort((a, b) => a.timeMs - b.timeMs);
 }
 

@@ -43,7 +43,7 @@ export type Deviation = Deviant & {
 };
 
 /** A step is usual if this share of the first ids has it, and an ending if it is the last of this share of its ids. */
-const USUAL = 0.8;
+export const USUAL = 0.8;
 /** A step is obligatory, or taken once, if this share of the ids agrees. */
 const ALWAYS = 0.95;
 /** Scattered deviations of more ids than this are a usual branch. */
@@ -73,7 +73,8 @@ interface Routine {
 
 /** @param periodOf the time that the log of a node covers */
 export function deviationsOf(cohort: Cohort, periodOf: (stream: string) => Watch): Deviation[] {
-  const countsOf = memoize(({ steps }: Story) => tally(steps.map(({ kind }) => kind)));
+  const countsOf = stepCounter();
+  if (areReused(cohort.stories, ({ first }) => first, countsOf)) return [];
   const routine = routineOf(cohort, countsOf, periodOf);
   const loops = repeating(cohort, countsOf, routine);
   if (routine === undefined) return loops;
@@ -83,9 +84,41 @@ export function deviationsOf(cohort: Cohort, periodOf: (stream: string) => Watch
   return [...loops, ...others, ...(loops.length > 0 ? [] : growing(routine))];
 }
 
+/** A sequence of steps, and those that continue it. */
+interface Path {
+  readonly next: Map<string, Path>;
+  counts?: ReadonlyMap<string, number>;
+}
+
+/** Counts the steps of an id by kind. Most ids take the same steps, and share the result. */
+function stepCounter(): Routine['countsOf'] {
+  const start: Path = { next: new Map() };
+  return memoize(({ steps }: Story) => {
+    let path = start;
+    for (const { kind } of steps) {
+      const next = path.next.get(kind) ?? { next: new Map() };
+      path.next.set(kind, next);
+      path = next;
+    }
+    path.counts ??= tally(steps.map(({ kind }) => kind));
+    return path.counts;
+  });
+}
+
 /** A fault may hit all later ids, so the first ones show what is usual. */
 function earliest(stories: readonly Story[]): readonly Story[] {
   return stories.slice(0, Math.max(MIN_IDS / 2, stories.length / 4));
+}
+
+/** What begins or ends again and again is a user, a thread or an object, not work. */
+function areReused(
+  stories: readonly Story[],
+  stepOf: (story: Story) => Step,
+  countsOf: Routine['countsOf'],
+): boolean {
+  const first = earliest(stories);
+  const reused = first.filter((story) => (countsOf(story).get(stepOf(story).kind) ?? 0) > 1);
+  return reused.length > first.length * (1 - USUAL);
 }
 
 function routineOf(
@@ -109,11 +142,7 @@ function routineOf(
       : latestUsualStep(first);
   if (closing === undefined || openings.has(closing.kind)) return undefined;
   const complete = stories.filter((story) => countsOf(story).has(closing.kind));
-  // What begins or ends again and again is a thread or an object, not work.
-  const reused = first.filter((story) =>
-    [story.first, closing].some(({ kind }) => (countsOf(story).get(kind) ?? 0) > 1),
-  );
-  if (reused.length > first.length * (1 - USUAL)) return undefined;
+  if (areReused(stories, () => closing, countsOf)) return undefined;
   const writers = complete.flatMap(({ steps }) => steps.filter(({ kind }) => kind === closing.kind));
   const periods = distinct(writers.map(({ entry }) => entry.stream)).map(periodOf);
   const watch = {
@@ -193,7 +222,7 @@ function twice({ cohort, closing, complete, countsOf }: Routine): Deviation[] {
       // An id that begins again was sent again or reused. A retry repeats steps, but ends once.
       const isExplained =
         (countsOf(story).get(story.first.kind) ?? 0) > 1 ||
-        (!isLast && story.steps.some((one) => isSetback(one) || one.entry.events.has('release')));
+        (!isLast && story.steps.some((one) => isSetback(one) || one.entry.kind.events.has('release')));
       return step && !isExplained ? { story, step } : [];
     });
     return tested({ type: 'twice', isLast }, cases, complete, cohort, 1 - ALWAYS);
@@ -241,6 +270,9 @@ function repeating(cohort: Cohort, countsOf: Routine['countsOf'], routine: Routi
   });
   const loops = cohort.stories.flatMap((story) => {
     if (story.steps.length <= MIN_REPEATS) return [];
+    // An id that begins and ends several times is used for several pieces of work.
+    if (routine && [story.first, routine.closing].every(({ kind }) => (countsOf(story).get(kind) ?? 0) > 1))
+      return [];
     const repeatable = [...groupBy(story.steps, (step) => step.kind)].flatMap(
       ([kind, own]): [string, number][] => {
         // Replicas that each take a step once or twice do not repeat it.

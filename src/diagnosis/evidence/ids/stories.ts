@@ -1,10 +1,8 @@
-/** Finds the ids in the logs by how they are used, and collects the records of each. */
+/** Collects the records of each id, and groups the ids that can be compared. */
 
-import { append, distinct, groupBy, memoize, tally } from '../../../common/collections.ts';
+import { distinct, groupBy, memoize, tally } from '../../../common/collections.ts';
 import { isProblem } from '../../../logs/event.ts';
-import { isIdName, isTopologyName } from '../../../logs/fields/names.ts';
-import type { Vocabulary } from '../../scan/statements/vocabulary.ts';
-import { type Entry, isNumeric, type Records } from '../coordination/records.ts';
+import type { IdRecord, RecordKind } from './id-records.ts';
 
 /** One record of an id. */
 export interface Step {
@@ -12,7 +10,7 @@ export interface Step {
   readonly kind: string;
   /** Who took the step: a named worker or agent, a logger in a shared file, or else the node. */
   readonly actor: string;
-  readonly entry: Entry;
+  readonly entry: IdRecord;
 }
 
 /** The records of one id, in time order. */
@@ -33,69 +31,46 @@ export interface Cohort {
 
 /** Fewer ids do not show what is usual. */
 export const MIN_IDS = 20;
-const MAX_ID_CHARS = 64;
-const RANDOM_ID = /^[\da-f][\da-f-]{6,62}[\da-f]$|^[\dA-Z]{20,32}$/i;
-/** `TKT-7`, `job_17`, `req-9f3c1a`. */
-const PREFIXED_ID = /^([a-z]{1,24}(?:[-_:][a-z]{1,24}){0,3}[-_]|[a-z]{1,24}(?=\d{1,20}$))[\da-z_-]{1,48}$/i;
 
-/** What the ids of one sort have in common: a prefix, a length, or for plain numbers their name. */
-function formOf(name: string, value: string, vocabulary: Vocabulary): string | undefined {
-  if (value.length > MAX_ID_CHARS || !/\d/.test(value) || vocabulary.means(name, 'worker')) return undefined;
-  if (/^\d+$/.test(value)) {
-    const isId = (vocabulary.means(name, 'id', 'task') || isIdName(name)) && !isTopologyName(name);
-    const noun = vocabulary.wordsOf(name).findLast((word) => word !== 'id') ?? 'id';
-    return isId && !vocabulary.means(name, 'attempt', 'position') ? `#${noun}` : undefined;
-  }
-  if (isNumeric(value)) return undefined;
-  return RANDOM_ID.test(value) ? `?${value.length}` : PREFIXED_ID.exec(value)?.[1];
+/** The ids of one form that can be compared, by the step with which they began. */
+export function cohortsOf(
+  byId: ReadonlyMap<string, readonly IdRecord[]>,
+  untilMs: number,
+  templateText: (id: number) => string,
+): Cohort[] {
+  const all = [...byId]
+    .map(([id, records]) => ({ id, records: inOrder(records) }))
+    .sort(({ records: [a] }, { records: [b] }) => (a && b ? compareRecords(a, b) : 0));
+  const actorOf = actorsOf(byId.values());
+  const stages = stagesOf(all.slice(0, MIN_IDS).map(({ records }) => records));
+  const nameOf = memoize(
+    (kind: RecordKind) =>
+      kindOf(kind, templateText) + stages.map((name) => `,${kind.parts.get(name) ?? ''}`).join(''),
+  );
+  const stories = all.flatMap(({ id, records }): Story | [] => {
+    const steps = records.map((entry): Step => ({ kind: nameOf(entry.kind), actor: actorOf(entry), entry }));
+    const [first, last] = [steps[0], steps.at(-1)];
+    return first && last ? { id, steps, first, last } : [];
+  });
+  const openingOf = openingsOf(stories);
+  const cohortOf = memoize((idName: string) => memoize((kind: string) => `${idName} ${openingOf(kind)}`));
+  return [...groupBy(stories, ({ first }) => cohortOf(first.entry.idName)(first.kind)).values()]
+    .filter(({ length }) => length >= MIN_IDS)
+    .map((own) => ({ stories: own, untilMs }));
 }
 
-/** The ids of some records that can be compared, by the step with which they began. */
-export function cohortsOf(records: Records, templateText: (id: number) => string): Cohort[] {
-  const { vocabulary } = records;
-  const idsOf = memoize(({ values }: Entry) => {
-    const ids: { form: string; id: string; name: string }[] = [];
-    for (const [name, id] of values) {
-      const form = formOf(name, id, vocabulary);
-      if (form !== undefined) ids.push({ form, id, name });
-    }
-    return ids;
-  });
-  // An id links several kinds of records, and one kind of record has many ids.
-  const seen = records.probes.flatMap((probe) => idsOf(probe).map((one) => ({ ...one, probe })));
-  const forms = [...groupBy(seen, ({ form }) => form)].flatMap(([form, own]) => {
-    const kinds = groupBy(own, ({ probe }) => kindOf(probe, templateText));
-    const varies = [...kinds.values()].some((some) => new Set(some.map(({ id }) => id)).size > 2);
-    return (kinds.size > 1 && varies) || new Set(own.map(({ id }) => id)).size > 4 ? form : [];
-  });
-  return forms.flatMap((form) => {
-    const has = (entry: Entry): boolean => idsOf(entry).some((one) => one.form === form);
-    const { entries, untilMs } = records.select(has);
-    const timed = entries.filter((entry) => entry.timeMs > 0 && entry.timeMs <= untilMs && has(entry));
-    const actorOf = actorsOf(timed, vocabulary);
-    const byId = new Map<string, Entry[]>();
-    const names = new Map<string, string>();
-    for (const entry of timed)
-      for (const { id, name } of idsOf(entry).filter((one) => one.form === form)) {
-        // A line that was collected twice is one step.
-        if (byId.get(id)?.at(-1)?.record.event.raw !== entry.record.event.raw) append(byId, id, entry);
-        if (!names.has(id)) names.set(id, name);
-      }
-    const stages = stagesOf([...byId.values()], vocabulary);
-    const stepOf = (entry: Entry): Step => ({
-      kind: kindOf(entry, templateText) + stages.map((name) => `,${entry.values.get(name) ?? ''}`).join(''),
-      actor: actorOf(entry),
-      entry,
-    });
-    const stories = [...byId].flatMap(([id, records]): Story | [] => {
-      const own = records.map(stepOf);
-      const [first, last] = [own[0], own.at(-1)];
-      return first && last ? { id, steps: own, first, last } : [];
-    });
-    const openingOf = openingsOf(stories);
-    return [...groupBy(stories, ({ id, first }) => `${names.get(id)} ${openingOf(first.kind)}`).values()]
-      .filter(({ length }) => length >= MIN_IDS)
-      .map((own) => ({ stories: own, untilMs }));
+/** Orders by time, and records of the same time by file and line. */
+function compareRecords(a: IdRecord, b: IdRecord): number {
+  if (a.timeMs !== b.timeMs) return a.timeMs - b.timeMs;
+  return a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1;
+}
+
+/** A line that was collected twice is one step. */
+function inOrder(records: readonly IdRecord[]): IdRecord[] {
+  return records.toSorted(compareRecords).filter((one, i, sorted) => {
+    const previous = sorted[i - 1];
+    if (previous?.timeMs !== one.timeMs || previous.kind !== one.kind) return true;
+    return previous.record.event.raw !== one.record.event.raw;
   });
 }
 
@@ -105,9 +80,9 @@ const MAX_OPENINGS = 100;
 
 /** Joins the first steps that differ only in a detail at their end, such as the channel through which the work came. */
 function openingsOf(stories: readonly Story[]): (kind: string) => string {
-  const later = new Set(
-    stories.flatMap(({ steps, first }) => steps.flatMap(({ kind }) => (kind === first.kind ? [] : kind))),
-  );
+  const later = new Set<string>();
+  for (const { steps, first } of stories)
+    for (const { kind } of steps) if (kind !== first.kind) later.add(kind);
   const known = distinct(stories.map(({ first }) => first.kind))
     .filter((kind) => !later.has(kind))
     .slice(0, MAX_OPENINGS);
@@ -122,17 +97,17 @@ function openingsOf(stories: readonly Story[]): (kind: string) => string {
 }
 
 /** One template may cover several events, as `job <*> <*>` does. */
-function kindOf({ templateId, events }: Entry, templateText: (id: number) => string): string {
+export function kindOf(
+  { templateId, events }: Pick<RecordKind, 'templateId' | 'events'>,
+  templateText: (id: number) => string,
+): string {
   return `${templateText(templateId)} ${[...events].sort().join()}`;
 }
 
 /** The names, such as `queue` or `stage`, that tell the steps of one id apart. Most of the first ids have several values. */
-function stagesOf(stories: readonly (readonly Entry[])[], vocabulary: Vocabulary): string[] {
-  const first = stories.slice(0, MIN_IDS);
-  const varying = first.flatMap((entries) => {
-    const pairs = entries.flatMap(({ values }) =>
-      [...values].filter(([name, value]) => vocabulary.means(name, 'part') && !/\d/.test(value)),
-    );
+function stagesOf(first: readonly (readonly IdRecord[])[]): string[] {
+  const varying = first.flatMap((records) => {
+    const pairs = records.flatMap(({ kind }) => [...kind.parts]);
     return [...groupBy(pairs, ([name]) => name)].flatMap(([name, own]) =>
       own.some(([, value]) => value !== own[0]?.[1]) ? name : [],
     );
@@ -140,20 +115,11 @@ function stagesOf(stories: readonly (readonly Entry[])[], vocabulary: Vocabulary
   return [...tally(varying)].flatMap(([name, count]) => (count * 2 > first.length ? name : []));
 }
 
-function actorsOf(entries: readonly Entry[], vocabulary: Vocabulary): (entry: Entry) => string {
-  const isWorker = memoize(
-    (name: string) => vocabulary.means(name, 'worker') && !vocabulary.means(name, 'unrelated'),
-  );
-  const nameOf = memoize(({ record: { event }, values }: Entry): string | undefined => {
-    for (const name of event.fields ? values.keys() : [])
-      if (isWorker(name) && event.fields?.[name]) return values.get(name);
-    return event.component;
-  });
+function actorsOf(stories: Iterable<readonly IdRecord[]>): (record: IdRecord) => string {
   const streams = new Map<string | undefined, Set<string>>();
-  for (const entry of entries) {
-    const name = nameOf(entry);
-    streams.set(name, (streams.get(name) ?? new Set<string>()).add(entry.stream));
-  }
+  for (const records of stories)
+    for (const { writer, stream } of records)
+      streams.set(writer, (streams.get(writer) ?? new Set<string>()).add(stream));
   const own = groupBy(
     [...streams].filter(([name, { size }]) => name !== undefined && size === 1),
     ([, [stream]]) => stream,
@@ -162,13 +128,11 @@ function actorsOf(entries: readonly Entry[], vocabulary: Vocabulary): (entry: En
   const shared = new Set(
     [...own.values()].flatMap((names) => (names.length > 1 ? names.map(([name]) => name) : [])),
   );
-  return (entry) => {
-    const name = nameOf(entry);
-    return name !== undefined && shared.has(name) ? name : entry.stream;
-  };
+  return ({ writer, stream }) => (writer !== undefined && shared.has(writer) ? writer : stream);
 }
 
 /** Whether a step reports that something went wrong or is tried again. */
-export function isSetback({ entry: { level, events } }: Step): boolean {
+export function isSetback({ entry }: Step): boolean {
+  const { level, events } = entry.kind;
   return isProblem(level) || events.has('fail') || events.has('retry') || events.has('expire');
 }

@@ -24,7 +24,7 @@ export interface KeptRecord {
 }
 
 /** Copies a record for storage. If its first line is only a header, the second line is used. */
-function copyRecord(event: RecordData & RecordRef, file: string): KeptRecord {
+export function copyRecord(event: RecordData & RecordRef, file: string): KeptRecord {
   const { timeMs, message, fields, component } = event;
   const { line, raw, content } = quotablePart(event);
   return { event: { line, timeMs, raw, message, fields, component, content }, file, split: undefined };

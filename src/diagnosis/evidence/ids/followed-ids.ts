@@ -1,0 +1,143 @@
+/** Finds the ids in the logs by how they are used, and follows them through all their records. */
+
+import { groupBy, maxBy } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
+import { once } from '../../../common/once.ts';
+import type { Watch } from '../../../common/statistics/usual-rate.ts';
+import type { LogEvent } from '../../../logs/event.ts';
+import type { FactCollector } from '../../facts/fact-collector.ts';
+import type { Vocabulary } from '../../scan/statements/vocabulary.ts';
+import { gaplessPeriod, Records, type Source, sourcesOf } from '../coordination/records.ts';
+import { type Deviation, deviationsOf, USUAL } from './deviations.ts';
+import { IdCollector, type IdRecord, idsIn } from './id-records.ts';
+import { type Cohort, cohortsOf, kindOf, MIN_IDS } from './stories.ts';
+
+/** Delivers the records of some sources in a period. False if it could not read them all. */
+export type ReadSources = (
+  sources: readonly Source[],
+  period: Watch,
+  take: (event: LogEvent, file: string, source: Source) => void,
+) => Promise<boolean>;
+
+/** The ids of one form. */
+interface Form {
+  readonly name: string;
+  readonly sources: ReturnType<typeof sourcesOf>;
+  ids: ReadonlyMap<string, readonly IdRecord[]>;
+  /** Up to this time, no record of them is missing. */
+  untilMs: number;
+}
+
+/** The kept records show which values are ids. Only their templates are read again. */
+export class FollowedIds {
+  readonly #vocabulary: Vocabulary;
+  readonly #templateText: (id: number) => string;
+  readonly #sources: ReturnType<typeof sourcesOf>;
+  readonly #periods: ReadonlyMap<string, Watch>;
+  readonly #forms = once(() => this.#findForms());
+  readonly #cohorts = once((): Cohort[] =>
+    this.#forms().flatMap(({ ids, untilMs }) => cohortsOf(upTo(ids, untilMs), untilMs, this.#templateText)),
+  );
+  readonly #deviations = once(() => {
+    const periodOf = (stream: string): Watch => this.#periods.get(stream) ?? { startMs: 0, endMs: 0 };
+    return this.#cohorts().flatMap((cohort) => deviationsOf(cohort, periodOf));
+  });
+
+  constructor(
+    collectors: readonly FactCollector[],
+    vocabulary: Vocabulary,
+    templateText: (id: number) => string,
+  ) {
+    this.#vocabulary = vocabulary;
+    this.#templateText = templateText;
+    this.#sources = sourcesOf(collectors);
+    this.#periods = new Map(
+      collectors.map(({ stream, activity }) => [
+        stream,
+        { startMs: activity.firstMs ?? 0, endMs: activity.lastMs ?? 0 },
+      ]),
+    );
+  }
+
+  get deviations(): readonly Deviation[] {
+    return this.#deviations();
+  }
+
+  /** The time up to which all ids that have several steps were followed. */
+  get untilMs(): number {
+    return Math.min(...this.#forms().flatMap(({ ids, untilMs }) => (haveSteps(ids) ? untilMs : [])));
+  }
+
+  /**
+   * Reads the records of the ids that were not all kept. Call it before `deviations`.
+   * @param span the time of the logs
+   * @param maxRecords if there are more, only the matching part of that time is read
+   */
+  async followAll(read: ReadSources, span: Watch, maxRecords: number): Promise<void> {
+    // A reduced log does not have the records that it omits.
+    const cut = this.#forms().filter(
+      ({ ids, untilMs, sources }) =>
+        Number.isFinite(untilMs) && !sources.some(({ stats }) => stats.isThinned) && haveSteps(ids),
+    );
+    if (cut.length === 0) return;
+    const count = sumBy(cut, ({ sources }) => sumBy(sources, ({ stats }) => stats.count));
+    const untilMs =
+      count > maxRecords
+        ? Math.floor(span.startMs + ((span.endMs - span.startMs) * maxRecords) / count)
+        : Infinity;
+    const collector = new IdCollector(
+      cut.map(({ name }) => name),
+      this.#vocabulary,
+    );
+    const period = { startMs: span.startMs, endMs: Math.min(span.endMs, untilMs) };
+    const sources = cut.flatMap((form) => form.sources);
+    if (!(await read(sources, period, (event, file, source) => collector.add(event, file, source)))) return;
+    for (const form of cut.filter((one) => one.untilMs < untilMs)) {
+      form.ids = collector.ids.get(form.name) ?? form.ids;
+      form.untilMs = untilMs;
+    }
+  }
+
+  #findForms(): Form[] {
+    const vocabulary = this.#vocabulary;
+    const { probes } = new Records(this.#sources, vocabulary);
+    const byTemplate = groupBy(this.#sources, ({ templateId }) => templateId);
+    // An id links several kinds of records, and one kind of record has many ids.
+    const seen = probes.flatMap((probe) => idsIn(probe, vocabulary).map((one) => ({ ...one, probe })));
+    const forms = [...groupBy(seen, ({ form }) => form)].flatMap(([name, own]) => {
+      const kinds = groupBy(own, ({ probe }) => kindOf(probe, this.#templateText));
+      const varies = [...kinds.values()].some((some) => new Set(some.map(({ id }) => id)).size > 2);
+      if (!(kinds.size > 1 && varies) && new Set(own.map(({ id }) => id)).size <= 4) return [];
+      const templates = new Set(own.map(({ probe }) => probe.templateId));
+      return { name, sources: [...templates].flatMap((id) => byTemplate.get(id) ?? []) };
+    });
+    return forms.map(({ name, sources }): Form => {
+      const collector = new IdCollector([name], vocabulary);
+      for (const source of sources)
+        for (const record of source.stats.kept) if (record.event.timeMs) collector.addKept(record, source);
+      const ids = collector.ids.get(name) ?? new Map();
+      return { name, sources, ids, untilMs: gaplessPeriod(sources).untilMs };
+    });
+  }
+}
+
+function upTo(ids: Form['ids'], untilMs: number): Form['ids'] {
+  if (untilMs === Infinity) return ids;
+  return new Map([...ids].map(([id, records]) => [id, records.filter(({ timeMs }) => timeMs <= untilMs)]));
+}
+
+/**
+ * Whether the earliest ids look like pieces of work: enough of them have several kinds of records, and most of those
+ * begin only once. Other ids have no sequence to follow.
+ */
+function haveSteps(ids: Form['ids']): boolean {
+  const linked = [...ids.values()]
+    .map((records) => ({ records, first: maxBy(records, ({ timeMs }) => -timeMs) }))
+    .sort((a, b) => (a.first?.timeMs ?? 0) - (b.first?.timeMs ?? 0))
+    .slice(0, 5 * MIN_IDS)
+    .filter(({ records, first }) => records.some(({ kind }) => kind !== first?.kind));
+  const single = linked.filter(({ records, first }) =>
+    records.every((one) => one === first || one.kind !== first?.kind),
+  );
+  return linked.length >= MIN_IDS && single.length >= linked.length * USUAL;
+}

@@ -1,0 +1,120 @@
+/** In logs that exceed the budget of kept records, reads again what the first records of each template miss. */
+
+import { groupBy, memoize } from '../../common/collections.ts';
+import type { RunContext } from '../../common/run-context.ts';
+import type { Watch } from '../../common/statistics/usual-rate.ts';
+import type { LogEvent } from '../../logs/event.ts';
+import type { Source } from '../evidence/coordination/records.ts';
+import type { KeptRecords } from '../facts/record-budget.ts';
+import type { LogInput } from './read-logs.ts';
+import { periodReader } from './read-periods.ts';
+
+/** The records of ids that fit in memory, as places in an index and as copies. */
+const MAX_ID_RECORDS = { indexed: 1_000_000, parsed: 200_000 };
+const MAX_EPISODES = 3;
+/** The records of an episode begin at most this long before it, and end at most this long after it. */
+const AROUND_MS = 300_000;
+
+/** Follows the ids that have several steps through all their records. */
+export async function followIds(
+  input: LogInput,
+  context: RunContext,
+  limits = MAX_ID_RECORDS,
+): Promise<void> {
+  const { pass, built } = input;
+  if (!pass.scan.budget.isExceeded) return;
+  const unindexed = pass.files.filter(({ name }) => !pass.indexes.has(name));
+  await built.followed.ids.followAll(
+    (sources, period, take) => readSources(sources, [period], take, input, context),
+    built.input,
+    limits[pass.parsed.fits(unindexed) ? 'indexed' : 'parsed'],
+  );
+}
+
+/**
+ * Keeps the records around the leading episodes and the requested time, in place of some of the first records.
+ * @param episodes the most relevant first
+ */
+export async function keepEpisodes(
+  episodes: readonly { startMs: number | undefined; endMs: number | undefined }[],
+  input: LogInput,
+  context: RunContext,
+): Promise<void> {
+  const { budget } = input.pass.scan;
+  const { followed } = input.built;
+  const cutMs = followed.sources.reduce((ms, { stats }) => Math.min(ms, stats.missingFromMs), Infinity);
+  const windows: EpisodeWindow[] = [];
+  for (const { startMs: onsetMs = -Infinity, endMs = onsetMs } of [
+    ...episodes.slice(0, MAX_EPISODES),
+    { ...input.interval, endMs: input.interval.endMs ?? input.built.input.endMs },
+  ]) {
+    const window = { onsetMs, startMs: onsetMs - AROUND_MS, endMs: endMs + AROUND_MS, lists: new Map() };
+    const isTaken = windows.some((other) => other.startMs <= window.endMs && window.startMs <= other.endMs);
+    // An episode that fills the logs from their start has its first records already.
+    if (onsetMs > input.built.input.startMs && endMs >= cutMs && !isTaken) windows.push(window);
+  }
+  if (windows.length === 0) return;
+  const keep = (event: LogEvent, file: string, source: Source): void => {
+    const { timeMs = Number.NaN } = event;
+    const window = windows.find(({ startMs, endMs }) => timeMs >= startMs && timeMs <= endMs);
+    if (window === undefined) return;
+    const byFile = window.lists.get(source) ?? new Map<string, KeptRecords>();
+    const list = byFile.get(file) ?? budget.open(source.templateId, source.stats.level, window.onsetMs);
+    if (list.length === 0) window.lists.set(source, byFile.set(file, list));
+    list.add(event, file);
+  };
+  const isComplete = await readSources(followed.sources, windows, keep, input, context);
+  budget.divide();
+  if (isComplete) followed.episodes.push(...windows.map(sourcesIn));
+  else context.onSkipped?.('the values and tasks in late episodes');
+}
+
+interface EpisodeWindow extends Watch {
+  readonly onsetMs: number;
+  /** By the first records of their template and node, and by file. */
+  readonly lists: Map<Source, Map<string, KeptRecords>>;
+}
+
+function sourcesIn({ startMs, endMs, lists }: EpisodeWindow): Source[] {
+  return [...lists].map(([source, byFile]) => {
+    const own = [...byFile.values()];
+    const { level, mayCount, missingFromMs } = source.stats;
+    return {
+      ...source,
+      stats: {
+        level,
+        mayCount,
+        kept: own.flatMap(({ all }) => all),
+        missingFromMs: own.reduce((ms, list) => Math.min(ms, list.missingFromMs), endMs),
+      },
+      episode: {
+        afterMs: own.reduce((ms, list) => Math.max(ms, list.missingUntilMs), startMs),
+        knownUntilMs: missingFromMs - 1,
+      },
+    };
+  });
+}
+
+/** Delivers the records of some templates and nodes. Logs without an index are parsed again. */
+function readSources(
+  sources: readonly Source[],
+  periods: readonly Watch[],
+  take: (event: LogEvent, file: string, source: Source) => void,
+  input: LogInput,
+  context: RunContext,
+): Promise<boolean> {
+  // A reduced log lacks records in between.
+  const reduced = new Set(
+    [...input.built.collectors].flatMap(([{ name }, own]) => (own.thinned.length > 0 ? name : [])),
+  );
+  const byNode = groupBy(sources, ({ stream }) => stream);
+  const templatesOf = memoize(
+    (node: string) => new Map(byNode.get(node)?.map((one) => [one.templateId, one])),
+  );
+  const templateOf = input.pass.scan.templateFinder();
+  const nodes = input.built.input.nodes.filter(({ name }) => byNode.has(name) && !reduced.has(name));
+  return periodReader(input, context, { mayParse: true })(nodes, periods, (event, node, file) => {
+    const source = templatesOf(node.name).get(templateOf(event));
+    if (source !== undefined) take(event, file, source);
+  });
+}

@@ -1,0 +1,104 @@
+import { describe, expect, it } from 'vitest';
+import { sumBy } from '../../../src/common/counting.ts';
+import { rankLogs } from '../../../src/diagnosis/analyze-logs.ts';
+import { MAX_KEPT_RECORDS } from '../../../src/diagnosis/facts/record-budget.ts';
+import { followIds } from '../../../src/diagnosis/reading/beyond-budget.ts';
+import { readLogs } from '../../../src/diagnosis/reading/read-logs.ts';
+import { TimeBudget } from '../../../src/diagnosis/time-budget.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { REQUEST } from '../../synthetic/diagnose-logs.ts';
+import { answerFor } from '../changes/answer-for.ts';
+
+const START_MS = Date.UTC(2026, 2, 1, 10);
+const SECONDS = 20_000;
+const FAULT = 18_000;
+const at = (seconds) => new Date(START_MS + seconds * 1000).toISOString();
+
+/** `linesAt` gives the lines of each second as file, offset in seconds and text or fields. */
+function logs(linesAt) {
+  const lines = Array.from({ length: SECONDS }, (_, s) =>
+    linesAt(s).map(([file, offset, text]) => [file, s + offset, text]),
+  );
+  const files = {};
+  for (const [file, s, text] of lines.flat().sort((a, b) => a[1] - b[1]))
+    files[file] =
+      `${files[file] ?? ''}${typeof text === 'string' ? `${at(s)} ${text}` : JSON.stringify({ time: at(s), ...text })}\n`;
+  return files;
+}
+
+const burst = (s) =>
+  s >= FAULT && s < FAULT + 30 ? [['api.log', 0.5, 'ERROR could not save the cart']] : [];
+
+const checked = (isReadOnly) => [
+  'store.log',
+  0,
+  { level: 'info', msg: 'volume checked', mode: isReadOnly ? 'readonly' : 'writable' },
+];
+
+/** A store whose routine line changes its mode at some time. */
+const store = (fromS) =>
+  logs((s) => [
+    checked(s >= fromS),
+    ['api.log', 0, 'INFO cart was shown'],
+    ['api.log', 0.2, 'INFO page was rendered'],
+    ...burst(s),
+  ]);
+
+const modeChanges = async (files) =>
+  (await answerFor(files, { detail: 'full', maxBytes: 40_000 })).changes.filter(
+    ({ change }) => change === 'value',
+  );
+
+/** Two workers take jobs in turn. In the fault, both take each. */
+const jobs = (others) =>
+  logs((s) => [
+    ...(s >= FAULT && s < FAULT + 20 ? [0, 1] : [s % 2]).flatMap((worker) => [
+      [`worker-${worker}.log`, worker / 20, `INFO claimed job J-${s}`],
+      [`worker-${worker}.log`, 0.8 + worker / 20, `INFO finished job J-${s}`],
+    ]),
+    ...others(s),
+  ]);
+
+const textsOf = ({ findings }) => JSON.stringify(findings ?? []);
+
+describe('a late episode in logs beyond the budget', () => {
+  it('shows the state that a routine line changed to just before it', async () => {
+    expect(JSON.stringify(await modeChanges(store(FAULT - 5)))).toContain('readonly');
+  });
+
+  it('is not blamed on a state that changed in the records between the kept ones', async () => {
+    expect(await modeChanges(store(FAULT - 1_000))).toEqual([]);
+  });
+
+  it('has its claims followed', async () => {
+    const answer = await answerFor(jobs(burst), { detail: 'full', maxBytes: 40_000 });
+    expect(textsOf(answer)).toContain(`claimed job J-${FAULT}`);
+    expect(String(answer.warnings)).toContain('Outside the leading episodes');
+  });
+
+  it('takes its records out of the same budget', async () => {
+    const context = { baseFolder: temporaryFolder(store(FAULT)) };
+    const { input } = await rankLogs({ ...REQUEST, paths: ['.'] }, new TimeBudget(context));
+    const { sources, episodes } = input.built.followed;
+    const kept = (some) => sumBy(some, ({ stats }) => stats.kept.length);
+    expect(kept(episodes.flat())).toBeGreaterThan(1_800);
+    expect(kept(sources) + kept(episodes.flat())).toBeLessThanOrEqual(MAX_KEPT_RECORDS);
+  });
+});
+
+it('keeps the records of a requested time, whatever came before it', async () => {
+  const files = logs((s) => [checked(s >= FAULT), ['api.log', 0, 'INFO cart was shown']]);
+  const answer = await answerFor(files, {
+    sinceMs: START_MS + (FAULT - 60) * 1000,
+    detail: 'full',
+    maxBytes: 40_000,
+  });
+  expect(JSON.stringify(answer.changes)).toContain('readonly');
+});
+
+it('follows ids for a part of the time if they do not fit in memory', async () => {
+  const context = { baseFolder: temporaryFolder(jobs(() => [])) };
+  const input = await readLogs({ ...REQUEST, paths: ['.'] }, context);
+  await followIds(input, context, { indexed: 30_000, parsed: 30_000 });
+  expect((input.built.followed.ids.untilMs - START_MS) / 1000 / SECONDS).toBeCloseTo(0.75, 2);
+});
