@@ -1,3 +1,4 @@
+import { memoizeWeakly } from '../common/collections.ts';
 import { type GroupedIndexes, groupIndexes } from '../common/group-indexes.ts';
 import { membersOf, objectsIn } from '../common/json.ts';
 import { readStratum } from '../input/captures/stratum.ts';
@@ -143,6 +144,10 @@ export class SpanStore implements SpanSink {
     return this.#messages.intern(short);
   }
 
+  readonly #resourceOf = memoizeWeakly(({ attributes }: ServiceName) =>
+    this.#attributes ? internAttributes(this.#attributes, [attributes], true) : [],
+  );
+
   open(): number {
     return this.#marks.push({ row: this.#rows, requested: this.#requested.length }) - 1;
   }
@@ -175,7 +180,7 @@ export class SpanStore implements SpanSink {
           given && {
             service: this.#names.intern(given.service),
             host: this.#names.intern(given.host ?? ''),
-            resource: this.#attributes ? internAttributes(this.#attributes, [given.attributes], true) : [],
+            resource: this.#resourceOf(given),
           },
         );
       }

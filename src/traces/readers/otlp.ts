@@ -1,3 +1,4 @@
+import { memoizeWeakly } from '../../common/collections.ts';
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
 import { createSpan, type ServiceName, type Span } from '../span.ts';
 import { detectOtherUnit, nanosToMicros, parseSpanKind, readAttributes } from './span-fields.ts';
@@ -56,11 +57,15 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
   });
 }
 
+/** The same object for the same resource. */
 export function readResource(resource: unknown): ServiceName | undefined {
-  if (!isObject(resource)) return undefined;
-  const { service, host } = readAttributes(resource.attributes);
-  return service === undefined ? undefined : { service, host, attributes: resource.attributes };
+  return isObject(resource) ? namesOf(resource)[0] : undefined;
 }
+
+const namesOf = memoizeWeakly(({ attributes }: JsonObject): ServiceName[] => {
+  const { service, host } = readAttributes(attributes);
+  return service === undefined ? [] : [{ service, host, attributes }];
+});
 
 function exceptionMessage(events: unknown): string | undefined {
   for (const event of objectsIn(events)) {

@@ -35,6 +35,7 @@ interface Part {
 const MAX_ELEMENT_BYTES = 8 * 1024 * 1024;
 /** A document with more text around its spans is not a trace export. */
 const MAX_ENVELOPE_CHARS = 64 * 1024 * 1024;
+const KEPT_RESOURCES = { count: 1_000, chars: 8_192 };
 
 /**
  * Extracts spans from JSON while holding only one span and the envelope around the spans. Spans are the elements of
@@ -50,11 +51,17 @@ export class SpanSplitter implements JsonVisitor<Part> {
   readonly #receiver: SplitReceiver;
   /** About the length of the envelope as text. */
   #chars = 0;
+  /** Whether the next value is a resource. An export repeats each of them many times. */
+  #isResource = false;
+  readonly #resources = new Map<string, unknown>();
 
   constructor(receiver: SplitReceiver, bare: boolean) {
     this.#receiver = receiver;
     this.root = this.#createPart(undefined, '', [], bare);
-    this.#reader = new JsonReader(this, { maxValueBytes: MAX_ELEMENT_BYTES, parse: parseValue });
+    this.#reader = new JsonReader(this, {
+      maxValueBytes: MAX_ELEMENT_BYTES,
+      parse: (text) => this.#parse(text),
+    });
   }
 
   /** The line on which the current span starts. */
@@ -72,7 +79,8 @@ export class SpanSplitter implements JsonVisitor<Part> {
   }
 
   enter(parent: Part, key: string, isArray: boolean): Part | undefined {
-    if (parent.isSpanList && !isArray) return undefined;
+    this.#isResource = key === 'resource' && !isArray;
+    if (this.#isResource || (parent.isSpanList && !isArray)) return undefined;
     const isSpanList = isArray && (parent.isSpanList || key === 'spans' || key === 'observations');
     const part = this.#createPart(parent, key, isArray ? [] : {}, isSpanList);
     this.#grow(key.length + 2);
@@ -112,6 +120,20 @@ export class SpanSplitter implements JsonVisitor<Part> {
     else if (part !== this.root) part.isValid = false;
     else if (fault === 'unmatched') this.broken += 1;
     else if (fault !== 'punctuation') this.#skipLine();
+  }
+
+  #parse(text: string): unknown {
+    if (!this.#isResource) return parseValue(text);
+    this.#isResource = false;
+    this.#grow(text.length);
+    let resource = this.#resources.get(text);
+    if (resource === undefined) {
+      resource = parseValue(text);
+      // The concatenation makes a copy. A slice would keep its whole chunk in memory.
+      if (this.#resources.size < KEPT_RESOURCES.count && text.length <= KEPT_RESOURCES.chars)
+        this.#resources.set(` ${text}`.trim(), resource);
+    }
+    return resource;
   }
 
   #createPart(parent: Part | undefined, key: string, content: Part['content'], isSpanList: boolean): Part {
