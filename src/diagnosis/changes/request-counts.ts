@@ -96,9 +96,12 @@ async function countFault(
     selectors,
     rows.filter(({ timeMs }) => contains(exact, timeMs)),
   );
+  const { bad } = counts.selectors.at(-1)?.inside ?? counts.whole;
+  // The lines of the sample were not found again, as when a file was replaced.
+  if (2 * bad < origins.length) return;
   Object.assign(change, exact);
   change.selectors = counts.selectors;
-  change.count = (counts.selectors.at(-1)?.inside ?? counts.whole).bad;
+  change.count = bad;
   const others = fault.all.filter(({ timeMs }) => !contains(exact, timeMs));
   const usual = { bad: countOf(others.filter((one) => fault.bad.has(one))), all: countOf(others) };
   change.value &&= {

@@ -30,7 +30,8 @@ function describeSelector({ name, role, values, range, among }: Selector): strin
 export function describeSelectors({
   selectors = [],
   requests,
-}: Pick<Change, 'selectors' | 'requests'>): string[] {
+  isEstimate,
+}: Pick<Change, 'selectors' | 'requests' | 'isEstimate'>): string[] {
   const parts = selectors.map((selector) => {
     const { instances = [], allInstances = 0 } = requests ?? {};
     const isOfSome =
@@ -42,7 +43,7 @@ export function describeSelectors({
   });
   return selectors.map(
     ({ inside, outside }, i) =>
-      `${parts.slice(0, i + 1).join(' and ')}: ${percent(shareOf(inside))} against ${percent(shareOf(outside))}`,
+      `${parts.slice(0, i + 1).join(' and ')}: ${isEstimate ? 'about ' : ''}${percent(shareOf(inside))} against ${percent(shareOf(outside))}`,
   );
 }
 

@@ -111,7 +111,12 @@ describe('more request lines than the sample holds', () => {
       return requestReaders.call(this);
     });
     const run = await analyzeLogs({ ...REQUEST, paths: ['.'] }, { baseFolder, deadlineMs: 100_000 });
-    expect(rowsOf(run.analysis)).toMatchObject([{ note: 'counts and shares are estimates from a sample' }]);
+    expect(rowsOf(run.analysis)).toMatchObject([
+      {
+        note: 'counts and shares are estimates from a sample',
+        only_where: [expect.stringContaining('tc: about ')],
+      },
+    ]);
     expect(run.isOutOfTime).toBe(true);
   });
 
