@@ -187,6 +187,7 @@ function child(value: unknown, key: string | undefined): unknown {
 export class HeldRecord {
   #record: Partial<LogEvent> | undefined;
   #source: RecordSource | undefined;
+  #label: RecordLabel | undefined;
   #start = 0;
   #end = 0;
 
@@ -194,6 +195,7 @@ export class HeldRecord {
     if (event instanceof LazyEvent) {
       this.#record = undefined;
       this.#source = event.source;
+      this.#label = event.label;
       this.#start = event.start;
       this.#end = event.end;
     } else this.#record = event;
@@ -209,7 +211,12 @@ export class HeldRecord {
     line: number,
     timeMs: number | undefined,
   ): Partial<LogEvent> & Pick<LogEvent, 'line' | 'timeMs' | 'raw'> {
-    this.#record ??= this.#source?.parse(this.#start, this.#end, line);
-    return { ...this.#record, line, timeMs, raw: this.text, rest: undefined };
+    const label = this.#label;
+    if (this.#record !== undefined || this.#source === undefined || label === undefined)
+      return { ...this.#record, line, timeMs, raw: this.text, rest: undefined };
+    const event = new LazyEvent(this.#source, label);
+    event.moveTo(this.#start, this.#end, line, label.hasRest ? { ...label, hasRest: false } : label);
+    event.timeMs = timeMs;
+    return event;
   }
 }

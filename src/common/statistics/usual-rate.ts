@@ -132,16 +132,13 @@ function seriesOf(buckets: readonly Bucket[], watch: Watch): EventSeries {
 }
 
 function cellsOf(buckets: readonly Bucket[], watch: Watch): Cell[] {
-  const cells = buckets.flatMap(({ startMs, endMs, count }) => {
-    const [from, to] = [Math.max(startMs, watch.startMs), Math.min(endMs, watch.endMs)];
+  const cells: Cell[] = [];
+  for (const { startMs, endMs, count } of buckets) {
+    const from = Math.max(startMs, watch.startMs) - watch.startMs;
+    const to = Math.min(endMs, watch.endMs) - watch.startMs;
     const share = endMs > startMs ? (to - from) / (endMs - startMs) : 1;
-    if (to < from || count === 0) return [];
-    return {
-      from: from - watch.startMs,
-      to: to - watch.startMs,
-      count: Math.max(1, Math.round(count * share)),
-    };
-  });
+    if (to >= from && count > 0) cells.push({ from, to, count: Math.max(1, Math.round(count * share)) });
+  }
   return coarsen(cells, MOMENT_MS);
 }
 

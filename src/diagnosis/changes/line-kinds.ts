@@ -40,9 +40,7 @@ export function lineKinds(input: ChangeInput): LineKind[] {
     const writers = all
       .flatMap((series) => {
         const node = nodeOf.get(series.stream);
-        return node
-          ? { series, node, firstMs: series.untimed ? 0 : (bucketsOf(series)[0]?.startMs ?? 0) }
-          : [];
+        return node ? { series, node, firstMs: series.untimed ? 0 : (series.times.cells[0] ?? 0) } : [];
       })
       .sort((a, b) => a.firstMs - b.firstMs);
     const first = writers[0]?.series;
@@ -72,11 +70,11 @@ function split(all: Series[]): Series[][] {
 
 /** The buckets of some writers, in time order. */
 export function nodeBuckets(writers: LineKind['writers']): NodeBucket[] {
-  return writers
-    .flatMap(({ series, node }) =>
-      bucketsOf(series).map(({ startMs, endMs, count }) => ({ startMs, endMs, count, series, node })),
-    )
-    .sort((a, b) => a.startMs - b.startMs);
+  const buckets: NodeBucket[] = [];
+  for (const { series, node } of writers)
+    for (const { startMs, endMs, count } of bucketsOf(series))
+      buckets.push({ startMs, endMs, count, series, node });
+  return buckets.sort((a, b) => a.startMs - b.startMs);
 }
 
 export function countRecords(buckets: readonly { readonly count: number }[]): number {

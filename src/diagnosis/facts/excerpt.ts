@@ -74,7 +74,7 @@ export function quotablePart(event: RecordRef): Pick<RecordRef, 'line' | 'raw' |
   const text = ownText({ raw, message, own });
   return {
     line,
-    raw: text.slice(excerptStart(text, message)),
+    raw: text.slice(excerptStart(text, { message })),
     content: { level, node, resource, component, message, fields },
   };
 }
@@ -84,8 +84,8 @@ function isLongJson(text: string): boolean {
 }
 
 /** Where the excerpt of a line starts: at the message if that is far into a long line of JSON, else at 0. */
-export function excerptStart(text: string, message: string): number {
-  const offset = isLongJson(text) ? messageOffset(text, message) : 0;
+export function excerptStart(text: string, record: Pick<LogEvent, 'message'>): number {
+  const offset = isLongJson(text) ? messageOffset(text, record.message) : 0;
   return offset > MAX_TEXT / 4 ? offset : 0;
 }
 

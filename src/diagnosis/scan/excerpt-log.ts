@@ -180,7 +180,7 @@ export function truncateLine(text: string): string {
  */
 export function quotedLine(event: LogEvent, offset: number, words = ''): Pick<Excerpt, 'line' | 'text'> {
   const text = ownText(event, offset, words);
-  const start = excerptStart(text, event.message);
+  const start = excerptStart(text, event);
   const at = words === '' ? -1 : text.indexOf(words);
   const isCut = at >= 0 && (at < start || at + words.length > start + MAX_SIGNAL_TEXT);
   // A cut between members or lines separates no secret from its key.

@@ -85,7 +85,7 @@ export function matchExcerpt(
   const timeMs = timeOfLine(event, match.lineOffset);
   const line = matchedLine ?? own.raw;
   // Metadata before the message of a long JSON record is left out.
-  const start = excerptStart(line, event.message);
+  const start = excerptStart(line, event);
   const text = start === 0 || match.start < start ? line : `{${line.slice(start)}`;
   return {
     signal: match.signal,

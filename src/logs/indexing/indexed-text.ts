@@ -30,9 +30,8 @@ const NOTHING: Loaded = {
 /** A block is read as a whole once this many of its records were needed. */
 const MAX_SINGLE_READS = 24;
 
-/** Records are often needed in order, so this much is read at once after two that are near each other. */
-const READ_AHEAD_BYTES = 32 * 1024;
-let ahead = NOTHING;
+/** The record that was read last by itself. Its line, fields and message are often needed one after the other. */
+let single = NOTHING;
 
 /** All files share one buffer, which holds the block that was needed last. */
 let memory: Buffer | undefined;
@@ -166,16 +165,9 @@ export class IndexedText implements RecordSource {
   }
 
   #readOne(start: number, end: number): Loaded {
-    const [from, to] = [start - ahead.offset, end - ahead.offset];
-    const follows = ahead.owner === this && from >= 0;
-    if (follows && to <= ahead.bytes.length)
-      return { owner: this, ...describe(ahead.bytes.subarray(from, to), start) };
-    const isNear = follows && from < ahead.bytes.length + READ_AHEAD_BYTES / 4;
-    const length = Math.max(end - start, isNear ? Math.min(READ_AHEAD_BYTES, this.#index.end - start) : 0);
-    ahead = this.#read(start, Buffer.allocUnsafe(length));
-    return length === end - start
-      ? ahead
-      : { owner: this, ...describe(ahead.bytes.subarray(0, end - start), start) };
+    if (single.owner !== this || single.offset !== start || single.bytes.length !== end - start)
+      single = this.#read(start, Buffer.allocUnsafe(end - start));
+    return single;
   }
 
   #read(offset: number, buffer: Buffer): Loaded {
@@ -187,10 +179,6 @@ export class IndexedText implements RecordSource {
     } catch (error) {
       this.problem ??= `could not be read completely: ${errorReason(error)}`;
     }
-    return { owner: this, ...describe(bytes, offset) };
+    return { owner: this, offset, bytes, encoding: encodingOf(bytes), hasNul: bytes.includes(0) };
   }
-}
-
-function describe(bytes: Buffer, offset: number): Omit<Loaded, 'owner'> {
-  return { offset, bytes, encoding: encodingOf(bytes), hasNul: bytes.includes(0) };
 }

@@ -76,19 +76,28 @@ export async function logText(
   }
 }
 
+/** The file that was read last. Opening it costs several times as much as reading one record. */
+let open: { text: Located; content: OpenContent } | undefined;
+
+function closeLast(): void {
+  const last = open;
+  open = undefined;
+  last?.content.close();
+}
+
 /**
- * Fills a buffer from a position, as far as there are bytes. The file is opened for each read, so that thousands can be
- * read in turns.
+ * Fills a buffer from a position, as far as there are bytes. The file stays open only until another is read or the
+ * caller yields, so that thousands can be read in turns.
  * @throws where the file cannot be opened
  */
 export function readAt(text: Located, position: number, buffer: Buffer): Buffer {
-  const content = openContent(text);
-  try {
-    let filled = 0;
-    for (let more = 1; more > 0 && filled < buffer.length; filled += more)
-      more = content.readSync(buffer.subarray(filled), position + filled).length;
-    return buffer.subarray(0, filled);
-  } finally {
-    content.close();
+  if (open?.text !== text) {
+    if (open === undefined) queueMicrotask(closeLast);
+    closeLast();
+    open = { text, content: openContent(text) };
   }
+  let filled = 0;
+  for (let more = 1; more > 0 && filled < buffer.length; filled += more)
+    more = open.content.readSync(buffer.subarray(filled), position + filled).length;
+  return buffer.subarray(0, filled);
 }
