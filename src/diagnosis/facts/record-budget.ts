@@ -5,7 +5,7 @@
 
 import { sumBy } from '../../common/counting.ts';
 import { isProblem, type Level, type LogEvent } from '../../logs/event.ts';
-import { type HeldLine, holdLine, type KeptRecord, type RecordData, readHeld } from './fields/values.ts';
+import { HeldLine, type KeptRecord, type RecordData } from './fields/values.ts';
 
 export const MAX_KEPT_RECORDS = 25_000;
 /** Between two divisions of the budget, this many times as many are held. */
@@ -44,42 +44,42 @@ export class KeptRecords {
   }
 
   get all(): readonly KeptRecord[] {
-    return readHeld(this.#held);
+    return this.#held.map(({ record }) => record);
   }
 
   get first(): KeptRecord | undefined {
-    return readHeld(this.#held.slice(0, 1))[0];
+    return this.#held[0]?.record;
   }
 
-  add(event: LogEvent, file: string): void {
-    if (this.missingFromMs !== Number.POSITIVE_INFINITY) return;
+  /** Undefined if the record is not kept. */
+  add(event: LogEvent, file: string): HeldLine | undefined {
+    if (this.missingFromMs !== Number.POSITIVE_INFINITY) return undefined;
     const { timeMs = 0 } = event;
     if (this.#held.length >= this.limit) this.#shortenLeadIn();
-    if (this.#held.length >= this.limit) this.missingFromMs = timeMs;
-    else {
-      if (timeMs < this.#onsetMs && this.#leadIn === this.#held.length) this.#leadIn++;
-      this.#held.push(holdLine(event, file));
-      this.#budget.spend();
+    if (this.#held.length >= this.limit) {
+      this.missingFromMs = timeMs;
+      return undefined;
     }
+    if (timeMs < this.#onsetMs && this.#leadIn === this.#held.length) this.#leadIn++;
+    const held = new HeldLine(event, file);
+    this.#held.push(held);
+    this.#budget.spend();
+    return held;
   }
 
   truncate(limit: number): void {
     this.limit = Math.min(this.limit, limit);
     if (this.#held.length > this.limit) this.#shortenLeadIn();
     const [first] = this.#held.splice(this.limit);
-    if (first !== undefined) this.missingFromMs = Math.min(this.missingFromMs, timeOf(first));
+    if (first !== undefined) this.missingFromMs = Math.min(this.missingFromMs, first.timeMs ?? 0);
   }
 
   #shortenLeadIn(): void {
     const dropped = this.#held.splice(0, Math.max(0, this.#leadIn - Math.floor(this.limit * LEAD_IN_SHARE)));
     const last = dropped.at(-1);
     this.#leadIn -= dropped.length;
-    if (last !== undefined) this.missingUntilMs = timeOf(last);
+    if (last !== undefined) this.missingUntilMs = last.timeMs ?? 0;
   }
-}
-
-function timeOf(held: HeldLine): number {
-  return ('event' in held ? held.event : held).timeMs ?? 0;
 }
 
 /** The first records of one template in all streams, or its records in all episodes. */

@@ -68,8 +68,8 @@ export class TemplateStats {
 
   add(event: LogEvent, mayKeep = true): void {
     this.addWithoutValues(event);
-    this.columns?.add(event, this.file);
-    if (mayKeep) this.#lists[0]?.add(event, this.file);
+    const kept = mayKeep ? this.#lists[0]?.add(event, this.file) : undefined;
+    this.columns?.add(event, this.file, kept);
   }
 
   /** Adds a record to the count and the sample lines only. */

@@ -12,7 +12,7 @@ import { ObservationIndex } from '../evidence/observation.ts';
 import { writerOf } from '../evidence/record-source.ts';
 import type { Activity } from '../facts/activity.ts';
 import type { Fact } from '../facts/fact.ts';
-import { FactCollector } from '../facts/fact-collector.ts';
+import { FactCollector, sharedFacts } from '../facts/fact-collector.ts';
 import type { Excursion } from '../facts/fields/series.ts';
 import type { Node } from '../topology/node.ts';
 import type { FrozenDirectory } from '../topology/node-directory.ts';
@@ -87,6 +87,12 @@ async function readInto(
 ): Promise<void> {
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const templateOf = pass.scan.templateFinder();
+  const shared = { ...sharedFacts(), layouts: pass.scan.layouts };
+  const ensureCollector = (all: Map<Node, FactCollector>, node: Node, file: string): FactCollector => {
+    const collector = all.get(node) ?? new FactCollector(node.name, file, 1, shared);
+    all.set(node, collector);
+    return collector;
+  };
   for (const [file, span] of pass.spans) {
     if (!windows.some((window) => overlap(window, span)) || isPastDeadline(context)) continue;
     const parts = windows.map((window) => ({ window, own: new Map<Node, FactCollector>() }));
@@ -106,12 +112,6 @@ async function readInto(
       for (const [node, collector] of own)
         ensureCollector(window.collectors, node, file.name).merge(collector);
   }
-}
-
-function ensureCollector(collectors: Map<Node, FactCollector>, node: Node, file: string): FactCollector {
-  const collector = collectors.get(node) ?? new FactCollector(node.name, file);
-  collectors.set(node, collector);
-  return collector;
 }
 
 /** Replaces sampled facts with those from the windows. A fact that extends beyond its window is kept. */

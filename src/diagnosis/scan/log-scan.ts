@@ -8,6 +8,7 @@ import { isOrchestratorFormat } from '../../logs/states/status-report.ts';
 import { ShapeTable, shapeOfRecord } from '../../logs/templates/record-shape.ts';
 import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import { FactCollector, type OmittedTemplate } from '../facts/fact-collector.ts';
+import type { ColumnLayouts } from '../facts/fields/column-set.ts';
 import { type Omitted, spread } from '../facts/omitted.ts';
 import type { RecordBudget } from '../facts/record-budget.ts';
 import type { TemplateStats } from '../facts/template-stats.ts';
@@ -72,6 +73,12 @@ export interface OmittedRecords extends Omitted {
   isMixed: boolean;
 }
 
+/** Whether a record has another PID than the one before it, in a log where that can mean a restart. */
+function mayBeNewProcess(stream: StreamScan, { pid }: LogEvent): boolean {
+  if (pid === undefined || pid === stream.previousPid || stream.pidsAreThreads) return false;
+  return stream.pidSwitches <= MAX_PID_SWITCHES || stream.pendingNewProcess !== undefined;
+}
+
 /**
  * One pass over log records. It collects the templates, signals, facts and node names of each stream. Memory is
  * bounded for any log length, and scans that share their shapes merge in any order. An indexed record is parsed only if
@@ -90,6 +97,7 @@ export class LogScan {
   /** Shared by all scans with the same shapes. */
   readonly requests: RequestSample;
   readonly budget: RecordBudget;
+  readonly layouts: ColumnLayouts;
   readonly #catalog: ShapeCatalog;
   readonly #stride: number;
   #shapes = new ShapeTable<ScannedShape>();
@@ -118,6 +126,7 @@ export class LogScan {
     this.miner = catalog.miner;
     this.requests = catalog.requests;
     this.budget = catalog.facts.budget;
+    this.layouts = catalog.facts.layouts;
     this.#stride = stride;
     this.#streams = new StreamTable(stride, catalog);
     this.streams = this.#streams.byKey;
@@ -162,7 +171,7 @@ export class LogScan {
   templateFinder(): (event: LogEvent) => number {
     const known = new ShapeTable<number>();
     return (event) => {
-      const shape = event instanceof LazyEvent ? event.shape : shapeOfRecord(event, this.vocabulary.kept);
+      const shape = this.#shapeOf(event);
       let id = known.get(shape);
       if (id === undefined) {
         id = this.#catalog.describe(shape, retain(event)).template.id;
@@ -244,7 +253,7 @@ export class LogScan {
     if (info === undefined || routine === undefined || routine.source !== source || this.#isSample)
       return false;
     const { stream, series, stats } = routine;
-    if (stream.file !== file || (event.pid !== undefined && event.pid !== stream.previousPid)) return false;
+    if (stream.file !== file || mayBeNewProcess(stream, event)) return false;
     const { template, readRequest } = info.known;
     addRequested(stream.requested, this.#bounds, event, this.#clockMs);
     info.sampling.records++;
@@ -361,8 +370,7 @@ export class LogScan {
     this.#watchForRestart(stream, event, info);
     if (hasRest(event) ? known.isCrashReport : endsProcess(event))
       stream.excerpts.add(this.#structuralExcerpt('crash-report', stream, event, info));
-    if (event.pid !== undefined && event.pid !== stream.previousPid && !stream.pidsAreThreads)
-      this.#changeProcess(stream, event, info);
+    if (mayBeNewProcess(stream, event)) this.#changeProcess(stream, event, info);
     this.#addSignals(stream, event, info);
     rememberRecord(stream, event, info);
     this.#last = stream;
@@ -373,7 +381,7 @@ export class LogScan {
     // The nodes of a file share a template's sampling, which could skip all records of one of them.
     const isFirst = countSignals(stream, event.timeMs, info.known.signals);
     if (event.timeMs !== undefined) trackBursts(info.sampling, event.timeMs);
-    if (isFirst || shouldSample(info.sampling)) this.#addExcerpts(stream, retain(event), info);
+    if (isFirst || shouldSample(info.sampling)) this.#addExcerpts(stream, event, info);
     info.sampling.matched++;
   }
 
@@ -442,7 +450,6 @@ export class LogScan {
    * the only writer for a long time and does not write again.
    */
   #changeProcess(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
-    if (stream.pidSwitches > MAX_PID_SWITCHES && stream.pendingNewProcess === undefined) return;
     const isKnownPid = event.pid !== undefined && this.#restarts.isKnownPid(stream, event.pid);
     if (stream.pendingNewProcess !== undefined) {
       const isBack = event.pid === stream.pendingNewProcess.previousPid;
@@ -467,11 +474,12 @@ export class LogScan {
 
   #structuralExcerpt(signal: Signal, stream: StreamScan, event: LogEvent, info: ShapeInfo): SignalExcerpt {
     const previous = previousRecord(stream, this.#last);
-    return structuralExcerpt(signal, stream, retain(event), info.known.template.id, this.#clockMs, previous);
+    return structuralExcerpt(signal, stream, event, info.known.template.id, this.#clockMs, previous);
   }
 
   #matchesOf(event: LogEvent, { known: { plain, capturing } }: ShapeInfo): readonly SignalMatch[] {
-    return capturing.length === 0 ? plain : [...plain, ...this.vocabulary.matcher.rematch(event, capturing)];
+    if (capturing.length === 0) return plain;
+    return [...plain, ...this.vocabulary.matcher.rematch(retain(event), capturing)];
   }
 
   #addExcerpts(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {

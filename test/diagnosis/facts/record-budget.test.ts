@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sumBy } from '../../../src/common/counting.ts';
+import { FactCollector } from '../../../src/diagnosis/facts/fact-collector.ts';
+import { wordsOf } from '../../../src/diagnosis/facts/fields/values.ts';
 import { MAX_KEPT_RECORDS, RecordBudget, stridesFor } from '../../../src/diagnosis/facts/record-budget.ts';
 import { readLogs } from '../../../src/diagnosis/reading/read-logs.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
@@ -75,4 +77,15 @@ describe('an analysis', () => {
     expect(all.every(({ kept }) => kept.length > 0)).toBe(true);
     expect(sumBy(pass.scan.summary.series.values(), (series) => series.count)).toBe(RECORDS);
   });
+});
+
+it('splits the message of a kept record once, for its columns and for later readers', () => {
+  const collector = new FactCollector('a', 'a.log');
+  for (let i = 0; i < 50; i++) {
+    const message = `request took ${(i * 37) % 90} ms`;
+    collector.add({ line: i + 1, timeMs: 1.7e12 + i * 1000, raw: message, message, format: 'text' }, 1);
+  }
+  const { kept } = collector.templates.get(1);
+  expect(kept).toHaveLength(50);
+  for (const record of kept) expect(record.split).toBe(wordsOf(record));
 });

@@ -14,13 +14,11 @@ export interface IdSource {
 /** Maps a stream to the service that it is an instance of. */
 export type ServiceOf = (stream: string) => string;
 
-type HashedEntry = IdEntry & { hash: number };
-
 /** The result of joining two sources by id. */
 export interface IdPairs {
   matched: { a: IdEntry; b: IdEntry }[];
   /** The ids of `a` that `b` lacks. */
-  alone: () => HashedEntry[];
+  alone: () => IdEntry[];
 }
 
 const PROBES = 48;
@@ -46,7 +44,7 @@ function lookUp(a: IdSource, b: IdSource): IdPairs | undefined {
     if (b.set.ids.has(hash)) hits++;
   }
   if (hits === 0 || hits < probes * 0.02) return undefined;
-  const [own, theirs] = [hashedEntries(a), hashedEntries(b)];
+  const [own, theirs] = [a.set.ids, b.set.ids];
   const matched: IdPairs['matched'] = [];
   for (const entry of own.values()) {
     const other = theirs.get(entry.hash);
@@ -55,11 +53,6 @@ function lookUp(a: IdSource, b: IdSource): IdPairs | undefined {
   const alone = () => [...own.values()].filter(({ hash }) => (hash & mask) === 0 && !theirs.has(hash));
   return matched.length >= MIN_COMMON ? { matched, alone } : undefined;
 }
-
-/** A source's entries as objects. Cached, because forty services that share request ids make thousands of pairs. */
-const hashedEntries = memoizeWeakly(
-  ({ set }: IdSource) => new Map([...set.ids].map(([hash, entry]) => [hash, { hash, ...entry }])),
-);
 
 /** Contrasts the two sources' records for the same ids. */
 export function contrastsBetween(a: IdSource, b: IdSource, matched: IdPairs['matched']): Contrast[] {

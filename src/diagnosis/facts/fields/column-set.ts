@@ -2,12 +2,13 @@ import type { Quantity } from '../../../common/quantity.ts';
 import { pathOf } from '../../../logs/fields/attributes.ts';
 import { toValue, valuesInAttributes } from '../../../logs/fields/record-values.ts';
 import { type FieldSink, scanFields } from '../../../logs/fields/text-fields.ts';
-import { splitWords } from '../../../logs/fields/words.ts';
+import { type SplitText, splitWords } from '../../../logs/fields/words.ts';
 import { getField } from '../../../logs/lazy-event.ts';
 import {
   type Column,
   classifyColumn,
   createColumn,
+  isIgnored,
   isPartitionOffset,
   mergeColumns,
   varies,
@@ -16,42 +17,45 @@ import { hashId, type IdSet } from './id-set.ts';
 import type { Sequence } from './sequence.ts';
 import { isPicked } from './series.ts';
 import {
-  type HeldLine,
+  HeldLine,
   hasVaryingText,
-  holdLine,
   type KeptRecord,
+  messageKeyOf,
   type RecordData,
-  readHeld,
   type Value,
   wordsOf,
 } from './values.ts';
 
-/**
- * Numbers are read from every record up to this count, then from every second, every third, and finally every eighth.
- * In a sampled log the distance grows faster, up to the log's stride.
- */
-const SAMPLING_STEP = { whole: 500, sampled: 2 };
-const MAX_WHOLE_STRIDE = 8;
+/** The distance between the records that numbers are read from grows by one after each `step` records, up to `max`. */
+const THINNING = { step: 500, max: 8 };
 /** In a sampled log, ids are read in blocks of this many records, so that one meets its repeats. */
 const ID_BLOCK = 256;
 /** Ids are read from this many times as many records as numbers are. A field is cheaper to read than a message. */
 const IDS_PER_NUMBER = { inText: 2, inField: 8 };
 
-/** Whether numbers are read from the `count`th record of a template. */
+/** Whether numbers are read from the `count`th record of a template. The distance is at least the log's stride. */
 function isSampled(count: number, stride: number): boolean {
-  const whole = Math.min(MAX_WHOLE_STRIDE, 1 + Math.floor(count / SAMPLING_STEP.whole));
-  return isPicked(count, Math.max(whole, Math.min(stride, 1 + Math.floor(count / SAMPLING_STEP.sampled))));
+  return isPicked(count, Math.max(stride, Math.min(THINNING.max, 1 + Math.floor(count / THINNING.step))));
 }
 
 /** Where the values of a template are. One stream finds that out for all. */
 interface ColumnLayout {
   columns: readonly Pick<Column, 'name' | 'key' | 'sub' | 'unit'>[];
+  /** The field that holds the message, which can be read without parsing the record. */
+  messageKey: string | undefined;
   /** The number of records that it was learned from. */
   records: number;
 }
 
-/** By template, the keys of its fields, and whether the log is read whole. */
+/** By template and the keys of its fields. */
 export type ColumnLayouts = Map<string, ColumnLayout>;
+
+/** Some columns that are read together, from one block of records in `stride`. */
+interface Reading {
+  readonly indexes: readonly number[];
+  readonly inText: boolean;
+  readonly stride: number;
+}
 
 /** The number of records that are buffered to infer a template's columns. */
 export const WARM_UP = 20;
@@ -70,14 +74,11 @@ export class ColumnSet implements FieldSink {
   #discovering = false;
   #values: Value[] = [];
   #count = 0;
-  /** The columns read from sampled records, and those read from every record. */
-  #all: number[] = [];
-  #always: number[] = [];
-  /** Whether each of these lists has a column in the message text. */
-  #allInText = false;
-  #alwaysInText = false;
-  /** Ids are read from one block in this many. */
-  #idStride = 1;
+  #messageKey: string | undefined;
+  /** What is read from sampled records. Undefined if there is nothing. */
+  #all: Reading | undefined;
+  /** What is read from the others: all ids and sequences, or else those in fields. */
+  #ids: Reading[] = [];
   /** The id sets that already contained the current record's id. */
   readonly #repeatedIn: IdSet[] = [];
   /** The column expected next in the text, since a template has its values in a fixed order. */
@@ -94,29 +95,38 @@ export class ColumnSet implements FieldSink {
     this.#stride = stride;
   }
 
-  add(event: RecordData, file: string): void {
+  /** @param kept the record, if the analysis keeps it */
+  add(event: RecordData, file: string, kept?: HeldLine): void {
     if (this.#pending !== undefined) {
-      this.#pending.push(holdLine(event, file));
+      this.#pending.push(kept ?? new HeldLine(event, file));
       if (this.#pending.length >= WARM_UP) this.finishWarmUp();
       return;
     }
-    if (this.#all.length === 0) return;
+    if (this.#all === undefined) return;
     const count = ++this.#count;
     const sampled = isSampled(count, this.#stride);
-    const indexes = sampled ? this.#all : this.#always;
-    if (indexes.length === 0) return;
-    const inText = sampled ? this.#allInText : this.#alwaysInText;
-    if (!sampled && this.#skips(count)) return;
-    this.#read(event, indexes, inText);
-    this.#collect(this.#values, indexes, event, file, sampled);
+    const block = Math.floor(count / ID_BLOCK);
+    const ids = this.#ids.find(({ stride }) => block % stride === 0);
+    // This is the first block that may be skipped.
+    if (count === ID_BLOCK)
+      for (const [i, column] of this.columns.entries())
+        if (column.ids !== undefined && !ids?.indexes.includes(i)) column.ids.sampled = true;
+    const reading = sampled ? this.#all : ids;
+    if (reading === undefined) return;
+    this.#readFields(event, reading);
+    if (reading.inText) {
+      const field = this.#messageKey === undefined ? undefined : getField(event, this.#messageKey);
+      const message = typeof field === 'string' ? field : event.message;
+      this.#readText(kept?.split(message, event) ?? splitWords(message));
+    }
+    this.#collect(this.#values, reading.indexes, event, file, sampled);
   }
 
   /** Infers the columns from the records buffered so far. Call it before reading `columns`. */
   finishWarmUp(): void {
     const pending = this.#pending;
     if (pending === undefined) return;
-    if (pending.length >= Math.min(WARM_UP, MIN_RECORDS * this.#stride))
-      this.#inferColumns(readHeld(pending));
+    if (pending.length >= Math.min(WARM_UP, MIN_RECORDS * this.#stride)) this.#inferColumns(pending);
     this.#pending = undefined;
   }
 
@@ -124,16 +134,17 @@ export class ColumnSet implements FieldSink {
   merge(other: ColumnSet): void {
     const theirs = other.#pending;
     if (theirs !== undefined) {
-      for (const { event, file } of readHeld(theirs)) this.add(event, file);
+      for (const held of theirs) this.add(held.record.event, held.record.file, held);
       return;
     }
     const ours = this.#pending;
     if (ours !== undefined) {
       this.#pending = undefined;
       this.#count = other.#count;
+      this.#messageKey = other.#messageKey;
       for (const column of other.columns) this.#append(column);
       this.#plan();
-      for (const { event, file } of readHeld(ours)) this.add(event, file);
+      for (const held of ours) this.add(held.record.event, held.record.file, held);
       return;
     }
     for (const column of other.columns) {
@@ -196,30 +207,32 @@ export class ColumnSet implements FieldSink {
   }
 
   /** Finds the columns of the buffered records, or takes them from another stream, and collects their values. */
-  #inferColumns(pending: readonly KeptRecord[]): void {
-    const key = `${this.#templateId} ${this.#isWhole} ${Object.keys(pending[0]?.event.fields ?? {})}`;
+  #inferColumns(held: HeldLine[]): void {
+    const key = `${this.#templateId} ${Object.keys(held[0]?.record.event.fields ?? {})}`;
     const layout = this.#layouts.get(key);
-    const isKnown = layout !== undefined && 2 * layout.records > pending.length;
+    const isKnown = layout !== undefined && 2 * layout.records > held.length;
+    if (isKnown && layout.columns.length === 0) return;
+    const pending = held.map(({ record }) => record);
+    this.#messageKey = isKnown ? layout.messageKey : messageKeyOf(pending);
     const rows = isKnown ? this.#adopt(layout, pending) : this.#discover(pending);
-    if (!isKnown) this.#layouts.set(key, { columns: [...this.columns], records: pending.length });
-    this.#plan();
-    for (let i = 0; i < rows.length; i++) {
-      const { event, file } = pending[i] ?? {};
-      if (event !== undefined && file !== undefined)
-        this.#collect(rows[i] ?? [], this.#all, event, file, true);
+    if (!isKnown) {
+      const columns = this.columns.filter((column) => !isIgnored(column));
+      this.#layouts.set(key, { columns, messageKey: this.#messageKey, records: held.length });
     }
+    this.#plan();
+    for (const [i, { event, file }] of pending.entries())
+      this.#collect(rows[i] ?? [], this.#all?.indexes ?? [], event, file, true);
   }
 
-  /** Whether the log fits its share of the budget, so that no record is skipped for its sake. */
-  get #isWhole(): boolean {
-    return this.#stride === 1;
-  }
-
-  /** The columns are in the records' fields, or else in their text. A log that is read whole has both. */
+  /** The columns are in the records' fields, and in their text if that varies or the fields do not. */
   #discover(pending: readonly KeptRecord[]): Value[][] {
     const hasFields = pending.some(({ event }) => event.fields !== undefined);
-    const rows = hasFields ? this.#discoverRows(pending, this.#isWhole && hasVaryingText(pending)) : [];
-    if (this.columns.some((column, i) => column.role !== 'none' && column.role !== 'key' && varies(rows, i)))
+    const readsText = !hasFields || hasVaryingText(pending);
+    const rows = this.#discoverRows(pending, readsText);
+    if (
+      readsText ||
+      this.columns.some((column, i) => column.role !== 'none' && column.role !== 'key' && varies(rows, i))
+    )
       return rows;
     this.columns.length = 0;
     this.#byName.clear();
@@ -230,10 +243,11 @@ export class ColumnSet implements FieldSink {
     const indexes = columns.map(({ name, key, sub, unit }) =>
       this.#append({ ...createColumn(name, key, sub), unit }),
     );
-    const inText = columns.some(({ key }) => key === undefined);
-    const rows = pending.map(({ event }) => {
+    const reading = this.#readingOf(indexes);
+    const rows = pending.map((record) => {
       this.#values = [];
-      this.#read(event, indexes, inText);
+      this.#readFields(record.event, reading);
+      if (reading.inText) this.#readText(wordsOf(record));
       return this.#values;
     });
     return this.#classify(pending, rows);
@@ -265,54 +279,41 @@ export class ColumnSet implements FieldSink {
     return rows;
   }
 
-  /** Decides which columns are read from every record and which from sampled ones. */
+  /** Decides which columns are read from which records. */
   #plan(): void {
-    this.#all = [];
-    this.#always = [];
-    for (let i = 0; i < this.columns.length; i++) {
-      const column = this.columns[i];
-      const kept = column?.ids ?? column?.recurringIds ?? column?.shares;
-      if (column === undefined || column.role === 'none' || (column.role === 'key' && !kept)) continue;
-      this.#all.push(i);
-      if (column.ids !== undefined || column.sequence !== undefined) this.#always.push(i);
-    }
-    const isText = (index: number) => this.columns[index]?.key === undefined;
-    this.#allInText = this.#all.some(isText);
-    this.#alwaysInText = this.#always.some(isText);
-    const stride = Math.floor(this.#stride / IDS_PER_NUMBER[this.#alwaysInText ? 'inText' : 'inField']);
-    // A sequence is read in full, since a skipped value would look lost.
-    this.#idStride = this.columns.some(({ sequence }) => sequence) ? 1 : Math.max(1, stride);
+    const where = (test: (column: Column) => unknown): number[] =>
+      this.columns.flatMap((column, i) => (test(column) ? i : []));
+    const all = where((column) => column.series ?? column.ids ?? column.recurringIds ?? column.shares);
+    const ids = where((column) => column.ids ?? column.sequence);
+    const inFields = ids.filter((index) => this.columns[index]?.key !== undefined);
+    this.#all = all.length > 0 ? this.#readingOf(all) : undefined;
+    this.#ids = [ids, inFields].filter(({ length }) => length > 0).map((some) => this.#readingOf(some));
     this.#values = new Array<Value>(this.columns.length).fill(undefined);
   }
 
-  /** Whether a record lies between two blocks that are searched for ids. The first one marks the ids as sampled. */
-  #skips(count: number): boolean {
-    if (Math.floor(count / ID_BLOCK) % this.#idStride === 0) return false;
-    if (count < 2 * ID_BLOCK) for (const { ids } of this.columns) if (ids !== undefined) ids.sampled = true;
-    return true;
+  #readingOf(indexes: readonly number[]): Reading {
+    const columns = indexes.flatMap((index) => this.columns[index] ?? []);
+    const inText = columns.some(({ key }) => key === undefined);
+    // A sequence is read in full, since a skipped value would look lost.
+    const isFull = columns.some(
+      ({ key, sequence }) => sequence !== undefined && (key === undefined || !inText),
+    );
+    const stride = Math.floor(this.#stride / IDS_PER_NUMBER[inText ? 'inText' : 'inField']);
+    return { indexes, inText, stride: isFull ? 1 : Math.max(1, stride) };
   }
 
-  /** Reads known columns into `#values`. */
-  #read(event: RecordData, indexes: readonly number[], inText: boolean): void {
-    for (let i = 0; i < indexes.length; i++) this.#values[indexes[i] ?? 0] = undefined;
-    this.#readFields(event, indexes);
-    if (!inText) return;
-    this.#next = 0;
-    scanFields(splitWords(event.message), this);
-  }
-
-  #readFields(event: RecordData, indexes: readonly number[]): void {
-    for (let i = 0; i < indexes.length; i++) {
-      const index = indexes[i] ?? 0;
-      const column = this.columns[index];
-      if (column === undefined || column.key === undefined) continue;
-      const raw = getField(event, column.key, column.sub);
-      if (typeof raw === 'number') this.#values[index] = raw;
-      else {
-        const value = toValue(raw);
-        this.#values[index] = typeof value === 'object' ? value.value : value;
-      }
+  /** Reads the known columns in fields into `#values`, and clears those in the text. */
+  #readFields(event: RecordData, { indexes }: Reading): void {
+    for (const index of indexes) {
+      const { key, sub } = this.columns[index] ?? {};
+      const value = key === undefined ? undefined : toValue(getField(event, key, sub));
+      this.#values[index] = typeof value === 'object' ? value.value : value;
     }
+  }
+
+  #readText(words: SplitText): void {
+    this.#next = 0;
+    scanFields(words, this);
   }
 
   /** Adds one record's values to the columns' collectors. */

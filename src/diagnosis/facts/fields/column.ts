@@ -62,8 +62,8 @@ export function classifyColumn(
   sequences: Map<string, Sequence>,
 ): void {
   column.role = 'none';
+  if (isIgnored(column)) return;
   const role = roleOfField(column.name);
-  if (role.kind === 'ignored' || isUrlPart(column)) return;
   let numbers = 0;
   let words = 0;
   for (const value of values) {
@@ -103,11 +103,11 @@ export function classifyColumn(
 }
 
 /**
- * Whether the column is part of a URL such as `/orders?id=7`. Resources can be requested repeatedly and in any
- * order.
+ * Whether the name alone rules a column out. So does being part of a URL such as `/orders?id=7`, since resources can
+ * be requested repeatedly and in any order.
  */
-function isUrlPart({ key, name }: Column): boolean {
-  return key === undefined && /^\/|\?/.test(name);
+export function isIgnored({ key, name }: Column): boolean {
+  return roleOfField(name).kind === 'ignored' || (key === undefined && /^\/|\?/.test(name));
 }
 
 /** Ids that each process numbers on its own: `conn19` means something different in each. */

@@ -1,3 +1,4 @@
+import { memoize } from '../../../common/collections.ts';
 import { isIdName, isProgressName } from '../../../logs/fields/names.ts';
 import { firstAndLast } from '../excerpt.ts';
 import type { NoProgressFact } from '../fact.ts';
@@ -24,16 +25,16 @@ export function findNoProgress(
   const counters = columns.filter((column) => column.series !== undefined && column.role !== 'duration');
   let best: NoProgressFact | undefined;
   if (counters.length < 2) return [];
-  for (const growing of counters) {
-    if (isProgressName(growing.name) || growing.series === undefined || growing.series.size < MIN_STEPS)
-      continue;
-    const bins = growing.series.bins();
+  const binsOf = memoize(({ series }: Column) => (series && series.size >= MIN_STEPS ? series.bins() : []));
+  // An unnamed number could mean anything.
+  const holding = counters.filter((column) => column.label !== '' && mayHold(binsOf(column)));
+  for (const growing of holding.length > 0 ? counters : []) {
+    if (isProgressName(growing.name) || growing.series === undefined) continue;
+    const bins = binsOf(growing);
     if (bins.length < MIN_STEPS) continue;
-    for (const stuck of counters) {
-      if (stuck === growing || stuck.series === undefined) continue;
-      // An unnamed number could mean anything.
-      if (stuck.label === '' || !mayHold(stuck.series.bins())) continue;
-      const others = new Map(stuck.series.bins().map((bin) => [bin.startMs, bin]));
+    for (const stuck of holding) {
+      if (stuck === growing) continue;
+      const others = new Map(binsOf(stuck).map((bin) => [bin.startMs, bin]));
       // Task ids also rise, and a code next to them stays constant: `task 17 is done (5)`.
       const mayCountTries = growing.label !== '' && !isIdName(growing.name);
       const fact = longestStall(bins, others, mayCountTries && isProgressName(stuck.name));

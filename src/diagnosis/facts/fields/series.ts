@@ -103,12 +103,10 @@ export function isPicked(index: number, stride: number): boolean {
 
 /** A numeric field over time: at most 1,024 evenly sampled points, and some of their lines. */
 export class Series {
-  /** The number of stored points. */
-  size = 0;
   /** Computed from all values, including those that sampling drops. */
   readonly excursions = new Excursions();
-  #times = new Float64Array(8);
-  #values = new Float64Array(8);
+  #times: number[] = [];
+  #values: number[] = [];
   /** One value in this many is stored. */
   #stride = 1;
   #count = 0;
@@ -116,120 +114,45 @@ export class Series {
   /** The number of values in a block, and the count at which the next one begins. */
   #blockSize = 1;
   #nextBlock = 0;
-  #bins: SeriesBin[] | undefined;
+
+  /** The number of stored points. */
+  get size(): number {
+    return this.#times.length;
+  }
 
   add(value: number, record: RecordRef, file: string): void {
     const timeMs = record.timeMs;
     if (timeMs === undefined || !isPlausibleTime(timeMs)) return;
     this.excursions.add(value, timeMs);
     if (!isPicked(this.#count++, this.#stride)) return;
-    this.#bins = undefined;
     this.#keepLine(value, record, file);
-    this.#push(timeMs, value);
+    this.#times.push(timeMs);
+    this.#values.push(value);
     if (this.size >= MAX_POINTS) this.#halve();
   }
 
   merge(other: Series): void {
-    this.#bins = undefined;
     this.#count += other.#count;
     this.excursions.merge(other.excursions);
     const points = [...this.points(), ...other.points()];
     points.sort((a, b) => a.timeMs - b.timeMs || a.value - b.value);
     this.#stride = Math.max(this.#stride, other.#stride);
-    this.size = 0;
     const step = Math.ceil(points.length / (MAX_POINTS - 1));
-    for (const [i, { timeMs, value }] of points.entries()) if (isPicked(i, step)) this.#push(timeMs, value);
+    const picked = points.filter((_, i) => isPicked(i, step));
+    this.#times = picked.map(({ timeMs }) => timeMs);
+    this.#values = picked.map(({ value }) => value);
     this.#blocks = [...this.#blocks, ...other.#blocks].sort((a, b) => compareExcerpts(a.first, b.first));
     if (this.#blocks.length > MAX_BLOCKS) this.#joinBlocks();
   }
 
   /** The stored points in time order. */
   points(): { timeMs: number; value: number }[] {
-    const points = Array.from(this.values(), (value, i) => ({ timeMs: this.#times[i] ?? 0, value }));
+    const points = this.#values.map((value, i) => ({ timeMs: this.#times[i] ?? 0, value }));
     return points.sort((a, b) => a.timeMs - b.timeMs);
   }
 
-  /** The stored values in arrival order. */
-  values(): Float64Array {
-    return this.#values.subarray(0, this.size);
-  }
-
   /** The non-empty bins in time order. There are at most 256, of equal width and at least 1 s wide. */
-  bins(): readonly SeriesBin[] {
-    this.#bins ??= this.#makeBins();
-    return this.#bins;
-  }
-
-  /** Up to `limit` lines between two times whose values are wanted, in time order. */
-  linesBetween(fromMs: number, toMs: number, limit: number, isWanted?: (value: number) => boolean): Sample[] {
-    const lines = [...new Set(this.#blocks.flatMap(({ first, high, low }) => [first, high, low]))]
-      .filter(({ timeMs = 0, value }) => timeMs >= fromMs && timeMs <= toMs && isWanted?.(value) !== false)
-      .sort(compareExcerpts);
-    if (lines.length <= limit) return lines;
-    const step = (lines.length - 1) / Math.max(1, limit - 1);
-    return Array.from({ length: limit }, (_, i) => lines[Math.round(i * step)] ?? []).flat();
-  }
-
-  /** The line between two times whose value is closest to `value`. Undefined if none is within a factor of two. */
-  lineLike(value: number, fromMs: number, toMs: number): Excerpt | undefined {
-    const off = (sample: Sample): number => Math.abs(Math.log2((sample.value + 1) / (value + 1)));
-    return this.linesBetween(fromMs, toMs, Infinity)
-      .filter((sample) => off(sample) <= 1)
-      .sort((a, b) => off(a) - off(b))[0];
-  }
-
-  #push(timeMs: number, value: number): void {
-    if (this.size === this.#times.length) {
-      const times = new Float64Array(this.size * 2);
-      const values = new Float64Array(this.size * 2);
-      times.set(this.#times);
-      values.set(this.#values);
-      this.#times = times;
-      this.#values = values;
-    }
-    this.#times[this.size] = timeMs;
-    this.#values[this.size] = value;
-    this.size++;
-  }
-
-  #halve(): void {
-    let kept = 0;
-    for (let i = 0; i < this.size; i++) {
-      if (!isPicked(i, 2)) continue;
-      this.#times[kept] = this.#times[i] ?? 0;
-      this.#values[kept] = this.#values[i] ?? 0;
-      kept++;
-    }
-    this.size = kept;
-    this.#stride *= 2;
-  }
-
-  #keepLine(value: number, record: RecordRef, file: string): void {
-    const block = this.#blocks.at(-1);
-    if (block === undefined || this.#count >= this.#nextBlock) {
-      if (this.#blocks.length >= MAX_BLOCKS) this.#joinBlocks();
-      const first = toSample(value, record, file);
-      this.#blocks.push({ first, high: first, low: first });
-      this.#nextBlock = this.#count + this.#blockSize;
-    } else if (Math.abs(value) > sizeOf(block.high) * OUTLIER_FACTOR)
-      block.high = toSample(value, record, file);
-    else if (Math.abs(value) * OUTLIER_FACTOR < sizeOf(block.low)) block.low = toSample(value, record, file);
-  }
-
-  #joinBlocks(): void {
-    this.#blocks = this.#blocks.flatMap((block, i, all) => {
-      if (i % 2 === 1) return [];
-      const { high, low } = all[i + 1] ?? block;
-      return {
-        first: block.first,
-        high: sizeOf(high) > sizeOf(block.high) ? high : block.high,
-        low: sizeOf(low) < sizeOf(block.low) ? low : block.low,
-      };
-    });
-    this.#blockSize = Math.ceil(this.#count / this.#blocks.length);
-  }
-
-  #makeBins(): SeriesBin[] {
+  bins(): SeriesBin[] {
     const points = this.points();
     const range = (points.at(-1)?.timeMs ?? 0) - (points[0]?.timeMs ?? 0);
     let widthMs = MIN_BIN_MS;
@@ -263,6 +186,55 @@ export class Series {
     }
     if (bin !== undefined) bin.middle = median(sample);
     return bins;
+  }
+
+  /** Up to `limit` lines between two times whose values are wanted, in time order. */
+  linesBetween(fromMs: number, toMs: number, limit: number, isWanted?: (value: number) => boolean): Sample[] {
+    const lines = [...new Set(this.#blocks.flatMap(({ first, high, low }) => [first, high, low]))]
+      .filter(({ timeMs = 0, value }) => timeMs >= fromMs && timeMs <= toMs && isWanted?.(value) !== false)
+      .sort(compareExcerpts);
+    if (lines.length <= limit) return lines;
+    const step = (lines.length - 1) / Math.max(1, limit - 1);
+    return Array.from({ length: limit }, (_, i) => lines[Math.round(i * step)] ?? []).flat();
+  }
+
+  /** The line between two times whose value is closest to `value`. Undefined if none is within a factor of two. */
+  lineLike(value: number, fromMs: number, toMs: number): Excerpt | undefined {
+    const off = (sample: Sample): number => Math.abs(Math.log2((sample.value + 1) / (value + 1)));
+    return this.linesBetween(fromMs, toMs, Infinity)
+      .filter((sample) => off(sample) <= 1)
+      .sort((a, b) => off(a) - off(b))[0];
+  }
+
+  #halve(): void {
+    this.#times = this.#times.filter((_, i) => isPicked(i, 2));
+    this.#values = this.#values.filter((_, i) => isPicked(i, 2));
+    this.#stride *= 2;
+  }
+
+  #keepLine(value: number, record: RecordRef, file: string): void {
+    const block = this.#blocks.at(-1);
+    if (block === undefined || this.#count >= this.#nextBlock) {
+      if (this.#blocks.length >= MAX_BLOCKS) this.#joinBlocks();
+      const first = toSample(value, record, file);
+      this.#blocks.push({ first, high: first, low: first });
+      this.#nextBlock = this.#count + this.#blockSize;
+    } else if (Math.abs(value) > sizeOf(block.high) * OUTLIER_FACTOR)
+      block.high = toSample(value, record, file);
+    else if (Math.abs(value) * OUTLIER_FACTOR < sizeOf(block.low)) block.low = toSample(value, record, file);
+  }
+
+  #joinBlocks(): void {
+    this.#blocks = this.#blocks.flatMap((block, i, all) => {
+      if (i % 2 === 1) return [];
+      const { high, low } = all[i + 1] ?? block;
+      return {
+        first: block.first,
+        high: sizeOf(high) > sizeOf(block.high) ? high : block.high,
+        low: sizeOf(low) < sizeOf(block.low) ? low : block.low,
+      };
+    });
+    this.#blockSize = Math.ceil(this.#count / this.#blocks.length);
   }
 }
 

@@ -30,23 +30,42 @@ export function copyRecord(event: RecordData & RecordRef, file: string): KeptRec
   return { event: { line, timeMs, raw, message, fields, component, content }, file, split: undefined };
 }
 
-/** A record that may be needed later. That of an index is only its place. */
-export type HeldLine = KeptRecord | (RecordLocation & { file: string });
+/**
+ * A record that may be needed later. That of an index is only its place until then. All who hold a record share one
+ * instance, so that it is parsed once and split into words once.
+ */
+export class HeldLine {
+  readonly timeMs: number | undefined;
+  #held: KeptRecord | (RecordLocation & Omit<KeptRecord, 'event'>);
 
-export function holdLine(event: RecordData & RecordRef, file: string): HeldLine {
-  if (!(event instanceof LazyEvent) || event.isParsed) return copyRecord(event, file);
-  const { source, start, end, line, timeMs } = event;
-  return { source, start, end, line, timeMs, file };
-}
+  constructor(event: RecordData & RecordRef, file: string) {
+    this.timeMs = event.timeMs;
+    if (event instanceof LazyEvent && !event.isParsed) {
+      const { source, start, end, line, timeMs } = event;
+      this.#held = { source, start, end, line, timeMs, file, split: undefined };
+    } else this.#held = copyRecord(event, file);
+  }
 
-/** Parses the records of a list in place. */
-export function readHeld(lines: HeldLine[]): KeptRecord[] {
-  return lines.map((held, i) => {
+  get record(): KeptRecord {
+    const held = this.#held;
     if ('event' in held) return held;
     const record = copyRecord(parseAt(held), held.file);
-    lines[i] = record;
+    if (held.split?.text === record.event.message) record.split = held.split;
+    this.#held = record;
     return record;
-  });
+  }
+
+  /**
+   * Splits its message for all later readers.
+   * @param event the record, while it is being delivered
+   */
+  split(message: string, event: RecordData): SplitText {
+    if (!('event' in this.#held) && event instanceof LazyEvent && event.isParsed)
+      this.#held = copyRecord(event, this.#held.file);
+    if ('event' in this.#held) return wordsOf(this.#held);
+    this.#held.split = splitWords(message);
+    return this.#held.split;
+  }
 }
 
 /**
@@ -59,6 +78,13 @@ export function hasVaryingText(records: readonly KeptRecord[]): boolean {
     ({ event }) =>
       event.message !== first?.event.message &&
       (event.content !== undefined || event.message.length < event.raw.length),
+  );
+}
+
+/** The field that is the message of all of some records. */
+export function messageKeyOf(records: readonly KeptRecord[]): string | undefined {
+  return Object.keys(records[0]?.event.fields ?? {}).find((key) =>
+    records.every(({ event }) => event.fields?.[key] === event.message),
   );
 }
 

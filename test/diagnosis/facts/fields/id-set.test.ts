@@ -1,80 +1,51 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type IdEntry, IdTable } from '../../../../src/diagnosis/facts/fields/id-set.ts';
+import { IdSet } from '../../../../src/diagnosis/facts/fields/id-set.ts';
 
-/** A simple reference implementation. */
-function reference(records: readonly (readonly [number, number])[], mask: number): [number, IdEntry][] {
-  const entries = new Map<number, IdEntry>();
-  for (const [hash, timeMs] of records) {
-    if ((hash & mask) !== 0) continue;
-    const entry = entries.get(hash);
-    if (entry === undefined)
-      entries.set(hash, {
-        count: 1,
-        firstMs: timeMs,
-        againMs: Number.POSITIVE_INFINITY,
-        lastMs: timeMs,
-        excerpt: undefined,
-      });
-    else {
-      entry.count++;
-      entry.againMs = Math.min(entry.againMs, timeMs);
-      entry.lastMs = Math.max(entry.lastMs, timeMs);
-    }
-  }
-  return [...entries];
+function setOf(records) {
+  const set = new IdSet();
+  for (const [hash, timeMs] of records) set.add(hash, { line: 1, timeMs, raw: `id ${hash}` }, 'a.log');
+  return set;
 }
 
-function tableOf(records: readonly (readonly [number, number])[]): IdTable {
-  const table = new IdTable();
-  for (const [hash, timeMs] of records) {
-    const index = table.indexOf(hash);
-    if (index < 0) table.append(hash, timeMs);
-    else table.repeat(index, timeMs);
-  }
-  return table;
-}
+const timesOf = ({ ids }) =>
+  [...ids.values()]
+    .map(({ hash, count, firstMs, againMs, lastMs }) => [hash, count, firstMs, againMs, lastMs])
+    .sort(([a], [b]) => a - b);
 
-const records = fc.array(fc.tuple(fc.integer({ min: 0, max: 200 }), fc.integer({ min: 0, max: 1e12 })), {
-  maxLength: 400,
-});
+const records = fc
+  .array(fc.tuple(fc.integer({ min: 0, max: 200 }), fc.integer({ min: 0, max: 1e12 })), { maxLength: 400 })
+  .map((some) => some.sort(([, a], [, b]) => a - b));
 
-describe('IdTable', () => {
-  it('keeps the first, second and last time of each id, in insertion order', () => {
-    fc.assert(
-      fc.property(records, (given) => {
-        expect([...tableOf(given)]).toEqual(reference(given, 0));
-      }),
-    );
+describe('IdSet', () => {
+  it('keeps the count and the first, second and last time of each id', () => {
+    const set = setOf([
+      [5, 10],
+      [6, 20],
+      [5, 30],
+      [5, 40],
+    ]);
+    expect(timesOf(set)).toEqual([
+      [5, 3, 10, 30, 40],
+      [6, 1, 20, Infinity, 20],
+    ]);
   });
 
-  it('drops exactly the ids that match a mask', () => {
-    fc.assert(
-      fc.property(records, fc.constantFrom(1, 3, 7), (given, mask) => {
-        const table = tableOf(given);
-        table.applyMask(mask);
-        expect([...table]).toEqual(reference(given, mask));
-        for (const [hash] of given) expect(table.has(hash)).toBe((hash & mask) === 0);
-      }),
-    );
+  it('keeps a sample of very many ids, each with all its repeats', () => {
+    const once = Array.from({ length: 20_000 }, (_, i) => [i, i]);
+    const set = setOf([...once, ...once]);
+    expect(set.total).toBe(40_000);
+    expect([...set.ids.keys()]).toEqual(once.flatMap(([hash]) => (hash % 8 === 0 ? hash : [])));
+    expect(new Set([...set.ids.values()].map(({ count }) => count))).toEqual(new Set([2]));
   });
 
-  it('merges tables in any order', () => {
-    const byHash = (table: IdTable) => [...table].sort((a, b) => a[0] - b[0]);
+  it('merges to the set of all records', () => {
     fc.assert(
       fc.property(records, records, (ours, theirs) => {
-        const there = tableOf(ours);
-        for (const [hash, entry] of tableOf(theirs)) there.join(hash, entry);
-        const back = tableOf(theirs);
-        for (const [hash, entry] of tableOf(ours)) back.join(hash, entry);
-        expect(byHash(there)).toEqual(byHash(back));
+        const merged = setOf(ours);
+        merged.merge(setOf(theirs));
+        expect(timesOf(merged)).toEqual(timesOf(setOf([...ours, ...theirs].sort(([, a], [, b]) => a - b))));
       }),
     );
-  });
-
-  it('does not contain an id that was never added', () => {
-    const table = tableOf([[5, 1000]]);
-    expect(table.has(6)).toBe(false);
-    expect(table.get(6)).toBeUndefined();
   });
 });
