@@ -1,6 +1,7 @@
 /** In logs that exceed the budget of kept records, reads again what the first records of each template miss. */
 
 import { groupBy, memoize } from '../../common/collections.ts';
+import { once } from '../../common/once.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import type { Watch } from '../../common/statistics/usual-rate.ts';
 import type { LogEvent } from '../../logs/event.ts';
@@ -28,6 +29,7 @@ export async function followIds(
     (sources, period, take) => readSources(sources, [period], take, input, context),
     built.input,
     limits[pass.parsed.fits(unindexed) ? 'indexed' : 'parsed'],
+    limits.parsed,
   );
 }
 
@@ -78,13 +80,16 @@ interface EpisodeWindow extends Watch {
 function sourcesIn({ startMs, endMs, lists }: EpisodeWindow): Source[] {
   return [...lists].map(([source, byFile]) => {
     const own = [...byFile.values()];
+    const kept = once(() => own.flatMap(({ all }) => all));
     const { level, mayCount, missingFromMs } = source.stats;
     return {
       ...source,
       stats: {
         level,
         mayCount,
-        kept: own.flatMap(({ all }) => all),
+        get kept() {
+          return kept();
+        },
         missingFromMs: own.reduce((ms, list) => Math.min(ms, list.missingFromMs), endMs),
       },
       episode: {

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { sumBy } from '../../../src/common/counting.ts';
 import { rankLogs } from '../../../src/diagnosis/analyze-logs.ts';
 import { MAX_KEPT_RECORDS } from '../../../src/diagnosis/facts/record-budget.ts';
@@ -101,4 +101,36 @@ it('follows ids for a part of the time if they do not fit in memory', async () =
   const input = await readLogs({ ...REQUEST, paths: ['.'] }, context);
   await followIds(input, context, { indexed: 30_000, parsed: 30_000 });
   expect((input.built.followed.ids.untilMs - START_MS) / 1000 / SECONDS).toBeCloseTo(0.75, 2);
+});
+
+it('follows ids only as far as it may parse records', async () => {
+  // Each line has a layout of its own, so none can be read without parsing.
+  const word = (s) => s.toString(26).replace(/\d/g, (digit) => 'qrstuvwxyz'[digit]);
+  const files = logs((s) =>
+    ['claimed', 'finished'].map((step, i) => [
+      'worker.log',
+      i / 2,
+      { msg: `${step} job`, job: `J-${s}`, note: `${word(s)} ${'x'.repeat(60)}` },
+    ]),
+  );
+  const context = { baseFolder: temporaryFolder(files) };
+  const input = await readLogs({ ...REQUEST, paths: ['.'] }, context);
+  await followIds(input, context, { indexed: 1_000_000, parsed: 32_000 });
+  expect((input.built.followed.ids.untilMs - START_MS) / 1000 / SECONDS).toBeCloseTo(0.8, 2);
+});
+
+it('does not read the logs again for the names of threads', async () => {
+  // Each thread starts with a line that it does not repeat.
+  const starts = [...'abcdefgh'].map((letter, i) => `${letter.repeat(5)} pool${' was'.repeat(i)} opened`);
+  const files = logs((s) =>
+    [0, 1].map((i) => [
+      'api.log',
+      i / 2,
+      { msg: s < 32 ? starts[s % 8] : 'page was rendered', thread_name: `exec-${(2 * s + i) % 64}` },
+    ]),
+  );
+  const input = await readLogs({ ...REQUEST, paths: ['.'] }, { baseFolder: temporaryFolder(files) });
+  const read = vi.fn(async () => true);
+  await input.built.followed.ids.followAll(read, input.built.input, Infinity, Infinity);
+  expect(read).not.toHaveBeenCalled();
 });

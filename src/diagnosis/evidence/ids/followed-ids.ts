@@ -1,6 +1,6 @@
 /** Finds the ids in the logs by how they are used, and follows them through all their records. */
 
-import { groupBy, maxBy } from '../../../common/collections.ts';
+import { distinct, groupBy, maxBy, tally } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { once } from '../../../common/once.ts';
 import type { Watch } from '../../../common/statistics/usual-rate.ts';
@@ -72,26 +72,25 @@ export class FollowedIds {
    * Reads the records of the ids that were not all kept. Call it before `deviations`.
    * @param span the time of the logs
    * @param maxRecords if there are more, only the matching part of that time is read
+   * @param maxParsed the ids are followed only until this many records had to be parsed
    */
-  async followAll(read: ReadSources, span: Watch, maxRecords: number): Promise<void> {
+  async followAll(read: ReadSources, span: Watch, maxRecords: number, maxParsed: number): Promise<void> {
     // A reduced log does not have the records that it omits.
     const cut = this.#forms().filter(
       ({ ids, untilMs, sources }) =>
         Number.isFinite(untilMs) && !sources.some(({ stats }) => stats.isThinned) && haveSteps(ids),
     );
     if (cut.length === 0) return;
-    const count = sumBy(cut, ({ sources }) => sumBy(sources, ({ stats }) => stats.count));
-    const untilMs =
+    const sources = distinct(cut.flatMap((form) => form.sources));
+    const count = sumBy(sources, ({ stats }) => stats.count);
+    const endMs =
       count > maxRecords
         ? Math.floor(span.startMs + ((span.endMs - span.startMs) * maxRecords) / count)
         : Infinity;
-    const collector = new IdCollector(
-      cut.map(({ name }) => name),
-      this.#vocabulary,
-    );
-    const period = { startMs: span.startMs, endMs: Math.min(span.endMs, untilMs) };
-    const sources = cut.flatMap((form) => form.sources);
+    const collector = new IdCollector(cut, this.#vocabulary, maxParsed);
+    const period = { startMs: span.startMs, endMs: Math.min(span.endMs, endMs) };
     if (!(await read(sources, period, (event, file, source) => collector.add(event, file, source)))) return;
+    const untilMs = Math.min(endMs, collector.missingFromMs - 1);
     for (const form of cut.filter((one) => one.untilMs < untilMs)) {
       form.ids = collector.ids.get(form.name) ?? form.ids;
       form.untilMs = untilMs;
@@ -111,10 +110,10 @@ export class FollowedIds {
       const templates = new Set(own.map(({ probe }) => probe.templateId));
       return { name, sources: [...templates].flatMap((id) => byTemplate.get(id) ?? []) };
     });
+    const collector = new IdCollector(forms, vocabulary);
+    for (const source of distinct(forms.flatMap(({ sources }) => sources)))
+      for (const record of source.stats.kept) if (record.event.timeMs) collector.addKept(record, source);
     return forms.map(({ name, sources }): Form => {
-      const collector = new IdCollector([name], vocabulary);
-      for (const source of sources)
-        for (const record of source.stats.kept) if (record.event.timeMs) collector.addKept(record, source);
       const ids = collector.ids.get(name) ?? new Map();
       return { name, sources, ids, untilMs: gaplessPeriod(sources).untilMs };
     });
@@ -126,18 +125,22 @@ function upTo(ids: Form['ids'], untilMs: number): Form['ids'] {
   return new Map([...ids].map(([id, records]) => [id, records.filter(({ timeMs }) => timeMs <= untilMs)]));
 }
 
+/** This many of the earliest ids decide whether their form is followed. */
+const FIRST_IDS = 25 * MIN_IDS;
+
 /**
- * Whether the earliest ids look like pieces of work: enough of them have several kinds of records, and most of those
- * begin only once. Other ids have no sequence to follow.
+ * Whether the earliest ids look like pieces of work: most of those with several kinds of records begin only once, and
+ * enough begin alike to be compared. Names that are used again and again, such as those of threads, have no sequence.
  */
 function haveSteps(ids: Form['ids']): boolean {
   const linked = [...ids.values()]
     .map((records) => ({ records, first: maxBy(records, ({ timeMs }) => -timeMs) }))
     .sort((a, b) => (a.first?.timeMs ?? 0) - (b.first?.timeMs ?? 0))
-    .slice(0, 5 * MIN_IDS)
+    .slice(0, FIRST_IDS)
     .filter(({ records, first }) => records.some(({ kind }) => kind !== first?.kind));
   const single = linked.filter(({ records, first }) =>
     records.every((one) => one === first || one.kind !== first?.kind),
   );
-  return linked.length >= MIN_IDS && single.length >= linked.length * USUAL;
+  const openings = tally(single.map(({ first }) => first?.kind.templateId));
+  return single.length >= linked.length * USUAL && [...openings.values()].some((count) => count >= MIN_IDS);
 }

@@ -44,8 +44,8 @@ function formOf(name: string, value: string, vocabulary: Vocabulary): string | u
   if (value.length > MAX_ID_CHARS || !/\d/.test(value) || vocabulary.means(name, 'worker')) return undefined;
   if (/^\d+$/.test(value)) {
     const isId = (vocabulary.means(name, 'id', 'task') || isIdName(name)) && !isTopologyName(name);
-    const noun = vocabulary.wordsOf(name).findLast((word) => word !== 'id') ?? 'id';
-    return isId && !vocabulary.means(name, 'attempt', 'position') ? `#${noun}` : undefined;
+    if (!isId || vocabulary.means(name, 'attempt', 'position')) return undefined;
+    return `#${vocabulary.wordsOf(name).findLast((word) => word !== 'id') ?? 'id'}`;
   }
   if (isNumeric(value)) return undefined;
   return RANDOM_ID.test(value) ? `?${value.length}` : PREFIXED_ID.exec(value)?.[1];
@@ -128,6 +128,9 @@ const MAX_LAYOUTS = 20_000;
 export class IdCollector {
   /** By form and id. */
   readonly ids: ReadonlyMap<string, Map<string, IdRecord[]>>;
+  /** The time of the earliest record that was left out because too many had to be parsed. */
+  missingFromMs = Number.POSITIVE_INFINITY;
+  readonly #formsByTemplate = new Map<number, Set<string>>();
   readonly #vocabulary: Vocabulary;
   readonly #kinds = new Map<string, RecordKind>();
   readonly #layouts = memoize((_source: Source) =>
@@ -135,10 +138,23 @@ export class IdCollector {
   );
   readonly #shared = memoize((writer: string | undefined) => writer && detach(writer));
   #layoutCount = 0;
+  #parsesLeft: number;
 
-  constructor(forms: Iterable<string>, vocabulary: Vocabulary) {
-    this.ids = new Map([...forms].map((form) => [form, new Map()]));
+  /**
+   * @param forms each with the records in which it is looked for
+   * @param maxParsed the most records that `add` parses
+   */
+  constructor(
+    forms: readonly { name: string; sources: readonly Source[] }[],
+    vocabulary: Vocabulary,
+    maxParsed = Number.POSITIVE_INFINITY,
+  ) {
+    this.ids = new Map(forms.map(({ name }) => [name, new Map()]));
+    for (const { name, sources } of forms)
+      for (const { templateId } of sources)
+        this.#formsByTemplate.set(templateId, (this.#formsByTemplate.get(templateId) ?? new Set()).add(name));
     this.#vocabulary = vocabulary;
+    this.#parsesLeft = maxParsed;
   }
 
   addKept(record: KeptRecord, source: Source): void {
@@ -152,15 +168,16 @@ export class IdCollector {
 
   /** Adds a record that is read again. Only the first line of each layout is parsed and split into words. */
   add(event: LogEvent, file: string, source: Source): void {
+    if ((event.timeMs ?? 0) >= this.missingFromMs) return;
     if (!(event instanceof LazyEvent)) {
-      this.addKept(copyRecord(event, file), source);
+      if (this.#mayParse(event)) this.addKept(copyRecord(event, file), source);
       return;
     }
     const { raw } = event;
     const layouts = this.#layouts(source)(event.source);
     const shape = shapeOf(raw);
     const layout = hasRest(event) ? undefined : layouts.get(shape);
-    if (layout !== undefined && this.#addLocated(event, layout)) return;
+    if ((layout !== undefined && this.#addLocated(event, layout)) || !this.#mayParse(event)) return;
     const { ids, kind, writer } = this.#read(copyRecord(retain(event), file), source);
     const located = ids.map(({ form, id, name: idName }) => {
       const origin = { kind, idName, stream: source.stream, file, source: event.source };
@@ -172,6 +189,11 @@ export class IdCollector {
     const isClear = known.length > 0 && known.length === ids.length && !hasRest(event);
     if (isClear && locateWriter && !layout && this.#layoutCount++ < MAX_LAYOUTS)
       layouts.set(shape, { ids: known, locateWriter });
+  }
+
+  #mayParse({ timeMs = 0 }: LogEvent): boolean {
+    if (this.#parsesLeft-- <= 0) this.missingFromMs = timeMs;
+    return this.#parsesLeft >= 0;
   }
 
   /** False if the line does not have ids of the expected forms in their places. */
@@ -197,18 +219,20 @@ export class IdCollector {
     const { events, values } = statement;
     const { templateId } = source;
     const { level } = source.stats;
-    const parts = [...values].filter(([name, value]) => vocabulary.means(name, 'part') && !/\d/.test(value));
-    const key = `${templateId} ${level} ${[...events]} ${parts}`;
+    const { fields, component } = record.event;
+    const parts: [string, string][] = [];
+    let worker: string | undefined;
+    for (const [name, value] of values) {
+      if (vocabulary.means(name, 'part') && !/\d/.test(value)) parts.push([name, value]);
+      if (vocabulary.means(name, 'worker') && fields?.[name] && !vocabulary.means(name, 'unrelated'))
+        worker ??= value;
+    }
+    const key = `${templateId} ${level} ${[...events].join()} ${parts.join()}`;
     const kind = this.#kinds.get(key) ?? { templateId, level, events, parts: new Map(parts) };
     this.#kinds.set(key, kind);
-    const { fields, component } = record.event;
-    const [, worker = component] =
-      [...(fields ? values : [])].find(
-        ([name]) =>
-          vocabulary.means(name, 'worker') && !vocabulary.means(name, 'unrelated') && fields?.[name],
-      ) ?? [];
-    const ids = idsIn(statement, vocabulary).filter(({ form }) => this.ids.has(form));
-    return { ids, kind, writer: this.#shared(worker) };
+    const forms = this.#formsByTemplate.get(templateId);
+    const ids = idsIn(statement, vocabulary).filter(({ form }) => forms?.has(form));
+    return { ids, kind, writer: this.#shared(worker ?? component) };
   }
 }
 
