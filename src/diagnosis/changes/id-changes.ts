@@ -1,7 +1,8 @@
 /** The ids that deviate from the usual steps, as changes. */
 
 import { distinct } from '../../common/collections.ts';
-import type { Deviation } from '../evidence/ids/deviations.ts';
+import { countCases, type Deviation } from '../evidence/ids/deviations.ts';
+import { countIds } from '../evidence/ids/stories.ts';
 import type { Change } from './change.ts';
 import { parseKeptSample } from './record-text.ts';
 
@@ -24,7 +25,7 @@ export function idChanges(deviations: readonly Deviation[]): Change[] {
       startMs: entry.timeMs,
       endMs: cases.reduce((last, { story }) => Math.max(last, story.last.entry.timeMs), entry.timeMs),
       nodes: distinct([entry.stream], type === 'absent' ? [] : cases.map(({ step }) => step.entry.stream)),
-      count: cases.length,
+      count: countCases(ids),
       severity: 'plain',
       templateId: undefined,
       detail: '',
@@ -37,10 +38,14 @@ export function idChanges(deviations: readonly Deviation[]): Change[] {
   return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
 }
 
+/** Long logs lose some lines, and some clients hang up. So many ids, below this share and at no special time, are noise. */
+const STEADY = { ids: 5, share: 0.01 };
+
 /** Whether a change shows ids whose work went wrong. A few ids with another step, actor or result may be a rare branch. */
-export function isBrokenWork({ ids }: Change): boolean {
+export function isBrokenWork({ ids, count }: Change): boolean {
   if (ids === undefined) return false;
   if (ids.type === 'twice') return ids.isLast;
-  if (ids.type === 'stopped' && !ids.cases[0].step.entry.kind.events.has('finish')) return true;
-  return ids.hasOnset || ids.type === 'repeating';
+  if (ids.hasOnset || ids.type === 'repeating') return true;
+  if (ids.type !== 'stopped' || ids.cases[0].step.entry.kind.events.has('finish')) return false;
+  return count < STEADY.ids || count >= countIds(ids.cohort.stories) * STEADY.share;
 }

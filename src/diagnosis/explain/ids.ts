@@ -2,8 +2,8 @@
 
 import { counted } from '../../common/plural.ts';
 import { parseKeptSample, quoteBriefly, shorten } from '../changes/record-text.ts';
-import type { Deviation } from '../evidence/ids/deviations.ts';
-import type { Step } from '../evidence/ids/stories.ts';
+import { countCases, type Deviation } from '../evidence/ids/deviations.ts';
+import { countIds, type Step } from '../evidence/ids/stories.ts';
 import { clock } from './format.ts';
 import { describePhrase } from './phrases.ts';
 
@@ -19,8 +19,12 @@ function quoteStep({ entry }: Step, chars = STEP_CHARS): string {
 /** `3 of 40 ids (job-7, job-9, job-12) stop before a line like "job-1 done"`. */
 export function describeDeviation(ids: Deviation): string {
   const { cases, cohort } = ids;
-  const names = describePhrase({ phrase: 'ids', ids: cases.map(({ story }) => story.id) });
-  const which = `${cases.length} of ${cohort.stories.length} similar ids${names && ` (${names})`}`;
+  const count = countCases(ids);
+  const isSample = count > cases.length;
+  const named = cases.slice(0, isSample ? 1 : undefined).map(({ story }) => story.id);
+  const names = describePhrase({ phrase: 'ids', ids: named });
+  const list = names && ` (${isSample ? 'such as ' : ''}${names})`;
+  const which = `${isSample ? 'about ' : ''}${count} of ${countIds(cohort.stories)} similar ids${list}`;
   switch (ids.type) {
     case 'stopped':
       return `${which} never reached a line like "${quoteStep(ids.missing, NAME_CHARS)}"`;

@@ -182,7 +182,11 @@ function divideShare(share: Share, records: number): void {
 }
 
 /** The highest level at which demands, each cut to its weight times that level, fit a total (max-min fairness). */
-function fairLevel(demands: readonly number[], total: number, weights: readonly number[] = []): number {
+export function fairLevel(
+  demands: readonly number[],
+  total: number,
+  weights: readonly number[] = [],
+): number {
   const items = demands.map((demand, i) => ({ demand, weight: weights[i] ?? 1 }));
   let [left, waiting] = [total, sumBy(items, ({ weight }) => weight)];
   for (const { demand, weight } of items.sort((a, b) => a.demand / a.weight - b.demand / b.weight)) {

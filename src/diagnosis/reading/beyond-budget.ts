@@ -5,13 +5,14 @@ import { once } from '../../common/once.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import type { Watch } from '../../common/statistics/usual-rate.ts';
 import type { LogEvent } from '../../logs/event.ts';
+import type { Episode } from '../episodes/episode.ts';
 import type { Source } from '../evidence/coordination/records.ts';
 import type { KeptRecords } from '../facts/record-budget.ts';
 import type { LogInput } from './read-logs.ts';
 import { periodReader } from './read-periods.ts';
 
 /** The records of ids that fit in memory, as places in an index and as copies. */
-const MAX_ID_RECORDS = { indexed: 1_000_000, parsed: 200_000 };
+const MAX_ID_RECORDS = { indexed: 1_000_000, parsed: 100_000 };
 const MAX_EPISODES = 3;
 /** The records of an episode begin at most this long before it, and end at most this long after it. */
 const AROUND_MS = 300_000;
@@ -38,7 +39,7 @@ export async function followIds(
  * @param episodes the most relevant first
  */
 export async function keepEpisodes(
-  episodes: readonly { startMs: number | undefined; endMs: number | undefined }[],
+  episodes: readonly Pick<Episode, 'startMs' | 'endMs' | 'nodes'>[],
   input: LogInput,
   context: RunContext,
 ): Promise<void> {
@@ -46,26 +47,37 @@ export async function keepEpisodes(
   const { followed } = input.built;
   const cutMs = followed.sources.reduce((ms, { stats }) => Math.min(ms, stats.missingFromMs), Infinity);
   const windows: EpisodeWindow[] = [];
-  for (const { startMs: onsetMs = -Infinity, endMs = onsetMs } of [
-    ...episodes.slice(0, MAX_EPISODES),
-    { ...input.interval, endMs: input.interval.endMs ?? input.built.input.endMs },
-  ]) {
-    const window = { onsetMs, startMs: onsetMs - AROUND_MS, endMs: endMs + AROUND_MS, lists: new Map() };
-    const isTaken = windows.some((other) => other.startMs <= window.endMs && window.startMs <= other.endMs);
+  const requested = { ...input.interval, endMs: input.interval.endMs ?? input.built.input.endMs, nodes: [] };
+  const systems = input.built.systems.map(({ nodes }) => nodes.map(({ name }) => name));
+  for (const episode of [...episodes.slice(0, MAX_EPISODES), requested]) {
+    const { startMs: onsetMs = -Infinity, endMs = onsetMs } = episode;
     // An episode that fills the logs from their start has its first records already.
-    if (onsetMs > input.built.input.startMs && endMs >= cutMs && !isTaken) windows.push(window);
+    if (onsetMs <= input.built.input.startMs || endMs < cutMs) continue;
+    const own = systems.filter((names) => episode.nodes.some((name) => names.includes(name)));
+    const nodes = new Set((own.length > 0 ? own : systems).flat());
+    const window = {
+      onsetMs,
+      startMs: onsetMs - AROUND_MS,
+      endMs: endMs + AROUND_MS,
+      nodes,
+      lists: new Map(),
+    };
+    const taken = windows.find((other) => other.startMs <= window.endMs && window.startMs <= other.endMs);
+    if (taken === undefined) windows.push(window);
+    else for (const name of nodes) taken.nodes.add(name);
   }
   if (windows.length === 0) return;
   const keep = (event: LogEvent, file: string, source: Source): void => {
     const { timeMs = Number.NaN } = event;
     const window = windows.find(({ startMs, endMs }) => timeMs >= startMs && timeMs <= endMs);
-    if (window === undefined) return;
+    if (!window?.nodes.has(source.stream)) return;
     const byFile = window.lists.get(source) ?? new Map<string, KeptRecords>();
     const list = byFile.get(file) ?? budget.open(source.templateId, source.stats.level, window.onsetMs);
     if (list.length === 0) window.lists.set(source, byFile.set(file, list));
     list.add(event, file);
   };
-  const isComplete = await readSources(followed.sources, windows, keep, input, context);
+  const sources = followed.sources.filter(({ stream }) => windows.some(({ nodes }) => nodes.has(stream)));
+  const isComplete = await readSources(sources, windows, keep, input, context);
   budget.divide();
   if (isComplete) followed.episodes.push(...windows.map(sourcesIn));
   else context.onSkipped?.('the values and tasks in late episodes');
@@ -73,6 +85,8 @@ export async function keepEpisodes(
 
 interface EpisodeWindow extends Watch {
   readonly onsetMs: number;
+  /** Those of the systems that its episodes are in. */
+  readonly nodes: Set<string>;
   /** By the first records of their template and node, and by file. */
   readonly lists: Map<Source, Map<string, KeptRecords>>;
 }

@@ -127,6 +127,16 @@ describe('ids that stop early', () => {
 });
 
 describe('a step that is taken twice', () => {
+  it.each([
+    ['is not reported in a deployment that shares no id with the others', 'Far', 0],
+    ['is reported if the same nodes begin to take it', '', 1],
+  ])('%s', async (_, suffix, rows) => {
+    const other = (lines: Line[]) =>
+      [...lines, [0.3, ...lines[1].slice(1)]].map(([s, writer, text]) => [s, writer + suffix, text]);
+    const change = (lines, n) => (n >= 500 && n < 524 ? other(lines) : lines);
+    expect((await run(change, { layout: 'a file each', count: 600 })).rows).toHaveLength(rows);
+  });
+
   it('is reported if the work ends twice', async () => {
     const { rows } = await run(only([30], (lines) => [...lines, [1.5, ...lines.at(-1).slice(1)]]));
     expect(rows).toMatchObject([
@@ -281,6 +291,21 @@ describe('ids beyond the budget of kept records', () => {
     const { notes, warnings } = await run(late, { count, layout });
     expect(notes).toEqual([expect.stringContaining('3 of 6000 similar ids (PX-6600, PX-6610')]);
     expect(String(warnings)).not.toContain('Ids were followed');
+  });
+
+  it('are counted exactly, and found if they are rare, when only a sample is compared', async () => {
+    const { notes } = await run(only([29_000, 29_010, 29_020], begun), { count: 30_000 });
+    expect(notes).toEqual([expect.stringMatching(/^3 of 30000 similar ids \(PX-29700, PX-29710/)]);
+  });
+
+  it.each([
+    ['are no episode if a few stop all the time', (n) => n % 200 === 7, 0],
+    ['are an episode if as many stop at one time', (n) => n >= 5_000 && n < 5_030, 1],
+    ['are an episode if many stop all the time', (n) => n % 20 === 7, 1],
+  ])('%s', async (_, stops, episodes) => {
+    const answer = await run((lines, n) => (stops(n) ? begun(lines) : lines), { count });
+    expect(answer.rows).toMatchObject([{ change: 'stopped' }]);
+    expect(answer.episodes ?? []).toHaveLength(episodes);
   });
 
   it('raise no alarm if all finish', async () => {

@@ -2,7 +2,7 @@
 
 import { distinct, groupBy, maxBy, tally } from '../../../common/collections.ts';
 import { quote } from '../../evidence/coordination/records.ts';
-import { type Deviation, handoffsOf, isHandedBack } from '../../evidence/ids/deviations.ts';
+import { countCases, type Deviation, handoffsOf, isHandedBack } from '../../evidence/ids/deviations.ts';
 import { isSetback, type Step, type Story } from '../../evidence/ids/stories.ts';
 import { REACTION_MS } from '../../evidence/time.ts';
 import type { LineRole } from '../../facts/note.ts';
@@ -167,7 +167,7 @@ function absentMember(timeline: ClusterTimeline, deviation: Deviation): Candidat
         id: 'absent-member',
         data: {
           actor: idList([lastSeen.actor]),
-          count: cases.length,
+          count: countCases(deviation),
           ids: idList(cases.map(({ story }) => story.id)),
         },
       },

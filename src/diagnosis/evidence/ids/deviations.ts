@@ -6,7 +6,7 @@ import { findShareRises, MIN_FACTOR } from '../../../common/statistics/change-te
 import { median, quantile } from '../../../common/statistics/quantile.ts';
 import type { Watch } from '../../../common/statistics/usual-rate.ts';
 import { SAME_MOMENT_MS } from '../time.ts';
-import { type Cohort, isSetback, MIN_IDS, type Step, type Story } from './stories.ts';
+import { type Cohort, countIds, isSetback, MIN_IDS, type Step, type Story } from './stories.ts';
 
 /** An id that deviates, and the step at which it does. */
 export interface Case {
@@ -41,6 +41,11 @@ export type Deviation = Deviant & {
   readonly hasOnset: boolean;
   readonly isOngoing: boolean;
 };
+
+/** The number of ids that deviate. */
+export function countCases({ cases }: Pick<Deviation, 'cases'>): number {
+  return countIds(cases.map(({ story }) => story));
+}
 
 /** A step is usual if this share of the first ids has it, and an ending if it is the last of this share of its ids. */
 export const USUAL = 0.8;

@@ -9,7 +9,8 @@ import type { FactCollector } from '../../facts/fact-collector.ts';
 import type { Vocabulary } from '../../scan/statements/vocabulary.ts';
 import { gaplessPeriod, Records, type Source, sourcesOf } from '../coordination/records.ts';
 import { type Deviation, deviationsOf, USUAL } from './deviations.ts';
-import { IdCollector, type IdRecord, idsIn } from './id-records.ts';
+import { IdCollector, idsIn } from './id-records.ts';
+import type { ChosenId } from './id-table.ts';
 import { type Cohort, cohortsOf, kindOf, MIN_IDS } from './stories.ts';
 
 /** Delivers the records of some sources in a period. False if it could not read them all. */
@@ -23,7 +24,7 @@ export type ReadSources = (
 interface Form {
   readonly name: string;
   readonly sources: ReturnType<typeof sourcesOf>;
-  ids: ReadonlyMap<string, readonly IdRecord[]>;
+  ids: readonly ChosenId[];
   /** Up to this time, no record of them is missing. */
   untilMs: number;
 }
@@ -91,8 +92,9 @@ export class FollowedIds {
     const period = { startMs: span.startMs, endMs: Math.min(span.endMs, endMs) };
     if (!(await read(sources, period, (event, file, source) => collector.add(event, file, source)))) return;
     const untilMs = Math.min(endMs, collector.missingFromMs - 1);
+    const chosen = collector.table.choose();
     for (const form of cut.filter((one) => one.untilMs < untilMs)) {
-      form.ids = collector.ids.get(form.name) ?? form.ids;
+      form.ids = chosen.get(form.name) ?? form.ids;
       form.untilMs = untilMs;
     }
   }
@@ -113,8 +115,9 @@ export class FollowedIds {
     const collector = new IdCollector(forms, vocabulary);
     for (const source of distinct(forms.flatMap(({ sources }) => sources)))
       for (const record of source.stats.kept) if (record.event.timeMs) collector.addKept(record, source);
+    const chosen = collector.table.choose();
     return forms.map(({ name, sources }): Form => {
-      const ids = collector.ids.get(name) ?? new Map();
+      const ids = chosen.get(name) ?? [];
       return { name, sources, ids, untilMs: gaplessPeriod(sources).untilMs };
     });
   }
@@ -122,7 +125,7 @@ export class FollowedIds {
 
 function upTo(ids: Form['ids'], untilMs: number): Form['ids'] {
   if (untilMs === Infinity) return ids;
-  return new Map([...ids].map(([id, records]) => [id, records.filter(({ timeMs }) => timeMs <= untilMs)]));
+  return ids.map((one) => ({ ...one, records: one.records.filter(({ timeMs }) => timeMs <= untilMs) }));
 }
 
 /** This many of the earliest ids decide whether their form is followed. */
@@ -133,8 +136,8 @@ const FIRST_IDS = 25 * MIN_IDS;
  * enough begin alike to be compared. Names that are used again and again, such as those of threads, have no sequence.
  */
 function haveSteps(ids: Form['ids']): boolean {
-  const linked = [...ids.values()]
-    .map((records) => ({ records, first: maxBy(records, ({ timeMs }) => -timeMs) }))
+  const linked = ids
+    .map(({ records }) => ({ records, first: maxBy(records, ({ timeMs }) => -timeMs) }))
     .sort((a, b) => (a.first?.timeMs ?? 0) - (b.first?.timeMs ?? 0))
     .slice(0, FIRST_IDS)
     .filter(({ records, first }) => records.some(({ kind }) => kind !== first?.kind));

@@ -1,38 +1,17 @@
 /** Recognizes ids by their form, and reads from a record only what following them needs. */
 
-import { append, memoize } from '../../../common/collections.ts';
+import { memoize } from '../../../common/collections.ts';
 import { detach } from '../../../common/shorten.ts';
-import type { Level, LogEvent } from '../../../logs/event.ts';
+import type { LogEvent } from '../../../logs/event.ts';
 import { isIdName, isTopologyName } from '../../../logs/fields/names.ts';
-import { hasRest, LazyEvent, parseAt, type RecordSource, retain } from '../../../logs/lazy-event.ts';
+import { hasRest, LazyEvent, type RecordSource, retain } from '../../../logs/lazy-event.ts';
 import { shapeOf } from '../../../logs/templates/shape.ts';
+import { hashId } from '../../facts/fields/id-set.ts';
 import { copyRecord, type KeptRecord } from '../../facts/fields/values.ts';
-import { type Statement, statementOf } from '../../scan/statements/statement.ts';
+import { readStatement, type Statement, statementOf } from '../../scan/statements/statement.ts';
 import type { Vocabulary } from '../../scan/statements/vocabulary.ts';
 import { isNumeric, type Source } from '../coordination/records.ts';
-
-/** What records say apart from their ids. Those that say the same share one object. */
-export interface RecordKind {
-  readonly templateId: number;
-  readonly level: Level | undefined;
-  readonly events: Statement['events'];
-  /** The values that may name a stage of the work, such as a queue. */
-  readonly parts: ReadonlyMap<string, string>;
-}
-
-/** A record of one id. */
-export interface IdRecord {
-  readonly kind: RecordKind;
-  /** What the record calls the id. */
-  readonly idName: string;
-  readonly stream: string;
-  /** The worker or logger that it names. */
-  readonly writer: string | undefined;
-  readonly timeMs: number;
-  readonly file: string;
-  readonly line: number;
-  readonly record: KeptRecord;
-}
+import { IdTable, type Origin, type RecordKind } from './id-table.ts';
 
 const MAX_ID_CHARS = 64;
 const RANDOM_ID = /^[\da-f][\da-f-]{6,62}[\da-f]$|^[\dA-Z]{20,32}$/i;
@@ -67,58 +46,15 @@ export function idsIn({ values }: Statement, vocabulary: Vocabulary): NamedId[] 
   return ids;
 }
 
-/** What the records of one id in lines of one layout have in common. */
-interface Origin extends Pick<IdRecord, 'kind' | 'idName' | 'stream' | 'file'> {
-  readonly source: RecordSource;
-}
-
-/** A record in an indexed file. There may be a million, so it holds little more than its place. */
-class IndexedIdRecord implements IdRecord {
-  readonly writer: string | undefined;
-  readonly timeMs: number;
-  readonly line: number;
-  readonly #origin: Origin;
-  readonly #start: number;
-  readonly #end: number;
-
-  constructor(origin: Origin, { start, end, line, timeMs = 0 }: LazyEvent, writer: string | undefined) {
-    this.writer = writer;
-    this.timeMs = timeMs;
-    this.line = line;
-    this.#origin = origin;
-    this.#start = start;
-    this.#end = end;
-  }
-
-  get kind(): RecordKind {
-    return this.#origin.kind;
-  }
-
-  get idName(): string {
-    return this.#origin.idName;
-  }
-
-  get stream(): string {
-    return this.#origin.stream;
-  }
-
-  get file(): string {
-    return this.#origin.file;
-  }
-
-  get record(): KeptRecord {
-    const { source, file } = this.#origin;
-    const { line, timeMs } = this;
-    return copyRecord(parseAt({ source, start: this.#start, end: this.#end, line, timeMs }), file);
-  }
-}
-
 /** Takes a value from a line. */
 type Locator = (line: string) => string | undefined;
 
+/** The number of an origin in the table. */
+type OriginOf = (writer: string | undefined) => number;
+
 /** Where the ids and the writer are in the lines that differ only in words with digits. */
 interface Layout {
-  readonly ids: readonly { form: string; origin: Origin; locate: Locator }[];
+  readonly ids: readonly (NamedId & { locate: Locator; originOf: OriginOf })[];
   readonly locateWriter: Locator;
 }
 
@@ -126,8 +62,7 @@ const MAX_LAYOUTS = 20_000;
 
 /** Collects the records of the ids of some forms. */
 export class IdCollector {
-  /** By form and id. */
-  readonly ids: ReadonlyMap<string, Map<string, IdRecord[]>>;
+  readonly table = new IdTable();
   /** The time of the earliest record that was left out because too many had to be parsed. */
   missingFromMs = Number.POSITIVE_INFINITY;
   readonly #formsByTemplate = new Map<number, Set<string>>();
@@ -149,7 +84,6 @@ export class IdCollector {
     vocabulary: Vocabulary,
     maxParsed = Number.POSITIVE_INFINITY,
   ) {
-    this.ids = new Map(forms.map(({ name }) => [name, new Map()]));
     for (const { name, sources } of forms)
       for (const { templateId } of sources)
         this.#formsByTemplate.set(templateId, (this.#formsByTemplate.get(templateId) ?? new Set()).add(name));
@@ -157,20 +91,24 @@ export class IdCollector {
     this.#parsesLeft = maxParsed;
   }
 
-  addKept(record: KeptRecord, source: Source): void {
-    const { ids, kind, writer } = this.#read(record, source);
+  addKept(record: KeptRecord, source: Source, statement = statementOf(record, this.#vocabulary)): void {
+    const { ids, kind, writer } = this.#read(statement, record.event, source);
     const { stream } = source;
     const { file, event } = record;
-    const { line, timeMs = 0 } = event;
     for (const { form, id, name: idName } of ids)
-      this.#add(form, id, { kind, idName, stream, writer, timeMs, file, line, record });
+      this.table.add(
+        id,
+        this.table.addOrigin({ form, kind, idName, stream, writer, file, source: record }),
+        event,
+      );
   }
 
   /** Adds a record that is read again. Only the first line of each layout is parsed and split into words. */
   add(event: LogEvent, file: string, source: Source): void {
     if ((event.timeMs ?? 0) >= this.missingFromMs) return;
     if (!(event instanceof LazyEvent)) {
-      if (this.#mayParse(event)) this.addKept(copyRecord(event, file), source);
+      const record = this.#mayParse(event) && copyRecord(event, file);
+      if (record) this.addKept(record, source, readStatement(record.event, this.#vocabulary));
       return;
     }
     const { raw } = event;
@@ -178,11 +116,20 @@ export class IdCollector {
     const shape = shapeOf(raw);
     const layout = hasRest(event) ? undefined : layouts.get(shape);
     if ((layout !== undefined && this.#addLocated(event, layout)) || !this.#mayParse(event)) return;
-    const { ids, kind, writer } = this.#read(copyRecord(retain(event), file), source);
-    const located = ids.map(({ form, id, name: idName }) => {
-      const origin = { kind, idName, stream: source.stream, file, source: event.source };
-      this.#add(form, id, new IndexedIdRecord(origin, event, writer));
-      return { form, origin, locate: locatorOf(raw, id) };
+    const parsed = copyRecord(retain(event), file).event;
+    const { ids, kind, writer } = this.#read(readStatement(parsed, this.#vocabulary), parsed, source);
+    const located = ids.map((one) => {
+      const shared = {
+        form: one.form,
+        kind,
+        idName: one.name,
+        stream: source.stream,
+        file,
+        source: event.source,
+      };
+      const originOf = memoize((own: Origin['writer']) => this.table.addOrigin({ ...shared, writer: own }));
+      this.table.add(one.id, originOf(writer), event);
+      return { ...one, originOf, locate: locatorOf(raw, one.id) };
     });
     const locateWriter = writer !== undefined && /\d/.test(writer) ? locatorOf(raw, writer) : () => writer;
     const known = located.flatMap(({ locate, ...id }) => (locate ? { ...id, locate } : []));
@@ -200,26 +147,24 @@ export class IdCollector {
   #addLocated(event: LazyEvent, { ids, locateWriter }: Layout): boolean {
     const { raw } = event;
     const values = ids.map(({ locate }) => locate(raw) ?? '');
-    if (ids.some(({ form, origin }, i) => formOf(origin.idName, values[i] ?? '', this.#vocabulary) !== form))
-      return false;
+    // A random id needs no closer look if it has the usual length.
+    const hasForm = ({ form, name, id }: NamedId, value = ''): boolean =>
+      form.startsWith('?') ? value.length === id.length : formOf(name, value, this.#vocabulary) === form;
+    if (!ids.every((one, i) => hasForm(one, values[i]))) return false;
     const writer = this.#shared(locateWriter(raw));
-    for (const [i, { form, origin }] of ids.entries())
-      this.#add(form, values[i] ?? '', new IndexedIdRecord(origin, event, writer));
+    for (const [i, { originOf }] of ids.entries()) this.table.add(values[i] ?? '', originOf(writer), event);
     return true;
   }
 
-  #add(form: string, id: string, record: IdRecord): void {
-    const byId = this.ids.get(form);
-    if (byId !== undefined) append(byId, byId.has(id) ? id : detach(id), record);
-  }
-
-  #read(record: KeptRecord, source: Source): Pick<IdRecord, 'kind' | 'writer'> & { ids: NamedId[] } {
+  #read(
+    statement: Statement,
+    { fields, component }: KeptRecord['event'],
+    source: Source,
+  ): Pick<Origin, 'kind' | 'writer'> & { ids: NamedId[] } {
     const vocabulary = this.#vocabulary;
-    const statement = statementOf(record, vocabulary);
     const { events, values } = statement;
     const { templateId } = source;
     const { level } = source.stats;
-    const { fields, component } = record.event;
     const parts: [string, string][] = [];
     let worker: string | undefined;
     for (const [name, value] of values) {
@@ -228,7 +173,13 @@ export class IdCollector {
         worker ??= value;
     }
     const key = `${templateId} ${level} ${[...events].join()} ${parts.join()}`;
-    const kind = this.#kinds.get(key) ?? { templateId, level, events, parts: new Map(parts) };
+    const kind = this.#kinds.get(key) ?? {
+      hash: hashId(key),
+      templateId,
+      level,
+      events,
+      parts: new Map(parts),
+    };
     this.#kinds.set(key, kind);
     const forms = this.#formsByTemplate.get(templateId);
     const ids = idsIn(statement, vocabulary).filter(({ form }) => forms?.has(form));

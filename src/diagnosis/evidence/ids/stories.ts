@@ -1,8 +1,9 @@
 /** Collects the records of each id, and groups the ids that can be compared. */
 
-import { distinct, groupBy, memoize, tally } from '../../../common/collections.ts';
+import { connectedComponents, distinct, groupBy, memoize, tally } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
 import { isProblem } from '../../../logs/event.ts';
-import type { IdRecord, RecordKind } from './id-records.ts';
+import type { ChosenId, IdRecord, RecordKind } from './id-table.ts';
 
 /** One record of an id. */
 export interface Step {
@@ -14,8 +15,7 @@ export interface Step {
 }
 
 /** The records of one id, in time order. */
-export interface Story {
-  readonly id: string;
+export interface Story extends Pick<ChosenId, 'id' | 'weight'> {
   readonly steps: readonly Step[];
   readonly first: Step;
   readonly last: Step;
@@ -34,29 +34,48 @@ export const MIN_IDS = 20;
 
 /** The ids of one form that can be compared, by the step with which they began. */
 export function cohortsOf(
-  byId: ReadonlyMap<string, readonly IdRecord[]>,
+  ids: readonly ChosenId[],
   untilMs: number,
   templateText: (id: number) => string,
 ): Cohort[] {
-  const all = [...byId]
-    .map(([id, records]) => ({ id, records: inOrder(records) }))
+  const all = ids
+    .map(({ id, weight, records }) => ({ id, weight, records: inOrder(records) }))
     .sort(({ records: [a] }, { records: [b] }) => (a && b ? compareRecords(a, b) : 0));
-  const actorOf = actorsOf(byId.values());
+  const actorOf = actorsOf(ids.map(({ records }) => records));
   const stages = stagesOf(all.slice(0, MIN_IDS).map(({ records }) => records));
   const nameOf = memoize(
     (kind: RecordKind) =>
       kindOf(kind, templateText) + stages.map((name) => `,${kind.parts.get(name) ?? ''}`).join(''),
   );
-  const stories = all.flatMap(({ id, records }): Story | [] => {
+  const stories = all.flatMap(({ id, weight, records }): Story | [] => {
     const steps = records.map((entry): Step => ({ kind: nameOf(entry.kind), actor: actorOf(entry), entry }));
     const [first, last] = [steps[0], steps.at(-1)];
-    return first && last ? { id, steps, first, last } : [];
+    return first && last ? { id, weight, steps, first, last } : [];
   });
   const openingOf = openingsOf(stories);
-  const cohortOf = memoize((idName: string) => memoize((kind: string) => `${idName} ${openingOf(kind)}`));
-  return [...groupBy(stories, ({ first }) => cohortOf(first.entry.idName)(first.kind)).values()]
+  const deploymentOf = deploymentsOf(stories);
+  const cohortOf = ({ first: { kind, entry } }: Story): string =>
+    `${deploymentOf.get(entry.stream)} ${entry.idName} ${openingOf(kind)}`;
+  return [...groupBy(stories, cohortOf).values()]
     .filter(({ length }) => length >= MIN_IDS)
     .map((own) => ({ stories: own, untilMs }));
+}
+
+/**
+ * Numbers the groups of nodes that pass ids to each other. Groups that share no id may run the same software with other
+ * steps. Nodes that keep their ids to themselves have no number, and are compared with each other.
+ */
+function deploymentsOf(stories: readonly Story[]): Map<string, number> {
+  const links = stories
+    .map(({ steps }) => distinct(steps.map(({ entry }) => entry.stream)))
+    .filter(({ length }) => length > 1);
+  const groups = connectedComponents(distinct(links.flat()), links);
+  return new Map(groups.flatMap((nodes, i) => nodes.map((node): [string, number] => [node, i])));
+}
+
+/** The number of ids that some stories stand for. */
+export function countIds(stories: readonly Story[]): number {
+  return Math.round(sumBy(stories, ({ weight }) => weight));
 }
 
 /** Orders by time, and records of the same time by file and line. */
