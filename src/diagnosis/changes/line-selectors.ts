@@ -106,10 +106,10 @@ async function select(
   // The records at the level of the change are sampled apart, since they may be few.
   const [alike, other, earlier] = [sampler(during, problems), sampler(during, total), sampler(before, 0)];
   const fromMs = startMs - (endMs - startMs) * Math.min(1, MAX_PARSED / total);
-  const isSampled = await read(nodes, [{ startMs: fromMs, endMs }], (event, node) =>
+  const wasRead = await read(nodes, [{ startMs: fromMs, endMs }], (event, node) =>
     ((event.timeMs ?? 0) < startMs ? earlier : event.level === sample.level ? alike : other)(event, node),
   );
-  if (!isSampled) return undefined;
+  if (!wasRead) return undefined;
   const { names, selectors } = split(during, before, variants);
   if (selectors.length === 0) return [];
   const all: Counted[] = [];
