@@ -1,12 +1,12 @@
 /** In logs that exceed the budget of kept records, reads again what the first records of each template miss. */
 
 import { groupBy, memoize } from '../../common/collections.ts';
-import { once } from '../../common/once.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import type { Watch } from '../../common/statistics/usual-rate.ts';
-import type { LogEvent } from '../../logs/event.ts';
+import type { Level, LogEvent } from '../../logs/event.ts';
 import type { Episode } from '../episodes/episode.ts';
 import type { Source } from '../evidence/coordination/records.ts';
+import type { KeptRecord } from '../facts/fields/values.ts';
 import type { KeptRecords } from '../facts/record-budget.ts';
 import type { LogInput } from './read-logs.ts';
 import { periodReader } from './read-periods.ts';
@@ -92,26 +92,35 @@ interface EpisodeWindow extends Watch {
 }
 
 function sourcesIn({ startMs, endMs, lists }: EpisodeWindow): Source[] {
-  return [...lists].map(([source, byFile]) => {
+  return [...lists].map(([{ stream, templateId, stats }, byFile]) => {
     const own = [...byFile.values()];
-    const kept = once(() => own.flatMap(({ all }) => all));
-    const { level, mayCount, missingFromMs } = source.stats;
-    return {
-      ...source,
-      stats: {
-        level,
-        mayCount,
-        get kept() {
-          return kept();
-        },
-        missingFromMs: own.reduce((ms, list) => Math.min(ms, list.missingFromMs), endMs),
-      },
-      episode: {
-        afterMs: own.reduce((ms, list) => Math.max(ms, list.missingUntilMs), startMs),
-        knownUntilMs: missingFromMs - 1,
-      },
+    const episode = {
+      afterMs: own.reduce((ms, list) => Math.max(ms, list.missingUntilMs), startMs),
+      knownUntilMs: stats.missingFromMs - 1,
     };
+    return { stream, templateId, stats: new EpisodeRecords(own, stats, endMs), episode };
   });
+}
+
+/** The records of one template and node in an episode. They are parsed when they are first used. */
+class EpisodeRecords {
+  readonly level: Level | undefined;
+  readonly mayCount: boolean;
+  readonly missingFromMs: number;
+  readonly #lists: readonly KeptRecords[];
+  #kept: readonly KeptRecord[] | undefined;
+
+  constructor(lists: readonly KeptRecords[], first: Source['stats'], endMs: number) {
+    this.level = first.level;
+    this.mayCount = first.mayCount;
+    this.missingFromMs = lists.reduce((ms, list) => Math.min(ms, list.missingFromMs), endMs);
+    this.#lists = lists;
+  }
+
+  get kept(): readonly KeptRecord[] {
+    this.#kept ??= this.#lists.flatMap(({ all }) => all);
+    return this.#kept;
+  }
 }
 
 /** Delivers the records of some templates and nodes. Logs without an index are parsed again. */

@@ -24,8 +24,9 @@ export type ReadSources = (
 interface Form {
   readonly name: string;
   readonly sources: ReturnType<typeof sourcesOf>;
+  readonly hasSteps: boolean;
   ids: readonly ChosenId[];
-  /** Up to this time, no record of them is missing. */
+  /** Up to this time, no record of them is missing. Later ones are left out. */
   untilMs: number;
 }
 
@@ -37,7 +38,7 @@ export class FollowedIds {
   readonly #periods: ReadonlyMap<string, Watch>;
   readonly #forms = once(() => this.#findForms());
   readonly #cohorts = once((): Cohort[] =>
-    this.#forms().flatMap(({ ids, untilMs }) => cohortsOf(upTo(ids, untilMs), untilMs, this.#templateText)),
+    this.#forms().flatMap(({ ids, untilMs }) => cohortsOf(ids, untilMs, this.#templateText)),
   );
   readonly #deviations = once(() => {
     const periodOf = (stream: string): Watch => this.#periods.get(stream) ?? { startMs: 0, endMs: 0 };
@@ -66,7 +67,7 @@ export class FollowedIds {
 
   /** The time up to which all ids that have several steps were followed. */
   get untilMs(): number {
-    return Math.min(...this.#forms().flatMap(({ ids, untilMs }) => (haveSteps(ids) ? untilMs : [])));
+    return Math.min(...this.#forms().flatMap(({ hasSteps, untilMs }) => (hasSteps ? untilMs : [])));
   }
 
   /**
@@ -78,8 +79,8 @@ export class FollowedIds {
   async followAll(read: ReadSources, span: Watch, maxRecords: number, maxParsed: number): Promise<void> {
     // A reduced log does not have the records that it omits.
     const cut = this.#forms().filter(
-      ({ ids, untilMs, sources }) =>
-        Number.isFinite(untilMs) && !sources.some(({ stats }) => stats.isThinned) && haveSteps(ids),
+      ({ hasSteps, untilMs, sources }) =>
+        Number.isFinite(untilMs) && !sources.some(({ stats }) => stats.isThinned) && hasSteps,
     );
     if (cut.length === 0) return;
     const sources = distinct(cut.flatMap((form) => form.sources));
@@ -94,7 +95,7 @@ export class FollowedIds {
     const untilMs = Math.min(endMs, collector.missingFromMs - 1);
     const chosen = collector.table.choose();
     for (const form of cut.filter((one) => one.untilMs < untilMs)) {
-      form.ids = chosen.get(form.name) ?? form.ids;
+      form.ids = upTo(chosen.get(form.name) ?? [], untilMs);
       form.untilMs = untilMs;
     }
   }
@@ -118,14 +119,18 @@ export class FollowedIds {
     const chosen = collector.table.choose();
     return forms.map(({ name, sources }): Form => {
       const ids = chosen.get(name) ?? [];
-      return { name, sources, ids, untilMs: gaplessPeriod(sources).untilMs };
+      const { untilMs } = gaplessPeriod(sources);
+      return { name, sources, hasSteps: haveSteps(ids), ids: upTo(ids, untilMs), untilMs };
     });
   }
 }
 
 function upTo(ids: Form['ids'], untilMs: number): Form['ids'] {
   if (untilMs === Infinity) return ids;
-  return ids.map((one) => ({ ...one, records: one.records.filter(({ timeMs }) => timeMs <= untilMs) }));
+  return ids.flatMap((one) => {
+    const records = one.records.filter(({ timeMs }) => timeMs <= untilMs);
+    return records.length > 0 ? { ...one, records } : [];
+  });
 }
 
 /** This many of the earliest ids decide whether their form is followed. */
