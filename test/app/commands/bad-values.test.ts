@@ -92,7 +92,7 @@ const TABLES: Table[] = [
       ...timeRange,
       logs: missingFile,
       'analysis-id': ['an-0', 'unknown --analysis-id "an-0"', []],
-      levels: ['info,eror', '--levels: unknown value "eror"; did you mean error?'],
+      levels: ['info,errror', '--levels: unknown value "errror"; did you mean error?'],
       text: ['/(/', '--text is not a valid RE2'],
       exclude: ['', '--exclude must be a non-empty string'],
       where: ['status', '--where: cannot parse "status"'],
