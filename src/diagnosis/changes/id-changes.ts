@@ -33,19 +33,29 @@ export function idChanges(deviations: readonly Deviation[]): Change[] {
       ids,
     };
   });
-  // A record may have several ids for the same work.
-  const keyOf = ({ ids, sample }: Change): string => `${ids?.type} ${sample.file} ${sample.line}`;
+  // A record may have several ids for the same work. Steady ones differ in their first line, so their step decides.
+  const keyOf = (change: Change): string =>
+    isSteady(change)
+      ? `steady ${change.ids?.cases[0].step.kind}`
+      : `${change.ids?.type} ${change.sample.file} ${change.sample.line}`;
   return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
 }
 
-/** Long logs lose some lines, and some clients hang up. So many ids, below this share and at no special time, are noise. */
-const STEADY = { ids: 5, share: 0.01 };
+/** Fewer ids do not show that something happens all the time. */
+const MIN_STEADY_IDS = 5;
+const MAX_STEADY_SHARE = 0.01;
+
+/** Whether a small share of ids stops at all times, as it does where lines are lost or clients disconnect. */
+function isSteady({ ids, count }: Change): boolean {
+  if (ids?.type !== 'stopped' || ids.hasOnset) return false;
+  return count >= MIN_STEADY_IDS && count < countIds(ids.cohort.stories) * MAX_STEADY_SHARE;
+}
 
 /** Whether a change shows ids whose work went wrong. A few ids with another step, actor or result may be a rare branch. */
-export function isBrokenWork({ ids, count }: Change): boolean {
-  if (ids === undefined) return false;
+export function isBrokenWork(change: Change): boolean {
+  const { ids } = change;
+  if (ids === undefined || isSteady(change)) return false;
   if (ids.type === 'twice') return ids.isLast;
-  if (ids.hasOnset || ids.type === 'repeating') return true;
-  if (ids.type !== 'stopped' || ids.cases[0].step.entry.kind.events.has('finish')) return false;
-  return count < STEADY.ids || count >= countIds(ids.cohort.stories) * STEADY.share;
+  if (ids.type === 'stopped' && !ids.cases[0].step.entry.kind.events.has('finish')) return true;
+  return ids.hasOnset || ids.type === 'repeating';
 }

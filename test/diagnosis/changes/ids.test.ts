@@ -308,6 +308,17 @@ describe('ids beyond the budget of kept records', () => {
     expect(answer.episodes ?? []).toHaveLength(episodes);
   });
 
+  it('give one row if a few stop all the time, however many ids each record has', async () => {
+    // The first parcel that stops lacks the second id, so the two forms begin with different lines.
+    const traced = (lines, n) =>
+      (n % 200 === 7 ? begun(lines) : lines).map(([s, writer, text]) => [
+        s,
+        writer,
+        `${text} ref ${n === 7 ? 'none' : `RQ-${n}`}`,
+      ]);
+    expect((await run(traced, { count })).rows).toHaveLength(1);
+  });
+
   it('raise no alarm if all finish', async () => {
     expect((await run((lines) => lines, { count })).notes).toEqual([]);
   });

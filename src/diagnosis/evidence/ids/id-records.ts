@@ -15,6 +15,8 @@ import { IdTable, type Origin, type RecordKind } from './id-table.ts';
 
 const MAX_ID_CHARS = 64;
 const RANDOM_ID = /^[\da-f][\da-f-]{6,62}[\da-f]$|^[\dA-Z]{20,32}$/i;
+/** The form of a random id is this mark and its length. */
+const RANDOM_FORM = '?';
 /** `TKT-7`, `job_17`, `req-9f3c1a`. */
 const PREFIXED_ID = /^([a-z]{1,24}(?:[-_:][a-z]{1,24}){0,3}[-_]|[a-z]{1,24}(?=\d{1,20}$))[\da-z_-]{1,48}$/i;
 
@@ -27,7 +29,7 @@ function formOf(name: string, value: string, vocabulary: Vocabulary): string | u
     return `#${vocabulary.wordsOf(name).findLast((word) => word !== 'id') ?? 'id'}`;
   }
   if (isNumeric(value)) return undefined;
-  return RANDOM_ID.test(value) ? `?${value.length}` : PREFIXED_ID.exec(value)?.[1];
+  return RANDOM_ID.test(value) ? `${RANDOM_FORM}${value.length}` : PREFIXED_ID.exec(value)?.[1];
 }
 
 interface NamedId {
@@ -149,7 +151,9 @@ export class IdCollector {
     const values = ids.map(({ locate }) => locate(raw) ?? '');
     // A random id needs no closer look if it has the usual length.
     const hasForm = ({ form, name, id }: NamedId, value = ''): boolean =>
-      form.startsWith('?') ? value.length === id.length : formOf(name, value, this.#vocabulary) === form;
+      form.startsWith(RANDOM_FORM)
+        ? value.length === id.length
+        : formOf(name, value, this.#vocabulary) === form;
     if (!ids.every((one, i) => hasForm(one, values[i]))) return false;
     const writer = this.#shared(locateWriter(raw));
     for (const [i, { originOf }] of ids.entries()) this.table.add(values[i] ?? '', originOf(writer), event);

@@ -23,23 +23,16 @@ export interface RecordKind {
   readonly parts: ReadonlyMap<string, string>;
 }
 
-/** A record of one id. */
-export interface IdRecord {
+/** What the records of ids in lines of one layout have in common. */
+export interface Origin {
+  readonly form: string;
   readonly kind: RecordKind;
-  /** What the record calls the id. */
+  /** What the records call the id. */
   readonly idName: string;
   readonly stream: string;
-  /** The worker or logger that it names. */
+  /** The worker or logger that they name. */
   readonly writer: string | undefined;
-  readonly timeMs: number;
   readonly file: string;
-  readonly line: number;
-  readonly record: KeptRecord;
-}
-
-/** What the records of ids in lines of one layout have in common. */
-export interface Origin extends Omit<IdRecord, 'timeMs' | 'line' | 'record'> {
-  readonly form: string;
   /** The indexed file, or else the record itself. */
   readonly source: RecordSource | KeptRecord;
 }
@@ -56,10 +49,10 @@ export interface ChosenId {
 const MAX_CHOSEN_RECORDS = 150_000;
 /** Of the ids that begin alike, at least this many are chosen. */
 const MIN_CHOSEN = 500;
-/** Rare classes add this share to the sample. It is below the share at which a deviation counts as usual. */
+/** Rare classes enlarge the sample by at most this share, which is too small to change what counts as usual. */
 const RARE_SHARE = 0.04;
 
-/** The numbers of a row. */
+/** The offsets of the columns in a row, and their number. */
 const [ID, ORIGIN, TIME, LINE, START, END, ROW_SIZE] = [0, 1, 2, 3, 4, 5, 6];
 const CHUNK_ROWS = 8192;
 
@@ -107,7 +100,7 @@ export class IdTable {
     this.#forEachRow((id, origin, row, at) => {
       if (weights[id] === 0) return;
       if (!records.has(id)) records.set(id, []);
-      records.get(id)?.push(new StoredIdRecord(origin, row, at));
+      records.get(id)?.push(new IdRecord(origin, row, at));
     });
     return new Map(
       [...this.#numbers].map(([form, numbers]) => {
@@ -156,21 +149,19 @@ function sample(classes: readonly IdClass[], leastRate: number, weights: Float32
   const total = sumBy(sizes, (size) => size);
   const rate = Math.min(1, Math.max(leastRate, MIN_CHOSEN / total));
   const level = fairLevel(sizes, total * rate * RARE_SHARE);
-  // If there are more rare classes than places, they take turns.
-  let turn = 0;
+  // Classes whose share of the sample is below one id take turns: their fractions add up until one is chosen.
+  let carry = 0;
   for (const ids of classes) {
-    const due = Math.max(ids.length * rate, Math.min(ids.length, level));
-    if (due < 1) turn += due;
-    if (due < 1 && turn < 1) continue;
-    if (due < 1) turn--;
-    const count = Math.max(1, Math.round(due));
+    const share = Math.max(ids.length * rate, Math.min(ids.length, level));
+    const count = share >= 1 ? Math.round(share) : Math.floor(carry + share);
+    if (share < 1) carry += share - count;
     for (let i = 0; i < count; i++)
-      weights[ids[Math.floor((i * ids.length) / count)] ?? 0] = ids.length / (due < 1 ? due : count);
+      weights[ids[Math.floor((i * ids.length) / count)] ?? 0] = ids.length / (share < 1 ? share : count);
   }
 }
 
-/** A record of an index is parsed only when it is read. */
-class StoredIdRecord implements IdRecord {
+/** A record of one id. That of an index is parsed only when it is read. */
+export class IdRecord {
   readonly kind: RecordKind;
   readonly idName: string;
   readonly stream: string;
