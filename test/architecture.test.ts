@@ -13,6 +13,7 @@ const LAYERS = {
     ['app'],
     ['sql'],
     ['diagnosis', 'memory'],
+    ['system'],
     ['catalog', 'traces', 'metrics', 'state', 'histories'],
     ['requests'],
     ['logs', 'pages'],
@@ -21,24 +22,22 @@ const LAYERS = {
   ],
   app: [['commands', 'library'], ['server.ts'], ['service'], ['tools', 'resources', 'prompts']],
   diagnosis: [
-    ['reuse', 'report'],
-    ['analyze-logs.ts', 'open-log-source.ts'],
-    ['analysis-store.ts', 'diagnose-in-time.ts'],
+    ['restore-analysis.ts'],
+    ['rebuild-analysis.ts'],
+    ['analyze-once.ts'],
+    ['analyze-logs.ts'],
     ['answer'],
-    ['reading'],
-    ['explain', 'time-budget.ts'],
-    ['ranking'],
+    ['causes'],
     ['episodes'],
     ['changes'],
-    ['types.ts'],
-    ['detectors', 'arguments.ts', 'answer-schema.ts'],
-    ['timeline'],
-    ['evidence'],
-    ['scan'],
+    ['work'],
+    ['lifecycle'],
+    ['records'],
     ['summary'],
-    ['facts', 'topology'],
-    ['normal'],
+    ['read'],
+    ['arguments.ts'],
   ],
+  'diagnosis/causes': [['diagnose-in-time.ts'], ['ranking'], ['detectors'], ['timeline']],
   sql: [['query-sql.ts'], ['render.ts'], ['answer.ts'], ['load'], ['run'], ['arguments.ts', 'tables.ts']],
   catalog: [['project'], ['matching'], ['signals'], ['patterns']],
   input: [['sources'], ['captures'], ['files', 'json']],
@@ -87,7 +86,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   ],
   [/^undici$/, /^input\/sources\/http\.ts$/, 'all requests go through one client'],
   [/^node:(https?|dgram|tls)$/, /^$/, 'all requests go through one client'],
-  [/^node:net$/, /^diagnosis\/topology\/address\.ts$/, 'used only to parse addresses'],
+  [/^node:net$/, /^system\/address\.ts$/, 'used only to parse addresses'],
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],
 ];
 const MAX_LINES = 500;
@@ -156,7 +155,7 @@ describe('layers', () => {
     const importers = files.filter((file) =>
       file.imports.some((name) => detectors.includes(resolveImport(file, name) ?? '')),
     );
-    expect(importers.map(({ name }) => name)).toEqual(['diagnosis/detectors/registry.ts']);
+    expect(importers.map(({ name }) => name)).toEqual(['diagnosis/causes/detectors/registry.ts']);
   });
 });
 

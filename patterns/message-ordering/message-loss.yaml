@@ -39,16 +39,6 @@ advice:
     - find the hop between where a lost message was last seen and where it is first missing
     - confirm only after durable storage on enough replicas, acknowledge only after processing
 findings:
-  sequence-gap:
-    score: { base: 0.25, many: 0.25, loggedBySender: 0.45, sharedCounter: -0.3, failedInstead: -0.3 }
-    title: messages to <node> were lost
-    summary:
-      - <during>, its log lacks <missing> of <total:count:sequence number>.
-      - The numbers are in the field "<field>".
-      - <sender> logged sending the missing ones.
-    against:
-      failedInstead: many errors were logged at the time, so the messages may have arrived and failed
-      sharedCounter: the sequence has gaps throughout the log, so other nodes may share the counter
   unhandled:
     score: { base: 0.3, many: 0.3, betweenPeers: -0.25, momentary: -0.25, requestIds: -0.2, failedInstead: -0.35, duringMaintenance: -0.35 }
     title: <receiver> left requests or messages unhandled (<missing> in total)
@@ -60,12 +50,6 @@ findings:
       betweenPeers: sender and receiver are members of one cluster, so this is probably replication traffic
       failedInstead: many requests failed with an error at the time, so they may not have been lost silently
       duringMaintenance: a node was being started or stopped on purpose at the time
-  skipped:
-    score: { base: 0.5, longWait: 0.15, slowerHandler: -0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
-    title: messages from <senders> never reached <node>
-    summary:
-      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> in total, versus <expected> expected at its earlier rate.
-      - Its log has no trace of about <depth:count:message>, though it has later ones.
   reported:
     score: { base: 0.3, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.1, infoOnly: -0.15, duringMaintenance: -0.3 }
     title: messages on <node> are dropped or unacknowledged

@@ -59,7 +59,6 @@ findings:
       lostSeveral: -0.12
       minor: -0.16
       refused: -0.18
-      keywords: -0.2
       closed: -0.24
       rejoins: -0.26
       noRoute: -0.4

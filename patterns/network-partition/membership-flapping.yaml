@@ -49,7 +49,6 @@ findings:
       silent: -0.22
       closed: -0.24
       exited: -0.3
-      keywords: -0.4
       minor: -0.44
     title: <node> dropped out and rejoined <times:count:time>
     summary:

@@ -88,9 +88,7 @@ findings:
       otherFaults: -0.18
       minor: -0.18
       exited: -0.2
-      keywords: -0.2
     title:
-      - <keywords?><node> may have lost contact with <partners>
       - <!keptLogging?><!noRoute?><!lost?><!several?><node> was unreachable from <partners>
       - <several?><node> were partitioned from <partners>
       - <node> was partitioned from <partners>

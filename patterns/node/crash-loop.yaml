@@ -114,6 +114,12 @@ findings:
     summary:
       - From <time> to <lastRestart:time>, systemd restarted <node> repeatedly.
       - It was ready again at <end>.
+  probe-kills:
+    score: { base: 0.88 }
+    title: <node> is restarted repeatedly by its liveness probe
+    summary:
+      - From <time> on, Kubernetes stopped <node> <kills:count:time> because its liveness probe failed.
+      - It was last started again at <end>.
   back-off:
     score: { base: 0.88 }
     title:

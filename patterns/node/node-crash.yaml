@@ -124,7 +124,7 @@ findings:
     summary:
       - <refused?><during>, <node> refused connections from <observers>.
       - <!refused?>At <time>, <observers> lost their connections to <node>, as when a process exits.
-      - <noLog?>Its own log was not provided.
+      - <noLog?>No log is known to be its own.
       - <!noLog?><!keptLogging?>It logged nothing meanwhile.
     against:
       logging: <node> kept logging meanwhile
@@ -147,12 +147,6 @@ findings:
     advice:
       lasting: check whether <node> is up and reachable; if so, read its kubelet log (journalctl -u kubelet)
       over: read the kernel and kubelet logs of <node> at <time>
-  log-ended:
-    score: { base: 0.35 }
-    title: <node> stopped logging while its peers kept working
-    summary:
-      - <node> logged nothing after <silentFrom:time>, and no node reported it unreachable.
-      - It crashed, hung or finished its work.
   log-stopped:
     score: { base: 0.35, refused: 0.4, closedFirst: 0.15, timeouts: -0.1, resumed: -0.28 }
     title:

@@ -68,7 +68,6 @@ findings:
       leaderless: -0.08
       otherFaults: -0.1
       reportsLoss: -0.1
-      keywords: -0.12
       noLog: -0.12
       refused: -0.24
       noRoute: -0.24
@@ -78,7 +77,7 @@ findings:
       - <node> did not respond
     summary:
       - <during>, <observers> got no answer from <node>.
-      - <noLog?>Its own log was not provided.
+      - <noLog?>No log is known to be its own.
       - <!noLog?><!keptLogging?>It logged nothing meanwhile.
       - A paused process, a partition and a failed host look much the same from outside.
     advice:

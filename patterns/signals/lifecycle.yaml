@@ -16,7 +16,7 @@
       - 'version <any> started'
       - 'version <any> starting'
       - '{daemon|server|service|application|process|node|broker|instance|agent} starting'
-      - 'starting {up|server|service|application|process|node|broker|instance}'
+      - 'starting {up|server|service|application|process|node|broker}'
       - 'daemon started'
       - 'process started'
       - '{syslogd|rsyslogd|syslog-ng} {started|starting up}'
@@ -321,6 +321,7 @@
     kerberos:
       - 'commencing operation'
   unless:
+    - 'Waiting for connections to close'
     - 'Failed listening on'
     - 'Not listening'
     - 'Stop listening for'
@@ -379,6 +380,7 @@
   summary: A process shuts down gracefully.
   tone: neutral
   about: self
+  messages: [shutting down, shutdown complete, shutdown initiated, exiting, terminating]
   phrases:
     bird:
       - '\<INFO> Shutting down'

@@ -1,4 +1,4 @@
-/** Shares, rates and durations as answers show them. */
+/** Shares, rates, durations and times of day as answers word them. */
 
 /** A shorter period gives no rate. */
 const MIN_PERIOD_MS = 1_000;
@@ -7,20 +7,28 @@ function twoDigits(value: number): number {
   return value >= 100 ? Math.round(value) : Number(value.toPrecision(2));
 }
 
+/** `0.4%`, `38%`. Only the whole is `100%`. */
 export function percent(share: number): string {
-  return `${twoDigits(100 * share)}%`;
+  return `${share < 1 ? Math.min(99, twoDigits(100 * share)) : twoDigits(100 * share)}%`;
 }
 
 export function perMinute(count: number, ms: number): string {
   return String(Number(((count * 60_000) / Math.max(MIN_PERIOD_MS, ms)).toPrecision(2)));
 }
 
-/** `0.4 ms`, `2400 ms`. */
-export function formatMs(ms: number): string {
-  return `${twoDigits(ms)} ms`;
+/** `0.4 ms`, `280 ms`, `2.4 s`, `25 s`, `3 min`, `2.5 h`. */
+export function duration(ms: number): string {
+  if (ms < 1_000) return `${twoDigits(ms)} ms`;
+  if (ms < 90_000) return `${twoDigits(ms / 1_000)} s`;
+  return ms < 5_400_000 ? `${Math.round(ms / 60_000)} min` : `${twoDigits(ms / 3_600_000)} h`;
 }
 
-/** `28 ms`, `2.4 s`. */
-export function latency(ms: number): string {
-  return ms < 1_000 ? formatMs(ms) : `${twoDigits(ms / 1_000)} s`;
+/** The time of day in UTC, to the second: `16:32:26`. */
+export function clock(ms: number): string {
+  return new Date(ms).toISOString().slice(11, 19);
+}
+
+/** An ISO time without its date if that is `day`: `16:32:26.762`. */
+export function withoutDay(time: string, day: string | undefined): string {
+  return day !== undefined && time.startsWith(`${day}T`) && time.endsWith('Z') ? time.slice(11, -1) : time;
 }

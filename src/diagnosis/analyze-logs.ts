@@ -1,41 +1,46 @@
 import { loadProjectPatterns } from '../catalog/project/load-patterns.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
-import type { RequestedRange, TimeRange } from '../logs/parse-time.ts';
 import type { KnownNormal, Recognition, StoredBaseline } from '../logs/templates/fingerprint.ts';
+import type { RequestedRange, TimeRange } from '../logs/times/parse-time.ts';
 import { surveyRequests } from '../requests/survey.ts';
-import type { StoredAnalysis } from './analysis-store.ts';
+import type { StoredAnalysis } from './answer/analysis-store.ts';
 import { buildAnalysis } from './answer/build-analysis.ts';
 import { buildChartData, type ChartData } from './answer/chart-data.ts';
 import { readExitErrors } from './answer/exit-errors.ts';
+import { findShortfall } from './answer/explain/partial-result.ts';
 import { recognitionOf } from './answer/recognition.ts';
 import { nodesNamed } from './answer/select-nodes.ts';
+import type { Analysis } from './answer/types.ts';
+import { buildTimelines, detectCandidates, detectInBaseline } from './causes/diagnose-in-time.ts';
+import { projectCandidates } from './causes/ranking/project-candidates.ts';
+import { likelyFaults, type Ranking, rank } from './causes/ranking/rank.ts';
+import type { ClusterTimeline } from './causes/timeline/timeline.ts';
+import type { Baseline } from './changes/baseline/profile.ts';
 import { storedBaseline } from './changes/baseline/profile.ts';
 import { expectedTest } from './changes/baseline/remembered.ts';
 import type { ChangeList, Surveys } from './changes/find-changes.ts';
 import { findChanges } from './changes/find-changes.ts';
 import { selectLines } from './changes/line-selectors.ts';
+import type { Run } from './changes/node-logs.ts';
 import { countRequestLines } from './changes/request-counts.ts';
-import { buildTimelines, detectCandidates, detectInBaseline } from './diagnose-in-time.ts';
 import { byImportance } from './episodes/choose-lines.ts';
 import type { Episode } from './episodes/episode.ts';
 import { findEpisodes } from './episodes/find-episodes.ts';
 import type { Symptom } from './episodes/symptom.ts';
 import { readSymptom } from './episodes/symptom.ts';
-import { writerOf } from './evidence/record-source.ts';
-import { findShortfall } from './explain/partial-result.ts';
-import { projectCandidates } from './ranking/project-candidates.ts';
-import { likelyFaults, type Ranking, rank } from './ranking/rank.ts';
-import { followIds, keepEpisodes } from './reading/beyond-budget.ts';
-import { otherFileWarnings } from './reading/other-telemetry.ts';
-import { findProjectLines } from './reading/project-lines.ts';
-import { type LogInput, readLogs } from './reading/read-logs.ts';
-import { periodReader } from './reading/read-periods.ts';
-import { rescanWindows } from './reading/rescan.ts';
-import { isPastDeadline } from './reading/scan-file.ts';
-import { TimeBudget } from './time-budget.ts';
-import type { ClusterTimeline } from './timeline/timeline.ts';
-import type { Analysis, AnalyzeRequest } from './types.ts';
+import { lifecyclesOf } from './lifecycle/lifecycle.ts';
+import { otherFileWarnings } from './read/other-telemetry.ts';
+import { isPastDeadline } from './read/read-file.ts';
+import type { AnalyzeRequest } from './read/request.ts';
+import { TimeBudget } from './read/time-budget.ts';
+import { writerOf } from './records/nodes/node-identity.ts';
+import type { ScannedLogs } from './records/read-logs.ts';
+import { type LogInput, readLogs } from './records/read-logs.ts';
+import { idReading, keepEpisodes } from './records/reread/beyond-budget.ts';
+import { findProjectLines } from './records/reread/project-lines.ts';
+import { periodReader } from './records/reread/read-periods.ts';
+import { workOf } from './work/work.ts';
 
 /** An analysis, and what later calls need from it. */
 export interface AnalysisRun {
@@ -61,11 +66,13 @@ interface RankedLogs {
   episodes: readonly Episode[];
   symptom: Symptom;
   ranking: Ranking;
+  /** The time up to which ids were followed. */
+  idsUntilMs: number;
   faults: StoredBaseline['faults'];
 }
 
 /**
- * Diagnoses all logs under some paths together. The steps are numbered as in `docs/architecture.md`.
+ * Diagnoses all logs under some paths together. The steps are those of `docs/architecture.md`.
  * @param normals what memories say is normal, for this system or others
  * @throws UserError if a path cannot be used. A problem with one of several files is a warning.
  */
@@ -84,33 +91,28 @@ export async function rankLogs(
   budget: TimeBudget,
   normals: readonly KnownNormal[] = [],
 ): Promise<RankedLogs> {
-  // 1-5: read, parse, scan, identify nodes, collect evidence.
   const reading = budget.contextOf('reading');
   const input = await readLogs(given, reading);
   const { request, pass, built } = input;
-  const systems = await rescanWindows(built, pass, request, budget.contextOf('rereading'));
   const project = await loadProjectPatterns(reading);
   input.warnings.unshift(...project.warnings);
   const projectLines = await findProjectLines(project.patterns, input, budget.contextOf('rereading'));
 
-  await followIds(input, budget.contextOf('rereading'));
-
-  // 6-7: build the timeline, find changes and episodes.
-  const timelines = buildTimelines(systems, budget);
+  const run = runOf({ scan: pass.scan, built }, budget);
+  const healthy = input.baseline && examineBaseline(input.baseline, budget);
+  const { isExceeded } = pass.scan.budget;
+  if (isExceeded) await run.work.ids.followAll(idReading(input, budget.contextOf('rereading')));
   reading.signal?.throwIfAborted();
+
   const symptomIn = ({ changes, steady }: ChangeList): Symptom =>
     readSymptom(request.symptom ?? '', [...changes, ...steady]);
-  const keepRecords = (draft: ChangeList): Promise<void> =>
-    keepEpisodes(findEpisodes(draft, symptomIn(draft)), input, budget.contextOf('rereading'));
-  const changeList = await findChanges(
-    { scan: pass.scan, built: input.built },
-    timelines,
-    input.interval,
-    input.baseline,
-    await surveySignals(input, budget),
-    normals,
-    pass.scan.budget.isExceeded ? keepRecords : undefined,
-  );
+  const surveys = await surveySignals(input, budget);
+  const listChanges = findChanges(run, input.interval, { baseline: healthy?.baseline, surveys, normals });
+  const draft = listChanges();
+  const inEpisodes = isExceeded
+    ? await keepEpisodes(findEpisodes(draft, symptomIn(draft)), input, budget.contextOf('rereading'))
+    : [];
+  const changeList = inEpisodes.length > 0 ? listChanges(inEpisodes) : draft;
   const { changes, steady } = changeList;
   const counting = budget.contextOf('rereading');
   await countRequestLines(changes, { scan: pass.scan, built }, periodReader(input, counting));
@@ -119,7 +121,7 @@ export async function rankLogs(
   const symptom = symptomIn(changeList);
   const episodes = findEpisodes(changeList, symptom);
 
-  // 8-9: detect, rank.
+  const timelines = buildTimelines(run, changeList, budget);
   const candidates = [
     ...projectCandidates(projectLines, timelines, changeList),
     ...detectCandidates(timelines, budget),
@@ -131,12 +133,35 @@ export async function rankLogs(
     traced: changeList.traced,
     requested: input.interval,
     misreadFiles: new Set(pass.reports.flatMap(({ misread }) => misread?.file ?? [])),
-    baseline: input.baseline
-      ? likelyFaults(detectInBaseline(input.baseline.built.systems, budget) ?? [])
+    baseline: healthy
+      ? likelyFaults(detectInBaseline(healthy.run, healthy.changeList, budget) ?? [])
       : changeList.remembered.baseline?.baseline?.faults,
     isExpected: expectedTest(changeList.expected, changes, pass.scan.miner),
   });
-  return { input, timelines, changeList, episodes, symptom, ranking, faults: likelyFaults(candidates) };
+  return {
+    input,
+    timelines,
+    changeList,
+    episodes,
+    symptom,
+    ranking,
+    idsUntilMs: run.work.ids.untilMs,
+    faults: likelyFaults(candidates),
+  };
+}
+
+function runOf(logs: ScannedLogs, budget: TimeBudget): Run {
+  return { ...logs, lifecycles: lifecyclesOf(logs.built.systems, budget), work: workOf(logs.built.input) };
+}
+
+/** Takes a healthy run through the same steps, up to its changes. */
+function examineBaseline(
+  logs: ScannedLogs & { root: string },
+  budget: TimeBudget,
+): { run: Run; changeList: ChangeList; baseline: Baseline } {
+  const run = runOf(logs, budget);
+  const changeList = findChanges(run)();
+  return { run, changeList, baseline: { ...changeList.profile, root: logs.root } };
 }
 
 /** Tests the spans and the metrics. */
@@ -170,7 +195,6 @@ export async function explainRanking(
   { input, faults, ...diagnosis }: RankedLogs,
   budget: TimeBudget,
 ): Promise<AnalysisRun> {
-  // 10-11: explain, answer.
   const { timelines, changeList, episodes, symptom, ranking } = diagnosis;
   const changes = byImportance(changeList, episodes, symptom);
   const run = budget.contextOf('diagnosis');

@@ -1,6 +1,5 @@
 import { isUnterminated } from '../input/files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from '../input/files/read-lines.ts';
-import { inferDateOrders } from './date-orders.ts';
 import { type EventReceiver, type FileReport, type LogEvent, type LogFile, recordKey } from './event.ts';
 import { createContext, createFileContext } from './file-context.ts';
 import { oversizedWarnings } from './formats/envelopes/partial-lines.ts';
@@ -11,6 +10,7 @@ import { judgeReading } from './misreading.ts';
 import { RecordLines } from './record-lines.ts';
 import { skipLines } from './skip-lines.ts';
 import { beginsWithStatus, isStatusReport, StatusReport } from './states/status-report.ts';
+import { inferDateOrders } from './times/date-orders.ts';
 
 export const DEFAULT_ZONE = 'UTC';
 

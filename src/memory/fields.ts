@@ -3,8 +3,8 @@ import { findPattern } from '../catalog/patterns/catalog.ts';
 import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
 import { truncateText } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
-import { parseTime } from '../logs/parse-time.ts';
 import { constantWords } from '../logs/templates/fingerprint.ts';
+import { parseTime } from '../logs/times/parse-time.ts';
 import type { CreateArguments, UpdateArguments } from './arguments.ts';
 import { readContent, safeLine, safeText } from './content.ts';
 import {

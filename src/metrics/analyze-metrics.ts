@@ -5,7 +5,7 @@ import { sumBy } from '../common/counting.ts';
 import { counted, countedOf } from '../common/plural.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { UserError } from '../common/user-error.ts';
-import { checkTimezone } from '../logs/parse-time.ts';
+import { checkTimezone } from '../logs/times/parse-time.ts';
 import { type FullAnswer, MAX_LIMIT } from './answer.ts';
 import { COMPLEXITIES, type MetricsAnswer, type ScalingRow, type ThresholdRow } from './answer-schema.ts';
 import type { MetricsArguments } from './arguments.ts';

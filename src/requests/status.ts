@@ -2,7 +2,7 @@
 
 import { groupBy } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
-import type { Watch } from '../common/statistics/usual-rate.ts';
+import type { Period } from '../common/interval.ts';
 import type { BadRequests } from './bad-requests.ts';
 import { entryOf, isServed, type Request } from './request.ts';
 import { before, quantilesOf, weightIn, weightOf } from './weights.ts';
@@ -21,7 +21,7 @@ export interface Vitals {
 }
 
 /** Of some requests, as far as they are in a period. */
-export function vitalsOf(all: readonly Request[], period: Watch, withBaseline = false): Vitals {
+export function vitalsOf(all: readonly Request[], period: Period, withBaseline = false): Vitals {
   const weigh = (one: Request): number =>
     withBaseline && one.trace.isBaseline ? weightOf(one) : weightIn(period, one);
   const requests = all.filter(weigh);
@@ -40,7 +40,10 @@ export function vitalsOf(all: readonly Request[], period: Watch, withBaseline = 
 }
 
 /** The requests that came into each service during a period, the busiest entry services first. */
-export function serviceStatus(requests: readonly Request[], period: Watch): (Vitals & { service: string })[] {
+export function serviceStatus(
+  requests: readonly Request[],
+  period: Period,
+): (Vitals & { service: string })[] {
   const served = requests.filter((request) => isServed(request) && weightIn(period, request) > 0);
   return [...groupBy(served, ({ operation }) => operation.service)]
     .map(([service, own]) => ({ service, ...vitalsOf(own, period) }))

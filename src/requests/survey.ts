@@ -1,8 +1,8 @@
 /** All tests on a set of traces. */
 
 import { groupBy } from '../common/collections.ts';
+import type { Period } from '../common/interval.ts';
 import { median } from '../common/statistics/quantile.ts';
-import type { Watch } from '../common/statistics/usual-rate.ts';
 import { type BadRequests, findBadRequests } from './bad-requests.ts';
 import { valueInContext } from './context.ts';
 import { inOrder, isServed, type Operation, type Request, type Trace } from './request.ts';
@@ -17,7 +17,7 @@ export interface RequestSurvey {
   /** Each list in order. */
   readonly byOperation: ReadonlyMap<Operation, readonly Request[]>;
   /** The time of the requests, without those of a baseline. */
-  readonly span: Watch;
+  readonly span: Period;
   readonly usual: Usual;
   readonly faults: readonly BadRequests[];
   readonly traffic: readonly TrafficShift[];
@@ -87,7 +87,7 @@ function findLaggards(requests: readonly Request[], usual: Usual): Laggards[] {
   });
 }
 
-function spanOf(times: readonly number[]): Watch {
+function spanOf(times: readonly number[]): Period {
   const middleMs = median(times);
   const reachMs = STRAY_FACTOR * median(times.map((timeMs) => Math.abs(timeMs - middleMs))) + 86_400_000;
   const span = { startMs: Infinity, endMs: -Infinity };

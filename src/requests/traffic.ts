@@ -2,9 +2,9 @@
 
 import { tally } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
+import type { Period } from '../common/interval.ts';
 import { coarsen, findShifts, likelihoodRatio, limitFor } from '../common/statistics/change-test.ts';
 import { logLikelihoodRatio } from '../common/statistics/significance.ts';
-import type { Watch } from '../common/statistics/usual-rate.ts';
 import type { Attribute } from './attributes.ts';
 import type { Operation, Request } from './request.ts';
 import { itemsAt, segmentsAmong } from './series.ts';
@@ -42,7 +42,7 @@ const MAX_SHIFTS = 30;
 /** @param byOperation each list in order */
 export function findTrafficShifts(
   byOperation: ReadonlyMap<Operation, readonly Request[]>,
-  span: Watch,
+  span: Period,
 ): TrafficShift[] {
   const wholes = [...byOperation.values()]
     .map((all) => all.filter(({ trace }) => !trace.isBaseline))
@@ -80,7 +80,7 @@ function commonSegments(requests: readonly Request[]): Series[] {
   }));
 }
 
-function shiftsOf(series: Series, span: Watch, edgeMs: number, tried: number): TrafficShift[] {
+function shiftsOf(series: Series, span: Period, edgeMs: number, tried: number): TrafficShift[] {
   const { requests, segment } = series;
   const length = span.endMs - span.startMs;
   // The calls that one trace makes are one arrival.
@@ -129,7 +129,7 @@ function shiftsOf(series: Series, span: Watch, edgeMs: number, tried: number): T
 }
 
 /** Whether a segment rose against the rest of its operation, and not merely with it. */
-function outgrows({ requests, all }: Series, { startMs, endMs }: Watch): boolean {
+function outgrows({ requests, all }: Series, { startMs, endMs }: Period): boolean {
   const unit = hasExamples(all) ? 1 : unitOf(all);
   const count = (some: readonly Request[], isInside: boolean): number =>
     sumBy(some, ({ timeMs, weight = 1 }) =>

@@ -5,9 +5,9 @@
 
 import { groupBy } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
+import type { Period } from '../common/interval.ts';
 import type { Cell } from '../common/statistics/change-test.ts';
 import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
-import type { Watch } from '../common/statistics/usual-rate.ts';
 import { entryOf, type Request } from './request.ts';
 
 export function weightOf({ standsFor, weight = 1 }: Request): number {
@@ -38,7 +38,7 @@ export function countOf(requests: readonly Request[]): number {
 
 /** How many of the requests that one stands for are in a period, with both its ends. They are evenly spread. */
 export function weightIn(
-  { startMs, endMs }: Watch,
+  { startMs, endMs }: Period,
   { timeMs, standsFor, trace, weight = 1 }: Request,
 ): number {
   if (trace.isBaseline) return 0;
@@ -48,7 +48,7 @@ export function weightIn(
 }
 
 /** All time up to a moment, without it. Spans have microseconds. */
-export function before(timeMs: number): Watch {
+export function before(timeMs: number): Period {
   return { startMs: -Infinity, endMs: timeMs - 0.0005 };
 }
 
@@ -102,7 +102,7 @@ export function largestFirst<Key>(
 }
 
 /** The requests in each of some equal parts of a period, with the first and last time since its start. */
-export function binsOf(requests: readonly Request[], { startMs, endMs }: Watch, parts: number): Cell[] {
+export function binsOf(requests: readonly Request[], { startMs, endMs }: Period, parts: number): Cell[] {
   const bins = Array.from({ length: parts }, () => ({ from: Infinity, to: -Infinity, count: 0 }));
   const widthMs = Math.ceil((endMs - startMs + 1) / parts);
   for (const request of requests) {

@@ -1,6 +1,6 @@
 import { firstOfEach, groupBy, memoize } from '../common/collections.ts';
 import { increment, sum, sumBy } from '../common/counting.ts';
-import { formatMs } from '../common/format-numbers.ts';
+import { duration } from '../common/format-numbers.ts';
 import { counted } from '../common/plural.ts';
 import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
 import { isAsyncChild, type PathSection } from './critical-path.ts';
@@ -116,8 +116,8 @@ function slowSpans(tree: TraceTree, profile: Profile, path: readonly PathSection
       severity: us > total * 0.25 ? 'high' : 'medium',
       span_ids: [span.spanId],
       service: span.service,
-      summary: `${span.service} ${span.operation} spent ${formatMs(ownMs)} of self time${between}, ${Math.round((us / total) * 100)}% of the trace`,
-      evidence: `usually ${formatMs(known.median)} (median of ${known.count}), at most ${formatMs(known.limit)}`,
+      summary: `${span.service} ${span.operation} spent ${duration(ownMs)} of self time${between}, ${Math.round((us / total) * 100)}% of the trace`,
+      evidence: `usually ${duration(known.median)} (median of ${known.count}), at most ${duration(known.limit)}`,
       us,
     });
   }
@@ -182,7 +182,7 @@ function edgeAnomalies(tree: TraceTree, profile: Profile): Anomaly[] {
         severity: 'low',
         span_ids: [span.spanId],
         service: span.service,
-        summary: `${names} starts ${formatMs((from - start) / 1000)} before its caller ${above.service}`,
+        summary: `${names} starts ${duration((from - start) / 1000)} before its caller ${above.service}`,
         evidence: 'a span cannot start before its caller, so the clocks differ',
       });
     } else if (above.error && !span.error && end > to + 1000 && !isAsyncChild(tree, at)) {
@@ -191,12 +191,12 @@ function edgeAnomalies(tree: TraceTree, profile: Profile): Anomaly[] {
         severity: 'high',
         span_ids: [above.spanId, span.spanId],
         service: span.service,
-        summary: `${above.service} gave up on ${names} after ${formatMs((to - from) / 1000)}; the callee finished ${formatMs((end - to) / 1000)} later`,
+        summary: `${above.service} gave up on ${names} after ${duration((to - from) / 1000)}; the callee finished ${duration((end - to) / 1000)} later`,
         evidence: above.message ?? 'the caller failed, the callee did not',
       });
     } else if (end > to + 1000) {
       const when = start >= to ? 'starts after' : 'outlasts';
-      const ms = formatMs((start >= to ? start - to : end - to) / 1000);
+      const ms = duration((start >= to ? start - to : end - to) / 1000);
       found.push({
         type: 'late-async',
         severity: 'low',
@@ -256,7 +256,7 @@ function classifyRepeats(tree: TraceTree, parent: number, group: readonly number
       type: 'retry',
       severity: 'medium',
       summary: `${above.operation} tried ${name} ${group.length} times; the last attempt ${last?.error === true ? 'failed' : 'succeeded'}`,
-      evidence: `${counted(retried, 'retry')} after a failure; all attempts together took ${formatMs(took)}`,
+      evidence: `${counted(retried, 'retry')} after a failure; all attempts together took ${duration(took)}`,
     };
   }
   if (group.length >= MIN_REPEATS && serial >= (group.length - 1) * 0.8)
@@ -265,7 +265,7 @@ function classifyRepeats(tree: TraceTree, parent: number, group: readonly number
       type: 'n-plus-1',
       severity: group.length >= 4 * MIN_REPEATS ? 'medium' : 'low',
       summary: `${above.operation} calls ${name} ${group.length} times sequentially`,
-      evidence: `${formatMs(took)} in total; batching or parallelizing the calls would save most of it`,
+      evidence: `${duration(took)} in total; batching or parallelizing the calls would save most of it`,
     };
   if (group.length < MIN_FAN_OUT) return undefined;
   return {
@@ -273,6 +273,6 @@ function classifyRepeats(tree: TraceTree, parent: number, group: readonly number
     type: 'fan-out',
     severity: 'low',
     summary: `${above.operation} calls ${name} ${group.length} times in parallel`,
-    evidence: `${formatMs(took)} in total; the caller waits for the slowest`,
+    evidence: `${duration(took)} in total; the caller waits for the slowest`,
   };
 }

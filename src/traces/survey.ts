@@ -1,7 +1,7 @@
 import { append } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
 import { median } from '../common/statistics/quantile.ts';
-import type { TimeRange } from '../logs/parse-time.ts';
+import type { TimeRange } from '../logs/times/parse-time.ts';
 import { type AgentReport, AgentSurvey } from './agents/survey-agents.ts';
 import { SkewMeter, type SkewRow } from './clock-skew.ts';
 import { FlowCounter, type Flows } from './flows.ts';

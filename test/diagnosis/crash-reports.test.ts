@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
-import type { Finding } from '../../src/diagnosis/types.ts';
+import type { Finding } from '../../src/diagnosis/answer/types.ts';
 import { type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
 import { atSecond, every, log4j } from '../synthetic/write-log.ts';
 import { CRASH_REPORTS } from './crash-reports.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { OmissionList } from '../../src/common/omission.ts';
+import { stripJsonHeader } from '../../src/diagnosis/answer/explain/findings.ts';
 import { applyCaps } from '../../src/diagnosis/answer/size/apply-caps.ts';
 import { FULL_CAPS } from '../../src/diagnosis/answer/size/size-caps.ts';
-import { stripJsonHeader } from '../../src/diagnosis/explain/findings.ts';
-import type { Finding } from '../../src/diagnosis/types.ts';
+import type { Finding } from '../../src/diagnosis/answer/types.ts';
 import { diagnoseLogs, type Logs } from '../synthetic/diagnose-logs.ts';
 import { every, log4j, rabbitmq, service } from '../synthetic/write-log.ts';
 import { sampleAnalysis } from './sample-analysis.ts';

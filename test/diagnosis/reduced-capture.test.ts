@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { groupBy } from '../../src/common/collections.ts';
 import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
-import { readLogs } from '../../src/diagnosis/reading/read-logs.ts';
+import { readLogs } from '../../src/diagnosis/records/read-logs.ts';
 import { bucketsOf } from '../../src/diagnosis/summary/summary.ts';
 import { CaptureWriter } from '../../src/input/captures/capture-writer.ts';
 import { countsEntry } from '../../src/input/captures/counts.ts';

@@ -1,4 +1,4 @@
-import type { Analysis, Finding } from '../../src/diagnosis/types.ts';
+import type { Analysis, Finding } from '../../src/diagnosis/answer/types.ts';
 
 /** A finding with `lines` lines of evidence, each 290 characters long. */
 export function sampleFinding(id: string, lines: number, changes: Partial<Finding> = {}): Finding {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { diagnoseLogs, type Logs, timelineOf } from '../synthetic/diagnose-logs.ts';
+import { diagnoseLogs } from '../synthetic/diagnose-logs.ts';
 import { every, log4j } from '../synthetic/write-log.ts';
 import { analyzeFiles } from './analyze-files.ts';
 
@@ -65,17 +65,5 @@ describe('steady noise', () => {
   it('of rare errors is still listed without a burst', async () => {
     const analysis = await analyzeFiles({ 'api-1.log': log4j(WORK, rareErrors()) });
     expect(analysis.changes.length).toBeGreaterThanOrEqual(20);
-  });
-
-  it('includes rejections of ever-changing addresses', () => {
-    const logs: Logs = {
-      'api-1.log': log4j(
-        WORK,
-        every(10, 1, 400, (n) => `WARN authentication failed for 10.9.0.${n}:4100`),
-      ),
-    };
-    const rejections = timelineOf(logs).observations.find(['auth-failure'], { baseline: true });
-    expect(rejections.length).toBeGreaterThan(0);
-    expect(rejections.filter(({ isBaseline, subjects }) => !isBaseline && subjects.length > 0)).toEqual([]);
   });
 });

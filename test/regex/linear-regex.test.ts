@@ -14,7 +14,6 @@ const known = new Set(MODE === 'full' ? [] : readFileSync(PROVEN, 'utf8').split(
 
 /** Expressions that the checker does not find linear, and why each is harmless. */
 const EXEMPT: Record<string, string> = {
-  '\\d+$': 'applied only to node names',
   '([A-Za-z][\\w:.-]{0,60})=(?:"([^"]{0,1000})"|\'([^\']{0,1000})\')':
     'every repeat is bounded, and none overlaps the next',
 };
@@ -69,7 +68,7 @@ describe('regular expressions', () => {
     for (const name of builders) built.push(...(await captureConstructed(name)));
     expect(built.length).toBeGreaterThanOrEqual(builders.length);
 
-    const { compileProducts } = await import('../../src/diagnosis/topology/products.ts');
+    const { compileProducts } = await import('../../src/system/products.ts');
     const { products } = loadCatalog();
     const ofCatalog = await captureConstructed('patterns/products.yaml', () => compileProducts(products));
     expect(ofCatalog.length).toBeGreaterThan(products.servers.length);

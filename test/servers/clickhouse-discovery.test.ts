@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { FetchTelemetryAnswer } from '../../src/index.ts';
+import type { FetchTelemetryAnswer } from '../../src/app/library/types.ts';
 import { parseSources } from '../../src/input/sources/config.ts';
 import { startChdb, startClickHouse } from './support/clickhouse.ts';
 import { INCIDENTS, loadIncident } from './support/incidents.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { AnalyzeLogsAnswer, FetchTelemetryAnswer } from '../../src/index.ts';
+import type { AnalyzeLogsAnswer, FetchTelemetryAnswer } from '../../src/app/library/types.ts';
 import { parseSources } from '../../src/input/sources/config.ts';
 import { serve } from '../input/sources/harness.ts';
 import { type LogRow, startChdb, startClickHouse } from './support/clickhouse.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { AnalyzeLogsAnswer } from '../../src/index.ts';
+import type { AnalyzeLogsAnswer } from '../../src/app/library/types.ts';
 import { generate, type ScenarioName, writeFiles } from '../requests/telemetry/generate.ts';
 import { startChdb } from './support/clickhouse.ts';
 import { createSpanTable, loadOtel } from './support/otel-tables.ts';

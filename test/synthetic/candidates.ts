@@ -1,11 +1,11 @@
 import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
-import { type Candidate, cite } from '../../src/diagnosis/detectors/detector.ts';
-import type { Observation } from '../../src/diagnosis/evidence/observation.ts';
-import { buildFindings } from '../../src/diagnosis/explain/findings.ts';
-import { conclude, type Scope } from '../../src/diagnosis/ranking/conclusions.ts';
-import { detect, type Ranking, type RankingContext, rank } from '../../src/diagnosis/ranking/rank.ts';
-import type { Node } from '../../src/diagnosis/topology/node.ts';
-import type { Finding } from '../../src/diagnosis/types.ts';
+import { buildFindings } from '../../src/diagnosis/answer/explain/findings.ts';
+import type { Finding } from '../../src/diagnosis/answer/types.ts';
+import { type Candidate, cite } from '../../src/diagnosis/causes/detectors/detector.ts';
+import { conclude, type Scope } from '../../src/diagnosis/causes/ranking/conclusions.ts';
+import { detect, type Ranking, type RankingContext, rank } from '../../src/diagnosis/causes/ranking/rank.ts';
+import type { Observation } from '../../src/diagnosis/records/observations/observation.ts';
+import type { Node } from '../../src/system/node.ts';
 import { deepFreeze } from './deep-freeze.ts';
 import { observed, timelineWith } from './observations.ts';
 import { atSecond } from './write-log.ts';

@@ -1,23 +1,26 @@
 import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
 import { SignalMatcher } from '../../src/catalog/signals/signal-matcher.ts';
-import { DETECTORS } from '../../src/diagnosis/detectors/registry.ts';
-import { type BuiltEvidence, buildEvidence } from '../../src/diagnosis/evidence/build-evidence.ts';
-import type { ClusterEvidence } from '../../src/diagnosis/evidence/evidence.ts';
-import { buildFindings } from '../../src/diagnosis/explain/findings.ts';
-import { conclude } from '../../src/diagnosis/ranking/conclusions.ts';
-import { detect, rank } from '../../src/diagnosis/ranking/rank.ts';
-import type { Scored } from '../../src/diagnosis/ranking/score.ts';
-import { LogScan } from '../../src/diagnosis/scan/log-scan.ts';
+import { buildFindings } from '../../src/diagnosis/answer/explain/findings.ts';
+import type { Finding } from '../../src/diagnosis/answer/types.ts';
+import { DETECTORS } from '../../src/diagnosis/causes/detectors/registry.ts';
+import { conclude } from '../../src/diagnosis/causes/ranking/conclusions.ts';
+import { detect, rank } from '../../src/diagnosis/causes/ranking/rank.ts';
+import type { Scored } from '../../src/diagnosis/causes/ranking/score.ts';
+import { buildTimeline, type ClusterTimeline } from '../../src/diagnosis/causes/timeline/timeline.ts';
+import { findChanges } from '../../src/diagnosis/changes/find-changes.ts';
+import { lifecycleOf } from '../../src/diagnosis/lifecycle/lifecycle.ts';
+import { type BuiltEvidence, buildEvidence } from '../../src/diagnosis/records/nodes/build-evidence.ts';
+import type { ClusterEvidence } from '../../src/diagnosis/records/nodes/evidence.ts';
+import { LogScan } from '../../src/diagnosis/records/pass/log-scan.ts';
 import {
   prepareVocabulary,
   type ScanVocabulary,
   ShapeCatalog,
-} from '../../src/diagnosis/scan/shape-catalog.ts';
-import { buildTimeline, type ClusterTimeline } from '../../src/diagnosis/timeline/timeline.ts';
-import type { Node } from '../../src/diagnosis/topology/node.ts';
-import type { Finding } from '../../src/diagnosis/types.ts';
+} from '../../src/diagnosis/records/pass/shape-catalog.ts';
+import { workOf } from '../../src/diagnosis/work/work.ts';
 import type { LogEvent } from '../../src/logs/event.ts';
 import { eventsOfText } from '../../src/logs/read-events.ts';
+import type { Node } from '../../src/system/node.ts';
 import { deepFreeze } from './deep-freeze.ts';
 
 /** Logs in memory: the text of each file by its name. */
@@ -56,7 +59,7 @@ export function findingsOf(scan: LogScan, files: Parameters<typeof buildEvidence
 }
 
 function diagnoseScan(scan: LogScan, files: Parameters<typeof buildEvidence>[2]): Diagnosis {
-  const timelines = buildEvidence(scan, loadCatalog(), files).systems.map(frozenTimeline);
+  const timelines = timelinesOf(scan, buildEvidence(scan, loadCatalog(), files), ({ systems }) => systems);
   const candidates = timelines.flatMap((timeline) => detect(timeline, DETECTORS));
   const { findings } = rank(timelines, candidates);
   return {
@@ -65,9 +68,16 @@ function diagnoseScan(scan: LogScan, files: Parameters<typeof buildEvidence>[2])
   };
 }
 
-/** Any attempt to change the evidence or the timeline throws. */
-function frozenTimeline(evidence: ClusterEvidence): ClusterTimeline {
-  return deepFreeze(buildTimeline(deepFreeze(evidence)));
+/** Any attempt to change one of the timelines throws. */
+function timelinesOf(
+  scan: LogScan,
+  built: BuiltEvidence,
+  systemsOf: (built: BuiltEvidence) => readonly ClusterEvidence[],
+): ClusterTimeline[] {
+  const lifecycles = systemsOf(built).map(lifecycleOf);
+  const work = workOf(built.input);
+  const changeList = findChanges({ scan, built, lifecycles, work })();
+  return lifecycles.map((one) => deepFreeze(buildTimeline(one, work, changeList)));
 }
 
 /** Scans all files, skipping the records that `keep` rejects. */
@@ -80,6 +90,7 @@ export function scanLogs(
   for (const [file, text] of Object.entries(logs)) {
     for (const event of eventsOfText(text).events) if (keep(event)) scan.add(file, file, event);
   }
+  scan.finish();
   return scan;
 }
 
@@ -91,8 +102,11 @@ export function evidenceOf(logs: Logs): ClusterEvidence {
   return buildLogs(logs).input;
 }
 
+/** The timeline of all logs, taken as one system. */
 export function timelineOf(logs: Logs): ClusterTimeline {
-  return frozenTimeline(evidenceOf(logs));
+  const scan = scanLogs(logs);
+  const timelines = timelinesOf(scan, buildEvidence(scan, loadCatalog()), ({ input }) => [input]);
+  return timelines[0] as ClusterTimeline;
 }
 
 export function nodeNamed({ knownNodes }: Pick<ClusterEvidence, 'knownNodes'>, name: string): Node {

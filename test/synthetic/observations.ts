@@ -1,8 +1,11 @@
 import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
-import type { Observation } from '../../src/diagnosis/evidence/observation.ts';
-import { buildTimeline, type ClusterTimeline } from '../../src/diagnosis/timeline/timeline.ts';
-import type { Node } from '../../src/diagnosis/topology/node.ts';
-import { NodeDirectory } from '../../src/diagnosis/topology/node-directory.ts';
+import { buildTimeline, type ClusterTimeline } from '../../src/diagnosis/causes/timeline/timeline.ts';
+import { lifecycleOf } from '../../src/diagnosis/lifecycle/lifecycle.ts';
+import type { Observation } from '../../src/diagnosis/records/observations/observation.ts';
+import { StreamStats } from '../../src/diagnosis/records/pass/stream-stats.ts';
+import { workOf } from '../../src/diagnosis/work/work.ts';
+import type { Node } from '../../src/system/node.ts';
+import { NodeDirectory } from '../../src/system/node-directory.ts';
 import { atSecond } from './write-log.ts';
 
 /** A node with a log. Its cluster is its name without the number. */
@@ -35,8 +38,8 @@ export function observed(
     templateId: 1,
     weight: 1,
     tone: loadCatalog().signals.get(signal)?.tone ?? 'neutral',
-    match: 'phrase',
-    isBaseline: false,
+
+    isSteady: false,
     observer,
     subjects,
     named: subjects,
@@ -53,17 +56,17 @@ export function timelineWith(
   const [firstMs, lastMs] = [atSecond(0), atSecond(120)];
   const activity = {
     firstMs,
-    keptFromMs: firstMs,
-    startupEndMs: atSecond(5),
     lastMs,
     count: (fromMs: number, toMs: number) =>
       Math.max(0, Math.floor((Math.min(toMs, lastMs) - Math.max(fromMs, firstMs)) / 1_000)),
     problems: () => 0,
-    silentSince: (ms: number) => Math.min(ms, lastMs),
     lastBefore: (ms: number) => (ms < firstMs ? undefined : Math.min(ms, lastMs)),
     firstAfter: (ms: number) => (ms > lastMs ? undefined : Math.max(ms, firstMs)),
   };
-  return buildTimeline({
+  const stats = new StreamStats('all', 'all.log');
+  for (let timeMs = firstMs; timeMs <= lastMs; timeMs += 1_000)
+    stats.add({ line: 1, timeMs, raw: 'ok', message: 'ok', format: 'text' }, 0);
+  const evidence = {
     catalog,
     nodes,
     knownNodes: nodes,
@@ -75,9 +78,11 @@ export function timelineWith(
     facts: [],
     serving: new Set(),
     callGraph: new Map(),
-    tasks: { pools: [], mentions: new Map() },
+    logs: new Map(nodes.map((node) => [node, stats])),
     activity: new Map(nodes.map((node) => [node, activity])),
     wrongClocks: [],
     templateText: () => '',
-  });
+  };
+  const unchanged = { changes: [], steady: [], values: [], inEpisodes: [], span: evidence };
+  return buildTimeline(lifecycleOf(evidence), workOf(evidence), unchanged);
 }

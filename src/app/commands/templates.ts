@@ -2,9 +2,9 @@ import { sanitizeLine } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { findFiles } from '../../logs/find-files.ts';
-import { checkTimezone } from '../../logs/parse-time.ts';
 import { readEvents } from '../../logs/read-events.ts';
 import { TemplateMiner } from '../../logs/templates/template-miner.ts';
+import { checkTimezone } from '../../logs/times/parse-time.ts';
 import { type CommandInput, defineCommand, type Terminal } from './define-command.ts';
 import { inCommandLineTerms } from './translate.ts';
 

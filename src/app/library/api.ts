@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { z } from 'zod';
 import { UserError } from '../../common/user-error.ts';
-import { createAnalysisStore } from '../../diagnosis/analysis-store.ts';
+import { createAnalysisStore } from '../../diagnosis/answer/analysis-store.ts';
 import { parseSources } from '../../input/sources/config.ts';
 import { storeLocation } from '../../memory/store/location.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';

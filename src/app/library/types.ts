@@ -5,7 +5,7 @@
 import type { z } from 'zod';
 import type { matchFailurePatternOutput } from '../../catalog/matching/answer-schema.ts';
 import type { matchFailurePatternInput } from '../../catalog/matching/arguments.ts';
-import type { analyzeLogsOutput } from '../../diagnosis/answer-schema.ts';
+import type { analyzeLogsOutput } from '../../diagnosis/answer/answer-schema.ts';
 import type { analyzeLogsInput } from '../../diagnosis/arguments.ts';
 import type { checkHistoryOutput } from '../../histories/answer-schema.ts';
 import type { checkHistoryInput } from '../../histories/arguments.ts';

@@ -1,8 +1,8 @@
 import { withoutDefaults } from '../../common/arguments.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
+import { analyzeLogsOutput } from '../../diagnosis/answer/answer-schema.ts';
 import { DEFAULT_BYTES } from '../../diagnosis/answer/size/size-caps.ts';
-import { analyzeLogsOutput } from '../../diagnosis/answer-schema.ts';
 import { type AnalyzeArguments, analyzeLogsInput } from '../../diagnosis/arguments.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 import { recallRows, renderRecalled } from './recall.ts';
@@ -21,10 +21,10 @@ export const analyzeLogsTool = defineTool({
   // With report_path it writes a file; it overwrites nothing but its own earlier report.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { analyzeOnce } = await import('../../diagnosis/reuse/analyze-once.ts');
+    const { analyzeOnce } = await import('../../diagnosis/analyze-once.ts');
     const { fitSize } = await import('../../diagnosis/answer/size/fit-size.ts');
     const { renderMarkdown } = await import('../../diagnosis/answer/render/markdown.ts');
-    const { checkTimezone, parseRequestedRange } = await import('../../logs/parse-time.ts');
+    const { checkTimezone, parseRequestedRange } = await import('../../logs/times/parse-time.ts');
     const { checkOutputPath } = await import('../../common/safety/output-file.ts');
     // The last three only decide how the result is shown.
     const { text, detail, max_bytes, report_path, ...deciding } = args;
@@ -47,7 +47,7 @@ export const analyzeLogsTool = defineTool({
     );
     const { analysis, call, recognition } = kept;
     if (report !== undefined) {
-      const { writeReport } = await import('../../diagnosis/report/write-report.ts');
+      const { writeReport } = await import('../../diagnosis/answer/report/write-report.ts');
       await writeReport(report, kept, context);
     }
     const limit = max_bytes ?? DEFAULT_BYTES[detail];

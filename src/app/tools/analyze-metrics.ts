@@ -15,8 +15,8 @@ export const analyzeMetricsTool = defineTool({
   // With output_path it writes a file; it overwrites nothing but its own earlier report.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { parseTimeRange } = await import('../../logs/parse-time.ts');
-    const { absoluteArguments } = await import('../../logs/time-range.ts');
+    const { parseTimeRange } = await import('../../logs/times/parse-time.ts');
+    const { absoluteArguments } = await import('../../logs/times/time-range.ts');
     const { checkOutputPath } = await import('../../common/safety/output-file.ts');
     const { analyzeMetrics } = await import('../../metrics/analyze-metrics.ts');
     const { fitAnswer, MAX_LIMIT } = await import('../../metrics/answer.ts');

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
-import type { AnalysisContext } from '../../diagnosis/analysis-store.ts';
+import type { AnalysisContext } from '../../diagnosis/answer/analysis-store.ts';
 import type { SourceConfig } from '../../input/sources/source.ts';
 
 /** What a tool may use: the run's limits, and the analyses that later calls refer to. */

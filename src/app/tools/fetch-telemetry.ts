@@ -12,7 +12,7 @@ export const fetchTelemetryTool = defineTool({
   // It changes nothing in a source, but it writes a capture.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: true },
   async handler(args, context) {
-    const { parseTimeRange } = await import('../../logs/parse-time.ts');
+    const { parseTimeRange } = await import('../../logs/times/parse-time.ts');
     const { fetchTelemetry } = await import('../../input/sources/fetch-telemetry.ts');
     const { renderFetchMarkdown } = await import('../../input/sources/answer.ts');
     const request = { ...args, ...parseTimeRange(args.since, args.until) };

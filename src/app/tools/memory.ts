@@ -148,7 +148,7 @@ export const memoryStatsTool = defineTool({
   output: memoryStatsOutput,
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler({ since, until }) {
-    const { parseTimeRange } = await import('../../logs/parse-time.ts');
+    const { parseTimeRange } = await import('../../logs/times/parse-time.ts');
     const { memoryStats } = await import('../../memory/stats.ts');
     const { renderStats } = await import('../../memory/render.ts');
     const { sinceMs = 0, untilMs = Number.MAX_SAFE_INTEGER } = parseTimeRange(since, until);

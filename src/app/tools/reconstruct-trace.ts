@@ -174,8 +174,8 @@ export const reconstructTraceTool = defineTool({
   // With output_path or html it writes a file; it overwrites nothing but its own earlier diagram.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { parseRequestedRange, parseTimeRange } = await import('../../logs/parse-time.ts');
-    const { absoluteArguments } = await import('../../logs/time-range.ts');
+    const { parseRequestedRange, parseTimeRange } = await import('../../logs/times/parse-time.ts');
+    const { absoluteArguments } = await import('../../logs/times/time-range.ts');
     const { reconstructTraces } = await import('../../traces/reconstruct-traces.ts');
     const { fitAnswer } = await import('../../traces/fit-answer.ts');
     const { loadAnnotations } = await import('../../traces/load-annotations.ts');

@@ -5,7 +5,7 @@ import type { PatternId, Signal } from './names.ts';
 import type { PatternEntry } from './pattern-schema.ts';
 import { type PhraseSummary, summarizePhrases } from './phrase-summary.ts';
 import type { ProductsEntry } from './product-schema.ts';
-import type { HintEntry, SignalEntry } from './signal-schema.ts';
+import type { SignalEntry } from './signal-schema.ts';
 import type { OrdinaryEntry, WordsEntry } from './word-schema.ts';
 
 /** The signals by ID, the failure patterns by slug, and the vocabulary of symptom descriptions. */
@@ -14,7 +14,7 @@ export interface Catalog {
   /** Derived from `signals`. Only a compiled catalog has it. */
   phraseSummary?: PhraseSummary;
   /** Keyword heuristics for records that match no phrase. */
-  hints: readonly HintEntry[];
+
   patterns: ReadonlyMap<PatternId, PatternEntry>;
   words: WordsEntry;
   products: ProductsEntry;

@@ -7,41 +7,40 @@ export type CatalogSignal = 'accept-queue-full' | 'account-used-up' | 'accusatio
   | 'causal-violation' | 'certificate-expired' | 'certificate-expiring' | 'certificate-rejected'
   | 'circuit-open' | 'claim-lost' | 'clock-difference' | 'clock-set-back' | 'cluster-mismatch'
   | 'cluster-secret-differs' | 'clusters-merging' | 'config-reloaded' | 'conflict' | 'connect-unanswered'
-  | 'connection-attempt' | 'connection-established' | 'connection-probe' | 'connection-refused'
-  | 'connection-reset' | 'connection-timeout' | 'connections-exhausted' | 'conntrack-full' | 'copy-begun'
-  | 'cpu-starvation' | 'crash-loop-noted' | 'data-corruption' | 'data-limit-reached' | 'data-locked'
-  | 'data-of-other-version' | 'deadlock' | 'declared-otherwise' | 'descriptors-exhausted' | 'device-failed'
-  | 'disk-error' | 'dns-failure' | 'double-vote' | 'duplicate' | 'election-started' | 'failover-started'
-  | 'file-not-permitted' | 'follower-seen' | 'fork-refused' | 'full-resync' | 'gc-pause'
-  | 'handled-too-slowly' | 'heap-exhausted' | 'heartbeat-late' | 'higher-term-seen' | 'host-blocked'
-  | 'hot-shard' | 'id-in-use' | 'inodes-exhausted' | 'key-taken' | 'key-unreadable' | 'killed-by-probe'
-  | 'killed-from-outside' | 'leader-elected' | 'leader-lost' | 'leader-replaced' | 'leader-seen'
-  | 'leader-stepped-down' | 'leadership-transferred' | 'library-missing' | 'limit-reached' | 'link-down'
-  | 'link-up' | 'lock-queued' | 'lock-table-full' | 'lock-wait' | 'log-removed' | 'loopback-refused'
-  | 'machine-booted' | 'mappings-exhausted' | 'member-joined' | 'member-left' | 'member-removed'
-  | 'member-suspected' | 'members-listed' | 'membership-lost' | 'memory-pressure' | 'memory-relieved'
-  | 'message-delayed' | 'message-dropped' | 'message-reordered' | 'messages-gone' | 'name-not-certified'
-  | 'name-unknown' | 'near-limit' | 'no-access-rule' | 'no-progress' | 'no-route' | 'no-socket' | 'no-space'
-  | 'node-cordoned' | 'node-not-ready' | 'not-last-to-leave' | 'not-ready-yet' | 'oom-killed'
-  | 'out-of-memory' | 'overload' | 'overload-relieved' | 'own-certificate-refused' | 'panic'
-  | 'partition-detected' | 'password-rejected' | 'pause-noted' | 'peer-reachable' | 'peer-unreachable'
-  | 'permission-denied' | 'placement-refused' | 'planned-maintenance' | 'pod-unplaced' | 'pool-exhausted'
-  | 'port-taken' | 'ports-exhausted' | 'process-exited' | 'process-killed' | 'process-ready'
-  | 'process-started' | 'process-stopping' | 'program-error' | 'quorum-lost' | 'quorum-regained'
-  | 'quota-exceeded' | 'rate-limited' | 'read-only-rejected' | 'read-unanswered' | 'recovery-conflict'
-  | 'redelivery' | 'replay-stopped' | 'replication-broken' | 'replication-diverged' | 'replication-lag'
-  | 'replication-resumed' | 'request-failed' | 'request-over-memory' | 'request-timeout'
-  | 'resources-deleted' | 'retries-exhausted' | 'retry' | 'revision-compacted' | 'right-lacking'
-  | 'rival-leaders' | 'role-primary' | 'role-replica' | 'schema-mismatch' | 'sequence-exhausted'
-  | 'server-answer' | 'server-quoted' | 'session-limit-reached' | 'session-replaced' | 'session-unknown'
-  | 'setting-missing' | 'setting-refused' | 'shared-memory-full' | 'slow-disk' | 'slow-operation'
-  | 'space-relieved' | 'stale-handle' | 'stale-leader' | 'stale-read' | 'startup-failed'
-  | 'stops-unannounced' | 'task-lease-expired' | 'temporary-file' | 'threads-exhausted' | 'time-jump'
-  | 'tls-failure' | 'tls-to-plain' | 'token-expired' | 'too-large' | 'transaction-ids-exhausted'
-  | 'unclean-shutdown-recovery' | 'unit-hung' | 'unit-started' | 'unreadable-data' | 'upstream-failed'
-  | 'version-mismatch' | 'vote-granted' | 'vote-refused' | 'watches-exhausted' | 'watermark-reached'
-  | 'worker-held' | 'workers-exhausted' | 'workload-evicted' | 'write-failed' | 'writes-discarded'
-  | 'writes-locked';
+  | 'connection-attempt' | 'connection-established' | 'connection-refused' | 'connection-reset'
+  | 'connection-timeout' | 'connections-exhausted' | 'conntrack-full' | 'copy-begun' | 'cpu-starvation'
+  | 'crash-loop-noted' | 'data-corruption' | 'data-limit-reached' | 'data-locked' | 'data-of-other-version'
+  | 'deadlock' | 'declared-otherwise' | 'descriptors-exhausted' | 'device-failed' | 'disk-error'
+  | 'dns-failure' | 'double-vote' | 'duplicate' | 'election-started' | 'failover-started'
+  | 'file-not-permitted' | 'fork-refused' | 'full-resync' | 'gc-pause' | 'handled-too-slowly'
+  | 'heap-exhausted' | 'heartbeat-late' | 'higher-term-seen' | 'host-blocked' | 'hot-shard' | 'id-in-use'
+  | 'inodes-exhausted' | 'key-taken' | 'key-unreadable' | 'killed-by-probe' | 'killed-from-outside'
+  | 'leader-elected' | 'leader-lost' | 'leader-replaced' | 'leader-stepped-down' | 'leadership-transferred'
+  | 'library-missing' | 'limit-reached' | 'link-down' | 'link-up' | 'lock-queued' | 'lock-table-full'
+  | 'lock-wait' | 'log-removed' | 'loopback-refused' | 'machine-booted' | 'mappings-exhausted'
+  | 'member-joined' | 'member-left' | 'member-removed' | 'member-suspected' | 'members-listed'
+  | 'membership-lost' | 'memory-pressure' | 'memory-relieved' | 'message-delayed' | 'message-dropped'
+  | 'message-reordered' | 'messages-gone' | 'name-not-certified' | 'name-unknown' | 'near-limit'
+  | 'no-access-rule' | 'no-progress' | 'no-route' | 'no-socket' | 'no-space' | 'node-cordoned'
+  | 'node-not-ready' | 'not-last-to-leave' | 'oom-killed' | 'out-of-memory' | 'overload'
+  | 'overload-relieved' | 'own-certificate-refused' | 'panic' | 'partition-detected' | 'password-rejected'
+  | 'pause-noted' | 'peer-reachable' | 'peer-unreachable' | 'permission-denied' | 'placement-refused'
+  | 'planned-maintenance' | 'pod-unplaced' | 'pool-exhausted' | 'port-taken' | 'ports-exhausted'
+  | 'process-exited' | 'process-killed' | 'process-ready' | 'process-started' | 'process-stopping'
+  | 'program-error' | 'quorum-lost' | 'quorum-regained' | 'quota-exceeded' | 'rate-limited'
+  | 'read-only-rejected' | 'read-unanswered' | 'recovery-conflict' | 'redelivery' | 'replay-stopped'
+  | 'replication-broken' | 'replication-diverged' | 'replication-lag' | 'replication-resumed'
+  | 'request-failed' | 'request-over-memory' | 'request-timeout' | 'resources-deleted' | 'retries-exhausted'
+  | 'retry' | 'revision-compacted' | 'right-lacking' | 'rival-leaders' | 'role-primary' | 'role-replica'
+  | 'schema-mismatch' | 'sequence-exhausted' | 'server-answer' | 'server-quoted' | 'session-limit-reached'
+  | 'session-replaced' | 'session-unknown' | 'setting-missing' | 'setting-refused' | 'shared-memory-full'
+  | 'slow-disk' | 'slow-operation' | 'space-relieved' | 'stale-handle' | 'stale-leader' | 'stale-read'
+  | 'startup-failed' | 'stops-unannounced' | 'task-lease-expired' | 'temporary-file' | 'threads-exhausted'
+  | 'time-jump' | 'tls-failure' | 'tls-to-plain' | 'token-expired' | 'too-large'
+  | 'transaction-ids-exhausted' | 'unclean-shutdown-recovery' | 'unit-hung' | 'unit-started'
+  | 'unreadable-data' | 'upstream-failed' | 'version-mismatch' | 'vote-granted' | 'vote-refused'
+  | 'watches-exhausted' | 'watermark-reached' | 'worker-held' | 'workers-exhausted' | 'workload-evicted'
+  | 'write-failed' | 'writes-discarded' | 'writes-locked';
 
 export type PatternSlug = 'asymmetric-partition' | 'automated-deletion' | 'byzantine-silent-failure'
   | 'cascading-failure' | 'causal-order-violation' | 'certificate-rotation' | 'clock-skew'
@@ -60,9 +59,9 @@ export type PatternSlug = 'asymmetric-partition' | 'automated-deletion' | 'byzan
 
 /** By pattern and message id, the features that have a weight. */
 export interface WeightedFeatures {
-  'asymmetric-partition/link': 'closed' | 'connectTimeouts' | 'keywords' | 'logging' | 'lostSeveral'
-    | 'minor' | 'noRoute' | 'oneCaller' | 'onlyReadTimeouts' | 'pairOnly' | 'refused' | 'refusedWhileRunning'
-    | 'rejoins' | 'reportsLoss' | 'silent' | 'stillHeard' | 'sustained';
+  'asymmetric-partition/link': 'closed' | 'connectTimeouts' | 'logging' | 'lostSeveral' | 'minor' | 'noRoute'
+    | 'oneCaller' | 'onlyReadTimeouts' | 'pairOnly' | 'refused' | 'refusedWhileRunning' | 'rejoins'
+    | 'reportsLoss' | 'silent' | 'stillHeard' | 'sustained';
   'byzantine-silent-failure/absent-member': 'many';
   'byzantine-silent-failure/idle-worker': 'holdsTask';
   'cascading-failure/errors': 'errors' | 'propagates' | 'stopped' | 'sustained' | 'timeouts';
@@ -86,6 +85,7 @@ export interface WeightedFeatures {
   'consensus-timeout/repeated-elections': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
   'crash-loop/back-off': never;
+  'crash-loop/probe-kills': never;
   'crash-loop/restarts': 'fatal' | 'followsFailedCalls' | 'repeats' | 'reported';
   'crash-loop/unit-restarts': never;
   'crash-loop/unscheduled': never;
@@ -144,8 +144,7 @@ export interface WeightedFeatures {
   'lost-update/racing-updates': 'acrossRestart' | 'many' | 'redelivered' | 'rolledBack';
   'lost-update/writes-discarded': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
-  'membership-flapping/flapping': 'closed' | 'exited' | 'keywords' | 'lostTime' | 'minor' | 'noRoute'
-    | 'silent';
+  'membership-flapping/flapping': 'closed' | 'exited' | 'lostTime' | 'minor' | 'noRoute' | 'silent';
   'membership-flapping/interface': never;
   'memory-exhaustion/back-off': never;
   'memory-exhaustion/out-of-memory': 'allocationFailed' | 'duringMaintenance' | 'errorLevel' | 'exited'
@@ -163,9 +162,6 @@ export interface WeightedFeatures {
     | 'severalObservers' | 'sustained';
   'message-loss/reported': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats' | 'severalObservers'
     | 'sustained';
-  'message-loss/sequence-gap': 'failedInstead' | 'loggedBySender' | 'many' | 'sharedCounter';
-  'message-loss/skipped': 'absorbedBurst' | 'duringMaintenance' | 'logEndsEarly' | 'longWait'
-    | 'slowerHandler';
   'message-loss/slow-consumer': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
   'message-loss/truncated': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats' | 'severalObservers'
@@ -180,16 +176,15 @@ export interface WeightedFeatures {
   'network-partition/alone': 'connectTimeouts' | 'exited' | 'leaderless' | 'linkDown' | 'noRoute'
     | 'reported' | 'sustained' | 'timeouts';
   'network-partition/isolated': 'bothDirections' | 'bothWorking' | 'closedFirst' | 'connectTimeouts'
-    | 'exited' | 'keywords' | 'leaderless' | 'lostSeveral' | 'lostTime' | 'minor' | 'noRoute'
-    | 'onlyReadTimeouts' | 'otherFaults' | 'pairOnly' | 'readTimeouts' | 'refused' | 'rejoins' | 'reported'
-    | 'silent' | 'stillHeard' | 'sustained' | 'timedOut' | 'wokeUp';
+    | 'exited' | 'leaderless' | 'lostSeveral' | 'lostTime' | 'minor' | 'noRoute' | 'onlyReadTimeouts'
+    | 'otherFaults' | 'pairOnly' | 'readTimeouts' | 'refused' | 'rejoins' | 'reported' | 'silent'
+    | 'stillHeard' | 'sustained' | 'timedOut' | 'wokeUp';
   'network-partition/no-traffic': 'backlog' | 'connectTimeouts' | 'lostOthersFirst' | 'lostTime' | 'noRoute'
     | 'ownLosses' | 'refused' | 'stillUnreachable';
   'network-partition/upstream': 'keptLogging' | 'named' | 'rare' | 'typical';
   'node-crash/exited': 'atEndOfLogs' | 'closed' | 'fatal' | 'followsFailedCalls' | 'longDown' | 'recovery'
     | 'replaced' | 'reported' | 'sideEffects';
   'node-crash/failed-start': 'reported';
-  'node-crash/log-ended': never;
   'node-crash/log-stopped': 'closedFirst' | 'refused' | 'resumed' | 'timeouts';
   'node-crash/not-ready': never;
   'node-crash/refusing': 'logging' | 'minor' | 'noLog' | 'refused' | 'repeated' | 'reportsLoss' | 'suspected'
@@ -222,9 +217,9 @@ export interface WeightedFeatures {
   'process-pause/stalling': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'long' | 'onlyHeartbeats'
     | 'repeats' | 'severalObservers' | 'sustained' | 'unreachable';
   'process-pause/unit-hung': 'callersTimedOut';
-  'process-pause/unresponsive': 'keywords' | 'leaderless' | 'logging' | 'lostTime' | 'noLog' | 'noRoute'
-    | 'otherFaults' | 'readTimeouts' | 'recovered' | 'refused' | 'reportsLoss' | 'suspected' | 'sustained'
-    | 'timedOut' | 'witnesses' | 'wokeUp';
+  'process-pause/unresponsive': 'leaderless' | 'logging' | 'lostTime' | 'noLog' | 'noRoute' | 'otherFaults'
+    | 'readTimeouts' | 'recovered' | 'refused' | 'reportsLoss' | 'suspected' | 'sustained' | 'timedOut'
+    | 'witnesses' | 'wokeUp';
   'process-pause/upstream': 'keptLogging' | 'named' | 'rare' | 'typical';
   'program-error/requests': never;
   'program-error/steady': 'fatal';

@@ -26,7 +26,7 @@ export type FeatureOf<Message extends FindingKind['message']> = Extract<
 /** A feature that has a weight in any finding. */
 export type Feature = FindingKind['feature'];
 
-/** What a record states: a signal of `patterns/signals`, which hints name too, or one that the scan derives. */
+/** What a record states: a signal of `patterns/signals`, or one that the scan derives. */
 export type Signal = CatalogSignal | DerivedSignal;
 
 type DerivedSignal =
@@ -37,8 +37,4 @@ type DerivedSignal =
   /** The PID changes after an exit line, or after one process was the only writer for a long time. */
   | 'new-process'
   /** A runtime's report of an unhandled error. */
-  | 'crash-report'
-  /** A warning or error that matches no signal of the catalog. */
-  | 'problem'
-  /** Keywords that a process rarely logs except at startup. */
-  | 'start-keyword';
+  | 'crash-report';

@@ -10,7 +10,7 @@ import type { PatternId, Signal } from './names.ts';
 import { type FindingSpec, type PatternEntry, patternFile, symptomsFile } from './pattern-schema.ts';
 import { productsFile } from './product-schema.ts';
 import { readYaml } from './read-yaml.ts';
-import { hintsFile, type SignalEntry, signalFile } from './signal-schema.ts';
+import { type SignalEntry, signalFile } from './signal-schema.ts';
 import { ordinaryFile, wordsFile } from './word-schema.ts';
 
 /** An invalid catalog. The message has one line per problem. */
@@ -26,7 +26,7 @@ export class CatalogError extends Error {
 
 /**
  * Reads all YAML files of a catalog folder: `signals/*.yaml`, `<category>/<slug>.yaml` with its
- * `<slug>.symptoms.yaml`, `hints.yaml`, `words.yaml`, `products.yaml`, `coordination.yaml`, `ordinary.yaml` and
+ * `<slug>.symptoms.yaml`,  `words.yaml`, `products.yaml`, `coordination.yaml`, `ordinary.yaml` and
  * `calibration.yaml`; the last six may be missing.
  * References between entries are not followed here; see `checkReferences`.
  * @throws CatalogError that names file, line, entry and key of each problem
@@ -39,7 +39,7 @@ export function readCatalog(folder: string): Catalog {
   }
   const signals = readSignals(folder, problems);
   const patterns = readPatterns(folder, problems);
-  const hints = readOne(folder, 'hints.yaml', hintsFile, problems);
+
   const words = readOne(folder, 'words.yaml', wordsFile, problems);
   const products = readOne(folder, 'products.yaml', productsFile, problems);
   const coordination = readOne(folder, 'coordination.yaml', coordinationFile, problems);
@@ -48,7 +48,7 @@ export function readCatalog(folder: string): Catalog {
   if (problems.length > 0) throw new CatalogError(problems);
   return {
     signals,
-    hints: hints ?? [],
+
     patterns,
     words: words ?? { negators: [], fillers: [], requests: [], telling: [], concepts: {} },
     products: products ?? productsFile.parse({}),
@@ -126,11 +126,9 @@ function yamlFiles(folder: string): string[] {
     .sort();
 }
 
-/** One problem for each reference from a pattern or hint to a signal, pattern or feature that does not exist. */
+/** One problem for each reference from a pattern to a signal, pattern or feature that does not exist. */
 export function checkReferences(catalog: Catalog): string[] {
-  const problems = catalog.hints.flatMap(({ signal }, index) =>
-    catalog.signals.has(signal) ? [] : `hints.yaml: [${index}].signal: no signal ${signal} in signals/*.yaml`,
-  );
+  const problems: string[] = [];
   for (const pattern of catalog.patterns.values()) {
     const name = `${pattern.category}/${pattern.id}.yaml`;
     for (const key of ['signals', 'reasons'] as const)

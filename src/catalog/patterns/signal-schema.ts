@@ -50,6 +50,10 @@ const signalEntry = z
         'needs phrases for at least one system, such as any',
       )
       .describe('Phrases by system; `any` lists phrases that several systems share'),
+    messages: z
+      .array(z.string().regex(/^[a-z]+(?: [a-z]+){0,7}$/, 'must be lower-case words'))
+      .default([])
+      .describe('Whole messages, for words that mean the signal only if nothing else is said'),
     unless: z
       .array(phrase)
       .default([])
@@ -72,30 +76,3 @@ export type SignalEntry = z.infer<typeof signalEntry>;
 function expandAll(sources: readonly string[]): string[] {
   return [...new Set(sources.flatMap(expandPhrase))];
 }
-
-const word = z
-  .string()
-  .regex(
-    /^(?!.\*)[a-z0-9]+(?: [a-z0-9]+)*[*$]?$/,
-    'must be lower-case words; a * after two or more letters matches any suffix, a $ the end of the message',
-  );
-const messages = z.array(z.string().trim().min(1)).min(1);
-
-/** Content of `patterns/hints.yaml`. */
-export const hintsFile = z
-  .array(
-    z.strictObject({
-      signal: signalName.describe('The signal that the keywords suggest'),
-      words: z
-        .array(z.array(word).min(1))
-        .min(1)
-        .describe('A record needs one word from each list, in any order'),
-      unless: z.array(word).min(1).optional().describe('A record with any of these words does not match'),
-      says: messages.describe('Messages that must match'),
-      silent: messages.describe('Near misses that must not match'),
-    }),
-  )
-  .min(1)
-  .describe('Keyword heuristics for records that match no phrase; the first match wins');
-
-export type HintEntry = z.infer<typeof hintsFile>[number];

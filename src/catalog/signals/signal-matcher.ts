@@ -18,6 +18,9 @@ export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> &
 /** The phrases to try: many through an index, or a few one by one. */
 type Rules = PhraseIndex | readonly Rule[];
 
+/** A message of a few words and nothing else but closing punctuation. */
+const WHOLE_MESSAGE = /^([a-z ]{0,60}[a-z])[ .!…]{0,4}$/i;
+
 /** Matches records against the signals of the catalog. */
 export class SignalMatcher {
   /** The lower-case words with digits that occur in phrases. The shape hash must keep them. */
@@ -25,8 +28,6 @@ export class SignalMatcher {
   /** Signals with a phrase that captures attributes. For the others, `rematch` would only update the position. */
   readonly capturing: ReadonlySet<Signal>;
   readonly #index: PhraseIndex;
-  /** Only the `unless` phrases. */
-  readonly #exceptions: PhraseIndex;
   readonly #line = new CanonicalLine();
   readonly #finder = new PhraseFinder(this.#line);
   readonly #onFound = (rule: Rule) => this.#addMatch(rule);
@@ -37,6 +38,7 @@ export class SignalMatcher {
   #found: Rule[] | undefined;
   readonly #canceled = new Set<Signal>();
   readonly #bad = new Set<Signal>();
+  readonly #byMessage = new Map<string, Signal>();
 
   constructor({ signals, phraseSummary }: Pick<Catalog, 'signals' | 'phraseSummary'>) {
     const { anchors, significantTokens, capturing } = phraseSummary ?? summarizePhrases(signals.values());
@@ -46,10 +48,10 @@ export class SignalMatcher {
     for (const entry of signals.values()) {
       if (entry.tone === 'bad') this.#bad.add(entry.signal);
       for (const source of matchingPhrases(entry)) addPhrase(source, entry.signal, false);
+      for (const message of entry.messages) this.#byMessage.set(message, entry.signal);
       for (const source of entry.unless) addPhrase(source, entry.signal, true);
     }
     this.#index = new PhraseIndex(uses);
-    this.#exceptions = new PhraseIndex(uses.filter(({ cancels }) => cancels));
     this.significantTokens = new Set(significantTokens);
     this.capturing = new Set(capturing);
   }
@@ -69,13 +71,6 @@ export class SignalMatcher {
     return this.#matchRecord(event, rules);
   }
 
-  /** Whether a text contains one of the signal's `unless` phrases. */
-  rulesOut(signal: Signal, text: string): boolean {
-    this.#found = undefined;
-    this.#matchRecord({ raw: text, message: text, rest: undefined }, this.#exceptions);
-    return this.#canceled.has(signal);
-  }
-
   #matchRecord(record: MatchedRecord, rules: Rules): SignalMatch[] {
     const event = record.own === undefined ? record : { ...record, ...record.own };
     this.#record = event;
@@ -85,9 +80,18 @@ export class SignalMatcher {
     const expanded = expandErrorCode(event);
     if (expanded !== undefined) this.#matchLine(expanded, 0, rules);
     if (event.rest !== undefined) this.#matchRest(event.raw, event.rest, rules);
+    if (rules instanceof PhraseIndex) this.#matchMessage(event);
     const matches = this.#matches;
     if (matches.length > 1) matches.sort(byPosition);
     return this.#canceled.size === 0 ? matches : matches.filter(({ signal }) => !this.#canceled.has(signal));
+  }
+
+  #matchMessage({ raw, message }: MatchedRecord): void {
+    const [, words = ''] = WHOLE_MESSAGE.exec(message) ?? [];
+    const signal = this.#byMessage.get(words.toLowerCase());
+    if (signal === undefined || this.#known(signal) !== undefined) return;
+    const start = Math.max(0, raw.lastIndexOf(words));
+    this.#matches.push({ signal, lineOffset: 0, start, end: start + words.length, attrs: {} });
   }
 
   #matchRest(first: string, rest: readonly string[], rules: Rules): void {

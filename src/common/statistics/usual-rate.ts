@@ -1,6 +1,7 @@
 /** What is normal for one kind of record over time: its usual rate, and where it departs from it. */
 
 import { sumBy } from '../counting.ts';
+import type { Period } from '../interval.ts';
 import {
   type Cell,
   coarsen,
@@ -17,16 +18,8 @@ import {
 import { median, quantile } from './quantile.ts';
 
 /** Some records, and the times of the first and the last. */
-export interface Bucket {
-  readonly startMs: number;
-  readonly endMs: number;
+export interface Bucket extends Period {
   readonly count: number;
-}
-
-/** The time in which records could have been logged: after start-up, up to the end of the log. */
-export interface Watch {
-  readonly startMs: number;
-  readonly endMs: number;
 }
 
 /** A period that passed the test, with the count that the usual rate predicts for it. */
@@ -63,7 +56,7 @@ const SPELL = { ms: 15_000, records: 5, pauses: 10, share: 0.8 };
  * @param buckets in any order. Those outside `watch` are ignored.
  * @param tried the number of series that are judged in the same way
  */
-export function behaviorOf(buckets: readonly Bucket[], watch: Watch, tried: number): Behavior {
+export function behaviorOf(buckets: readonly Bucket[], watch: Period, tried: number): Behavior {
   const series = seriesOf(buckets, watch);
   const { cells } = series;
   if (beginsLate(cells, series.length, tried)) return { kind: 'new', surges: [] };
@@ -90,7 +83,7 @@ export function behaviorOf(buckets: readonly Bucket[], watch: Watch, tried: numb
 }
 
 /** The periods in which a series that was logged steadily stops or nearly stops. The last may reach the end of `watch`. */
-export function findLulls(buckets: readonly Bucket[], watch: Watch, tried: number): Departure[] {
+export function findLulls(buckets: readonly Bucket[], watch: Period, tried: number): Departure[] {
   return findShifts(seriesOf(buckets, watch), 'fall', tried)
     .filter(({ first }) => first > STEADY.events)
     .map((fall) => departureOf(fall, watch));
@@ -127,11 +120,11 @@ function comesInSpells(cells: readonly Cell[], length: number): boolean {
   );
 }
 
-function seriesOf(buckets: readonly Bucket[], watch: Watch): EventSeries {
+function seriesOf(buckets: readonly Bucket[], watch: Period): EventSeries {
   return inClumps({ cells: cellsOf(buckets, watch), length: watch.endMs - watch.startMs, moment: MOMENT_MS });
 }
 
-function cellsOf(buckets: readonly Bucket[], watch: Watch): Cell[] {
+function cellsOf(buckets: readonly Bucket[], watch: Period): Cell[] {
   const cells: Cell[] = [];
   for (const { startMs, endMs, count } of buckets) {
     const from = Math.max(startMs, watch.startMs) - watch.startMs;
@@ -142,6 +135,6 @@ function cellsOf(buckets: readonly Bucket[], watch: Watch): Cell[] {
   return coarsen(cells, MOMENT_MS);
 }
 
-function departureOf({ from, to, count, expected }: Shift, { startMs }: Watch): Departure {
+function departureOf({ from, to, count, expected }: Shift, { startMs }: Period): Departure {
   return { startMs: startMs + from, endMs: startMs + to, count, expected };
 }

@@ -1,35 +1,35 @@
 import { randomBytes } from 'node:crypto';
 import { distinct } from '../../common/collections.ts';
 import type { Omission } from '../../common/omission.ts';
+import type { Conclusion } from '../causes/ranking/conclusions.ts';
+import { conclude, isSerious } from '../causes/ranking/conclusions.ts';
+import type { Ranking } from '../causes/ranking/rank.ts';
+import type { ClusterTimeline } from '../causes/timeline/timeline.ts';
 import { type Change, isError } from '../changes/change.ts';
 import { type ChangeList, servicesOf } from '../changes/find-changes.ts';
 import { preludeOf, steadyByImportance, unlike } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
 import { standsOut } from '../episodes/episode.ts';
 import type { Symptom } from '../episodes/symptom.ts';
-import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import { emptyLogs } from '../evidence/log-coverage.ts';
-import { LONG_TIMEOUT_MS } from '../evidence/time.ts';
-import { agentSteps, describeAgents } from '../explain/agents.ts';
-import { alternativesOf } from '../explain/alternatives.ts';
-import { listEvents } from '../explain/event-list.ts';
-import { buildFindings, type FindingContext, hasConfidentCause } from '../explain/findings.ts';
-import { stepsWithoutFinding, widerFetch } from '../explain/next-steps.ts';
-import type { Shortfall } from '../explain/partial-result.ts';
-import { writeVerdict } from '../explain/verdict.ts';
-import type { Conclusion } from '../ranking/conclusions.ts';
-import { conclude, isSerious } from '../ranking/conclusions.ts';
-import type { Ranking } from '../ranking/rank.ts';
-import type { LogInput } from '../reading/read-logs.ts';
-import type { ClusterTimeline } from '../timeline/timeline.ts';
-import type { Analysis } from '../types.ts';
+import { LONG_TIMEOUT_MS } from '../read/time-scales.ts';
+import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
+import { emptyLogs } from '../records/nodes/log-coverage.ts';
+import type { LogInput } from '../records/read-logs.ts';
 import { changeEntries, episodeEntry, otherLines, steadyRow } from './change-rows.ts';
+import { agentSteps, describeAgents } from './explain/agents.ts';
+import { alternativesOf } from './explain/alternatives.ts';
+import { listEvents } from './explain/event-list.ts';
+import { buildFindings, type FindingContext, hasConfidentCause } from './explain/findings.ts';
+import { stepsWithoutFinding, widerFetch } from './explain/next-steps.ts';
+import type { Shortfall } from './explain/partial-result.ts';
+import { writeVerdict } from './explain/verdict.ts';
 import { peerReports } from './peers.ts';
 import { selectNodes, unknownNodes } from './select-nodes.ts';
 import { serviceRows } from './service-rows.ts';
 import { findSnapshots } from './snapshot-files.ts';
 import { logEndings, summarize, withSignals } from './summary.ts';
 import { templateReport } from './template-report.ts';
+import type { Analysis } from './types.ts';
 import {
   colocatedProgramWarnings,
   emptyLogWarnings,
@@ -50,6 +50,8 @@ export interface Diagnosis {
   ranking: Ranking;
   exitErrors: NonNullable<FindingContext['exitErrors']>;
   shortfall: Shortfall;
+  /** The time up to which ids were followed. */
+  idsUntilMs: number;
 }
 
 /** The upper limit of `max_findings`. */
@@ -108,7 +110,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ),
     ...(snapshots ? [snapshots.step] : []),
   ];
-  const peers = peerReports(built.input, input.interval, episodes[0]);
+  const peers = peerReports(built.input, input.interval, episodes[0], timelines);
   const alternatives = alternativesOf(ranking.findings, isOutOfTime);
   const events = listEvents(timelines, input.interval, findings);
   const ofRequests = (one: Conclusion | undefined): boolean =>
@@ -116,10 +118,9 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const endings = logEndings(built, changes, pass.scan.lengths);
   const warnings = collectWarnings(
     input,
-    ranking,
+    diagnosis,
     findings.filter((_, i) => !ofRequests(shown[i])),
     selection?.unknown ?? [],
-    Boolean(changeList.requests?.rollouts.length),
   );
   const omissions = [
     ...input.omissions,
@@ -127,7 +128,12 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ...omittedFindings(ranking.findings.length, selected.length, findings.length),
   ];
   const summary = withSignals(
-    summarize(built, pass.reports, endings, hasConfidentCause(findings)),
+    summarize(
+      built,
+      pass.reports,
+      endings,
+      hasConfidentCause(findings) ? [] : timelines.flatMap(({ downtime }) => downtime),
+    ),
     input.signals,
     changeList.span,
   );
@@ -194,17 +200,16 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
 /** Warnings that affect the diagnosis come first, since a short answer keeps only the first few. */
 function collectWarnings(
   { built, interval, files, pass, warnings }: LogInput,
-  ranking: Ranking,
+  { ranking, changeList, idsUntilMs }: Diagnosis,
   findings: Analysis['findings'],
   unknownNames: readonly string[],
-  hasRollouts: boolean,
 ): string[] {
   return [
     ...(built.input.onlyErrors === true ? [ONLY_ERRORS_WARNING] : []),
     // New instances begin late.
-    ...(hasRollouts ? [] : truncatedLogWarnings(built)),
+    ...(changeList.requests?.rollouts.length ? [] : truncatedLogWarnings(built)),
     ...missingLogWarnings(findings, built),
-    ...unfollowedWarnings(pass.scan, built.followed.ids.untilMs),
+    ...unfollowedWarnings(pass.scan, idsUntilMs),
     ...emptyLogWarnings(emptyLogs(files)),
     ...colocatedProgramWarnings(built),
     ...outOfRangeWarnings(interval, ranking.outside, findings),

@@ -1,25 +1,27 @@
 /** Changes, episodes and steady errors as sanitized rows, before the size limit is applied. */
 
+import { clock } from '../../common/format-numbers.ts';
+import { contains } from '../../common/interval.ts';
 import { iso } from '../../common/iso.ts';
 import { MAX_QUOTE_CHARS } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
+import type { Conclusion } from '../causes/ranking/conclusions.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { isBrokenWork } from '../changes/id-changes.ts';
-import { wholeKind } from '../changes/line-kinds.ts';
+import { wholeKind } from '../changes/logged-kinds.ts';
 import { maskedValue, quoteRecord, quoteWithLogger, shorten } from '../changes/record-text.ts';
 import { isDuring, isEcho, isStray, surroundingsOf, unlike } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
-import { placeOf } from '../evidence/evidence.ts';
-import { contains, SETTLE_MS } from '../evidence/time.ts';
-import { clock } from '../explain/format.ts';
-import { tellStory } from '../explain/ids.ts';
-import { describeChangeNote, memoryName } from '../explain/notes.ts';
-import { describeOrder, describeReach, describeSelectors, describeUnchanged } from '../explain/requests.ts';
-import { summarizeEpisode } from '../explain/verdict.ts';
-import type { Conclusion } from '../ranking/conclusions.ts';
-import type { ChangeEntry, ChangeRow, EpisodeEntry } from '../types.ts';
+import { SETTLE_MS } from '../read/time-scales.ts';
+import { placeOf } from '../records/nodes/evidence.ts';
+import type { ChangeRow } from './answer-schema.ts';
+import { tellStory } from './explain/ids.ts';
+import { describeChangeNote, memoryName } from './explain/notes.ts';
+import { describeOrder, describeReach, describeSelectors, describeUnchanged } from './explain/requests.ts';
+import { summarizeEpisode } from './explain/verdict.ts';
+import type { ChangeEntry, EpisodeEntry } from './types.ts';
 
 /** No answer, not even a report, shows more. */
 const MAX_ROWS = 400;

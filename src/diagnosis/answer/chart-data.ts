@@ -3,6 +3,7 @@
 import type { PatternId } from '../../catalog/patterns/names.ts';
 import { groupBy, maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import type { Interval } from '../../common/interval.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import type { Anomaly } from '../../metrics/detect/anomalies.ts';
@@ -22,21 +23,20 @@ import type { Request } from '../../requests/request.ts';
 import { matches, type Selector } from '../../requests/split.ts';
 import { vitalsOf } from '../../requests/status.ts';
 import { before, hasExamples, weightIn } from '../../requests/weights.ts';
+import type { Node } from '../../system/node.ts';
+import { isSerious } from '../causes/ranking/conclusions.ts';
+import type { ClusterTimeline } from '../causes/timeline/timeline.ts';
 import type { Change } from '../changes/change.ts';
-import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import type { Interval } from '../evidence/time.ts';
-import { SAME_MOMENT_MS } from '../evidence/time.ts';
-import { describeSelectors } from '../explain/requests.ts';
-import type { Activity } from '../facts/activity.ts';
-import { spread } from '../facts/omitted.ts';
-import type { TemplateStats } from '../facts/template-stats.ts';
-import { isSerious } from '../ranking/conclusions.ts';
-import type { LogScan } from '../scan/log-scan.ts';
+import { SAME_MOMENT_MS } from '../read/time-scales.ts';
+import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
+import type { LogScan } from '../records/pass/log-scan.ts';
+import type { Activity } from '../summary/activity.ts';
+import { spread } from '../summary/histogram.ts';
 import { bucketsOf } from '../summary/summary.ts';
-import type { ClusterTimeline } from '../timeline/timeline.ts';
-import type { Node } from '../topology/node.ts';
-import type { Analysis, ChangeRow, Finding } from '../types.ts';
+import type { ChangeRow } from './answer-schema.ts';
 import type { Diagnosis } from './build-analysis.ts';
+import { describeSelectors } from './explain/requests.ts';
+import type { Analysis, Finding } from './types.ts';
 
 const RATE_BINS = 120;
 const MIN_BIN_MS = 500;
@@ -181,9 +181,7 @@ export function periodsOf({ start, end, occurrences }: Finding, logs: Period): P
 
 function ratesOf(activity: Activity | undefined, { startMs, endMs }: Period): Rates {
   const length = activity?.timed ? Math.min(RATE_BINS, Math.ceil((endMs - startMs) / MIN_BIN_MS)) : 0;
-  // The outer edges take in the whole bins of the first and the last record.
-  const binMs = activity?.binMs ?? 1;
-  const [fromMs, untilMs] = [Math.floor(startMs / binMs) * binMs, (Math.floor(endMs / binMs) + 1) * binMs];
+  const [fromMs, untilMs] = [startMs, endMs + 1];
   const edge = (bin: number): number =>
     bin === 0 ? fromMs : bin === length ? untilMs : startMs + ((endMs - startMs) * bin) / length;
   // Rounding the running total keeps a record that is spread over two bins from being lost or doubled.
@@ -365,18 +363,15 @@ function logSparkline(
   if (startMs === undefined || value?.during.includes(REDACTED)) return undefined;
   const view = views.find((one) => one.startMs < startMs && startMs < one.endMs) ?? views.at(-1);
   if (view === undefined) return undefined;
-  const [node, collector] = [...built.collectors].find(([{ name }]) => name === nodes[0]) ?? [];
-  const templates = [...(collector?.templates ?? [])].flatMap(([id, stats]) =>
-    scan.miner.resolve(id) === templateId ? stats : [],
-  );
+  const node = built.input.nodes.find(({ name }) => name === nodes[0]);
   const all =
     change.change === 'value'
-      ? (change.points ?? valuePoints(templates, value?.field))
+      ? (change.points ?? [])
       : ratePoints(
           [...scan.summary.series.values()]
             .filter(
-              ({ stream, variant }) =>
-                node?.streams.includes(stream) && scan.miner.resolve(variant.templateId) === templateId,
+              ({ stream, kind }) =>
+                node?.streams.includes(stream) && scan.miner.resolve(kind.templateId) === templateId,
             )
             .flatMap(bucketsOf),
           view,
@@ -391,19 +386,13 @@ function logSparkline(
   };
 }
 
-function valuePoints(templates: readonly TemplateStats[], field: string | undefined): Points {
-  const columns = templates.flatMap((stats) => stats.columns?.columns ?? []);
-  const bins = columns.find(({ label, series }) => label === field && series)?.series?.bins() ?? [];
-  return bins.map(({ firstMs, middle }) => [firstMs, middle]);
-}
-
 function ratePoints(buckets: readonly Bucket[], { startMs, endMs }: Period): Points {
   if (buckets.length === 0) return [];
   const stepMs = SAME_MOMENT_MS * Math.ceil((endMs - startMs) / TREND_POINTS / SAME_MOMENT_MS);
   const counts = new Array<number>(Math.floor((endMs - startMs) / stepMs)).fill(0);
   // The records of a bucket are spread over its time, so that a steady rate is a flat line.
-  for (const { startMs: fromMs, endMs: toMs, count } of buckets)
-    spread({ fromMs, toMs, count }, 1, TREND_POINTS, (timeMs, part) => {
+  for (const bucket of buckets)
+    spread(bucket, 1, TREND_POINTS, (timeMs, part) => {
       const at = Math.floor((timeMs - startMs) / stepMs);
       if (at >= 0 && at < counts.length) counts[at] = (counts[at] ?? 0) + part;
     });

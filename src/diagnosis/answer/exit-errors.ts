@@ -1,51 +1,36 @@
 import type { PatternId } from '../../catalog/patterns/names.ts';
+import { overlap } from '../../common/interval.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { timeOfLine, unhandledErrorOffset } from '../../logs/formats/crash.ts';
-import { retain } from '../../logs/lazy-event.ts';
 import { errorLine } from '../../logs/stack-trace.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
+import { type EvidenceLine, WEIGHT } from '../causes/detectors/detector.ts';
+import type { Ranked } from '../causes/ranking/ranked.ts';
+import type { Scored } from '../causes/ranking/score.ts';
 import type { Change } from '../changes/change.ts';
 import { isAtLeast } from '../changes/change.ts';
 import { quoteRecord, recordSeverity } from '../changes/record-text.ts';
-import { type EvidenceLine, WEIGHT } from '../detectors/detector.ts';
-import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import { placeOf } from '../evidence/evidence.ts';
-import { isStatusReport } from '../evidence/observation.ts';
-import { writerOf } from '../evidence/record-source.ts';
-import { overlap, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
-import { EXIT_ERROR_CHARS, type ExitErrors } from '../explain/explain.ts';
-import type { Excerpt } from '../facts/excerpt.ts';
-import type { Ranked } from '../ranking/ranked.ts';
-import type { Scored } from '../ranking/score.ts';
-import { isPastDeadline } from '../reading/scan-file.ts';
-import type { Pass } from '../reading/scan-files.ts';
-import { quotedLine } from '../scan/excerpt-log.ts';
-import { isSystemProgram } from '../scan/programs.ts';
-import type { Node } from '../topology/node.ts';
-import type { AnalyzeRequest } from '../types.ts';
+import { isPastDeadline } from '../read/read-file.ts';
+import type { AnalyzeRequest } from '../read/request.ts';
+import { REACTION_MS, SAME_MOMENT_MS } from '../read/time-scales.ts';
+import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
+import { placeOf } from '../records/nodes/evidence.ts';
+import { isStatusReport } from '../records/observations/observation.ts';
+import type { Pass } from '../records/pass/scan-files.ts';
+import type { LastMoment } from '../records/reread/last-records.ts';
+import { readLastRecords } from '../records/reread/last-records.ts';
+import { quotedLine } from '../records/stores/excerpt-log.ts';
+import { EXIT_ERROR_CHARS, type ExitErrors } from './explain/explain.ts';
 import { lastRecord } from './summary.ts';
 
 const CRASHES: ReadonlySet<PatternId> = new Set(['node-crash', 'crash-loop']);
 /** The number of findings whose last moment is searched. */
 const MAX_SEARCHES = 3;
-/** The last moment of a process is within this many lines of its last line. */
-const NEAR_LINES = 2_048;
 /** A shorter error (`Aborting`, `BOOT FAILED`) says that the process ends, not why. */
 const MIN_WORDS = 4;
 /** The weights of the first and second error. Both outweigh any line that only shows the exit. */
 const WEIGHTS = [WEIGHT.cause + 2, WEIGHT.cause + 0.5];
-
-/** The last seconds of a process that exited by itself. */
-interface LastMoment {
-  node: Node;
-  /** A record of that moment. */
-  last: Excerpt;
-  fromMs: number;
-  toMs: number;
-  /** systemd reports that it exited by itself. The journal keeps no level for what it printed before. */
-  hasExitStatus?: boolean;
-}
 
 /** What the search for exit errors reads. */
 export interface ExitContext {
@@ -68,7 +53,7 @@ export async function readExitErrors(
     const isWanted = moment !== undefined && searches++ < MAX_SEARCHES;
     const canRead = isWanted && !isPastDeadline(context.run);
     if (isWanted && !canRead) context.run.onSkipped?.('the search for the last errors before crashes');
-    const errors = canRead ? firstErrors(moment, await readLastRecords(moment, context)) : [];
+    const errors = canRead ? firstErrors(moment, await readLastRecords(moment, context, context.run)) : [];
     const [first = listedError(finding.lead, context), ...more] = errors;
     if (first === undefined) continue;
     const listed = context.changes.find(({ sample }) => placeOf(sample.quote) === placeOf(first));
@@ -109,50 +94,14 @@ function findLastMoment({ candidate, timeline }: Scored): LastMoment | undefined
   const hasExitStatus =
     timeline.observations.has(['process-exited'], around) &&
     !timeline.observations.has(['killed-from-outside'], around);
-  return last && { node, last, fromMs, toMs, hasExitStatus };
+  return last && { node, last, startMs: fromMs, endMs: toMs, hasExitStatus };
 }
 
 /** In a crash loop that Kubernetes reports, the pod's log holds one short run. The candidate cites a line of it. */
 function singleRunMoment({ evidence }: Scored['candidate']): LastMoment | undefined {
   const last = evidence.find(({ observation }) => observation?.signal === 'first-lines');
   if (last?.timeMs === undefined) return undefined;
-  return { node: last.node, last, fromMs: last.timeMs - REACTION_MS, toMs: last.timeMs + REACTION_MS };
-}
-
-/** What the node wrote in its last moment, from the held records, the index, or else the samples. */
-async function readLastRecords(
-  moment: LastMoment,
-  { built, pass, request, run }: ExitContext,
-): Promise<LogEvent[]> {
-  const file = [...pass.spans.keys()].find(({ name }) => name === moment.last.file);
-  if (file === undefined) return [];
-  // Reading such a file again would cost as much as the scan. Samples do not show which record was the last.
-  if (!pass.parsed.has(file) && (!pass.indexes.has(file.name) || file.newestFirst))
-    return pass.scan
-      .recordsBetween(moment.node.streams, moment.fromMs, moment.toMs, file.name)
-      .filter((event) => !isSystemProgram(event.program) && errorLine(event) !== undefined);
-  const records: LogEvent[] = [];
-  let clockMs = Number.NaN;
-  const take = (event: LogEvent): undefined | false => {
-    const linesAfter = (event.line - moment.last.line) * (file.newestFirst ? -1 : 1);
-    clockMs = event.timeMs ?? clockMs;
-    const isNear = linesAfter >= -NEAR_LINES && clockMs >= moment.fromMs && clockMs <= moment.toMs;
-    if (
-      isNear &&
-      !isSystemProgram(event.program) &&
-      writerOf(built.directory, file, event)?.name === moment.node.name
-    )
-      records.push(retain(event));
-    return linesAfter > NEAR_LINES ? false : undefined;
-  };
-  const options = {
-    windows: [moment],
-    timezone: request.timezone,
-    signal: run.signal,
-    deadlineMs: run.deadlineMs,
-  };
-  await pass.parsed.read(file, pass.indexes.get(file.name), take, options);
-  return records;
+  return { node: last.node, last, startMs: last.timeMs - REACTION_MS, endMs: last.timeMs + REACTION_MS };
 }
 
 /** The first errors with different templates. Without any, a last record that is a warning or has a line printed after it. */

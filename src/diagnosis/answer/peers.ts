@@ -1,14 +1,15 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import type { Interval } from '../../common/interval.ts';
+import { contains } from '../../common/interval.ts';
 import { iso } from '../../common/iso.ts';
+import { addressesIn } from '../../system/address.ts';
 import type { Episode } from '../episodes/episode.ts';
-import { type ClusterEvidence, placeOf } from '../evidence/evidence.ts';
-import { type Observation, recordOf } from '../evidence/observation.ts';
-import type { Interval } from '../evidence/time.ts';
-import { contains } from '../evidence/time.ts';
-import { addressesIn } from '../topology/address.ts';
-import type { PeerReport } from '../types.ts';
+import type { Lifecycle } from '../lifecycle/lifecycle.ts';
+import { type ClusterEvidence, placeOf } from '../records/nodes/evidence.ts';
+import { type Observation, recordOf } from '../records/observations/observation.ts';
+import type { PeerReport } from './answer-schema.ts';
 
 /** The connection problem for each signal, the most specific first. A record counts for the first that it matches. */
 const PROBLEMS: readonly (readonly [signal: Signal, problem: PeerReport['problem']])[] = [
@@ -35,10 +36,15 @@ export function peerReports(
   input: ClusterEvidence,
   requested: Interval,
   episode: Episode | undefined,
+  lifecycles: readonly Pick<Lifecycle, 'incarnations'>[],
 ): PeerReport[] {
+  const startupEnds = new Map(
+    lifecycles.flatMap(({ incarnations }) =>
+      [...incarnations].map(([{ name }, [first]]) => [name, first?.startupEndMs]),
+    ),
+  );
   const observations = input.observations.filter(
-    ({ signal, match, timeMs, untimed }) =>
-      (untimed || contains(requested, timeMs)) && match === 'phrase' && SIGNALS.has(signal),
+    ({ signal, timeMs, untimed }) => (untimed || contains(requested, timeMs)) && SIGNALS.has(signal),
   );
   const records = groupBy(observations, (observation) =>
     observation.head === undefined ? placeOf(observation) : recordOf(observation),
@@ -76,9 +82,7 @@ export function peerReports(
           isInEpisode: times.some((ms) =>
             contains({ startMs: episode?.startMs ?? Infinity, endMs: episode?.endMs }, ms),
           ),
-          isExpected: all.every(
-            ({ observer, timeMs }) => timeMs < (input.activity.get(observer)?.startupEndMs ?? 0),
-          ),
+          isExpected: all.every(({ observer, timeMs }) => timeMs < (startupEnds.get(observer.name) ?? 0)),
         },
       ];
     })

@@ -17,7 +17,7 @@ import { parseSample, quoteRecord } from '../changes/record-text.ts';
 import { keyLinesOf, preludeOf } from '../episodes/choose-lines.ts';
 import { type Episode, weightOf } from '../episodes/episode.ts';
 import type { Symptom } from '../episodes/symptom.ts';
-import type { Finding } from '../types.ts';
+import type { Finding } from './types.ts';
 
 const MAX_EPISODES = 3;
 const MAX_CHANGES = 200;

@@ -1,7 +1,7 @@
 import { UserError } from '../../common/user-error.ts';
-import { workloadOf } from '../topology/names.ts';
-import type { Node } from '../topology/node.ts';
-import type { FrozenDirectory } from '../topology/node-directory.ts';
+import { workloadOf } from '../../system/names.ts';
+import type { Node } from '../../system/node.ts';
+import type { FrozenDirectory } from '../../system/node-directory.ts';
 
 /**
  * Resolves the caller's names to node names. A node is found by its name in any case, service, host name,

@@ -1,13 +1,13 @@
 import { perMinute } from '../../common/format-numbers.ts';
-import type { Watch } from '../../common/statistics/usual-rate.ts';
+import type { Period } from '../../common/interval.ts';
 import { serviceStatus } from '../../requests/status.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { shorten } from '../changes/record-text.ts';
 import type { Episode } from '../episodes/episode.ts';
 import type { Symptom } from '../episodes/symptom.ts';
-import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import type { ServiceRow } from '../types.ts';
+import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
+import type { ServiceRow } from './answer-schema.ts';
 
 const NAME_CHARS = 80;
 
@@ -37,7 +37,7 @@ export function serviceRows(
     .map((row) => ({ ...row, service: shorten(row.service, NAME_CHARS) }));
 }
 
-function rowsOf({ requests, span }: RequestSurvey, requested: Watch, sampling: number): ServiceRow[] {
+function rowsOf({ requests, span }: RequestSurvey, requested: Period, sampling: number): ServiceRow[] {
   const period = {
     startMs: Math.max(requested.startMs, span.startMs),
     endMs: Math.min(requested.endMs, span.endMs),

@@ -1,7 +1,7 @@
 /** What an analysis of logs says about state snapshots among its inputs. */
 
-import type { Pass } from '../reading/scan-files.ts';
-import type { NextStep } from '../types.ts';
+import type { Pass } from '../records/pass/scan-files.ts';
+import type { NextStep } from './types.ts';
 
 const JSON_NAME = /\.json(?:\.\w{2,3})?$/i;
 const YAML_NAME = /\.ya?ml(?:\.\w{2,3})?$/i;

@@ -1,29 +1,33 @@
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import type { Period } from '../../common/interval.ts';
+import { lengthOf } from '../../common/interval.ts';
 import { iso } from '../../common/iso.ts';
 import { once } from '../../common/once.ts';
-import type { Watch } from '../../common/statistics/usual-rate.ts';
 import type { FileReport } from '../../logs/event.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
+import type { Node } from '../../system/node.ts';
 import type { Change } from '../changes/change.ts';
 import { parseSample, quoteRecord, recordBody } from '../changes/record-text.ts';
-import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import { type FactOf, factsOf, type NodeActivity } from '../evidence/evidence.ts';
-import type { Activity } from '../facts/activity.ts';
-import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
-import type { SignalReader } from '../reading/read-signals.ts';
-import type { RecordSample } from '../scan/record-sample.ts';
-import { requestedCounts } from '../scan/requested-counts.ts';
-import type { StreamScan } from '../scan/stream-scan.ts';
-import type { Node } from '../topology/node.ts';
-import type { Analysis, NodeSummary } from '../types.ts';
+import type { Downtime } from '../lifecycle/downtime.ts';
+import type { Silence } from '../lifecycle/silence.ts';
+import { type Excerpt, excerptOf } from '../read/excerpt.ts';
+import type { SignalReader } from '../read/read-signals.ts';
+import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
+import type { NodeActivity } from '../records/nodes/evidence.ts';
+import type { StreamScan } from '../records/pass/stream-scan.ts';
+import type { RecordSample } from '../records/stores/record-sample.ts';
+import type { Activity } from '../summary/activity.ts';
+import { requestedCounts } from '../summary/requested-counts.ts';
+import type { NodeSummary } from './answer-schema.ts';
+import type { Analysis } from './types.ts';
 
-/** Totals for all files and nodes. Without a confident root cause, each node's longest unusual gap is included. */
+/** Totals for all files and nodes. It includes each node's longest silence in `downtime`. */
 export function summarize(
   built: BuiltEvidence,
   reports: readonly FileReport[],
   endings: ReadonlyMap<Node, Ending>,
-  isConfident: boolean,
+  downtime: readonly Downtime[],
 ): Analysis['summary'] {
   const formats = new Map<string, { files: number; lines: number }>();
   const total = { lines: 0, bytes: 0, unparsed: 0 };
@@ -38,7 +42,10 @@ export function summarize(
   }
   const all = [...built.streamsOf.values()].map((streams) => ({ requested: requestedCounts(...streams) }));
   const { records, firstMs: startMs = 0, lastMs: endMs = 0 } = requestedCounts(...all);
-  const silences = groupBy(isConfident ? [] : factsOf(built.input, 'silence'), ({ node }) => node);
+  const silences = groupBy(
+    downtime.filter((one) => one.kind === 'silence'),
+    ({ node }) => node.name,
+  );
   return {
     files: reports.length,
     lines: total.lines,
@@ -50,7 +57,7 @@ export function summarize(
       .map(([format, counts]) => ({ format, ...counts }))
       .sort((a, b) => b.lines - a.lines),
     nodes: [...built.streamsOf].map(([node, streams]) => {
-      const silence = longestSilence(silences.get(node) ?? [], built.input.activity.get(node));
+      const silence = longestSilence(silences.get(node.name) ?? [], built.input.activity.get(node));
       return { ...nodeSummary(node, streams), ...endings.get(node), ...(silence && { silence }) };
     }),
   };
@@ -60,7 +67,7 @@ export function summarize(
 export function withSignals(
   logs: Analysis['summary'],
   signals: SignalReader,
-  tested: Watch,
+  tested: Period,
 ): Analysis['summary'] {
   const { files, formats, spans, metrics } = signals;
   // The spans of conversations are not tested.
@@ -84,26 +91,23 @@ function nodeSummary(node: Node, streams: readonly StreamScan[]): NodeSummary {
   return { node: node.name, files: [...files], lines: records, errors, warnings, ...timed };
 }
 
-const MIN_SILENCE_MS = 5_000;
 const RESUME_MS = 1_000;
-/** A histogram may place a record a little before its time. */
-const SLACK_MS = 50;
 
 /** A node's longest unusual gap, and how many lines followed it. No single log line shows this. */
 function longestSilence(
-  silences: readonly FactOf<'silence'>[],
+  silences: readonly Silence[],
   activity: NodeActivity | undefined,
 ): NodeSummary['silence'] {
   const [longest, ...others] = silences
-    .filter(({ gapMs, after }) => gapMs >= MIN_SILENCE_MS && after)
-    .sort((a, b) => b.gapMs - a.gapMs);
+    .flatMap(({ endMs, ...one }) => (endMs === undefined || one.expected === 0 ? [] : { ...one, endMs }))
+    .sort((a, b) => lengthOf(b) - lengthOf(a));
   if (longest === undefined) return undefined;
   const { startMs, endMs, expected } = longest;
   return {
     start: iso(startMs),
     end: iso(endMs),
     lines_expected: Math.round(expected),
-    lines_in_next_second: activity?.count(endMs - SLACK_MS, endMs + RESUME_MS) ?? 0,
+    lines_in_next_second: activity?.count(endMs, endMs + RESUME_MS) ?? 0,
     ...(others.length > 0 && { others: others.length }),
   };
 }

@@ -2,16 +2,18 @@
 
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import { contains } from '../../common/interval.ts';
 import { iso } from '../../common/iso.ts';
 import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
-import { countRecords, lastTimeOf, nodeBuckets, splitAtGaps, wholeKind } from '../changes/line-kinds.ts';
-import { contains, SUSTAINED_MS } from '../evidence/time.ts';
-import { stripJsonHeader } from '../explain/findings.ts';
-import type { Analysis, TemplateBurst, TemplateRow } from '../types.ts';
+import { countRecords, lastTimeOf, nodeBuckets, splitAtGaps, wholeKind } from '../changes/logged-kinds.ts';
+import { SUSTAINED_MS } from '../read/time-scales.ts';
+import type { TemplateBurst, TemplateRow } from './answer-schema.ts';
+import { stripJsonHeader } from './explain/findings.ts';
+import type { Analysis } from './types.ts';
 
 const MAX_ROWS = 24;
 const RARE_COUNT = 2;

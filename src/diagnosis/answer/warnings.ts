@@ -1,19 +1,20 @@
 import { groupBy } from '../../common/collections.ts';
 import { highestFirst, increment } from '../../common/counting.ts';
+import type { Interval } from '../../common/interval.ts';
+import { contains } from '../../common/interval.ts';
 import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
-import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import { findNeighbors } from '../evidence/colocated.ts';
-import type { ClusterEvidence, EmptyLog } from '../evidence/evidence.ts';
-import { contains, type Interval } from '../evidence/time.ts';
-import { candidateTitle } from '../explain/explain.ts';
-import type { Ranked } from '../ranking/ranked.ts';
-import type { LogScan } from '../scan/log-scan.ts';
-import { unfollowedFromMs } from '../scan/statements/followed-records.ts';
-import { givenNames, hasOwnLog, listNames } from '../topology/node.ts';
-import type { Evidence, Finding } from '../types.ts';
+import { givenNames, hasOwnLog, listNames } from '../../system/node.ts';
+import type { Ranked } from '../causes/ranking/ranked.ts';
+import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
+import { findNeighbors } from '../records/nodes/colocated.ts';
+import type { ClusterEvidence, EmptyLog } from '../records/nodes/evidence.ts';
+import type { LogScan } from '../records/pass/log-scan.ts';
+import { unfollowedFromMs } from '../records/statements/followed-records.ts';
+import { candidateTitle } from './explain/explain.ts';
+import type { Evidence, Finding } from './types.ts';
 
 const MAX_MISSING_LOGS = 4;
 /** A log that starts more than this after a fault does not cover its start. */
@@ -45,9 +46,9 @@ export function missingLogWarnings(
         byName.get(name)?.find(({ node }) => node.name === name || affected.has(node.name))?.node ?? [],
     );
     for (const node of blamed.filter(({ name }) => !warnings.has(name))) {
-      const { firstMs, isTailed } = activity.get(node) ?? {};
+      const { firstMs, tailedFromMs } = activity.get(node) ?? {};
       // A truncated log has its own warning.
-      if (isTailed) continue;
+      if (tailedFromMs !== undefined) continue;
       // Its platform's status report shows whether it ran, and a node that never ran has no log.
       if (!hasOwnLog(node) && node.streams.length > 0) continue;
       if (!hasOwnLog(node))
@@ -71,9 +72,9 @@ export function missingLogWarnings(
 
 /** Warns of logs that seem truncated to their last lines, and says from when all logs are complete. */
 export function truncatedLogWarnings({ tailed, input: { activity } }: BuiltEvidence): string[] {
-  const truncated = [...activity].filter(([, { isTailed }]) => isTailed);
+  const truncated = [...activity].filter(([, { tailedFromMs }]) => tailedFromMs !== undefined);
   if (tailed === undefined || truncated.length === 0) return [];
-  const fromMs = Math.max(...truncated.map(([, { keptFromMs }]) => keptFromMs));
+  const fromMs = Math.max(...truncated.map(([, { tailedFromMs = 0 }]) => tailedFromMs));
   return [
     `${listNames(truncated.map(([node]) => node))}: exactly ${counted(tailed.lines, 'line')}, which suggests tail or an export limit. Lines before ${iso(fromMs)} are missing: fetch all logs by time (--since), from a few minutes before the incident.`,
   ];

@@ -1,5 +1,5 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
-import type { Watch } from '../../common/statistics/usual-rate.ts';
+import type { Period } from '../../common/interval.ts';
 import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
 import type { Anomaly } from '../../metrics/detect/anomalies.ts';
 import type { BadRequests } from '../../requests/bad-requests.ts';
@@ -7,11 +7,10 @@ import type { Operation } from '../../requests/request.ts';
 import type { Problem } from '../../requests/series.ts';
 import type { Selector } from '../../requests/split.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
-import type { Deviation } from '../evidence/ids/deviations.ts';
-import type { Fact } from '../facts/fact.ts';
-import type { KeptRecord } from '../facts/fields/values.ts';
-import type { LogScan } from '../scan/log-scan.ts';
-import type { RecordSample } from '../scan/record-sample.ts';
+import type { LogScan } from '../records/pass/log-scan.ts';
+import type { TemplateStats } from '../records/pass/template-stats.ts';
+import type { RecordSample } from '../records/stores/record-sample.ts';
+import type { Deviation } from '../work/ids/deviations.ts';
 
 /** What the search for changes knows about one node. */
 export interface NodeLog {
@@ -26,30 +25,22 @@ export interface NodeLog {
   startMs: number | undefined;
   endMs: number | undefined;
   startupEndMs: number | undefined;
-  /** When it started again, for each later process that did not fail. */
-  restartsMs: readonly number[];
+  /** When the last of the nodes that started with it was ready. */
+  formedMs: number | undefined;
+  /** The start-up of each later process that did not fail. */
+  restarts: readonly Period[];
   /** How many records it wrote. */
   count: number;
-  /** The number of records of each template, by final template id. */
-  counts: ReadonlyMap<number, number>;
-  /** The facts that the scan derived from its rates and numbers. */
-  facts: readonly Fact[];
-}
-
-/** A log with the records that the budget kept, by final template id and in time order. */
-export interface KeptLog extends NodeLog {
-  /** The first records of each template. */
-  records: ReadonlyMap<number, readonly KeptRecord[]>;
-  /** Those around each episode that the first ones do not reach. */
-  inEpisodes: readonly KeptLog['records'][];
+  /** Its templates by final id. Each is a list, since similar ones were merged. */
+  templates: ReadonlyMap<number, readonly TemplateStats[]>;
 }
 
 /** The logs in which changes are sought. It contains no diagnosis. */
 export interface ChangeInput {
   nodes: readonly NodeLog[];
-  scan: Pick<LogScan, 'summary' | 'sampleFrom' | 'sampleBefore' | 'recordOf' | 'variantOf'>;
+  scan: Pick<LogScan, 'summary' | 'sampleFrom' | 'sampleBefore' | 'recordOf' | 'kindOf'>;
   /** The time of all logs. */
-  span: Watch;
+  span: Period;
   /** The quiet time that separates two incidents. */
   gapMs: number;
   /** A template's ID after similar templates are merged. */
@@ -136,7 +127,7 @@ export interface Change {
   share?: number;
   /** The value that changed, with units. */
   value?: { field: string; before: string; during: string; after?: string | undefined };
-  /** The times and numbers in which that change was found, if it was found in the kept records. */
+  /** The times and numbers in which that change was found. */
   points?: [timeMs: number, value: number][];
   /** How it relates to the baseline: only here, only there, in both, or a duration with another median. */
   versusBaseline?: 'new' | 'gone' | 'same' | 'median';
@@ -153,7 +144,7 @@ export interface Change {
   /** Set if it is about ids that deviate from their usual steps. */
   ids?: Deviation;
   /** For request lines: the fault that they show, and their time. */
-  requestLines?: { fault: BadRequests | undefined; span: Watch };
+  requestLines?: { fault: BadRequests | undefined; span: Period };
   /** Its count and shares are computed from a sample. */
   isEstimate?: boolean;
   /** It is a release, or a change of settings. */

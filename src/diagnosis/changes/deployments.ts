@@ -1,8 +1,10 @@
 /** The lines that report a release or a change of settings, however often such lines occur. */
 
+import { sumBy } from '../../common/counting.ts';
 import { asString } from '../../common/json.ts';
-import type { Change, KeptLog } from './change.ts';
+import type { Change, NodeLog } from './change.ts';
 import { watchOf } from './line-behavior.ts';
+import { keptRecords } from './node-logs.ts';
 import { parseKeptSample } from './record-text.ts';
 
 /** The English of deployment tools, and of changed settings. They name no fault, so they are not in the catalog. */
@@ -16,16 +18,15 @@ const MAX_RECORDS = 200;
 const MAX_DEPLOYMENTS = 1_000;
 
 /** One change for each such record after start-up. They are shown only with an episode that they concern. */
-export function deploymentLines(nodes: readonly KeptLog[]): Change[] {
+export function deploymentLines(nodes: readonly NodeLog[]): Change[] {
   const watchedFromMs = watchOf(nodes).startMs;
   return nodes
     .flatMap((node) =>
-      [...node.records].flatMap(([templateId, records]) => {
+      [...node.templates].flatMap(([templateId, own]) => {
+        if (sumBy(own, ({ count }) => count) > MAX_RECORDS) return [];
+        const records = keptRecords(own);
         const { message = '', fields } = records[0]?.event ?? {};
-        const text =
-          (node.counts.get(templateId) ?? 0) > MAX_RECORDS
-            ? ''
-            : `${asString(fields?.['event.name']) ?? ''} ${message}`.slice(0, MAX_CHARS);
+        const text = `${asString(fields?.['event.name']) ?? ''} ${message}`.slice(0, MAX_CHARS);
         // Every start reports its settings. A release may be the first thing that a new instance logs.
         const fromMs = RELEASE.test(text)
           ? watchedFromMs

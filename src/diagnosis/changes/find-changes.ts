@@ -1,33 +1,35 @@
 import { distinct, groupBy, maxBy, tally } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import type { Interval, Period } from '../../common/interval.ts';
+import { ALL_TIME, contains, overlap } from '../../common/interval.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
-import type { Watch } from '../../common/statistics/usual-rate.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
 import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
-import { placeOf, placesOf } from '../evidence/evidence.ts';
-import type { RequestLine } from '../evidence/requests/request-line.ts';
-import type { Interval } from '../evidence/time.ts';
-import { contains, overlap, QUIET_GAP_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import type { ClusterTimeline } from '../timeline/timeline.ts';
+import { QUIET_GAP_MS, TIMEOUT_MS } from '../read/time-scales.ts';
+import { placeOf, placesOf } from '../records/nodes/evidence.ts';
+import type { RequestLine } from '../records/requests/request-line.ts';
+import type { Source } from '../records/stores/sources.ts';
 import { againstBaseline } from './baseline/against-baseline.ts';
 import { compareRuns, type RunComparison } from './baseline/compare-runs.ts';
-import { type Baseline, type Profile, profileOf, type Run } from './baseline/profile.ts';
+import { type Baseline, type Profile, profileOf } from './baseline/profile.ts';
 import { applyNormals, type Remembered } from './baseline/remembered.ts';
-import type { Change, ChangeInput, KeptLog, NodeLog } from './change.ts';
+import type { Change, ChangeInput, NodeLog } from './change.ts';
 import { inTimeOrder, isComplaint } from './change.ts';
 import { deploymentLines } from './deployments.ts';
 import { idChanges } from './id-changes.ts';
 import { lineChanges } from './line-changes.ts';
-import type { LineKind } from './line-kinds.ts';
-import { lineKinds, wholeKind } from './line-kinds.ts';
+import type { LoggedKind } from './logged-kinds.ts';
+import { loggedKinds, wholeKind } from './logged-kinds.ts';
 import { type MetricSurvey, metricChanges, ownerOf } from './metric-changes.ts';
 import { isUnrefuted, nodeEvents } from './node-changes.ts';
-import { gapFor, inputOf, keptLogs } from './node-logs.ts';
+import type { Run } from './node-logs.ts';
+import { gapFor, inputOf, tablesOf, tablesOfEpisode } from './node-logs.ts';
 import { requestChanges } from './request-changes.ts';
 import { isRetold, requestLineChanges } from './request-line-changes.ts';
 import { type TracedLines, tracedLines } from './traced-lines.ts';
-import { valueChanges } from './values.ts';
+import { valuesIn } from './values/value-changes.ts';
+import type { ValueFact } from './values/value-facts.ts';
 
 /** The results of the tests on the inputs that are not logs. */
 export interface Surveys {
@@ -43,13 +45,17 @@ export interface ChangeList extends Surveys, TracedLines {
   readonly steady: readonly Change[];
   /** The lines that a memory calls harmless. They are in no other list. */
   readonly expected: readonly Change[];
-  readonly kinds: readonly LineKind[];
+  readonly kinds: readonly LoggedKind[];
   /** The services whose spans show how they are doing. */
   readonly traced: ReadonlySet<string>;
   /** The lines that report a release or a change of settings, whether they are changes or not. */
   readonly deployments: readonly Change[];
+  /** What the numbers in the logs show. */
+  readonly values: readonly ValueFact[];
+  /** For each episode that the first records do not reach, the records around it. */
+  readonly inEpisodes: readonly (readonly Source[])[];
   /** The part of the logs that was requested. */
-  readonly span: Watch;
+  readonly span: Period;
   /** The quiet time that separates two incidents. */
   readonly gapMs: number;
   readonly profile: Profile;
@@ -57,30 +63,36 @@ export interface ChangeList extends Surveys, TracedLines {
   readonly remembered: Remembered;
 }
 
-const ALL_TIME: Interval = { startMs: -Infinity, endMs: undefined };
+/** What is known besides the logs. */
+export interface ChangeContext {
+  readonly baseline?: Baseline | undefined;
+  readonly surveys?: Surveys;
+  /** What memories say is normal, for this system or others. */
+  readonly normals?: readonly KnownNormal[];
+}
+
+const NO_SURVEYS: Surveys = { requests: undefined, metrics: undefined };
 
 /**
  * Finds the changes in the requested time. The rest of the logs, and a baseline, only show what is normal.
- * @param keepEpisodes gets a list without the changes in kept records, and may then choose which are kept
+ * @returns a function that gives them. In logs that exceed the budget of kept records, call it again with the records
+ * around the episodes of the first list.
  */
-export async function findChanges(
+export function findChanges(
   run: Run,
-  timelines: readonly ClusterTimeline[],
-  requested: Interval,
-  given: (Run & { root: string }) | undefined,
-  surveys: Surveys,
-  normals: readonly KnownNormal[],
-  keepEpisodes?: (draft: ChangeList) => Promise<void>,
-): Promise<ChangeList> {
-  const input = inputOf(run, timelines);
-  const ours = lineChanges(lineKinds(input), input, requested);
+  requested: Interval = ALL_TIME,
+  { baseline: given, surveys = NO_SURVEYS, normals = [] }: ChangeContext = {},
+): (inEpisodes?: ChangeList['inEpisodes']) => ChangeList {
+  const input = inputOf(run);
+  const ours = lineChanges(loggedKinds(input), input, requested);
   const kinds = [...ours.keys()];
-  const profile = profileOf(run, ours, requested);
+  const tables = tablesOf(input);
+  const profile = profileOf(run, tables.whole, ours, requested);
   const remembered = applyNormals(
     profile,
     given ? normals.map((one) => ({ ...one, baseline: undefined })) : normals,
   );
-  const healthy = given ? baselineOf(given) : rememberedBaseline(remembered.baseline);
+  const healthy = given ?? rememberedBaseline(remembered.baseline);
   const baseline = healthy && compareRuns(profile, healthy);
   const expected = profile.lines.flatMap(({ kind, count }): Change[] => {
     const expectedBy = kind && remembered.expected.get(kind);
@@ -99,11 +111,11 @@ export async function findChanges(
     healthy && baseline ? againstBaseline(profile, ours, healthy, baseline) : [...ours.values()].flat();
   const lines = judged.filter((one) => !isRetold(one, served));
   const quoted = placesOf(lines.filter(isComplaint).map(({ sample }) => sample));
-  const events = timelines.flatMap(nodeEvents).filter(isUnrefuted(surveys.requests));
-  const othersIn = (nodes: readonly KeptLog[]): Change[] =>
+  const events = run.lifecycles.flatMap(nodeEvents).filter(isUnrefuted(surveys.requests));
+  const withEvents = (values: readonly Change[]): Change[] =>
     [
       ...events,
-      ...valueChanges({ ...input, nodes })
+      ...values
         .filter(
           ({ sample, severity, templateId, startMs = Infinity }) =>
             !quoted.has(placeOf(sample)) &&
@@ -124,7 +136,7 @@ export async function findChanges(
   const withService = (one: Change): Change => ({ ...one, service: services.get(one.nodes[0] ?? '') });
   const measured = [
     ...served.map(withService),
-    ...idChanges(run.built.followed.ids.deviations)
+    ...idChanges(run.work.ids.deviations)
       .filter(({ startMs = 0, endMs }) => overlap(requested, { startMs, endMs }))
       .map(withService),
     ...(surveys.requests ? requestChanges(surveys.requests, requested) : []),
@@ -137,10 +149,10 @@ export async function findChanges(
       untested !== 'steady' &&
       (untested !== 'startup' || severity !== 'plain' || isOutlier || versusBaseline),
   );
-  const changesIn = (nodes: readonly KeptLog[]): Change[] =>
+  const changesWith = (values: readonly Change[]): Change[] =>
     markStrays(
       [
-        ...fold([...listed, ...othersIn(nodes)].sort(inTimeOrder), gapMs).map(withService),
+        ...fold([...listed, ...withEvents(values)].sort(inTimeOrder), gapMs).map(withService),
         ...measured.filter((one) => !isSteady(one)),
       ].sort(inTimeOrder),
       { ...input, span: whole },
@@ -163,13 +175,15 @@ export async function findChanges(
     profile,
     baseline,
     remembered,
+    deployments: deploymentLines(input.nodes),
   };
-  const withoutRecords = input.nodes.map(
-    (node): KeptLog => ({ ...node, records: new Map(), inEpisodes: [] }),
-  );
-  await keepEpisodes?.({ ...list, changes: changesIn(withoutRecords), deployments: [] });
-  const logs = keptLogs(input, run.built);
-  return { ...list, changes: changesIn(logs), deployments: deploymentLines(logs) };
+  return (inEpisodes = []) => {
+    const values = valuesIn([
+      ...tables.all,
+      ...inEpisodes.flatMap((sources) => tablesOfEpisode(input, sources)),
+    ]);
+    return { ...list, changes: changesWith(values.changes), values: values.facts, inEpisodes };
+  };
 }
 
 /** Fewer requests are too few for their tests to see a fault. */
@@ -189,7 +203,7 @@ export function servicesOf({ requests, metrics }: Surveys): string[] {
 }
 
 /** The time of the logs and the spans or, without either, of the metrics. */
-function wholeSpan(logs: Watch, { requests, metrics }: Surveys): Watch {
+function wholeSpan(logs: Period, { requests, metrics }: Surveys): Period {
   const spans = [logs.endMs > 0 ? logs : [], requests?.span ?? []].flat();
   for (const { clock, times } of spans.length > 0 ? [] : (metrics?.series ?? []))
     if (clock === 'epoch' && times.length > 0)
@@ -202,8 +216,8 @@ function wholeSpan(logs: Watch, { requests, metrics }: Surveys): Watch {
 
 /** Estimates how much work some nodes did by their most frequent ordinary line. Nodes that log little of it share the system's. */
 function workDone(
-  kinds: readonly LineKind[],
-  { startMs, endMs }: Watch,
+  kinds: readonly LoggedKind[],
+  { startMs, endMs }: Period,
 ): (nodes: readonly string[]) => number {
   const busiest = new Map<string, number>();
   for (const { writers } of kinds.filter(({ severity }) => severity === 'plain'))
@@ -223,11 +237,6 @@ function workDone(
     );
 }
 
-function baselineOf(run: Run & { root: string }): Baseline {
-  const input = inputOf(run, []);
-  return { ...profileOf(run, lineChanges(lineKinds(input), input, ALL_TIME), ALL_TIME), root: run.root };
-}
-
 function rememberedBaseline(normal: KnownNormal | undefined): Baseline | undefined {
   return normal?.baseline && { ...normal.baseline, root: normal.id };
 }
@@ -239,7 +248,7 @@ const MIN_SHARED_KINDS = 0.8;
 /** Marks the start-up lines that only one node has, although its peers otherwise log the same. */
 function markOutliers(
   changes: readonly Change[],
-  kinds: readonly LineKind[],
+  kinds: readonly LoggedKind[],
   nodes: readonly NodeLog[],
 ): Change[] {
   const writers = kinds.map((kind) => wholeKind(kind).nodes);

@@ -1,8 +1,8 @@
 /** The ids that deviate from the usual steps, as changes. */
 
 import { distinct } from '../../common/collections.ts';
-import { countCases, type Deviation } from '../evidence/ids/deviations.ts';
-import { countIds } from '../evidence/ids/stories.ts';
+import { countCases, type Deviation } from '../work/ids/deviations.ts';
+import { countIds } from '../work/ids/stories.ts';
 import type { Change } from './change.ts';
 import { parseKeptSample } from './record-text.ts';
 

@@ -2,28 +2,28 @@
 
 import { groupBy, tally } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import type { Period } from '../../common/interval.ts';
+import { contains, lengthOf, unionOf } from '../../common/interval.ts';
 import { MAX_SHIFTS, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
-import type { Behavior, Bucket, Watch } from '../../common/statistics/usual-rate.ts';
+import type { Behavior, Bucket } from '../../common/statistics/usual-rate.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
 import {
   AFTERMATH_MS,
-  contains,
   LONG_TIMEOUT_MS,
   MAX_BACKOFF_MS,
   MIN_OUTAGE_MS,
   QUIET_GAP_MS,
   SETTLE_MS,
-  unionOf,
-} from '../evidence/time.ts';
+} from '../read/time-scales.ts';
 import type { ChangeInput, NodeLog } from './change.ts';
 import { isAtLeast, OUTAGE_ERRORS } from './change.ts';
-import type { LineKind, NodeBucket } from './line-kinds.ts';
-import { countRecords, lastTimeOf, nodeBuckets, splitAtGaps } from './line-kinds.ts';
+import type { LoggedKind, NodeBucket } from './logged-kinds.ts';
+import { countRecords, lastTimeOf, nodeBuckets, splitAtGaps } from './logged-kinds.ts';
 
 /** A kind in one cluster. Instances share their requests, so each logs only a part of its errors. */
 interface Tested extends Behavior {
-  readonly line: LineKind;
+  readonly line: LoggedKind;
   readonly buckets: readonly NodeBucket[];
   /** It keeps coming back from the beginning of the log on. */
   readonly isHabit?: boolean;
@@ -41,7 +41,7 @@ export const MAX_RUNS = 12;
 /** If trouble fills more of the time, coming with it means nothing. */
 const MAX_TROUBLED = 0.8;
 
-export function judgeKinds(kinds: readonly LineKind[], input: ChangeInput): Judged[] {
+export function judgeKinds(kinds: readonly LoggedKind[], input: ChangeInput): Judged[] {
   const watches = new Map(
     [...groupBy(input.nodes, ({ cluster }) => cluster)].map(([id, own]) => [id, watchOf(own)]),
   );
@@ -77,7 +77,7 @@ export function judgeKinds(kinds: readonly LineKind[], input: ChangeInput): Judg
  * Revises a line by its runs. Very many, or a few short ones that are spread over the log, are clumps of noise. Errors
  * that fill minutes are an outage, even if it has a period.
  */
-function byRuns(tested: Tested, runs: readonly Bucket[], watch: Watch): Tested {
+function byRuns(tested: Tested, runs: readonly Bucket[], watch: Period): Tested {
   const { line, kind, surges } = tested;
   const watchedMs = watch.endMs - watch.startMs;
   const isHabit = runs.length > MAX_RUNS && (runs[0]?.startMs ?? 0) - watch.startMs <= watchedMs / MAX_SHIFTS;
@@ -104,10 +104,6 @@ function byRuns(tested: Tested, runs: readonly Bucket[], watch: Watch): Tested {
   };
 }
 
-function lengthOf({ startMs, endMs }: Bucket): number {
-  return endMs - startMs;
-}
-
 /** Whether a run is far larger or longer than the usual one. Clumps vary more than single lines do. */
 function exceeds(run: Bucket, usual: { count: number; ms: number }): boolean {
   const isLong = lengthOf(run) >= Math.max(LONG_TIMEOUT_MS, MIN_FACTOR * usual.ms);
@@ -118,11 +114,11 @@ function exceeds(run: Bucket, usual: { count: number; ms: number }): boolean {
   );
 }
 
-export function isOrdinary({ severity }: LineKind): boolean {
+export function isOrdinary({ severity }: LoggedKind): boolean {
   return severity === 'plain';
 }
 
-export function watchOf(nodes: readonly NodeLog[]): Watch {
+export function watchOf(nodes: readonly NodeLog[]): Period {
   return {
     startMs: nodes.reduce((first, { startupEndMs = first }) => Math.min(first, startupEndMs), Infinity),
     endMs: nodes.reduce((last, { endMs = last }) => Math.max(last, endMs), -Infinity),

@@ -3,25 +3,24 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { perMinute } from '../../common/format-numbers.ts';
+import type { Interval, Period } from '../../common/interval.ts';
+import { contains } from '../../common/interval.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
-import type { Watch } from '../../common/statistics/usual-rate.ts';
 import { behaviorOf, findLulls } from '../../common/statistics/usual-rate.ts';
-import type { Interval } from '../evidence/time.ts';
 import {
   AFTERMATH_MS,
-  contains,
   MIN_OUTAGE_MS,
   REACTION_MS,
   SAME_MOMENT_MS,
   SETTLE_MS,
   TIMEOUT_MS,
-} from '../evidence/time.ts';
+} from '../read/time-scales.ts';
 import type { Change, ChangeInput } from './change.ts';
 import { isAtLeast } from './change.ts';
 import type { Judged } from './line-behavior.ts';
 import { isAtStartup, isOrdinary, judgeKinds, MAX_RUNS, watchOf } from './line-behavior.ts';
-import type { LineKind, NodeBucket } from './line-kinds.ts';
-import { countRecords, lastTimeOf, splitAtGaps, wholeKind } from './line-kinds.ts';
+import type { LoggedKind, NodeBucket } from './logged-kinds.ts';
+import { countRecords, lastTimeOf, splitAtGaps, wholeKind } from './logged-kinds.ts';
 
 interface Context extends ChangeInput {
   readonly requested: Interval;
@@ -39,10 +38,10 @@ const THROUGHOUT_SHARE = 0.7;
 
 /** The changes and the steady lines of each kind. Only records in the requested time are counted and quoted. */
 export function lineChanges(
-  kinds: readonly LineKind[],
+  kinds: readonly LoggedKind[],
   input: ChangeInput,
   requested: Interval,
-): Map<LineKind, Change[]> {
+): Map<LoggedKind, Change[]> {
   const context = { ...input, requested };
   const byKind = groupBy(judgeKinds(kinds, input), ({ line }) => line);
   const tried = sumBy(kinds, ({ writers }) => writers.length);
@@ -66,8 +65,8 @@ export function lineChanges(
   );
 }
 
-function followsRestart({ node: { restartsMs, startMs = 0, startupEndMs = 0 }, endMs }: NodeBucket): boolean {
-  return restartsMs.some((ms) => endMs >= ms - SAME_MOMENT_MS && endMs - ms < startupEndMs - startMs);
+function followsRestart({ node, endMs }: NodeBucket): boolean {
+  return node.restarts.some((startup) => contains(startup, endMs, SAME_MOMENT_MS));
 }
 
 /** The runs of a line. Of too many, the closest are joined. */
@@ -77,7 +76,11 @@ function fewRuns(buckets: readonly NodeBucket[], gapMs: number, maxGapMs = Infin
 }
 
 /** The requested part of some buckets as a change. */
-function changeOf(line: LineKind, all: readonly NodeBucket[], { scan, requested, span }: Context): Change[] {
+function changeOf(
+  line: LoggedKind,
+  all: readonly NodeBucket[],
+  { scan, requested, span }: Context,
+): Change[] {
   const buckets = all.filter(({ startMs }) => contains(requested, startMs));
   const [first] = buckets;
   if (first === undefined) return [];
@@ -109,12 +112,12 @@ function changeOf(line: LineKind, all: readonly NodeBucket[], { scan, requested,
 }
 
 /** Logs are collected one after the other, so one that ends this much before the rest may have gone on. */
-function collectionMs({ startMs, endMs }: Watch): number {
+function collectionMs({ startMs, endMs }: Period): number {
   return Math.min(AFTERMATH_MS, (endMs - startMs) / 10);
 }
 
 /** One change for each period in which a line that is not steady occurs. */
-function newRuns(line: LineKind, judged: readonly Judged[], context: Context): Change[] {
+function newRuns(line: LoggedKind, judged: readonly Judged[], context: Context): Change[] {
   const tested = new Set(
     judged.flatMap(({ kind, buckets, surges }) => (kind === 'new' || surges.length > 0 ? buckets : [])),
   );
@@ -138,17 +141,19 @@ function newRuns(line: LineKind, judged: readonly Judged[], context: Context): C
 }
 
 /** The buckets of a line, given in time order, that belong to a start of their node. */
-function startupBuckets(line: LineKind, all: readonly NodeBucket[]): Set<NodeBucket> {
-  // Lines that run on from start-up without a pause are one run, which is part of it only if it soon ends.
+function startupBuckets(line: LoggedKind, all: readonly NodeBucket[]): Set<NodeBucket> {
+  // Lines that run on from start-up without a pause are one run, which is part of it only if it ends soon after
+  // the node and those that started with it are ready.
   const atStartup = new Set(
     [...groupBy(all, ({ node }) => node).values()].flatMap((own) => {
       const [run = []] = splitAtGaps(own, MIN_OUTAGE_MS, SETTLE_MS);
-      const { startupEndMs = -Infinity, endMs = Infinity } = run[0]?.node ?? {};
+      const { startupEndMs = -Infinity, formedMs = -Infinity, endMs = Infinity } = run[0]?.node ?? {};
       if (!run.some(isAtStartup)) return [];
       // A start that ends in a stack trace has failed.
       if (line.sample.trace && isAtLeast(line.severity, 'error') && lastTimeOf(own) >= endMs - REACTION_MS)
         return [];
-      const isShort = lastTimeOf(run) < Math.min(startupEndMs + MIN_OUTAGE_MS, endMs - REACTION_MS);
+      const isShort =
+        lastTimeOf(run) < Math.min(Math.max(startupEndMs, formedMs) + MIN_OUTAGE_MS, endMs - REACTION_MS);
       if (isShort || isOrdinary(line)) return run.concat(own.filter(isAtStartup));
       return run.every(isAtStartup) ? own.filter(isAtStartup) : [];
     }),
@@ -172,7 +177,7 @@ function surgesOf({ line, buckets, surges }: Judged, context: Context): Change[]
   });
 }
 
-function steadyLines(line: LineKind, judged: readonly Judged[], context: Context): Change[] {
+function steadyLines(line: LoggedKind, judged: readonly Judged[], context: Context): Change[] {
   if (isOrdinary(line)) return [];
   const usual = judged
     .flatMap(({ buckets, surges }) =>
@@ -186,7 +191,7 @@ function steadyLines(line: LineKind, judged: readonly Judged[], context: Context
 }
 
 /** Without timestamps the order of the records is the only clock. */
-function untimedLines(line: LineKind): Change[] {
+function untimedLines(line: LoggedKind): Change[] {
   const parts = line.writers.flatMap(({ series, node }) =>
     series.untimed ? { ...series.untimed, node } : [],
   );

@@ -2,7 +2,6 @@
 
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import type { Watch } from '../../common/statistics/usual-rate.ts';
 import { isProblem, type LogEvent } from '../../logs/event.ts';
 import { retain } from '../../logs/lazy-event.ts';
 import type { Attribute } from '../../requests/attributes.ts';
@@ -13,23 +12,17 @@ import {
   type Selector,
   splitByAttributes,
 } from '../../requests/split.ts';
-import { RecordAttributes } from '../evidence/requests/record-attributes.ts';
-import type { Variant } from '../summary/summary.ts';
-import type { Node } from '../topology/node.ts';
-import type { Run } from './baseline/profile.ts';
+import type { Node } from '../../system/node.ts';
+import type { ScannedLogs } from '../records/read-logs.ts';
+import { RecordAttributes } from '../records/requests/record-attributes.ts';
+import type { ReadPeriods } from '../records/reread/read-periods.ts';
+import type { LineKind } from '../summary/line-kinds.ts';
 import { type Change, isErrorBurst } from './change.ts';
-import type { LineKind } from './line-kinds.ts';
-
-/** Delivers the records that some nodes wrote in some periods. False if it could not read them all. */
-export type ReadPeriods = (
-  nodes: readonly Node[],
-  periods: readonly Watch[],
-  take: (event: LogEvent, node: Node, file: string) => void,
-) => Promise<boolean>;
+import type { LoggedKind } from './logged-kinds.ts';
 
 interface Row {
   readonly view: Map<string, Attribute>;
-  readonly variant: Variant | undefined;
+  readonly kind: LineKind | undefined;
 }
 
 const MAX_CHANGES = 3;
@@ -45,8 +38,8 @@ const GOLDEN_RATIO = 0.618_033_988_75;
  */
 export async function selectLines(
   changes: readonly Change[],
-  kinds: readonly LineKind[],
-  run: Run,
+  kinds: readonly LoggedKind[],
+  run: ScannedLogs,
   read: ReadPeriods,
 ): Promise<void> {
   const errors = changes.filter(
@@ -60,16 +53,15 @@ export async function selectLines(
   );
   for (const change of errors.slice(0, MAX_CHANGES)) {
     const { templateId, detail, severity } = change;
-    const variants = kinds
+    const own = kinds
       .filter(
-        (kind) =>
-          kind.templateId === templateId && kind.variant.detail === detail && kind.severity === severity,
+        (kind) => kind.templateId === templateId && kind.detail === detail && kind.severity === severity,
       )
-      .flatMap(({ writers }) => writers.map(({ series }) => series.variant));
+      .flatMap(({ writers }) => writers.map(({ series }) => series.kind));
     const peers = kinds.flatMap(({ writers }) =>
       writers.flatMap(({ node }) => (node.service === change.service ? node.name : [])),
     );
-    const selectors = await select(change, new Set(variants), new Set(peers), run, read);
+    const selectors = await select(change, new Set(own), new Set(peers), run, read);
     if (selectors) change.selectors = selectors;
   }
 }
@@ -77,9 +69,9 @@ export async function selectLines(
 /** A sample proposes the selectors, and all records of the period give their shares. */
 async function select(
   change: Change,
-  variants: ReadonlySet<Variant | undefined>,
+  kinds: ReadonlySet<LineKind | undefined>,
   peers: ReadonlySet<string>,
-  { scan, built }: Run,
+  { scan, built }: ScannedLogs,
   read: ReadPeriods,
 ): Promise<Selector[] | undefined> {
   const { startMs, endMs, sample } = change;
@@ -97,10 +89,10 @@ async function select(
     let seen = 0;
     return (event, node) => {
       if ((seen++ * GOLDEN_RATIO) % 1 >= MAX_PARSED / count || rows.length > 4 * MAX_PARSED) return;
-      const variant = scan.variantOf(event);
+      const kind = scan.kindOf(event);
       const own = attributes.read(retain(event), node.name);
       const view = new Map([...own.attributes, ...own.resource].map((one) => [one.name, one]));
-      rows.push({ view, variant });
+      rows.push({ view, kind });
     };
   };
   // The records at the level of the change are sampled apart, since they may be few.
@@ -110,13 +102,13 @@ async function select(
     ((event.timeMs ?? 0) < startMs ? earlier : event.level === sample.level ? alike : other)(event, node),
   );
   if (!wasRead) return undefined;
-  const { names, selectors } = split(during, before, variants);
+  const { names, selectors } = split(during, before, kinds);
   if (selectors.length === 0) return [];
   const all: Counted[] = [];
   const isCounted = await read(nodes, [{ startMs, endMs }], (event, node) => {
     const readValue = (name: string): string | undefined => attributes.valueOf(name, event, node.name);
     if (names.some((name) => readValue(name) === undefined)) return;
-    const isBad = event.level === sample.level && variants.has(scan.variantOf(event));
+    const isBad = event.level === sample.level && kinds.has(scan.kindOf(event));
     all.push({ isBad, depth: depthIn(selectors, readValue) });
   });
   return isCounted ? countSelected(selectors, all).selectors : undefined;
@@ -126,9 +118,9 @@ async function select(
 function split(
   during: readonly Row[],
   before: readonly Row[],
-  variants: ReadonlySet<Variant | undefined>,
+  kinds: ReadonlySet<LineKind | undefined>,
 ): { names: string[]; selectors: readonly Selector[] } {
-  const isBad = ({ variant }: Row): boolean => variants.has(variant);
+  const isBad = ({ kind }: Row): boolean => kinds.has(kind);
   const bad = during.filter(isBad);
   const others = during.filter((row) => !isBad(row));
   const names = [...new Set(bad.flatMap(({ view }) => [...view.keys()]))].filter(
@@ -149,7 +141,7 @@ function split(
 /** Whether a field varies among the records of one kind. A logger, an event name or a source line only tells kinds apart. */
 function describesWork(name: string, rows: readonly Row[]): boolean {
   const having = rows.filter(({ view }) => view.has(name));
-  const varying = [...groupBy(having, ({ variant }) => variant?.templateId).values()].filter((own) =>
+  const varying = [...groupBy(having, ({ kind }) => kind?.templateId).values()].filter((own) =>
     own.some(({ view }) => view.get(name) !== own[0]?.view.get(name)),
   );
   return 2 * sumBy(varying, ({ length }) => length) > having.length;

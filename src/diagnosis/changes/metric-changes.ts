@@ -5,8 +5,8 @@ import { createEvent } from '../../logs/formats/format.ts';
 import { describeAnomaly, quantityOf as labeledQuantity, toAnomalyRow } from '../../metrics/describe.ts';
 import type { Anomaly } from '../../metrics/detect/anomalies.ts';
 import type { Series } from '../../metrics/series.ts';
-import { makeExcerpt } from '../facts/excerpt.ts';
-import { sampleOf } from '../scan/record-sample.ts';
+import { makeExcerpt } from '../read/excerpt.ts';
+import { sampleOf } from '../records/stores/record-sample.ts';
 import type { Change } from './change.ts';
 
 /** What the analysis of the metrics found. */

@@ -1,21 +1,21 @@
 /** Changes of a whole node: it stopped logging, exited or restarted. */
 
 import { groupBy } from '../../common/collections.ts';
+import type { Interval } from '../../common/interval.ts';
 import { once } from '../../common/once.ts';
 import { instanceOf } from '../../requests/context.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
-import type { Interval } from '../evidence/time.ts';
-import { SUSTAINED_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import type { Excerpt } from '../facts/excerpt.ts';
-import type { ClusterTimeline } from '../timeline/timeline.ts';
-import type { Node } from '../topology/node.ts';
+import type { Node } from '../../system/node.ts';
+import type { Lifecycle } from '../lifecycle/lifecycle.ts';
+import type { Excerpt } from '../read/excerpt.ts';
+import { SUSTAINED_MS, TIMEOUT_MS } from '../read/time-scales.ts';
 import type { Change, NodeEvent } from './change.ts';
 import { parseSample } from './record-text.ts';
 
 const MIN_TASKS = 4;
 
 /** The gaps, exits and restarts of all nodes, each with the last line before it. A dead node logs no error. */
-export function nodeEvents({ downtime, incarnations, nodes }: ClusterTimeline): Change[] {
+export function nodeEvents({ downtime, incarnations, nodes }: Lifecycle): Change[] {
   const gaps = downtime.flatMap((down) =>
     down.kind === 'silence' &&
     ((down.endMs ?? Infinity) - down.startMs >= SUSTAINED_MS || down.onResume.length > 0)

@@ -4,40 +4,47 @@ import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
-import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import { type Source, sourcesOf } from '../evidence/coordination/records.ts';
-import { LONG_TIMEOUT_MS, SETTLE_MS } from '../evidence/time.ts';
-import type { ClusterTimeline } from '../timeline/timeline.ts';
-import type { Run } from './baseline/profile.ts';
-import type { ChangeInput, KeptLog, NodeLog } from './change.ts';
+import type { Incarnation } from '../lifecycle/incarnations.ts';
+import type { Lifecycle } from '../lifecycle/lifecycle.ts';
+import { openingOf } from '../lifecycle/startup.ts';
+import { LONG_TIMEOUT_MS, SETTLE_MS } from '../read/time-scales.ts';
+import type { TemplateStats } from '../records/pass/template-stats.ts';
+import type { ScannedLogs } from '../records/read-logs.ts';
+import type { KeptRecord } from '../records/stores/kept-record.ts';
+import type { Source } from '../records/stores/sources.ts';
+import type { Work } from '../work/work.ts';
+import type { ChangeInput, NodeLog } from './change.ts';
+import type { Table } from './values/columns.ts';
+import { tableOf } from './values/columns.ts';
 
 const GAPS_PER_LOG = 40;
 const MAX_GAP_MS = 300_000;
 
-export function inputOf({ scan, built }: Run, timelines: readonly ClusterTimeline[]): ChangeInput {
-  const { facts, startMs, endMs, catalog } = built.input;
+/** Logs that were read, with what the steps before the changes found in them. */
+export interface Run extends ScannedLogs {
+  readonly lifecycles: readonly Lifecycle[];
+  readonly work: Work;
+}
+
+export function inputOf({ scan, built, lifecycles }: Run): ChangeInput {
+  const { startMs, endMs, catalog } = built.input;
   const finalId = (templateId: number): number => scan.miner.resolve(templateId);
-  const restarts = groupBy(
-    timelines
-      .flatMap(({ incarnations }) => [...incarnations.values()].flatMap((own) => own.slice(1)))
-      .filter(({ ending }) => ending === 'running' || ending === 'graceful'),
-    ({ node }) => node.name,
-  );
-  // Start-up is over at the latest when the first process begins to shut down.
-  const stops = new Map(
-    timelines.flatMap(({ incarnations }) =>
-      [...incarnations].map(([{ name }, [first]]) => [name, first?.endLine?.timeMs] as const),
+  const processes = new Map(
+    lifecycles.flatMap(({ incarnations }) =>
+      [...incarnations].map(([{ name }, own]) => [name, own] as const),
     ),
   );
-  const factsByNode = groupBy(facts, ({ node }) => node);
+  // The first starts that logged being ready, the latest first.
+  const starts = [...processes.values()]
+    .flatMap(([first]) => (first?.readyMs === undefined ? [] : first))
+    .sort((a, b) => (b.readyMs ?? 0) - (a.readyMs ?? 0));
+  const formedMs = (own: Incarnation | undefined): number | undefined =>
+    own?.startLine && starts.find(({ startMs }) => Math.abs(startMs - own.startMs) <= SETTLE_MS)?.readyMs;
   const nodes = [...built.collectors].map(([node, collector]): NodeLog => {
     const { activity, templates } = collector;
     const merged = [...groupBy(templates, ([id]) => finalId(id))];
     const resource = built.streamsOf.get(node)?.[0]?.resources?.[0];
-    // A log of complaints alone is empty while all is well. If it begins late or has mostly errors, it shows no start.
-    const onlyComplains =
-      activity.errors + activity.warnings === activity.total &&
-      (activity.errors > activity.warnings || (activity.firstMs ?? 0) > startMs + SETTLE_MS);
+    const [first, ...later] = processes.get(node.name) ?? [];
     return {
       name: node.name,
       cluster: (resource?.isDeclared && resource.service) || node.cluster,
@@ -45,16 +52,15 @@ export function inputOf({ scan, built }: Run, timelines: readonly ClusterTimelin
       streams: node.streams,
       startMs: activity.firstMs,
       endMs: activity.lastMs,
-      startupEndMs: onlyComplains
-        ? startMs
-        : Math.min(
-            stops.get(node.name) ?? Infinity,
-            built.input.activity.get(node)?.startupEndMs ?? collector.startupEndMs(endMs),
-          ),
-      restartsMs: restarts.get(node.name)?.map((one) => one.startMs) ?? [],
+      startupEndMs: first?.startupEndMs ?? openingOf(collector, built.input).endMs,
+      formedMs: formedMs(first),
+      restarts: later.flatMap((one) =>
+        one.ending === 'running' || one.ending === 'graceful'
+          ? { startMs: one.startMs, endMs: one.startupEndMs }
+          : [],
+      ),
       count: activity.total,
-      counts: new Map(merged.map(([id, own]) => [id, sumBy(own, ([, { count }]) => count)])),
-      facts: factsByNode.get(node) ?? [],
+      templates: new Map(merged.map(([id, own]) => [id, own.map(([, stats]) => stats)])),
     };
   });
   const isFailureSignal = (signal: Signal): boolean => catalog.signals.get(signal)?.tone === 'bad';
@@ -70,24 +76,48 @@ export function gapFor(lengthMs: number): number {
   return Math.min(MAX_GAP_MS, Math.max(LONG_TIMEOUT_MS, lengthMs / GAPS_PER_LOG));
 }
 
-/** The logs with their kept records, which this parses. */
-export function keptLogs(
-  { nodes, finalId }: ChangeInput,
-  { collectors, followed }: BuiltEvidence,
-): KeptLog[] {
-  const byTemplate = (sources: readonly Source[] = []): KeptLog['records'] =>
-    new Map(
-      [...groupBy(sources, ({ templateId }) => finalId(templateId))].map(([id, own]) => [
-        id,
-        own.flatMap(({ stats }) => stats.kept).sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0)),
-      ]),
-    );
+/** Parses the kept records of some templates, and puts them in time order. */
+export function keptRecords(templates: readonly Pick<TemplateStats, 'kept'>[]): KeptRecord[] {
+  return inOrder(templates.flatMap(({ kept }) => kept));
+}
+
+function inOrder(records: KeptRecord[]): KeptRecord[] {
+  return records.sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0));
+}
+
+/**
+ * A table of the first records of each template and node and, if those are not all, one of an even sample. `whole` has
+ * the tables that span their log.
+ */
+export function tablesOf({ nodes }: ChangeInput): { all: Table[]; whole: Table[] } {
+  const all = nodes.flatMap((node) =>
+    [...node.templates].map(([id, own]) => {
+      const first = tableOf(node, id, keptRecords(own)) ?? [];
+      if (own.every(({ missingFromMs }) => missingFromMs === Infinity))
+        return { first, sampled: [], whole: first };
+      const sampled =
+        tableOf(
+          node,
+          id,
+          inOrder(own.flatMap(({ sample }) => sample)),
+          sumBy(own, ({ count }) => count),
+        ) ?? [];
+      return { first, sampled, whole: sampled };
+    }),
+  );
+  return {
+    all: all.flatMap(({ first, sampled }) => [first, sampled].flat()),
+    whole: all.flatMap(({ whole }) => whole),
+  };
+}
+
+/** The tables of the records around an episode, unless the first records reach that far. */
+export function tablesOfEpisode({ nodes, finalId }: ChangeInput, sources: readonly Source[]): Table[] {
   const isNew = ({ stats, episode }: Source): boolean => (episode?.knownUntilMs ?? 0) < stats.missingFromMs;
-  const first = groupBy(sourcesOf(collectors.values()), ({ stream }) => stream);
-  const episodes = followed.episodes.map((sources) => groupBy(sources.filter(isNew), ({ stream }) => stream));
-  return nodes.map((node) => ({
-    ...node,
-    records: byTemplate(first.get(node.name)),
-    inEpisodes: episodes.map((byNode) => byTemplate(byNode.get(node.name))),
-  }));
+  const byNode = groupBy(sources.filter(isNew), ({ stream }) => stream);
+  return nodes.flatMap((node) =>
+    [...groupBy(byNode.get(node.name) ?? [], ({ templateId }) => finalId(templateId))].flatMap(
+      ([id, own]) => tableOf(node, id, keptRecords(own.map(({ stats }) => stats))) ?? [],
+    ),
+  );
 }

@@ -11,9 +11,9 @@ import {
 } from '../../logs/fields/attributes.ts';
 import { createEvent } from '../../logs/formats/format.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
-import type { Excerpt } from '../facts/excerpt.ts';
-import type { KeptRecord } from '../facts/fields/values.ts';
-import { type RecordSample, sampleOf } from '../scan/record-sample.ts';
+import type { Excerpt } from '../read/excerpt.ts';
+import type { KeptRecord } from '../records/stores/kept-record.ts';
+import { type RecordSample, sampleOf } from '../records/stores/record-sample.ts';
 import type { RecordSeverity } from './change.ts';
 
 const MAX_FIELDS = 40;

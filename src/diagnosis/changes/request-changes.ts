@@ -1,7 +1,9 @@
 /** The results of the tests on requests, as changes. */
 
 import { distinct, groupBy, tally } from '../../common/collections.ts';
-import { latency, percent, perMinute } from '../../common/format-numbers.ts';
+import { duration, percent, perMinute } from '../../common/format-numbers.ts';
+import type { Interval } from '../../common/interval.ts';
+import { contains, overlap } from '../../common/interval.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
 import { createEvent } from '../../logs/formats/format.ts';
 import type { Attribute } from '../../requests/attributes.ts';
@@ -14,9 +16,8 @@ import { evenSample, type Selector, shareOf, splitByAttributes } from '../../req
 import type { Laggards, RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
 import { countOf, largestFirst, medianOf, weightAmong } from '../../requests/weights.ts';
-import { contains, type Interval, overlap } from '../evidence/time.ts';
-import { makeExcerpt } from '../facts/excerpt.ts';
-import { type RecordSample, sampleOf } from '../scan/record-sample.ts';
+import { makeExcerpt } from '../read/excerpt.ts';
+import { type RecordSample, sampleOf } from '../records/stores/record-sample.ts';
 import type { Change, Reach, RequestGroup } from './change.ts';
 
 /** An attribute is typical of some requests if this share of them has it. */
@@ -79,8 +80,12 @@ function slowSample(
     origins.find(({ operation, ownMs }) => operation === operations[0] && ownMs >= tookMs) ?? origins[0];
   const isNew = byOperation.get(example.operation)?.[0] === origins[0];
   const usual =
-    usualMs !== undefined ? `usually ${latency(usualMs)}` : isNew ? 'a new call' : 'called more often';
-  return sampleOfRequest(example, `${example.operation.name} is slow (${latency(tookMs)}, ${usual})`, traits);
+    usualMs !== undefined ? `usually ${duration(usualMs)}` : isNew ? 'a new call' : 'called more often';
+  return sampleOfRequest(
+    example,
+    `${example.operation.name} is slow (${duration(tookMs)}, ${usual})`,
+    traits,
+  );
 }
 
 function errorSample(origins: Origins, traits: readonly Attribute[]): RecordSample {

@@ -1,7 +1,8 @@
 /** Replaces the estimates of faults in sampled request lines with counts over all lines of their periods. */
 
 import { percent } from '../../common/format-numbers.ts';
-import type { Watch } from '../../common/statistics/usual-rate.ts';
+import type { Period } from '../../common/interval.ts';
+import { contains } from '../../common/interval.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { retain } from '../../logs/lazy-event.ts';
 import type { BadRequests } from '../../requests/bad-requests.ts';
@@ -10,12 +11,11 @@ import type { Request } from '../../requests/request.ts';
 import { kindOf, slowFrom } from '../../requests/series.ts';
 import { type Counted, countSelected, depthIn, shareOf, splitByAttributes } from '../../requests/split.ts';
 import { countOf, unitOf } from '../../requests/weights.ts';
-import { RequestLine } from '../evidence/requests/request-line.ts';
-import { contains } from '../evidence/time.ts';
-import type { Node } from '../topology/node.ts';
-import type { Run } from './baseline/profile.ts';
+import type { Node } from '../../system/node.ts';
+import type { ScannedLogs } from '../records/read-logs.ts';
+import { RequestLine } from '../records/requests/request-line.ts';
+import type { ReadPeriods } from '../records/reread/read-periods.ts';
 import type { Change } from './change.ts';
-import type { ReadPeriods } from './line-selectors.ts';
 
 /** The sample has too few of so few requests to show for whom they failed, so they are all held and split again. */
 const MAX_HELD = 5_000;
@@ -27,7 +27,7 @@ type Row = Counted & { readonly timeMs: number };
 /** Counts the faults among some changes. One whose lines cannot be read stays an estimate. */
 export async function countRequestLines(
   changes: readonly Change[],
-  run: Run,
+  run: ScannedLogs,
   read: ReadPeriods,
 ): Promise<void> {
   for (const change of changes) {
@@ -39,7 +39,7 @@ export async function countRequestLines(
 async function countFault(
   change: Change,
   fault: BadRequests,
-  { scan, built }: Run,
+  { scan, built }: ScannedLogs,
   read: ReadPeriods,
 ): Promise<void> {
   const { survey, attributes, writers, operationOf } = built.requests;
@@ -113,7 +113,7 @@ async function countFault(
 }
 
 /** Extends a period to either side, as far as the share of bad requests stays above half of that within it. */
-function widen({ startMs, endMs }: Watch, rows: readonly Row[]): Watch {
+function widen({ startMs, endMs }: Period, rows: readonly Row[]): Period {
   const inside = rows.filter(({ timeMs }) => timeMs >= startMs && timeMs <= endMs);
   const least = shareOf(countSelected([], inside).whole) / 2;
   const edge = (fromMs: number, direction: 1 | -1): number => {

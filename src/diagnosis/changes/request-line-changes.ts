@@ -2,14 +2,15 @@
 
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import { latency } from '../../common/format-numbers.ts';
+import { duration } from '../../common/format-numbers.ts';
+import type { Interval } from '../../common/interval.ts';
+import { overlap } from '../../common/interval.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
 import { countOf, isSampled } from '../../requests/weights.ts';
-import { isRequestLine, type RequestLine } from '../evidence/requests/request-line.ts';
-import { type LineSurvey, NO_ROUTE } from '../evidence/requests/survey-lines.ts';
-import { type Interval, overlap } from '../evidence/time.ts';
-import { sampleOf } from '../scan/record-sample.ts';
+import { isRequestLine, type RequestLine } from '../records/requests/request-line.ts';
+import { type LineSurvey, NO_ROUTE } from '../records/requests/survey-lines.ts';
+import { sampleOf } from '../records/stores/record-sample.ts';
 import { type Change, type ChangeInput, isComplaint } from './change.ts';
 import { requestChanges } from './request-changes.ts';
 
@@ -52,8 +53,9 @@ export function requestLineChanges(
       };
       if (requests === undefined) return { ...change, ...common, sample: { ...sample, quote: record.quote } };
       const { problem, tookMs, usualMs } = requests;
-      const variant = scan.variantOf(event);
-      const took = problem === 'slow' && usualMs ? ` (${latency(tookMs)}, usually ${latency(usualMs)})` : '';
+      const kind = scan.kindOf(event);
+      const took =
+        problem === 'slow' && usualMs ? ` (${duration(tookMs)}, usually ${duration(usualMs)})` : '';
       return {
         ...change,
         ...common,
@@ -61,7 +63,7 @@ export function requestLineChanges(
         sample: record,
         // As for other steady lines, it is their share of all the work.
         ...(isOther && { share: count / countOf(own) }),
-        lineKind: variant && { templateId: finalId(variant.templateId), detail: variant.detail },
+        lineKind: kind && { templateId: finalId(kind.templateId), detail: kind.detail },
         ...(value && { value: { ...value, field: value.field + took } }),
       };
     },

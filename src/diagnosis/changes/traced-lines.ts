@@ -1,15 +1,17 @@
 /** Joins log lines and traces by their ids. */
 
 import { groupBy, memoize } from '../../common/collections.ts';
+import type { Interval } from '../../common/interval.ts';
+import { contains } from '../../common/interval.ts';
 import { findTraceIds } from '../../logs/fields/trace-ids.ts';
 import type { Request } from '../../requests/request.ts';
 import { hasExamples } from '../../requests/weights.ts';
 import { normalizeId } from '../../traces/span.ts';
-import { contains, type Interval, TIMEOUT_MS } from '../evidence/time.ts';
+import { TIMEOUT_MS } from '../read/time-scales.ts';
 import type { StoredRecord } from '../summary/summary.ts';
 import type { Change, ChangeInput } from './change.ts';
 import { isAtLeast } from './change.ts';
-import { type LineKind, wholeKind } from './line-kinds.ts';
+import { type LoggedKind, wholeKind } from './logged-kinds.ts';
 
 export interface TracedLines {
   /** The traces of a change, as far as its sampled records show them. */
@@ -19,7 +21,7 @@ export interface TracedLines {
 }
 
 export function tracedLines(
-  kinds: readonly LineKind[],
+  kinds: readonly LoggedKind[],
   { scan }: ChangeInput,
   spans: readonly Request[] = [],
 ): TracedLines {
@@ -29,7 +31,7 @@ export function tracedLines(
     const ids = findTraceIds(scan.recordOf(record));
     return ids && !ids.isRequest ? normalizeId(ids.traceId) : undefined;
   });
-  const recordsOf = ({ writers }: LineKind, period: Interval, slackMs: number) =>
+  const recordsOf = ({ writers }: LoggedKind, period: Interval, slackMs: number) =>
     writers.flatMap(({ series, node }) =>
       series.samples.records.flatMap((record) =>
         contains(period, record.atMs, slackMs) ? { series, node, record } : [],
@@ -40,7 +42,7 @@ export function tracedLines(
     tracesOf({ requests, templateId, detail, severity, startMs = 0, endMs }) {
       if (requests) return [...requests.traces];
       return (byTemplate.get(templateId) ?? [])
-        .filter((kind) => kind.variant.detail === detail && kind.severity === severity)
+        .filter((kind) => kind.detail === detail && kind.severity === severity)
         .flatMap((kind) => recordsOf(kind, { startMs, endMs }, 0))
         .flatMap(({ record }) => idOf(record) ?? [])
         .filter((id) => fetched?.has(id) ?? true);

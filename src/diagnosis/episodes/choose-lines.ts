@@ -1,11 +1,12 @@
 /** Decides which changes a reader sees first. */
 
 import { distinct, groupBy, maxBy, memoize, memoizeWeakly } from '../../common/collections.ts';
+import { contains } from '../../common/interval.ts';
 import { isProblem } from '../../logs/event.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
-import { contains, LONG_TIMEOUT_MS, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
+import { LONG_TIMEOUT_MS, REACTION_MS, SAME_MOMENT_MS } from '../read/time-scales.ts';
 import type { Episode } from './episode.ts';
 import { weightOf } from './episode.ts';
 import type { Symptom } from './symptom.ts';

@@ -1,15 +1,15 @@
 /** What surrounds an episode: releases and changes of settings, the metrics of its services, its logs, and what stayed flat. */
 
 import { distinct, groupBy } from '../../common/collections.ts';
+import { overlap } from '../../common/interval.ts';
 import type { Series } from '../../metrics/series.ts';
 import { flatDependencies } from '../../requests/status.ts';
+import { isPod, workloadOf } from '../../system/names.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isComplaint } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { ownerOf, quantityOf } from '../changes/metric-changes.ts';
-import { placeOf } from '../evidence/evidence.ts';
-import { overlap } from '../evidence/time.ts';
-import { isPod, workloadOf } from '../topology/names.ts';
+import { placeOf } from '../records/nodes/evidence.ts';
 import type { Circumstances, Episode } from './episode.ts';
 import { originsOf, periodOf } from './request-groups.ts';
 import { type Symptom, textOf } from './symptom.ts';

@@ -1,13 +1,14 @@
 /** Groups changes into episodes and ranks them. It uses no pattern. */
 
 import { groupBy, memoize } from '../../common/collections.ts';
+import type { Period } from '../../common/interval.ts';
+import { unionOf } from '../../common/interval.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
-import type { Watch } from '../../common/statistics/usual-rate.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { isBrokenWork } from '../changes/id-changes.ts';
-import { MAX_BACKOFF_MS, REACTION_MS, unionOf } from '../evidence/time.ts';
+import { MAX_BACKOFF_MS, REACTION_MS } from '../read/time-scales.ts';
 import { circumstancesOf, NO_CIRCUMSTANCES } from './circumstances.ts';
 import type { Episode } from './episode.ts';
 import { episodeOf, MIN_FIT, NOTICED_MS, weightOf } from './episode.ts';
@@ -205,7 +206,7 @@ function withoutTrail(group: Group, gapMs: number): Group[] {
   );
 }
 
-function relevanceOf(episode: Episode, span: Watch, symptom: Symptom): number {
+function relevanceOf(episode: Episode, span: Period, symptom: Symptom): number {
   const { changes, main, first, harm, background, isOngoing, startMs, endMs = span.endMs } = episode;
   const complaints = changes.filter(isComplaint);
   const isNamed =

@@ -1,13 +1,14 @@
 /** How much the changes of an episode show to have suffered, whatever the cause. */
 
 import { sumBy } from '../../common/counting.ts';
+import { contains } from '../../common/interval.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import type { Problem } from '../../requests/series.ts';
 import type { Change } from '../changes/change.ts';
 import { isAtLeast, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
 import { isBrokenWork } from '../changes/id-changes.ts';
-import { countRecords } from '../changes/line-kinds.ts';
-import { AFTERMATH_MS, contains, SAME_MOMENT_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import { countRecords } from '../changes/logged-kinds.ts';
+import { AFTERMATH_MS, SAME_MOMENT_MS, SETTLE_MS, TIMEOUT_MS } from '../read/time-scales.ts';
 
 /** `high`: work kept failing, or a process died. `medium`: errors passed the test, or a node was missed. */
 export type Harm = 'high' | 'medium' | 'low';

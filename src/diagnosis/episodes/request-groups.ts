@@ -1,10 +1,11 @@
 /** Groups changes by the traces that they share. Failures that share none are separate, however loud or simultaneous. */
 
 import { connectedComponents, maxBy } from '../../common/collections.ts';
+import type { Interval } from '../../common/interval.ts';
+import { contains, overlap } from '../../common/interval.ts';
 import type { Change } from '../changes/change.ts';
 import { isComplaint, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
-import { contains, type Interval, overlap } from '../evidence/time.ts';
 
 /** Unrelated faults meet in some traces by chance. Cause and effect meet in this share of those of the rarer one. */
 const MIN_SHARED = 0.5;

@@ -1,51 +1,36 @@
-/** What the logs contain, as plain data: exact counts by stream, variant and time, with samples. */
-import type { Signal } from '../../catalog/patterns/names.ts';
+/** What the logs contain, as plain data: exact counts by stream, kind and time, with samples. */
+
+import type { Period } from '../../common/interval.ts';
 import type { Bucket } from '../../common/statistics/usual-rate.ts';
-import { isProblem, type Level, type LogEvent } from '../../logs/event.ts';
-import type { Omitted } from '../facts/omitted.ts';
+import { isProblem, type LogEvent } from '../../logs/event.ts';
+import type { Grid, Histogram } from './histogram.ts';
 import {
   addEvenly,
   addTime,
-  type Bounds,
   cellOf,
-  type Grid,
   listBuckets,
   MIN_WIDTH_MS,
-  mergeTimeCounts,
-  newTimeCounts,
-  type TimeCounts,
-} from './time-counts.ts';
+  mergeHistograms,
+  newHistogram,
+} from './histogram.ts';
+import type { LineKind } from './line-kinds.ts';
 
 export interface Summary {
   series: Map<string, Series>;
-  /** Whether records went uncounted because there were too many variants. */
+  /** Whether records went uncounted because there were too many kinds. */
   isFull: boolean;
 }
 
-/**
- * Records with the same level, message form and error. A variant is finer than a template, which would hide a new
- * exception behind a routine message.
- */
-export interface Variant {
-  /** Equal for the same variant in another scan. */
-  key: string;
-  templateId: number;
-  level: Level | undefined;
-  /** The form of its root cause, error field or continuation lines, then any status code (`code=503`). May be empty. */
-  detail: string;
-  signals: readonly Signal[];
-}
-
-/** The records of one variant in one log stream. */
+/** The records of one kind in one log stream. */
 export interface Series {
   /** The key of the stream. */
   stream: string;
-  variant: Variant;
+  kind: LineKind;
   /** All records, including the untimed ones. */
   count: number;
   /** The records that have no time and follow no timed record. */
   untimed?: { count: number; firstOrdinal: number; lastOrdinal: number };
-  times: TimeCounts;
+  times: Histogram;
   /** The first record of each non-empty cell, in time order. Untimed records share a cell before all others. */
   samples: Grid & { records: StoredRecord[] };
   last: StoredRecord;
@@ -67,22 +52,23 @@ export interface StoredRecord {
 }
 
 export const UNTIMED = -Infinity;
+const MAX_BUCKETS = 256;
 const MAX_SAMPLES = { problem: 32, routine: 12 };
 
 /** Finds a series, or creates it with `record` as its sample. The record is not counted. */
 export function openSeries(
   summary: Summary,
   stream: string,
-  variant: Variant,
+  kind: LineKind,
   record: StoredRecord,
-  bounds: Bounds,
+  bounds: Period,
 ): Series {
-  const key = keyOf(stream, variant);
+  const key = keyOf(stream, kind);
   const series = summary.series.get(key) ?? {
     stream,
-    variant,
+    kind,
     count: 0,
-    times: newTimeCounts(bounds),
+    times: newHistogram(MAX_BUCKETS, bounds),
     samples: { widthMs: MIN_WIDTH_MS, bounds, records: [{ ...record }] },
     last: { ...record },
   };
@@ -110,10 +96,14 @@ export function countRecord(series: Series, record: StoredRecord): void {
 }
 
 /** Counts the records that a reduced log omits in one period. */
-export function countOmitted(series: Series, { fromMs, toMs, count }: Omitted): void {
-  const stepMs = (toMs - fromMs) / count;
-  series.count += count;
-  addEvenly(series.times, fromMs + stepMs / 2, stepMs, count);
+export function countOmitted(series: Series, omitted: Bucket): void {
+  series.count += omitted.count;
+  addEvenly(series.times, omitted);
+}
+
+/** The time of its first record. 0 if it has records before any timestamp. */
+export function firstMsOf({ untimed, times }: Series): number {
+  return untimed ? 0 : (times.cells[0] ?? 0);
 }
 
 /** The timed records of a series, in time order. No bucket straddles `since` or `until`. */
@@ -131,22 +121,19 @@ export function mergeSummaries(into: Summary, other: Summary): Summary {
   return into;
 }
 
-/** Counts the records of some variants as those of others. */
-export function replaceVariants(summary: Summary, replacements: ReadonlyMap<Variant, Variant>): void {
-  for (const [key, series] of [...summary.series]) {
-    const variant = replacements.get(series.variant);
-    if (variant === undefined) continue;
-    summary.series.delete(key);
-    addSeries(summary, { ...series, variant });
-  }
+/** Counts the records of each kind as those of the kind that it was merged into. */
+export function mergeKinds(summary: Summary, merged: ReadonlyMap<LineKind, LineKind>): void {
+  const all = [...summary.series.values()];
+  summary.series.clear();
+  for (const series of all) addSeries(summary, { ...series, kind: merged.get(series.kind) ?? series.kind });
 }
 
-function keyOf(stream: string, variant: Variant): string {
-  return `${stream}\n${variant.key}`;
+function keyOf(stream: string, kind: LineKind): string {
+  return `${stream}\n${kind.key}`;
 }
 
 function addSeries({ series }: Summary, added: Series): void {
-  const key = keyOf(added.stream, added.variant);
+  const key = keyOf(added.stream, added.kind);
   const ours = series.get(key);
   if (ours === undefined) series.set(key, added);
   else mergeSeries(ours, added);
@@ -155,7 +142,7 @@ function addSeries({ series }: Summary, added: Series): void {
 function mergeSeries(ours: Series, { count, untimed, times, samples, last }: Series): void {
   ours.count += count;
   if (untimed !== undefined) addUntimed(ours, untimed);
-  mergeTimeCounts(ours.times, times);
+  mergeHistograms(ours.times, times);
   widenSamples(ours, Math.max(ours.samples.widthMs, samples.widthMs));
   for (const record of samples.records) offerSample(ours, record);
   if (precedes(ours.last, last)) ours.last = last;
@@ -177,7 +164,7 @@ function offerSample(series: Series, record: StoredRecord): void {
   if (known === undefined || cellOf(samples, known.atMs) < cell)
     samples.records.splice(at + 1, 0, { ...record });
   else if (precedes(record, known)) samples.records[at] = { ...record };
-  const limit = isProblem(series.variant.level) ? MAX_SAMPLES.problem : MAX_SAMPLES.routine;
+  const limit = isProblem(series.kind.level) ? MAX_SAMPLES.problem : MAX_SAMPLES.routine;
   while (samples.records.length > limit) widenSamples(series, samples.widthMs * 2);
 }
 

@@ -53,7 +53,7 @@ export function valuesInText(text: SplitText): NamedValue[] {
 }
 
 /** Converts a raw field to a number, a word, or a quantity with a unit (`"312.3ms"`). */
-export function toValue(raw: unknown): number | string | Quantity | undefined {
+function toValue(raw: unknown): number | string | Quantity | undefined {
   if (typeof raw === 'number') return raw;
   if (typeof raw !== 'string' || raw === '' || raw.length > 200) return undefined;
   const first = raw.charCodeAt(0);

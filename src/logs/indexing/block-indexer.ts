@@ -37,7 +37,7 @@ export interface BlockSummary {
   /** Lines by format. */
   formats: Record<string, number>;
   /** The earliest and latest time. Absent if no record has one. */
-  span?: { fromMs: number; toMs: number };
+  span?: { startMs: number; endMs: number };
   /** Whether no record is much older than an earlier one, and no step looks like a change of daylight saving time. */
   isInOrder: boolean;
   /** Whether its first record has no time. */
@@ -311,17 +311,17 @@ function isUtf8Text(bytes: Buffer): boolean {
 }
 
 function timing(times: Float64Array, more: readonly number[]): Pick<BlockSummary, 'span' | 'isInOrder'> {
-  let fromMs = Number.POSITIVE_INFINITY;
-  let toMs = Number.NEGATIVE_INFINITY;
+  let startMs = Number.POSITIVE_INFINITY;
+  let endMs = Number.NEGATIVE_INFINITY;
   let isInOrder = more.length === 0;
   for (let i = 0; i < times.length + more.length; i++) {
     const timeMs = (i < times.length ? times[i] : more[i - times.length]) ?? Number.NaN;
     if (Number.isNaN(timeMs)) continue;
-    if (fromMs <= toMs && !followsInOrder(toMs, timeMs)) isInOrder = false;
-    if (timeMs < fromMs) fromMs = timeMs;
-    if (timeMs > toMs) toMs = timeMs;
+    if (startMs <= endMs && !followsInOrder(endMs, timeMs)) isInOrder = false;
+    if (timeMs < startMs) startMs = timeMs;
+    if (timeMs > endMs) endMs = timeMs;
   }
-  return { isInOrder, ...(fromMs <= toMs && { span: { fromMs, toMs } }) };
+  return { isInOrder, ...(startMs <= endMs && { span: { startMs, endMs } }) };
 }
 
 /** Whether a time is an ordinary successor of the latest one so far. */

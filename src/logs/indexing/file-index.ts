@@ -3,9 +3,9 @@ import { readFileSync, statSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import type { Cache } from '../../common/cache/cache.ts';
 import { packageFile } from '../../common/package-files.ts';
-import { isLongLeap } from '../stray-times.ts';
 import type { KeptTokens } from '../templates/shape.ts';
 import { DAY_MS } from '../times/calendar.ts';
+import { isLongLeap } from '../times/stray-times.ts';
 import { BlockIndexer, type BlockSummary, followsInOrder, type IndexedBlock } from './block-indexer.ts';
 import type { ParserSettings } from './block-parser.ts';
 import { type LogText, readAt } from './log-text.ts';
@@ -128,21 +128,24 @@ export class FileIndex {
     const spans = this.blocks.flatMap(({ span }) => span ?? []);
     return spans.length === 0
       ? undefined
-      : spans.reduce((a, b) => ({ fromMs: Math.min(a.fromMs, b.fromMs), toMs: Math.max(a.toMs, b.toMs) }));
+      : spans.reduce((a, b) => ({
+          startMs: Math.min(a.startMs, b.startMs),
+          endMs: Math.max(a.endMs, b.endMs),
+        }));
   }
 
   /** Whether it has timestamps, none that may be stray or is in the future, and in an order that needs no closer look. */
   get isInOrder(): boolean {
-    const { fromMs = 0, toMs = 0 } = this.span ?? {};
+    const { startMs = 0, endMs = 0 } = this.span ?? {};
     let latestMs: number | undefined;
     for (const { span, isInOrder } of this.blocks) {
-      if (!isInOrder || (span && latestMs !== undefined && !followsInOrder(latestMs, span.fromMs)))
+      if (!isInOrder || (span && latestMs !== undefined && !followsInOrder(latestMs, span.startMs)))
         return false;
       if (span === undefined) continue;
-      const leapMs = span.toMs - (latestMs ?? span.fromMs);
-      const passesLastWrite = leapMs > DAY_MS && span.toMs > this.settings.writtenMs + DAY_MS;
-      if (passesLastWrite || isLongLeap(leapMs, toMs - fromMs - leapMs)) return false;
-      latestMs = Math.max(latestMs ?? span.toMs, span.toMs);
+      const leapMs = span.endMs - (latestMs ?? span.startMs);
+      const passesLastWrite = leapMs > DAY_MS && span.endMs > this.settings.writtenMs + DAY_MS;
+      if (passesLastWrite || isLongLeap(leapMs, endMs - startMs - leapMs)) return false;
+      latestMs = Math.max(latestMs ?? span.endMs, span.endMs);
     }
     return latestMs !== undefined && latestMs <= Date.now();
   }

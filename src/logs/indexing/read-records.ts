@@ -1,5 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { increment, sumBy } from '../../common/counting.ts';
+import type { Period } from '../../common/interval.ts';
+import { overlap } from '../../common/interval.ts';
 import { errorReason } from '../../common/problems.ts';
 import { type LineProblems, lineWarnings, noLineProblems } from '../../input/files/line-decoder.ts';
 import { isUnterminated } from '../../input/files/line-splitter.ts';
@@ -13,17 +15,6 @@ import type { Block, FileIndex } from './file-index.ts';
 import { IndexedText } from './indexed-text.ts';
 import { labelHash } from './line-matcher.ts';
 import { IRREGULAR, pidAt, type RecordTable } from './record-table.ts';
-
-/** A time range in ms since the epoch. */
-export interface Window {
-  fromMs: number;
-  toMs: number;
-}
-
-/** Whether two windows have a moment in common. */
-export function overlap(a: Window, b: Window): boolean {
-  return a.fromMs <= b.toMs && b.fromMs <= a.toMs;
-}
 
 export interface ReadRecordsOptions {
   /** IANA zone of times that carry none. It must be the one that the index was built with. */
@@ -40,7 +31,7 @@ export interface ReadRecordsOptions {
   /** Awaited between the parts of a large file. */
   pace?: (() => Promise<void>) | undefined;
   /** Blocks without a time in one of these may be skipped. Other records are still delivered. */
-  windows?: readonly Window[] | undefined;
+  windows?: readonly Period[] | undefined;
   /** Whether to deliver the records of a block. */
   wantsBlock?: ((block: Block) => boolean) | undefined;
 }
@@ -92,12 +83,15 @@ export async function readRecords(
 /** Tests blocks by position. Records without a time follow the record before them, which may be in an earlier block. */
 function blockFilter(
   { blocks }: FileIndex,
-  windows: readonly Window[] | undefined,
+  windows: readonly Period[] | undefined,
   aheadMs: number,
 ): (at: number) => boolean {
   if (windows === undefined) return () => true;
-  const shifted = windows.map(({ fromMs, toMs }) => ({ fromMs: fromMs + aheadMs, toMs: toMs + aheadMs }));
-  let previous: Window | undefined;
+  const shifted = windows.map(({ startMs, endMs }) => ({
+    startMs: startMs + aheadMs,
+    endMs: endMs + aheadMs,
+  }));
+  let previous: Period | undefined;
   const wanted = blocks.map(({ span = previous, startsUntimed }) => {
     const spans = [span, startsUntimed ? previous : span];
     previous = span;

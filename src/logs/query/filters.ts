@@ -5,7 +5,7 @@ import { UserError } from '../../common/user-error.ts';
 import type { Level, LogEvent } from '../event.ts';
 import { LEVELS, levelBetween } from '../formats/text/levels.ts';
 import { WordFilter } from '../indexing/word-filter.ts';
-import type { TimeRange } from '../parse-time.ts';
+import type { TimeRange } from '../times/parse-time.ts';
 import type { QueryArguments } from './arguments.ts';
 import type { DataProfile, FieldCatalog } from './empty-result.ts';
 import { FieldCondition } from './field-conditions.ts';

@@ -5,8 +5,14 @@ import type { RunContext } from '../../common/run-context.ts';
 import { listFirst } from '../../common/shorten.ts';
 import { UserError } from '../../common/user-error.ts';
 import { LazyEvent, parseAt } from '../lazy-event.ts';
-import { parseRequestedRange, type RequestedRange } from '../parse-time.ts';
-import { absoluteArguments, cursorSuffix, describeRange, resolveRange, splitCursor } from '../time-range.ts';
+import { parseRequestedRange, type RequestedRange } from '../times/parse-time.ts';
+import {
+  absoluteArguments,
+  cursorSuffix,
+  describeRange,
+  resolveRange,
+  splitCursor,
+} from '../times/time-range.ts';
 import type { QueryAnswer, RecordRow } from './answer-schema.ts';
 import { type QueryArguments, queryLogsInput } from './arguments.ts';
 import { compactText, RepeatFolder } from './compact-lines.ts';
@@ -160,7 +166,7 @@ async function queryRecords(
     to: current.to,
     isContinued: request.cursor !== undefined,
     isSorted: !isGrouped,
-    window: hasRange ? { fromMs: sinceMs ?? -Infinity, toMs: untilMs ?? Infinity } : undefined,
+    window: hasRange ? { startMs: sinceMs ?? -Infinity, endMs: untilMs ?? Infinity } : undefined,
     asLines: isPlainTextSearch(request),
     readsFields: groupBy?.by === 'field' || [stats, fields, where].some((option) => option !== undefined),
     // A wrong zone changes which records a time range selects. An analysis has already warned of it.

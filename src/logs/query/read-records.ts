@@ -1,11 +1,12 @@
+import type { Period } from '../../common/interval.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import type { FileReport, LogEvent, LogFile } from '../event.ts';
 import { type FileWarnings, groupWarnings } from '../group-warnings.ts';
-import { readRecords, type Window } from '../indexing/read-records.ts';
+import { readRecords } from '../indexing/read-records.ts';
 import { LazyEvent, type RecordLabel } from '../lazy-event.ts';
 import { readEvents } from '../read-events.ts';
-import { strayWarnings } from '../stray-times.ts';
-import { TimeOrder } from '../time-order.ts';
+import { strayWarnings } from '../times/stray-times.ts';
+import { TimeOrder } from '../times/time-order.ts';
 import type { LogSource } from './log-source.ts';
 import { indexedLines, type QueryIndexes } from './query-indexes.ts';
 import { QueryRecord, readCsvHeader } from './record-fields.ts';
@@ -15,7 +16,7 @@ import { type Mark, START } from './scan-plan.ts';
 export interface ScanOptions {
   indexes: QueryIndexes;
   /** Records outside it may be skipped. */
-  window?: Window | undefined;
+  window?: Period | undefined;
   /** Read a status report as its lines, not as the events it describes. */
   asLines?: boolean;
   /** Whether the query uses fields, so that CSV headers are needed. */

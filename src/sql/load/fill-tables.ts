@@ -60,7 +60,7 @@ export async function fillTables(
     const spent = (performance.now() - startMs) / budgetMs;
     if (!isScoped && spent > TRIAL_SHARE && doneBytes / totalBytes < spent / 2) writer.fail(late);
   };
-  const window = hasRange ? { fromMs: sinceMs, toMs: untilMs } : undefined;
+  const window = hasRange ? { startMs: sinceMs, endMs: untilMs } : undefined;
   const options = {
     indexes: { byName, onRead },
     window,

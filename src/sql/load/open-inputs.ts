@@ -1,13 +1,13 @@
 import type { RunContext } from '../../common/run-context.ts';
 import { ignoreUserError, UserError } from '../../common/user-error.ts';
-import type { StoredAnalysis } from '../../diagnosis/analysis-store.ts';
-import { nodeByFile, sourceFromAnalysis } from '../../diagnosis/open-log-source.ts';
-import { findTelemetry } from '../../diagnosis/reading/other-telemetry.ts';
-import { sampleInstances } from '../../diagnosis/reading/sample-instances.ts';
-import { withCurrentFiles } from '../../diagnosis/reuse/current-files.ts';
-import { inferDateOrders } from '../../logs/date-orders.ts';
-import { inferTimeZones } from '../../logs/time-zones.ts';
-import { inferYears } from '../../logs/years.ts';
+import type { StoredAnalysis } from '../../diagnosis/answer/analysis-store.ts';
+import { withCurrentFiles } from '../../diagnosis/answer/reuse/current-files.ts';
+import { nodeByFile, sourceFromAnalysis } from '../../diagnosis/answer/reuse/open-log-source.ts';
+import { findTelemetry } from '../../diagnosis/read/other-telemetry.ts';
+import { sampleInstances } from '../../diagnosis/read/sample-instances.ts';
+import { inferDateOrders } from '../../logs/times/date-orders.ts';
+import { inferTimeZones } from '../../logs/times/time-zones.ts';
+import { inferYears } from '../../logs/times/years.ts';
 import type { Inputs } from './fill-tables.ts';
 
 export const PARTIAL = 'Partial: some input was not read (see "warnings").';

@@ -1,7 +1,7 @@
 import { formatTime } from '../../common/iso.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { TimeRange } from '../../logs/parse-time.ts';
 import { matchName } from '../../logs/query/filters.ts';
+import type { TimeRange } from '../../logs/times/parse-time.ts';
 import type { Connection, SqlValue, Statement } from '../../memory/store/driver.ts';
 import { TABLE_NAMES, TABLES, type Table } from '../tables.ts';
 

@@ -1,7 +1,7 @@
 /** A share of requests that is higher than it should be: how it is found, weighed and worded. */
 
 import { maxBy } from '../../common/collections.ts';
-import { formatTime } from '../../common/iso.ts';
+import { clock } from '../../common/format-numbers.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { findShareRises, HICCUP_MS, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
@@ -98,7 +98,6 @@ export function weightOf({ margin, period, during }: Excess): number {
  */
 export function describeExcess(excess: Excess, counted: readonly Request[], predicate: string): string {
   const { during, usual, against, period, selectors, margin } = excess;
-  const clock = (ms: number): string => formatTime(ms)?.slice(11, 19) ?? '?';
   const [from, to] = period ? [clock(period.startMs), clock(period.endMs)] : [];
   const when = period ? (period.agoMs > 0 ? `from ${from} to ${to}, ` : `since ${from}, `) : '';
   const { operation = { service: '', name: '' } } = counted[0] ?? {};

@@ -1,7 +1,7 @@
 /** Suspects from requests that fail or are slow. */
 
 import { groupBy, maxBy } from '../../common/collections.ts';
-import { formatMs } from '../../common/format-numbers.ts';
+import { duration } from '../../common/format-numbers.ts';
 import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { type BadRequests, findBadRequests } from '../../requests/bad-requests.ts';
@@ -164,7 +164,7 @@ function slowness(
   usual: Usual,
 ): { verb: string; severity: number } {
   const ownMs = median(slow.map((one) => one.ownMs));
-  if (excess.against === 'other calls') return { verb: `spend ${formatMs(ownMs)}`, severity: 1 };
+  if (excess.against === 'other calls') return { verb: `spend ${duration(ownMs)}`, severity: 1 };
   // If entry requests are counted, the one that they wait for may be new, or as fast as ever and more frequent.
   const isWaiting = !counted.includes(slow[0]);
   const [ms, usualMs] = isWaiting
@@ -172,7 +172,7 @@ function slowness(
     : [ownMs, usual(slow[0].operation).ownMs];
   const size = Math.log(Math.max(1, ms / slowFrom(usualMs, 1))) / Math.log(Math.max(...FACTORS));
   return {
-    verb: `${isWaiting ? 'take' : 'spend'} ${formatMs(ms)} (usually ${formatMs(usualMs)})${isWaiting ? ', most of it' : ''}`,
+    verb: `${isWaiting ? 'take' : 'spend'} ${duration(ms)} (usually ${duration(usualMs)})${isWaiting ? ', most of it' : ''}`,
     severity: MILD + (1 - MILD) * Math.min(1, size || 0),
   };
 }

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
-const { patterns, signals, hints } = readCatalog(join(ROOT, 'patterns'));
+const { patterns, signals } = readCatalog(join(ROOT, 'patterns'));
 
 /** The string literals that could be ids, for each source file. */
 const literalsByFile = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })
@@ -26,8 +26,8 @@ it('has only findings whose message id a source file names along with their patt
   expect(unused).toEqual([]);
 });
 
-it('has only signals that a source file, a pattern or a keyword rule names', () => {
+it('has only signals that a source file or a pattern names', () => {
   const references = [...patterns.values()].flatMap((pattern) => [...pattern.signals, ...pattern.reasons]);
-  const referenced = new Set([...references, ...hints].map(({ signal }) => signal));
+  const referenced = new Set(references.map(({ signal }) => signal));
   expect([...signals.keys()].filter((id) => !referenced.has(id) && !isNamedInSource(id))).toEqual([]);
 });

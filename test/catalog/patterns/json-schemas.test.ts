@@ -5,13 +5,13 @@ import { calibrationFile } from '../../../src/catalog/patterns/calibration-schem
 import { coordinationFile } from '../../../src/catalog/patterns/coordination-schema.ts';
 import { patternFile, symptomsFile } from '../../../src/catalog/patterns/pattern-schema.ts';
 import { productsFile } from '../../../src/catalog/patterns/product-schema.ts';
-import { hintsFile, signalFile } from '../../../src/catalog/patterns/signal-schema.ts';
+import { signalFile } from '../../../src/catalog/patterns/signal-schema.ts';
 import { ordinaryFile, wordsFile } from '../../../src/catalog/patterns/word-schema.ts';
 
 /** Editors check the YAML files against these. `npx vitest run test/catalog/patterns -u` regenerates them. */
 it.each([
   ['signals.schema.json', signalFile],
-  ['hints.schema.json', hintsFile],
+
   ['pattern.schema.json', patternFile],
   ['symptoms.schema.json', symptomsFile],
   ['words.schema.json', wordsFile],

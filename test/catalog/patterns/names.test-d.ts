@@ -1,14 +1,16 @@
 // Compiled by `npm run test:full`, not run. Each misspelled name follows its correct twin and must not compile.
-import type { HintEntry } from '../../../src/catalog/patterns/signal-schema.ts';
-import type { Candidate, Claim } from '../../../src/diagnosis/detectors/detector.ts';
-import type { StatedFault } from '../../../src/diagnosis/detectors/stated-fault.ts';
-import type { Observation, ObservationIndex } from '../../../src/diagnosis/evidence/observation.ts';
-import { UNREACHABLE } from '../../../src/diagnosis/evidence/signal-groups.ts';
+import type { Candidate, Claim } from '../../../src/diagnosis/causes/detectors/detector.ts';
+import type { StatedFault } from '../../../src/diagnosis/causes/detectors/stated-fault.ts';
+import type {
+  Observation,
+  ObservationIndex,
+} from '../../../src/diagnosis/records/observations/observation.ts';
+import { UNREACHABLE } from '../../../src/diagnosis/records/observations/signal-groups.ts';
 
 declare const candidate: Candidate;
 declare const observation: Observation;
 declare const observations: ObservationIndex;
-declare const hint: HintEntry;
+
 declare function propose(claim: Claim): void;
 declare function state(fault: StatedFault): void;
 declare function decide(condition: unknown): void;
@@ -39,13 +41,11 @@ state({ ...lines, pattern: 'disk-failure', message: 'no-space' });
 observations.find(['connection-refused', 'crash-report']);
 // @ts-expect-error
 observations.find(['connection-refusd']);
-decide([observation.signal === 'no-route', UNREACHABLE.includes('no-route'), hint.signal === 'no-space']);
+decide([observation.signal === 'no-route', UNREACHABLE.includes('no-route')]);
 // @ts-expect-error
 decide(observation.signal === 'no-rout');
 // @ts-expect-error
 decide(UNREACHABLE.includes('no-rout'));
-// @ts-expect-error
-decide(hint.signal === 'no-spce');
 
 // Features
 propose({ pattern: 'program-error', message, features: { ...features } });

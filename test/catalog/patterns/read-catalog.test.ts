@@ -189,13 +189,6 @@ it('accepts valid references', () => {
   expect(referenceProblems(files)).toEqual([]);
 });
 
-it('reports a hint with an unknown signal', () => {
-  const hints = '- { signal: no-space, words: [[full]], says: [it is full], silent: [it is empty] }';
-  expect(referenceProblems({ 'hints.yaml': hints })).toEqual([
-    'hints.yaml: [0].signal: no signal no-space in signals/*.yaml',
-  ]);
-});
-
 it('reports unknown signals, unknown patterns and a pattern that names itself', () => {
   expect(referenceProblems(patternFiles('node/a', patternText('a', 'c', 'causes: [a]')))).toEqual([
     'node/a.yaml: signals[0].signal: no signal connection-refused in signals/*.yaml',

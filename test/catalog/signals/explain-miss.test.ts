@@ -10,6 +10,7 @@ const entry: SignalEntry = {
   about: 'self',
   phrases: { any: ['apply took too long ... <ms>', 'request <peer> is slow'] },
   unless: ['dry run'],
+  messages: [],
   cases: { says: ['-'], silent: ['-'] },
 };
 

@@ -1,10 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { loadCatalog } from '../../../src/catalog/patterns/load-catalog.ts';
 import { canonicalText } from '../../../src/catalog/patterns/phrase.ts';
 import type { Rule } from '../../../src/catalog/signals/phrase-index.ts';
 import type { SignalMatch } from '../../../src/catalog/signals/signal.ts';
-import { expandErrorCode, SignalMatcher } from '../../../src/catalog/signals/signal-matcher.ts';
+import { expandErrorCode } from '../../../src/catalog/signals/signal-matcher.ts';
 import { matcherOf, recordOf } from './signals-fixture.ts';
 
 const matcher = matcherOf(
@@ -210,12 +209,4 @@ describe('expandErrorCode', () => {
   ] as const)('leaves a setting alone: %s %s', (level, message) => {
     expect(expandErrorCode({ raw: message, message, level })).toBeUndefined();
   });
-});
-
-it('rules a signal out by its `unless` phrases', () => {
-  const catalog = loadCatalog();
-  const matcher = new SignalMatcher(catalog);
-  const plain = catalog.signals.get('no-space')?.unless.find((source) => /^[\w ]+$/.test(source));
-  expect(matcher.rulesOut('no-space', `disk full: ${plain}`)).toBe(true);
-  expect(matcher.rulesOut('no-space', 'no space left on device')).toBe(false);
 });

@@ -16,6 +16,7 @@ export function matcherOf(
       about: 'either',
       phrases: { any },
       unless: unless[signal] ?? [],
+      messages: [],
       cases: { says: ['-'], silent: ['-'] },
     });
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { selectNodes } from '../../../src/diagnosis/answer/select-nodes.ts';
-import { type FrozenDirectory, NodeDirectory } from '../../../src/diagnosis/topology/node-directory.ts';
+import { type FrozenDirectory, NodeDirectory } from '../../../src/system/node-directory.ts';
 
 function directory(): FrozenDirectory {
   const nodes = new NodeDirectory();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
-import type { Analysis } from '../../../src/diagnosis/types.ts';
+import type { Analysis } from '../../../src/diagnosis/answer/types.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 import { every, service } from '../../synthetic/write-log.ts';

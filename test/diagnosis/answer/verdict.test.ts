@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { writeVerdict } from '../../../src/diagnosis/explain/verdict.ts';
-import type { Finding } from '../../../src/diagnosis/types.ts';
+import { writeVerdict } from '../../../src/diagnosis/answer/explain/verdict.ts';
+import type { Finding } from '../../../src/diagnosis/answer/types.ts';
 import { sampleAnalysis, sampleFinding } from '../sample-analysis.ts';
 
 const verdictWith = (changes?: Partial<Finding>): string =>

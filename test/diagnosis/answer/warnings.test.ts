@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { emptyLogWarnings, missingLogWarnings } from '../../../src/diagnosis/answer/warnings.ts';
-import { emptyLogs } from '../../../src/diagnosis/evidence/log-coverage.ts';
+import { emptyLogs } from '../../../src/diagnosis/records/nodes/log-coverage.ts';
 import { buildLogs, diagnoseLogs } from '../../synthetic/diagnose-logs.ts';
 import { rabbitNode, rabbitStart } from '../../synthetic/routine-logs.ts';
 import { every, log4j, rabbitmq } from '../../synthetic/write-log.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { AnalysisAnswer } from '../../../src/diagnosis/answer/answer-schema.ts';
 import { renderMarkdown } from '../../../src/diagnosis/answer/render/markdown.ts';
 import { shorten } from '../../../src/diagnosis/changes/record-text.ts';
-import type { AnalysisAnswer } from '../../../src/diagnosis/types.ts';
 import { atSecond, every, log4j, service } from '../../synthetic/write-log.ts';
 import { answerFor } from './answer-for.ts';
 
@@ -211,7 +211,7 @@ describe('rates', () => {
         every(0.05, 120, 140, (n) => `info "order ${120 + Math.floor(n / 20)} stored"`),
       ),
     });
-    expect(rowOf(answer, 'stored')).toMatchObject({ change: 'surge', before: '60' });
+    expect(answer.changes).toContainEqual(expect.objectContaining({ change: 'surge', before: '60' }));
   });
 
   it('show a burst of server errors in an access log, but not occasional ones', async () => {

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { percent } from '../../../src/common/format-numbers.ts';
 import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
-import { LogScan } from '../../../src/diagnosis/scan/log-scan.ts';
-import type { Analysis } from '../../../src/diagnosis/types.ts';
+import type { Analysis } from '../../../src/diagnosis/answer/types.ts';
+import { LogScan } from '../../../src/diagnosis/records/pass/log-scan.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 import { analyzeFiles } from '../analyze-files.ts';

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sumBy } from '../../../src/common/counting.ts';
-import { readLogs } from '../../../src/diagnosis/reading/read-logs.ts';
+import { readLogs } from '../../../src/diagnosis/records/read-logs.ts';
+import type { LineKind } from '../../../src/diagnosis/summary/line-kinds.ts';
 import {
   bucketsOf,
   countRecord,
@@ -8,14 +9,13 @@ import {
   openSeries,
   type Summary,
   UNTIMED,
-  type Variant,
 } from '../../../src/diagnosis/summary/summary.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 import { atSecond, every, service } from '../../synthetic/write-log.ts';
 
-const BOUNDS = { sinceMs: 1_001, untilMs: 70_003 };
-const ERROR: Variant = { key: 'a', templateId: 1, level: 'error', detail: '', signals: [] };
+const BOUNDS = { startMs: 1_001, endMs: 70_003 };
+const ERROR: LineKind = { key: 'a', templateId: 1, level: 'error', detail: '', signals: [] };
 
 function summaryOf(records: readonly { atMs: number; ordinal: number }[]): Summary {
   const summary: Summary = { series: new Map(), isFull: false };
@@ -54,11 +54,11 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8])('merges to the summary of the whole in any ord
   }
   const buckets = [...whole.series.values()].flatMap(bucketsOf);
   const overlapping = buckets.filter(
-    ({ startMs, endMs }) => endMs >= BOUNDS.sinceMs && startMs <= BOUNDS.untilMs,
+    ({ startMs, endMs }) => endMs >= BOUNDS.startMs && startMs <= BOUNDS.endMs,
   );
   expect(buckets.length).toBeLessThanOrEqual(2 * 256);
   expect(sumBy(overlapping, ({ count }) => count)).toBe(
-    records.filter(({ atMs }) => atMs >= BOUNDS.sinceMs && atMs <= BOUNDS.untilMs).length,
+    records.filter(({ atMs }) => atMs >= BOUNDS.startMs && atMs <= BOUNDS.endMs).length,
   );
 });
 
@@ -114,7 +114,7 @@ describe.each([
     const { series } = await read(withNewNumber(`ERROR query failed ${code}`));
     expect(series).toMatchObject([
       { count: 20 },
-      { count: 1, variant: { detail: expect.stringContaining('40002') } },
+      { count: 1, kind: { detail: expect.stringContaining('40002') } },
     ]);
   });
 

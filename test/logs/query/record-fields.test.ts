@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { FieldValue } from '../../../src/logs/fields/record-values.ts';
 import { compactText } from '../../../src/logs/query/compact-lines.ts';
 import { FieldCondition } from '../../../src/logs/query/field-conditions.ts';
-import { type FieldValue, QueryRecord } from '../../../src/logs/query/record-fields.ts';
+import { QueryRecord } from '../../../src/logs/query/record-fields.ts';
 import { recordRow } from '../../../src/logs/query/record-row.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 

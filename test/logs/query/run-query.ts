@@ -1,4 +1,4 @@
-import { openLogSource } from '../../../src/diagnosis/open-log-source.ts';
+import { openLogSource } from '../../../src/diagnosis/answer/reuse/open-log-source.ts';
 import { queryLogsInput } from '../../../src/logs/query/arguments.ts';
 import { queryLogs } from '../../../src/logs/query/query-logs.ts';
 

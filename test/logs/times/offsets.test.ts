@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { iso } from '../../../src/common/iso.ts';
-import { checkTimezone } from '../../../src/logs/parse-time.ts';
+import { checkTimezone } from '../../../src/logs/times/parse-time.ts';
 import { runCommand } from '../../app/run-command.ts';
 import { runQuery } from '../query/run-query.ts';
 

@@ -1,10 +1,14 @@
 // Fetches and analyzes through the tools, as a host does.
 
+import type {
+  AnalyzeLogsAnswer,
+  FetchTelemetryAnswer,
+  FetchTelemetryArguments,
+} from '../../../src/app/library/types.ts';
 import { callTool } from '../../../src/app/tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../../../src/app/tools/define-tool.ts';
 import { TOOLS } from '../../../src/app/tools/index.ts';
-import { createAnalysisStore } from '../../../src/diagnosis/analysis-store.ts';
-import type { AnalyzeLogsAnswer, FetchTelemetryAnswer, FetchTelemetryArguments } from '../../../src/index.ts';
+import { createAnalysisStore } from '../../../src/diagnosis/answer/analysis-store.ts';
 import { parseSources } from '../../../src/input/sources/config.ts';
 
 /** A tool's answer. Rejects with its error message. */

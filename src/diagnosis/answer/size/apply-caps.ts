@@ -4,22 +4,18 @@ import type { OmissionList } from '../../../common/omission.ts';
 import { quoteEvidence, quoteLine } from '../../../common/safety/quote-line.ts';
 import { isProblem } from '../../../logs/event.ts';
 import { shorten } from '../../changes/record-text.ts';
-import { placeOf } from '../../evidence/evidence.ts';
-import { limitEvents } from '../../explain/event-list.ts';
+import { placeOf } from '../../records/nodes/evidence.ts';
 import type {
-  Analysis,
   AnalysisAnswer,
   BaselineComparison,
-  ChangeEntry,
   ChangeRow,
-  EpisodeEntry,
-  Evidence,
-  Finding,
   NodeSummary,
   ShownFinding,
   TemplateRow,
   TimelineEntry,
-} from '../../types.ts';
+} from '../answer-schema.ts';
+import { limitEvents } from '../explain/event-list.ts';
+import type { Analysis, ChangeEntry, EpisodeEntry, Evidence, Finding } from '../types.ts';
 import type { SizeCaps } from './size-caps.ts';
 
 /** Applies the caps to an analysis and sanitizes quoted text. Reports what is left out to `omitted`. */

@@ -4,11 +4,11 @@ import { groupBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../../common/statistics/change-test.ts';
 import { asStored } from '../../../logs/templates/fingerprint.ts';
-import { makeExcerpt } from '../../facts/excerpt.ts';
+import { makeExcerpt } from '../../read/excerpt.ts';
 import type { Change } from '../change.ts';
 import { isError } from '../change.ts';
-import type { LineKind } from '../line-kinds.ts';
-import { wholeKind } from '../line-kinds.ts';
+import type { LoggedKind } from '../logged-kinds.ts';
+import { wholeKind } from '../logged-kinds.ts';
 import { parseSample } from '../record-text.ts';
 import type { RunComparison } from './compare-runs.ts';
 import type { Profile, ProfileLine } from './profile.ts';
@@ -19,7 +19,7 @@ import type { Profile, ProfileLine } from './profile.ts';
  */
 export function againstBaseline(
   ours: Profile,
-  judged: ReadonlyMap<LineKind, readonly Change[]>,
+  judged: ReadonlyMap<LoggedKind, readonly Change[]>,
   theirs: Profile,
   { comparison, shared }: RunComparison,
 ): Change[] {

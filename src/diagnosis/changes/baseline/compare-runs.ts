@@ -6,7 +6,7 @@ import { rankSum } from '../../../common/statistics/significance.ts';
 import { asStored } from '../../../logs/templates/fingerprint.ts';
 import { WILDCARD } from '../../../logs/templates/message-form.ts';
 import { TemplateMiner } from '../../../logs/templates/template-miner.ts';
-import type { BaselineComparison, LatencyChange, TemplateChange } from '../../types.ts';
+import type { BaselineComparison, LatencyChange, TemplateChange } from './comparison-schema.ts';
 import type { Baseline, Durations, Profile, ProfileLine } from './profile.ts';
 
 const MAX_ROWS = 12;

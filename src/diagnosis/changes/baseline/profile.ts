@@ -2,27 +2,23 @@
 
 import { distinct, groupBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
+import type { Interval } from '../../../common/interval.ts';
+import { contains } from '../../../common/interval.ts';
 import {
   MAX_BASELINE_DURATIONS,
   MAX_BASELINE_LINES,
   MAX_DURATION_VALUES,
   type StoredBaseline,
 } from '../../../logs/templates/fingerprint.ts';
-import type { BuiltEvidence } from '../../evidence/build-evidence.ts';
-import { contains, type Interval } from '../../evidence/time.ts';
-import type { LogScan } from '../../scan/log-scan.ts';
+import type { ScannedLogs } from '../../records/read-logs.ts';
 import { bucketsOf } from '../../summary/summary.ts';
 import type { Change } from '../change.ts';
-import type { LineKind } from '../line-kinds.ts';
-
-/** Logs that were read. */
-export interface Run {
-  scan: LogScan;
-  built: BuiltEvidence;
-}
+import type { LoggedKind } from '../logged-kinds.ts';
+import type { Table } from '../values/columns.ts';
+import { columnsOf, isDuration, labelOf } from '../values/columns.ts';
 
 /** A stored line has no kind and no nodes. */
-export type ProfileLine = StoredBaseline['lines'][number] & { kind?: LineKind; nodes?: string[] };
+export type ProfileLine = StoredBaseline['lines'][number] & { kind?: LoggedKind; nodes?: string[] };
 
 /** The values of one duration of one template. Stored ones are of all nodes together. */
 export type Durations = StoredBaseline['durations'][number] & {
@@ -40,12 +36,13 @@ export type Baseline = Profile & { root: string };
 
 /** The part of a run that lies in an interval. `changes` are those of each kind of line, judged by the run itself. */
 export function profileOf(
-  { scan, built }: Run,
-  changes: ReadonlyMap<LineKind, readonly Change[]>,
+  { scan }: ScannedLogs,
+  tables: readonly Table[],
+  changes: ReadonlyMap<LoggedKind, readonly Change[]>,
   interval: Interval,
 ): Profile {
   const texts = new Map(scan.miner.templates().map(({ id, text }) => [id, text]));
-  const isWhole = interval.startMs === -Infinity && interval.endMs === undefined;
+  const isWhole = interval.startMs === -Infinity && (interval.endMs ?? Infinity) === Infinity;
   const lines = [...changes].flatMap(([kind, own]): ProfileLine[] => {
     const inside = kind.writers.flatMap(({ series, node }) => {
       const outside = isWhole ? [] : bucketsOf(series).filter(({ startMs }) => !contains(interval, startMs));
@@ -59,8 +56,8 @@ export function profileOf(
     return [
       {
         template: texts.get(kind.templateId) ?? '',
-        level: kind.variant.level,
-        detail: kind.variant.detail || undefined,
+        level: kind.level,
+        detail: kind.detail || undefined,
         count: sumBy(inside, ({ count }) => count),
         file: first.file,
         line: first.line,
@@ -76,18 +73,22 @@ export function profileOf(
       },
     ];
   });
-  const durations = [...built.collectors].flatMap(([{ name: node }, { templates }]) =>
-    [...templates].flatMap(([id, { columns }]) =>
-      (columns?.columns ?? []).flatMap(({ role, series, label }): Durations[] => {
-        const [first] = (role === 'duration' && series?.linesBetween(interval.startMs, Infinity, 1)) || [];
-        if (first === undefined || series === undefined) return [];
-        const values = [...series.points()].flatMap(({ timeMs, value }) =>
-          contains(interval, timeMs) ? value : [],
-        );
-        const template = texts.get(scan.miner.resolve(id)) ?? '';
-        return [{ template, field: label, values, node, first: { file: first.file, line: first.line } }];
+  const durations = tables.flatMap(({ node, templateId, rows }) =>
+    columnsOf(rows)
+      .filter(isDuration)
+      .flatMap(({ field, numbers }): Durations | [] => {
+        const cells = numbers.filter(({ timeMs }) => timeMs !== undefined && contains(interval, timeMs));
+        if (cells[0] === undefined) return [];
+        const { file, event } = cells[0].record;
+        const values = cells.map(({ value }) => value);
+        return {
+          template: texts.get(templateId) ?? '',
+          field: labelOf(field),
+          values,
+          node: node.name,
+          first: { file, line: event.line },
+        };
       }),
-    ),
   );
   return { lines, durations };
 }

@@ -11,10 +11,10 @@ import {
 } from '../../../logs/templates/fingerprint.ts';
 import { WILDCARD } from '../../../logs/templates/message-form.ts';
 import type { TemplateMiner } from '../../../logs/templates/template-miner.ts';
-import type { Excerpt } from '../../facts/excerpt.ts';
-import { codesInText } from '../../scan/error-codes.ts';
+import type { Excerpt } from '../../read/excerpt.ts';
+import { codesInText } from '../../summary/error-codes.ts';
 import { type Change, isComplaint } from '../change.ts';
-import type { LineKind } from '../line-kinds.ts';
+import type { LoggedKind } from '../logged-kinds.ts';
 import { parseSample, quoteWithLogger } from '../record-text.ts';
 import type { Profile, ProfileLine } from './profile.ts';
 
@@ -22,7 +22,7 @@ export interface Remembered {
   /** The memory whose baseline is of this system. */
   readonly baseline: KnownNormal | undefined;
   /** The memory that expects each kind of line. */
-  readonly expected: ReadonlyMap<LineKind, KnownNormal>;
+  readonly expected: ReadonlyMap<LoggedKind, KnownNormal>;
 }
 
 /** Against a baseline that lacks more of the usual lines, whole services would look new. */
@@ -51,12 +51,12 @@ export function applyNormals(profile: Profile, normals: readonly KnownNormal[]):
   const rules = normals
     .filter((normal) => normal.expected.length > 0 && isSame(normal) !== false)
     .flatMap((normal) => normal.expected.map((text) => ({ normal, ...readExpected(text) })));
-  const expected = new Map<LineKind, KnownNormal>();
+  const expected = new Map<LoggedKind, KnownNormal>();
   for (const { kind, template } of rules.length > 0 ? profile.lines : []) {
     if (kind === undefined) continue;
     const logged = quoteWithLogger(kind.sample, MAX_COMPARED_CHARS);
     const line = { words: phrase(`${logged} ${kind.sample.message}`), parts: phrases(template) };
-    const rule = rules.find((one) => isExpected(one, line, kind.variant.detail));
+    const rule = rules.find((one) => isExpected(one, line, kind.detail));
     if (rule) expected.set(kind, rule.normal);
   }
   // The user's own baseline wins over a shared one, then the newest.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { renderMarkdown } from '../../../../src/diagnosis/answer/render/markdown.ts';
 import { fitSize } from '../../../../src/diagnosis/answer/size/fit-size.ts';
-import type { Finding } from '../../../../src/diagnosis/types.ts';
+import type { Finding } from '../../../../src/diagnosis/answer/types.ts';
 import { sampleAnalysis, sampleFinding } from '../../sample-analysis.ts';
 
 const sampleAnswer = (size: number, changes = {}) =>
@@ -61,7 +61,7 @@ describe('renderMarkdown', () => {
   it('shows how to verify the fix and what to watch for', () => {
     const findings = [sampleFinding('F1', 1, { verify: ['all reach all', 'writes on both sides'] })];
     const text = renderMarkdown(sampleAnswer(1, { findings }));
-    expect(text).toContain('- Verify: all reach all\n- Watch for: writes on both sides');
-    expect(renderMarkdown(sampleAnswer(1))).not.toMatch(/Verify|Watch for/);
+    expect(text).toContain('- Verify: all reach all\n- Period for: writes on both sides');
+    expect(renderMarkdown(sampleAnswer(1))).not.toMatch(/Verify|Period for/);
   });
 });

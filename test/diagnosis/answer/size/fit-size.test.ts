@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { AnalysisAnswer } from '../../../../src/diagnosis/answer/answer-schema.ts';
 import { type FitOptions, fitSize } from '../../../../src/diagnosis/answer/size/fit-size.ts';
-import type { AnalysisAnswer } from '../../../../src/diagnosis/types.ts';
 import { sampleAnalysis, sampleFinding } from '../../sample-analysis.ts';
 
 const call = { paths: ['/var/log/cluster'] };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { UserError } from '../../../../src/common/user-error.ts';
 import { analyzeLogs } from '../../../../src/diagnosis/analyze-logs.ts';
-import type { Analysis } from '../../../../src/diagnosis/types.ts';
+import type { Analysis } from '../../../../src/diagnosis/answer/types.ts';
 import { temporaryFolder } from '../../../input/files/temporary-folder.ts';
 import { REQUEST } from '../../../synthetic/diagnose-logs.ts';
 import { CRASH } from '../../../synthetic/incidents.ts';

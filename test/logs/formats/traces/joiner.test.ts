@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { exceptionLine } from '../../../../src/diagnosis/facts/stack-traces.ts';
+import { exceptionLine } from '../../../../src/diagnosis/read/stack-traces.ts';
 import type { LogEvent } from '../../../../src/logs/event.ts';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
 import { errorLine } from '../../../../src/logs/stack-trace.ts';

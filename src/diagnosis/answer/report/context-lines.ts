@@ -1,0 +1,116 @@
+/** Reads the lines around those that a report quotes, and makes a detail of each. */
+
+import { groupBy } from '../../../common/collections.ts';
+import type { RunContext } from '../../../common/run-context.ts';
+import { sanitize, sanitizeLine } from '../../../common/safety/safe-output.ts';
+import type { LogFile } from '../../../logs/event.ts';
+import type { RecordRow } from '../../../logs/query/answer-schema.ts';
+import { readAround } from '../../../logs/query/read-around.ts';
+import type { Block, Detail, Inline, Line } from '../../../pages/document.ts';
+import { FAILURE_WORDS } from '../../changes/record-text.ts';
+import type { StoredAnalysis } from '../analysis-store.ts';
+import { sourceFromAnalysis } from '../reuse/open-log-source.ts';
+
+const AROUND = 4;
+const MAX_PLACES = 400;
+const WORD_CHAR = /[\w.]/;
+
+/** A line that the report quotes. `words` are those that matched. */
+export interface Quote {
+  file: string;
+  line: number;
+  text?: string | undefined;
+  words?: string | undefined;
+}
+
+/** The quoted text, with its telling words marked: those that matched, and a generic word of failure. */
+export function markedText({ text = '', words }: Pick<Quote, 'text' | 'words'>): Inline {
+  const marks = [words && wholeWords(text, words), FAILURE_WORDS.exec(text)?.[0]];
+  return { code: text, marks: marks.filter((mark) => mark !== undefined) };
+}
+
+/** A match is kept by its end, and may begin in the middle of a word. */
+function wholeWords(text: string, words: string): string | undefined {
+  let start = text.indexOf(words);
+  if (start < 0) return undefined;
+  let end = start + words.length;
+  while (WORD_CHAR.test(text.charAt(start)) && WORD_CHAR.test(text.charAt(start - 1))) start--;
+  while (WORD_CHAR.test(text.charAt(end - 1)) && WORD_CHAR.test(text.charAt(end))) end++;
+  return text.slice(start, end).trim();
+}
+
+/** Collects the lines that a report links to. Their details are filled in by `read`. */
+export class ContextLines {
+  readonly #places = new Map<string, Quote & { id: string }>();
+  readonly #pending: { quote: Quote; lines: Line[] }[] = [];
+  readonly #files: ReadonlyMap<string, LogFile>;
+
+  /** @param logs the files whose lines have context, which those of spans and metrics do not */
+  constructor(logs: readonly LogFile[]) {
+    this.#files = new Map(logs.map((file) => [sanitize({ file: file.name }).file, file]));
+  }
+
+  /** The id of the detail that shows a line in context. Undefined if it has none, and once there are too many. */
+  idOf(quote: Quote): string | undefined {
+    if (!this.#files.has(quote.file)) return undefined;
+    const key = `${quote.file}:${quote.line}`;
+    const known = this.#places.get(key);
+    if (known !== undefined || this.#places.size >= MAX_PLACES) return known?.id;
+    const id = `line-${this.#places.size + 1}`;
+    this.#places.set(key, { ...quote, id });
+    return id;
+  }
+
+  /** `file:line`, as a link if possible. */
+  link(quote: Quote): Inline {
+    const [link, opens] = [`${quote.file}:${quote.line}`, this.idOf(quote)];
+    return opens === undefined ? link : { link, opens };
+  }
+
+  /** A line in context, for another detail. */
+  block(quote: Quote): Block {
+    if (!this.#files.has(quote.file))
+      return { lines: [{ source: '', text: markedText(quote), isFocus: true }] };
+    const lines: Line[] = [];
+    this.#pending.push({ quote, lines });
+    return { lines };
+  }
+
+  /** Reads each file once. Where time runs out or a file is gone, a detail has only the quoted line and says so. */
+  async read(analysis: StoredAnalysis, context: RunContext): Promise<Detail[]> {
+    const details = [...this.#places].map(([title, quote]) => ({
+      id: quote.id,
+      title,
+      blocks: [this.block(quote)],
+    }));
+    const source = sourceFromAnalysis(analysis);
+    for (const [name, wanted] of groupBy(this.#pending, ({ quote }) => quote.file)) {
+      const file = this.#files.get(name);
+      const windows = wanted.map(({ quote }) => ({ first: quote.line - AROUND, last: quote.line + AROUND }));
+      const isInTime = performance.now() < (context.deadlineMs ?? Infinity);
+      const found =
+        file && isInTime
+          ? await readAround(source, file, windows, context).catch(() => undefined)
+          : undefined;
+      context.signal?.throwIfAborted();
+      for (const { quote, lines } of wanted) lines.push(...linesAround(quote, found?.rows ?? []));
+    }
+    return details;
+  }
+}
+
+function linesAround(quote: Quote, all: readonly RecordRow[]): Line[] {
+  const rows = all.filter(({ line }) => Math.abs(line - quote.line) <= AROUND);
+  if (!rows.some(({ line }) => line === quote.line))
+    return [
+      { source: String(quote.line), text: markedText(quote), isFocus: true },
+      { source: '', text: { faint: 'The lines around it could not be read.' } },
+    ];
+  return rows.map(({ line, text: raw = '' }): Line => {
+    const text = sanitizeLine(raw);
+    if (line !== quote.line) return { source: String(line), text: { code: text } };
+    // A long line is shortened, perhaps by the part that matters.
+    const isCut = text.includes('…') && quote.words !== undefined && !text.includes(quote.words);
+    return { source: String(line), text: markedText({ ...quote, ...(!isCut && { text }) }), isFocus: true };
+  });
+}

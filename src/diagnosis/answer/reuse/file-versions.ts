@@ -1,0 +1,94 @@
+import { createHash } from 'node:crypto';
+import { statSync } from 'node:fs';
+import { errorReason, GroupedWarnings } from '../../../common/problems.ts';
+import type { RunContext } from '../../../common/run-context.ts';
+import { type Collected, collectPaths } from '../../../input/files/collect-paths.ts';
+import { fileVersion, type Located, readPart } from '../../../input/files/content.ts';
+import { streamName } from '../../../input/files/open-inputs.ts';
+import { DEFAULT_MAX_FILES } from '../../../logs/find-files.ts';
+import { tryReading } from '../../../logs/formats/probe/file-ends.ts';
+import { FINGERPRINT_BYTES, fingerprint } from '../../../logs/indexing/file-index.ts';
+import type { AnalyzeRequest } from '../../read/request.ts';
+import type { AnalysisInputs, FileStamp } from '../analysis-store.ts';
+
+/** Digests of the state of all files under some paths. */
+export interface FileVersions {
+  /** By path. */
+  stamps: ReadonlyMap<string, FileStamp>;
+  /** Of names, sizes and modification times. It stays the same across reboots and restores from a backup. */
+  stable: string;
+  /** Changes with any file, even if its modification time is set back. Undefined if a change could go unnoticed. */
+  exact: string | undefined;
+}
+
+/** File systems with round timestamps count in steps up to this long. A second write within a step leaves no trace. */
+const COARSE_CLOCK_MS = 2000;
+
+/**
+ * The versions of the files that an analysis of `paths` would find. It opens none of them. Undefined if a path is
+ * pasted text or a pipe.
+ * @throws UserError if a path is missing or outside the allowed folders.
+ */
+export async function fileVersions(
+  paths: readonly string[],
+  { baseFolder, mayRead, signal }: RunContext,
+): Promise<FileVersions | undefined> {
+  if (paths.some((path) => streamName(path) !== undefined)) return undefined;
+  const problems = new GroupedWarnings();
+  const options = { baseFolder, mayRead, signal, problems, maxFiles: DEFAULT_MAX_FILES };
+  return digestVersions(await collectPaths(paths, options), problems);
+}
+
+/**
+ * What later calls need to see how the inputs of an analysis have changed.
+ * @param request with absolute paths
+ * @param logs the files that it read
+ */
+export function stampInputs(
+  request: Pick<AnalyzeRequest, 'paths' | 'date_order'>,
+  versions: FileVersions,
+  logs: readonly Located[],
+): AnalysisInputs {
+  const stamps = new Map(versions.stamps);
+  for (const file of logs) {
+    const stamp = stamps.get(file.path);
+    if (stamp !== undefined) stamps.set(file.path, { ...stamp, tail: tailAt(file, stamp.bytes) });
+  }
+  return { paths: request.paths, dateOrder: request.date_order, stamps };
+}
+
+/** Whether a file has the last bytes of a stamped one, in the same place. */
+export function stillHolds(file: Located, { bytes, tail }: FileStamp): boolean {
+  return tail !== undefined && tailAt(file, bytes) === tail;
+}
+
+function tailAt(file: Located, end: number): string | undefined {
+  const length = Math.min(end, FINGERPRINT_BYTES);
+  return tryReading(file, (content) => fingerprint(readPart(content, end - length, length)));
+}
+
+function digestVersions({ candidates, leftOut, empty }: Collected, problems: GroupedWarnings): FileVersions {
+  const stable = createHash('sha256');
+  const exact = createHash('sha256').update(JSON.stringify([leftOut, empty, problems.lines(String)]));
+  const stamps = new Map<string, FileStamp>();
+  let isSettled = true;
+  for (const { path, realPath } of [...candidates.values()].sort((a, b) => (a.path < b.path ? -1 : 1))) {
+    try {
+      const stats = statSync(realPath);
+      const { size, mtimeMs, ctimeMs, ino } = stats;
+      const version = fileVersion(stats);
+      stamps.set(path, { version, inode: ino, bytes: size });
+      stable.update(`${path}\0${size}:${mtimeMs}\0`);
+      exact.update(`${path}\0${version}\0`);
+      if (ctimeMs % 10 === 0 && Date.now() - ctimeMs < COARSE_CLOCK_MS) isSettled = false;
+    } catch (error) {
+      stable.update(`${path}\0${errorReason(error)}\0`);
+      isSettled = false;
+    }
+  }
+  return {
+    stamps,
+    stable: stable.digest('hex'),
+    exact: isSettled ? exact.digest('hex') : undefined,
+  };
+}

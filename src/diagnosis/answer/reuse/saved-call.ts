@@ -1,0 +1,44 @@
+import { userCache } from '../../../common/cache/cache.ts';
+import { analyzeLogsInput } from '../../arguments.ts';
+import type { AnalyzeRequest } from '../../read/request.ts';
+
+/** What the cache holds of an analysis: enough to run it again, and nothing from inside its logs. */
+export interface SavedCall {
+  /** With absolute paths and times. An argument that can hold text from the logs must be left out. */
+  request: Omit<AnalyzeRequest, 'nodes' | 'since' | 'until'>;
+  /** Whether the request named nodes. The names come from the logs, so they are not saved. */
+  hadNodes: boolean;
+  /** A symptom may quote the logs, so it is not saved either. */
+  hadSymptom?: boolean;
+  /** `FileVersions.stable` of the logs. */
+  version: string;
+  /** The same for the baseline, if there is one and it can be read again. */
+  baselineVersion?: string;
+}
+
+/** The number changes with the format of `SavedCall`. */
+const KEY_PREFIX = 'analysis-call/2/';
+/** The first format has the names of the arguments in camel case. */
+const FIRST_KEY_PREFIX = 'analysis-call/1/';
+
+export function saveCall(id: string, call: SavedCall): void {
+  userCache().write(KEY_PREFIX + id, Buffer.from(JSON.stringify(call)));
+}
+
+/** Undefined if the id is unknown or was evicted. An argument that is newer than the call gets its default. */
+export function loadCall(id: string): SavedCall | undefined {
+  const bytes = userCache().read(KEY_PREFIX + id) ?? userCache().read(FIRST_KEY_PREFIX + id);
+  if (bytes === undefined) return undefined;
+  const saved = JSON.parse(bytes.toString());
+  const { sinceMs, untilMs, ...named } = saved.request;
+  const given = Object.entries(named).map(([name, value]) => [toSnakeCase(name), value]);
+  const parsed = analyzeLogsInput.safeParse(Object.fromEntries(given));
+  // A later release may have saved an argument that this one does not know.
+  if (!parsed.success) return undefined;
+  const { detail, max_bytes, ...deciding } = parsed.data;
+  return { ...saved, request: { ...deciding, sinceMs, untilMs } };
+}
+
+function toSnakeCase(name: string): string {
+  return name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+}

@@ -1,0 +1,316 @@
+import type { Signal } from '../../../../catalog/patterns/names.ts';
+import { distinct, groupBy, maxBy } from '../../../../common/collections.ts';
+import type { Period } from '../../../../common/interval.ts';
+import { lengthOf, overlap, spanOf } from '../../../../common/interval.ts';
+import { keepStart } from '../../../../common/shorten.ts';
+import { gaugeKind, isProgressName, isWaitName } from '../../../../logs/fields/names.ts';
+import { arePeers, type Node } from '../../../../system/node.ts';
+import { factsOf } from '../../../read/fact.ts';
+import { MIN_OUTAGE_MS, QUIET_GAP_MS, SUSTAINED_MS, TIMEOUT_MS } from '../../../read/time-scales.ts';
+import type { Observation } from '../../../records/observations/observation.ts';
+import { TIMED_OUT } from '../../../records/observations/signal-groups.ts';
+import { lineCount } from '../../../records/observations/spells.ts';
+import { deepestOf } from '../../timeline/dependencies.ts';
+import type { ClusterTimeline, FactOf } from '../../timeline/timeline.ts';
+import { type Candidate, citeAll, citeFact, type Detector, ramp, WEIGHT } from '../detector.ts';
+import { statedFaults } from '../stated-fault.ts';
+import {
+  calleeOrObserver,
+  citeSymptoms,
+  deepestSymptoms,
+  groupConcurrent,
+  intervalOf,
+  isPlanned,
+  loadFactor,
+  nodesOf,
+  preferred,
+  type Symptom,
+  symptomsIn,
+  totalOf,
+} from './symptoms.ts';
+
+const RETRIES: readonly Signal[] = ['retry', 'retries-exhausted'];
+const CALL_FAILED: readonly Signal[] = [
+  ...TIMED_OUT,
+  'upstream-failed',
+  'request-failed',
+  'connection-refused',
+];
+/** Logged by requests that wait for a busy key or shard. */
+const CONTENTION: readonly Signal[] = [
+  'slow-operation',
+  'request-timeout',
+  'lock-wait',
+  'deadlock',
+  'conflict',
+  'overload',
+  'pool-exhausted',
+];
+
+const MIN_STORM = { lines: 60, perSecond: 10 };
+const MIN_REJECTIONS = 10;
+/** A backlog or a leak reaches at least this size, and this many times its earlier size. */
+const MIN_GROWTH = { size: 20, factor: 4 };
+/** A node's rate of records relative to its normal. A caller that logs `storm` times as much repeats its requests. */
+const LOAD = { idle: 0.2, low: 0.6, raised: 1.5, high: 2.5, storm: 5 };
+const MAX_KEY_LENGTH = 40;
+
+/** Load that exceeds capacity: retry storms, rejected work, growing backlogs and hot spots. */
+export const load: Detector = {
+  id: 'load',
+  patterns: ['retry-storm', 'throughput-collapse', 'hot-spot', 'connection-exhaustion'],
+  detect: (timeline) =>
+    [retryStorms, unloggedRetries, overloads, backlogs, leaks, hotKeys, hotNodes, hotShards].flatMap((find) =>
+      find(timeline),
+    ),
+};
+
+/** Spells of rejected work, by the node that rejects it. A server that logs its rejections names its clients. */
+function rejections(timeline: ClusterTimeline): Symptom[] {
+  const suspectOf = (line: Observation): Node =>
+    line.observer.kind ? line.observer : calleeOrObserver(line);
+  const lines = timeline.observations.find(['overload']);
+  return symptomsIn(timeline, lines, { kind: 'rejections', minLines: MIN_REJECTIONS, suspectOf });
+}
+
+function perSecond(count: number, period: Period): number {
+  return (count * 1_000) / Math.max(lengthOf(period), MIN_OUTAGE_MS);
+}
+
+/** Many retries and rejections per second, blamed on the deepest service that they hit. */
+function retryStorms(timeline: ClusterTimeline): Candidate[] {
+  const retries = symptomsIn(timeline, timeline.observations.find(RETRIES), {
+    kind: 'retries',
+    minLines: MIN_REJECTIONS,
+    suspectOf: calleeOrObserver,
+  });
+  return groupConcurrent([...retries, ...rejections(timeline)]).flatMap((group) => {
+    const period = spanOf(group);
+    const lines = group.flatMap((symptom) => symptom.lines);
+    const count = lineCount(lines);
+    const rate = perSecond(count, period);
+    const deepest = deepestSymptoms(timeline, group);
+    const source = maxBy(preferred(deepest, [({ kind }) => kind === 'rejections']), (one) => one.count);
+    if (source === undefined || count < MIN_STORM.lines || rate < MIN_STORM.perSecond) return [];
+    const range = { fromMs: period.startMs, toMs: period.endMs };
+    const refused = timeline.observations.find(['connection-refused', 'no-route', 'dns-failure'], range);
+    // Retries put no load on a server that they do not reach.
+    const unreachable = lineCount(refused) >= count / 4;
+    return {
+      pattern: 'retry-storm',
+      message: {
+        id: 'retries',
+        data: { rate: Math.round(rate), reporters: distinct(lines.map(({ observer }) => observer)) },
+      },
+      culprits: [source.suspect],
+      affected: nodesOf(group),
+      interval: intervalOf(timeline, period),
+      evidence: citeSymptoms(group, [source]),
+      support: count,
+      features: {
+        rate: ramp(rate, MIN_STORM.perSecond / 2, 50),
+        retries: group.some(({ kind }) => kind === 'retries'),
+        rejections: group.some(({ kind }) => kind === 'rejections'),
+        loadRose: (loadFactor(timeline, source.suspect, period) ?? 1) >= LOAD.high,
+        severalCallers: source.reporters.length > 1,
+
+        unreachable,
+      },
+      caveats: { nonspecific: unreachable },
+    };
+  });
+}
+
+/** A caller that fails many times as often as it normally logs at all is retrying, whether or not it says so. */
+function unloggedRetries(timeline: ClusterTimeline): Candidate[] {
+  // A server logs a failure for each request that it gets, so there the retries are those of its clients.
+  const lines = timeline.observations
+    .find(CALL_FAILED)
+    .filter(({ caller, observer }) => !caller && !observer.datesByRequest && !timeline.serving.has(observer));
+  const suspectOf = ({ observer }: Observation): Node => observer;
+  return symptomsIn(timeline, lines, { kind: 'failures', minLines: MIN_STORM.lines, suspectOf }).flatMap(
+    (failures) => {
+      const rate = perSecond(failures.count, failures);
+      const factor = loadFactor(timeline, failures.suspect, failures) ?? 0;
+      if (lengthOf(failures) < MIN_OUTAGE_MS || rate < MIN_STORM.perSecond || factor < LOAD.storm) return [];
+      return {
+        pattern: 'retry-storm',
+        message: { id: 'no-backoff', data: { rate: Math.round(rate), factor: Math.round(factor) } },
+        culprits: [failures.suspect],
+        affected: distinct(failures.lines.map(calleeOrObserver)),
+        interval: intervalOf(timeline, failures),
+        evidence: citeAll(failures.lines, WEIGHT.key),
+        support: failures.count,
+        features: { rate: ramp(rate, MIN_STORM.perSecond, 100) },
+        caveats: { nonspecific: true },
+      };
+    },
+  );
+}
+
+/** A service that rejects or throttles work for a while. */
+function overloads(timeline: ClusterTimeline): Candidate[] {
+  return groupConcurrent(rejections(timeline)).flatMap((group) => {
+    const source = maxBy(deepestSymptoms(timeline, group), ({ count }) => count);
+    if (source === undefined) return [];
+    return {
+      pattern: 'throughput-collapse',
+      message: { id: 'overload' },
+      culprits: [source.suspect],
+      affected: nodesOf(group),
+      interval: intervalOf(timeline, source),
+      evidence: citeSymptoms(group, [source]),
+      support: totalOf(group),
+      features: {
+        rejections: ramp(source.count, MIN_REJECTIONS, 100),
+        sustained: ramp(lengthOf(source), MIN_OUTAGE_MS, QUIET_GAP_MS),
+      },
+      caveats: { nonspecific: true },
+    };
+  });
+}
+
+function growthOf(timeline: ClusterTimeline, gauge: 'backlog' | 'handles'): FactOf<'growth'>[] {
+  return factsOf(timeline, 'growth').filter(
+    ({ field, from, to }) =>
+      gaugeKind(field) === gauge && to >= Math.max(MIN_GROWTH.size, from * MIN_GROWTH.factor),
+  );
+}
+
+/** A queue grows because less leaves it or because more arrives. The second is a fault only if it does not drain. */
+function backlogs(timeline: ClusterTimeline): Candidate[] {
+  const drops = factsOf(timeline, 'value-shift')
+    .filter(({ field, from, to }) => to < from && isProgressName(field))
+    .filter((drop) => lengthOf(drop) >= TIMEOUT_MS);
+  return growthOf(timeline, 'backlog').flatMap((backlog) => {
+    const { node, field, from, to, fellBack, startMs, endMs } = backlog;
+    const concurrent = drops.filter((drop) => overlap(drop, backlog));
+    const slowed = distinct(
+      timeline.nodes.filter((one) => (loadFactor(timeline, one, backlog) ?? 1) < LOAD.low),
+      concurrent.map((drop) => drop.node),
+    );
+    if (fellBack && slowed.every((one) => isPlanned(timeline, [one], backlog))) return [];
+    // Later stages also do less, for lack of input, but each item takes them no longer.
+    const slowdowns = slowdownsDuring(timeline, backlog).filter((fact) => !isWaitName(fact.field));
+    const bottleneck = preferred(slowed, [(one) => slowdowns.some((fact) => fact.node === one)]);
+    const signs = [...slowdowns, ...concurrent].filter((fact) => bottleneck.includes(fact.node));
+    return {
+      pattern: 'throughput-collapse',
+      message: { id: 'backlog', data: { reporter: node, field, from, to } },
+      culprits: bottleneck.length > 0 ? bottleneck : [node],
+      affected: [node, ...slowed],
+      interval: { startMs, endMs: fellBack ? endMs : undefined },
+      evidence: [
+        ...citeFact(backlog, WEIGHT.key),
+        ...signs.flatMap((fact) => citeFact(fact, WEIGHT.supporting)),
+      ],
+      features: { lessWork: slowed.length > 0 },
+      caveats: { nonspecific: true },
+    };
+  });
+}
+
+/** Open connections or files that grow in number although the load does not. */
+function leaks(timeline: ClusterTimeline): Candidate[] {
+  return growthOf(timeline, 'handles').flatMap((growth) => {
+    const { node, field, from, to } = growth;
+    const factors = timeline.nodes.flatMap((one) => loadFactor(timeline, one, growth) ?? []);
+    if (factors.length === 0 || factors.some((factor) => factor > LOAD.raised)) return [];
+    return {
+      pattern: 'connection-exhaustion',
+      message: { id: 'growing-handles', data: { field, from, to } },
+      culprits: [node],
+      affected: [],
+      interval: intervalOf(timeline, growth),
+      evidence: citeFact(growth, WEIGHT.key),
+      features: {},
+      caveats: { nonspecific: true },
+    };
+  });
+}
+
+function slowdownsDuring(timeline: ClusterTimeline, period: Period): FactOf<'latency-shift'>[] {
+  return factsOf(timeline, 'latency-shift').filter((fact) => overlap(fact, period));
+}
+
+/** One key that takes most of the load for a while. That is a fault only if requests suffer from it. */
+function hotKeys(timeline: ClusterTimeline): Candidate[] {
+  // The value that most error lines share is what fails, not what is in demand.
+  const errorTemplates = new Set(
+    timeline.observations.all.flatMap(({ tone, signal, templateId }) =>
+      tone === 'bad' && !CONTENTION.includes(signal) ? templateId : [],
+    ),
+  );
+  const facts = factsOf(timeline, 'hot-key').filter(({ templateId }) => !errorTemplates.has(templateId));
+  return [...groupBy(facts, ({ value }) => value).values()].flatMap(groupConcurrent).flatMap((group) => {
+    const busiest = maxBy(group, ({ count }) => count);
+    if (busiest === undefined) return [];
+    const { node, field, value, share, usualShare, count, startMs, endMs } = busiest;
+    const slowdowns = slowdownsDuring(timeline, busiest);
+    const contention = timeline.observations.find(CONTENTION, { fromMs: startMs, toMs: endMs });
+    const reporters = distinct(group.map((fact) => fact.node));
+    const slow = distinct(slowdowns.map((fact) => fact.node));
+    const shard = timeline.nodes.find(({ name }) => name.toLowerCase() === value.toLowerCase());
+    const overloaded = preferred(deepestOf(timeline.dependencies, reporters), [(one) => slow.includes(one)]);
+    const key = keepStart(value, MAX_KEY_LENGTH);
+    return {
+      pattern: 'hot-spot',
+      message: { id: 'key', data: { reporter: node, field, key, share, usualShare, count, slow } },
+      culprits: shard ? [shard] : overloaded,
+      affected: [...reporters, ...slow],
+      interval: intervalOf(timeline, busiest),
+      evidence: [
+        ...group.flatMap((fact) => citeFact(fact, fact === busiest ? WEIGHT.key : WEIGHT.context)),
+        ...slowdowns.flatMap((fact) => citeFact(fact, WEIGHT.context)),
+        ...citeAll(contention, WEIGHT.supporting),
+      ],
+      support: count,
+      features: {
+        contention: slowdowns.length > 0 || lineCount(contention) >= 3,
+        // Rare records are no load, whatever they have in common.
+        traffic: ramp(perSecond(count, busiest), 0.2, 2),
+      },
+    };
+  });
+}
+
+/** One instance slows down under several times its normal load, while the load of its peers is unchanged. */
+function hotNodes(timeline: ClusterTimeline): Candidate[] {
+  return factsOf(timeline, 'latency-shift').flatMap((fact) => {
+    const { node, startMs, endMs, usualMs, shiftedMs, count } = fact;
+    const factor = loadFactor(timeline, node, fact) ?? 0;
+    if (lengthOf(fact) < SUSTAINED_MS || factor < LOAD.high) return [];
+    const peers = timeline.nodes.filter((one) => arePeers(one, node));
+    const isNormal = (peer: Node): boolean => {
+      const own = loadFactor(timeline, peer, fact) ?? 0;
+      return own >= LOAD.idle && own <= LOAD.raised;
+    };
+    if (peers.length === 0 || !peers.every(isNormal)) return [];
+    const repeated = timeline.observations.find(['request-timeout', ...RETRIES], {
+      fromMs: startMs,
+      toMs: endMs,
+    });
+    return {
+      pattern: 'hot-spot',
+      message: { id: 'node', data: { factor: Math.round(factor), usualMs, slowMs: shiftedMs, peers } },
+      culprits: [node],
+      affected: [],
+      interval: intervalOf(timeline, fact),
+      evidence: citeFact(fact, WEIGHT.key),
+      support: count,
+      // If its callers retry, it has more load because it is slow.
+      features: { retried: lineCount(repeated) > count / 5 },
+    };
+  });
+}
+
+/** A system that reports a hot shard itself. */
+function hotShards(timeline: ClusterTimeline): Candidate[] {
+  return statedFaults(timeline, {
+    pattern: 'hot-spot',
+    message: 'reported',
+    signals: ['hot-shard'],
+    culprit: 'observer',
+    minLines: 2,
+  });
+}

@@ -1,0 +1,110 @@
+import { distinct } from '../../../common/collections.ts';
+import { percent } from '../../../common/format-numbers.ts';
+import { shareOf } from '../../../requests/split.ts';
+import type { Node } from '../../../system/node.ts';
+import { inTimeOrder, isComplaint, isError } from '../../changes/change.ts';
+import { countRecords } from '../../changes/logged-kinds.ts';
+import { quoteBriefly, shorten } from '../../changes/record-text.ts';
+import { keyLinesOf } from '../../episodes/choose-lines.ts';
+import type { Episode } from '../../episodes/episode.ts';
+import type { Candidate, Claim, EvidenceLine, MessageData } from '../detectors/detector.ts';
+import { WEIGHT } from '../detectors/detector.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Ranked } from './ranked.ts';
+import { scoreCandidate } from './score.ts';
+
+const TITLE_CHARS = 110;
+const FRAME_CHARS = 100;
+
+/** The finding of an episode with errors that no pattern explains. It says where to look, so its score is its confidence. */
+export function programError(
+  episode: Episode,
+  timelines: readonly ClusterTimeline[],
+  misreadFiles: ReadonlySet<string>,
+): Ranked | undefined {
+  const { first, suspect, changes, background, isOngoing, harm } = episode;
+  const nodes = new Map(timelines.flatMap((timeline) => timeline.nodes.map((node) => [node.name, node])));
+  // A service may have spans and no log.
+  for (const name of episode.nodes)
+    if (!nodes.has(name))
+      nodes.set(name, { name, cluster: name, streams: [], hosts: new Set(), ports: new Set() });
+  const nodesOf = (names: readonly string[]): Node[] => names.flatMap((name) => nodes.get(name) ?? []);
+  const [writer] = nodesOf(first.nodes);
+  const timeline =
+    timelines.find((one) => writer && one.nodes.includes(writer)) ?? (first.requests && timelines[0]);
+  if (
+    !writer ||
+    !timeline ||
+    !(isComplaint(first) || first.event === 'exited') ||
+    misreadFiles.has(first.sample.file)
+  )
+    return undefined;
+  const evidence = distinct(keyLinesOf(episode), suspect ? [suspect] : []).map(
+    ({ sample: { quote, line, message }, nodes: names, event }, i, all): EvidenceLine => ({
+      ...quote,
+      ...(event && { note: 'last-line' }),
+      node: nodesOf(names)[0] ?? writer,
+      weight: WEIGHT.cause + 2 * (all.length - i),
+      head: quote.line === line ? undefined : message,
+    }),
+  );
+  const data = {
+    error: quoteBriefly(first.sample, TITLE_CHARS),
+    writer,
+    writers: nodesOf(first.nodes),
+    count: first.count,
+    frame: first.sample.trace?.frame && shorten(first.sample.trace.frame, FRAME_CHARS),
+    silent: nodesOf(suspect?.nodes ?? []),
+  };
+  const { startMs = timeline.startMs } = suspect && inTimeOrder(suspect, first) < 0 ? suspect : first;
+  const candidate: Candidate = {
+    ...(requestClaim(episode, data) ?? {
+      pattern: 'program-error',
+      message: { id: background === 'steady' ? 'steady' : 'unexplained', data },
+      features: { fatal: first.severity === 'fatal' },
+    }),
+    culprits: suspect ? data.silent : [writer],
+    affected: nodesOf(episode.nodes),
+    interval: { startMs, endMs: isOngoing ? undefined : (episode.endMs ?? startMs) },
+    evidence,
+    support: first.requests ? first.count : countRecords(changes.filter(isError)),
+    caveats: { endUnconfirmed: !first.requests?.fault },
+  };
+  const lead = { ...scoreCandidate(candidate, { id: 'unexplained' }, timeline), alternatives: [] };
+  const unknown = { cause: undefined, background: undefined, impact: undefined, features: undefined };
+  return {
+    lead,
+    group: { kind: 'single', members: [lead] },
+    confidence: lead.score,
+    severity: isError(first) && !first.requests ? 'medium' : harm,
+    ...unknown,
+  };
+}
+
+/** Bad requests are named by what is wrong with them, or by the release that only they have. */
+function requestClaim(
+  { first, startMs = 0, circumstances }: Episode,
+  common: MessageData,
+): Claim | undefined {
+  const { requests, selectors = [] } = first;
+  if (requests === undefined) return undefined;
+  const { during, usual } = requests.fault ?? {};
+  const release = circumstances.deployments.find(
+    ({ value, startMs: atMs = 0 }) =>
+      atMs <= startMs &&
+      selectors.some(({ role, values }) => role === 'version' && values.includes(value?.during ?? '')),
+  );
+  const data = {
+    ...common,
+    among: during?.all,
+    usual: usual && percent(shareOf(usual)),
+    callee: requests.callee && shorten(requests.callee, FRAME_CHARS),
+    version: release?.value && shorten(release.value.during, FRAME_CHARS),
+  };
+  const pattern = release
+    ? 'faulty-release'
+    : requests.problem === 'slow'
+      ? 'latency-spike'
+      : 'program-error';
+  return { pattern, message: { id: 'requests', data }, features: {} };
+}

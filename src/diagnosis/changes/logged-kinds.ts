@@ -1,0 +1,116 @@
+import { distinct, groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
+import { quantile } from '../../common/statistics/quantile.ts';
+import type { Bucket } from '../../common/statistics/usual-rate.ts';
+import type { RecordSample } from '../records/stores/record-sample.ts';
+import type { LineKind } from '../summary/line-kinds.ts';
+import type { Series } from '../summary/summary.ts';
+import { bucketsOf, firstMsOf } from '../summary/summary.ts';
+import type { Change, ChangeInput, NodeLog, RecordSeverity } from './change.ts';
+import { recordBody, recordSeverity } from './record-text.ts';
+
+/** A bucket of the summary, with the series and the node that it belongs to. */
+export interface NodeBucket extends Bucket {
+  readonly series: Series;
+  readonly node: NodeLog;
+}
+
+/** A kind of line with the nodes that log it. */
+export interface LoggedKind extends LineKind {
+  readonly severity: RecordSeverity;
+  readonly hasFailureSignal: boolean;
+  readonly writers: readonly { readonly series: Series; readonly node: NodeLog }[];
+  /** Its first record. */
+  readonly sample: RecordSample;
+}
+
+/** The kinds of lines in a summary, each with its series on all nodes. */
+export function loggedKinds(input: ChangeInput): LoggedKind[] {
+  const nodeOf = new Map(input.nodes.flatMap((node) => node.streams.map((key) => [key, node] as const)));
+  return [...groupBy(input.scan.summary.series.values(), ({ kind }) => kind)].flatMap(
+    ([kind, all]): LoggedKind[] => {
+      const writers = all
+        .flatMap((series) => {
+          const node = nodeOf.get(series.stream);
+          return node ? { series, node } : [];
+        })
+        .sort((a, b) => firstMsOf(a.series) - firstMsOf(b.series));
+      if (writers[0] === undefined) return [];
+      const sample = input.scan.sampleFrom(writers[0].series);
+      const hasFailureSignal = kind.signals.some(input.isFailureSignal);
+      const severity = recordSeverity(sample, hasFailureSignal);
+      // Empty lines, separators and ASCII art say nothing.
+      if (!sample.trace && !(severity === 'plain' ? /\p{L}{2}/u : /[\p{L}\d]/u).test(recordBody(sample)))
+        return [];
+      return [{ ...kind, severity, hasFailureSignal, writers, sample }];
+    },
+  );
+}
+
+/** The buckets of some writers, in time order. */
+export function nodeBuckets(writers: LoggedKind['writers']): NodeBucket[] {
+  const buckets: NodeBucket[] = [];
+  for (const { series, node } of writers)
+    for (const { startMs, endMs, count } of bucketsOf(series))
+      buckets.push({ startMs, endMs, count, series, node });
+  return buckets.sort((a, b) => a.startMs - b.startMs);
+}
+
+export function countRecords(buckets: readonly { readonly count: number }[]): number {
+  return sumBy(buckets, ({ count }) => count);
+}
+
+export function lastTimeOf(buckets: readonly Bucket[]): number {
+  return buckets.reduce((latest, { endMs }) => Math.max(latest, endMs), -Infinity);
+}
+
+/** All records of a kind as one change that quotes the first. */
+export function wholeKind({
+  templateId,
+  detail,
+  signals,
+  severity,
+  hasFailureSignal,
+  writers,
+  sample,
+}: LoggedKind): Change {
+  return {
+    change: 'new',
+    sample,
+    startMs: sample.timeMs,
+    endMs: sample.timeMs,
+    nodes: distinct(writers.map(({ node }) => node.name)),
+    count: sumBy(writers, ({ series }) => series.count),
+    severity,
+    templateId,
+    detail,
+    signals,
+    hasFailureSignal,
+  };
+}
+
+/** A line that comes back with a longer period, such as a slow retry, stays one run once it has more than this many steps. */
+const RUN_PERIODS = 3;
+/** The longest of random pauses grows with their number, up to about this many usual ones. */
+const MAX_RUN_PERIODS = 16;
+
+/** Splits buckets, given in time order, at quiet gaps. */
+export function splitAtGaps<T extends Bucket>(
+  buckets: readonly T[],
+  gapMs: number,
+  maxGapMs = Infinity,
+): T[][] {
+  const steps = buckets.slice(1).map(({ startMs }, i) => startMs - (buckets[i]?.startMs ?? startMs));
+  const limitMs = Math.max(
+    gapMs,
+    steps.length > RUN_PERIODS ? Math.min(steps.length, MAX_RUN_PERIODS) * quantile(steps, 0.4) : 0,
+  );
+  const runs: T[][] = [];
+  let lastMs = -Infinity;
+  for (const bucket of buckets) {
+    if (bucket.startMs - lastMs > Math.min(limitMs, maxGapMs)) runs.push([]);
+    runs.at(-1)?.push(bucket);
+    lastMs = Math.max(lastMs, bucket.endMs);
+  }
+  return runs;
+}

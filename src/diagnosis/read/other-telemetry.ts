@@ -1,0 +1,96 @@
+/** Finds the files of spans and metrics among the inputs of a call for logs, and refers queries to their own tools. */
+
+import { groupBy } from '../../common/collections.ts';
+import { plural } from '../../common/plural.ts';
+import { listAndCount } from '../../common/shorten.ts';
+import { UserError } from '../../common/user-error.ts';
+import { isCapturedSpans } from '../../input/files/capture-layout.ts';
+import {
+  type FindOptions,
+  type FoundFiles,
+  findFiles,
+  type OtherFile,
+  type OtherKind,
+} from '../../logs/find-files.ts';
+import { fileHead } from '../../logs/formats/probe/file-ends.ts';
+import { isMetricsFile } from '../../metrics/read/probe.ts';
+import { isTranscriptHead } from '../../traces/agents/transcript-head.ts';
+import { classifyExport } from '../../traces/readers/export-kind.ts';
+
+const NAMES_SHOWN = 3;
+/** With more files, the suggested call repeats the caller's paths. Both tools accept logs under them. */
+const MAX_PATHS = 5;
+const MAX_EXAMINED_LOGS = 100;
+/** Exports of the OpenAI Agents SDK and of Langfuse, whose text a query can search like a transcript. */
+const AGENT_EXPORT = /"(?:span_data|parentObservationId|observations)"/;
+
+const READERS: Readonly<Record<OtherKind, string>> = {
+  spans: 'reconstruct_trace',
+  metrics: 'analyze_metrics',
+};
+
+/**
+ * Like `findFiles`, but sets files of the given kinds apart, even if the caller names them.
+ * @param transcripts what the transcripts of agents and captured spans are read as
+ */
+export function findTelemetry(
+  paths: readonly string[],
+  options: FindOptions,
+  kinds: readonly OtherKind[] = ['spans', 'metrics'],
+  transcripts: 'spans' | 'logs' = 'spans',
+): Promise<FoundFiles> {
+  let examinedLogs = 0;
+  return findFiles(paths, {
+    ...options,
+    setApart: async (file) => {
+      const head = fileHead(file);
+      // The test for metrics is too slow for thousands of files named `.log`.
+      const isMetrics = (): boolean =>
+        (file.named || !file.path.endsWith('.log') || examinedLogs++ < MAX_EXAMINED_LOGS) &&
+        isMetricsFile(file, head);
+      const kind =
+        (isTranscriptHead(head) || isCapturedSpans(head) ? transcripts : undefined) ??
+        (transcripts === 'logs' && AGENT_EXPORT.test(head) ? 'logs' : undefined) ??
+        (await classifyExport({ ...file, name: file.path }, head, options)) ??
+        (isMetrics() ? 'metrics' : 'logs');
+      return kinds.find((each) => each === kind);
+    },
+  });
+}
+
+/**
+ * Like `findTelemetry`, for a call that reads only logs.
+ * @throws UserError if there is none
+ */
+export async function findLogs(
+  paths: readonly string[],
+  options: FindOptions,
+  kinds?: readonly OtherKind[],
+): Promise<FoundFiles> {
+  const found = await findTelemetry(paths, options, kinds, 'logs');
+  if (found.files.some(({ bytes }) => bytes > 0)) return found;
+  const referrals = byKind(found.others).map(
+    ([kind, files]) =>
+      `${listFiles(files)} ${plural(files.length, 'holds', 'hold')} ${kind}. Use ${READERS[kind]} with: ${pathsToPass(files, paths).slice(0, MAX_PATHS).join(' ')}`,
+  );
+  throw new UserError(`No logs to read: ${referrals.join('; ')}`);
+}
+
+export function otherFileWarnings(others: readonly OtherFile[]): string[] {
+  return byKind(others).map(
+    ([kind, files]) =>
+      `${listFiles(files)}: ${kind}, not read as a log. Use ${READERS[kind]} for ${plural(files.length, 'it', 'them')}.`,
+  );
+}
+
+function byKind(others: readonly OtherFile[]): [OtherKind, OtherFile[]][] {
+  return [...groupBy(others, ({ kind }) => kind)];
+}
+
+function pathsToPass(files: readonly OtherFile[], given: readonly string[]): string[] {
+  return files.length <= MAX_PATHS ? files.map(({ path }) => path) : [...given];
+}
+
+function listFiles(files: readonly OtherFile[]): string {
+  return listAndCount(files, NAMES_SHOWN, ({ name }) => name);
+}

@@ -1,0 +1,186 @@
+import type { Catalog } from '../../../catalog/patterns/catalog.ts';
+import type { LogEvent, LogFile } from '../../../logs/event.ts';
+import { assignCalledServers } from '../../../system/called-servers.ts';
+import { mergeByServer, refineClusters } from '../../../system/clusters.ts';
+import { instancesCalled, serviceCalled } from '../../../system/names.ts';
+import type { Node } from '../../../system/node.ts';
+import { hasOwnLog } from '../../../system/node.ts';
+import type { FrozenDirectory, NodeDirectory } from '../../../system/node-directory.ts';
+import { assignKinds, type KindSigns } from '../../../system/node-kinds.ts';
+import { serverBySignature, serverNamed } from '../../../system/products.ts';
+import { resolveNodes } from '../../../system/resolve-nodes.ts';
+import type { HintedStream } from '../../../system/streams.ts';
+import { addEmptyLogOwners } from '../../../system/unlogged-nodes.ts';
+import type { OfNode } from '../../read/fact.ts';
+import { factsOf } from '../../read/fact.ts';
+import { sourceOf } from '../../read/record-source.ts';
+import type { Observation } from '../observations/observation.ts';
+import {
+  limitExcerpts,
+  type NodeExcerpts,
+  type ObserveContext,
+  observe,
+  upstreamResolver,
+} from '../observations/observe.ts';
+import type { LogScan } from '../pass/log-scan.ts';
+import type { StreamScan } from '../pass/stream-scan.ts';
+import { substreamKey } from '../pass/stream-scan.ts';
+import type { StreamStats } from '../pass/stream-stats.ts';
+import type { EmptyLog, RecordFact } from './evidence.ts';
+
+// Feeds a scan to `src/diagnosis/topology`, which makes the decisions. `identifyNodes` opens a directory and `settleIdentity`
+// freezes it.
+
+/** A finished scan, and what is derived from it once for all nodes and systems. */
+export interface ScannedInput {
+  scan: LogScan;
+  catalog: Catalog;
+  /** Empty files also show which nodes exist. */
+  emptyFiles: readonly string[];
+  emptyLogs: readonly EmptyLog[];
+  templateText: (id: number) => string;
+}
+
+/** The logs of some nodes, by node. Their identity is not settled yet. */
+export interface NodeLogs extends ScannedInput {
+  directory: NodeDirectory;
+  streamsOf: ReadonlyMap<Node, StreamScan[]>;
+  /** The structural facts in all logs of each node. */
+  collectors: ReadonlyMap<Node, StreamStats>;
+}
+
+/** Groups streams into nodes and gives these the names and addresses in their identity hints. */
+export function identifyNodes(
+  { scan, catalog: { signals }, emptyFiles }: ScannedInput,
+  streams: readonly HintedStream[],
+): NodeDirectory {
+  const templatesOf = (key: string): number[] => {
+    const stream = scan.streams.get(key);
+    // System logs look the same on a database's machine and on those of its clients.
+    if (stream === undefined || stream.programs.isSystemOnly) return [];
+    return [...stream.facts.templates.keys()].map((id) => scan.miner.resolve(id));
+  };
+  const errorsOf = (key: string): string[] =>
+    (scan.streams.get(key)?.excerpts.all() ?? []).flatMap(({ signal, text }) =>
+      signals.get(signal)?.tone === 'bad' ? text : [],
+    );
+  return resolveNodes(streams, templatesOf, errorsOf, emptyFiles);
+}
+
+/**
+ * Completes the identity of the nodes and freezes it. The observations come from the same step, because resolving the
+ * names in a record is what discovers the nodes that have no logs, and shows which nodes form a cluster.
+ * @param budget the number of observations; excerpts beyond it are dropped before their names are resolved
+ */
+export function settleIdentity(
+  logs: NodeLogs,
+  matches: readonly NodeExcerpts[],
+  startMs: number,
+  facts: readonly OfNode<RecordFact>[],
+  budget: number,
+): { directory: FrozenDirectory; observations: Observation[] } {
+  const { scan, catalog, directory, streamsOf } = logs;
+  const limited = limitExcerpts(matches, budget);
+  const servers = new Map([...streamsOf].map(([node, own]) => [node, detectServer(own)]));
+  const nodeOfKind = describeNodes(logs, limited, servers);
+  const context: ObserveContext = {
+    directory,
+    catalog,
+    nodeOfKind,
+    upstreamOf: upstreamResolver(directory, streamsOf),
+    hasProxy: directory.nodes.some(({ kind }) => kind === 'proxy'),
+    startMs,
+    reversedFiles: scan.reversedFiles,
+    finalId: (id) => scan.miner.resolve(id),
+  };
+  mergeByServer(directory.nodes, servers);
+  const provisional = observe(context, limited);
+  const wasSplit = refineClusters(directory.nodes, streamsOf, provisional);
+  const observations = wasSplit ? observe(context, limited) : provisional;
+  addFailedUpstreams(directory, facts);
+  return { directory: directory.freeze(), observations };
+}
+
+/** Adds the servers and services that only an access log names, so that a finding can blame them. */
+function addFailedUpstreams(directory: NodeDirectory, facts: readonly OfNode<RecordFact>[]): void {
+  const failures = [...factsOf({ facts }, 'bad-requests'), ...factsOf({ facts }, 'bad-route')];
+  const checked = new Set<string>();
+  for (const { node: proxy, servers, healthyServers, service } of failures) {
+    const named = servers.map((server) => directory.resolve(server, proxy) ?? directory.addHost(server));
+    const name = serviceCalled(service);
+    const isWholeService = healthyServers.length === 0 && !named.some(hasOwnLog);
+    if (name === undefined || !isWholeService || checked.has(name)) continue;
+    checked.add(name);
+    if (instancesCalled(service, directory.nodes).length === 0) directory.addHost(name);
+  }
+}
+
+/** The known server that wrote the logs of each node. */
+type DetectedServers = ReadonlyMap<Node, string | undefined>;
+
+/** Finds the owners of empty logs, the kind of each node, and the server that each client of a shared machine calls. */
+function describeNodes(
+  { directory, streamsOf, emptyLogs }: NodeLogs,
+  matches: readonly NodeExcerpts[],
+  servers: DetectedServers,
+): ObserveContext['nodeOfKind'] {
+  const lines = matches.flatMap(({ observer, excerpts }) =>
+    excerpts.filter(({ isColocated }) => !isColocated).map(({ text }) => ({ observer, text })),
+  );
+
+  assignCalledServers(directory.nodes, lines);
+
+  return assignKinds([...kindSigns(streamsOf, servers), ...addEmptyLogOwners(directory, emptyLogs)]);
+}
+
+/** The name, log formats, startup banners and detected server of each node. */
+function kindSigns(streamsOf: ReadonlyMap<Node, StreamScan[]>, detected: DetectedServers): KindSigns[] {
+  const servers = new Map<string, string>();
+  for (const [{ cluster }, server] of detected) servers.set(cluster, servers.get(cluster) || (server ?? ''));
+  // A quiet member's few lines may have no signature. Without this its peer would pass for the only database.
+  const peerServer = ({ cluster }: Node, streams: readonly StreamScan[]): string =>
+    bannersOf(streams).length === 0 ? (servers.get(cluster) ?? '') : '';
+  return [...streamsOf].map(([node, streams]) => ({
+    node,
+    signs: [
+      ...streams.flatMap(usualFormats),
+      // A shared machine is named after at most one of its servers, and that name is in the banners of all.
+      ...(node.colocated && node.server
+        ? [node.server.name]
+        : [node.name, ...bannersOf(streams), detected.get(node) ?? peerServer(node, streams)]),
+    ],
+  }));
+}
+
+function bannersOf(streams: readonly StreamScan[]): string[] {
+  return streams
+    .flatMap((stream) => stream.excerpts.all().filter(({ signal }) => signal === 'process-started'))
+    .slice(0, 4)
+    .map((excerpt) => excerpt.text);
+}
+
+/** A rarer format may be quoted: a client's traceback ends with the `DETAIL:` or `HINT:` of its database. */
+const MIN_FORMAT_SHARE = 0.25;
+
+function usualFormats({ formats }: StreamScan): string[] {
+  const max = Math.max(...formats.values());
+  return [...formats].filter(([, records]) => records >= max * MIN_FORMAT_SHARE).map(([format]) => format);
+}
+
+const MAX_TEMPLATES = 60;
+
+/** The known server that wrote some logs, by its signatures. */
+function detectServer(streams: readonly StreamScan[]): string | undefined {
+  const kinds = streams.flatMap(({ facts }) => [...facts.templates.values()]).slice(0, MAX_TEMPLATES);
+  return serverBySignature(kinds.flatMap(({ kept }) => kept[0]?.event.raw ?? []));
+}
+
+/** The node that wrote a record of a file. */
+export function writerOf(directory: FrozenDirectory, file: LogFile, event: LogEvent): Node | undefined {
+  const source = sourceOf(file, event);
+  const named = `${source}\0${event.node}`;
+  const key = directory.ofStream(named) ? named : source;
+  const node = directory.ofStream(key);
+  const server = node?.colocated && event.program !== undefined ? serverNamed(event.program) : undefined;
+  return (server && directory.ofStream(substreamKey(key, server.name))) ?? node;
+}

@@ -1,0 +1,103 @@
+import type { LogEvent } from '../../../logs/event.ts';
+import { parseAt } from '../../../logs/lazy-event.ts';
+import type { Failure, ServedRequest } from '../../../logs/requests/served-request.ts';
+import { FAILURE_TEXTS } from '../../../logs/requests/served-request.ts';
+import type { Attribute } from '../../../requests/attributes.ts';
+import type { Operation, Request, Trace } from '../../../requests/request.ts';
+import type { SampledLine } from '../stores/request-sample.ts';
+
+/** nginx's status for a request whose client disconnected. */
+const CLIENT_CLOSED = 499;
+
+/** What is known about a line besides its request. */
+interface LineContext {
+  readonly operation: Operation;
+  /** The key of the stream that wrote it, and the name of its node. */
+  readonly stream: string;
+  readonly node: string;
+  readonly weight: number;
+}
+
+/** A request that a line of a log reports. It is a trace by itself. */
+export class RequestLine implements Request, Trace {
+  readonly operation: Operation;
+  readonly timeMs: number;
+  readonly durationMs: number;
+  readonly outcome: Request['outcome'];
+  readonly error: string | undefined;
+  readonly attributes: readonly Attribute[];
+  readonly resource: readonly Attribute[];
+  /** Its change quotes the line, with any trace id. */
+  readonly id = undefined;
+  readonly parent = undefined;
+  readonly isBaseline = false;
+  readonly stream: string;
+  readonly node: string;
+  readonly weight: number;
+  readonly status: number;
+  readonly failure: Failure | undefined;
+  /** The writer's names for the service that it called and for the server that it tried. */
+  readonly callee: string | undefined;
+  readonly upstream: string | undefined;
+  readonly file: string;
+  readonly #record: SampledLine['record'];
+
+  constructor(
+    { file, record }: Pick<SampledLine, 'file' | 'record'>,
+    served: ServedRequest,
+    context: LineContext,
+    { attributes, resource }: Pick<Request, 'attributes' | 'resource'> = { attributes: [], resource: [] },
+  ) {
+    const { status = 0, failure, durationMs, isLoggedAtEnd } = served;
+    const isRejected = status >= 400 && status !== CLIENT_CLOSED;
+    this.operation = context.operation;
+    this.timeMs = (record.timeMs ?? 0) - (isLoggedAtEnd ? durationMs || 0 : 0);
+    this.durationMs = durationMs ?? Number.NaN;
+    this.outcome = failure || status >= 500 ? 'failed' : isRejected ? 'rejected' : 'ok';
+    this.error = failure ? FAILURE_TEXTS[failure] : this.outcome === 'ok' ? undefined : `status ${status}`;
+    this.attributes = attributes;
+    this.resource = resource;
+    this.stream = context.stream;
+    this.node = context.node;
+    this.weight = context.weight;
+    this.status = status;
+    this.failure = failure;
+    this.callee = served.service;
+    this.upstream = served.upstream;
+    this.file = file;
+    this.#record = record;
+  }
+
+  get line(): number {
+    return this.#record.line;
+  }
+
+  /** The time of its record, which may be the end of the request. */
+  get loggedMs(): number {
+    return this.#record.timeMs ?? this.timeMs;
+  }
+
+  get ownMs(): number {
+    return this.durationMs;
+  }
+
+  get isUnanswered(): boolean {
+    return this.failure !== undefined;
+  }
+
+  get trace(): Trace {
+    return this;
+  }
+
+  get requests(): readonly Request[] {
+    return [this];
+  }
+
+  parse(): LogEvent {
+    return 'source' in this.#record ? parseAt(this.#record) : this.#record;
+  }
+}
+
+export function isRequestLine(request: Request): request is RequestLine {
+  return request instanceof RequestLine;
+}

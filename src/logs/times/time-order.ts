@@ -1,0 +1,224 @@
+import type { Period } from '../../common/interval.ts';
+import { counted, plural } from '../../common/plural.ts';
+import type { StrayTime } from '../event.ts';
+import { POD_STATUS } from '../states/pod-records.ts';
+import { isOrchestratorFormat } from '../states/status-report.ts';
+import { StrayTimes, type TimedRecord } from './stray-times.ts';
+import { isDstTransition } from './zones.ts';
+
+/** Threads write slightly out of order, which times given to the second turn into steps of one second. */
+const MIN_STEP_MS = 1_000;
+/** An access log may date a request by its start, so a line is late by as long as its request took. */
+const MIN_ACCESS_LOG_STEP_MS = 30_000;
+/** A node's clock may be stepped a few times: up to this many steps back, beyond the first of each stream. */
+const MAX_REPEATED_CLOCK_STEPS = 3;
+/** More steps than that mean disorder where they are this share of the records, or this many. */
+const MIN_SHARE = 0.01;
+const MANY_STEPS = 32;
+/** Buffered writers leave many records late by less than this. */
+const JITTER_MS = 10_000;
+const MIN_JITTER_STEPS = 10;
+/** A step this many times larger than the jitter is a step of the clock. */
+const OUTLIER_RATIO = 5;
+const LARGEST_KEPT = MAX_REPEATED_CLOCK_STEPS + 2;
+const MAX_STREAMS = 2_000;
+
+/** The records of one program on one node. Formats are kept apart, since they may use different time zones. */
+interface Stream {
+  origin: string | undefined;
+  program: string | undefined;
+  format: string | undefined;
+  lastMs: number;
+}
+
+/** The steps of a file's streams in one direction of time. */
+class Steps {
+  count = 0;
+  firstLine = 0;
+  readonly #streams = new Set<Stream>();
+  /** Largest first. */
+  readonly #largest: number[] = [];
+
+  add(stream: Stream, sizeMs: number, line: number): void {
+    if (this.count++ === 0) this.firstLine = line;
+    this.#streams.add(stream);
+    if (sizeMs <= (this.#largest[LARGEST_KEPT - 1] ?? 0)) return;
+    this.#largest.push(sizeMs);
+    this.#largest.sort((a, b) => b - a).splice(LARGEST_KEPT);
+  }
+
+  /** Whether there are too many for steps of a clock, in a file of `records` records. */
+  isDisorder(records: number): boolean {
+    const repeated = this.count - this.#streams.size;
+    if (repeated <= MAX_REPEATED_CLOCK_STEPS) return false;
+    const [largest = 0] = this.#largest;
+    const usual = this.#largest.at(-1) ?? 0;
+    // Sorting away the jitter would erase the clock step too.
+    if (this.count >= MIN_JITTER_STEPS && usual < JITTER_MS && largest >= usual * OUTLIER_RATIO) return false;
+    return this.count >= records * MIN_SHARE || repeated >= MANY_STEPS;
+  }
+}
+
+/**
+ * Counts how often time steps back and forward within each stream of a file. Steps between streams do not count: a merged
+ * log of nodes whose clocks differ is in order for each of them.
+ */
+class StreamSteps {
+  readonly back = new Steps();
+  readonly forward = new Steps();
+  readonly #byNode = new Map<string | undefined, Stream[]>();
+  #streams = 0;
+
+  add(record: TimedRecord, timeMs: number): void {
+    const stream = this.#streamOf(record, timeMs);
+    if (stream === undefined) return;
+    const stepMs = timeMs - stream.lastMs;
+    stream.lastMs = timeMs;
+    const minMs = record.format === 'access-log' ? MIN_ACCESS_LOG_STEP_MS : MIN_STEP_MS;
+    if (stepMs < -minMs) this.back.add(stream, -stepMs, record.line);
+    else if (stepMs > minMs) this.forward.add(stream, stepMs, record.line);
+  }
+
+  #streamOf({ node, origin, program, format }: TimedRecord, timeMs: number): Stream | undefined {
+    const streams = this.#byNode.get(node) ?? [];
+    for (const stream of streams)
+      if (stream.program === program && stream.format === format && stream.origin === origin) return stream;
+    if (this.#streams++ < MAX_STREAMS) {
+      streams.push({ origin, program, format, lastMs: timeMs });
+      this.#byNode.set(node, streams);
+    }
+    return undefined;
+  }
+}
+
+/** A record this far in the future has a wrong clock or time zone. */
+const FUTURE_MS = 86_400_000;
+/** Threads write slightly out of order, but by less than this. */
+const MIN_STEP_BACK_MS = 10_000;
+/** Fewer steps back suggest a clock step or concatenated logs. */
+const MIN_STEPS_BACK = 5;
+/** A file with fewer untimed records may not be a log. */
+const MIN_UNTIMED = 3;
+
+/** Tracks the timestamps of one file's records, to detect and warn of unusual order. */
+export class TimeOrder {
+  readonly #latestMs: number;
+  readonly #strays: StrayTimes;
+  readonly #steps = new StreamSteps();
+  #first = Number.NEGATIVE_INFINITY;
+  #last = Number.NEGATIVE_INFINITY;
+  #earliest = Number.POSITIVE_INFINITY;
+  #latest = Number.NEGATIVE_INFINITY;
+  #timed = 0;
+  #untimed = 0;
+  #back = 0;
+  #firstBack = 0;
+  #down = 0;
+  #up = 0;
+  #future = 0;
+  #firstFuture = 0;
+  #dstLine: number | undefined;
+  #origin: string | undefined;
+
+  /** @param writtenMs when the file was last modified */
+  constructor(nowMs: number = Date.now(), writtenMs: number = nowMs) {
+    this.#strays = new StrayTimes(Math.min(nowMs, writtenMs) + FUTURE_MS);
+    this.#latestMs = nowMs + FUTURE_MS;
+  }
+
+  add(record: TimedRecord): void {
+    const { timeMs, line, origin, format } = record;
+    if (timeMs === undefined) {
+      if (format !== POD_STATUS) this.#untimed += 1;
+      return;
+    }
+    this.#steps.add(record, timeMs);
+    // A status report lists events of any age.
+    if (!isOrchestratorFormat(format ?? '')) this.#strays.add(record, timeMs);
+    if (timeMs < this.#earliest) this.#earliest = timeMs;
+    if (timeMs > this.#latest) this.#latest = timeMs;
+    if (this.#timed++ === 0) this.#first = timeMs;
+    // Each source file within a combined file has its own order.
+    if (origin !== this.#origin) this.#last = timeMs;
+    this.#origin = origin;
+    if (timeMs < this.#last - MIN_STEP_BACK_MS && this.#back++ === 0) this.#firstBack = line;
+    if (timeMs > this.#latestMs && this.#future++ === 0) this.#firstFuture = line;
+    if (isDstTransition(this.#last, timeMs)) this.#dstLine ??= line;
+    else if (timeMs < this.#last) this.#down += 1;
+    else if (timeMs > this.#last && this.#timed > 1) this.#up += 1;
+    this.#last = timeMs;
+  }
+
+  /** Call after the last record. */
+  findStrays(): StrayTime[] {
+    return this.#strays.find();
+  }
+
+  /** The earliest and latest time. Undefined if no record has one. */
+  get span(): Period | undefined {
+    return this.#timed === 0 ? undefined : { startMs: this.#earliest, endMs: this.#latest };
+  }
+
+  /** Whether the file is ordered newest first. Threads and clock steps cause fewer steps back than forward. */
+  get isNewestFirst(): boolean {
+    return this.#down > this.#up && this.#last < this.#first && !this.#steps.forward.isDisorder(this.#timed);
+  }
+
+  /** The first line at which a node's time steps back, unless the file is newest first. */
+  get firstStepBack(): number | undefined {
+    return this.#steps.back.count === 0 || this.isNewestFirst ? undefined : this.#steps.back.firstLine;
+  }
+
+  /** Whether the records of its nodes are in neither ascending nor descending time order. */
+  get isUnordered(): boolean {
+    return !this.isNewestFirst && this.#steps.back.isDisorder(this.#timed);
+  }
+
+  /** Warns of missing and doubtful times. Each warning starts with the file's name. */
+  timeWarnings(name: string): string[] {
+    const found: string[] = [];
+    if (this.#timed === 0 && this.#untimed >= MIN_UNTIMED) {
+      found.push(
+        `${name}: no record has a timestamp; file order is kept, but the records cannot be ordered against other files. Provide logs with timestamps if available.`,
+      );
+    }
+    if (this.#future > 0) {
+      found.push(
+        `${name}: ${records(this.#future)} in the future, starting at line ${this.#firstFuture}: a clock, the year or "timezone" is wrong; set "until" to exclude ${plural(this.#future, 'it', 'them')}.`,
+      );
+    }
+    if (this.#dstLine !== undefined && !this.isUnordered) {
+      found.push(
+        `${name}: times jump by an hour at line ${this.#dstLine}, as local times do at a daylight saving change; findings within an hour of it may be artifacts. Set "timezone" (such as Europe/Berlin).`,
+      );
+    }
+    return found;
+  }
+
+  /** Also warns of the order. `isSorted`: whether the records were sorted for the analysis. */
+  warnings(name: string, isSorted = false): string[] {
+    const found = this.timeWarnings(name);
+    if (isSorted || this.isUnordered) {
+      const { count, firstLine } = this.#steps.back;
+      const outcome = isSorted
+        ? 'and was sorted by time for the analysis. Line numbers refer to the file.'
+        : 'and could not be sorted within the size and time limits, so clock steps and silences in it are not reported. Sort it by time, or split it.';
+      found.push(
+        `${name}: ${records(count)} older than the same node's previous one, starting at line ${firstLine}: the file is out of order ${outcome}`,
+      );
+    } else if (this.isNewestFirst) {
+      found.push(
+        `${name}: records are ordered newest first; their timestamps are used, but the file is too large to reverse. Pass it oldest first (tac).`,
+      );
+    } else if (this.#back >= MIN_STEPS_BACK && this.#back >= this.#timed * MIN_SHARE) {
+      found.push(
+        `${name}: ${records(this.#back)} more than ${MIN_STEP_BACK_MS / 1000} s older than the previous one, starting at line ${this.#firstBack}: the file is out of order; each record's own timestamp is used. Silences and restarts are detected better in the original files.`,
+      );
+    }
+    return found;
+  }
+}
+
+function records(count: number): string {
+  return counted(count, 'record is', 'records are');
+}

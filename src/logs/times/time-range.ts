@@ -1,0 +1,117 @@
+import type { Period } from '../../common/interval.ts';
+import { iso } from '../../common/iso.ts';
+import type { RunContext } from '../../common/run-context.ts';
+import { UserError } from '../../common/user-error.ts';
+import type { LogFile } from '../event.ts';
+import { DAY_MS } from './calendar.ts';
+import type { TimeOfDay } from './parse-time.ts';
+import { checkOrder, type RequestedRange, type TimeRange } from './parse-time.ts';
+import { readTimeSpans } from './time-spans.ts';
+import { localClock, wallClockMs } from './zones.ts';
+
+/**
+ * Gives times of day their date: the latest day on which they lie within a log, else the day of the logs on which they
+ * come closest. An `until` before `since` is on the next day if the logs pass midnight.
+ * @param others the times of inputs that are not logs
+ * @returns a warning too, if the logs span several days
+ * @throws UserError if the logs have no times, or the range is empty.
+ */
+export async function resolveRange(
+  requested: RequestedRange,
+  files: readonly LogFile[],
+  timezone: string | undefined,
+  context: RunContext,
+  others: readonly Period[] = [],
+): Promise<{ range: TimeRange; warnings: string[] }> {
+  const { sinceTimeOfDay: since, untilTimeOfDay: until, sinceMs, untilMs } = requested;
+  const fixed = { ...(sinceMs !== undefined && { sinceMs }), ...(untilMs !== undefined && { untilMs }) };
+  const first = since ?? until;
+  if (first === undefined) return { range: fixed, warnings: [] };
+  const spans = [...(await readTimeSpans(files, timezone, context)), ...others];
+  if (spans.length === 0) {
+    throw new UserError(
+      `"${first.text}" is a time of day, but these logs have no timestamp to take the date from; omit "since" and "until"`,
+    );
+  }
+  const zoneOf = ({ isUtc }: TimeOfDay): string => (isUtc ? 'UTC' : (timezone ?? 'UTC'));
+  const dayOf = (ms: number): number => Math.floor(wallClockMs(zoneOf(first), ms) / DAY_MS);
+  const covered = enclosingSpan(spans);
+  const isOneDay = dayOf(covered.startMs) === dayOf(covered.endMs);
+  const wraps = !isOneDay && since !== undefined && until !== undefined && until.ms < since.ms;
+  const on = (day: number, time: TimeOfDay): number =>
+    localClock(zoneOf(time)).toUtc(day * DAY_MS + time.ms, 0);
+  // The latest fit is on the last two days of a log, or on its first if none lies within it.
+  const days = new Set(spans.flatMap((span) => daysToTry(dayOf(span.startMs), dayOf(span.endMs), wraps)));
+  const options = [...days].map((day) => {
+    const startMs = on(day, first);
+    const endMs = until === undefined ? startMs : on(wraps ? day + 1 : day, until);
+    const range = { ...fixed, ...(since && { sinceMs: startMs }), ...(until && { untilMs: endMs }) };
+    const isEmpty = (range.sinceMs ?? -Infinity) > (range.untilMs ?? Infinity);
+    return { day, range, gapMs: isEmpty ? Number.MAX_VALUE : distanceMs({ startMs, endMs }, spans) };
+  });
+  const { range } = options.reduce((best, next) =>
+    (next.gapMs - best.gapMs || best.day - next.day) < 0 ? next : best,
+  );
+  const absolute = absoluteArguments(range);
+  checkOrder(range, absolute.since, absolute.until);
+  const taken = [
+    ...(since ? [`"since" ${since.text} was read as ${absolute.since}`] : []),
+    ...(until ? [`"until" ${until.text} was read as ${absolute.until}`] : []),
+  ];
+  const warning = `The logs span several days (${describeSpans(spans)}): ${taken.join(', ')}. Add a date to select another day.`;
+  return { range, warnings: isOneDay ? [] : [warning] };
+}
+
+function daysToTry(firstDay: number, lastDay: number, wraps: boolean): number[] {
+  return [lastDay, lastDay - 1].filter((day) => day >= (wraps ? firstDay - 1 : firstDay));
+}
+
+/** How far a window is from the nearest log; 0 if it overlaps one. */
+function distanceMs({ startMs, endMs }: Period, spans: readonly Period[]): number {
+  return spans.reduce(
+    (nearest, span) => Math.min(nearest, Math.max(0, span.startMs - endMs, startMs - span.endMs)),
+    Infinity,
+  );
+}
+
+function enclosingSpan(spans: readonly Period[]): Period {
+  return spans.reduce((a, b) => ({
+    startMs: Math.min(a.startMs, b.startMs),
+    endMs: Math.max(a.endMs, b.endMs),
+  }));
+}
+
+/** `from START to END` over all spans, of which there must be at least one. */
+export function describeSpans(spans: readonly Period[]): string {
+  const { startMs, endMs } = enclosingSpan(spans);
+  return `from ${iso(startMs)} to ${iso(endMs)}`;
+}
+
+/** The `since` and `until` of a call that selects the same range at any later time. */
+export function absoluteArguments({ sinceMs, untilMs }: TimeRange): { since?: string; until?: string } {
+  return {
+    ...(sinceMs !== undefined && { since: iso(Math.floor(sinceMs)) }),
+    ...(untilMs !== undefined && { until: iso(Math.floor(untilMs)) }),
+  };
+}
+
+/** A range in words, such as `since 2026-11-02T10:00:00.000Z`; empty if it has no end. */
+export function describeRange(range: TimeRange): string {
+  return Object.entries(absoluteArguments(range))
+    .map(([name, time]) => `${name} ${time}`)
+    .join(' ');
+}
+
+/** What is appended to a cursor so that the next page has the same range. */
+export function cursorSuffix({ sinceMs, untilMs }: TimeRange): string {
+  return `@${sinceMs ?? ''}_${untilMs ?? ''}`;
+}
+
+/** Splits a cursor into its position and the range that `cursorSuffix` added, if any. */
+export function splitCursor(cursor: string): { position: string; range?: TimeRange } {
+  const match = /@(-?\d{1,15}(?:\.\d{1,9})?)?_(-?\d{1,15}(?:\.\d{1,9})?)?$/.exec(cursor);
+  if (match === null) return { position: cursor };
+  const [, since, until] = match;
+  const range = { ...(since && { sinceMs: Number(since) }), ...(until && { untilMs: Number(until) }) };
+  return { position: cursor.slice(0, match.index), range };
+}

@@ -1,0 +1,183 @@
+import { groupBy } from '../../common/collections.ts';
+import type { LogFile } from '../event.ts';
+import { latestTimeMs } from '../file-context.ts';
+import type { FormatContext } from '../formats/format.ts';
+import { END_BYTES, fileHead, fileTail } from '../formats/probe/file-ends.ts';
+import { detectMargin, inferYear, recordTimes } from '../formats/probe/tail.ts';
+import { readLine } from '../formats/registry.ts';
+import { DAY_MS } from './calendar.ts';
+import { withoutStrays } from './stray-times.ts';
+import { TimestampParser } from './timestamp-parser.ts';
+import { fixedZone, roundToZoneOffset } from './zones.ts';
+
+/** Each file has to be sampled, and more than this are unlikely to be the nodes of one incident. */
+const MAX_FILES = 200;
+/** Enough to get past a start-up banner. */
+const SAMPLE_LINES = 50;
+const NEAR_MS = 60_000;
+/** Busy logs that were collected together end within this time of each other. */
+const SAME_END_MS = 5_000;
+
+/** The times of a file's first and last record, by its own clock. */
+interface Span {
+  file: LogFile;
+  firstMs: number;
+  lastMs: number;
+  zoneless: boolean;
+  /** The UTC offset in minutes of envelopes that have no zone, if the records inside them reveal it. */
+  envelopeOffset?: number;
+}
+
+/**
+ * Sets `timezone` on logs whose timestamps have no zone and are evidently not in the zone of the others. Read as UTC,
+ * such a log starts and ends a zone offset away from them, or ends that far away to within seconds, or has envelopes
+ * that differ by that offset from the records inside them. Envelopes that state their zone also reveal that of the
+ * program's own times, which then holds for all files of that log. Other files are returned unchanged.
+ */
+export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
+  if (files.length > MAX_FILES) return [...files];
+  const spans = files.flatMap((file) => readSpan(file) ?? []);
+  const reference = referenceSpans(spans, overlaps);
+  const atEnd = offsetsFromEnds(spans);
+  const revealed = offsetsFromEnvelopes(files, spans);
+  return files.map((file) => {
+    const span = spans.find((each) => each.file === file);
+    if (span?.envelopeOffset !== undefined) return { ...file, timezone: fixedZone(span.envelopeOffset) };
+    const own = revealed.get(file.source ?? file.name);
+    if (own !== undefined) return { ...file, timezone: fixedZone(own) };
+    if (span === undefined || !span.zoneless) return file;
+    const minutes = offsetFromReference(span, reference, spans) ?? atEnd.get(span);
+    return minutes === undefined ? file : { ...file, timezone: fixedZone(minutes) };
+  });
+}
+
+/** By log: the UTC offset of the times inside envelopes that state their zone. */
+function offsetsFromEnvelopes(files: readonly LogFile[], spans: readonly Span[]): Map<string, number> {
+  const offsets = new Map<string, number>();
+  for (const [source, pieces] of groupBy(files, ({ name, source = name }) => source)) {
+    if (pieces.every((piece) => spans.some(({ file, zoneless }) => file === piece && !zoneless))) continue;
+    for (const file of pieces.length > 1 ? pieces : []) {
+      const context = utcContext(file);
+      for (const line of fileHead(file).split('\n', SAMPLE_LINES))
+        if (context.recordShift === undefined) readLine(line, context);
+      if (context.recordShift && context.envelopesAhead?.size === 0)
+        offsets.set(source, -context.recordShift);
+    }
+  }
+  return offsets;
+}
+
+function utcContext(file: LogFile): FormatContext {
+  const latestMs = (file.writtenMs ?? file.modifiedMs) + DAY_MS;
+  return {
+    time: new TimestampParser({ timezone: 'UTC', latestMs, dateOrders: file.dates }),
+    writtenMs: file.modifiedMs,
+    depth: 0,
+    continues: false,
+    readLine,
+    envelopesAhead: new Set(),
+  };
+}
+
+function readSpan(file: LogFile): Span | undefined {
+  const tail = fileTail(file);
+  if (tail === '') return undefined;
+  const context = utcContext(file);
+  context.margin = detectMargin(tail, context);
+  inferYear(tail, context);
+  const ends = file.bytes <= END_BYTES ? [tail] : [fileHead(file), tail.slice(tail.indexOf('\n') + 1)];
+  const times = ends.flatMap((text) =>
+    withoutStrays(recordTimes(text.split('\n'), context), latestTimeMs(file)),
+  );
+  const [firstMs] = times;
+  if (firstMs === undefined || context.time.sawDateless) return undefined;
+  const span = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };
+  const [envelopeOffset, ...others] = context.envelopesAhead ?? [];
+  if (!span.zoneless || envelopeOffset === undefined || others.length > 0) return span;
+  const aheadMs = envelopeOffset * 60_000;
+  return { file, firstMs: firstMs - aheadMs, lastMs: span.lastMs - aheadMs, zoneless: false, envelopeOffset };
+}
+
+/** The logs that others are compared with: those with an explicit zone, else the largest concurrent group. */
+function referenceSpans(
+  spans: readonly Span[],
+  areConcurrent: (a: Span, b: Span) => boolean,
+): readonly Span[] {
+  const zoned = spans.filter(({ zoneless }) => !zoneless);
+  if (zoned.length > 0) return zoned;
+  const groups = spans.map((span) => spans.filter((other) => areConcurrent(span, other)));
+  return groups.reduce((largest, group) => (group.length > largest.length ? group : largest), []);
+}
+
+const overlaps = (a: Span, b: Span): boolean => a.firstMs <= b.lastMs && b.firstMs <= a.lastMs;
+
+/**
+ * A log's zone offset from the reference logs, in minutes. Undefined if it overlaps them or really covers another time.
+ */
+function offsetFromReference(
+  span: Span,
+  reference: readonly Span[],
+  all: readonly Span[],
+): number | undefined {
+  if (reference.some((other) => overlaps(span, other)) || all.some((other) => isContinuation(span, other)))
+    return undefined;
+  const shifts = reference.flatMap((other) => offsetFromStart(span, other) ?? []);
+  const [shift] = shifts;
+  return shifts.every((each) => each === shift) ? shift : undefined;
+}
+
+/** Whether one log continues the other, as rotated files do. Their time difference is then real. */
+function isContinuation(a: Span, b: Span): boolean {
+  return a !== b && (Math.abs(a.firstMs - b.lastMs) < NEAR_MS || Math.abs(b.firstMs - a.lastMs) < NEAR_MS);
+}
+
+function offsetFromStart(span: Span, other: Span): number | undefined {
+  const minutes = asZoneOffset(span.firstMs - other.firstMs, NEAR_MS, [span, other]);
+  return minutes !== undefined && span.lastMs - minutes * 60_000 < other.lastMs + NEAR_MS
+    ? minutes
+    : undefined;
+}
+
+/** A time difference as a nonzero zone offset in minutes; undefined if it is not within `nearMs` of one. */
+function asZoneOffset(apartMs: number, nearMs: number, [a, b]: [Span, Span]): number | undefined {
+  const minutes = roundToZoneOffset(apartMs, nearMs);
+  if (!minutes) return undefined;
+  const shiftMs = minutes * 60_000;
+  // If the files were really written that far apart, their modification times show it.
+  return Math.abs(a.file.modifiedMs - b.file.modifiedMs) < Math.abs(shiftMs) / 2 ? minutes : undefined;
+}
+
+/**
+ * Infers zone offsets from the ends of the logs. Logs that are longer than their offset overlap and start wherever they
+ * were rotated, but all end when they were collected. A quiet log has no record at that moment, so it gets the offset
+ * on which the other logs without a zone agree.
+ */
+function offsetsFromEnds(spans: readonly Span[]): Map<Span, number> {
+  const [last] = referenceSpans(spans, endTogether).toSorted((a, b) => b.lastMs - a.lastMs);
+  const undecided = spans.filter(({ zoneless }) => zoneless);
+  if (last === undefined) return new Map();
+  const found = new Map(
+    undecided.flatMap((span) => {
+      const apartMs = span.lastMs - last.lastMs;
+      const isAlike = Math.abs(span.firstMs - last.firstMs - apartMs) < NEAR_MS;
+      const minutes = asZoneOffset(apartMs, isAlike ? NEAR_MS : SAME_END_MS, [span, last]);
+      const isReal = wasStepped(span, last) || spans.some((other) => isContinuation(span, other));
+      return minutes === undefined || isReal ? [] : [[span, minutes] as const];
+    }),
+  );
+  const [minutes, ...others] = new Set(found.values());
+  if (minutes === undefined || others.length > 0 || undecided.some((span) => endTogether(span, last)))
+    return found;
+  const fitting = undecided.filter(({ lastMs }) => lastMs - minutes * 60_000 < last.lastMs + NEAR_MS);
+  return new Map(fitting.map((span) => [span, minutes]));
+}
+
+const endTogether = (a: Span, b: Span): boolean => Math.abs(a.lastMs - b.lastMs) < NEAR_MS;
+
+/** Whether a log starts with another and lasts more than twice as long, which suggests that its clock was stepped. */
+function wasStepped(span: Span, other: Span): boolean {
+  return (
+    Math.abs(span.firstMs - other.firstMs) < NEAR_MS &&
+    span.lastMs - other.lastMs > other.lastMs - other.firstMs
+  );
+}

@@ -1,0 +1,76 @@
+// Names the instances of services, and relates their nodes to the services and machines that their records name.
+import { groupBy } from '../common/collections.ts';
+import { hostInName, type Instance } from '../logs/formats/json/instance.ts';
+import { addressInHostName } from './address.ts';
+import { baseName, isOpaqueId } from './names.ts';
+import type { Node } from './node.ts';
+import type { NodeDirectory } from './node-directory.ts';
+import type { Stream } from './streams.ts';
+
+/**
+ * Shortens `service@host` to the host where that says as much: no other service runs on it, and its name is not a
+ * generated one among several services.
+ */
+export function instanceNamer(known: readonly Instance[]): (instance: Instance) => string | undefined {
+  const qualified = known.filter((instance) => hostInName(instance) !== undefined);
+  const services = new Set(qualified.map(({ resource }) => resource?.service));
+  const isShort = new Map<string | undefined, boolean>();
+  for (const [host = '', all] of groupBy(qualified, hostInName)) {
+    const isGenerated = isOpaqueId(host) || addressInHostName(host) !== undefined;
+    const isAlone = all.every(({ node }) => node === all[0]?.node);
+    for (const { node } of all) isShort.set(node, isAlone && !(isGenerated && services.size > 1));
+  }
+  const hosts = new Set(qualified.map(hostInName));
+  return ({ node, resource }) => {
+    if (resource === undefined) return node;
+    const isOnlyService = services.size === 1 && services.has(resource.service) && !hosts.has(resource.host);
+    return (isShort.get(node) ?? isOnlyService) ? (hostInName({ node, resource }) ?? node) : node;
+  };
+}
+
+const instanceOf = ({ rawNode, resources }: Stream): Instance => ({
+  node: rawNode,
+  resource: resources?.[0],
+});
+
+/** The streams with their labels shortened by `instanceNamer`. */
+export function withInstanceNames<T extends Stream>(streams: readonly T[]): T[] {
+  const nameOf = instanceNamer(streams.map(instanceOf));
+  return streams.map((stream) => {
+    const rawNode = nameOf(instanceOf(stream));
+    return rawNode === stream.rawNode ? stream : { ...stream, rawNode };
+  });
+}
+
+/** Gives a stream its label as its name if its path would make it one node with another service of its machine. */
+export function separateServices(
+  streams: readonly Stream[],
+  names: Map<string, string>,
+): Map<string, string> {
+  const qualified = streams.filter((stream) => hostInName(instanceOf(stream)) !== undefined);
+  for (const same of groupBy(qualified, ({ key }) => names.get(key)).values())
+    if (same.some(({ rawNode }) => rawNode !== same[0]?.rawNode))
+      for (const { key, rawNode = key } of same) names.set(key, rawNode);
+  return names;
+}
+
+/** Records the services and machines of each node. The instances of a service are peers, and an only one has its name. */
+export function addResources(directory: NodeDirectory, members: ReadonlyMap<Node, readonly Stream[]>): void {
+  const instances: { node: Node; service: string }[] = [];
+  for (const [node, streams] of members) {
+    const resources = streams.flatMap((stream) => stream.resources ?? []);
+    if (resources.length === 0) continue;
+    node.partOf = [...new Set(resources.flatMap(({ service, host }) => [service ?? [], host ?? []].flat()))];
+    const [service, ...others] = new Set(resources.flatMap((one) => one.service?.toLowerCase() ?? []));
+    // A label such as `app` may be shared by the different programs of an application, or name only a container.
+    if (service !== undefined && others.length === 0 && node.name.toLowerCase().startsWith(service))
+      instances.push({ node, service });
+  }
+  for (const [service, all] of groupBy(instances, (one) => one.service))
+    for (const { node } of all) {
+      if (node.name.includes('@') || /\d/.test(node.cluster)) node.cluster = baseName(service);
+      if (all.length > 1) continue;
+      directory.addAlias(node, service);
+      node.service = service;
+    }
+}

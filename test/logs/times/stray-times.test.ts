@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest';
+import { iso } from '../../../src/common/iso.ts';
+import { once } from '../../../src/common/once.ts';
+import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
+import { parseRequestedRange } from '../../../src/logs/times/parse-time.ts';
+import { StrayTimes } from '../../../src/logs/times/stray-times.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+
+const START_MS = Date.UTC(2024, 1, 5, 10);
+const HOUR_MS = 3_600_000;
+const YEAR_MS = 365 * 24 * HOUR_MS;
+const COUNT = 203;
+
+const lines = (what, shiftOf = () => 0) =>
+  Array.from({ length: COUNT }, (_, i) => {
+    const text = i >= 150 && i < 155 ? `ERROR ${what} ${i} has a wrong sum` : `INFO ${what} ${i} saved`;
+    return `${iso(START_MS + i * 1_000 + shiftOf(i))} ${text}\n`;
+  });
+
+const LAYOUTS = {
+  plain: (db) => ({ 'db.log': db.join('') }),
+  'newest-first': (db) => ({ 'db.log': db.toReversed().join('') }),
+  rotated: (db) => ({ 'db.log.1': db.slice(0, 80).join(''), 'db.log': db.slice(80).join('') }),
+};
+
+async function analyze(files, { since, ...context } = {}) {
+  const baseFolder = temporaryFolder({ 'api.log': lines('order').join(''), ...files });
+  const request = { paths: ['.'], ...parseRequestedRange(since, undefined) };
+  return (await analyzeLogs(request, { baseFolder, ...context })).analysis;
+}
+
+describe.each([
+  ['plain', {}],
+  ['plain', { minIndexedBytes: 0 }],
+  ['newest-first', {}],
+  ['newest-first', { minIndexedBytes: 0 }],
+  ['rotated', {}],
+])('one stray timestamp in a %s log, %j', (layout, context) => {
+  const remote = [0, 1, 80, COUNT - 2, COUNT - 1].flatMap((at) =>
+    [-START_MS, -YEAR_MS, YEAR_MS, 60 * YEAR_MS].map((shiftMs) => [at, shiftMs]),
+  );
+  const near = [
+    [0, HOUR_MS],
+    [30, 90_000],
+    [30, HOUR_MS],
+    [30, -HOUR_MS],
+    [COUNT - 1, -HOUR_MS],
+    [COUNT - 1, 5.2 * HOUR_MS],
+    [COUNT - 1, 720 * HOUR_MS],
+    [0, -72 * HOUR_MS],
+  ];
+  const analyzeClean = once(() => analyze(LAYOUTS[layout](lines('entry')), context));
+
+  it.each([...remote, ...near])(
+    'moves neither period nor verdict: record %d by %d ms',
+    async (at, shiftMs) => {
+      const clean = await analyzeClean();
+      const db = lines('entry', (i) => (i === at ? shiftMs : 0));
+      const { verdict, summary, warnings } = await analyze(LAYOUTS[layout](db), context);
+      expect(verdict).toBe(clean.verdict);
+      expect(summary).toMatchObject({
+        start: clean.summary.start,
+        end: clean.summary.end,
+        events: 2 * COUNT,
+      });
+      expect(warnings.join()).toContain('stray timestamp');
+    },
+  );
+});
+
+describe('a clock step', () => {
+  const patternsOf = async (shiftOf) =>
+    (await analyze(LAYOUTS.plain(lines('entry', shiftOf)))).findings.map(({ pattern }) => pattern);
+
+  it.each([HOUR_MS, -HOUR_MS, 40_000, YEAR_MS])('of %d ms is found', async (shiftMs) => {
+    expect(await patternsOf((i) => (i >= 100 && i < 120 ? shiftMs : 0))).toContain('clock-skew');
+  });
+
+  it('is not made of one record', async () => {
+    expect(await patternsOf((i) => (i === 100 ? 40_000 : 0))).not.toContain('clock-skew');
+  });
+});
+
+it('does not take the date of a time of day from a stray timestamp', async () => {
+  const db = lines('entry', (i) => (i === 9 ? YEAR_MS : 0));
+  const { summary } = await analyze(LAYOUTS.plain(db), { since: '10:01' });
+  expect(summary.start).toBe(iso(START_MS + 60_000));
+});
+
+describe('a time is not stray', () => {
+  const steady = (fromMs, stepMs = 30_000) =>
+    Array.from({ length: 10 }, (_, i) => ({ ms: fromMs + i * stepMs, raw: `order ${i} saved` }));
+
+  it.each([
+    ['after a week of silence', [...steady(0), ...steady(300_000), { ms: 168 * HOUR_MS, raw: 'stopping' }]],
+    ['a week before the rest', [{ ms: -168 * HOUR_MS, raw: 'started' }, ...steady(0), ...steady(300_000)]],
+    ['a year after a start-up banner', [...steady(0, 10), { ms: YEAR_MS }]],
+    ['if it dates an error after a year of silence', [...steady(0), { ms: YEAR_MS, level: 'error' }]],
+    ['in a log with one line a year', steady(-10 * YEAR_MS, YEAR_MS)],
+    ['if it is the start of a long request', [...steady(0), { ms: 1_000 }, ...steady(300_000)]],
+    ['if it is the only one of its node', [...steady(0), { ms: HOUR_MS, node: 'b' }, ...steady(300_000)]],
+    ['in a log with little traffic', [...steady(0), { ms: 5 * HOUR_MS, raw: 'order 10 saved' }]],
+    ['among three', [{ ms: 0 }, { ms: HOUR_MS }, { ms: 1 }]],
+  ])('%s', (_, records) => {
+    const strays = new StrayTimes(Infinity);
+    for (const [line, { ms, ...record }] of records.entries()) strays.add({ line, ...record }, START_MS + ms);
+    expect(strays.find()).toEqual([]);
+  });
+});
