@@ -15,7 +15,7 @@ import type { Deviation } from '../work/ids/deviations.ts';
 /** What the search for changes knows about one node. */
 export interface NodeLog {
   name: string;
-  /** Nodes of one cluster or service share it. */
+  /** Its declared service, or else its cluster. Nodes that share it are tested together. */
   cluster: string;
   /** The service that its records name, or else its cluster. */
   service: string;
@@ -137,7 +137,7 @@ export interface Change {
   service?: string | undefined;
   /** The attribute values that select its requests or records. */
   selectors?: readonly Selector[];
-  /** One of these is set if it is not about the lines of a log. */
+  /** `requests`, `traffic` or `metric` is set if the change is not about the lines of a log. */
   requests?: RequestGroup;
   traffic?: TrafficShift;
   metric?: { anomaly: Anomaly; values: readonly number[] };
@@ -191,5 +191,5 @@ export function isErrorBurst(change: Change): boolean {
   return isError(change) && change.untested === undefined;
 }
 
-/** Fewer errors in a row are what retries absorb. */
+/** The fewest errors that make an outage. Retries absorb fewer. */
 export const OUTAGE_ERRORS = 20;

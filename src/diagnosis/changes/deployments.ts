@@ -7,13 +7,13 @@ import { watchOf } from './line-behavior.ts';
 import { keptRecords } from './node-logs.ts';
 import { parseKeptSample } from './record-text.ts';
 
-/** The English of deployment tools, and of changed settings. They name no fault, so they are not in the catalog. */
+/** The English words for a release and for a changed setting. They name no fault, so they are not in the catalog. */
 const RELEASE =
   /\b(?:deploy(?:ed|ing|ment)|roll(?:ed|ing)?[ -]?out|roll(?:ed|ing)? ?back to|upgrad(?:ed|ing) to|new (?:version|release|image)|scaled (?:up|down) replica ?set)\b/i;
 const SETTING =
   /\b(?:config\w{0,7}|settings?|flags?)\b[^\n]{0,80}?\b(?:changed|updated|applied|reloaded|enabled|disabled)\b/i;
 const MAX_CHARS = 300;
-/** A line that one node logs more often is part of its work. */
+/** The most records of such a template on one node. A more frequent line is part of the node's work. */
 const MAX_RECORDS = 200;
 const MAX_DEPLOYMENTS = 1_000;
 

@@ -186,7 +186,7 @@ export function findChanges(
   };
 }
 
-/** Fewer requests are too few for their tests to see a fault. */
+/** The fewest requests with which services count as traced. The tests cannot see a fault in fewer. */
 const MIN_REQUESTS = 200;
 
 function tracedServices({ requests }: Surveys): Set<string> {
@@ -214,7 +214,10 @@ function wholeSpan(logs: Period, { requests, metrics }: Surveys): Period {
   );
 }
 
-/** Estimates how much work some nodes did by their most frequent ordinary line. Nodes that log little of it share the system's. */
+/**
+ * Returns an estimate of the work that some nodes did: the sum of the counts of their most frequent ordinary lines.
+ * Nodes that log little get a minimum, which depends on the busiest node and the length of the logs.
+ */
 function workDone(
   kinds: readonly LoggedKind[],
   { startMs, endMs }: Period,
@@ -311,10 +314,13 @@ function fold(changes: readonly Change[], gapMs: number): Change[] {
   return folded;
 }
 
-/** Fewer separate arrivals show no habit. */
+/** Rare complaints can be stray only if they arrive in this many separate parts of the time. */
 const MIN_STRAYS = 12;
 
-/** A busy system logs some rare error for the first time all day long. Such arrivals are a series like any other. */
+/**
+ * Marks rare complaints as `stray` if such complaints arrive throughout the logs, except where they crowd. A busy
+ * system logs some rare error for the first time all day long.
+ */
 function markStrays(changes: readonly Change[], { nodes, span }: ChangeInput): Change[] {
   const isRare = (one: Change): boolean =>
     one.untested === 'rare' && !one.versusBaseline && isComplaint(one) && one.severity !== 'fatal';

@@ -41,7 +41,7 @@ export function idChanges(deviations: readonly Deviation[]): Change[] {
   return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
 }
 
-/** Fewer ids do not show that something happens all the time. */
+/** The fewest stopped ids that can count as steady. */
 const MIN_STEADY_IDS = 5;
 const MAX_STEADY_SHARE = 0.01;
 
@@ -51,7 +51,7 @@ function isSteady({ ids, count }: Change): boolean {
   return count >= MIN_STEADY_IDS && count < countIds(ids.cohort.stories) * MAX_STEADY_SHARE;
 }
 
-/** Whether a change shows ids whose work went wrong. A few ids with another step, actor or result may be a rare branch. */
+/** Whether a change shows ids whose work went wrong, and not just a rare branch with another step, actor or result. */
 export function isBrokenWork(change: Change): boolean {
   const { ids } = change;
   if (ids === undefined || isSteady(change)) return false;

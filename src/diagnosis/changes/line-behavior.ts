@@ -1,4 +1,4 @@
-/** Decides which kinds of lines are steady: by the test, by what their runs are like, and by what they come with. */
+/** Decides which line kinds are steady, from the test for a change, their runs, and the trouble that they come with. */
 
 import { groupBy, tally } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
@@ -21,7 +21,7 @@ import { isAtLeast, OUTAGE_ERRORS } from './change.ts';
 import type { LoggedKind, NodeBucket } from './logged-kinds.ts';
 import { countRecords, lastTimeOf, nodeBuckets, splitAtGaps } from './logged-kinds.ts';
 
-/** A kind in one cluster. Instances share their requests, so each logs only a part of its errors. */
+/** The behavior of a line kind in one cluster. Its instances are pooled, since each logs only a part of the errors. */
 interface Tested extends Behavior {
   readonly line: LoggedKind;
   readonly buckets: readonly NodeBucket[];
@@ -30,15 +30,15 @@ interface Tested extends Behavior {
 }
 
 export interface Judged extends Tested {
-  /** `kind` judges it by itself, and this among the other lines. */
+  /** The final verdict. Unlike `kind`, it also considers whether the line comes with other complaints. */
   readonly isSteady: boolean;
 }
 
-/** Fewer runs are separate events. */
+/** The fewest runs that can be a recurring pattern. Fewer are separate events. */
 const MIN_CLUMPS = 4;
-/** More runs are a habit, or one fault that comes and goes. */
+/** The most runs that a line has as separate changes. More are a habit, or one fault that comes and goes. */
 export const MAX_RUNS = 12;
-/** If trouble fills more of the time, coming with it means nothing. */
+/** The largest share of the time that trouble may fill for a line's coinciding with it to count. */
 const MAX_TROUBLED = 0.8;
 
 export function judgeKinds(kinds: readonly LoggedKind[], input: ChangeInput): Judged[] {
@@ -74,8 +74,8 @@ export function judgeKinds(kinds: readonly LoggedKind[], input: ChangeInput): Ju
 }
 
 /**
- * Revises a line by its runs. Very many, or a few short ones that are spread over the log, are clumps of noise. Errors
- * that fill minutes are an outage, even if it has a period.
+ * Revises the behavior of a line by its runs. Very many, or a few short ones that are spread over the log, make it
+ * steady. Errors that fill minutes are an outage, even if they are periodic.
  */
 function byRuns(tested: Tested, runs: readonly Bucket[], watch: Period): Tested {
   const { line, kind, surges } = tested;
@@ -130,8 +130,8 @@ export function isAtStartup({ node, endMs }: NodeBucket): boolean {
 }
 
 /**
- * A few scattered lines pass for steady by themselves. They are not if nearly all fall into the periods in which other
- * complaints are new, and those leave much of the time free.
+ * Returns a test for whether a line is part of the trouble: nearly all its records fall into the periods in which
+ * complaints are new or surge, and those leave much of the time free. Such a line may pass for steady by itself.
  */
 function troubleTest(tested: readonly Tested[], { span, gapMs }: ChangeInput): (one: Tested) => boolean {
   const periods = tested

@@ -31,7 +31,7 @@ const PER_MINUTE = 'lines/min';
 const OPENING_RECORDS = 5;
 /** A line is overdue after this many of its long pauses. */
 const OVERDUE_PAUSES = 2;
-/** The runs of one line are split sooner than incidents are, since episodes can only join them. */
+/** The gap that ends a line's run, as a share of that between incidents. It is less, as episodes only join runs. */
 const RUN_GAP_SHARE = 0.7;
 /** Without timestamps, a line is steady if it reaches over this share of its log. */
 const THROUGHOUT_SHARE = 0.7;
@@ -111,7 +111,7 @@ function changeOf(
   ];
 }
 
-/** Logs are collected one after the other, so one that ends this much before the rest may have gone on. */
+/** How much earlier than the rest a log may end although its node went on, since logs are collected one by one. */
 function collectionMs({ startMs, endMs }: Period): number {
   return Math.min(AFTERMATH_MS, (endMs - startMs) / 10);
 }
@@ -190,7 +190,7 @@ function steadyLines(line: LoggedKind, judged: readonly Judged[], context: Conte
   }));
 }
 
-/** Without timestamps the order of the records is the only clock. */
+/** One change for the records of a kind that have no timestamps, judged by their positions in the log. */
 function untimedLines(line: LoggedKind): Change[] {
   const parts = line.writers.flatMap(({ series, node }) =>
     series.untimed ? { ...series.untimed, node } : [],

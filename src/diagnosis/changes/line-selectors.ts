@@ -1,4 +1,4 @@
-/** For whom: the fields that tell the records of a new error from the other records of its service. */
+/** Finds the field values that tell the records of a new error from the other records of its service. */
 
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
@@ -26,9 +26,9 @@ interface Row {
 }
 
 const MAX_CHANGES = 3;
-/** Fewer records cannot pass the test of a split. */
+/** The fewest errors that can pass the test of a split. */
 const MIN_ERRORS = 5;
-/** The records that are parsed for each purpose. */
+/** About this many records are parsed for each sample. */
 const MAX_PARSED = 1_000;
 const GOLDEN_RATIO = 0.618_033_988_75;
 
@@ -66,7 +66,10 @@ export async function selectLines(
   }
 }
 
-/** A sample proposes the selectors, and all records of the period give their shares. */
+/**
+ * The selectors of a change, chosen from a sample and counted over all records of its period. Undefined if the records
+ * cannot all be read.
+ */
 async function select(
   change: Change,
   kinds: ReadonlySet<LineKind | undefined>,
@@ -138,7 +141,7 @@ function split(
   return { names, selectors };
 }
 
-/** Whether a field varies among the records of one kind. A logger, an event name or a source line only tells kinds apart. */
+/** Whether a field varies among the records of one kind, unlike a logger, an event name or a source line. */
 function describesWork(name: string, rows: readonly Row[]): boolean {
   const having = rows.filter(({ view }) => view.has(name));
   const varying = [...groupBy(having, ({ kind }) => kind?.templateId).values()].filter((own) =>

@@ -89,9 +89,9 @@ export function wholeKind({
   };
 }
 
-/** A line that comes back with a longer period, such as a slow retry, stays one run once it has more than this many steps. */
+/** With more steps than this, a line's own period can widen the gap that ends a run, so a slow retry stays one run. */
 const RUN_PERIODS = 3;
-/** The longest of random pauses grows with their number, up to about this many usual ones. */
+/** The widened gap is at most this many usual steps. Up to there it grows with their number, as random pauses do. */
 const MAX_RUN_PERIODS = 16;
 
 /** Splits buckets, given in time order, at quiet gaps. */

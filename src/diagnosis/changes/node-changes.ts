@@ -48,7 +48,9 @@ export function nodeEvents({ downtime, incarnations, nodes }: Lifecycle): Change
   return events.filter((one) => !usual.has(one));
 }
 
-/** A node whose spans go on did not stop with its log, and one whose successors carry the load was replaced. */
+/**
+ * Returns a filter that drops a silence or pause if the node's spans go on, and a silence if its service rolled out.
+ */
 export function isUnrefuted(survey: RequestSurvey | undefined): (change: Change) => boolean {
   const byInstance = once(() => groupBy(survey?.requests ?? [], instanceOf));
   return ({ event, nodes: [node], startMs = 0, endMs = Infinity }) => {

@@ -71,7 +71,7 @@ export function inputOf({ scan, built, lifecycles }: Run): ChangeInput {
   return { nodes, scan, span: { startMs, endMs }, gapMs: gapFor(typicalMs), finalId, isFailureSignal };
 }
 
-/** Slow systems are watched for longer, so the gap between incidents grows with the length of a log. */
+/** The quiet time that separates two incidents. It grows with the log's length, as slow systems are watched longer. */
 export function gapFor(lengthMs: number): number {
   return Math.min(MAX_GAP_MS, Math.max(LONG_TIMEOUT_MS, lengthMs / GAPS_PER_LOG));
 }
@@ -86,8 +86,8 @@ function inOrder(records: KeptRecord[]): KeptRecord[] {
 }
 
 /**
- * A table of the first records of each template and node and, if those are not all, one of an even sample. `whole` has
- * the tables that span their log.
+ * The tables of each template and node: one of the first records and, if those are not all, one of an even sample.
+ * `whole` has the tables that span their log.
  */
 export function tablesOf({ nodes }: ChangeInput): { all: Table[]; whole: Table[] } {
   const all = nodes.flatMap((node) =>

@@ -56,7 +56,7 @@ function bodyParts(sample: RecordSample): [main: string, rest: string] {
   return errors === '' ? [`${main} ${rest}`.trim(), ''] : [main, rest && ` ${rest}`];
 }
 
-/** Less room than this shows nothing of use. */
+/** The least room in which the rest of a body is shown. */
 const MIN_REST_CHARS = 24;
 
 /** Shortens the body of a record. Its message and error get their room first. */
@@ -175,7 +175,7 @@ export function quoteWithLogger(sample: RecordSample, maxChars: number = MAX_QUO
   return prefix + quoteRecord(sample, Math.min(maxChars, MAX_QUOTE_CHARS - prefix.length));
 }
 
-/** A value is masked with its key: by itself it would not look like a secret. */
+/** A value, masked and shortened. It is masked with its key, because by itself it would not look like a secret. */
 export function maskedValue(field: string, value: string): string {
   const pair = shorten(formatField(field, value));
   return pair.slice(pair.indexOf('=') + 1);

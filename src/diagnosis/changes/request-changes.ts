@@ -128,7 +128,7 @@ function common(
   return { nodes, service: nodes[0], count: countOf(origins), templateId: undefined, detail: '' };
 }
 
-/** Errors whose share did not rise are steady, rare, or new with the operation that has them. */
+/** The change for errors whose share did not rise. They are steady, rare, or new with the operation that has them. */
 function otherErrorChange(
   all: readonly Request[],
   rank: number,

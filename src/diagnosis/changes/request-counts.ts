@@ -17,7 +17,7 @@ import { RequestLine } from '../records/requests/request-line.ts';
 import type { ReadPeriods } from '../records/reread/read-periods.ts';
 import type { Change } from './change.ts';
 
-/** The sample has too few of so few requests to show for whom they failed, so they are all held and split again. */
+/** Up to this many requests of a fault are all held and split again, since their sample is too small for selectors. */
 const MAX_HELD = 5_000;
 /** A fault may begin this many gaps between its sampled requests before the first of them, and end as late. */
 const MARGIN_GAPS = 10;

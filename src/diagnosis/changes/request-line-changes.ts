@@ -20,9 +20,9 @@ interface LineChange extends Change {
 }
 
 /**
- * A line shows that a request suffered but, unlike a trace, not where that arose. So these changes have no `requests`,
- * and join episodes as other lines do. Total rates, and errors that neither rose nor have a segment, are left to
- * the tests on templates, which count exactly.
+ * The changes that request lines show. They have no `requests` and join episodes as other lines do, because a line,
+ * unlike a trace, does not show where a problem arose. Total rates, and errors that neither rose nor have a segment,
+ * are left to the tests on templates, which count exactly.
  * @param isTraced whether a line reports a request that spans report too
  */
 export function requestLineChanges(
@@ -79,7 +79,10 @@ function isOfPart({ segment, operations }: TrafficShift, { byOperation }: Reques
   return segment !== undefined || (balance > 0 && operations[0]?.name !== NO_ROUTE);
 }
 
-/** A request line at error level is also a change of its template. The change of the requests tells more. */
+/**
+ * Whether changes of requests cover most records of a complaint. A request line at error level gives both changes, and
+ * that of the requests tells more.
+ */
 export function isRetold(change: Change, requests: readonly LineChange[]): boolean {
   const periodOf = ({ startMs = 0, endMs }: Change): Interval => ({ startMs, endMs });
   const same = requests.filter(

@@ -16,10 +16,10 @@ const MAX_PRELUDE_MS = 3_600_000;
 const EARLIEST_ERRORS = 3;
 const LEADING_METRICS = 1;
 const PRELUDE = { first: 3, all: 5 };
-/** The rest stays in the order of its scores. */
+/** Only this many of the best changes are compared with each other. The rest stay in the order of their scores. */
 const MAX_COMPARED = 300;
 const MAX_PICKED = 60;
-/** On the scale of `weightOf`. Chosen, not fitted. */
+/** The points for a change's importance, on the scale of `weightOf`. They are chosen, not fitted. */
 const POINTS = {
   firstEpisode: 1.5,
   nearOnset: 1.5,
@@ -48,7 +48,7 @@ const SAME_SHARE = 0.7;
 
 const wordsOf = memoizeWeakly((change: Change) => tellingWords(textOf(change)));
 
-/** From 0 to 1. Errors with the same innermost cause say the same, whatever wraps them. */
+/** How alike two changes are, from 0 to 1. Errors with the same innermost cause are equal, whatever wraps them. */
 function likeness(a: Change, b: Change): number {
   // What was measured has its own place and numbers, whatever its words.
   if ([a, b].some((one) => (one.requests && !one.untested) || one.metric || one.traffic || one.ids)) return 0;
@@ -81,7 +81,7 @@ function saysTheSame(a: Change, b: Change): boolean {
   return a === b || likeness(a, b) >= SAME_SHARE;
 }
 
-/** The first of some changes that each say something else. */
+/** Up to `limit` changes, in order, without those that say the same as an earlier one. */
 export function unlike(changes: readonly Change[], limit: number): Change[] {
   const kept: Change[] = [];
   for (const change of changes)
@@ -118,7 +118,7 @@ function pickBest(
   return [...chosen, ...[...left, ...entries.slice(MAX_COMPARED)].map(({ change }) => change)];
 }
 
-/** What a change is worth wherever it stands. */
+/** The score of a change apart from its relation to any episode. */
 function worthOf(change: Change, symptom: Symptom): number {
   const { untested, severity, sample, signals = [] } = change;
   return (
@@ -134,13 +134,13 @@ function worthOf(change: Change, symptom: Symptom): number {
   );
 }
 
-/** 1 at the start of an episode and at its first error, and half of that at the distance `halfMs`. */
+/** How near a change is to an episode's start or first error: 1 at either, and 0.5 at the distance `halfMs`. */
 function nearness({ startMs = Infinity }: Change, episode: Episode, halfMs: number): number {
   const apartMs = Math.min(...[episode, episode.first].map((one) => Math.abs(startMs - (one.startMs ?? 0))));
   return 1 / (1 + apartMs / halfMs);
 }
 
-/** The first-time lines of any level before an episode's first error, the best first: a deploy, a reload, an eviction. */
+/** The new lines and changed values before an episode's first error, such as a deploy or a reload, the best first. */
 export function preludeOf(episode: Episode, { changes, gapMs }: ChangeList, symptom: Symptom): Change[] {
   const { first, startMs, background } = episode;
   if (background === 'steady' || background === 'stray') return [];

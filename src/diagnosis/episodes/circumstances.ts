@@ -1,4 +1,4 @@
-/** What surrounds an episode: releases and changes of settings, the metrics of its services, its logs, and what stayed flat. */
+/** Finds what surrounds an episode: deployments, its services' metrics, lines in its traces, and what stayed flat. */
 
 import { distinct, groupBy } from '../../common/collections.ts';
 import { overlap } from '../../common/interval.ts';

@@ -35,9 +35,9 @@ export interface Episode {
 
 /** What surrounds an episode without being part of it. */
 export interface Circumstances {
-  /** Those that name its services or instances, the most telling first. */
+  /** The releases and changes of settings that concern its services or instances, the most telling first. */
   readonly deployments: readonly Change[];
-  /** The most important first. */
+  /** The changes in the metrics of its services, the most important first. */
   readonly metrics: readonly Change[];
   /** Complaints in its traces that are no change by themselves. */
   readonly lines: readonly Change[];
@@ -46,7 +46,7 @@ export interface Circumstances {
   readonly flatMetrics: readonly Series[];
 }
 
-/** What one record says about harm. */
+/** The weight of a change by the severity of its records. */
 const SEVERITY_POINTS: Readonly<Record<RecordSeverity, number>> = {
   fatal: 4,
   error: 3,
@@ -64,10 +64,10 @@ const EVENT_POINTS: Readonly<Record<NodeEvent, number>> = {
 };
 /** The longest common deadline for a job or a lease. A node may be missed only after it. */
 export const NOTICED_MS = 300_000;
-/** About one word that few other lines have. */
+/** The least fit at which a change matches the symptom: about one word that few other lines have. */
 export const MIN_FIT = 0.3;
 
-/** Much software logs banners and notices as warnings. */
+/** Whether a change shows a failure by more than its level, because much software logs notices as warnings. */
 function statesFailure({ sample, value, detail, hasFailureSignal }: Change): boolean {
   return (
     hasFailureSignal === true || value !== undefined || detail !== '' || FAILURE_WORDS.test(sample.message)
@@ -86,7 +86,10 @@ export function weightOf(change: Change): number {
   return SEVERITY_POINTS[change.severity] + volume - Number(isNotice) / 2;
 }
 
-/** @param changes in time order */
+/**
+ * Builds an episode from its changes, without its circumstances.
+ * @param changes in time order
+ */
 export function episodeOf(
   changes: readonly [Change, ...Change[]],
   background: Episode['background'],
@@ -140,7 +143,7 @@ export function episodeOf(
   };
 }
 
-/** An episode with bad requests is about their origin: the deepest of its faults. They also give its time. */
+/** Builds an episode with bad requests. Its faults give its time, and the deepest of them, their origin, is `first`. */
 function requestEpisode(
   changes: readonly [Change, ...Change[]],
   faults: readonly Change[],

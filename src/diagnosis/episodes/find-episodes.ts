@@ -19,7 +19,7 @@ import { textOf } from './symptom.ts';
 
 type Group = [Change, ...Change[]];
 
-/** On the scale of `weightOf`. Chosen, not fitted. */
+/** The points for an episode's relevance, on the scale of `weightOf`. They are chosen, not fitted. */
 const POINTS = {
   harm: { high: 2.5, medium: 1, low: 0 },
   background: { steady: -3, stray: -3, startup: -4 },
@@ -35,9 +35,9 @@ const POINTS = {
   early: -2,
 };
 
-/** Beside spans, a steady error can lead by the symptom only if it hits this share of the work. */
+/** In a traced service, a steady error that fits the symptom counts only if it hits this share of the work. */
 const MIN_STEADY_SHARE = 0.05;
-/** No answer tells the circumstances of more episodes. */
+/** Only this many episodes get their circumstances, because no answer tells more. */
 const MAX_COMPLETED = 12;
 
 /** The episodes of some logs, the most relevant first. */
@@ -150,8 +150,8 @@ function covers(group: Group, { startMs: timeMs = Number.NaN }: Change): boolean
 }
 
 /**
- * A change joins a group if it begins soon after one of its members began or ended, or while a recent burst goes on.
- * What has gone on for long does not take in everything that happens later.
+ * Groups changes by time. A change joins a group if it begins soon after a member began or ended, or while a recent
+ * burst goes on. What has gone on for long does not take in everything that happens later.
  */
 function groupInTime(changes: readonly Change[], gapMs: number): Group[] {
   const groups: Group[] = [];
@@ -191,7 +191,10 @@ function groupInTime(changes: readonly Change[], gapMs: number): Group[] {
   return groups;
 }
 
-/** In a noisy log, single lines form a chain of any length. A group with a burst keeps only those that are near it. */
+/**
+ * Splits the changes far from any tested complaint or node event off a group with an error burst, because in a noisy
+ * log single lines form a chain of any length.
+ */
 function withoutTrail(group: Group, gapMs: number): Group[] {
   if (!group.some(isErrorBurst)) return [group];
   const anchors = group.filter((one) => one.event || (isComplaint(one) && one.untested === undefined));

@@ -1,4 +1,4 @@
-/** How much the changes of an episode show to have suffered, whatever the cause. */
+/** Rates the harm that the changes of an episode show, whatever the cause. */
 
 import { sumBy } from '../../common/counting.ts';
 import { contains } from '../../common/interval.ts';
@@ -31,10 +31,10 @@ export function steadyHarm(changes: readonly Change[]): Harm {
   return changes.some(isError) ? 'medium' : 'low';
 }
 
-/** A user notices when a request takes this much longer. */
+/** A slow request counts as harm if it takes this much longer, because a user notices that. */
 const NOTICEABLE_MS = 500;
 
-/** The harm of bad requests is what arrives at their entry points. */
+/** Rates the harm of bad requests, mainly by how many failed or were slow at their entry points. */
 export function requestHarm(faults: readonly Change[], isOngoing: boolean): Harm {
   const felt = (problem: Problem): number =>
     sumBy(
@@ -50,7 +50,10 @@ export function requestHarm(faults: readonly Change[], isOngoing: boolean): Harm
   return felt('failed') + felt('slow') > 0 || isMany ? 'medium' : 'low';
 }
 
-/** @param suspect the node that stopped logging just before others complained */
+/**
+ * Rates the harm of an episode by its errors, node events and stopped work.
+ * @param suspect the node that stopped logging just before others complained
+ */
 export function harmOf(changes: readonly Change[], suspect: Change | undefined, isOngoing: boolean): Harm {
   const hasDied = changes.some(({ event }) => event === 'exited');
   if (!hasDied && isOrderlyRestart(changes, suspect)) return 'low';
@@ -62,7 +65,7 @@ export function harmOf(changes: readonly Change[], suspect: Change | undefined, 
   return bursts.length > 0 || hasCeased || suspect !== undefined || changes.some(isFinal) ? 'medium' : 'low';
 }
 
-/** Many errors at one moment are one event to the test, but harm all the same. */
+/** Whether errors passed the test, or are many although untested: the test counts errors at one moment as one event. */
 function isBurst(change: Change): boolean {
   return (
     isErrorBurst(change) || (isError(change) && change.untested === 'rare' && change.count >= OUTAGE_ERRORS)
@@ -89,12 +92,12 @@ function liesInRestarts(
   );
 }
 
-/** A fatal error, or a stack trace with which the logs end. */
+/** Whether a change is a fatal error, or an error with a stack trace that lasts to the end of the logs. */
 function isFinal({ severity, isOngoing, sample }: Change): boolean {
   return severity === 'fatal' || (severity === 'error' && isOngoing === true && sample.trace !== undefined);
 }
 
-/** Peers complain during any restart. It is orderly if no error precedes the shutdown and all soon recover. */
+/** Whether changes show only an orderly restart: no error precedes the shutdown, and all errors soon end. */
 function isOrderlyRestart(changes: readonly Change[], suspect: Change | undefined): boolean {
   if ((suspect ?? changes.find(({ event }) => event))?.event !== 'shutdown') return false;
   const shutdowns = changes.filter(({ event }) => event === 'shutdown');

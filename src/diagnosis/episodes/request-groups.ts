@@ -1,4 +1,4 @@
-/** Groups changes by the traces that they share. Failures that share none are separate, however loud or simultaneous. */
+/** Groups changes by the traces that they share. Failures that share none are separate, even if simultaneous. */
 
 import { connectedComponents, maxBy } from '../../common/collections.ts';
 import type { Interval } from '../../common/interval.ts';
@@ -7,7 +7,7 @@ import type { Change } from '../changes/change.ts';
 import { isComplaint, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 
-/** Unrelated faults meet in some traces by chance. Cause and effect meet in this share of those of the rarer one. */
+/** The share of a change's traces that must be among a fault's to link them. Unrelated ones share a few by chance. */
 const MIN_SHARED = 0.5;
 
 /**

@@ -17,7 +17,7 @@ export interface Symptom {
   mentions(startMs: number): boolean;
 }
 
-/** Any report and any error has these. */
+/** The words that are ignored, because any report and any error has them. */
 const GENERAL = new Set(
   'the and for are was were not but with from has have had all one two some many since after before again about than then that this our its out any can cannot only keep fail failure error exception warn problem service request'
     .split(' ')
@@ -28,7 +28,7 @@ const MAX_PLACES = 8;
 /** This many words that no other line has are a full fit. */
 const FULL_FIT_WORDS = 2;
 const TIME_OF_DAY = /(?<![\d:])([01]?\d|2[0-3]):([0-5]\d)/g;
-/** People notice late and round. */
+/** How far a reported time of day may be from an onset, because people notice late and round. */
 const TIME_TOLERANCE_MINUTES = 10;
 const DAY_MINUTES = 1_440;
 
@@ -59,7 +59,7 @@ function placesOf({ nodes: [node = ''], requests, traffic }: Change): string[] {
   return [node, ...operations.slice(0, MAX_PLACES).map(nameOf)];
 }
 
-/** A word counts for less the more of `changes` have it. An empty text fits nothing. */
+/** Reads a reported symptom. A word counts for less the more of `changes` have it. An empty text fits nothing. */
 export function readSymptom(text: string, changes: readonly Change[]): Symptom {
   const wanted = [...tellingWords(text)];
   const shared = memoize((change: Change): string[] => {

@@ -10,8 +10,8 @@ const START_SIGNALS: readonly Signal[] = ['process-started', 'process-ready', 'f
 const MAX_LINES_APART = 3;
 
 /**
- * Moves start and shutdown banners without a timestamp to the records that follow them. Such a line inherits the time of
- * the record before it, which can be long ago: after a crash it is the last record of the previous process.
+ * Moves start and shutdown banners without a timestamp to the records that follow them. Such a line inherits the time
+ * of the record before it, which can be long ago: after a crash it is the last record of the previous process.
  */
 export function placeBanners({ observations, activity }: ClusterEvidence): Observation[] {
   const lifecycle = observations.filter(
@@ -40,7 +40,7 @@ function atStart(
   return isSilentBetween(activity, banner.timeMs, timeMs) ? { ...banner, timeMs } : undefined;
 }
 
-/** A shutdown banner after a long gap belongs to the records that end the gap, unless those are of the next start. */
+/** Moves a shutdown banner to the end of the long gap after it. Undefined without one, or if the next start ends it. */
 function atShutdown(
   banner: Observation,
   start: Observation,
@@ -51,7 +51,7 @@ function atShutdown(
   return isTeardown ? { ...banner, timeMs } : undefined;
 }
 
-/** A line without a timestamp may have been read as a continuation of the record before it. */
+/** Whether a line has a timestamp of its own, and is not a continuation of the record before it. */
 function hasOwnTimestamp({ untimed, head }: Observation): boolean {
   return !untimed && head === undefined;
 }
@@ -64,7 +64,7 @@ function isAdjacent(banner: Observation, { position, line, previous }: Observati
   );
 }
 
-/** Whether a log that had begun has a gap up to the first moments of a start. */
+/** Whether a log has records before a banner, but none from then until shortly before a start. */
 function isSilentBetween(activity: NodeActivity | undefined, bannerMs: number, startMs: number): boolean {
   const [fromMs, toMs] = [bannerMs + SAME_MOMENT_MS, startMs - 2 * SAME_MOMENT_MS];
   return (

@@ -29,7 +29,7 @@ export interface SilentDowntime extends Silence {
   readonly onResume: readonly Observation[];
 }
 
-/** A process noticed that time passed without it. */
+/** The signals with which a process reports that time passed without it. */
 export const LOST_TIME: readonly Signal[] = [
   'pause-noted',
   'gc-pause',
@@ -37,7 +37,7 @@ export const LOST_TIME: readonly Signal[] = [
   'time-jump',
   'stale-leader',
 ];
-/** The times of a node's activity are exact to this much. */
+/** The resolution of the times in a node's activity. */
 export const BIN_MS = 250;
 
 /** Finds the downtime of all nodes, in time order. */
@@ -91,7 +91,10 @@ export function showsLostTime(line: Observation): boolean {
   return LOST_TIME.includes(line.signal) && (reportedMs(line) ?? Infinity) >= SAME_MOMENT_MS;
 }
 
-/** The time before a report of lost time, if the node logged nothing in it. Other threads may resume a moment earlier. */
+/**
+ * The silence that a report of lost time implies, if the node logged nothing in it. A moment at either end is ignored,
+ * because other threads may resume earlier.
+ */
 function silenceBefore({ activity }: Observed, report: Observation): SilentDowntime[] {
   const { observer: node, timeMs: endMs, previous, untimed } = report;
   const startMs = endMs - (reportedMs(report) ?? endMs - (previous?.timeMs ?? endMs));

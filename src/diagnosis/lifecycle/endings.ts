@@ -67,7 +67,7 @@ function lastLines(run: Run, signals: readonly Signal[]): Observation[] {
   return linesOf(run, signals, fromMs).filter((line) => !ready || !isAfter(ready, line));
 }
 
-/** A worker or a thread can die while the process goes on, so the log must end or restart after it. */
+/** The fatal line with which a run ends. The log must end or restart after it, because a thread can die alone. */
 function fatalLine(run: Run): Observation | undefined {
   // A client quotes the fatal error of its server.
   const quoted = placesOf(run.log.node.kind ? [] : lastLines(run, ['server-answer']));
@@ -81,7 +81,10 @@ function fatalLine(run: Run): Observation | undefined {
   );
 }
 
-/** What fails to start in a process that has been serving is one of its components, unless the process ends with it. */
+/**
+ * The startup error with which a run ends. Once the process has been serving, an error counts only at the very end,
+ * because a component can fail to start while the process goes on.
+ */
 function startupFailure(run: Run): Observation | undefined {
   const [ready] = linesOf(run, ['process-ready']);
   return lastLines(run, ['startup-failed']).find((line) => {
@@ -95,7 +98,10 @@ function startupFailure(run: Run): Observation | undefined {
   });
 }
 
-/** A member that is removed from its cluster on purpose exits, often with an error. Nobody had lost contact with it before. */
+/**
+ * The line near the end of a run that reports the node's planned removal from its cluster, after which it may exit with
+ * an error. A removal is not planned if peers had just reported the node as unreachable.
+ */
 function removalLine(run: Run): Observation | undefined {
   const { log, startMs, endMs } = run;
   return linesOf(run, ['member-removed'], Math.max(startMs + SETTLE_MS, endMs - TIMEOUT_MS)).find(

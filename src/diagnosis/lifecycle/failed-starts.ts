@@ -9,8 +9,8 @@ const MIN_REPEATS = { timed: 3, untimed: 2 };
 const MAX_RECORDS = 8;
 
 /**
- * Finds the starts within a run that failed before they logged a banner. A process exits only once, so an exit line that
- * repeats, or a startup error after a shutdown, is from another process.
+ * Finds the starts within a run that failed before they logged a banner. A process exits only once, so an exit line
+ * that repeats, or a startup error after a shutdown, is from another process.
  */
 export function failedStartsIn(run: Run): Start[] {
   const ready = linesOf(run, ['process-ready']).at(-1);
@@ -73,7 +73,7 @@ function isAnotherExit(before: Observation | undefined, line: Observation): bool
   return line.timeMs - before.timeMs >= SAME_PROCESS_MS;
 }
 
-/** A process that survives an error goes on logging. */
+/** Whether the log is nearly silent between two exit lines. A process that survived the first would go on logging. */
 function isSilentBetween(
   { activity }: ProcessLog,
   { timeMs: fromMs }: Observation,

@@ -53,10 +53,10 @@ export type Incarnations = ReadonlyMap<Node, readonly Incarnation[]>;
 /** The silences in the log of each node, including those between its incarnations. */
 export type Silences = ReadonlyMap<Node, readonly Silence[]>;
 
-/** A version after a word that says so, three numbers alone (no date, address or duration has them), or a commit. */
+/** Matches a version: after `v` or `version`, as three bare numbers (unlike a date or an address), or as a commit. */
 const VERSION =
   /(?:\bv|version\W{1,3})(\d{1,4}(?:\.\d{1,4}){1,3}(?:-[a-z\d]{1,12})?)(?![\w:])|[ /(]((?:0|[1-9]\d{0,2})(?:\.(?:0|[1-9]\d{0,2})){2}(?:-[a-z\d]{1,12})?)(?![\w:]|\.\d)|(?:commit|revision|sha)\W{1,3}([\da-f]{7,12})/gi;
-/** A pod is gone once it would have written this many more records. */
+/** A silent pod counts as gone once this many of its expected records are missing. */
 const MIN_MISSING_RECORDS = 10;
 
 /** Finds when each process started, how it ended, and when it was silent. */
@@ -130,7 +130,10 @@ function describe(run: EndedRun, opening: Period): Omit<Incarnation, 'next'> {
   return { ...process, startupEndMs: startupEndMs(process, opening) };
 }
 
-/** A line without a timestamp has the time of the record before it. If peers still failed after that, the next record dates it. */
+/**
+ * When a process became ready. A ready line without a timestamp inherits the time of the record before it; if peers
+ * still failed to reach the node after that, the time of the next record is used.
+ */
 function readyMsOf({ log, endMs }: Run, ready: Observation): number {
   const isTimed = !ready.untimed && ready.head === undefined;
   const nextMs = isTimed ? undefined : log.activity.firstAfter(ready.timeMs + 1);
@@ -139,7 +142,7 @@ function readyMsOf({ log, endMs }: Run, ready: Observation): number {
     : ready.timeMs;
 }
 
-/** Compares the version numbers in the same startup line of two runs. */
+/** The old and the new version, if the same startup line has different version numbers in two runs. */
 function versionChange(before: Run | undefined, run: Run): Incarnation['newVersion'] {
   if (before === undefined) return undefined;
   const earlier = groupBy(bannersOf(before), ({ templateId }) => templateId);
@@ -172,8 +175,8 @@ interface Replacement {
 }
 
 /**
- * Pairs each pod that ended with a pod of its workload that began at about that time. A pod that fell silent was lost if
- * its replacement has the same template and came afterwards. In a release or a planned move, one of the two differs.
+ * Pairs each pod that ended with a pod of its workload that began at about that time. A pod that fell silent was lost
+ * if its replacement has the same template and came afterwards. In a release or a planned move, one of the two differs.
  */
 function podReplacements(
   runsOfNode: ReadonlyMap<Node, readonly EndedRun[]>,

@@ -34,7 +34,10 @@ export function lifecycleOf(evidence: ClusterEvidence): Lifecycle {
   return { ...observed, incarnations, maintenance, downtime };
 }
 
-/** The lifecycles of as many systems as the budget allows, in the order given. Those with the most observations go first. */
+/**
+ * The lifecycles of as many systems as the budget allows, in the order given. Those with the most observations are
+ * built first.
+ */
 export function lifecyclesOf(systems: readonly ClusterEvidence[], budget: TimeBudget): Lifecycle[] {
   const built = new Map<ClusterEvidence, Lifecycle>();
   for (const system of systems.toSorted((a, b) => b.observations.length - a.observations.length)) {

@@ -8,13 +8,13 @@ import { isAfter } from '../records/observations/observation.ts';
 import type { Observed } from '../records/observations/observed.ts';
 import type { Incarnation, Incarnations } from './incarnations.ts';
 
-/** A period in which errors from or about a node are expected. It includes the time that the cluster needs to settle. */
+/** A period in which errors from or about a node are expected, including the time that the cluster needs to settle. */
 export interface MaintenanceWindow extends Interval {
   readonly node: Node;
   /**
    * `startup`: its first start, while the cluster forms. `restart`: from a graceful shutdown until it is back.
-   * `shutdown`: stopped gracefully and not restarted. `handover`, which the timeline adds: it gave up or took the lead in a planned
-   * change.
+   * `shutdown`: stopped gracefully and not restarted. `handover`, which the timeline adds: it gave up or took the lead
+   * in a planned change.
    */
   readonly kind: 'startup' | 'restart' | 'shutdown' | 'handover';
 }
@@ -63,7 +63,7 @@ export function maintenanceOf(observed: Observed, incarnations: Incarnations): M
   );
 }
 
-/** Until when the peers of a process that started may still fail: through its start-up, and until they have reconnected. */
+/** The time at which a started process has settled: its start-up is over, and its peers have had time to reconnect. */
 function settledMs({ startMs, readyMs = startMs, startupEndMs }: Incarnation): number {
   return Math.max(startupEndMs, readyMs + SETTLE_MS);
 }

@@ -10,7 +10,7 @@ import type { Observed } from '../records/observations/observed.ts';
 import { UNREACHABLE } from '../records/observations/signal-groups.ts';
 import type { StreamStats } from '../records/pass/stream-stats.ts';
 
-/** What is known about one node's process. All queries include both ends of the range and return lines in time order. */
+/** What is known about one node's process. Queries include both ends of the range and return lines in time order. */
 export interface ProcessLog {
   readonly node: Node;
   readonly activity: NodeActivity;
@@ -48,9 +48,9 @@ export interface Run extends Period {
 export const MIN_GAP_MS = 300;
 /** Start or exit lines that are closer together than this are from one process. */
 export const SAME_PROCESS_MS = 500;
-/** A process died. */
+/** The signals that a process died. */
 export const FATAL_SIGNALS: readonly Signal[] = ['panic', 'oom-killed', 'process-killed', 'crash-report'];
-/** A process ends, for any reason. */
+/** The signals that a process ends, for any reason. */
 export const EXIT_SIGNALS: readonly Signal[] = [...FATAL_SIGNALS, 'process-stopping', 'startup-failed'];
 
 /** The logs of the nodes that wrote records with timestamps. */
@@ -116,8 +116,8 @@ export function linesOf(
 }
 
 /**
- * After a gap, the lines just before the first known one are from the new process too. Without a gap, line order decides
- * in the same file; in another file, only a shutdown came first.
+ * Whether a line is from the process before a start. After a gap, the lines just before the start are from the new
+ * process. At equal times, line order decides in the same file; in another file, only a shutdown came first.
  */
 function precedes(line: Observation, { timeMs, previousMs = timeMs, line: first }: Start): boolean {
   if (timeMs - previousMs >= MIN_GAP_MS && line.signal !== 'process-stopping')

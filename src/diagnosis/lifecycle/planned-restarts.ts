@@ -20,12 +20,12 @@ interface Restart {
   readonly upMs: number;
 }
 
-/** This many nodes that restart in turn are no coincidence. Two suffice if the restart is quick, or if they are the whole cluster. */
+/** A rolling restart needs this many nodes. Two suffice if the restart is quick, or if they are the whole cluster. */
 const MIN_NODES = 3;
 
 /**
- * Some software logs nothing when it is stopped. Finds the abrupt endings that are steps of a rolling restart or a
- * deployment: several nodes restart once each, one at a time.
+ * Finds the abrupt endings that are steps of a rolling restart or a deployment: several nodes restart once each, one at
+ * a time. They look abrupt because some software logs nothing when it is stopped.
  */
 export function rollingRestarts(runs: readonly EndedRun[]): Set<EndedRun> {
   const restarts = runs.flatMap(asRestart).sort((a, b) => a.upMs - b.upMs);

@@ -8,7 +8,7 @@ import type { FileClock, Gap } from '../summary/file-clock.ts';
 import { findClockSteps } from '../summary/file-clock.ts';
 import { MIN_WIDTH_MS } from '../summary/histogram.ts';
 
-/** Up to this many of the longest gaps can be anomalies. The rest define the baseline. */
+/** Up to this many of the longest gaps can be unusual. The rest count as usual. */
 const MAX_UNUSUAL = 10;
 /** A silence is at least this many times as long as the longest usual gap. */
 const MIN_RATIO = 2.5;
@@ -31,8 +31,8 @@ export interface Silence extends Interval {
 }
 
 /**
- * The silences of a log, the longest first. This is the one rule for a gap that is unusual: it lasts `MIN_OUTAGE_MS`, is
- * far longer than the log's other gaps, and passes the test for a change.
+ * The silences of a log, the longest first. This is the one rule for a gap that is unusual: it lasts `MIN_OUTAGE_MS`,
+ * is far longer than the log's other gaps, and passes the test for a change.
  * @param watched from the end of its start-up to the end of all logs
  */
 export function findSilences({ stream, clocks, activity }: StreamStats, watched: Period): Silence[] {
@@ -63,7 +63,7 @@ export function findSilences({ stream, clocks, activity }: StreamStats, watched:
   });
 }
 
-/** Intersects halves, because one file after the other would be quadratic in the number of files. */
+/** The gaps common to all lists. It intersects halves, because one list after the other would take quadratic time. */
 function intersectAll(lists: readonly Gap[][]): Gap[] {
   if (lists.length <= 1) return lists[0] ?? [];
   const middle = lists.length >> 1;

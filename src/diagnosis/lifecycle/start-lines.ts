@@ -29,7 +29,10 @@ export function startupBursts(log: ProcessLog): Burst[] {
   return bursts;
 }
 
-/** A rotated log begins with routine lines, and a job logs "started" all day. Such templates are left out. */
+/**
+ * The lines that may show a start. Templates that open the log but recur routinely are left out, because a rotated log
+ * begins with routine lines.
+ */
 function startupLines(log: ProcessLog): Observation[] {
   const shutdowns = placesOf(log.lines(['process-stopping']));
   const lines = log
@@ -79,7 +82,7 @@ export function repeatsFirstStart(log: ProcessLog, { templateId, file }: Observa
   return stated.some((line) => line.file === file && isAfter(line, first));
 }
 
-/** The last exit line from a time up to a line. A startup error that the line follows at once was survived. */
+/** The last exit line between `fromMs` and `line`. A startup error just before `line` was survived, and is skipped. */
 export function exitBefore(log: ProcessLog, line: Observation, fromMs: number): Observation | undefined {
   const wasSurvived = ({ signal, untimed, timeMs }: Observation): boolean =>
     signal === 'startup-failed' && !untimed && line.timeMs - timeMs < MIN_GAP_MS;

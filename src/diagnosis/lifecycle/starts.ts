@@ -33,7 +33,7 @@ import {
 } from './start-lines.ts';
 
 const BANNER = 'process-started';
-/** A process that resumes after a pause logs these. A new one has no connection or role to lose yet. */
+/** The signals of a process that resumes after a pause. A new one has no connection or role to lose yet. */
 const RESUME_SIGNALS: readonly Signal[] = [
   'pause-noted',
   'connection-timeout',
@@ -80,9 +80,9 @@ const OF_PROCESS: readonly (keyof typeof POINTS)[] = [
 ];
 /** The number of templates that are kept as the first lines of a log. */
 const WHOLE_OPENING = 3;
-/** In a container, every start gets the same small process ids. */
+/** Process ids up to this do not identify a process, because every start in a container gets the same small ids. */
 const MAX_REUSED_PID = 10;
-/** The workers of a pool have ids this close. Below `min`, so few processes start that a successor's id is close too. */
+/** Process ids at most `apart` apart are workers of one pool, except below `min`, where a successor's is close too. */
 const SIBLING_PIDS = { apart: 32, min: 1_000 };
 /** A log can have this many records before the banner of its first start. */
 const MAX_PREAMBLE_RECORDS = 40;
@@ -167,7 +167,10 @@ function isSlowFirstStart(log: ProcessLog, burst: Burst): boolean {
   );
 }
 
-/** A log may hold only the latest run. There was an earlier one if the first thing that peers report is a lost connection. */
+/**
+ * The start with which a log begins. It gets a `previousMs` if the first thing that peers report before it is a lost
+ * connection, which shows an earlier run that the log does not hold.
+ */
 function firstStart({ activity: { firstMs }, reports }: ProcessLog, opening: Burst): Start {
   const earlier = reports(firstMs - MAX_BACKOFF_MS, firstMs - REACTION_MS);
   const earliest = earlier.filter((line) => line.timeMs <= (earlier[0]?.timeMs ?? 0) + SAME_MOMENT_MS);
@@ -183,14 +186,14 @@ function firstLinesOf(log: ProcessLog, start: Burst): Observation[] {
   return log.lines(['first-lines'], log.activity.firstMs, start[0].timeMs + REACTION_MS);
 }
 
-/** The templates of the first start of which a restart repeats at least one. */
+/** The templates that identify the first start: each stream's first line, and the explicit start lines. */
 function signatureOf(log: ProcessLog, opening: Burst): Set<number> {
   const byStream = groupBy(firstLinesOf(log, opening), ({ stream }) => stream);
   const stated = opening.filter(({ signal }) => EXPLICIT_START.includes(signal));
   return templatesOf([...[...byStream.values()].flatMap((lines) => lines[0] ?? []), ...stated]);
 }
 
-/** A slow start, or a start of several programs, logs in several bursts. A restart would repeat the beginning. */
+/** Whether a burst continues a slow start, or a start of several programs. A restart would repeat the beginning. */
 function continuesStart(log: ProcessLog, start: Burst, burst: Burst): boolean {
   const [first] = burst;
   const sinceMs = first.timeMs - start[0].timeMs;
@@ -212,7 +215,7 @@ function continuesStart(log: ProcessLog, start: Burst, burst: Burst): boolean {
   return first.timeMs - readyMs <= SUSTAINED_MS && !beginsAgain;
 }
 
-/** A process that reloads its configuration may log all that it logs at a start, and stop its old workers. */
+/** Whether a burst belongs to a configuration reload, in which a process may log all that it logs at a start. */
 function isReload(log: ProcessLog, [first]: Burst): boolean {
   const reload = log
     .lines(['config-reloaded'], first.timeMs - REACTION_MS, first.timeMs)
@@ -225,9 +228,9 @@ function isReload(log: ProcessLog, [first]: Burst): boolean {
 
 /**
  * Whether a burst shows a new process. It needs enough points, and a sign that concerns the whole process: jobs and
- * components log "starting" too, and in an idle log a gap precedes every line. A banner is such a sign only with more
- * lines of a start, as the banner of the first start or, if that is unknown, after steady logging broke off. So is the whole opening of the
- * log, if it returns after such a break.
+ * components log "starting" too, and in an idle log a gap precedes every line. A banner is such a sign only if more
+ * lines of a start come with it, if the first start had it too or, where that start is unknown, if steady logging broke
+ * off before it. The whole opening of the log is one if it returns after such a break.
  */
 function isRestart(
   log: ProcessLog,
@@ -299,7 +302,10 @@ function signsAround(log: ProcessLog, burst: Burst, lastStart: Burst | undefined
   };
 }
 
-/** A slow process logs a few weak signs of its start some seconds before the strong ones. The longer gap is the downtime. */
+/**
+ * The start that a burst shows, moved back to the rejected burst just before it if that follows a longer gap. A slow
+ * process logs a few weak signs of its start some seconds before the strong ones.
+ */
 function earliestStart(log: ProcessLog, burst: Burst, before: Burst | undefined): Start {
   const start = startAt(log, burst[0]);
   if (!before || start.timeMs - before[0].timeMs > TIMEOUT_MS || exitsBetween(log, before[0], burst[0]))

@@ -6,11 +6,11 @@ import type { StreamStats } from '../records/pass/stream-stats.ts';
 
 /** The opening goes on while this many templates appear for the first time within two seconds. */
 const BATCH = { templates: 3, ms: 2_000 };
-/** It is over if no such batch follows within this share of the log, kept between two limits. */
+/** The opening ends if no such batch follows within this share of the log's time, kept between two limits. */
 const PAUSE = { share: 1 / 15, minMs: 10_000, maxMs: 30_000 };
 /** Stragglers, such as the first connections, follow the last batch within this time. */
 const GRACE_MS = 5_000;
-/** It takes at most this long, and this share of what the process logged. */
+/** The opening lasts at most this long, and this share of the time from its first record to the end of all logs. */
 const LIMIT = { ms: 120_000, share: 1 / 3 };
 
 /**

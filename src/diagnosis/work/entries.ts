@@ -7,7 +7,7 @@ import type { KeptRecord } from '../records/stores/kept-record.ts';
 import type { Source } from '../records/stores/sources.ts';
 import { gaplessPeriod } from '../records/stores/sources.ts';
 
-/** A record with what it says. */
+/** A kept record with its statement: its words, events and named values. */
 export interface Entry extends Statement {
   readonly stream: string;
   readonly templateId: number;
@@ -24,7 +24,7 @@ interface Selection {
   readonly untilMs: number;
 }
 
-/** This many records of a template, evenly spaced, decide whether the others are read. */
+/** This many evenly spaced records of a template are read first, to decide whether the others are needed. */
 const PROBES = 5;
 
 /** The records that the scan kept. Each is read at most once, and only if its template is of interest. */
@@ -134,12 +134,12 @@ export function isNumeric(value: string): boolean {
 
 const NUMBERED_NAME = /^[a-z]{1,40}[-_#]\d{1,20}$/i;
 
-/** Whether a value is a name with a number, such as `DOC-17`, which identifies something whatever its field is called. */
+/** Whether a value is a name with a number, such as `DOC-17`, which is an id whatever its field is called. */
 export function isNumberedName(value: string): boolean {
   return NUMBERED_NAME.test(value);
 }
 
-/** The names that most of some records have. */
+/** A slot for each name that more than half of the records have. */
 export function slotsOf(entries: readonly Entry[]): Slot[] {
   const slots = new Map<string, { count: number; distinct: Set<string> }>();
   for (const { values } of entries)

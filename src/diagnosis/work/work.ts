@@ -37,7 +37,7 @@ export interface SystemWork {
   readonly facts: readonly WorkFact[];
 }
 
-/** @param evidence that of all nodes together */
+/** Sets up the vocabulary and the following of ids, from the evidence of all nodes together. */
 export function workOf({ logs, catalog, templateText }: ClusterEvidence): Work {
   const vocabulary = new Vocabulary(catalog.coordination);
   return { vocabulary, ids: new FollowedIds([...logs.values()], vocabulary, templateText) };
@@ -73,7 +73,7 @@ export function workOfSystem(
   };
 }
 
-/** Callers log the values that they get back, so only the records that show a lost update first are the writer's. */
+/** Drops the lost updates that overlap an earlier one in another template, because callers log the values they get. */
 function withoutEchoes(facts: readonly VersionFact[]): VersionFact[] {
   const lost = facts.filter((fact) => fact.kind === 'same-before');
   const isEcho = (fact: SameBeforeFact): boolean =>

@@ -1,4 +1,4 @@
-/** A healthy run as more data on what is normal. */
+/** Revises the changes of a run by comparing it with a healthy run. */
 
 import { groupBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
@@ -86,7 +86,7 @@ export function againstBaseline(
   return [...revised, ...slower, ...missing];
 }
 
-/** A stored line is quoted by its template. */
+/** All records of a profile line as one change. A stored line has no record, so its template is quoted. */
 function wholeLine({
   kind,
   file,
@@ -99,7 +99,7 @@ function wholeLine({
   return { change: 'new', sample, nodes: [], count, templateId: undefined, detail: '' };
 }
 
-/** A healthy run elects a leader at start-up, but a later election is still new. */
+/** Whether a change is usual, given the baseline's. A line that it has only at start-up is still new later on. */
 function isUsual(
   { change, untested, count }: Change,
   theirs: NonNullable<ProfileLine['changes']>,

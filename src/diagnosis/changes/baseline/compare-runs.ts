@@ -15,7 +15,7 @@ const MAX_ROWS = 12;
 export interface RunComparison {
   comparison: BaselineComparison;
   added: TemplateChange[];
-  /** The template that stands for one of either run. A word that is constant in one run may vary in the other. */
+  /** Maps a template of either run to their common one. A word that is constant in one run may vary in the other. */
   shared(template: string): string;
 }
 

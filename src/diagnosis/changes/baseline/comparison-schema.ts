@@ -17,10 +17,10 @@ export const templateFields = {
   template: text,
   count: number,
   ...secondary({
-    /** Without a confident root cause, the first record has its line and the error in its stack trace. */
+    /** The first record's place. Without a confident root cause, also its text and the error in its stack trace. */
     first: z.object({ ...place, text: optionalString, error: optionalString }),
     start: optionalString,
-    /** The periods without a long gap, if there are several records and no confident root cause. Exact to a second at best. */
+    /** The periods without a long gap, given several records and no confident root cause. At best to the second. */
     spells: rows({ start: string, end: string, count: number }),
     nodes: texts,
   }),

@@ -17,7 +17,7 @@ import type { LoggedKind } from '../logged-kinds.ts';
 import type { Table } from '../values/columns.ts';
 import { columnsOf, isDuration, labelOf } from '../values/columns.ts';
 
-/** A stored line has no kind and no nodes. */
+/** A line kind in a profile. One from a stored baseline has no `kind` and no `nodes`. */
 export type ProfileLine = StoredBaseline['lines'][number] & { kind?: LoggedKind; nodes?: string[] };
 
 /** The values of one duration of one template. Stored ones are of all nodes together. */

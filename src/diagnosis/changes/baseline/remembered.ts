@@ -25,7 +25,7 @@ export interface Remembered {
   readonly expected: ReadonlyMap<LoggedKind, KnownNormal>;
 }
 
-/** Against a baseline that lacks more of the usual lines, whole services would look new. */
+/** The share of a run's usual templates that a baseline must have. With less, whole services would look new. */
 const MIN_COVERED = 0.7;
 const MAX_COMPARED_CHARS = 2_000;
 
@@ -96,7 +96,7 @@ function phrases(template: string): string[] {
     .filter((part) => part.trim() !== '');
 }
 
-/** People give a message, a part of it, a template or a whole line with its header. */
+/** Reads the wording and status codes of an expected line: a message, a part of one, a template or a whole line. */
 function readExpected(text: string): Wording & { codes: string } {
   const [event] = eventsOfText(text).events;
   const message = event?.timeMs !== undefined || event?.level !== undefined ? event.message : text;
@@ -113,7 +113,7 @@ function hasInOrder(words: string, parts: readonly string[]): boolean {
   return parts.length > 0;
 }
 
-/** The line has the expected words, or the expected message is mostly the line's template. A status code must agree. */
+/** Whether a line is expected: it has the rule's words, or the rule is mostly its template. Status codes must agree. */
 function isExpected(rule: Wording & { codes: string }, line: Wording, detail: string): boolean {
   const [, codes] = detail.split('code=');
   if (rule.codes !== '' && codes !== undefined && codes !== rule.codes) return false;

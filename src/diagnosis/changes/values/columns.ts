@@ -57,7 +57,7 @@ export function tableOf(
   return { node, templateId, rows, weight: count / rows.length };
 }
 
-/** The fields of the first of some rows. */
+/** One column for each field of the first row. */
 export function columnsOf(rows: readonly Row[]): Column[] {
   return [...(rows[0]?.values ?? [])].map(([field, initial]) => {
     const cells: Cell[] = [];
@@ -85,12 +85,12 @@ export function isDuration({ field, unit }: Column): boolean {
   return unit === 'ms' && roleOfField(field).kind !== 'ignored';
 }
 
-/** The name of a field in findings and stored baselines: without punctuation, and empty for a value that has only a place. */
+/** The name of a field in findings and stored baselines: without punctuation, and empty for an unnamed value. */
 export function labelOf(field: string): string {
   return field.replace(/^#\d+$/, '').replace(/[^\w.$-]+/g, ' ');
 }
 
-/** Status lines often report on several subjects in turn (`host=pg1`, `host=pg2`): each is a series of its own. */
+/** Splits rows by subject if they report on several in turn (`host=pg1`, `host=pg2`), as status lines often do. */
 export function bySubject(rows: readonly Row[]): (readonly Row[])[] {
   for (const [field, first] of rows[0]?.values ?? []) {
     if (typeof first !== 'string') continue;
@@ -102,7 +102,7 @@ export function bySubject(rows: readonly Row[]): (readonly Row[])[] {
   return [rows];
 }
 
-/** About `limit` records, and those that end a run of equal messages. */
+/** About `limit` evenly spaced records, plus each record that follows a run of equal messages. */
 function sample(records: readonly KeptRecord[], limit: number): KeptRecord[] {
   let run = 0;
   return records.filter(({ event }, i) => {

@@ -13,7 +13,7 @@ export interface Point<Value> {
 interface Run<Value> {
   readonly from: number;
   readonly to: number;
-  /** Usual points may lie between these. */
+  /** The unusual points among them. Usual ones may lie in between. */
   readonly unusual: readonly Point<Value>[];
   /** The log-likelihood ratio. 0 for a constant that departs too briefly for the test. */
   readonly score: number;
@@ -27,13 +27,13 @@ export interface ValueShift<Value> extends Run<Value> {
 
 /** This many values show what is usual. */
 export const MIN_USUAL = 6;
-/** Smaller differences are jitter, whatever their factor. */
+/** The smallest difference that counts. Less is jitter, whatever its factor. */
 const MIN_DIFFERENCE = { duration: 30, number: 3 };
 /** The limits that are tried, as multiples of the nearest. A far one separates a slow tail from the usual spread. */
 const LIMITS = [1, 3, 10, 100];
-/** Fewer rare values come together by chance. */
+/** The fewest unusual values in a run. Fewer come together by chance. */
 const MIN_RUN = 3;
-/** A field that departs more often is a variable, not a state. */
+/** The most shifts that a state has. A field with more is a variable. */
 const MAX_STATE_SHIFTS = 4;
 
 /**
@@ -128,11 +128,14 @@ function isFarFrom(usual: readonly number[], value: number, margin: number): boo
 
 /** A random walk of n steps stays within this many mean steps times the square root of n. */
 const WALK_REACH = 4;
-/** None of its steps is this many times the mean. */
+/** A step of more than this many mean steps is a leap, which a random walk does not make. */
 const LEAP_STEPS = 6;
 /** This many values show whether a series is a walk. */
 const WALK_VALUES = 30;
-/** Independent values are about 1.4 times as far from each other as from their median. Those of a walk are nearer. */
+/**
+ * Values are independent if their mean step is this many times their mean distance from the median. The ratio is about
+ * 1.4 for independent values, and less for a walk.
+ */
 const INDEPENDENT_STEP = 1.15;
 
 /** Whether a series may have come from its usual values to the value near index `at` by a random walk. */
@@ -155,7 +158,7 @@ export function stepsOf(values: readonly number[]): number[] {
   return values.slice(1).map((value, i) => value - (values[i] ?? value));
 }
 
-/** The share of a counter's steps in its direction, less the share against it. */
+/** The least trend of a counter: the share of its moves in its direction, less the share against it. */
 const MIN_TREND = 0.7;
 
 /** Whether values move in one direction from the start, apart from resets, like a total, an age or a countdown. */

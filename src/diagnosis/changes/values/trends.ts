@@ -1,4 +1,4 @@
-/** Finds what is no shift of one value: a gauge that grows, a counter that stalls beside another, and a key in demand. */
+/** Finds gauges that grow, counters that stall while another grows, and hot keys. */
 
 import { maxBy, tally } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
@@ -36,7 +36,7 @@ export interface Growth {
   readonly cells: readonly [Cell, ...Cell[]];
 }
 
-/** The periods in which a gauge grows without falling back: up to its peak, and in the same way before and after that. */
+/** The periods in which a gauge grows without falling back: up to its peak, and likewise before and after that. */
 export function growthsIn(table: Table, column: Column): Growth[] {
   const { field, unit, numbers } = column;
   const isGauge = unit === 'B' || unit === '%' || (unit === '' && isGaugeName(field));
@@ -81,7 +81,7 @@ export function growthsIn(table: Table, column: Column): Growth[] {
   return search(0, levels.length);
 }
 
-/** A new process has completed nothing yet, so zero is a stall only after this many attempts. */
+/** A counter at zero has stalled only once the other has grown this much, since a new process has completed nothing. */
 const MIN_FIRST_ATTEMPTS = 20;
 
 /** The largest stall in which one counter keeps growing while a counter of completed work keeps its value. */

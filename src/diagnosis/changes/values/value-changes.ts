@@ -15,7 +15,7 @@ import { growthsIn, hotKeysIn, stallIn } from './trends.ts';
 import type { ValueFact } from './value-facts.ts';
 import { factOf } from './value-facts.ts';
 
-/** `weight`: the factor by which a number changed. */
+/** A change with a weight for ranking it, usually the factor by which its number changed. */
 type Candidate = Change & { weight: number };
 
 /** A record has about this many fields that vary. */
@@ -23,9 +23,9 @@ const FIELDS_PER_TEMPLATE = 4;
 const MAX_STATE_CHARS = 40;
 /** A new state tells as much as a number that changed by this factor. */
 const STATE_WEIGHT = 10;
-/** A user notices when an operation takes this much longer. */
+/** An operation that takes this much longer is a warning, because a user notices it. */
 const NOTICEABLE_MS = 500;
-/** A longer duration is a setting or an age. Nobody waited for it. */
+/** The longest duration that counts as a wait. A longer one is a setting or an age. */
 const MAX_WAIT_MS = 3_600_000;
 /** A duration without a unit that is usually above this is not in milliseconds. */
 const MAX_BARE_MS = 10_000;
@@ -37,11 +37,11 @@ const CALENDAR_VALUE = /\d{4}[-/.]\d\d[-/.]\d\d|\d\/\w{1,3}\/\d\d|^\d\d?:\d\d\b|
 export interface Values {
   /** One for each template and interval, with the values before, during and after. */
   readonly changes: readonly Change[];
-  /** For the detectors: of all fields. */
+  /** The facts about all fields, for the detectors. */
   readonly facts: readonly ValueFact[];
 }
 
-/** Finds the numbers and states that changed after start-up. A value that changed between two tables has no known onset. */
+/** Finds the numbers and states that changed after start-up. Each table is tested by itself. */
 export function valuesIn(tables: readonly Table[]): Values {
   const tried = tables.length * FIELDS_PER_TEMPLATE;
   const found = tables.map((table) => {
@@ -74,7 +74,7 @@ export function valuesIn(tables: readonly Table[]): Values {
   };
 }
 
-/** Of facts that say the same at the same time, as those of several tables or subjects do, the one that lasts longest. */
+/** Keeps the longest of the overlapping facts of one kind and field, which several tables or subjects may give. */
 function longestOf(facts: readonly ValueFact[]): ValueFact[] {
   const alike = groupBy(
     facts,
@@ -87,7 +87,7 @@ function longestOf(facts: readonly ValueFact[]): ValueFact[] {
   );
 }
 
-/** One change for each template and interval. */
+/** Keeps one change for each template and interval: a warning if there is one, and the one with the most weight. */
 function mostTelling(candidates: readonly Candidate[]): Change[] {
   const isFelt = ({ severity }: Change): number => Number(severity === 'warning');
   const kept: Change[] = [];
@@ -126,7 +126,7 @@ function describe(
   };
 }
 
-/** Outside its record a secret looks like any other value. Masks a value if masking the record removes it. */
+/** Masks a changed value if masking its record removes it, because outside its record a secret looks like any value. */
 function maskSecretValue(change: Candidate): Candidate {
   const { value, sample } = change;
   if (value === undefined) return change;

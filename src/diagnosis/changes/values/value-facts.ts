@@ -12,10 +12,10 @@ interface ValueFactBase extends FactBase {
   field: string;
 }
 
-/** A duration field of a template is far above its baseline for a while. */
+/** A duration field of a template is far above its usual value for a while. */
 interface LatencyShiftFact extends ValueFactBase {
   kind: 'latency-shift';
-  /** The baseline median. */
+  /** The usual median. */
   usualMs: number;
   /** The median within the interval. */
   shiftedMs: number;
@@ -28,7 +28,7 @@ interface LatencyShiftFact extends ValueFactBase {
 /** A numeric field leaves its normal range for a while. */
 interface ValueShiftFact extends ValueFactBase {
   kind: 'value-shift';
-  /** The baseline median and the median during the shift. */
+  /** The usual median and the median during the shift. */
   from: number;
   to: number;
 }
@@ -60,7 +60,7 @@ export interface NoProgressFact extends ValueFactBase {
 export interface HotKeyFact extends ValueFactBase {
   kind: 'hot-key';
   value: string;
-  /** Its share of the records at baseline and during the interval. */
+  /** Its share of the records outside the interval and within it. */
   usualShare: number;
   share: number;
   count: number;

@@ -14,7 +14,7 @@ import {
 import type { Mention, Verb, WorkerPool } from './pool.ts';
 import { actionOf, announcesWork, attemptsOf, learnLifecycle, type Step } from './replay.ts';
 
-/** The pools of the firmest claims come first. */
+/** The order of the pools by verb, the firmest claim first. */
 const ORDER: readonly Verb[] = ['claim', 'take', 'start', 'finish'];
 const MAX_POOLS = 8;
 /** A value that repeats more often than this in the claims is a kind of task, not a task. */
@@ -23,7 +23,7 @@ const MIN_SINGLE_SHARE = 0.6;
 const MIN_FINISHED_SHARE = 0.7;
 /** If the records do not call them tasks, this many must show the life of one. */
 const MIN_UNNAMED_TASKS = 10;
-/** Anything faster is a request, not a task. */
+/** Work that the records do not call a task must usually take this long. Anything faster is a request. */
 const MIN_USUAL_MS = 50;
 const RANDOM_ID = /^(?=.{0,40}\d)[\da-f-]{12,40}$/i;
 
@@ -83,7 +83,10 @@ function slotOf(entry: Entry, vocabulary: Vocabulary): string {
   return isBare ? entry.words.slice(0, 2).join(' ') : wording;
 }
 
-/** Tells kinds of records apart. Templates do not: they may differ by a worker's name, or join two verbs. */
+/**
+ * The event, task and part words of a record, which identify its kind. A template does not: it may differ by a worker's
+ * name, or join two verbs.
+ */
 function wordingOf({ words }: Entry, vocabulary: Vocabulary): string {
   return words
     .filter((word) => vocabulary.isEventWord(word) || vocabulary.means(word, 'task', 'part'))

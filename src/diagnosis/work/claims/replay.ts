@@ -33,18 +33,18 @@ export function actionOf({ events, level }: Entry): Action {
   return verb ?? 'mention';
 }
 
-/** A message that opens with a participle, as `Rendering page-7` does, says that work begins, whatever the work is. */
+/** Whether a message opens with a participle, as `Rendering page-7` does, and so says that some work begins. */
 export function announcesWork({ words, events }: Entry): boolean {
   return words[0]?.endsWith('ing') === true && !events.has('negate') && !events.has('read');
 }
 
 /** What the order of the records shows about the wordings, by `slot`. */
 interface Lifecycle {
-  /** They normally end a task. */
+  /** The slots that normally end a task. */
   readonly ends: ReadonlySet<string>;
-  /** They normally have a successor, even if they say `completed`. */
+  /** The slots that normally have a successor, even if they say `completed`. */
   readonly middle: ReadonlySet<string>;
-  /** Most tasks have them, and have them once. */
+  /** The slots that most tasks have, and have once. */
   readonly once: ReadonlySet<string>;
 }
 
@@ -77,7 +77,7 @@ export function learnLifecycle(histories: readonly (readonly Step[])[]): Lifecyc
   return { ends, middle, once };
 }
 
-/** Further claims of one task are not followed. */
+/** The most attempts that are followed for one task. */
 const MAX_ATTEMPTS = 64;
 const OUTCOMES: Partial<Record<Action, Attempt['outcome']>> = {
   fail: 'failed',
@@ -183,7 +183,7 @@ function reportsEffect(action: Action, entry: Entry): boolean {
   );
 }
 
-/** Whether a record says `40% complete`. */
+/** Whether a record has a percentage below 100, as in `40% complete`. */
 function isPartial({ values }: Entry): boolean {
   return [...values.values()].some((value) => value.endsWith('%') && Number.parseFloat(value) < 100);
 }

@@ -51,15 +51,15 @@ export function countCases({ cases }: Pick<Deviation, 'cases'>): number {
 export const USUAL = 0.8;
 /** A step is obligatory, or taken once, if this share of the ids agrees. */
 const ALWAYS = 0.95;
-/** Scattered deviations of more ids than this are a usual branch. */
+/** The largest share of ids with a scattered deviation. More are a usual branch. */
 const MAX_SCATTERED = 0.2;
 /** An id has stopped once it has waited this many times the longest usual wait at its step. */
 const PATIENCE = 2;
 /** An actor belongs to the routine if it took part in this many of the first ids. */
 const MIN_TAKEN_PART = 3;
-/** Ordinary retries give up after three to five attempts. */
+/** A loop has at least this many rounds, because ordinary retries give up after three to five attempts. */
 const MIN_REPEATS = 6;
-/** The lines of actors that work side by side alternate too, but only briefly. */
+/** A loop between actors lasts at least this long, because actors that work side by side also alternate briefly. */
 const MIN_LOOP_MS = 3_000;
 
 /** What the ids of a cohort usually do. */
@@ -76,7 +76,10 @@ interface Routine {
   countsOf(story: Story): ReadonlyMap<string, number>;
 }
 
-/** @param periodOf the time that the log of a node covers */
+/**
+ * Finds the ids of a cohort that deviate from its usual steps.
+ * @param periodOf the time that the log of a node covers
+ */
 export function deviationsOf(cohort: Cohort, periodOf: (stream: string) => Period): Deviation[] {
   const countsOf = stepCounter();
   if (areReused(cohort.stories, ({ first }) => first, countsOf)) return [];
@@ -115,7 +118,7 @@ export function earliest(stories: readonly Story[]): readonly Story[] {
   return stories.slice(0, Math.max(MIN_IDS / 2, stories.length / 4));
 }
 
-/** What begins or ends again and again is a user, a thread or an object, not work. */
+/** Whether many of the first ids repeat a given step. Such ids name users, threads or objects, not pieces of work. */
 function areReused(
   stories: readonly Story[],
   stepOf: (story: Story) => Step,
@@ -161,7 +164,7 @@ function routineOf(
   return { cohort, closing, complete, ended, watch, countsOf };
 }
 
-/** For ids whose last steps come in any order. */
+/** The usual step that is nearest to the end on average, for ids whose last steps come in any order. */
 function latestUsualStep(stories: readonly Story[]): Step | undefined {
   const lastOfKind = stories.flatMap(({ steps }) => [
     ...new Map(steps.map((step, i) => [step.kind, { step, left: steps.length - i }])).values(),
@@ -172,7 +175,7 @@ function latestUsualStep(stories: readonly Story[]): Step | undefined {
   return maxBy(usual, (own) => -sumBy(own, ({ left }) => left) / own.length)?.[0]?.step;
 }
 
-/** Accepts the cases that crowd in one period, or else all if they are few. */
+/** The deviation that some cases show: all of them if they are few, else those that crowd in one period, if most do. */
 function tested(
   deviant: Deviant,
   cases: readonly Case[],
@@ -263,7 +266,7 @@ export function isHandedBack(one: Case, rounds: number): boolean {
   return handoffsOf(one).length >= Math.max(MIN_REPEATS, rounds / 2) && lengthMs >= MIN_LOOP_MS;
 }
 
-/** Without a routine, nothing shows whether an id has finished. */
+/** Finds the ids that loop over a step. Without a routine nothing shows an end, so only loops between actors count. */
 function repeating(cohort: Cohort, countsOf: Routine['countsOf'], routine: Routine | undefined): Deviation[] {
   const reference = earliest(routine?.complete ?? cohort.stories);
   const usualOf = memoize((kind: string) =>

@@ -26,7 +26,7 @@ interface Form {
   untilMs: number;
 }
 
-/** The kept records show which values are ids. Only their templates are read again. */
+/** Finds the ids in the kept records and follows them. Only the templates that have ids are read again. */
 export class FollowedIds {
   readonly #vocabulary: Vocabulary;
   readonly #templateText: (id: number) => string;

@@ -19,7 +19,7 @@ import { countIds, isSetback } from './stories.ts';
 
 export type HopFact = LossFact | DelayFact | QueueFact | OutOfOrderFact;
 
-/** `stream` is a receiver. */
+/** The fields that losses, delays and queues share. `stream` is a receiver. */
 interface HopFactBase extends FactBase {
   /** What the records call the ids. */
   field: string;
@@ -98,7 +98,10 @@ const MIN_AFFECTED = { lost: 3, late: 6 };
 const USUAL_FOR_MS = 300_000;
 const MAX_EXCERPTS = 4;
 
-/** @param periodOf the time that the log of a node covers */
+/**
+ * The losses, delays, queues and reorderings on the hops of some cohorts.
+ * @param periodOf the time that the log of a node covers
+ */
 export function hopFactsOf(cohorts: readonly Cohort[], periodOf: (stream: string) => Period): HopFact[] {
   const hops = cohorts.flatMap((cohort) => hopsOf(cohort, periodOf));
   const all = hops
@@ -168,7 +171,7 @@ function overdueFacts(hop: Hop, tried: number): HopFact[] {
 
 type Base = Omit<HopFactBase, 'count' | 'excerpts'>;
 
-/** A spell of late arrivals. Their delays vary, whereas a wrong clock shifts them all equally. */
+/** The delay that a spell of late arrivals shows. None if the waits hardly vary, as when a wrong clock shifts them. */
 function delayOf({ usualMs }: Hop, spell: readonly Passage[], base: Base): DelayFact | [] {
   const late = spell.filter(({ done }) => done && !isSetback(done));
   const waits = late.map(({ waitMs }) => waitMs);
@@ -268,7 +271,7 @@ export function isStalled({ done, expected }: Pace): boolean {
   return expected >= MIN_USUAL && done <= expected / 20;
 }
 
-/** Neighbors swap whenever two ids are processed at once. */
+/** An id is out of order if it is this many places late, because neighbors swap whenever two are processed at once. */
 const MIN_PLACES = 2;
 
 /** Spells in which numbered ids reach one receiver in another order than one sender logged them. */

@@ -58,7 +58,10 @@ function stageNamer(stories: readonly Story[]): (step: Step) => string {
   return ({ kind, entry }) => (shared.has(kind) ? `${serviceOf(entry.stream)} ${kind}` : kind);
 }
 
-/** @param periodOf the time that the log of a node covers */
+/**
+ * The hops between the usual steps of a cohort, each with the passages of its ids.
+ * @param periodOf the time that the log of a node covers
+ */
 export function hopsOf({ stories, untilMs }: Cohort, periodOf: (stream: string) => Period): Hop[] {
   const learned = earliest(stories).slice(0, LEARNED.ids);
   const stageOf = stageNamer(learned);

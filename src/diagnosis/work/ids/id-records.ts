@@ -20,7 +20,7 @@ const RANDOM_FORM = '?';
 /** `TKT-7`, `job_17`, `req-9f3c1a`. */
 const PREFIXED_ID = /^([a-z]{1,24}(?:[-_:][a-z]{1,24}){0,3}[-_]|[a-z]{1,24}(?=\d{1,20}$))[\da-z_-]{1,48}$/i;
 
-/** What the ids of one sort have in common: a prefix, a length, or for plain numbers their name. */
+/** The form of an id: its prefix, its length if it is random, or its name if it is a number. Undefined for a non-id. */
 function formOf(name: string, value: string, vocabulary: Vocabulary): string | undefined {
   if (value.length > MAX_ID_CHARS || !/\d/.test(value) || vocabulary.means(name, 'worker')) return undefined;
   if (/^\d+$/.test(value)) {
@@ -145,7 +145,7 @@ export class IdCollector {
     return this.#parsesLeft >= 0;
   }
 
-  /** False if the line does not have ids of the expected forms in their places. */
+  /** Adds a line's ids from their places in a layout. False if it does not have ids of the expected forms there. */
   #addLocated(event: LazyEvent, { ids, locateWriter }: Layout): boolean {
     const { raw } = event;
     const values = ids.map(({ locate }) => locate(raw) ?? '');

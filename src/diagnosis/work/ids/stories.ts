@@ -29,7 +29,7 @@ export interface Cohort {
   readonly untilMs: number;
 }
 
-/** Fewer ids do not show what is usual. */
+/** The fewest ids that show what is usual. */
 export const MIN_IDS = 20;
 
 /** The ids of one form that can be compared, by the step with which they began. */
@@ -84,7 +84,7 @@ function compareRecords(a: IdRecord, b: IdRecord): number {
   return a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1;
 }
 
-/** A line that was collected twice is one step. */
+/** Sorts records by time, and drops the second copy of a line that was collected twice. */
 function inOrder(records: readonly IdRecord[]): IdRecord[] {
   return records.toSorted(compareRecords).filter((one, i, sorted) => {
     const previous = sorted[i - 1];
@@ -115,7 +115,7 @@ function openingsOf(stories: readonly Story[]): (kind: string) => string {
   );
 }
 
-/** One template may cover several events, as `job <*> <*>` does. */
+/** The kind of a record: its template and its events, because a template like `job <*> <*>` covers several events. */
 export function kindOf(
   { templateId, events }: Pick<RecordKind, 'templateId' | 'events'>,
   templateText: (id: number) => string,
@@ -123,7 +123,7 @@ export function kindOf(
   return `${templateText(templateId)} ${[...events].sort().join()}`;
 }
 
-/** The names, such as `queue` or `stage`, that tell the steps of one id apart. Most of the first ids have several values. */
+/** The names, such as `queue`, that tell the steps of one id apart: those with several values in most first ids. */
 function stagesOf(first: readonly (readonly IdRecord[])[]): string[] {
   const varying = first.flatMap((records) => {
     const pairs = records.flatMap(({ kind }) => [...kind.parts]);

@@ -49,7 +49,7 @@ const AMOUNT = /^v?(\d{1,15}(?:\.\d{1,20})?)(?:(%)|\/(\d{1,15}))?$/;
 /** What stands before the number in `progress of job 7: 40` and `progress set to 40`. */
 const LINKS = new Set(['', 'to', 'at', 'now', 'is', 'value', 'new', 'current']);
 const MIN_RISES = 2;
-/** A value that goes down more often is a gauge. */
+/** The rises needed for each fall. A value that goes down more often is a gauge. */
 const MIN_RISES_PER_FALL = 2;
 /** A name separates two series if the value fails to rise at this share of the records where that name changes. */
 const SEPARATING_SHARE = 0.25;
@@ -57,7 +57,7 @@ const MIN_UNSTATED_RISES = 8;
 const MIN_RISING_SHARE = 0.75;
 const MAX_KEY_NAMES = 3;
 const LOGGING_RACE_MS = 1;
-/** After these, the work on an object begins again. */
+/** The events after which the work on an object begins again. */
 const RESETS: readonly EventWord[] = ['reset', 'retry', 'fail', 'release', 'expire'];
 
 /** Finds progress values and versions that go down without a reset. */
@@ -141,8 +141,8 @@ function regressionIn(readings: readonly Reading[], records: Records): Regressio
 }
 
 /**
- * Whether a value that the wording leaves open behaves as progress or as a stored version: it nearly always rises, and a
- * percentage reaches 100 or stands in a line about work.
+ * Whether a value that the wording leaves open behaves as progress or as a stored version: it nearly always rises, and
+ * a percentage reaches 100 or stands in a line about work.
  */
 function behavesAsMeasure(
   { measure, entry }: Reading,
@@ -155,7 +155,7 @@ function behavesAsMeasure(
   return entry.events.has('advance') || rises.filter(({ after }) => after.value === 100).length >= MIN_RISES;
 }
 
-/** Ids without a field name, such as `DOC-17`. Lines that differ in them may be about different objects. */
+/** A line's ids without a field name, such as `DOC-17`. Lines that differ in them may be about different objects. */
 function idsIn({ entry }: Reading): string | undefined {
   return quote(entry)
     .text.match(/[a-z][-_#]\d{1,20}/gi)
@@ -233,12 +233,15 @@ function climbsAgain({ first, before, after, next }: Update): boolean {
   return isNearStart && next !== undefined && next.value >= after.value && next.value <= before.value;
 }
 
-/** Threads that count together may write their lines in another order. Whole seconds are too coarse to tell. */
+/** Whether two lines are so close that threads may have logged them out of order. Whole seconds cannot show that. */
 function isLoggedOutOfTurn({ before: { entry: before }, after: { entry: after } }: Update): boolean {
   return after.timeMs % 1000 !== 0 && after.timeMs - before.timeMs <= LOGGING_RACE_MS;
 }
 
-/** @param isCyclic whether other series of this kind start over */
+/**
+ * Whether a fall is the beginning of a new run of the work.
+ * @param isCyclic whether other series of this kind start over
+ */
 function startsOver(fall: Update, isCyclic: boolean): boolean {
   const { first, before, after, next } = fall;
   if (after.value === 0 || (after.measure === 'version' && after.value === 1) || climbsAgain(fall))
@@ -246,7 +249,7 @@ function startsOver(fall: Update, isCyclic: boolean): boolean {
   return next === undefined && (after.value === first.value || (isCyclic && after.value <= before.value / 2));
 }
 
-/** Returns a test for whether a record between the two of a fall resets the object, or one just after refuses the update. */
+/** Returns a test for whether a fall is explained: by a reset between its two records, or a refusal just after them. */
 function explanations(records: Records, objects: readonly string[]): (fall: Update) => boolean {
   const { vocabulary } = records;
   const isReset = ({ events }: Entry): boolean => RESETS.some((event) => events.has(event));

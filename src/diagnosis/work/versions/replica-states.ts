@@ -20,7 +20,7 @@ export interface Divergence {
   readonly isMerged: boolean;
   /** The field is named as a hash of the whole state. */
   readonly isWholeState: boolean;
-  /** Only replicas of the same data log the same vector clock, so their hashes should be equal. */
+  /** The hashes cover the whole state at one vector clock, which only replicas of the same data share. */
   readonly mustAgree: boolean;
   /** In time order. */
   readonly conflicts: readonly Conflict[];
@@ -51,10 +51,10 @@ interface Report {
 }
 
 const HASH = /^[\w+/=:-]{4,130}$/;
-/** A hash under any name. */
+/** A hexadecimal value that counts as a hash whatever its name. */
 const HEX = /^(?:0x)?(?=\d{0,63}[a-f])[\da-f]{8,64}$/;
 const MAX_KEY_NAMES = 3;
-/** If a replica contradicts itself at more of its versions, the version does not determine the value. */
+/** The largest share of versions at which a replica may contradict itself, if versions are to determine values. */
 const MAX_AMBIGUOUS_SHARE = 0.2;
 
 /** Compares the hashes and values that replicas log for equal versions. */

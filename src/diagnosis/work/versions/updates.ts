@@ -64,7 +64,7 @@ interface Interpretation {
 }
 
 const MIN_RECORDS = 10;
-/** For each instance, if the old value is derived. Occasional reads of a growing count also rise by one. */
+/** The records needed per instance if the old value is derived, since reads of a growing count also rise by one. */
 const MIN_RECORDS_DERIVED = 40;
 const MAX_NAMES = 8;
 const MAX_TEMPLATES = 24;
@@ -76,11 +76,14 @@ const MAX_PROBED = 200;
  */
 const MIN_CHAINED = 12;
 const MIN_CHAINED_ACROSS = 4;
-/** An interpretation is rejected after this many mismatches in that baseline. */
+/** An interpretation is rejected at this many mismatches before that chain is established. */
 const MAX_STRAY = 3;
 /** Two conflicts suffice if the records state the old value. It takes more if that is derived. */
 const MIN_CONFLICTS = { stated: 2, derived: 5 };
-/** A count of distinct items also stalls, but does not resume this many regular increments afterward. */
+/**
+ * The regular increments that must follow the last conflict in one log's plain count. A count of distinct items also
+ * stalls, but does not resume.
+ */
 const MIN_RESUMED = 10;
 
 const asStated: Interpretation['startOf'] = (_, before) => before;
@@ -136,7 +139,7 @@ function conflictsIn(updates: readonly Update[], isShared: boolean): SameBeforeF
   return [];
 }
 
-/** The name of an id that most records have to themselves. */
+/** The name of an id that has a different value in most records. */
 function itemName(updates: readonly Update[]): string | undefined {
   return [...(updates[0] ? valuesOf(updates[0]) : [])].find(
     ([name, value]) =>

@@ -34,7 +34,7 @@ interface VersionRecord {
 
 type Pair = readonly [VersionRecord, VersionRecord];
 
-/** A read that is concurrent with a write may be this stale. */
+/** A version is stale only if a newer one was logged this long before, since a read may be concurrent with a write. */
 const OLD_MS = 500;
 /** The number of records that must each have the next version of their object before an anomaly counts. */
 const MIN_IN_ORDER = 20;
@@ -43,7 +43,7 @@ const MIN_FRESH = 10;
 const MIN_STALE_SHARE = 0.1;
 /** The share of stale records that is tolerated before the spell. */
 const MAX_STALE_BEFORE = 0.02;
-/** If fewer writes have the next version, they are those of replicas, or reports of the current version. */
+/** The share of writes that must have the next version. With less, they are copies on replicas, or status reports. */
 const MIN_NEXT_SHARE = 0.8;
 /** The segment of a request path that names a resource: `orders/7` in `/v1/orders/7/items`. */
 const IN_PATH = /\/([a-z_-]{2,40})\/(?!v\d+\b)([a-z_-]{0,20}\d[\w-]{0,40})/i;
@@ -72,7 +72,7 @@ export function versionFacts(records: Records): VersionFact[] {
   ]);
 }
 
-/** The records of one write differ in what was changed, so their wording groups them and not their template. */
+/** The key that groups records: the verb of a write, else the template. A write's template varies with what changed. */
 function kindOf({ words, events, templateId }: Entry, vocabulary: Vocabulary): string {
   const verb = events.has('write') && words.find((word) => vocabulary.eventsIn([word]).has('write'));
   return verb && !events.has('read') && !events.has('reject') ? verb : String(templateId);
@@ -267,7 +267,7 @@ function overwrites(pairs: readonly Pair[]): SameBeforeFact[] {
   }));
 }
 
-/** What the facts have in common. `sides` are the members of each pair that show the fault. */
+/** The fields that all version facts have. `sides` are the members of each pair that show the fault. */
 function describe(pairs: readonly Pair[], sides: readonly (0 | 1)[] = [0, 1]) {
   const field = pairs[0]?.[1].field ?? '';
   return contrastOf(
