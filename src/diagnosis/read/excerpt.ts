@@ -9,7 +9,7 @@ export interface Excerpt {
   timeMs: number | undefined;
   text: string;
 
-  /** What the record says, if `text` is too small a part of it to be parsed again. */
+  /** The record's parsed fields, if `text` is too small a part of it to be parsed again. */
   content?: RecordContent | undefined;
 }
 
@@ -24,7 +24,7 @@ export type StreamExcerpt = Excerpt & { stream: string };
 /** Two records that show a fact only side by side, such as an id and its duplicate. The earlier one is first. */
 export type Contrast = readonly [StreamExcerpt, StreamExcerpt];
 
-/** Two examples are enough for a reader to verify a fact. */
+/** The most contrasts kept for a fact. Two are enough for a reader to verify it. */
 const MAX_CONTRASTS = 2;
 
 type Side = { excerpt: Excerpt | undefined; stream: string };
@@ -44,7 +44,7 @@ function toContrasts(pairs: readonly (readonly [Side, Side])[]): Contrast[] {
 }
 
 const MAX_TEXT = 800;
-/** A slice keeps its source string in memory. Above this length it pays to copy. */
+/** The excerpt of a longer line is copied, because a slice would keep the whole line in memory. */
 const LONG_TEXT = 2000;
 
 /** The parts of a record that are needed to quote it. */
@@ -86,7 +86,7 @@ export function excerptStart(text: string, record: Pick<LogEvent, 'message'>): n
   return offset > MAX_TEXT / 4 ? offset : 0;
 }
 
-/** Builds an excerpt from its parts. Long lines are truncated. */
+/** Builds an excerpt, with the line truncated to `MAX_TEXT` characters. */
 export function makeExcerpt(file: string, line: number, timeMs: number | undefined, raw: string): Excerpt {
   if (raw.length <= MAX_TEXT) return { file, line, timeMs, text: raw };
   const text = raw.slice(0, MAX_TEXT);

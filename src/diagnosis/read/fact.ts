@@ -3,7 +3,7 @@ import type { Period } from '../../common/interval.ts';
 import type { Node } from '../../system/node.ts';
 import type { Contrast, Excerpt } from './excerpt.ts';
 
-/** What all facts have in common. A fact is found from timing, numbers or ids, without the catalog's phrases. */
+/** The fields common to all facts. A fact is found from timing, numbers or ids, without the catalog's phrases. */
 export interface FactBase extends Period {
   /** The name of the node whose log shows it. */
   stream: string;

@@ -5,8 +5,8 @@ const MIN_STEP_MS = 2_000;
 /** This many records must confirm a step. A single old record is a late line. */
 const CONFIRMING_RECORDS = 5;
 /**
- * The logs of one system start at about the same time: within this many ms, or this share of the previous log's
- * span. The tolerance is wider if time restarts repeatedly, which itself suggests several logs.
+ * A step back starts another log if it lands within `ms` of the file's first time, or within `share` of the previous
+ * log's span. The tolerance is wider for repeated steps, which themselves suggest several logs.
  */
 const SINGLE_RESTART = { ms: 30_000, share: 0.1 };
 const REPEATED_RESTART = { ms: 60_000, share: 0.5 };
@@ -15,7 +15,7 @@ const LATE_LINE_FACTOR = 1.1;
 /** A file with this many steps back is unordered, not concatenated. */
 const MAX_STEPS = 64;
 
-/** The node labels that may recur after a step. Several replicas may share one. */
+/** The most node labels that may recur after a step in a concatenated file. Several replicas may share one. */
 const MAX_RECURRING = 1;
 
 /** A step back in a file's times. */
@@ -23,7 +23,7 @@ interface Step {
   line: number;
   fromMs: number;
   toMs: number;
-  /** The longest step forward before the next step back, or one of its size before it, ms. */
+  /** The longest step forward that may cancel it: the result of `#leapBefore`, or one before the next step back. */
   forwardMs: number;
   /** Whether the records on both sides of it name the same node. */
   isSameNode: boolean;
@@ -74,7 +74,10 @@ export class ConcatenationDetector {
       };
   }
 
-  /** A clock that jumped ahead returns to a time well after the one that it left. Another log would start earlier. */
+  /**
+   * The longest earlier step forward if a step back to `timeMs` lands well after its start, or else 0. A clock that
+   * jumped ahead returns to such a time, while another log would start earlier.
+   */
   #leapBefore(timeMs: number): number {
     return timeMs > this.#leap.fromMs + MIN_STEP_MS ? this.#leap.ms : 0;
   }
@@ -124,7 +127,7 @@ const MIN_PAIRS = 5;
 export class DuplicateDetector {
   #records = 0;
   #last = '';
-  /** Records on the same line are not copies of each other. */
+  /** The line of the last record. Records on the same line are not copies of each other. */
   #line = 0;
   /** The number of consecutive occurrences of the last record. */
   #repeats = 0;

@@ -10,12 +10,12 @@ import { sourceOf } from './record-source.ts';
 
 /** Omitted records of a reduced log. */
 export interface OmittedRecords extends Bucket {
-  /** A record of their template that the log has. If they are mixed, any record of their node. */
+  /** A logged record of their template. If `isMixed`, a recent logged record of any template. */
   like: LogEvent;
   isMixed: boolean;
 }
 
-/** Takes what a reduced log omits, in time order with its records. */
+/** Receives the counts of the records that a reduced log omits, in time order with the records that it has. */
 export interface OmittedSink {
   /** Takes the omitted records of one period. */
   addOmitted(file: string, source: string, all: readonly OmittedRecords[]): void;
@@ -100,7 +100,7 @@ export class OmittedReplay {
     this.#keep(event);
   };
 
-  /** Call it after the last record. */
+  /** Passes on the remaining periods. Call it after the last record. */
   end(): void {
     this.#flush(Number.POSITIVE_INFINITY);
   }
@@ -118,7 +118,10 @@ export class OmittedReplay {
     return untilMs;
   }
 
-  /** Undefined if the cell is outside the requested time, or if its rows are lines that continue other records. */
+  /**
+   * Moves a cell to the records' own clock and clips it to the requested time. Undefined if nothing is left, or if its
+   * series has no record, as when its rows only continue other records.
+   */
   #place({ series, ...cell }: OmittedPart['cells'][number]): OmittedRecords | undefined {
     const isMixed = series.lines.length === 0;
     const like = isMixed ? this.#latest : this.#likes.get(series);
@@ -148,7 +151,7 @@ function* periodsOf(steps: readonly StepCounts[]): Generator<OmittedPart, undefi
   return undefined;
 }
 
-/** The parts of a bucket that the node's gaps leave. */
+/** The parts of a bucket that lie outside the node's gaps. */
 function betweenGaps({ startMs: stepMs, bucketMs, gaps }: StepCounts, bucket: number): Period[] {
   const parts: Period[] = [];
   let startMs = stepMs + bucket * bucketMs;

@@ -18,7 +18,7 @@ import { isTranscriptHead } from '../../traces/agents/transcript-head.ts';
 import { classifyExport } from '../../traces/readers/export-kind.ts';
 
 const NAMES_SHOWN = 3;
-/** With more files, the suggested call repeats the caller's paths. Both tools accept logs under them. */
+/** The most files that a suggested call lists. With more, it repeats the caller's paths, which may include logs. */
 const MAX_PATHS = 5;
 const MAX_EXAMINED_LOGS = 100;
 /** Exports of the OpenAI Agents SDK and of Langfuse, whose text a query can search like a transcript. */

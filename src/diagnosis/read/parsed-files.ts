@@ -4,7 +4,7 @@ import type { FileReport, LogEvent, LogFile } from '../../logs/event.ts';
 import { type ReadRecordsOptions, readRecords } from '../../logs/indexing/read-records.ts';
 import { withCorrections } from '../../logs/read-events.ts';
 
-/** The room for all files. A record takes the length of its text, and `RECORD_BYTES` more. */
+/** The memory limit for all held files. A record counts as the length of its text plus `RECORD_BYTES`. */
 const MAX_BYTES = 32 * 2 ** 20;
 const RECORD_BYTES = 200;
 /** Records usually take at most this multiple of the size of their file. */
@@ -67,7 +67,7 @@ export class ParsedFiles {
   }
 }
 
-/** What decides how the lines of a file become records. */
+/** The cache key of a file: its name and the options that change which records it yields. */
 function keyOf({ name, newestFirst, sinceMs }: LogFile): string {
   return `${newestFirst} ${sinceMs} ${name}`;
 }

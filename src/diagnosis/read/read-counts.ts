@@ -8,7 +8,7 @@ import { fileContent, type OpenContent } from '../../input/files/content.ts';
 import type { LogFile } from '../../logs/event.ts';
 
 const CHUNK_BYTES = 2 ** 20;
-/** A line holds the counts of one node in one step. */
+/** The size limit of a line, which holds the counts of one node in one step. */
 const MAX_LINE_BYTES = 64 * 2 ** 20;
 const LINE_FEED = 0x0a;
 

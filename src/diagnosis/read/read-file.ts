@@ -147,7 +147,7 @@ function detectLayout(
   return isDoubled ? { isDoubled } : undefined;
 }
 
-/** A newest-first file is reversed in memory. Larger ones are read as they are. */
+/** The largest newest-first file that is reversed, which happens in memory. Larger ones are read as they are. */
 const MAX_REVERSED_BYTES = 64 * 2 ** 20;
 const MAX_LISTED_LINES = 8;
 

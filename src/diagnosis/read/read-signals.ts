@@ -21,7 +21,7 @@ import { traceOf } from '../../traces/span-requests.ts';
 import { SpanStore } from '../../traces/span-store.ts';
 import { buildTree } from '../../traces/tree.ts';
 
-/** Beyond this number, whole traces are sampled. */
+/** The most spans kept of a run. Beyond it, whole traces are sampled. */
 const MAX_SPANS = 400_000;
 const NAMES_SHOWN = 3;
 
@@ -50,7 +50,7 @@ export class SignalReader {
     return this.#metrics[1];
   }
 
-  /** All spans of the run. One in `sampling` traces is kept. */
+  /** The number of spans in the run, and the sampling: one in `sampling` traces is kept. */
   get spans(): { count: number; sampling: number } {
     return { count: this.#stores[0]?.added ?? 0, sampling: this.#stores[0]?.sampling ?? 1 };
   }
@@ -68,7 +68,7 @@ export class SignalReader {
     await this.#readMetrics(distinct(ofKind('metrics'), withMetrics), root, context, isBaseline);
   }
 
-  /** Returns the files that hold metrics too. */
+  /** Loads the spans of some files, and returns the files that hold metrics too. */
   async #readSpans(
     files: LogFile[],
     root: string,

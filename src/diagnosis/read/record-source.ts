@@ -19,8 +19,8 @@ export function sourceOf(
 }
 
 /**
- * `app.log#app.log.1`: a rotated part belongs to the same node but is a separate log, because a shell lists older parts
- * last.
+ * The path of an origin, with a rotated part written as `app.log#app.log.1`. Such a part belongs to the same node but
+ * is a separate log, because a shell lists older parts last.
  */
 function rotatedPath(origin: string): string {
   const path = posix.join('/', origin);

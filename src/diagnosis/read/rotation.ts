@@ -7,7 +7,7 @@ import { withoutStrays } from '../../logs/times/stray-times.ts';
 
 /** The number of lines searched for a file's first timestamp. */
 const MAX_PROBED_LINES = 200;
-/** Enough to see whether the first one is stray. */
+/** The number of timestamps read from the start of a file, enough to see whether the first is stray. */
 const PROBED_TIMES = 8;
 
 /**
@@ -48,7 +48,7 @@ async function oldestFirst(pieces: LogFile[]): Promise<LogFile[]> {
   return ordered;
 }
 
-/** The line of a file that repeats the last record of the previous file, or 0. */
+/** The number of leading lines of a file that repeat the previous file, up to that file's last timed record. */
 async function countRepeated(before: LogFile, file: LogFile, firstMs: number): Promise<number> {
   const tail = Buffer.from(fileTail(before), 'latin1').toString('utf8');
   const { events } = eventsOfText(tail, {

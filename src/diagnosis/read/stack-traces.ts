@@ -10,7 +10,7 @@ export function exceptionLine({ rest }: Pick<LogEvent, 'rest'>): string | undefi
   return rest?.findLast((line) => EXCEPTION.test(line));
 }
 
-/** The class of that exception, without its package. */
+/** The class of the exception in `exceptionLine`, without its package. */
 export function exceptionClass(event: Pick<LogEvent, 'rest'>): string | undefined {
   const [, named, railsClass] = EXCEPTION.exec(exceptionLine(event) ?? '') ?? [];
   return (named ?? railsClass)?.split(/[.:]/).at(-1);

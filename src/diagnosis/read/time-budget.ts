@@ -5,7 +5,7 @@ import type { RunContext } from '../../common/run-context.ts';
 const STAGE_ENDS = { reading: 0.75, rereading: 0.82, diagnosis: 0.93 };
 /** The diagnosis gets at least this long, however late it starts: logs that were read should yield findings. */
 const MIN_DIAGNOSIS_MS = 2_000;
-/** A budget up to this long is not divided, since the diagnosis has its minimum anyway. */
+/** Reading gets at least this long, or all of a shorter budget, since the diagnosis has its own minimum. */
 const MIN_READING_MS = 1_000;
 
 /** Divides the time of an analysis among its stages, and records the work that was given up. */
@@ -52,7 +52,7 @@ export class TimeBudget {
 
 const MANY_FILES = 1_000;
 const SMALL_FILE_BYTES = 64 * 1024;
-/** For small logs, identifying and diagnosing their nodes takes about twice as long as scanning them. */
+/** The share of the time left for scanning many small logs. Identifying and diagnosing their nodes takes the rest. */
 const SMALL_FILES_SHARE = 0.4;
 
 /** The context for scanning some files. Its deadline is earlier if they are many and small. */

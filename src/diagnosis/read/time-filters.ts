@@ -1,7 +1,7 @@
 import type { LogEvent } from '../../logs/event.ts';
 import { retain } from '../../logs/lazy-event.ts';
 
-/** The longest banner. A log that starts with more untimed lines may have no timestamps at all. */
+/** The most untimed lines that count as a banner. A log that starts with more may have no timestamps at all. */
 const BANNER_LINES = 100;
 
 /**
@@ -38,8 +38,8 @@ export function canSort({ bytes, events }: { bytes: number; events: number }): b
 }
 
 /**
- * Collects the records of one file and passes them to `keep` in time order when `end` is called. Records with equal times
- * keep their order, and one without a time stays behind the record above it.
+ * Collects the records of one file and passes them to `keep` in time order when `end` is called. Records with equal
+ * times keep their order, and one without a time stays behind the record above it.
  */
 export function sortedByTime(keep: (event: LogEvent) => void): {
   add: (event: LogEvent) => void;

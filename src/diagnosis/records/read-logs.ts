@@ -30,7 +30,7 @@ import type { LogScan } from './pass/log-scan.ts';
 import { type Pass, scanFiles } from './pass/scan-files.ts';
 import { standardVocabulary } from './pass/shape-catalog.ts';
 
-/** Logs that were read. */
+/** The scan of some logs and the evidence built from it. */
 export interface ScannedLogs {
   readonly scan: LogScan;
   readonly built: BuiltEvidence;
@@ -132,7 +132,7 @@ function withTimeForLogs(context: RunContext, { files, others }: FoundFiles): Ru
 }
 
 /**
- * Reads the logs, and scans their records again with corrected times if a node's clock has a constant offset. Otherwise its
+ * Reads the logs, and scans them again with corrected times if a node's clock has a constant offset. Otherwise its
  * records could appear to precede their causes. The first reading is kept if the time budget ends.
  */
 async function readOnOneClock(

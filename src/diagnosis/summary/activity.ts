@@ -14,7 +14,7 @@ import {
   newHistogram,
 } from './histogram.ts';
 
-/** Enough for one-second resolution on a stream that writes continuously for a day. */
+/** The bucket limit, enough for one-second resolution on a stream that writes continuously for a day. */
 const MAX_BUCKETS = 100_000;
 const MAX_PROBLEM_BUCKETS = 4_096;
 
@@ -90,7 +90,7 @@ export class Activity {
     return countBetween(this.#records, startMs, endMs);
   }
 
-  /** The same for warnings and errors. */
+  /** The number of warnings and errors from one time up to another. */
   problemsBetween(startMs: number, endMs: number): number {
     return countBetween(this.#problems, startMs, endMs);
   }

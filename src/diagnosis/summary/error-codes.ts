@@ -2,10 +2,10 @@ import type { LogEvent } from '../../logs/event.ts';
 import { flattenFields } from '../../logs/fields/attributes.ts';
 import { isFrame } from '../../logs/stack-trace.ts';
 
-/** `code=1205`, `"statusCode":503`, `errno 28`, `SQLSTATE[40P01]`, `HTTP 502`, `os error 28)`, `Error 1213:`. */
+/** A code after its name: `code=1205`, `"statusCode":503`, `errno 28`, `SQLSTATE[40P01]`, `HTTP 502`, `Error 1213:`. */
 const NAMED =
   /\b(?:(?:(?:error|err|exit|status|http|grpc|sql|response|return|result|upstream)[_-]?){0,2}(?:code|status|errno)|sql_?state|rc|http|error(?= \d{1,5}(?:[:)]| \()))[\\"' :=([]{1,6}(0x[\da-f]{1,8}|-?[a-z\d]{0,7}\d)(?![\w%]|[.:/-]\d)/gi;
-/** `"code":"ECONNRESET"`, `ORA-00060`, and a like code of another vendor if it introduces a message. */
+/** A symbolic code: `"code":"ECONNRESET"`, `ORA-00060`, or another vendor's if it introduces a message. */
 const SYMBOLIC =
   /\b(?:err(?:or)?_?)?[cC]ode[\\"]{0,2}[:=][\\" ]{0,3}([A-Z][A-Za-z_]{2,40})\b|\b(ORA-\d{5}|[A-Z]{2,5}-\d{4,5}(?=: ))/g;
 const MAX_CHARS = 8_000;

@@ -27,7 +27,7 @@ const MAX_GAPS = 64;
 const MAX_JUMPS = 64;
 /** Shorter gaps are not stored. */
 const MIN_GAP_MS = 400;
-/** Concurrent threads can write records out of order by less than this. */
+/** The smallest backward step that counts. Concurrent threads can write records out of order by less. */
 const MIN_JUMP_MS = 1000;
 /** The number of records that must follow the new time. A single old timestamp is only a late line. */
 const CONFIRMING_RECORDS = 5;
@@ -51,7 +51,7 @@ interface PendingJump {
   records: number;
 }
 
-/** Tracks the timestamps of one file or chunk as it is read, and keeps its longest gaps and its clock steps. */
+/** Tracks the timestamps of one file as it is read, and keeps its longest gaps and its clock steps. */
 export class FileClock {
   readonly file: string;
   first: Excerpt | undefined;
@@ -117,7 +117,7 @@ export class FileClock {
     return this.#minMs - (this.#fileTiming?.uncoveredBeforeMs ?? 0);
   }
 
-  /** The reader may find out only at the end of the file that it could not sort it. */
+  /** Whether the file was read out of order or holds spans. The reader may know the former only at the file's end. */
   get #isUnordered(): boolean {
     return this.#hasSpans || this.#fileTiming?.isUnordered === true;
   }
@@ -289,10 +289,7 @@ export function findClockSteps(stream: string, clocks: readonly FileClock[]): Cl
   return { facts, forward };
 }
 
-/**
- * The gap that undoes a backward step is about as long. Prefers the next one after the step, then the last before
- * it.
- */
+/** Finds a gap about as long as a backward step: the next one after the step, or else the last before it. */
 function findUndoingGap(jump: ClockJump, gaps: readonly Gap[], taken: ReadonlySet<Gap>): Gap | undefined {
   const size = -jump.jumpMs;
   let best: Gap | undefined;

@@ -1,6 +1,6 @@
 /**
- * Exact counts of events over time, in bounded memory. Only buckets with events are stored, so a sparse week has the same
- * resolution as a busy minute. The result does not depend on the order of the events, so histograms merge in any order.
+ * Exact counts of events over time, in bounded memory. Only buckets with events are stored, so a sparse week has the
+ * same resolution as a busy minute. The order of the events does not matter, so histograms merge in any order.
  */
 
 import { partitionPoint } from '../../common/binary-search.ts';
@@ -8,14 +8,14 @@ import type { Period } from '../../common/interval.ts';
 import { ALL_TIME } from '../../common/interval.ts';
 import type { Bucket } from '../../common/statistics/usual-rate.ts';
 
-/** Cells of equal width, which are also split at the requested time. Widths are powers of two, so any two grids nest. */
+/** Cells of equal width, also split at the requested time. Widths are powers of two, so any two grids nest. */
 export interface Grid {
   widthMs: number;
   readonly bounds: Period;
 }
 
 export interface Histogram extends Grid {
-  /** The width doubles when there would be more. */
+  /** The most buckets stored. The width doubles when there would be more. */
   readonly maxBuckets: number;
   /** The first time, last time and count of each non-empty cell, in time order. */
   cells: number[];
@@ -146,7 +146,7 @@ function refill(histogram: Histogram, widthMs: number, buckets: readonly Bucket[
   for (const { startMs, endMs, count } of buckets) addToCell(histogram, startMs, endMs, count);
 }
 
-/** Divides the events of a bucket into equal parts about `stepMs` apart, and visits the middle and the count of each. */
+/** Divides a bucket's events into equal parts about `stepMs` apart, and visits the middle and the count of each. */
 export function spread(
   { startMs, endMs, count }: Bucket,
   stepMs: number,

@@ -16,7 +16,7 @@ import { codesInRecord, codesInText } from './error-codes.ts';
  * a template, which would hide a new exception behind a routine message.
  */
 export interface LineKind {
-  /** Equal for the same kind in another scan. */
+  /** The level, template text and detail as a key, which is equal for the same kind in another scan. */
   key: string;
   templateId: number;
   level: Level | undefined;
@@ -26,18 +26,18 @@ export interface LineKind {
 }
 
 export interface ShapeKind {
-  /** Without a code. Undefined if there were too many kinds. */
+  /** The kind without a code. Undefined if there were too many kinds. */
   kind: LineKind | undefined;
   /** Where its records may have a code. An indexed `line` is searched without being parsed. */
   codesIn: 'line' | 'record' | undefined;
 }
 
-/** What the kind of a record depends on, apart from the record: what holds for all records of its shape. */
+/** The properties of a shape that the kinds of its records depend on. */
 export interface ShapeTraits {
   template: Template;
   signals: readonly Signal[];
   hasTraceField: boolean;
-  /** Keyed by what the shape of a JSON record omits: the level and, with `hasTraceField`, the stack trace's cause. */
+  /** Its kinds, by what the shape of a JSON record omits: the level and, with `hasTraceField`, the trace's cause. */
   kinds: Map<string | undefined, ShapeKind>;
 }
 
@@ -45,7 +45,7 @@ export const MAX_KINDS = 20_000;
 /** Extra capacity for errors, so that a flood of other templates cannot hide them. */
 const MAX_ERROR_KINDS = 5_000;
 const MAX_KINDS_PER_SHAPE = 256;
-/** A code with more values is a variable. So is one with more than `unique` values that rarely repeat. */
+/** A code is a variable, and splits no kind, above `repeated` values, or above `unique` if they rarely repeat. */
 const MAX_CODES = { repeated: 32, unique: 8 };
 const DETAIL_LINES = 3;
 const DETAIL_TOKENS = 40;
@@ -54,10 +54,10 @@ const DETAIL_TOKENS = 40;
 export class LineKinds {
   readonly #byKey = new Map<string, LineKind>();
   readonly #merged = new Map<LineKind, LineKind>();
-  /** By the kind without a code. */
+  /** For each kind without a code: how many of its records have one, and its kinds by code. */
   readonly #codes = new Map<LineKind, { records: number; kinds: Map<string, LineKind> }>();
 
-  /** Undefined if the kind is new and there are too many. */
+  /** The kind of a record. Undefined if the kind is new and there are too many. */
   of(event: LogEvent, known: ShapeTraits): LineKind | undefined {
     const { kinds, hasTraceField } = known;
     const key = hasTraceField

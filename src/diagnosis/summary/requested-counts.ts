@@ -3,7 +3,7 @@ import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import type { Level, LogEvent } from '../../logs/event.ts';
 import { isPlausibleTime } from '../../logs/times/calendar.ts';
 
-/** The records in the requested time, without its context. */
+/** The counts of the records in the requested time, without its context. */
 export interface RequestedCounts {
   records: number;
   errors: number;
@@ -32,7 +32,7 @@ export function requestedCounts(...streams: readonly { requested: RequestedCount
   return total;
 }
 
-/** `clockMs` is the record's time, or that of the last one with a time. */
+/** Counts a record if it is in the requested time. `clockMs` is its time, or that of the last one with a time. */
 export function addRequested(
   counts: RequestedCounts,
   { startMs, endMs }: Period,

@@ -106,7 +106,7 @@ export function firstMsOf({ untimed, times }: Series): number {
   return untimed ? 0 : (times.cells[0] ?? 0);
 }
 
-/** The timed records of a series, in time order. No bucket straddles `since` or `until`. */
+/** The buckets of a series in time order. None straddles `since` or `until`. */
 export function bucketsOf({ times }: Series): Bucket[] {
   return listBuckets(times);
 }

@@ -21,7 +21,7 @@ import { identifyNodes, type NodeLogs, type ScannedInput, settleIdentity } from 
 import { serviceExcerpts, serviceLogs } from './service-logs.ts';
 import { splitSystems } from './systems.ts';
 
-/** The evidence in a scan, and what the summary needs about each node. */
+/** The evidence built from a scan, with the streams and statistics of each node. */
 export interface BuiltEvidence {
   /** The evidence of all nodes together. */
   input: ClusterEvidence;
@@ -30,7 +30,7 @@ export interface BuiltEvidence {
   /** The evidence of each independent system. */
   systems: readonly ClusterEvidence[];
   streamsOf: ReadonlyMap<Node, StreamScan[]>;
-  /** The structural facts in all logs of each node. */
+  /** The merged statistics of all logs of each node. */
   collectors: ReadonlyMap<Node, StreamStats>;
 
   tailed: TailedLogs | undefined;
@@ -40,7 +40,7 @@ export interface BuiltEvidence {
 /** The evidence of one set of nodes. */
 type Collected = Omit<BuiltEvidence, 'systems' | 'tailed' | 'requests'>;
 
-/** The smallest budget of a system. A system may have observations that it lacked among all nodes. */
+/** The smallest observation budget of a system. Alone, it may yield observations that it lacked among all nodes. */
 const MIN_BUDGET = 100;
 
 /** Identifies the nodes, turns their excerpts into observations and facts, and separates independent systems. */
@@ -75,7 +75,7 @@ export function buildEvidence(
     const count = sumBy(nodes, (node) => observed().get(node) ?? 0);
     return Math.max(MIN_BUDGET, (MAX_OBSERVATIONS * count) / Math.max(1, all.input.observations.length));
   };
-  /** Treats some streams as if there were no others, but keeps the names that their nodes have among all. */
+  /** Collects the evidence of some streams alone, but keeps the names that their nodes have among all. */
   const collectSubset = (own: readonly StreamScan[]): Collected => {
     const directory =
       sites.length > 0
@@ -172,7 +172,7 @@ function excerptsOf({ streamsOf }: NodeLogs, service: ServiceLogs): NodeExcerpts
   }));
 }
 
-/** The facts in the logs of each node's service, without the other programs on its machine. */
+/** The statistics of each node's service, without the other programs on its machine. */
 function serviceFacts(service: ServiceLogs, collectors: NodeLogs['collectors']): Map<Node, StreamStats> {
   return new Map(
     [...collectors].map(([node, all]) => {
@@ -185,7 +185,7 @@ function serviceFacts(service: ServiceLogs, collectors: NodeLogs['collectors']):
 
 const ownFacts = ({ facts }: StreamScan): StreamStats[] => [facts];
 
-/** The facts of some streams under the name of their node. A single collector is shared instead of copied. */
+/** The merged statistics of some streams, named after their node. A single one is renamed in place, not copied. */
 function mergeFacts(node: Node, streams: readonly StreamScan[], factsOf = statsOf): StreamStats {
   const parts = streams.flatMap(factsOf);
   const [only] = parts;

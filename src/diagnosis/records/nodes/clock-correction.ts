@@ -14,7 +14,7 @@ export function findCorrectableClocks(built: BuiltEvidence): WrongClock[] {
   );
 }
 
-/** Marks the files of those nodes with their offset, which the reader then subtracts. */
+/** Marks the files of the nodes with wrong clocks with their offset, which the reader then subtracts. */
 export function applyOffsets(
   files: readonly LogFile[],
   built: BuiltEvidence,
@@ -47,7 +47,7 @@ function nodeFiles({ streamsOf }: BuiltEvidence, includes: (name: string) => boo
   );
 }
 
-/** A stepped clock has no constant offset, even if all events shared with other nodes are on one side of the step. */
+/** Whether a node's clock stepped. It then has no constant offset, even if all shared events are on one side. */
 function wasStepped(input: ClusterEvidence, node: Node): boolean {
   return [...factsOf(input, 'time-backwards'), ...factsOf(input, 'time-forwards')].some(
     (fact) => fact.node === node,

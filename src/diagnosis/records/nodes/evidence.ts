@@ -14,7 +14,7 @@ export interface ClusterEvidence extends Period {
   readonly catalog: Catalog;
   /** The nodes that have a log. */
   readonly nodes: readonly Node[];
-  /** The same, and the nodes that are only mentioned. */
+  /** The nodes that have a log, and those that are only mentioned. */
   readonly knownNodes: readonly Node[];
   /** The logs were filtered to warnings and errors. */
   readonly onlyErrors: boolean;
@@ -29,7 +29,7 @@ export interface ClusterEvidence extends Period {
   /** The direct callees of each node according to request logs. */
   readonly callGraph: ReadonlyMap<Node, readonly Node[]>;
 
-  /** Only nodes whose records have timestamps. */
+  /** When each node wrote records. Nodes without timestamps have no entry. */
   readonly activity: ReadonlyMap<Node, NodeActivity>;
   /** Clocks with a constant offset. The times of their nodes are already corrected. */
   readonly wrongClocks: readonly WrongClock[];
@@ -51,12 +51,12 @@ export interface NodeActivity {
   readonly tailedFromMs: number | undefined;
   /** The number of records between two times. */
   count(fromMs: number, toMs: number): number;
-  /** The same for warnings and errors. */
+  /** The number of warnings and errors between two times. */
   problems(fromMs: number, toMs: number): number;
   /** The time of the last record at or before a time. */
   lastBefore(ms: number): number | undefined;
 
-  /** The time of the first record after a time. */
+  /** The time of the first record at or after a time. */
   firstAfter(ms: number): number | undefined;
 }
 
@@ -90,7 +90,7 @@ interface Placed extends Pick<Excerpt, 'file' | 'line'> {
   time?: string | undefined;
 }
 
-/** Identifies a line, which can match several signals. The time tells apart the records of a batch that share it. */
+/** A key for a record from its file, line and time. The time tells apart the records of a batch that share a line. */
 export function placeOf({ file, line, timeMs, writtenMs, untimed, time }: Placed): string {
   const ms = untimed ? Number.NaN : (writtenMs ?? timeMs ?? Date.parse(time ?? ''));
   return `${file}:${line} ${Math.round(ms)}`;

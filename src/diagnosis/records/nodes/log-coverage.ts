@@ -41,7 +41,8 @@ export interface TailedLogs {
 }
 
 /**
- * People ask for a multiple of this many lines. A single log needs `ROUND_ALONE`, because coincidence is more likely.
+ * Logs count as tailed only at a multiple of this many lines. A single log, more likely a coincidence, needs a multiple
+ * of `ROUND_ALONE`.
  */
 const ROUND = 10;
 const ROUND_ALONE = 100;
@@ -75,7 +76,8 @@ export function tailedLogs(scan: LogScan): TailedLogs | undefined {
 }
 
 /**
- * A file is one log, unless several of its streams have the same round length, as with `docker compose logs --tail`.
+ * The logs and their lengths: one per file, or one per stream if several streams of a file have the same round length,
+ * as with `docker compose logs --tail`.
  */
 function logsOf({ streams: all, lengths }: LogScan): Log[] {
   return [...groupBy(all.values(), ({ file }) => file)].flatMap(([file, streams]): Log | Log[] => {
@@ -89,7 +91,7 @@ function logsOf({ streams: all, lengths }: LogScan): Log[] {
   });
 }
 
-/** 250 or 1500, but not 14400, which is four hours at one line per second. */
+/** Whether a count is a multiple of `multiple` with at most two significant digits: 250 or 1500, but not 14400. */
 function isRound(lines: number, multiple: number): boolean {
   return lines > 0 && lines % multiple === 0 && lines === Number(lines.toPrecision(2));
 }

@@ -16,7 +16,7 @@ export function nodeFacts(logs: ReadonlyMap<Node, StreamStats>): OfNode<RecordFa
   );
 }
 
-/** The callees of each node according to request logs: all instances of the services that it names as a client or proxy. */
+/** The callees of each node by its request logs: all instances of the services that it calls or proxies to. */
 export function callGraph(written: ReadonlyMap<Node, readonly RequestLine[]>): Map<Node, Node[]> {
   const nodes = [...written.keys()];
   const services = [...groupBy(nodes, ({ name }) => baseName(name)).values()];
@@ -33,9 +33,9 @@ export function callGraph(written: ReadonlyMap<Node, readonly RequestLine[]>): M
 }
 
 const MIN_RECORDS = 10;
-/** A client's only template may be `ok=10 failed=0`. */
+/** Logs count as grepped only if a node has this many templates. A client's only one may be `ok=10 failed=0`. */
 const MIN_TEMPLATES = 3;
-/** Banners and runtime output have no level and pass any level filter. */
+/** The largest share of records without a level in filtered logs. Banners and runtime output pass any level filter. */
 const MAX_LEVELLESS_SHARE = 0.25;
 /**
  * Typical arguments of `grep -i`. They are not matched against the header, where `failover` may be the program's name.

@@ -28,8 +28,8 @@ import { substreamKey } from '../pass/stream-scan.ts';
 import type { StreamStats } from '../pass/stream-stats.ts';
 import type { EmptyLog, RecordFact } from './evidence.ts';
 
-// Feeds a scan to `src/diagnosis/topology`, which makes the decisions. `identifyNodes` opens a directory and `settleIdentity`
-// freezes it.
+// Feeds a scan to `src/system`, which decides the identity of nodes. `identifyNodes` opens a directory and
+// `settleIdentity` freezes it.
 
 /** A finished scan, and what is derived from it once for all nodes and systems. */
 export interface ScannedInput {
@@ -45,7 +45,7 @@ export interface ScannedInput {
 export interface NodeLogs extends ScannedInput {
   directory: NodeDirectory;
   streamsOf: ReadonlyMap<Node, StreamScan[]>;
-  /** The structural facts in all logs of each node. */
+  /** The merged statistics of all logs of each node. */
   collectors: ReadonlyMap<Node, StreamStats>;
 }
 
@@ -159,7 +159,10 @@ function bannersOf(streams: readonly StreamScan[]): string[] {
     .map((excerpt) => excerpt.text);
 }
 
-/** A rarer format may be quoted: a client's traceback ends with the `DETAIL:` or `HINT:` of its database. */
+/**
+ * A format counts for a stream if it has this share of the commonest format's shapes. A rarer one may be quoted: a
+ * client's traceback ends with the `DETAIL:` or `HINT:` of its database.
+ */
 const MIN_FORMAT_SHARE = 0.25;
 
 function usualFormats({ formats }: StreamScan): string[] {

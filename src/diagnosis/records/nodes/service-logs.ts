@@ -13,7 +13,7 @@ import { placeOf, placesOf } from './evidence.ts';
 
 // Separates a service's logs and records from those of the other programs on its machine or in its pod.
 
-/** These affect every program on a machine, whichever one logs them. */
+/** Signals that affect every program on a machine, whichever one logs them. */
 const MACHINE_WIDE: ReadonlySet<Signal> = new Set([
   'no-space',
   'disk-error',
@@ -136,7 +136,7 @@ function processIn(excerpt: SignalExcerpt): string {
 const MIN_LETTERS = 4;
 const ROUTINE_EVENTS = new Set<UnitEvent | undefined>(['started', 'stopping']);
 const START_SIGNALS: ReadonlySet<Signal> = new Set(['process-started', 'new-process']);
-/** Allows for timestamps to the second, and for last lines that are written after systemd reports the exit. */
+/** Records this close are simultaneous. Timestamps may be to the second, and last lines may follow systemd's report. */
 const MOMENT_MS = 1_000;
 /** An automatic restart usually takes less than this. */
 const RESTART_MS = 5_000;

@@ -32,7 +32,7 @@ interface Group extends Presence {
   nodes: Node[];
   /** The folders of their logs. */
   folders: Set<string>;
-  /** The same, with the parent in place of a folder that is named after its node. */
+  /** Like `folders`, with the parent in place of a folder that is named after its node. */
   parentFolders: Set<string>;
 }
 
@@ -168,7 +168,7 @@ function mergeByEnd(groups: readonly Group[]): Group[] {
   return taken;
 }
 
-/** Logs in one folder that start together are one system, even if some stop early. That may be the incident. */
+/** Merges groups that share a folder and start together, even if some stop early, since that may be the incident. */
 function mergeByStart(groups: readonly Group[]): Group[] {
   const begun: Group[] = [];
   for (const group of groups) {

@@ -11,7 +11,7 @@ type Offset = Omit<WrongClock, 'node'>;
 /** For each node, the offsets of the other clocks from its own. */
 type Offsets = ReadonlyMap<Node, ReadonlyMap<Node, Offset>>;
 
-/** Both ends of a connection log these at the same moment. */
+/** Signals that both ends of a connection log at the same moment. */
 const LINK_EVENTS: ReadonlySet<Signal> = new Set([
   'connection-established',
   'peer-reachable',
@@ -21,7 +21,7 @@ const LINK_EVENTS: ReadonlySet<Signal> = new Set([
   'replication-diverged',
   'partition-detected',
 ]);
-/** All nodes log these about a third at the same moment. Timeouts are left out, because each expires on its own. */
+/** Signals that all nodes log about a third at the same moment. Timeouts are left out: each expires on its own. */
 const BROADCAST_EVENTS: ReadonlySet<Signal> = new Set([
   ...LINK_EVENTS,
   'connection-reset',
@@ -40,7 +40,7 @@ const BROADCAST_EVENTS: ReadonlySet<Signal> = new Set([
 /** Events that are logged more often than this cannot be paired. */
 const MAX_OCCURRENCES = { perNode: 8, total: 64 };
 const MAX_OFFSET_MS = 900_000;
-/** A busy node with a correct clock can log every event this much later than the others. */
+/** A clock is wrong only beyond this offset. A busy node with a correct clock can log every event this much later. */
 const MIN_OFFSET_MS = 700;
 /** Two nodes log one event within this time, if their timestamps are that precise. */
 const JITTER_MS = 100;
@@ -129,7 +129,7 @@ function offsetsOf(moments: readonly SharedMoment[]): Offsets {
   return offsets;
 }
 
-/** The offset that most events of two nodes agree on. It is 0 if any event is simultaneous, and undefined if none stands out. */
+/** The offset that most events of two nodes agree on: 0 if any is simultaneous, undefined if none stands out. */
 function offsetBetween(moments: readonly SharedMoment[]): Offset | undefined {
   const isCoarse = (['one', 'other'] as const).some((side) =>
     moments.every((moment) => moment[side].timeMs % SAME_MOMENT_MS === 0),
@@ -155,7 +155,10 @@ function offsetBetween(moments: readonly SharedMoment[]): Offset | undefined {
   return { ...best, aheadMs: Math.round(median(best.moments.map(({ apartMs }) => apartMs))) };
 }
 
-/** Two nodes that poll a third every few seconds learn of each change there a constant time apart. */
+/**
+ * Whether an offset is short and rests only on events about a third node. Two nodes that poll a third every few seconds
+ * learn of each change a constant time apart.
+ */
 function mayBePolling({ aheadMs, moments }: Offset): boolean {
   const isAboutThird = ({ one, other }: SharedMoment): boolean =>
     one.attrs.term === undefined && one.subjects[0] === other.subjects[0];

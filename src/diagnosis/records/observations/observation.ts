@@ -48,7 +48,10 @@ export function isStatusReport({ observer, stream }: Observation): boolean {
   return observer.statusStreams?.includes(stream) === true;
 }
 
-/** Whether an application notes at info level that a process was killed. That is a worker or a task, often one that it stopped. */
+/**
+ * Whether an application logs below warning level that a process was killed. That is a worker or a task, often one that
+ * it stopped.
+ */
 export function isAboutChildProcess(line: Observation): boolean {
   const { signal, level, program } = line;
   const isInfo = level !== undefined && !isProblem(level);
@@ -57,7 +60,7 @@ export function isAboutChildProcess(line: Observation): boolean {
   );
 }
 
-/** Identifies a record. All lines of a stack trace share it. */
+/** A key for the record of an observation. All lines of a stack trace share it. */
 export function recordOf({ file, timeMs, head, text }: Observation): string {
   return `${file} ${timeMs} ${head ?? text}`;
 }

@@ -104,9 +104,9 @@ function namesLoggedNode({ text }: SignalExcerpt, { name, streams }: Node): bool
   return streams.length > 0 && text.includes(name);
 }
 
-/** `nats3:4222`: a host name with a port is a node even without a log. */
+/** A host name with a port (`nats3:4222`), which counts as a node even without a log. */
 const HOST_PORT = /^[a-z][\w.-]{1,80}:\d{2,5}$/i;
-/** `rabbit@rmq2`, `node-2`, `f8cb90cb11127542`: a name with more than letters in it. */
+/** A possible node name: `rabbit@rmq2`, `node-2`. `NO_NODE` excludes plain words, files, versions and hex ids. */
 const NODE_NAME = /^(?=.{3,64}$)(?=[^a-z]*[a-z])\w+(?:[@.-]\w+)*$/i;
 const NO_NODE =
   /^[a-z]+$|\.(?:go|java|py|rs|c|cc|js|ts|xml|conf|cfg|log|db|sock)$|^v?\d+(?:\.\d+)*[a-z]*$|^(?:true|false|null|none)$|^[0-9a-f-]{6,}$/i;
@@ -173,7 +173,7 @@ function resolveSubjects(
     : [...named, chooseServer(context.directory.addHost(called), '', observer)];
 }
 
-/** The source file in which memory ran out does not implicate a server: `/Database/Connection.php:373`. */
+/** A source path, such as `/Database/Connection.php:373`. In an out-of-memory error it does not implicate a server. */
 const SOURCE_FILE = /(?<![\w./-])\/[\w./-]{1,300}\.(?:php|py|rb|js|go)\b/g;
 
 /** The host that an error is about, when it mentions no known node. */
@@ -258,8 +258,8 @@ function isAboutPeer(context: ObserveContext, excerpt: SignalExcerpt): boolean {
 }
 
 /**
- * The number of observations in an analysis. Resolving names and every later step take time in proportion to it. Only
- * the first and last record of each signal on each node can exceed it.
+ * The limit on the observations of an analysis. Resolving names and every later step take time in proportion to it.
+ * Only the first and last record of each signal on each node can exceed it.
  */
 export const MAX_OBSERVATIONS = 10_000;
 

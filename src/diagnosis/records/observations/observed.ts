@@ -28,7 +28,7 @@ export function isError({ level }: Observation): boolean {
   return level === 'error' || level === 'fatal';
 }
 
-/** Whether a line is at info level or below. What a runtime prints between records does not have their level. */
+/** Whether a line is a record's first and at info level or below. Later lines may be unrelated runtime output. */
 export function isInfo({ level, head }: Observation): boolean {
   return level !== undefined && !isProblem(level) && head === undefined;
 }

@@ -7,15 +7,15 @@ import type { Observation } from './observation.ts';
 /** Observations of one problem, in time order. Never empty. */
 export type Spell = readonly [Observation, ...Observation[]];
 
-/** Sampling doubles the gaps between the records that are kept, and records arrive unevenly. */
+/** In a sampled spell, a gap may be this multiple of the longest so far, because sampling keeps doubling the gaps. */
 const SAMPLED_GAP_FACTOR = 3;
 /** A backoff repeats or doubles its wait, within this share of jitter, at least this many times. */
 const BACKOFF = { factors: [1, 2], jitter: 0.25, attempts: 4 };
-/** This many records show a rate. */
+/** The fewest records from which a rate is estimated. */
 const MIN_RECORDS_FOR_RATE = 5;
 
 /**
- * Splits observations, given in time order, at quiet gaps. Steady lines form spells of its own, and the attempts of a
+ * Splits observations, given in time order, at quiet gaps. The steady ones form one last spell, and the attempts of a
  * slow retry loop stay together.
  */
 export function spellsOf(observations: readonly Observation[], gapMs = QUIET_GAP_MS): Spell[] {
@@ -84,13 +84,13 @@ export function rangeOf(spell: Spell, slackMs = 0): { fromMs: number; toMs: numb
   return { fromMs: spell[0].timeMs - slackMs, toMs: lastOf(spell).timeMs + slackMs };
 }
 
-/** How many lines some observations stand for. A line with several signals counts once, a sampled line several times. */
+/** How many lines some observations stand for. A line with several signals counts once, a sampled one by its weight. */
 export function lineCount(observations: readonly Observation[]): number {
   const weights = new Map(observations.map((line) => [placeOf(line), line.weight]));
   return Math.round(sum([...weights.values()]));
 }
 
-/** The time of the last of some records, or undefined if the logs end too soon after it to know that it was the last. */
+/** The time of the last of some records. Undefined if the logs end too soon after it to know that it was the last. */
 export function endOf(
   { endMs }: Pick<ClusterEvidence, 'endMs'>,
   records: readonly { timeMs: number }[],

@@ -29,10 +29,10 @@ export function signalsExit(signals: readonly Signal[]): boolean {
   return signals.some((signal) => EXIT_SIGNALS.has(signal));
 }
 
-/** glog and its relatives exit after a fatal record. A terminated pod is also represented as a fatal record. */
+/** Formats whose fatal record ends the process: glog and its relatives, and the status of a terminated pod. */
 const EXITS_ON_FATAL = new Set(['klog', 'cockroach', POD_STATUS]);
 
-/** logrus, zap and zerolog exit too. The level `critical` implies no exit. */
+/** The fatal level of logrus, zap and zerolog, which exit after it. The level `critical` implies no exit. */
 const FATAL_LEVEL = /level(?:=|":")fatal/;
 
 /** Whether a record is the last of its process: an unhandled error, or a fatal record of a logger that exits. */

@@ -34,8 +34,8 @@ export function bridgeFileBorders(scan: LogScan, timings: ReadonlyMap<string, Fi
 }
 
 /**
- * The scan takes a stream's first lines for a possible start-up, and their rare return for a restart. The first lines of a
- * later file are only where the export was cut, and a line that recurs in a later file is not known to be rare.
+ * Drops the `first-lines` excerpts of a node's later files, which only mark where the export was cut, and the
+ * `first-lines-again` excerpts of templates that occur in a later file, which are not known to be rare.
  * @param streams those of one node
  */
 function dropFalseStarts(streams: readonly StreamScan[], { miner }: LogScan): void {

@@ -53,13 +53,13 @@ import type { TemplateStats } from './template-stats.ts';
 const STABLE_PID_RECORDS = 20;
 const MAX_PID_SWITCHES = 2;
 const MAX_SHAPES = 100_000;
-/** A rarer template does not repay the memory for a shortcut. */
+/** A template gets a `Routine` only after this many records. For a rarer one it is not worth the memory. */
 const MIN_ROUTINE_RECORDS = 20;
 /** Omitted records with a signal get an excerpt this often, so that a spell of them stays one. */
 const OMITTED_EXCERPT_MS = 10_000;
 const MAX_OMITTED_EXCERPTS = 8;
 
-/** The counters of the records with one shape and label, once nothing more can be learned from one of them. */
+/** The counters for the records of one shape and label, cached once such records need only be counted. */
 interface Routine {
   readonly source: string;
   readonly stream: StreamScan;
@@ -76,7 +76,7 @@ function mayBeNewProcess(stream: StreamScan, { pid }: LogEvent): boolean {
 }
 
 /**
- * One pass over log records. It collects the templates, signals, facts and node names of each stream. Memory is
+ * One pass over log records. It collects the templates, signals, statistics and node names of each stream. Memory is
  * bounded for any log length, and scans that share their shapes merge in any order. An indexed record is parsed only if
  * it is the first of its shape or is sampled.
  */
@@ -144,12 +144,12 @@ export class LogScan implements OmittedSink {
     return record ? this.#catalog.records.sample(record) : this.sampleFrom(series);
   }
 
-  /** The kind of a record that is read again. */
+  /** The line kind of a record that is read again. */
   kindOf(event: LogEvent): LineKind | undefined {
     return this.#catalog.kinds.of(event, this.#catalog.describe(this.#shapeOf(event), retain(event)));
   }
 
-  /** Finds the readers of request lines that are read again. Only the first record of a shape is parsed. */
+  /** Returns a function that gives the request reader of records that are read again. Each shape is parsed once. */
   requestReaders(): (event: LogEvent) => RequestReader | undefined {
     const readers = new Map<number, RequestReader | undefined>();
     return (event) => {
@@ -242,7 +242,7 @@ export class LogScan implements OmittedSink {
     );
   }
 
-  /** Counts a routine record from the columns of the index: its time, shape and label. False if it is none. */
+  /** Counts an indexed record from its time, shape and label if it has a `Routine`. Returns whether it did. */
   #addRoutine(file: string, source: string, event: LazyEvent): boolean {
     const info = this.#shapes.get(event.shape);
     const routine = info?.routines?.get(event.label);
@@ -386,7 +386,7 @@ export class LogScan implements OmittedSink {
     }
   }
 
-  /** Fits the kept records into their budget and merges the kinds of lines. Call it once, after all records and merges. */
+  /** Fits the kept records into their budget and merges the line kinds. Call it once, after all records and merges. */
   finish(): void {
     this.budget.divide();
     const series = [...this.summary.series.values()].sort((a, b) => firstMsOf(a) - firstMsOf(b));

@@ -9,14 +9,14 @@ import { exceptionLine } from '../../read/stack-traces.ts';
 import { MAX_SIGNAL_TEXT } from '../stores/excerpt-log.ts';
 import { isSystemProgram } from './programs.ts';
 
-/** Records per stream. */
+/** The most records searched in one stream. */
 const MAX_PER_STREAM = 1_500;
-/** Records per shape and stream. A record without a new name counts as several. */
+/** The most records searched per shape and stream. One without a new name counts as `NO_NEW_NAME_COST`. */
 const MAX_PER_SHAPE = 20;
 const NO_NEW_NAME_COST = 7;
-/** After this many records in all streams, shapes are searched only as far as their earlier records justify. */
+/** After this many searched records in all streams, the search is rationed; see `NameSearch`. */
 const ALLOWANCE = 5_000;
-/** This many records show what a shape has to offer. */
+/** The records of a shape that are searched before it can be rationed. */
 const TRIAL_RECORDS = 2;
 /** The streams share this many records that only mention others, but each gets at least `MIN_MENTIONS`. */
 const SHARED_MENTIONS = 1_000;
@@ -98,8 +98,8 @@ function moreUseful(a: HintKind, b: HintKind): HintKind {
 }
 
 /**
- * Continuation lines are searched in informational records, which may be banners with addresses. In a stack trace only
- * the error line is. `isNew` refers to the first line.
+ * Adds the identity hints of a record. Continuation lines are searched in informational records, which may be banners
+ * with addresses. In a stack trace only the error line is. `isNew` refers to the first line.
  */
 function readRecord(hints: IdentityHints, event: LogEvent): HintsFound {
   const { raw, rest } = event.own ?? event;

@@ -8,9 +8,9 @@ import { SystemdUnits } from './systemd-units.ts';
 
 const LIFECYCLE_SIGNALS: ReadonlySet<Signal> = new Set([...START_SIGNALS, 'process-stopping']);
 const MAX_PROGRAMS = 200;
-/** Fewer records show no regular pattern. */
+/** The fewest records from which a program can count as logging steadily. */
 const MIN_RECORDS = 5;
-/** Among a few thousand records at random times, the longest gap is about this many mean gaps. */
+/** A steady program's longest gap is at most this many mean gaps, as among a few thousand records at random times. */
 const MAX_GAP_FACTOR = 8;
 
 /** Ranks a program by the signals that it logs: none, only starts and stops, or others too. */
@@ -56,7 +56,7 @@ export function isSystemProgram(tag: string | undefined): boolean {
  * and date every crash at its restart.
  */
 export class Programs {
-  /** The components of a suite count as one program: `postfix/smtpd`, `postfix/qmgr`. */
+  /** The programs by suite. The components of a suite count as one program: `postfix/smtpd`, `postfix/qmgr`. */
   readonly #bySuite = new Map<string, Program>();
   readonly #byTag = new Map<string, Program>();
 

@@ -22,7 +22,7 @@ export interface KnownShape extends ShapeTraits {
   readRequest: RequestReader | undefined;
 }
 
-/** A shape in one log. */
+/** A shape, with the sampling state of its template in one log. */
 export interface ShapeInfo {
   known: KnownShape;
   sampling: Sampling;

@@ -7,7 +7,7 @@ import { compareExcerpts, excerptOf, makeExcerpt } from '../../read/excerpt.ts';
 import type { FactBase } from '../../read/fact.ts';
 import { exceptionLine } from '../../read/stack-traces.ts';
 
-/** The same error recurs for the same inputs. */
+/** A fact that the same error recurs for the same inputs. */
 export interface RepeatedErrorFact extends FactBase {
   kind: 'repeated-error';
   times: number;
@@ -28,14 +28,14 @@ const MAX_TEXT = 200;
 const INLINE_ERROR = /(?<!\w)\w{0,80}(?:Error|Exception|Failure|Panic|Fault|_error|_exception)\w{0,40}: \S/;
 const MAX_MESSAGE = 800;
 const ID = /\d{2,}/g;
-/** Durations are masked because they do not identify an input. */
+/** A duration in ms. It is masked, because it does not identify an input. */
 const DURATION = /(?<![\w.])\d{1,9}(?:\.\d{1,9})? ?ms(?!\w)/g;
 /** Source locations: `init/4(line:71)`, `{line,481}`, `Sheet.java:120`, `File "sheet.py", line 17`. */
 const IN_CODE = /(?:line[:, ]{1,2}|\.[a-z]{1,6}:)\d+/gi;
 const MIN_REPEATS = 5;
 /** The maximum mean interval between the repeats. */
 const MAX_INTERVAL_MS = 10_000;
-/** Excludes a single failure that is logged in many lines. */
+/** The shortest time that the repeats must span, which excludes a single failure that is logged in many lines. */
 const MIN_DURATION_MS = 5_000;
 
 /**
@@ -45,7 +45,7 @@ const MIN_DURATION_MS = 5_000;
 export class RepeatedErrors {
   readonly #errors = new Map<string, ErrorStats>();
 
-  /** @param weight the number of records that it stands for if it is a repeat */
+  /** Counts a record's error if it names an input. A repeat counts as `weight` records. */
   add(event: LogEvent, file: string, weight = 1): void {
     const { level, timeMs } = event;
     const isError = level === 'error' || level === 'fatal';

@@ -4,11 +4,11 @@ import type { StreamScan } from './stream-scan.ts';
 
 /** The number of opening records whose templates are tracked. Their recurrence suggests a restart. */
 const FIRST_RECORDS = 3;
-/** A program that logs only one line, at startup, repeats it after at least this long. */
+/** After a pause this long, a repeat of a log's only template is a recurrence and not another opening line. */
 const PAUSE_MS = 5_000;
 const MAX_BANNER_LINES = 50;
 const MAX_PIDS = 64;
-/** A first line that recurs more often is routine output. Restart detection discards it well before this limit. */
+/** The most recurrences counted for an opening line. Restart detection treats it as routine well before this limit. */
 const MAX_RECURRENCES = 64;
 
 /** Tracks the opening templates and the PIDs of each stream. */
@@ -67,7 +67,7 @@ export class RestartTracker {
   }
 }
 
-/** A template's rarity means something only in a log of this size and repetitiveness. */
+/** A log needs this many records, in all and per template, for a rare template to count as a shutdown line. */
 const MIN_RECORDS = 12;
 const MIN_RECORDS_PER_TEMPLATE = 6;
 /** A template that occurs more often is routine output. */

@@ -5,8 +5,8 @@ import type { StreamScan } from './stream-scan.ts';
 const MIN_ROUTINE_LOGS = 10;
 
 /**
- * In a short log, a routine line can be both first and rare, so its return looks like a restart. The other logs of a
- * large system correct that: most logs that have a startup line open with it.
+ * Drops the `first-lines-again` excerpts of templates that most logs which have them do not open with. In a short log,
+ * a routine line can be both first and rare, so its return looks like a restart.
  */
 export function dropRoutineRecurrences(streams: readonly StreamScan[], miner: TemplateMiner): void {
   if (streams.length <= MIN_ROUTINE_LOGS) return;

@@ -133,8 +133,8 @@ function recordsIn(
 const LONG_CONTEXT = { ms: 24 * 3_600_000, bytes: 16 * 2 ** 20 };
 
 /**
- * Where the context before a time begins. An outage may be older than that time, so it reaches back as far as is cheap.
- * In very busy logs it is even shorter than `aroundMs`, so that it cannot use up the time budget.
+ * The start of the context before `sinceMs`: up to a day earlier if that adds few bytes, since an outage may be old. In
+ * very busy logs the context is even shorter than `aroundMs`, so that it cannot use up the time budget.
  */
 function contextStart(
   sinceMs: number,
@@ -282,10 +282,10 @@ function cutAtMs({ streams }: LogScan): number {
   return ends.length === 0 ? Number.NaN : ends.reduce((a, b) => Math.min(a, b));
 }
 
-/** A container exit this long before the logs start may be why they start there. */
+/** Status reports count from this long before the logs start, since a container's exit may be why they start there. */
 const LEAD_MS = 3_600_000;
 
-/** A status report keeps a container's last exit for months. If there are logs, only events near their time count. */
+/** Limits status reports to events from `LEAD_MS` before the logs on. They keep a container's last exit for months. */
 function limitStatusReports(pieces: readonly LogFile[], { streams }: LogScan): LogFile[] {
   return pieces.map((file) => {
     if (!isStatusReport(file)) return file;

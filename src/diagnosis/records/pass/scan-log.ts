@@ -76,7 +76,7 @@ export async function scanLog(
   return betterOf(first, await read(arranged, again, roles));
 }
 
-/** A complete first reading is better than a partial second one. */
+/** Returns the second reading, or the first if the second was cut short, and discards the other. */
 function betterOf(first: LogPass, second: LogPass): LogPass {
   const isCut = second.reads.length < first.reads.length || second.reads.some(({ isPartial }) => isPartial);
   const [kept, dropped] = isCut ? [first, second] : [second, first];
@@ -123,7 +123,7 @@ function withLayouts(reads: readonly FilePass[]): LogFile[] | undefined {
   return reads.map(({ file, detectedLayout }) => ({ ...file, ...detectedLayout }));
 }
 
-/** Stops at the first file that is not read to its end, since the next would seem to follow a gap. */
+/** Scans the files of a log in order. It stops after an unfinished file, since the next would seem to follow a gap. */
 async function scanPieces(
   pieces: readonly LogFile[],
   request: AnalyzeRequest,

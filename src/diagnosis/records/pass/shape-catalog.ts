@@ -93,7 +93,7 @@ export class ShapeCatalog {
   }
 }
 
-/** Tells apart the keys of structured records. A shape omits them, but they decide how a request is read. */
+/** A hash of the keys of a structured record. A shape omits them, but they decide how a request is read. */
 function layoutOf({ fields }: LogEvent): number {
   let hash = 0;
   for (const key in fields) hash = (Math.imul(hash, 31) + key.length * 256 + key.charCodeAt(0)) | 0;

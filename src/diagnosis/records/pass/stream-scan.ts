@@ -28,7 +28,7 @@ export interface StreamScan {
   rawNode: string | undefined;
   /** The services and machines that its records name. A pod may move to another machine. */
   resources: Resource[];
-  /** Including the context of the requested time. */
+  /** The number of its records, including the context of the requested time. */
   records: number;
   requested: RequestedCounts;
   /** A cache of its series in the summary. */
@@ -47,7 +47,7 @@ export interface StreamScan {
   server: KnownServer | undefined;
   /** For an extra server in a shared log: the key of that log's stream. */
   parentKey: string | undefined;
-  /** The facts of co-located processes, once the roles are known. `facts` then excludes them. */
+  /** The statistics of co-located processes, once the roles are known. `facts` then excludes them. */
   colocatedFacts: StreamStats | undefined;
   excerpts: ExcerptLog;
   /** The signals that its records have matched so far. */
@@ -71,7 +71,7 @@ export interface StreamScan {
   lastRare: { templateId: number; line: number; timeMs: number } | undefined;
   /** Consecutive records with the same PID. */
   samePidCount: number;
-  /** The PIDs really number threads or connections. PID 0 shows this, because no process that logs has it. */
+  /** Whether the PIDs really number threads or connections. PID 0 shows this, because no process that logs has it. */
   pidsAreThreads: boolean;
   /** Whether the latest process logged its exit. */
   loggedExit: boolean;
@@ -155,7 +155,7 @@ export function addResource({ resources }: StreamScan, resource: Resource): void
   if (resources.length < MAX_RESOURCES) resources.push(resource);
 }
 
-/** The fact collectors of a stream's service and of its co-located processes. */
+/** The statistics of a stream's service and of its co-located processes. */
 export function statsOf({ facts, colocatedFacts }: StreamScan): StreamStats[] {
   return colocatedFacts === undefined ? [facts] : [facts, colocatedFacts];
 }

@@ -6,12 +6,12 @@ import { RecordBudget } from '../stores/record-budget.ts';
 import { RepeatedErrors } from './repeated-errors.ts';
 import { TemplateStats } from './template-stats.ts';
 
-/** Records of further templates only count toward the stream's totals. */
+/** The most templates tracked per stream. Records of further ones only count toward the stream's totals. */
 const MAX_TEMPLATES = 20_000;
 const MAX_PIDS = 256;
 /** This many records of a template are searched for repeated errors, and then a sample. */
 const ALL_ERRORS = 64;
-/** It is odd, so that it does not fall in step with errors that alternate. */
+/** The largest stride of that sample. It is odd, so that it does not fall in step with errors that alternate. */
 const MAX_ERROR_STRIDE = 7;
 
 /** The omitted records of one template. */
@@ -32,7 +32,7 @@ export class StreamStats {
   /** One for each of its files. */
   readonly clocks: FileClock[];
   readonly errors = new RepeatedErrors();
-  /** For each of its first process ids, when that last took over the log from another. */
+  /** For each of its first PIDs, the last time at which the log switched to that PID. */
   readonly takeoversMs = new Map<number, number>();
   #pid: number | undefined;
   #current: FileClock;
@@ -109,7 +109,7 @@ export class StreamStats {
     this.#current.isInterrupted = true;
   }
 
-  /** Undefined if there are too many templates. */
+  /** Finds or creates the statistics of a template. Undefined if it is new and there are too many. */
   #statsOf(templateId: number, level: Level | undefined): TemplateStats | undefined {
     const known = this.templates.get(templateId);
     if (known !== undefined || this.templates.size >= MAX_TEMPLATES) return known;
@@ -118,10 +118,7 @@ export class StreamStats {
     return template;
   }
 
-  /**
-   * Merges the collector of another file or chunk of the same stream, in any order. Both must use the same template
-   * ids.
-   */
+  /** Merges the statistics of another log, in any order. Both must use the same template ids. */
   merge(other: StreamStats): void {
     this.activity.merge(other.activity);
     this.errors.merge(other.errors);

@@ -2,11 +2,11 @@ import { sumBy } from '../../../common/counting.ts';
 import { readUnitMessage, type UnitEvent, type UnitMessage } from '../../../logs/formats/text/systemd.ts';
 
 const MAX_UNITS = 2_000;
-/** A job's last output may be logged after its end. */
+/** A unit counts as starting for this long after its outcome, because a job's last output may be logged late. */
 const LATE_OUTPUT_MS = 1_000;
-/** A person who starts a server by hand gives up after fewer attempts. */
+/** This many failed starts suggest a timer. A person who starts a server by hand gives up sooner. */
 const MIN_TIMER_ATTEMPTS = 3;
-/** Limits a start whose end is never logged. */
+/** The longest that a unit counts as starting if its outcome is never logged. */
 const MAX_START_MS = 3_600_000;
 /** After these events, systemd logs the outcome of the job that waited for the unit. */
 const ENDS = new Set<UnitEvent>(['succeeded', 'failed', 'restarting']);
@@ -14,7 +14,7 @@ const OUTCOMES = new Set<UnitEvent>(['finished', 'started', 'unstarted', 'stoppe
 
 /** Tracks the systemd units of one host, to distinguish services from jobs that run and exit. */
 export class SystemdUnits {
-  /** By unit name or description. */
+  /** The count of each event, by unit name or description. */
   readonly #eventCounts = new Map<string, Map<UnitEvent, number>>();
   readonly #nameByDescription = new Map<string, string>();
   readonly #descriptionByName = new Map<string, string>();

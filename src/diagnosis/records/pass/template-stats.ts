@@ -18,7 +18,7 @@ export class TemplateStats {
   isThinned = false;
   /** The file that is being read. */
   file: string;
-  /** The first list is that of its own log. Merging adds others. */
+  /** Its lists of kept records. The first is that of its own log, and merging adds others. */
   readonly #lists: KeptRecords[];
   #kept: readonly KeptRecord[] | undefined;
   #omittedFromMs = Number.POSITIVE_INFINITY;

@@ -10,7 +10,7 @@ const MAX_ATTRIBUTES = 32;
 /** Reads the attributes of log records, as the split by attribute needs them. */
 export class RecordAttributes {
   readonly #table = new AttributeTable();
-  /** An outcome selects nothing, and a version belongs to the writer. */
+  /** The names of outcome and version fields, left out because an outcome is no cause and a version is the writer's. */
   readonly #skipped = new Set<string>();
   readonly #isVersion = memoize((name: string) => isVersionName(name.replace(/^resource\./, '')));
   readonly #resources = memoize((node: string) =>
@@ -38,7 +38,7 @@ export class RecordAttributes {
     return { attributes, resource: this.#resources(node)(this.#versionOf(event)) };
   }
 
-  /** One value of `read`. Most are found without parsing the record. */
+  /** The value that `read` gives for one attribute. Most are found without parsing the record. */
   valueOf(name: string, event: LogEvent, node: string, upstream?: string): string | undefined {
     if (name === 'instance') return node;
     if (name === 'upstream' && upstream !== undefined) return upstream;

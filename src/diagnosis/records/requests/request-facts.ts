@@ -1,4 +1,4 @@
-/** What the faults in the request lines mean for each node, in the terms that the detectors read. */
+/** Turns the faults found in request lines into facts about each node, for the detectors. */
 
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
@@ -36,7 +36,7 @@ export interface BadRequestsFact extends FactBase {
   tookMs: number;
 }
 
-/** The same for one route. */
+/** A `BadRequestsFact` for one route. */
 export interface BadRouteFact extends Omit<BadRequestsFact, 'kind'> {
   kind: 'bad-route';
   /** For example `GET /books/*`. */
@@ -57,16 +57,16 @@ const WHOLE_SHARE: Readonly<Record<Problem, number>> = {
   slow: 0.4,
   rejected: 0.2,
 };
-/** A smaller delay is a change, but no sign of a fault. */
+/** A request is slow above both this multiple of its usual duration and this margin over it. */
 const SLOW = { times: 4, byMs: 100 };
-/** So many requests without a response are a fault even if the logs show no better time. */
+/** This count and share of bad requests is an outage, even if the logs show no better time to compare with. */
 const OUTAGE = { count: 10, share: 0.5 };
-/** A route with fewer requests cannot be judged, and one with a higher share of bad ones is not healthy. */
+/** A healthy route has at least this many requests in the period, and at most this share of bad ones. */
 const HEALTHY_ROUTE = { requests: 5, badShare: 0.2 };
 /** A server that got no requests when this many were expected was ejected from the pool. */
 const MIN_SKIPPED_REQUESTS = 10;
 
-/** @param written the request lines of each node */
+/** The `bad-requests` and `bad-route` facts of each node. `written` has the request lines of each. */
 export function requestFacts(
   { survey }: LineSurvey,
   written: ReadonlyMap<Node, Lines>,
@@ -113,7 +113,7 @@ function problemOf({ failure, outcome }: RequestLine): Problem {
   return failure ? 'unanswered' : outcome === 'failed' ? 'error' : outcome === 'ok' ? 'slow' : outcome;
 }
 
-/** @param lines in order */
+/** The time from the first to the last of some lines, which must be in order. */
 function periodOf(lines: Lines): Period {
   return { startMs: lines[0]?.timeMs ?? 0, endMs: lines.at(-1)?.timeMs ?? 0 };
 }
@@ -129,7 +129,7 @@ interface Incident {
   lines: Lines;
 }
 
-/** The tests tell routes and texts apart. For a detector, the same problem of one service at one time is one incident. */
+/** Joins the concurrent faults of one service and problem into incidents. The tests split them by route and text. */
 function joinConcurrent(faults: readonly Lines[]): Incident[] {
   const parts = faults.flatMap((all) =>
     [...groupBy(all, problemOf)].map(([problem, lines]) => ({
@@ -242,7 +242,7 @@ function expectedIn({ startMs, endMs }: Period, lines: Lines): number {
 }
 
 /**
- * The earlier failure wins a tie because it is more specific. `none-healthy` is only the fallback, since it soon
+ * The failures from most to least specific, which breaks ties. `none-healthy` is only the fallback, since it soon
  * follows any of these.
  */
 const FAILURES: readonly Failure[] = ['refused', 'unreachable', 'timeout', 'overflow'];
@@ -253,7 +253,7 @@ function commonestFailure(bad: Lines): Failure {
   return maxBy(seen, (failure) => countOf(failed.get(failure) ?? [])) ?? 'none-healthy';
 }
 
-/** A route that fails completely may be only 1% of its service's traffic. */
+/** One fact for each route with enough bad requests. A route that always fails may be only 1% of the traffic. */
 function routeFacts(bad: Lines, scope: Scope, isBad: (line: RequestLine) => boolean): OfNode<BadRouteFact>[] {
   const routeOf = ({ operation }: RequestLine): string => operation.name;
   const routes = groupBy(scope.all, routeOf);

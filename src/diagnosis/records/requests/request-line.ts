@@ -27,7 +27,7 @@ export class RequestLine implements Request, Trace {
   readonly error: string | undefined;
   readonly attributes: readonly Attribute[];
   readonly resource: readonly Attribute[];
-  /** Its change quotes the line, with any trace id. */
+  /** No trace id is stored, because a change quotes the line, which shows any. */
   readonly id = undefined;
   readonly parent = undefined;
   readonly isBaseline = false;

@@ -1,4 +1,4 @@
-/** The request lines of all logs as requests, under the tests that they share with spans. */
+/** The request lines of all logs, and the results of the request tests, which also serve spans. */
 
 import { groupBy, memoize } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
@@ -39,7 +39,10 @@ interface Placed {
   readonly weight: number;
 }
 
-/** The instances of a service are pooled. Calls to another service are tested apart from the requests that it logs itself. */
+/**
+ * Parses the sampled request lines and runs the request tests on them. The instances of a service are pooled. Calls to
+ * another service are tested apart from the requests that it logs itself.
+ */
 export function surveyLines(logs: readonly SampledLog[], writerOf: WriterOf): LineSurvey {
   const placed = placeLines(logs, writerOf);
   const byWriter = groupBy(placed, ({ writer }) => writer);

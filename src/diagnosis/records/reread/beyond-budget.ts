@@ -19,10 +19,10 @@ type ReadSources = (
   take: (event: LogEvent, file: string, source: Source) => void,
 ) => Promise<boolean>;
 
-/** The records of ids that fit in memory, as places in an index and as copies. */
+/** The most id records that are held: as places in an index, or as parsed copies. */
 const MAX_ID_RECORDS = { indexed: 1_000_000, parsed: 100_000 };
 const MAX_EPISODES = 3;
-/** The records of an episode begin at most this long before it, and end at most this long after it. */
+/** The records kept for an episode begin at most this long before it, and end at most this long after it. */
 const AROUND_MS = 300_000;
 
 /** How the records of ids are read again. */
@@ -30,7 +30,7 @@ export interface IdReading {
   readonly read: ReadSources;
   /** The time of the logs. */
   readonly span: Period;
-  /** If there are more records, only the matching part of that time is read. */
+  /** The most records to read. If there are more, only a proportional part of `span` is read. */
   readonly maxRecords: number;
   /** The ids are followed only until this many records had to be parsed. */
   readonly maxParsed: number;
@@ -99,9 +99,9 @@ export async function keepEpisodes(
 
 interface EpisodeWindow extends Period {
   readonly onsetMs: number;
-  /** Those of the systems that its episodes are in. */
+  /** The names of the nodes in the systems that its episodes are in. */
   readonly nodes: Set<string>;
-  /** By the first records of their template and node, and by file. */
+  /** The records kept in the window, by source (template and node) and then by file. */
   readonly lists: Map<Source, Map<string, KeptRecords>>;
 }
 

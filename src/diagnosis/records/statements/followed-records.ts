@@ -29,7 +29,7 @@ export class CoordinationFollower {
   }
 }
 
-/** The time from which records about tasks, progress or versions were no longer kept. Undefined if all were. */
+/** The time of the first record about tasks, progress or versions that was not kept. Undefined if all were. */
 export function unfollowedFromMs(collectors: readonly StreamStats[]): number | undefined {
   const follower = new CoordinationFollower();
   const cut = collectors

@@ -18,7 +18,7 @@ import {
 import { type KeptRecord, type RecordData, wordsOf } from '../stores/kept-record.ts';
 import type { EventWord, Vocabulary } from './vocabulary.ts';
 
-/** What a record says, in the same form whether it is JSON, logfmt or prose. */
+/** A record read into words and named values, in the same form whether it is JSON, logfmt or prose. */
 export interface Statement {
   /** The words of its message and of fields such as `event` and `status`, in lower case. */
   readonly words: readonly string[];
@@ -55,14 +55,14 @@ const NO_VECTORS: Statement['vectors'] = new Map();
 
 const statements = new WeakMap<KeptRecord, Statement>();
 
-/** Reads a kept record once, however many systems and readers ask for it. */
+/** The statement of a kept record. It is cached, because several systems and readers ask for it. */
 export function statementOf(record: KeptRecord, vocabulary: Vocabulary): Statement {
   const statement = statements.get(record) ?? read(record, vocabulary);
   statements.set(record, statement);
   return statement;
 }
 
-/** Reads a record that is not kept. */
+/** The statement of a record that is not kept, without caching. */
 export function readStatement(event: RecordData, vocabulary: Vocabulary): Statement {
   return read({ event, file: '' }, vocabulary);
 }
@@ -111,7 +111,7 @@ class StatementReader {
     return true;
   }
 
-  /** Reads prose and `key=value` pairs. The bare words of a header are values, since any of them may name the writer. */
+  /** Reads prose and `key=value` pairs. The bare words of a header are values, since any may name the writer. */
   readText({ text, words }: SplitText, isHeader: boolean): void {
     for (const { name, start, end } of findCounterLists(text)) this.#addVector(name, text.slice(start, end));
     let key: string | undefined;

@@ -13,7 +13,7 @@ const ID_SUFFIXES = new Set(['id', 'uuid', 'name', 'no', 'nr', 'num', 'number', 
 /** Looks up words and names in `patterns/coordination.yaml`. */
 export class Vocabulary {
   readonly #events: ReadonlyMap<string, EventWord[]>;
-  /** The first words of the entries that have two. */
+  /** The first words of the two-word event entries. */
   readonly #openers: ReadonlySet<string | undefined>;
   readonly #names: ReadonlyMap<string, NameRole[]>;
   readonly #qualifiers: ReadonlyMap<string, Qualifier[]>;
@@ -59,7 +59,7 @@ export class Vocabulary {
     return undefined;
   }
 
-  /** Orders the names of versions and positions, the most telling first. */
+  /** The rank of a version or position name by its order in the vocabulary. Lower is more telling. */
   rankOf(name: string): number {
     return Math.min(...this.wordsOf(name).map((word) => this.#ranks.get(word) ?? this.#ranks.size));
   }

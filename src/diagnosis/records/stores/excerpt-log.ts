@@ -104,7 +104,7 @@ export class ExcerptBudget {
  */
 export class ExcerptLog {
   readonly #samples = new Map<string, Sample>();
-  /** What was left by the last thinning. */
+  /** The excerpts left by the last thinning. */
   #thinned: readonly SignalExcerpt[] = [];
   /** Told of each change in the number of excerpts. Set by an `ExcerptBudget`. */
   onGrowth: ((count: number) => void) | undefined;

@@ -1,6 +1,6 @@
 /**
  * Holds the records of all ids as numbers, and chooses the ids whose steps are compared. Ids with the same kinds of
- * records form a class. All are counted, but of a large class a sample says as much as the whole.
+ * records form a class. All ids are counted, but large classes are sampled.
  */
 
 import { groupBy } from '../../../common/collections.ts';
@@ -12,9 +12,9 @@ import type { Statement } from '../statements/statement.ts';
 import { copyRecord, type KeptRecord } from './kept-record.ts';
 import { fairLevel } from './record-budget.ts';
 
-/** What records say apart from their ids. Those that say the same share one object. */
+/** The template, level, events and stage of a record, without its ids. Records equal in these share one object. */
 export interface RecordKind {
-  /** The sum of these identifies the kinds of an id's records, in any order. */
+  /** A hash of the other fields. Its sum over an id's records identifies the id's class, in any order. */
   readonly hash: number;
   readonly templateId: number;
   readonly level: Level | undefined;
@@ -23,11 +23,11 @@ export interface RecordKind {
   readonly parts: ReadonlyMap<string, string>;
 }
 
-/** What the records of ids in lines of one layout have in common. */
+/** The fields that many id records share, stored once for all their rows. */
 export interface Origin {
   readonly form: string;
   readonly kind: RecordKind;
-  /** What the records call the id. */
+  /** The name of the id in the records. */
   readonly idName: string;
   readonly stream: string;
   /** The worker or logger that they name. */
@@ -47,7 +47,7 @@ export interface ChosenId {
 
 /** The chosen ids have about this many records in all. */
 const MAX_CHOSEN_RECORDS = 150_000;
-/** Of the ids that begin alike, at least this many are chosen. */
+/** At least this many are chosen of the ids with the same form and first template. */
 const MIN_CHOSEN = 500;
 /** Rare classes enlarge the sample by at most this share, which is too small to change what counts as usual. */
 const RARE_SHARE = 0.04;
@@ -67,7 +67,7 @@ export class IdTable {
   #rows = 0;
   #ids = 0;
 
-  /** Returns the number by which `add` knows it. */
+  /** Registers an origin, and returns the number to pass to `add`. */
   addOrigin(origin: Origin): number {
     if (!this.#numbers.has(origin.form)) this.#numbers.set(origin.form, new Map());
     return this.#origins.push(origin) - 1;
@@ -91,7 +91,7 @@ export class IdTable {
     chunk[at + END] = place.end ?? 0;
   }
 
-  /** By form: all ids if their records fit the limit, and else a sample in which rare classes are whole. */
+  /** The chosen ids by form: all if their records fit the limit, or else a sample that keeps rare classes whole. */
   choose(maxRecords: number = MAX_CHOSEN_RECORDS): Map<string, ChosenId[]> {
     const weights = new Float32Array(this.#ids).fill(this.#rows > maxRecords ? 0 : 1);
     if (this.#rows > maxRecords)
@@ -160,7 +160,7 @@ function sample(classes: readonly IdClass[], leastRate: number, weights: Float32
   }
 }
 
-/** A record of one id. That of an index is parsed only when it is read. */
+/** A record of one id. An indexed one is parsed only when `record` is read. */
 export class IdRecord {
   readonly kind: RecordKind;
   readonly idName: string;

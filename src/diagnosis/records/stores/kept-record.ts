@@ -31,7 +31,7 @@ export function copyRecord(event: RecordData & RecordRef, file: string): KeptRec
 }
 
 /**
- * A record that may be needed later. That of an index is only its place until then. All who hold a record share one
+ * A record held for later use. An indexed one is stored as its location and parsed on first use. All holders share one
  * instance, so that it is parsed once and split into words once.
  */
 export class HeldLine {

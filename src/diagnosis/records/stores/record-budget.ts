@@ -1,6 +1,6 @@
 /**
- * One budget for the records that an analysis keeps. Each kept record is parsed and read by several later steps, so
- * their number, not the size of the input, decides what those cost.
+ * The limit on the records that an analysis keeps. Each is parsed and read by several later steps, so their number, not
+ * the size of the input, decides what those cost.
  */
 
 import { sumBy } from '../../../common/counting.ts';
@@ -8,15 +8,15 @@ import { isProblem, type Level, type LogEvent } from '../../../logs/event.ts';
 import { HeldLine, type KeptRecord, type RecordData } from './kept-record.ts';
 
 export const MAX_KEPT_RECORDS = 25_000;
-/** Between two divisions of the budget, this many times as many are held. */
+/** Between two divisions of the budget, up to this multiple of the limit is held. */
 const SLACK = 1.5;
-/** The share of records that show a fault, follow work or lie in an episode, against that of routine ones. */
+/** The weight in the budget of records that show a fault, follow work or lie in an episode. Routine ones have 1. */
 const PRIORITY = 4;
-/** Beside its first records, a list has an even sample of all: up to this many times its limit, and at most `records`. */
+/** The size limit of a list's even sample: about `perKept` times the list's limit, and at most `records`. */
 const SAMPLE = { perKept: 2, records: 1_000 };
 
 const SEARCHED_RECORDS = 50_000;
-/** This part of the records that are kept around an onset shows what was usual before it. */
+/** The share of a full list that is left for the records before an onset, which show what was usual. */
 const LEAD_IN_SHARE = 0.25;
 
 /**
@@ -55,7 +55,7 @@ export class KeptRecords {
     return this.#held[0]?.record;
   }
 
-  /** Evenly spaced records among all that were added, in which numbers are followed beyond the first records. */
+  /** An even sample of all added records, for following values beyond the first records. */
   get sample(): readonly KeptRecord[] {
     return this.#sample.map(({ held }) => held.record);
   }
@@ -75,7 +75,7 @@ export class KeptRecords {
     }
   }
 
-  /** Undefined if the record is not among the consecutive ones. */
+  /** Appends a record to the consecutive ones and returns it. Undefined if the list is or was full. */
   #keep(event: LogEvent, file: string): HeldLine | undefined {
     if (this.missingFromMs !== Number.POSITIVE_INFINITY) return undefined;
     const { timeMs = 0 } = event;
@@ -112,7 +112,7 @@ interface Share {
   readonly lists: KeptRecords[];
   readonly isInEpisodes: boolean;
   hasPriority: boolean;
-  /** Whether `isOfWork` was asked. */
+  /** Whether one of its records was tested with `isOfWork`. */
   isExamined: boolean;
   /** The limit for a stream that has not had the template yet. */
   limit: number;
@@ -135,7 +135,7 @@ export class RecordBudget {
     this.#credit = limit * SLACK;
   }
 
-  /** The number of records that are kept now. */
+  /** The number of kept records. */
   get size(): number {
     return sumBy(this.#shares.values(), sizeOf);
   }
@@ -197,7 +197,7 @@ function sizeOf({ lists }: Share): number {
   return sumBy(lists, ({ length }) => length);
 }
 
-/** What cannot be divided evenly goes to the streams that had the template first. */
+/** Cuts the lists of a share to equal parts of `records`. The remainder goes to the lists that were opened first. */
 function divideShare(share: Share, records: number): void {
   const sizes = share.lists.map(({ length }) => length);
   const level = Math.floor(Math.min(records, fairLevel(sizes, records)));
@@ -223,8 +223,8 @@ export function fairLevel(
 }
 
 /**
- * For each log, how many times it exceeds its equal share of the records that are searched in full. The search for phrases and
- * repeated errors is thinned by that factor.
+ * The stride of each log: how many times it exceeds its fair share of `SEARCHED_RECORDS`, at least 1. The search for
+ * phrases and repeated errors is thinned by that factor.
  */
 export function stridesFor(recordsByLog: readonly number[]): number[] {
   const level = fairLevel(recordsByLog, SEARCHED_RECORDS);
@@ -233,7 +233,7 @@ export function stridesFor(recordsByLog: readonly number[]): number[] {
 
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 
-/** Picks one index in `stride`, evenly but without a period: every fourth request may go to the same backend. */
+/** Whether an index is in a sample of one in `stride`. It is even but aperiodic, since backends may take turns. */
 export function isPicked(index: number, stride: number): boolean {
   return ((index * GOLDEN_RATIO) % 1) * stride < 1;
 }

@@ -38,7 +38,7 @@ export class RecordStore {
     end: 0,
   };
 
-  /** The result is valid until the next call. `clockMs` is the record's time, or that of the last one with a time. */
+  /** Describes a record in a reused object, valid until the next call. `clockMs` is the log's latest timestamp. */
   store(file: string, event: LogEvent, ordinal: number, clockMs: number | undefined): StoredRecord {
     const record = this.#record;
     const isIndexed = event instanceof LazyEvent;
@@ -64,7 +64,7 @@ export class RecordStore {
     return parseAt({ source, start, end, line, timeMs: hasTime ? atMs : undefined });
   }
 
-  /** The same object for the same record. */
+  /** The sample of a stored record. It is cached, so the same record gives the same object. */
   sample(record: StoredRecord): RecordSample {
     const key = record.event ?? `${record.start} ${record.file}`;
     const sample = this.#samples.get(key) ?? sampleOf(record.file, this.parse(record));
@@ -73,7 +73,6 @@ export class RecordStore {
   }
 }
 
-/** Reduces a record to a sample. */
 export function sampleOf(file: string, event: LogEvent): RecordSample {
   const { line, timeMs, level, node, resource, component } = event;
   const trace = parseStackTrace(event);

@@ -12,7 +12,7 @@ export interface SampledLine {
   readonly read: RequestReader;
   /** Uniform from 0 to 1. A sample at some rate has the lines whose lot is below that rate. */
   readonly lot: number;
-  /** The lines of its log with the same error status, if it has one. */
+  /** The sampling rate and count of its log's lines with the same error status. Undefined if it has no error. */
   readonly errors: Pick<Stratum, 'rate' | 'seen'> | undefined;
 }
 
@@ -26,11 +26,11 @@ export interface SampledLog {
   readonly lines: readonly SampledLine[];
 }
 
-/** Each kept line is parsed and goes through all tests, which costs as much as scanning dozens of others. */
+/** The most lines kept. Each is parsed and goes through all tests, which costs as much as scanning dozens of others. */
 const MAX_LINES = { any: 15_000, errors: 5_000 };
 const ERROR_STATUS = /[^\d.,][45]\d\d\b/;
 const SHRINK = 0.9;
-/** Its multiples do not fall in step with a proxy that takes its servers in turn. */
+/** The step between lots. Its multiples do not fall in step with a proxy that takes its servers in turn. */
 const GOLDEN_RATIO = 0.618_033_988_75;
 
 /**
@@ -114,7 +114,7 @@ function thin(stratum: Stratum): SampledLine[] {
   return stratum.lines;
 }
 
-/** Gives some strata equal parts of a limit, so a small one stays whole. It does not matter how they take turns. */
+/** Divides a limit equally among strata, so a small one stays whole, in whatever order their lines arrive. */
 class Allowance {
   readonly #strata = new Set<Stratum>();
   readonly #limit: number;

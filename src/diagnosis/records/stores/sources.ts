@@ -22,7 +22,7 @@ export function sourcesOf(collectors: Iterable<StreamStats>): (Source & { stats:
   );
 }
 
-/** The time in which no record of some sources is missing, without what their first records already showed. */
+/** The period in which no record of some sources is missing, without the part that their first records cover. */
 export function gaplessPeriod(sources: readonly Source[]): { afterMs: number; untilMs: number } {
   let [afterMs, knownUntilMs, untilMs] = [-Infinity, Infinity, Infinity];
   for (const { stats, episode } of sources) {

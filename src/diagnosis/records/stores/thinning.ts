@@ -86,7 +86,7 @@ function spacedIndexes(places: readonly number[], limit: number): number[] {
   return best;
 }
 
-/** Skips each place whose neighbors are then still at most `distance` apart. */
+/** The indexes that remain after skipping each place whose neighbors are then at most `distance` apart. */
 function indexesWithin(places: readonly number[], distance: number): number[] {
   const indexes = [0];
   let kept = places[0] ?? 0;
