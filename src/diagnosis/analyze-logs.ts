@@ -85,7 +85,7 @@ export async function analyzeLogs(
   return explainRanking(await rankLogs(given, budget, normals), budget);
 }
 
-/** The steps that find and rank the faults. */
+/** Reads the logs and runs every step up to and including the ranking. */
 export async function rankLogs(
   given: AnalyzeRequest & RequestedRange,
   budget: TimeBudget,
@@ -190,7 +190,7 @@ async function surveySignals({ signals, range }: LogInput, budget: TimeBudget): 
   return { requests, metrics: { anomalies: evidence.anomalies, series } };
 }
 
-/** The steps that put a ranking into words. They only read it. */
+/** Builds the analysis, its charts and what is stored for reuse from a ranking, which it does not change. */
 export async function explainRanking(
   { input, faults, ...diagnosis }: RankedLogs,
   budget: TimeBudget,

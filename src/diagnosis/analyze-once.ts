@@ -57,13 +57,13 @@ export async function analyzeOnce(
 
 /** What the store keeps of a run. */
 export function keep(run: AnalysisRun, call: Record<string, unknown>): KeptAnalysis {
-  // A quoted line can be a slice that keeps a whole chunk of its file alive. Its copy is not.
+  // Copied, because a quoted line can be a slice that keeps a whole chunk of its file in memory.
   const { analysis, charts, recognition, asBaseline } = run;
   const copy = structuredClone({ analysis, charts, recognition, asBaseline });
   return { ...run.stored, ...copy, findings: copy.analysis.findings, call };
 }
 
-/** Undefined if the same request could have another result later. */
+/** The key under which a result is reused. Undefined if the same request could have another result later. */
 function resultKey(
   request: AnalyzeRequest & RequestedRange,
   circumstances: readonly string[],
@@ -71,7 +71,7 @@ function resultKey(
 ): string | undefined {
   const exact = versions.map((version) => version?.exact);
   if (request.isRelative === true || exact.includes(undefined)) return undefined;
-  // The range stands for these two, however they were written.
+  // `sinceMs` and `untilMs` identify the range, however `since` and `until` were written.
   const { since, until, ...deciding } = request;
   return JSON.stringify([deciding, circumstances, exact]);
 }
@@ -85,7 +85,7 @@ async function savedRequest(
   const { paths, baseline_paths } = request;
   const absolute = (given: readonly string[]): Promise<string[]> =>
     Promise.all(given.map((path) => absolutePattern(path, baseFolder)));
-  // The path of a paste is a digest of its text.
+  // A pasted or piped baseline is not saved: it cannot be read again, and a paste's path is a digest of its text.
   const isOnDisk = baseline_paths?.every((path) => streamName(path) === undefined);
   return {
     ...saved,

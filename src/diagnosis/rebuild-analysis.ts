@@ -63,12 +63,12 @@ async function runAgain(id: string, saved: SavedCall, context: AnalysisContext):
     inputs: logs && stampInputs(request, logs, run.stored.files),
   };
   if (warnings.length > 0) kept.analysis.warnings = [...warnings, ...(kept.analysis.warnings ?? [])];
-  // Nodes whose logs were not reached would have no name at all.
+  // A partial rebuild drops its name lookups, because they lack the nodes whose logs were not reached.
   const { resolveNode, nodesNamed, ...withoutNames } = kept;
   return run.isOutOfTime ? withoutNames : kept;
 }
 
-/** Undefined if the paths lead to no file that may be read. */
+/** The `stable` version of the files under some paths. Undefined if there is no file that may be read. */
 async function readableVersion(paths: readonly string[], context: RunContext): Promise<string | undefined> {
   const versions = await fileVersions(paths, context).catch(ignoreUserError);
   return versions?.stamps.size === 0 ? undefined : versions?.stable;

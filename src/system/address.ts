@@ -10,9 +10,9 @@ export interface AddressMention {
 }
 
 /**
- * Skips parts of words (`task_3ukm3.1.0.0`), ids (`BP-1027272848-10.0.0.1-17982`), reverse names
- * (`1.0.0.10.in-addr.arpa`), networks (`10.0.1.0/24`) and versions (`java.version=17.0.4.1`). An escaped line break may
- * precede the address.
+ * An IPv4 address and its optional port. Skips parts of words (`task_3ukm3.1.0.0`), ids
+ * (`BP-1027272848-10.0.0.1-17982`), reverse names (`1.0.0.10.in-addr.arpa`), networks (`10.0.1.0/24`) and versions
+ * (`java.version=17.0.4.1`). An escaped line break may precede the address.
  */
 const IPV4 =
   /(?<![\d.]|(?<!\\)[a-z]|\d{6}-|version"?[=: ] ?"?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.(?!0\/\d\d)\d{1,3})(?:(?:[: ]|\]:|":"|['")]{1,2}, (?:port[= ])?)(\d{2,5})(?!\d|\.\d))?(?![\d.]*\d|\.in-addr)/gi;
@@ -138,7 +138,7 @@ export function unmapped(text: string): string {
   return text.includes('::') ? text.replace(MAPPED, '$1') : text;
 }
 
-/** A reserved range (RFC 1112), so it cannot collide with a real address. */
+/** The IPv4 placeholder for an IPv6 address. Its range is reserved (RFC 1112), so no real address collides. */
 const PLACEHOLDER = /240\.0\.1\.(\d{1,3})/g;
 
 /**

@@ -28,7 +28,7 @@ export function nameJoinedLogs(
   }
 }
 
-/** Compose numbers the instances of a service, and Prometheus and Loki add a port: `orders-1`, `orders:9100`. */
+/** A service name with Compose's instance number or a Prometheus or Loki port: `orders-1`, `orders:9100`. */
 const INSTANCE = /^(.{2,}?)(?:[-_]\d{1,3}|:\d{2,5})$/;
 
 /** Makes the name of a service an alias of its only instance, because callers use that name. */
@@ -50,7 +50,7 @@ export function addServiceNames(directory: NodeDirectory): void {
   addComposeServices(directory);
 }
 
-/** Compose names a container PROJECT-SERVICE-NUMBER, and a log collector may add the host. */
+/** A Compose container name, PROJECT-SERVICE-NUMBER, to which a log collector may add the host. */
 const CONTAINER = /^([a-z\d]{1,60})[-_]([a-z][\w-]{1,60})[-_]\d{1,3}(?:@|$)/;
 
 function addComposeServices(directory: NodeDirectory): void {
@@ -60,7 +60,7 @@ function addComposeServices(directory: NodeDirectory): void {
     if (service && only && !other) directory.addAlias(only, service);
 }
 
-/** Splitting at this keeps the separators. */
+/** A separator in a name, captured so that `split` keeps it. */
 const SEPARATOR = /([-_])/;
 /** `db1`, `etcd-a`: a name that cannot be an ordinary word. */
 const HOST_LIKE = /^[a-z]{2}[a-z]{0,60}(?:\d|[-_.][a-z\d])/;

@@ -74,7 +74,7 @@ function similarity(a: Profile, b: Profile): number {
   return (shared ?? 0) / Math.max(1, Math.min(a.ids.length, b.ids.length));
 }
 
-/** A primary and its standby share little except their first lines. */
+/** Whether two nodes begin with the same templates. A primary and its standby share little else. */
 function haveSameStartup(own: readonly number[], others: readonly number[]): boolean {
   return (
     Math.min(own.length, others.length) >= MIN_TEMPLATES &&
@@ -199,7 +199,7 @@ function haveServiceNames(nodes: readonly Node[]): boolean {
 /** A cluster needs this many members with logs. */
 const MIN_MEMBERS = 2;
 const SIMULTANEOUS_MS = 2_000;
-/** An id this long is globally unique. */
+/** An id that is long enough to be globally unique. */
 const UNIQUE_ID = /^[\da-f-]{16,}$/i;
 
 /**
@@ -291,7 +291,7 @@ function groupsBySharedId(members: readonly Node[], references: References): Nod
   );
 }
 
-/** Fewer clusters may first mention their members at the same time by chance. */
+/** The number of groups that `appearTogether` needs. Fewer may coincide by chance. */
 const MIN_COINCIDING = 5;
 /** Members find each other within this time from the start of the logs. */
 const FORMATION_MS = 40_000;
@@ -317,7 +317,7 @@ function appearTogether(clusters: readonly Node[][], statements: readonly Statem
   return together.length * 2 > clusters.length && usualMs - (statements[0]?.timeMs ?? usualMs) > FORMATION_MS;
 }
 
-/** Shards that mention only their own replicas still share one quorum. */
+/** Whether two groups lose quorum at the same time, which shows that they are shards of one cluster. */
 function loseQuorumTogether(clusters: readonly Node[][], quorumLosses: readonly Statement[]): boolean {
   const clusterOf = new Map(clusters.flatMap((nodes) => nodes.map((node) => [node, nodes] as const)));
   const losses = quorumLosses.flatMap(({ observer, timeMs }) => {

@@ -172,8 +172,8 @@ function distinctiveParts(sources: readonly string[], hostPaths: ReadonlySet<str
 const CONSOLE = /(?:\.out|\/(?:stdout|stderr|console)(?:\.\w+)?)$/;
 
 /**
- * Next to top-level node logs, a folder with console output and at most two other logs is one node: `db/console.log`,
- * `db/engine.log`.
+ * Makes one node of a folder with console output and at most two other logs (`db/console.log`, `db/engine.log`), if
+ * there are also logs at the top level.
  */
 function joinConsoles(
   names: ReadonlyMap<string, string>,
@@ -226,7 +226,7 @@ const MACHINE = /^(?:node|host|server|machine|vm|ip)[-_]?\d/i;
 const isMeaningless = (part: string): boolean => /^\d+$/.test(part) || isOpaqueId(part);
 const MIN_SIBLINGS = 2;
 
-/** A folder with one node's logs is a machine if its sibling folders are: `web1/`, `web2/`, `pool1/pgbouncer.log`. */
+/** Names a single-node folder's logs after it if its siblings are machines: `web1/`, `web2/`, `pool1/pgbouncer.log`. */
 function nameAsSiblings(
   names: ReadonlyMap<string, string>,
   machines: ReadonlyMap<string, number>,
@@ -325,7 +325,7 @@ export function underMachines(
   );
 }
 
-/** One process writes several files: `web1-access.log` and `web1-error.log` are one node. */
+/** A stem with the suffix of one of a process's several logs: `web1-access`, `web1-error`. */
 const ROLE_SUFFIX = /^(.+?)[._-](?:access|errors?|err|out|gc|slow|audit|general|query|console)$/i;
 
 /** Whether a stem is a program with a role suffix (`php-error`, `mysql-slow`), not a numbered member. */
@@ -334,7 +334,7 @@ function isProgramLog(stem: string): boolean {
   return base !== undefined && baseName(base) === base.toLowerCase();
 }
 
-/** pm2 writes two files per process next to its own `pm2.log`: `shop-out-1.log`, `shop-error-1.log`. */
+/** The stem of either log that pm2 writes for a process, next to its own `pm2.log`: `shop-out-1`, `shop-error-1`. */
 const PM2_LOG = /^(.+)-(?:out|error)-\d+$/;
 
 /** The stem of each source. A role suffix is dropped if the folder holds another file with the same base. */
@@ -370,7 +370,7 @@ function folderOf(source: string): string {
 /** `NODE.log#PROGRAM`: one of several programs in a file. */
 const PROGRAM_SUFFIX = /#[^#/]*$/;
 
-/** Docker names a log after the container id. Its first twelve characters are the container's host name. */
+/** The stem of a Docker log, which is the container id. Its first twelve characters are the container's host name. */
 const CONTAINER = /^([0-9a-f]{12})[0-9a-f]{52}-json$/;
 
 /** A file name without extensions and `stdout` or `stderr` suffix. */

@@ -74,7 +74,7 @@ const BRACED =
 /** Fast tests that most lines fail. The first guards `NAME_ADDRESS`, the second `WORD_ADDRESS` and `ID_ADDRESS`. */
 const NAME_ADDRESS_PREFILTER = /(?:\w"?(?: \(|\/)|[( ]at )\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
 const WORD_ADDRESS_PREFILTER = /[\w.-](?::? \(?|\[(?:\w{1,16}@)?)\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
-/** A guarded pattern starts less than this many characters before the match of its prefilter. */
+/** How many characters before the match of its prefilter a guarded pattern can start. */
 const MAX_NAME_LEAD = 80;
 /** `remote-peer-id: 8e9e05c52164694d`: the id of another member. */
 const PEER_ID =

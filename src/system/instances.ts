@@ -8,7 +8,7 @@ import type { NodeDirectory } from './node-directory.ts';
 import type { Stream } from './streams.ts';
 
 /**
- * Shortens `service@host` to the host where that says as much: no other service runs on it, and its name is not a
+ * Returns a function that shortens `service@host` to the host, if no other service runs on it and its name is not a
  * generated one among several services.
  */
 export function instanceNamer(known: readonly Instance[]): (instance: Instance) => string | undefined {
@@ -54,7 +54,7 @@ export function separateServices(
   return names;
 }
 
-/** Records the services and machines of each node. The instances of a service are peers, and an only one has its name. */
+/** Sets `partOf` of each node, clusters the instances of a service, and makes its name an alias of a sole instance. */
 export function addResources(directory: NodeDirectory, members: ReadonlyMap<Node, readonly Stream[]>): void {
   const instances: { node: Node; service: string }[] = [];
   for (const [node, streams] of members) {

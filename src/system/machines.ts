@@ -48,9 +48,9 @@ function hasSeveralPrograms(logs: readonly ProgramLogs[]): boolean {
 }
 
 /**
- * Containers have similar names (`shop-redis`, `shop-etcd`; `redis-01`, `etcd-01`). So the logs of one machine must not
- * report different addresses, and there must be evidence: a shared address, the host name in records, or numbered
- * hosts.
+ * Whether the groups of logs are machines, not containers with similar names (`shop-redis`, `shop-etcd`). The logs of a
+ * group must not report different addresses, and there must be evidence: a shared address, the host name in records, or
+ * numbered hosts.
  */
 function areMachines(machines: readonly ProgramLogs[][]): boolean {
   const agree = machines.flatMap((logs) => {
@@ -205,7 +205,7 @@ interface HostedServer {
   /** Undefined for a cluster member whose logs are not named after a known server. */
   server: KnownServer | undefined;
   streams: HintedStream[];
-  /** Some of its logs may be another program's, so the node must not be named after the server. */
+  /** Whether some of its logs may be another program's. The node is then not named after the server. */
   isMixed?: boolean;
 }
 

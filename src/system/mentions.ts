@@ -82,7 +82,7 @@ export function isCommonWord(text: string, at: number, word: string): boolean {
   );
 }
 
-/** These refer to a node only where they are used as a name. */
+/** Role words, which refer to a node only where they are used as a name. */
 const ROLES = new Set([
   'client',
   'server',
@@ -117,7 +117,7 @@ function isUsedAsName(text: string, at: number, length: number): boolean {
 
 /** Precedes a plural noun: `the orders`, `12 payments`. */
 const QUANTIFIER = /(?:^|[^\w.:/-])(?:the|these|those|all|some|any|no|more|\d{1,9}) $/i;
-/** In `the orders service` the plural is a name after all. */
+/** Follows a plural that is a name after all: `the orders service`. */
 const SERVICE_NOUN =
   /^ (?:services?|servers?|nodes?|hosts?|apps?|apis?|instances?|pods?|containers?)(?![a-z])/i;
 

@@ -22,7 +22,7 @@ export class NodeDirectory {
   private readonly byStream = new Map<string, Node>();
   /** Lower-case name, id or host name → the first node that claimed it. */
   private readonly byAlias = new Map<string, Node>();
-  /** The same → all nodes that claim it. Every cluster has a server 1. */
+  /** Alias → all nodes that claim it. There may be several: every cluster has a server 1. */
   private readonly claimants = new Map<string, Node[]>();
   /** The reverse of `claimants`. */
   private readonly aliases = new Map<Node, Set<string>>();
@@ -269,7 +269,7 @@ export class NodeDirectory {
     }
   }
 
-  /** `stock.shop.internal` is the node `stock`, if there is one. */
+  /** The node named by the first label of a host name: `stock` for `stock.shop.internal`. */
   firstLabel(word: string): Node | undefined {
     const dot = word.indexOf('.');
     const node = dot < 2 ? undefined : this.byAlias.get(word.slice(0, dot));
@@ -356,7 +356,7 @@ const REFUSE = {
   },
 };
 
-/** `Object.freeze` does not protect the contents of a set. */
+/** Makes every change to a set throw, which `Object.freeze` does not. */
 function freezeSet(set: Set<unknown>): void {
   Object.defineProperties(set, { add: REFUSE, delete: REFUSE, clear: REFUSE });
 }
@@ -383,7 +383,7 @@ const NUMBER = /^\d+$/;
 /** `node 3`, `leaderId=3`, `brokerId: 3`. A number is an id only after such a word. */
 const NUMBERED = /(?<![a-z])(?:(?:broker|node) |(?:broker|leader|node)Id[=:] ?)(\d{1,4})(?![\w.-])/gi;
 
-/** Linux takes the source ports of outgoing connections from here up. */
+/** The lowest source port that Linux gives to outgoing connections. */
 const MIN_EPHEMERAL_PORT = 32_768;
 
 /**

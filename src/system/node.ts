@@ -28,7 +28,7 @@ export interface Node {
   kind?: string;
   /** The protocol of a well-known server: `postgres`, `redis`. */
   protocol?: string | undefined;
-  /** It logs a request when it ends, with the time at which it began, so its timestamps are out of order. */
+  /** Whether it logs a request at its end with the time of its start, so that its timestamps are out of order. */
   datesByRequest?: boolean;
   /** For one of several servers on a machine: the machine, which is not in the directory, and all its servers. */
   colocated?: { machine: Node; servers: readonly Node[] };

@@ -128,7 +128,7 @@ function anyOf(terms: readonly string[], flags: string, wordCharacter?: string):
   return (text) => patterns.some((pattern) => pattern.test(text));
 }
 
-/** Whether a program only uses, monitors or backs up the server that it is named after: `redis-cli`, `postgres_exporter`. */
+/** Whether a program only uses, monitors or backs up the server it is named after: `redis-cli`, `postgres_exporter`. */
 export function isClientTool(name: string): boolean {
   return products().isClientTool(name.replace(/@.*/, ''));
 }
@@ -142,7 +142,7 @@ export function serverNamed(name: string): KnownServer | undefined {
   return undefined;
 }
 
-/** A library or an embedded server accounts for a smaller share of an application's templates. */
+/** The share of templates that must have a server's signature. A library or an embedded server has a smaller one. */
 const MIN_SIGNATURE_SHARE = 1 / 3;
 const MAX_CHARS = 600;
 

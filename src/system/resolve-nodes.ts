@@ -148,7 +148,8 @@ function addOwnNames(
 }
 
 /**
- * A node that quotes a peer's error also claims the peer's address. It cannot own that if lines pair it with another.
+ * Whether a node may own an address that several claim: not if lines pair its name with another address. A node that
+ * quotes a peer's error also claims the peer's address.
  */
 function mayOwn(address: string, paired: string | undefined): boolean {
   return paired === undefined || paired === address || !isAddress(paired);

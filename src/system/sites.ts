@@ -5,9 +5,9 @@ import { serverNamed } from './products.ts';
 import type { HintedStream } from './streams.ts';
 import { ownNames } from './streams.ts';
 
-/** Two shared log names make folders copies of one layout, and two hosts make a folder more than a machine. */
+/** The minimum of sites, of log names that two sites share, and of hosts that make a folder more than a machine. */
 const MIN_COUNT = 2;
-/** A single machine may have two logs that mention only its own clients. */
+/** The logs that a site needs if it claims under two addresses. One machine may have two that name only its clients. */
 const MIN_LOGS = 3;
 
 /** A top-level folder and the addresses in its logs. */

@@ -18,10 +18,7 @@ export interface Stream {
   /** The services and machines that its records name. */
   resources?: readonly Resource[];
   records: number;
-  /**
-   * It holds status reports from Kubernetes or Docker. Its label is reliable, however few the records and whatever the
-   * file.
-   */
+  /** Whether it holds status reports from Kubernetes or Docker. Its label is then reliable, however few the records. */
   isStatusStream?: boolean;
   /** The times of its first and last record, if known. */
   facts?: { activity: { firstMs: number | undefined; lastMs: number | undefined } };
@@ -32,7 +29,7 @@ export interface HintedStream extends Stream {
   hints: IdentityHints;
   /** The known server whose program tag its records have, in a machine's system log. */
   server?: KnownServer | undefined;
-  /** The name of its log, if that has both the machine and the server. */
+  /** The name of its log, if that names both the machine and the server (`db1-etcd`). */
   calledAs?: string;
   /** The key of the stream that it was split from, if it is an additional server in that log. */
   parentKey?: string | undefined;
@@ -160,8 +157,8 @@ function fileStem(source: string): string {
 }
 
 /**
- * The number of records that a label needs to be a node. In a fully labeled (merged) log a rare label is one, otherwise
- * not. In a mostly unlabeled log, labels usually name peers, unless several have a substantial share.
+ * The number of records that a label needs to be a node: two in a fully labeled (merged) log, more in others. It is
+ * highest in a mostly unlabeled log, where labels usually name peers, unless several have a substantial share.
  */
 function minNodeRecords(list: readonly HintedStream[]): number {
   const total = sumBy(list, (stream) => stream.records);
@@ -173,7 +170,7 @@ function minNodeRecords(list: readonly HintedStream[]): number {
 }
 
 const MIN_SHARE = 0.4;
-/** A node with this many addresses under one key keeps a registry of others, and mentions a failing one most often. */
+/** This many addresses under one key are a registry of other nodes. One then needs a larger share to be its own. */
 const REGISTRY_ADDRESSES = 3;
 const MIN_REGISTRY_SHARE = 0.8;
 

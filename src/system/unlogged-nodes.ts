@@ -40,10 +40,7 @@ const MEMBER = /(?<![\w.-])[a-z][\w-]{0,60}(?:\d|-[a-z])(?:\.[a-z][\w-]{0,60}){0
 /** A field that names the callee. Group 1: the key, group 2: the name. */
 const CALLEE =
   /(?<![a-z])(host|peer|target|upstream|shard|callee|dependency)"?[:=] ?["']?([a-z][\w-]{1,40})(?![\w.-]|::)/gi;
-/**
- * A call target is in a URL, has a port, or follows such a key. For it, or a qualified name, one similar node is
- * enough.
- */
+/** Precedes a call target: a key, a URL scheme or `@`. A call target needs only one similarly named node with logs. */
 const CALLED_BEFORE =
   /(?:(?<![a-z])(?:host|peer|target|upstream|server|node|shard|remote|to)"?[:=] ?["']?|:\/\/|@)$/i;
 const CALLED_AFTER = /^:\d{2,5}(?!\w)/;
@@ -132,7 +129,7 @@ function shapeOf(name: string): string {
   return name.replace(/\d+/g, '#').replace(/-[a-z](?=#?(?:\.|$))/, '-@');
 }
 
-/** The number in a name is often the member id: `kafka2` is broker 2. */
+/** The number that ends a name or one of its labels. It is often the member id: `kafka2` is broker 2. */
 function numberOf(name: string): string {
   return String(Number(/(?<!\d)\d{1,4}(?=\.|$)/.exec(name)?.[0]));
 }
@@ -144,7 +141,7 @@ function isCalled(text: string, at: number, length: number): boolean {
   );
 }
 
-/** If at least half of a key's values are other nodes with logs, the rest are nodes too. */
+/** Adds a node for each unknown value of a callee key, if at least half of its values are other nodes with logs. */
 function addCallees(directory: NodeDirectory, lines: readonly ObservedLine[]): void {
   const values = new Map<string, Set<string>>();
   for (const { observer, text } of lines) {

@@ -17,7 +17,7 @@ export interface FileStamp {
 
 /** What an analysis was given, and the state of those files when it began. */
 export interface AnalysisInputs {
-  /** Absolute. */
+  /** The requested paths, made absolute. */
   paths: readonly string[];
   dateOrder: DateOrder | undefined;
   /** By path. */
@@ -39,9 +39,9 @@ export interface StoredAnalysis {
   findings?: readonly Finding[];
   /** For a rebuilt analysis: how it may differ from the original. Every answer that uses it repeats them. */
   warnings?: readonly string[];
-  /** What a query must say first. */
+  /** Sentences that go at the start of a query's answer. */
   notices?: readonly string[];
-  /** Absent for pasted text and pipes. */
+  /** The paths and file stamps, by which later calls detect changes. Absent for pasted text and pipes. */
   inputs?: AnalysisInputs | undefined;
 }
 

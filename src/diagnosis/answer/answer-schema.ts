@@ -120,7 +120,7 @@ const summary = z.object({
   bytes: number,
   events: number,
   unparsed_lines: number,
-  /** Read from the inputs that are not logs. `events` counts neither. */
+  /** The numbers of spans and metric series read. `events` counts neither. */
   ...secondary({ spans: optionalNumber, series: optionalNumber }),
   ...period,
   formats: table({ format: string, files: number, lines: number }),
@@ -242,7 +242,7 @@ export const analyzeLogsOutput = z.object({
   omissions,
 });
 
-/** Within its size limit, and with the verdict first. */
+/** An analysis that is fitted into its size limit, with the verdict first. */
 export type AnalysisAnswer = z.output<typeof analyzeLogsOutput>;
 export type ShownFinding = z.output<typeof finding>;
 export type ChangeRow = RowOf<AnalysisAnswer['changes']>;

@@ -43,7 +43,7 @@ import {
 export interface Diagnosis {
   timelines: readonly ClusterTimeline[];
   changeList: ChangeList;
-  /** These two have the most important first. */
+  /** `changes` and `episodes` have the most important first. */
   changes: readonly Change[];
   episodes: readonly Episode[];
   symptom: Symptom;
@@ -197,7 +197,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   };
 }
 
-/** Warnings that affect the diagnosis come first, since a short answer keeps only the first few. */
+/** All warnings. Those that affect the diagnosis come first, since a short answer keeps only the first few. */
 function collectWarnings(
   { built, interval, files, pass, warnings }: LogInput,
   { ranking, changeList, idsUntilMs }: Diagnosis,
@@ -206,7 +206,7 @@ function collectWarnings(
 ): string[] {
   return [
     ...(built.input.onlyErrors === true ? [ONLY_ERRORS_WARNING] : []),
-    // New instances begin late.
+    // No truncation warning during a rollout, because the logs of new instances begin late.
     ...(changeList.requests?.rollouts.length ? [] : truncatedLogWarnings(built)),
     ...missingLogWarnings(findings, built),
     ...unfollowedWarnings(pass.scan, idsUntilMs),
@@ -252,7 +252,7 @@ function soleWriters({ streamsOf }: BuiltEvidence): (file: string) => string | u
   };
 }
 
-/** The causes that begin at different times, the likeliest first. A caller who reports no symptom asks for all of them. */
+/** The ids of the root causes that are confirmed, or are grave and begin at a separate time, the likeliest first. */
 function separateIncidents(conclusions: readonly Conclusion[]): string[] {
   const kept: Conclusion[] = [];
   for (const one of conclusions.toSorted((a, b) => b.confidence - a.confidence)) {

@@ -23,7 +23,7 @@ import { describeOrder, describeReach, describeSelectors, describeUnchanged } fr
 import { summarizeEpisode } from './explain/verdict.ts';
 import type { ChangeEntry, EpisodeEntry } from './types.ts';
 
-/** No answer, not even a report, shows more. */
+/** The most change rows that an answer or a report shows. */
 const MAX_ROWS = 400;
 const MAX_UNCHANGED = 100;
 const MAX_NODES = 3;
@@ -34,10 +34,11 @@ const KEY_ROWS = 3;
 const MAX_STRAYS = 2;
 const MAX_METRICS = 6;
 const BRIEF_CHARS = 50;
-/** This many leading rows are checked for saying the same. */
+/** This many leading rows are compared with each other to find redundant ones. */
 const MAX_COMPARED = 60;
 
 /**
+ * The rows of the leading changes, each with its episode and the flags that decide whether an answer shows it.
  * @param changes the most important first
  * @param episodes those that the answer lists
  * @param prelude what preceded the first of them
@@ -108,7 +109,7 @@ function episodeId(index: number): string {
 
 export function episodeEntry(episode: Episode, index: number, finding: Conclusion | undefined): EpisodeEntry {
   const { startMs, endMs, nodes, harm } = episode;
-  // Counts cannot tell a recovery just before the end of the logs, but a finding may have seen it.
+  // Use the recovery time of a confirmed finding, because counts cannot show one just before the logs end.
   const recoveredMs =
     finding?.ranked.isConfirmed && !finding.isEndUnconfirmed ? finding.interval.endMs : undefined;
   const isOngoing = episode.isOngoing && (endMs ?? 0) > (recoveredMs ?? -Infinity) + SETTLE_MS;
@@ -174,7 +175,7 @@ function changeRow(change: Change): ChangeRow {
   };
 }
 
-/** `412x error api api.log:7 text`. */
+/** A steady line as one row: `412x error api (api.log:7): text`. */
 export function steadyRow(change: Change): string {
   const { count, nodes, sample, versusBaseline, expectedBy } = change;
   const reason = expectedBy

@@ -47,9 +47,9 @@ const TREND_POINTS = 60;
 const MAX_INCIDENT_SHARE = 0.4;
 const MIN_MARGIN_MS = 15_000;
 const MAX_FIGURES = { all: 12, perEpisode: 3 };
-/** A point stands for about this many requests, so that its share and its percentiles mean something. */
+/** The requests per chart point, enough for a share and percentiles, and the least number of points. */
 const REQUEST_POINTS = { requests: 12, least: 12 };
-/** Requests are drawn for this many lengths of their change on both sides of it. */
+/** The margin of a request chart on each side of its change: a multiple of the change's length, and a minimum. */
 const REQUEST_MARGIN = { lengths: 12, leastMs: 300_000 };
 
 export interface ChartData {
@@ -61,16 +61,16 @@ export interface ChartData {
   figures: RequestFigure[];
 }
 
-/** The rate per minute, the bad share from 0 to 1, and durations in milliseconds. Null without requests or durations. */
+/** The rate per minute, the bad share from 0 to 1, and durations in ms. Null without requests or durations. */
 type Measures = { rate: number } & Record<'share' | 'median' | 'p95', number | null>;
 
 /** The requests that one change of an episode is about. */
 export interface RequestFigure {
   row: ChangeRow;
   chart: RequestChart;
-  /** For each group of the chart. */
+  /** The measures before, during and after the change, for each group of the chart. */
   phases: (Measures & { phase: string })[][];
-  /** Each condition narrows the one before it. */
+  /** The bad shares inside and outside each condition. Each condition narrows the one before it. */
   split: (Pick<Selector, 'inside' | 'outside'> & { condition: string })[];
 }
 
@@ -155,7 +155,7 @@ function clip<Item extends Period>(periods: readonly Item[], { startMs, endMs }:
     .map((one) => ({ ...one, startMs: Math.max(one.startMs, startMs), endMs: Math.min(one.endMs, endMs) }));
 }
 
-/** The serious findings, with some normal operation on both sides. */
+/** The time ranges to draw: all logs, preceded by a close-up of the serious findings if they fill a small share. */
 function chooseViews(all: Period, findings: readonly Finding[]): ChartData['views'] {
   const whole = { name: 'All logs', ...all };
   const periods = findings.filter(isSerious).flatMap((finding) => periodsOf(finding, all));
@@ -193,7 +193,10 @@ function ratesOf(activity: Activity | undefined, { startMs, endMs }: Period): Ra
   };
 }
 
-/** A quiet process may have run long after its last record. A finding on it, from its peers' errors, dates its end. */
+/**
+ * The running, stopped and down periods of a node. An abrupt end is moved to the onset of a finding that blames the
+ * node, because a quiet process may run long after its last record.
+ */
 function lifecycleStates(
   timeline: ClusterTimeline,
   node: Node,
@@ -225,7 +228,7 @@ function silenceStates({ downtime }: ClusterTimeline, node: Node, logs: Period):
   });
 }
 
-/** The states that a node's own log may not show, and a finding on it does. */
+/** The state that a finding of each pattern implies for its culprit, whose own log may not show it. */
 const STATE_OF_PATTERN: ReadonlyMap<string, NodeState> = new Map<PatternId, NodeState>([
   ['node-crash', 'down'],
   ['process-pause', 'paused'],
@@ -241,7 +244,7 @@ function diagnosedStates(own: readonly Finding[], lifecycle: readonly State[], l
   });
 }
 
-/** A leader leads until it steps down or ends. If it logs neither, until another node of its cluster takes over. */
+/** The periods in which a node leads: until it steps down, or else until the next term, and at most until it ends. */
 function leaderStates(
   { leadership, observations }: ClusterTimeline,
   node: Node,
@@ -263,7 +266,10 @@ function leaderStates(
   });
 }
 
-/** @param sampling one in this many requests was kept */
+/**
+ * The chart of the requests around a change, with their measures by phase and their split by selector.
+ * @param sampling one in this many requests was kept
+ */
 function figureOf(
   change: Change,
   traced: Period,
@@ -309,7 +315,7 @@ function figureOf(
     for (const { startMs: fromMs, endMs: toMs } of phases) {
       const length = Math.max(1, Math.round((toMs - fromMs) / Math.max(1, stepMs)));
       const binMs = (toMs - fromMs) / length;
-      // An example stands for requests in several bins.
+      // Examples are not grouped by bin, because one stands for requests in several bins.
       const bins = hasExamples(some)
         ? undefined
         : groupBy(some, ({ timeMs }) => Math.floor((timeMs - fromMs) / binMs));
@@ -342,7 +348,7 @@ function figureOf(
   };
 }
 
-/** Of neighboring points, the one furthest from the usual level is kept, so that a spike shows. */
+/** A metric's series, downsampled to the point of each group that is furthest from the usual level, so spikes show. */
 function metricSparkline({ signal: { times, values }, start, end, before }: Anomaly): Sparkline {
   const all = Array.from(times, (time, i): [number, number] => [time, values[i] ?? before]);
   const size = Math.ceil(all.length / (2 * TREND_POINTS));
@@ -353,7 +359,7 @@ function metricSparkline({ signal: { times, values }, start, end, before }: Anom
   return { startMs: times[0] ?? start, endMs, points, during: { startMs: start, endMs: end ?? endMs } };
 }
 
-/** Undefined for a value that is not a number, and for a change that spans templates. */
+/** The values or the line rate of a change over time. Undefined if it is untimed, redacted or has under two points. */
 function logSparkline(
   change: Change,
   { scan, built }: { scan: LogScan; built: BuiltEvidence },

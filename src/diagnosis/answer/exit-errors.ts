@@ -27,7 +27,7 @@ import { lastRecord } from './summary.ts';
 const CRASHES: ReadonlySet<PatternId> = new Set(['node-crash', 'crash-loop']);
 /** The number of findings whose last moment is searched. */
 const MAX_SEARCHES = 3;
-/** A shorter error (`Aborting`, `BOOT FAILED`) says that the process ends, not why. */
+/** The words that an error needs to count as a reason. `Aborting` or `BOOT FAILED` only says that the process ends. */
 const MIN_WORDS = 4;
 /** The weights of the first and second error. Both outweigh any line that only shows the exit. */
 const WEIGHTS = [WEIGHT.cause + 2, WEIGHT.cause + 0.5];
@@ -41,7 +41,7 @@ export interface ExitContext {
   run: RunContext;
 }
 
-/** The line that shows a crash rarely says why it happened. Finds the errors that each crashed process logged just before. */
+/** Finds the errors that each crashed process logged just before it exited, since the crash line rarely says why. */
 export async function readExitErrors(
   findings: readonly Ranked[],
   context: ExitContext,
@@ -65,7 +65,10 @@ export async function readExitErrors(
   return found;
 }
 
-/** Undefined if the process may have been killed. In a crash loop the second exit counts: the first often only set it off. */
+/**
+ * The period before an exit in which to search for errors. Undefined if the process may have been killed. A crash loop
+ * uses its second exit, because the first often only set it off.
+ */
 function findLastMoment({ candidate, timeline }: Scored): LastMoment | undefined {
   const exits = timeline.downtime.flatMap((down) =>
     down.kind === 'exit' &&
@@ -97,14 +100,14 @@ function findLastMoment({ candidate, timeline }: Scored): LastMoment | undefined
   return last && { node, last, startMs: fromMs, endMs: toMs, hasExitStatus };
 }
 
-/** In a crash loop that Kubernetes reports, the pod's log holds one short run. The candidate cites a line of it. */
+/** The period around the cited `first-lines` record. In a crash loop that Kubernetes reports, a log holds one run. */
 function singleRunMoment({ evidence }: Scored['candidate']): LastMoment | undefined {
   const last = evidence.find(({ observation }) => observation?.signal === 'first-lines');
   if (last?.timeMs === undefined) return undefined;
   return { node: last.node, last, startMs: last.timeMs - REACTION_MS, endMs: last.timeMs + REACTION_MS };
 }
 
-/** The first errors with different templates. Without any, a last record that is a warning or has a line printed after it. */
+/** The first errors with different shapes. Without any, a last record that is a warning or has a line after it. */
 function firstErrors(
   { node, last: { file }, hasExitStatus }: LastMoment,
   records: readonly LogEvent[],
@@ -130,7 +133,7 @@ function firstErrors(
   return [{ file, ...quotedLine(final, offset), timeMs: final.timeMs, node, weight: WEIGHT.cause }];
 }
 
-/** A line that ends in a colon only announces the next one. */
+/** Whether an error is long enough to give a reason and does not end in a colon, which announces the next line. */
 function givesReason(text: string): boolean {
   return !text.endsWith(':') && text.split(/\s+/, MIN_WORDS).length >= MIN_WORDS;
 }

@@ -23,11 +23,12 @@ const MAX_EPISODES = 3;
 const MAX_CHANGES = 200;
 const MAX_TEMPLATES = 2_000;
 const MAX_LINE_CHARS = 240;
-/** Work that breaks without an error is as telling as an error. */
+/** The fingerprint weight of work that breaks without an error, which is as distinctive as an error. */
 const BROKEN_WORK_WEIGHT = 3;
 const NAME = /[\p{L}\p{N}][\p{L}\p{N}_.-]{0,200}/gu;
 
 /**
+ * The fingerprints by which memories recognize the incidents and the system of an analysis.
  * @param changes the most important first
  * @param episodes those that the answer lists
  */
@@ -66,7 +67,7 @@ export function recognitionOf(
     return ranked.filter((one) => members.has(one));
   });
   const moved = changes.filter(({ untested }) => untested !== 'startup' && untested !== 'stray');
-  // A fault of coordination may change no line. Then only the lines of its finding show it.
+  // Without an episode, use the root cause's first evidence line: a coordination fault may cause no change.
   const [finding] = findings;
   const cited = (first.length === 0 && finding?.role === 'root-cause' ? finding.evidence : [])
     .slice(0, 1)
@@ -94,7 +95,7 @@ export function recognitionOf(
   };
 }
 
-/** A change of lines is its template and its error. The others are told by what happened. */
+/** The text that identifies a change: its node event, or else its template with its id deviation, field and detail. */
 function templateOf(
   { event, ids, sample, value, detail, change }: Change,
   mined: string | undefined,
@@ -109,7 +110,7 @@ function formText(message: string): string {
   return textOf(tokens, spaced);
 }
 
-/** Any system has nodes that stop, and any run has a few rare warnings, so these tell half as much. */
+/** The weight of a change in a fingerprint. Node events and untested non-errors count half: any run has some. */
 function tellingWeight(change: Change): number {
   if (isBrokenWork(change)) return BROKEN_WORK_WEIGHT;
   const isCommonplace = change.event !== undefined || (change.untested !== undefined && !isError(change));

@@ -23,7 +23,7 @@ export function serviceRows(
   { requests: lines, collectors }: Pick<BuiltEvidence, 'requests' | 'collectors'>,
 ): ServiceRow[] {
   const traced = requests ? rowsOf(requests, span, sampling) : [];
-  // A reduced log lacks the requests of whole periods.
+  // Request lines are not used if a log was reduced, because it lacks the requests of whole periods.
   const isReduced = [...collectors.values()].some(({ thinned }) => thinned.length > 0);
   const logged = (isReduced ? [] : rowsOf(lines.survey, span, 1)).filter(({ service }) =>
     traced.every((row) => row.service !== service),

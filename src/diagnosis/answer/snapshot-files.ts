@@ -10,7 +10,7 @@ const MAX_PATHS = 10;
 
 interface Snapshots {
   step: NextStep;
-  /** No other file has a record. */
+  /** Whether the snapshots are the only files with records. */
   isAllInput: boolean;
 }
 

@@ -63,14 +63,14 @@ export function summarize(
   };
 }
 
-/** Adds the spans and the metrics to the totals of the logs. `span` is the time of all inputs. */
+/** Adds the spans and the metrics to the totals of the logs. `tested` is the time of all tested inputs. */
 export function withSignals(
   logs: Analysis['summary'],
   signals: SignalReader,
   tested: Period,
 ): Analysis['summary'] {
   const { files, formats, spans, metrics } = signals;
-  // The spans of conversations are not tested.
+  // If nothing was tested, as with spans of agent conversations, use the period of the signals.
   const span = (tested.endMs > 0 ? undefined : signals.periods()[0]) ?? tested;
   if (formats.length === 0) return logs;
   return {

@@ -71,7 +71,7 @@ export function templateReport(
   };
 }
 
-/** Bursts tell one long fault from an intermittent one with the same count. Of too many, the closest are merged. */
+/** Splits buckets into bursts, to tell a long fault from an intermittent one. If too many, the closest are merged. */
 function spellsOf(buckets: readonly Bucket[], gapMs = SUSTAINED_MS): TemplateBurst[] {
   const runs = splitAtGaps(buckets, gapMs);
   if (runs.length > MAX_SPELLS) return spellsOf(buckets, 2 * gapMs);

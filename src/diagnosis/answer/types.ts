@@ -22,14 +22,14 @@ export interface ChangeEntry {
   row: ChangeRow;
   /** Its text for a concise answer. */
   brief: string;
-  /** Identify the lines of its record that a finding may quote. */
+  /** The places of the lines of its record that a finding may quote. */
   places: string[];
   /** Its place in time order. */
   order: number;
-  /** A more important change says the same. */
+  /** Whether other rows or its episode already say the same, or it is a stray error. */
   isRedundant: boolean;
   isMinor: boolean;
-  /** Its row has numbers and attributes that a quote of its line lacks. */
+  /** Whether its row has numbers and attributes that a quote of its line lacks. */
   isMeasured?: boolean;
 }
 
@@ -44,7 +44,7 @@ export interface EpisodeEntry {
 export interface Analysis
   extends Omit<AnalysisAnswer, 'findings' | 'episodes' | 'changes' | 'other_lines' | 'memories' | 'report'> {
   readonly findings: readonly Finding[];
-  /** These three have the most important first. */
+  /** `episodes`, `changes` and `steady` have the most important first. */
   episodes: EpisodeEntry[];
   changes: ChangeEntry[];
   steady: string[];

@@ -49,7 +49,7 @@ export function missingLogWarnings(
       const { firstMs, tailedFromMs } = activity.get(node) ?? {};
       // A truncated log has its own warning.
       if (tailedFromMs !== undefined) continue;
-      // Its platform's status report shows whether it ran, and a node that never ran has no log.
+      // Skip a node with only status reports: they show whether it ran, and one that never ran has no log.
       if (!hasOwnLog(node) && node.streams.length > 0) continue;
       if (!hasOwnLog(node))
         warnings.set(

@@ -41,7 +41,7 @@ function prefixes(names: string, shortest: number): string[] {
     .flatMap((name) => Array.from(name.slice(shortest - 1), (_, i) => name.slice(0, shortest + i)));
 }
 
-/** Reversed, so that the earlier month keeps a shared prefix: `mar` is March, not `marraskuu`. */
+/** Name or prefix → month. The earlier month keeps a shared prefix: `mar` is March, not `marraskuu`. */
 const MONTHS = new Map(
   MONTH_NAMES.flatMap((names, i) => prefixes(names, 3).map((name) => [name, i + 1] as const)).reverse(),
 );
@@ -62,7 +62,7 @@ function pack(text: string, pos: number): number {
 
 const MONTH_BIT_MASK = 15;
 const WEEKDAY_BIT = 16;
-/** By the first three letters: the month of that abbreviation, and whether a weekday begins so. Avoids slicing most words. */
+/** Three letters → the month that they abbreviate, and whether a weekday begins so. Avoids slicing most words. */
 const BY_PREFIX = new Uint8Array(2 ** 15);
 for (const name of [...MONTHS.keys(), ...WEEKDAYS]) {
   const key = name.length === 3 ? pack(name, 0) : -1;

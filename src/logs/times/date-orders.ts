@@ -98,7 +98,7 @@ const bestOrder = ({ candidates }: Choice): DateOrder => candidates[0]?.order ??
 const isAmbiguous = ({ candidates }: Choice): boolean =>
   candidates.some(({ hash }) => hash !== candidates[0]?.hash);
 
-/** `year-first` says nothing about dates that end in a four-digit year. */
+/** Whether the evidence overrode the caller's order. `year-first` does not apply to dates with a four-digit year. */
 function isOverruled(choice: Choice, given: DateOrder | undefined): boolean {
   if (given === undefined || (given === 'year-first' && choice.evidence.layout.endsWith('4'))) return false;
   return bestOrder(choice) !== given && !choice.evidence.isFixed;
@@ -154,7 +154,7 @@ interface Survey {
   end(): DateEvidence[];
 }
 
-/** Parses lines as records, so that dates in messages are not taken for evidence. */
+/** Creates a survey that parses lines as records, so that dates in messages are not taken for evidence. */
 function createSurvey(file: LogFile, writtenMs: number): Survey {
   const context = createContext(fileTail(file), 'UTC', writtenMs);
   const joiner = createRecordJoiner(context, () => undefined);

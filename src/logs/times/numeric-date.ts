@@ -29,7 +29,7 @@ export interface FileDateOrders {
 
 const NUMERIC_DATE = /^(\d\d?)([-/.])(\d\d?)\2(\d{4}|\d\d?)$/;
 
-/** All valid readings of a text that is a numeric date and nothing else; undefined if it has none. */
+/** All valid readings of a text that is a numeric date and nothing else; undefined for any other text. */
 function parseNumericDate(text: string): NumericDate | undefined {
   const [, first = '', separator, second, third = ''] = NUMERIC_DATE.exec(text) ?? [];
   if (separator === undefined) return undefined;
@@ -130,12 +130,12 @@ export interface Reading {
   order: DateOrder;
   startMs: number;
   endMs: number;
-  /** Dates that do not exist in this order. */
+  /** The number of dates that do not exist in this order. */
   invalid: number;
-  /** Changes of date without a gap. */
+  /** The number of date changes without a gap in time. */
   continuous: number;
   previousMs: number;
-  /** Equal for orders that give the same dates. */
+  /** A hash of the dates, equal for orders that give the same ones. */
   hash: number;
 }
 
@@ -232,7 +232,10 @@ export class DateEvidence {
     return isRecent ? past.filter(({ endMs }) => latestMs - endMs < 5 * YEAR_MS) : past;
   }
 
-  /** Other programs imitate the two-digit header of Spark with their own order, so that one must also be plausible. */
+  /**
+   * The reading in the order that a product's header fixes. Year-first must also be plausible, because other programs
+   * imitate Spark's two-digit header with their own order.
+   */
   #fixedReading(): Reading | undefined {
     if (this.#fixed === undefined) return undefined;
     const possible = this.#fixed === 'year-first' ? this.#plausible() : this.#valid();

@@ -5,17 +5,17 @@ import { HeldRecord } from '../lazy-event.ts';
 import { shapeOf } from '../templates/shape.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from './calendar.ts';
 
-/** Threads and buffers put a record out of order by less than this. */
+/** The least distance of a stray time from its neighbor. Threads and buffers cause smaller ones. */
 const MIN_DISTANCE_MS = MINUTE_MS;
 /** A stray time is at least this many times farther from its neighbors than they are from each other. */
 export const STRAY_RATIO = 4;
-/** A wrong year. In a log that is in order, a shorter distance may be a real silence. */
+/** The distance that indicates a wrong year. In a log that is in order, a shorter one may be a real silence. */
 const WRONG_YEAR_MS = 300 * DAY_MS;
-/** A clock that was never set, or an overflow. No process is silent for so long. */
+/** The distance that indicates a clock that was never set, or an overflow. No process is silent for so long. */
 const WRONG_DECADE_MS = 10 * WRONG_YEAR_MS;
-/** Fewer records do not show which times are the usual ones. */
+/** The number of ordinary records needed to tell which times are stray. */
 const MIN_RECORDS = 4;
-/** More than one stray time in this many records is the way that the file is written. */
+/** With more than one stray time in this many records, none is reported: that is how the file is written. */
 const RECORDS_PER_STRAY = 20;
 /** A line is routine if its shape occurs this often among the lines at its end of the file. */
 const ROUTINE = { repeats: 3, lines: 32 };
@@ -39,7 +39,7 @@ export class StrayTimes {
   readonly #latestMs: number;
   readonly #candidates: Candidate[] = [];
   readonly #firstLines: string[] = [];
-  /** A ring buffer. */
+  /** The latest records, in a ring buffer. */
   readonly #lastLines = Array.from({ length: ROUTINE.lines }, () => new HeldRecord());
   #records = 0;
   /** The last record. It is judged when the next one arrives. */
@@ -49,7 +49,7 @@ export class StrayTimes {
     writer: undefined,
     isProblem: false,
   };
-  /** The records that are no candidates: their number, times and writers, and the directions of their long steps. */
+  /** The records that are not candidates: their number, times and writers, and the directions of their long steps. */
   readonly #usual = {
     count: 0,
     firstMs: Number.NaN,
@@ -78,7 +78,7 @@ export class StrayTimes {
     held.isProblem = isProblem(level);
   }
 
-  /** Call after the last record. */
+  /** The stray times, or none if there are too many or the file is too short. Call it after the last record. */
   find(): StrayTime[] {
     this.#judge(Number.NaN);
     this.#held.timeMs = Number.NaN;
@@ -88,7 +88,7 @@ export class StrayTimes {
     return strays.map(({ line, timeMs, neighborMs }) => ({ line, timeMs, neighborMs }));
   }
 
-  /** A missing neighbor is NaN, which fails every comparison. */
+  /** Counts the held record as a candidate or as usual. A missing neighbor is NaN, which fails every comparison. */
   #judge(nextMs: number): void {
     const { timeMs, writer } = this.#held;
     if (Number.isNaN(timeMs)) return;
@@ -177,7 +177,10 @@ export function withoutStrays(times: readonly number[], latestMs: number): numbe
   return times.filter((_, line) => !strays.has(line));
 }
 
-/** @param outcome what was done with such a record */
+/**
+ * A warning that names the first stray time of a file, if there is one.
+ * @param outcome what was done with such a record
+ */
 export function strayWarnings(
   name: string,
   strays: readonly StrayTime[] = [],

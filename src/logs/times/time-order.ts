@@ -6,16 +6,16 @@ import { isOrchestratorFormat } from '../states/status-report.ts';
 import { StrayTimes, type TimedRecord } from './stray-times.ts';
 import { isDstTransition } from './zones.ts';
 
-/** Threads write slightly out of order, which times given to the second turn into steps of one second. */
+/** A step must exceed this. Threads write slightly out of order, which whole-second times turn into steps of 1 s. */
 const MIN_STEP_MS = 1_000;
-/** An access log may date a request by its start, so a line is late by as long as its request took. */
+/** The same for access logs, which may date a request by its start, so that its line is late by its duration. */
 const MIN_ACCESS_LOG_STEP_MS = 30_000;
-/** A node's clock may be stepped a few times: up to this many steps back, beyond the first of each stream. */
+/** The most steps back, beyond the first of each stream, that always count as steps of a clock and not as disorder. */
 const MAX_REPEATED_CLOCK_STEPS = 3;
 /** More steps than that mean disorder where they are this share of the records, or this many. */
 const MIN_SHARE = 0.01;
 const MANY_STEPS = 32;
-/** Buffered writers leave many records late by less than this. */
+/** Steps under this size are jitter, as buffered writers cause it. */
 const JITTER_MS = 10_000;
 const MIN_JITTER_STEPS = 10;
 /** A step this many times larger than the jitter is a step of the clock. */
@@ -93,11 +93,11 @@ class StreamSteps {
 
 /** A record this far in the future has a wrong clock or time zone. */
 const FUTURE_MS = 86_400_000;
-/** Threads write slightly out of order, but by less than this. */
+/** The step back from the previous record that counts toward a warning. Threads cause smaller ones. */
 const MIN_STEP_BACK_MS = 10_000;
-/** Fewer steps back suggest a clock step or concatenated logs. */
+/** The number of steps back that a warning needs. Fewer suggest a clock step or concatenated logs. */
 const MIN_STEPS_BACK = 5;
-/** A file with fewer untimed records may not be a log. */
+/** The number of records that a file without times needs for a warning. With fewer it may not be a log. */
 const MIN_UNTIMED = 3;
 
 /** Tracks the timestamps of one file's records, to detect and warn of unusual order. */
@@ -149,7 +149,7 @@ export class TimeOrder {
     this.#last = timeMs;
   }
 
-  /** Call after the last record. */
+  /** The records with stray times. Call it after the last record. */
   findStrays(): StrayTime[] {
     return this.#strays.find();
   }
@@ -195,7 +195,7 @@ export class TimeOrder {
     return found;
   }
 
-  /** Also warns of the order. `isSorted`: whether the records were sorted for the analysis. */
+  /** `timeWarnings`, and a warning about the order. `isSorted`: whether the records were sorted for the analysis. */
   warnings(name: string, isSorted = false): string[] {
     const found = this.timeWarnings(name);
     if (isSorted || this.isUnordered) {

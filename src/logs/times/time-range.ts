@@ -95,7 +95,7 @@ export function absoluteArguments({ sinceMs, untilMs }: TimeRange): { since?: st
   };
 }
 
-/** A range in words, such as `since 2026-11-02T10:00:00.000Z`; empty if it has no end. */
+/** A range in words, such as `since 2026-11-02T10:00:00.000Z`; empty if both ends are open. */
 export function describeRange(range: TimeRange): string {
   return Object.entries(absoluteArguments(range))
     .map(([name, time]) => `${name} ${time}`)

@@ -10,9 +10,9 @@ import { withoutStrays } from './stray-times.ts';
 import { TimestampParser } from './timestamp-parser.ts';
 import { fixedZone, roundToZoneOffset } from './zones.ts';
 
-/** Each file has to be sampled, and more than this are unlikely to be the nodes of one incident. */
+/** Zones are not inferred for more files: each must be sampled, and so many are unlikely to be of one incident. */
 const MAX_FILES = 200;
-/** Enough to get past a start-up banner. */
+/** The number of lines sampled at the start of a file, enough to get past a start-up banner. */
 const SAMPLE_LINES = 50;
 const NEAR_MS = 60_000;
 /** Busy logs that were collected together end within this time of each other. */

@@ -3,7 +3,7 @@ import { Literal, viewOf } from '../../common/text-search.ts';
 import type { TimestampParser } from './timestamp-parser.ts';
 
 const ZERO = 48;
-/** Digits with a higher weight (hours, days, the zone) rarely change, so they are treated as fixed text. */
+/** The highest weight of a variable digit. Higher ones (hours, days, the zone) rarely change and count as fixed. */
 const MAX_WEIGHT_MS = 600_000;
 /** The number of characters after a timestamp that may affect how it is parsed. */
 const LOOKAHEAD_CHARS = 16;
@@ -89,7 +89,7 @@ export class TimestampLayout {
     return this.#baseMs + ms;
   }
 
-  /** Falls back to the full parser for another hour, day or zone. Its flags stay, since an envelope may supply what is missing. */
+  /** Uses the full parser for another hour, day or zone. Its flags are kept: an envelope may supply what is missing. */
   #reparse(bytes: Buffer, at: number, time: TimestampParser): number {
     const text = bytes.toString('latin1', at, at + this.#length + LOOKAHEAD_CHARS);
     const { sawZoneless, sawYearless } = time;

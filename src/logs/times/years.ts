@@ -4,13 +4,13 @@ import { fileHead } from '../formats/probe/file-ends.ts';
 import { recordTimes } from '../formats/probe/tail.ts';
 import { DAY_MS } from './calendar.ts';
 
-/** Each file has to be sampled, and more than this are unlikely to be the nodes of one incident. */
+/** Years are not inferred for more files: each must be sampled, and so many are unlikely to be of one incident. */
 const MAX_FILES = 200;
 const SAMPLE_LINES = 10;
 /** Logs that are collected together start within a rotation period of each other. */
 const NEAR_MS = 7 * DAY_MS;
 const YEAR_MS = 365.25 * DAY_MS;
-/** For files whose first lines are not records, such as exports and status reports. */
+/** An ISO date anywhere in the head of a file whose first lines are not records, such as an export or status report. */
 const ISO_DATE = /\b20\d\d-\d\d-\d\d(?=[T ]\d\d:)/;
 
 /**
@@ -34,7 +34,7 @@ export function inferYears(files: readonly LogFile[]): LogFile[] {
   });
 }
 
-/** `startMs` is NaN if the start of the file has no date. */
+/** The first time of a file, NaN if it has no date, and whether its timestamps lack a year. */
 function startOf(file: LogFile): { file: LogFile; startMs: number; isYearless: boolean } {
   const head = fileHead(file);
   const date = ISO_DATE.exec(head);

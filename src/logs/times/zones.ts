@@ -164,7 +164,7 @@ function offsetAt(format: Intl.DateTimeFormat, utcMs: number): number {
   return match[1] === '-' ? -ms : ms;
 }
 
-/** Zones are multiples of half an hour apart. The few exceptions are ignored. */
+/** The step between zone offsets. The few zones that are not multiples of half an hour are ignored. */
 const STEP_MINUTES = 30;
 const MAX_OFFSET_MINUTES = 14 * 60;
 
@@ -235,7 +235,7 @@ export class ZoneReader {
   }
 }
 
-/** Zone abbreviations end in T, C, D, K, B or Z; most level names do not. */
+/** Whether a letter can end a zone abbreviation: T, C, D, K, B or Z. Most level names end in another. */
 const canEndZone = (c: number): boolean => c === 84 || (c >= 66 && c <= 68) || c === 75 || c === UPPER_Z;
 
 /** The position of the year in ` 2024` or ` CET 2024` after a time of day; 0 if there is none. */
@@ -253,7 +253,7 @@ export function trailingYearStart(text: string, pos: number): number {
   return year >= 1990 && year < 2100 && alone ? at : 0;
 }
 
-/** Clocks change on a Sunday in March, April, September, October or November, between 01:00 and 04:00. */
+/** The months (from 0) and hours in which clocks change, on a Sunday. */
 const DST_MONTHS = [2, 3, 8, 9, 10];
 const DST_HOURS = [1, 2, 3];
 /** The longest real gap between the records on both sides of a transition. */

@@ -10,13 +10,13 @@ import type { Alternative } from '../answer-schema.ts';
 import { featureNamed, render } from './messages.ts';
 
 const MAX_CAUSES = 3;
-/** Alternatives to the first root cause, and to each of the others. */
+/** The number of alternatives listed for the first root cause, and for each of the others. */
 const MAX_ALTERNATIVES = { first: 3, others: 1 };
-/** A later root cause with less confidence is doubtful enough without alternatives. */
+/** The confidence that a later root cause needs for its alternatives to be listed. */
 const MIN_CONFIDENCE = 0.3;
 /** A runner-up below this score is ruled out, if its message says what counts against it. */
 const RULED_OUT_SCORE = 0.25;
-/** Signals of less weight occur in many failures. */
+/** The weight that a signal needs to distinguish a pattern. Weaker ones occur in many failures. */
 const MIN_SIGNAL_WEIGHT = 2;
 const MAX_SIGNALS_NAMED = 3;
 

@@ -31,7 +31,7 @@ export function listEvents(
 function findingEvents(finding: Finding, all: readonly Finding[]): TimelineEntry[] {
   const { id, role, start, end, title } = finding;
   if (role === 'background' || !start) return [];
-  // A wait starts before the timeout that reports its cause, and would be mistaken for the first failure.
+  // Skip a minor consequence that starts before its cause, as a wait does before its timeout is logged.
   const isMinor = role === 'consequence' && finding.severity === 'low';
   const cause = all.find((other) => finding.caused_by?.includes(other.id));
   if (isMinor && start < (cause?.start ?? '')) return [];
@@ -81,7 +81,7 @@ const NORMAL_AT_STARTUP: ReadonlySet<Signal> = new Set([
   'replication-broken',
   'replication-resumed',
 ]);
-/** A recovery is listed only after a failure, because much software logs these lines all the time. */
+/** Recovery signals. They are listed only after a failure, because much software logs them all the time. */
 const RECOVERIES: ReadonlySet<Signal> = new Set(['quorum-regained', 'replication-resumed']);
 const FAILURES: readonly Signal[] = ['quorum-lost', 'leader-lost', 'replication-broken', 'replication-lag'];
 
@@ -158,7 +158,7 @@ function loggedTransitions(
 const DUPLICATE_MS = 2_000;
 /** The same transition on several nodes within this time is listed once. */
 const CONCURRENT_MS = 5_000;
-/** More repeats on one node are listed once, unless a gap longer than any backoff separates them. */
+/** More repeats than this on one node are listed once, unless a gap longer than any backoff separates them. */
 const MAX_REPEATS = 3;
 const REPEAT_GAP_MS = 360_000;
 const MAX_NAMES = 4;

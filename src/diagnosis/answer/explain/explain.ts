@@ -183,7 +183,7 @@ function describeGroup({ lead, group: { kind, members }, cause }: Ranked): strin
   ];
 }
 
-/** While a fault lasts, the advice is how to end it. Afterwards it is how to find out what happened. */
+/** The recommendations for a finding: how to end the fault while it lasts, else how to find out what happened. */
 function adviceOf(
   { candidate, pattern, spec, isTimed }: Scored,
   reason: Reason | undefined,

@@ -25,7 +25,7 @@ export interface FindingContext extends StepContext {
 
 /** The number of evidence lines that an answer usually shows. */
 const SHOWN_LINES = 5;
-/** This much of a record's first line identifies it. */
+/** The length to which the first line of a quoted line's record is shortened. */
 const MAX_RECORD_CHARS = 160;
 
 /** Conclusions in words. No call is suggested twice. */
@@ -98,7 +98,7 @@ function toEvidence(
   };
 }
 
-/** Cleaned, masked and shortened. Matched words that this changes may be a secret, and are dropped. */
+/** Cleans, masks and shortens an evidence line. Matched words that this changes may be a secret, and are dropped. */
 function sanitized({ words, ...line }: Evidence): Evidence {
   const text = quoteEvidence(stripJsonHeader(line.text), MAX_QUOTE_CHARS, words);
   return { ...line, text, ...(words !== undefined && text.includes(words) && { words }) };
@@ -140,7 +140,7 @@ export function hasConfidentCause(findings: readonly Finding[]): boolean {
 const MAX_SHORT_CHARS = 160;
 /** A JSON member with a short string or a number, followed by another member. */
 const MEMBER = /^\s?"([\w@.-]{1,40})":\s?(?:"[^"\\]{0,80}"|[\d.]{1,30}),\s?/;
-/** Keys of a higher rank, such as `status` or `member`, are ambiguous and may be part of the message. */
+/** The highest rank of a header key. Keys above it, such as `status` or `member`, may be part of the message. */
 const MAX_HEADER_RANK = 13;
 
 /**

@@ -14,7 +14,7 @@ export function during(fromMs: number, toMs: number | undefined): string {
   return clock(fromMs) === clock(toMs) ? `at ${clock(fromMs)}` : `from ${clock(fromMs)} to ${clock(toMs)}`;
 }
 
-/** A start, no more exactly than it is known: `at 10:00:30`, `between 10:00:01 and 10:00:30`, `shortly before 10:00:30`. */
+/** A start, as exactly as it is known: `at 10:00:30`, `between 10:00:01 and 10:00:30`, `shortly before 10:00:30`. */
 export function when(startMs: number, onset: Onset | undefined): string {
   if (onset === undefined) return `at ${clock(startMs)}`;
   if (onset.earliestMs === undefined) return `shortly before ${clock(onset.latestMs)}`;
@@ -57,7 +57,7 @@ export function quoteMessage(text: string, words = '', content?: RecordContent):
   return `"${short.replaceAll('"', "'").replace(/\.{1,3}$/, '')}"`;
 }
 
-/** Structured logs keep the cause in a field of its own: `"msg":"transfer failed","err":"deadlock detected"`. */
+/** The message, with its longest error field appended if it lacks it: `transfer failed: deadlock detected`. */
 function withError(event: RecordContent): string {
   const cause = maxBy(errorTexts(event), ({ length }) => length);
   return cause === undefined || event.message.includes(cause) ? event.message : `${event.message}: ${cause}`;

@@ -26,7 +26,7 @@ export function describeChange(row: ChangeRow): string {
   return details.length === 0 ? text : `${text} [${details.join('; ')}]`;
 }
 
-/** `root-cause` only if confirmed. What follows from a lead is no more certain than the lead. */
+/** A finding's role in words. An unconfirmed root cause is a `lead`, and what follows from one is only `possible`. */
 export function describeRole(
   { role, confirmed, caused_by: ids = [] }: Finding,
   all: readonly Finding[],

@@ -11,7 +11,7 @@ import { matchedWords } from './quotes.ts';
 
 /** `<name>`, `<name:format>` or `<name:count:noun>`. A flag, `<name?>` or `<!name?>`, prints nothing. */
 const PLACEHOLDER = /<(!?)([a-z][a-zA-Z]*)(\?|:[^<>]{1,60})?>/g;
-/** These begin with a lowercase word, which is capitalized at the start of a sentence. */
+/** The placeholders whose text is capitalized at the start of a sentence. */
 const CAPITALIZED = new Set(['onset', 'during', 'lines']);
 
 const NUMBER_FORMATS: Readonly<Record<string, (value: number) => string>> = {
@@ -21,7 +21,7 @@ const NUMBER_FORMATS: Readonly<Record<string, (value: number) => string>> = {
   percent,
 };
 
-/** The placeholders that every message may use. A candidate's data takes precedence over these, and these over its features. */
+/** The placeholders that every message may use. A candidate's data overrides these, and these its features. */
 const BUILT_IN: Readonly<Record<string, (candidate: Candidate) => MessageData[string]>> = {
   node: ({ culprits }) => culprits,
   several: ({ culprits }) => culprits.length > 1,
@@ -62,7 +62,7 @@ export function render(template: string, candidate: Candidate, extra: MessageDat
   return isComplete ? text : undefined;
 }
 
-/** All of some templates that can be filled in. */
+/** Fills in the templates, and drops those with a placeholder that has no value. */
 export function renderAll(templates: string | readonly string[] | undefined, candidate: Candidate): string[] {
   return [templates ?? []].flat().flatMap((template) => render(template, candidate) ?? []);
 }

@@ -8,7 +8,7 @@ import type { Evidence, Finding, NextStep } from '../types.ts';
 
 /** The time that a suggested query covers before and after the start of a fault. */
 const LOOK_AROUND_MS = 10_000;
-/** A finding that is not a root cause only suggests the context of its own lines. */
+/** The number of calls suggested for a finding that is not a root cause. The context of its key line comes first. */
 const MAX_SECONDARY_STEPS = 1;
 
 /** The arguments that suggested calls need. */

@@ -30,7 +30,7 @@ const ROLES: Readonly<Record<LineRole, string>> = {
   'never-processed': 'sent, never processed',
 };
 
-/** The note on the later line is followed by the place of the earlier one. */
+/** The notes on both lines of each kind of pair. The later note is followed by the place of the earlier line. */
 const PAIRS: Readonly<Record<PairKind, readonly [earlier: string, later: string]>> = {
   'no-progress': ['start of the stall', 'no progress since'],
   'double-claim': ['first claim', 'claims the same task as'],

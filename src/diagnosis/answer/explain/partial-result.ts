@@ -9,7 +9,7 @@ import type { LogScan } from '../../records/pass/log-scan.ts';
 import { MAX_STREAMS } from '../../records/pass/stream-scan.ts';
 import { MAX_KINDS } from '../../summary/line-kinds.ts';
 
-/** The others are in the warnings. */
+/** The number of captures whose gaps the verdict names. The others are in the warnings. */
 const CAPTURES_NAMED = 2;
 
 /** How much of the input was read. */
@@ -38,7 +38,10 @@ export interface Shortfall {
   omissions: Omission[];
 }
 
-/** @param skipped the steps that the time budget left no room for */
+/**
+ * What an analysis left out, and why.
+ * @param skipped the steps that the time budget left no room for
+ */
 export function findShortfall(input: Coverage, skipped: ReadonlySet<string>): Shortfall {
   const isOutOfTime = input.omissions.length > 0 || skipped.size > 0;
   const sampling = input.signals?.spans.sampling ?? 1;
@@ -83,7 +86,7 @@ function describeBudget({ pass, found }: Coverage): string {
   return `the time budget ended after ${share} of the input was read but before all steps ran (see omissions), ${limit}`;
 }
 
-/** Bytes are counted when they are fetched, so an incomplete reading can reach a share of 1. */
+/** The share read, as at most 99%: bytes are counted when fetched, so an incomplete reading can reach 1. */
 function describeShare(share: number): string {
   return percent(Math.min(0.99, share));
 }

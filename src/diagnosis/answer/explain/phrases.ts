@@ -13,7 +13,7 @@ const TERMS: Readonly<Record<Term, string>> = {
 };
 
 const MAX_LISTED_IDS = 3;
-/** Titles and summaries must not contain free text from a log. */
+/** Matches an id that is safe to list. Titles and summaries must not contain free text from a log. */
 const PLAIN_ID = /^[\w:./@-]{1,64}$/;
 
 /** The words for a phrase in a message's data. Empty if there is nothing to say. */

@@ -23,11 +23,11 @@ type Weighted = Quote & { readonly weight: number; readonly shape: number };
 const MAX_QUOTES = 12;
 const MAX_CONSIDERED = 4 * MAX_QUOTES;
 const MAX_PAIRS = 2;
-/** Two lines can show what one cannot, such as a gap. More of the same template or node lose weight. */
+/** The quotes of one template or node before further ones lose weight. Two can show what one cannot, such as a gap. */
 const MAX_ALIKE = 2;
 const PENALTY = { sameTemplate: 2.5, sameNode: 1.2, sameInstant: 1.5 };
 const INSTANT_MS = 10;
-/** This many characters are enough to find a phrase in its line. */
+/** The length of the kept end of a matched phrase, enough to find it in its line. */
 const WORDS_CHARS = 32;
 
 /** The end of the phrase that a line matched, if it matched one. */
@@ -58,7 +58,7 @@ export function chooseQuotes(evidence: readonly EvidenceLine[], pairs: readonly 
   return chosen;
 }
 
-/** The later line of a pair comes first: its note refers to the other. */
+/** The two quotes of a pair, the later line first, because its note refers to the other. */
 function pairQuotes(pair: Pair): Omit<Weighted, 'shape'>[] {
   const notes = describePair(pair);
   return pair.lines
@@ -78,7 +78,7 @@ function toQuote(line: EvidenceLine): Omit<Weighted, 'shape'> {
   };
 }
 
-/** A later line of a record is quoted with its first line, so it can stand for both. */
+/** Replaces a record's first line by a cited later line of that record, whose quote includes the first. */
 function preferErrorLine<T extends Omit<Weighted, 'shape'>>(quote: T, all: readonly T[]): T {
   if (quote.note !== undefined) return quote;
   const inner = all.find(

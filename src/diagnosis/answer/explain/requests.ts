@@ -71,14 +71,14 @@ export function describeReach({ reaches, problem, operations }: RequestGroup): s
   return [...reaches.slice(0, MAX_REACHED).map(describe), ...(more > 0 ? [`${more} more`] : [])];
 }
 
-/** The order of a deployment and the onset of an episode. */
+/** How long before or after the onset of an episode a deployment came: `40 s before the onset`. */
 export function describeOrder(
   { startMs: atMs = 0 }: Change,
   { startMs = 0, circumstances, first }: Episode,
 ): string {
   const apart = duration(Math.abs(atMs - startMs));
   if (atMs <= startMs) return `${apart} before the onset`;
-  // One bad request may be chance, and a rollout may be logged only when it is complete.
+  // Clearing it takes three earlier bad requests, as one may be chance, and no deployment line before the onset.
   const earlier = first.requests?.fault?.origins.filter(({ timeMs }) => timeMs < atMs).length ?? first.count;
   const isCleared = earlier > 2 && circumstances.deployments.every((one) => (one.startMs ?? 0) > startMs);
   return `${apart} after the onset${isCleared ? ', which it cannot have caused' : ''}`;

@@ -47,7 +47,7 @@ export interface VerdictInput {
   /** Whether that finding names the first episode. */
   readonly namesFirst: boolean;
   readonly summary: Analysis['summary'];
-  /** The one that was asked about first. */
+  /** The service rows, starting with the one that was asked about. */
   readonly services?: readonly ServiceRow[];
   /** Whether spans show how all nodes with errors are doing. */
   readonly isTraced?: boolean;
@@ -74,7 +74,7 @@ const EVENTS: Readonly<Record<NodeEvent, string>> = {
   shutdown: 'shut down',
 };
 
-/** About 400 characters. It has the words "root cause" only for a finding above the bar. */
+/** The verdict, in about 400 characters. It has the words "root cause" only for a confirmed finding. */
 export function writeVerdict(input: VerdictInput): string {
   const { shortfall, referral, finding } = input;
   const isNamed =
@@ -145,7 +145,7 @@ function describeLogs(input: VerdictInput, chars: number): string {
   if (episode === undefined) return describeCalm(input, chars);
   const { first, main, suspect, isOngoing, endMs, background } = episode;
   if (first.requests && !first.untested) return describeRequests(episode, input, chars);
-  // A node that the first error already names adds less than what happened before.
+  // Mention the suspect, unless it is the node of the first change. What preceded the episode then adds more.
   const isTold = suspect === undefined || suspect.nodes[0] === first.nodes[0];
   const [before] = isTold
     ? prelude.filter((one) =>
@@ -213,7 +213,7 @@ function describeStatus({ services: [service] = [] }: VerdictInput): string | un
   return service && `${describeService(service)}.`;
 }
 
-/** The verdict without an episode. An all-clear requires that all input was read and that nothing changed or keeps failing. */
+/** The verdict without an episode. It is an all-clear only if all was read and nothing changed or keeps failing. */
 function describeCalm(input: VerdictInput, chars: number): string {
   const { changes, steady, summary, finding, shortfall, referral, agents } = input;
   const notable = changes.filter((one) =>
@@ -268,7 +268,7 @@ function describeObserved(change: Change, chars: number, end: string | undefined
 }
 
 function describeAction(one: Change, chars: number): string {
-  // The entry point alone is told with what the fault reaches.
+  // A selector on the entry point alone is left out, because the reach of the fault already names it.
   const where = one.selectors?.some(({ name }) => name !== 'entry') && describeSelectors(one).at(-1);
   return describeEvent(one, chars) + (where ? `, only ${where}` : '');
 }

@@ -9,7 +9,7 @@ import { type ContextLines, markedText } from './context-lines.ts';
 
 /** How the parts of one report show times and lines. */
 export interface ReportStyle {
-  /** Without the date if all records are from one day. */
+  /** Formats a time, without the date if all records are from one day. */
   clock(time: string | undefined): string;
   lines: ContextLines;
 }
@@ -63,7 +63,7 @@ export function appendix(answer: AnalysisAnswer, style: ReportStyle): Block[] {
   ]);
 }
 
-/** A row with a count of 0 refers to the baseline, whose files may have the same names. */
+/** A change as a report line. A row with a count of 0 gets no link, because it refers to a file of the baseline. */
 export function changeLine(row: ChangeRow, { clock, lines }: ReportStyle): { source: Text; text: Text } {
   const when = [row.time, row.last].filter(Boolean).map(clock).join(' to ');
   const what = [when, row.change, row.level, `${row.count}×`, describeNodes(row)].filter(Boolean).join(' ');

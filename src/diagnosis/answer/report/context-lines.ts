@@ -29,7 +29,7 @@ export function markedText({ text = '', words }: Pick<Quote, 'text' | 'words'>):
   return { code: text, marks: marks.filter((mark) => mark !== undefined) };
 }
 
-/** A match is kept by its end, and may begin in the middle of a word. */
+/** Extends `words` to word boundaries in `text`, since a stored match may begin mid-word. Undefined if absent. */
 function wholeWords(text: string, words: string): string | undefined {
   let start = text.indexOf(words);
   if (start < 0) return undefined;
@@ -76,7 +76,7 @@ export class ContextLines {
     return { lines };
   }
 
-  /** Reads each file once. Where time runs out or a file is gone, a detail has only the quoted line and says so. */
+  /** Fills in the details, reading each file once. If time runs out or a file is gone, they have only the quote. */
   async read(analysis: StoredAnalysis, context: RunContext): Promise<Detail[]> {
     const details = [...this.#places].map(([title, quote]) => ({
       id: quote.id,
@@ -109,7 +109,7 @@ function linesAround(quote: Quote, all: readonly RecordRow[]): Line[] {
   return rows.map(({ line, text: raw = '' }): Line => {
     const text = sanitizeLine(raw);
     if (line !== quote.line) return { source: String(line), text: { code: text } };
-    // A long line is shortened, perhaps by the part that matters.
+    // Use the quoted text if shortening the line cut off the matched words.
     const isCut = text.includes('…') && quote.words !== undefined && !text.includes(quote.words);
     return { source: String(line), text: markedText({ ...quote, ...(!isCut && { text }) }), isFocus: true };
   });

@@ -97,7 +97,7 @@ function orElse(blocks: Block[], text: string): Block[] {
   return blocks.length > 0 ? blocks : [{ paragraph: text }];
 }
 
-/** False for spans or metrics alone. */
+/** Whether the input has logs. False if it has only spans or metrics. */
 function hasLogs({ summary: { events, spans, series } }: AnalysisAnswer): boolean {
   return events > 0 || !(spans || series);
 }
@@ -250,7 +250,7 @@ function evidence({ answer, charts }: ReportInput, style: ReportStyle): Block[] 
   ];
 }
 
-/** Of the trends, only those of metrics have no field. */
+/** Whether a trend is a metric of an episode. Only the trends of metrics have no field. */
 function isMetricOf(trend: ChangeRow, episode: string): boolean {
   return trend.field === undefined && trend.episode === episode;
 }

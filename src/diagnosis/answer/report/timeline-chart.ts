@@ -11,12 +11,12 @@ import { describeChange, describeRole } from '../explain/fragments.ts';
 import type { ContextLines } from './context-lines.ts';
 
 const OPEN_LANES = 10;
-/** Shown next to the affected nodes, for comparison. */
+/** The number of unaffected nodes shown next to the affected ones, for comparison. */
 const HEALTHY_LANES = 2;
 const MAX_FOLDED_LANES = 300;
 const MAX_SPANS = 8;
 
-/** The affected nodes come first. The others share one lane, and have their own in a folded chart. */
+/** The timeline charts, affected nodes first. With many nodes, the rest share one lane and get a folded chart. */
 export function timelineCharts(
   answer: AnalysisAnswer,
   { views, lanes }: ChartData,
@@ -57,7 +57,7 @@ export function timelineCharts(
   ];
 }
 
-/** Culprits, then affected nodes, then nodes with a change. A node without logs needs a finding to get a lane. */
+/** Sorts lanes: culprits, affected nodes, nodes with a change, the rest. Of nodes without logs, only culprits stay. */
 function orderLanes(
   lanes: readonly Lane[],
   { findings }: AnalysisAnswer,
@@ -98,7 +98,7 @@ function sumLanes(lanes: readonly Lane[]): Lane {
   return { node: counted(lanes.length, 'other node'), states: [], rates };
 }
 
-/** A change is marked on the node that logged the quoted line. Warnings and errors come first. */
+/** A mark for each change, on the lane of its first node. Warnings and errors come first. */
 function marksOf(
   lanes: readonly Lane[],
   changes: readonly ChangeRow[],

@@ -17,7 +17,7 @@ import type { Finding, NextStep } from '../types.ts';
 import { ContextLines } from './context-lines.ts';
 import { buildPostmortem, type ReportInput } from './postmortem.ts';
 
-/** A report is written to a file, so it may hold much more than an answer. */
+/** The size limit of a report. It is written to a file, so it may hold much more than an answer. */
 const REPORT_BYTES = 1_600_000;
 
 /** Writes the report atomically to a path that `checkOutputPath` returned. */
@@ -39,7 +39,7 @@ export async function writeReport(path: string, kept: KeptAnalysis, context: Run
   await writeOutput(path, renderHtmlPage({ ...report, details }, 'incident'), 'report_path');
 }
 
-/** An answer leaves out which words of a line matched. A report highlights them. */
+/** Restores the matched words of each evidence line, which an answer leaves out and a report highlights. */
 function withMatchedWords(answer: AnalysisAnswer, originals: readonly Finding[]): AnalysisAnswer {
   const findings = answer.findings.map((finding) => {
     const { evidence: all = [] } = originals.find(({ id }) => id === finding.id) ?? {};
@@ -58,7 +58,10 @@ const STEP_FLAGS: Readonly<Record<string, Flags>> = {
   reconstruct_trace: flagsOf(reconstructTraceInput),
 };
 
-/** Commands name the logs, not the analysis, and so still work when its id has expired. */
+/**
+ * Returns a function that turns a next step into a shell command; undefined for pasted or piped input. Commands name
+ * the logs, not the analysis, so that they still work when its id has expired.
+ */
 async function commandsFor(
   call: KeptAnalysis['call'],
   baseFolder: string,

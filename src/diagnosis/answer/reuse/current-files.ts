@@ -55,7 +55,7 @@ export async function withCurrentFiles(
   if (found.root !== analysis.root) return { ...unnamed, root: found.root, files: found.files };
   const bySource = new Map(analysis.files.map((file) => [file.source, file]));
   const files = found.files.map((file) => {
-    // A log keeps its clock, but what was found out about single lines no longer holds.
+    // A changed file keeps its log's clock offset and zone, but not what was learned about single lines.
     const { clockAheadMs, timezone } = bySource.get(file.source) ?? {};
     const known = isChanged(file) ? undefined : before.get(file.path);
     return known ?? { ...file, ...(clockAheadMs && { clockAheadMs }), ...(timezone && { timezone }) };

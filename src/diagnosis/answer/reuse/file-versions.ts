@@ -15,13 +15,13 @@ import type { AnalysisInputs, FileStamp } from '../analysis-store.ts';
 export interface FileVersions {
   /** By path. */
   stamps: ReadonlyMap<string, FileStamp>;
-  /** Of names, sizes and modification times. It stays the same across reboots and restores from a backup. */
+  /** A digest of names, sizes and modification times. It survives reboots and restores from a backup. */
   stable: string;
-  /** Changes with any file, even if its modification time is set back. Undefined if a change could go unnoticed. */
+  /** A digest that changes with any file, even if its mtime is set back. Undefined if a change could go unnoticed. */
   exact: string | undefined;
 }
 
-/** File systems with round timestamps count in steps up to this long. A second write within a step leaves no trace. */
+/** The longest timestamp step of a coarse file system. A second write within one step leaves no trace. */
 const COARSE_CLOCK_MS = 2000;
 
 /**
@@ -57,7 +57,7 @@ export function stampInputs(
   return { paths: request.paths, dateOrder: request.date_order, stamps };
 }
 
-/** Whether a file has the last bytes of a stamped one, in the same place. */
+/** Whether a file still has the stamped tail at the same offset, so that it has at most been appended to. */
 export function stillHolds(file: Located, { bytes, tail }: FileStamp): boolean {
   return tail !== undefined && tailAt(file, bytes) === tail;
 }

@@ -114,7 +114,7 @@ function findTexts(paths: readonly string[], context: RunContext): Promise<Found
   return findFiles(onDisk, { ...context, purpose: 'metrics' }).catch(ignoreUserError);
 }
 
-/** A record that names no stream belongs to the node named after its file. */
+/** Returns a function that names a record's node: by its instance, else its stream, else its file. */
 export function nodeByFile(
   files: readonly LogFile[],
   instances: readonly Instance[] = [],

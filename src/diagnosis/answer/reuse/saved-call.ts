@@ -8,7 +8,7 @@ export interface SavedCall {
   request: Omit<AnalyzeRequest, 'nodes' | 'since' | 'until'>;
   /** Whether the request named nodes. The names come from the logs, so they are not saved. */
   hadNodes: boolean;
-  /** A symptom may quote the logs, so it is not saved either. */
+  /** Whether the request had a symptom. It may quote the logs, so it is not saved either. */
   hadSymptom?: boolean;
   /** `FileVersions.stable` of the logs. */
   version: string;
@@ -16,16 +16,16 @@ export interface SavedCall {
   baselineVersion?: string;
 }
 
-/** The number changes with the format of `SavedCall`. */
+/** The prefix of cache keys. Its number is the version of the `SavedCall` format. */
 const KEY_PREFIX = 'analysis-call/2/';
-/** The first format has the names of the arguments in camel case. */
+/** The key prefix of version 1, which has argument names in camel case. */
 const FIRST_KEY_PREFIX = 'analysis-call/1/';
 
 export function saveCall(id: string, call: SavedCall): void {
   userCache().write(KEY_PREFIX + id, Buffer.from(JSON.stringify(call)));
 }
 
-/** Undefined if the id is unknown or was evicted. An argument that is newer than the call gets its default. */
+/** The saved call of an analysis, with defaults for missing arguments. Undefined if it is not cached or is invalid. */
 export function loadCall(id: string): SavedCall | undefined {
   const bytes = userCache().read(KEY_PREFIX + id) ?? userCache().read(FIRST_KEY_PREFIX + id);
   if (bytes === undefined) return undefined;

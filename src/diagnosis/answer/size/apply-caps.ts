@@ -125,7 +125,7 @@ function relevantEvents(
   );
 }
 
-/** The first episode, one for each finding that is shown, the serious ones if all incidents are wanted, and some of the rest. */
+/** The first episode, one for each finding shown, the serious ones if all incidents are wanted, and some others. */
 function keepEpisodes(
   { episodes, incidents }: Analysis,
   findings: readonly Finding[],
@@ -157,7 +157,7 @@ function keepFindings({ findings, episodes, incidents }: Analysis, caps: SizeCap
   });
 }
 
-/** Enough to recognize a line that a finding quotes in full. */
+/** The length of a change's text if a finding quotes its line in full: enough to recognize it. */
 const REMINDER_CHARS = 80;
 
 /** The most important changes, in time order. @param kept the ids of the findings and episodes that are shown */
@@ -197,7 +197,7 @@ function keepChanges(
     });
 }
 
-/** A template that no change shows is worth more. */
+/** Sorts the templates whose first line no change quotes before the others. */
 function unquotedFirst(rows: readonly TemplateRow[], changes: readonly ChangeRow[]): TemplateRow[] {
   const isQuoted = ({ first }: TemplateRow): number =>
     Number(changes.some(({ file, line }) => file === first.file && line === first.line));
@@ -207,7 +207,7 @@ function unquotedFirst(rows: readonly TemplateRow[], changes: readonly ChangeRow
 /** A concise answer leaves out findings under this confidence. */
 const MIN_CONCISE_CONFIDENCE = 0.2;
 
-/** In a concise answer a line is quoted by one finding, and only the first carries advice. */
+/** Unless `everything` is set, drops evidence that an earlier finding quotes, and the advice of all but the first. */
 function removeRepeats(findings: readonly Finding[], caps: SizeCaps): readonly Finding[] {
   if (caps.everything) return findings;
   const [first] = findings;
@@ -230,7 +230,7 @@ function capFinding(
   caps: SizeCaps,
   omitted: OmissionList,
 ): ShownFinding {
-  // The lines of an unexplained error are among the changes.
+  // An unexplained error gets fewer evidence lines, because the changes show them too.
   const isRepeated = finding.pattern === 'program-error' && !caps.details;
   const limit = isFirst ? Math.min(caps.evidence, isRepeated ? 3 : Infinity) : caps.minorEvidence;
   const room = (chars: number): number => (isFirst || caps.details ? chars : caps.brief);
@@ -315,7 +315,7 @@ function capTemplate(row: TemplateRow, { quote, details }: SizeCaps): TemplateRo
   return { ...row, template, first, nodes };
 }
 
-/** Culprits and the nodes that fell silent, paused or restarted, before those with the most errors. The original order is kept. */
+/** The nodes to list, in their original order: culprits and interrupted nodes, then those with the most errors. */
 function keepNodes({ summary: { nodes }, findings, interrupted }: Analysis, caps: SizeCaps): NodeSummary[] {
   const byName = new Map(nodes.map((node) => [node.node, node]));
   const odd = distinct(

@@ -37,7 +37,7 @@ export function fitSize(analysis: Analysis, options: FitOptions): AnalysisAnswer
     build(caps): AnalysisAnswer {
       const omitted = new OmissionList();
       const answer = applyCaps(analysis, caps, omitted);
-      // More findings are no use to a call that cannot show those it has.
+      // If findings were cut for size, count the weaker ones with them: raising `max_findings` would not help.
       const weaker =
         answer.findings.length < analysis.findings.length
           ? given.find(({ see }) => see?.arguments.max_findings)
@@ -120,7 +120,7 @@ function followUp(what: string, analysis: Analysis, options: FitOptions): Sugges
 /** A suggested query covers all nodes rather than list more than this many. */
 const MAX_QUERIED_NODES = 20;
 
-/** If the answer is already the full one, suggests a query for the lines. */
+/** The query for the evidence lines that a full answer leaves out: the nodes and time of the first finding. */
 function evidenceCall(analysis: Analysis, options: FitOptions): SuggestedCall {
   const [first] = analysis.findings;
   if (first === undefined) return fullCall(options);

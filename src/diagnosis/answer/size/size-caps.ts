@@ -4,7 +4,7 @@ import type { SizePolicy } from '../../../common/size/fit-to-size.ts';
 /** How much of each part of an answer is shown. Numbers are item counts unless noted. */
 export interface SizeCaps {
   changes: number;
-  /** Changes that are no errors, unless they belong to a first episode that did harm. */
+  /** Changes that are not errors, unless they belong to a first episode that did harm. */
   minorChanges: number;
   /** All episodes, and those after the first whose finding is not shown. */
   episodes: number;
@@ -84,7 +84,7 @@ export const FULL_CAPS: Readonly<SizeCaps> = {
   services: 100,
 };
 
-/** The default answer does not fill its room with what nobody asked for. */
+/** The caps of the default answer, which apply even if there is room for more. */
 export const CONCISE_CAPS: Readonly<SizeCaps> = {
   ...FULL_CAPS,
   changes: 24,
