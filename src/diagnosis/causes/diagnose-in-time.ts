@@ -21,7 +21,7 @@ export function buildTimelines(
   return timelines;
 }
 
-/** The candidates of as many detectors as the budget allows. Each detector sees all systems before the next one runs. */
+/** The candidates of as many detectors as the budget allows. Each sees all systems before the next one runs. */
 export function detectCandidates(timelines: readonly ClusterTimeline[], budget: TimeBudget): Scored[] {
   const found = new Map(timelines.map((timeline): [ClusterTimeline, Scored[][]] => [timeline, []]));
   const candidates = (): Scored[] => [...found.values()].flat(2);

@@ -21,7 +21,7 @@ import {
   transientInMaintenance,
 } from './stated-fault.ts';
 
-/** Both ends log a rejection, so the lines of all nodes form one spell. The end at fault is chosen afterwards. */
+/** Rejected logins and handshakes. Both ends log them, so all nodes share one spell; `endAtFault` picks the culprit. */
 const REJECTED: StatedFault = {
   pattern: 'tls-auth-failure',
   message: 'rejected',
@@ -44,7 +44,7 @@ const REJECTED: StatedFault = {
   }),
 };
 
-/** A client is logged in but lacks a permission. Users cause a few of these all the time. */
+/** Logged-in clients that lack a permission. It takes several lines, because users cause a few all the time. */
 const FORBIDDEN: StatedFault = {
   pattern: 'tls-auth-failure',
   message: 'forbidden',
@@ -67,7 +67,7 @@ const CERTIFICATE_FAULTS: readonly Signal[] = [
   'own-certificate-refused',
   'certificate-expired',
 ];
-/** This many failed attempts are not a mistyped password. */
+/** The number of failed attempts that scores in full, being too many for a mistyped password. */
 const MANY_ATTEMPTS = 6;
 /** Failed logins from this many unknown addresses are password guessing. */
 const MANY_UNKNOWN_ADDRESSES = 5;
@@ -116,7 +116,7 @@ function withoutStartup(spell: Spell, { maintenance }: ClusterTimeline): Spell {
   return first ? [first, ...rest] : spell;
 }
 
-/** The one node that was just changed, or else the end that the rejections have in common. `BLAME` decides between two ends. */
+/** The node at fault: the only one that was just changed, or else the one with the most partners and `BLAME` points. */
 function endAtFault(spell: Spell, timeline: ClusterTimeline): Node | undefined {
   const { observations, nodes } = timeline;
   const span = { ...rangeOf(spell), steady: true };
@@ -149,7 +149,7 @@ function endAtFault(spell: Spell, timeline: ClusterTimeline): Node | undefined {
   });
 }
 
-/** Whether a node takes part in the rejections, or may be the client that a server names by an unknown address or not at all. */
+/** Whether a node takes part in the rejections, or may be a client that the server does not identify. */
 function mayBeEnd(node: Node, spell: Spell): boolean {
   return (
     spell.some((line) => endsOf(line).includes(node)) ||
@@ -181,7 +181,7 @@ function isOwnLogin({ signal, observer, subjects: [subject] }: Observation): boo
   return !(observer.kind === 'database' && subject.kind === undefined && hasOwnLog(subject));
 }
 
-/** Whether a node was restarted or reloaded shortly before a time. The other end may log the first rejection before the start line. */
+/** Whether a node was restarted or reloaded shortly before a time. Its start line may follow the first rejection. */
 function wasChanged(node: Node, timeMs: number, { incarnations, observations }: ClusterTimeline): boolean {
   const recent = { startMs: timeMs - AFTERMATH_MS, endMs: timeMs + REACTION_MS };
   return (
@@ -200,7 +200,7 @@ function attemptsIn(spell: Spell): number {
   );
 }
 
-/** Scanners and password guessing: the other ends are unknown, and they are many or have public addresses. */
+/** Whether a spell comes from scanners or password guessing: the other ends have no log, and are many or public. */
 function isFromOutside(spell: Spell): boolean {
   const others = distinct(spell.flatMap(({ caller, subjects }) => caller ?? subjects));
   if (others.length === 0 || others.some(hasOwnLog)) return false;
@@ -211,7 +211,7 @@ function isFromOutside(spell: Spell): boolean {
   );
 }
 
-/** A short burst late in an outage: tokens have expired and callers have abandoned their handshakes. A wrong secret stays wrong. */
+/** Whether a spell is a short burst late in an outage, when tokens have expired and callers abandon handshakes. */
 function endsOutage(spell: Spell, { outages, downtime }: ClusterTimeline): boolean {
   const [{ timeMs, observer }] = spell;
   const periods = [

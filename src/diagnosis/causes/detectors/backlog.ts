@@ -32,7 +32,7 @@ type Queue = FactOf<'queue'>;
 
 /** An instance fell behind if it processed less than this share of its usual rate. */
 const SLOW_SHARE = 0.8;
-/** A consumer that retries one message logs clearly fewer errors than there are messages waiting. */
+/** Retries of one message are assumed only below this many errors for each waiting message. */
 const ERRORS_PER_MESSAGE = 0.7;
 const MIN_RETRIES = 10;
 
@@ -121,7 +121,7 @@ function measureQueue(
   };
 }
 
-/** Lines that show a consumer retrying the first message: errors with its ID, or a steady error while nothing is processed. */
+/** Lines that show a consumer retrying the first message: errors with its id, or errors throughout a full stop. */
 function retriesAtHead(
   timeline: ClusterTimeline,
   { stuckAt, startMs, endMs, count: depth }: Queue,

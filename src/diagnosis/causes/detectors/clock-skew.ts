@@ -37,9 +37,9 @@ export const clockSkew: Detector = {
 /** A jump in a node's timestamps: `startMs` is the time before it and `endMs` the time after it. */
 type Step = Pick<FactOf<'time-backwards'>, 'node' | 'startMs' | 'endMs' | 'jumpMs' | 'excerpts'>;
 
-/** No clock is set back this often in one file: its records are out of order. */
+/** A file with this many steps back has its records out of order, and shows no clock step. */
 const MAX_STEPS_BACK = 3;
-/** This many records in a row can be written late. */
+/** The most lines between a jump back and a jump forward that are taken as records written late. */
 const MAX_LATE_LINES = 5;
 /** What a process logs when it notices that its clock has changed. */
 const STEP_NOTICED: readonly Signal[] = ['time-jump', 'clock-set-back', 'pause-noted'];
@@ -59,7 +59,7 @@ function stepsOf(timeline: ClusterTimeline): Map<Node, Step[]> {
   return new Map([...groupBy(steps, ({ node }) => node)].filter(([, own]) => isSteppedBack(own)));
 }
 
-/** One record out of order shows a step only if it reports one. A record with a duration may be dated at its start. */
+/** The step back at a record that reports a clock change. None if it has a duration: it may be dated at its start. */
 function noticedStep(line: Observation): Step[] {
   const { observer: node, previous, timeMs: endMs, untimed } = line;
   const startMs = previous?.timeMs;
@@ -76,7 +76,7 @@ function isSteppedBack(steps: readonly Step[]): boolean {
   return [...byFile.values()].some((own) => own.length < MAX_STEPS_BACK && !own.every(isUndoneAtOnce));
 }
 
-/** Whether a jump forward follows a jump back so soon, in true time or in lines, that a few records were only written late. */
+/** Whether a jump forward follows a jump back so soon, in time or in lines, that records were only written late. */
 function undoesAtOnce(forward: Step, back: Step): boolean {
   const lines = Math.abs((forward.excerpts[1]?.line ?? 0) - (back.excerpts[1]?.line ?? 0));
   return (
@@ -139,7 +139,7 @@ function citeStep({ node, jumpMs, excerpts }: Step): Candidate['evidence'] {
   ];
 }
 
-/** A clock that is wrong throughout the logs. It is part of the system's normal, so its lines count as baseline. */
+/** The candidate for a clock that is wrong throughout the logs. Its lines are marked steady, which makes it chronic. */
 function constantOffset({ startMs }: ClusterTimeline, { node, aheadMs, moments }: WrongClock): Candidate {
   return {
     pattern: 'clock-skew',
@@ -158,7 +158,7 @@ function constantOffset({ startMs }: ClusterTimeline, { node, aheadMs, moments }
   };
 }
 
-/** Software that compares clocks reports a difference. Reports from a node whose own clock jumped are ignored. */
+/** Candidates for the clock differences that software reports, except from nodes whose own clock jumped. */
 function reportedDifferences(timeline: ClusterTimeline, stepped: ReadonlySet<Node>): Candidate[] {
   const reports = timeline.observations
     .find(['clock-difference', 'clock-set-back'], { steady: true })
@@ -205,7 +205,7 @@ function suspectsOf(reports: readonly Observation[]): Map<Observation, Node> {
   return suspects;
 }
 
-/** Whether either node was paused or unreachable while the message was in transit: then it is old, and no clock is wrong. */
+/** Whether either node was paused or unreachable while a message was in transit, which explains its old timestamp. */
 function wasDelayed({ downtime, outages }: ClusterTimeline, line: Observation): boolean {
   const ends = endsOf(line);
   const transit: Interval = {

@@ -57,7 +57,7 @@ const BLOCKED: StatedFault = {
   culprit: 'origin',
 };
 
-/** A database only detects a deadlock or conflict. The client that logs the same error ran the transaction. */
+/** The observer of a line or, for a database, the client that logs the same error, since it ran the transaction. */
 function clientOfDatabase(
   { observer, signal, timeMs }: Observation,
   { observations }: ClusterTimeline,
@@ -67,7 +67,7 @@ function clientOfDatabase(
   return near.find((line) => line.observer.kind !== 'database')?.observer ?? observer;
 }
 
-/** Lock waits with no reported deadlock. They are a deadlock if they form a cycle; otherwise a holder is slow. */
+/** Candidates for lock waits with no reported deadlock: a deadlock if they form a cycle, otherwise a slow holder. */
 function lockWaits(timeline: ClusterTimeline): Candidate[] {
   const { observations } = timeline;
   const isUndiagnosed = (waits: Spell): boolean =>
@@ -85,7 +85,7 @@ function lockWaits(timeline: ClusterTimeline): Candidate[] {
 
 const MIN_WAITS = 4;
 
-/** A few short waits for locks are normal. */
+/** Whether lock waits are many or long. A few short ones are normal. */
 function isSerious(waits: Spell): boolean {
   return lineCount(waits) >= MIN_WAITS || waits.some(({ attrs }) => (attrs.ms ?? 0) >= MIN_OUTAGE_MS);
 }
@@ -100,7 +100,7 @@ interface Wait {
 const MANY_WAITS = 30;
 const NAME = /[\w-]{1,40}/g;
 
-/** A cycle in the wait-for graph (Coffman, Elphick and Shoshani 1971). */
+/** The deadlock or livelock candidate for a cycle in the wait-for graph (Coffman, Elphick and Shoshani 1971). */
 function waitCycle(timeline: ClusterTimeline, spell: Spell): Candidate[] {
   const cycle = withoutAcyclic(waitsIn(spell));
   const lines = distinct(cycle.map(({ line }) => line));
@@ -169,7 +169,7 @@ function withoutAcyclic(waits: readonly Wait[]): Wait[] {
 
 const MIN_CONFLICTS = 2;
 
-/** Two updates of one key start from the same value, so the second overwrites the first. */
+/** The candidate for updates of one key that start from the same value, so that the second overwrites the first. */
 function racingUpdates(timeline: ClusterTimeline, fact: FactOf<'same-before'>): Candidate[] {
   const { node, conflicts, keyField, beforeField, excerpts } = fact;
   const evidence = excerpts.flatMap(({ stream, ...line }) =>

@@ -42,7 +42,7 @@ export const delivery: Detector = {
   ],
 };
 
-/** Fewer repeated IDs occur in normal operation. */
+/** The fewest repeated ids that are reported, because a few occur in normal operation. */
 const MIN_IDS = 3;
 const MANY_IDS = 30;
 const REDELIVERED: readonly Signal[] = ['redelivery', 'duplicate'];
@@ -80,7 +80,7 @@ function templateOf({ observer, templateId }: Observation): string {
   return `${observer.name} ${templateId}`;
 }
 
-/** IDs take a step again that each normally takes once. */
+/** The duplication candidate for ids that repeat a step that each normally takes once. */
 function repeatedIds(timeline: ClusterTimeline, deviation: Deviation): Candidate[] {
   const { type, cases, hasOnset } = deviation;
   const ids = countCases(deviation);
@@ -142,7 +142,7 @@ function isReusedId({ story: { steps }, step }: Case): boolean {
   );
 }
 
-/** IDs never take the step that normally follows. */
+/** The loss candidate for ids that never take the step that normally follows. */
 function unhandledIds(timeline: ClusterTimeline, fact: FactOf<'loss'>): Candidate[] {
   const { node, count: missing, total, field, isSenderSpecific, startMs, endMs } = fact;
   if (isDuringBacklog(timeline, fact)) return [];
@@ -175,7 +175,7 @@ function unhandledIds(timeline: ClusterTimeline, fact: FactOf<'loss'>): Candidat
   ];
 }
 
-/** Numbered IDs or versions arrive after higher ones. */
+/** The reordering candidate for numbered ids or versions that arrive after higher ones. */
 function outOfOrder(timeline: ClusterTimeline, fact: FactOf<'out-of-order'>): Candidate[] {
   const { node, late, among, places, field, sentBy } = fact;
   // Requests are numbered when they start and logged when they end.
@@ -200,7 +200,7 @@ function outOfOrder(timeline: ClusterTimeline, fact: FactOf<'out-of-order'>): Ca
   ];
 }
 
-/** The time between the sender's and the receiver's line for an ID is much longer than usual. */
+/** The delay candidate for ids that take much longer than usual from the sender's line to the receiver's. */
 function lateArrivals(timeline: ClusterTimeline, fact: FactOf<'delay'>): Candidate[] {
   const { node, field, usualMs, lateMs, count, isSenderSpecific, startMs, endMs } = fact;
   if (isDuringBacklog(timeline, fact)) return [];

@@ -88,7 +88,7 @@ export type MessageData = Readonly<
   Record<string, string | number | boolean | Node | readonly Node[] | Excerpt | Phrase | undefined>
 >;
 
-/** A value that takes words of its own, which `answer/explain/phrases.ts` has. A string is only for text from a log. */
+/** A value that `answer/explain/phrases.ts` puts into words. Plain strings are only for text from a log. */
 export type Phrase =
   | { readonly phrase: 'term'; readonly term: Term }
   /** `otherwise` stands in if none of the ids can be shown. */

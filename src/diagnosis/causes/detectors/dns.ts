@@ -29,7 +29,7 @@ import {
   transientInMaintenance,
 } from './stated-fault.ts';
 
-/** The lookups of all nodes form one spell, because resolvers are shared. */
+/** Failed lookups. Those of all nodes form one spell, because resolvers are shared. */
 const LOOKUPS: StatedFault = {
   pattern: 'dns-failure',
   message: 'lookups-fail',
@@ -39,7 +39,7 @@ const LOOKUPS: StatedFault = {
   features: featuresOf,
 };
 
-/** These need a working network, not a working resolver. */
+/** The signals of lost contact that point to the network and not to the resolver. */
 const CONTACT_LOST: readonly Signal[] = [...TIMED_OUT, ...PEER_SUSPECTED, 'no-route'];
 
 /** Host names that cannot be resolved. */
@@ -112,7 +112,7 @@ function nameServerAtFault(
   return suspects.find((some) => some.length === 1)?.[0];
 }
 
-/** A container or pod that is not running has no DNS name. A line that names no host may be about any peer. */
+/** Whether a lookup seeks a stopped node, which has no DNS name. A line that names no host may be about any peer. */
 function seeksStoppedNode(
   { observer, subjects, attrs, timeMs }: Observation,
   timeline: ClusterTimeline,
@@ -133,7 +133,7 @@ function seeksStoppedNode(
   );
 }
 
-/** Whether a name outside the system has failed since the first start, as that of an update check does behind a firewall. */
+/** Whether a name outside the system has failed since the first start, like an update check behind a firewall. */
 function hasAlwaysFailed(spell: Spell, timeline: ClusterTimeline): boolean {
   const { observations, incarnations } = timeline;
   const [{ observer, signal, templateId }] = spell;
@@ -157,7 +157,7 @@ function beginsWithRestart(spell: Spell, { incarnations }: ClusterTimeline): boo
   );
 }
 
-/** Whether a node had lost contact with another before its first lookup failed: then the network is the cause of both. */
+/** Whether a client lost contact with a node before the first lookup failed, so that the network may cause both. */
 function lostContactFirst(spell: Spell, { observations, maintenance }: ClusterTimeline): boolean {
   const [{ timeMs: firstMs }] = spell;
   const clients = new Set(spell.map(({ observer }) => observer));

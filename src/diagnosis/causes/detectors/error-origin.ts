@@ -8,7 +8,7 @@ import { type Spell, spellsOf } from '../../records/observations/spells.ts';
 import { dependsOn } from '../timeline/dependencies.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 
-// The node that logs "disk full" need not have a full disk: clients and proxies log what their server answered.
+// Finds the node on which an error arose, because clients and proxies also log what their server answered.
 
 /** What one node logged about an error during one incident. */
 interface Report {
@@ -23,11 +23,11 @@ interface Report {
   readonly isClient: boolean;
 }
 
-/** A name in fewer of the lines is part of the data, such as a label or a key. */
+/** The share of a report's lines that must name a node. A rarer name is part of the data, such as a label or a key. */
 const MIN_NAMED_SHARE = 1 / 3;
 
 /**
- * The node on which the error of each line arose. It is undefined if a client quotes a server that the logs do not identify.
+ * The node on which the error of each line arose; undefined if a client quotes a server that is not identified.
  * @param lines of one kind of error, in time order.
  */
 export function originsOf(
@@ -133,7 +133,7 @@ function isUpstream(other: Report, report: Report, { dependencies }: ClusterTime
   );
 }
 
-/** The server that a client most likely called: of those that speak its protocol, the leader or the source of replication. */
+/** The server that a client most likely called: the only one of its protocol, the leader, or the replication source. */
 function likelyServer(
   line: Observation,
   { nodes, leadership, observations }: ClusterTimeline,

@@ -28,7 +28,7 @@ export function pairsOf({ contrasts = [] }: Pick<NodeFact, 'contrasts'>, kind: P
   return contrasts.map((lines) => ({ kind, lines }));
 }
 
-/** The nodes with some names. Facts refer to other nodes by name. */
+/** The nodes with the given names. Facts refer to other nodes by name. */
 export function nodesNamed({ nodes }: ClusterTimeline, names: readonly (string | undefined)[]): Node[] {
   const wanted = new Set(names);
   return nodes.filter(({ name }) => wanted.has(name));
@@ -53,7 +53,7 @@ export function citeChange(
   return citeStreamLine(timeline, { ...sample.quote, stream: nodes[0] ?? '' }, weight);
 }
 
-/** A line that names its node as evidence. */
+/** A line as evidence of the node that its `stream` names; none if that node is unknown. */
 export function citeStreamLine(
   timeline: ClusterTimeline,
   { stream, ...line }: StreamExcerpt,

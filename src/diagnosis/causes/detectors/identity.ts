@@ -15,7 +15,7 @@ export const identity: Detector = {
     [OTHER_CLUSTER, SAME_ID, SHARED_CLIENT_ID].flatMap((fault) => conflicts(timeline, fault)),
 };
 
-/** Both ends log the conflict and each blames the other, so the lines are not split by culprit. */
+/** The settings of an identity conflict. Its lines are not split by culprit, because each end blames the other. */
 const CONFLICT = { culprit: () => undefined, gapMs: MAX_BACKOFF_MS, features: featuresOf };
 
 const OTHER_CLUSTER: StatedFault = {
@@ -32,7 +32,7 @@ const SAME_ID: StatedFault = {
   signals: ['id-in-use'],
 };
 
-/** A client that reconnects replaces its own session once. Two with the same ID do so in turn, without end. */
+/** Clients with one id that keep replacing each other's session. It takes several lines, as a reconnect causes one. */
 const SHARED_CLIENT_ID: StatedFault = {
   pattern: 'duplicate-node-id',
   message: 'sessions-replaced',

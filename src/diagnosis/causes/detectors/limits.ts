@@ -35,7 +35,7 @@ const FIXED_LIMIT: StatedFault = {
   gapMs: AFTERMATH_MS,
 };
 
-/** A rate limit belongs to an account, so the callers of one server share a spell. */
+/** Rate-limited calls. The callers of one server share a spell, because a limit belongs to an account. */
 const RATE_LIMIT: StatedFault = {
   pattern: 'limit-reached',
   message: 'rate-limit',
@@ -64,7 +64,7 @@ export const limits: Detector = {
   ],
 };
 
-/** A pool is also exhausted when its server accepts no connections. A pool that names no server is most likely a database's. */
+/** Whether connections to a pool's server fail, which also exhausts it. An unnamed server is taken to be a database. */
 function cannotConnect({ spell: [first] }: StatedSpell, { observations }: ClusterTimeline): boolean {
   const isSameServer = ({ observer, subjects }: Observation): boolean =>
     first.subjects.length > 0

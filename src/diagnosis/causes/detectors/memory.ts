@@ -24,16 +24,16 @@ const EXHAUSTED: StatedFault = {
 };
 
 const MEMORY_FIELD = /heap|rss|mem|alloc|resident/i;
-/** A garbage-collected heap grows to several times its live size between two collections. */
+/** Matches the fields of a garbage-collected heap, which grows to several times its live size between collections. */
 const HEAP_FIELD = /heap/i;
 const MEGABYTES_FIELD = /mi?b$/i;
-/** What counts as growth: the factor, the share of upward movement, and more than caches that fill up. */
+/** The least growth of a leak: its factor, its share of upward movement, and a size above that of a filling cache. */
 const MIN_GROWTH = { factor: 1.5, monotone: 0.75, megabytes: 16 };
-/** Growth by this factor is as clear as it gets. */
+/** The growth factor that scores in full. */
 const CLEAR_FACTOR = 12;
-/** A process reaches up to this multiple of its initial memory within this time. */
+/** Growth below this factor and within this time of a start is warm-up, not a leak. */
 const WARM_UP = { factor: 3, withinMs: 2 * AFTERMATH_MS };
-/** A garbage collector runs at least this often. */
+/** The longest assumed time between garbage collections. Shorter growth of a heap may be garbage. */
 const COLLECTION_INTERVAL_MS = 5 * AFTERMATH_MS;
 
 /** Processes that ran out of memory, and memory use that only grows. */
@@ -48,7 +48,7 @@ export const memory: Detector = {
   ],
 };
 
-/** A runtime's last message has no timestamp, and the record before it may be old. The first peer to lose contact dates it. */
+/** Dates an exit without timestamped evidence by the first loss of contact, as the record before it may be old. */
 function datedByPeers(candidate: Candidate, { outages }: ClusterTimeline): Candidate {
   const { culprits, interval, evidence, features } = candidate;
   if (!features.exited || evidence.some(({ timeMs }) => timeMs !== undefined)) return candidate;

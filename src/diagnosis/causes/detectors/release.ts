@@ -65,10 +65,10 @@ const KIND_OF_SIGNAL: ReadonlyMap<Signal, Failures['kind']> = new Map([
   ['request-failed', 'other'],
 ]);
 
-/** Every start causes a few errors. */
+/** The least count and duration of failures that are blamed on a rollout, because every start causes a few errors. */
 const MIN_FAILURES = { count: 5, lastsMs: TIMEOUT_MS };
 const MANY_FAILURES = 50;
-/** An error is not new if it was logged before more than this share as often. */
+/** A spell is new if the earlier lines of its template number at most this share of its own. */
 const MAX_EARLIER_SHARE = 0.2;
 
 /** Incompatible versions and schemas, and failures that begin with a new version, a restart or a reload. */

@@ -49,7 +49,7 @@ const LOG_PURGED: StatedFault = {
   features: (stated, timeline) => ({ caughtUp: resumesAtOnce(timeline, stated) }),
 };
 
-/** The replica still receives changes, so its source may notice nothing. */
+/** A replica that stopped applying changes. It still receives them, so its source may notice nothing. */
 const REPLAY_STOPPED: StatedFault = {
   pattern: 'replication-lag',
   message: 'replay-stopped',
@@ -84,7 +84,7 @@ const STALE_READS: StatedFault = {
   minLines: 2,
 };
 
-/** Copies are missing during a planned restart, and not every line says whose. */
+/** Whether a spell begins and ends during planned work on any node, since not every line says whose copy is missing. */
 function isPeerRestarting({ nodes, maintenance }: ClusterTimeline, spell: Spell): boolean {
   const restarts = nodes
     .flatMap((node) => maintenance.get(node) ?? [])
@@ -101,7 +101,7 @@ function resumesAtOnce({ observations }: ClusterTimeline, { spell }: StatedSpell
 
 const REPLICATION_STOPPED: readonly Signal[] = ['replication-broken', 'replay-stopped'];
 
-/** A replica that stops at a difference names its source, but is itself the one that differs. */
+/** The node that differs: the observer if its replication stops at that line, otherwise the node that it names. */
 function divergedNode({ observer, subjects, timeMs }: Observation, { observations }: ClusterTimeline): Node {
   const stops = observations.has(REPLICATION_STOPPED, { observer, fromMs: timeMs, toMs: timeMs });
   return stops ? observer : (subjects[0] ?? observer);
@@ -115,7 +115,7 @@ function stopsReplica({ observations }: ClusterTimeline, { spell, culprit }: Sta
   return first !== undefined && first.timeMs >= timeMs;
 }
 
-/** Copies that were out of contact are expected to differ until they are reconciled. */
+/** Whether a spell begins during or soon after an outage of its culprit, when copies are expected to differ. */
 function followsOutage({ outages }: ClusterTimeline, { spell: [{ timeMs }], culprit }: StatedSpell): boolean {
   return outages.some(
     (outage) =>
@@ -143,7 +143,7 @@ function resyncLoops(timeline: ClusterTimeline): Candidate[] {
     .map((spell) => resyncLoop(timeline, spell));
 }
 
-/** Each restart of a member and each leader change can require a full copy. */
+/** Whether a member restarted or the leader changed between the copies. Either can require a full copy. */
 function hasReasonToResync({ incarnations, leadership }: ClusterTimeline, copies: Spell): boolean {
   const [{ observer, timeMs }] = copies;
   const starts = [...incarnations].flatMap(([node, own]) =>

@@ -27,7 +27,7 @@ export interface Rollout {
   readonly changes: readonly [Deployment, ...Deployment[]];
 }
 
-/** A node that restarts or reloads more often does so on a timer, or for each job. */
+/** The most runs or reloads of a node that count as deployments. More come from a timer, or one for each job. */
 const MAX_CHANGES = 8;
 
 /** Finds the planned restarts, new pods and configuration reloads, and groups them into rollouts, in time order. */
@@ -51,7 +51,7 @@ export function rolloutsOf(timeline: ClusterTimeline): Rollout[] {
   return rollouts.map((changes) => ({ changes }));
 }
 
-/** A rollout ends with a gap, or when it reaches a node for the second time. */
+/** Whether a deployment continues a rollout, which ends with a gap or when it reaches a node for the second time. */
 function continues(rollout: readonly Deployment[], { node, startMs }: Deployment): boolean {
   return (
     startMs <= (rollout.at(-1)?.readyMs ?? 0) + QUIET_GAP_MS &&
@@ -88,7 +88,7 @@ function deploymentOf(run: Incarnation, kind: Deployment['kind']): Deployment {
   return { node, kind, startMs, readyMs, nextMs, line: startLine, version: newVersion };
 }
 
-/** A node also reloads its configuration while it starts and when it is given another role. */
+/** The configuration reloads, except the routine ones during maintenance or at a change of role. */
 function reloadsOf({ observations, incarnations, maintenance }: ClusterTimeline): Deployment[] {
   const isRoutine = ({ observer, timeMs }: Observation): boolean =>
     isInMaintenance(maintenance, observer, timeMs) ||

@@ -28,7 +28,7 @@ export const sharedState: Detector = {
 
 const MAX_CITED_PAIRS = 50;
 const MANY = 10;
-/** Replicas that start empty agree once, whatever they hold later. */
+/** The fewest values that replicas must share to show that they normally agree. Empty replicas always share one. */
 const MIN_SHARED_VALUES = 2;
 
 function divergentReplicas(timeline: ClusterTimeline, divergence: Divergence): Candidate[] {
@@ -110,7 +110,7 @@ function fallingValue(
   ];
 }
 
-/** A process that restarts resumes from its last checkpoint. */
+/** Whether the node restarted between the two lines of a fall, and so may have resumed from a checkpoint. */
 function spansRestart(timeline: ClusterTimeline, { lines: [before, after] }: Fall): boolean {
   return nodesNamed(timeline, [after.stream])
     .flatMap((node) => timeline.incarnations.get(node) ?? [])

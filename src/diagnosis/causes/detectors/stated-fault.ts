@@ -54,7 +54,7 @@ type OwnFeatures<Own extends Feature> = [Own] extends [never]
   ? { readonly features?: OfSpell<Features> }
   : { readonly features: OfSpell<Features<Own>> };
 
-/** `endMs` is the end of the fault; undefined while it lasts. */
+/** Computes a value from a spell. `endMs` is the end of the fault; undefined while it lasts. */
 type OfSpell<Result> = (stated: StatedSpell, timeline: ClusterTimeline, endMs: number | undefined) => Result;
 
 /** How the lines of a stated fault are found and read. */
@@ -63,7 +63,7 @@ export interface FaultLines {
   /** Signals that show that it is over. */
   readonly recovery?: readonly Signal[];
   /**
-   * Which node a line blames. `observer`: the node that wrote it. `subject`: the node that it names, or else the observer.
+   * Which node a line blames. `observer`: its writer. `subject`: the node that it names, or else the observer.
    * `origin`: the observer, unless it only relays an error of another node (see `originsOf`).
    */
   readonly culprit: 'observer' | 'subject' | 'origin' | CulpritOf;
@@ -103,17 +103,17 @@ export type CommonFeatures = {
 
 const WARNINGS: readonly Signal[] = ['near-limit', 'certificate-expiring'];
 const MANY_LINES_FACTOR = 10;
-/** Logs this small were picked by someone. Repeats cannot be expected, so a single line gets this value for them. */
+/** The size limits of an excerpt, and its least value of `repeats`, since so small a log cannot show repeats. */
 const EXCERPT = { nodes: 2, records: 30, lines: 300, repeats: 0.5 };
-/** An error that repeats this often for `SUSTAINED_MS` would have been logged again if the fault had lasted. */
+/** A spell of this many lines over `SUSTAINED_MS` has a confirmed end: a lasting fault would have been logged again. */
 const STEADY_LINES = 5;
 
-/** One candidate for each spell and culprit. Baseline noise is included. */
+/** One candidate for each spell and culprit. Steady lines are included. */
 export function statedFaults(timeline: ClusterTimeline, fault: StatedFault): Candidate[] {
   return statedSpells(timeline, fault).map((stated) => statedCandidate(timeline, fault, stated));
 }
 
-/** The first half of `statedFaults`, for a detector that filters or regroups the spells. */
+/** The spells of a fault by culprit, for a detector that filters or regroups them before `statedCandidate`. */
 export function statedSpells(timeline: ClusterTimeline, fault: FaultLines): StatedSpell[] {
   const { signals, gapMs = QUIET_GAP_MS, minLines = 1 } = fault;
   const lines = timeline.observations
@@ -128,7 +128,7 @@ export function statedSpells(timeline: ClusterTimeline, fault: FaultLines): Stat
   );
 }
 
-/** The second half of `statedFaults`. */
+/** The candidate for one spell of a stated fault. */
 export function statedCandidate(
   timeline: ClusterTimeline,
   fault: StatedFault,
@@ -187,8 +187,8 @@ export function exitsDuring({ spell, culprit }: StatedSpell, { downtime }: Clust
 }
 
 /**
- * Replaces `duringMaintenance` for a fault that often comes with a restart, such as a wrong setting. Lines during a first
- * start always count as expected, and lines during a restart only if they soon stop.
+ * The share of a spell's lines during maintenance, where a restart counts only if the spell is short. It replaces
+ * `duringMaintenance` for a fault that often comes with a restart, such as a wrong setting.
  */
 export function transientInMaintenance(spell: Spell, timeline: ClusterTimeline): number {
   if (durationOf(spell) <= TIMEOUT_MS) return shareInMaintenance(spell, timeline);
@@ -251,7 +251,7 @@ interface FaultEnd {
   readonly line?: Observation;
 }
 
-/** A fault ends with a recovery line, with the restart of a culprit that exited during it, or else with its last line. */
+/** When a fault ended: at a recovery line, at the restart of a culprit that exited, or else at its last line. */
 function endOfFault(timeline: ClusterTimeline, fault: FaultLines, stated: StatedSpell): FaultEnd {
   const { spell, culprit } = stated;
   const last = lastOf(spell);

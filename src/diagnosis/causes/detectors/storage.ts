@@ -3,7 +3,7 @@ import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Detector } from './detector.ts';
 import { exitsDuring, type StatedFault, type StatedSpell, statedFaults } from './stated-fault.ts';
 
-/** Writers retry only now and then, so errors of a disk can be far apart. */
+/** The quiet time that separates two spells of disk errors. It is long because writers retry only now and then. */
 const RETRY_GAP_MS = AFTERMATH_MS;
 
 const NO_SPACE: StatedFault = {
@@ -15,7 +15,7 @@ const NO_SPACE: StatedFault = {
   gapMs: RETRY_GAP_MS,
 };
 
-/** A database keeps every log segment that it could not archive. */
+/** Failed archiving, which fills the disk because a database keeps every log segment that it could not archive. */
 const ARCHIVE_BACKLOG: StatedFault = {
   pattern: 'disk-full',
   message: 'archive-backlog',
@@ -67,7 +67,7 @@ export const storage: Detector = {
   detect: (timeline) => FAULTS.flatMap((fault) => statedFaults(timeline, fault)),
 };
 
-/** A process that resumes from a pause reports the write that was in progress as slow, and no later one. */
+/** Whether all lines come at the end of the culprit's silence. A resumed process reports its pending write as slow. */
 function followsPause({ spell, culprit }: StatedSpell, { downtime }: ClusterTimeline): boolean {
   return downtime.some(
     ({ kind, node, endMs = Infinity }) =>

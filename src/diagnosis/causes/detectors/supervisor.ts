@@ -26,7 +26,7 @@ import {
   WEIGHT,
 } from './detector.ts';
 
-/** systemd logs every restart. Kubernetes reports a back-off only after several. */
+/** The fewest systemd restarts or probe kills that form a loop. A Kubernetes back-off already implies several. */
 const MIN_UNIT_RESTARTS = 3;
 /** A machine that was cordoned this long before it went away was taken down on purpose. */
 const MAX_DRAIN_MS = 1_800_000;
@@ -57,7 +57,7 @@ function spellsByNode(lines: readonly Observation[], gapMs: number): Spell[] {
   return [...groupBy(lines, ({ observer }) => observer).values()].flatMap((own) => spellsOf(own, gapMs));
 }
 
-/** The fields that all candidates of this detector have in common. A status report is filed under the node that it describes. */
+/** The common fields of a candidate. It blames the observer: a status report is filed under the node it describes. */
 function about(spell: Spell, endMs: number | undefined): Occurrence & { features: Features } {
   const [first] = spell;
   const startMs = (spell.find(({ untimed }) => !untimed) ?? first).timeMs;
@@ -70,7 +70,7 @@ function about(spell: Spell, endMs: number | undefined): Occurrence & { features
   };
 }
 
-/** When the node of a spell first logged one of some signals after it. */
+/** When the node of a spell first logged a signal after it. */
 function timeOfNext({ observations }: ClusterTimeline, spell: Spell, signal: Signal): number | undefined {
   const { observer, timeMs } = lastOf(spell);
   return observations
@@ -90,7 +90,7 @@ function restartLoops(timeline: ClusterTimeline): Candidate[] {
   return [...units, ...containers.map((spell) => backOff(timeline, spell))];
 }
 
-/** systemd restarts within a tenth of a second, so the server's own lines do not show how often it exited, only why. */
+/** The crash loop for a spell of systemd restarts. The server's own lines show only why it exited, not how often. */
 function unitRestarts(timeline: ClusterTimeline, spell: Spell): Candidate {
   const [{ observer, timeMs }] = spell;
   const lastRestart = lastOf(spell).timeMs;
@@ -131,7 +131,7 @@ function backOff(timeline: ClusterTimeline, spell: Spell): Candidate {
   };
 }
 
-/** The log of a container that exits at once holds one run, and its few lines say why. */
+/** A pod's last `first-lines` record, if it is untimed or near an exit. So short a log usually says why it exits. */
 function lastOutput(
   { observations }: ClusterTimeline,
   pod: Node,
@@ -243,7 +243,7 @@ function unreadyMachines(timeline: ClusterTimeline): Candidate[] {
   });
 }
 
-/** A unit that systemd killed because it did not stop or missed its watchdog. A large server may just be slow to stop. */
+/** A unit that systemd killed because it did not stop or missed its watchdog. A large server may just stop slowly. */
 function hungUnits({ observations }: ClusterTimeline): Candidate[] {
   return spellsByNode(observations.find(['unit-hung']), AFTERMATH_MS).map((spell) => {
     const [{ observer, timeMs }] = spell;

@@ -18,8 +18,8 @@ const STRONG = 0.65;
 const COVERED_SHARE = 0.4;
 
 /**
- * The cause of each candidate that has one. The catalog says which patterns can cause which; the candidates must also be
- * close in time and share nodes or a call path. The result has no cycles.
+ * The cause of each candidate that has one. The catalog says which patterns can cause which; the candidates must also
+ * be close in time and share nodes or a call path. The result has no cycles.
  */
 export function linkCauses<T extends Scored>(selected: readonly T[]): Map<T, T> {
   const causes = new Map<T, T>();
@@ -36,13 +36,13 @@ export function linkCauses<T extends Scored>(selected: readonly T[]): Map<T, T> 
   return causes;
 }
 
-/** The start of a chain of causes. */
+/** The root cause of an item, or the item itself if it has no cause. */
 export function rootOf<T>(one: T, causes: ReadonlyMap<T, T>): T {
   const cause = causes.get(one);
   return cause === undefined ? one : rootOf(cause, causes);
 }
 
-/** Whether one began clearly before the other. Of what happens to a node in one moment, its crash is the last. */
+/** Whether `a` began clearly before `b`. A crash counts as later than another fault of its node in the same moment. */
 function precedes(a: Scored, b: Scored): boolean {
   const leadMs = b.candidate.interval.startMs - a.candidate.interval.startMs;
   if (b.pattern.id === 'node-crash' && sharesCulprit(a, b) && !isSymptom(a)) return leadMs >= 0;
@@ -57,7 +57,10 @@ function canCause(cause: Scored, effect: Scored): boolean {
   return isConnected(cause, effect) || isSideEffect(cause, effect);
 }
 
-/** A likely cause may score clearly lower than its effect. An unlikely one only slightly, and only for a symptom of its own node. */
+/**
+ * Whether a cause scores high enough for its effect. A likely cause may score clearly lower; an unlikely one only
+ * slightly lower, and only for a symptom on its own node.
+ */
 function isStrongEnough(cause: Scored, effect: Scored): boolean {
   const isOwnSymptom = isSymptom(effect) && !isSymptom(cause) && sharesCulprit(cause, effect);
   const margin = cause.score >= LIKELY ? SCORE_MARGIN.likely : isOwnSymptom ? SCORE_MARGIN.ownSymptom : 0;
@@ -94,7 +97,7 @@ function fitsInTime(cause: Scored, effect: Scored): boolean {
   return sharedMs >= (to.endMs - to.startMs) * COVERED_SHARE;
 }
 
-/** How long after its end a fault can have an effect. Damage to a node lingers; another node that fails later has its own reason. */
+/** How long after its end a fault can have an effect: longest on its own node, where damage lingers. */
 function longestDelayMs(cause: Scored, effect: Scored): number {
   if (sharesCulprit(cause, effect)) return cause.pattern.role === 'local' ? AFTERMATH_MS : QUIET_GAP_MS;
   return isSymptom(effect) ? QUIET_GAP_MS : TIMEOUT_MS;
@@ -113,7 +116,7 @@ function isConnected(cause: Scored, effect: Scored): boolean {
   );
 }
 
-/** Logs rarely show every dependency, and one fault is likelier than two: a symptom that starts with a fault belongs to it. */
+/** Whether a symptom starts with a strong fault. That links them without a call path, which logs often do not show. */
 function isSideEffect(cause: Scored, effect: Scored): boolean {
   const [from, to] = [cause.candidate.interval, effect.candidate.interval];
   const delayMs = to.startMs - from.startMs;

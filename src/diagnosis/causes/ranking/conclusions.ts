@@ -5,7 +5,7 @@ import type { Node } from '../../../system/node.ts';
 import type { Ranked } from './ranked.ts';
 import type { Selected } from './select.ts';
 
-/** The highest confidence once the time budget has ended: the real cause may be in what was left out. Chosen, not fitted. */
+/** The highest confidence once time has run out, since the real cause may have been skipped. Chosen, not fitted. */
 export const PARTIAL_CONFIDENCE = 0.6;
 
 /** What the caller asked for, and whether the analysis is complete. */
@@ -22,7 +22,7 @@ export interface Conclusion {
   readonly ranked: Ranked;
   /** F1, F2, ... */
   readonly id: string;
-  /** A consequence whose cause is out of scope is a root cause. */
+  /** Its role in the answer. A consequence whose cause is out of scope counts as a root cause. */
   readonly role: 'root-cause' | 'consequence' | 'background' | 'risk';
   readonly causeId: string | undefined;
   readonly confidence: number;
@@ -46,10 +46,7 @@ export interface Conclusions {
   readonly excludedCause: Conclusion | undefined;
 }
 
-/**
- * The last step of ranking. 
- 
- */
+/** Selects the findings within a scope, and sets the id, role, confidence and interval that each one reports. */
 export function conclude(findings: readonly Ranked[], scope: Scope = {}): Conclusions {
   const selected = findings.filter((one) => isInScope(one, scope));
   const [first] = findings;

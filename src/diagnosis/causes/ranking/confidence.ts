@@ -29,7 +29,7 @@ export interface Limit {
 }
 
 const CONFIDENCE_RANGE = { min: 0.02, max: 0.98 };
-/** These limits are chosen, not fitted. */
+/** The limit for each kind of doubt about a finding. The values are chosen, not fitted. */
 const LIMITS = {
   none: { confidence: 1, severity: 'critical' },
   uncorroborated: { confidence: 0.75, severity: 'critical' },
@@ -43,7 +43,7 @@ const UNLIKELY = 0.25;
 /** A candidate needs this score to be `high` or `critical`. */
 const ALARM_SCORE = 0.6;
 
-/** The features of a finding. `unrelated`: the selected candidates that are neither its cause nor its consequence. */
+/** The confidence features of a finding. `unrelated`: the selected candidates with another root cause. */
 export function featuresOf(
   one: Selected,
   unrelated: readonly Scored[],
@@ -76,7 +76,7 @@ export function featuresOf(
   };
 }
 
-/** How often a finding with these features is right: a logistic regression with the weights in `calibration.yaml`. */
+/** The probability that a finding is right, by logistic regression with the weights in `calibration.yaml`. */
 export function confidenceOf(features: ConfidenceFeatures, { timeline }: Scored): number {
   const { calibration } = timeline.catalog;
   if (calibration === undefined) return features.score;

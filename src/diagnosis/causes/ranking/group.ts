@@ -6,12 +6,12 @@ import { LIKELY, type Scored } from './score.ts';
 
 /** Candidates that are reported as one finding, in time order. */
 export interface Group<T> {
-  /** `recurring`: the same fault again and again. `parallel`: the same fault on several nodes, or with the same cause. */
+  /** `recurring`: the same fault repeatedly. `parallel`: the same fault on several nodes, or with the same cause. */
   readonly kind: 'single' | 'recurring' | 'parallel';
   readonly members: readonly T[];
 }
 
-/** Fewer occurrences are reported one by one. */
+/** The fewest occurrences that form a recurring group. Fewer are reported one by one. */
 const MIN_OCCURRENCES = 3;
 
 /** Groups the candidates of one system so that each thing is reported once. */
@@ -47,7 +47,7 @@ function faultKey({ candidate, score, isChronic }: Scored): string {
   return `${candidate.pattern} ${names} ${score >= LIKELY} ${isChronic}`;
 }
 
-/** Whether the same thing began at one moment on peers or on the servers of one machine, or also ended at one moment. */
+/** Whether two candidates of one pattern began together, and are on peers or one machine, or also ended together. */
 function happenTogether(a: Scored, b: Scored): boolean {
   const areRelated = (one: Node, other: Node): boolean =>
     arePeers(one, other) || one.colocated?.servers.includes(other) === true;

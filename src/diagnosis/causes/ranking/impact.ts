@@ -33,7 +33,7 @@ const MAX_LINES_EXAMINED = 24;
 const MIN_REPEATS = 3;
 /** Findings in these categories are wrong data, which is an effect in itself. */
 const DATA_CATEGORIES: ReadonlySet<Category> = new Set(['message-ordering', 'state-sync']);
-/** These are measured on the work itself. */
+/** The patterns whose evidence measures the harm itself. */
 const MEASURED_PATTERNS: ReadonlySet<PatternId> = new Set([
   'latency-spike',
   'throughput-collapse',
@@ -42,7 +42,7 @@ const MEASURED_PATTERNS: ReadonlySet<PatternId> = new Set([
   'crash-loop',
 ]);
 
-/** Checks a root cause against its evidence and against what changed in the logs. */
+/** The impact of a root cause, from its evidence, its consequences and what changed in the logs. */
 export function impactOf(
   root: Scored,
   consequences: readonly Scored[],
@@ -138,7 +138,7 @@ function failedRequestsDuring({ candidate, timeline }: Scored): number {
     .reduce((sum, { count, retried }) => sum + count - retried, 0);
 }
 
-/** A leak shows only in routine measurements until the memory runs out. A new error is still the better lead. */
+/** Whether it is a likely memory leak and no error burst is a better lead. A leak shows only in routine lines. */
 function isClearLeak({ pattern, score }: Scored, changes: readonly Change[] = []): boolean {
   return pattern.id === 'memory-leak' && score >= LIKELY && !changes.some(isErrorBurst);
 }

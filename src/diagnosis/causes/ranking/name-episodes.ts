@@ -1,4 +1,4 @@
-/** Patterns name episodes and create none. This step joins the two, and decides what may be called a root cause. */
+/** Matches findings to episodes, and decides which findings are confirmed as root causes. It creates no episode. */
 
 import type { Severity } from '../../../catalog/patterns/categories.ts';
 import { SEVERITIES } from '../../../catalog/patterns/categories.ts';
@@ -21,7 +21,7 @@ import { isOfProject, LIKELY } from './score.ts';
 
 /** A finding needs this confidence to name an episode. */
 const CREDIBLE = 0.3;
-/** The highest confidence of a finding below the bar. */
+/** The highest confidence of a finding whose root cause fails `passesBar`. */
 const BELOW_BAR = 0.75;
 const MAX_PROGRAM_ERRORS = 20;
 
@@ -32,6 +32,7 @@ export interface Named {
 }
 
 /**
+ * Picks the finding that names each episode, then orders the findings and revises their confidence and severity.
  * @param ranked root causes first, the best first
  * @param episodes the most relevant first
  */
@@ -105,7 +106,7 @@ export function nameEpisodes(
   };
 }
 
-/** A finding must explain a key line of an episode. For a likely or measured one it is enough to coincide with it. */
+/** Whether a finding may name an episode: it explains a key line, or is likely or measured and coincides with it. */
 function canName(
   root: Ranked,
   episode: Episode,
@@ -125,7 +126,7 @@ function canName(
   );
 }
 
-/** Traces show where and when a fault began. A finding must agree, and be about the callee or about the episode's errors. */
+/** Whether a finding may name an episode of requests: it begins with it, and explains its callee or its errors. */
 function namesRequests({ lead }: Ranked, episode: Episode, explains: (change: Change) => boolean): boolean {
   const { culprits, interval } = lead.candidate;
   const { changes, first, startMs = 0, background } = episode;
@@ -142,7 +143,7 @@ function namesRequests({ lead }: Ranked, episode: Episode, explains: (change: Ch
   );
 }
 
-/** Every serious episode gets a finding. So does the first, unless it is an orderly restart or next to nothing. */
+/** Whether an unnamed episode gets a finding: it did harm, or is the first and stands out or fits the symptom. */
 function needsFinding(episode: Episode, rank: number): boolean {
   const { harm, fitsSymptom, suspect, background } = episode;
   if (harm !== 'low') return rank < MAX_PROGRAM_ERRORS;
@@ -151,8 +152,8 @@ function needsFinding(episode: Episode, rank: number): boolean {
 }
 
 /**
- * The bar for a root cause: it is likely, a second template or node supports it, something suffered, and it explains the
- * earliest error or the silent node of its episode. No finding rests on a misread file.
+ * Whether a finding is confirmed as a root cause: it is likely, a second template or node supports it, it had an
+ * impact, and it explains the earliest error or the silent node of its episode.
  */
 function passesBar(
   one: Ranked,
@@ -180,7 +181,7 @@ function passesBar(
   );
 }
 
-/** What was over before errors began that still go on is not their cause. */
+/** Whether a finding ended before its episode's ongoing errors began, so that it is not their cause. */
 function isOutlived({ group }: Ranked, { main }: Episode): boolean {
   return (
     main.isOngoing === true &&
@@ -197,12 +198,12 @@ function beginsIn({ group }: Ranked, { startMs = -Infinity, endMs }: Episode): b
   );
 }
 
-/** The harm of an episode counts in full, however doubtful its explanation is. */
+/** A severity raised to the worst harm of some episodes. Harm counts in full, however doubtful its explanation is. */
 function withHarm(severity: Severity, episodes: readonly Episode[]): Severity {
   return SEVERITIES.find((one) => one === severity || episodes.some(({ harm }) => harm === one)) ?? severity;
 }
 
-/** Whether a finding is about services whose requests would have shown its harm. Wrong data and risks do not show there. */
+/** Whether a finding is about traced services, whose requests would show its harm. False for wrong data and risks. */
 function isUnfelt({ lead: { candidate, pattern } }: Ranked, traced: ReadonlySet<string>): boolean {
   const isHidden =
     pattern.category === 'state-sync' || pattern.category === 'message-ordering' || candidate.caveats?.isRisk;
@@ -211,13 +212,16 @@ function isUnfelt({ lead: { candidate, pattern } }: Ranked, traced: ReadonlySet<
   return !isHidden && [...candidate.culprits, ...candidate.affected].some(isTraced);
 }
 
-/** What shows in no episode did little harm. */
+/** The severity of a finding that shows in no episode: at most `medium`, because it did little harm. */
 function withoutEpisode({ severity, lead, impact }: Ranked): Severity {
   if (severity === 'info' || severity === 'low') return severity;
   return impact?.isObserved || isOfProject(lead) || lead.candidate.caveats?.isRisk ? 'medium' : 'low';
 }
 
-/** A widespread fault accounts for whatever begins with it or at its end. Any other only for what it is about. */
+/**
+ * Whether a candidate explains a change: it quotes its line, shares a signal at that time, or begins with it. A
+ * widespread fault also explains what begins near its start or its end.
+ */
 function accountsFor(
   { candidate, pattern, isTimed }: Scored,
   change: Change,

@@ -16,7 +16,7 @@ import { scoreCandidate } from './score.ts';
 const TITLE_CHARS = 110;
 const FRAME_CHARS = 100;
 
-/** The finding of an episode with errors that no pattern explains. It says where to look, so its score is its confidence. */
+/** The finding for an episode whose errors no pattern explains. It names no cause, so its confidence is its score. */
 export function programError(
   episode: Episode,
   timelines: readonly ClusterTimeline[],
@@ -81,7 +81,7 @@ export function programError(
   };
 }
 
-/** Bad requests are named by what is wrong with them, or by the release that only they have. */
+/** The claim for an episode of bad requests: a faulty release if they share a new version, else slowness or errors. */
 function requestClaim(
   { first, startMs = 0, circumstances }: Episode,
   common: MessageData,

@@ -71,7 +71,7 @@ function candidatesOf(
     };
   };
 
-  // The changes miss ordinary steady lines, and those that differ from others only in a number.
+  // Match changes by their text. They omit ordinary steady lines, and those that differ from others only in a number.
   const isOwn = ({ sample }: Pick<Change, 'sample'>): boolean =>
     [sample.quote.text, sample.message].some(project.search.test);
   const own = changes.filter((one) => (one.change === 'new' || one.change === 'surge') && isOwn(one));

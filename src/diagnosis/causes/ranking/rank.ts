@@ -35,7 +35,7 @@ export interface RankingContext {
   /** The services whose spans show how they are doing. */
   readonly traced?: ReadonlySet<string> | undefined;
   readonly requested?: Interval | undefined;
-  /** What a healthy run shows too. */
+  /** The likely faults of the baseline. */
   readonly baseline?: StoredBaseline['faults'] | undefined;
   /** Whether a memory calls a line harmless. No finding rests on such lines. */
   readonly isExpected?: ((line: Excerpt) => boolean) | undefined;
@@ -43,7 +43,7 @@ export interface RankingContext {
   readonly misreadFiles?: ReadonlySet<string> | undefined;
 }
 
-/** In the order of root causes, what users felt comes before what is more certain but harmed nobody, and a fault before a symptom. */
+/** The adjustments to confidence that order findings: up for consequences and failed requests, down for a symptom. */
 const PRIORITY = {
   perConsequence: 0.03,
   maxConsequences: 5,

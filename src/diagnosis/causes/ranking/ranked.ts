@@ -14,10 +14,10 @@ export interface Ranked {
   readonly severity: Severity;
   /** Set if it is part of the system's normal: present throughout the logs, or in a healthy run too. */
   readonly background: 'chronic' | 'baseline' | undefined;
-  /** That of its root cause; undefined for an unexplained error. */
+  /** The impact of its root cause; undefined for an unexplained error. */
   readonly impact: Impact | undefined;
   readonly features: ConfidenceFeatures | undefined;
-  /** Whether its root cause is above the bar. Undefined if it was not checked against episodes. */
+  /** Whether its root cause passes `passesBar`. Undefined if it was not checked against episodes. */
   readonly isConfirmed?: boolean | undefined;
   /** It is the best explanation of the first episode. */
   readonly isLead?: boolean;

@@ -18,14 +18,14 @@ interface Winner {
   readonly alternatives: Scored[];
 }
 
-/** The score that a candidate needs, and the lower one that it needs to be the only lead. */
+/** The score that a candidate needs to be selected. `alone` applies while no other is selected. */
 const MIN_SCORE = { any: 0.3, alone: 0.22 };
 /** A candidate adds nothing if this share of its evidence is explained already. */
 const EXPLAINED_SHARE = 0.6;
 
 /**
- * Greedy selection among the candidates of one system. The project's own come first, then the others by score. Each is either selected, or becomes an
- * alternative to a selected one that explains the same event.
+ * Selects greedily among the candidates of one system: the project's own first, then by score, with parts of other
+ * candidates and chronic ones last. One that explains the same event as a selected one becomes its alternative.
  */
 export function select(candidates: readonly Scored[]): Selected[] {
   const selected: Winner[] = [];
@@ -53,7 +53,7 @@ export function select(candidates: readonly Scored[]): Selected[] {
   return selected.map(({ winner, alternatives }) => ({ ...winner, alternatives }));
 }
 
-/** Whether one candidate is a part of another, as each of two crashes is a part of a quorum loss. */
+/** Whether the second candidate is a part of the first, as each of two crashes is a part of a quorum loss. */
 function includes(
   { spec, score, nodes, candidate, isChronic }: Scored,
   { candidate: part }: Scored,

@@ -13,7 +13,7 @@ import { type LogGaps, unavailableDuring } from './log-gaps.ts';
 /** The failures that name each node without a log. */
 type FailuresByAlias = ReadonlyMap<Node, readonly Observation[]>;
 
-/** A node that is down makes no login attempts, so these help to rule out owners of an address. */
+/** The signals of rejected logins and handshakes. They rule out owners of an address: a down node attempts none. */
 const REJECTED: readonly Signal[] = ['auth-failure', 'tls-failure'];
 const NO_ANSWER: readonly Signal[] = [...TIMED_OUT, 'no-route'];
 /** The share of the failures of an address that must name its owner as well. */
@@ -88,12 +88,12 @@ function podsBehindServices(
   return pods;
 }
 
-/** A node with a known address has no other, unless it is a pod: pods move, and are called through services. */
+/** Whether a node may own an unknown address: it has no known one, or is a pod, since pods move and use services. */
 function mayOwnAddress({ hosts, name, podsBeganMs }: Node): boolean {
   return hosts.size === 0 || isPod(name) || podsBeganMs !== undefined;
 }
 
-/** The node that the failures of an address also call by its name. */
+/** The one node with a log that enough of the failures of an address also name. */
 function namedAlongside(failures: readonly Observation[]): Node | undefined {
   const named = failures.flatMap(({ subjects }) => subjects.filter(hasLog));
   return named.length >= failures.length * MIN_NAMED_SHARE ? soleItem(named) : undefined;
@@ -118,7 +118,7 @@ function isolatedDuring(
   return soleItem(others);
 }
 
-/** No member reports itself as lost, so an id that all members of a cluster but one report belongs to that one. */
+/** Maps each member id to the only member of the cluster that does not report it lost, since none reports itself. */
 function ownersOfIds({ nodes }: Observed, failures: readonly Observation[]): Map<string | undefined, Node> {
   const clusters = groupBy(nodes, ({ cluster }) => cluster);
   const unresolved = failures.filter(

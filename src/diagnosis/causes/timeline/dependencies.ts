@@ -12,7 +12,7 @@ import type { Observed } from '../../records/observations/observed.ts';
 /** For each node, the nodes that it calls directly or indirectly. */
 export type Dependencies = ReadonlyMap<Node, ReadonlySet<Node>>;
 
-/** What a caller logs about its callee. */
+/** The signals with which a caller reports a failed call. */
 const CALL_FAILED: readonly Signal[] = [
   'upstream-failed',
   'request-timeout',
@@ -24,7 +24,7 @@ const CALL_FAILED: readonly Signal[] = [
   'connection-refused',
   'connection-timeout',
 ];
-/** A single mention may be a name that appears in a message by chance. */
+/** The fewest failed calls that show a dependency, because a name can appear in one message by chance. */
 const MIN_REPORTS = 2;
 /** A caller reports its callee at least this many times as often as the reverse. */
 const ONE_WAY_FACTOR = 3;
@@ -34,7 +34,7 @@ export function dependsOn(dependencies: Dependencies, caller: Node, callee: Node
   return caller !== callee && dependencies.get(caller)?.has(callee) === true;
 }
 
-/** Those of some nodes that call none of the others. Nodes that call each other are equally deep. */
+/** The given nodes that call none of the others. Nodes that call each other are equally deep. */
 export function deepestOf(dependencies: Dependencies, nodes: readonly Node[]): Node[] {
   const among = new Set(nodes);
   const isBelow = (callee: Node, caller: Node): boolean =>
@@ -43,8 +43,8 @@ export function deepestOf(dependencies: Dependencies, nodes: readonly Node[]): N
 }
 
 /**
- * The known nodes that the failed requests of an access log were sent to: the servers if only some were affected or their
- * logs are at hand, otherwise their service.
+ * The known nodes that the failed requests of an access log were sent to: the servers if only some were affected or
+ * their logs are at hand, otherwise their service.
  */
 export function upstreamsOf(
   { knownNodes }: Pick<Observed, 'knownNodes'>,
@@ -72,7 +72,7 @@ function nodeAt(server: string, nodes: readonly Node[]): Node | undefined {
   return atHost.length === 1 ? atHost[0] : atHost.find(({ ports }) => ports.has(port));
 }
 
-/** Infers who calls whom from request logs and from failed calls. Members of one cluster do not depend on each other. */
+/** Infers who calls whom from request logs and from failed calls. Failed calls within one cluster do not count. */
 export function dependenciesOf(observed: Observed): Dependencies {
   const { observations, callGraph } = observed;
   const reports = new Map<Node, Map<Node, number>>();

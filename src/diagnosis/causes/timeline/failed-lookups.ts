@@ -10,16 +10,16 @@ import { TIMED_OUT, UNREACHABLE } from '../../records/observations/signal-groups
 import { lastOf, rangeOf, type Spell, spellsOf } from '../../records/observations/spells.ts';
 import type { LogGaps } from './log-gaps.ts';
 
-/** What a caller would have logged if the name of a node had not disappeared. */
+/** The signal and subject that a failed lookup gets if it shows a loss of contact. */
 interface Loss {
   readonly signal: 'connection-refused' | 'peer-unreachable';
   readonly subjects: readonly [Node];
 }
 
 /**
- * Decides what each failed lookup shows. A container's name disappears with its process, and a pod's with its readiness,
- * so such a lookup is a loss of contact with that node. Any other lookup is no evidence of a lost contact, whatever else
- * its line says, because no connection was attempted.
+ * Returns all observations, with a failed lookup rewritten as a loss of contact if its node was down or unready: a
+ * container's name disappears with its process, and a pod's with its readiness. The line of any other lookup loses its
+ * `UNREACHABLE` signals, because no connection was attempted.
  */
 export function classifyLookups(observed: Observed, gaps: LogGaps): Observation[] {
   const lookups = observed.observations.find(['dns-failure'], { steady: true });
@@ -36,7 +36,7 @@ export function classifyLookups(observed: Observed, gaps: LogGaps): Observation[
     .map((one) => (losses.has(one) ? { ...one, ...losses.get(one) } : one));
 }
 
-/** A name server that a lookup mentions was asked, not looked up. */
+/** The one node that a lookup seeks. Name servers are excluded, because they are asked, not looked up. */
 function nameSought({ subjects }: Observation): Node | undefined {
   return soleItem(subjects.filter(({ kind }) => kind !== 'nameserver'));
 }
@@ -70,7 +70,7 @@ function lookupsAround({ observations }: Observed, lookups: Spell): Observation[
   return observations.find(['dns-failure'], rangeOf(lookups, CLOCK_TOLERANCE_MS));
 }
 
-/** The concurrent lookups of other nodes that do not say which name failed, if no other name does. */
+/** The concurrent lookups of other nodes that name no host, if all that do name the same one. */
 function unnamedAround(observed: Observed, node: Node, lookups: Spell): Observation[] {
   const others = lookupsAround(observed, lookups).filter(({ observer }) => observer !== node);
   const names = distinct(others.flatMap((lookup) => nameSought(lookup) ?? []));

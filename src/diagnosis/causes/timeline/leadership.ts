@@ -26,7 +26,7 @@ export interface LeaderTerm {
   readonly lines: readonly Observation[];
 }
 
-/** A leader change that no failure preceded. */
+/** A leader change that was requested, or that no failure preceded. */
 export interface Handover {
   readonly from: Node;
   readonly to: Node;
@@ -44,7 +44,7 @@ export interface Leadership {
 type OpenTerm = Omit<LeaderTerm, 'term' | 'lines'> & { term: number | undefined; lines: Observation[] };
 
 const CLAIMS: readonly Signal[] = ['leader-elected', 'role-primary', 'leader-replaced'];
-/** A leader gives up its role. */
+/** The signals with which a leader gives up its role. */
 export const STEPPED_DOWN: readonly Signal[] = [
   'role-replica',
   'leader-stepped-down',
@@ -117,7 +117,7 @@ function isSameTerm({ attrs, timeMs }: Observation, { term, startMs }: LeaderTer
   return attrs.term === term || timeMs - startMs < SAME_MOMENT_MS / 2;
 }
 
-/** The leader changes of one cluster in which the previous leader was running and nobody had lost contact with it. */
+/** The leader changes of one cluster that were requested, or whose previous leader was running and reachable. */
 function handoversOf(observed: Observed, terms: readonly LeaderTerm[]): Handover[] {
   const handovers: Handover[] = [];
   for (const [i, term] of terms.entries()) {
@@ -153,7 +153,7 @@ function tookPart({ activity }: Observed, previous: Node, { startMs }: LeaderTer
   return (activity.get(previous)?.count(startMs - MIN_OUTAGE_MS, startMs + REACTION_MS) ?? 1) > 0;
 }
 
-/** Errors this close before a new term are caused by the change itself. */
+/** Errors this close before a new term are ignored, because the change itself causes them. */
 const HANDOVER_MS = 50;
 
 function followsFailure(
@@ -172,7 +172,7 @@ function followsFailure(
   );
 }
 
-/** Nobody wins this many elections of one group in the same moment. */
+/** This many claims by one node in one moment are taken to be for different shards. */
 const SIMULTANEOUS_CLAIMS = 4;
 
 /** The shard, partition or replication group that a record is about, if it names one. */

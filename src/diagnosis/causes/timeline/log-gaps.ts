@@ -18,7 +18,7 @@ export type LogGaps = ReadonlyMap<Node, readonly LogGap[]>;
 
 /** The share of some failures that a node's gaps must contain to explain them. */
 const MIN_COVERAGE = 0.8;
-/** The nodes that waited for a paused one log at least this long after it resumes. */
+/** How long before the others a node must resume to be blamed. Those that waited for it log again later. */
 const MIN_LEAD_MS = 250;
 /** Of many failures, this many are compared with the gaps. */
 const SAMPLE_SIZE = 40;
@@ -71,7 +71,7 @@ export function unavailableDuring(
   return isClear ? first.node : undefined;
 }
 
-/** The one silence, or the last of the exits, of a node that accounts for failures at some times. */
+/** The gap of a node that accounts for failures at the given times: a single silence, or the last of several exits. */
 function matchingGap(gaps: readonly LogGap[], times: readonly number[]): LogGap | undefined {
   let first: LogGap | undefined;
   let last: LogGap | undefined;

@@ -3,12 +3,12 @@ import type { Node } from '../../../system/node.ts';
 import { placeOf } from '../../records/nodes/evidence.ts';
 import type { Observation, ObservationIndex } from '../../records/observations/observation.ts';
 
-/** A list that is shorter than this share of the one before lists something else, such as the members that left. */
+/** A list below this share of the previous one's size is skipped: it lists something else, such as those that left. */
 const MIN_REMAINING_SHARE = 0.3;
 
 /**
- * Derives `member-removed` where a member list lacks a node that the list before had, and `member-joined` where a removed
- * node is listed again.
+ * Derives `member-removed` where a member list lacks a node that the list before had, and `member-joined` where a
+ * removed node is listed again.
  */
 export function memberListChanges(observations: ObservationIndex): Observation[] {
   const lines = new Map(observations.find(['members-listed']).map((list) => [placeOf(list), list]));

@@ -77,16 +77,19 @@ const KINDS: readonly (readonly [Signal, LossKind])[] = [
   ['connection-timeout', 'timeout'],
   ['connection-reset', 'closed'],
 ];
-/** A record that names more nodes than this is a list of members. */
+/** The most subjects taken from one record, because a record that names more is a list of members. */
 const MAX_SUBJECTS = 3;
 /** What a node logs when a connection was closed on purpose. */
 const CLOSED: readonly Signal[] = ['connection-reset', 'peer-unreachable'];
-/** Contact a moment later retracts these: a new leader needs a moment to listen, and a member refutes a false report that it failed. */
+/**
+ * The losses that are dropped if contact follows at once: a new leader needs a moment to listen, and a member refutes a
+ * false report that it failed.
+ */
 const RETRACTABLE: readonly Signal[] = ['connection-refused', 'peer-unreachable', 'member-removed'];
 /** An HTTP 5xx status, but not the digits of `10:00:05,503`, `sshd[503]`, `main.go:503` or `503 ms`. */
 const SERVER_ERROR = /(?<![\w.*#]|\d,|\w[-[]|\.[a-z]{1,4}:)5\d\d(?![\w.#]| ms\b)/;
 
-/** Finds who could not reach whom, in time order. */
+/** The outages in time order: spells of contact losses, without those that are planned or on a link that works. */
 export function outagesOf(
   observed: Observed,
   maintenance: Maintenance,
@@ -139,7 +142,7 @@ function isPlanned(maintenance: Maintenance, { observer, subject, timeMs, line }
   );
 }
 
-/** Returns a test for losses between two nodes that exchanged an answer at about that time: their link works. */
+/** Returns a test for whether a loss is no link failure: its nodes exchanged an answer, or one closed it on purpose. */
 function answersIn({ observations }: Observed): (loss: ContactLoss) => boolean {
   const errors = observations
     .find(['upstream-failed', 'overload'])
@@ -156,7 +159,7 @@ function answersIn({ observations }: Observed): (loss: ContactLoss) => boolean {
     (RETRACTABLE.includes(loss.line.signal) && reconnects(loss, 0, SAME_MOMENT_MS));
 }
 
-/** Identifies two nodes in either order. */
+/** A key for two nodes that is the same in either order. */
 export function linkOf(a: Node, b: Node): string {
   return a.name < b.name ? `${a.name}\0${b.name}` : `${b.name}\0${a.name}`;
 }
@@ -179,7 +182,7 @@ function pairIndex(
   };
 }
 
-/** Peers go on reporting a node until they have reconnected, and the node itself finds its old connections broken. */
+/** The downtime of the subject, or else the observer, at or just before a loss. Reports go on until they reconnect. */
 function coincidingDowntime(
   downtime: ReadonlyMap<Node, readonly Downtime[]>,
   { observer, subject, timeMs }: ContactLoss,

@@ -31,10 +31,10 @@ const CONNECT_FAILURES: readonly Signal[] = [
   'no-route',
   'connect-unanswered',
 ];
-/** Fewer failures can fall into a gap in some log by chance. */
+/** The fewest failures that are matched to a gap in a log, because fewer can fall into one by chance. */
 const MIN_FAILURES = 3;
 
-/** From the most direct evidence to the most circumstantial. */
+/** The rules in the order in which they are tried: from the most direct evidence to the most circumstantial. */
 const RULES: readonly Rule[] = [
   sameRecord,
   precedingAttempt,
@@ -62,7 +62,7 @@ export function inferSubjects(observed: Observed, gaps: LogGaps): Observation[] 
   });
 }
 
-/** Another phrase of the same line, or another line of the same stack trace, names the node. */
+/** Infers the node that another phrase of the same line, or another line of the same stack trace, names. */
 function sameRecord({ observations }: Observed): Inference {
   const signals: readonly Signal[] = [...SOCKET_FAILURES, 'replication-broken', 'replication-lag'];
   const named = observations.all.filter(({ subjects, tone }) => subjects.length > 0 && tone === 'bad');
@@ -77,7 +77,7 @@ function sameRecord({ observations }: Observed): Inference {
   };
 }
 
-/** `Connecting to kv-2:2181`, then `Connection refused`. */
+/** Infers the node of the preceding attempt, as in `Connecting to kv-2:2181` and then `Connection refused`. */
 function precedingAttempt({ observations }: Observed): Inference {
   return (failure) => {
     const { signal, observer, timeMs, file, position } = failure;
@@ -90,7 +90,7 @@ function precedingAttempt({ observations }: Observed): Inference {
   };
 }
 
-/** A replica that loses or resumes its stream means the peer that it last named, or else its cluster's primary. */
+/** Infers the source of a replica that loses or resumes its stream: the peer it last named, or else its primary. */
 function replicationSource({ observations, nodes }: Observed): Inference {
   const lines = new Set(observations.find(REPLICATION).map(placeOf));
   const replicas = new Set(observations.find(['role-replica']).map(({ observer }) => observer));
@@ -110,7 +110,7 @@ function replicationSource({ observations, nodes }: Observed): Inference {
   };
 }
 
-/** In a cluster of two, a member that is lost or rejoins is the other one. */
+/** Infers the other member of a cluster of two for a record about a lost or rejoined member. */
 function onlyPeer({ observations, knownNodes }: Observed): Inference {
   const lines = new Set(observations.find(['member-suspected', 'member-joined']).map(placeOf));
   const clusters = groupBy(knownNodes, ({ cluster }) => cluster);
@@ -122,7 +122,7 @@ function onlyPeer({ observations, knownNodes }: Observed): Inference {
   };
 }
 
-/** The observer reports one node as lost at the same moment: a database names a process, its supervisor the standby. */
+/** Infers for a timeout the one node that its observer reports as lost at the same moment. */
 function sameMoment({ observations }: Observed): Inference {
   return ({ signal, observer, timeMs, untimed }) => {
     if (signal !== 'connection-timeout' || untimed) return undefined;
@@ -133,7 +133,7 @@ function sameMoment({ observations }: Observed): Inference {
   };
 }
 
-/** Both ends of a broken link time out together, and the other end names the observer. */
+/** Infers for a timeout the one peer that times out on the observer at the same moment, as both ends of a link do. */
 function otherEnd({ observations }: Observed): Inference {
   const bySubject = groupBy(observations.find(['connection-timeout']), ({ subjects }) => subjects[0]);
   return ({ signal, observer, timeMs, untimed }) => {
@@ -145,7 +145,7 @@ function otherEnd({ observations }: Observed): Inference {
   };
 }
 
-/** A client library waits for the only server of its protocol, or for the one that led when the timeouts began. */
+/** Infers for a client's timeouts the only server of its protocol, or else the one that led when they began. */
 function calledPrimary(observed: Observed): Inference {
   const timeouts = observed.observations
     .find(TIMED_OUT)
@@ -166,7 +166,7 @@ function calledPrimary(observed: Observed): Inference {
   return (observation) => subjects.get(observation);
 }
 
-/** Failures that begin when one node's log stops, and end when it resumes, are about that node. */
+/** Infers the one node whose log stops when a spell of failures begins and resumes when it ends. */
 function silentNode(observed: Observed, gaps: LogGaps): Inference {
   const unnamed = observed.observations
     .find([...TIMED_OUT, ...CONNECTION_CLOSED, 'peer-unreachable'])
@@ -188,7 +188,7 @@ function silentNode(observed: Observed, gaps: LogGaps): Inference {
   return (observation) => subjects.get(observation);
 }
 
-/** Whether the log of a peer ended well before some failures and stayed so. That peer is then the first suspect. */
+/** Whether a peer exited well before some failures and was still down. That peer is then the first suspect. */
 function followsPeer(gaps: LogGaps, node: Node, [{ timeMs }]: Spell): boolean {
   return [...gaps].some(
     ([peer, own]) =>
@@ -198,8 +198,8 @@ function followsPeer(gaps: LogGaps, node: Node, [{ timeMs }]: Spell): boolean {
 }
 
 /**
- * Returns a test for whether some failures can be about a node. It rules out the observer's own callers, and any node in
- * whose place another is reported by name at that time: by the observer, or from the node's own cluster.
+ * Returns a test for whether some failures can be about a node. It rules out the observer's own callers, and any node
+ * in whose place another is reported by name at that time: by the observer, or from the node's own cluster.
  */
 function plausibilityTest(observed: Observed): (spell: Spell, node: Node) => boolean {
   const dependencies = dependenciesOf(observed);

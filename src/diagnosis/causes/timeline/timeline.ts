@@ -75,14 +75,14 @@ function withSubjects(lifecycle: Lifecycle): Observed {
   return revised(attributed, resolveAliases(attributed, gaps));
 }
 
-/** In a shorter log with no new errors, a steady one is probably the reason why the log was collected. */
+/** The shortest log without new errors in which errors count as steady. A shorter one was likely collected for them. */
 const LONG_LOG_MS = 600_000;
-/** A fault can fill most of a short log, so noise must also reach this near to both ends. */
+/** A steady error must reach within this share of both ends of the log, since a fault can fill most of a short one. */
 const EDGE_SHARE = 0.25;
 
 /**
- * Sets `isSteady` on the errors that the changes list as steady or as advice, outside the periods in which they surged. An error that
- * hits most of the work is left to the detectors.
+ * Sets `isSteady` on the errors that the changes list as steady or as startup advice, outside the periods in which they
+ * surged. An error that hits most of the work is left to the detectors.
  */
 function markSteady(
   all: readonly Observation[],

@@ -4,7 +4,7 @@ import { partitionCandidates } from './partition.ts';
 import { pauseCandidates } from './pause.ts';
 import { shutdownCandidates } from './shutdown.ts';
 
-/** Why a node was unavailable. Its peers see much the same in each case, so the explanations are proposed side by side. */
+/** Crashes, pauses, partitions and flapping. They look alike to a node's peers, so they are proposed side by side. */
 export const availability: Detector = {
   id: 'availability',
   patterns: [

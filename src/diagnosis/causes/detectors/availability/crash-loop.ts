@@ -15,9 +15,9 @@ import { citeExit, type Exit } from './exits.ts';
 /** Exits of consecutive incarnations, in time order. */
 export type Series = [Exit, ...Exit[]];
 
-/** Fewer exits in a row are reported one by one. */
+/** The fewest exits in a row that form a crash loop. Fewer are reported one by one. */
 export const MIN_LOOP_EXITS = 3;
-/** The highest weight for the lines of the first exits. The second shows the cause: the first often only sets the loop off. */
+/** The highest weights for the lines of the first two exits. The first often only sets the loop off. */
 const EXIT_WEIGHTS = [WEIGHT.key, WEIGHT.cause];
 
 /** Groups exits that follow each other closely: of one node, or of pods that replaced each other. */
@@ -92,7 +92,7 @@ export function crashLoop(timeline: ClusterTimeline, series: Series): Candidate 
   };
 }
 
-/** A loop restarts at once, so an exit that left no trace happened just before the next start. */
+/** When a loop began. An exit without a last line is dated just before the next start, as a loop restarts at once. */
 function loopStartMs({ downtime: { incarnation }, timeMs, onset }: Exit): number {
   const restartMs = incarnation.endLine ? undefined : incarnation.next?.startMs;
   return Math.max(onset?.latestMs ?? timeMs, (restartMs ?? 0) - MIN_OUTAGE_MS);
@@ -108,7 +108,7 @@ function hasOutlasted({ endMs }: ClusterTimeline, next: Incarnation, series: Ser
   return next.ending !== 'running' || next.readyMs !== undefined || endMs - next.startMs > roundMs;
 }
 
-/** Fatal errors in a log without timestamps, such as the output of a container that fails before it sets up logging. */
+/** Crashes and loops from fatal errors in logs without timestamps, such as the early output of a container. */
 export function untimedCrashes({ observations, activity }: ClusterTimeline): Candidate[] {
   const lines = observations
     .find(['crash-report', 'startup-failed'])

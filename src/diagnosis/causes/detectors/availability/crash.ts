@@ -96,7 +96,7 @@ function recoveryLines({ observations }: ClusterTimeline, { downtime }: Exit): O
   });
 }
 
-/** Some software logs nothing when it is stopped, so a short or unnoticed restart may have been intended. */
+/** Whether a restart may be intended, such as a short or unnoticed one. Some software logs nothing when stopped. */
 function looksPlanned(timeline: ClusterTimeline, exit: Exit): boolean {
   const { node, incarnation } = exit.downtime;
   if (incarnation.next === undefined) return false;
@@ -118,7 +118,7 @@ function precedesLog({ activity }: ClusterTimeline, { downtime: { node, startMs 
   return startMs < (activity.get(node)?.firstMs ?? 0);
 }
 
-/** Whether other services were restarted on purpose at that time, and nothing shows that this one would log a shutdown. */
+/** Whether a planned restart happened at that time, and no node of this cluster ever logs a shutdown. */
 function isAmidPlannedWork(
   { maintenance, incarnations }: ClusterTimeline,
   { downtime, timeMs }: Exit,
@@ -138,7 +138,7 @@ function wasActive({ activity }: ClusterTimeline, { downtime: { node, startMs } 
   return (activity.get(node)?.count(startMs - SETTLE_MS, startMs - SAME_MOMENT_MS) ?? 0) > 1;
 }
 
-/** A host closes the connections of a process that exits. Timeouts mean that it hung first, or that the host was down. */
+/** Whether peers saw a timeout before any closed connection. Then the process hung first, or its host was down. */
 function onlyTimedOut({ reports }: Exit): boolean {
   const first = reports.find(
     ({ signal }) => TIMED_OUT.includes(signal) || CONNECTION_CLOSED.includes(signal),

@@ -74,7 +74,7 @@ export function exitsOf(timeline: ClusterTimeline): Exit[] {
     .sort((a, b) => a.timeMs - b.timeMs);
 }
 
-/** A quiet node may have run for long after its last record. Reports before the last run of closed connections are of other events. */
+/** The reports from the last spell with a closed connection on. A quiet node may still have run during earlier ones. */
 function sinceLastClosed(reports: readonly Observation[]): readonly Observation[] {
   const isClosed = ({ signal }: Observation): boolean => CONNECTION_CLOSED.includes(signal);
   const [first] = spellsOf(reports, AFTERMATH_MS).findLast((spell) => spell.some(isClosed)) ?? [];
@@ -117,8 +117,8 @@ function sideEffectsOf(
 }
 
 /**
- * A process that left no last words exited between its last record and the first sign that it was gone. Timeouts are
- * logged late, so the end of a busy log is the better estimate unless the sign is a closed connection.
+ * Estimates when a process exited: at its exit line, or else between its last record and the first sign that it was
+ * gone. Timeouts are logged late, so the end of a busy log is preferred unless the sign is a closed connection.
  */
 function timeOf(
   timeline: ClusterTimeline,
@@ -156,7 +156,7 @@ function wasServing(timeline: ClusterTimeline, { node, startMs }: ExitDowntime):
   );
 }
 
-/** The lines around an exit: its last words, the restart, and what the others logged. */
+/** The lines around an exit: its last line, the restart, and what the others logged. */
 export function citeExit({ downtime: { node, incarnation }, reports, sideEffects }: Exit): EvidenceLine[] {
   const { endLine, lastLine, next } = incarnation;
   const restart = next?.startLine && cite(next.startLine, WEIGHT.supporting, 'restart');

@@ -4,9 +4,9 @@ import { byTime, type Observation } from '../../../records/observations/observat
 import { type ContactLoss, linkOf } from '../../timeline/reachability.ts';
 import type { Suspect } from './suspects.ts';
 
-/** Fewer outages than this are no pattern. */
+/** The fewest losses and recoveries that count as flapping. */
 export const MIN_FLAPS = 3;
-/** Any program on a node's host can open a connection, and a one-way fault lets it through. */
+/** Matches inbound connections, which show no recovery: any program can open one, even through a one-way fault. */
 const INBOUND = /accept|incoming|connection from/i;
 
 /** How often contact with a suspect was lost and then shown to be back, on the link that shows it most often. */

@@ -19,7 +19,7 @@ import { type Candidate, citeAll, ramp, WEIGHT } from '../detector.ts';
 import { MIN_FLAPS } from './flapping.ts';
 import { ISOLATED, isSymptom, type Suspect } from './suspects.ts';
 
-/** One such record is enough: it names the network as the problem. */
+/** The signals that name the network as the problem, so that one record is enough. */
 const EXPLICIT: readonly Signal[] = ['link-down', 'no-route', 'partition-detected'];
 
 /** Partitions that show only in the isolated node's own log, in records that name no other node. */

@@ -97,7 +97,7 @@ const FEATURES = {
   flapping: ['noRoute', 'lostTime', 'silent', 'closed', 'exited', 'minor'],
 } as const satisfies Record<string, readonly (keyof Signs)[]>;
 
-/** From this share of its losses on, a suspect's downtime is known, and other modules propose the crash or the pause. */
+/** The share of losses during a suspect's known downtime from which `crash.ts` and `pause.ts` explain it instead. */
 const MOSTLY = 0.5;
 
 /** Proposes, for each node that others lost contact with, every explanation that its peers' logs allow. */
@@ -137,7 +137,7 @@ function partition(profile: Profile): Candidate {
   };
 }
 
-/** One link or one direction failed. Nothing shows which end of a single link is at fault, so both are culprits. */
+/** The candidate that one link or direction failed. Both ends of a single link are culprits: either may be at fault. */
 function partialPartition(profile: Profile): Candidate {
   const { suspect, contacts, signs } = profile;
   const { onlyPartner, lost, witnesses, unaffected, heard } = contacts;

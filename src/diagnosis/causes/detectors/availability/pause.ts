@@ -114,7 +114,7 @@ function candidateOf(timeline: ClusterTimeline, silence: ObservedGap, claim: Cla
   };
 }
 
-/** A busy log dates a pause by its last line. A sparse one was silent before, so reports date it better. */
+/** The interval and onset of a pause. A busy log dates it by its last line, a sparse one by reports or lost time. */
 function timesOf(
   { startMs, endMs, downtime }: ObservedGap,
   firstReport: Observation | undefined,
@@ -146,7 +146,7 @@ function citeGap({ node, downtime, onResume }: ObservedGap): EvidenceLine[] {
   ];
 }
 
-/** Requests that were under way when the node resumed still fail, and it finds its old connections broken. */
+/** The losses just after a gap, as context: pending requests still fail, and the node finds its connections broken. */
 function citeLateReports({ endMs, inbound, outbound }: ObservedGap): EvidenceLine[] {
   if (endMs === undefined) return [];
   const losses = [inbound, outbound].flatMap((list) => between(list, endMs + 1, endMs + MIN_OUTAGE_MS));

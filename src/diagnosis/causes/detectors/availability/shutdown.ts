@@ -5,7 +5,7 @@ import { UNREACHABLE } from '../../../records/observations/signal-groups.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { type Candidate, cite, citeAll, WEIGHT } from '../detector.ts';
 
-/** Graceful shutdowns that were outages: no peer could take over, and callers failed for longer than a restart takes. */
+/** Graceful shutdowns that were outages: no peer could take over, and callers failed for longer than a restart. */
 export function shutdownCandidates({ incarnations, observations, nodes }: ClusterTimeline): Candidate[] {
   return [...incarnations.values()].flat().flatMap(({ node, ending, endLine, endMs, next }): Candidate[] => {
     if (ending !== 'graceful' || !endLine || nodes.some((other) => arePeers(node, other))) return [];

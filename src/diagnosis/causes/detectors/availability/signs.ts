@@ -37,7 +37,7 @@ export interface Contacts {
   readonly heard: readonly Observation[];
 }
 
-/** A node logs these about a message that it received. */
+/** The signals that show that a node received a message from their subject. */
 const RECEIVED: readonly Signal[] = ['vote-refused', 'vote-granted', 'accusation-heard', 'higher-term-seen'];
 /** Faults that break connections without the network being at fault. */
 const OTHER_FAULTS: readonly Signal[] = [
@@ -52,7 +52,7 @@ const OTHER_FAULTS: readonly Signal[] = [
   'certificate-rejected',
   'certificate-expired',
 ];
-/** Losses are still logged after a fault has ended. It surely lasted for this share of their time. */
+/** The share of the losses' time for which the fault surely lasted. Losses are still logged after it has ended. */
 const CORE_SHARE = 0.7;
 /** A node works normally if it logs this share of its usual records, given at least so many. */
 const WORKING = { share: 0.5, minRecords: 5 };
@@ -120,7 +120,7 @@ function errorSigns({ observations }: ClusterTimeline, suspect: Suspect) {
     suspected: losses.some(({ line }) => PEER_SUSPECTED.includes(line.signal)),
     /** The system itself calls it a partition. */
     reported: observations.has(['partition-detected'], { ...span, toMs: span.toMs + SETTLE_MS }),
-    /** Failed lookups count only if they came first: an isolated node cannot reach its resolver either. */
+    /** Another fault was logged. Failed lookups count only if they came first, since isolation causes them too. */
     otherFaults:
       observations.has(OTHER_FAULTS, { ...span, fromMs: interval.startMs - TIMEOUT_MS }) ||
       observations.has(['dns-failure'], { fromMs: interval.startMs - TIMEOUT_MS, toMs: interval.startMs }),
@@ -179,7 +179,7 @@ function activitySigns(timeline: ClusterTimeline, suspect: Suspect, { lost, only
     }),
     /** It found its connections broken only on its return. */
     wokeUp: lost.length === 0 && losses.some(({ observer }) => side.has(observer)),
-    /** It refused connections for long although it ran: it listens on the wrong address, or a firewall rejects them. */
+    /** It refused connections for long while it ran, as with a wrong listen address or a firewall. */
     refusedWhileRunning:
       records > 1 &&
       toMs - fromMs >= SUSTAINED_MS &&

@@ -28,7 +28,7 @@ import { between, type ObservedGap, REPLACED, RESUME_MS, TIMER_EXPIRED } from '.
 
 // A paused process and one that is cut off are both silent and unreachable. These features tell them apart.
 
-/** Reports that say that no answer came, not only that something failed. */
+/** The signals that say that no answer came, not only that something failed. */
 const UNANSWERED: readonly Signal[] = [...TIMED_OUT, 'member-suspected', 'member-removed'];
 /** Peers that log this share of their usual rate, and at least this many lines, still have work. */
 const WORKING = { share: 0.8, lines: 5 };

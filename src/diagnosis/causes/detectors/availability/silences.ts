@@ -38,14 +38,14 @@ export interface ObservedGap extends Gap {
   readonly waitsFor: readonly Node[];
 }
 
-/** A node finds that its role or its task went to another. */
+/** The signals with which a node finds that its role or its task went to another. */
 export const REPLACED: readonly Signal[] = [
   'higher-term-seen',
   'leader-stepped-down',
   'role-replica',
   'claim-lost',
 ];
-/** A timer of the node expired. */
+/** The signals that show that a timer of the node expired. */
 export const TIMER_EXPIRED: readonly Signal[] = [
   'connection-timeout',
   'member-suspected',
@@ -72,8 +72,8 @@ const MAX_COMPARED = 8;
 const MAX_LISTED = 64;
 
 /**
- * The gaps in which a node may have been paused: its silent downtime, and the ordinary gaps of a sparse log during which
- * others lost contact with it, or after which it finds its timers expired or its role gone.
+ * The gaps in which a node may have been paused: its silent downtime, and the ordinary gaps of a sparse log during
+ * which others lost contact with it, or after which it finds its timers expired or its role gone.
  */
 export function observedGaps(timeline: ClusterTimeline): ObservedGap[] {
   const { nodes, outages, observations, dependencies } = timeline;

@@ -4,15 +4,15 @@ import type { Node } from '../../../../system/node.ts';
 /** For each node, the nodes that it lost or that lost it. */
 type Graph = ReadonlyMap<Node, ReadonlyMap<Node, unknown>>;
 
-/** With fewer links for each node, almost any graph falls into two sides. */
+/** The fewest links per node for a split, because almost any sparser graph falls into two sides. */
 const MIN_LINKS_PER_NODE = 1.5;
 /** This share of the links must run between the sides. The others are unrelated failures. */
 const MIN_CROSSING_SHARE = 0.95;
 const CORRECTION_PASSES = 3;
 
 /**
- * The two sides of a split around a node, its own first; undefined if the broken links do not form two sides. In a large
- * cluster each member talks to only a few others, so two members of one side may have lost no partner in common.
+ * The two sides of a split around a node, its own first; undefined if the broken links do not form two sides. In a
+ * large cluster each member talks to only a few others, so two members of one side may have lost no partner in common.
  */
 export function splitAround(center: Node, links: Graph): [Node[], Node[]] | undefined {
   const partnersOf = (node: Node): Node[] => [...(links.get(node)?.keys() ?? [])];

@@ -36,7 +36,7 @@ const STALLING: FaultLines = {
   signals: ['pause-noted', 'gc-pause', 'heartbeat-late', 'cpu-starvation'],
   culprit: 'observer',
 };
-/** Fewer nodes can fall silent together by chance. */
+/** The fewest gaps that form a shared stall. */
 const MIN_CLIENTS = 2;
 
 /** Stalls that a process reports while it keeps logging: garbage collection, a blocked event loop, too little CPU. */
@@ -77,7 +77,7 @@ export function statedStalls(timeline: ClusterTimeline, silences: readonly Obser
   return [...stalls, ...statedFaults(timeline, BLOCKED)];
 }
 
-/** Busy nodes that fall silent together and resume together were waiting for something that they share. */
+/** Candidates for busy nodes that fall silent and resume together, and so probably waited for the same thing. */
 export function sharedStalls(timeline: ClusterTimeline, silences: readonly ObservedGap[]): Candidate[] {
   const groups: ObservedGap[][] = [];
   const long = silences.filter(

@@ -39,7 +39,7 @@ export interface Suspect {
   readonly symptoms: readonly Observation[];
   /** Records of contact between it and a partner, from the first loss on. */
   readonly recoveries: readonly Observation[];
-  /** The one of them that ends the outage. */
+  /** The recovery that ends the outage. */
   readonly recovery: Observation | undefined;
   readonly interval: Interval;
   /** Its share of the losses of its outage. */
@@ -55,9 +55,9 @@ export const ISOLATED: readonly Signal[] = [
   'connect-unanswered',
 ];
 const MAX_SUSPECTS = 4;
-/** A silence dates a fault only if it is about ten times the longest usual gap. */
+/** The surprise that a silence needs to date a fault: about ten times the longest usual gap. */
 const MIN_SURPRISE = 4;
-/** Fewer losses than this share of an outage are side effects of what is already explained. */
+/** A suspect with less than this share of the losses is dropped as a side effect if it begins during an earlier one. */
 const MIN_SHARE = 0.15;
 /** Two nodes are on the same side if they have this share of their partners in common. */
 const SAME_SIDE_SHARE = 0.6;
@@ -80,7 +80,7 @@ const BLAME = {
   downtime: 0.5,
   /** It logs more symptoms of isolation than any other node. */
   symptoms: 0.6,
-  /** It has peers that are not involved: one failed instance is likelier than one caller failing on a shared service. */
+  /** It has uninvolved peers: one failed instance is likelier than one caller failing on a shared service. */
   healthyPeers: 0.55,
   /** It is in all records. */
   volume: 0.3,
@@ -91,7 +91,7 @@ export function isSymptom({ signal, subjects }: Observation): boolean {
   return subjects.length === 0 || LEADERLESS.includes(signal) || signal === 'link-down';
 }
 
-/** The suspects of all outages. Without a recovery in between, a node that is soon reported again is still in the same outage. */
+/** The suspects of all outages. Those of one node are merged if they follow closely with no recovery in between. */
 export function suspectsOf(timeline: ClusterTimeline): Suspect[] {
   const suspects = timeline.outages.flatMap((outage) => coverOf(timeline, outage));
   return joinConsecutive(suspects, ({ recovery }) => recovery === undefined);
@@ -229,8 +229,8 @@ function linkBlame(node: Node, link: readonly ContactLoss[]): number {
 }
 
 /**
- * Of a split with too many nodes on either side to list as suspects, the side whose nodes are blamed more on average. That
- * is the smaller one, unless the errors point at the other.
+ * Of a split with too many nodes on either side to list as suspects, the side whose nodes are blamed more on average.
+ * That is the smaller one, unless the errors point at the other.
  */
 function wideSideOf(
   center: Node,
@@ -345,9 +345,7 @@ function earlySignsOf(
   return signs.slice(lastBeforeGap + 1);
 }
 
-/**
- * When work stopped that was still stopped at the first loss: it stops at once, and the loss is logged after a timeout.
- */
+/** The starts of the nodes' silences that last until the first loss. Work stops at once, but a loss takes a timeout. */
 function stallsBefore(timeline: ClusterTimeline, nodes: ReadonlySet<Node>, firstMs: number): number[] {
   const silences = timeline.downtime.filter(
     (down) => down.kind === 'silence' && down.surprise >= MIN_SURPRISE && nodes.has(down.node),
@@ -360,7 +358,7 @@ function stallsBefore(timeline: ClusterTimeline, nodes: ReadonlySet<Node>, first
     .map(({ startMs }) => startMs);
 }
 
-/** A wait that timed out began before it was logged. */
+/** The time of a record, less the wait that it reports if it is a timeout. */
 function beganMs({ signal, timeMs, attrs }: Observation): number {
   const waited = TIMED_OUT.includes(signal) || signal === 'peer-unreachable';
   return timeMs - (waited ? Math.min(attrs.ms ?? 0, AFTERMATH_MS) : 0);

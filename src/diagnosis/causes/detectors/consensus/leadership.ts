@@ -81,7 +81,7 @@ const WRITES_TO_REPLICA: StatedFault = {
   minLines: 5,
 };
 
-/** Lines that every failover produces for a moment. They count only if they go on, and any other fault explains them. */
+/** Nonspecific candidates for the spells of a fault that last or reach the end. Every failover causes short ones. */
 function symptoms(timeline: ClusterTimeline, fault: StatedFault): Candidate[] {
   return statedSpells(timeline, fault)
     .filter(
@@ -100,7 +100,7 @@ interface LeaderChange {
   readonly evidence: readonly EvidenceLine[];
 }
 
-/** One failover and one failback are not churn. */
+/** The fewest leader changes that count as churn: more than one failover and one failback. */
 const MIN_CHANGES = 3;
 
 function unplannedChanges(timeline: ClusterTimeline, terms: readonly LeaderTerm[]): LeaderChange[] {
@@ -122,7 +122,7 @@ function unplannedChanges(timeline: ClusterTimeline, terms: readonly LeaderTerm[
   });
 }
 
-/** Finds out whether the previous leader was lost. If the logs do not name it, any peer that was lost just then counts. */
+/** A leader change, with the previous leader if it stalled. If the logs name none, any peer that stalled counts. */
 function changeOf(timeline: ClusterTimeline, before: LeaderTerm | undefined, term: LeaderTerm): LeaderChange {
   const { observations, downtime, nodes, activity } = timeline;
   const fromMs = before?.startMs ?? term.startMs - SETTLE_MS;
@@ -160,7 +160,7 @@ function splitAtStableTerms(changes: readonly LeaderChange[]): LeaderChange[][] 
   return runs;
 }
 
-/** If several different leaders stalled in turn, the fault follows the role and is not that of one node. */
+/** The churn candidate for a run of changes. If different leaders stalled in turn, it blames them rather than all. */
 function churn(run: readonly LeaderChange[]): Candidate[] {
   if (run.length < MIN_CHANGES) return [];
   const terms = run.map(({ term }) => term);

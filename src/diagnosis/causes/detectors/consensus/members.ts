@@ -68,7 +68,7 @@ function absencesOf(timeline: ClusterTimeline): Absence[] {
     .sort((a, b) => a.startMs - b.startMs);
 }
 
-/** A quiet process may run long after its last record, so the first report of a peer dates the start. */
+/** The absence for a downtime. It starts at a peer's first report, as a quiet process may outlive its last record. */
 function ofDowntime(downtime: Downtime, losses: readonly ContactLoss[]): Absence[] {
   const { node, endMs } = downtime;
   const reports = losses.map(({ line }) => line);
@@ -94,8 +94,8 @@ function ofShutdown({ node, ending, endLine, endMs, next }: Incarnation): Absenc
 }
 
 /**
- * Nodes that their peers cannot reach and that log nothing meanwhile. A quiet node may be healthy and its peer
- * isolated, so one that has a log counts only if its host refuses connections.
+ * The absences of nodes that their peers cannot reach and that log nothing meanwhile. A quiet node may be healthy and
+ * its peer isolated, so one that has a log counts only if its host refuses connections.
  */
 function ofUnreachable({ activity }: ClusterTimeline, losses: readonly ContactLoss[]): Absence[] {
   const unexplained = losses.filter(

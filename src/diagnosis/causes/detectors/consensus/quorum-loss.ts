@@ -31,7 +31,7 @@ export const quorumLoss: Detector = {
   detect: (timeline) => clustersOf(timeline).flatMap((cluster) => candidatesOf(timeline, cluster)),
 };
 
-/** Counts the unavailable members; reports of no leader that this does not explain are candidates of their own. */
+/** Candidates for members that are absent together, and for the reports of no leader that those do not explain. */
 function candidatesOf(timeline: ClusterTimeline, cluster: Cluster): Candidate[] {
   const counted = overlappingAbsences(cluster.absences).flatMap((group) =>
     membersDown(timeline, cluster, group),
@@ -43,9 +43,9 @@ function candidatesOf(timeline: ClusterTimeline, cluster: Cluster): Candidate[] 
   return [...counted, ...reported];
 }
 
-/** A smaller cluster has no majority that survives a failure. */
+/** The smallest cluster whose majority survives a failure. */
 const MIN_MEMBERS = 3;
-/** A member has a leader or a majority. */
+/** The signals that show that a member has a leader or a majority. */
 const HAS_LEADER: readonly Signal[] = ['leader-elected', 'role-primary', 'quorum-regained'];
 
 /** Absences of different members that overlap. */
@@ -147,7 +147,7 @@ function leaderlessPeriods({ observations }: ClusterTimeline, { name }: Cluster)
   return periods;
 }
 
-/** A period without a leader. If running members also lost each other, a partition left no group with a majority. */
+/** The candidate for a period without a leader. It is `no-majority` if running members also lost each other. */
 function leaderless(
   timeline: ClusterTimeline,
   cluster: Cluster,
@@ -203,7 +203,7 @@ function electorateOf({ members, voters }: Cluster): readonly Node[] {
   return voters.size >= MIN_MEMBERS ? [...voters] : members;
 }
 
-/** Whether every member reports early in a period. An isolated member that returns also disturbs the others, but only then. */
+/** Whether all members report in the first half of a period. An isolated one disturbs the rest only on its return. */
 function areAllLeaderless(members: readonly Node[], reports: Spell, untilMs: number): boolean {
   // Without timestamps, nothing shows that the reports coincide.
   if (members.length > 1 && reports[0].untimed) return false;

@@ -51,7 +51,7 @@ const TWO_ACTIVE: StatedFault = {
 const RESIGNED: readonly Signal[] = [...STEPPED_DOWN, ...LEADERLESS, 'process-stopping'];
 const CONFLICTING_WRITES: readonly Signal[] = ['writes-discarded', 'replication-diverged'];
 
-/** A new term begins while the previous leader runs and has not given up its role. */
+/** The candidate for a term that begins while the previous leader runs and has not given up its role. */
 function overlappingTerms(
   timeline: ClusterTimeline,
   before: LeaderTerm | undefined,
@@ -103,8 +103,8 @@ function overlappingTerms(
 }
 
 /**
- * A higher term number fences the previous leader: it can no longer commit (Raft, Ongaro and Ousterhout 2014).
- * The leaders of different shards do not conflict either.
+ * Whether the leaders of two terms can both commit: they share a shard, and a term has no number. A higher term number
+ * fences the previous leader (Raft, Ongaro and Ousterhout 2014).
  */
 function canBothCommit(before: LeaderTerm, term: LeaderTerm): boolean {
   const shards = new Set(before.lines.map(shardOf));
@@ -114,7 +114,7 @@ function canBothCommit(before: LeaderTerm, term: LeaderTerm): boolean {
   );
 }
 
-/** A primary that was configured as such never logs its role: it is the only peer of a promoted replica that follows nobody. */
+/** The only peer of a promoted replica that followed nobody. A configured primary never logs its role. */
 function originalPrimary(
   { nodes, observations }: ClusterTimeline,
   { leader, startMs, term }: LeaderTerm,

@@ -34,7 +34,7 @@ import {
 type Failure = Symptom<'responses' | 'calls'> & { readonly tookMs?: number };
 
 const CALL_FAILED: readonly Signal[] = ['upstream-failed', 'circuit-open'];
-/** The call did not get as far as a response, so it does not show that the callee fails. */
+/** The signals of calls that got no response, and so do not show that the callee fails. */
 const NOT_REACHED: readonly Signal[] = [
   'connection-refused',
   'connection-timeout',

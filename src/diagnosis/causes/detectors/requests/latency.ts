@@ -50,11 +50,11 @@ const NOT_CONNECTED: readonly Signal[] = [
   'no-route',
   'dns-failure',
 ];
-/** A rise in logged durations that matters. */
+/** The smallest rise in logged durations that counts. */
 const MIN_SHIFT = { factor: 3, ms: 50, records: 5 };
-/** Every system has a few timeouts and slow operations. */
+/** The fewest lines of each kind that count, because every system has a few timeouts and slow operations. */
 const MIN_LINES = { timeouts: 8, slowOperations: 8, heldWorkers: 4, connectionFailures: 3 };
-/** Some servers report operations as slow that no user would notice. */
+/** The shortest slow operation that counts, because some servers report ones that no user would notice. */
 const MIN_SLOW_OPERATION_MS = 250;
 
 /** Instances are equally affected if their slowdowns differ by at most this factor. */
@@ -101,7 +101,7 @@ function slowResponses(timeline: ClusterTimeline): Slowness[] {
     .map((fact) => ({ ...symptomOf('durations', fact), usualMs: fact.usualMs ?? 0, slowMs: fact.tookMs }));
 }
 
-/** A number without a unit is read as milliseconds. If that makes operations outlast the logs, it is nanoseconds. */
+/** Whether a duration without a unit is in nanoseconds: read as milliseconds, its operations would outlast the logs. */
 function isInNanoseconds(timeline: ClusterTimeline, fact: FactOf<'latency-shift'>): boolean {
   return isBareDuration(fact.field) && fact.usualMs >= AFTERMATH_MS && fact.shiftedMs > lengthOf(timeline);
 }
@@ -145,7 +145,7 @@ function requestTimeouts({ observations }: ClusterTimeline): Observation[] {
     );
 }
 
-/** Databases and caches are at the end of a call chain, whether or not the logs show the calls. */
+/** Whether a node is a database or a cache. Those end a call chain, whether or not the logs show the calls. */
 function isStore({ kind }: Node): boolean {
   return kind === 'database' || kind === 'cache';
 }
@@ -172,7 +172,7 @@ function isOfSameService(a: Slowness, b: Slowness): boolean {
   return a.kind === b.kind && baseName(a.suspect.name) === baseName(b.suspect.name);
 }
 
-/** Comparable only between symptoms of one kind. */
+/** The slow duration of a symptom, or else its count. It is comparable only between symptoms of one kind. */
 function severityOf({ slowMs, count }: Slowness): number {
   return slowMs ?? count;
 }

@@ -36,7 +36,7 @@ const CALL_FAILED: readonly Signal[] = [
   'request-failed',
   'connection-refused',
 ];
-/** Logged by requests that wait for a busy key or shard. */
+/** The signals of requests that wait for a busy key or shard. */
 const CONTENTION: readonly Signal[] = [
   'slow-operation',
   'request-timeout',
@@ -121,7 +121,7 @@ function retryStorms(timeline: ClusterTimeline): Candidate[] {
   });
 }
 
-/** A caller that fails many times as often as it normally logs at all is retrying, whether or not it says so. */
+/** Retry storms inferred from a caller that fails often and logs at many times its normal rate. */
 function unloggedRetries(timeline: ClusterTimeline): Candidate[] {
   // A server logs a failure for each request that it gets, so there the retries are those of its clients.
   const lines = timeline.observations
@@ -177,7 +177,7 @@ function growthOf(timeline: ClusterTimeline, gauge: 'backlog' | 'handles'): Fact
   );
 }
 
-/** A queue grows because less leaves it or because more arrives. The second is a fault only if it does not drain. */
+/** Growing backlog gauges, blamed on the nodes that slowed. One that drains counts only with an unplanned slowdown. */
 function backlogs(timeline: ClusterTimeline): Candidate[] {
   const drops = factsOf(timeline, 'value-shift')
     .filter(({ field, from, to }) => to < from && isProgressName(field))
@@ -274,7 +274,7 @@ function hotKeys(timeline: ClusterTimeline): Candidate[] {
   });
 }
 
-/** One instance slows down under several times its normal load, while the load of its peers is unchanged. */
+/** An instance that slows down under several times its normal load, while the load of its peers is normal. */
 function hotNodes(timeline: ClusterTimeline): Candidate[] {
   return factsOf(timeline, 'latency-shift').flatMap((fact) => {
     const { node, startMs, endMs, usualMs, shiftedMs, count } = fact;

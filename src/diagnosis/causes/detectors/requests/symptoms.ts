@@ -1,5 +1,5 @@
-// What the request detectors share: a fault in a call chain shows at every tier above it, so its symptoms are grouped by
-// time and blamed on the deepest service.
+// What the request detectors share: a fault in a call chain shows at every tier above it, so its symptoms are grouped
+// by time and blamed on the deepest service.
 
 import { distinct, groupBy, maxBy } from '../../../../common/collections.ts';
 import { sumBy } from '../../../../common/counting.ts';
@@ -23,7 +23,7 @@ export interface Symptom<Kind extends string = string> extends Period {
   readonly reporters: readonly Node[];
   /** The number of requests or lines. */
   readonly count: number;
-  /** It rests on either matched lines or a structural fact. */
+  /** The matched lines; empty if it rests on `fact` instead. */
   readonly lines: readonly Observation[];
   readonly fact?: NodeFact;
 }
@@ -35,7 +35,7 @@ export type AccessFact = FactOf<'bad-requests' | 'bad-route'>;
 export const NOTICEABLE_MS = 1_000;
 /** What lasts for this share of the logs, and from their beginning, is normal for the system. */
 const CHRONIC_SHARE = 0.6;
-/** Fewer records do not show a rate. */
+/** The fewest records from which a normal rate is computed. */
 const MIN_RECORDS_FOR_RATE = 15;
 
 /** Whether an access log says where it sent the requests. */
@@ -43,7 +43,7 @@ export function namesUpstream({ service, servers }: AccessFact): boolean {
   return service !== undefined || servers.length > 0;
 }
 
-/** Shorter problems are restarts and hiccups. Responses that are only a little late must be so for longer. */
+/** Whether a problem lasts longer than a restart or a hiccup. Mildly slow responses must last longer still. */
 export function isLasting(fact: AccessFact): boolean {
   const isMild = fact.problem === 'slow' && fact.tookMs < NOTICEABLE_MS;
   return lengthOf(fact) >= (isMild ? QUIET_GAP_MS : SUSTAINED_MS);

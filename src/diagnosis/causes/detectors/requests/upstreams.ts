@@ -47,22 +47,22 @@ const ROUTE_PATTERNS: Readonly<Partial<Record<Outcome, PatternWith<'route'>>>> =
   timeout: 'latency-spike',
   slow: 'latency-spike',
 };
-/** The client errors that a fault of the server can cause, by status. Any scanner causes the others. */
+/** The pattern for each 4xx status that a fault of the server can cause. Any scanner causes the others. */
 const REJECTION_PATTERNS: Readonly<Record<number, PatternWith<'rejected-requests'>>> = {
   401: 'tls-auth-failure',
   403: 'tls-auth-failure',
   429: 'limit-reached',
 };
 
-/** A smaller share of failed requests is only a hint. */
+/** Failures below this share of the requests get the `rare` feature. */
 const RARE_SHARE = 0.08;
 const MIN_ROUTE_FAILURES = { count: 15, share: 0.5 };
 const MIN_REJECTIONS = { count: 20, share: 0.7 };
-/** Rejections under this many times the normal load come from a crawler or from someone who guesses passwords. */
+/** Rejections are ignored above this many times the normal load, which suggests a crawler or password guessing. */
 const SURGE_FACTOR = 2;
 const MAX_NAMES = 3;
 
-/** What an access log shows: a backend or a route that fails, times out or is slow, or a server that rejects its clients. */
+/** Backends and routes that fail, time out or are slow, and servers that reject their clients, from access logs. */
 export const upstreams: Detector = {
   id: 'upstreams',
   patterns: distinct(Object.values(UPSTREAM_PATTERNS).flat(), Object.values(REJECTION_PATTERNS)),
@@ -81,7 +81,7 @@ function failingUpstreams(timeline: ClusterTimeline): Candidate[] {
   });
 }
 
-/** Errors and durations say nothing about another server unless the log names one; gateway failures always do. */
+/** Whether a fact is about another server: the log names one, or the problem is a gateway failure. */
 function isAboutUpstream(fact: BadRequests): boolean {
   return namesUpstream(fact) || (fact.problem !== 'error' && fact.problem !== 'slow');
 }
@@ -144,7 +144,7 @@ function loggedNames({ service, servers, healthyServers }: AccessFact): readonly
   return called ? [called] : servers;
 }
 
-/** Equal for facts whose backends a message would name alike. */
+/** A key that is equal for facts whose backends a message would name alike. */
 function upstreamKey(timeline: ClusterTimeline, fact: AccessFact): string {
   const names = loggedNames(fact);
   const listed = names.slice(0, MAX_NAMES).join() + (names.length > MAX_NAMES ? '+' : '');
@@ -215,7 +215,7 @@ function isServiceWide(timeline: ClusterTimeline, route: AccessFact): boolean {
   );
 }
 
-/** Requests beyond the usual number do not count: they may come from one client that repeats a failing request. */
+/** Whether most requests of a route fail for a while. Those beyond the usual number may be one client's retries. */
 function isMostOfRoute(fact: FactOf<'bad-route'>): boolean {
   const usual = Math.min(fact.among, fact.expected);
   const failed = fact.count - (fact.among - usual);

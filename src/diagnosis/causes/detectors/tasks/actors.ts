@@ -1,5 +1,3 @@
-/** Names what the actors of deviating ids do to each other. */
-
 import { distinct, groupBy, maxBy, tally } from '../../../../common/collections.ts';
 import type { Node } from '../../../../system/node.ts';
 import { REACTION_MS } from '../../../read/time-scales.ts';
@@ -92,7 +90,7 @@ function mentions({ entry: { record } }: Step, actor: string): boolean {
   return words.has(actor.slice(actor.lastIndexOf('.') + 1));
 }
 
-/** The last record of each actor is about an unfinished id and names the next actor, in a circle. */
+/** The deadlock candidate for actors whose last records are about unfinished ids and name each other in a circle. */
 function mutualWait(timeline: ClusterTimeline, deviation: Deviation): Candidate[] {
   if (deviation.type !== 'stopped') return [];
   const { cohort, cases } = deviation;

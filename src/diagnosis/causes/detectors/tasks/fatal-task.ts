@@ -24,7 +24,7 @@ interface Death {
   readonly step: Mention;
 }
 
-/** One crash during a task may be chance. Queues often give up on a task after the second. */
+/** The fewest crashes that blame a task. One may be chance, and queues often give up after the second. */
 const MIN_DEATHS = 2;
 const MANY_DEATHS = 4;
 const MAX_QUOTED = 3;

@@ -23,7 +23,7 @@ const NO_PROGRESS: StatedFault = {
   culprit: 'observer',
   minLines: 3,
 };
-/** Each round lasts as long as the processing timeout, which is often minutes. */
+/** Work that keeps exceeding its processing timeout. The gap is long because each round often takes minutes. */
 const PROCESSING_TIMEOUT: StatedFault = {
   pattern: 'livelock',
   message: 'processing-timeout',
@@ -36,7 +36,7 @@ const PROCESSING_TIMEOUT: StatedFault = {
 const ATTEMPTS = /attempt|try|trie[sd]|round|iter|loop|cycle|turn|step|pass|spin|conflict|abort/i;
 const MIN_ATTEMPTS = 5;
 
-/** A counter of attempts grows while the counter of completed work does not. */
+/** The livelock candidate for a counter that grows while the counter of completed work does not. */
 function stalledCounter(fact: FactOf<'no-progress'>): Candidate[] {
   const { field: growing, stuck, grownBy } = fact;
   if (grownBy < MIN_ATTEMPTS) return [];

@@ -77,16 +77,16 @@ function wasTakenOver(timeline: ClusterTimeline, spell: Spell): boolean {
 const MIN_OVERLAPS = 3;
 /** This many completed tasks show how a pool normally works, and that it has capacity. */
 const MIN_COMPLETED = 10;
-/** Clocks differ, and a worker logs the end of a task after releasing it. */
+/** The overlap that is tolerated, because clocks differ and a worker logs the end of a task after releasing it. */
 const RELEASE_MS = 200;
 /** A task is overdue after this many times the usual duration. */
 const OVERDUE_FACTOR = 10;
-/** If a larger share of the tasks has several workers, that is by design. It depends on how a claim is worded. */
+/** The share of tasks with several workers above which sharing is taken to be by design, for each verb of a claim. */
 const MAX_SHARED_SHARE = { claim: 1, take: 0.7, start: 0.4, finish: 0.4 } as const;
-/** If a larger share of the tasks stays open, their results are not all logged. */
+/** The largest share of open tasks that is reported. A larger one means that results are not all logged. */
 const MAX_OPEN_SHARE = 0.25;
 
-/** What is found in each pool. A dispatcher and its workers log the same tasks, so later pools may add nothing. */
+/** Runs `find` on each pool, and drops a pool whose tasks are mostly known: dispatchers and workers log the same. */
 function oncePerTask<T extends { readonly id: string }>(
   pools: readonly WorkerPool[],
   find: (pool: WorkerPool) => T[],
@@ -171,7 +171,7 @@ function wasDown({ downtime }: ClusterTimeline, { worker, taken }: Attempt, seco
   return downtime.some((down) => down.node.name === worker && down.kind === 'exit' && overlap(down, between));
 }
 
-/** A second worker took tasks while the first was still working on them. */
+/** The candidate for tasks that a second worker took while the first was still working on them. */
 function overlappingClaims(
   timeline: ClusterTimeline,
   pool: WorkerPool,

@@ -37,7 +37,7 @@ export function poisonCandidates(timeline: ClusterTimeline): Candidate[] {
   ];
 }
 
-/** Four bytes of a text protocol, read as a length, exceed this. Port scanners and health checks send them. */
+/** Sizes from this on are ignored: they are text from a port scanner or a health check, read as a length. */
 const IMPLAUSIBLE_BYTES = 2 ** 28;
 
 const TOO_LARGE: StatedFault = {
@@ -79,12 +79,12 @@ const EXTERNAL_ERRORS: readonly Signal[] = [
   'conflict',
   'deadlock',
 ];
-/** Queues with a retry limit give up after fewer attempts. */
+/** The fewest failed attempts that blame a task. Queues with a retry limit give up sooner. */
 const MIN_FAILURES = 6;
-/** If fewer other tasks succeed for each one that fails, the tasks are not to blame. */
+/** `othersSucceed` needs this many completed tasks for each failing one. */
 const MIN_SUCCESSES_PER_TASK = 3;
 
-/** Parse errors and exceptions about unexpected values, one for each record, unless the record also names an external error. */
+/** Parse errors and program errors, one for each record, unless the record also names an external error. */
 function inputErrors({ observations }: ClusterTimeline): Observation[] {
   const errors = observations.find(BAD_INPUT.signals, { steady: true }).filter((line) => !isInfo(line));
   if (errors.length === 0) return [];
@@ -94,7 +94,7 @@ function inputErrors({ observations }: ClusterTimeline): Observation[] {
   );
 }
 
-/** The same tasks fail on several workers again and again, while others succeed. */
+/** The candidate for tasks that fail on several workers again and again. */
 function failingTasks(timeline: ClusterTimeline, pool: WorkerPool): Candidate[] {
   const external = placesOf(timeline.observations.find(EXTERNAL_ERRORS, { steady: true }));
   const isOwnFailure = ({ outcome, last: { record } }: Attempt): boolean =>
@@ -128,7 +128,7 @@ function failingTasks(timeline: ClusterTimeline, pool: WorkerPool): Candidate[] 
   ];
 }
 
-/** A node logs the identical input error again and again, so it retries the same data. */
+/** The candidate for a node that keeps logging the identical input error, and so retries the same data. */
 function retriedInput(
   timeline: ClusterTimeline,
   fact: FactOf<'repeated-error'>,
@@ -159,7 +159,7 @@ function retriedInput(
   ];
 }
 
-/** The instances of a service begin to throw on their input. The errors do not show that it is always the same message. */
+/** The candidate for a service that keeps throwing on its input. It is nonspecific, as the messages may differ. */
 function badInput(timeline: ClusterTimeline, spell: Spell): Candidate[] {
   if (lineCount(spell) < (BAD_INPUT.minLines ?? 0) || durationOf(spell) < TIMEOUT_MS) return [];
   const stated = statedCandidate(timeline, BAD_INPUT, { spell, culprit: spell[0].observer });
