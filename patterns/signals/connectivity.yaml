@@ -678,6 +678,7 @@
       - 'PQPING_NO_RESPONSE'
     erlang:
       - 'noconnection'
+      - '''global'' at <any> failed to connect to <peer>'
     scylla:
       - 'Raft server <any> as dead'
     pinot:

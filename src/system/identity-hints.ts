@@ -252,7 +252,6 @@ export function mergeIdentityHints(
   for (const [key, values] of from.self) add(countsFor(into.self, key), values);
   for (const kind of ['pairs', 'before', 'addresses'] as const) add(into[kind], from[kind]);
   for (const port of from.ports) into.ports.add(port);
-
   for (const { address, timeMs } of from.upstreams.slice(0, MAX_UPSTREAMS))
     into.upstreams.push({ address: rename(address), timeMs });
 }

@@ -259,8 +259,8 @@ function successivePods(streamsOf: ReadonlyMap<string, readonly HintedStream[]>)
     .filter(([name]) => isPod(name) && !streamsOf.has(workloadOf(name)))
     .map(([name, streams]) => ({
       name,
-      firstMs: Math.min(...streams.map(({ facts }) => facts?.activity.firstMs ?? Number.POSITIVE_INFINITY)),
-      lastMs: Math.max(...streams.map(({ facts }) => facts?.activity.lastMs ?? Number.NEGATIVE_INFINITY)),
+      firstMs: Math.min(...streams.map(({ stats }) => stats?.activity.firstMs ?? Number.POSITIVE_INFINITY)),
+      lastMs: Math.max(...streams.map(({ stats }) => stats?.activity.lastMs ?? Number.NEGATIVE_INFINITY)),
     }))
     .sort((a, b) => a.firstMs - b.firstMs);
   const followEachOther = (own: readonly Pod[]): boolean =>

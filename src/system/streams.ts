@@ -21,7 +21,7 @@ export interface Stream {
   /** Whether it holds status reports from Kubernetes or Docker. Its label is then reliable, however few the records. */
   isStatusStream?: boolean;
   /** The times of its first and last record, if known. */
-  facts?: { activity: { firstMs: number | undefined; lastMs: number | undefined } };
+  stats?: { activity: { firstMs: number | undefined; lastMs: number | undefined } };
 }
 
 /** A stream with its identity hints. */
@@ -106,7 +106,7 @@ const MEMBER_ID = /^[0-9a-f]{8,16}$/;
 /** Whether a file has unlabeled records and member ids that follow each other in time: one member that was re-added. */
 function areSuccessiveIds(list: readonly HintedStream[], named: readonly HintedStream[]): boolean {
   const spans = named
-    .map(({ facts }) => ({ fromMs: facts?.activity.firstMs ?? 0, toMs: facts?.activity.lastMs ?? 0 }))
+    .map(({ stats }) => ({ fromMs: stats?.activity.firstMs ?? 0, toMs: stats?.activity.lastMs ?? 0 }))
     .sort((a, b) => a.fromMs - b.fromMs);
   return (
     list.some(({ rawNode }) => rawNode === undefined) &&
@@ -230,10 +230,10 @@ export function sharedNames<T extends Stream>(streams: readonly T[]): Map<string
 
 /** The streams that start only after another of them has ended. */
 export function continuations<T extends Stream>(streams: readonly T[]): T[] {
-  const firstEndMs = Math.min(...streams.map(({ facts }) => facts?.activity.lastMs ?? Infinity));
-  const firstMs = Math.min(...streams.map(({ facts }) => facts?.activity.firstMs ?? Infinity));
-  return streams.filter(({ facts }) => {
-    const startMs = facts?.activity.firstMs ?? -Infinity;
+  const firstEndMs = Math.min(...streams.map(({ stats }) => stats?.activity.lastMs ?? Infinity));
+  const firstMs = Math.min(...streams.map(({ stats }) => stats?.activity.firstMs ?? Infinity));
+  return streams.filter(({ stats }) => {
+    const startMs = stats?.activity.firstMs ?? -Infinity;
     return startMs >= firstEndMs && startMs > firstMs;
   });
 }

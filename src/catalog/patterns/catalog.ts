@@ -14,7 +14,6 @@ export interface Catalog {
   /** Derived from `signals`. Only a compiled catalog has it. */
   phraseSummary?: PhraseSummary;
   /** Keyword heuristics for records that match no phrase. */
-
   patterns: ReadonlyMap<PatternId, PatternEntry>;
   words: WordsEntry;
   products: ProductsEntry;

@@ -39,7 +39,6 @@ export function readCatalog(folder: string): Catalog {
   }
   const signals = readSignals(folder, problems);
   const patterns = readPatterns(folder, problems);
-
   const words = readOne(folder, 'words.yaml', wordsFile, problems);
   const products = readOne(folder, 'products.yaml', productsFile, problems);
   const coordination = readOne(folder, 'coordination.yaml', coordinationFile, problems);
@@ -48,7 +47,6 @@ export function readCatalog(folder: string): Catalog {
   if (problems.length > 0) throw new CatalogError(problems);
   return {
     signals,
-
     patterns,
     words: words ?? { negators: [], fillers: [], requests: [], telling: [], concepts: {} },
     products: products ?? productsFile.parse({}),

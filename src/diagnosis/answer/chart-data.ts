@@ -83,13 +83,13 @@ export function buildChartData(
 ): ChartData {
   const { timelines, changeList, changes, episodes } = diagnosis;
   const { findings } = analysis;
-  const { input, collectors } = run.built;
+  const { input, streamStats } = run.built;
   // The scan includes context on both sides of the requested time.
   const startMs = Math.max(input.startMs, run.requested.startMs);
   const endMs = Math.min(input.endMs, run.requested.endMs ?? Infinity);
   const all = { startMs, endMs: Math.max(endMs, startMs + 1000) };
   const views = input.endMs > 0 ? chooseViews(all, findings.filter(isIncident)) : [];
-  const activities = new Map(Array.from(collectors, ([{ name }, { activity }]) => [name, activity]));
+  const activities = new Map(Array.from(streamStats, ([{ name }, { activity }]) => [name, activity]));
   const lanes = timelines.flatMap((timeline) =>
     timeline.nodes.map((node): Lane => {
       const activity = activities.get(node.name);

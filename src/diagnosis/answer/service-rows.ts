@@ -20,11 +20,11 @@ export function serviceRows(
   { requests, span }: ChangeList,
   asked: { symptom: Symptom; nodes: readonly string[]; episode: Episode | undefined },
   sampling: number,
-  { requests: lines, collectors }: Pick<BuiltEvidence, 'requests' | 'collectors'>,
+  { requests: lines, streamStats }: Pick<BuiltEvidence, 'requests' | 'streamStats'>,
 ): ServiceRow[] {
   const traced = requests ? rowsOf(requests, span, sampling) : [];
   // Request lines are not used if a log was reduced, because it lacks the requests of whole periods.
-  const isReduced = [...collectors.values()].some(({ thinned }) => thinned.length > 0);
+  const isReduced = [...streamStats.values()].some(({ thinned }) => thinned.length > 0);
   const logged = (isReduced ? [] : rowsOf(lines.survey, span, 1)).filter(({ service }) =>
     traced.every((row) => row.service !== service),
   );

@@ -122,7 +122,7 @@ const MAX_LAST_LINE_CHARS = 140;
 
 /** Classifies how each node's log ends. `files`: the read reports by file name. */
 export function logEndings(
-  { streamsOf, collectors, input }: BuiltEvidence,
+  { streamsOf, streamStats, input }: BuiltEvidence,
   changes: readonly Change[],
   files: ReadonlyMap<string, Pick<FileReport, 'endsMidLine' | 'lines'>>,
 ): Map<Node, Ending> {
@@ -133,7 +133,7 @@ export function logEndings(
   );
   const logs = [...streamsOf].flatMap(([node, streams]) => {
     const excerpt = lastExcerpt(streams);
-    const activity = collectors.get(node)?.activity;
+    const activity = streamStats.get(node)?.activity;
     return excerpt && activity ? [{ node, excerpt, activity, last: once(() => parseSample(excerpt)) }] : [];
   });
   const endingLikeSiblings = once(() => {
@@ -183,7 +183,7 @@ export function lastRecord(streams: readonly StreamScan[]): RecordSample | undef
 function lastExcerpt(streams: readonly StreamScan[]): Excerpt | undefined {
   const [latest] = streams
     .filter(({ isStatusStream, previousLine }) => !isStatusStream && previousLine !== undefined)
-    .sort((a, b) => (b.facts.activity.lastMs ?? 0) - (a.facts.activity.lastMs ?? 0));
+    .sort((a, b) => (b.stats.activity.lastMs ?? 0) - (a.stats.activity.lastMs ?? 0));
   if (latest?.previousLine === undefined) return undefined;
   const { previousFile: file, previousLine: line, previousMs: timeMs, previousText } = latest;
   return excerptOf(file, previousText.at(line, timeMs));

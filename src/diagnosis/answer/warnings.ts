@@ -149,7 +149,7 @@ export function outOfRangeWarnings(
 
 /** Warns if a log has more records about tasks and shared state than are followed. */
 export function unfollowedWarnings({ streams }: LogScan, idsUntilMs: number): string[] {
-  const fromMs = unfollowedFromMs([...streams.values()].map(({ facts }) => facts));
+  const fromMs = unfollowedFromMs([...streams.values()].map(({ stats }) => stats));
   const ids = Number.isFinite(idsUntilMs)
     ? [`Ids were followed only until ${iso(idsUntilMs)}. Pass "since" for later ones.`]
     : [];

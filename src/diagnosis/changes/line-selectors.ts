@@ -78,7 +78,7 @@ async function select(
   read: ReadPeriods,
 ): Promise<Selector[] | undefined> {
   const { startMs, endMs, sample } = change;
-  const service = [...built.collectors].filter(([node]) => peers.has(node.name));
+  const service = [...built.streamStats].filter(([node]) => peers.has(node.name));
   // A reduced log favors rare records.
   if (startMs === undefined || endMs === undefined || service.some(([, { thinned }]) => thinned.length > 0))
     return undefined;

@@ -40,7 +40,7 @@ export function inputOf({ scan, built, lifecycles }: Run): ChangeInput {
     .sort((a, b) => (b.readyMs ?? 0) - (a.readyMs ?? 0));
   const formedMs = (own: Incarnation | undefined): number | undefined =>
     own?.startLine && starts.find(({ startMs }) => Math.abs(startMs - own.startMs) <= SETTLE_MS)?.readyMs;
-  const nodes = [...built.collectors].map(([node, collector]): NodeLog => {
+  const nodes = [...built.streamStats].map(([node, collector]): NodeLog => {
     const { activity, templates } = collector;
     const merged = [...groupBy(templates, ([id]) => finalId(id))];
     const resource = built.streamsOf.get(node)?.[0]?.resources?.[0];

@@ -45,7 +45,7 @@ async function countFault(
   const { survey, attributes, writers, operationOf } = built.requests;
   const { origins, problem, factor = 0, startMs, endMs } = fault;
   const nodes = [...(writers.get(origins[0].operation.service) ?? [])];
-  if (nodes.some((node) => built.collectors.get(node)?.thinned.length)) return;
+  if (nodes.some((node) => built.streamStats.get(node)?.thinned.length)) return;
   const operations = new Set(fault.all.map(({ operation }) => operation));
   const kinds = new Set(origins.map(kindOf));
   const isBad = (line: Request): boolean =>

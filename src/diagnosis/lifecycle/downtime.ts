@@ -24,7 +24,6 @@ export interface ExitDowntime extends Interval {
 export interface SilentDowntime extends Silence {
   readonly kind: 'silence';
   readonly node: Node;
-
   /** What it logged on resuming that shows lost time. */
   readonly onResume: readonly Observation[];
 }

@@ -51,12 +51,10 @@ export function isInMaintenance(
 
 /** Finds the planned work: cluster formation, and graceful restarts and shutdowns. */
 export function maintenanceOf(observed: Observed, incarnations: Incarnations): Maintenance {
-  const windows = [
-    ...[...incarnations.values()].flatMap((own) => [
-      ...startupWindow(observed, own[0]),
-      ...own.filter((one) => !isForcedToStop(observed, one)).flatMap((one) => shutdownWindow(one)),
-    ]),
-  ];
+  const windows = [...incarnations.values()].flatMap((own) => [
+    ...startupWindow(observed, own[0]),
+    ...own.filter((one) => !isForcedToStop(observed, one)).flatMap(shutdownWindow),
+  ]);
   return groupBy(
     windows.sort((a, b) => a.startMs - b.startMs),
     ({ node }) => node,

@@ -17,7 +17,6 @@ export interface ProcessLog {
   readonly stats: StreamStats;
   /** Its own lines that match the phrases of some signals. */
   lines(signals: readonly Signal[], fromMs?: number, toMs?: number): Observation[];
-
   /** The lines in which other nodes report it as unreachable. */
   reports(fromMs: number, toMs: number): Observation[];
   /** If its address is unknown, the lines in which its peers are refused at an address that no log claims. */

@@ -53,7 +53,6 @@ function hasOtherSign(log: ProcessLog, line: Observation): boolean {
   if (log.lines(EXPLICIT_START, timeMs - REACTION_MS, timeMs + REACTION_MS).length > 0) return true;
   const gapMs = gapBefore(startAt(log, line));
   if (gapMs < MIN_GAP_MS) return false;
-
   return (
     repeatsFirstStart(log, line) ||
     exitBefore(log, line, timeMs - gapMs - REACTION_MS) !== undefined ||

@@ -51,7 +51,6 @@ const POINTS = {
   unitStarted: 2,
   /** For each template that the log also begins with. */
   firstLine: 1,
-
   repeatsFirstStart: 1,
   /** The log begins with a start, and these lines have neither its first line nor a banner. */
   unlikeFirstStart: -2,
@@ -289,7 +288,6 @@ function signsAround(log: ProcessLog, burst: Burst, lastStart: Burst | undefined
   return {
     gap,
     longGap: gapMs >= MIN_OUTAGE_MS,
-
     interruptsRoutine:
       gapMs >= TIMEOUT_MS &&
       withSignal(burst, 'first-lines-again').some(({ previousEnd }) => previousEnd === 'routine'),

@@ -24,25 +24,6 @@ export type StreamExcerpt = Excerpt & { stream: string };
 /** Two records that show a fact only side by side, such as an id and its duplicate. The earlier one is first. */
 export type Contrast = readonly [StreamExcerpt, StreamExcerpt];
 
-/** The most contrasts kept for a fact. Two are enough for a reader to verify it. */
-const MAX_CONTRASTS = 2;
-
-type Side = { excerpt: Excerpt | undefined; stream: string };
-
-/** The first pairs for which both excerpts were kept. */
-function toContrasts(pairs: readonly (readonly [Side, Side])[]): Contrast[] {
-  const contrasts: Contrast[] = [];
-  for (const [a, b] of pairs) {
-    if (a.excerpt === undefined || b.excerpt === undefined) continue;
-    contrasts.push([
-      { ...a.excerpt, stream: a.stream },
-      { ...b.excerpt, stream: b.stream },
-    ]);
-    if (contrasts.length === MAX_CONTRASTS) break;
-  }
-  return contrasts;
-}
-
 const MAX_TEXT = 800;
 /** The excerpt of a longer line is copied, because a slice would keep the whole line in memory. */
 const LONG_TEXT = 2000;
@@ -95,7 +76,7 @@ export function makeExcerpt(file: string, line: number, timeMs: number | undefin
 }
 
 /** Orders by time, then file and line. Lines without a timestamp come last. */
-export function compareExcerpts(a: Excerpt, b: Excerpt): number {
+export function compareExcerpts(a: Omit<Excerpt, 'text'>, b: Omit<Excerpt, 'text'>): number {
   const byTime = (a.timeMs ?? Number.MAX_VALUE) - (b.timeMs ?? Number.MAX_VALUE);
   if (byTime !== 0) return byTime;
   return a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1;
@@ -103,7 +84,13 @@ export function compareExcerpts(a: Excerpt, b: Excerpt): number {
 
 /** Contrasts the first and the last of some records of one stream. */
 export function firstAndLast(excerpts: readonly (Excerpt | undefined)[], stream: string): Contrast[] {
-  const [first, ...later] = excerpts.map((excerpt) => ({ excerpt, stream }));
-  const last = later.at(-1);
-  return first && last ? toContrasts([[first, last]]) : [];
+  const [first, last] = [excerpts[0], excerpts.slice(1).at(-1)];
+  return first && last
+    ? [
+        [
+          { ...first, stream },
+          { ...last, stream },
+        ],
+      ]
+    : [];
 }

@@ -203,7 +203,6 @@ async function readBaseline(
     );
   }
   const built = buildEvidence(pass.scan, loadCatalog());
-
   return { scan: pass.scan, built, root: found.root };
 }
 

@@ -69,7 +69,7 @@ export function renderMarkdown(answer: AnalysisAnswer, style: MarkdownStyle = PL
 }
 
 /** The date that all records share, `2026-11-22`; undefined where there are several or none. */
-function commonDay({ summary: { start, end } }: AnalysisAnswer): string | undefined {
+export function commonDay({ summary: { start, end } }: AnalysisAnswer): string | undefined {
   const day = start?.slice(0, 10);
   return day !== undefined && end?.startsWith(day) ? day : undefined;
 }
@@ -170,7 +170,7 @@ function renderFinding(
   for (const advice of finding.recommendations ?? []) lines.push(`- Do: ${advice}`);
   const [fixed, sideEffects] = finding.verify ?? [];
   if (fixed) lines.push(`- Verify: ${fixed}`);
-  if (sideEffects) lines.push(`- Period for: ${sideEffects}`);
+  if (sideEffects) lines.push(`- Watch for: ${sideEffects}`);
   for (const step of finding.next_steps ?? []) lines.push(renderStep(step, style));
   return lines.join('\n');
 }

@@ -1,7 +1,7 @@
 /** An analysis as the draft of a postmortem. The HTML and the Markdown report are both rendered from it. */
 
 import { sumBy } from '../../../common/counting.ts';
-import { withoutDay } from '../../../common/format-numbers.ts';
+import { duration, withoutDay } from '../../../common/format-numbers.ts';
 import { counted, countedOf } from '../../../common/plural.ts';
 import { inPlainTerms } from '../../../common/safety/command-line.ts';
 import { listAndCount, truncateText } from '../../../common/shorten.ts';
@@ -17,6 +17,7 @@ import { isSerious } from '../../causes/ranking/conclusions.ts';
 import type { AnalysisAnswer, ChangeRow } from '../answer-schema.ts';
 import { type ChartData, isIncident } from '../chart-data.ts';
 import { describeInput, describeNodes, describeRole } from '../explain/fragments.ts';
+import { commonDay } from '../render/markdown.ts';
 import type { Evidence, Finding, NextStep } from '../types.ts';
 import { appendix, changeLine, type ReportStyle } from './appendix.ts';
 import { type ContextLines, markedText } from './context-lines.ts';
@@ -44,12 +45,8 @@ export interface ReportInput {
 export function buildPostmortem(input: ReportInput, lines: ContextLines): PageDocument {
   const { answer, charts } = input;
   const { findings, summary, services = [] } = answer;
-  const day = summary.start?.slice(0, 10);
-  const isOneDay = day !== undefined && summary.end?.startsWith(day) === true;
-  const clock = (time = ''): string =>
-    withoutDay(time, isOneDay ? day : undefined)
-      .replace('T', ' ')
-      .replace('Z', '');
+  const day = commonDay(answer);
+  const clock = (time = ''): string => withoutDay(time, day).replace('T', ' ').replace('Z', '');
   const style = { clock, lines };
   const first = findings.filter(isIncident).find(isSerious);
   const nodes = (answer.episodes?.[0] ?? first)?.nodes ?? [];
@@ -58,7 +55,7 @@ export function buildPostmortem(input: ReportInput, lines: ContextLines): PageDo
   // Evidence is linked first, so that it gets its context even in a very large report.
   const details = findings.map((finding) => findingDetail(finding, style));
   const span = summary.start
-    ? `, from ${isOneDay ? `${day} ` : ''}${clock(summary.start)} to ${clock(summary.end)} UTC`
+    ? `, from ${day !== undefined ? `${day} ` : ''}${clock(summary.start)} to ${clock(summary.end)} UTC`
     : '';
   const read = `${describeInput(summary)} in ${counted(summary.files, 'file')}${span}`;
   const lanes = hasLogs(answer) ? timelineCharts(answer, charts, lines) : [];
@@ -297,7 +294,7 @@ function actions({ answer, commandOf }: ReportInput): Block[] {
       const labeled = [
         ...recommendations.map((text) => ['Do', text]),
         ['Verify', fixed],
-        ['Period for', sideEffects],
+        ['Watch for', sideEffects],
       ];
       const list = labeled.flatMap(([label, text]): Text[] =>
         text ? [[{ strong: `${label}:` }, ` ${text}`]] : [],
@@ -350,10 +347,8 @@ function describePeriod(
   if (end === null) return `from ${clock(start)}, ongoing at the end of the input`;
   const unconfirmed = isUnconfirmed ? ', no recovery logged' : '';
   if (end === undefined || end === start) return `at ${clock(start)}${unconfirmed}`;
-  const seconds = (Date.parse(end) - Date.parse(start)) / 1000;
-  const [value, unit] =
-    seconds < 120 ? [seconds, 's'] : seconds < 7200 ? [seconds / 60, 'min'] : [seconds / 3600, 'h'];
-  return `${clock(start)} to ${clock(end)} (${value < 10 ? Number(value.toPrecision(2)) : Math.round(value)} ${unit})${unconfirmed}`;
+
+  return `${clock(start)} to ${clock(end)} (${duration(Date.parse(end) - Date.parse(start))})${unconfirmed}`;
 }
 
 function listNames(names: readonly string[]): string {

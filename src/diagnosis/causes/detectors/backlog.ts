@@ -52,7 +52,6 @@ function explainQueue(timeline: ClusterTimeline, queue: Queue): Candidate {
       features: { sameMessage: queue.stuckAt !== undefined },
       caveats: { nonspecific: queue.stuckAt === undefined },
     };
-
   return isStopped && !queue.isFlood
     ? { ...base, pattern: 'throughput-collapse', message: { id: 'stalled-consumer', data } }
     : { ...base, pattern: 'message-delay', message: { id: 'backlog', data } };

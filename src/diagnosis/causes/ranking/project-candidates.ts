@@ -58,7 +58,7 @@ function candidatesOf(
     // The type of a claim lists only the catalog's findings.
     const claim = { pattern: project.id, message: { id: 'unexplained', data }, features: {} };
     const candidate = { ...claim, ...occurrence } as Candidate;
-    const scored = { spec: PROJECT_FINDING, score: PROJECT_FINDING.score.base, isKeywordOnly: false };
+    const scored = { spec: PROJECT_FINDING, score: PROJECT_FINDING.score.base };
     return {
       ...scored,
       candidate,

@@ -31,7 +31,7 @@ export interface BuiltEvidence {
   systems: readonly ClusterEvidence[];
   streamsOf: ReadonlyMap<Node, StreamScan[]>;
   /** The merged statistics of all logs of each node. */
-  collectors: ReadonlyMap<Node, StreamStats>;
+  streamStats: ReadonlyMap<Node, StreamStats>;
 
   tailed: TailedLogs | undefined;
   requests: LineSurvey;
@@ -100,15 +100,15 @@ function groupByNode(
   streams: readonly StreamScan[],
 ): NodeLogs {
   const streamsOf = new Map<Node, StreamScan[]>();
-  const collectors = new Map<Node, StreamStats>();
+  const streamStats = new Map<Node, StreamStats>();
   const byNode = groupBy(streams, ({ key }) => directory.ofStream(key));
   for (const node of directory.nodes.filter((each) => each.streams.length > 0)) {
     const own = byNode.get(node) ?? [];
     streamsOf.set(node, own);
-    collectors.set(node, mergeFacts(node, own));
+    streamStats.set(node, mergeStats(node, own));
     if (own.some((stream) => stream.formats.has('access-log'))) node.datesByRequest = true;
   }
-  return { ...scanned, directory, streamsOf, collectors };
+  return { ...scanned, directory, streamsOf, streamStats };
 }
 
 function collectEvidence(
@@ -116,18 +116,18 @@ function collectEvidence(
   { tailed, requests }: Pick<BuiltEvidence, 'tailed' | 'requests'>,
   budget: number,
 ): Collected {
-  const { catalog, streamsOf, collectors } = logs;
-  const activities = [...collectors.values()].map(({ activity }) => activity);
+  const { catalog, streamsOf, streamStats } = logs;
+  const activities = [...streamStats.values()].map(({ activity }) => activity);
   const startMs = extreme(Math.min, activities, ({ firstMs }) => firstMs) ?? 0;
   const endMs = extreme(Math.max, activities, ({ lastMs }) => lastMs) ?? 0;
   const service = new Map([...streamsOf].map(([node, own]) => [node, serviceLogs(own, endMs)]));
-  const templates = serviceFacts(service, collectors);
+  const templates = serviceStats(service, streamStats);
   // Status reports from Kubernetes do not show that a node is running, and their absence is not a gap in its log.
   const written = new Map(
     [...templates].map(([node, all]) => {
       const own = service.get(node) ?? [];
       const logged = own.filter(({ isStatusStream }) => !isStatusStream);
-      return [node, logged.length === own.length ? all : mergeFacts(node, logged, ownFacts)];
+      return [node, logged.length === own.length ? all : mergeStats(node, logged, ownStats)];
     }),
   );
   const activity = new Map(
@@ -155,7 +155,7 @@ function collectEvidence(
     activity,
     templateText: logs.templateText,
   };
-  return { input, directory, streamsOf, collectors };
+  return { input, directory, streamsOf, streamStats };
 }
 
 /** The logs of each node's service. */
@@ -165,29 +165,29 @@ type ServiceLogs = ReadonlyMap<Node, readonly StreamScan[]>;
 function excerptsOf({ streamsOf }: NodeLogs, service: ServiceLogs): NodeExcerpts[] {
   return [...streamsOf].map(([observer, streams]) => ({
     observer,
-    firstMs: extreme(Math.min, streams, ({ facts }) =>
-      facts.activity.hasTimestamps ? facts.activity.firstMs : undefined,
+    firstMs: extreme(Math.min, streams, ({ stats }) =>
+      stats.activity.hasTimestamps ? stats.activity.firstMs : undefined,
     ),
     excerpts: serviceExcerpts(streams, service.get(observer) ?? [], colocatedServers(observer, streamsOf)),
   }));
 }
 
 /** The statistics of each node's service, without the other programs on its machine. */
-function serviceFacts(service: ServiceLogs, collectors: NodeLogs['collectors']): Map<Node, StreamStats> {
+function serviceStats(service: ServiceLogs, streamStats: NodeLogs['streamStats']): Map<Node, StreamStats> {
   return new Map(
-    [...collectors].map(([node, all]) => {
+    [...streamStats].map(([node, all]) => {
       const own = service.get(node) ?? [];
-      const isAll = own.length === node.streams.length && own.every(({ colocatedFacts }) => !colocatedFacts);
-      return [node, isAll ? all : mergeFacts(node, own, ownFacts)];
+      const isAll = own.length === node.streams.length && own.every(({ colocatedStats }) => !colocatedStats);
+      return [node, isAll ? all : mergeStats(node, own, ownStats)];
     }),
   );
 }
 
-const ownFacts = ({ facts }: StreamScan): StreamStats[] => [facts];
+const ownStats = ({ stats }: StreamScan): StreamStats[] => [stats];
 
 /** The merged statistics of some streams, named after their node. A single one is renamed in place, not copied. */
-function mergeFacts(node: Node, streams: readonly StreamScan[], factsOf = statsOf): StreamStats {
-  const parts = streams.flatMap(factsOf);
+function mergeStats(node: Node, streams: readonly StreamScan[], partsOf = statsOf): StreamStats {
+  const parts = streams.flatMap(partsOf);
   const [only] = parts;
   if (only !== undefined && parts.length === 1) {
     only.stream = node.name;

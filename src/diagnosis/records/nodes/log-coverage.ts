@@ -67,7 +67,7 @@ export function tailedLogs(scan: LogScan): TailedLogs | undefined {
   if (!isRound(lines, longest.length > 1 ? ROUND : ROUND_ALONE)) return undefined;
   const fromMs = new Map<StreamScan, number>();
   for (const { streams, isFromTop } of longest) {
-    const times = streams.flatMap(({ facts }) => facts.activity.firstMs ?? []);
+    const times = streams.flatMap(({ stats }) => stats.activity.firstMs ?? []);
     if (!isFromTop || times.length === 0 || streams.some(opensWithStart)) continue;
     const firstMs = Math.min(...times);
     for (const stream of streams) fromMs.set(stream, firstMs);

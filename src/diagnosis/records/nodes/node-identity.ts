@@ -46,7 +46,7 @@ export interface NodeLogs extends ScannedInput {
   directory: NodeDirectory;
   streamsOf: ReadonlyMap<Node, StreamScan[]>;
   /** The merged statistics of all logs of each node. */
-  collectors: ReadonlyMap<Node, StreamStats>;
+  streamStats: ReadonlyMap<Node, StreamStats>;
 }
 
 /** Groups streams into nodes and gives these the names and addresses in their identity hints. */
@@ -58,7 +58,7 @@ export function identifyNodes(
     const stream = scan.streams.get(key);
     // System logs look the same on a database's machine and on those of its clients.
     if (stream === undefined || stream.programs.isSystemOnly) return [];
-    return [...stream.facts.templates.keys()].map((id) => scan.miner.resolve(id));
+    return [...stream.stats.templates.keys()].map((id) => scan.miner.resolve(id));
   };
   const errorsOf = (key: string): string[] =>
     (scan.streams.get(key)?.excerpts.all() ?? []).flatMap(({ signal, text }) =>
@@ -127,7 +127,6 @@ function describeNodes(
   const lines = matches.flatMap(({ observer, excerpts }) =>
     excerpts.filter(({ isColocated }) => !isColocated).map(({ text }) => ({ observer, text })),
   );
-
   assignCalledServers(directory.nodes, lines);
 
   return assignKinds([...kindSigns(streamsOf, servers), ...addEmptyLogOwners(directory, emptyLogs)]);
@@ -174,7 +173,7 @@ const MAX_TEMPLATES = 60;
 
 /** The known server that wrote some logs, by its signatures. */
 function detectServer(streams: readonly StreamScan[]): string | undefined {
-  const kinds = streams.flatMap(({ facts }) => [...facts.templates.values()]).slice(0, MAX_TEMPLATES);
+  const kinds = streams.flatMap(({ stats }) => [...stats.templates.values()]).slice(0, MAX_TEMPLATES);
   return serverBySignature(kinds.flatMap(({ kept }) => kept[0]?.event.raw ?? []));
 }
 

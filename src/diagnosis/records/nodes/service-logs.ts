@@ -44,7 +44,7 @@ export function serviceLogs(streams: readonly StreamScan[], allEndMs: number): r
   const hasSignals = ({ source }: StreamScan): boolean => withSignals.has(source);
   const endMs = Math.max(
     allEndMs - FETCH_DELAY_MS,
-    ...written.map(({ facts }) => facts.activity.lastMs ?? 0),
+    ...written.map(({ stats }) => stats.activity.lastMs ?? 0),
   );
   return written.some(hasSignals) ? own.filter((log) => hasSignals(log) || !isHeartbeatLog(log, endMs)) : own;
 }
@@ -53,7 +53,7 @@ export function serviceLogs(streams: readonly StreamScan[], allEndMs: number): r
  * Whether a log runs to the end with no gap, error or address. Agents and sidecars log like that whatever happens to
  * the service.
  */
-function isHeartbeatLog({ facts: { activity }, hints }: StreamScan, endMs: number): boolean {
+function isHeartbeatLog({ stats: { activity }, hints }: StreamScan, endMs: number): boolean {
   const { firstMs = 0, lastMs = 0, timed, errors, warnings } = activity;
   if (timed < MIN_RECORDS || errors + warnings > 0 || hints.addresses.size > 0) return false;
   const stepMs = Math.max(SAME_MOMENT_MS, (SILENCE_GAPS * (lastMs - firstMs)) / timed);
@@ -111,11 +111,11 @@ export function serviceExcerpts(
 
 /** Tests whether a record that is not a neighbor's belongs to the service. Its launcher may write to the system log. */
 function serviceRecordTest(
-  { programs, colocatedFacts }: StreamScan,
+  { programs, colocatedStats }: StreamScan,
   isService: boolean,
 ): (excerpt: SignalExcerpt) => boolean {
   if (isService) {
-    const tags = colocatedFacts === undefined ? new Set() : programs.colocated();
+    const tags = colocatedStats === undefined ? new Set() : programs.colocated();
     return ({ program = '' }) => !tags.has(program);
   }
   const residents = programs.isHostLog && !programs.isSystemOnly ? programs.applications : [];
@@ -136,8 +136,6 @@ function processIn(excerpt: SignalExcerpt): string {
 const MIN_LETTERS = 4;
 const ROUTINE_EVENTS = new Set<UnitEvent | undefined>(['started', 'stopping']);
 const START_SIGNALS: ReadonlySet<Signal> = new Set(['process-started', 'new-process']);
-/** Records this close are simultaneous. Timestamps may be to the second, and last lines may follow systemd's report. */
-const MOMENT_MS = 1_000;
 /** An automatic restart usually takes less than this. */
 const RESTART_MS = 5_000;
 
@@ -159,7 +157,7 @@ function serviceUnitTest(
   );
   const singleUnitLogs = new Set(logs.flatMap(({ key, programs }) => (programs.isSingleUnit ? key : [])));
   const hasService = logs.some(
-    ({ programs, colocatedFacts }) => colocatedFacts !== undefined || !programs.isSystemOnly,
+    ({ programs, colocatedStats }) => colocatedStats !== undefined || !programs.isSystemOnly,
   );
   const unitsByStream = new Map(all.map(({ key, programs }) => [key, programs.units]));
   const unitsOf = ({ stream }: SignalExcerpt): SystemdUnits | undefined => unitsByStream.get(stream);
@@ -201,7 +199,7 @@ function unitsEndingWith(
   unitOf: (excerpt: SignalExcerpt) => string,
 ): Set<string> {
   const starts = excerpts.filter(({ signal, program }) => START_SIGNALS.has(signal) && program !== SYSTEMD);
-  const lastMs = Math.max(...logs.map(({ facts }) => facts.activity.lastMs ?? 0));
+  const lastMs = Math.max(...logs.map(({ stats }) => stats.activity.lastMs ?? 0));
   // If this unit were the service, it would have logged again after the start.
   const isStartedAfter = (end: SignalExcerpt): boolean =>
     excerpts.some(
@@ -213,7 +211,9 @@ function unitsEndingWith(
   // A log also ends when it is collected, so the other logs must go on.
   const endsLog = (excerpt: SignalExcerpt): boolean => {
     const { timeMs = 0 } = excerpt;
-    return Math.abs(timeMs - lastMs) <= MOMENT_MS && endMs > timeMs + RESTART_MS && !isStartedAfter(excerpt);
+    return (
+      Math.abs(timeMs - lastMs) <= SAME_MOMENT_MS && endMs > timeMs + RESTART_MS && !isStartedAfter(excerpt)
+    );
   };
   const endsService = (excerpt: SignalExcerpt): boolean =>
     endsLog(excerpt) || starts.some((start) => isJustBefore(excerpt, start));
@@ -237,6 +237,8 @@ function isJustBefore({ timeMs = 0 }: SignalExcerpt, start: SignalExcerpt): bool
   const sinceLastMs = timeMs - (start.previous?.timeMs ?? Number.POSITIVE_INFINITY);
   const untilStartMs = (start.timeMs ?? 0) - timeMs;
   return (
-    sinceLastMs >= -MOMENT_MS && untilStartMs >= 0 && (sinceLastMs <= MOMENT_MS || untilStartMs <= RESTART_MS)
+    sinceLastMs >= -SAME_MOMENT_MS &&
+    untilStartMs >= 0 &&
+    (sinceLastMs <= SAME_MOMENT_MS || untilStartMs <= RESTART_MS)
   );
 }

@@ -1,5 +1,6 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { partitionPoint } from '../../../common/binary-search.ts';
+import { append } from '../../../common/collections.ts';
 import { isProblem } from '../../../logs/event.ts';
 import type { Node } from '../../../system/node.ts';
 import type { SignalExcerpt } from '../stores/excerpt-log.ts';
@@ -89,14 +90,14 @@ export class ObservationIndex {
   constructor(observations: readonly Observation[]) {
     this.all = observations;
     for (const observation of observations) {
-      append(this.#bySignal, observation);
+      append(this.#bySignal, observation.signal, observation);
       let own = this.#byObserver.get(observation.observer);
       if (own === undefined) {
         own = { all: [], bySignal: new Map() };
         this.#byObserver.set(observation.observer, own);
       }
       own.all.push(observation);
-      append(own.bySignal, observation);
+      append(own.bySignal, observation.signal, observation);
     }
   }
 
@@ -129,12 +130,6 @@ export class ObservationIndex {
     }
     return found;
   }
-}
-
-function append(index: BySignal, observation: Observation): void {
-  const list = index.get(observation.signal);
-  if (list) list.push(observation);
-  else index.set(observation.signal, [observation]);
 }
 
 /** The index of the first record at or after a time, in a list in time order. */

@@ -58,12 +58,10 @@ export function observe(context: ObserveContext, nodeExcerpts: readonly NodeExce
       observations.push({
         observer,
         signal: excerpt.signal,
-
         stream: excerpt.stream,
         file: excerpt.file,
         line: excerpt.line,
         text: excerpt.text,
-
         quoted: excerpt.quoted,
         content: excerpt.content,
         head: excerpt.head,

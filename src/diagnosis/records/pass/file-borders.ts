@@ -42,7 +42,7 @@ function dropFalseStarts(streams: readonly StreamScan[], { miner }: LogScan): vo
   const later = continuations(streams);
   if (later.length === 0) return;
   const recurring = new Set(
-    later.flatMap(({ facts }) => [...facts.templates.keys()].map((id) => miner.resolve(id))),
+    later.flatMap(({ stats }) => [...stats.templates.keys()].map((id) => miner.resolve(id))),
   );
   for (const stream of streams) {
     const isLater = later.includes(stream);
@@ -64,7 +64,7 @@ interface FilePeriod extends Period {
 
 /** The time that the streams of one log cover, and the file that it starts in; none if they have no times. */
 function coveredSpan(streams: readonly StreamScan[]): FilePeriod[] {
-  const spans = streams.flatMap(({ files: [file = ''], facts: { activity } }) =>
+  const spans = streams.flatMap(({ files: [file = ''], stats: { activity } }) =>
     activity.firstMs === undefined ? [] : { file, startMs: activity.firstMs, endMs: activity.lastMs ?? 0 },
   );
   const [first] = spans.sort(byStart);

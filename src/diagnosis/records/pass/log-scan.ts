@@ -93,7 +93,6 @@ export class LogScan implements OmittedSink {
   /** Shared by all scans with the same shapes. */
   readonly requests: RequestSample;
   readonly budget: RecordBudget;
-
   readonly #catalog: ShapeCatalog;
   readonly #stride: number;
   #shapes = new ShapeTable<ScannedShape>();
@@ -218,13 +217,13 @@ export class LogScan implements OmittedSink {
       names.read(nameSearch, stream.nameSearch, event, stream.hints);
     if (program !== undefined) stream.programs.add(program, event, signals);
     if (program !== undefined && stream.programs.isColocated(roles, program)) {
-      stream.colocatedFacts ??= new StreamStats(stream.key, file, this.#stride, this.budget);
-      stream.colocatedFacts.switchFile(file);
-      stream.colocatedFacts.add(event, template.id);
+      stream.colocatedStats ??= new StreamStats(stream.key, file, this.#stride, this.budget);
+      stream.colocatedStats.switchFile(file);
+      stream.colocatedStats.add(event, template.id);
       this.#addSignals(stream, event, info);
     } else this.#addServiceRecord(file, stream, event, info);
     if (event instanceof LazyEvent && series && this.#isRoutine(stream, event, info)) {
-      const stats = stream.facts.templates.get(template.id);
+      const stats = stream.stats.templates.get(template.id);
       info.routines ??= new Map();
       if (stats !== undefined) info.routines.set(event.label, { source, stream, series, stats });
     }
@@ -255,7 +254,7 @@ export class LogScan implements OmittedSink {
     info.sampling.records++;
     this.miner.count(template);
     countRecord(series, this.#catalog.records.store(file, event, ++stream.records, this.#clockMs));
-    stream.facts.addRoutine(event, stats);
+    stream.stats.addRoutine(event, stats);
     if (readRequest !== undefined) this.requests.offer(stream, file, event, readRequest);
     rememberRecord(stream, event, info);
     this.#last = stream;
@@ -276,9 +275,9 @@ export class LogScan implements OmittedSink {
       const roles = this.#roles.get(writer.key);
       const stream = this.#streamOf(writer, roles, like.program);
       const isColocated = like.program !== undefined && stream.programs.isColocated(roles, like.program);
-      const facts = (isColocated && stream.colocatedFacts) || stream.facts;
-      const period = periods.get(facts) ?? { all: [], templates: [] };
-      periods.set(facts, period);
+      const stats = (isColocated && stream.colocatedStats) || stream.stats;
+      const period = periods.get(stats) ?? { all: [], templates: [] };
+      periods.set(stats, period);
       period.all.push(omitted);
       stream.records += count;
       addRequestedShare(stream.requested, this.#bounds, omitted, omitted.isMixed ? undefined : like.level);
@@ -287,8 +286,8 @@ export class LogScan implements OmittedSink {
       period.templates.push({ startMs, endMs, count, templateId: info.known.template.id, level: like.level });
       this.#countOmitted(stream, omitted, info);
     }
-    for (const [facts, { all: own, templates }] of periods)
-      facts.addOmitted({ ...spanOf(own), count: sumBy(own, ({ count }) => count) }, templates);
+    for (const [stats, { all: own, templates }] of periods)
+      stats.addOmitted({ ...spanOf(own), count: sumBy(own, ({ count }) => count) }, templates);
   }
 
   #countOmitted(stream: StreamScan, omitted: OmittedRecords, info: ShapeInfo): void {
@@ -351,7 +350,7 @@ export class LogScan implements OmittedSink {
   /** Adds a record of the stream's own service, as opposed to a co-located process. */
   #addServiceRecord(file: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
     const { known } = info;
-    stream.facts.add(event, known.template.id, this.#isSample);
+    stream.stats.add(event, known.template.id, this.#isSample);
     // A sample favors rare records, so its share of failed requests is too high.
     if (known.readRequest !== undefined && !this.#isSample)
       this.requests.offer(stream, file, event, known.readRequest);
@@ -381,7 +380,7 @@ export class LogScan implements OmittedSink {
     this.#streams.isFull ||= other.#streams.isFull;
     mergeSummaries(this.summary, other.summary);
     for (const theirs of other.streams.values()) {
-      theirs.facts.activity.isCut = isCut;
+      theirs.stats.activity.isCut = isCut;
       this.#streams.put(mergeStreamScans(this.streams.get(theirs.key), theirs));
     }
   }

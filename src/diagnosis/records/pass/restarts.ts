@@ -92,7 +92,7 @@ export function inferPreviousEnd(stream: StreamScan, timeMs = 0): PreviousEnd | 
     previousInfoTemplate,
     previousMs = Number.POSITIVE_INFINITY,
     lastRare,
-    facts,
+    stats,
     recurrences,
   } = stream;
   const gapMs = timeMs - previousMs;
@@ -101,7 +101,7 @@ export function inferPreviousEnd(stream: StreamScan, timeMs = 0): PreviousEnd | 
   if (gapMs < MIN_RESTART_GAP_MS && !isOutOfOrder) return undefined;
   if (endsWithShutdownLine(stream, Math.min(previousMs, timeMs))) return 'shutdown';
   if (isOutOfOrder || previousInfoTemplate === undefined) return undefined;
-  const count = facts.templates.get(previousInfoTemplate)?.count ?? 0;
+  const count = stats.templates.get(previousInfoTemplate)?.count ?? 0;
   return count > Math.max(MAX_RARE_COUNT, recurrences[0] ?? 0) ? 'routine' : undefined;
 }
 
@@ -110,11 +110,11 @@ export function inferPreviousEnd(stream: StreamScan, timeMs = 0): PreviousEnd | 
  * log. If an error follows it, the template must have preceded the other restarts too.
  */
 function endsWithShutdownLine(stream: StreamScan, endMs: number): boolean {
-  const { facts, records, recurrences, lastRare, previousLine = 0, previousInfoTemplate } = stream;
+  const { stats, records, recurrences, lastRare, previousLine = 0, previousInfoTemplate } = stream;
   if (
     lastRare === undefined ||
     records < MIN_RECORDS ||
-    facts.templates.size * MIN_RECORDS_PER_TEMPLATE > records
+    stats.templates.size * MIN_RECORDS_PER_TEMPLATE > records
   )
     return false;
   const isLast = Math.abs(previousLine - lastRare.line) <= DRAIN_LINES && endMs - lastRare.timeMs <= DRAIN_MS;
@@ -129,6 +129,6 @@ function endsWithShutdownLine(stream: StreamScan, endMs: number): boolean {
   const restarts = recurrences[0] ?? 0;
   // If the log opens with routine output, the recurrences of its first line are not restarts.
   const ends = restarts > MAX_RESTARTS ? 1 : Math.max(1, restarts);
-  const count = facts.templates.get(lastRare.templateId)?.count ?? 0;
+  const count = stats.templates.get(lastRare.templateId)?.count ?? 0;
   return isLast && count <= ends && (previousInfoTemplate !== undefined || (count === ends && ends > 1));
 }

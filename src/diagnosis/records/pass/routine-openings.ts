@@ -11,9 +11,9 @@ const MIN_ROUTINE_LOGS = 10;
 export function dropRoutineRecurrences(streams: readonly StreamScan[], miner: TemplateMiner): void {
   if (streams.length <= MIN_ROUTINE_LOGS) return;
   const logs = new Map<number, { opening: number; other: number }>();
-  for (const { facts, firstTemplates } of streams) {
+  for (const { stats, firstTemplates } of streams) {
     const opening = new Set(firstTemplates.map((id) => miner.resolve(id)));
-    for (const id of new Set([...facts.templates.keys()].map((id) => miner.resolve(id)))) {
+    for (const id of new Set([...stats.templates.keys()].map((id) => miner.resolve(id)))) {
       const count = logs.get(id) ?? { opening: 0, other: 0 };
       count[opening.has(id) ? 'opening' : 'other']++;
       logs.set(id, count);

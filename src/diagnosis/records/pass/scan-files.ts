@@ -274,10 +274,10 @@ function continuation(
 /** The earliest time at which a log was cut off. NaN if none with timestamps was. */
 function cutAtMs({ streams }: LogScan): number {
   const cut = [...streams.values()].filter(
-    ({ facts: { activity } }) => activity.isCut && activity.lastMs !== undefined,
+    ({ stats: { activity } }) => activity.isCut && activity.lastMs !== undefined,
   );
   const ends = [...groupBy(cut, ({ source }) => source).values()].map((own) =>
-    own.reduce((latest, { facts }) => Math.max(latest, facts.activity.lastMs ?? 0), 0),
+    own.reduce((latest, { stats }) => Math.max(latest, stats.activity.lastMs ?? 0), 0),
   );
   return ends.length === 0 ? Number.NaN : ends.reduce((a, b) => Math.min(a, b));
 }
@@ -290,8 +290,8 @@ function limitStatusReports(pieces: readonly LogFile[], { streams }: LogScan): L
   return pieces.map((file) => {
     if (!isStatusReport(file)) return file;
     const firstMs = [...streams.values()].reduce(
-      (earliest, { isStatusStream, facts }) =>
-        isStatusStream ? earliest : Math.min(earliest, facts.activity.firstMs ?? earliest),
+      (earliest, { isStatusStream, stats }) =>
+        isStatusStream ? earliest : Math.min(earliest, stats.activity.firstMs ?? earliest),
       Number.POSITIVE_INFINITY,
     );
     return Number.isFinite(firstMs) ? { ...file, sinceMs: firstMs - LEAD_MS } : file;

@@ -40,15 +40,15 @@ export interface StreamScan {
   files: Set<string>;
   hints: IdentityHints;
   nameSearch: StreamNames;
-  facts: StreamStats;
+  stats: StreamStats;
   /** The programs that wrote its records, if the log names them. */
   programs: Programs;
   /** The main server among them. Set when the pass is over. */
   server: KnownServer | undefined;
   /** For an extra server in a shared log: the key of that log's stream. */
   parentKey: string | undefined;
-  /** The statistics of co-located processes, once the roles are known. `facts` then excludes them. */
-  colocatedFacts: StreamStats | undefined;
+  /** The statistics of co-located processes, once the roles are known. `stats` then excludes them. */
+  colocatedStats: StreamStats | undefined;
   excerpts: ExcerptLog;
   /** The signals that its records have matched so far. */
   signals: Set<Signal>;
@@ -87,7 +87,7 @@ function newStreamScan(
   file: string,
   source: string,
   node: string | undefined,
-  facts: StreamStats,
+  stats: StreamStats,
 ): StreamScan {
   return {
     key,
@@ -102,11 +102,11 @@ function newStreamScan(
     files: new Set(),
     hints: newIdentityHints(),
     nameSearch: newStreamNames(),
-    facts,
+    stats,
     programs: new Programs(),
     server: undefined,
     parentKey: undefined,
-    colocatedFacts: undefined,
+    colocatedStats: undefined,
     excerpts: new ExcerptLog(),
     signals: new Set(),
     formats: new Map(),
@@ -140,9 +140,9 @@ export function mergeStreamScans(ours: StreamScan | undefined, theirs: StreamSca
   for (const file of theirs.files) ours.files.add(file);
   for (const [format, n] of theirs.formats) increment(ours.formats, format, n);
   mergeIdentityHints(ours.hints, theirs.hints);
-  ours.facts.merge(theirs.facts);
-  if (ours.colocatedFacts && theirs.colocatedFacts) ours.colocatedFacts.merge(theirs.colocatedFacts);
-  ours.colocatedFacts ??= theirs.colocatedFacts;
+  ours.stats.merge(theirs.stats);
+  if (ours.colocatedStats && theirs.colocatedStats) ours.colocatedStats.merge(theirs.colocatedStats);
+  ours.colocatedStats ??= theirs.colocatedStats;
   ours.excerpts.merge(theirs.excerpts);
   return ours;
 }
@@ -156,8 +156,8 @@ export function addResource({ resources }: StreamScan, resource: Resource): void
 }
 
 /** The statistics of a stream's service and of its co-located processes. */
-export function statsOf({ facts, colocatedFacts }: StreamScan): StreamStats[] {
-  return colocatedFacts === undefined ? [facts] : [facts, colocatedFacts];
+export function statsOf({ stats, colocatedStats }: StreamScan): StreamStats[] {
+  return colocatedStats === undefined ? [stats] : [stats, colocatedStats];
 }
 
 /** Signals whose excerpts keep the previous record, because the gap before them matters. */
@@ -319,7 +319,7 @@ export function substreamKey(key: string, server: string): string {
 
 function turnTo(stream: StreamScan, file: string): StreamScan {
   stream.file = file;
-  stream.facts.switchFile(file);
+  stream.stats.switchFile(file);
   stream.files.add(file);
   return stream;
 }

@@ -13,7 +13,6 @@ export class TemplateStats {
   level: Level | undefined;
   /** The time of its earliest record. */
   firstMs = Number.POSITIVE_INFINITY;
-
   /** Whether a reduced log omits some of its records. */
   isThinned = false;
   /** The file that is being read. */
@@ -83,9 +82,9 @@ export class TemplateStats {
 
   merge(other: TemplateStats): void {
     this.count += other.count;
+    this.isThinned ||= other.isThinned;
     this.level ??= other.level;
     this.firstMs = Math.min(this.firstMs, other.firstMs);
-
     for (const list of other.#lists) this.#lists.push(list);
     this.#omittedFromMs = Math.min(this.#omittedFromMs, other.#omittedFromMs);
   }

@@ -119,14 +119,12 @@ function sourcesIn({ startMs, endMs, lists }: EpisodeWindow): Source[] {
 /** The records of one template and node in an episode. They are parsed when they are first used. */
 class EpisodeRecords {
   readonly level: Level | undefined;
-
   readonly missingFromMs: number;
   readonly #lists: readonly KeptRecords[];
   #kept: readonly KeptRecord[] | undefined;
 
   constructor(lists: readonly KeptRecords[], first: Source['stats'], endMs: number) {
     this.level = first.level;
-
     this.missingFromMs = lists.reduce((ms, list) => Math.min(ms, list.missingFromMs), endMs);
     this.#lists = lists;
   }
@@ -147,7 +145,7 @@ function readSources(
 ): Promise<boolean> {
   // A reduced log lacks records in between.
   const reduced = new Set(
-    [...input.built.collectors].flatMap(([{ name }, own]) => (own.thinned.length > 0 ? name : [])),
+    [...input.built.streamStats].flatMap(([{ name }, own]) => (own.thinned.length > 0 ? name : [])),
   );
   const byNode = groupBy(sources, ({ stream }) => stream);
   const templatesOf = memoize(

@@ -31,7 +31,6 @@ export function periodReader(
     const names = new Set(
       nodes.flatMap((node) => built.streamsOf.get(node) ?? []).flatMap(({ files }) => [...files]),
     );
-
     const { signal, deadlineMs } = context;
     let records = 0;
     for (const [file, span] of pass.spans) {

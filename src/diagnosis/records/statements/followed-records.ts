@@ -30,9 +30,9 @@ export class CoordinationFollower {
 }
 
 /** The time of the first record about tasks, progress or versions that was not kept. Undefined if all were. */
-export function unfollowedFromMs(collectors: readonly StreamStats[]): number | undefined {
+export function unfollowedFromMs(streamStats: readonly StreamStats[]): number | undefined {
   const follower = new CoordinationFollower();
-  const cut = collectors
+  const cut = streamStats
     .flatMap(({ templates }) => [...templates])
     .filter(([, { missingFromMs, kept }]) => Number.isFinite(missingFromMs) && kept.length > 0)
     .sort(([, a], [, b]) => a.missingFromMs - b.missingFromMs);

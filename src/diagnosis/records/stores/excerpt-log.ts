@@ -17,7 +17,6 @@ export type PreviousEnd = 'routine' | 'shutdown';
 /** A record of one log stream that matches a signal. */
 export interface SignalExcerpt extends Excerpt {
   signal: Signal;
-
   stream: string;
   attrs: SignalAttrs;
   /** Roughly where the matched phrase ends in `text`. Records of one shape differ in the length of their values. */

@@ -50,7 +50,6 @@ export class HeldLine {
     const held = this.#held;
     if ('event' in held) return held;
     const record = copyRecord(parseAt(held), held.file);
-
     this.#held = record;
     return record;
   }

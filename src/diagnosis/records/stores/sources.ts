@@ -16,8 +16,8 @@ export interface Source {
 }
 
 /** The first records of each template in some streams. */
-export function sourcesOf(collectors: Iterable<StreamStats>): (Source & { stats: TemplateStats })[] {
-  return [...collectors].flatMap(({ stream, templates }) =>
+export function sourcesOf(streamStats: Iterable<StreamStats>): (Source & { stats: TemplateStats })[] {
+  return [...streamStats].flatMap(({ stream, templates }) =>
     [...templates].map(([templateId, stats]) => ({ stream, templateId, stats })),
   );
 }

@@ -43,15 +43,15 @@ export class FollowedIds {
   readonly #hopFacts = once(() => hopFactsOf(this.#cohorts(), this.#periodOf));
 
   constructor(
-    collectors: readonly StreamStats[],
+    streamStats: readonly StreamStats[],
     vocabulary: Vocabulary,
     templateText: (id: number) => string,
   ) {
     this.#vocabulary = vocabulary;
     this.#templateText = templateText;
-    this.#sources = sourcesOf(collectors);
+    this.#sources = sourcesOf(streamStats);
     this.#periods = new Map(
-      collectors.map(({ stream, activity }) => [
+      streamStats.map(({ stream, activity }) => [
         stream,
         { startMs: activity.firstMs ?? 0, endMs: activity.lastMs ?? 0 },
       ]),

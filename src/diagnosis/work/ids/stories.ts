@@ -3,6 +3,7 @@
 import { connectedComponents, distinct, groupBy, memoize, tally } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { isProblem } from '../../../logs/event.ts';
+import { compareExcerpts } from '../../read/excerpt.ts';
 import type { ChosenId, IdRecord, RecordKind } from '../../records/stores/id-table.ts';
 
 /** One record of an id. */
@@ -40,7 +41,7 @@ export function cohortsOf(
 ): Cohort[] {
   const all = ids
     .map(({ id, weight, records }) => ({ id, weight, records: inOrder(records) }))
-    .sort(({ records: [a] }, { records: [b] }) => (a && b ? compareRecords(a, b) : 0));
+    .sort(({ records: [a] }, { records: [b] }) => (a && b ? compareExcerpts(a, b) : 0));
   const actorOf = actorsOf(ids.map(({ records }) => records));
   const stages = stagesOf(all.slice(0, MIN_IDS).map(({ records }) => records));
   const nameOf = memoize(
@@ -78,15 +79,9 @@ export function countIds(stories: readonly Story[]): number {
   return Math.round(sumBy(stories, ({ weight }) => weight));
 }
 
-/** Orders by time, and records of the same time by file and line. */
-function compareRecords(a: IdRecord, b: IdRecord): number {
-  if (a.timeMs !== b.timeMs) return a.timeMs - b.timeMs;
-  return a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1;
-}
-
 /** Sorts records by time, and drops the second copy of a line that was collected twice. */
 function inOrder(records: readonly IdRecord[]): IdRecord[] {
-  return records.toSorted(compareRecords).filter((one, i, sorted) => {
+  return records.toSorted(compareExcerpts).filter((one, i, sorted) => {
     const previous = sorted[i - 1];
     if (previous?.timeMs !== one.timeMs || previous.kind !== one.kind) return true;
     return previous.record.event.raw !== one.record.event.raw;

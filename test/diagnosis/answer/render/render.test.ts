@@ -61,7 +61,7 @@ describe('renderMarkdown', () => {
   it('shows how to verify the fix and what to watch for', () => {
     const findings = [sampleFinding('F1', 1, { verify: ['all reach all', 'writes on both sides'] })];
     const text = renderMarkdown(sampleAnswer(1, { findings }));
-    expect(text).toContain('- Verify: all reach all\n- Period for: writes on both sides');
-    expect(renderMarkdown(sampleAnswer(1))).not.toMatch(/Verify|Period for/);
+    expect(text).toContain('- Verify: all reach all\n- Watch for: writes on both sides');
+    expect(renderMarkdown(sampleAnswer(1))).not.toMatch(/Verify|Watch for/);
   });
 });

@@ -56,7 +56,7 @@ describe('the Markdown report', () => {
       'Appendix',
     ]);
     expect(text).toMatch(/^dsdebug query \S+logs --around etcd1.log:78 .*--timezone Europe\/Berlin$/m);
-    expect(text).toMatch(/\*\*Verify:\*\* every node.*\n.*\*\*Period for:\*\* writes accepted/);
+    expect(text).toMatch(/\*\*Verify:\*\* every node.*\n.*\*\*Watch for:\*\* writes accepted/);
     expect(text).not.toMatch(/query_logs|analysis_id|\ban-[0-9a-f]{8}/);
   });
 

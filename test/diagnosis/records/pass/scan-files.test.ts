@@ -44,7 +44,7 @@ describe.each([
     const streams = [...pass.scan.streams.values()];
     expect({
       indexes: pass.indexes.size,
-      colocated: streams[0]?.colocatedFacts?.activity.total ?? 0,
+      colocated: streams[0]?.colocatedStats?.activity.total ?? 0,
       records: streams.reduce((sum, { records }) => sum + records, 0),
       templateCounts: pass.scan.miner.templates().reduce((sum, { count }) => sum + count, 0),
       progress,

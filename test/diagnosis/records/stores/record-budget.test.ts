@@ -75,7 +75,7 @@ describe('an analysis', () => {
     }
     const baseFolder = temporaryFolder(Object.fromEntries(logs.map((own, i) => [`n${i}.log`, own.join('')])));
     const { built, pass } = await readLogs({ ...REQUEST, paths: ['.'] }, { baseFolder });
-    const all = [...built.collectors.values()].flatMap(({ templates }) => [...templates.values()]);
+    const all = [...built.streamStats.values()].flatMap(({ templates }) => [...templates.values()]);
     expect(sumBy(all, ({ kept }) => kept.length)).toBeLessThanOrEqual(MAX_KEPT_RECORDS);
     expect(sumBy(all, ({ kept }) => kept.length)).toBeGreaterThan(0.95 * MAX_KEPT_RECORDS);
     expect(all.every(({ kept }) => kept.length > 0)).toBe(true);

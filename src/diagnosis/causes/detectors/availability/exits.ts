@@ -160,7 +160,6 @@ function wasServing(timeline: ClusterTimeline, { node, startMs }: ExitDowntime):
 export function citeExit({ downtime: { node, incarnation }, reports, sideEffects }: Exit): EvidenceLine[] {
   const { endLine, lastLine, next } = incarnation;
   const restart = next?.startLine && cite(next.startLine, WEIGHT.supporting, 'restart');
-
   return [
     ...(endLine ? [cite(endLine, WEIGHT.cause)] : citeLine(lastLine, node, WEIGHT.key, 'before-down')),
     ...(restart ? [restart] : []),

@@ -29,7 +29,6 @@ export interface Suspect {
   readonly partners: readonly Node[];
   /** In time order. */
   readonly losses: readonly ContactLoss[];
-
   /** The times of its first and last loss. */
   readonly firstMs: number;
   readonly lastMs: number;
@@ -305,7 +304,6 @@ function describe(
     nodes,
     partners,
     losses,
-
     firstMs,
     lastMs,
     earlySigns,
