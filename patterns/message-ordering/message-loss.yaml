@@ -40,8 +40,8 @@ advice:
     - confirm only after durable storage on enough replicas, acknowledge only after processing
 findings:
   unhandled:
-    score: { base: 0.3, many: 0.3, betweenPeers: -0.25, momentary: -0.25, requestIds: -0.2, failedInstead: -0.35, duringMaintenance: -0.35 }
-    title: <receiver> left requests or messages unhandled (<missing> in total)
+    score: { base: 0.3, many: 0.3, namedAsWork: 0.15, betweenPeers: -0.25, momentary: -0.25, requestIds: -0.2, failedInstead: -0.35, duringMaintenance: -0.35 }
+    title: messages to <receiver> were lost or left unhandled (<missing> in total)
     summary:
       - <during>, <missing> of <total:count:ID> logged by <senders> never appeared in the lines that normally follow on <receiver>.
       - The IDs are in the field "<field>".

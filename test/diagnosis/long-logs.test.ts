@@ -65,7 +65,7 @@ describe('messages', () => {
   it('counts lost messages exactly, and quotes them with their line numbers', async () => {
     const { findings, root } = await analyze(shop((n) => isInFault(n) && n % 4 !== 0));
     const [first] = findings;
-    expect(first?.title).toMatch(/\bpress left .*\b90\b/);
+    expect(first?.title).toMatch(/\bpress were lost .*\b90\b/);
     expect(first?.evidence.length).toBeGreaterThan(2);
     for (const { file, line, text } of first?.evidence ?? [])
       expect(readFileSync(join(root, file), 'utf8').split('\n')[line - 1]).toBe(text);

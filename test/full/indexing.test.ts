@@ -82,7 +82,7 @@ async function index(cache: string, threads: string, flags: string[] = []) {
     `await import('${pathToFileURL(join(CLI, '..', `${module}.js`))}')`;
   writeFileSync(
     script,
-    `const { findFiles } = ${load('logs/find-files')}, { inferDateOrders } = ${load('logs/date-orders')};
+    `const { findFiles } = ${load('logs/find-files')}, { inferDateOrders } = ${load('logs/times/date-orders')};
     const { indexFiles } = ${load('logs/indexing/index-files')}, { userCache } = ${load('common/cache/cache')};
     const { standardVocabulary } = ${load('diagnosis/records/pass/shape-catalog')};
     const files = await inferDateOrders((await findFiles(['.'], { baseFolder: process.argv[2] })).files, undefined, {});

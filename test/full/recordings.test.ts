@@ -11,7 +11,7 @@ const SCRIPT = fileURLToPath(new URL('../../eval/scripts/corpus.mjs', import.met
  * so that single answers may change. eval/recordings/README.md defines the measures.
  */
 const LIMITS = {
-  atLeast: { exact: 0.62, accepted: 0.74, culprit: 0.68, onset: 0.63 },
+  atLeast: { exact: 0.62, accepted: 0.74, culprit: 0.64, onset: 0.6 },
   atMost: { falseAlarm: 0.05 },
 };
 

@@ -167,7 +167,7 @@ export interface WeightedFeatures {
   'message-loss/truncated': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats' | 'severalObservers'
     | 'sustained';
   'message-loss/unhandled': 'betweenPeers' | 'duringMaintenance' | 'failedInstead' | 'many' | 'momentary'
-    | 'requestIds';
+    | 'namedAsWork' | 'requestIds';
   'message-reordering/out-of-order': 'duringMaintenance' | 'lateShare' | 'reported' | 'sentInOrder';
   'message-reordering/reported': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';

@@ -39,9 +39,9 @@ export function inputOf({ scan, built, lifecycles }: Run): ChangeInput {
     .flatMap(([first]) => (first?.readyMs === undefined ? [] : first))
     .sort((a, b) => (b.readyMs ?? 0) - (a.readyMs ?? 0));
   const formedMs = (own: Incarnation | undefined): number | undefined =>
-    own?.startLine && starts.find(({ startMs }) => Math.abs(startMs - own.startMs) <= SETTLE_MS)?.readyMs;
-  const nodes = [...built.streamStats].map(([node, collector]): NodeLog => {
-    const { activity, templates } = collector;
+    own && starts.find(({ startMs }) => Math.abs(startMs - own.startMs) <= SETTLE_MS)?.readyMs;
+  const nodes = [...built.streamStats].map(([node, stats]): NodeLog => {
+    const { activity, templates } = stats;
     const merged = [...groupBy(templates, ([id]) => finalId(id))];
     const resource = built.streamsOf.get(node)?.[0]?.resources?.[0];
     const [first, ...later] = processes.get(node.name) ?? [];
@@ -52,7 +52,7 @@ export function inputOf({ scan, built, lifecycles }: Run): ChangeInput {
       streams: node.streams,
       startMs: activity.firstMs,
       endMs: activity.lastMs,
-      startupEndMs: first?.startupEndMs ?? openingOf(collector, built.input).endMs,
+      startupEndMs: first?.startupEndMs ?? openingOf(stats, built.input).endMs,
       formedMs: formedMs(first),
       restarts: later.flatMap((one) =>
         one.ending === 'running' || one.ending === 'graceful'

@@ -1,6 +1,7 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { isProblem } from '../../logs/event.ts';
 import {
+  CLOCK_TOLERANCE_MS,
   LONG_TIMEOUT_MS,
   MIN_OUTAGE_MS,
   REACTION_MS,
@@ -33,6 +34,11 @@ export function endingOf(run: Run): Ending {
   if (failure && (!shutdown || endMs - startMs < SETTLE_MS))
     return { ending: 'failed-start', endLine: failure };
   if (shutdown) return { ending: 'graceful', endLine: shutdown };
+  const [death] = run.log.deaths(
+    endMs - CLOCK_TOLERANCE_MS,
+    Math.min(endMs + LONG_TIMEOUT_MS, nextStart?.timeMs ?? Infinity),
+  );
+  if (death) return { ending: 'fatal', endLine: death };
   // For software whose shutdown line the catalog lacks: the log ended with a line that it has only before restarts.
   if (nextStart?.line.previousEnd === 'shutdown' && !recoversAfter(run))
     return { ending: 'graceful', endLine: undefined };
@@ -48,12 +54,14 @@ const DRAIN_MS = 90_000;
  */
 function shutdownLine(run: Run): Observation | undefined {
   const { nextStart, endMs } = run;
-  const fromMs = endMs - (nextStart ? DRAIN_MS : LONG_TIMEOUT_MS);
+  const isLost = run.log.reports(endMs - REACTION_MS, endMs + LONG_TIMEOUT_MS).length > 0;
+  const hasEnded = nextStart !== undefined || isLost;
+  const fromMs = endMs - (hasEnded ? DRAIN_MS : LONG_TIMEOUT_MS);
   const ready = linesOf(run, ['process-ready'], fromMs).findLast(
     ({ timeMs }) => !nextStart || endMs - timeMs > REACTION_MS,
   );
   const isOfReload = ({ timeMs }: Observation): boolean =>
-    (!nextStart || endMs - timeMs > REACTION_MS) &&
+    (!hasEnded || endMs - timeMs > REACTION_MS) &&
     run.log.lines(['config-reloaded'], timeMs - REACTION_MS, timeMs).length > 0;
   return linesOf(run, ['process-stopping'], fromMs).find(
     (line) => !(ready && isAfter(ready, line)) && !isOfReload(line),

@@ -23,6 +23,8 @@ export interface ProcessLog {
   refusals(fromMs: number, toMs: number): Observation[];
   /** The lines in which a supervisor that logs elsewhere says that it ends the process. */
   kills(fromMs: number, toMs: number): Observation[];
+  /** The lines in which such a supervisor says that the process was killed. */
+  deaths(fromMs: number, toMs: number): Observation[];
 }
 
 /** The start of a process. */
@@ -79,7 +81,9 @@ export function processLogsOf({ nodes, activity: activities, logs, observations 
           : unclaimed.slice(firstFrom(unclaimed, fromMs), firstFrom(unclaimed, toMs + 1));
       return during.filter(({ observer }) => observer !== node && observer.cluster === node.cluster);
     };
-    return { node, activity, stats, lines, reports, refusals, kills };
+    const deaths: ProcessLog['deaths'] = (fromMs, toMs) =>
+      observations.find(['process-killed', 'oom-killed'], { subject: node, fromMs, toMs });
+    return { node, activity, stats, lines, reports, refusals, kills, deaths };
   });
 }
 

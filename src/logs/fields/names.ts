@@ -150,6 +150,7 @@ function roleOfWords(given: readonly string[]): FieldRole {
   if (IGNORED_WORDS.has(words.join(''))) return { kind: 'ignored' };
   if (words.some((word) => POSITION_WORDS.has(word)))
     return { kind: words.some((word) => CONNECTION_WORDS.has(word)) ? 'ignored' : 'position' };
+  if (words.at(-2) === 'per') return { kind: 'plain' };
   const factorMs = UNIT_MS.get(words.at(-1) ?? '');
   if (factorMs !== undefined) return { kind: 'duration', factorMs };
   for (const word of words) if (DURATION_WORDS.has(word)) return { kind: 'duration', factorMs: 1 };

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { diagnoseLogs, type Logs, nodeNamed, timelineOf } from '../../synthetic/diagnose-logs.ts';
 import { refusedBy, server, start, work } from '../../synthetic/restarts.ts';
 import { atSecond, every, log4j, syslog } from '../../synthetic/write-log.ts';
+import { analyzeFiles } from '../analyze-files.ts';
 
 function livesOf(logs: Logs) {
   const timeline = timelineOf(logs);
@@ -63,6 +64,26 @@ describe('a shutdown', () => {
     expect(first).toMatchObject({ ending: 'graceful', endLine: { timeMs: atSecond(50) } });
   });
 
+  it('counts after a long drain if peers then lose the node', () => {
+    const logs = {
+      'db1.log': server(50, '50 INFO Shutting down', every(4, 51, 120, 'INFO closed stream #')),
+      'web.log': log4j(start(0), work(2, 200), refusedBy('db1', 121, 200)),
+    };
+    expect(livesOf(logs)).toMatchObject([{ ending: 'graceful', endLine: { timeMs: atSecond(50) } }]);
+  });
+
+  it('counts right after a reload if peers then lose the node', () => {
+    const logs = {
+      'db1.log': server(
+        50,
+        '50 INFO signal 1 (SIGHUP) received from 88, reconfiguring',
+        '52 INFO Shutting down',
+      ),
+      'web.log': log4j(start(0), work(2, 100), refusedBy('db1', 53, 100)),
+    };
+    expect(livesOf(logs)).toMatchObject([{ ending: 'graceful' }]);
+  });
+
   it('of a component is not that of the process', () => {
     const [first] = livesOf({
       'db1.log': server(50, '50 INFO Shutting down the report cache', start(60), work(62, 120)),
@@ -92,4 +113,28 @@ describe('a shutdown', () => {
       title: expect.stringContaining('liveness probe'),
     });
   });
+});
+
+it('takes the word of a supervisor for a crash that no peer notices', () => {
+  const logs = {
+    'db1.log': server(100),
+    'supervisord.log': log4j(
+      "0 INFO spawned: 'db1' with pid 41",
+      '100.5 INFO exited: db1 (terminated by SIGKILL; not expected)',
+    ),
+    'web.log': server(200),
+  };
+  expect(diagnoseLogs(logs)[0]).toMatchObject({ pattern: 'node-crash', culprits: ['db1'] });
+});
+
+it('finds no incident in the refusals of a caller during a slow first start', async () => {
+  const { findings, episodes } = await analyzeFiles({
+    'db1.log': log4j(
+      '0 INFO Starting server version 3.1.0',
+      '70 INFO ready to accept connections',
+      work(71, 600),
+    ),
+    'web.log': log4j(work(0.5, 600), refusedBy('db1', 2, 70)),
+  });
+  expect([findings, episodes]).toEqual([[], []]);
 });

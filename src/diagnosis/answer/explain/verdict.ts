@@ -70,7 +70,7 @@ const EVENTS: Readonly<Record<NodeEvent, string>> = {
   silent: 'stopped logging',
   paused: 'logged nothing for a while',
   exited: 'exited',
-  restarted: 'restarted',
+  restarted: 'logged its last line before a restart',
   shutdown: 'shut down',
 };
 

@@ -2,7 +2,7 @@ import type { Signal } from '../../../catalog/patterns/names.ts';
 import { sumBy } from '../../../common/counting.ts';
 import type { Period } from '../../../common/interval.ts';
 import { contains, overlap, spanOf } from '../../../common/interval.ts';
-import { isIdName, isRequestName, isWaitName } from '../../../logs/fields/names.ts';
+import { isIdName, isRequestName, isWaitName, isWorkName } from '../../../logs/fields/names.ts';
 import { arePeers } from '../../../system/node.ts';
 import type { Contrast } from '../../read/excerpt.ts';
 import { factsOf } from '../../read/fact.ts';
@@ -165,6 +165,7 @@ function unhandledIds(timeline: ClusterTimeline, fact: FactOf<'loss'>): Candidat
       features: {
         many: ramp(missing, MIN_IDS, MANY_IDS),
         betweenPeers: senders.some((sender) => arePeers(sender, node)),
+        namedAsWork: isWorkName(field),
         momentary: endMs - startMs < SAME_MOMENT_MS,
         // A request that ends early never reaches the later services, and its caller knows.
         requestIds: isRequestName(field),

@@ -142,7 +142,7 @@ function hasAlwaysFailed(spell: Spell, timeline: ClusterTimeline): boolean {
   // A log that begins with errors and without a start may begin in the middle of an incident.
   if (firstRun.startLine === undefined && (spell.some(isError) || isExcerpt(timeline))) return false;
   return observations
-    .find([signal], { observer, toMs: firstRun.startMs + SETTLE_MS, steady: true })
+    .find([signal], { observer, toMs: firstRun.startupEndMs + TIMEOUT_MS, steady: true })
     .some((line) => line.templateId === templateId);
 }
 

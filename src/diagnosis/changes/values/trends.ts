@@ -10,6 +10,7 @@ import {
   isIdName,
   isProgressName,
   isShardKeyName,
+  isTopologyName,
   roleOfField,
   wordsOfName,
 } from '../../../logs/fields/names.ts';
@@ -137,7 +138,9 @@ const HOT = { records: 20, share: 0.5, factor: 2, maxTime: 0.75 };
 /** The periods in which the most frequent value of a key takes most of the records, although it usually does not. */
 export function hotKeysIn(table: Table, column: Column, tried: number): HotKeyFact[] {
   const { field, cells, numbers } = column;
-  if (!isShardKeyName(field) || numbers.length > 0 || cells[0]?.timeMs === undefined) return [];
+  // A number is a key if its field is named as a partition. Other names, such as `queue`, then give an amount.
+  const isKey = numbers.length > 0 ? isTopologyName(wordsOfName(field).at(-1) ?? '') : isShardKeyName(field);
+  if (!isKey || cells[0]?.timeMs === undefined) return [];
   const [value] = maxBy(tally(cells.map((cell) => cell.value)), ([, count]) => count) ?? [];
   const places = cells.flatMap((cell, i) => (cell.value === value ? i : []));
   const watchedMs = (cells.at(-1)?.timeMs ?? 0) - cells[0].timeMs;

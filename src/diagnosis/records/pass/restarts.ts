@@ -77,8 +77,8 @@ const MAX_FAILED_START_MS = 5_000;
 
 const MAX_RESTARTS = 4;
 /** After its shutdown line a process may still drain its work, for this many lines and this long. */
-const DRAIN_LINES = 40;
-const DRAIN_MS = 3_000;
+const LAST_LINES = 40;
+const LAST_LINES_MS = 3_000;
 
 const MIN_RESTART_GAP_MS = 300;
 
@@ -117,7 +117,8 @@ function endsWithShutdownLine(stream: StreamScan, endMs: number): boolean {
     stats.templates.size * MIN_RECORDS_PER_TEMPLATE > records
   )
     return false;
-  const isLast = Math.abs(previousLine - lastRare.line) <= DRAIN_LINES && endMs - lastRare.timeMs <= DRAIN_MS;
+  const isLast =
+    Math.abs(previousLine - lastRare.line) <= LAST_LINES && endMs - lastRare.timeMs <= LAST_LINES_MS;
   // The lines of a failing start also occur once per restart.
   const { lastRecurrenceMs = Number.NEGATIVE_INFINITY } = stream;
   if (

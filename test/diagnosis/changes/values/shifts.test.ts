@@ -58,7 +58,31 @@ describe('value shifts', () => {
     expect(facts.map((fact) => fact.field).sort()).toEqual(['rps', 'waiting']);
   });
 
+  it('does not take a rate per second for a duration', () => {
+    const served = (rate: number) => (seconds: number, i: number) =>
+      record(seconds, 'load', { requests_per_sec: rate + noise(i) });
+    const events = [...every(1, 0, 60, served(100)), ...every(1, 60, 90, served(2_000))];
+    expect(factsOf('latency-shift', events)).toEqual([]);
+    expect(factsOf('value-shift', events)).toHaveLength(1);
+  });
+
   it('ignores values in their usual range', () => {
     expect(factsOf('value-shift', every(1, 0, 90, stats(5, 50)))).toEqual([]);
   });
+});
+
+describe('a hot key', () => {
+  const routed = (key: (n: number) => string | number) =>
+    every(0.1, 0, 120, (seconds, i) =>
+      record(seconds, 'routed', {
+        shard: key(seconds > 60 && seconds < 90 && i % 10 > 0 ? 2 : Math.floor(3 * noise(i))),
+      }),
+    );
+
+  it.each([(n: number) => `s${n}`, (n: number) => n])(
+    'is found among only three, by name or by number',
+    (key) => {
+      expect(factsOf('hot-key', routed(key))).toMatchObject([{ field: 'shard', value: String(key(2)) }]);
+    },
+  );
 });
