@@ -775,6 +775,7 @@
   cases:
     says:
       - 'N3:1 transitioned from Alive to Dead (gossip-age=11)'
+      - '[warning] <0.412.0> ''global'' at shop@node1 failed to connect to shop@node2'
       - 'LOG S-0x55c5e101f3f0: resort/sales@10.0.0.1:5432 closing because: connect failed (age=15s)'
       - 'Server redis/redis2 is DOWN, reason: Layer7 timeout, info: " at step 2 of tcp-check (expect string ''+PONG'')", check duration: 2001ms.'
       - '18:M 29 Dec 2026 09:26:28.675 - Connection with Node 83c6542c722add96f68fc5c053a09c48fe69fe20 at 10.0.0.9:17443 failed: (null)'

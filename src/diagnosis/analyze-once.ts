@@ -7,7 +7,7 @@ import { type AnalysisRun, analyzeLogs } from './analyze-logs.ts';
 import type { AnalysisContext, KeptAnalysis } from './answer/analysis-store.ts';
 import { type FileVersions, fileVersions, stampInputs } from './answer/reuse/file-versions.ts';
 import { type SavedCall, saveCall } from './answer/reuse/saved-call.ts';
-import type { AnalyzeRequest } from './read/request.ts';
+import type { AnalyzeRequest } from './arguments.ts';
 
 /**
  * Analyzes logs, unless the store has the complete result of the same request on the same files. Either way the id of

@@ -9,6 +9,7 @@ import {
   timezoneParam,
   untilParam,
 } from '../logs/arguments.ts';
+import type { TimeRange } from '../logs/times/parse-time.ts';
 
 export const MAX_SYMPTOM_CHARS = 2_000;
 
@@ -61,3 +62,15 @@ export const analyzeLogsInput = z.strictObject({
 });
 
 export type AnalyzeArguments = z.output<typeof analyzeLogsInput>;
+
+/** The arguments of `analyze_logs` that decide its result, and the range that `since` and `until` stand for. */
+export interface AnalyzeRequest
+  extends Omit<AnalyzeArguments, 'text' | 'detail' | 'max_bytes' | 'report_path'>,
+    TimeRange {
+  /** Pasted text has a path too. */
+  paths: string[];
+  /** The context read on either side of `sinceMs` and `untilMs`. With 0, the logs are treated as ending there. */
+  aroundMs?: number;
+  /** The id to use in place of a new one, when an analysis is rebuilt. */
+  analysisId?: string;
+}

@@ -5,8 +5,7 @@ import { JOINED_LOG } from './display-names.ts';
 import { baseName, isOpaqueId, workloadOf } from './names.ts';
 import type { Node } from './node.ts';
 import type { NodeDirectory } from './node-directory.ts';
-import type { Stream } from './streams.ts';
-import { type HintedStream, ownNames } from './streams.ts';
+import { type HintedStream, ownNames, type Stream } from './streams.ts';
 
 const ANY_ID = /^#|^(?:0x)?[0-9a-f-]{8,}$/;
 

@@ -2,8 +2,7 @@ import { append, groupBy, tally } from '../common/collections.ts';
 import { isAddress } from './address.ts';
 import { baseName } from './names.ts';
 import { serverNamed } from './products.ts';
-import type { HintedStream } from './streams.ts';
-import { ownNames } from './streams.ts';
+import { type HintedStream, ownNames } from './streams.ts';
 
 /** The minimum of sites, of log names that two sites share, and of hosts that make a folder more than a machine. */
 const MIN_COUNT = 2;

@@ -7,7 +7,7 @@ import { keep } from '../../src/diagnosis/analyze-once.ts';
 import { renderMarkdown } from '../../src/diagnosis/answer/render/markdown.ts';
 import { writeReport } from '../../src/diagnosis/answer/report/write-report.ts';
 import { fitSize } from '../../src/diagnosis/answer/size/fit-size.ts';
-import type { AnalyzeRequest } from '../../src/diagnosis/read/request.ts';
+import type { AnalyzeRequest } from '../../src/diagnosis/arguments.ts';
 import { TimeBudget } from '../../src/diagnosis/read/time-budget.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { deepFreeze } from '../synthetic/deep-freeze.ts';

@@ -1,7 +1,6 @@
 import { nearestName } from '../../common/nearest-name.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { PromptText } from './definitions.ts';
-import { PROMPTS } from './definitions.ts';
+import { PROMPTS, type PromptText } from './definitions.ts';
 
 /** Fills in a prompt. Throws a `UserError` for an unknown prompt, or an unknown or missing argument. */
 export function fillPrompt(name: string, given: Readonly<Record<string, string>>): PromptText {

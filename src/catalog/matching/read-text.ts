@@ -1,5 +1,4 @@
-import type { Vocabulary } from './vocabulary.ts';
-import { stem } from './vocabulary.ts';
+import { stem, type Vocabulary } from './vocabulary.ts';
 
 /** A meaningful word or multi-word term. */
 export interface Unit {

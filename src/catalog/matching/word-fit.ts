@@ -1,8 +1,7 @@
 import { increment } from '../../common/counting.ts';
 import type { Catalog } from '../patterns/catalog.ts';
 import { readText } from './read-text.ts';
-import type { Vocabulary } from './vocabulary.ts';
-import { stem } from './vocabulary.ts';
+import { stem, type Vocabulary } from './vocabulary.ts';
 
 /** Dirichlet priors: the number of words from the overall distribution that are mixed into each subject's. */
 const DESCRIPTION_SMOOTHING = 100;

@@ -1,5 +1,4 @@
-import type { LogEvent } from '../../logs/event.ts';
-import { isProblem } from '../../logs/event.ts';
+import { isProblem, type LogEvent } from '../../logs/event.ts';
 import { isReplayed } from '../../logs/formats/ceph.ts';
 import type { Catalog } from '../patterns/catalog.ts';
 import type { Signal } from '../patterns/names.ts';

@@ -1,15 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { distinct } from '../../common/collections.ts';
 import type { Omission } from '../../common/omission.ts';
-import type { Conclusion } from '../causes/ranking/conclusions.ts';
-import { conclude, isSerious } from '../causes/ranking/conclusions.ts';
+import { type Conclusion, conclude, isSerious } from '../causes/ranking/conclusions.ts';
 import type { Ranking } from '../causes/ranking/rank.ts';
 import type { ClusterTimeline } from '../causes/timeline/timeline.ts';
 import { type Change, isError } from '../changes/change.ts';
 import { type ChangeList, servicesOf } from '../changes/find-changes.ts';
 import { preludeOf, steadyByImportance, unlike } from '../episodes/choose-lines.ts';
-import type { Episode } from '../episodes/episode.ts';
-import { standsOut } from '../episodes/episode.ts';
+import { type Episode, standsOut } from '../episodes/episode.ts';
 import type { Symptom } from '../episodes/symptom.ts';
 import { LONG_TIMEOUT_MS } from '../read/time-scales.ts';
 import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';

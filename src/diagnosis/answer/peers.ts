@@ -1,8 +1,7 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import type { Interval } from '../../common/interval.ts';
-import { contains } from '../../common/interval.ts';
+import { contains, type Interval } from '../../common/interval.ts';
 import { iso } from '../../common/iso.ts';
 import { addressesIn } from '../../system/address.ts';
 import type { Episode } from '../episodes/episode.ts';

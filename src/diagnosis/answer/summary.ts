@@ -1,7 +1,6 @@
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import type { Period } from '../../common/interval.ts';
-import { lengthOf } from '../../common/interval.ts';
+import { lengthOf, type Period } from '../../common/interval.ts';
 import { iso } from '../../common/iso.ts';
 import { once } from '../../common/once.ts';
 import type { FileReport } from '../../logs/event.ts';

@@ -1,7 +1,6 @@
 import { groupBy } from '../../common/collections.ts';
 import { highestFirst, increment } from '../../common/counting.ts';
-import type { Interval } from '../../common/interval.ts';
-import { contains } from '../../common/interval.ts';
+import { contains, type Interval } from '../../common/interval.ts';
 import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';

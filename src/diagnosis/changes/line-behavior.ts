@@ -2,12 +2,10 @@
 
 import { groupBy, tally } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import type { Period } from '../../common/interval.ts';
-import { contains, lengthOf, unionOf } from '../../common/interval.ts';
+import { contains, lengthOf, type Period, unionOf } from '../../common/interval.ts';
 import { MAX_SHIFTS, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
-import type { Behavior, Bucket } from '../../common/statistics/usual-rate.ts';
-import { behaviorOf } from '../../common/statistics/usual-rate.ts';
+import { type Behavior, type Bucket, behaviorOf } from '../../common/statistics/usual-rate.ts';
 import {
   AFTERMATH_MS,
   LONG_TIMEOUT_MS,
@@ -16,10 +14,15 @@ import {
   QUIET_GAP_MS,
   SETTLE_MS,
 } from '../read/time-scales.ts';
-import type { ChangeInput, NodeLog } from './change.ts';
-import { isAtLeast, OUTAGE_ERRORS } from './change.ts';
-import type { LoggedKind, NodeBucket } from './logged-kinds.ts';
-import { countRecords, lastTimeOf, nodeBuckets, splitAtGaps } from './logged-kinds.ts';
+import { type ChangeInput, isAtLeast, type NodeLog, OUTAGE_ERRORS } from './change.ts';
+import {
+  countRecords,
+  type LoggedKind,
+  lastTimeOf,
+  type NodeBucket,
+  nodeBuckets,
+  splitAtGaps,
+} from './logged-kinds.ts';
 
 /** The behavior of a line kind in one cluster. Its instances are pooled, since each logs only a part of the errors. */
 interface Tested extends Behavior {

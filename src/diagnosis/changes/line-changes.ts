@@ -3,8 +3,7 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { perMinute } from '../../common/format-numbers.ts';
-import type { Interval, Period } from '../../common/interval.ts';
-import { contains } from '../../common/interval.ts';
+import { contains, type Interval, type Period } from '../../common/interval.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import { behaviorOf, findLulls } from '../../common/statistics/usual-rate.ts';
 import {
@@ -15,12 +14,16 @@ import {
   SETTLE_MS,
   TIMEOUT_MS,
 } from '../read/time-scales.ts';
-import type { Change, ChangeInput } from './change.ts';
-import { isAtLeast } from './change.ts';
-import type { Judged } from './line-behavior.ts';
-import { isAtStartup, isOrdinary, judgeKinds, MAX_RUNS, watchOf } from './line-behavior.ts';
-import type { LoggedKind, NodeBucket } from './logged-kinds.ts';
-import { countRecords, lastTimeOf, splitAtGaps, wholeKind } from './logged-kinds.ts';
+import { type Change, type ChangeInput, isAtLeast } from './change.ts';
+import { isAtStartup, isOrdinary, type Judged, judgeKinds, MAX_RUNS, watchOf } from './line-behavior.ts';
+import {
+  countRecords,
+  type LoggedKind,
+  lastTimeOf,
+  type NodeBucket,
+  splitAtGaps,
+  wholeKind,
+} from './logged-kinds.ts';
 
 interface Context extends ChangeInput {
   readonly requested: Interval;

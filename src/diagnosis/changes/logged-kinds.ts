@@ -4,8 +4,7 @@ import { quantile } from '../../common/statistics/quantile.ts';
 import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import type { RecordSample } from '../records/stores/record-sample.ts';
 import type { LineKind } from '../summary/line-kinds.ts';
-import type { Series } from '../summary/summary.ts';
-import { bucketsOf, firstMsOf } from '../summary/summary.ts';
+import { bucketsOf, firstMsOf, type Series } from '../summary/summary.ts';
 import type { Change, ChangeInput, NodeLog, RecordSeverity } from './change.ts';
 import { recordBody, recordSeverity } from './record-text.ts';
 

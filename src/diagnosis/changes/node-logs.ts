@@ -14,8 +14,7 @@ import type { KeptRecord } from '../records/stores/kept-record.ts';
 import type { Source } from '../records/stores/sources.ts';
 import type { Work } from '../work/work.ts';
 import type { ChangeInput, NodeLog } from './change.ts';
-import type { Table } from './values/columns.ts';
-import { tableOf } from './values/columns.ts';
+import { type Table, tableOf } from './values/columns.ts';
 
 const GAPS_PER_LOG = 40;
 const MAX_GAP_MS = 300_000;

@@ -2,8 +2,7 @@
 
 import { distinct, groupBy, tally } from '../../common/collections.ts';
 import { duration, percent, perMinute } from '../../common/format-numbers.ts';
-import type { Interval } from '../../common/interval.ts';
-import { contains, overlap } from '../../common/interval.ts';
+import { contains, type Interval, overlap } from '../../common/interval.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
 import { createEvent } from '../../logs/formats/format.ts';
 import type { Attribute } from '../../requests/attributes.ts';

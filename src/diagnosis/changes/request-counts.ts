@@ -1,8 +1,7 @@
 /** Replaces the estimates of faults in sampled request lines with counts over all lines of their periods. */
 
 import { percent } from '../../common/format-numbers.ts';
-import type { Period } from '../../common/interval.ts';
-import { contains } from '../../common/interval.ts';
+import { contains, type Period } from '../../common/interval.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { retain } from '../../logs/lazy-event.ts';
 import type { BadRequests } from '../../requests/bad-requests.ts';

@@ -3,8 +3,7 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { duration } from '../../common/format-numbers.ts';
-import type { Interval } from '../../common/interval.ts';
-import { overlap } from '../../common/interval.ts';
+import { type Interval, overlap } from '../../common/interval.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
 import { countOf, isSampled } from '../../requests/weights.ts';

@@ -1,16 +1,14 @@
 /** Joins log lines and traces by their ids. */
 
 import { groupBy, memoize } from '../../common/collections.ts';
-import type { Interval } from '../../common/interval.ts';
-import { contains } from '../../common/interval.ts';
+import { contains, type Interval } from '../../common/interval.ts';
 import { findTraceIds } from '../../logs/fields/trace-ids.ts';
 import type { Request } from '../../requests/request.ts';
 import { hasExamples } from '../../requests/weights.ts';
 import { normalizeId } from '../../traces/span.ts';
 import { TIMEOUT_MS } from '../read/time-scales.ts';
 import type { StoredRecord } from '../summary/summary.ts';
-import type { Change, ChangeInput } from './change.ts';
-import { isAtLeast } from './change.ts';
+import { type Change, type ChangeInput, isAtLeast } from './change.ts';
 import { type LoggedKind, wholeKind } from './logged-kinds.ts';
 
 export interface TracedLines {

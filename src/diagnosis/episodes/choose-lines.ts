@@ -3,14 +3,11 @@
 import { distinct, groupBy, maxBy, memoize, memoizeWeakly } from '../../common/collections.ts';
 import { contains } from '../../common/interval.ts';
 import { isProblem } from '../../logs/event.ts';
-import type { Change } from '../changes/change.ts';
-import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
+import { type Change, inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { LONG_TIMEOUT_MS, REACTION_MS, SAME_MOMENT_MS } from '../read/time-scales.ts';
-import type { Episode } from './episode.ts';
-import { weightOf } from './episode.ts';
-import type { Symptom } from './symptom.ts';
-import { tellingWords, textOf } from './symptom.ts';
+import { type Episode, weightOf } from './episode.ts';
+import { type Symptom, tellingWords, textOf } from './symptom.ts';
 
 const MAX_PRELUDE_MS = 3_600_000;
 const EARLIEST_ERRORS = 3;

@@ -1,14 +1,21 @@
 import { distinct, maxBy } from '../../common/collections.ts';
 import type { Series } from '../../metrics/series.ts';
 import type { Dependency } from '../../requests/status.ts';
-import type { Change, NodeEvent, RecordSeverity, Untested } from '../changes/change.ts';
-import { isComplaint, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
+import {
+  type Change,
+  isComplaint,
+  isError,
+  isErrorBurst,
+  type NodeEvent,
+  OUTAGE_ERRORS,
+  type RecordSeverity,
+  type Untested,
+} from '../changes/change.ts';
 import { isBrokenWork } from '../changes/id-changes.ts';
 import { countRecords } from '../changes/logged-kinds.ts';
 import { FAILURE_WORDS } from '../changes/record-text.ts';
 import { AFTERMATH_MS, REACTION_MS, SAME_MOMENT_MS } from '../read/time-scales.ts';
-import type { Harm } from './harm.ts';
-import { harmOf, requestHarm, steadyHarm } from './harm.ts';
+import { type Harm, harmOf, requestHarm, steadyHarm } from './harm.ts';
 import type { Symptom } from './symptom.ts';
 
 /** Changes that belong together: one incident. */

@@ -1,21 +1,17 @@
 /** Groups changes into episodes and ranks them. It uses no pattern. */
 
 import { groupBy, memoize } from '../../common/collections.ts';
-import type { Period } from '../../common/interval.ts';
-import { unionOf } from '../../common/interval.ts';
+import { type Period, unionOf } from '../../common/interval.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
-import type { Change } from '../changes/change.ts';
-import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
+import { type Change, inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { isBrokenWork } from '../changes/id-changes.ts';
 import { MAX_BACKOFF_MS, REACTION_MS } from '../read/time-scales.ts';
 import { circumstancesOf, NO_CIRCUMSTANCES } from './circumstances.ts';
-import type { Episode } from './episode.ts';
-import { episodeOf, MIN_FIT, NOTICED_MS, weightOf } from './episode.ts';
+import { type Episode, episodeOf, MIN_FIT, NOTICED_MS, weightOf } from './episode.ts';
 import { hitsMostWork } from './harm.ts';
 import { groupByTraces } from './request-groups.ts';
-import type { Symptom } from './symptom.ts';
-import { textOf } from './symptom.ts';
+import { type Symptom, textOf } from './symptom.ts';
 
 type Group = [Change, ...Change[]];
 

@@ -1,10 +1,8 @@
 /** Groups changes by the traces that they share. Failures that share none are separate, even if simultaneous. */
 
 import { connectedComponents, maxBy } from '../../common/collections.ts';
-import type { Interval } from '../../common/interval.ts';
-import { contains, overlap } from '../../common/interval.ts';
-import type { Change } from '../changes/change.ts';
-import { isComplaint, isErrorBurst } from '../changes/change.ts';
+import { contains, type Interval, overlap } from '../../common/interval.ts';
+import { type Change, isComplaint, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 
 /** The share of a change's traces that must be among a fault's to link them. Unrelated ones share a few by chance. */

@@ -1,7 +1,6 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { longestDurationMs } from '../../catalog/signals/captures.ts';
-import type { Interval, Period } from '../../common/interval.ts';
-import { lengthOf, overlap } from '../../common/interval.ts';
+import { type Interval, lengthOf, overlap, type Period } from '../../common/interval.ts';
 import type { Node } from '../../system/node.ts';
 import { MIN_OUTAGE_MS, REACTION_MS, SAME_MOMENT_MS } from '../read/time-scales.ts';
 import type { Observation } from '../records/observations/observation.ts';

@@ -19,8 +19,7 @@ import { type Ending, endingOf } from './endings.ts';
 import { failedStartsIn } from './failed-starts.ts';
 import { linesOf, type ProcessLog, processLogsOf, type Run, runsOf } from './node-log.ts';
 import { type EndedRun, rollingRestarts } from './planned-restarts.ts';
-import type { Silence } from './silence.ts';
-import { findSilences } from './silence.ts';
+import { findSilences, type Silence } from './silence.ts';
 import { startsOf } from './starts.ts';
 import { openingOf, startupEndMs } from './startup.ts';
 

@@ -9,15 +9,11 @@ import type { Node } from '../../system/node.ts';
 import type { TimeBudget } from '../read/time-budget.ts';
 import { TIMEOUT_MS } from '../read/time-scales.ts';
 import type { ClusterEvidence } from '../records/nodes/evidence.ts';
-import type { Observed } from '../records/observations/observed.ts';
-import { withObservations } from '../records/observations/observed.ts';
+import { type Observed, withObservations } from '../records/observations/observed.ts';
 import { placeBanners } from './banner-times.ts';
-import type { Downtime } from './downtime.ts';
-import { downtimeOf } from './downtime.ts';
-import type { Incarnations } from './incarnations.ts';
-import { incarnationsOf } from './incarnations.ts';
-import type { Maintenance } from './maintenance.ts';
-import { maintenanceOf } from './maintenance.ts';
+import { type Downtime, downtimeOf } from './downtime.ts';
+import { type Incarnations, incarnationsOf } from './incarnations.ts';
+import { type Maintenance, maintenanceOf } from './maintenance.ts';
 
 /** The evidence of one system, with the lives of its processes. */
 export interface Lifecycle extends Observed {

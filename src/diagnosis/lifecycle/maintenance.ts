@@ -1,7 +1,6 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
-import type { Interval } from '../../common/interval.ts';
-import { contains } from '../../common/interval.ts';
+import { contains, type Interval } from '../../common/interval.ts';
 import type { Node } from '../../system/node.ts';
 import { CLOCK_TOLERANCE_MS, LONG_TIMEOUT_MS, MIN_OUTAGE_MS, SETTLE_MS } from '../read/time-scales.ts';
 import { isAfter } from '../records/observations/observation.ts';

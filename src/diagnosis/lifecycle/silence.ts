@@ -1,11 +1,9 @@
-import type { Interval, Period } from '../../common/interval.ts';
-import { lengthOf } from '../../common/interval.ts';
+import { type Interval, lengthOf, type Period } from '../../common/interval.ts';
 import { findLulls, MOMENT_MS } from '../../common/statistics/usual-rate.ts';
 import type { Excerpt } from '../read/excerpt.ts';
 import { MIN_OUTAGE_MS } from '../read/time-scales.ts';
 import type { StreamStats } from '../records/pass/stream-stats.ts';
-import type { FileClock, Gap } from '../summary/file-clock.ts';
-import { findClockSteps } from '../summary/file-clock.ts';
+import { type FileClock, findClockSteps, type Gap } from '../summary/file-clock.ts';
 import { MIN_WIDTH_MS } from '../summary/histogram.ts';
 
 /** Up to this many of the longest gaps can be unusual. The rest count as usual. */

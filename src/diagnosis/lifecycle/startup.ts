@@ -1,5 +1,4 @@
-import type { Period } from '../../common/interval.ts';
-import { lengthOf } from '../../common/interval.ts';
+import { lengthOf, type Period } from '../../common/interval.ts';
 import { SETTLE_MS } from '../read/time-scales.ts';
 import type { Observation } from '../records/observations/observation.ts';
 import type { StreamStats } from '../records/pass/stream-stats.ts';

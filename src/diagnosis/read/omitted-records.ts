@@ -1,6 +1,5 @@
 import { sumBy } from '../../common/counting.ts';
-import type { Period } from '../../common/interval.ts';
-import { spanOf } from '../../common/interval.ts';
+import { type Period, spanOf } from '../../common/interval.ts';
 import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import type { SeriesCounts, StepCounts } from '../../input/captures/counts.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';

@@ -8,11 +8,11 @@ import type { FileIndex } from '../../logs/indexing/file-index.ts';
 import type { ReadRecordsOptions } from '../../logs/indexing/read-records.ts';
 import { strayWarnings } from '../../logs/times/stray-times.ts';
 import { TimeOrder } from '../../logs/times/time-order.ts';
+import type { AnalyzeRequest } from '../arguments.ts';
 import { ConcatenationDetector, DuplicateDetector } from './file-layout.ts';
 import { OmittedReplay, type OmittedSink } from './omitted-records.ts';
 import type { ParsedFiles } from './parsed-files.ts';
 import { sourceOf } from './record-source.ts';
-import type { AnalyzeRequest } from './request.ts';
 import { canSort, sortedByTime, withinTime } from './time-filters.ts';
 
 export interface ScanContext extends RunContext, Pick<ReadRecordsOptions, 'pace' | 'wantsBlock'> {

@@ -1,23 +1,21 @@
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { sumBy } from '../../common/counting.ts';
-import type { Interval } from '../../common/interval.ts';
-import { overlap } from '../../common/interval.ts';
+import { type Interval, overlap } from '../../common/interval.ts';
 import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { LogFile } from '../../logs/event.ts';
-import type { OtherFile } from '../../logs/find-files.ts';
-import { DEFAULT_MAX_FILES, type FoundFiles } from '../../logs/find-files.ts';
+import { DEFAULT_MAX_FILES, type FoundFiles, type OtherFile } from '../../logs/find-files.ts';
 import { inferDateOrders } from '../../logs/times/date-orders.ts';
 import type { RequestedRange, TimeRange } from '../../logs/times/parse-time.ts';
 import { describeRange, describeSpans, resolveRange } from '../../logs/times/time-range.ts';
 import { readTimeSpans } from '../../logs/times/time-spans.ts';
 import { inferTimeZones } from '../../logs/times/time-zones.ts';
 import { inferYears } from '../../logs/times/years.ts';
+import type { AnalyzeRequest } from '../arguments.ts';
 import { findTelemetry } from '../read/other-telemetry.ts';
 import { SignalReader } from '../read/read-signals.ts';
-import type { AnalyzeRequest } from '../read/request.ts';
 import { withTimeForNodes } from '../read/time-budget.ts';
 import { type BuiltEvidence, buildEvidence } from './nodes/build-evidence.ts';
 import {

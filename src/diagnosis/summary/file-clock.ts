@@ -1,5 +1,4 @@
-import type { Period } from '../../common/interval.ts';
-import { lengthOf } from '../../common/interval.ts';
+import { lengthOf, type Period } from '../../common/interval.ts';
 import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import type { FileTiming, LogEvent } from '../../logs/event.ts';
 import { hasMessageOnNextLine } from '../../logs/formats/records/open-record.ts';

@@ -4,8 +4,7 @@
  */
 
 import { partitionPoint } from '../../common/binary-search.ts';
-import type { Period } from '../../common/interval.ts';
-import { ALL_TIME } from '../../common/interval.ts';
+import { ALL_TIME, type Period } from '../../common/interval.ts';
 import type { Bucket } from '../../common/statistics/usual-rate.ts';
 
 /** Cells of equal width, also split at the requested time. Widths are powers of two, so any two grids nest. */

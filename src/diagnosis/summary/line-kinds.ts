@@ -1,7 +1,6 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy } from '../../common/collections.ts';
-import type { Level } from '../../logs/event.ts';
-import { isProblem, type LogEvent } from '../../logs/event.ts';
+import { isProblem, type Level, type LogEvent } from '../../logs/event.ts';
 import { errorTexts } from '../../logs/fields/attributes.ts';
 import { hasRest, LazyEvent } from '../../logs/lazy-event.ts';
 import { parseStackTrace } from '../../logs/stack-trace.ts';

@@ -3,11 +3,12 @@
 import type { Period } from '../../common/interval.ts';
 import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import { isProblem, type LogEvent } from '../../logs/event.ts';
-import type { Grid, Histogram } from './histogram.ts';
 import {
   addEvenly,
   addTime,
   cellOf,
+  type Grid,
+  type Histogram,
   listBuckets,
   MIN_WIDTH_MS,
   mergeHistograms,

@@ -4,8 +4,7 @@ import { type Contrast, excerptOf, type StreamExcerpt } from '../read/excerpt.ts
 import { type Statement, statementOf } from '../records/statements/statement.ts';
 import type { Vocabulary } from '../records/statements/vocabulary.ts';
 import type { KeptRecord } from '../records/stores/kept-record.ts';
-import type { Source } from '../records/stores/sources.ts';
-import { gaplessPeriod } from '../records/stores/sources.ts';
+import { gaplessPeriod, type Source } from '../records/stores/sources.ts';
 
 /** A kept record with its statement: its words, events and named values. */
 export interface Entry extends Statement {

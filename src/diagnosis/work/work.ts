@@ -3,22 +3,17 @@
 import { overlap } from '../../common/interval.ts';
 import type { ClusterEvidence } from '../records/nodes/evidence.ts';
 import { Vocabulary } from '../records/statements/vocabulary.ts';
-import type { Source } from '../records/stores/sources.ts';
-import { sourcesOf } from '../records/stores/sources.ts';
+import { type Source, sourcesOf } from '../records/stores/sources.ts';
 import { workerPools } from './claims/claims.ts';
 import type { WorkerPool } from './claims/pool.ts';
 import { Records } from './entries.ts';
 import type { Deviation } from './ids/deviations.ts';
 import { FollowedIds } from './ids/followed-ids.ts';
 import type { HopFact } from './ids/hop-facts.ts';
-import type { Regression } from './versions/progress.ts';
-import { regressions } from './versions/progress.ts';
-import type { Divergence } from './versions/replica-states.ts';
-import { divergences } from './versions/replica-states.ts';
-import type { SameBeforeFact } from './versions/updates.ts';
-import { lostUpdates } from './versions/updates.ts';
-import type { VersionFact } from './versions/versions.ts';
-import { versionFacts } from './versions/versions.ts';
+import { type Regression, regressions } from './versions/progress.ts';
+import { type Divergence, divergences } from './versions/replica-states.ts';
+import { lostUpdates, type SameBeforeFact } from './versions/updates.ts';
+import { type VersionFact, versionFacts } from './versions/versions.ts';
 
 /** What is followed through the logs of all systems together. */
 export interface Work {

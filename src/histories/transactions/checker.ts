@@ -1,7 +1,6 @@
 import { listAndCount } from '../../common/shorten.ts';
 import type { HistoryArguments } from '../arguments.ts';
-import type { Anomaly, Budget, CheckResult } from '../check.ts';
-import { AnomalyList } from '../check.ts';
+import { type Anomaly, AnomalyList, type Budget, type CheckResult } from '../check.ts';
 import type { Operation } from '../operation.ts';
 import { CYCLES, explainCycle, findCycles, ORDERS } from './cycles.ts';
 import { Dependencies, PROCESS, processOrder, REALTIME, realtimeOrder } from './dependencies.ts';

@@ -3,8 +3,13 @@ import type { AnomalyList } from '../check.ts';
 import type { Operation } from '../operation.ts';
 import { formatValue, isList, type Value, valueKey } from '../value.ts';
 import { type Dependencies, RW, WR, WW } from './dependencies.ts';
-import type { Transaction, Writer, Writers } from './transaction.ts';
-import { checkInternalLists, describeTransaction } from './transaction.ts';
+import {
+  checkInternalLists,
+  describeTransaction,
+  type Transaction,
+  type Writer,
+  type Writers,
+} from './transaction.ts';
 
 /** A read of a list by a committed transaction. */
 interface ListRead {

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import type { GroupedWarnings } from '../../common/problems.ts';
-import { errorReason } from '../../common/problems.ts';
+import { errorReason, type GroupedWarnings } from '../../common/problems.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { takeTurns } from '../../common/take-turns.ts';
 import { UserError } from '../../common/user-error.ts';

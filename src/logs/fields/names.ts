@@ -167,6 +167,11 @@ export function isGaugeName(name: string): boolean {
   return nameInfo(name).isGauge;
 }
 
+/** Whether a name or an id denotes a connection or a session: `sessionId`, `conn42`. */
+export function isConnectionName(name: string): boolean {
+  return wordsOfName(name.replace(/\d/g, ' ')).some((word) => CONNECTION_WORDS.has(word));
+}
+
 /** Whether a name denotes completed work. */
 export function isProgressName(name: string): boolean {
   return nameInfo(name).isProgress;

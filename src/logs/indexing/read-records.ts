@@ -1,7 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { increment, sumBy } from '../../common/counting.ts';
-import type { Period } from '../../common/interval.ts';
-import { overlap } from '../../common/interval.ts';
+import { overlap, type Period } from '../../common/interval.ts';
 import { errorReason } from '../../common/problems.ts';
 import { type LineProblems, lineWarnings, noLineProblems } from '../../input/files/line-decoder.ts';
 import { isUnterminated } from '../../input/files/line-splitter.ts';

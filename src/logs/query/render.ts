@@ -1,7 +1,6 @@
 import { renderOmissions } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
-import type { MarkdownStyle } from '../../common/safety/markup.ts';
-import { codeBlock } from '../../common/safety/markup.ts';
+import { codeBlock, type MarkdownStyle } from '../../common/safety/markup.ts';
 import type { GroupRow, QueryAnswer, RecordRow, StatsRow } from './answer-schema.ts';
 
 /** The answer of `query_logs` as Markdown: its notice and how many match, then the records, lines or groups in one block. */

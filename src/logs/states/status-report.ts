@@ -1,5 +1,4 @@
-import type { LogEvent, LogFile } from '../event.ts';
-import { isProblem } from '../event.ts';
+import { isProblem, type LogEvent, type LogFile } from '../event.ts';
 import type { FormatContext } from '../formats/format.ts';
 import { KUBERNETES_EVENT } from '../formats/kubernetes-events.ts';
 import { fileHead } from '../formats/probe/file-ends.ts';

@@ -4,8 +4,7 @@ import type { RunContext } from '../../common/run-context.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { LogFile } from '../event.ts';
 import { DAY_MS } from './calendar.ts';
-import type { TimeOfDay } from './parse-time.ts';
-import { checkOrder, type RequestedRange, type TimeRange } from './parse-time.ts';
+import { checkOrder, type RequestedRange, type TimeOfDay, type TimeRange } from './parse-time.ts';
 import { readTimeSpans } from './time-spans.ts';
 import { localClock, wallClockMs } from './zones.ts';
 

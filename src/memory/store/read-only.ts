@@ -15,8 +15,7 @@ import { plural } from '../../common/plural.ts';
 import { errorCode, errorMessage } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { Database } from './database.ts';
-import type { Connection, Driver } from './driver.ts';
-import { storeFault } from './driver.ts';
+import { type Connection, type Driver, storeFault } from './driver.ts';
 import { isSetAside } from './set-aside.ts';
 
 /** Suffixes of the files in which SQLite keeps changes that are not yet part of the database file. */

@@ -1,7 +1,6 @@
 import { counted } from '../../common/plural.ts';
 import { keepStart } from '../../common/shorten.ts';
-import type { LineReceiver } from '../../input/files/line-splitter.ts';
-import { LineSplitter } from '../../input/files/line-splitter.ts';
+import { type LineReceiver, LineSplitter } from '../../input/files/line-splitter.ts';
 import { type ReadBytesOptions, readText } from '../../input/files/read-bytes.ts';
 import type { LogFile } from '../../logs/event.ts';
 import type { Identity } from './identity.ts';

@@ -13,12 +13,12 @@ import { consoleSpanToOtlp } from './console-spans.ts';
 import { isJaegerSpan, readJaegerSpan, readProcesses } from './jaeger.ts';
 import { isOtlpSpan, readOtlpSpan, readResource } from './otlp.ts';
 import { PrintedObjects, parsePrinted } from './printed-objects.ts';
-import type { SpanLayout } from './span-layout.ts';
 import {
   hasSpanOnlyFields,
   isLogDocument,
   isMetricsDocument,
   isSpanDocument,
+  type SpanLayout,
   unwrapHits,
 } from './span-layout.ts';
 import { SpanSplitter } from './span-splitter.ts';

@@ -1,7 +1,7 @@
 import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
 import type { AnalysisAnswer } from '../../../src/diagnosis/answer/answer-schema.ts';
 import { fitSize } from '../../../src/diagnosis/answer/size/fit-size.ts';
-import type { AnalyzeRequest } from '../../../src/diagnosis/read/request.ts';
+import type { AnalyzeRequest } from '../../../src/diagnosis/arguments.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 const DEFAULTS = { max_findings: 10, detail: 'concise', maxBytes: 16_000 } as const;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { iso } from '../../../src/common/iso.ts';
 import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
 import type { Analysis } from '../../../src/diagnosis/answer/types.ts';
-import type { AnalyzeRequest } from '../../../src/diagnosis/read/request.ts';
+import type { AnalyzeRequest } from '../../../src/diagnosis/arguments.ts';
 import { withinTime } from '../../../src/diagnosis/read/time-filters.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';

@@ -1,7 +1,6 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { groupBy } from '../../../common/collections.ts';
-import type { Interval } from '../../../common/interval.ts';
-import { contains } from '../../../common/interval.ts';
+import { contains, type Interval } from '../../../common/interval.ts';
 import { iso } from '../../../common/iso.ts';
 import { listAndCount } from '../../../common/shorten.ts';
 import type { Node } from '../../../system/node.ts';

@@ -2,8 +2,7 @@ import { iso } from '../../../common/iso.ts';
 import type { Capture } from '../../../input/files/capture-manifest.ts';
 import { traceIdInText } from '../../../logs/fields/trace-ids.ts';
 import type { Onset } from '../../causes/detectors/detector.ts';
-import type { Change } from '../../changes/change.ts';
-import { isError } from '../../changes/change.ts';
+import { type Change, isError } from '../../changes/change.ts';
 import type { Evidence, Finding, NextStep } from '../types.ts';
 
 /** The time that a suggested query covers before and after the start of a fault. */

@@ -8,7 +8,7 @@ import { streamName } from '../../../input/files/open-inputs.ts';
 import { DEFAULT_MAX_FILES } from '../../../logs/find-files.ts';
 import { tryReading } from '../../../logs/formats/probe/file-ends.ts';
 import { FINGERPRINT_BYTES, fingerprint } from '../../../logs/indexing/file-index.ts';
-import type { AnalyzeRequest } from '../../read/request.ts';
+import type { AnalyzeRequest } from '../../arguments.ts';
 import type { AnalysisInputs, FileStamp } from '../analysis-store.ts';
 
 /** Digests of the state of all files under some paths. */

@@ -1,6 +1,5 @@
 import { userCache } from '../../../common/cache/cache.ts';
-import { analyzeLogsInput } from '../../arguments.ts';
-import type { AnalyzeRequest } from '../../read/request.ts';
+import { type AnalyzeRequest, analyzeLogsInput } from '../../arguments.ts';
 
 /** What the cache holds of an analysis: enough to run it again, and nothing from inside its logs. */
 export interface SavedCall {

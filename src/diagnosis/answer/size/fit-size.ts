@@ -1,7 +1,6 @@
 import { groupBy, soleItem } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
-import type { Omission } from '../../../common/omission.ts';
-import { OmissionList } from '../../../common/omission.ts';
+import { type Omission, OmissionList } from '../../../common/omission.ts';
 import type { SuggestedCall } from '../../../common/safety/markup.ts';
 import { jsonBytes } from '../../../common/safety/safe-output.ts';
 import { truncateText } from '../../../common/shorten.ts';
@@ -9,8 +8,7 @@ import { fitToSize, MAX_ANSWER_BYTES } from '../../../common/size/fit-to-size.ts
 import type { AnalysisAnswer, ShownFinding } from '../answer-schema.ts';
 import type { Analysis } from '../types.ts';
 import { applyCaps } from './apply-caps.ts';
-import type { SizeCaps } from './size-caps.ts';
-import { CONCISE_CAPS, DEFAULT_BYTES, FULL_CAPS, REDUCTIONS } from './size-caps.ts';
+import { CONCISE_CAPS, DEFAULT_BYTES, FULL_CAPS, REDUCTIONS, type SizeCaps } from './size-caps.ts';
 
 export interface FitOptions {
   detail: 'concise' | 'full';

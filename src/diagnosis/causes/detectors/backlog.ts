@@ -6,8 +6,7 @@ import type { Node } from '../../../system/node.ts';
 import { isInMaintenance } from '../../lifecycle/maintenance.ts';
 import { factsOf } from '../../read/fact.ts';
 import { MIN_OUTAGE_MS, QUIET_GAP_MS, REACTION_MS, TIMEOUT_MS } from '../../read/time-scales.ts';
-import type { Pace } from '../../work/ids/hop-facts.ts';
-import { isStalled } from '../../work/ids/hop-facts.ts';
+import { isStalled, type Pace } from '../../work/ids/hop-facts.ts';
 import type { ClusterTimeline, FactOf } from '../timeline/timeline.ts';
 import {
   type Candidate,

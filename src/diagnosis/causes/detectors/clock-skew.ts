@@ -1,7 +1,6 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
-import type { Interval } from '../../../common/interval.ts';
-import { overlap } from '../../../common/interval.ts';
+import { type Interval, overlap } from '../../../common/interval.ts';
 import type { Node } from '../../../system/node.ts';
 import { reportedMs } from '../../lifecycle/downtime.ts';
 import type { Excerpt } from '../../read/excerpt.ts';

@@ -1,7 +1,6 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { sumBy } from '../../../common/counting.ts';
-import type { Period } from '../../../common/interval.ts';
-import { contains, overlap, spanOf } from '../../../common/interval.ts';
+import { contains, overlap, type Period, spanOf } from '../../../common/interval.ts';
 import { isIdName, isRequestName, isWaitName, isWorkName } from '../../../logs/fields/names.ts';
 import { arePeers } from '../../../system/node.ts';
 import type { Contrast } from '../../read/excerpt.ts';
@@ -11,8 +10,7 @@ import type { Observation } from '../../records/observations/observation.ts';
 import { GENERIC_FAILURE } from '../../records/observations/signal-groups.ts';
 import { lineCount } from '../../records/observations/spells.ts';
 import { quote } from '../../work/entries.ts';
-import type { Case, Deviation } from '../../work/ids/deviations.ts';
-import { countCases } from '../../work/ids/deviations.ts';
+import { type Case, countCases, type Deviation } from '../../work/ids/deviations.ts';
 import { isSetback } from '../../work/ids/stories.ts';
 import type { ClusterTimeline, FactOf, NodeFact } from '../timeline/timeline.ts';
 import { asNonspecific, type Candidate, citeAll, type Detector, ramp, WEIGHT } from './detector.ts';

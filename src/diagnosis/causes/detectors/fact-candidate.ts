@@ -1,12 +1,9 @@
-import type { Period } from '../../../common/interval.ts';
-import { overlap } from '../../../common/interval.ts';
+import { overlap, type Period } from '../../../common/interval.ts';
 import type { Node } from '../../../system/node.ts';
-import type { Change } from '../../changes/change.ts';
-import { isErrorBurst } from '../../changes/change.ts';
+import { type Change, isErrorBurst } from '../../changes/change.ts';
 import type { StreamExcerpt } from '../../read/excerpt.ts';
 import type { ClusterTimeline, NodeFact } from '../timeline/timeline.ts';
-import type { EvidenceLine } from './detector.ts';
-import { type Candidate, citeFact, citeLine, type Pair, WEIGHT } from './detector.ts';
+import { type Candidate, citeFact, citeLine, type EvidenceLine, type Pair, WEIGHT } from './detector.ts';
 import type { Note, PairKind } from './note.ts';
 
 /** What a candidate takes from a structural fact. The culprit is the node whose log shows the fact. */

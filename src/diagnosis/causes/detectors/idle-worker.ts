@@ -1,5 +1,4 @@
-import type { Period } from '../../../common/interval.ts';
-import { contains } from '../../../common/interval.ts';
+import { contains, type Period } from '../../../common/interval.ts';
 import type { Node } from '../../../system/node.ts';
 import { isInMaintenance } from '../../lifecycle/maintenance.ts';
 import { excerptOf } from '../../read/excerpt.ts';

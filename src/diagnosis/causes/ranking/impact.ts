@@ -2,8 +2,7 @@ import type { Category } from '../../../catalog/patterns/categories.ts';
 import type { PatternId } from '../../../catalog/patterns/names.ts';
 import { overlap } from '../../../common/interval.ts';
 import { formOf } from '../../../logs/templates/message-form.ts';
-import type { Change } from '../../changes/change.ts';
-import { isAtLeast, isError, isErrorBurst } from '../../changes/change.ts';
+import { type Change, isAtLeast, isError, isErrorBurst } from '../../changes/change.ts';
 import { parseSample, recordSeverity } from '../../changes/record-text.ts';
 import { factsOf } from '../../read/fact.ts';
 import { REACTION_MS, TIMEOUT_MS } from '../../read/time-scales.ts';
@@ -18,7 +17,7 @@ export interface Impact {
   readonly isObserved: boolean;
   /** Its own evidence measures the harm, as that of wrong data or slow requests does. */
   readonly isMeasured: boolean;
-  /** One node wrote all evidence, below warning level and without a failure keyword. */
+  /** One node wrote all evidence, below warning level and without a failure word. */
   readonly isRoutine: boolean;
   /** Several templates or nodes support it, the project names it, or a node was down and there are consequences. */
   readonly isCorroborated: boolean;

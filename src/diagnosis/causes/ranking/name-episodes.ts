@@ -1,23 +1,18 @@
 /** Matches findings to episodes, and decides which findings are confirmed as root causes. It creates no episode. */
 
-import type { Severity } from '../../../catalog/patterns/categories.ts';
-import { SEVERITIES } from '../../../catalog/patterns/categories.ts';
+import { SEVERITIES, type Severity } from '../../../catalog/patterns/categories.ts';
 import { distinct, groupBy, memoize } from '../../../common/collections.ts';
 import { contains } from '../../../common/interval.ts';
 import type { Node } from '../../../system/node.ts';
-import type { Change } from '../../changes/change.ts';
-import { isError, isErrorBurst } from '../../changes/change.ts';
-import type { Episode } from '../../episodes/episode.ts';
-import { standsOut } from '../../episodes/episode.ts';
+import { type Change, isError, isErrorBurst } from '../../changes/change.ts';
+import { type Episode, standsOut } from '../../episodes/episode.ts';
 import { hitsMostWork } from '../../episodes/harm.ts';
 import { AFTERMATH_MS, CLOCK_TOLERANCE_MS, LONG_TIMEOUT_MS, TIMEOUT_MS } from '../../read/time-scales.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { isSerious } from './conclusions.ts';
 import { programError } from './program-error.ts';
-import type { Ranked } from './ranked.ts';
-import { chainOf } from './ranked.ts';
-import type { Scored } from './score.ts';
-import { isOfProject, LIKELY } from './score.ts';
+import { chainOf, type Ranked } from './ranked.ts';
+import { isOfProject, LIKELY, type Scored } from './score.ts';
 
 /** A finding needs this confidence to name an episode. */
 const CREDIBLE = 0.3;

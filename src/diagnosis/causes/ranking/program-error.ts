@@ -7,8 +7,13 @@ import { countRecords } from '../../changes/logged-kinds.ts';
 import { quoteBriefly, shorten } from '../../changes/record-text.ts';
 import { keyLinesOf } from '../../episodes/choose-lines.ts';
 import type { Episode } from '../../episodes/episode.ts';
-import type { Candidate, Claim, EvidenceLine, MessageData } from '../detectors/detector.ts';
-import { WEIGHT } from '../detectors/detector.ts';
+import {
+  type Candidate,
+  type Claim,
+  type EvidenceLine,
+  type MessageData,
+  WEIGHT,
+} from '../detectors/detector.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Ranked } from './ranked.ts';
 import { scoreCandidate } from './score.ts';

@@ -1,7 +1,6 @@
 import { append, maxBy } from '../../../common/collections.ts';
 import { increment } from '../../../common/counting.ts';
-import type { Interval } from '../../../common/interval.ts';
-import { contains, overlap, sharedMs } from '../../../common/interval.ts';
+import { contains, type Interval, overlap, sharedMs } from '../../../common/interval.ts';
 import { MIN_OUTAGE_MS, SETTLE_MS, SUSTAINED_MS } from '../../read/time-scales.ts';
 import { placeOf, placesOf } from '../../records/nodes/evidence.ts';
 import { WEIGHT } from '../detectors/detector.ts';

@@ -3,10 +3,8 @@ import { distinct } from '../../../common/collections.ts';
 import { hostOf } from '../../../system/address.ts';
 import { instancesCalled, serviceCalled } from '../../../system/names.ts';
 import { hasOwnLog, type Node } from '../../../system/node.ts';
-import type { OfNode } from '../../read/fact.ts';
-import { factsOf } from '../../read/fact.ts';
-import type { RecordFact } from '../../records/nodes/evidence.ts';
-import { placeOf } from '../../records/nodes/evidence.ts';
+import { factsOf, type OfNode } from '../../read/fact.ts';
+import { placeOf, type RecordFact } from '../../records/nodes/evidence.ts';
 import type { Observed } from '../../records/observations/observed.ts';
 
 /** For each node, the nodes that it calls directly or indirectly. */

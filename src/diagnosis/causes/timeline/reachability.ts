@@ -1,7 +1,6 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { groupBy } from '../../../common/collections.ts';
-import type { Period } from '../../../common/interval.ts';
-import { contains } from '../../../common/interval.ts';
+import { contains, type Period } from '../../../common/interval.ts';
 import type { Node } from '../../../system/node.ts';
 import type { Downtime } from '../../lifecycle/downtime.ts';
 import { isInMaintenance, type Maintenance } from '../../lifecycle/maintenance.ts';

@@ -92,13 +92,13 @@ function markSteady(
   const readyMs = new Map(
     [...incarnations].map(([{ name }, [first]]) => [name, first?.readyMs ?? first?.startMs]),
   );
-  const hasNoise = lengthOf(span) >= LONG_LOG_MS || changes.some(isErrorBurst);
+  const mayHideSteady = lengthOf(span) >= LONG_LOG_MS || changes.some(isErrorBurst);
   const isThroughout = ({ startMs = Infinity, endMs = 0 }: Change): boolean =>
     Math.max(startMs - span.startMs, span.endMs - endMs) <= lengthOf(span) * EDGE_SHARE;
   const byTemplate = ({ templateId }: Change): number | undefined => templateId;
   const usual = groupBy(
     [
-      ...steady.filter((one) => hasNoise && !hitsMostWork(one) && isThroughout(one)),
+      ...steady.filter((one) => mayHideSteady && !hitsMostWork(one) && isThroughout(one)),
       ...changes.filter((one) => isAdvice(one, readyMs)),
     ],
     byTemplate,

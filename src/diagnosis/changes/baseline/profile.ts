@@ -2,8 +2,7 @@
 
 import { distinct, groupBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
-import type { Interval } from '../../../common/interval.ts';
-import { contains } from '../../../common/interval.ts';
+import { contains, type Interval } from '../../../common/interval.ts';
 import {
   MAX_BASELINE_DURATIONS,
   MAX_BASELINE_LINES,
@@ -14,8 +13,7 @@ import type { ScannedLogs } from '../../records/read-logs.ts';
 import { bucketsOf } from '../../summary/summary.ts';
 import type { Change } from '../change.ts';
 import type { LoggedKind } from '../logged-kinds.ts';
-import type { Table } from '../values/columns.ts';
-import { columnsOf, isDuration, labelOf } from '../values/columns.ts';
+import { columnsOf, isDuration, labelOf, type Table } from '../values/columns.ts';
 
 /** A line kind in a profile. One from a stored baseline has no `kind` and no `nodes`. */
 export type ProfileLine = StoredBaseline['lines'][number] & { kind?: LoggedKind; nodes?: string[] };

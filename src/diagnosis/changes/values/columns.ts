@@ -4,12 +4,10 @@ import { groupBy } from '../../../common/collections.ts';
 import type { Quantity } from '../../../common/quantity.ts';
 import { eventAttributes } from '../../../logs/fields/attributes.ts';
 import { roleOfField } from '../../../logs/fields/names.ts';
-import type { KeptRecord } from '../../records/stores/kept-record.ts';
-import { keptValues } from '../../records/stores/kept-record.ts';
+import { type KeptRecord, keptValues } from '../../records/stores/kept-record.ts';
 import { isPicked } from '../../records/stores/record-budget.ts';
 import type { NodeLog } from '../change.ts';
-import type { Point } from './shifts.ts';
-import { MIN_USUAL } from './shifts.ts';
+import { MIN_USUAL, type Point } from './shifts.ts';
 
 /** A record with the values of its fields. */
 export interface Row {

@@ -15,11 +15,9 @@ import {
   wordsOfName,
 } from '../../../logs/fields/names.ts';
 import { MIN_OUTAGE_MS, TIMEOUT_MS } from '../../read/time-scales.ts';
-import type { Cell, Column, Table } from './columns.ts';
-import { labelOf } from './columns.ts';
+import { type Cell, type Column, labelOf, type Table } from './columns.ts';
 import { stepsOf } from './shifts.ts';
-import type { GrowthFact, HotKeyFact, NoProgressFact } from './value-facts.ts';
-import { factOf } from './value-facts.ts';
+import { factOf, type GrowthFact, type HotKeyFact, type NoProgressFact } from './value-facts.ts';
 
 /** A trend has at least this many steps. */
 const MIN_STEPS = 6;

@@ -7,13 +7,10 @@ import { median } from '../../../common/statistics/quantile.ts';
 import { isBareDuration, roleOfField } from '../../../logs/fields/names.ts';
 import type { Change } from '../change.ts';
 import { parseKeptSample, recordBody } from '../record-text.ts';
-import type { Cell, Column, Table } from './columns.ts';
-import { bySubject, columnsOf, isDuration } from './columns.ts';
+import { bySubject, type Cell, type Column, columnsOf, isDuration, type Table } from './columns.ts';
 import { MIN_USUAL, numberShifts, type Point, stateShifts, type ValueShift } from './shifts.ts';
-import type { Growth } from './trends.ts';
-import { growthsIn, hotKeysIn, stallIn } from './trends.ts';
-import type { ValueFact } from './value-facts.ts';
-import { factOf } from './value-facts.ts';
+import { type Growth, growthsIn, hotKeysIn, stallIn } from './trends.ts';
+import { factOf, type ValueFact } from './value-facts.ts';
 
 /** A change with a weight for ranking it, usually the factor by which its number changed. */
 type Candidate = Change & { weight: number };

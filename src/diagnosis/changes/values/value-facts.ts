@@ -2,8 +2,7 @@
 
 import { excerptOf, firstAndLast } from '../../read/excerpt.ts';
 import type { FactBase } from '../../read/fact.ts';
-import type { Cell, Column, Table } from './columns.ts';
-import { labelOf } from './columns.ts';
+import { type Cell, type Column, labelOf, type Table } from './columns.ts';
 
 export type ValueFact = LatencyShiftFact | ValueShiftFact | GrowthFact | NoProgressFact | HotKeyFact;
 

@@ -3,16 +3,14 @@ import type { LogEvent, LogFile } from '../../../logs/event.ts';
 import { assignCalledServers } from '../../../system/called-servers.ts';
 import { mergeByServer, refineClusters } from '../../../system/clusters.ts';
 import { instancesCalled, serviceCalled } from '../../../system/names.ts';
-import type { Node } from '../../../system/node.ts';
-import { hasOwnLog } from '../../../system/node.ts';
+import { hasOwnLog, type Node } from '../../../system/node.ts';
 import type { FrozenDirectory, NodeDirectory } from '../../../system/node-directory.ts';
 import { assignKinds, type KindSigns } from '../../../system/node-kinds.ts';
 import { serverBySignature, serverNamed } from '../../../system/products.ts';
 import { resolveNodes } from '../../../system/resolve-nodes.ts';
 import type { HintedStream } from '../../../system/streams.ts';
 import { addEmptyLogOwners } from '../../../system/unlogged-nodes.ts';
-import type { OfNode } from '../../read/fact.ts';
-import { factsOf } from '../../read/fact.ts';
+import { factsOf, type OfNode } from '../../read/fact.ts';
 import { sourceOf } from '../../read/record-source.ts';
 import type { Observation } from '../observations/observation.ts';
 import {
@@ -23,8 +21,7 @@ import {
   upstreamResolver,
 } from '../observations/observe.ts';
 import type { LogScan } from '../pass/log-scan.ts';
-import type { StreamScan } from '../pass/stream-scan.ts';
-import { substreamKey } from '../pass/stream-scan.ts';
+import { type StreamScan, substreamKey } from '../pass/stream-scan.ts';
 import type { StreamStats } from '../pass/stream-stats.ts';
 import type { EmptyLog, RecordFact } from './evidence.ts';
 

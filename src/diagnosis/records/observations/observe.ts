@@ -14,8 +14,7 @@ import {
 } from '../../../system/mentions.ts';
 import { isOpaqueId, OPAQUE_IDS } from '../../../system/names.ts';
 import type { Node } from '../../../system/node.ts';
-import type { NodeDirectory } from '../../../system/node-directory.ts';
-import { chooseServer } from '../../../system/node-directory.ts';
+import { chooseServer, type NodeDirectory } from '../../../system/node-directory.ts';
 import type { StreamScan } from '../pass/stream-scan.ts';
 import { MAX_SIGNAL_TEXT, type SignalExcerpt } from '../stores/excerpt-log.ts';
 import { thinFairly } from '../stores/thinning.ts';

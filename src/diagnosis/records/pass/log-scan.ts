@@ -1,8 +1,7 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import type { SignalMatch } from '../../../catalog/signals/signal.ts';
 import { increment, sumBy } from '../../../common/counting.ts';
-import type { Period } from '../../../common/interval.ts';
-import { ALL_TIME, spanOf } from '../../../common/interval.ts';
+import { ALL_TIME, type Period, spanOf } from '../../../common/interval.ts';
 import type { Bucket } from '../../../common/statistics/usual-rate.ts';
 import { type FileReport, isProblem, type LogEvent } from '../../../logs/event.ts';
 import { hasRest, LazyEvent, type RecordLabel, retain } from '../../../logs/lazy-event.ts';
@@ -26,8 +25,13 @@ import {
   type Summary,
   UNTIMED,
 } from '../../summary/summary.ts';
-import type { SignalExcerpt } from '../stores/excerpt-log.ts';
-import { newSampling, type Sampling, shouldSample, trackBursts } from '../stores/excerpt-log.ts';
+import {
+  newSampling,
+  type Sampling,
+  type SignalExcerpt,
+  shouldSample,
+  trackBursts,
+} from '../stores/excerpt-log.ts';
 import type { RecordBudget } from '../stores/record-budget.ts';
 import type { RecordSample } from '../stores/record-sample.ts';
 import type { RequestSample } from '../stores/request-sample.ts';

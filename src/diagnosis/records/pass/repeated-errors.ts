@@ -2,8 +2,7 @@ import { groupBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { type LogEvent, lineNumberAt } from '../../../logs/event.ts';
 import { hasRest } from '../../../logs/lazy-event.ts';
-import type { Excerpt } from '../../read/excerpt.ts';
-import { compareExcerpts, excerptOf, makeExcerpt } from '../../read/excerpt.ts';
+import { compareExcerpts, type Excerpt, excerptOf, makeExcerpt } from '../../read/excerpt.ts';
 import type { FactBase } from '../../read/fact.ts';
 import { exceptionLine } from '../../read/stack-traces.ts';
 

@@ -1,5 +1,6 @@
 import type { Period } from '../../../common/interval.ts';
 import type { LogFile } from '../../../logs/event.ts';
+import type { AnalyzeRequest } from '../../arguments.ts';
 import type { OmittedSink } from '../../read/omitted-records.ts';
 import {
   type FilePass,
@@ -8,7 +9,6 @@ import {
   type ScanContext,
   scanFile,
 } from '../../read/read-file.ts';
-import type { AnalyzeRequest } from '../../read/request.ts';
 import { LogScan } from './log-scan.ts';
 import type { RolesByStream } from './programs.ts';
 import type { ShapeCatalog } from './shape-catalog.ts';

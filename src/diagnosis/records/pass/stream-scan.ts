@@ -1,7 +1,6 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { increment } from '../../../common/counting.ts';
-import type { LogEvent, Resource } from '../../../logs/event.ts';
-import { isProblem } from '../../../logs/event.ts';
+import { isProblem, type LogEvent, type Resource } from '../../../logs/event.ts';
 import { HeldRecord } from '../../../logs/lazy-event.ts';
 import { isRequest } from '../../../logs/requests/served-request.ts';
 import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../../../system/identity-hints.ts';

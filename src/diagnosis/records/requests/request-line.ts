@@ -1,7 +1,6 @@
 import type { LogEvent } from '../../../logs/event.ts';
 import { parseAt } from '../../../logs/lazy-event.ts';
-import type { Failure, ServedRequest } from '../../../logs/requests/served-request.ts';
-import { FAILURE_TEXTS } from '../../../logs/requests/served-request.ts';
+import { FAILURE_TEXTS, type Failure, type ServedRequest } from '../../../logs/requests/served-request.ts';
 import type { Attribute } from '../../../requests/attributes.ts';
 import type { Operation, Request, Trace } from '../../../requests/request.ts';
 import type { SampledLine } from '../stores/request-sample.ts';

@@ -1,15 +1,13 @@
 /** In logs that exceed the budget of kept records, reads again what the first records of each template miss. */
 
 import { groupBy, memoize } from '../../../common/collections.ts';
-import type { Period } from '../../../common/interval.ts';
-import { overlap } from '../../../common/interval.ts';
+import { overlap, type Period } from '../../../common/interval.ts';
 import type { RunContext } from '../../../common/run-context.ts';
 import type { Level, LogEvent } from '../../../logs/event.ts';
 import type { LogInput } from '../read-logs.ts';
 import type { KeptRecord } from '../stores/kept-record.ts';
 import type { KeptRecords } from '../stores/record-budget.ts';
-import type { Source } from '../stores/sources.ts';
-import { sourcesOf } from '../stores/sources.ts';
+import { type Source, sourcesOf } from '../stores/sources.ts';
 import { periodReader } from './read-periods.ts';
 
 /** Delivers the records of some sources in a period. False if it could not read them all. */

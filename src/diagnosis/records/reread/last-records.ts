@@ -1,7 +1,6 @@
 /** Reads what a process wrote just before it exited. */
 
-import type { Period } from '../../../common/interval.ts';
-import { contains } from '../../../common/interval.ts';
+import { contains, type Period } from '../../../common/interval.ts';
 import type { RunContext } from '../../../common/run-context.ts';
 import type { LogEvent } from '../../../logs/event.ts';
 import { retain } from '../../../logs/lazy-event.ts';

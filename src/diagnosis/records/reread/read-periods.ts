@@ -1,5 +1,4 @@
-import type { Period } from '../../../common/interval.ts';
-import { contains, overlap } from '../../../common/interval.ts';
+import { contains, overlap, type Period } from '../../../common/interval.ts';
 import type { RunContext } from '../../../common/run-context.ts';
 import type { LogEvent } from '../../../logs/event.ts';
 import { LazyEvent, type RecordLabel } from '../../../logs/lazy-event.ts';

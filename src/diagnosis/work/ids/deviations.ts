@@ -5,6 +5,7 @@ import { sumBy } from '../../../common/counting.ts';
 import type { Period } from '../../../common/interval.ts';
 import { findShareRises, MIN_FACTOR } from '../../../common/statistics/change-test.ts';
 import { median, quantile } from '../../../common/statistics/quantile.ts';
+import { isConnectionName } from '../../../logs/fields/names.ts';
 import { SAME_MOMENT_MS } from '../../read/time-scales.ts';
 import { type Cohort, countIds, isSetback, MIN_IDS, type Step, type Story } from './stories.ts';
 
@@ -245,11 +246,13 @@ function twice({ cohort, closing, complete, countsOf }: Routine): Deviation[] {
 function twiceAlone(cohort: Cohort, countsOf: Routine['countsOf']): Deviation[] {
   const { stories } = cohort;
   if (stories.some((story) => countsOf(story).size > 1 || isSetback(story.first))) return [];
-  // A connection is used again, and a customer returns with another order.
+  // Only a repeat of the same message counts, and not for the id of a connection, which is meant to be used again.
   const cases = stories.flatMap((story) => {
     const [first, step] = story.steps;
     const isSame = step?.entry.record.event.message === first?.entry.record.event.message;
-    return step && isSame && !/^conn/i.test(story.id) ? { story, step } : [];
+    return step && isSame && !isConnectionName(`${story.first.entry.idName} ${story.id}`)
+      ? { story, step }
+      : [];
   });
   return tested({ type: 'twice', isLast: false }, cases, stories, cohort, 0);
 }

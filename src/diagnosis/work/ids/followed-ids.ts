@@ -11,8 +11,7 @@ import type { ChosenId } from '../../records/stores/id-table.ts';
 import { gaplessPeriod, sourcesOf } from '../../records/stores/sources.ts';
 import { Records } from '../entries.ts';
 import { type Deviation, deviationsOf, USUAL } from './deviations.ts';
-import type { HopFact } from './hop-facts.ts';
-import { hopFactsOf } from './hop-facts.ts';
+import { type HopFact, hopFactsOf } from './hop-facts.ts';
 import { IdCollector, idsIn } from './id-records.ts';
 import { type Cohort, cohortsOf, kindOf, MIN_IDS } from './stories.ts';
 

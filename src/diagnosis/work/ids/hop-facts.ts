@@ -2,20 +2,16 @@
 
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
-import type { Period } from '../../../common/interval.ts';
-import { contains, lengthOf, overlap } from '../../../common/interval.ts';
+import { contains, lengthOf, overlap, type Period } from '../../../common/interval.ts';
 import { findShareRises } from '../../../common/statistics/change-test.ts';
 import { median, quantile } from '../../../common/statistics/quantile.ts';
 import { isRequestName } from '../../../logs/fields/names.ts';
-import type { Contrast, StreamExcerpt } from '../../read/excerpt.ts';
-import { compareExcerpts } from '../../read/excerpt.ts';
+import { type Contrast, compareExcerpts, type StreamExcerpt } from '../../read/excerpt.ts';
 import type { FactBase } from '../../read/fact.ts';
 import { MIN_OUTAGE_MS, SAME_MOMENT_MS, SUSTAINED_MS } from '../../read/time-scales.ts';
 import { quote } from '../entries.ts';
-import type { Hop, Passage } from './hops.ts';
-import { hopsOf, MIN_TRIES } from './hops.ts';
-import type { Cohort } from './stories.ts';
-import { countIds, isSetback } from './stories.ts';
+import { type Hop, hopsOf, MIN_TRIES, type Passage } from './hops.ts';
+import { type Cohort, countIds, isSetback } from './stories.ts';
 
 export type HopFact = LossFact | DelayFact | QueueFact | OutOfOrderFact;
 

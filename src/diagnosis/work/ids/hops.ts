@@ -1,13 +1,11 @@
 /** Finds the hops that similar ids take from one step to the next, and how long each id took on them. */
 
 import { distinct, groupBy, memoize, tally } from '../../../common/collections.ts';
-import type { Period } from '../../../common/interval.ts';
-import { spanOf } from '../../../common/interval.ts';
+import { type Period, spanOf } from '../../../common/interval.ts';
 import { median, quantile } from '../../../common/statistics/quantile.ts';
 import { baseName } from '../../../system/names.ts';
 import { earliest, USUAL } from './deviations.ts';
-import type { Cohort, Step, Story } from './stories.ts';
-import { isSetback } from './stories.ts';
+import { type Cohort, isSetback, type Step, type Story } from './stories.ts';
 
 /** One id on a hop. */
 export interface Passage {

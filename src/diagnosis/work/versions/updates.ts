@@ -4,8 +4,7 @@ import type { StreamExcerpt } from '../../read/excerpt.ts';
 import type { FactBase } from '../../read/fact.ts';
 import { CLOCK_TOLERANCE_MS } from '../../read/time-scales.ts';
 import { identifiersOf, type KeptRecord, type Value } from '../../records/stores/kept-record.ts';
-import type { Source } from '../../records/stores/sources.ts';
-import { gaplessPeriod } from '../../records/stores/sources.ts';
+import { gaplessPeriod, type Source } from '../../records/stores/sources.ts';
 import { contrastOf } from '../entries.ts';
 
 /** Two updates of one key start from the same value, so one of them is lost. */

@@ -1,7 +1,6 @@
 import type { Signal } from '../../../../catalog/patterns/names.ts';
 import { groupBy } from '../../../../common/collections.ts';
-import type { Interval } from '../../../../common/interval.ts';
-import { sharedMs } from '../../../../common/interval.ts';
+import { type Interval, sharedMs } from '../../../../common/interval.ts';
 import type { Node } from '../../../../system/node.ts';
 import { BIN_MS, gapAround, LOST_TIME, type SilentDowntime } from '../../../lifecycle/downtime.ts';
 import { MIN_OUTAGE_MS, SAME_MOMENT_MS } from '../../../read/time-scales.ts';

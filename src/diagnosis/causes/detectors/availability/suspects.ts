@@ -1,8 +1,7 @@
 import type { Signal } from '../../../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy } from '../../../../common/collections.ts';
 import { sumBy } from '../../../../common/counting.ts';
-import type { Interval } from '../../../../common/interval.ts';
-import { contains } from '../../../../common/interval.ts';
+import { contains, type Interval } from '../../../../common/interval.ts';
 import { arePeers, type Node } from '../../../../system/node.ts';
 import { isInMaintenance } from '../../../lifecycle/maintenance.ts';
 import {

@@ -1,7 +1,6 @@
 import type { Signal } from '../../../../catalog/patterns/names.ts';
 import { distinct } from '../../../../common/collections.ts';
-import type { Interval } from '../../../../common/interval.ts';
-import { contains, overlap } from '../../../../common/interval.ts';
+import { contains, type Interval, overlap } from '../../../../common/interval.ts';
 import { hasOwnLog, type Node } from '../../../../system/node.ts';
 import { isInMaintenance, type MaintenanceWindow } from '../../../lifecycle/maintenance.ts';
 import {

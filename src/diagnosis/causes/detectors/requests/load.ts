@@ -1,7 +1,6 @@
 import type { Signal } from '../../../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy } from '../../../../common/collections.ts';
-import type { Period } from '../../../../common/interval.ts';
-import { lengthOf, overlap, spanOf } from '../../../../common/interval.ts';
+import { lengthOf, overlap, type Period, spanOf } from '../../../../common/interval.ts';
 import { keepStart } from '../../../../common/shorten.ts';
 import { gaugeKind, isProgressName, isWaitName } from '../../../../logs/fields/names.ts';
 import { arePeers, type Node } from '../../../../system/node.ts';

@@ -3,8 +3,7 @@
 
 import { distinct, groupBy, maxBy } from '../../../../common/collections.ts';
 import { sumBy } from '../../../../common/counting.ts';
-import type { Interval, Period } from '../../../../common/interval.ts';
-import { lengthOf, overlap, sharedMs } from '../../../../common/interval.ts';
+import { type Interval, lengthOf, overlap, type Period, sharedMs } from '../../../../common/interval.ts';
 import type { Node } from '../../../../system/node.ts';
 import { isInMaintenance } from '../../../lifecycle/maintenance.ts';
 import { factsOf } from '../../../read/fact.ts';

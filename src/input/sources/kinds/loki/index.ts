@@ -6,17 +6,17 @@ import type { Entry, Missing } from '../../../captures/entry.ts';
 import { formatNanos, toNanos } from '../../../captures/log-entry.ts';
 import { endpointOf } from '../../endpoint.ts';
 import { HttpClient, HttpError, ResponseTooLarge } from '../../http.ts';
-import type {
-  Description,
-  FetchRequest,
-  Page,
-  Source,
-  SourceConfig,
-  SourceContext,
-  SourceKind,
-  Window,
+import {
+  type Description,
+  type FetchRequest,
+  type Page,
+  type Source,
+  type SourceConfig,
+  type SourceContext,
+  type SourceKind,
+  UnknownName,
+  type Window,
 } from '../../source.ts';
-import { UnknownName } from '../../source.ts';
 import { recordEntry } from '../log-record.ts';
 import { type Batch, pageByTime } from '../time-pages.ts';
 import { describeLabels, listNames, notLoki, optional, widen } from './labels.ts';
