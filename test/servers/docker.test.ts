@@ -152,11 +152,12 @@ describe('what is fetched', () => {
     await expect(logs({ selector: 'wen' })).rejects.toThrow('Nearest: service=web');
   });
 
-  it('holds no environment value or command, and is only read', async () => {
+  it('holds no credential or command, and is only read', async () => {
     const web = add('web', {
       restarts: 1,
       labels: { auth: 'user:hunter2' },
-      state: { Health: { Status: 'healthy', Log: [{ Output: 'hunter2' }] } },
+      state: { Health: { Status: 'healthy', Log: [{ Output: 'password=hunter2' }] } },
+      env: ['DB=postgres://web:hunter2@db:5432'],
     });
     event(1, web, 'start');
     event(2, web, 'exec_start: ping -a hunter2');
@@ -165,6 +166,28 @@ describe('what is fetched', () => {
     expect(Object.values(filesOf(path)).join()).not.toContain('hunter2');
     expect(JSON.stringify(await fetchWith({ describe: true }))).not.toContain('hunter2');
     expect(docker.requests.filter(({ method }) => !['GET', 'HEAD'].includes(method))).toEqual([]);
+  });
+
+  it('has the state of the selected containers and of those in their project or network', async () => {
+    const networks = { back: { IPAddress: '172.18.0.2', Aliases: ['web'] } };
+    const Health = { Status: 'unhealthy', FailingStreak: 3, Log: [{ ExitCode: 1, Output: 'refused' }] };
+    add('web', { networks, env: ['DB=db:5432'], labels: { tier: 'front' }, state: { Health }, frames: [] });
+    add('db', { created: at(-900), state: { Status: 'exited', ExitCode: 1, FinishedAt: at(-600) } });
+    add('proxy', { project: 'edge', networks });
+    add('smtp', { project: 'mail' });
+    const { path, records } = await fetchWith({ selector: 'web' });
+    expect(records).toBe(0);
+    const states = JSON.parse(readFileSync(join(path, 'objects/containers.json'), 'utf8'));
+    expect(states.map(({ Name }) => Name)).toEqual(['/shop-web-1', '/shop-db-1', '/edge-proxy-1']);
+    expect(Object.keys(states[0]).slice(0, 2)).toEqual(['Id', 'Created']);
+    expect(states[0]).toMatchObject({ State: { Health }, NetworkSettings: { Networks: networks } });
+    expect(states[0].HostConfig).toEqual({ Memory: 2 ** 26, RestartPolicy: { Name: 'always' } });
+    expect(states[0].Config).toEqual({
+      Image: 'app:1',
+      Labels: { 'com.docker.compose.project': 'shop', 'com.docker.compose.service': 'web' },
+      ExposedPorts: { '80/tcp': {} },
+      Env: ['KEY=[REDACTED]', 'DB=db:5432'],
+    });
   });
 
   it('comes from the context in the address', async () => {

@@ -13,6 +13,8 @@ export interface ContainerSpec {
   service?: string;
   labels?: object;
   state?: object;
+  env?: string[];
+  networks?: object;
   restarts?: number;
   logConfig?: { Type: string; Config?: object };
   /** Stream 1 is stdout, 2 stderr and 3 an error of the engine. The text has its stamp and line feed. */
@@ -43,9 +45,21 @@ function inspect(one: ContainerSpec) {
     State: { ...state, ...one.state },
     Name: `/${one.name}`,
     RestartCount: one.restarts ?? 0,
-    HostConfig: { LogConfig: one.logConfig ?? { Type: 'json-file', Config: {} } },
-    Config: { Tty: false, Env: ['KEY=hunter2'], Cmd: ['hunter2'], Labels: labelsOf(one) },
-    NetworkSettings: { Networks: {} },
+    HostConfig: {
+      Memory: 2 ** 26,
+      RestartPolicy: { Name: 'always' },
+      Binds: ['hunter2'],
+      LogConfig: one.logConfig ?? { Type: 'json-file', Config: {} },
+    },
+    Config: {
+      Tty: false,
+      Image: 'app:1',
+      ExposedPorts: { '80/tcp': {} },
+      Env: ['KEY=hunter2', ...(one.env ?? [])],
+      Cmd: ['hunter2'],
+      Labels: labelsOf(one),
+    },
+    NetworkSettings: { Networks: one.networks ?? {} },
   };
 }
 

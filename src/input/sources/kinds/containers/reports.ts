@@ -1,4 +1,4 @@
-/** What Kubernetes and Docker report alike: events, labels, and what is not well. */
+/** What Kubernetes and Docker report alike: events, objects, labels, and what is not well. */
 
 import { groupBy, tally } from '../../../../common/collections.ts';
 import { listAndCount } from '../../../../common/shorten.ts';
@@ -11,6 +11,11 @@ const TROUBLED_SHOWN = 6;
 export function eventEntries(items: readonly object[]): Entry[] {
   const text = JSON.stringify({ apiVersion: 'v1', items, kind: 'List' }, undefined, 2);
   return items.length === 0 ? [] : [{ file: ['events.json'], text, records: 0 }];
+}
+
+/** A JSON document in the capture's folder of objects. It holds no log records. */
+export function objectsEntry(path: readonly string[], document: object): Entry {
+  return { file: ['objects', ...path], text: JSON.stringify(document, undefined, 2), records: 0 };
 }
 
 export function listingOf(name: string, values: readonly string[]): Listing {

@@ -1,4 +1,4 @@
-/** The containers of an engine, without their environment and commands, and which of them a selector means. */
+/** The containers of an engine, without their commands, and which of them a selector means. */
 
 import { z } from 'zod';
 import { groupBy } from '../../../../common/collections.ts';
@@ -11,7 +11,20 @@ const IDS_PER_INSPECT = 100;
 export const labelsSchema = z.record(z.string(), z.string()).nullish();
 export type Labels = z.infer<typeof labelsSchema>;
 
-/** The keys are in the order in which the analysis expects them. */
+const healthSchema = z.object({
+  Status: z.string(),
+  FailingStreak: z.number().optional(),
+  /** The engine keeps the last five checks. */
+  Log: z
+    .array(
+      z
+        .object({ Start: z.string(), End: z.string(), ExitCode: z.number() })
+        .partial()
+        .extend({ Output: z.string().default('') }),
+    )
+    .nullish(),
+});
+
 const containerSchema = z.object({
   Id: z.string(),
   Created: z.string(),
@@ -19,17 +32,33 @@ const containerSchema = z.object({
   RestartCount: z.number(),
   State: z.object({
     Status: z.string(),
+    Running: z.boolean().optional(),
+    Paused: z.boolean().optional(),
+    Restarting: z.boolean().optional(),
     OOMKilled: z.boolean(),
+    Dead: z.boolean().optional(),
     ExitCode: z.number(),
+    Error: z.string().optional(),
     StartedAt: z.string(),
     FinishedAt: z.string(),
-    Health: z.object({ Status: z.string() }).nullish(),
+    Health: healthSchema.nullish(),
   }),
   NetworkSettings: z.object({
-    Networks: z.record(z.string(), z.object({ IPAddress: z.string() })).nullish(),
+    Networks: z
+      .record(z.string(), z.object({ IPAddress: z.string(), Aliases: z.array(z.string()).nullish() }))
+      .nullish(),
   }),
-  Config: z.object({ Labels: labelsSchema }),
-  HostConfig: z.object({ LogConfig: z.object({ Type: z.string(), Config: labelsSchema }) }),
+  Config: z.object({
+    Image: z.string().optional(),
+    Labels: labelsSchema,
+    ExposedPorts: z.record(z.string(), z.object({})).nullish(),
+    Env: z.array(z.string()).nullish(),
+  }),
+  HostConfig: z.object({
+    Memory: z.number().optional(),
+    RestartPolicy: z.object({ Name: z.string(), MaximumRetryCount: z.number() }).partial().nullish(),
+    LogConfig: z.object({ Type: z.string(), Config: labelsSchema }),
+  }),
 });
 export type Container = z.infer<typeof containerSchema>;
 

@@ -10,7 +10,7 @@ import { type Container, type Labels, labelsSchema } from './containers.ts';
 /** The engine keeps this many events of all kinds, in memory. Each health check takes three. */
 const KEPT_EVENTS = 256;
 /** Success, or a requested stop (128 plus SIGINT or SIGTERM). */
-export const CLEAN_EXITS = ['0', '130', '143'];
+const CLEAN_EXITS = ['0', '130', '143'];
 
 const eventSchema = z
   .object({

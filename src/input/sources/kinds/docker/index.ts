@@ -25,8 +25,9 @@ import {
   PROJECT_LABEL,
   SERVICE_LABEL,
 } from './containers.ts';
-import { CLEAN_EXITS, readEvents } from './events.ts';
+import { readEvents } from './events.ts';
 import { mergePipes } from './merge-pipes.ts';
+import { stateEntries } from './states.ts';
 
 /** A label that names something. Others hold paths, hashes and the settings of proxies. */
 const PLAIN_LABEL = /^(?!com\.docker\.|org\.opencontainers\.)[\w./-]{1,100}=[\w.-]{1,40}$/;
@@ -87,9 +88,8 @@ async function* pages(
   const matches = matcherOf(selector);
   const isSelected = (name: string, labels: Labels): boolean =>
     matches(name, labels) && (projects.length === 0 || projects.includes(labels?.[PROJECT_LABEL] ?? ''));
-  const selected = (await listContainers(docker, projects)).filter((one) =>
-    isSelected(one.Name, one.Config.Labels),
-  );
+  const all = await listContainers(docker, projects);
+  const selected = all.filter((one) => isSelected(one.Name, one.Config.Labels));
   const containers = selected.filter(
     (one) => Date.parse(one.Created) < untilMs && lastAliveMs(one) >= sinceMs,
   );
@@ -100,15 +100,11 @@ async function* pages(
       warnings = [],
       ...page
     } = await readEvents(docker, now, containers, isSelected, request);
-    const states = containers
-      .filter(hasNews)
-      .map(({ Config: _labels, HostConfig: _settings, ...state }) => state);
-    const inspected = { file: ['containers.json'], text: JSON.stringify(states, undefined, 2), records: 0 };
     const later = selected.filter(({ Created }) => Date.parse(Created) >= untilMs).length;
-    const left = `Left out ${counted(later, 'container')} created after the window. The logs of replaced ones are gone.`;
+    const left = `Left out the logs of ${counted(later, 'container')} created after the window. Those of replaced ones are gone.`;
     yield {
       ...page,
-      entries: states.length > 0 ? [...entries, inspected] : entries,
+      entries: [...entries, ...stateEntries(all, selected)],
       warnings: later > 0 ? [...warnings, left] : warnings,
       cursor: from,
     };
@@ -119,12 +115,6 @@ async function* pages(
     request.maxRecords,
   );
   if (end) yield { entries: [], cursor: end, isLast: true };
-}
-
-/** Whether its state tells the analysis anything: a restart, a failure or an address. */
-function hasNews({ RestartCount, State, NetworkSettings }: Container): boolean {
-  const hasAddress = Object.values(NetworkSettings.Networks ?? {}).some(({ IPAddress }) => IPAddress);
-  return RestartCount > 0 || !CLEAN_EXITS.includes(String(State.ExitCode)) || hasAddress;
 }
 
 /** Infinite unless the container has stopped. */
