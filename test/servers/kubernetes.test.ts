@@ -53,7 +53,7 @@ const fetchIn = (namespace: string, args = {}, context = {}, user = '') =>
     context,
   );
 
-/** The lines of each file of a capture. The uids of pods are left out of the names. */
+/** The lines of each file of a capture. The uids of pods are left out of the names, and so is the time of the fetch. */
 function filesOf(path: string): Record<string, string[]> {
   const files = readdirSync(path, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && !entry.parentPath.endsWith('_capture'))
@@ -61,7 +61,10 @@ function filesOf(path: string): Record<string, string[]> {
   return Object.fromEntries(
     files.map((file) => [
       relative(path, file).replace(/_[\da-f-]{36}/, ''),
-      readFileSync(file, 'utf8').replace(/\n$/, '').split('\n'),
+      readFileSync(file, 'utf8')
+        .replace(/"capturedAt": ".*"/, '')
+        .replace(/\n$/, '')
+        .split('\n'),
     ]),
   );
 }
@@ -117,7 +120,7 @@ describe('without knowing a name', () => {
   });
 
   it.each([
-    ['app=checkout', ['checkout', 'checkout-hpa', 'worker']],
+    ['app=checkout', ['cart', 'checkout', 'checkout-hpa', 'worker']],
     ['app=none', ['cart', 'checkout', 'checkout-hpa', 'elsewhere', 'worker']],
   ])('the selector %s brings the events of %j', async (selector, names) => {
     const { path } = await fetchFrom('kubernetes:', { ...window, scope: 'shop', selector });
@@ -179,13 +182,12 @@ describe('the analysis of a capture', () => {
     const answer = await fetchIn('calm');
     expect(answer).toMatchObject({ complete: true, records: 302 });
     expect(answer.warnings).toBeUndefined();
-    expect(Object.keys(filesOf(answer.path)).sort()).toEqual([
+    expect(Object.keys(logsOf(answer.path)).sort()).toEqual([
       'calm_web-0/app/0.log',
       'calm_web-0/debugger/0.log',
       'calm_web-0/migrate/0.log',
       'calm_web-0/proxy/0.log',
       'calm_web-1/app/0.log',
-      'describe-pods.txt',
     ]);
     const { findings = [], summary } = await analyze(answer.path);
     expect(findings).toEqual([]);
@@ -219,7 +221,7 @@ describe('the analysis of a capture', () => {
     expect(await fetchIn('loop', { since: at(560) })).toMatchObject({ complete: true });
   });
 
-  it('finds an OOM kill that only the description shows', async () => {
+  it('finds an OOM kill that only the status of its pod shows', async () => {
     const status = { restartCount: 1, state: running(310), lastState: ended(0, 300, 137, 'OOMKilled') };
     await cluster.addPod('oom', pod('cache-0', { status, previous: steady(0, 300), log: steady(310, 600) }));
     await cluster.addPod('oom', healthy('cache-1'));
@@ -302,20 +304,20 @@ describe('what is fetched', () => {
     expect(logsOf(path)).toEqual({ 'default_clock-0/app/0.log': [log[1], line(11.5, 'zoned'), log[4]] });
   });
 
-  it('holds no environment value, annotation, argument or probe', async () => {
-    const lines = 'hunter2-a\nReason: hunter2-b\n  State: hunter2-c';
+  it('holds no annotation, and no credential in a variable, argument, probe or message', async () => {
+    const lines = 'set -e\nexport DB_PASSWORD=hunter2-a\n  mysql -phunter2-b';
     const spec = {
       env: [
-        { name: 'Reason', value: 'hunter2' },
-        { name: 'DSN', value: lines },
+        { name: 'API_TOKEN', value: 'hunter2' },
+        { name: 'SCRIPT', value: lines },
       ],
       command: ['sh', '-c', lines],
       args: ['--key=hunter2'],
-      livenessProbe: { exec: { command: ['sh', '-c', 'ping -a hunter2\nhunter2'] } },
+      livenessProbe: { exec: { command: ['sh', '-c', 'redis-cli -a hunter2 ping'] } },
       resources: { limits: { memory: '64Mi' } },
     };
     const lastState = {
-      terminated: { ...ended(0, 300, 3).terminated, message: 'hunter2\nhunter2: x\n  hunter2' },
+      terminated: { ...ended(0, 300, 3).terminated, message: 'no login\npassword: hunter2' },
     };
     const container = {
       spec,
@@ -331,7 +333,7 @@ describe('what is fetched', () => {
       .flat()
       .join('\n');
     expect(text).not.toContain('hunter2');
-    expect(text).toMatch(/Exit Code: +3\n.*Restart Count: +1\n.*memory: +64Mi/s);
+    expect(text).toMatch(/"memory": "64Mi".*"exitCode": 3,.*"restartCount": 1/s);
   });
 
   it('has the events of the selected pods and of their deleted siblings, whose logs are missing', async () => {
@@ -495,6 +497,22 @@ describe('rights', () => {
   const PODS = { apiGroups: [''], resources: ['pods'], verbs: ['get', 'list'] };
   const LOGS = { apiGroups: [''], resources: ['pods/log'], verbs: ['get'] };
   const EVENTS = { apiGroups: [''], resources: ['events'], verbs: ['list'] };
+  const OBJECTS = {
+    apiGroups: ['', 'apps', 'batch', 'networking.k8s.io'],
+    resources: [
+      ...[
+        'deployments',
+        'statefulsets',
+        'daemonsets',
+        'jobs',
+        'replicasets',
+        'controllerrevisions',
+        'services',
+      ],
+      ...['endpoints', 'persistentvolumeclaims', 'resourcequotas', 'networkpolicies', 'configmaps', 'nodes'],
+    ],
+    verbs: ['list'],
+  };
   const fetchAs = (user: string) => fetchIn('guarded', {}, {}, user);
   const checkAs = (address: string) =>
     kubernetesSource
@@ -505,6 +523,7 @@ describe('rights', () => {
       .check();
 
   beforeAll(async () => {
+    for (const user of ['reader', 'no-events', 'no-logs']) await cluster.grant('', user, [OBJECTS]);
     await cluster.grant('guarded', 'reader', [PODS, LOGS, EVENTS]);
     for (const user of ['reader', 'no-logs']) await cluster.grant('default', user, [EVENTS]);
     await cluster.grant('guarded', 'no-events', [PODS, LOGS]);
@@ -519,7 +538,7 @@ describe('rights', () => {
     await vi.waitFor(() => checkAs('no-logs'), 60_000);
   });
 
-  it('to get and list pods, get their logs and list events are enough', async () => {
+  it('to get and list pods, get their logs and list events and objects are enough', async () => {
     const answer = await fetchAs('reader');
     expect(answer).toMatchObject({ complete: true, records: 120 });
     expect(filesOf(answer.path)).toEqual(filesOf((await fetchAs('admin')).path));

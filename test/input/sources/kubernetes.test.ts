@@ -2,7 +2,6 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { keepStatus } from '../../../src/input/sources/kinds/kubernetes/describe.ts';
 import { kubernetesSource } from '../../../src/input/sources/kinds/kubernetes/index.ts';
 import { drain, sourceContext } from './harness.ts';
 
@@ -13,7 +12,7 @@ const WINDOW = { sinceMs: Date.parse('2026-11-02T10:00:00Z'), untilMs: Date.pars
 const LINE = '2026-11-02T10:00:01.000000000Z hello';
 
 /** A shell script in kubectl's place, with running pods of the given names. `logs` is what it does for that verb. */
-function fakeKubectl(logs: string, pods = ['web-0'], version = '') {
+function fakeKubectl(logs: string, pods = ['web-0'], version = '', services = `echo '{"items":[]}'`) {
   const folder = mkdtempSync(join(root, 'bin-'));
   const containerStatuses = [{ name: 'app', state: { running: { startedAt: '2026-11-02T10:00:00Z' } } }];
   const items = pods.map((name) => ({
@@ -28,6 +27,7 @@ case "$1 $*" in
   logs*) echo $$ >> pids; ${logs} ;;
   version*) ${version} ;;
   get*pods*) echo '${JSON.stringify({ items })}' ;;
+  get*services*) ${services} ;;
   get*) echo '{"items":[]}' ;;
 esac`;
   const kubectl = join(folder, 'kubectl');
@@ -38,6 +38,9 @@ esac`;
 
 const fetchWith = (config: object, request = {}) =>
   drain(kubernetesSource, config, { ...WINDOW, ...request }, process.env);
+
+const logsIn = (files: Record<string, string[]>) =>
+  Object.entries(files).flatMap(([name, lines]) => (name.endsWith('.log') ? [lines] : []));
 
 function isRunning(pid: number): boolean {
   try {
@@ -64,13 +67,11 @@ describe('kubectl', () => {
   it('only reads, and gets the context, the selector and names as values', async () => {
     const { options, calls } = fakeKubectl(`echo '${LINE}'`);
     const { files, missing } = await fetchWith({ address: '-x', options }, { selector: '--raw=/' });
-    expect(files).toEqual({ 'shop_web-0_u/app/0.log': [LINE] });
+    expect(files['shop_web-0_u/app/0.log']).toEqual([LINE]);
     expect(missing).toEqual([]);
     expect(calls()[1]).toBe('get --context=-x pods --selector=--raw=/ --output=json');
     for (const call of calls())
-      expect(call).toMatch(
-        /^get --context=-x |^config --context=-x view |^(describe|logs) --context=-x .* -- web-0$/,
-      );
+      expect(call).toMatch(/^get --context=-x |^config --context=-x view |^logs --context=-x .* -- web-0$/);
   });
 
   it.each(['a=$(id)', 'a=b;c', 'a\0', 'a\nb', 'a'.repeat(5000)])(
@@ -110,7 +111,7 @@ describe('kubectl', () => {
     const source = kubernetesSource.open(config, sourceContext(process.env, controller.signal));
     const fetchAll = async () => {
       for await (const { entries } of source.fetch({ ...WINDOW, selector: '', maxRecords: Infinity })) {
-        if (entries.length === 0) continue;
+        if (!entries.some(({ records }) => records)) continue;
         await vi.waitFor(() => expect(pids()).toHaveLength(4), 240_000);
         if (cause === 'an abort') controller.abort(new Error('stop'));
         else throw new Error('stop');
@@ -125,7 +126,7 @@ describe('kubectl', () => {
 describe('a log', () => {
   it('may end without a line feed', async () => {
     const { files, missing } = await fetchWith(fakeKubectl(`printf '${LINE}'`));
-    expect(Object.values(files)).toEqual([[LINE]]);
+    expect(logsIn(files)).toEqual([[LINE]]);
     expect(missing).toEqual([]);
   });
 
@@ -133,7 +134,7 @@ describe('a log', () => {
     const long = `printf '${LINE}'; head -c 5000000 /dev/zero | tr '\\0' x; echo; echo '${LINE}'`;
     const { files, warnings } = await fetchWith(fakeKubectl(long));
     expect(
-      Object.values(files)
+      logsIn(files)
         .flat()
         .map(({ length }) => length),
     ).toEqual([4 * 2 ** 20, LINE.length]);
@@ -151,7 +152,7 @@ describe('a log', () => {
     onTestFinished(() => void vi.useRealTimers());
     const missing = [];
     for await (const page of source.fetch({ ...WINDOW, selector: '', maxRecords: Infinity })) {
-      if (page.entries.length > 0) vi.advanceTimersByTime(25_000);
+      if (page.entries.some(({ records }) => records)) vi.advanceTimersByTime(25_000);
       missing.push(...(page.missing ?? []));
     }
     expect(missing).toEqual([{ what: 'log of shop/b container app', why: 'Nothing came for 25 s.' }]);
@@ -183,24 +184,41 @@ describe('a log', () => {
     const { files } = await fetchWith(
       fakeKubectl(`echo '${LINE}'; exec yes '2026-11-02T12:00:00.000000000Z later'`),
     );
-    expect(Object.values(files)).toEqual([[LINE]]);
+    expect(logsIn(files)).toEqual([[LINE]]);
   });
 });
 
-describe('a description', () => {
-  const KEPT = ['Name:  web-0', 'Containers:', '  app:', '    State:  Terminated', '      Reason:  Error'];
+describe('the objects', () => {
+  const listIn = (lines: string[] = []) => JSON.parse(lines.join('\n'));
 
-  it.each([
-    ['a field that a later kubectl adds', ['    Token:  s3cret', '      Reason:  s3cret']],
-    ['a section that a later kubectl adds', ['Credentials:  s3cret', '  key:  s3cret']],
-    ['a message of several lines', ['      Message:  s3cret', 's3cret', '    at s3cret', 'Error: s3cret']],
-    ['a volume', ['Volumes:', '  data:', '    Options:  s3cret']],
-  ])('loses %s', (_, lines) => {
-    expect(keepStatus([...KEPT, ...lines].join('\n'))).toBe(KEPT.join('\n'));
+  it('come in a list for each kind, and no Secret is asked for', async () => {
+    const { options, calls } = fakeKubectl('');
+    const { files } = await fetchWith({ options });
+    expect(listIn(files['objects/shop/pods.json']).items).toMatchObject([{ metadata: { name: 'web-0' } }]);
+    expect(listIn(files['objects/nodes.json'])).toMatchObject({ kind: 'NodeList', items: [] });
+    expect(calls().join()).not.toContain('secret');
   });
 
-  it('keeps the exit code after a message of several lines', () => {
-    const text = [...KEPT, '      Message:  a', 'Error: b', '      Exit Code:  2'].join('\r\n');
-    expect(keepStatus(text).split('\n')).toEqual([...KEPT, '      Exit Code:  2']);
+  it.each(['Error from server (Forbidden): no', 'error: unexpected EOF'])(
+    'of one kind are missing after "%s"',
+    async (error) => {
+      const { files, missing } = await fetchWith(
+        fakeKubectl(`echo '${LINE}'`, ['a'], '', `echo '${error}' >&2; exit 1`),
+      );
+      expect(missing).toEqual([{ what: 'services in namespace shop', why: expect.stringContaining(error) }]);
+      expect(files['objects/shop/services.json']).toBeUndefined();
+      expect(logsIn(files)).toEqual([[LINE]]);
+    },
+  );
+
+  it('fail the fetch, and are no gap, if the API server is gone', async () => {
+    const gone = 'echo "connection refused" >&2; exit 1';
+    await expect(fetchWith(fakeKubectl('', ['a'], gone, gone))).rejects.toThrow('connection refused');
+  });
+
+  it('are left out when a capture of an earlier release is continued', async () => {
+    const cursor = { described: '', log: '', logsLeft: 1, sharedNames: [] };
+    const { files } = await fetchWith(fakeKubectl(`echo '${LINE}'`), { cursor });
+    expect(files).toEqual({ 'shop_web-0_u/app/0.log': [LINE] });
   });
 });

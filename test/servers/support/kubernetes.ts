@@ -11,7 +11,7 @@ import { fromConda } from './install.ts';
 import { freePort, serverFolder, startServer } from './process.ts';
 
 /** Each has a context of its name. Only `admin` has rights of its own. */
-const USERS = ['admin', 'reader', 'no-events', 'no-logs', 'nobody'];
+const USERS = ['admin', 'reader', 'no-events', 'no-logs', 'limited', 'nobody'];
 
 /** Lines with a stamp each, or a function that answers in the kubelet's place. `text` is what it would send. */
 type Log = string[] | { lines: string[]; answer(text: string, response: ServerResponse): void };
@@ -63,6 +63,14 @@ export async function startKubernetes() {
   writeFileSync(join(folder, 'tokens.csv'), rows.join('\n'));
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   writeFileSync(join(folder, 'accounts.key'), privateKey.export({ type: 'sec1', format: 'pem' }));
+  writeFileSync(
+    join(folder, 'audit.json'),
+    JSON.stringify({
+      apiVersion: 'audit.k8s.io/v1',
+      kind: 'Policy',
+      rules: [{ level: 'Metadata', users: USERS, omitStages: ['ResponseStarted', 'ResponseComplete'] }],
+    }),
+  );
   const url = `https://127.0.0.1:${port}`;
   const certFile = join(folder, 'apiserver.crt');
   let dispatcher: Agent | undefined;
@@ -96,6 +104,8 @@ export async function startKubernetes() {
         '--service-account-signing-key-file=accounts.key',
         `--service-account-issuer=${url}`,
         '--disable-admission-plugins=ServiceAccount',
+        '--audit-policy-file=audit.json',
+        '--audit-log-path=audit.log',
         '--profiling=false',
       ],
       folder,
@@ -177,6 +187,7 @@ export async function startKubernetes() {
 
   return {
     api,
+    inNamespace,
     updatePod,
     kubectl: join(clientRoot, 'bin/kubectl'),
     /** With these, `kubectl` is the one from conda-forge and knows only this cluster. */
@@ -206,16 +217,23 @@ export async function startKubernetes() {
         ...event,
       });
     },
+    /** An empty namespace grants the rules in the whole cluster. */
     async grant(namespace: string, user: string, rules: object[]) {
-      await inNamespace(namespace);
-      const rbac = `/apis/rbac.authorization.k8s.io/v1/namespaces/${namespace}`;
-      await api('POST', `${rbac}/roles`, { metadata: { name: user }, rules });
-      await api('POST', `${rbac}/rolebindings`, {
+      if (namespace) await inNamespace(namespace);
+      const rbac = `/apis/rbac.authorization.k8s.io/v1/${namespace ? `namespaces/${namespace}/` : 'cluster'}`;
+      await api('POST', `${rbac}roles`, { metadata: { name: user }, rules });
+      await api('POST', `${rbac}rolebindings`, {
         metadata: { name: user },
-        roleRef: { kind: 'Role', name: user },
+        roleRef: { kind: namespace ? 'Role' : 'ClusterRole', name: user },
         subjects: [{ kind: 'User', name: user }],
       });
     },
+    /** What the audit log has of a user's requests for objects, such as `list pods`. */
+    requestsOf: (name: string): string[] =>
+      (readFileSync(join(folder, 'audit.log'), 'utf8').match(/.+/g) ?? [])
+        .map((line) => JSON.parse(line))
+        .filter(({ user, objectRef }) => user.username === name && objectRef)
+        .map(({ verb, objectRef }) => `${verb} ${objectRef.resource}`),
     killApiServer: () => apiServer.kill(),
     async restartApiServer() {
       apiServer = await startApiServer();

@@ -17,7 +17,7 @@ const RATE_LIMIT = /too ?many ?requests/i;
 
 /** A command that only reads. Untrusted values go in as `--flag=VALUE` or after `--`. */
 export type Command = readonly [
-  verb: 'get' | 'describe' | 'config' | 'ps' | 'inspect' | 'events' | 'info' | 'logs' | 'version',
+  verb: 'get' | 'config' | 'ps' | 'inspect' | 'events' | 'info' | 'logs' | 'version',
   ...args: string[],
 ];
 

@@ -1,7 +1,7 @@
-/** The events of the selected pods, their workloads and machines, and the deleted pods that they reveal. */
+/** The events of the selected pods, of what they depend on and of their machines, and the deleted pods that they reveal. */
 
 import { z } from 'zod';
-import { groupBy } from '../../../../common/collections.ts';
+import { distinct, groupBy } from '../../../../common/collections.ts';
 import type { Missing } from '../../../captures/entry.ts';
 import type { FetchRequest } from '../../source.ts';
 import { asRefusal, type Program, Refusal } from '../containers/program.ts';
@@ -10,6 +10,7 @@ import { getItems, namespaceFlags, type Pod, timeOf, workloadOf } from './pods.t
 /** The default of the API server's `--event-ttl`, which a client cannot read, plus a minute for "the last hour". */
 const EVENT_TTL_MS = 3_660_000;
 const ROLLOUT_KIND = /^(?:Deployment|ReplicaSet|StatefulSet|DaemonSet|HorizontalPodAutoscaler)$/;
+const DEPENDENCY_KIND = /^(?:Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|PersistentVolumeClaim)$/;
 
 const time = z.string().nullish();
 const eventSchema = z
@@ -48,6 +49,8 @@ type Event = z.infer<typeof eventSchema>;
 
 interface Events {
   events: Event[];
+  /** Whether some are about a pod of the selection that no longer exists. */
+  hasGonePod?: boolean;
   missing: Missing[];
   warnings: string[];
 }
@@ -56,11 +59,13 @@ interface Events {
  * The events of a namespace in the window. Without a selector these are all but those of machines.
  * @param namespace as for `namespaceFlags`
  * @param pods the selected pods of that namespace
+ * @param saved the namespaces whose objects are saved
  */
 export async function readEvents(
   kubectl: Program,
   namespace: string,
   pods: readonly Pod[],
+  saved: readonly string[],
   request: FetchRequest,
 ): Promise<Events> {
   const { sinceMs, untilMs, selector } = request;
@@ -86,8 +91,12 @@ export async function readEvents(
   const lost = new Set(deleted.flatMap((pod) => (later.has(pod.uid) ? [] : `${pod.namespace}/${pod.name}`)));
   const mayHaveExpired =
     sinceMs < Date.now() - EVENT_TTL_MS && !all.some((event) => lastMs(event) <= sinceMs);
+  const around = all.filter(
+    (event) => saved.includes(event.involvedObject.namespace) && isOfDependency(event),
+  );
   return {
-    events: inWindow(wanted, request),
+    events: inWindow(distinct(wanted, around), request),
+    hasGonePod: inWindow(wanted, request).some(isOfOtherPod),
     missing: [...lost].map((pod) => ({
       what: `logs of the deleted pod ${pod}`,
       why: 'Kubernetes removes logs with their pod. Only a log store has them.',
@@ -96,6 +105,22 @@ export async function readEvents(
       ? ['Kubernetes keeps events for an hour by default, so those of the start of the window may be gone.']
       : [],
   };
+}
+
+/** The events of a namespace that the selected pods only call. */
+export async function readCalledEvents(
+  kubectl: Program,
+  namespace: string,
+  request: FetchRequest,
+): Promise<Events> {
+  const all = await getItems(kubectl, ['events', ...namespaceFlags(namespace)], eventSchema).catch(asRefusal);
+  if (all instanceof Refusal)
+    return {
+      events: [],
+      missing: [{ what: `events in namespace ${namespace}`, why: all.reason }],
+      warnings: [],
+    };
+  return { events: inWindow(all.filter(isOfDependency), request), missing: [], warnings: [] };
 }
 
 /** The events of the machines of some pods, or of all machines. They are kept in the namespace `default`. */
@@ -111,6 +136,11 @@ export async function readNodeEvents(
   const machines = new Set(pods.flatMap(({ spec }) => spec.nodeName ?? []));
   const own = all.filter(({ involvedObject }) => machines.size === 0 || machines.has(involvedObject.name));
   return { events: inWindow(own.filter(isOfMachine), request), missing: [], warnings: [] };
+}
+
+/** All events of workloads and claims, and the warnings of anything else, explain the state of a saved object. */
+function isOfDependency(event: Event): boolean {
+  return DEPENDENCY_KIND.test(event.involvedObject.kind) || (event.type === 'Warning' && !isOfMachine(event));
 }
 
 function isOfMachine({ involvedObject }: Event): boolean {

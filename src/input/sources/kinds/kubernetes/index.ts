@@ -1,4 +1,4 @@
-/** Kubernetes, through the user's kubectl: the events, descriptions and container logs of the selected pods. */
+/** Kubernetes, through the user's kubectl: the events and logs of the selected pods, and the objects around them. */
 
 import { z } from 'zod';
 import { counted } from '../../../../common/plural.ts';
@@ -9,9 +9,10 @@ import { ContainerLog, LARGE_LOG_CHARS, RESTARTED } from '../containers/containe
 import { logCursorSchema, logPages, parseCursor } from '../containers/log-pages.ts';
 import { Program } from '../containers/program.ts';
 import { eventEntries } from '../containers/reports.ts';
-import { describePods } from './describe.ts';
-import { readEvents, readNodeEvents } from './events.ts';
+import { findDependencies, type Selection } from './dependencies.ts';
+import { readCalledEvents, readEvents, readNodeEvents } from './events.ts';
 import { describeCluster, namespacesIn, parseNamespaces } from './inventory.ts';
+import { objectLists, readObjects } from './objects.ts';
 import {
   containerName,
   existedBy,
@@ -21,25 +22,28 @@ import {
   namespaceFlags,
   type Pod,
   podName,
+  podsIn,
   type Run,
   runsIn,
   STATUS_TOLERANCE_MS,
 } from './pods.ts';
 
-const PODS_PER_DESCRIBE = 50;
+/** The number of lists of objects that are requested at a time. */
+const LISTS_PER_PAGE = 4;
 /** The characters of a label selector. The API server checks the grammar. */
 const SELECTOR = /^[\w./=!<>(), -]{0,4096}$/;
 const SELECTOR_HELP =
   'A label selector such as "app=web,tier in (api,db)"; without one, all pods. "scope" is a namespace, or several.';
 
-/** Events come first, then descriptions and logs in the order of their keys. */
+/** Events come first, then objects, then logs in the order of their keys. */
 const cursorSchema = logCursorSchema.extend({
-  /** The key of the last pod that was described. */
-  described: z.string(),
+  /** The namespaces whose objects are saved. A capture of an earlier release has none. */
+  saved: z.array(z.string()).default([]),
+  /** The number of lists of objects that were requested. */
+  listsDone: z.number().default(0),
   /** The pod names that occur in several namespaces. */
   sharedNames: z.array(z.string()),
 });
-type Progress = z.infer<typeof cursorSchema>;
 
 export const kubernetesSource: SourceKind = {
   signal: 'logs',
@@ -70,7 +74,11 @@ export const kubernetesSource: SourceKind = {
           context.identify(
             `${cluster || context.env.KUBERNETES_SERVICE_HOST} ${namespaces[0] ? '' : namespace}`,
           );
-          yield* new PodFetch(kubectl, namespaces, request).pages();
+          yield* new PodFetch(
+            kubectl,
+            { configured, namespaces, selector: request.selector },
+            request,
+          ).pages();
         } finally {
           kubectl.close();
         }
@@ -111,13 +119,13 @@ async function check(kubectl: Program, namespaces: readonly string[]): Promise<s
 /** One call of a fetch. */
 class PodFetch {
   readonly #kubectl: Program;
-  readonly #namespaces: readonly string[];
+  readonly #selection: Selection;
   readonly #request: FetchRequest;
   #sharedNames: ReadonlySet<string> = new Set();
 
-  constructor(kubectl: Program, namespaces: readonly string[], request: FetchRequest) {
+  constructor(kubectl: Program, selection: Selection, request: FetchRequest) {
     this.#kubectl = kubectl;
-    this.#namespaces = namespaces;
+    this.#selection = selection;
     this.#request = request;
   }
 
@@ -125,80 +133,73 @@ class PodFetch {
     const { cursor } = this.#request;
     const listed = await this.#listPods();
     const pods = listed.filter((pod) => existedBy(pod, this.#request));
-    const sharedNames = namesInSeveralNamespaces(pods);
     const runs = pods.flatMap((pod) => runsIn(pod, this.#request));
-    const at = cursor
-      ? parseCursor(cursor, cursorSchema)
-      : { described: '', log: '', logsLeft: runs.length, sharedNames };
+    let at = cursor && parseCursor(cursor, cursorSchema);
+    if (at === undefined) {
+      const { saved, ...page } = await this.#overview(listed, pods);
+      at = {
+        saved,
+        listsDone: 0,
+        log: '',
+        logsLeft: runs.length,
+        sharedNames: namesInSeveralNamespaces(pods),
+      };
+      yield { ...page, cursor: at };
+    }
+    const lists = objectLists(at.saved, this.#selection.namespaces[0] === '*');
+    while (at.listsDone < lists.length) {
+      const some = lists.slice(at.listsDone, at.listsDone + LISTS_PER_PAGE);
+      const parts = await Promise.all(some.map((list) => readObjects(this.#kubectl, list)));
+      at = { ...at, listsDone: at.listsDone + some.length };
+      yield {
+        entries: parts.flatMap(({ entries }) => entries),
+        missing: parts.flatMap(({ missing }) => missing),
+        cursor: at,
+      };
+    }
     this.#sharedNames = new Set(at.sharedNames);
-    if (cursor === undefined) yield { ...(await this.#overview(listed, pods)), cursor: at };
-    const undescribed = pods
-      .filter((pod) => podKey(pod) > at.described)
-      .sort((a, b) => (podKey(a) < podKey(b) ? -1 : 1));
-    yield* this.#descriptions(undescribed, at);
     const logs = new Map(runs.map((run) => [run, this.#logOf(run)]));
-    const from = { ...at, described: undescribed.map(podKey).at(-1) ?? at.described };
-    const end = yield* logPages([...logs.values()], from, this.#request.maxRecords);
+    const end = yield* logPages([...logs.values()], at, this.#request.maxRecords);
     if (end) yield { entries: [], cursor: end, missing: await this.#replacedLogs(logs), isLast: true };
   }
 
-  /** The events, and the gaps that are known before any log is read. */
-  async #overview(listed: readonly Pod[], pods: readonly Pod[]): Promise<Omit<Page, 'cursor'>> {
+  /** The events, the namespaces whose objects follow, and the gaps that are known before any log is read. */
+  async #overview(
+    listed: readonly Pod[],
+    pods: readonly Pod[],
+  ): Promise<Omit<Page, 'cursor'> & { saved: string[] }> {
+    const { namespaces } = this.#selection;
+    const { saved, outside, ...notes } = await findDependencies(this.#kubectl, this.#selection, listed);
     const found = [];
-    const warnings = new Set<string>();
-    for (const namespace of this.#namespaces) {
-      const own = listed.filter(({ metadata }) => ['', '*', metadata.namespace].includes(namespace));
-      if (own.length === 0 && this.#namespaces.length > 1)
+    const warnings = new Set(notes.warnings);
+    for (const namespace of namespaces) {
+      const own = podsIn(namespace, listed);
+      if (own.length === 0 && namespaces.length > 1)
         warnings.add(`No pod matches in namespace ${namespace}.`);
-      found.push(await readEvents(this.#kubectl, namespace, own, this.#request));
+      found.push(await readEvents(this.#kubectl, namespace, own, saved, this.#request));
     }
     // The machine of a pod that is gone is unknown, so then all count.
-    const uids = new Set(listed.map(({ metadata }) => metadata.uid));
-    const isAnyGone = found.some(({ events }) =>
-      events.some(({ involvedObject: { kind, uid } }) => kind === 'Pod' && uid && !uids.has(uid)),
-    );
+    const isAnyGone = found.some(({ hasGonePod }) => hasGonePod);
+    for (const namespace of outside)
+      found.push(await readCalledEvents(this.#kubectl, namespace, this.#request));
     found.push(await readNodeEvents(this.#kubectl, isAnyGone ? [] : listed, this.#request));
     for (const warning of found.flatMap((one) => one.warnings)) warnings.add(warning);
     const later = listed.length - pods.length;
     if (later > 0)
       warnings.add(
-        `Left out ${counted(later, 'pod')} that started after the window. The logs of replaced pods are gone.`,
+        `Left out the logs of ${counted(later, 'pod')} that started after the window. Those of replaced pods are gone.`,
       );
     if (pods.some((pod) => hasExitAfter(pod, this.#request.untilMs)))
       warnings.add(
-        'Descriptions show the pods as they are now, including containers that ended after the window. Pass "until" to analyze_logs to leave those out.',
+        'The objects show the pods as they are now, including containers that ended after the window. Pass "until" to analyze_logs to leave those out.',
       );
-    const items = found
-      .flatMap(({ events }) => events)
-      .map(({ involvedObject: about, ...event }) => ({
-        involvedObject: { ...about, name: about.kind === 'Pod' ? this.#nodeName(about) : about.name },
-        ...event,
-      }));
     const missing = [
       ...pods.flatMap((pod) => lostRuns(pod, this.#request)),
       ...found.flatMap((one) => one.missing),
+      ...notes.missing,
     ];
-    return { entries: eventEntries(items), missing, warnings: [...warnings] };
-  }
-
-  async *#descriptions(pods: readonly Pod[], at: Progress): AsyncGenerator<Page> {
-    for (let start = 0; start < pods.length; ) {
-      const namespace = pods[start]?.metadata.namespace ?? '';
-      const some = pods
-        .slice(start, start + PODS_PER_DESCRIBE)
-        .filter(({ metadata }) => metadata.namespace === namespace);
-      start += some.length;
-      const names = some.map(({ metadata }) => metadata.name);
-      const { description, refusal } = await describePods(this.#kubectl, namespace, names);
-      const text = description.replace(/(?<=^Name: {1,40})\S{1,253}/gm, (name) =>
-        this.#nodeName({ name, namespace }),
-      );
-      yield {
-        entries: text === '' ? [] : [{ file: ['describe-pods.txt'], text, records: 0 }],
-        cursor: { ...at, described: some.map(podKey).at(-1) },
-        missing: refusal ? [{ what: `descriptions of pods in namespace ${namespace}`, why: refusal }] : [],
-      };
-    }
+    const entries = eventEntries(found.flatMap(({ events }) => events));
+    return { saved, entries, missing, warnings: [...warnings] };
   }
 
   /** kubectl can ask only for the current or the previous log, so a restart since the listing changes which one comes. */
@@ -242,7 +243,7 @@ class PodFetch {
   }
 
   #listPods(): Promise<Pod[]> {
-    return listPods(this.#kubectl, this.#namespaces, this.#request.selector);
+    return listPods(this.#kubectl, this.#selection.namespaces, this.#request.selector);
   }
 }
 

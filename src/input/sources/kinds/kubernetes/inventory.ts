@@ -10,7 +10,7 @@ import { asRefusal, type Program } from '../containers/program.ts';
 import { labelListings, listingOf, troubleWarnings } from '../containers/reports.ts';
 import { containersOf, getItems, listPods, type Pod, workloadOf } from './pods.ts';
 
-const NAMESPACE = /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/;
+export const NAMESPACE = /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/;
 /** The pods of more namespaces are too many to list unasked. Their names must also fit into `scope`. */
 const MAX_SURVEYED = { namespaces: 10, chars: 300 };
 /** Controllers add these to tell releases and single pods apart. */
@@ -36,8 +36,20 @@ export function namespacesIn(scope: string | undefined, configured: string[]): s
   throw new UnknownName(`The source's configuration does not allow the namespace "${scope}".`);
 }
 
-function isList([first]: readonly string[]): boolean {
+/** Whether namespaces are given by name. */
+export function isList([first]: readonly string[]): boolean {
   return first !== '' && first !== '*';
+}
+
+/** The configured namespaces, or else those of the cluster. */
+export async function knownNamespaces(
+  kubectl: Program,
+  configured: readonly string[],
+): Promise<readonly string[]> {
+  const named = z
+    .object({ metadata: z.object({ name: z.string() }) })
+    .transform(({ metadata }) => metadata.name);
+  return isList(configured) ? configured : getItems(kubectl, ['namespaces'], named);
 }
 
 /** Describes the pods as they are now. If nothing names a namespace, it looks in those of applications. */
@@ -52,12 +64,7 @@ export async function describeCluster(
     warnings.push(asRefusal(error).reason);
     return [];
   };
-  const named = z
-    .object({ metadata: z.object({ name: z.string() }) })
-    .transform(({ metadata }) => metadata.name);
-  const known = isList(configured)
-    ? configured
-    : await getItems(kubectl, ['namespaces'], named).catch(refused);
+  const known = await knownNamespaces(kubectl, configured).catch(refused);
   const own = known.filter((name) => !name.startsWith('kube-'));
   const isFew = own.length <= MAX_SURVEYED.namespaces && own.join().length <= MAX_SURVEYED.chars;
   let chosen = namespacesIn(scope, configured);

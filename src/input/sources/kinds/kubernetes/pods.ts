@@ -28,6 +28,16 @@ const containers = z
     }),
   )
   .default([]);
+const words = z.array(z.string()).default([]);
+const settings = z
+  .array(
+    z.object({
+      env: z.array(z.object({ value: z.string().default('') })).default([]),
+      command: words,
+      args: words,
+    }),
+  )
+  .default([]);
 const podSchema = z.object({
   metadata: z.object({
     name: z.string(),
@@ -37,7 +47,7 @@ const podSchema = z.object({
     labels: z.record(z.string(), z.string()).default({}),
     ownerReferences: z.array(z.object({ uid: z.string() })).default([]),
   }),
-  spec: z.object({ nodeName: z.string().optional() }),
+  spec: z.object({ nodeName: z.string().optional(), initContainers: settings, containers: settings }),
   status: z.object({
     phase: z.string().optional(),
     startTime: z.string().nullish(),
@@ -89,6 +99,11 @@ export async function listPods(
   return lists.flat();
 }
 
+/** Those of the pods that were listed for a namespace, which is as for `namespaceFlags`. */
+export function podsIn(namespace: string, pods: readonly Pod[]): Pod[] {
+  return pods.filter(({ metadata }) => ['', '*', metadata.namespace].includes(namespace));
+}
+
 /** Whether the pod was there before the window ended. */
 export function existedBy(pod: Pod, window: Window): boolean {
   const sinceMs = timeOf(pod.status.startTime) ?? timeOf(pod.metadata.creationTimestamp) ?? -Infinity;
@@ -119,7 +134,7 @@ export function lostRuns(pod: Pod, { sinceMs, untilMs }: Window): Missing[] {
   });
 }
 
-/** Whether a container of the pod ended after the window, which its description then shows. */
+/** Whether a container of the pod ended after the window, which its saved status then shows. */
 export function hasExitAfter(pod: Pod, untilMs: number): boolean {
   return containersOf(pod)
     .flatMap((container) => runsOf(pod, container))
