@@ -13,9 +13,10 @@ const LAYERS = {
     ['app'],
     ['sql'],
     ['diagnosis', 'memory'],
-    ['system'],
-    ['catalog', 'traces', 'metrics', 'state', 'histories'],
+    ['traces', 'metrics', 'state', 'histories'],
     ['requests'],
+    ['system'],
+    ['catalog'],
     ['logs', 'pages'],
     ['input'],
     ['common'],
@@ -40,7 +41,7 @@ const LAYERS = {
   'diagnosis/causes': [['diagnose-in-time.ts'], ['ranking'], ['detectors'], ['timeline']],
   sql: [['query-sql.ts'], ['render.ts'], ['answer.ts'], ['load'], ['run'], ['arguments.ts', 'tables.ts']],
   catalog: [['project'], ['matching'], ['signals'], ['patterns']],
-  input: [['sources'], ['captures'], ['files', 'json']],
+  input: [['sources'], ['captures', 'objects'], ['files', 'json']],
 };
 /** The entry points: the command line, the library, worker threads, the SQL process, and the build step that compiles the catalog. */
 const ENTRY_POINTS = [

@@ -138,15 +138,6 @@ findings:
     summary:
       - At <time>, its supervisor reported <quote>.
       - It was started again at <end>.
-  not-ready:
-    score: { base: 0.85 }
-    title: node <node> was not ready
-    summary:
-      - Kubernetes marked <node> not ready at <time>. It evicts the pods of a node that stays not ready.
-      - A failed or removed host, a hung kubelet and a partition look the same.
-    advice:
-      lasting: check whether <node> is up and reachable; if so, read its kubelet log (journalctl -u kubelet)
-      over: read the kernel and kubelet logs of <node> at <time>
   log-stopped:
     score: { base: 0.35, refused: 0.4, closedFirst: 0.15, timeouts: -0.1, resumed: -0.28 }
     title:

@@ -103,14 +103,6 @@ findings:
     advice:
       lasting: <!node?>find out which server <observers> calls, and add that server's log
       over: <!node?>find out which server <observers> calls, and add that server's log
-  back-off:
-    score: { base: 0.97 }
-    title: <node> is OOM-killed and exits repeatedly
-    summary:
-      - <node> has been restarting with increasing back-off since <time> or earlier.
-      - The last exit, the only one with a recorded reason, was an OOM kill.
-    advice:
-      lasting: 'compare the memory limit of <node> with what it needs; its last lines (for a pod: kubectl logs --previous) show what it was doing'
 verify:
   - memory stays below its limit at peak load, with no further kills or alarms
   - 'rejected requests and dropped work caused by tighter limits; queue length'

@@ -4,16 +4,21 @@ import { MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import type { KnownNormal, Recognition, StoredBaseline } from '../logs/templates/fingerprint.ts';
 import type { RequestedRange, TimeRange } from '../logs/times/parse-time.ts';
 import { surveyRequests } from '../requests/survey.ts';
+import { queriedFiles } from '../system/objects/load-system.ts';
+import { firstReadyTimes } from '../system/objects/pods.ts';
 import type { StoredAnalysis } from './answer/analysis-store.ts';
 import { buildAnalysis } from './answer/build-analysis.ts';
 import { buildChartData, type ChartData } from './answer/chart-data.ts';
 import { readExitErrors } from './answer/exit-errors.ts';
 import { findShortfall } from './answer/explain/partial-result.ts';
 import { recognitionOf } from './answer/recognition.ts';
-import { nodesNamed } from './answer/select-nodes.ts';
+import { namesIn } from './answer/reuse/node-names.ts';
 import type { Analysis } from './answer/types.ts';
 import type { AnalyzeRequest } from './arguments.ts';
 import { buildTimelines, detectCandidates, detectInBaseline } from './causes/diagnose-in-time.ts';
+import type { StateDiagnosis } from './causes/ranking/faults.ts';
+import { diagnoseState } from './causes/ranking/faults.ts';
+import { withFaults } from './causes/ranking/object-findings.ts';
 import { projectCandidates } from './causes/ranking/project-candidates.ts';
 import { likelyFaults, type Ranking, rank } from './causes/ranking/rank.ts';
 import type { ClusterTimeline } from './causes/timeline/timeline.ts';
@@ -31,9 +36,9 @@ import { lifecyclesOf } from './lifecycle/lifecycle.ts';
 import { otherFileWarnings } from './read/other-telemetry.ts';
 import { isPastDeadline } from './read/read-file.ts';
 import { TimeBudget } from './read/time-budget.ts';
-import { writerOf } from './records/nodes/node-identity.ts';
 import { type LogInput, readLogs, type ScannedLogs } from './records/read-logs.ts';
 import { idReading, keepEpisodes } from './records/reread/beyond-budget.ts';
+import { readCrashErrors } from './records/reread/crash-errors.ts';
 import { findProjectLines } from './records/reread/project-lines.ts';
 import { periodReader } from './records/reread/read-periods.ts';
 import { workOf } from './work/work.ts';
@@ -62,6 +67,7 @@ interface RankedLogs {
   episodes: readonly Episode[];
   symptom: Symptom;
   ranking: Ranking;
+  state: StateDiagnosis | undefined;
   /** The time up to which ids were followed. */
   idsUntilMs: number;
   faults: StoredBaseline['faults'];
@@ -94,7 +100,9 @@ export async function rankLogs(
   input.warnings.unshift(...project.warnings);
   const projectLines = await findProjectLines(project.patterns, input, budget.contextOf('rereading'));
 
-  const run = runOf({ scan: pass.scan, built }, budget);
+  const { cluster, map } = input.system;
+  const readyMsOf = cluster && firstReadyTimes(cluster, map);
+  const run = { ...runOf({ scan: pass.scan, built }, budget), readyMsOf };
   const healthy = input.baseline && examineBaseline(input.baseline, budget);
   const { isExceeded } = pass.scan.budget;
   if (isExceeded) await run.work.ids.followAll(idReading(input, budget.contextOf('rereading')));
@@ -122,7 +130,8 @@ export async function rankLogs(
     ...projectCandidates(projectLines, timelines, changeList),
     ...detectCandidates(timelines, budget),
   ];
-  const ranking = rank(timelines, candidates, {
+  const ofLogs = rank(timelines, candidates, {
+    readyMsOf,
     changes,
     steady,
     episodes,
@@ -134,7 +143,20 @@ export async function rankLogs(
       : changeList.remembered.baseline?.baseline?.faults,
     isExpected: expectedTest(changeList.expected, changes, pass.scan.miner),
   });
+  const state = cluster?.objects.length
+    ? diagnoseState(cluster, map, {
+        changeList,
+        lastErrors: await readCrashErrors(input, budget.contextOf('rereading')),
+        symptom: request.symptom ?? '',
+        requested: input.interval,
+      })
+    : undefined;
+  const ranking = {
+    ...ofLogs,
+    ...(state && withFaults(ofLogs, state, episodes, timelines, Boolean(request.symptom))),
+  };
   return {
+    state,
     input,
     timelines,
     changeList,
@@ -223,6 +245,7 @@ export async function explainRanking(
       episodes.slice(0, analysis.episodes.length),
       symptom,
       analysis.findings,
+      ranking.findings[0]?.lead.fault,
     ),
     asBaseline: storedBaseline(changeList.profile, faults),
     stored: toStored(analysis, input),
@@ -237,11 +260,12 @@ function toStored({ analysis_id: id, root, findings }: Analysis, input: LogInput
   return {
     id,
     root,
-    files: input.pass.files,
+    files: queriedFiles(input.pass.files, input.system),
     ...(timezone !== undefined && { timezone }),
-    nodesNamed: (name) => nodesNamed(name, directory),
+    ...namesIn(directory),
     findings,
-    ...(input.files.length === 0 && { warnings: otherFileWarnings(input.found.others) }),
-    resolveNode: (file, event) => writerOf(directory, file, event)?.name ?? event.node,
+    ...(input.files.length + input.system.aside.length === 0 && {
+      warnings: otherFileWarnings(input.found.others),
+    }),
   };
 }

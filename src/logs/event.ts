@@ -99,8 +99,11 @@ export interface LogFile {
   repeatedLines?: number;
   /** Whether each record is written twice in a row. The second copy is skipped. */
   isDoubled?: boolean;
-  /** For a status report: records before this time are dropped. */
-  sinceMs?: number;
+  /**
+   * Set if it holds the state of a cluster. Its records are then its events and journal lines, unless `onlyLogs` is
+   * set, and the logs between its sections. Ages count back from `takenMs`.
+   */
+  state?: { takenMs?: number; onlyLogs?: boolean };
   /** For concatenated logs: the lines at which another log starts. */
   joins?: readonly number[];
   /** The zone of timestamps that have none, if it was inferred from other logs (`UTC+02:00`). */

@@ -9,9 +9,9 @@ import { type Collected, collectPaths, commonFolder } from '../input/files/colle
 import { readNodePaths } from '../input/files/node-paths.ts';
 import { InputOpener, streamName, type TextFile } from '../input/files/open-inputs.ts';
 import { compareRotations, type Rotation, readRotation } from '../input/files/rotation.ts';
+import { isState } from '../input/objects/sections.ts';
 import type { LogFile } from './event.ts';
 import { END_BYTES, fileHead, filePart } from './formats/probe/file-ends.ts';
-import { beginsWithStatus, isStatusReport } from './states/status-report.ts';
 
 export const DEFAULT_MAX_FILES = 20_000;
 /** The share of a time budget that opening and unpacking may take; the rest is for reading. */
@@ -55,7 +55,7 @@ export interface OtherFile {
 export interface FoundFiles {
   /** The deepest folder that all files are under. */
   root: string;
-  /** Sorted by path, rotated files oldest first. Includes empty files. */
+  /** Sorted by path, rotated files oldest first. Includes empty files, and those that hold state. */
   files: LogFile[];
   /** The files that were set apart. */
   others: OtherFile[];
@@ -96,19 +96,25 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   const attached = new Set(inputs.filter(({ named, path }) => !named && SESSION_ATTACHMENT.test(path)));
   for (const { path } of attached)
     problems.addSkipped("attached to an agent's transcript, skipped unless passed explicitly", path);
+  const states = new Set<TextFile>();
   for (const file of inputs) {
     signal?.throwIfAborted();
     if (attached.has(file)) continue;
+    if (isState(Buffer.from(fileHead(file), 'latin1').toString(), file.path)) {
+      states.add(file);
+      continue;
+    }
     const kind = await options.setApart?.(file);
     if (kind !== undefined) others.set(file, kind);
   }
-  const rest = inputs.filter((file) => !others.has(file) && !attached.has(file));
-  const texts =
+  const rest = inputs.filter((file) => !others.has(file) && !attached.has(file) && !states.has(file));
+  const logs =
     purpose === 'metrics'
       ? rest
       : dropCopies(dropNonLogs(rest, problems, signal), signal, (path) =>
           problems.addSkipped('duplicate of another file or of its beginning, skipped', path),
         );
+  const texts = [...logs, ...states];
   if (others.size === 0 && !texts.some((file) => file.bytes > 0))
     throw nothingToRead(paths, texts, collected, problems, purpose === 'metrics' ? 'metrics' : 'logs');
 
@@ -120,7 +126,7 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   return {
     root,
     captures,
-    files: inReadingOrder(texts, nameOf),
+    files: inReadingOrder(texts, nameOf, states),
     others: Array.from(others, ([{ path, content, bytes, modifiedMs }, kind]) => {
       const name = nameOf(path);
       return { kind, name, path, file: { path, content, bytes, modifiedMs, name } };
@@ -209,7 +215,11 @@ function asUnpacked(texts: readonly TextFile[]): { root: string; nameOf: (file: 
   return { root: root.replaceAll(sep, '/'), nameOf };
 }
 
-function inReadingOrder(texts: readonly TextFile[], nameOf: (path: string) => string): LogFile[] {
+function inReadingOrder(
+  texts: readonly TextFile[],
+  nameOf: (path: string) => string,
+  states: ReadonlySet<TextFile>,
+): LogFile[] {
   const unpacked = asUnpacked(texts);
   const names = new Set(texts.map(unpacked.nameOf));
   const stated = readNodePaths([...names], unpacked.root);
@@ -218,7 +228,15 @@ function inReadingOrder(texts: readonly TextFile[], nameOf: (path: string) => st
     const rotation = readRotation(unpacked.nameOf(text), (name) => names.has(name), unpacked.root);
     rotation.source = stated.get(unpacked.nameOf(text)) ?? rotation.source;
     return {
-      file: { path, content, bytes, modifiedMs, name: nameOf(path), source: rotation.source },
+      file: {
+        path,
+        content,
+        bytes,
+        modifiedMs,
+        name: nameOf(path),
+        source: rotation.source,
+        ...(states.has(text) && { state: {} }),
+      },
       rotation,
     };
   });
@@ -286,7 +304,7 @@ const TIMED_SHARE = 0.25;
 function isNonLog(file: Pick<LogFile, 'path' | 'bytes' | 'content'>, name: string): boolean {
   if (/\.log$/.test(name)) return false;
   const head = fileHead(file);
-  if (beginsWithStatus(head) && isStatusReport(file)) return false;
+
   if (!NON_LOG_NAME.test(name)) return METRICS.test(head);
   const lines = head.split('\n').filter((line) => line.trim() !== '');
   return lines.filter((line) => CLOCK.test(line)).length < lines.length * TIMED_SHARE;

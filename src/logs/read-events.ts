@@ -9,7 +9,7 @@ import { createRecordJoiner, type RecordJoiner } from './formats/records/joiner.
 import { judgeReading } from './misreading.ts';
 import { RecordLines } from './record-lines.ts';
 import { skipLines } from './skip-lines.ts';
-import { beginsWithStatus, isStatusReport, StatusReport } from './states/status-report.ts';
+
 import { inferDateOrders } from './times/date-orders.ts';
 
 export const DEFAULT_ZONE = 'UTC';
@@ -19,7 +19,7 @@ export interface ReadEventsOptions extends ReadLinesOptions {
   timezone?: string;
   /** The current time, UTC ms. Timestamps without a year are not placed after it. Default `Date.now()`. */
   nowMs?: number;
-  /** Whether a status report is read line by line instead of being converted to records. */
+  /** Whether all lines of a file of state are records, and not only its events. */
   asLines?: boolean;
   /** Records before this line may be missing or incomplete. */
   fromLine?: number;
@@ -42,15 +42,15 @@ export async function readEvents(
   if (await isDocument(file, head, options)) context.isDocument = true;
   const joiner = createRecordJoiner(context, withCorrections(file, onEvent));
   const newestFirst = file.newestFirst === true;
-  const status =
-    options.asLines !== true && beginsWithStatus(head) && isStatusReport(file)
-      ? new StatusReport(file, context, joiner)
+  const state =
+    file.state && options.asLines !== true
+      ? new (await import('./state-records.ts')).StateRecords(file, joiner)
       : undefined;
-  const push = status?.push ?? skipLines(newestFirst ? 0 : (options.fromLine ?? 0), joiner, context);
+  const push = state?.push ?? skipLines(newestFirst ? 0 : (options.fromLine ?? 0), joiner, context);
   const texts = new RecordLines(context, push, newestFirst, file.name);
   const lines = await readLines(file, (text, line) => (texts.push(text, line) ? undefined : false), options);
   texts.end();
-  status?.end();
+  state?.end();
   joiner.end();
   const report = createReport(joiner, lines);
   const read: FileReport = {
@@ -59,7 +59,7 @@ export async function readEvents(
     ...(lines.isIncomplete && { isIncomplete: true }),
     warnings: [
       ...lines.warnings,
-      ...(status ?? texts).warnings,
+      ...(state ?? texts).warnings,
       ...oversizedWarnings(file.name, joiner.oversized),
       ...(context.isDocument
         ? [`${file.name}: is a single line of JSON; line numbers refer to the records in it.`]
@@ -67,7 +67,7 @@ export async function readEvents(
       ...timestampWarnings(file, dates, context, options),
     ],
   };
-  return status === undefined ? judgeReading(file.name, read, joiner.doubts) : read;
+  return state === undefined ? judgeReading(file.name, read, joiner.doubts) : read;
 }
 
 /** Applies what the analysis found out about a file: its overlap with the previous one, its duplicates and its clock. */
@@ -131,13 +131,10 @@ export function eventsOfText(
   const lines = text.split('\n');
   const endsMidLine = isUnterminated(lines.at(-1) ?? '');
   if (lines.at(-1) === '') lines.pop();
-  const isStatus = options.asLines !== true && beginsWithStatus(text);
-  const status = isStatus ? new StatusReport({ name: 'text' }, context, joiner) : undefined;
-  const texts = new RecordLines(context, (status ?? joiner).push, false);
+  const texts = new RecordLines(context, joiner.push, false);
   for (const [index, line] of lines.entries())
     texts.push(line.endsWith('\r') ? line.slice(0, -1) : line, index + 1);
   texts.end();
-  status?.end();
   joiner.end();
   const report = createReport(joiner, { lines: lines.length, bytes: Buffer.byteLength(text), endsMidLine });
   report.warnings = timeWarnings('text', context, options);
@@ -197,9 +194,6 @@ function timeWarnings(
     warnings.push(
       `${name}: timestamps have no date; it was inferred from the file's modification time or from dated lines at its end, and may be wrong.`,
     );
-  if (context.sawAges === true)
-    warnings.push(
-      `${name}: has ages instead of timestamps; they were counted back from the file's modification time and are wrong if it was copied later. Use kubectl with -o yaml to get timestamps.`,
-    );
+
   return warnings;
 }

@@ -161,3 +161,8 @@ export function maskIpv6(text: string): { text: string; restore: (part: string) 
       }),
   };
 }
+
+/** `10.0.0.7:80`, `[fd00::7]:80`. */
+export function joinHostPort(host: string, port: number | string): string {
+  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+}

@@ -49,8 +49,7 @@ export function displayNames(
       const raw = stream.rawNode;
       const ownRaw = raw !== undefined && rawSources.get(raw)?.size === 1 ? raw : undefined;
       const pathName = pathNames.get(source) ?? source;
-      if ((stream.isStatusStream === true || shared.has(stream)) && raw !== undefined)
-        names.set(stream.key, raw);
+      if (shared.has(stream) && raw !== undefined) names.set(stream.key, raw);
       else if (group.length > 1 && raw !== undefined) names.set(stream.key, ownRaw ?? `${raw}@${pathName}`);
       else if (
         (GENERIC.test(pathName) || JOINED_LOG.test(pathName) || isExport(stream, pathName)) &&
@@ -311,7 +310,7 @@ export function underMachines(
       machines.set(folders.join('/'), rawNode);
   }
   return new Map(
-    streams.map(({ key, source, isStatusStream }) => {
+    streams.map(({ key, source }) => {
       const own = names.get(key) ?? key;
       const folder = foldersAbove(source).find(
         (path) =>
@@ -320,7 +319,7 @@ export function underMachines(
             own.endsWith(`@${machines.get(path)}`) ||
             serverNamed(own) !== undefined),
       );
-      return [key, folder === undefined || isStatusStream ? own : (machines.get(folder) ?? own)];
+      return [key, folder === undefined ? own : (machines.get(folder) ?? own)];
     }),
   );
 }

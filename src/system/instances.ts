@@ -1,7 +1,8 @@
 // Names the instances of services, and relates their nodes to the services and machines that their records name.
-import { groupBy } from '../common/collections.ts';
+import { distinct, groupBy } from '../common/collections.ts';
 import { hostInName, type Instance } from '../logs/formats/json/instance.ts';
-import { addressInHostName } from './address.ts';
+import { addressInHostName, joinHostPort } from './address.ts';
+import type { SystemMap } from './map.ts';
 import { baseName, isOpaqueId } from './names.ts';
 import type { Node } from './node.ts';
 import type { NodeDirectory } from './node-directory.ts';
@@ -60,7 +61,10 @@ export function addResources(directory: NodeDirectory, members: ReadonlyMap<Node
   for (const [node, streams] of members) {
     const resources = streams.flatMap((stream) => stream.resources ?? []);
     if (resources.length === 0) continue;
-    node.partOf = [...new Set(resources.flatMap(({ service, host }) => [service ?? [], host ?? []].flat()))];
+    node.partOf = distinct(
+      node.partOf ?? [],
+      resources.flatMap(({ service, host }) => [service ?? [], host ?? []].flat()),
+    );
     const [service, ...others] = new Set(resources.flatMap((one) => one.service?.toLowerCase() ?? []));
     // A label such as `app` may be shared by the different programs of an application, or name only a container.
     if (service !== undefined && others.length === 0 && node.name.toLowerCase().startsWith(service))
@@ -73,4 +77,51 @@ export function addResources(directory: NodeDirectory, members: ReadonlyMap<Node
       directory.addAlias(node, service);
       node.service = service;
     }
+}
+
+/**
+ * Gives each node with logs what the map says about it: its service, host and addresses. A log that is named after a
+ * service is that of its instances, unless they have logs of their own.
+ */
+export function addDeclared(directory: NodeDirectory): void {
+  const { map } = directory;
+  const logged = directory.nodes.flatMap((node) => {
+    const components = directory.aliasesOf(node).flatMap((alias) => map.get(alias) ?? []);
+    return components.length === 0 ? [] : { node, components };
+  });
+  const taken = new Set(logged.flatMap(({ components }) => components.map(({ name }) => name)));
+  for (const { node, components } of logged) {
+    const instances = components.flatMap(({ name, kind }) =>
+      kind === 'service' ? map.instancesOf(name) : [],
+    );
+    const own = [
+      ...components,
+      ...instances.flatMap((name) => (taken.has(name) ? [] : (map.get(name) ?? []))),
+    ];
+    const services = distinct(own.flatMap(({ service }) => service ?? []));
+    // The address of a service reaches its only instance.
+    const served = services.filter((name) => !taken.has(name) && map.instancesOf(name).length === 1);
+    for (const name of [...own.map((one) => one.name), ...served])
+      for (const alias of [name.toLowerCase(), ...map.addressesOf(name)]) directory.addAlias(node, alias);
+    node.partOf = distinct(
+      services,
+      own.flatMap(({ host }) => host ?? []),
+    );
+  }
+}
+
+/** Adds the nodes that have logs to the map, with the addresses and ports that the logs show. */
+export function mapNodes(nodes: readonly Node[], map: SystemMap): void {
+  for (const { name, service, cluster, hosts, ports } of nodes) {
+    const isPeer = nodes.length > 1 && cluster === baseName(name) && cluster !== name.toLowerCase();
+    map.add({
+      name,
+      kind: 'instance',
+      service: map.get(name) ? undefined : (service ?? (isPeer ? cluster : undefined)),
+    });
+    for (const host of hosts) if (map.ownerOf(host) === undefined) map.addAddress(host, name);
+    for (const port of ports)
+      for (const host of hosts.size > 0 ? hosts : ['localhost'])
+        map.addAddress(joinHostPort(host, port), name);
+  }
 }

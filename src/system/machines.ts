@@ -122,7 +122,7 @@ export function splitMachines(
   const unlogged = machines.nodes.filter(({ streams }) => streams.length === 0);
   for (const [cluster, missing] of groupBy(unlogged, (machine) => machine.cluster))
     if (sharedByCluster.has(cluster)) mergeUnloggedMachine(machines, missing);
-  const directory = new NodeDirectory(machines);
+  const directory = new NodeDirectory(machines.map, machines);
   for (const machine of machines.nodes) {
     // A machine without logs is assumed to run the same servers as its peers.
     const peerParts = sharedByCluster.get(machine.cluster)?.[0]?.[1];
@@ -162,11 +162,11 @@ function addServer(
     ...counterpart.hosts,
   ]);
   for (const alias of new Set([...inherited, ...machine.hosts, ...own])) directory.addAlias(node, alias);
-  const { name, streams: all, hosts, ids, ports, statusStreams = [], ...rest } = machine;
+  const { name, streams: all, hosts, ids, ports, ...rest } = machine;
   const overrides: Partial<Node> = {
     ...(layer && server && { server }),
     ...(layer && server?.role === 'proxy' && { kind: 'proxy' }),
-    statusStreams: statusStreams.filter((key) => keys.includes(key)),
+
     // The slash distinguishes it from a cluster of machines that are named after the software (`kafka1`).
     cluster: layer && server ? `/${server.name}` : machine.cluster,
   };
@@ -237,11 +237,8 @@ function hostedServers(machine: Node, streams: readonly HintedStream[]): HostedS
  * The server by the program tag of the records, or else by the path. The machine's name is ignored: it may be any
  * server's.
  */
-function streamServer(
-  { server, source, isStatusStream }: HintedStream,
-  { name }: Node,
-): KnownServer | undefined {
-  if (isStatusStream === true || server !== undefined) return server;
+function streamServer({ server, source }: HintedStream, { name }: Node): KnownServer | undefined {
+  if (server !== undefined) return server;
   const path = source.split('/');
   const at = path.findLastIndex((part) => part === name || part.startsWith(`${name}.`));
   return serverNamed(

@@ -1,15 +1,17 @@
 import { append } from '../common/collections.ts';
 import { allMatches } from '../common/text-search.ts';
-import { addressesIn, addressInHostName, hostOf, isAddress } from './address.ts';
+import { addressesIn, addressInHostName, hostOf, isAddress, joinHostPort } from './address.ts';
 import { localPortsIn } from './identity-hints.ts';
+import { SystemMap } from './map.ts';
 import { isCommonWord } from './mentions.ts';
 import { NameWords } from './name-words.ts';
 import { baseName, isOpaqueId } from './names.ts';
 import type { Node } from './node.ts';
+import { hasOwnLog } from './node.ts';
 import { products } from './products.ts';
 
 /** What can be asked of a directory once identity is settled. No lookup adds a node. */
-export interface FrozenDirectory extends Pick<NodeDirectory, 'ofStream' | 'resolve' | 'mentionedIn'> {
+export interface FrozenDirectory extends Pick<NodeDirectory, 'ofStream' | 'resolve' | 'mentionedIn' | 'map'> {
   readonly nodes: readonly Node[];
 }
 
@@ -35,17 +37,29 @@ export class NodeDirectory {
   /** Name → the address that lines pair it with. */
   private readonly addresses: Map<string, string>;
 
+  /** The ports with which lines mention each node that is known only by its address. */
+  readonly #calledPorts = new Map<Node, Set<number>>();
+
   private loggedCount = 0;
   private isFrozen = false;
 
+  /** What objects, spans and metrics say about the system. */
+  readonly map: SystemMap;
+
   /** @param before a directory that this one replaces */
-  constructor(before?: NodeDirectory) {
+  constructor(map = new SystemMap(), before?: NodeDirectory) {
+    this.map = map;
     this.addresses = new Map(before?.addresses);
   }
 
   /** Ends identity resolution. From now on, any attempt to change the directory or one of its nodes throws. */
   freeze(): FrozenDirectory {
     this.isFrozen = true;
+    for (const [node, [port = Infinity, other]] of this.#calledPorts) {
+      const isMember = node.cluster !== node.name || this.listenersOn(port) !== undefined;
+      if (!isMember && other === undefined && port < MIN_EPHEMERAL_PORT && !Object.isFrozen(node))
+        node.peerPort = port;
+    }
     // A merged node is no longer listed, but can still be reached by its ids.
     for (const node of new Set([...this.nodes, ...this.byAlias.values()])) freezeNode(node);
     Object.freeze(this.nodes);
@@ -212,6 +226,12 @@ export class NodeDirectory {
     this.checkOpen();
     const known = chooseProgram(this.byHost.get(host) ?? [], undefined, undefined);
     if (known) return known;
+    const owner = this.map.ownerOf(host);
+    if (owner !== undefined) {
+      const named = this.#ofComponent(owner);
+      this.addAlias(named, host);
+      return named;
+    }
     const node: Node = { name: host, streams: [], hosts: new Set([host]), ports: new Set(), cluster: host };
     this.nodes.push(node);
     this.byHost.set(host, [node]);
@@ -219,9 +239,21 @@ export class NodeDirectory {
     return node;
   }
 
+  /** The node of a component in the map. One without logs is added, in the cluster of its service. */
+  #ofComponent(name: string): Node {
+    const isNew = !this.byAlias.has(name.toLowerCase());
+    const node = this.byAlias.get(name.toLowerCase()) ?? this.addHost(name);
+    if (isNew && !hasOwnLog(node)) node.cluster = baseName(this.map.serviceOf(name));
+    return node;
+  }
+
   /** The node at an address and port. Until the directory is frozen, an unknown one is added as a node without logs. */
   atAddress(host: string, port: number | undefined, near?: Node): Node | undefined {
     const nodes = this.byHost.get(host) ?? [];
+    const owner =
+      nodes.length > 0 || port === undefined ? undefined : this.map.ownerOf(joinHostPort(host, port));
+    if (owner !== undefined && owner !== this.map.ownerOf(host))
+      return this.isFrozen ? this.byAlias.get(owner.toLowerCase()) : this.#ofComponent(owner);
     if (port !== undefined && nodes.length > 0 && this.isUnloggedServerPort(nodes, port)) {
       const name = host.includes(':') ? `[${host}]` : host;
       // `addHost` drops a port after a colon, but keeps one after `#`.
@@ -230,7 +262,10 @@ export class NodeDirectory {
     const known =
       (nodes.length === 1 ? nodes[0] : chooseProgram(nodes, port, near)) ??
       (host.startsWith('127.') && port !== undefined ? this.atLocalPort(port, near) : undefined);
-    return known ?? (this.isFrozen ? undefined : this.addAddress(host));
+    const node = known ?? (this.isFrozen ? undefined : this.addAddress(host));
+    if (node?.name === host && port !== undefined && !this.isFrozen)
+      this.#calledPorts.set(node, (this.#calledPorts.get(node) ?? new Set<number>()).add(port));
+    return node;
   }
 
   /**
@@ -340,7 +375,7 @@ function freezeNode(node: Node): void {
   Object.freeze(node);
   for (const part of [
     node.streams,
-    node.statusStreams,
+
     node.podsBeganMs,
     node.colocated,
     node.colocated?.servers,

@@ -1,3 +1,4 @@
+import { joinHostPort } from './address.ts';
 import type { KnownServer } from './products.ts';
 
 /** One member, client or service of the system, under all the names by which it appears. */
@@ -10,14 +11,15 @@ export interface Node {
   partOf?: string[];
   /** Keys of its log streams; empty for a node that is only mentioned by others. */
   streams: string[];
-  /** Those of its streams that hold status reports from Kubernetes or Docker, not its own output. */
-  statusStreams?: string[];
+
   /** Addresses of its machine. */
   hosts: Set<string>;
   /** Ids that its software generated for it. */
   ids?: Set<string>;
   /** Ports that it reports listening on. */
   ports: Set<number>;
+  /** For an outside peer that is known only by its address: the one port at which it is called. */
+  peerPort?: number;
   /** Shared by the members of a cluster and the instances of a service (`redis` for `redis3`). */
   cluster: string;
   /** Shared by several clusters that run the same software. */
@@ -38,9 +40,9 @@ export interface Node {
   calls?: KnownServer;
 }
 
-/** Whether a node wrote any of the records itself. */
-export function hasOwnLog({ streams, statusStreams = [] }: Node): boolean {
-  return streams.length > statusStreams.length;
+/** Whether a node wrote any of the records. */
+export function hasOwnLog({ streams }: Node): boolean {
+  return streams.length > 0;
 }
 
 /** Whether two different nodes belong to the same cluster or service. */
@@ -50,7 +52,7 @@ export function arePeers(a: Node, b: Node): boolean {
 
 /** `a`, `a and b`, `a, b and c`, `a, b, c and 4 others`. */
 export function listNames(nodes: readonly Node[], max = 4): string {
-  const names = [...new Set(nodes.map((node) => node.name))];
+  const names = [...new Set(nodes.map(componentName))];
   if (names.length > max) return `${names.slice(0, max - 1).join(', ')} and ${names.length - max + 1} others`;
   return names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
@@ -68,4 +70,9 @@ export function givenNames(nodes: readonly Node[]): string[] {
     return isWholeMachine || name.endsWith(`@${machine.name}`) ? machine.name : name;
   };
   return [...new Set(nodes.map(givenName))];
+}
+
+/** The name of a node as a component: an outside peer keeps its port. */
+export function componentName({ name, peerPort }: Node): string {
+  return peerPort === undefined ? name : joinHostPort(name, peerPort);
 }

@@ -5,8 +5,9 @@ import { isAddress } from './address.ts';
 import { addCoreNames, addFolderIds, addServiceNames, nameJoinedLogs } from './aliases.ts';
 import { clusterByTemplates, type TemplatesOf } from './clusters.ts';
 import { displayNames, underMachines } from './display-names.ts';
-import { addResources, separateServices, withInstanceNames } from './instances.ts';
+import { addDeclared, addResources, separateServices, withInstanceNames } from './instances.ts';
 import { groupByMachine, type StreamsByName, splitMachines } from './machines.ts';
+import { SystemMap } from './map.ts';
 import { baseName, isPod, workloadOf } from './names.ts';
 import type { Node } from './node.ts';
 import { NodeDirectory } from './node-directory.ts';
@@ -26,13 +27,14 @@ export function resolveNodes(
   templatesOf: TemplatesOf = () => [],
   errorsOf: (stream: string) => readonly string[] = () => [],
   emptyFiles: readonly string[] = [],
+  map = new SystemMap(),
 ): NodeDirectory {
   const streams = withInstanceNames(scanned);
   const sites = sitesOf(streams);
   const byName = sites.length === 0 ? byNames(streams, emptyFiles) : new Map(sites.flatMap(byNamesInSite));
   const among = (some: StreamsByName): Identified =>
-    identify(some, [...some.values()].flat(), templatesOf, errorsOf);
-  const named = identify(byName, streams, templatesOf, errorsOf);
+    identify(some, [...some.values()].flat(), templatesOf, errorsOf, map);
+  const named = identify(byName, streams, templatesOf, errorsOf, map);
   const gathered = groupByMachine(named.members);
   const { directory, members } = gathered ? among(gathered) : named;
   return splitMachines(directory, members, (some) => among(some).directory);
@@ -48,9 +50,11 @@ function identify(
   streams: readonly HintedStream[],
   templatesOf: TemplatesOf,
   errorsOf: (stream: string) => readonly string[],
+  map: SystemMap,
 ): Identified {
-  const directory = new NodeDirectory();
+  const directory = new NodeDirectory(map);
   const members = addStreams(directory, byName);
+  addDeclared(directory);
   const pairs = pairsOf(streams, 'pairs');
   const prefixed = pairsOf(streams, 'before');
   addOwnNames(directory, members, new Map(prefixed));
@@ -90,7 +94,7 @@ function addStreams(directory: NodeDirectory, byName: StreamsByName): Map<Node, 
     const list = named.flatMap(([, own]) => own);
     const keys = list.map(({ key }) => key);
     const node = directory.add(name, keys);
-    node.statusStreams = list.flatMap(({ key, isStatusStream }) => (isStatusStream ? key : []));
+
     const pods = workloads.get(name);
     if (pods) node.podsBeganMs = pods.map(({ firstMs }) => firstMs);
     for (const pod of pods ?? []) directory.addAlias(node, pod.name.toLowerCase());

@@ -41,7 +41,7 @@ export function siteOf(source: string): string {
 
 /** A stream with its source relative to its site. */
 export function withinSite(stream: HintedStream): HintedStream {
-  return { ...stream, source: stream.source.slice(siteOf(stream.source).length), isStatusStream: false };
+  return { ...stream, source: stream.source.slice(siteOf(stream.source).length) };
 }
 
 function describeFolder(streams: readonly HintedStream[]): Folder {

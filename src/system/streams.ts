@@ -18,8 +18,7 @@ export interface Stream {
   /** The services and machines that its records name. */
   resources?: readonly Resource[];
   records: number;
-  /** Whether it holds status reports from Kubernetes or Docker. Its label is then reliable, however few the records. */
-  isStatusStream?: boolean;
+
   /** The times of its first and last record, if known. */
   stats?: { activity: { firstMs: number | undefined; lastMs: number | undefined } };
 }
@@ -46,11 +45,7 @@ export function isDeclared({ resources }: Stream): boolean {
 export function groupStreams(
   streams: readonly HintedStream[],
 ): { lead: HintedStream; members: HintedStream[] }[] {
-  const statusStreams = streams.filter(({ isStatusStream }) => isStatusStream === true);
-  const bySource = groupBy(
-    streams.filter(({ isStatusStream }) => isStatusStream !== true),
-    ({ source }) => source,
-  );
+  const bySource = groupBy(streams, ({ source }) => source);
   const groups: { lead: HintedStream; members: HintedStream[] }[] = [];
   const stems = new Set([...bySource.keys()].map(fileStem));
   const paths = new Set([...bySource.keys()].flatMap(pathNames));
@@ -83,7 +78,7 @@ export function groupStreams(
         members: stream === (nameless ?? lead) ? [stream, ...rare] : [stream],
       });
   }
-  return [...groups, ...statusStreams.map((lead) => ({ lead, members: [lead] }))];
+  return groups;
 }
 
 function isFullyLabeled(list: readonly HintedStream[]): boolean {
@@ -214,11 +209,10 @@ const PLACEHOLDER = /^(?:localhost(?:\.localdomain)?|127\.0\.0\.1|::1|\(none\)|u
  * @param streams one for each node of a file
  */
 export function sharedNames<T extends Stream>(streams: readonly T[]): Map<string, T[]> {
-  const written = streams.filter(({ isStatusStream }) => isStatusStream !== true);
-  const bySource = groupBy(written, ({ source }) => source);
+  const bySource = groupBy(streams, ({ source }) => source);
   const isInMultiNodeFile = ({ source }: T): boolean => (bySource.get(source)?.length ?? 0) > 1;
   const shared = new Map<string, T[]>();
-  for (const [name, all] of groupBy(written, ({ rawNode = '' }) => rawNode)) {
+  for (const [name, all] of groupBy(streams, ({ rawNode = '' }) => rawNode)) {
     if (name === '' || PLACEHOLDER.test(name)) continue;
     const inMultiNodeFiles = all.filter(isInMultiNodeFile);
     const isOnePod = (isPod(name) || all.every(isDeclared)) && (inMultiNodeFiles.length > 0 || isSeries(all));

@@ -3,10 +3,10 @@ import type { Omission } from '../common/omission.ts';
 import { counted, countedOf } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { UserError } from '../common/user-error.ts';
-import { findFiles } from '../logs/find-files.ts';
 import { TemplateMiner } from '../logs/templates/template-miner.ts';
 import { checkTimezone, type TimeRange } from '../logs/times/parse-time.ts';
 import { AttributeTable } from '../requests/attributes.ts';
+import { findWithMap } from '../system/objects/load-system.ts';
 import { anomalyScore, findAnomalies } from './anomalies.ts';
 import type { TraceAnswer, TraceRow } from './answer.ts';
 import type { TraceArguments } from './arguments.ts';
@@ -18,6 +18,7 @@ import { criticalPath } from './critical-path.ts';
 import { type DescribedTrace, describeTrace, formatTimestamp, traceRow } from './describe-trace.ts';
 import type { ServiceEdge } from './flows.ts';
 import { type LoadedTraces, loadTraces } from './load-traces.ts';
+import { mapSpans } from './map-spans.ts';
 import type { Annotations } from './readers/span-annotations.ts';
 import { ServiceGraph } from './service-graph.ts';
 import { normalizeId, type Span } from './span.ts';
@@ -58,7 +59,7 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
   const timezone = checkTimezone(request.timezone);
   // A diagram needs the service graph, and the top trace if no trace id is given.
   const isDrawn = request.visualize !== 'none' || request.output_path !== undefined;
-  const found = await findFiles(request.paths, context);
+  const { found, map } = await findWithMap(request.paths, context);
   const clocks = await loadExecutions(found.files, request, context.signal);
   const miner = new TemplateMiner();
   const requestedId = request.trace_id === undefined ? undefined : normalizeId(request.trace_id);
@@ -72,6 +73,7 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
     timezone,
   });
   loaded.warnings.push(...clocks.warnings);
+  mapSpans(loaded.store, map);
   if (loaded.clocks !== undefined) {
     const { warnings, ...found } = loaded.clocks.finish();
     addEvents(clocks.executions, found);
@@ -82,11 +84,12 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
   const baseline =
     request.baseline_paths === undefined
       ? undefined
-      : await loadTraces(await findFiles(request.baseline_paths, context), context, {
+      : await loadTraces((await findWithMap(request.baseline_paths, context)).found, context, {
           store: new SpanStore(undefined, undefined, attributes),
           miner,
           timezone,
         });
+  if (baseline) mapSpans(baseline.store, map);
   context.signal?.throwIfAborted();
   const spans = loaded.store.requestedSpans();
   if (requestedId !== undefined && spans.length === 0)

@@ -9,8 +9,6 @@ import type { TraceTree } from './tree.ts';
 
 const NO_ATTRIBUTES: readonly Attribute[] = [];
 const HTTP_STATUS = /^http\.(?:response\.)?status_code$/;
-const SOFTWARE = /^(?:db|messaging)\.system/;
-const ADDRESS = /^(?:server\.address|net\.peer\.name)$/;
 const ERROR_TYPE = /^(?:error|exception)\.(?:type|kind)$/;
 
 /** An error belongs to the deepest failing span. Spans without a time are left out. */
@@ -41,7 +39,7 @@ export function traceOf(
       ownMs: call.gapMs ?? (own[at] ?? 0) / 1000,
       outcome: span.error ? 'failed' : isRejected ? 'rejected' : 'ok',
       error: isOrigin ? errorOf(span, attributes, status) : undefined,
-      callee: call.unanswered ? calleeOf(call.callee, attributes) : call.callee,
+      callee: call.callee,
       isUnanswered: call.unanswered,
       attributes,
       resource,
@@ -55,15 +53,6 @@ export function traceOf(
     requests.push(request);
   }
   return trace;
-}
-
-/** A server without spans is named by its address, since several may run the same software. */
-function calleeOf(peer: string | undefined, attributes: readonly Attribute[]): string | undefined {
-  const isSoftware = attributes.some(({ name, value }) => value === peer && SOFTWARE.test(name));
-  return (
-    (peer === undefined || isSoftware ? attributes.find(({ name }) => ADDRESS.test(name))?.value : peer) ??
-    peer
-  );
 }
 
 function errorOf({ message, step }: Span, attributes: readonly Attribute[], status: number): string {

@@ -46,6 +46,8 @@ export class SpanStore implements SpanSink {
   requestedDropped = 0;
   /** Whether any span is part of a run of agents. */
   hasSteps = false;
+  /** Gives the name of the component at the address that a span calls. */
+  namePeer: (peer: string) => string = (peer) => peer;
   readonly #requested: Span[] = [];
   readonly #requestedId: string | undefined;
   readonly #maxSpans: number;
@@ -196,7 +198,11 @@ export class SpanStore implements SpanSink {
   /** The spans of the requested trace, which has no trace number. */
   requestedSpans(): Span[] {
     return assignAgents(
-      this.#requested.map((span) => (span.service === '' ? { ...span, service: UNKNOWN_SERVICE } : span)),
+      this.#requested.map((span) => ({
+        ...span,
+        service: span.service || UNKNOWN_SERVICE,
+        peer: span.peer && this.namePeer(span.peer),
+      })),
     );
   }
 
@@ -238,12 +244,13 @@ export class SpanStore implements SpanSink {
     const flags = columns.flags[row] ?? 0;
     const service = this.#names.lookup(columns.service[row] ?? 0);
     const message = columns.message[row] ?? 0;
+    const peer = this.#names.lookup(columns.peer[row] ?? 0);
     return createSpan(this.#traceNames[columns.trace[row] ?? 0] ?? '', this.#spanIds[row] ?? '', {
       parentId: this.#parentIds[row],
       service: service === '' || service.startsWith(UNRESOLVED) ? UNKNOWN_SERVICE : service,
       operation: this.#names.lookup(columns.operation[row] ?? 0),
       host: this.#names.lookup(columns.host[row] ?? 0) || undefined,
-      peer: this.#names.lookup(columns.peer[row] ?? 0) || undefined,
+      peer: peer === '' ? undefined : this.namePeer(peer),
       message: message === 0 ? undefined : this.#messages.lookup(message),
       kind: SPAN_KINDS[columns.kind[row] ?? 0] ?? 'internal',
       follows: (flags & FOLLOWS) !== 0,

@@ -31,7 +31,7 @@ export interface Span {
   message: string | undefined;
   /** Machine, pod or instance. */
   host: string | undefined;
-  /** The service that it calls, according to its own attributes. */
+  /** The service or address that it calls, by its own attributes. For a server span, its own address. */
   peer: string | undefined;
   /** Whether Zipkin's client and server share the id of this span. */
   shared: boolean;

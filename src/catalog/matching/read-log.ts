@@ -38,7 +38,7 @@ export function readLog(
   matcher: SignalMatcher,
   isBad: (signal: Signal) => boolean,
 ): ParsedExcerpt {
-  const { events } = eventsOfText(stripEscapes(text), { asLines: true });
+  const { events } = eventsOfText(stripEscapes(text));
   const hits: SignalHit[] = [];
   const messages: string[] = [];
   const errors = new Map<string, LoggedError>();

@@ -84,12 +84,9 @@ export interface WeightedFeatures {
   'connection-exhaustion/upstream': 'keptLogging' | 'named' | 'rare' | 'typical';
   'consensus-timeout/repeated-elections': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
-  'crash-loop/back-off': never;
   'crash-loop/probe-kills': never;
   'crash-loop/restarts': 'fatal' | 'followsFailedCalls' | 'repeats' | 'reported';
   'crash-loop/unit-restarts': never;
-  'crash-loop/unscheduled': never;
-  'crash-loop/unstarted': never;
   'crash-loop/untimed': never;
   'crdt-merge-conflict/same-clock': 'agreeElsewhere' | 'converged' | 'many' | 'wholeState';
   'data-corruption/corrupt': 'duringMaintenance' | 'errorLevel' | 'exited' | 'infoOnly' | 'repeats'
@@ -146,7 +143,6 @@ export interface WeightedFeatures {
     | 'severalObservers' | 'sustained';
   'membership-flapping/flapping': 'closed' | 'exited' | 'lostTime' | 'minor' | 'noRoute' | 'silent';
   'membership-flapping/interface': never;
-  'memory-exhaustion/back-off': never;
   'memory-exhaustion/out-of-memory': 'allocationFailed' | 'duringMaintenance' | 'errorLevel' | 'exited'
     | 'infoOnly' | 'repeats' | 'severalObservers' | 'sustained';
   'memory-leak/growth': 'betweenCollections' | 'freed' | 'growth' | 'monotone';
@@ -186,7 +182,6 @@ export interface WeightedFeatures {
     | 'replaced' | 'reported' | 'sideEffects';
   'node-crash/failed-start': 'reported';
   'node-crash/log-stopped': 'closedFirst' | 'refused' | 'resumed' | 'timeouts';
-  'node-crash/not-ready': never;
   'node-crash/refusing': 'logging' | 'minor' | 'noLog' | 'refused' | 'repeated' | 'reportsLoss' | 'suspected'
     | 'witnesses' | 'wokeUp';
   'node-crash/reported-exit': never;

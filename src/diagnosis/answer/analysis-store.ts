@@ -2,6 +2,7 @@ import type { RunContext } from '../../common/run-context.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import type { KnownNormal, Recognition, StoredBaseline } from '../../logs/templates/fingerprint.ts';
 import type { DateOrder } from '../../logs/times/numeric-date.ts';
+import type { SystemMap } from '../../system/map.ts';
 import type { ChartData } from './chart-data.ts';
 import type { Analysis, Finding } from './types.ts';
 
@@ -35,6 +36,8 @@ export interface StoredAnalysis {
   resolveNode?: (file: LogFile, event: LogEvent) => string | undefined;
   /** Resolves a host, id or address to node names. Empty if it is unknown. */
   nodesNamed?: (name: string) => string[];
+  /** The names of the components at the addresses in spans and metrics. */
+  map?: SystemMap;
   /** The most likely root cause first. */
   findings?: readonly Finding[];
   /** For a rebuilt analysis: how it may differ from the original. Every answer that uses it repeats them. */

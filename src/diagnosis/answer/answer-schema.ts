@@ -120,8 +120,8 @@ const summary = z.object({
   bytes: number,
   events: number,
   unparsed_lines: number,
-  /** The numbers of spans and metric series read. `events` counts neither. */
-  ...secondary({ spans: optionalNumber, series: optionalNumber }),
+  /** The numbers of spans, metric series and objects read. `events` counts none of them. */
+  ...secondary({ spans: optionalNumber, series: optionalNumber, objects: optionalNumber }),
   ...period,
   formats: table({ format: string, files: number, lines: number }),
   nodes: table({
@@ -158,6 +158,14 @@ export const analyzeLogsOutput = z.object({
   verdict: string,
   analysis_id: string,
   root: string.describe('Base folder of all file names'),
+  /** The components at fault, the likeliest first. `suffering` are those that only fail because of one. */
+  suspects: rows({ component: string, why: texts, ...place, suffering: strings }),
+  /** What is not in its desired state, the deepest first. */
+  objects: rows({ object: string, problem: string, ...place }),
+  /** The counts of the objects in which no problem was found. */
+  objects_fine: optionalString,
+  /** What the last rollout changed in a broken workload, and other recent changes of objects. */
+  rollouts: rows({ object: string, time: optionalString, change: string, ...place }),
   /** Changes that belong together, the most relevant first. They have no times without timestamps; `end` is null while one lasts. */
   episodes: rows({
     id: string,

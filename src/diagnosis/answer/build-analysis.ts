@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { distinct } from '../../common/collections.ts';
 import type { Omission } from '../../common/omission.ts';
 import { type Conclusion, conclude, isSerious } from '../causes/ranking/conclusions.ts';
+import type { StateDiagnosis } from '../causes/ranking/faults.ts';
 import type { Ranking } from '../causes/ranking/rank.ts';
 import type { ClusterTimeline } from '../causes/timeline/timeline.ts';
 import { type Change, isError } from '../changes/change.ts';
@@ -25,7 +26,8 @@ import { peerReports } from './peers.ts';
 import { selectNodes, unknownNodes } from './select-nodes.ts';
 import { serviceRows } from './service-rows.ts';
 import { findSnapshots } from './snapshot-files.ts';
-import { logEndings, summarize, withSignals } from './summary.ts';
+import { stateRows, suspectRows } from './state-rows.ts';
+import { logEndings, summarize, withSignals, withState } from './summary.ts';
 import { templateReport } from './template-report.ts';
 import type { Analysis } from './types.ts';
 import {
@@ -46,6 +48,8 @@ export interface Diagnosis {
   episodes: readonly Episode[];
   symptom: Symptom;
   ranking: Ranking;
+  /** Undefined if no object was observed. */
+  state: StateDiagnosis | undefined;
   exitErrors: NonNullable<FindingContext['exitErrors']>;
   shortfall: Shortfall;
   /** The time up to which ids were followed. */
@@ -63,9 +67,14 @@ const ONLY_ERRORS_WARNING =
 /** Assembles the complete result, before the size limit is applied. */
 export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const { pass, built, request } = input;
-  const { timelines, changeList, changes, symptom, ranking, exitErrors, shortfall } = diagnosis;
+  const { timelines, changeList, changes, symptom, ranking, state, exitErrors, shortfall } = diagnosis;
   const id = request.analysisId ?? `an-${randomBytes(4).toString('hex')}`;
-  const selection = request.nodes && selectNodes(request.nodes, built.directory, servicesOf(changeList));
+  const selection =
+    request.nodes &&
+    selectNodes(request.nodes, built.directory, [
+      ...servicesOf(changeList),
+      ...(state?.faults.flatMap(({ culprits }) => culprits) ?? []),
+    ]);
   const { isOutOfTime } = shortfall;
   const { selected, shown, excludedCause } = conclude(ranking.findings, {
     check: request.check,
@@ -111,13 +120,13 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const peers = peerReports(built.input, input.interval, episodes[0], timelines);
   const alternatives = alternativesOf(ranking.findings, isOutOfTime);
   const events = listEvents(timelines, input.interval, findings);
-  const ofRequests = (one: Conclusion | undefined): boolean =>
-    one?.ranked.lead.candidate.message.id === 'requests';
+  const isFromLogs = (one: Conclusion | undefined): boolean =>
+    one?.ranked.lead.candidate.message.id !== 'requests' && !one?.ranked.lead.fault;
   const endings = logEndings(built, changes, pass.scan.lengths);
   const warnings = collectWarnings(
     input,
     diagnosis,
-    findings.filter((_, i) => !ofRequests(shown[i])),
+    findings.filter((_, i) => isFromLogs(shown[i])),
     selection?.unknown ?? [],
   );
   const omissions = [
@@ -125,16 +134,20 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ...shortfall.omissions,
     ...omittedFindings(ranking.findings.length, selected.length, findings.length),
   ];
-  const summary = withSignals(
-    summarize(
-      built,
-      pass.reports,
-      endings,
-      hasConfidentCause(findings) ? [] : timelines.flatMap(({ downtime }) => downtime),
+  const summary = withState(
+    withSignals(
+      summarize(
+        built,
+        pass.reports,
+        endings,
+        hasConfidentCause(findings) ? [] : timelines.flatMap(({ downtime }) => downtime),
+      ),
+      input.signals,
+      changeList.span,
     ),
-    input.signals,
-    changeList.span,
+    input.system,
   );
+  const objects = stateRows(state);
   const referral = snapshots?.isAllInput ? SNAPSHOTS : undefined;
   const asked = { symptom, nodes: request.nodes ?? [], episode: episodes[0] };
   const services = serviceRows(changeList, asked, input.signals.spans.sampling, built);
@@ -164,9 +177,13 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
       shortfall,
       referral,
       agents: agents && describeAgents(agents),
+      ...objects,
+      isOfObject: (excludedCause ?? shown[0])?.ranked.lead.fault !== undefined,
     }),
     analysis_id: id,
     root: input.root,
+    suspects: suspectRows(shown, findings, state),
+    ...objects,
     summary,
 
     findings,

@@ -15,7 +15,6 @@ import { isPastDeadline } from '../read/read-file.ts';
 import { REACTION_MS, SAME_MOMENT_MS } from '../read/time-scales.ts';
 import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
 import { placeOf } from '../records/nodes/evidence.ts';
-import { isStatusReport } from '../records/observations/observation.ts';
 import type { Pass } from '../records/pass/scan-files.ts';
 import { type LastMoment, readLastRecords } from '../records/reread/last-records.ts';
 import { quotedLine } from '../records/stores/excerpt-log.ts';
@@ -46,7 +45,7 @@ export async function readExitErrors(
 ): Promise<Map<Ranked, ExitErrors>> {
   const found = new Map<Ranked, ExitErrors>();
   let searches = 0;
-  for (const finding of findings.filter(({ lead }) => CRASHES.has(lead.pattern.id))) {
+  for (const finding of findings.filter(({ lead }) => CRASHES.has(lead.pattern.id) && !lead.fault)) {
     const moment = findLastMoment(finding.lead);
     const isWanted = moment !== undefined && searches++ < MAX_SEARCHES;
     const canRead = isWanted && !isPastDeadline(context.run);
@@ -79,9 +78,9 @@ function findLastMoment({ candidate, timeline }: Scored): LastMoment | undefined
     candidate.pattern === 'crash-loop'
       ? (exits[1] ?? exits[0])
       : exits.find(({ ending }) => ending !== 'abrupt');
-  if (exit === undefined) return singleRunMoment(candidate);
+  if (exit === undefined) return undefined;
   const { node, startMs, endMs, lastLine, startLine } = exit;
-  const fatal = exit.endLine && !isStatusReport(exit.endLine) ? exit.endLine : undefined;
+  const fatal = exit.endLine;
   const last = fatal ?? lastLine ?? startLine;
   const exitMs = fatal?.timeMs ?? endMs;
   const previous = timeline.incarnations.get(node)?.findLast((one) => one.startMs < startMs);
@@ -96,13 +95,6 @@ function findLastMoment({ candidate, timeline }: Scored): LastMoment | undefined
     timeline.observations.has(['process-exited'], around) &&
     !timeline.observations.has(['killed-from-outside'], around);
   return last && { node, last, startMs: fromMs, endMs: toMs, hasExitStatus };
-}
-
-/** The period around the cited `first-lines` record. In a crash loop that Kubernetes reports, a log holds one run. */
-function singleRunMoment({ evidence }: Scored['candidate']): LastMoment | undefined {
-  const last = evidence.find(({ observation }) => observation?.signal === 'first-lines');
-  if (last?.timeMs === undefined) return undefined;
-  return { node: last.node, last, startMs: last.timeMs - REACTION_MS, endMs: last.timeMs + REACTION_MS };
 }
 
 /** The first errors with different shapes. Without any, a last record that is a warning or has a line after it. */

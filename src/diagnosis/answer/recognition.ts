@@ -9,6 +9,7 @@ import {
   type Recognition,
 } from '../../logs/templates/fingerprint.ts';
 import { formOf, textOf, WILDCARD } from '../../logs/templates/message-form.ts';
+import type { Fault } from '../../system/objects/find-problems.ts';
 import { usualTemplates } from '../changes/baseline/remembered.ts';
 import { type Change, isComplaint, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
@@ -31,6 +32,7 @@ const NAME = /[\p{L}\p{N}][\p{L}\p{N}_.-]{0,200}/gu;
  * The fingerprints by which memories recognize the incidents and the system of an analysis.
  * @param changes the most important first
  * @param episodes those that the answer lists
+ * @param fault the broken object that leads, if one does
  */
 export function recognitionOf(
   list: ChangeList,
@@ -38,6 +40,7 @@ export function recognitionOf(
   episodes: readonly Episode[],
   symptom: Symptom,
   findings: readonly Finding[],
+  fault?: Fault,
 ): Recognition {
   const { lines } = list.profile;
   const hosts = new Set(lines.flatMap(({ nodes = [] }) => nodes));
@@ -69,7 +72,10 @@ export function recognitionOf(
   const moved = changes.filter(({ untested }) => untested !== 'startup' && untested !== 'stray');
   // Without an episode, use the root cause's first evidence line: a coordination fault may cause no change.
   const [finding] = findings;
-  const cited = (first.length === 0 && finding?.role === 'root-cause' ? finding.evidence : [])
+  const stated = fault && { ...fault.evidence[0], text: `${fault.object.kind} ${fault.text}` };
+  const cited = (
+    stated ? [stated] : first.length === 0 && finding?.role === 'root-cause' ? finding.evidence : []
+  )
     .slice(0, 1)
     .map(({ file, line, text = '' }) => {
       const { message } = parseSample({ file, line, text, timeMs: undefined });

@@ -1,6 +1,7 @@
 import { UserError } from '../../common/user-error.ts';
 import { workloadOf } from '../../system/names.ts';
 import type { Node } from '../../system/node.ts';
+import { componentName } from '../../system/node.ts';
 import type { FrozenDirectory } from '../../system/node-directory.ts';
 
 /**
@@ -33,6 +34,7 @@ export function nodesNamed(given: string, directory: FrozenDirectory): string[] 
     (node) =>
       [node, node.colocated?.machine].some((one) => one?.name.toLowerCase() === lower) ||
       node.partOf?.some((name) => name.toLowerCase() === lower) ||
+      componentName(node) === lower ||
       logsTo(node, trimmed),
   );
   if (exact.length > 0) return exact.map((node) => node.name);

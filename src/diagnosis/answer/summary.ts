@@ -6,6 +6,7 @@ import { once } from '../../common/once.ts';
 import type { FileReport } from '../../logs/event.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
 import type { Node } from '../../system/node.ts';
+import type { LoadedSystem } from '../../system/objects/load-system.ts';
 import type { Change } from '../changes/change.ts';
 import { parseSample, quoteRecord, recordBody } from '../changes/record-text.ts';
 import type { Downtime } from '../lifecycle/downtime.ts';
@@ -173,7 +174,7 @@ export function logEndings(
   );
 }
 
-/** The last record that a node wrote itself. */
+/** The last record that a node wrote. */
 export function lastRecord(streams: readonly StreamScan[]): RecordSample | undefined {
   const excerpt = lastExcerpt(streams);
   return excerpt && parseSample(excerpt);
@@ -181,7 +182,7 @@ export function lastRecord(streams: readonly StreamScan[]): RecordSample | undef
 
 function lastExcerpt(streams: readonly StreamScan[]): Excerpt | undefined {
   const [latest] = streams
-    .filter(({ isStatusStream, previousLine }) => !isStatusStream && previousLine !== undefined)
+    .filter(({ previousLine }) => previousLine !== undefined)
     .sort((a, b) => (b.stats.activity.lastMs ?? 0) - (a.stats.activity.lastMs ?? 0));
   if (latest?.previousLine === undefined) return undefined;
   const { previousFile: file, previousLine: line, previousMs: timeMs, previousText } = latest;
@@ -192,4 +193,24 @@ function endsWithOthers({ firstMs = 0, lastMs = 0, timed }: Activity, endOfLogsM
   return (
     endOfLogsMs - lastMs <= Math.max(END_TOLERANCE.ms, (END_TOLERANCE.gaps * (lastMs - firstMs)) / timed)
   );
+}
+
+/** Adds the files of state and their objects to the totals. */
+export function withState(
+  logs: Analysis['summary'],
+  { cluster, aside, logs: mixed, lines }: LoadedSystem,
+): Analysis['summary'] {
+  if (cluster === undefined) return logs;
+  const counted = new Set(mixed.map(({ path }) => path));
+  const states = aside.filter(({ state }) => state);
+  const added = states.filter(({ path }) => !counted.has(path));
+  return {
+    ...logs,
+    files: logs.files + added.length,
+    bytes: logs.bytes + sumBy(added, ({ bytes }) => bytes),
+    ...(cluster.objects.length > 0 && { objects: cluster.objects.length }),
+    formats: [...logs.formats, { format: 'objects', files: states.length, lines }].sort(
+      (a, b) => b.lines - a.lines,
+    ),
+  };
 }

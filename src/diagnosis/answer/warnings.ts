@@ -48,8 +48,7 @@ export function missingLogWarnings(
       const { firstMs, tailedFromMs } = activity.get(node) ?? {};
       // A truncated log has its own warning.
       if (tailedFromMs !== undefined) continue;
-      // Skip a node with only status reports: they show whether it ran, and one that never ran has no log.
-      if (!hasOwnLog(node) && node.streams.length > 0) continue;
+
       if (!hasOwnLog(node))
         warnings.set(
           node.name,

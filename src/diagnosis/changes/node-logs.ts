@@ -23,9 +23,11 @@ const MAX_GAP_MS = 300_000;
 export interface Run extends ScannedLogs {
   readonly lifecycles: readonly Lifecycle[];
   readonly work: Work;
+  /** When a node that is ready now had finished its first start, by the state. */
+  readonly readyMsOf?: ((node: string) => number | undefined) | undefined;
 }
 
-export function inputOf({ scan, built, lifecycles }: Run): ChangeInput {
+export function inputOf({ scan, built, lifecycles, readyMsOf }: Run): ChangeInput {
   const { startMs, endMs, catalog } = built.input;
   const finalId = (templateId: number): number => scan.miner.resolve(templateId);
   const processes = new Map(
@@ -51,7 +53,10 @@ export function inputOf({ scan, built, lifecycles }: Run): ChangeInput {
       streams: node.streams,
       startMs: activity.firstMs,
       endMs: activity.lastMs,
-      startupEndMs: first?.startupEndMs ?? openingOf(stats, built.input).endMs,
+      startupEndMs: Math.max(
+        first?.startupEndMs ?? openingOf(stats, built.input).endMs,
+        readyMsOf?.(node.name) ?? 0,
+      ),
       formedMs: formedMs(first),
       restarts: later.flatMap((one) =>
         one.ending === 'running' || one.ending === 'graceful'

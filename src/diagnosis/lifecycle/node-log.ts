@@ -5,7 +5,7 @@ import { isAddress } from '../../system/address.ts';
 import { hasOwnLog, type Node } from '../../system/node.ts';
 import { MIN_OUTAGE_MS, SAME_MOMENT_MS, SETTLE_MS } from '../read/time-scales.ts';
 import type { NodeActivity } from '../records/nodes/evidence.ts';
-import { firstFrom, isAfter, isStatusReport, type Observation } from '../records/observations/observation.ts';
+import { firstFrom, isAfter, type Observation } from '../records/observations/observation.ts';
 import type { Observed } from '../records/observations/observed.ts';
 import { UNREACHABLE } from '../records/observations/signal-groups.ts';
 import type { StreamStats } from '../records/pass/stream-stats.ts';
@@ -69,7 +69,7 @@ export function processLogsOf({ nodes, activity: activities, logs, observations 
     if (activity === undefined || stats === undefined) return [];
     const about = reportsAbout.get(node) ?? [];
     const lines: ProcessLog['lines'] = (signals, fromMs, toMs) =>
-      observations.find(signals, { observer: node, fromMs, toMs }).filter((line) => !isStatusReport(line));
+      observations.find(signals, { observer: node, fromMs, toMs });
     const reports: ProcessLog['reports'] = (fromMs, toMs) =>
       about.slice(firstFrom(about, fromMs), firstFrom(about, toMs + 1));
     const kills: ProcessLog['kills'] = (fromMs, toMs) =>

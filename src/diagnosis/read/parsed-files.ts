@@ -67,7 +67,7 @@ export class ParsedFiles {
   }
 }
 
-/** The cache key of a file: its name and the options that change which records it yields. */
-function keyOf({ name, newestFirst, sinceMs }: LogFile): string {
-  return `${newestFirst} ${sinceMs} ${name}`;
+/** The cache key of a file: its name and the option that changes which records it yields. */
+function keyOf({ name, newestFirst }: LogFile): string {
+  return `${newestFirst}  ${name}`;
 }

@@ -1,6 +1,6 @@
 /** Reads the spans and the metrics that are among the inputs of an analysis. */
 
-import { distinct } from '../../common/collections.ts';
+import { distinct, memoize } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import type { Period } from '../../common/interval.ts';
 import { counted } from '../../common/plural.ts';
@@ -13,9 +13,11 @@ import type { TimeRange } from '../../logs/times/parse-time.ts';
 import type { Metrics } from '../../metrics/read/read-metrics.ts';
 import { AttributeTable } from '../../requests/attributes.ts';
 import { OperationTable, type Trace } from '../../requests/request.ts';
+import type { SystemMap } from '../../system/map.ts';
 import { type AgentReport, AgentSurvey } from '../../traces/agents/survey-agents.ts';
 import { ExampleWeights } from '../../traces/example-weights.ts';
 import { loadTraces } from '../../traces/load-traces.ts';
+import { mapSpans } from '../../traces/map-spans.ts';
 import type { Span } from '../../traces/span.ts';
 import { traceOf } from '../../traces/span-requests.ts';
 import { SpanStore } from '../../traces/span-store.ts';
@@ -38,7 +40,11 @@ export class SignalReader {
   readonly #metrics: (Metrics | undefined)[] = [undefined, undefined];
   readonly #timezone: string | undefined;
 
-  constructor(timezone: string | undefined) {
+  readonly #map: SystemMap;
+
+  /** @param map it gets what the spans and the labels say about the system */
+  constructor(timezone: string | undefined, map: SystemMap) {
+    this.#map = map;
     this.#timezone = timezone;
   }
 
@@ -80,6 +86,7 @@ export class SignalReader {
     const { sampling } = store;
     const loaded = await loadTraces({ root, files, warnings: [] }, context, { store, onlySpans: true });
     this.warnings.push(...loaded.warnings);
+    mapSpans(store, this.#map);
     if (store.sampling > sampling && !isBaseline)
       this.warnings.push(
         `1 in ${store.sampling} traces is tested, so changes count only those and their shares are estimates. Pass a shorter export for exact counts.`,
@@ -106,7 +113,7 @@ export class SignalReader {
     try {
       const read = await readMetricsFiles(
         { root, files: [...files], warnings: [] },
-        { timezone: this.#timezone, mayBeMixed: true },
+        { timezone: this.#timezone, mayBeMixed: true, map: this.#map },
         context,
       );
       const known = this.#metrics[Number(isBaseline)];
@@ -130,6 +137,8 @@ export class SignalReader {
   traces(untilMs = Infinity): Trace[] {
     const operations = new OperationTable();
     return this.#stores.flatMap((store, i) => {
+      // The logs have added their addresses since the spans were read.
+      store.namePeer = memoize((peer: string) => this.#map.nameOf(peer));
       const weights = new ExampleWeights();
       const traces = store.traceNumbers().flatMap((number) => {
         const spans = store.getSpans(number);

@@ -13,6 +13,9 @@ import { describeRange, describeSpans, resolveRange } from '../../logs/times/tim
 import { readTimeSpans } from '../../logs/times/time-spans.ts';
 import { inferTimeZones } from '../../logs/times/time-zones.ts';
 import { inferYears } from '../../logs/times/years.ts';
+import { mapNodes } from '../../system/instances.ts';
+import type { LoadedSystem } from '../../system/objects/load-system.ts';
+import { loadSystem } from '../../system/objects/load-system.ts';
 import type { AnalyzeRequest } from '../arguments.ts';
 import { findTelemetry } from '../read/other-telemetry.ts';
 import { SignalReader } from '../read/read-signals.ts';
@@ -52,6 +55,8 @@ export interface LogInput extends Reading {
   interval: Interval;
   baseline: (ScannedLogs & { root: string }) | undefined;
   signals: SignalReader;
+  /** The state, and the map of all inputs. */
+  system: LoadedSystem;
   /** The files that were left out before reading. */
   found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'others' | 'captures'>;
   warnings: string[];
@@ -76,22 +81,27 @@ export async function readLogs(
   checkFileLimit(found);
   if (found.isLate) context.onSkipped?.('opening or unpacking some files (see warnings)');
   const dated = inferYears(await inferDateOrders(found.files, given.date_order, context));
-  const files = given.timezone === undefined ? inferTimeZones(dated) : dated;
-  const signals = new SignalReader(given.timezone);
-  await signals.read(found.others, found.root, withTimeForLogs(context, found));
-  const { range, warnings: rangeWarnings } = await resolveRange(
-    given,
-    files,
-    given.timezone,
+  const system = await loadSystem(
+    given.timezone === undefined ? inferTimeZones(dated) : dated,
     context,
-    signals.periods(),
+    given.timezone,
   );
+  const { logs: files, map, cluster } = system;
+  const signals = new SignalReader(given.timezone, map);
+  await signals.read(found.others, found.root, withTimeForLogs(context, found));
+  const { range, warnings: rangeWarnings } = await resolveRange(given, files, given.timezone, context, [
+    ...signals.periods(),
+    ...(cluster && cluster.clock.basis !== 'none'
+      ? [{ startMs: cluster.clock.nowMs, endMs: cluster.clock.nowMs }]
+      : []),
+  ]);
   const request: AnalyzeRequest = { ...given, ...range };
-  const reading = await readOnOneClock(files, request, withTimeForNodes(context, files));
+  const reading = await readOnOneClock(system, request, withTimeForNodes(context, files));
+  mapNodes(reading.built.input.nodes, map);
   const { pass } = reading;
   await signals.read(mixedLogs(pass), found.root, context);
   const notes = {
-    warnings: [...rangeWarnings, ...found.warnings, ...pass.warnings],
+    warnings: [...rangeWarnings, ...system.warnings, ...found.warnings, ...pass.warnings],
     omissions: [...pass.omissions],
   };
   const input = {
@@ -104,13 +114,15 @@ export async function readLogs(
     interval: { startMs: request.sinceMs ?? -Infinity, endMs: request.untilMs },
     baseline: await readBaseline(request, signals, context, notes),
     signals,
+    system,
     found,
   };
   notes.warnings.push(...signals.warnings);
   const hasSignals =
     signals.periods().some((period) => overlap(period, input.interval)) ||
     signals.metrics?.series.some(({ clock }) => clock !== 'epoch') ||
-    signals.agents(range) !== undefined;
+    signals.agents(range) !== undefined ||
+    (cluster?.objects.length ?? 0) > 0;
   if (!hasSignals && [...pass.scan.streams.values()].every(({ requested }) => requested.records === 0))
     throw new UserError(await explainNoRecords(input, context));
   return input;
@@ -134,7 +146,7 @@ function withTimeForLogs(context: RunContext, { files, others }: FoundFiles): Ru
  * records could appear to precede their causes. The first reading is kept if the time budget ends.
  */
 async function readOnOneClock(
-  files: readonly LogFile[],
+  { logs: files, map }: LoadedSystem,
   request: AnalyzeRequest,
   context: RunContext,
 ): Promise<Reading> {
@@ -146,7 +158,7 @@ async function readOnOneClock(
       standardVocabulary(),
       earlier,
     );
-    return { pass, built: buildEvidence(pass.scan, loadCatalog(), files) };
+    return { pass, built: buildEvidence(pass.scan, loadCatalog(), files, map) };
   };
   const first = await read(files, context);
   const wrong = findCorrectableClocks(first.built);
@@ -178,7 +190,11 @@ async function readBaseline(
   if (request.baseline_paths === undefined) return undefined;
   const found = await findTelemetry(request.baseline_paths, context);
   checkFileLimit(found);
-  found.files = await inferDateOrders(found.files, request.date_order, context);
+  const { logs, map } = await loadSystem(
+    await inferDateOrders(found.files, request.date_order, context),
+    context,
+  );
+  found.files = logs;
   const unbounded: AnalyzeRequest = { ...request };
   delete unbounded.sinceMs;
   delete unbounded.untilMs;
@@ -200,16 +216,18 @@ async function readBaseline(
       `no records found in ${counted(found.files.length, 'file')} of "baseline_paths"; pass the logs of a healthy run, or omit it`,
     );
   }
-  const built = buildEvidence(pass.scan, loadCatalog());
+  const built = buildEvidence(pass.scan, loadCatalog(), [], map);
   return { scan: pass.scan, built, root: found.root };
 }
 
 async function explainNoRecords(
-  { pass, files, range, request, warnings, signals }: LogInput,
+  { pass, files, range, request, warnings, signals, system }: LogInput,
   context: RunContext,
 ): Promise<string> {
   if (pass.omissions.length > 0)
     return 'the time budget ended before any record was read. Pass fewer files or one folder at a time, or retry.';
+  if (files.length === 0 && system.cluster?.intended.length)
+    return 'the input has only manifests, which say what was intended. Add the state (kubectl get all,endpoints,events -o yaml) or logs.';
   const during = describeRange(range);
   const spans =
     during === '' ? [] : [...(await readTimeSpans(files, request.timezone, context)), ...signals.periods()];
@@ -218,7 +236,7 @@ async function explainNoRecords(
       ? `The logs run ${describeSpans(spans)}; choose a time in that range, or omit "since" and "until".`
       : 'Pass non-empty logs, or widen the time range.';
   return (
-    `no records found in ${counted(files.length + signals.files.length, 'file')}${during && ` between "since" and "until" (${during})`}. ` +
+    `no records found in ${counted(files.length + signals.files.length + system.aside.length, 'file')}${during && ` between "since" and "until" (${during})`}. ` +
     `${advice}${warnings.length > 0 ? ` Warnings: ${warnings.slice(0, 3).join('; ')}` : ''}`
   );
 }

@@ -63,7 +63,12 @@ export function readNodePaths(files: readonly string[], root: string): Map<strin
       const instance = [...programs, name, ...shown('host')].join('@');
       const node = `${above}${[instance, ...shown('namespace', 'env', 'cluster')].join('.')}.log`;
       let source = log === '' ? node : `${node}#${log}`;
-      if (source !== file && taken.has(source)) source = `${node}#${log}${taken.size}`;
+      if (
+        source !== file &&
+        taken.has(source) &&
+        !BUNDLE_LAYOUTS.some((layout) => layout.test(`${root}/${file}`))
+      )
+        source = `${node}#${log}${taken.size}`;
       taken.add(source);
       sources.set(file, source);
     }
@@ -71,8 +76,21 @@ export function readNodePaths(files: readonly string[], root: string): Map<strin
   return sources;
 }
 
+/** Where troubleshoot.sh and must-gather put the logs of a container. */
+const BUNDLE_LAYOUTS = [
+  /\/pods\/logs\/(?<namespace>[^/]{1,63})\/(?<pod>[^/]{1,253})\/(?<container>[^/]{1,63}?)(?:-previous)?\.log$/,
+  /\/namespaces\/(?<namespace>[^/]{1,63})\/pods\/(?<pod>[^/]{1,253})\/(?<container>[^/]{1,63})\/[^/]{1,63}\/logs\/(?:current|previous)\.log$/,
+];
+
 function parse(file: string, root: string): NodeFile | undefined {
   if (!file.endsWith('.log')) return undefined;
+  for (const layout of BUNDLE_LAYOUTS) {
+    const found = layout.exec(`${root}/${file}`);
+    const { namespace, pod, container = '' } = found?.groups ?? {};
+    const above = file.slice(0, Math.max(0, (found?.index ?? 0) - root.length));
+    if (pod !== undefined)
+      return { file, above, name: pod, isHost: false, qualifiers: { namespace }, log: container };
+  }
   const segments = `${root}/${file.slice(0, -'.log'.length)}`.split('/');
   const keyOf = (segment = ''): keyof NodeParts | undefined =>
     NODE_PATH_KEYS.find((key) => segment.startsWith(`${key}=`));

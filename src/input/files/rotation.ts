@@ -81,7 +81,7 @@ function readName(path: string, exists: (path: string) => boolean): Rotation {
   const namesakes = [first, ...COPIES.map((copy) => name.replace(DOWNLOAD_NUMBER, ` (${copy})`))];
   if (first !== name && !namesakes.some((other) => other !== name && exists(at(other))))
     return rotation(at(first), LIVE, '', 0);
-  const current = name.replace(OLD_BEFORE_EXTENSION, '');
+  const current = name === 'previous.log' ? 'current.log' : name.replace(OLD_BEFORE_EXTENSION, '');
   if (current !== name) return rotation(at(current), OLDER_COPY, '', 0);
   return rotation(at(name), LIVE, '', 0);
 }

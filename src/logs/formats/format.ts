@@ -28,8 +28,6 @@ export interface FormatContext {
   messageLines?: readonly string[] | undefined;
   /** The other kinds of telemetry among the lines. */
   skipped?: Set<'spans' | 'metrics'>;
-  /** Some time was given as an age. */
-  sawAges?: boolean;
   /** Ambiguous line prefixes (hosts, paths) that a timestamped record has confirmed. */
   labels?: Set<string>;
   /** The last line had no header of its own inside a collector's envelope. */

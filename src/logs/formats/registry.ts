@@ -30,7 +30,6 @@ import { javaUtilLoggingFormat } from './java-util-logging.ts';
 import { journaldExportFormat } from './journald-export.ts';
 import { jsonLinesFormat } from './json-lines.ts';
 import { klogFormat, pytorchFormat } from './klog.ts';
-import { kubernetesEventsFormat } from './kubernetes-events.ts';
 import { librdkafkaFormat } from './librdkafka.ts';
 import { logcliFormat } from './logcli.ts';
 import { logfmtFormat } from './logfmt.ts';
@@ -106,7 +105,6 @@ export const FORMATS: readonly LogFormat[] = [
   logfmtFormat,
   composeFormat,
   sternFormat,
-  kubernetesEventsFormat,
   accessLogFormat,
   // Docker's timestamp can precede any line, so only hclog's full header is tried before it.
   hclogFormat,

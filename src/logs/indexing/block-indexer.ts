@@ -150,7 +150,7 @@ class BlockPass {
     const lines = this.#readLines();
     joiner.end();
     const table = this.#learned.builder.finish(this.#bytes.length);
-    if (this.#parser.needsSequence || context.sawAges === true) return undefined;
+    if (this.#parser.needsSequence) return undefined;
     const irregularBytes = this.#countRows(table);
     const summary: BlockSummary = {
       bytes: this.#bytes.length,

@@ -4,11 +4,11 @@ import { UserError } from '../../common/user-error.ts';
 import { Utf8Converter } from '../../input/files/encoding.ts';
 import { MARK_BYTES, startsWithMark } from '../../input/files/line-decoder.ts';
 import { Spool } from '../../input/files/spool.ts';
+import { isState } from '../../input/objects/sections.ts';
 import type { LogFile } from '../event.ts';
 import { END_BYTES } from '../formats/probe/file-ends.ts';
 import { findHeader, isHeadComplete } from '../formats/tables/header.ts';
 import { FENCE } from '../record-lines.ts';
-import { beginsWithStatus } from '../states/status-report.ts';
 import type { IndexedBlock } from './block-indexer.ts';
 import { lastRecordStart, parserSettings } from './block-parser.ts';
 import {
@@ -149,7 +149,7 @@ function isPlainLog(head: Buffer, name: string): boolean {
     converter.isVerbatim &&
     lines.length > 1 &&
     !FENCE.test(lines[0] ?? '') &&
-    !beginsWithStatus(text) &&
+    !isState(text, name) &&
     !hasTableHeader(lines, name)
   );
 }

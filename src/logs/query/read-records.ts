@@ -17,7 +17,7 @@ export interface ScanOptions {
   indexes: QueryIndexes;
   /** Records outside it may be skipped. */
   window?: Period | undefined;
-  /** Read a status report as its lines, not as the events it describes. */
+  /** Read a file of state as its lines, not only its events. */
   asLines?: boolean;
   /** Whether the query uses fields, so that CSV headers are needed. */
   readsFields?: boolean;
@@ -108,8 +108,9 @@ async function scanFile(
   const built = newestFirst ? undefined : indexes.byName.get(name);
   const index = built && (built.isComplete || indexedLines(built) > from.line) ? built : undefined;
   const header = options.readsFields ? await readCsvHeader(file) : undefined;
-  // The warnings about a file that is out of order take all its times.
-  const timeOrder = index?.isInOrder === true ? undefined : new TimeOrder(Date.now(), file.modifiedMs);
+  // The warnings about a file that is out of order take all its times. Events are listed by object, not by time.
+  const timeOrder =
+    index?.isInOrder === true || file.state ? undefined : new TimeOrder(Date.now(), file.modifiedMs);
   const windows = window === undefined || timeOrder !== undefined ? undefined : [window];
   const isProbed = options.isSorted === true && source.files.length <= MAX_PROBED_FILES;
   const direction = newestFirst || (isProbed && (await startsNewestFirst(file))) ? -1 : 1;

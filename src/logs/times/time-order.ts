@@ -1,8 +1,6 @@
 import type { Period } from '../../common/interval.ts';
 import { counted, plural } from '../../common/plural.ts';
 import type { StrayTime } from '../event.ts';
-import { POD_STATUS } from '../states/pod-records.ts';
-import { isOrchestratorFormat } from '../states/status-report.ts';
 import { StrayTimes, type TimedRecord } from './stray-times.ts';
 import { isDstTransition } from './zones.ts';
 
@@ -127,14 +125,13 @@ export class TimeOrder {
   }
 
   add(record: TimedRecord): void {
-    const { timeMs, line, origin, format } = record;
+    const { timeMs, line, origin } = record;
     if (timeMs === undefined) {
-      if (format !== POD_STATUS) this.#untimed += 1;
+      this.#untimed += 1;
       return;
     }
     this.#steps.add(record, timeMs);
-    // A status report lists events of any age.
-    if (!isOrchestratorFormat(format ?? '')) this.#strays.add(record, timeMs);
+    this.#strays.add(record, timeMs);
     if (timeMs < this.#earliest) this.#earliest = timeMs;
     if (timeMs > this.#latest) this.#latest = timeMs;
     if (this.#timed++ === 0) this.#first = timeMs;

@@ -3,11 +3,14 @@ import { counted } from '../../common/plural.ts';
 import { GroupedWarnings } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { readText } from '../../input/files/read-bytes.ts';
-import { type FindOptions, type FoundFiles, findFiles } from '../../logs/find-files.ts';
+import type { FindOptions, FoundFiles } from '../../logs/find-files.ts';
 import { localClock } from '../../logs/times/zones.ts';
+import { SystemMap } from '../../system/map.ts';
+import { findWithMap } from '../../system/objects/load-system.ts';
 import type { Series } from '../series.ts';
 import { assembleSeries } from './assemble.ts';
 import { readJson } from './json.ts';
+import { mapSeries } from './map-series.ts';
 import { MetricsFile, type Run } from './metrics-file.ts';
 import { findOrigins } from './origins.ts';
 import { OtlpExport } from './otlp.ts';
@@ -38,6 +41,8 @@ export interface ReadMetricsOptions {
   limits?: Limits | undefined;
   /** Look for metrics in OTLP files that begin with logs or spans. */
   mayBeMixed?: boolean;
+  /** It gets what the labels say about the system, and names the nodes that they give as addresses. */
+  map?: SystemMap;
 }
 
 export interface MetricsContext extends FindOptions {
@@ -63,13 +68,21 @@ export async function readMetrics(
   context: MetricsContext,
 ): Promise<Metrics> {
   localClock(options.timezone ?? 'UTC');
-  return readMetricsFiles(await findFiles(paths, { ...context, purpose: 'metrics' }), options, context);
+  const { found, map } = await findWithMap(paths, { ...context, purpose: 'metrics' });
+  return readMetricsFiles(found, { ...options, map }, context);
 }
 
 /** Like `readMetrics`, for files that were found already. */
 export async function readMetricsFiles(
   found: Pick<FoundFiles, 'root' | 'files' | 'warnings'> & Partial<Pick<FoundFiles, 'isLate' | 'unread'>>,
-  { select, keep, timezone = 'UTC', limits = DEFAULT_LIMITS, mayBeMixed }: ReadMetricsOptions,
+  {
+    select,
+    keep,
+    timezone = 'UTC',
+    limits = DEFAULT_LIMITS,
+    mayBeMixed,
+    map = new SystemMap(),
+  }: ReadMetricsOptions,
   context: MetricsContext,
 ): Promise<Metrics> {
   const problems = new GroupedWarnings();
@@ -98,7 +111,7 @@ export async function readMetricsFiles(
 
   const misses = store.selection.describeMisses();
   if (misses?.isTotal && !run.isPartial) throw new UserError(misses.message);
-  const series = assembleSeries(store.finish(), run.warn);
+  const series = mapSeries(assembleSeries(store.finish(), run.warn), map);
   const warnings = [
     ...(store.isFull ? [describeLimit(limits)] : []),
     ...(misses ? [misses.message] : []),

@@ -10,6 +10,7 @@ import type { LogSource } from '../../logs/query/log-source.ts';
 import { queryIndexes } from '../../logs/query/query-indexes.ts';
 import { scanRecords } from '../../logs/query/read-records.ts';
 import { readMetricsFiles } from '../../metrics/read/read-metrics.ts';
+import type { SystemMap } from '../../system/map.ts';
 import { loadTraces } from '../../traces/load-traces.ts';
 import { LogRows } from './log-rows.ts';
 import { SpanRows } from './span-rows.ts';
@@ -20,6 +21,7 @@ import { ValueMasker } from './value-masker.ts';
 export interface Inputs {
   logs: LogSource;
   others: readonly OtherFile[];
+  map?: SystemMap | undefined;
 }
 
 /** After this share of the time budget, a load of everything is given up if it would take twice the budget. */
@@ -33,7 +35,7 @@ const METRIC_LIMITS = { series: 200_000, points: 10_000_000 };
  */
 export async function fillTables(
   writer: TableWriter,
-  { logs, others }: Inputs,
+  { logs, others, map }: Inputs,
   context: RunContext,
 ): Promise<{ warnings: string[]; isPartial: boolean }> {
   const { root, timezone } = logs;
@@ -94,7 +96,7 @@ export async function fillTables(
       ? undefined
       : await readMetricsFiles(
           { root, files, warnings: [] },
-          { timezone, mayBeMixed: true, limits: METRIC_LIMITS },
+          { timezone, mayBeMixed: true, limits: METRIC_LIMITS, ...(map && { map }) },
           context,
         ).catch((error: unknown) => {
           if (!(error instanceof UserError)) throw error;

@@ -2,9 +2,9 @@ import type { RunContext } from '../../common/run-context.ts';
 import { ignoreUserError, UserError } from '../../common/user-error.ts';
 import type { StoredAnalysis } from '../../diagnosis/answer/analysis-store.ts';
 import { withCurrentFiles } from '../../diagnosis/answer/reuse/current-files.ts';
-import { nodeByFile, sourceFromAnalysis } from '../../diagnosis/answer/reuse/open-log-source.ts';
+import { nameNodes } from '../../diagnosis/answer/reuse/node-names.ts';
+import { sourceFromAnalysis } from '../../diagnosis/answer/reuse/open-log-source.ts';
 import { findTelemetry } from '../../diagnosis/read/other-telemetry.ts';
-import { sampleInstances } from '../../diagnosis/read/sample-instances.ts';
 import { inferDateOrders } from '../../logs/times/date-orders.ts';
 import { inferTimeZones } from '../../logs/times/time-zones.ts';
 import { inferYears } from '../../logs/times/years.ts';
@@ -25,21 +25,28 @@ export async function openInputs(
     const others = found?.others ?? [];
     const logs = sourceFromAnalysis(await withCurrentFiles(from, context));
     const otherPaths = new Set(others.map(({ path }) => path));
-    return { logs: { ...logs, files: logs.files.filter(({ path }) => !otherPaths.has(path)) }, others };
+    return {
+      logs: { ...logs, files: logs.files.filter(({ path }) => !otherPaths.has(path)) },
+      others,
+      map: from.map,
+    };
   }
   const { root, others, warnings, unread, isLate, ...found } = await findTelemetry(from.paths, context);
   if (isLate)
     throw new UserError(
       'The files cannot be opened within the time budget. Unpack archives, or pass fewer files.',
     );
-  const files = inferTimeZones(inferYears(await inferDateOrders(found.files, undefined, context)));
-  const resolveNode = nodeByFile(files, await sampleInstances(files, context));
+  const named = await nameNodes(
+    inferTimeZones(inferYears(await inferDateOrders(found.files, undefined, context))),
+    context,
+  );
   const notices = unread > 0 ? [PARTIAL] : [];
   return {
     logs: {
-      ...sourceFromAnalysis({ id: '', root, files, resolveNode, warnings, notices }),
+      ...sourceFromAnalysis({ id: '', root, ...named, warnings, notices }),
       isAnalyzed: false,
     },
     others,
+    map: named.map,
   };
 }

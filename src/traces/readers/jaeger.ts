@@ -1,6 +1,6 @@
 import { asNumber, asString, isObject, type JsonObject, objectsIn } from '../../common/json.ts';
 import { createSpan, type ServiceName, type Span } from '../span.ts';
-import { detectOtherUnit, noAttributes, readAttributes } from './span-fields.ts';
+import { detectOtherUnit, noAttributes, peerOf, readAttributes } from './span-fields.ts';
 
 export function isJaegerSpan(value: JsonObject): boolean {
   return 'spanID' in value && ('startTime' in value || 'operationName' in value);
@@ -34,7 +34,7 @@ export function readJaegerSpan(value: JsonObject, onUnit: (unit: string) => void
     error: known.error,
     message: known.message ?? (known.error ? loggedError(value.logs) : undefined),
     host: process?.host ?? known.host,
-    peer: known.peer,
+    peer: peerOf(known, known.kind ?? 'internal'),
   });
 }
 

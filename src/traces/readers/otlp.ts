@@ -1,7 +1,7 @@
 import { memoizeWeakly } from '../../common/collections.ts';
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
 import { createSpan, type ServiceName, type Span } from '../span.ts';
-import { detectOtherUnit, nanosToMicros, parseSpanKind, readAttributes } from './span-fields.ts';
+import { detectOtherUnit, nanosToMicros, parseSpanKind, peerOf, readAttributes } from './span-fields.ts';
 
 /** A time before the year 2000 is probably in another unit. */
 const PLAUSIBLE_US = 946_684_800e6;
@@ -41,18 +41,19 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
   const failed = hasStatus(status.code, 2, 'error');
   const message = failed ? (asString(status.message) ?? known.message) : known.message;
   const links = readLinks(value.links, traceId);
+  const kind = parseSpanKind(value.kind) ?? 'internal';
   return createSpan(traceId, spanId, {
     parentId: readId(value.parentSpanId ?? value.parent_span_id),
     service: known.service ?? own?.service ?? '',
     operation: asString(value.name) ?? '',
-    kind: parseSpanKind(value.kind) ?? 'internal',
+    kind,
     startUs,
     durationUs: endUs - startUs,
     // An explicit "ok" outweighs the attributes.
     error: failed || (known.error && !hasStatus(status.code, 1, 'ok')),
     message: message ?? (failed ? exceptionMessage(value.events) : undefined),
     host: known.host ?? own?.host,
-    peer: known.peer,
+    peer: peerOf(known, kind),
     links,
   });
 }

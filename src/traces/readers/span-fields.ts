@@ -1,12 +1,19 @@
 import { asNumber, asString, isObject, type JsonObject } from '../../common/json.ts';
 import type { Attribute, AttributeTable } from '../../requests/attributes.ts';
+import { joinHostPort } from '../../system/address.ts';
 import type { SpanKind } from '../span.ts';
+
+type End = 'server' | 'far' | 'near';
 
 /** The span attributes that the analysis uses, normalized across conventions. */
 interface KnownAttributes {
   error: boolean;
   message: string | undefined;
   peer: string | undefined;
+  /** The kind of database or broker that it calls. */
+  software: string | undefined;
+  /** The server of the call, by the current conventions; by the old ones the far and the near end. */
+  addresses: Partial<Record<`${End}${'Host' | 'Port'}` | 'url', string | undefined>>;
   host: string | undefined;
   service: string | undefined;
   kind: SpanKind | undefined;
@@ -16,6 +23,8 @@ export const noAttributes = (): KnownAttributes => ({
   error: false,
   message: undefined,
   peer: undefined,
+  software: undefined,
+  addresses: {},
   host: undefined,
   service: undefined,
   kind: undefined,
@@ -40,8 +49,13 @@ const readHttpStatus: Handler = (known, value) => {
   if (Number(value) >= 500) known.error = true;
 };
 const readPeerSystem: Handler = (known, value) => {
-  known.peer ??= asString(value);
+  known.software ??= asString(value);
 };
+const readAddress =
+  (part: keyof KnownAttributes['addresses']): Handler =>
+  (known, value) => {
+    known.addresses[part] ??= asString(value);
+  };
 const readHost: Handler = (known, value) => {
   known.host ??= asString(value);
 };
@@ -73,6 +87,15 @@ const HANDLERS = new Map<string, Handler>([
       known.peer = asString(value) ?? known.peer;
     },
   ],
+  ['server.address', readAddress('serverHost')],
+  ['server.port', readAddress('serverPort')],
+  ['net.peer.name', readAddress('farHost')],
+  ['net.peer.ip', readAddress('farHost')],
+  ['net.peer.port', readAddress('farPort')],
+  ['net.host.name', readAddress('nearHost')],
+  ['net.host.port', readAddress('nearPort')],
+  ['url.full', readAddress('url')],
+  ['http.url', readAddress('url')],
   ['db.system', readPeerSystem],
   ['db.system.name', readPeerSystem],
   ['messaging.system', readPeerSystem],
@@ -94,6 +117,22 @@ const HANDLERS = new Map<string, Handler>([
   ['hostname', readHost],
   ['ip', readHost],
 ]);
+
+const URL_AUTHORITY = /^[a-z]{2,10}:\/\/(?:[^@/]{0,300}@)?([^/?#]{1,260})/i;
+
+/**
+ * The `peer` of a span. An address comes before the name of a software, since several servers may run the same. For a
+ * server span it is the address at which it was called.
+ */
+export function peerOf({ peer, software, addresses }: KnownAttributes, kind: SpanKind): string | undefined {
+  const end = addresses.serverHost !== undefined ? 'server' : kind === 'server' ? 'near' : 'far';
+  const [host, port] = [addresses[`${end}Host`], addresses[`${end}Port`]];
+  const address =
+    host && port && !host.endsWith(`:${port}`)
+      ? joinHostPort(host, port)
+      : (host ?? URL_AUTHORITY.exec(addresses.url ?? '')?.[1]);
+  return kind === 'server' ? address : (peer ?? address ?? software);
+}
 
 /** Indexed by OTLP's enum value. */
 const KINDS: readonly (SpanKind | undefined)[] = [

@@ -1,6 +1,6 @@
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
 import { createSpan, type Span, type SpanKind } from '../span.ts';
-import { detectOtherUnit, parseSpanKind, readAttributes } from './span-fields.ts';
+import { detectOtherUnit, parseSpanKind, peerOf, readAttributes } from './span-fields.ts';
 
 /** Annotations that begin and end each side of a call. */
 const SIDES: readonly { kind: SpanKind; begins: string; ends: string }[] = [
@@ -78,18 +78,19 @@ export function readZipkinSpan(given: JsonObject, onUnit: (unit: string) => void
   const remote = membersOf(value.remoteEndpoint);
   const known = readAttributes(value.tags);
   const tags = membersOf(value.tags);
+  const kind = parseSpanKind(value.kind) ?? 'internal';
   return createSpan(traceId, spanId, {
     parentId: asString(value.parentId),
     service: asString(local.serviceName) ?? '',
     operation: asString(value.name) ?? '',
-    kind: parseSpanKind(value.kind) ?? 'internal',
+    kind,
     startUs: timestamp === undefined ? Number.NaN : Math.round(timestamp * factor),
     durationUs: Math.round((asNumber(value.duration) ?? Number.NaN) * factor),
     // In Zipkin the presence of the tag is the error, whatever its value.
     error: known.error || 'error' in tags,
     message: known.message,
     host: asString(local.ipv4) ?? asString(local.ipv6),
-    peer: asString(remote.serviceName) ?? known.peer,
+    peer: (kind === 'server' ? undefined : asString(remote.serviceName)) ?? peerOf(known, kind),
     shared: value.shared === true,
     isPartial: !(timestamp && value.duration && value.name && local.serviceName),
   });

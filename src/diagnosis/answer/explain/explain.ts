@@ -131,13 +131,14 @@ function summaryOf(ranked: Ranked, support: number): string[] {
     return [
       `${lines}${example} ${plural(support, 'occurs', 'occur')} at a steady rate throughout the logs, so this is not what changed.`,
     ];
-  const sentences = lead.isTimed
-    ? renderAll(lead.spec.summary, candidate)
-    : [
-        `The evidence is ${lines} about ${listNames(lead.nodes)}${example && `,${example}`}.`,
-        'Without timestamps, the start time and the order of events are unknown.',
-      ];
-  sentences.push(...(cause ? [] : describeFailover(lead)), ...describeGroup(ranked));
+  const sentences =
+    lead.isTimed || lead.fault
+      ? renderAll(lead.spec.summary, candidate)
+      : [
+          `The evidence is ${lines} about ${listNames(lead.nodes)}${example && `,${example}`}.`,
+          'Without timestamps, the start time and the order of events are unknown.',
+        ];
+  sentences.push(...(cause || lead.fault ? [] : describeFailover(lead)), ...describeGroup(ranked));
   if (background === 'baseline') sentences.push('The baseline shows the same, so it counts as normal.');
   else if (lead.isChronic)
     sentences.push(

@@ -59,10 +59,14 @@ export function describeTimeSpan({ start, end, end_unconfirmed: isUnconfirmed }:
 }
 
 /** `120 records from 3 nodes, 900 spans`. */
-export function describeInput({ events, spans, series }: Analysis['summary'], nodes?: number): string {
+export function describeInput(
+  { events, spans, series, objects }: Analysis['summary'],
+  nodes?: number,
+): string {
   const others = [
     spans && counted(spans, 'span'),
     series && counted(series, 'metric series', 'metric series'),
+    objects && counted(objects, 'object'),
   ].filter(Boolean);
   const logs = counted(events, 'record') + (nodes === undefined ? '' : ` from ${counted(nodes, 'node')}`);
   return (events > 0 || others.length === 0 ? [logs, ...others] : others).join(', ');

@@ -22,6 +22,7 @@ interface Coverage {
     omissions: readonly Omission[];
   };
   signals?: { gaps: readonly string[]; spans: { sampling: number } };
+  system?: { gaps: readonly string[] };
   /** What the time budget left unread. */
   omissions: readonly Omission[];
 }
@@ -50,6 +51,7 @@ export function findShortfall(input: Coverage, skipped: ReadonlySet<string>): Sh
     ...(isOutOfTime ? [describeBudget(input)] : []),
     ...describeLimits(input, isOutOfTime),
     ...(input.signals?.gaps ?? []),
+    ...(input.system?.gaps ?? []),
     ...(sampling > 1
       ? [`one trace in ${sampling} was tested, and the counts of spans are of that sample`]
       : []),

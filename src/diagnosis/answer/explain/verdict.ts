@@ -28,7 +28,7 @@ import {
 } from './requests.ts';
 
 /** What a verdict is made from. */
-export interface VerdictInput {
+export interface VerdictInput extends Pick<Analysis, 'objects' | 'objects_fine'> {
   /** The episodes that the answer lists. */
   readonly episodes: readonly Episode[];
   /** What preceded the first of them, the best first. */
@@ -42,6 +42,8 @@ export interface VerdictInput {
   /** The first finding, also if `check` or `nodes` exclude it. */
   readonly finding: Finding | undefined;
   readonly isExcluded: boolean;
+  /** Whether that finding comes from the state. */
+  readonly isOfObject?: boolean;
   /** Whether that finding names the first episode. */
   readonly namesFirst: boolean;
   readonly summary: Analysis['summary'];
@@ -63,6 +65,8 @@ const SUMMARY_QUOTE_CHARS = 130;
 const BRIEF_QUOTE_CHARS = 50;
 const METRIC_CHARS = 160;
 const NAME_CHARS = 50;
+/** The room for a broken object and its problem, beyond that for a quote. */
+const FAULT_CHARS = 160;
 
 const EVENTS: Readonly<Record<NodeEvent, string>> = {
   silent: 'stopped logging',
@@ -76,9 +80,15 @@ const EVENTS: Readonly<Record<NodeEvent, string>> = {
 export function writeVerdict(input: VerdictInput): string {
   const { shortfall, referral, finding } = input;
   const isNamed =
-    finding?.confirmed === true && (input.namesFirst || !input.episodes.slice(0, 1).some(standsOut));
+    finding?.confirmed === true &&
+    (input.isOfObject || input.namesFirst || !input.episodes.slice(0, 1).some(standsOut));
   const texts = QUOTE_CHARS.map((chars) =>
-    isNamed ? describeCause(finding, input, chars) : describeLogs(input, chars),
+    finding && input.isOfObject
+      ? describeFault(finding, input, chars)
+      : sentences(
+          isNamed ? describeCause(finding, input, chars) : describeLogs(input, chars),
+          describeState(input, chars),
+        ),
   );
   const verdict = sentences(
     shortfall.reason && `Partial result: ${shortfall.reason}.`,
@@ -121,6 +131,39 @@ function describeCause(
     `${cause.confidence >= CONFIDENT ? 'Root' : 'Probable root'} cause${scope}: ${cause.title} (${patternAndCulprits(cause)}${describeTimeSpan(cause)}, confidence ${cause.confidence.toFixed(2)}).`,
     first && `${describeObserved(first, chars, summary.end)}.`,
     describeOthers(episodes),
+  );
+}
+
+/** The broken object that leads, with its user or host, and the first episode. */
+function describeFault(
+  fault: Finding,
+  { isExcluded, namesFirst, episodes: [episode], summary }: VerdictInput,
+  chars: number,
+): string {
+  const { confirmed, confidence, title, start } = fault;
+  const scope = isExcluded ? ', outside the requested areas or nodes' : '';
+  const since =
+    start === undefined
+      ? ''
+      : `, ${fault.end === null ? 'since' : 'at'} ${timeOf(Date.parse(start), summary.end)}`;
+  const isTold =
+    episode !== undefined && episode.background === undefined && (namesFirst || episode.harm !== 'low');
+  return sentences(
+    `${confirmed ? 'Root cause' : 'First suspect'}${scope}: ${shorten(title.replace(/^unconfirmed: /, ''), FAULT_CHARS + chars)} (${patternAndCulprits(fault)}${since}, confidence ${confidence.toFixed(2)}).`,
+    isTold && `${namesFirst ? '' : 'In the logs: '}${describeObserved(episode.first, chars, summary.end)}.`,
+  );
+}
+
+/** What the state shows, if no object leads. Nothing is said if no object was read. */
+function describeState(
+  { objects: [first] = [], objects_fine: fine, summary }: VerdictInput,
+  chars: number,
+): string | undefined {
+  if (first) return `In the state: ${first.object} ${shorten(first.problem, chars)}.`;
+  const isAlone = summary.events === 0 && !summary.spans && !summary.series;
+  return (
+    fine &&
+    `No problem in the state of ${fine}${isAlone ? '; state does not show errors, delay or load' : ''}.`
   );
 }
 
@@ -224,6 +267,9 @@ function describeCalm(input: VerdictInput, chars: number): string {
     notable.length + usual.length + moved.length === 0 &&
     !input.expected?.some(isComplaint) &&
     !hasLead &&
+    !input.objects?.length &&
+    // Events alone do not show that anything is fine.
+    (input.objects_fine !== undefined || summary.events > 0 || !summary.objects) &&
     !shortfall.reason &&
     !referral;
   const read = describeInput(summary, summary.nodes.length);

@@ -44,6 +44,21 @@ export function renderMarkdown(answer: AnalysisAnswer, style: MarkdownStyle = PL
   const list = <Row>(title: string, rows: readonly Row[] | undefined, render: (row: Row) => string): void => {
     if (rows?.length) parts.push(listSection(title, rows.map(render)));
   };
+  const place = ({ file, line }: { file: string; line: number }): string => style.code(`${file}:${line}`);
+  list(
+    'Suspects',
+    answer.suspects,
+    (row) =>
+      `${row.component}: ${style.quote(row.why.join('; '))} ${place(row)}${row.suffering ? `; suffering: ${row.suffering.join(', ')}` : ''}`,
+  );
+  list('Broken objects', answer.objects, (row) => `${row.object} ${style.quote(row.problem)} ${place(row)}`);
+  if (answer.objects_fine) parts.push(`Fine: ${answer.objects_fine}.`);
+  list(
+    'Last changes of objects',
+    answer.rollouts,
+    (row) =>
+      `${row.time ? `${withoutDay(row.time, day)} ` : ''}${row.object} ${style.quote(row.change)} ${place(row)}`,
+  );
   list('Episodes', answer.episodes, (row) => renderEpisode(row, day, style));
   list('What changed', answer.changes, (row) => renderChange(row, day, style));
   for (const finding of answer.findings)

@@ -77,6 +77,7 @@ export function buildPostmortem(input: ReportInput, lines: ContextLines): PageDo
         },
       ]),
       ...section('Impact', 2, impact(answer, style)),
+      ...section('State', 2, state(answer)),
       ...section('Episodes', 2, episodes(input, style)),
       ...section('Services', 2, serviceTables(services)),
       ...section('Steady errors', 2, [{ list: (answer.steady ?? []).map((code) => ({ code })) }]),
@@ -90,13 +91,22 @@ export function buildPostmortem(input: ReportInput, lines: ContextLines): PageDo
   };
 }
 
+/** The broken objects, the last changes, and what is fine. */
+function state({ objects = [], rollouts = [], objects_fine: fine }: AnalysisAnswer): Block[] {
+  const rows = [
+    ...objects.map(({ object, problem, file, line }) => `${object} ${problem} (${file}:${line})`),
+    ...rollouts.map(({ object, change, file, line }) => `${object} ${change} (${file}:${line})`),
+  ];
+  return [{ list: rows.map((code) => ({ code })) }, ...(fine ? [{ paragraph: `Fine: ${fine}.` }] : [])];
+}
+
 function orElse(blocks: Block[], text: string): Block[] {
   return blocks.length > 0 ? blocks : [{ paragraph: text }];
 }
 
-/** Whether the input has logs. False if it has only spans or metrics. */
-function hasLogs({ summary: { events, spans, series } }: AnalysisAnswer): boolean {
-  return events > 0 || !(spans || series);
+/** Whether the input has logs. False if it has only spans, metrics or state. */
+function hasLogs({ summary: { events, spans, series, objects } }: AnalysisAnswer): boolean {
+  return events > 0 || !(spans || series || objects);
 }
 
 function impact(answer: AnalysisAnswer, style: ReportStyle): Block[] {

@@ -9,7 +9,8 @@ import type { LogFile } from '../../../logs/event.ts';
 import { inspect } from '../../../logs/indexing/log-text.ts';
 import type { AnalysisInputs, StoredAnalysis } from '../analysis-store.ts';
 import { fileVersions, stillHolds } from './file-versions.ts';
-import { nodeByFile, openFiles } from './open-log-source.ts';
+import { nodeByFile } from './node-names.ts';
+import { openFiles } from './open-log-source.ts';
 
 export const STALE =
   'Stale analysis: its files have changed. This answer is from their current content, so line numbers may differ (see "warnings").';

@@ -5,8 +5,6 @@ import { ignoreUserError, UserError } from '../../../common/user-error.ts';
 import { streamName as pipeName } from '../../../input/files/open-inputs.ts';
 import type { LogFile } from '../../../logs/event.ts';
 import { type FoundFiles, findFiles, nameUnder, type OtherKind } from '../../../logs/find-files.ts';
-import { streamName } from '../../../logs/formats/envelopes/origin.ts';
-import type { Instance } from '../../../logs/formats/json/instance.ts';
 import type { QueryArguments } from '../../../logs/query/arguments.ts';
 import type { LogSource } from '../../../logs/query/log-source.ts';
 import type { KeptTokens } from '../../../logs/templates/shape.ts';
@@ -14,12 +12,10 @@ import { inferDateOrders } from '../../../logs/times/date-orders.ts';
 import type { DateOrder } from '../../../logs/times/numeric-date.ts';
 import { inferTimeZones } from '../../../logs/times/time-zones.ts';
 import { inferYears } from '../../../logs/times/years.ts';
-import { displayNames } from '../../../system/display-names.ts';
-import { instanceNamer } from '../../../system/instances.ts';
 import { findLogs, otherFileWarnings } from '../../read/other-telemetry.ts';
-import { sampleInstances } from '../../read/sample-instances.ts';
 import { standardVocabulary } from '../../records/pass/shape-catalog.ts';
 import type { StoredAnalysis } from '../analysis-store.ts';
+import { nameNodes, nodeByFile } from './node-names.ts';
 
 /**
  * The logs of an earlier analysis, or those under some paths. By default, times are read as in the analysis, or by
@@ -71,14 +67,16 @@ async function sourceFromPaths(
     if (texts === undefined) throw error;
     return { ...texts, files: [] };
   });
-  const { root, files, unread, isLate } = found;
+  const { root, unread, isLate } = found;
+  const { files, resolveNode, nodesNamed } = await nameNodes(found.files, context);
   return {
     root,
     files,
     timezone: undefined,
     warnings: [...otherFileWarnings(found.others), ...found.warnings],
     notices: unread > 0 || isLate ? ['Partial: some files were not read (see "warnings").'] : [],
-    nodeOf: nodeByFile(files, await sampleInstances(files, context)),
+    nodeOf: resolveNode,
+    nodesNamed,
     isAnalyzed: false,
     kept,
   };
@@ -112,18 +110,6 @@ async function findOthers(
 function findTexts(paths: readonly string[], context: RunContext): Promise<FoundFiles | undefined> {
   const onDisk = paths.filter((path) => pipeName(path) === undefined);
   return findFiles(onDisk, { ...context, purpose: 'metrics' }).catch(ignoreUserError);
-}
-
-/** Returns a function that names a record's node: by its instance, else its stream, else its file. */
-export function nodeByFile(
-  files: readonly LogFile[],
-  instances: readonly Instance[] = [],
-): LogSource['nodeOf'] {
-  const names = displayNames(
-    files.map((file) => ({ key: file.name, source: file.name, rawNode: undefined, records: 1 })),
-  );
-  const nameOf = instanceNamer(instances);
-  return (file, event) => nameOf(event) ?? streamName(event) ?? names.get(file.name);
 }
 
 function kept(): KeptTokens {

@@ -41,6 +41,7 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
     verdict: quoteLine(analysis.verdict, caps.verdict),
     analysis_id: analysis.analysis_id,
     root: analysis.root,
+    ...capState(analysis, caps, omitted),
     episodes: episodes.map(({ row: { finding = '', reaches, metrics, unchanged, ...row }, brief }, i) => ({
       ...row,
       nodes: omitted.head('node names', row.nodes, caps.names),
@@ -107,6 +108,29 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
     Object.keys(answer).filter((key) => key !== 'findings'),
   );
   return answer;
+}
+
+function capState(
+  { suspects = [], objects = [], objects_fine: fine, rollouts = [] }: Analysis,
+  caps: SizeCaps,
+  omitted: OmissionList,
+): Pick<AnalysisAnswer, 'suspects' | 'objects' | 'objects_fine' | 'rollouts'> {
+  return {
+    suspects: omitted.head('suspects', suspects, caps.suspects).map(({ why, suffering, ...row }) => ({
+      ...row,
+      component: quoteLine(row.component, caps.quote),
+      // The findings and the objects have the reason in full.
+      why: why.map((text) => quoteLine(text, caps.details ? caps.prose : caps.quote / 2)),
+      ...(suffering && { suffering: omitted.head('node names', suffering, caps.names) }),
+    })),
+    objects: omitted
+      .head('objects', objects, caps.objects)
+      .map((row) => ({ ...row, problem: quoteLine(row.problem, Math.max(caps.prose, caps.quote)) })),
+    ...(fine && caps.objects > 0 && { objects_fine: fine }),
+    rollouts: omitted
+      .head('rollouts', rollouts, Math.floor(caps.objects / 2))
+      .map((row) => ({ ...row, change: quoteLine(row.change, caps.prose) })),
+  };
 }
 
 function dropEmptyLists(fields: Record<string, unknown>, keys = Object.keys(fields)): void {

@@ -45,6 +45,9 @@ export interface SizeCaps {
   warnings: number;
   peers: number;
   services: number;
+  /** Rows of broken objects, and of rollouts. */
+  objects: number;
+  suspects: number;
 }
 
 /** The default `max_bytes` for each level of detail. */
@@ -82,6 +85,8 @@ export const FULL_CAPS: Readonly<SizeCaps> = {
   warnings: 40,
   peers: 100,
   services: 100,
+  objects: 100,
+  suspects: 3,
 };
 
 /** The caps of the default answer, which apply even if there is room for more. */
@@ -111,6 +116,7 @@ export const CONCISE_CAPS: Readonly<SizeCaps> = {
   warnings: 4,
   peers: 4,
   services: 3,
+  objects: 6,
 };
 
 /**
@@ -141,6 +147,7 @@ export const REDUCTIONS: SizePolicy<SizeCaps, unknown>['reductions'] = [
     nodes: 12,
     peers: 8,
     services: 8,
+    objects: 20,
     warnings: 10,
     steady: 8,
     names: 12,
@@ -182,18 +189,18 @@ export const REDUCTIONS: SizePolicy<SizeCaps, unknown>['reductions'] = [
   { shrink: 'changes', to: 12 },
   { otherFindings: 0, leads: 3, peers: 1, nodes: 2, prose: 300, quote: 260, brief: 70, names: 3, formats: 1 },
   { shrink: 'changes', to: 7 },
-  { episodes: 10 },
+  { episodes: 10, objects: 4 },
   { shrink: 'leads', to: 0 },
   { steady: 1, otherEpisodes: 1, quote: 180, evidence: 2, warnings: 1 },
   { shrink: 'changes', to: 4 },
   { otherEpisodes: 0, nodes: 1, timeline: 1, prose: 200, quote: 140, brief: 48, names: 2 },
   { shrink: 'changes', to: 1 },
-  { evidence: 1, prose: 120, quote: 100, brief: 36 },
+  { objects: 2, suspects: 1, evidence: 1, prose: 120, quote: 100, brief: 36 },
   { shrink: 'episodes', to: 1 },
   { shrink: 'incidents', to: 0 },
   { templates: 0, timeline: 0, peers: 0, services: 0, ruledOut: 0 },
-  { recommendations: 0, steady: 0, nodeFiles: 0 },
+  { objects: 1, recommendations: 0, steady: 0, nodeFiles: 0 },
   { nextSteps: 0, nodes: 0 },
-  { episodes: 0, warnings: 0 },
+  { episodes: 0, warnings: 0, objects: 0, suspects: 0 },
   { changes: 0, verdict: 300 },
 ];

@@ -7,7 +7,7 @@ import { parseSample, recordSeverity } from '../../changes/record-text.ts';
 import { factsOf } from '../../read/fact.ts';
 import { REACTION_MS, TIMEOUT_MS } from '../../read/time-scales.ts';
 import { placeOf, placesOf } from '../../records/nodes/evidence.ts';
-import { isStatusReport, type Observation } from '../../records/observations/observation.ts';
+import type { Observation } from '../../records/observations/observation.ts';
 import type { RecordSample } from '../../records/stores/record-sample.ts';
 import { isOfProject, LIKELY, type Scored } from './score.ts';
 
@@ -51,7 +51,7 @@ export function impactOf(
   const { samples, observations, writers } = examine(root);
   const isInformational =
     writers <= 1 && samples.every((sample) => sample.level && !isAtLeast(recordSeverity(sample), 'warning'));
-  const isDown = wasDown(root) || observations.some((one) => isStatusReport(one) && one.tone === 'bad');
+  const isDown = wasDown(root);
   const places = placesOf(samples);
   const isOwn = ({ sample, signals = [] }: Change): boolean =>
     places.has(placeOf(sample.quote)) ||

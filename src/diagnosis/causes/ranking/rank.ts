@@ -39,6 +39,8 @@ export interface RankingContext {
   readonly baseline?: StoredBaseline['faults'] | undefined;
   /** Whether a memory calls a line harmless. No finding rests on such lines. */
   readonly isExpected?: ((line: Excerpt) => boolean) | undefined;
+  /** When a node that is ready now had finished its first start. No finding rests on earlier lines alone. */
+  readonly readyMsOf?: ((node: string) => number | undefined) | undefined;
   /** The files whose records were misread. No finding rests on them. */
   readonly misreadFiles?: ReadonlySet<string> | undefined;
 }
@@ -79,8 +81,17 @@ export function rank(
     misreadFiles = new Set(),
   } = context;
   const isMisread = ({ file }: Excerpt): boolean => misreadFiles.has(file);
+  const isOfStart = ({ evidence, interval }: Candidate): boolean =>
+    evidence.length > 0 &&
+    evidence.every(
+      ({ node, timeMs = Infinity }) =>
+        Math.max(timeMs, interval.endMs ?? 0) <= (context.readyMsOf?.(node.name) ?? -Infinity),
+    );
   const candidates = proposed.filter(
-    ({ candidate }) => !restsOn(candidate, isMisread) && !(isExpected && restsOn(candidate, isExpected)),
+    ({ candidate }) =>
+      !isOfStart(candidate) &&
+      !restsOn(candidate, isMisread) &&
+      !(isExpected && restsOn(candidate, isExpected)),
   );
   const isRequested = ({ candidate, isTimed }: Scored): boolean =>
     requested === undefined || !isTimed || overlap(candidate.interval, requested);

@@ -2,6 +2,7 @@ import type { Catalog } from '../../../catalog/patterns/catalog.ts';
 import type { FindingSpec, PatternEntry } from '../../../catalog/patterns/pattern-schema.ts';
 import { distinct } from '../../../common/collections.ts';
 import type { Node } from '../../../system/node.ts';
+import type { Fault } from '../../../system/objects/find-problems.ts';
 import type { Observation } from '../../records/observations/observation.ts';
 import type { Candidate, Detector } from '../detectors/detector.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -22,6 +23,8 @@ export interface Scored {
   readonly isChronic: boolean;
   /** A healthy run logs its lines too. */
   readonly isInBaseline?: boolean;
+  /** Set if it comes from the state, and not from a detector. */
+  readonly fault?: Fault;
   /** At least one of its evidence lines has a timestamp. */
   readonly isTimed: boolean;
 }

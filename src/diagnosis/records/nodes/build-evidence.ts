@@ -3,6 +3,7 @@ import { groupBy, tally } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { once } from '../../../common/once.ts';
 import type { LogFile } from '../../../logs/event.ts';
+import { SystemMap } from '../../../system/map.ts';
 import type { Node } from '../../../system/node.ts';
 import type { FrozenDirectory, NodeDirectory } from '../../../system/node-directory.ts';
 import { sitesOf, withinSite } from '../../../system/sites.ts';
@@ -47,6 +48,7 @@ export function buildEvidence(
   scan: LogScan,
   catalog: Catalog,
   files: readonly Pick<LogFile, 'name' | 'bytes'>[] = [],
+  map = new SystemMap(),
 ): BuiltEvidence {
   const texts = once(() => new Map(scan.miner.templates().map(({ id, text }) => [id, text])));
   const templateText = (id: number): string => texts().get(scan.miner.resolve(id)) ?? '';
@@ -55,6 +57,7 @@ export function buildEvidence(
     catalog,
     emptyFiles: files.flatMap(({ name, bytes }) => (bytes === 0 ? name : [])),
     emptyLogs: emptyLogs(files),
+    map,
     templateText,
   };
   const streams = [...scan.streams.values()];
@@ -120,15 +123,7 @@ function collectEvidence(
   const startMs = extreme(Math.min, activities, ({ firstMs }) => firstMs) ?? 0;
   const endMs = extreme(Math.max, activities, ({ lastMs }) => lastMs) ?? 0;
   const service = new Map([...streamsOf].map(([node, own]) => [node, serviceLogs(own, endMs)]));
-  const templates = serviceStats(service, streamStats);
-  // Status reports from Kubernetes do not show that a node is running, and their absence is not a gap in its log.
-  const written = new Map(
-    [...templates].map(([node, all]) => {
-      const own = service.get(node) ?? [];
-      const logged = own.filter(({ isStatusStream }) => !isStatusStream);
-      return [node, logged.length === own.length ? all : mergeStats(node, logged, ownStats)];
-    }),
-  );
+  const written = serviceStats(service, streamStats);
   const activity = new Map(
     [...written].flatMap(([node, own]) => activityOf(node, own, streamsOf.get(node) ?? [], tailed)),
   );
@@ -149,7 +144,7 @@ function collectEvidence(
     wrongClocks: [],
     facts,
     serving: new Set([...lines].flatMap(([node, own]) => (own.some(({ callee }) => !callee) ? node : []))),
-    callGraph: callGraph(lines),
+    callGraph: callGraph(lines, logs.map),
     logs: written,
     activity,
     templateText: logs.templateText,

@@ -84,11 +84,7 @@ export function findNeighbors(logs: readonly StreamScan[]): Neighbors {
   };
 }
 
-function writersIn(
-  { programs, source, records, signals, isStatusStream }: StreamScan,
-  folder: string,
-): ProgramStats[] {
-  if (isStatusStream) return [];
+function writersIn({ programs, source, records, signals }: StreamScan, folder: string): ProgramStats[] {
   return programs.isTagged
     ? programs.applications
     : [{ name: source.slice(folder.length), records, signals: new Set(signals.keys()) }];

@@ -1,6 +1,7 @@
 import { groupBy, memoize } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { isProblem } from '../../../logs/event.ts';
+import type { SystemMap } from '../../../system/map.ts';
 import { baseName, instancesCalled } from '../../../system/names.ts';
 import type { Node } from '../../../system/node.ts';
 import type { OfNode } from '../../read/fact.ts';
@@ -16,14 +17,22 @@ export function nodeFacts(logs: ReadonlyMap<Node, StreamStats>): OfNode<RecordFa
   );
 }
 
-/** The callees of each node by its request logs: all instances of the services that it calls or proxies to. */
-export function callGraph(written: ReadonlyMap<Node, readonly RequestLine[]>): Map<Node, Node[]> {
+/** The callees of each node, by its request logs and the map: all instances of the services that it calls. */
+export function callGraph(
+  written: ReadonlyMap<Node, readonly RequestLine[]>,
+  map: SystemMap,
+): Map<Node, Node[]> {
   const nodes = [...written.keys()];
   const services = [...groupBy(nodes, ({ name }) => baseName(name)).values()];
   const instancesOf = memoize((name: string | undefined) => instancesCalled(name, nodes));
   return new Map(
     services.flatMap((service) => {
-      const names = new Set(service.flatMap((node) => written.get(node) ?? []).map(({ callee }) => callee));
+      const names = new Set(
+        service.flatMap((node) => [
+          ...map.calleesOf(node.name),
+          ...(written.get(node) ?? []).map(({ callee }) => callee),
+        ]),
+      );
       const callees = new Set([...names].flatMap(instancesOf));
       for (const node of service) callees.delete(node);
       const shared = [...callees];

@@ -2,6 +2,7 @@ import type { Catalog } from '../../../catalog/patterns/catalog.ts';
 import type { LogEvent, LogFile } from '../../../logs/event.ts';
 import { assignCalledServers } from '../../../system/called-servers.ts';
 import { mergeByServer, refineClusters } from '../../../system/clusters.ts';
+import type { SystemMap } from '../../../system/map.ts';
 import { instancesCalled, serviceCalled } from '../../../system/names.ts';
 import { hasOwnLog, type Node } from '../../../system/node.ts';
 import type { FrozenDirectory, NodeDirectory } from '../../../system/node-directory.ts';
@@ -35,6 +36,8 @@ export interface ScannedInput {
   /** Empty files also show which nodes exist. */
   emptyFiles: readonly string[];
   emptyLogs: readonly EmptyLog[];
+  /** What objects, spans and metrics say about the system. */
+  map: SystemMap;
   templateText: (id: number) => string;
 }
 
@@ -48,7 +51,12 @@ export interface NodeLogs extends ScannedInput {
 
 /** Groups streams into nodes and gives these the names and addresses in their identity hints. */
 export function identifyNodes(
-  { scan, catalog: { signals }, emptyFiles }: ScannedInput,
+  {
+    scan,
+    catalog: { signals },
+    emptyFiles,
+    map,
+  }: Pick<ScannedInput, 'scan' | 'catalog' | 'emptyFiles' | 'map'>,
   streams: readonly HintedStream[],
 ): NodeDirectory {
   const templatesOf = (key: string): number[] => {
@@ -61,7 +69,7 @@ export function identifyNodes(
     (scan.streams.get(key)?.excerpts.all() ?? []).flatMap(({ signal, text }) =>
       signals.get(signal)?.tone === 'bad' ? text : [],
     );
-  return resolveNodes(streams, templatesOf, errorsOf, emptyFiles);
+  return resolveNodes(streams, templatesOf, errorsOf, emptyFiles, map);
 }
 
 /**

@@ -38,15 +38,11 @@ const FETCH_DELAY_MS = 10_000;
 export function serviceLogs(streams: readonly StreamScan[], allEndMs: number): readonly StreamScan[] {
   const neighbors = findNeighbors(streams);
   const own = streams.filter((log) => !log.programs.isSystemOnly && !neighbors.isNeighborLog(log));
-  const written = own.filter(({ isStatusStream }) => !isStatusStream);
-  if (written.length === 0) return streams;
-  const withSignals = new Set(written.flatMap(({ source, signals }) => (signals.size > 0 ? source : [])));
+  if (own.length === 0) return streams;
+  const withSignals = new Set(own.flatMap(({ source, signals }) => (signals.size > 0 ? source : [])));
   const hasSignals = ({ source }: StreamScan): boolean => withSignals.has(source);
-  const endMs = Math.max(
-    allEndMs - FETCH_DELAY_MS,
-    ...written.map(({ stats }) => stats.activity.lastMs ?? 0),
-  );
-  return written.some(hasSignals) ? own.filter((log) => hasSignals(log) || !isHeartbeatLog(log, endMs)) : own;
+  const endMs = Math.max(allEndMs - FETCH_DELAY_MS, ...own.map(({ stats }) => stats.activity.lastMs ?? 0));
+  return own.some(hasSignals) ? own.filter((log) => hasSignals(log) || !isHeartbeatLog(log, endMs)) : own;
 }
 
 /**

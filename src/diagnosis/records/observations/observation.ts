@@ -44,11 +44,6 @@ export function isAfter(one: Observation, other: Observation): boolean {
   return one.file === other.file && one.position > other.position;
 }
 
-/** Whether a record is a status report from Kubernetes or Docker, not the node's own output. */
-export function isStatusReport({ observer, stream }: Observation): boolean {
-  return observer.statusStreams?.includes(stream) === true;
-}
-
 /**
  * Whether an application logs below warning level that a process was killed. That is a worker or a task, often one that
  * it stopped.
@@ -56,9 +51,7 @@ export function isStatusReport({ observer, stream }: Observation): boolean {
 export function isAboutChildProcess(line: Observation): boolean {
   const { signal, level, program } = line;
   const isInfo = level !== undefined && !isProblem(level);
-  return (
-    (signal === 'oom-killed' || signal === 'process-killed') && isInfo && !program && !isStatusReport(line)
-  );
+  return (signal === 'oom-killed' || signal === 'process-killed') && isInfo && !program;
 }
 
 /** A key for the record of an observation. All lines of a stack trace share it. */

@@ -4,7 +4,6 @@ import { type LogEvent, lineNumberAt } from '../../../logs/event.ts';
 import { timeOfLine, unhandledErrorOffset } from '../../../logs/formats/crash.ts';
 import { hasMessageOnNextLine } from '../../../logs/formats/records/open-record.ts';
 import { prettyField, TRACING_PRETTY } from '../../../logs/formats/records/tracing-pretty.ts';
-import { POD_STATUS } from '../../../logs/states/pod-records.ts';
 import { type Excerpt, excerptOf, excerptStart, quotablePart } from '../../read/excerpt.ts';
 import {
   quotedLine,
@@ -29,8 +28,8 @@ export function signalsExit(signals: readonly Signal[]): boolean {
   return signals.some((signal) => EXIT_SIGNALS.has(signal));
 }
 
-/** Formats whose fatal record ends the process: glog and its relatives, and the status of a terminated pod. */
-const EXITS_ON_FATAL = new Set(['klog', 'cockroach', POD_STATUS]);
+/** Formats whose fatal record ends the process: glog and its relatives. */
+const EXITS_ON_FATAL = new Set(['klog', 'cockroach']);
 
 /** The fatal level of logrus, zap and zerolog, which exit after it. The level `critical` implies no exit. */
 const FATAL_LEVEL = /level(?:=|":")fatal/;

@@ -6,7 +6,6 @@ import type { Bucket } from '../../../common/statistics/usual-rate.ts';
 import { type FileReport, isProblem, type LogEvent } from '../../../logs/event.ts';
 import { hasRest, LazyEvent, type RecordLabel, retain } from '../../../logs/lazy-event.ts';
 import type { RequestReader } from '../../../logs/requests/served-request.ts';
-import { isOrchestratorFormat } from '../../../logs/states/status-report.ts';
 import { ShapeTable, shapeOfRecord } from '../../../logs/templates/record-shape.ts';
 import type { TemplateMiner } from '../../../logs/templates/template-miner.ts';
 import type { OmittedRecords, OmittedSink } from '../../read/omitted-records.ts';
@@ -205,8 +204,7 @@ export class LogScan implements OmittedSink {
     const writer = this.#streams.of(file, source, event.node);
     const roles = program === undefined ? undefined : this.#roles.get(writer.key);
     const stream = this.#streamOf(writer, roles, program);
-    if (stream.records++ === 0)
-      stream.isStatusStream = event.node !== undefined && isOrchestratorFormat(event.format);
+    stream.records++;
     if (event.resource !== undefined) addResource(stream, event.resource);
     addRequested(stream.requested, this.#bounds, event, this.#clockMs);
     const info = this.#infoFor(stream, event);

@@ -11,7 +11,6 @@ import { groupWarnings } from '../../../logs/group-warnings.ts';
 import type { FileIndex } from '../../../logs/indexing/file-index.ts';
 import { indexFiles } from '../../../logs/indexing/index-files.ts';
 import { inTurns, type Pace } from '../../../logs/indexing/turns.ts';
-import { isStatusReport } from '../../../logs/states/status-report.ts';
 import type { AnalyzeRequest } from '../../arguments.ts';
 import { ParsedFiles } from '../../read/parsed-files.ts';
 import { readCounts } from '../../read/read-counts.ts';
@@ -99,20 +98,13 @@ export async function scanFiles(
       stride: strideOf.get(pieces[0]?.name) ?? 1,
     });
   };
-  const readAll = async (some: readonly LogFile[][]): Promise<FilePass[]> => {
-    const passes = await inTurns(some, readLog);
-    for (const [i, pass] of passes.entries()) scan.merge(pass.scan, isCut(some[i] ?? [], pass.reads));
-    return passes.flatMap(({ reads }) => reads);
-  };
-  // Status reports are read last, once the time range of the logs is known.
-  const byKind = groupBy(logs, (pieces) => pieces.some(isStatusReport));
-  const [written, reported] = [byKind.get(false) ?? [], byKind.get(true) ?? []];
-  const reads = await readAll(written);
-  reads.push(...(await readAll(reported.map((pieces) => limitStatusReports(pieces, scan)))));
+  const passes = await inTurns(logs, readLog);
+  for (const [i, pass] of passes.entries()) scan.merge(pass.scan, isCut(logs[i] ?? [], pass.reads));
   scan.finish();
+  const reads = passes.flatMap((pass) => pass.reads);
   return {
     parsed,
-    ...assemble(scan, [...written, ...reported].flat(), reads, { indexes, request, progress }),
+    ...assemble(scan, logs.flat(), reads, { indexes, request, progress }),
   };
 }
 
@@ -279,20 +271,4 @@ function cutAtMs({ streams }: LogScan): number {
     own.reduce((latest, { stats }) => Math.max(latest, stats.activity.lastMs ?? 0), 0),
   );
   return ends.length === 0 ? Number.NaN : ends.reduce((a, b) => Math.min(a, b));
-}
-
-/** Status reports count from this long before the logs start, since a container's exit may be why they start there. */
-const LEAD_MS = 3_600_000;
-
-/** Limits status reports to events from `LEAD_MS` before the logs on. They keep a container's last exit for months. */
-function limitStatusReports(pieces: readonly LogFile[], { streams }: LogScan): LogFile[] {
-  return pieces.map((file) => {
-    if (!isStatusReport(file)) return file;
-    const firstMs = [...streams.values()].reduce(
-      (earliest, { isStatusStream, stats }) =>
-        isStatusStream ? earliest : Math.min(earliest, stats.activity.firstMs ?? earliest),
-      Number.POSITIVE_INFINITY,
-    );
-    return Number.isFinite(firstMs) ? { ...file, sinceMs: firstMs - LEAD_MS } : file;
-  });
 }

@@ -32,8 +32,6 @@ export interface StreamScan {
   requested: RequestedCounts;
   /** A cache of its series in the summary. */
   series: Map<LineKind, Series>;
-  /** Its records are status reports from Kubernetes or Docker about the node. */
-  isStatusStream: boolean;
   /** The file of its latest record. */
   file: string;
   files: Set<string>;
@@ -96,7 +94,6 @@ function newStreamScan(
     records: 0,
     requested: requestedCounts(),
     series: new Map(),
-    isStatusStream: false,
     file,
     files: new Set(),
     hints: newIdentityHints(),

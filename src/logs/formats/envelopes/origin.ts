@@ -6,13 +6,19 @@ import type { FormatContext } from '../format.ts';
 /** `etcd-1 | CHANGED | rc=0 >>`, as `ansible` writes it. */
 const ANSIBLE_HOST = /^([\w.-]{1,120}) \| [A-Z]{4,12}!? \| rc=\d{1,3} >>$/;
 
+const DUMPED_LOG = /^==== (START|END) logs for container (\S{1,63}) of pod ([^\s/]{1,63})\/(\S{1,253}) ====$/;
+
 /**
- * Reads a section heading into the context: a file from `tail` or `head` (`==> etcd-1.log <==`), or a host
- * from `ansible`.
+ * Reads a section heading into the context: a file from `tail` or `head` (`==> etcd-1.log <==`), a host
+ * from `ansible`, or a container from `kubectl cluster-info dump`.
  */
 export function readHeading(text: string, context: FormatContext): boolean {
   if (text.startsWith('==> ') && text.endsWith(' <==')) context.heading = text.slice(4, -4);
-  else if (text.endsWith(' >>')) {
+  else if (text.startsWith('==== ')) {
+    const [, marker, container, namespace, pod] = DUMPED_LOG.exec(text) ?? [];
+    if (marker === undefined) return false;
+    context.heading = `${namespace}/${pod}.log#${container}`;
+  } else if (text.endsWith(' >>')) {
     const host = ANSIBLE_HOST.exec(text)?.[1];
     if (host === undefined) return false;
     context.heading = host;

@@ -7,7 +7,6 @@ import {
   QUIET_GAP_MS,
   SETTLE_MS,
 } from '../../../read/time-scales.ts';
-import { isStatusReport } from '../../../records/observations/observation.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { type Candidate, citeAll, ramp, WEIGHT } from '../detector.ts';
 import { citeExit, type Exit } from './exits.ts';
@@ -112,7 +111,7 @@ function hasOutlasted({ endMs }: ClusterTimeline, next: Incarnation, series: Ser
 export function untimedCrashes({ observations, activity }: ClusterTimeline): Candidate[] {
   const lines = observations
     .find(['crash-report', 'startup-failed'])
-    .filter((line) => line.level === 'fatal' && !activity.has(line.observer) && !isStatusReport(line));
+    .filter((line) => line.level === 'fatal' && !activity.has(line.observer));
   return [...groupBy(lines, ({ observer }) => observer)].map(([node, own]) => {
     const byTemplate = groupBy(own, ({ signal, templateId }) => `${signal} ${templateId}`);
     const repeats = maxBy(byTemplate.values(), ({ length }) => length) ?? [];

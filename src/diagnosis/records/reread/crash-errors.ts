@@ -1,0 +1,139 @@
+/** Reads the innermost error at the end of the log of each container that crashed. */
+
+import { groupBy } from '../../../common/collections.ts';
+import type { RunContext } from '../../../common/run-context.ts';
+import { type ApiObject, timeOf } from '../../../input/objects/api-object.ts';
+import type { LogEvent, LogFile } from '../../../logs/event.ts';
+import { readRecords } from '../../../logs/indexing/read-records.ts';
+import { retain } from '../../../logs/lazy-event.ts';
+import { errorLine, parseStackTrace } from '../../../logs/stack-trace.ts';
+import type { Node } from '../../../system/node.ts';
+import { isDown, statusesOf } from '../../../system/objects/pods.ts';
+import type { LoggedError } from '../../../system/objects/problem.ts';
+import { isPastDeadline } from '../../read/read-file.ts';
+import { writerOf } from '../nodes/node-identity.ts';
+import type { LogInput } from '../read-logs.ts';
+import { quotedLine } from '../stores/excerpt-log.ts';
+
+/** The most logs that are read. Crashes beyond them are listed without their error. */
+const MAX_LOGS = 50;
+/** The reason for an exit is among this many last records of its run, and this many last lines of its file. */
+const LAST_RECORDS = 20;
+const LAST_LINES = 5_000;
+/** The time of an exit is given in whole seconds. */
+const ROUNDING_MS = 1_000;
+/** What `kubectl logs` prints in place of a log that it cannot get. */
+const NO_LOG = /^(?:Error from server|unable to retrieve container logs)/;
+
+export async function readCrashErrors(
+  input: LogInput,
+  run: RunContext,
+): Promise<Map<ApiObject, LoggedError>> {
+  const {
+    system: { cluster },
+    built,
+    pass,
+  } = input;
+  const found = new Map<ApiObject, LoggedError>();
+  const ended =
+    cluster?.pods.filter((pod) =>
+      statusesOf(pod).some(
+        ({ state, restartCount }) =>
+          restartCount ||
+          (isDown(pod) &&
+            (state?.terminated ||
+              state?.waiting?.reason === 'CrashLoopBackOff' ||
+              state?.waiting?.reason === 'restarting')),
+      ),
+    ) ?? [];
+  const byNode = groupBy(
+    ended.toSorted((a, b) => Number(isDown(b)) - Number(isDown(a))),
+    (pod) => cluster && built.directory.resolve(cluster.nameOf(pod)),
+  );
+  const logged = [...byNode].flatMap(([node, pods]) =>
+    node?.streams.length && pods[0] ? { node, pod: pods[0], pods } : [],
+  );
+  for (const { node, pod, pods } of logged.slice(0, MAX_LOGS)) {
+    if (isPastDeadline(run)) {
+      run.onSkipped?.('the search for the last errors of containers');
+      break;
+    }
+    const container =
+      statusesOf(pod).find(({ ready, restartCount }) => !ready && restartCount) ??
+      statusesOf(pod).find(({ restartCount }) => restartCount);
+    const exitMs = timeOf((container?.state?.terminated ?? container?.lastState?.terminated)?.finishedAt);
+    const names = new Set(built.streamsOf.get(node)?.flatMap(({ files }) => [...files]));
+    const all = pass.files.filter(({ name }) => names.has(name));
+    const own = all.filter(({ source }) => source?.endsWith(`#${container?.name}`));
+    const unnamed = all.filter(({ source }) => !source?.includes('#'));
+    const files = [own, unnamed, all].find(({ length }) => length > 0) ?? [];
+    const errors: (LoggedError & { rank: number })[] = [];
+    // The current run may only have begun, so the previous one is read too.
+    for (const file of files.slice(-2)) {
+      const isRunning = container?.state?.running !== undefined && file === files.at(-1);
+      const records = await lastRecords(
+        file,
+        node,
+        isRunning && exitMs ? exitMs + ROUNDING_MS : Infinity,
+        input,
+        run,
+      );
+      const error = innermostError(records, isDown(pod) && !isRunning);
+      if (error) errors.unshift({ ...error, file: file.name, node: node.name });
+    }
+    const [best] = errors.sort((a, b) => b.rank - a.rank);
+    if (best) for (const each of pods) found.set(each, best);
+  }
+  return found;
+}
+
+async function lastRecords(
+  file: LogFile,
+  node: Node,
+  untilMs: number,
+  { built, pass, request }: LogInput,
+  { signal, deadlineMs }: RunContext,
+): Promise<LogEvent[]> {
+  const records: LogEvent[] = [];
+  const fromLine =
+    untilMs < Infinity || file.newestFirst
+      ? 0
+      : Math.max(0, (pass.scan.lengths.get(file.name)?.lines ?? 0) - LAST_LINES);
+  const take = (event: LogEvent): undefined | false => {
+    if (writerOf(built.directory, file, event) !== node) return undefined;
+    if (
+      (event.timeMs ?? 0) > untilMs ||
+      (untilMs < Infinity && event.timeMs === undefined && records.length === 0)
+    )
+      return false;
+    if (!NO_LOG.test(event.raw) && records.push(retain(event)) > LAST_RECORDS) records.shift();
+    return undefined;
+  };
+  // A part of a file must not be held in place of the whole.
+  const read = pass.parsed.has(file) ? pass.parsed.read : readRecords;
+  await read(file, pass.indexes.get(file.name), take, {
+    timezone: request.timezone,
+    signal,
+    deadlineMs,
+    fromLine,
+  });
+  return records;
+}
+
+/** The cause in the last stack trace, else the last error, else the last line if the run ended with it. */
+function innermostError(
+  records: readonly LogEvent[],
+  isFinal: boolean,
+): (Omit<LoggedError, 'file' | 'node'> & { rank: number }) | undefined {
+  const traced = records.findLast((event) => parseStackTrace(event));
+  const failed = records.findLast((event) => errorLine(event) !== undefined);
+  const event = traced ?? failed ?? (isFinal ? records.at(-1) : undefined);
+  if (event === undefined) return undefined;
+  const trace = parseStackTrace(event);
+  const { rest = [] } = event.own ?? event;
+  const offset =
+    trace?.causeOffset ?? errorLine(event) ?? rest.findLastIndex((text) => text.trim() !== '') + 1;
+  const { line, text } = quotedLine(event, offset);
+  const error = trace?.cause ?? rest[offset - 1]?.trim() ?? (event.fields ? text : event.message);
+  return { line, text, error, timeMs: event.timeMs, rank: traced ? 2 : failed ? 1 : 0 };
+}

@@ -1,0 +1,55 @@
+/** The kinds of Kubernetes objects that are known by name. */
+
+/** Each kind with its short names in kubectl and in support bundles. */
+const SHORT_NAMES: Readonly<Record<string, readonly string[]>> = {
+  Pod: ['po'],
+  Node: ['no'],
+  Namespace: ['ns'],
+  Event: ['ev'],
+  Service: ['svc'],
+  Endpoints: ['ep'],
+  EndpointSlice: [],
+  Ingress: ['ing'],
+  NetworkPolicy: ['netpol'],
+  Deployment: ['deploy'],
+  ReplicaSet: ['rs'],
+  StatefulSet: ['sts'],
+  DaemonSet: ['ds'],
+  ControllerRevision: [],
+  Job: [],
+  CronJob: ['cj'],
+  ConfigMap: ['cm'],
+  Secret: [],
+  ServiceAccount: ['sa'],
+  PersistentVolumeClaim: ['pvc', 'pvcs'],
+  PersistentVolume: ['pv', 'pvs'],
+  StorageClass: ['sc'],
+  ResourceQuota: ['quota'],
+};
+
+const BY_WORD = new Map(
+  Object.entries(SHORT_NAMES).flatMap(([kind, short]) => {
+    const word = kind.toLowerCase();
+    return [word, `${word}s`, `${word}es`, word.replace(/y$/, 'ies'), ...short].map(
+      (one) => [one, kind] as const,
+    );
+  }),
+);
+
+/** The kind for `pods`, `svc`, `deployment.apps` or `storage-classes`. */
+export function kindNamed(word: string): string | undefined {
+  return BY_WORD.get((word.split('.', 1)[0] ?? '').toLowerCase().replaceAll('-', ''));
+}
+
+/** The kind that a path names: `pods/shop.json`, `shop/services.json`, `get-secrets.txt`. */
+export function kindOfPath(path: string): string | undefined {
+  const [name = '', folder = ''] = path.split('/').reverse();
+  const words = name.split(/[-_.]/).filter(({ length }) => length > 2);
+  return [name, folder, ...words.reverse()].map(kindNamed).find(Boolean);
+}
+
+const CLUSTER_WIDE = new Set(['Node', 'Namespace', 'PersistentVolume', 'StorageClass', 'Container', 'Unit']);
+
+export function isNamespaced(kind: string): boolean {
+  return !CLUSTER_WIDE.has(kind);
+}

@@ -1,0 +1,30 @@
+import { firstOfEach, memoize } from '../../common/collections.ts';
+import { hostOf, isAddress } from '../../system/address.ts';
+import type { SystemMap } from '../../system/map.ts';
+import type { Series } from '../series.ts';
+
+/** Adds the owners of some series to a map, and returns the series with names for the nodes that are only addresses. */
+export function mapSeries(all: readonly Series[], map: SystemMap): Series[] {
+  const isBare = memoize((node: string) => isAddress(hostOf(node)));
+  for (const { node, group, labels } of firstOfEach(
+    all,
+    ({ node, labels }) => `${node} ${labels.instance}`,
+  )) {
+    if (node === undefined || isBare(node)) continue;
+    const isPod = node === labels.pod;
+    // The job of a pod's series may be that of the exporter which reports about it, as may the instance.
+    const isOwn = isPod && group !== undefined && node.startsWith(group);
+    map.add({
+      name: node,
+      kind: node === group ? 'service' : 'instance',
+      service: isOwn ? group : undefined,
+      host: isPod ? labels.node : undefined,
+    });
+    const address = labels.pod_ip ?? (isOwn || !isPod ? labels.instance : undefined);
+    if (address !== undefined && isBare(address)) map.addAddress(isPod ? hostOf(address) : address, node);
+  }
+  return all.map((series) => {
+    const node = series.node !== undefined && isBare(series.node) ? map.ownerOf(series.node) : undefined;
+    return node === undefined ? series : { ...series, node, group: series.group ?? map.get(node)?.service };
+  });
+}

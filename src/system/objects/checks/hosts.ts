@@ -1,0 +1,184 @@
+/** Checks of machines: their units and their conditions. */
+
+import type { PatternId } from '../../../catalog/patterns/names.ts';
+import { distinct, groupBy, soleItem } from '../../../common/collections.ts';
+import { duration } from '../../../common/format-numbers.ts';
+import { listAndCount } from '../../../common/shorten.ts';
+import { type ApiObject, type Place, timeOf } from '../../../input/objects/api-object.ts';
+import { JOURNAL_LINE } from '../../../input/objects/layouts.ts';
+import { quote } from '../../../input/objects/quote.ts';
+import type { Cluster } from '../cluster.ts';
+import { conditionOf, isDown, isRetired } from '../pods.ts';
+import { brief, type Check, clauses, lines, type Problem, RECENT_MS } from '../problem.ts';
+import { changedMs } from '../snapshot-time.ts';
+
+/** The units that run the pods of their machine, and those that serve the whole cluster. */
+const RUNS_PODS = /^(?:kubelet|kube-proxy|containerd|docker|crio|cri-docker|k3s|k0s|rke2|snap\.microk8s)/;
+const CONTROL_PLANE = /^(?:kube-(?:apiserver|scheduler|controller-manager)|etcd)$/;
+
+function downOn(host: string | undefined, cluster: Cluster): ApiObject[] {
+  return host === undefined ? [] : cluster.pods.filter((pod) => pod.spec?.nodeName === host && isDown(pod));
+}
+
+/** A unit that has failed, keeps restarting, or is enabled and stopped. */
+export const unitDown: Check = ({ cluster }) =>
+  cluster.all('Unit').flatMap((unit): Problem | [] => {
+    const { metadata, spec, status: { phase, reason = '', message } = {}, changedAgoMs } = unit;
+    const isLooping = reason.includes('auto-restart');
+    const isStopped = phase === 'inactive' && conditionOf(unit, 'Wanted')?.status === 'True';
+    if (phase !== 'failed' && !isLooping && !isStopped) return [];
+    const host = spec?.nodeName;
+    const affects = [
+      ...(RUNS_PODS.test(metadata.name)
+        ? [cluster.get('Node', undefined, host) ?? [], downOn(host, cluster)].flat()
+        : []),
+      ...(CONTROL_PLANE.test(metadata.name)
+        ? cluster.all('Pod').filter((pod) => isDown(pod) && !pod.spec?.nodeName)
+        : []),
+    ];
+    const isPlatform = RUNS_PODS.test(metadata.name) || CONTROL_PLANE.test(metadata.name);
+    const isAside = cluster.pods.length > 0 && !isPlatform;
+    const said = lastWords(unit);
+    return {
+      depth: isAside ? 'other' : 'unit',
+      pattern: reason.includes('oom-kill') ? 'memory-exhaustion' : isLooping ? 'crash-loop' : 'node-crash',
+      object: unit,
+      text: clauses(
+        '; ',
+        clauses(
+          ' ',
+          `is ${reason}`,
+          changedAgoMs !== undefined && !isLooping && `for ${duration(changedAgoMs)}`,
+          message && `(${message})`,
+        ),
+        said && `its journal: ${brief(said.text.slice(said.text.indexOf(']: ') + 3), 160)}`,
+      ),
+      culprits: [host ?? metadata.name],
+      evidence: lines(quote(unit, 'Active: '), said),
+      affects,
+      certainty: isAside && (changedAgoMs ?? 0) > RECENT_MS ? 'leftover' : isAside ? 'likely' : 'stated',
+      names: [metadata.name],
+      sinceMs: changedMs(unit, cluster.clock),
+    };
+  });
+
+const FAILURE = /error|fatal|fail|panic|exception|denied|cannot|could not|unable/i;
+
+/** The journal line that says why a unit is down: that it was stopped, or else the last error of its program. */
+function lastWords({ passages: [passage], status }: ApiObject): Place | undefined {
+  const journal =
+    passage?.lines.flatMap((text, i) =>
+      JOURNAL_LINE.test(text) ? { file: passage.file, line: passage.line + i, text } : [],
+    ) ?? [];
+  if (status?.phase === 'inactive')
+    return journal.findLast(({ text }) => text.includes(' systemd[1]: Stopped '));
+  const own = journal.filter(({ text }) => !text.includes(' systemd[1]: '));
+  return own.findLast(({ text }) => FAILURE.test(text)) ?? own.at(-1);
+}
+
+/** The conditions of a node that are bad if they hold. `Ready` is bad if it does not. */
+const PRESSURES: Readonly<Record<string, PatternId>> = {
+  DiskPressure: 'disk-full',
+  MemoryPressure: 'memory-exhaustion',
+  PIDPressure: 'limit-reached',
+  NetworkUnavailable: 'network-partition',
+};
+
+/** A node that is not ready or is under pressure. One that was drained and has no pod down may be in maintenance. */
+export const nodeCondition: Check = ({ cluster }) =>
+  cluster.all('Node').flatMap((node): Problem | [] => {
+    const bad = (node.status?.conditions ?? []).filter(({ type, status }) =>
+      type === 'Ready' ? status !== 'True' : type in PRESSURES && status === 'True',
+    );
+    const first = bad.find(({ type }) => type === 'Ready') ?? bad[0];
+    if (first === undefined) return [];
+    const { name } = node.metadata;
+    const affects = downOn(name, cluster);
+    const events = cluster.eventsOf(node);
+    const isDrained =
+      node.spec?.unschedulable ??
+      events.findLast(({ reason }) => reason.endsWith('Schedulable'))?.reason === 'NodeNotSchedulable';
+    const services = distinct(affects.map((pod) => cluster.nameOf(cluster.ownerOf(pod))));
+    return {
+      depth: 'node',
+      pattern: PRESSURES[first.type] ?? 'node-crash',
+      object: node,
+      text: clauses(
+        '; ',
+        clauses(
+          ': ',
+          `has ${bad.map(({ type, status }) => `${type}=${status}`).join(', ')}`,
+          brief(first.message ?? first.reason),
+        ),
+        isDrained && 'it is cordoned',
+        services.length > 0 && `not ready on it: ${listAndCount(services, 4)}`,
+      ),
+      culprits: [name],
+      evidence: [quote(node, first.message && `${first.type} `, first.message?.slice(0, 40), first.reason)],
+      affects,
+      certainty: isDrained && affects.length === 0 ? 'leftover' : 'stated',
+      sinceMs:
+        timeOf(first.lastTransitionTime) ??
+        events.findLast(({ reason }) => reason === 'NodeNotReady')?.lastMs,
+    };
+  });
+
+/** A kubelet that starts is not ready for less than this. */
+const MIN_ABSENCE_MS = 30_000;
+
+/** A node that is ready again after it was not, without having been drained. */
+export const nodeReturned: Check = ({ cluster }) =>
+  cluster.all('Node').flatMap((node): Problem | [] => {
+    const events = cluster.eventsOf(node);
+    const lost = events.findLast(({ reason }) => reason === 'NodeNotReady');
+    const ready = conditionOf(node, 'Ready');
+    const endMs =
+      events.findLast(({ reason }) => reason === 'NodeReady')?.lastMs ?? timeOf(ready?.lastTransitionTime);
+    if (lost?.lastMs === undefined || endMs === undefined || ready?.status !== 'True') return [];
+    if (endMs - lost.lastMs < MIN_ABSENCE_MS || events.some(({ reason }) => reason === 'NodeNotSchedulable'))
+      return [];
+    return {
+      depth: 'past',
+      pattern: 'node-crash',
+      object: node,
+      text: `is ready now, but was not for ${duration(endMs - lost.lastMs)}`,
+      culprits: [node.metadata.name],
+      evidence: [lost.place],
+      affects: [],
+      certainty: 'weak',
+      sinceMs: lost.lastMs,
+      endMs,
+    };
+  });
+
+const MIN_WORKLOADS = 3;
+const MAX_CHANCE = 0.05;
+
+/** A node on which all failing pods run, if they are of so many workloads that this is unlikely to be chance. */
+export const failuresOnOneNode: Check = ({ cluster }) => {
+  const placed = cluster.pods.filter((pod) => pod.spec?.nodeName && !isRetired(pod));
+  const down = placed.filter((pod) => isDown(pod) && pod.status?.phase !== 'Failed');
+  const host = soleItem(down.map(({ spec }) => spec?.nodeName));
+  const services = [...groupBy(down, cluster.ownerOf).keys()].map((one) => cluster.nameOf(one));
+  const hosted = placed.filter(({ spec }) => spec?.nodeName === host).length;
+  const [first] = down;
+  if (
+    !host ||
+    !first ||
+    services.length < MIN_WORKLOADS ||
+    (hosted / placed.length) ** services.length > MAX_CHANCE
+  )
+    return [];
+  return [
+    {
+      depth: 'shared',
+      pattern: 'node-crash',
+      object: cluster.get('Node', undefined, host) ?? { kind: 'Node', metadata: { name: host } },
+      text: `runs ${hosted} of ${placed.length} pods, but all ${down.length} that are not ready: ${listAndCount(services, 4)}`,
+      culprits: [host],
+      evidence: [quote(first, host)],
+      affects: down,
+      certainty: 'likely',
+    },
+  ];
+};

@@ -1,0 +1,258 @@
+/** Checks of what pods and manifests refer to: Secrets, ConfigMaps, accounts, claims and quotas. */
+
+import { distinct, groupBy } from '../../../common/collections.ts';
+import { editDistance, nearestName } from '../../../common/nearest-name.ts';
+import { listAndCount } from '../../../common/shorten.ts';
+import type { ApiObject } from '../../../input/objects/api-object.ts';
+import { kindNamed } from '../../../input/objects/kinds.ts';
+import { quote } from '../../../input/objects/quote.ts';
+import { callsOf } from '../calls.ts';
+import { type Cluster, WORKLOADS } from '../cluster.ts';
+import { containersOf, isRetired, isUnstarted, podSpecOf, replicasOf, statusesOf } from '../pods.ts';
+import { brief, type Check, clauses, describeLabels, lastWarning, lines, type Problem } from '../problem.ts';
+
+/** Something that a pod needs in order to start. */
+interface Reference {
+  readonly user: ApiObject;
+  readonly kind: string;
+  readonly name: string;
+  readonly key?: string | undefined;
+}
+
+export function referencesOf(user: ApiObject): Reference[] {
+  const { volumes = [], serviceAccountName, imagePullSecrets = [] } = podSpecOf(user);
+  type Given =
+    | { name?: string | undefined; key?: string | undefined; optional?: boolean | undefined }
+    | undefined;
+  const to = (kind: string, given: Given): Reference[] =>
+    given?.name && !given.optional ? [{ user, kind, name: given.name, key: given.key }] : [];
+  // The kubelet ignores a missing pull secret unless the pull fails.
+  const failsToPull = statusesOf(user).some(({ state }) => state?.waiting?.reason?.includes('Image'));
+  return [
+    ...to('ServiceAccount', { name: serviceAccountName }),
+    ...(failsToPull ? imagePullSecrets.flatMap((one) => to('Secret', one)) : []),
+    ...containersOf(user).flatMap(({ env = [], envFrom = [] }) => [
+      ...env.flatMap(({ valueFrom }) => [
+        ...to('Secret', valueFrom?.secretKeyRef),
+        ...to('ConfigMap', valueFrom?.configMapKeyRef),
+      ]),
+      ...envFrom.flatMap(({ secretRef, configMapRef }) => [
+        ...to('Secret', secretRef),
+        ...to('ConfigMap', configMapRef),
+      ]),
+    ]),
+    ...volumes.flatMap(({ secret, configMap, persistentVolumeClaim, projected }) => [
+      ...to('Secret', { name: secret?.secretName, optional: secret?.optional }),
+      ...to('ConfigMap', configMap),
+      ...to('PersistentVolumeClaim', { name: persistentVolumeClaim?.claimName }),
+      ...(projected?.sources ?? []).flatMap((one) => [
+        ...to('Secret', one.secret),
+        ...to('ConfigMap', one.configMap),
+      ]),
+    ]),
+  ];
+}
+
+/** The references of all pods and workloads, grouped by what they refer to. */
+function usesIn(cluster: Cluster): Reference[][] {
+  const users = [
+    ...cluster.all('Pod').filter((pod) => !isRetired(pod)),
+    ...cluster.all(...WORKLOADS).filter((one) => one.spec?.replicas !== 0),
+  ];
+  return [
+    ...groupBy(
+      users.flatMap(referencesOf),
+      ({ user, kind, name, key }) => `${kind}/${user.metadata.namespace}/${name}/${key}`,
+    ).values(),
+  ];
+}
+
+function ownersOf(users: readonly ApiObject[], cluster: Cluster): string[] {
+  return distinct(users.map((user) => cluster.nameOf(cluster.ownerOf(user))));
+}
+
+/** Whether a pod has not started, or a workload lacks pods altogether. */
+function isBlocked(user: ApiObject, cluster: Cluster): boolean {
+  if (user.kind === 'Pod') return isUnstarted(user);
+  const { wanted = 0, ready = 0 } = replicasOf(user) ?? {};
+  return ready < wanted && cluster.podsOf(user).length < wanted;
+}
+
+/** An object, or a key of one, that a pod needs and that does not exist. Running pods notice only at their next start. */
+export const missingReference: Check = ({ cluster }) =>
+  usesIn(cluster).flatMap((uses): Problem | [] => {
+    if (uses[0] === undefined) return [];
+    const { user, kind, name, key } = uses[0];
+    const { namespace } = user.metadata;
+    const keys = cluster.get(kind, namespace, name)?.data;
+    const lacksKey = key !== undefined && keys !== undefined && !Object.hasOwn(keys, key);
+    if (!lacksKey && !cluster.isMissing(kind, namespace, name)) return [];
+    const blocked = uses.map((one) => one.user).filter((one) => isBlocked(one, cluster));
+    const owners = ownersOf(blocked.length > 0 ? blocked : uses.map((one) => one.user), cluster);
+    const others = cluster
+      .all(kind)
+      .flatMap(({ metadata }) => (metadata.namespace === namespace ? metadata.name : []));
+    const near = lacksKey ? nearestName(key, Object.keys(keys)) : nearestTypo(name, others);
+    return {
+      depth: blocked.length > 0 ? 'reference' : 'other',
+      pattern: 'misconfiguration',
+      object: { kind, metadata: { name, namespace } },
+      text:
+        clauses(' ', lacksKey ? `has no key ${key}` : 'does not exist', near && `(nearest: ${near})`) +
+        `; needed by ${listAndCount(owners, 3)}${blocked.length > 0 ? '' : ' at the next start'}`,
+      culprits: owners,
+      evidence: [
+        quote(blocked[0] ?? user, lacksKey ? key : undefined, `: ${name}`, `"${name}"`, `${name} `, name),
+      ],
+      affects: blocked,
+      certainty: blocked.length > 0 ? 'stated' : 'weak',
+    };
+  });
+
+/** The name that another one misspells by a letter or two. */
+export function nearestTypo(name: string, names: readonly string[]): string | undefined {
+  const near = nearestName(
+    name,
+    names.filter(({ length }) => Math.abs(length - name.length) <= 2),
+  );
+  return near !== undefined && editDistance(near, name) <= 2 ? near : undefined;
+}
+
+/** A claim without a volume. One that waits for its first consumer is bound once that is scheduled. */
+export const unboundClaim: Check = ({ cluster }) => {
+  const claims = cluster
+    .all('PersistentVolumeClaim')
+    .filter(({ status }) => status?.phase === 'Pending' || status?.phase === 'Lost');
+  const uses =
+    claims.length === 0
+      ? []
+      : usesIn(cluster)
+          .flat()
+          .filter(({ kind }) => kind === 'PersistentVolumeClaim');
+  return claims.flatMap((claim): Problem | [] => {
+    const {
+      metadata: { name, namespace },
+      spec,
+      status,
+    } = claim;
+    const events = cluster.eventsOf(claim);
+    const event = lastWarning(events) ?? events.at(-1);
+    const storageClass = spec?.storageClassName;
+    const lacksClass = !!storageClass && cluster.isMissing('StorageClass', undefined, storageClass);
+    if (event?.reason === 'WaitForFirstConsumer' && !lacksClass) return [];
+    const users = uses.flatMap(({ user, name: used }) =>
+      used === name && user.metadata.namespace === namespace ? user : [],
+    );
+    const selecting = [claim, cluster.getIntended(claim.kind, namespace, name)].find(
+      (one) => one?.spec?.selector?.matchLabels,
+    );
+    const labels = selecting?.spec?.selector?.matchLabels;
+    const owners = ownersOf(users, cluster);
+    const isUnused = users.length === 0 && cluster.all('Pod').some((pod) => containersOf(pod).length > 0);
+    return {
+      depth: 'reference',
+      pattern: 'unschedulable-workload',
+      object: claim,
+      text: clauses(
+        '; ',
+        clauses(
+          ': ',
+          `is ${status?.phase}`,
+          event ? brief(event.message) : lacksClass && `StorageClass ${storageClass} does not exist`,
+        ),
+        labels && `it selects volumes with ${describeLabels(labels)}`,
+        owners.length > 0 && `needed by ${listAndCount(owners, 3)}`,
+      ),
+      culprits: owners.length > 0 ? owners : [name],
+      evidence: lines(
+        event?.place ?? quote(claim, status?.phase),
+        selecting &&
+          quote(selecting, ...Object.entries(labels ?? {}).map(([key, value]) => `${key}: ${value}`)),
+      ),
+      affects:
+        users.length > 0
+          ? users
+          : cluster
+              .all('Pod')
+              .filter(
+                (pod) =>
+                  isUnstarted(pod) &&
+                  !pod.spec?.nodeName &&
+                  name.includes(cluster.ownerOf(pod).metadata.name),
+              ),
+      certainty: isUnused ? 'leftover' : 'stated',
+      sinceMs: cluster.createdMs(claim),
+    };
+  });
+};
+
+/** The resources of which the quotas of a namespace allow no more. */
+export function usedUp(
+  namespace: string | undefined,
+  cluster: Cluster,
+): { quota: ApiObject; resource: string; text: string }[] {
+  return cluster
+    .all('ResourceQuota')
+    .filter(({ metadata }) => metadata.namespace === namespace)
+    .flatMap((quota) =>
+      Object.entries(quota.status?.hard ?? {}).flatMap(([resource, hard]) => {
+        const used = quota.status?.used?.[resource];
+        return used === hard || Number(used) > Number(hard)
+          ? { quota, resource, text: `${resource}: ${used}/${hard}` }
+          : [];
+      }),
+    );
+}
+
+/** An object of the manifests that the cluster lacks, and the quota that forbids it if there is one. */
+export const missingFromCluster: Check = ({ cluster }) => {
+  const absent = cluster.intended.filter(({ kind, metadata }) =>
+    cluster.isMissing(kind, metadata.namespace, metadata.name),
+  );
+  // Manifests of which nothing was applied are those of another system.
+  const isApplied = cluster.intended.some(({ kind, metadata }) =>
+    cluster.get(kind, metadata.namespace, metadata.name),
+  );
+  return (isApplied ? absent : []).flatMap((intended): Problem | [] => {
+    const {
+      kind,
+      metadata: { name, namespace },
+    } = intended;
+    const full = usedUp(namespace, cluster).find(
+      ({ resource }) => kindNamed(resource.slice(resource.indexOf('/') + 1)) === kind,
+    );
+    const callers = ownersOf(
+      callsOf(cluster).flatMap(({ caller, target }) =>
+        target?.name === name && target.namespace === namespace ? caller : [],
+      ),
+      cluster,
+    );
+    const isServing = kind === 'Service' || WORKLOADS.includes(kind);
+    // What pods need of the other kinds is the subject of `missingReference`.
+    if (!full && !isServing) return [];
+    const absence = clauses(
+      '; ',
+      'is in the manifests but not in the cluster',
+      callers.length > 0 && `called by ${listAndCount(callers, 3)}`,
+    );
+    const common = { culprits: [name], affects: [], evidence: lines(quote(intended, `kind: ${kind}`)) };
+    if (!full)
+      return {
+        ...common,
+        depth: 'reference',
+        pattern: 'misconfiguration',
+        object: intended,
+        text: absence,
+        certainty: callers.length > 0 ? 'likely' : 'weak',
+      };
+    return {
+      ...common,
+      depth: 'quota',
+      pattern: 'limit-reached',
+      object: full.quota,
+      text: `is used up (${full.text}), and ${kind} ${name} ${absence}`,
+      evidence: [quote(full.quota, full.text, full.resource), ...common.evidence],
+      certainty: 'likely',
+    };
+  });
+};

@@ -1,0 +1,363 @@
+/** Checks of the way from a caller to a pod: host names, Services, their selectors and ports, and network policies. */
+
+import { distinct, firstOfEach, groupBy } from '../../../common/collections.ts';
+import { nearestName } from '../../../common/nearest-name.ts';
+import { listAndCount } from '../../../common/shorten.ts';
+import { allMatches } from '../../../common/text-search.ts';
+import type { ApiObject, Spec } from '../../../input/objects/api-object.ts';
+import { quote } from '../../../input/objects/quote.ts';
+import { backendsOf, type Call, callsOf, placeOfCall, serviceOf } from '../calls.ts';
+import { type Cluster, matches, WORKLOADS } from '../cluster.ts';
+import { componentOf } from '../fill-map.ts';
+import { containersOf, isDown, isReady, isRetired } from '../pods.ts';
+import { type Check, clauses, describeLabels, type Problem } from '../problem.ts';
+import { nearestTypo } from './references.ts';
+
+type ServicePort = NonNullable<Spec['ports']>[number];
+
+/** Whether a Service has a ready endpoint with a port. Undefined if its endpoints were not read. */
+function hasEndpoints(service: ApiObject, cluster: Cluster): boolean | undefined {
+  const { name, namespace } = service.metadata;
+  const endpoints = cluster.get('Endpoints', namespace, name);
+  const subsets = endpoints ? (endpoints.subsets ?? []) : service.subsets;
+  if (subsets) return subsets.some(({ addresses = [] }) => addresses.length > 0);
+  const slices = cluster
+    .all('EndpointSlice')
+    .filter(
+      ({ metadata, form }) =>
+        form === 'api' &&
+        metadata.namespace === namespace &&
+        metadata.labels?.['kubernetes.io/service-name'] === name,
+    );
+  return slices.length === 0
+    ? undefined
+    : slices.some((slice) => slice.endpoints?.some(({ conditions }) => conditions?.ready !== false));
+}
+
+function ofService(
+  service: ApiObject,
+  cluster: Cluster,
+): Pick<Problem, 'depth' | 'pattern' | 'object' | 'culprits' | 'affects' | 'names'> {
+  const names = [service.metadata.name, service.spec?.clusterIP ?? []].flat();
+  return {
+    depth: 'service',
+    pattern: 'misconfiguration',
+    object: service,
+    culprits: [componentOf(service, cluster)],
+    affects: [],
+    names,
+  };
+}
+
+/** A Service whose selector fits neither a pod nor a workload. It is a leftover unless something points to a mistake. */
+export const selectorWithoutPods: Check = ({ cluster }) =>
+  cluster.all('Service').flatMap((service): Problem | [] => {
+    const {
+      metadata: { name, namespace },
+      spec: { selector } = {},
+    } = service;
+    const wanted = selector?.matchLabels ?? {};
+    if (!selector || Object.keys(wanted).length === 0 || backendsOf(service, cluster).length > 0) return [];
+    const local = [
+      ...cluster.all(...WORKLOADS),
+      ...cluster.all('Pod').filter((pod) => !isRetired(pod)),
+    ].filter(({ metadata }) => metadata.namespace === namespace);
+    const areLabelsKnown =
+      cluster.isListed('Pod', namespace) && local.every((one) => one.kind !== 'Pod' || one.metadata.labels);
+    if (
+      (hasEndpoints(service, cluster) ?? !areLabelsKnown) ||
+      local.some((one) => matches(selector, cluster.labelsOf(one)))
+    )
+      return [];
+    const namesake = local.find((one) => cluster.ownerOf(one).metadata.name === name);
+    if (namesake && !cluster.labelsOf(namesake) && !isReady(namesake)) return [];
+    const labelsOf = (one: ApiObject): string =>
+      describeLabels(
+        Object.fromEntries(Object.entries(cluster.labelsOf(one) ?? {}).filter(([key]) => key in wanted)),
+      );
+    const near = nearestTypo(describeLabels(wanted), distinct(local.map(labelsOf)));
+    const isCalled = callsOf(cluster).some((call) => serviceOf(call, cluster) === service);
+    const actual = namesake && (labelsOf(namesake) || describeLabels(cluster.labelsOf(namesake)));
+    return {
+      ...ofService(service, cluster),
+      text: clauses(
+        '; ',
+        `selects ${describeLabels(wanted)}, which no pod has`,
+        actual ? `the pods of ${name} have ${actual}` : near && `nearest: ${near}`,
+      ),
+      evidence: [
+        quote(
+          service,
+          ...Object.entries(wanted).flatMap(([key, value]) => [
+            `Selector:  `,
+            `${key}=${value}`,
+            `${key}: ${value}`,
+            `"${key}": "${value}"`,
+          ]),
+        ),
+      ],
+      certainty: namesake ? 'stated' : near || isCalled ? 'likely' : 'leftover',
+    };
+  });
+
+const portText = (port: string | number | undefined, protocol = 'TCP'): string => `${port}/${protocol}`;
+/** Sidecars of service meshes declare ports of their own. */
+const SIDECAR = /^(?:istio|linkerd)-proxy$/;
+
+/**
+ * A Service that sends to a port which its pods lack. A name must resolve. A number need not be declared, so it counts
+ * only if the pods declare others and no port of the Service fits.
+ */
+export const wrongTargetPort: Check = ({ cluster }) =>
+  cluster.all('Service').flatMap((service): Problem | [] => {
+    const pods = backendsOf(service, cluster);
+    const ports = service.spec?.ports ?? [];
+    const declared = pods
+      .flatMap(containersOf)
+      .flatMap(({ name, ports: own = [] }) => (SIDECAR.test(name) ? [] : own));
+    const target = ({ targetPort, port }: ServicePort): string => targetPort ?? String(port);
+    const isNamed = (port: ServicePort): boolean => !/^\d+$/.test(target(port));
+    const fits = (port: ServicePort): boolean =>
+      declared.some(({ name, containerPort, protocol }) =>
+        [name, containerPort].some(
+          (one) => portText(one, protocol) === portText(target(port), port.protocol),
+        ),
+      );
+    // A description omits the names of a pod's ports, so then the missing endpoints show it.
+    const lacksName =
+      pods.every(({ form }) => form === 'api') ||
+      (pods.some(isReady) && hasEndpoints(service, cluster) === false);
+    const named =
+      pods.length > 0 && lacksName ? ports.find((port) => isNamed(port) && !fits(port)) : undefined;
+    // A table shows no target port, but a protocol that no pod declares is wrong for any.
+    const isKnown = (port: ServicePort): boolean =>
+      service.form !== 'table' ||
+      declared.every(({ protocol }) => portText(0, protocol) !== portText(0, port.protocol));
+    const isHeadless = service.spec?.clusterIP === 'None' || service.spec?.clusterIP === undefined;
+    const isOff =
+      declared.length > 0 &&
+      !isHeadless &&
+      ports.every((port) => !isNamed(port) && !fits(port) && isKnown(port));
+    const wrong = named ?? (isOff ? ports[0] : undefined);
+    if (wrong === undefined) return [];
+    const offered = distinct(
+      declared.map(({ name, containerPort, protocol }) =>
+        clauses(' ', name, portText(containerPort, protocol)),
+      ),
+    );
+    return {
+      ...ofService(service, cluster),
+      text: `sends to ${named ? `the port named ${target(wrong)}` : portText(target(wrong), wrong.protocol)}, but its pods ${named ? 'have none of that name' : `declare ${listAndCount(offered, 3)}`}`,
+      evidence: [
+        quote(service, 'TargetPort: ', `targetPort: ${target(wrong)}`, `"targetPort": `, target(wrong)),
+        ...pods.slice(0, 1).map((pod) => quote(pod, 'containerPort', 'Port: ', 'Ports: ')),
+      ],
+      certainty: named && ports.some(fits) ? 'weak' : named ? 'stated' : 'likely',
+    };
+  });
+
+/** The ports of a Service, if it has its own address and does not offer a port over TCP. */
+function otherPorts(
+  { spec: { ports = [], clusterIP = 'None' } = {} }: ApiObject,
+  port: number,
+  anyProtocol = false,
+): string | undefined {
+  const isOffered = ports.some(
+    (one) => one.port === port && (anyProtocol || (one.protocol ?? 'TCP') === 'TCP'),
+  );
+  return isOffered || ports.length === 0 || clusterIP === 'None'
+    ? undefined
+    : listAndCount(
+        ports.map((one) => portText(one.port, one.protocol)),
+        3,
+      );
+}
+
+function ofCall(call: Call, cluster: Cluster): Omit<Problem, 'text' | 'certainty'> {
+  const object = cluster.ownerOf(call.caller);
+  const affects = cluster.podsOf(object).filter(isDown);
+  return {
+    depth: 'address',
+    pattern: 'misconfiguration',
+    object,
+    culprits: [cluster.nameOf(object)],
+    evidence: [placeOfCall(call)],
+    affects,
+  };
+}
+
+/** A value of the environment that names no Service, or a port that the Service does not offer. */
+export const wrongAddress: Check = ({ cluster }) =>
+  callsOf(cluster).flatMap((call): Problem | [] => {
+    const { target, variable, host, port, origin } = call;
+    if (target === undefined || call.caller.kind === 'Container') return [];
+    const service = serviceOf(call, cluster);
+    const value =
+      origin.kind === 'Secret'
+        ? `${variable} from Secret ${origin.metadata.name}`
+        : `${variable}=${clauses(':', host, port?.toString())}`;
+    const offered = service && port !== undefined ? otherPorts(service, port, true) : undefined;
+    if (offered)
+      return {
+        ...ofCall(call, cluster),
+        text: `has ${value}, but Service ${target.name} offers ${offered}`,
+        certainty: 'likely',
+        names: [`:${port}`],
+      };
+    // A Service that is in the manifests is the subject of `missingFromCluster`.
+    if (
+      !cluster.isMissing('Service', target.namespace, target.name) ||
+      cluster.getIntended('Service', target.namespace, target.name)
+    )
+      return [];
+    // A pod or a machine has a host name without a Service.
+    if (cluster.get('Pod', target.namespace, target.name) ?? cluster.get('Node', undefined, target.name))
+      return [];
+    const services = cluster.all('Service');
+    const elsewhere = services.find(({ metadata }) => metadata.name === target.name);
+    const local = services.flatMap(({ metadata }) =>
+      metadata.namespace === target.namespace ? metadata.name : [],
+    );
+    // A Service that nothing else calls is probably the one that was meant.
+    const called = new Set(callsOf(cluster).map((one) => one.target?.name));
+    const near =
+      nearestTypo(target.name, local) ??
+      nearestName(
+        target.name,
+        local.filter((name) => !called.has(name)),
+      );
+    const workload = WORKLOADS.map((kind) => cluster.get(kind, target.namespace, target.name)).find(Boolean);
+    const hint = workload
+      ? `only a ${workload.kind} has that name`
+      : elsewhere
+        ? `there is one in namespace ${elsewhere.metadata.namespace}`
+        : near && `nearest: ${near}`;
+    return {
+      ...ofCall(call, cluster),
+      text: clauses(' ', `has ${value}, which names no Service`, hint && `(${hint})`),
+      certainty: hint ? 'likely' : 'leftover',
+      names: [target.name],
+    };
+  });
+
+const HOST_AND_PORT = /(?<![\w.-])([a-z\d][a-z\d.-]{0,252}):(\d{2,5})(?![\w.])/gi;
+
+/** A Service that callers fail to reach at a port, or over a protocol, that it does not offer. */
+export const calledAtWrongPort: Check = ({ cluster, errors }) => {
+  const byHost = groupBy(
+    cluster
+      .all('Service')
+      .flatMap((service) =>
+        [service.metadata.name, service.spec?.clusterIP].map((host) => ({ host, service })),
+      ),
+    ({ host }) => host,
+  );
+  const found = errors
+    .filter(({ error }) => !/udp/i.test(error))
+    .flatMap((line) =>
+      allMatches(line.error, HOST_AND_PORT).flatMap(([address, host, port]): Problem | [] => {
+        const [only, namesake] = byHost.get(host) ?? [];
+        const offered = only && !namesake ? otherPorts(only.service, Number(port)) : undefined;
+        if (!only || !offered) return [];
+        return {
+          ...ofService(only.service, cluster),
+          // A caller's own setting, if it is known, is the deeper cause.
+          depth: 'workload',
+          text: `offers ${offered}, but ${line.node} calls it at ${address} over TCP`,
+          evidence: [quote(only.service, offered, 'Port: ', 'port'), line],
+          certainty: 'stated',
+        };
+      }),
+    );
+  return firstOfEach(found, ({ object }) => object);
+};
+
+/** An Ingress that routes to a Service, or to a port of one, that does not exist. */
+export const missingBackend: Check = ({ cluster }) =>
+  cluster.all('Ingress').flatMap((ingress) => {
+    const {
+      metadata: { namespace },
+      spec: { rules = [], defaultBackend } = {},
+    } = ingress;
+    const backends = [
+      defaultBackend,
+      ...rules.flatMap(({ http }) => http?.paths?.map(({ backend }) => backend) ?? []),
+    ];
+    return backends.flatMap((backend): Problem | [] => {
+      const { name, port } = backend?.service ?? {};
+      if (name === undefined) return [];
+      const ports = cluster.get('Service', namespace, name)?.spec?.ports;
+      const lacksPort =
+        ports !== undefined && port?.number !== undefined && !ports.some((one) => one.port === port.number);
+      if (!lacksPort && !cluster.isMissing('Service', namespace, name)) return [];
+      const text = `routes to ${lacksPort ? `port ${port?.number} of ` : ''}Service ${name}, which does not exist`;
+      return {
+        depth: 'service',
+        pattern: 'misconfiguration',
+        object: ingress,
+        text,
+        culprits: [name],
+        evidence: [quote(ingress, name)],
+        affects: [],
+        certainty: 'likely',
+      };
+    });
+  });
+
+/**
+ * A configured call that network policies forbid: some isolate one of its ends, and no rule of theirs can admit the
+ * other. Rules with ports, address blocks or namespace selectors count as admitting it.
+ */
+export const blockedByPolicy: Check = ({ cluster }) => {
+  const policies = cluster.all('NetworkPolicy').filter(({ form }) => form !== 'table');
+  const blocking = (pod: ApiObject, other: ApiObject, way: 'Ingress' | 'Egress'): ApiObject | undefined => {
+    const isolating = policies.filter(
+      ({ metadata, spec: { policyTypes = ['Ingress'], podSelector = {} } = {} }) =>
+        metadata.namespace === pod.metadata.namespace &&
+        policyTypes.includes(way) &&
+        matches(podSelector, cluster.labelsOf(pod)),
+    );
+    const rules = isolating.flatMap(
+      ({ spec }) =>
+        (way === 'Ingress' ? spec?.ingress?.map(({ from }) => from) : spec?.egress?.map(({ to }) => to)) ??
+        [],
+    );
+    const isAdmitted = rules.some(
+      (peers = []) =>
+        peers.length === 0 ||
+        peers.some(
+          ({ podSelector = {}, namespaceSelector, ipBlock }) =>
+            ipBlock ||
+            ((namespaceSelector || other.metadata.namespace === pod.metadata.namespace) &&
+              matches(podSelector, cluster.labelsOf(other))),
+        ),
+    );
+    return isAdmitted ? undefined : isolating[0];
+  };
+  const blocked = (policies.length === 0 ? [] : callsOf(cluster)).flatMap((call) => {
+    const service = serviceOf(call, cluster);
+    const [callee] = service ? backendsOf(service, cluster) : [];
+    const inbound = callee && blocking(callee, call.caller, 'Ingress');
+    const policy = inbound ?? (callee && blocking(call.caller, callee, 'Egress'));
+    const [from, to] = [call.caller, callee ?? call.caller].map((pod) =>
+      cluster.nameOf(cluster.ownerOf(pod)),
+    );
+    return policy && from && to && from !== to
+      ? { policy, call, text: `${from} to ${to}`, isolated: inbound ? to : from }
+      : [];
+  });
+  return [...groupBy(blocked, ({ policy }) => policy)].map(([policy, own]) => ({
+    depth: 'service',
+    pattern: 'network-partition',
+    object: policy,
+    text: `allows no call from ${listAndCount(distinct(own.map(({ text }) => text)), 3)}`,
+    culprits: distinct(own.map(({ isolated }) => isolated)),
+    evidence: [
+      quote(policy, 'podSelector', 'PodSelector'),
+      ...own.slice(0, 1).map(({ call }) => placeOfCall(call)),
+    ],
+    affects: [],
+    certainty: 'likely',
+    sinceMs: cluster.createdMs(policy),
+  }));
+};

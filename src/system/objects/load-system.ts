@@ -1,0 +1,137 @@
+/** Reads the state among some files, and starts the map of their system from it. */
+
+import { counted } from '../../common/plural.ts';
+import type { RunContext } from '../../common/run-context.ts';
+import { listAndCount } from '../../common/shorten.ts';
+import { emptySnapshot } from '../../input/objects/api-object.ts';
+import type { LogFile } from '../../logs/event.ts';
+import type { FindOptions, FoundFiles } from '../../logs/find-files.ts';
+import { findFiles } from '../../logs/find-files.ts';
+import { fileHead } from '../../logs/formats/probe/file-ends.ts';
+import { isFrame } from '../../logs/stack-trace.ts';
+import { readTimeSpans } from '../../logs/times/time-spans.ts';
+import { SystemMap } from '../map.ts';
+import type { Cluster } from './cluster.ts';
+
+export interface LoadedSystem {
+  readonly map: SystemMap;
+  /** Undefined if there is no state. */
+  readonly cluster: Cluster | undefined;
+  /** The files with logs. Of a file that also holds state, only the logs are read. */
+  readonly logs: LogFile[];
+  /** The files that hold state, and the other output beside them. Queries read them, and an analysis of logs does not. */
+  readonly aside: LogFile[];
+  /** The number of lines of state. */
+  readonly lines: number;
+  readonly warnings: string[];
+  /** What was not read completely, as clauses. */
+  readonly gaps: string[];
+}
+
+const NAMES_SHOWN = 3;
+
+export async function loadSystem(
+  files: readonly LogFile[],
+  context: RunContext,
+  timezone?: string,
+): Promise<LoadedSystem> {
+  const map = new SystemMap();
+  const states = files.filter(({ state }) => state);
+  if (states.length === 0)
+    return { map, cluster: undefined, logs: [...files], aside: [], lines: 0, warnings: [], gaps: [] };
+  const [{ readState }, { Cluster }, { mapCluster }] = await Promise.all([
+    import('../../input/objects/read-state.ts'),
+    import('./cluster.ts'),
+    import('./fill-map.ts'),
+  ]);
+  const snapshot = emptySnapshot();
+  const [warnings, cut, mixed] = [[] as string[], [] as string[], new Set<LogFile>()];
+  let lines = 0;
+  for (const file of states) {
+    const listings = snapshot.listings.length;
+    const report = await readState(file, snapshot, {
+      deadlineMs: context.deadlineMs,
+      ...(context.signal && { signal: context.signal }),
+    });
+    warnings.push(...report.warnings);
+    lines += report.lines - report.logLines;
+    if (report.logLines > 0) mixed.add(file);
+    if (!report.isIncomplete) continue;
+    cut.push(file.name);
+    snapshot.listings.length = listings;
+  }
+  const written = files.flatMap((file): LogFile | [] =>
+    mixed.has(file) ? { ...file, state: { onlyLogs: true } } : file.state ? [] : file,
+  );
+  const ends = (await readTimeSpans(written, timezone, context)).map(({ endMs }) => endMs);
+  const cluster = new Cluster(snapshot, ends.length > 0 ? ends.reduce((a, b) => Math.max(a, b)) : undefined);
+  mapCluster(cluster, map);
+  const others = new Set(
+    cluster.objects.length > 0 ? written.filter((file) => isOtherOutput(file, map)) : [],
+  );
+  const { nowMs, basis } = cluster.clock;
+  const damaged = [...snapshot.damage, ...cut];
+  if (snapshot.damage.length > 0)
+    warnings.push(
+      `${listAndCount(snapshot.damage, NAMES_SHOWN)}: not valid JSON or YAML from this line, so its objects were left out. Save the output again.`,
+    );
+  if (others.size > 0)
+    warnings.push(
+      `${listAndCount([...others], NAMES_SHOWN, ({ name }) => name)}: neither state nor a log, so not analyzed; query_logs can search it.`,
+    );
+  return {
+    map,
+    cluster,
+    logs: written.filter((file) => !others.has(file)).map((file) => withContainerName(file, map)),
+    aside: [
+      ...states.map((file) => ({ ...file, state: basis === 'none' ? {} : { takenMs: nowMs } })),
+      ...others,
+    ],
+    lines,
+    warnings,
+    gaps:
+      damaged.length > 0
+        ? [`${counted(damaged.length, 'part')} of the state could not be read (see warnings)`]
+        : [],
+  };
+}
+
+const CLOCK = /\d\d:\d\d:\d\d|(?<![\w.])1\d{9}/;
+const LOG_NAME = /(?:^|[/._-])logs?(?:[._-]|\d|$)|\.(?:out|err)$/i;
+
+/** Whether a file beside the state is the output of another command: it has no times, no stack trace, and no log's name. */
+function isOtherOutput(file: LogFile, map: SystemMap): boolean {
+  const name = file.name.slice(file.name.lastIndexOf('/') + 1);
+  if (file.state || file.bytes === 0 || LOG_NAME.test(name) || map.get(name.split('.', 1)[0] ?? ''))
+    return false;
+  const head = fileHead(file);
+  return /(?:^|\/)cluster-info\//.test(file.name) || !(CLOCK.test(head) || head.split('\n').some(isFrame));
+}
+
+/** Makes `web-0.istio-proxy.log` a log of `web-0`, if the map has that component. */
+function withContainerName(file: LogFile, map: SystemMap): LogFile {
+  const [, folder = '', owner = '', container] =
+    /^(.{0,4096}\/)?([^/.]{1,253})\.([a-z][a-z\d-]{0,62})\.log$/.exec(file.source ?? file.name) ?? [];
+  if (container === undefined || !map.get(owner) || map.get(`${owner}.${container}`)) return file;
+  return { ...file, source: `${folder}${owner}.log#${container}` };
+}
+
+/** All files of a system as queries read them: each once, with its events and journal lines. */
+export function queriedFiles(logs: readonly LogFile[], { aside }: Pick<LoadedSystem, 'aside'>): LogFile[] {
+  const states = new Map(aside.map((file) => [file.path, file.state]));
+  const paths = new Set(logs.map(({ path }) => path));
+  return [
+    ...logs.map((file) => (file.state ? { ...file, state: states.get(file.path) ?? {} } : file)),
+    ...aside.filter(({ path }) => !paths.has(path)),
+  ];
+}
+
+/** Like `findFiles`, for a tool that needs of the state among some paths only the names that it gives. */
+export async function findWithMap(
+  paths: readonly string[],
+  options: FindOptions,
+): Promise<{ found: FoundFiles; map: SystemMap }> {
+  const found = await findFiles(paths, options);
+  const { map, logs, aside } = await loadSystem(found.files, options);
+  return { found: { ...found, files: [...logs, ...aside.filter(({ state }) => !state)] }, map };
+}
