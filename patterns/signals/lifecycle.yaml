@@ -1574,22 +1574,6 @@
       - '10:00:06 super: task exited with return code 0'
       - '10:00:06 super: worker finished'
 
-- signal: node-not-ready
-  summary: Kubernetes reports that a node stopped reporting or cannot run pods.
-  tone: bad
-  about: self
-  phrases:
-    kubernetes:
-      - 'status is now: NodeNotReady'
-      - '{Ready=Unknown|Ready=False} {NodeStatusUnknown|KubeletNotReady}'
-  cases:
-    says:
-      - '55s  Normal  NodeNotReady  node/worker3  Node worker3 status is now: NodeNotReady'
-      - 'Ready=Unknown NodeStatusUnknown Kubelet stopped posting node status.'
-    silent:
-      - '2m  Normal  NodeReady  node/worker3  Node worker3 status is now: NodeReady'
-      - 'Ready=True KubeletReady kubelet is posting ready status'
-
 - signal: node-cordoned
   summary: A Kubernetes node was cordoned.
   tone: neutral
@@ -1609,7 +1593,7 @@
   about: self
   phrases:
     kubernetes:
-      - '{FailedScheduling|pod is Unschedulable}'
+      - 'FailedScheduling'
   cases:
     says:
       - '75s  Warning  FailedScheduling  pod/gates-1  0/3 nodes are available: 3 Insufficient cpu.'

@@ -42,10 +42,10 @@ export async function querySql(args: SqlArguments, context: SqlContext): Promise
   const timezone = checkTimezone(args.timezone) ?? analysis?.timezone;
   const requested = parseRequestedRange(args.since, args.until, timezone);
   const load = async (): Promise<Database> => {
-    const { logs, others } = await openInputs(analysis ?? { paths: paths ?? [] }, context);
+    const { logs, ...rest } = await openInputs(analysis ?? { paths: paths ?? [] }, context);
     const { range, warnings } = await resolveRange(requested, logs.files, timezone, context);
     const names = nodes?.flatMap((name) => [name, ...(logs.nodesNamed?.(name) ?? [])]);
-    const inputs = { logs: { ...logs, timezone, warnings: [...warnings, ...logs.warnings] }, others };
+    const inputs = { logs: { ...logs, timezone, warnings: [...warnings, ...logs.warnings] }, ...rest };
     return loadDatabase(inputs, { ...range, nodes: names }, limits, context);
   };
   const key = JSON.stringify([id, paths, context.baseFolder, requested, nodes, timezone]);

@@ -1,7 +1,9 @@
 // Names the instances of services, and relates their nodes to the services and machines that their records name.
+
 import { distinct, groupBy } from '../common/collections.ts';
 import { hostInName, type Instance } from '../logs/formats/json/instance.ts';
 import { addressInHostName, joinHostPort } from './address.ts';
+import { JOINED_LOG } from './display-names.ts';
 import type { SystemMap } from './map.ts';
 import { baseName, isOpaqueId } from './names.ts';
 import type { Node } from './node.ts';
@@ -113,11 +115,13 @@ export function addDeclared(directory: NodeDirectory): void {
 /** Adds the nodes that have logs to the map, with the addresses and ports that the logs show. */
 export function mapNodes(nodes: readonly Node[], map: SystemMap): void {
   for (const { name, service, cluster, hosts, ports } of nodes) {
+    // One of several logs that were saved into the file of a service.
+    const joined = JOINED_LOG.test(name) ? map.get(name.replace(JOINED_LOG, ''))?.name : undefined;
     const isPeer = nodes.length > 1 && cluster === baseName(name) && cluster !== name.toLowerCase();
     map.add({
       name,
       kind: 'instance',
-      service: map.get(name) ? undefined : (service ?? (isPeer ? cluster : undefined)),
+      service: map.get(name) ? undefined : (joined ?? service ?? (isPeer ? cluster : undefined)),
     });
     for (const host of hosts) if (map.ownerOf(host) === undefined) map.addAddress(host, name);
     for (const port of ports)

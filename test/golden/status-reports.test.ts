@@ -28,12 +28,12 @@ const analyse = async (scenario: string, file: string) =>
 
 describe.each(['describe-pods.txt', 'pods.yaml', 'pods.json'])('%s', (file) => {
   it.each([
-    ['memory-limit', 'memory-exhaustion', /^payments-/, 'OOMKilled'],
-    ['memory-loop', 'memory-exhaustion', /^permits-/, 'OOMKilled'],
-    ['killed', 'node-crash', /^permits-/, '137'],
+    ['memory-limit', 'memory-exhaustion', /^payments/, 'OOMKilled'],
+    ['memory-loop', 'memory-exhaustion', /^permits/, 'OOMKilled'],
+    ['killed', 'node-crash', /^permits/, '137'],
     ['wrong-port', 'crash-loop', /^gates/, /Back-?off/i],
-    ['missing-image', 'crash-loop', /^gates/, /ImagePull/],
-    ['no-room', 'crash-loop', /^gates/, /Insufficient memory/],
+    ['missing-image', 'misconfiguration', /^gates/, /ImagePull/],
+    ['no-room', 'unschedulable-workload', /^gates/, /Insufficient memory/],
     ['evicted', 'disk-full', /^payments/, /EmptyDir/],
   ])('names the pod of %s, and quotes the line', async (scenario, pattern, pod, words) => {
     const [first] = (await analyse(scenario, file)).findings;
@@ -45,20 +45,24 @@ describe.each(['describe-pods.txt', 'pods.yaml', 'pods.json'])('%s', (file) => {
   });
 
   it.each(['healthy-steady', 'healthy-release'])('finds nothing in %s', async (scenario) => {
-    const { findings, warnings = [] } = await analyse(scenario, file);
-    expect(findings).toEqual([]);
-    expect(warnings).toEqual(file.endsWith('.txt') ? [expect.stringContaining('has ages')] : []);
+    const { findings, objects, objects_fine, warnings, verdict } = await analyse(scenario, file);
+    expect({ findings, objects, objects_fine, warnings }).toEqual({
+      findings: [],
+      objects: [],
+      objects_fine: '6 pods',
+    });
+    expect(verdict).toMatch(/^No failure found/);
   });
 });
 
 it.each([
-  ['pods.txt', 'memory-loop', /^permits-.* exits repeatedly/],
-  ['events.txt', 'failing-probe', /^payments-.* restarted repeatedly by its liveness probe/],
-  ['events.txt', 'no-room', /^gates.* cannot be scheduled/],
-  ['describe-pods.txt', 'missing-volume', /^permits.* cannot be started/],
-  ['events.yaml', 'missing-volume', /^permits.* cannot be started/],
-  ['events.yaml', 'worker-crash', /worker3 was not ready/],
-  ['describe-nodes.txt', 'worker-crash', /worker3 was not ready/],
+  ['pods.txt', 'memory-loop', /^Pod permits-.* keeps exiting/],
+  ['events.txt', 'failing-probe', /^Pod payments-.* killed by its probe/],
+  ['events.txt', 'no-room', /^Pod gates.* cannot be scheduled/],
+  ['describe-pods.txt', 'missing-volume', /permits.* cannot start .*secret "permits" not found/],
+  ['events.yaml', 'missing-volume', /permits.* cannot start .*secret "permits" not found/],
+  ['events.yaml', 'worker-crash', /Node worker3 has Ready=/],
+  ['describe-nodes.txt', 'worker-crash', /Node worker3 has Ready=/],
 ])('%s tells of %s', async (file, scenario, title) => {
   expect((await analyse(scenario, file)).findings[0]?.title).toMatch(title);
 });
@@ -83,13 +87,13 @@ describe('an earlier exit recorded in a status', () => {
     const { findings } = await analyzeFiles({ 'pods.yaml': status, 'shop.log': logAfter(60_000) });
     expect(findings[0]?.pattern).toBe('memory-exhaustion');
   });
-  it('is left out with a warning if they begin hours later', async () => {
-    const { findings, warnings } = await analyzeFiles({
+  it('is history if they begin hours later', async () => {
+    const { findings, objects } = await analyzeFiles({
       'pods.yaml': status,
       'shop.log': logAfter(7_200_000),
     });
     expect(findings).toEqual([]);
-    expect(warnings?.join()).toContain('terminated long before the logs begin');
+    expect(objects).toEqual([]);
   });
 });
 
@@ -143,6 +147,6 @@ it('continues after the last output of a container, which describe prints at the
   const [first] = (await analyzeFiles({ 'pods.txt': text })).findings;
   expect(first).toMatchObject({
     pattern: 'memory-exhaustion',
-    culprits: [expect.stringMatching(/^payments-/)],
+    culprits: [expect.stringMatching(/^payments/)],
   });
 });

@@ -16,19 +16,21 @@ import type { Analysis, Finding } from './types.ts';
 const MAX_SUSPECTS = 3;
 const NAMES_SHOWN = 8;
 
-/** The culprits of the findings that come from objects or are confirmed, and of the first finding beside them. */
+/** If an object is broken: the culprits of the first finding, and of those that come from objects or are confirmed and go on. */
 export function suspectRows(
   shown: readonly Conclusion[],
   findings: readonly Finding[],
   state: StateDiagnosis | undefined,
 ): NonNullable<Analysis['suspects']> {
-  const hasFault = shown.some(({ ranked }) => ranked.lead.fault);
+  if (!shown.some(({ ranked }) => ranked.lead.fault)) return [];
   return shown
     .flatMap(({ ranked, role, culprits, nodes }, i) => {
       const { fault } = ranked.lead;
       const [finding, [line] = []] = [findings[i], findings[i]?.evidence];
       const counts =
-        role === 'root-cause' && isSerious(ranked) && (fault || ranked.isConfirmed || (hasFault && i === 0));
+        role === 'root-cause' &&
+        isSerious(ranked) &&
+        (fault || i === 0 || (ranked.isConfirmed && finding?.end === null));
       if (!counts || !finding || !line || culprits.length === 0) return [];
       const effects = state?.faults.filter(({ cause }) => cause && cause === fault) ?? [];
       const victims = fault

@@ -1,6 +1,6 @@
 /** The results of the tests on requests, as changes. */
 
-import { distinct, groupBy, tally } from '../../common/collections.ts';
+import { distinct, groupBy, soleItem, tally } from '../../common/collections.ts';
 import { duration, percent, perMinute } from '../../common/format-numbers.ts';
 import { contains, type Interval, overlap } from '../../common/interval.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
@@ -54,11 +54,14 @@ export function requestChanges(survey: RequestSurvey, requested: Interval): Chan
   ].filter(({ startMs = 0, endMs }) => overlap(requested, { startMs, endMs }));
 }
 
+/** A value that some requests share. */
+type Trait = Pick<Attribute, 'name' | 'value'>;
+
 /** A request as a record. `quoted` is the part of the message that stands in its file. */
 function sampleOfRequest(
   { file, line, timeMs, operation, outcome }: Request,
   message: string,
-  traits: readonly Attribute[] = [],
+  traits: readonly Trait[] = [],
   quoted = operation.name,
 ): RecordSample {
   const fields = Object.fromEntries(traits.map(({ name, value }) => [name, value]));
@@ -72,7 +75,7 @@ type Origins = BadRequests['origins'];
 function slowSample(
   origins: Origins,
   { operations, tookMs, usualMs }: RequestGroup,
-  traits: readonly Attribute[],
+  traits: readonly Trait[],
   { byOperation }: RequestSurvey,
 ): RecordSample {
   const example =
@@ -87,7 +90,7 @@ function slowSample(
   );
 }
 
-function errorSample(origins: Origins, traits: readonly Attribute[]): RecordSample {
+function errorSample(origins: Origins, traits: readonly Trait[]): RecordSample {
   const example = mainError(origins);
   const { operation, error = '', outcome } = example;
   const message = `${operation.name} ${outcome === 'rejected' ? 'was rejected' : 'failed'}${error && ` (${error})`}`;
@@ -266,7 +269,7 @@ function traitsOf(
   origins: readonly Request[],
   selectors: readonly Selector[],
   { requests, byOperation }: RequestSurvey,
-): Attribute[] {
+): Trait[] {
   const sampled = evenSample(origins, MAX_SAMPLED);
   const [{ operation, error = '' } = { operation: undefined }] = sampled;
   const bad = new Set(origins);
@@ -275,13 +278,15 @@ function traitsOf(
   );
   const usual = tally(peers.flatMap(({ attributes }) => attributes));
   const isCall = sampled[0]?.callee !== undefined;
-  return [...tally(sampled.flatMap(({ attributes }) => attributes))]
+  const callee = soleItem(sampled.map((one) => one.callee));
+  const traits = [...tally(sampled.flatMap(({ attributes }) => attributes))]
     .flatMap(([attribute, count]) => {
       const { name, value, role } = attribute;
       const isTold =
         error.includes(value) ||
         operation?.name.includes(value) ||
         selectors.some((one) => one.name === name);
+      if (callee !== undefined && PEER.test(name)) return [];
       if (count < sampled.length * TYPICAL_SHARE || isTold || value.length > MAX_TRAIT_CHARS) return [];
       const isRare = 2 * (usual.get(attribute) ?? 0) <= peers.length;
       if (role === 'outcome' && !isRare && sampled[0]?.outcome === 'ok') return [];
@@ -295,12 +300,16 @@ function traitsOf(
     .sort((a, b) => a.rank - b.rank)
     .slice(0, MAX_TRAITS)
     .map(({ attribute }) => attribute);
+  // The callee has its name in the map, whatever address the attributes give.
+  const isAddressed = callee !== undefined && sampled[0]?.attributes.some(({ name }) => PEER.test(name));
+  const isTold = error.includes(callee ?? '') || operation?.name.includes(callee ?? '');
+  return isAddressed && !isTold ? [{ name: 'peer', value: callee }, ...traits] : traits;
 }
 
 /** OpenTelemetry's namespaces for what any request of a protocol has, and its names for what a call addresses. */
 const STANDARD = /^(?:db|net|network|http|url|rpc|server|client|messaging|peer|user_agent)\./;
-const TARGET =
-  /^(?:net\.peer\.name|server\.address|peer\.service|db\.(?:statement|query\.text)|messaging\.destination\.name)$/;
+const TARGET = /^(?:db\.(?:statement|query\.text)|messaging\.destination\.name|url\.path|http\.target)$/;
+const PEER = /^(?:net\.peer\.(?:name|ip|port)|server\.(?:address|port)|peer\.service|url\.full|http\.url)$/;
 
 function trafficChange(shift: TrafficShift): Change[] {
   const { direction, requests, segment, operations, startMs, endMs, isOngoing, count, expected } = shift;

@@ -13,6 +13,7 @@ import {
   type Snapshot,
 } from './api-object.ts';
 import { splitAt } from './documents.ts';
+import { qualifiedKind } from './kinds.ts';
 import { DESCRIBE_START } from './layouts.ts';
 import { ago, subsetsOf } from './tables.ts';
 
@@ -100,7 +101,10 @@ function kindOf(top: Entry): string | undefined {
       : 'ConfigMap';
   if (has('Resource  ')) return 'ResourceQuota';
   if (top.at('Spec').at('PodSelector') !== NONE) return 'NetworkPolicy';
-  return top.get('Kind') ?? SIGNATURES.find(([, key]) => top.at(key) !== NONE)?.[0];
+  const stated = top.get('Kind');
+  return stated
+    ? qualifiedKind(stated, top.get('API Version'))
+    : SIGNATURES.find(([, key]) => top.at(key) !== NONE)?.[0];
 }
 
 /** Type, reason, age (`11s (x8 over 70s)`) and source. */
@@ -127,7 +131,9 @@ export function readDescriptions(passage: Passage, hints: Hints, into: Snapshot)
       deletionTimestamp: top.get('Status')?.startsWith('Terminating') ? 'unknown' : undefined,
       ownerReferences: owner && ownerName ? [{ kind: owner, name: ownerName }] : undefined,
     };
-    const fields = FIELDS[kind]?.(top) ?? { status: { conditions: customConditions(top.at('Status')) } };
+    const fields = (Object.hasOwn(FIELDS, kind) ? FIELDS[kind]?.(top) : undefined) ?? {
+      status: { conditions: customConditions(top.at('Status')) },
+    };
     into.objects.push({ kind, metadata, ...fields, form: 'describe', passages: [part] });
     // People describe the objects that they suspect, so only several pods are taken for all there are.
     if (kind === 'Pod' && parts.length > 1 && !hints.isPartial) into.listings.push({ kind, namespace, file });

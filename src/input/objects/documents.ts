@@ -4,6 +4,7 @@ import { load } from 'js-yaml';
 import { asString, elementsOf, isObject, type JsonObject, membersOf, parseJson } from '../../common/json.ts';
 import { apiObject, type Hints, type Moment, type Passage, type Snapshot, timeOf } from './api-object.ts';
 import { dockerObject } from './docker.ts';
+import { qualifiedKind } from './kinds.ts';
 import { quote } from './quote.ts';
 
 type Syntax = 'json' | 'yaml';
@@ -80,7 +81,8 @@ function parse({ file, line, lines }: Passage, syntax: Syntax, into: Snapshot, i
 function parseYaml(text: string): unknown {
   try {
     // With `json`, the last of two equal keys counts, as it does for kubectl.
-    return load(text, { json: true, maxAliases: MAX_ALIASES });
+    // A bundle's mark for a redacted value would be read as an alias.
+    return load(text.replaceAll('***HIDDEN***', 'HIDDEN'), { json: true, maxAliases: MAX_ALIASES });
   } catch {
     return undefined;
   }
@@ -93,9 +95,12 @@ function addObject(value: unknown, passage: Passage, listKind: string | undefine
   if (!isObject(value)) return;
   const container = dockerObject(value, passage);
   if (container) return void into.objects.push(container);
-  const given = 'api_version' in value ? membersOf(inCamelCase(value)) : value;
+  const isSnakeCase =
+    'api_version' in value || 'involved_object' in value || 'resource_version' in membersOf(value.metadata);
+  const given = isSnakeCase ? membersOf(inCamelCase(value)) : value;
   if (addEvent(given, passage, into)) return;
-  const kind = asString(given.kind) ?? listKind ?? kindByShape(given);
+  const plain = asString(given.kind) ?? listKind ?? kindByShape(given);
+  const kind = plain && qualifiedKind(plain, asString(given.apiVersion));
   // A ControllerRevision holds its template in `data`.
   const moved = kind === 'ControllerRevision' && { spec: membersOf(given.data).spec, data: undefined };
   const { data } = apiObject.safeParse({ ...given, kind, ...moved });

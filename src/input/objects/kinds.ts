@@ -53,3 +53,10 @@ const CLUSTER_WIDE = new Set(['Node', 'Namespace', 'PersistentVolume', 'StorageC
 export function isNamespaced(kind: string): boolean {
   return !CLUSTER_WIDE.has(kind);
 }
+
+/** A kind with its group if it is a custom resource that has the name of a built-in one: `Service.serving.knative.dev`. */
+export function qualifiedKind(kind: string, apiVersion = ''): string {
+  const group = apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')));
+  const isCustom = group.includes('.') && !group.endsWith('.k8s.io');
+  return isCustom && Object.hasOwn(SHORT_NAMES, kind) ? `${kind}.${group}` : kind;
+}

@@ -1,3 +1,4 @@
+import { distinct } from '../../common/collections.ts';
 import type { ApiObject, Place } from './api-object.ts';
 
 /** A longer line is a whole document. Only the words that were found are quoted of it. */
@@ -11,8 +12,10 @@ export function quote(
   { passages, metadata }: Pick<ApiObject, 'passages'> & Partial<Pick<ApiObject, 'metadata'>>,
   ...wanted: (string | undefined)[]
 ): Place {
-  for (const words of [...wanted, metadata?.name]) {
-    if (!words) continue;
+  const spellings = [...wanted, metadata?.name].flatMap((words) =>
+    words ? distinct([words, JSON.stringify(words).slice(1, -1)]) : [],
+  );
+  for (const words of spellings) {
     for (const { file, line, lines } of passages) {
       // This annotation repeats the whole object on one line.
       const at = lines.findIndex(

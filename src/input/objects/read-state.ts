@@ -9,6 +9,9 @@ import { type Section, SectionSplitter } from './sections.ts';
 import { readTable } from './tables.ts';
 import { readUnit } from './units.ts';
 
+/** A truncated line would damage its document, and an annotation can hold a whole manifest. */
+const MAX_LINE_BYTES = 64 * 2 ** 20;
+
 export function readSection(section: Section, into: Snapshot): void {
   const { syntax, hints } = section;
   if (syntax === 'table') readTable(section, hints, into);
@@ -31,7 +34,10 @@ export async function readState(
       return true;
     },
   });
-  const report = await readLines(file, (text, line) => void splitter.push(text, line), options);
+  const report = await readLines(file, (text, line) => void splitter.push(text, line), {
+    maxLineBytes: MAX_LINE_BYTES,
+    ...options,
+  });
   splitter.end();
   return { ...report, logLines };
 }

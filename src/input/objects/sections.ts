@@ -19,7 +19,9 @@ const PROMPT =
   /^(?:[$+❯]|[[(]?[\w.-]{1,40}@\S{1,120}(?: \S{1,120})?[$#]|#(?= (?:kubectl|oc|docker|systemctl) )) (\S.{0,400})/;
 const PRINTS_LOG = /(?:^| )(?:logs|journalctl|cat|tail|stern)(?: |$)/;
 /** What scripts and people put between outputs. */
-const TITLE = /^(?:\s{0,80}$|#|[=*-]{3}|```|No resources found|[A-Z][\w ]{1,20}: [\w.-]{1,63}$)/;
+const TITLE =
+  /^(?:\s{0,80}$|#|[=*-]{3}|```|No resources found|Error from server|error: |Warning: |[A-Z][\w ]{1,20}: [\w.-]{1,63}$)/;
+const CLOCK = /\d\d:\d\d:\d\d/;
 /** The markers that `kubectl cluster-info dump` puts around each log. */
 const LOG_MARKER = /^==== (START|END) logs for container /;
 
@@ -53,6 +55,9 @@ const MAX_PREAMBLE_LINES = 40;
 export function isState(head: string, path = ''): boolean {
   if (BUNDLED.test(path)) return true;
   const lines = head.split(/\r?\n/, MAX_PREAMBLE_LINES);
+  // A script that visits several machines may print anything before a unit.
+  if (lines.some((text, i) => UNIT_START.test(text) && lines[i + 1]?.trimStart().startsWith('Loaded: ')))
+    return true;
   const at = lines.findIndex(
     (text) => startOf(text) !== undefined || !(TITLE.test(text) || PROMPT.test(text)),
   );
@@ -61,7 +66,7 @@ export function isState(head: string, path = ''): boolean {
   if (/^[[{]/.test(first)) return beginsWithJson(rest);
   const syntax = startOf(first);
   if (syntax === 'describe') return /^(?:Namespace|Roles|Labels|IsDefaultClass): {2}/.test(second);
-  if (syntax === 'unit') return second.trimStart().startsWith('Loaded: ');
+
   // The templates of a Helm chart are not YAML yet.
   if (syntax === 'yaml')
     return (
@@ -69,7 +74,7 @@ export function isState(head: string, path = ''): boolean {
       /^[ -]{0,4}(?:api(?:V|_v)ersion|uid): /m.test(rest) &&
       !/\{\{[- ]/.test(rest.split('uid: ', 1)[0] ?? '')
     );
-  return syntax !== undefined;
+  return syntax === 'table';
 }
 
 function startOf(text: string): Syntax | undefined {
@@ -112,6 +117,8 @@ export class SectionSplitter {
   #outside: 'unknown' | 'log' | 'marked log' | 'other output' = 'unknown';
   /** Whether the open description has reached its events, after which a log may follow. */
   #isAtEvents = false;
+  /** People paste a log below the state of its pod. Around units, only a line with a time begins a log. */
+  #followsPod = false;
   #held: [text: string, line: number][] = [];
 
   /** @param path its whole path, since the folder above the root may name a kind */
@@ -144,9 +151,11 @@ export class SectionSplitter {
       this.#open = { syntax, hints: this.#hints, file: this.#file, line, lines: [text] };
       this.#outside = 'unknown';
       this.#isAtEvents = false;
+      this.#followsPod = syntax !== 'unit';
       return true;
     }
-    if (this.#outside === 'unknown' && !TITLE.test(text)) this.#outside = 'log';
+    if (this.#outside === 'unknown' && (this.#followsPod ? !TITLE.test(text) : CLOCK.test(text)))
+      this.#outside = 'log';
     return this.#outside !== 'log' || this.#sink.log(text, line, false);
   };
 

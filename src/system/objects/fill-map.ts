@@ -30,7 +30,11 @@ export function mapCluster(cluster: Cluster, map: SystemMap): void {
     });
     const address = pod.status?.podIP;
     // A pod on its host's network has the host's address, and that of a finished pod may have been given out again.
-    const isOwn = address && !pod.spec?.hostNetwork && map.get(map.ownerOf(address) ?? '')?.kind !== 'host';
+    const isOwn =
+      address &&
+      isAddress(address) &&
+      !pod.spec?.hostNetwork &&
+      map.get(map.ownerOf(address) ?? '')?.kind !== 'host';
     if (isOwn && !isRetired(pod) && pod.status?.phase !== 'Failed') map.addAddress(address, name);
   }
   for (const service of cluster.all('Service')) {

@@ -22,7 +22,7 @@ import {
   wrongAddress,
   wrongTargetPort,
 } from './checks/services.ts';
-import { failedCondition, podsNotCreated, scaledToZero } from './checks/workloads.ts';
+import { failedCondition, lastingWarning, podsNotCreated, scaledToZero } from './checks/workloads.ts';
 import { type Check, DEPTHS, type Problem, type Scene } from './problem.ts';
 
 const CHECKS: readonly Check[] = [
@@ -47,6 +47,7 @@ const CHECKS: readonly Check[] = [
   evicted,
   notReady,
   failedCondition,
+  lastingWarning,
   restarted,
   nodeReturned,
 ];
@@ -71,14 +72,22 @@ export function findFaults(scene: Scene, matters: (problem: Problem) => boolean)
   const servicesOf = (one: Pick<Fault, 'members'>): string[] =>
     distinct(one.members.flatMap(({ culprits }) => culprits.map((name) => scene.map.serviceOf(name))));
   const broken = new Set(folded.filter(isFirm).flatMap(servicesOf));
-  // Among equals, a service comes before those that call it, and the cluster's own pods before the applications.
+  // Among equals, a service comes before those that call it, the cluster's own pods before the
+  // applications, and a reason that many share before others.
   const callsBroken = (one: Pick<Fault, 'members'>): number =>
     Number(servicesOf(one).some((name) => scene.map.calleesOf(name).some((callee) => broken.has(callee))));
   const isApplication = ({ object }: Problem): number => Number(object.metadata.namespace !== 'kube-system');
   const ordered = folded
     .map((one) => ({
       one,
-      keys: [Number(!isFirm(one)), depthOf(one), callsBroken(one), isApplication(one), -(one.sinceMs ?? 0)],
+      keys: [
+        Number(!isFirm(one)),
+        depthOf(one),
+        callsBroken(one),
+        isApplication(one),
+        -servicesOf(one).length,
+        -(one.sinceMs ?? 0),
+      ],
     }))
     .sort((a, b) => a.keys.map((key, i) => key - (b.keys[i] ?? 0)).find(Boolean) ?? 0)
     .map(({ one }) => one);
@@ -136,7 +145,7 @@ function reasonOf({ object, text, depth, certainty, culprits }: Problem, { map }
   ].join('\n');
 }
 
-/** The culprits of some problems. A workload stands for its pods if none of them is spared. */
+/** The culprits of some problems. A workload stands for its pods if none of their revision is spared, except replacements. */
 function culpritsOf(members: readonly Problem[], { cluster, map }: Scene): string[] {
   const names = distinct(members.flatMap(({ culprits }) => culprits));
   const pods = new Set(members.map(({ object }) => object));
@@ -147,6 +156,7 @@ function culpritsOf(members: readonly Problem[], { cluster, map }: Scene): strin
       (one) =>
         pods.has(one) ||
         one.status?.phase === 'Succeeded' ||
+        (pod.status?.phase === 'Failed' && (cluster.createdMs(one) ?? 0) > (cluster.createdMs(pod) ?? 0)) ||
         one.metadata.ownerReferences?.[0]?.name !== revision,
     );
   };

@@ -1,6 +1,7 @@
 /** Infers the state of objects that only their events show, from the last event that changes it. */
 
 import type { ApiObject, ApiShape, ContainerStatus, ObjectEvent } from '../../input/objects/api-object.ts';
+import { isNamespaced } from '../../input/objects/kinds.ts';
 
 type State = (event: ObjectEvent) => Partial<ApiShape> | undefined;
 
@@ -63,11 +64,14 @@ const STATES: Readonly<Record<string, Readonly<Record<string, State>>>> = {
 
 /** @param histories the events of each object, the oldest first */
 export function objectsFromEvents(histories: readonly (readonly ObjectEvent[])[]): ApiObject[] {
+  // A StatefulSet words its deletions differently, and creates the pod again under the same name.
   const deleted = new Set(
     histories
       .flat()
       .flatMap(({ reason, message }) =>
-        reason === 'SuccessfulDelete' ? message.split(' ').slice(2, 3) : [],
+        reason === 'SuccessfulDelete' && message.startsWith('Deleted pod: ')
+          ? message.split(' ').slice(2, 3)
+          : [],
       ),
   );
   return histories.flatMap((events) => {
@@ -76,10 +80,17 @@ export function objectsFromEvents(histories: readonly (readonly ObjectEvent[])[]
       return states && Object.hasOwn(states, event.reason) ? states[event.reason]?.(event) : undefined;
     };
     // The containers of an evicted pod are stopped after the eviction.
-    const last = events.findLast(({ reason }) => reason === 'Evicted') ?? events.findLast(stateAfter);
+    const last =
+      events.findLast(({ reason }) => reason === 'Evicted') ?? events.findLast(stateAfter) ?? events.at(-1);
     if (last === undefined || deleted.has(last.name)) return [];
     const { kind, name, namespace, place } = last;
     const passages = [{ ...place, lines: [place.text] }];
-    return { kind, metadata: { name, namespace }, ...stateAfter(last), form: 'events', passages };
+    return {
+      kind,
+      metadata: { name, namespace: isNamespaced(kind) ? namespace : undefined },
+      ...stateAfter(last),
+      form: 'events',
+      passages,
+    };
   });
 }

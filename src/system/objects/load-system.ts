@@ -39,10 +39,11 @@ export async function loadSystem(
   const states = files.filter(({ state }) => state);
   if (states.length === 0)
     return { map, cluster: undefined, logs: [...files], aside: [], lines: 0, warnings: [], gaps: [] };
-  const [{ readState }, { Cluster }, { mapCluster }] = await Promise.all([
+  const [{ readState }, { Cluster }, { mapCluster }, { firstReadyTimes, statusesOf }] = await Promise.all([
     import('../../input/objects/read-state.ts'),
     import('./cluster.ts'),
     import('./fill-map.ts'),
+    import('./pods.ts'),
   ]);
   const snapshot = emptySnapshot();
   const [warnings, cut, mixed] = [[] as string[], [] as string[], new Set<LogFile>()];
@@ -69,6 +70,22 @@ export async function loadSystem(
   const others = new Set(
     cluster.objects.length > 0 ? written.filter((file) => isOtherOutput(file, map)) : [],
   );
+  const readyMsOf = firstReadyTimes(cluster, map);
+  // If the state knows of no restart, it is older than the previous log.
+  const restarted = new Set(
+    cluster.pods
+      .filter((pod) => statusesOf(pod).some(({ restartCount }) => restartCount))
+      .map((pod) => map.serviceOf(cluster.nameOf(pod))),
+  );
+  const early = new Set(
+    written.filter(
+      (file) =>
+        PREVIOUS_RUN.test(file.name) &&
+        restarted.has(map.serviceOf(ownerOf(file))) &&
+        readyMsOf(ownerOf(file)) !== undefined &&
+        !others.has(file),
+    ),
+  );
   const { nowMs, basis } = cluster.clock;
   const damaged = [...snapshot.damage, ...cut];
   if (snapshot.damage.length > 0)
@@ -79,13 +96,20 @@ export async function loadSystem(
     warnings.push(
       `${listAndCount([...others], NAMES_SHOWN, ({ name }) => name)}: neither state nor a log, so not analyzed; query_logs can search it.`,
     );
+  if (early.size > 0)
+    warnings.push(
+      `${listAndCount([...early], NAMES_SHOWN, ({ name }) => name)}: from the first start of a pod that has been ready since, so not analyzed; query_logs can search it.`,
+    );
   return {
     map,
     cluster,
-    logs: written.filter((file) => !others.has(file)).map((file) => withContainerName(file, map)),
+    logs: written
+      .filter((file) => !others.has(file) && !early.has(file))
+      .map((file) => withContainerName(file, map)),
     aside: [
       ...states.map((file) => ({ ...file, state: basis === 'none' ? {} : { takenMs: nowMs } })),
       ...others,
+      ...early,
     ],
     lines,
     warnings,
@@ -96,15 +120,23 @@ export async function loadSystem(
   };
 }
 
+const PREVIOUS_RUN = /(?:^|[/._-])previous\.\w{1,8}(?:\.gz)?$/;
+
+/** The pod or workload that a log is named after. */
+function ownerOf({ name, source = name }: LogFile): string {
+  return source.slice(source.lastIndexOf('/') + 1).split('.', 1)[0] ?? '';
+}
+
 const CLOCK = /\d\d:\d\d:\d\d|(?<![\w.])1\d{9}/;
 const LOG_NAME = /(?:^|[/._-])logs?(?:[._-]|\d|$)|\.(?:out|err)$/i;
 
 /** Whether a file beside the state is the output of another command: it has no times, no stack trace, and no log's name. */
 function isOtherOutput(file: LogFile, map: SystemMap): boolean {
-  const name = file.name.slice(file.name.lastIndexOf('/') + 1);
-  if (file.state || file.bytes === 0 || LOG_NAME.test(name) || map.get(name.split('.', 1)[0] ?? ''))
-    return false;
+  if (file.state || file.bytes === 0) return false;
   const head = fileHead(file);
+  // kubectl's answer if it has no log to give.
+  if (/^Error from server.{0,1000}\s{0,4}$/.test(head)) return true;
+  if (LOG_NAME.test(file.name.slice(file.name.lastIndexOf('/') + 1)) || map.get(ownerOf(file))) return false;
   return /(?:^|\/)cluster-info\//.test(file.name) || !(CLOCK.test(head) || head.split('\n').some(isFrame));
 }
 

@@ -73,7 +73,7 @@ export const RECENT_MS = 3_600_000;
 const MAX_MESSAGE_CHARS = 240;
 /** The parts of Kubernetes' messages that add nothing. */
 const FILLER =
-  / ?preemption: .*|rpc error: code = \w{1,40} desc = |\(combined from similar events\): |Error creating: |^Error: /g;
+  / ?(?:no new claims to deallocate, )?preemption: .*|rpc error: code = \w{1,40} desc = |\(combined from similar events\): |Error creating: |^Error: /g;
 
 /** A message of the platform, masked and shortened in the middle: its start says what failed, and its end why. */
 export function brief(message: string | undefined, maxChars = MAX_MESSAGE_CHARS): string {

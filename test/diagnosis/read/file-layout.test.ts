@@ -101,14 +101,3 @@ describe('duplicated records', () => {
     expect((await analyzeFiles({ 'shop.log': text })).summary.events).toBe(events);
   });
 });
-
-it('does not take the first and last time of a Kubernetes event for a duplicate', async () => {
-  const rows = Array.from(
-    { length: 9 },
-    (_, i) => `  Normal  Pulled  ${20 - 2 * i}m (x2 over ${21 - 2 * i}m)  kubelet  image ${i}\n`,
-  );
-  const { summary } = await analyzeFiles({
-    'pod.txt': `Name:  mill\nNamespace:  shop\nEvents:\n${rows.join('')}`,
-  });
-  expect(summary.events).toBe(18);
-});

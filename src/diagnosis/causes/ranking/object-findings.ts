@@ -18,6 +18,7 @@ import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { mentions, namesOf, type StateDiagnosis } from './faults.ts';
 import type { Named } from './name-episodes.ts';
 import type { Ranked } from './ranked.ts';
+import { LIKELY } from './score.ts';
 
 /** Chosen, not fitted. A fault that is confirmed has at least `confirmed`, and any other at most `unconfirmed`. */
 const CONFIDENCE = {
@@ -49,8 +50,8 @@ interface Weighed {
 
 /**
  * Adds the faults that have no deeper cause to the findings of the logs. They come first, and the findings that they
- * explain become their consequences. An incident that none of them explains stays first if its own cause is confirmed,
- * or the faults are doubtful or much older.
+ * explain become their consequences. An incident that none of them explains stays first if its own cause is confirmed, or
+ * is likely and out of their reach, or if the faults are doubtful or much older.
  */
 export function withFaults(
   named: Named,
@@ -88,28 +89,25 @@ export function withFaults(
   const nodes = new Map(timelines.flatMap(({ knownNodes }) => knownNodes.map((node) => [node.name, node])));
   const nodeNamed = (name: string): Node =>
     nodes.get(name) ?? { name, cluster: name, streams: [], hosts: new Set(), ports: new Set() };
+  const isAmong = (name: string, { culprits }: Fault): boolean =>
+    culprits.includes(name) || culprits.includes(state.map.serviceOf(name));
   const isOwn = ({ fault }: Weighed, { lead }: Ranked): boolean =>
-    lead.candidate.culprits.some(({ name }) =>
-      fault.culprits.some((one) => one === name || one === state.map.serviceOf(name)),
-    );
-  /** A confirmed finding in a container's own log, such as a full disk, is why it is down. */
+    lead.candidate.culprits.some(({ name }) => isAmong(name, fault));
+  /** Whether a finding in a container's own log, such as a full disk, can be why it is down. */
+  const mayCause = ({ lead }: Ranked, { fault }: Weighed): boolean =>
+    ['pod', 'readiness', 'past'].includes(fault.depth) &&
+    (GENERIC.has(fault.pattern) || fault.depth === 'readiness') &&
+    !GENERIC.has(lead.pattern.id) &&
+    lead.pattern.role !== 'symptom' &&
+    lead.candidate.evidence.some(({ node: { name } }) => isAmong(name, fault));
   const causeOf = (one: Weighed): Ranked | undefined =>
-    (GENERIC.has(one.fault.pattern) || one.fault.depth === 'readiness') &&
-    one.fault.object.kind !== 'Node' &&
-    !isBase(one)
-      ? named.findings.find(
-          (root) =>
-            !root.cause &&
-            root.isConfirmed &&
-            !GENERIC.has(root.lead.pattern.id) &&
-            root.lead.pattern.causes.includes(one.fault.pattern) &&
-            root.lead.nodes.some(
-              ({ name }) =>
-                one.fault.culprits.includes(state.map.serviceOf(name)) || one.fault.culprits.includes(name),
-            ) &&
-            one.fault.depth !== 'shared',
-        )
-      : undefined;
+    named.findings.find(
+      (root) =>
+        !root.cause &&
+        root.isConfirmed &&
+        mayCause(root, one) &&
+        root.lead.pattern.causes.includes(one.fault.pattern),
+    );
   const causes = new Map(chosen.map((one) => [one, causeOf(one)]));
   const explainerOf = memoize((root: Ranked): Weighed | undefined => {
     const { interval } = root.lead.candidate;
@@ -117,6 +115,7 @@ export function withFaults(
     return chosen.find(
       (one) =>
         isSolid(one) &&
+        !mayCause(root, one) &&
         root.lead.nodes.some(({ name }) => one.reaches(name)) &&
         (!root.lead.isTimed || coincides(one.fault, interval)) &&
         (!root.isConfirmed ||
@@ -153,7 +152,16 @@ export function withFaults(
   const isDoubtful = chosen.every(
     (one) => !isSolid(one) || (one.fault.sinceMs ?? Infinity) < (incident?.startMs ?? 0) - RECENT_MS,
   );
-  const logsLead = first && !explainerOf(first) && !explainsIncident && (first.isConfirmed || isDoubtful);
+  const isElsewhere = ({ lead, confidence }: Ranked): boolean =>
+    confidence >= LIKELY &&
+    !GENERIC.has(lead.pattern.id) &&
+    lead.pattern.role !== 'symptom' &&
+    !lead.nodes.some(({ name }) => chosen.some((one) => one.reaches(name) || isBase(one)));
+  const logsLead =
+    first &&
+    !explainerOf(first) &&
+    !explainsIncident &&
+    (first.isConfirmed || isDoubtful || isElsewhere(first));
   const ofObjects = chosen.flatMap((one) => [causes.get(one) ?? [], findingOf(one)].flat());
   const names = new Map([...named.names].map(([episode, name]) => [episode, revise(name)]));
   for (const one of chosen.filter(isSolid).toReversed())
@@ -187,13 +195,11 @@ function weigh(fault: Fault, state: StateDiagnosis, episodes: readonly Episode[]
     ({ startMs, endMs, isOngoing }) =>
       startMs === undefined || coincides(fault, { startMs, endMs: isOngoing ? undefined : endMs }),
   );
-  const citing = during.flatMap(({ changes }) =>
-    changes.filter(
-      (one) =>
-        isComplaint(one) &&
-        names.some((name) => mentions(quoteRecord(one.sample, Infinity).toLowerCase(), name)),
-    ),
-  );
+  const cites = (one: Change, some: readonly string[]): boolean => {
+    const text = quoteRecord(one.sample, Infinity).toLowerCase();
+    return isComplaint(one) && some.some((name) => mentions(text, name));
+  };
+  const citing = during.flatMap(({ changes }) => changes.filter((one) => cites(one, names)));
   const callers = new Set(citing.flatMap(({ nodes }) => nodes));
   const reaches = (node: string): boolean => reached.has(map.serviceOf(node)) || callers.has(node);
   // An error that names a callee which the fault does not reach has another cause.
@@ -211,9 +217,7 @@ function weigh(fault: Fault, state: StateDiagnosis, episodes: readonly Episode[]
   return {
     fault,
     effects,
-    episodes: during.filter(({ first, main, suspect }) =>
-      [first, main, suspect].some((one) => one?.nodes.some(reaches)),
-    ),
+    episodes: during.filter(({ first, main, suspect }) => [first, main, suspect].some(isEffect)),
     isCited: citing.some(isErrorBurst),
     reaches,
   };
@@ -290,9 +294,11 @@ function objectFinding(
   const hasVictims = effects.length > 0 || episodes.length > 0 || !(depth === 'unit' || depth === 'node');
   const isConfirmed =
     !isOvershadowed && (certainty === 'stated' ? hasVictims : isCited && certainty !== 'leftover');
+  // That a container failed is certain, also if it is open whether that matters.
+  const base = CONFIDENCE[endMs === undefined ? certainty : 'likely'];
   const confidence = isConfirmed
-    ? Math.max(CONFIDENCE[certainty], CONFIDENCE.confirmed)
-    : Math.min(CONFIDENCE[certainty], CONFIDENCE.unconfirmed);
+    ? Math.max(base, CONFIDENCE.confirmed)
+    : Math.min(base, CONFIDENCE.unconfirmed);
   const lead = {
     candidate,
     detector: { id: 'objects' },

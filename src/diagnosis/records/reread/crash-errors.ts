@@ -4,6 +4,7 @@ import { groupBy } from '../../../common/collections.ts';
 import type { RunContext } from '../../../common/run-context.ts';
 import { type ApiObject, timeOf } from '../../../input/objects/api-object.ts';
 import type { LogEvent, LogFile } from '../../../logs/event.ts';
+import { isProblem } from '../../../logs/event.ts';
 import { readRecords } from '../../../logs/indexing/read-records.ts';
 import { retain } from '../../../logs/lazy-event.ts';
 import { errorLine, parseStackTrace } from '../../../logs/stack-trace.ts';
@@ -20,6 +21,8 @@ const MAX_LOGS = 50;
 /** The reason for an exit is among this many last records of its run, and this many last lines of its file. */
 const LAST_RECORDS = 20;
 const LAST_LINES = 5_000;
+/** Standard output and standard error are not in order, so the very last record may be a routine one. */
+const FINAL_RECORDS = 3;
 /** The time of an exit is given in whole seconds. */
 const ROUNDING_MS = 1_000;
 /** What `kubectl logs` prints in place of a log that it cannot get. */
@@ -120,14 +123,21 @@ async function lastRecords(
   return records;
 }
 
-/** The cause in the last stack trace, else the last error, else the last line if the run ended with it. */
+/** The cause in the last stack trace, else the last error, else the last output of a run that ended, unless it is routine. */
 function innermostError(
   records: readonly LogEvent[],
   isFinal: boolean,
 ): (Omit<LoggedError, 'file' | 'node'> & { rank: number }) | undefined {
   const traced = records.findLast((event) => parseStackTrace(event));
   const failed = records.findLast((event) => errorLine(event) !== undefined);
-  const event = traced ?? failed ?? (isFinal ? records.at(-1) : undefined);
+  const event =
+    traced ??
+    failed ??
+    (isFinal
+      ? records
+          .slice(-FINAL_RECORDS)
+          .findLast(({ level, rest }) => level === undefined || isProblem(level) || rest)
+      : undefined);
   if (event === undefined) return undefined;
   const trace = parseStackTrace(event);
   const { rest = [] } = event.own ?? event;

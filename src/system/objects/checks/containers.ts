@@ -305,7 +305,8 @@ export const crashing = ofPods((pod, scene) => {
     text: clauses('', isLoop ? 'keeps exiting' : 'has exited', subject, counts && `: ${counts}`, text),
     evidence: lines(...evidence, backOff?.place ?? (state?.waiting && quote(pod, state.waiting.reason))),
     certainty: isOver ? 'leftover' : !isLoop && CLEAN_EXITS.has(exit.exitCode ?? 1) ? 'weak' : 'stated',
-    sinceMs: (isLoop ? backOff?.firstMs : undefined) ?? atMs,
+    // The last exit of a loop does not show when it began.
+    sinceMs: isLoop ? (probeKill(cluster.eventsOf(pod)) ?? backOff)?.firstMs : atMs,
   };
 });
 

@@ -93,6 +93,16 @@ export const nodeCondition: Check = ({ cluster }) =>
     const first = bad.find(({ type }) => type === 'Ready') ?? bad[0];
     if (first === undefined) return [];
     const { name } = node.metadata;
+    // Its conditions taint it, which keeps new pods away.
+    const barred = cluster
+      .all('Pod')
+      .filter(
+        (pod) =>
+          !pod.spec?.nodeName &&
+          (conditionOf(pod, 'PodScheduled')?.message ?? cluster.eventsOf(pod).at(-1)?.message)?.includes(
+            'taint',
+          ),
+      );
     const affects = downOn(name, cluster);
     const events = cluster.eventsOf(node);
     const isDrained =
@@ -115,7 +125,7 @@ export const nodeCondition: Check = ({ cluster }) =>
       ),
       culprits: [name],
       evidence: [quote(node, first.message && `${first.type} `, first.message?.slice(0, 40), first.reason)],
-      affects,
+      affects: [...affects, ...barred],
       certainty: isDrained && affects.length === 0 ? 'leftover' : 'stated',
       sinceMs:
         timeOf(first.lastTransitionTime) ??

@@ -6,7 +6,7 @@ import { kindNamed } from '../../../input/objects/kinds.ts';
 import { quote } from '../../../input/objects/quote.ts';
 import { callsOf, serviceOf } from '../calls.ts';
 import { type Cluster, matches, WORKLOADS } from '../cluster.ts';
-import { conditionOf, isDown, isRetired, replicasOf } from '../pods.ts';
+import { conditionOf, FIRST_START_MS, isDown, isRetired, replicasOf } from '../pods.ts';
 import { brief, type Check, clauses, lastWarning, type Problem, RECENT_MS } from '../problem.ts';
 import { usedUp } from './references.ts';
 
@@ -23,7 +23,9 @@ export const podsNotCreated: Check = ({ cluster }) => {
   return [...controllers].flatMap(([workload, own]): Problem | [] => {
     const { wanted, ready = 0 } = replicasOf(workload) ?? {};
     const pods = cluster.podsOf(workload).filter((pod) => !isRetired(pod) && pod.status?.phase !== 'Failed');
+    // An event is outdated if the workload has all its pods.
     const failure = own
+      .filter(({ form }) => form !== 'events' || wanted === undefined || ready < wanted)
       .map((one) => conditionOf(one, 'ReplicaFailure'))
       .find((one) => one?.status === 'True');
     const isShort = wanted !== undefined && ready < wanted && pods.length < wanted;
@@ -81,7 +83,7 @@ export const scaledToZero: Check = ({ cluster }) =>
         quote(workload, 'Replicas: ', 'replicas: 0', '"replicas": 0'),
         ...(event ? [event.place] : []),
       ],
-      certainty: isCalled ? 'stated' : event ? 'likely' : 'weak',
+      certainty: isCalled ? 'stated' : event ? 'likely' : 'leftover',
       names: [service.metadata.name, service.spec?.clusterIP ?? []].flat(),
       sinceMs: event?.lastMs,
     };
@@ -119,5 +121,42 @@ export const failedCondition: Check = ({ cluster }) =>
           ? 'leftover'
           : 'likely',
       sinceMs,
+    };
+  });
+
+/** A warning that was seen this shortly before the state was saved still goes on. */
+const LASTING_MS = 300_000;
+/** The kinds whose status says whether they are healthy, so that their events need not. */
+const WITH_STATUS = new Set([
+  'Pod',
+  'Container',
+  'Node',
+  'PersistentVolumeClaim',
+  'ReplicaSet',
+  'Job',
+  ...WORKLOADS,
+]);
+
+/** An object without a status that shows its health, whose last event is a recent warning . */
+export const lastingWarning: Check = ({ cluster }) =>
+  cluster.objects.flatMap((object): Problem | [] => {
+    const { kind, form, status } = object;
+    const hasStatus =
+      form === 'events'
+        ? isDown(object) || isRetired(object) || status?.conditions || status?.phase === 'Pending'
+        : WITH_STATUS.has(kind) || conditionOf(object, 'Ready');
+    const event = hasStatus ? undefined : cluster.eventsOf(object).at(-1);
+    const { firstMs = 0, lastMs = -Infinity } = event ?? {};
+    // A pod's probes also fail while it starts.
+    const isPastStart = kind !== 'Pod' || lastMs - firstMs > FIRST_START_MS;
+    if (!event?.isWarning || cluster.clock.nowMs - lastMs > LASTING_MS || !isPastStart) return [];
+    return {
+      ...ofWorkload(object, cluster),
+      depth: 'other',
+      pattern: 'program-error',
+      text: `last reported ${event.reason}: ${brief(event.message)}`,
+      evidence: [event.place],
+      certainty: 'weak',
+      sinceMs: event.firstMs,
     };
   });

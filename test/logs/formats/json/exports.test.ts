@@ -283,16 +283,15 @@ describe('Kubernetes events from a client library', () => {
   it('are read, and give their year to a log of the same day', async () => {
     const answer = await run('analyze', files('03-04'));
     expect(answer.summary).toMatchObject({
-      events: 3,
+      events: 2,
+      objects: 1,
       start: '2021-03-04T09:00:00.000Z',
       end: '2021-03-04T09:01:00.000Z',
     });
     expect(JSON.stringify(answer)).toContain('0/3 nodes are available');
   });
 
-  it('are left out with a warning if they are of another time', async () => {
-    const { summary, warnings } = await run('analyze', files('08-04'));
-    expect(summary.start).not.toMatch(/^2021/);
-    expect(warnings.join()).toContain('events.json: all that it reports is from long before');
+  it('give no year to a log of another time', async () => {
+    expect((await run('analyze', files('08-04'))).summary.start).not.toMatch(/^2021/);
   });
 });

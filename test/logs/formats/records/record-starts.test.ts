@@ -95,7 +95,6 @@ it.each([
   ['2026-03-01T02:00:05.000000+02:00 mail shop[811] ERROR boom', { node: 'mail', pid: 811, level: 'error' }],
   ['Mar  1 00:00:05 mail shop[811] boom', { node: 'mail', program: 'shop', message: 'boom' }],
   [`${at(5)} read item[3] twice`, { node: undefined, message: 'read item[3] twice' }],
-  ['55s   Warning   BackOff   Pod/api-0   boom', { node: 'api-0', level: 'warn' }],
   [
     'CI / test (os=mac)\tUNKNOWN STEP\t\ufeff2026-03-01T00:00:05.0000000Z ^[[31mboom^[[0m',
     { node: 'CI / test (os=mac)', message: 'boom' },

@@ -113,22 +113,6 @@ const SAMPLES: Sample[] = [
     message: 'lost the leader',
   },
   {
-    name: 'kubectl get events',
-    text: '90s (x12 over 11m)   Warning   BackOff   pod/orders-7f9c8d6b5-x2k4q   Back-off restarting failed container',
-    time: '2024-05-31T23:58:30.000Z',
-    level: 'warn',
-    node: 'orders-7f9c8d6b5-x2k4q',
-    component: 'BackOff',
-    message: 'Back-off restarting failed container',
-  },
-  {
-    name: 'kubectl get events of all namespaces',
-    text: 'shop   2h5m   Normal   Scheduled   pod/orders-1   Successfully assigned shop/orders-1 to worker-2',
-    time: '2024-05-31T21:55:00.000Z',
-    level: 'info',
-    node: 'orders-1',
-  },
-  {
     name: 'a number and a unit that begin a sentence',
     text: '5m is what remains of the rope',
     message: '5m is what remains of the rope',
