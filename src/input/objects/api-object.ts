@@ -169,7 +169,6 @@ export const apiObject = z.object({
 export type ApiShape = z.output<typeof apiObject>;
 export type Spec = z.output<typeof spec>;
 export type Status = z.output<typeof status>;
-export type PodTemplate = NonNullable<Spec['template']>;
 export type PodSpec = Pick<Spec, keyof typeof podFields>;
 export type Container = z.output<typeof container>;
 export type Probe = NonNullable<Container['livenessProbe']>;

@@ -5,7 +5,7 @@ import type { Hints, Passage } from './api-object.ts';
 import { kindNamed, kindOfPath } from './kinds.ts';
 import { beginsTable, DESCRIBE_START, EVENT_ROW, JOURNAL_LINE, UNIT_START } from './layouts.ts';
 
-export type Syntax = 'json' | 'yaml' | 'describe' | 'table' | 'unit';
+type Syntax = 'json' | 'yaml' | 'describe' | 'table' | 'unit';
 
 /** The output of one command. */
 export interface Section extends Passage {

@@ -94,13 +94,17 @@ export class Cluster {
   }
 
   /** Pods, and the containers of Docker. */
-  get pods(): ApiObject[] {
+  get pods(): readonly ApiObject[] {
     return this.all('Pod', 'Container');
   }
 
-  all(...kinds: string[]): ApiObject[] {
-    return kinds.flatMap((kind) => this.#byKind.get(kind) ?? []);
+  all(...kinds: string[]): readonly ApiObject[] {
+    return this.#ofKinds(kinds.join());
   }
+
+  readonly #ofKinds = memoize((kinds: string) =>
+    kinds.split(',').flatMap((kind) => this.#byKind.get(kind) ?? []),
+  );
 
   get(kind: string, namespace: string | undefined, name: string | undefined): ApiObject | undefined {
     return this.#objects.get(keyOf(kind, namespace, name));

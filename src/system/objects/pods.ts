@@ -91,7 +91,7 @@ export function readyByMs(pod: ApiObject, cluster: Cluster): number | undefined 
 }
 
 /** When a pod that is ready now finished its first start. Undefined if it has restarted since, or that is unknown. */
-export function firstReadyMs(pod: ApiObject, cluster: Cluster): number | undefined {
+function firstReadyMs(pod: ApiObject, cluster: Cluster): number | undefined {
   const [createdMs, byMs] = [cluster.createdMs(pod), readyByMs(pod, cluster)];
   if (!isReady(pod) || createdMs === undefined || byMs === undefined) return undefined;
   const readyMs =

@@ -124,7 +124,7 @@ function exitOf({ state, lastState }: ContainerStatus): Run | undefined {
 }
 
 /** The container of a pod that ended or keeps ending, and how. */
-export function crashOf(pod: ApiObject): { container: ContainerStatus; exit: Run } | undefined {
+function crashOf(pod: ApiObject): { container: ContainerStatus; exit: Run } | undefined {
   const container = isDown(pod) && !pod.status?.reason ? blockerOf(pod) : undefined;
   const exit = container && exitOf(container);
   // A container that has run for long since its last exit is down for another reason.
