@@ -1,3 +1,4 @@
+import { SettingLines } from '../common/safety/mask-settings.ts';
 import { isUnterminated } from '../input/files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from '../input/files/read-lines.ts';
 import { type EventReceiver, type FileReport, type LogEvent, type LogFile, recordKey } from './event.ts';
@@ -48,7 +49,12 @@ export async function readEvents(
       : undefined;
   const push = state?.push ?? skipLines(newestFirst ? 0 : (options.fromLine ?? 0), joiner, context);
   const texts = new RecordLines(context, push, newestFirst, file.name);
-  const lines = await readLines(file, (text, line) => (texts.push(text, line) ? undefined : false), options);
+  const settings = file.state && options.asLines === true ? new SettingLines() : undefined;
+  const lines = await readLines(
+    file,
+    (text, line) => (texts.push(settings?.mask(text) ?? text, line) ? undefined : false),
+    options,
+  );
   texts.end();
   state?.end();
   joiner.end();

@@ -88,7 +88,7 @@ export function addResources(directory: NodeDirectory, members: ReadonlyMap<Node
 export function addDeclared(directory: NodeDirectory): void {
   const { map } = directory;
   const logged = directory.nodes.flatMap((node) => {
-    const components = directory.aliasesOf(node).flatMap((alias) => map.get(alias) ?? []);
+    const components = directory.aliasesOf(node).flatMap((alias) => map.get(map.nameOf(alias)) ?? []);
     return components.length === 0 ? [] : { node, components };
   });
   const taken = new Set(logged.flatMap(({ components }) => components.map(({ name }) => name)));
@@ -115,8 +115,10 @@ export function addDeclared(directory: NodeDirectory): void {
 /** Adds the nodes that have logs to the map, with the addresses and ports that the logs show. */
 export function mapNodes(nodes: readonly Node[], map: SystemMap): void {
   for (const { name, service, cluster, hosts, ports } of nodes) {
-    // One of several logs that were saved into the file of a service.
-    const joined = JOINED_LOG.test(name) ? map.get(name.replace(JOINED_LOG, ''))?.name : undefined;
+    // One of several logs that were saved into the file of a service, or a short name of an instance.
+    const joined = JOINED_LOG.test(name)
+      ? map.get(name.replace(JOINED_LOG, ''))?.name
+      : map.get(map.nameOf(name))?.service;
     const isPeer = nodes.length > 1 && cluster === baseName(name) && cluster !== name.toLowerCase();
     map.add({
       name,

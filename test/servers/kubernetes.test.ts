@@ -4,6 +4,7 @@ import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { formatNanos } from '../../src/input/captures/log-entry.ts';
 import { kubernetesSource } from '../../src/input/sources/kinds/kubernetes/index.ts';
+import { workloadOf } from '../../src/system/names.ts';
 import { sourceContext } from '../input/sources/harness.ts';
 import { INCIDENTS, loadIncident } from './support/incidents.ts';
 import { type ContainerSpec, type PodSpec, startKubernetes } from './support/kubernetes.ts';
@@ -103,7 +104,7 @@ describe('without knowing a name', () => {
     }
   });
 
-  it('three calls give a diagnosis with the events of rollouts and nodes', async () => {
+  it('three calls give a diagnosis, and a capture with the events of rollouts and nodes', async () => {
     const described = await fetchFrom('kubernetes:', { describe: true, ...window });
     expect(described.sources?.[0].labels).toContainEqual({
       name: 'app',
@@ -115,8 +116,8 @@ describe('without knowing a name', () => {
     const { path } = await fetchFrom('kubernetes:', described.next_steps?.[0].arguments ?? {});
     const analysis = await analyze(path);
     expect(analysis.findings?.[0].pattern).toBe('memory-exhaustion');
-    for (const text of ['Scaled up replica set', 'NodeHasInsufficientMemory'])
-      expect(JSON.stringify(analysis)).toContain(text);
+    const events = filesOf(path)['events.json'].join();
+    for (const text of ['Scaled up replica set', 'NodeHasInsufficientMemory']) expect(events).toContain(text);
   });
 
   it.each([
@@ -285,7 +286,11 @@ it.each(['memory-loop', 'missing-volume', 'no-room', 'evicted', 'healthy-release
   async (scenario) => {
     const { folder, since, until } = await replayRecording(cluster, scenario);
     const { path } = await fetchIn(scenario, { since, until });
-    expect(await firstFinding(path)).toEqual(await firstFinding(folder));
+    // The replayed pods have no owner, so they stand for their workloads.
+    const [replayed, recorded] = [await firstFinding(path), await firstFinding(folder)];
+    const byWorkload = (finding) => finding && { ...finding, culprits: finding.culprits.map(workloadOf) };
+    expect(byWorkload(replayed)).toEqual(byWorkload(recorded));
+    expect(recorded === undefined).toBe(scenario === 'healthy-release');
   },
 );
 

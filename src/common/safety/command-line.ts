@@ -79,7 +79,8 @@ export function commandLine(call: SuggestedCall, flags: Flags, readPaths: readon
   if ((paths ?? path ?? readPaths[0]) === undefined) options.analysis_id = analysis_id;
   const settings = Object.entries(options).flatMap(([name, value]) => optionWords(flags, name, value));
   const isMemory = command.startsWith('memory');
-  const operands = isMemory ? toStrings(ids ?? id) : toStrings(paths ?? path ?? readPaths).map(pathOperand);
+  const inputs = command === 'fetch' ? [] : readPaths;
+  const operands = isMemory ? toStrings(ids ?? id) : toStrings(paths ?? path ?? inputs).map(pathOperand);
   const words =
     isMemory && operands.some((operand) => operand.startsWith('-'))
       ? [...settings, '--', ...operands.map(shellQuote)]

@@ -9,6 +9,7 @@ import {
   type Recognition,
 } from '../../logs/templates/fingerprint.ts';
 import { formOf, textOf, WILDCARD } from '../../logs/templates/message-form.ts';
+import { workloadOf } from '../../system/names.ts';
 import type { Fault } from '../../system/objects/find-problems.ts';
 import { usualTemplates } from '../changes/baseline/remembered.ts';
 import { type Change, isComplaint, isError } from '../changes/change.ts';
@@ -72,15 +73,19 @@ export function recognitionOf(
   const moved = changes.filter(({ untested }) => untested !== 'startup' && untested !== 'stray');
   // Without an episode, use the root cause's first evidence line: a coordination fault may cause no change.
   const [finding] = findings;
-  const stated = fault && { ...fault.evidence[0], text: `${fault.object.kind} ${fault.text}` };
-  const cited = (
-    stated ? [stated] : first.length === 0 && finding?.role === 'root-cause' ? finding.evidence : []
-  )
+  const cited = (first.length === 0 && !fault && finding?.role === 'root-cause' ? finding.evidence : [])
     .slice(0, 1)
     .map(({ file, line, text = '' }) => {
       const { message } = parseSample({ file, line, text, timeMs: undefined });
       const template = mask(`${finding?.pattern} | ${formText(message)}`);
       return { change: 'logged' as const, template, weight: BROKEN_WORK_WEIGHT };
+    });
+  // A template this short is the same line only if every word is, so the component counts.
+  for (const name of fault?.culprits.slice(0, 1) ?? [])
+    cited.push({
+      change: 'logged',
+      template: `${fault?.pattern} | ${fault?.object.kind} | ${workloadOf(name)}`,
+      weight: BROKEN_WORK_WEIGHT,
     });
   return {
     incidents: (incidents.length > 0 ? incidents : [moved]).map((own) =>

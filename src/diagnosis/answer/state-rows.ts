@@ -4,7 +4,8 @@ import { distinct, groupBy } from '../../common/collections.ts';
 import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
-import { componentName } from '../../system/node.ts';
+import type { ApiObject } from '../../input/objects/api-object.ts';
+import { componentName, hasOwnLog } from '../../system/node.ts';
 import { WORKLOADS } from '../../system/objects/cluster.ts';
 import { describeObject, type Fault } from '../../system/objects/find-problems.ts';
 import { isDown, isRetired, replicasOf } from '../../system/objects/pods.ts';
@@ -36,11 +37,15 @@ export function suspectRows(
       const victims = fault
         ? []
         : shown.flatMap((one) => (chainOf(one.ranked).includes(ranked) ? one.nodes : []));
-      const own = new Set(culprits.map(({ name }) => name));
-      const suffering = distinct(
-        effects.flatMap((one) => one.culprits),
-        distinct(nodes, victims).map(({ name }) => name),
-      ).filter((name) => !own.has(name) && !own.has(state?.map.serviceOf(name) ?? name));
+      const serviceOf = (name: string): string => state?.map.serviceOf(name) ?? name;
+      const own = new Set(culprits.map(({ name }) => serviceOf(name)));
+      const names = [
+        ...effects.flatMap((one) => one.culprits),
+        ...distinct(nodes, victims)
+          .filter(hasOwnLog)
+          .map(({ name }) => name),
+      ];
+      const suffering = distinct(names.map(serviceOf)).filter((name) => !own.has(name));
       return {
         component: fault ? componentOf(fault) : listAndCount(culprits.map(componentName), NAMES_SHOWN),
         why: [finding.title.replace(/^unconfirmed: /, '')],
@@ -116,17 +121,30 @@ const NOUNS: Readonly<Record<string, string>> = {
 /** `10 of 11 pods, 12 Services, 4 nodes`. Events show only some objects, and not that these are fine. */
 function describeFine({ cluster, faults }: StateDiagnosis): string {
   const broken = new Set(faults.flatMap(({ members }) => members.map(({ object }) => object)));
-  const observed = cluster
-    .all(...Object.keys(NOUNS))
-    .filter((one) => one.form !== 'events' && !isRetired(one));
-  return [...groupBy(observed, ({ kind }) => NOUNS[kind] ?? kind)]
-    .flatMap(([noun, all]) => {
-      const fine = all.filter((one) => {
-        const { wanted = 0, ready = 0 } = replicasOf(one) ?? {};
-        const isPod = one.kind === 'Pod' || one.kind === 'Container';
-        return !broken.has(one) && ready >= wanted && !(isPod && isDown(one));
-      }).length;
-      return fine === 0 ? [] : `${fine < all.length ? `${fine} of ` : ''}${counted(all.length, noun)}`;
-    })
-    .join(', ');
+  const observed = cluster.all(...Object.keys(NOUNS)).filter(({ form }) => form !== 'events');
+  const idle = new Set(
+    cluster.pods.filter(
+      (pod) => pod.form !== 'events' && !broken.has(pod) && (isRetired(pod) || isDown(pod)),
+    ),
+  );
+  const isFine = (one: ApiObject): boolean => {
+    const { wanted = 0, ready = 0 } = replicasOf(one) ?? {};
+    return (
+      !broken.has(one) &&
+      ready >= wanted &&
+      !cluster.podsOf(one).some((pod) => broken.has(pod) && isDown(pod))
+    );
+  };
+  const counts = [
+    ...groupBy(
+      observed.filter((one) => !idle.has(one)),
+      ({ kind }) => NOUNS[kind] ?? kind,
+    ),
+  ].flatMap(([noun, all]) => {
+    const fine = all.filter(isFine).length;
+    return fine === 0 ? [] : `${fine < all.length ? `${fine} of ` : ''}${counted(all.length, noun)}`;
+  });
+  const aside =
+    counts.length > 0 && idle.size > 0 ? ` (${idle.size} ended or just starting, not counted)` : '';
+  return counts.join(', ') + aside;
 }

@@ -21,7 +21,11 @@ const EVENTS_HEADER = /^(?:NAMESPACE {1,80})?LAST SEEN {2,80}TYPE {2}/;
 export const EVENT_ROW =
   /^(?:([a-z][\w-]{0,62}) {1,80})?((?:\d{1,4}[ydhms]){1,3}|<unknown>) {1,80}(?:\(x\d{1,9} over (\w{1,12})\) {1,80})?(Normal|Warning) {1,80}([A-Z]\w{1,80}) {1,80}([A-Za-z]{1,60})\/([\w.:-]{1,253})(?: {1,300}|$)/;
 
-/** Whether a line begins a table. Events are often saved without their header. */
+/** Whether a line begins a table. Events and pods are often saved without their header. */
 export function beginsTable(text: string): boolean {
-  return [KUBECTL_HEADER, DOCKER_HEADER, EVENTS_HEADER, EVENT_ROW].some((start) => start.test(text));
+  return [KUBECTL_HEADER, DOCKER_HEADER, EVENTS_HEADER, EVENT_ROW, POD_ROW].some((start) => start.test(text));
 }
+
+/** A row of `kubectl get pods` without its header. Group 1 is set if it begins with a namespace. */
+export const POD_ROW =
+  /^([a-z][\w-]{0,62} {2,80})?[a-z\d][\w.-]{0,252} {2,260}\d{1,3}\/\d{1,3} {2,20}[A-Z][\w:/]{1,60} {2,60}\d{1,6} /;

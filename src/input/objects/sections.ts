@@ -1,9 +1,8 @@
 /** Recognizes a file of state, and splits it into the output of each command and the logs between them. */
 
 import type { Hints, Passage } from './api-object.ts';
-
 import { kindNamed, kindOfPath } from './kinds.ts';
-import { beginsTable, DESCRIBE_START, EVENT_ROW, JOURNAL_LINE, UNIT_START } from './layouts.ts';
+import { beginsTable, DESCRIBE_START, EVENT_ROW, JOURNAL_LINE, POD_ROW, UNIT_START } from './layouts.ts';
 
 type Syntax = 'json' | 'yaml' | 'describe' | 'table' | 'unit';
 
@@ -208,6 +207,7 @@ const FITS: Readonly<
   unit: (text) => /^(?:\s|$|TriggeredBy: |Hint: |Warning: |Notice: )/.test(text) || JOURNAL_LINE.test(text),
   table: (text) =>
     EVENT_ROW.test(text) ||
+    POD_ROW.test(text) ||
     (/^(?:[\w.:/-]{1,300}(?: \(default\))? {2}|-{20}$|-{21})/.test(text) &&
       !beginsTable(text) &&
       !/^.{0,30}\d\d:\d\d:\d\d/.test(text)),

@@ -13,7 +13,7 @@ import {
 } from './api-object.ts';
 import { listedContainer } from './docker.ts';
 import { kindNamed } from './kinds.ts';
-import { DOCKER_HEADER, EVENT_ROW, KUBECTL_HEADER } from './layouts.ts';
+import { DOCKER_HEADER, EVENT_ROW, KUBECTL_HEADER, POD_ROW } from './layouts.ts';
 
 /** The columns that identify each kind. The first that fits counts. */
 const SIGNATURES: readonly (readonly [kind: string, ...columns: string[]])[] = [
@@ -42,6 +42,12 @@ type Row = Readonly<Record<string, string | undefined>>;
 export function readTable(passage: Passage, hints: Hints, into: Snapshot): void {
   const { file, line, lines } = passage;
   const [header = ''] = lines;
+  const bare = POD_ROW.exec(header);
+  if (bare !== null) {
+    // Such rows were often chosen with grep.
+    const added = `${bare[1] ? 'NAMESPACE  ' : ''}NAME  READY  STATUS  RESTARTS  AGE  IP  NODE`;
+    return readTable({ file, line: line - 1, lines: [added, ...lines] }, { ...hints, isPartial: true }, into);
+  }
   if (!KUBECTL_HEADER.test(header) && !DOCKER_HEADER.test(header)) return readEventRows(passage, hints, into);
   const columns = [...header.matchAll(/\S+(?: \S+)*/g)].map(({ 0: name, index }) => ({
     name: name.toUpperCase(),

@@ -131,10 +131,12 @@ export class Cluster {
     return all.filter(({ last, lastMs = Infinity }) => lastMs >= fromMs || (last && 'agoMs' in last));
   }
 
-  createdMs({ metadata, ageMs }: ApiObject): number | undefined {
-    return (
-      timeOf(metadata.creationTimestamp) ?? this.#timeAt(ageMs === undefined ? undefined : { agoMs: ageMs })
-    );
+  /** A pod that was restored or mirrored started before it was created. */
+  createdMs({ metadata, status, ageMs }: ApiObject): number | undefined {
+    const dates = [metadata.creationTimestamp, status?.startTime].flatMap((date) => timeOf(date) ?? []);
+    return dates.length > 0
+      ? Math.min(...dates)
+      : this.#timeAt(ageMs === undefined ? undefined : { agoMs: ageMs });
   }
 
   /** The name of an object in answers. Namesakes are told apart as in DNS: `db-0.eu`. */
@@ -167,7 +169,7 @@ export class Cluster {
     // Tables and events name no owner, but controllers derive the names of their objects from their own.
     const parent = name.slice(0, Math.max(0, name.lastIndexOf('-')));
     if (kind === 'ReplicaSet') return parent ? stub('Deployment', parent) : undefined;
-    if (kind !== 'Pod') return undefined;
+    if (kind !== 'Pod') return SCHEDULED.test(name) ? stub('CronJob', parent) : undefined;
     const known = ['ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']
       .map((one) => this.get(one, namespace, parent))
       .find(Boolean);
@@ -210,6 +212,8 @@ export class Cluster {
   }
 }
 
+/** The Job of a CronJob is named after the minute of its schedule. */
+const SCHEDULED = /-\d{8}$/;
 /** A pod's first events can precede its start by this much. */
 const ROUNDING_MS = 60_000;
 
@@ -232,9 +236,12 @@ function identityOf({ kind, metadata, spec, passages }: ApiObject): string {
   return keyOf(kind, metadata.namespace, metadata.name + host);
 }
 
-/** One object from several printings. Each field comes from the most complete form that has it, and from its last. */
+/** One object from several printings. Each field comes from the most complete form that has it, and from its latest version. */
 function merge(same: ApiObject[]): ApiObject {
-  const ranked = same.toSorted((a, b) => FORMS.indexOf(a.form) - FORMS.indexOf(b.form));
+  const versionOf = ({ metadata }: ApiObject): number => Number(metadata.resourceVersion) || 0;
+  const ranked = same.toSorted(
+    (a, b) => FORMS.indexOf(a.form) - FORMS.indexOf(b.form) || versionOf(a) - versionOf(b),
+  );
   const given = <Fields extends object>(fields: Fields | undefined): Fields =>
     Object.fromEntries(Object.entries(fields ?? {}).filter(([, value]) => value !== undefined)) as Fields;
   return ranked.reduce((all, one) => ({

@@ -28,6 +28,9 @@ export function mapCluster(cluster: Cluster, map: SystemMap): void {
       service: cluster.nameOf(cluster.ownerOf(pod)),
       host: pod.spec?.nodeName,
     });
+    // Compose prefixes a container's lines with its name, less the project.
+    const service = pod.kind === 'Container' ? name.lastIndexOf(cluster.ownerOf(pod).metadata.name) : 0;
+    if (service > 0) map.addAddress(name.slice(service), name);
     const address = pod.status?.podIP;
     // A pod on its host's network has the host's address, and that of a finished pod may have been given out again.
     const isOwn =

@@ -166,7 +166,7 @@ function culpritsOf(members: readonly Problem[], { cluster, map }: Scene): strin
         cluster.pods.filter((pod) => pods.has(pod)),
         cluster.ownerOf,
       ),
-    ].flatMap(([owner, [pod]]) => (pod && isWhole(pod) ? cluster.nameOf(owner) : [])),
+    ].flatMap(([owner, [pod]]) => (pod?.kind === 'Pod' && isWhole(pod) ? cluster.nameOf(owner) : [])),
   );
   return distinct(names.map((name) => (whole.has(map.serviceOf(name)) ? map.serviceOf(name) : name)));
 }

@@ -128,6 +128,8 @@ function ownerOf({ name, source = name }: LogFile): string {
 }
 
 const CLOCK = /\d\d:\d\d:\d\d|(?<![\w.])1\d{9}/;
+/** What support bundles and must-gather say about themselves. */
+const BUNDLE_NOTES = /(?:^|\/)(?:cluster-info\/|timestamp$|version$)/;
 const LOG_NAME = /(?:^|[/._-])logs?(?:[._-]|\d|$)|\.(?:out|err)$/i;
 
 /** Whether a file beside the state is the output of another command: it has no times, no stack trace, and no log's name. */
@@ -137,7 +139,7 @@ function isOtherOutput(file: LogFile, map: SystemMap): boolean {
   // kubectl's answer if it has no log to give.
   if (/^Error from server.{0,1000}\s{0,4}$/.test(head)) return true;
   if (LOG_NAME.test(file.name.slice(file.name.lastIndexOf('/') + 1)) || map.get(ownerOf(file))) return false;
-  return /(?:^|\/)cluster-info\//.test(file.name) || !(CLOCK.test(head) || head.split('\n').some(isFrame));
+  return BUNDLE_NOTES.test(file.name) || !(CLOCK.test(head) || head.split('\n').some(isFrame));
 }
 
 /** Makes `web-0.istio-proxy.log` a log of `web-0`, if the map has that component. */

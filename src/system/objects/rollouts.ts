@@ -2,8 +2,7 @@
 
 import { distinct, groupBy, maxBy } from '../../common/collections.ts';
 import { isObject, membersOf } from '../../common/json.ts';
-import { isSecretName, maskSecrets } from '../../common/safety/mask-secrets.ts';
-import { REDACTED } from '../../common/safety/secrets/redaction.ts';
+import { maskCommandLine, maskSetting } from '../../common/safety/mask-settings.ts';
 import { listAndCount, truncateText } from '../../common/shorten.ts';
 import { type ApiObject, type Place, timeOf } from '../../input/objects/api-object.ts';
 import { quote } from '../../input/objects/quote.ts';
@@ -94,7 +93,11 @@ function fieldsOf({ spec }: ApiObject): Map<string, string> {
       }
     else if (isObject(value))
       for (const [key, member] of Object.entries(value)) add(member, key === 'value' ? path : [...path, key]);
-    else fields.set(path.join('.').replace(/^containers\./, ''), [value].flat().join(' '));
+    else
+      fields.set(
+        path.join('.').replace(/^containers\./, ''),
+        Array.isArray(value) ? maskCommandLine(value).join(' ') : String(value),
+      );
   };
   add({ ...spec?.template?.spec, ...spec?.template?.metadata }, []);
   return fields;
@@ -112,7 +115,9 @@ function differences(
     const show = (text: string | undefined): string => {
       if (text === undefined) return 'none';
       const own = shared && value.startsWith(shared) ? text.slice(shared.length) : text;
-      return isSecretName(path) ? REDACTED : truncateText(maskSecrets(own), VALUE_CHARS);
+      // Other fields that mention a secret only name it.
+      const name = /\.env\.([^.]{1,200})$/.exec(path)?.[1] ?? '';
+      return truncateText(maskSetting(name, own), VALUE_CHARS);
     };
     return { text: `${path} ${show(old)} -> ${show(value)}`, value: value && show(value) };
   });

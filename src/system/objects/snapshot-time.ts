@@ -34,6 +34,9 @@ export function clockOf(
   ]);
   const dated = latestOf([
     ...objects.flatMap(datesOf).map(timeOf),
+    ...events.map(({ name, first }) =>
+      first && 'agoMs' in first ? after(started.get(name), first.agoMs) : undefined,
+    ),
     ...events.map(({ last }) => (last && 'timeMs' in last ? last.timeMs : undefined)),
   ]);
   const nowMs = latestOf([stated ?? logsEndMs, dated]);

@@ -95,6 +95,11 @@ describe('an argument that is only in a schema', () => {
     expect(suggest(DEFAULTS)).toBe('dsdebug query');
   });
 
+  it('is not preceded by the paths that were read in a suggested fetch', () => {
+    const call = { tool: 'fetch_telemetry', arguments: { source: 'kubernetes' } };
+    expect(commandLine(call, {}, ['bundle'])).toBe('dsdebug fetch --source kubernetes');
+  });
+
   it('keeps its hints out of the JSON Schema', () => {
     expect(toJsonSchema(input).properties.rules).toEqual({
       type: 'array',

@@ -24,7 +24,7 @@ export async function replayRecording(
   const read = (name: string) =>
     existsSync(join(folder, name)) ? readFileSync(join(folder, name), 'utf8') : '';
   const uids = new Map<string, string>();
-  for (const { metadata, status } of JSON.parse(read('pods.json')).items) {
+  for (const { metadata, spec, status } of JSON.parse(read('pods.json')).items) {
     const { name, creationTimestamp } = metadata;
     const containers = (status.containerStatuses ?? []).map((own) => {
       const stamped = (file: string, state) => {
@@ -43,12 +43,14 @@ export async function replayRecording(
       };
     });
     const { qosClass, ...rest } = status;
-    const recorded = { name, startTime: status.startTime ?? creationTimestamp, status: rest };
+    const recorded = { name, startTime: status.startTime ?? creationTimestamp };
     uids.set(
       metadata.uid,
       await cluster.addPod(scenario, {
         ...recorded,
+        node: spec.nodeName ? undefined : '',
         containers: containers.length > 0 ? containers : [{ status: {} }],
+        status: containers.length > 0 ? rest : { ...rest, containerStatuses: [] },
       }),
     );
   }

@@ -39,7 +39,7 @@ describe('a broken object that explains the errors', () => {
     const { verdict, suspects, findings, objects, episodes } = await analyzeState(NO_SECRET, REFUSED);
     expect(verdict).toMatch(/^Root cause: Secret shop\/db-login does not exist; needed by db .*web-0 logged/);
     expect(suspects).toMatchObject([
-      { component: 'Secret db-login of db', suffering: ['web-0'], file: 'state.json' },
+      { component: 'Secret db-login of db', suffering: ['web'], file: 'state.json' },
     ]);
     expect(findings[0]).toMatchObject({ pattern: 'misconfiguration', confirmed: true, culprits: ['db'] });
     expect(findings.filter(({ role }) => role === 'root-cause')).toHaveLength(1);
@@ -196,12 +196,22 @@ it('shows no credential in any tool', async () => {
     stringData: { DB_ADDR: 'hiddenhost:80' },
   });
   const app = {
-    ...env({ DB_URL: 'postgres://u:hunter2@dbs:80/x?password=hunter2', API_TOKEN: 'hunter2' }),
+    ...env({
+      DB_URL: 'postgres://u:hunter2@dbs:80/x?password=hunter2',
+      API_TOKEN: 'two hunter2 words',
+      STRIPE_KEY: 'hunter2',
+      NEO4J_AUTH: 'neo4j/hunter2',
+    }),
     envFrom: [{ secretRef: { name: 'login' } }],
   };
   const state = listOf([secret, service('db'), pod('db-0'), pod('web-0', { state: CRASHING, app })]);
   for (const [name, text] of [
     ['state.json', state],
+    ['one-line.json', JSON.stringify(JSON.parse(state))],
+    [
+      'pod.txt',
+      'Name:  web-0\nNamespace:  shop\nStatus:  Pending\nContainers:\n  app:\n    Environment:\n      DB_URL:  postgres://u:hunter2@dbs:80/x\n      API_TOKEN:  two hunter2 words\n      TLS_KEY:  a value\n                hunter2\n',
+    ],
     ['state.yaml', dump(JSON.parse(state))],
   ]) {
     const cwd = temporaryFolder({ [name]: text });
@@ -216,7 +226,72 @@ it('shows no credential in any tool', async () => {
     ];
     const outputs = [];
     for (const command of commands) outputs.push((await runCommand(command, { cwd })).stdout);
-    expect(outputs[0]).toContain('dbs:80');
+    expect(outputs.join()).toContain('dbs:80');
     expect(outputs.join()).not.toMatch(/hunter2|hiddenhost|czNjcjN0/);
   }
+});
+
+it.each([
+  [
+    'a Job that succeeded on its second try',
+    {
+      'state.json': listOf([
+        object('Job', 'migrate', { status: { conditions: [{ type: 'Complete', status: 'True' }] } }),
+        pod('migrate-0', {
+          state: { state: exit(1, 60) },
+          status: { phase: 'Failed' },
+          metadata: { ownerReferences: [{ kind: 'Job', name: 'migrate' }] },
+        }),
+      ]),
+    },
+  ],
+  [
+    'an old run of a CronJob',
+    {
+      'pods.txt':
+        'report-29011200-d4k9p   0/1   Error     0   9d\nweb-0                   1/1   Running   0   9d\n',
+    },
+  ],
+  [
+    'the older of two versions',
+    {
+      'after.json': listOf([pod('db-0', { metadata: { resourceVersion: '20' } })]),
+      'before.json': listOf([pod('db-0', { state: CRASHING, metadata: { resourceVersion: '9' } })]),
+    },
+  ],
+])('does not report %s', async (_, files) => {
+  const { findings, objects, summary } = await analyzeFiles(files);
+  expect([findings, objects, summary.nodes]).toEqual([[], [], []]);
+});
+
+it('takes the word of the kubelet for a missing Secret', async () => {
+  const state = waiting('CreateContainerConfigError', 'secret "db-login" not found');
+  const { suspects } = await analyzeState([
+    pod('db-0', { state, app: { envFrom: [{ secretRef: { name: 'db-login' } }] } }),
+  ]);
+  expect(suspects[0]?.component).toBe('Secret db-login of db');
+});
+
+it('is recognized by the memory only on the same component', async () => {
+  const crashed = (name) => temporaryFolder({ 'state.json': listOf([pod(name, { state: CRASHING })]) });
+  const env = { DSDEBUG_DB: `${temporaryFolder({})}/memory.db` };
+  const analyze = async (name) =>
+    JSON.parse((await runCommand(['analyze', '.', '--json'], { cwd: crashed(name), env })).stdout);
+  const { analysis_id } = await analyze('api-0');
+  const created = await runCommand(
+    [
+      'memory',
+      'create',
+      '--content',
+      'A bad flag.',
+      '--type',
+      'episodic',
+      '--link',
+      `analysis=${analysis_id}`,
+    ],
+    { env },
+  );
+  expect(created.status, created.stderr).toBe(0);
+  expect((await analyze('api-1')).memories).toHaveLength(1);
+  expect((await analyze('billing-0')).memories).toBeUndefined();
 });

@@ -21,6 +21,8 @@ export interface StateDiagnosis {
   readonly faults: readonly Fault[];
   /** The changes to workloads that have a fault, and the recent ones of others. The latest first. */
   readonly rollouts: readonly Rollout[];
+  /** When the state was saved, or the logs end if that is earlier. */
+  readonly endMs: number;
   /** Whether the symptom, or an error that goes on, names a problem. */
   isNamed(problem: Problem): boolean;
 }
@@ -62,7 +64,14 @@ export function diagnoseState(
       ({ services, timeMs = -Infinity }) => timeMs >= fromMs || services.some((name) => broken.has(name)),
     )
     .sort((a, b) => (b.timeMs ?? 0) - (a.timeMs ?? 0));
-  return { cluster, map, faults, rollouts, isNamed };
+  return {
+    cluster,
+    map,
+    faults,
+    rollouts,
+    isNamed,
+    endMs: Math.min(cluster.clock.nowMs, span.endMs || Infinity),
+  };
 }
 
 function loggedError({ sample, nodes: [node = ''] }: Change): LoggedError {

@@ -76,7 +76,7 @@ export function withFaults(
   const isLead = ({ fault }: Weighed): boolean =>
     fault.endMs === undefined
       ? hasSymptom || state.isNamed(fault)
-      : !incident && state.cluster.clock.nowMs - fault.endMs <= FRESH_MS;
+      : !incident && state.endMs - fault.endMs <= FRESH_MS;
   const isRelevant = (one: Weighed): boolean =>
     (incident && one.episodes.includes(incident)) || state.isNamed(one.fault);
   const solid = roots.filter(isSolid);
@@ -100,11 +100,13 @@ export function withFaults(
     !GENERIC.has(lead.pattern.id) &&
     lead.pattern.role !== 'symptom' &&
     lead.candidate.evidence.some(({ node: { name } }) => isAmong(name, fault));
+  // Only a lack of resources is deeper than the object itself, whose problem quotes the error anyway.
   const causeOf = (one: Weighed): Ranked | undefined =>
     named.findings.find(
       (root) =>
         !root.cause &&
         root.isConfirmed &&
+        root.lead.pattern.category === 'performance' &&
         mayCause(root, one) &&
         root.lead.pattern.causes.includes(one.fault.pattern),
     );

@@ -144,6 +144,11 @@ function innermostError(
   const offset =
     trace?.causeOffset ?? errorLine(event) ?? rest.findLastIndex((text) => text.trim() !== '') + 1;
   const { line, text } = quotedLine(event, offset);
-  const error = trace?.cause ?? rest[offset - 1]?.trim() ?? (event.fields ? text : event.message);
+  // The name of an exception before its message is read as a component.
+  const named = `${event.component}: ${event.message}`;
+  const error =
+    trace?.cause ??
+    rest[offset - 1]?.trim() ??
+    (event.fields ? text : text.includes(named) ? named : event.message);
   return { line, text, error, timeMs: event.timeMs, rank: traced ? 2 : failed ? 1 : 0 };
 }

@@ -2,6 +2,7 @@
 
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
 import { duration } from '../../../common/format-numbers.ts';
+import { iso } from '../../../common/iso.ts';
 import { counted } from '../../../common/plural.ts';
 import { listAndCount } from '../../../common/shorten.ts';
 import {
@@ -289,16 +290,21 @@ export const crashing = ofPods((pod, scene) => {
   const subject = statusesOf(pod).length > 1 && ` in container ${name}`;
   const counts = clauses(', ', state?.waiting?.reason, restartCount > 0 && counted(restartCount, 'restart'));
   const atMs = endedMs(pod, exit, cluster);
-  const isSuperseded = cluster
-    .podsOf(cluster.ownerOf(pod))
-    .some(
-      (other) =>
-        other.status?.phase === 'Succeeded' &&
-        (cluster.createdMs(other) ?? 0) > (cluster.createdMs(pod) ?? 0),
-    );
+  const owner = cluster.ownerOf(pod);
+  const isSuperseded =
+    conditionOf(owner, 'Complete')?.status === 'True' ||
+    cluster
+      .podsOf(owner)
+      .some(
+        (other) =>
+          other.status?.phase === 'Succeeded' &&
+          (cluster.createdMs(other) ?? 0) >= (cluster.createdMs(pod) ?? 0),
+      );
   const isOver =
     !isLoop &&
-    (isSuperseded || (cluster.pods.length > 1 && cluster.clock.nowMs - (atMs ?? Infinity) > RECENT_MS));
+    (isSuperseded ||
+      (cluster.pods.length > 1 &&
+        cluster.clock.nowMs - (atMs ?? cluster.createdMs(pod) ?? Infinity) > RECENT_MS));
   const backOff = lastWarning(cluster.eventsOf(pod), 'BackOff');
   return {
     pattern: isLoop && pattern === 'node-crash' ? 'crash-loop' : pattern,
@@ -368,6 +374,24 @@ export const notReady = ofPods((pod, { cluster }) => {
   };
 });
 
+/** The last failure in Docker's events. A container that was started again no longer shows how it ended. */
+function reportedExit(events: readonly ClusterEvent[]): Run | undefined {
+  const died = events.findLast(
+    ({ kind, isWarning, message }) =>
+      kind === 'Container' && isWarning && message.includes(' exited with code '),
+  );
+  if (died?.lastMs === undefined) return undefined;
+  const { message, lastMs } = died;
+  const isOom = events.some(
+    (one) => one.message.endsWith('OOMKilled') && Math.abs((one.lastMs ?? 0) - lastMs) < STABLE_MS,
+  );
+  return {
+    exitCode: Number(message.split(' ').at(-1)) || undefined,
+    reason: isOom ? 'OOMKilled' : undefined,
+    finishedAt: iso(lastMs),
+  };
+}
+
 /** A container has recovered when it has run this long. */
 const STABLE_MS = 120_000;
 
@@ -379,9 +403,11 @@ export const restarted = ofPods((pod, scene) => {
     statusesOf(pod),
     ({ restartCount = 0, lastState }) => restartCount && (timeOf(lastState?.terminated?.finishedAt) ?? 1),
   );
-  const { restartCount = kill ? 1 : 0, lastState, state } = container ?? {};
+  const reported = reportedExit(cluster.eventsOf(pod));
+  const { lastState, state } = container ?? {};
+  const restartCount = container?.restartCount || ((kill && pod.form === 'events') || reported ? 1 : 0);
   if (container === undefined || restartCount === 0 || !isReady(pod)) return undefined;
-  const exit = lastState?.terminated ?? {};
+  const exit = { ...lastState?.terminated, ...reported };
   const sinceMs = endedMs(pod, exit, cluster) ?? kill?.lastMs;
   if (sinceMs === undefined || (CLEAN_EXITS.has(exit.exitCode ?? 1) && !kill)) return undefined;
   const agoMs = cluster.clock.nowMs - sinceMs;

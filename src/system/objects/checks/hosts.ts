@@ -64,7 +64,7 @@ export const unitDown: Check = ({ cluster }) =>
 
 const FAILURE = /error|fatal|fail|panic|exception|denied|cannot|could not|unable/i;
 
-/** The journal line that says why a unit is down: that it was stopped, or else the last error of its program. */
+/** The journal line that says why a unit is down: that it was stopped, or else the first error of its last run. */
 function lastWords({ passages: [passage], status }: ApiObject): Place | undefined {
   const journal =
     passage?.lines.flatMap((text, i) =>
@@ -72,8 +72,14 @@ function lastWords({ passages: [passage], status }: ApiObject): Place | undefine
     ) ?? [];
   if (status?.phase === 'inactive')
     return journal.findLast(({ text }) => text.includes(' systemd[1]: Stopped '));
-  const own = journal.filter(({ text }) => !text.includes(' systemd[1]: '));
-  return own.findLast(({ text }) => FAILURE.test(text)) ?? own.at(-1);
+  const run = journal.slice(
+    Math.max(
+      0,
+      journal.findLastIndex(({ text }) => / systemd\[1\]: Start(?:ing|ed) /.test(text)),
+    ),
+  );
+  const own = run.filter(({ text }) => !text.includes(' systemd[1]: '));
+  return own.find(({ text }) => FAILURE.test(text)) ?? own.at(-1);
 }
 
 /** The conditions of a node that are bad if they hold. `Ready` is bad if it does not. */

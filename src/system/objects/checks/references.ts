@@ -78,7 +78,7 @@ function isBlocked(user: ApiObject, cluster: Cluster): boolean {
   return ready < wanted && cluster.podsOf(user).length < wanted;
 }
 
-/** An object, or a key of one, that a pod needs and that does not exist. Running pods notice only at their next start. */
+/** An object, or a key of one, that a pod needs and that a list or the kubelet shows not to exist. Running pods notice only at their next start. */
 export const missingReference: Check = ({ cluster }) =>
   usesIn(cluster).flatMap((uses): Problem | [] => {
     if (uses[0] === undefined) return [];
@@ -86,8 +86,18 @@ export const missingReference: Check = ({ cluster }) =>
     const { namespace } = user.metadata;
     const keys = cluster.get(kind, namespace, name)?.data;
     const lacksKey = key !== undefined && keys !== undefined && !Object.hasOwn(keys, key);
-    if (!lacksKey && !cluster.isMissing(kind, namespace, name)) return [];
     const blocked = uses.map((one) => one.user).filter((one) => isBlocked(one, cluster));
+    const isReported = (one: ApiObject): boolean =>
+      [
+        lastWarning(cluster.eventsOf(one))?.message,
+        ...statusesOf(one).map(({ state }) => state?.waiting?.message),
+      ].some((message) => message?.includes(`${kind.toLowerCase()} "${name}" not found`));
+    if (
+      !lacksKey &&
+      !cluster.isMissing(kind, namespace, name) &&
+      (keys !== undefined || !blocked.some(isReported))
+    )
+      return [];
     const owners = ownersOf(blocked.length > 0 ? blocked : uses.map((one) => one.user), cluster);
     const others = cluster
       .all(kind)

@@ -235,7 +235,8 @@ export const wrongAddress: Check = ({ cluster }) =>
     return {
       ...ofCall(call, cluster),
       text: clauses(' ', `has ${value}, which names no Service`, hint && `(${hint})`),
-      certainty: hint ? 'likely' : 'leftover',
+      // A short name may be that of a host outside the cluster.
+      certainty: hint ? 'likely' : host.includes('.svc') ? 'weak' : 'leftover',
       names: [target.name],
     };
   });

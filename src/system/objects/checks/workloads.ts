@@ -6,7 +6,7 @@ import { kindNamed } from '../../../input/objects/kinds.ts';
 import { quote } from '../../../input/objects/quote.ts';
 import { callsOf, serviceOf } from '../calls.ts';
 import { type Cluster, matches, WORKLOADS } from '../cluster.ts';
-import { conditionOf, FIRST_START_MS, isDown, isRetired, replicasOf } from '../pods.ts';
+import { conditionOf, FIRST_START_MS, isDown, isReady, isRetired, replicasOf } from '../pods.ts';
 import { brief, type Check, clauses, lastWarning, type Problem, RECENT_MS } from '../problem.ts';
 import { usedUp } from './references.ts';
 
@@ -127,15 +127,7 @@ export const failedCondition: Check = ({ cluster }) =>
 /** A warning that was seen this shortly before the state was saved still goes on. */
 const LASTING_MS = 300_000;
 /** The kinds whose status says whether they are healthy, so that their events need not. */
-const WITH_STATUS = new Set([
-  'Pod',
-  'Container',
-  'Node',
-  'PersistentVolumeClaim',
-  'ReplicaSet',
-  'Job',
-  ...WORKLOADS,
-]);
+const WITH_STATUS = new Set(['Pod', 'Node', 'PersistentVolumeClaim', 'ReplicaSet', 'Job', ...WORKLOADS]);
 
 /** An object without a status that shows its health, whose last event is a recent warning . */
 export const lastingWarning: Check = ({ cluster }) =>
@@ -144,8 +136,8 @@ export const lastingWarning: Check = ({ cluster }) =>
     const hasStatus =
       form === 'events'
         ? isDown(object) || isRetired(object) || status?.conditions || status?.phase === 'Pending'
-        : WITH_STATUS.has(kind) || conditionOf(object, 'Ready');
-    const event = hasStatus ? undefined : cluster.eventsOf(object).at(-1);
+        : WITH_STATUS.has(kind) || (kind === 'Container' && !isReady(object)) || conditionOf(object, 'Ready');
+    const event = hasStatus || !object.metadata.name ? undefined : cluster.eventsOf(object).at(-1);
     const { firstMs = 0, lastMs = -Infinity } = event ?? {};
     // A pod's probes also fail while it starts.
     const isPastStart = kind !== 'Pod' || lastMs - firstMs > FIRST_START_MS;
@@ -154,7 +146,7 @@ export const lastingWarning: Check = ({ cluster }) =>
       ...ofWorkload(object, cluster),
       depth: 'other',
       pattern: 'program-error',
-      text: `last reported ${event.reason}: ${brief(event.message)}`,
+      text: `last reported ${clauses(': ', event.reason, brief(event.message))}`,
       evidence: [event.place],
       certainty: 'weak',
       sinceMs: event.firstMs,

@@ -1,8 +1,8 @@
 /** The saved states of containers, in the shape of `docker inspect`. */
 
 import { maskSecrets } from '../../../../common/safety/mask-secrets.ts';
+import { maskAssignment } from '../../../../common/safety/mask-settings.ts';
 import type { Entry } from '../../../captures/entry.ts';
-import { maskAssignment } from '../containers/mask-settings.ts';
 import { objectsEntry } from '../containers/reports.ts';
 import { type Container, PROJECT_LABEL } from './containers.ts';
 

@@ -3,7 +3,7 @@
 import { pick } from '../../../../common/collections.ts';
 import { elementsOf, isObject, type JsonObject, membersOf, objectsIn } from '../../../../common/json.ts';
 import { maskSecrets } from '../../../../common/safety/mask-secrets.ts';
-import { maskCommandLine, maskSetting } from '../containers/mask-settings.ts';
+import { maskCommandLine, maskSetting } from '../../../../common/safety/mask-settings.ts';
 
 export const REVISION_ANNOTATION = 'deployment.kubernetes.io/revision';
 const METADATA = [

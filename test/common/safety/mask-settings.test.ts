@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { maskAssignment } from '../../../src/input/sources/kinds/containers/mask-settings.ts';
+import { maskAssignment } from '../../../src/common/safety/mask-settings.ts';
 import { reduceObject } from '../../../src/input/sources/kinds/kubernetes/reduce-object.ts';
 
 it.each([
@@ -12,6 +12,7 @@ it.each([
   'JAVA_OPTS=-Xmx1g -Ddb.password=s3cret',
   'DSN=host=db port=5432 password=s3cret',
   '--key=s3cret',
+  'NEO4J_AUTH=neo4j/s3cret',
 ])('masks %s', (setting) => {
   expect(maskAssignment(setting)).not.toContain('s3cret');
 });
