@@ -111,8 +111,8 @@ for (const [format, text] of [
   );
   const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(stderr);
   const cpu = ((userCPUTime + systemCPUTime) / 1e6).toFixed(1);
-  console.log(
-    `${format}: ${PODS} pods, ${Math.round(text.length / 2 ** 20)} MiB, ${cpu} s of CPU, ${Math.round(maxRSS / 1024)} MiB of memory, an answer of ${stdout.length} bytes`,
+  process.stdout.write(
+    `${format}: ${PODS} pods, ${Math.round(text.length / 2 ** 20)} MiB, ${cpu} s of CPU, ${Math.round(maxRSS / 1024)} MiB of memory, an answer of ${stdout.length} bytes\n`,
   );
 }
 rmSync(folder, { recursive: true });

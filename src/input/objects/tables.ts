@@ -46,9 +46,13 @@ export function readTable(passage: Passage, hints: Hints, into: Snapshot): void 
   if (bare !== null) {
     // Such rows were often chosen with grep.
     const added = `${bare[1] ? 'NAMESPACE  ' : ''}NAME  READY  STATUS  RESTARTS  AGE  IP  NODE`;
-    return readTable({ file, line: line - 1, lines: [added, ...lines] }, { ...hints, isPartial: true }, into);
+    readTable({ file, line: line - 1, lines: [added, ...lines] }, { ...hints, isPartial: true }, into);
+    return;
   }
-  if (!KUBECTL_HEADER.test(header) && !DOCKER_HEADER.test(header)) return readEventRows(passage, hints, into);
+  if (!KUBECTL_HEADER.test(header) && !DOCKER_HEADER.test(header)) {
+    readEventRows(passage, hints, into);
+    return;
+  }
   const columns = [...header.matchAll(/\S+(?: \S+)*/g)].map(({ 0: name, index }) => ({
     name: name.toUpperCase(),
     index,

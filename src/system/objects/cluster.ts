@@ -244,7 +244,7 @@ function merge(same: ApiObject[]): ApiObject {
   );
   const given = <Fields extends object>(fields: Fields | undefined): Fields =>
     Object.fromEntries(Object.entries(fields ?? {}).filter(([, value]) => value !== undefined)) as Fields;
-  return ranked.reduce((all, one) => ({
+  const overlay = (all: ApiObject, one: ApiObject): ApiObject => ({
     ...all,
     ...given(one),
     metadata: { ...all.metadata, ...given(one.metadata) },
@@ -252,7 +252,8 @@ function merge(same: ApiObject[]): ApiObject {
     // A pod's status is of one moment, so two printings of it are not mixed.
     status: one.kind === 'Pod' ? (one.status ?? all.status) : { ...all.status, ...given(one.status) },
     passages: [...one.passages, ...all.passages].slice(0, FORMS.length),
-  }));
+  });
+  return ranked.reduce(overlay);
 }
 
 /**

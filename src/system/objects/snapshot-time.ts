@@ -45,7 +45,7 @@ export function clockOf(
 }
 
 function latestOf(times: readonly (number | undefined)[]): number | undefined {
-  const latest = times.reduce((max: number, ms = 0) => (ms > max ? ms : max), 0);
+  const latest = times.reduce((max: number, ms = 0) => Math.max(max, ms || 0), 0);
   return latest > 0 ? latest : undefined;
 }
 
