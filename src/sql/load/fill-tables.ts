@@ -81,6 +81,7 @@ export async function fillTables(
   const traces = await loadTraces({ root, files: filesOf('spans'), warnings: [] }, context, {
     store,
     onlySpans: true,
+    timezone,
   });
   store.finish();
   checkProgress();

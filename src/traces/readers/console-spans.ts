@@ -116,6 +116,6 @@ function isoToNanos(value: unknown): string | undefined {
 }
 
 /** As digits, because a number cannot hold nanoseconds since the epoch. */
-function microsToNanos(micros: number): string | undefined {
+export function microsToNanos(micros: number): string | undefined {
   return Number.isFinite(micros) ? `${Math.round(micros)}000` : undefined;
 }

@@ -3,6 +3,7 @@
 import { membersOf, parseJson } from '../../common/json.ts';
 import { type ReadLinesOptions, readLines } from '../../input/files/read-lines.ts';
 import type { LogFile } from '../../logs/event.ts';
+import { findSpanHeader } from '../../logs/formats/tables/span-columns.ts';
 import { detectSpanLayout, isLogDocument, LOG_FIELDS } from './span-layout.ts';
 
 const OTLP_LIST = /"resource_?(logs|spans|metrics)"/gi;
@@ -22,6 +23,7 @@ export async function classifyExport(
   head: string,
   { signal, deadlineMs }: Pick<ReadLinesOptions, 'signal' | 'deadlineMs'>,
 ): Promise<'logs' | 'spans' | 'metrics' | undefined> {
+  if (findSpanHeader(head) !== undefined) return 'spans';
   // Nearly all logs end the test here.
   if (isLogLine(head.split('\n', 1)[0] ?? '')) return undefined;
   const layout = await detectSpanLayout(file, signal);

@@ -22,6 +22,7 @@ import {
   unwrapHits,
 } from './span-layout.ts';
 import { SpanSplitter } from './span-splitter.ts';
+import { TableSpans } from './table-spans.ts';
 import { isZipkinSpan, readZipkinSpan } from './zipkin.ts';
 
 export interface SpanFileReport {
@@ -54,13 +55,16 @@ export interface ReadOptions {
   onBytes?: (bytes: number) => void;
   /** Polled between chunks. Reading stops when it returns true. */
   shouldStop?: () => boolean;
+  /** The time zone of times that have none. */
+  timezone?: string;
 }
 
 const MAX_MESSAGE_CHARS = 200;
 
 /**
- * Streams the spans of a JSON file into the sink. Reads OTLP, Jaeger and Zipkin exports, as one document or JSON
- * lines, and console output. Memory holds one span and its envelope. Invalid parts cause warnings, and the rest is read.
+ * Streams the spans of a file into the sink. Reads OTLP, Jaeger and Zipkin exports, as one document or JSON
+ * lines, console output and tables. Memory holds one span and its envelope. Invalid parts cause warnings, and the rest
+ * is read.
  */
 export async function readJsonSpans(
   file: LogFile,
@@ -71,7 +75,7 @@ export async function readJsonSpans(
   const report: SpanFileReport = {
     spans: 0,
     formats: new Map(),
-    hasSpanLists: false,
+    hasSpanLists: layout === 'table',
     hasLogs: false,
     warnings: [],
   };
@@ -87,10 +91,10 @@ export async function readJsonSpans(
   const observations = new Set<string>();
   const { inspector } = options;
 
-  const addSpan = (given: unknown): void => {
+  const addSpan = (given: unknown, line = layout === 'printed' ? printedLine : splitter.line): void => {
     if (isTraceHeader(given)) return;
     const value = consoleSpanToOtlp(membersOf(given)) ?? membersOf(given);
-    const record = { file: file.name, line: layout === 'printed' ? printedLine : splitter.line, value };
+    const record = { file: file.name, line, value };
     const found = readSpan(record, onUnit);
     if (found === undefined) {
       unknown += 1;
@@ -104,7 +108,7 @@ export async function readJsonSpans(
     sink.add(found.span, record);
     if (inspector?.wants(found.span)) inspector.add(found.span, value, found.format);
     report.spans += 1;
-    increment(report.formats, found.format);
+    increment(report.formats, layout === 'table' ? layout : found.format);
   };
   const addDocument = (document: unknown): void => {
     if (isObject(document) && hasSpanOnlyFields(document)) {
@@ -123,9 +127,9 @@ export async function readJsonSpans(
     else if (hadSpans) report.hasLogs ||= isLogDocument(document);
     else addDocument(document);
   };
-  const splitter = new SpanSplitter(
+  const splitter: SpanSplitter = new SpanSplitter(
     {
-      element: layout === 'bare' ? addDocument : addSpan,
+      element: layout === 'bare' ? addDocument : (value) => addSpan(value),
       open: () => {
         depth += 1;
         return sink.open();
@@ -148,11 +152,13 @@ export async function readJsonSpans(
     else if (isSpan) splitter.broken += 1;
     else report.hasLogs = true;
   });
+  const table = new TableSpans(addSpan, options.timezone ?? 'UTC', file.modifiedMs);
   const reader =
-    layout === 'printed'
-      ? new LineSplitter((text) => {
-          printedLine++;
-          printed.push(text);
+    layout === 'printed' || layout === 'table'
+      ? new LineSplitter((text, line) => {
+          printedLine = line;
+          if (layout === 'table') table.push(text, line);
+          else printed.push(text);
         })
       : splitter;
   const problem = await readText(
@@ -168,6 +174,8 @@ export async function readJsonSpans(
   report.hasLogs ||= printed.hasOtherLines;
   const warn = (message: string): void => void report.warnings.push(`${file.name}: ${message}`);
   if (problem !== undefined) warn(problem);
+  const rows = table.end();
+  rows.problems.forEach(warn);
   if (partial !== undefined)
     warn(
       `Tempo marked the trace PARTIAL, so spans are missing${partial && `: ${quoteLine(partial, MAX_MESSAGE_CHARS)}`}`,
@@ -183,10 +191,11 @@ export async function readJsonSpans(
   report.isDamaged =
     problem !== undefined ||
     partial !== undefined ||
+    rows.isDamaged ||
     (layout !== 'in-log' && (splitter.truncated || splitter.broken > 0));
   if (unknown > 0)
     warn(
-      `${counted(unknown, 'span list entry has', 'span list entries have')} no trace id or span id (skipped)`,
+      `${layout === 'table' ? counted(unknown, 'row has', 'rows have') : counted(unknown, 'span list entry has', 'span list entries have')} no trace id or span id (skipped)`,
     );
   for (const [unit, count] of units)
     warn(

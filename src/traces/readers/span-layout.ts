@@ -3,6 +3,7 @@ import { readText } from '../../input/files/read-bytes.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { fileHead } from '../../logs/formats/probe/file-ends.ts';
 import { hasPrintedSpan } from '../../logs/formats/records/printed-span.ts';
+import { findSpanHeader } from '../../logs/formats/tables/span-columns.ts';
 import { stripEscapes } from '../../logs/formats/text/escapes.ts';
 import { isTranscriptHead } from '../agents/transcript-head.ts';
 import { isConsoleSpan } from './console-spans.ts';
@@ -12,11 +13,19 @@ import { isZipkinSpan } from './zipkin.ts';
 
 /**
  * Where the spans of a file are: `nested` in lists named `spans`, `bare` as documents or elements of the outermost
- * lists, `in-log` on some lines of a log, or `printed` by a console exporter on several lines each.
+ * lists, `in-log` on some lines of a log, `printed` by a console exporter on several lines each, or rows of a `table`.
  * `unknown` is a document that did not end within the probe. A `transcript` and an `mcp-log` have messages, from
  * which spans are built.
  */
-export type SpanLayout = 'nested' | 'bare' | 'in-log' | 'printed' | 'unknown' | 'transcript' | 'mcp-log';
+export type SpanLayout =
+  | 'nested'
+  | 'bare'
+  | 'in-log'
+  | 'printed'
+  | 'table'
+  | 'unknown'
+  | 'transcript'
+  | 'mcp-log';
 
 /** A file is a log if the documents in this many bytes are something other than spans. */
 const HEAD_BYTES = 64 * 1024;
@@ -32,7 +41,9 @@ const JSON_START = /^(?:[{[#]|\/\/|```)/;
  * and metrics count as `nested`, because a collector writes all signals to one file.
  */
 export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Promise<SpanLayout | undefined> {
-  if (isTranscriptHead(fileHead(file))) return 'transcript';
+  const head = fileHead(file);
+  if (isTranscriptHead(head)) return 'transcript';
+  if (findSpanHeader(head) !== undefined) return 'table';
   let layout: SpanLayout | undefined;
   let documents = 0;
   let depth = 0;
