@@ -84,7 +84,11 @@ export class SignalReader {
     const store = this.#stores[Number(isBaseline)];
     if (files.length === 0 || store === undefined) return [];
     const { sampling } = store;
-    const loaded = await loadTraces({ root, files, warnings: [] }, context, { store, onlySpans: true });
+    const loaded = await loadTraces({ root, files, warnings: [] }, context, {
+      store,
+      onlySpans: true,
+      timezone: this.#timezone,
+    });
     this.warnings.push(...loaded.warnings);
     mapSpans(store, this.#map);
     if (store.sampling > sampling && !isBaseline)
@@ -116,10 +120,11 @@ export class SignalReader {
         { timezone: this.#timezone, mayBeMixed: true, map: this.#map },
         context,
       );
-      const known = this.#metrics[Number(isBaseline)];
-      this.#metrics[Number(isBaseline)] = { ...read, series: [...(known?.series ?? []), ...read.series] };
       this.warnings.push(...read.warnings);
       if (read.isPartial) this.gaps.push('some metrics were not read (see warnings)');
+      if (read.series.length === 0) return;
+      const known = this.#metrics[Number(isBaseline)];
+      this.#metrics[Number(isBaseline)] = { ...read, series: [...(known?.series ?? []), ...read.series] };
       if (!isBaseline)
         this.formats.push({
           format: 'metrics',

@@ -7,7 +7,7 @@ import type { Unit } from './units.ts';
 export interface Identity {
   readonly metric: string;
   readonly labels: Labels;
-  /** The owner and a colon, or empty. */
+  /** The owner and a colon or the separator that its column has, or empty. */
   readonly prefix: string;
   /** The labels that the id shows. */
   readonly shown: Labels;

@@ -1,9 +1,18 @@
 import { firstOfEach, memoize } from '../../common/collections.ts';
 import { hostOf, isAddress } from '../../system/address.ts';
 import type { SystemMap } from '../../system/map.ts';
+import { workloadOf } from '../../system/names.ts';
 import type { Series } from '../series.ts';
 
-/** Adds the owners of some series to a map, and returns the series with names for the nodes that are only addresses. */
+/** The labels of a caller and its callee: those of the collector's service graph, Istio and Linkerd. */
+const CALL_LABELS = [
+  ['client', 'server'],
+  ['source_workload', 'destination_workload'],
+  ['deployment', 'dst_deployment'],
+  ['caller', 'callee'],
+] as const;
+
+/** Adds the owners and calls of some series to a map, and returns the series with names for nodes that are addresses. */
 export function mapSeries(all: readonly Series[], map: SystemMap): Series[] {
   const isBare = memoize((node: string) => isAddress(hostOf(node)));
   for (const { node, group, labels } of firstOfEach(
@@ -11,7 +20,7 @@ export function mapSeries(all: readonly Series[], map: SystemMap): Series[] {
     ({ node, labels }) => `${node} ${labels.instance}`,
   )) {
     if (node === undefined || isBare(node)) continue;
-    const isPod = node === labels.pod;
+    const isPod = node === labels.pod || workloadOf(node) !== node;
     // The job of a pod's series may be that of the exporter which reports about it, as may the instance.
     const isOwn = isPod && group !== undefined && node.startsWith(group);
     map.add({
@@ -22,6 +31,12 @@ export function mapSeries(all: readonly Series[], map: SystemMap): Series[] {
     });
     const address = labels.pod_ip ?? (isOwn || !isPod ? labels.instance : undefined);
     if (address !== undefined && isBare(address)) map.addAddress(isPod ? hostOf(address) : address, node);
+  }
+  for (const { labels } of all) {
+    for (const pair of CALL_LABELS) {
+      const [caller, callee] = pair.map((name) => (labels[name] === 'unknown' ? undefined : labels[name]));
+      if (caller && callee) map.addCall(map.nameOf(caller), map.nameOf(callee));
+    }
   }
   return all.map((series) => {
     const node = series.node !== undefined && isBare(series.node) ? map.ownerOf(series.node) : undefined;

@@ -21,6 +21,8 @@ export interface Run {
   readonly onBytes: (bytes: number) => void;
   /** Reports a problem of a file. Equal problems are grouped. */
   readonly warn: (problem: string, file: string) => void;
+  /** The calls in each file that is a call graph. */
+  readonly graphs: (readonly [caller: string, callee: string])[][];
   /** Whether some input was not read. */
   isPartial: boolean;
 }

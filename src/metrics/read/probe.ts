@@ -5,6 +5,7 @@ import { toUtf8 } from '../../input/files/encoding.ts';
 import { readHead } from '../../input/files/inspect-file.ts';
 import { END_BYTES, fileTail, tryReading } from '../../logs/formats/probe/file-ends.ts';
 import { splitCells } from '../../logs/formats/tables/cells.ts';
+import { isCallGraph } from './call-graph.ts';
 import { isNodeName, normalKey } from './labels.ts';
 import { isMissing, isQuantity, splitPair } from './numbers.ts';
 import { Preview } from './preview.ts';
@@ -93,17 +94,18 @@ const EXPORT_START =
   /^\s*\{\s*"(?:MetricDataResults|sysstat)"|^METRICDATARESULTS\t|^# hostname;interval;timestamp;|^metric_name,timestamp,metric_value,|^\{"(?:metric":"\w{1,80}",")?type":"Metric","data"/;
 
 /**
- * Whether a file certainly holds metrics. A table must have nothing but numbers, times and well-known labels, so that
- * tables of log records or requests stay logs.
+ * Whether a file certainly holds metrics or a call graph. A table must have nothing but numbers, times and well-known
+ * labels, so that tables of log records or requests stay logs.
  * @param head the start of the file, as `fileHead` returns it
  */
 export function isMetricsFile(file: Located & { bytes: number }, head: string): boolean {
   if (EXPORT_START.test(head) || (!LOG_MEMBER.test(head) && hasOnlyMeasurements(file, head))) return true;
   // Most logs end the test here.
   if (head.split('\n', 2).filter((line) => CLOCK_NEAR_START.test(line)).length === 2) return false;
-  if (metricsFormat(head) !== undefined) return true;
+  if (metricsFormat(head) !== undefined || isCallGraph(head)) return true;
   const lines = firstLines(Buffer.from(head, 'latin1').toString());
-  const isWide = head.length >= END_BYTES / 2 && lines.length <= MIN_ROWS && /^[^{[]{1,200}[,;\t]/.test(head);
+  const isWide =
+    head.length >= END_BYTES / 2 && lines.length <= MAX_TITLE_LINES && /^[^{[]{1,200}[,;\t]/.test(head);
   const rows = isWide ? firstLines(wideHead(file)) : lines;
   return [',', ';', '\t'].some((separator) => isNumberTable(rows, separator));
 }

@@ -4,11 +4,13 @@ import { GroupedWarnings } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { FindOptions, FoundFiles } from '../../logs/find-files.ts';
+import { findSpanHeader } from '../../logs/formats/tables/span-columns.ts';
 import { localClock } from '../../logs/times/zones.ts';
 import { SystemMap } from '../../system/map.ts';
 import { findWithMap } from '../../system/objects/load-system.ts';
 import type { Series } from '../series.ts';
 import { assembleSeries } from './assemble.ts';
+import { isCallGraph, readCallGraph } from './call-graph.ts';
 import { readJson } from './json.ts';
 import { mapSeries } from './map-series.ts';
 import { MetricsFile, type Run } from './metrics-file.ts';
@@ -28,6 +30,7 @@ import { TableSet } from './tables/table-set.ts';
 
 const HEAD_BYTES = 64 * 1024;
 const REASONS_SHOWN = 3;
+const HOLDS_TRACES = 'holds traces. Use reconstruct_trace for it';
 /** A collector writes all signals to one file. */
 const OTHER_OTLP = /^\s{0,80}\{\s{0,80}"resource_?(?:logs|spans)"/i;
 
@@ -52,6 +55,8 @@ export interface MetricsContext extends FindOptions {
 export interface Metrics {
   root: string;
   series: Series[];
+  /** What the state, the labels and any call graph say about the system. */
+  map: SystemMap;
   warnings: string[];
   /** Whether the deadline, a limit or a damaged file left input unread. */
   isPartial: boolean;
@@ -69,10 +74,13 @@ export async function readMetrics(
 ): Promise<Metrics> {
   localClock(options.timezone ?? 'UTC');
   const { found, map } = await findWithMap(paths, { ...context, purpose: 'metrics' });
-  return readMetricsFiles(found, { ...options, map }, context);
+  const metrics = await readMetricsFiles(found, { ...options, map }, context);
+  if (metrics.series.length === 0)
+    throw noSeries(['A call graph has no series. Pass it with the metrics'], 0);
+  return metrics;
 }
 
-/** Like `readMetrics`, for files that were found already. */
+/** Like `readMetrics`, for files that were found already. Call graphs alone give no series and no error. */
 export async function readMetricsFiles(
   found: Pick<FoundFiles, 'root' | 'files' | 'warnings'> & Partial<Pick<FoundFiles, 'isLate' | 'unread'>>,
   {
@@ -100,6 +108,7 @@ export async function readMetricsFiles(
       context.onProgress?.(doneBytes, totalBytes);
     },
     warn: oncePerFile((problem, file) => problems.addSkipped(problem, file)),
+    graphs: [],
     isPartial: found.isLate === true || (found.unread ?? 0) > 0,
   };
   await readFiles(
@@ -112,14 +121,16 @@ export async function readMetricsFiles(
   const misses = store.selection.describeMisses();
   if (misses?.isTotal && !run.isPartial) throw new UserError(misses.message);
   const series = mapSeries(assembleSeries(store.finish(), run.warn), map);
+  for (const [caller, callee] of run.graphs.flat()) map.addCall(map.nameOf(caller), map.nameOf(callee));
   const warnings = [
     ...(store.isFull ? [describeLimit(limits)] : []),
     ...(misses ? [misses.message] : []),
     ...problems.lines((name) => name),
     ...found.warnings,
   ];
-  if (series.length === 0) throw noSeries(warnings, store.added);
-  return { root: found.root, series, warnings, isPartial: run.isPartial || store.isFull };
+  if (series.length === 0 && run.graphs.length < Math.max(1, found.files.length))
+    throw noSeries(warnings, store.added);
+  return { root: found.root, series, map, warnings, isPartial: run.isPartial || store.isFull };
 }
 
 function oncePerFile(warn: Run['warn']): Run['warn'] {
@@ -185,6 +196,8 @@ async function readUnlessTable(input: MetricsFile): Promise<TableLayout | undefi
     throw new UserError(problem);
   }
   head = head.replace(/^\ufeff/, '');
+  if (findSpanHeader(head) !== undefined) throw new UserError(HOLDS_TRACES);
+  if (isCallGraph(head)) return void input.run.graphs.push(await readCallGraph(input, head));
   const format =
     metricsFormat(head) ?? (input.run.mayBeMixed && OTHER_OTLP.test(head) ? 'otlp' : new Preview(head).kind);
   if (format === 'prometheus-text') await readPrometheusText(input);
@@ -206,7 +219,7 @@ async function readPrinted(input: MetricsFile): Promise<void> {
 
 async function readJsonRows(input: MetricsFile, head: string): Promise<void> {
   if (/"(?:resourceSpans|spans|traceI[dD])"/.test(head) && !/"(?:msg|message|resourceLogs)"/.test(head))
-    throw new UserError('holds traces. Use reconstruct_trace for it');
+    throw new UserError(HOLDS_TRACES);
   const { rows, skipped } = new Preview(head);
   const isLog = skipped.length > rows.length || /"resourceLogs"|"resultType"\s*:\s*"streams"/.test(head);
   // One object without a time is as likely a file of settings.

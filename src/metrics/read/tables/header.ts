@@ -1,4 +1,5 @@
 import { maxBy, tally } from '../../../common/collections.ts';
+import { isOwnerKey } from '../labels.ts';
 import { isMissing, isQuantity } from '../numbers.ts';
 import { knownUnit, parseUnit } from '../units.ts';
 import { type Row, splitRows } from './rows.ts';
@@ -19,6 +20,8 @@ export interface Header {
   readonly delimiter: string;
   /** Undefined if the table starts with its data. */
   readonly names: readonly string[] | undefined;
+  /** From a header of several levels: the owner with which each name starts. */
+  readonly owners?: readonly string[];
   /** From a row of units below the names. */
   readonly units: readonly string[];
   readonly width: number;
@@ -57,6 +60,8 @@ function readHeader(rows: readonly Row[], delimiter: string): { header: Header; 
     ([size, count]) => count + size / 1e6,
   )?.[0];
   if (width === undefined) return undefined;
+  const levels = readLevels(rows, kinds, delimiter, width);
+  if (levels !== undefined) return { header: levels, score: width };
   const body = kinds.filter((row, i) => rows[i]?.cells.length === width && row.includes('value'));
   const valueColumns = [...(body[0] ?? []).keys()].filter((column) => {
     const count = (kind: CellKind): number => body.filter((row) => row[column] === kind).length;
@@ -96,6 +101,49 @@ function readHeader(rows: readonly Row[], delimiter: string): { header: Header; 
   };
   const fit = Math.min(width, header.width) / Math.max(width, header.width);
   return { header, score: (countIn(best, 'text') * fit * body.length) / rows.length };
+}
+
+/**
+ * Reads a header as pandas writes a MultiIndex: a full row for each level, then one that names only the index, if that
+ * has a name. The first level is the owner, unless another is named like one. The others form the metric.
+ */
+function readLevels(
+  rows: readonly Row[],
+  kinds: readonly CellKind[][],
+  delimiter: string,
+  width: number,
+): Header | undefined {
+  const count = kinds.findIndex(
+    (row, i) => rows[i]?.cells.length !== width || row.includes('value') || !row.includes('text', 1),
+  );
+  const levels = rows.slice(0, Math.max(0, count)).map(({ cells }) => cells);
+  const next = rows[count];
+  if (
+    next === undefined ||
+    width < 3 ||
+    levels.some((cells) => isUnitRow(cells)) ||
+    levels[0]?.includes('', 1)
+  )
+    return undefined;
+  const hasIndex =
+    next.cells.length === width && kinds[count]?.[0] === 'text' && !next.cells.slice(1).some(Boolean);
+  if (count < (hasIndex ? 2 : 3)) return undefined;
+  const [owners = []] = levels.splice(
+    Math.max(
+      0,
+      levels.findIndex(([name = '']) => isOwnerKey(name)),
+    ),
+    1,
+  );
+  const names = owners.map((owner, i) =>
+    i === 0
+      ? (hasIndex && next.cells[0]) || ''
+      : `${owner}:${levels
+          .map((cells) => cells[i])
+          .join(' ')
+          .trim()}`,
+  );
+  return { delimiter, names, owners, units: [], width, dataLine: next.line + Number(hasIndex) };
 }
 
 function withoutBrackets(cell: string): string {

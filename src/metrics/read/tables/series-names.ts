@@ -1,4 +1,5 @@
 import { tally } from '../../../common/collections.ts';
+import { isPod } from '../../../system/names.ts';
 import type { Series } from '../../series.ts';
 import type { Identity } from '../identity.ts';
 import {
@@ -16,6 +17,7 @@ import { parseUnit, splitUnit, unitOfName } from '../units.ts';
 import { type Columns, isValueName } from './columns.ts';
 import type { Header } from './header.ts';
 import type { TableLayout } from './layout.ts';
+import { findOwnerPrefixes } from './owner-prefixes.ts';
 
 const LABEL_LIST_NAME = /^(?:labels|tags|attributes|dimensions)$/;
 
@@ -33,6 +35,8 @@ export class SeriesNames {
   readonly #bareUses: ReadonlyMap<string, number>;
   /** Whether each name is a node, as when a dashboard panel shows one metric for all of them. */
   readonly #areNodes: boolean;
+  /** The owner with which a name starts, if the header as a whole shows it. */
+  readonly #prefixes: ReadonlyMap<string, string>;
 
   /** @param title the name of a metric that has no other */
   constructor(
@@ -60,6 +64,8 @@ export class SeriesNames {
     const written = isLong ? new Set(sample.map((cells) => cells[metric] ?? '')) : uses;
     this.#areNodes =
       (isLong || uses.size > 1) && [...written.keys()].every((name) => isNodeName(splitUnit(name).name));
+    const hasOwners = metric !== undefined || columns.labels.length > 0 || context.size > 0;
+    this.#prefixes = findOwnerPrefixes(hasOwners ? [] : [...this.#bareUses.keys()]);
   }
 
   /** The name of a cell's series as the table writes it. */
@@ -76,11 +82,13 @@ export class SeriesNames {
     const header = this.nameOf(cells, column);
     const { name: bare, unit: ownUnit } = splitUnit(header);
     const { name, labels: written } = parseSelector((this.#bareUses.get(bare) ?? 0) > 1 ? header : bare);
-    const owned = this.#areNodes ? { owner: name, metric: this.#title } : splitOwner(name);
+    const start = this.#header.owners?.[column] ?? this.#prefixes.get(bare);
+    const prefixed = start ? { owner: start, metric: name.slice(start.length + 1) } : undefined;
+    const owned = prefixed ?? (this.#areNodes ? { owner: name, metric: this.#title } : splitOwner(name));
     const metric = owned?.metric ?? (name || this.#title);
     const ofRow = this.#labelsOf(cells);
     if (owned !== undefined) {
-      const key = this.#areNodes || isNodeName(owned.owner) ? 'instance' : 'service';
+      const key = this.#areNodes || isNodeName(owned.owner) || isPod(owned.owner) ? 'instance' : 'service';
       ofRow.set(ofRow.has(key) || written.has(key) ? 'component' : key, owned.owner);
     }
     const hidden = new Map(this.#context);
@@ -102,7 +110,7 @@ export class SeriesNames {
     return {
       metric,
       labels: new Map([...hidden, ...ofRow, ...written]),
-      prefix: owner === undefined ? '' : `${owner}:`,
+      prefix: start ? name.slice(0, start.length + 1) : owner === undefined ? '' : `${owner}:`,
       shown: new Map([...[...ofRow].filter(([key]) => !isOwnerKey(key)), ...written]),
       kind: this.#fields[column]?.role === 'counter' ? 'counter' : 'unknown',
       unit,
