@@ -11,6 +11,7 @@ import type { Origin } from './origins.ts';
 import { type Column, countConflicts, dropRepeats, joinColumns, spreadRepeats } from './points.ts';
 import type { Track } from './series-store.ts';
 import { baseUnit, convert, type Unit } from './units.ts';
+import { withImpliedZeros } from './zeros.ts';
 
 /** If more of a table's points than this share repeat a time, its times are coarser than its rows. */
 const COARSE_SHARE = 0.2;
@@ -45,7 +46,7 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
       ? []
       : join({ ...same[0], unit: units.get(unitKey(same[0])) ?? same[0].unit }, same, fileNode(same[0])),
   );
-  return toSeries(summarizeHistograms(drafts).filter(({ points }) => points > 0));
+  return toSeries(withImpliedZeros(summarizeHistograms(drafts).filter(({ points }) => points > 0)));
 }
 
 const unitKey = ({ identity, unit }: Part): string => `${identity.metric}\n${unit?.base}`;

@@ -120,6 +120,12 @@ function perInterval(
 ): { times: Float64Array; amounts: Float64Array[] } {
   const aligned = parts.map((part) => valuesAt(part, total.times));
   if (!isCumulative(total)) return { times: total.times, amounts: aligned };
+  // Until a bucket first appears it is empty, so it stands where the one below it does.
+  for (const [b, values] of aligned.entries()) {
+    const before = values.findIndex((value) => !Number.isNaN(value)) - 1;
+    if (before >= 0 && parts[b]?.labels.has('le'))
+      values[before] = aligned.findLast((lower, at) => at < b && !Number.isNaN(lower[before]))?.[before] ?? 0;
+  }
   const times = total.times.subarray(1);
   const isReset = (i: number): boolean => (total.values[i + 1] ?? 0) < (total.values[i] ?? 0);
   const amounts = aligned.map((values) =>

@@ -1,3 +1,4 @@
+import { sumBy } from '../../common/counting.ts';
 import { elementsOf, type JsonObject, membersOf } from '../../common/json.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { Series } from '../series.ts';
@@ -12,6 +13,8 @@ const TYPES = ['gauge', 'sum', 'histogram', 'exponentialHistogram', 'summary'] a
 const BOILERPLATE =
   /^(?:telemetry\.|os\.|host\.(?:arch|cpu|ip|mac)|process\.(?:runtime|command|executable\.path|owner))/;
 const NO_RECORDED_VALUE = 1;
+/** Buckets of this scale are 19% wide. Each costs a series. */
+const MAX_SCALE = 2;
 /** After this many metrics without a resource, none is expected. */
 const MAX_WAITING = 10_000;
 const LISTS = new Map([
@@ -79,8 +82,6 @@ export class OtlpExport implements JsonFormat {
     const isDelta = temporality === 1 || (typeof temporality === 'string' && /DELTA$|^1$/.test(temporality));
     const isLevel = type === 'gauge' || (type === 'sum' && field(data, 'isMonotonic') !== true);
     const kind = isDelta ? 'delta' : isLevel ? 'gauge' : 'counter';
-    if (type === 'exponentialHistogram')
-      this.#input.warn('exponential histograms give a mean and a count, but no quantiles');
     for (const point of elementsOf(field(data, 'dataPoints')).map(membersOf)) {
       const timeMs = Math.round(numberOf(field(point, 'timeUnixNano')) / 1000) / 1000;
       if (!(timeMs > 0) || (numberOf(point.flags) & NO_RECORDED_VALUE) !== 0) continue;
@@ -130,8 +131,34 @@ function readDistribution(point: JsonObject, kind: Series['kind'], add: Add): vo
     below += numberOf(inBucket);
     add('_bucket', kind, below, ['le', i < bounds.length ? String(numberOf(bounds[i])) : '+Inf']);
   }
+  if ('positive' in point || 'scale' in point)
+    for (const [bound, upTo] of exponentialBuckets(point, count))
+      add('_bucket', kind, upTo, ['le', String(bound)]);
   for (const { quantile = 0, value = 0 } of elementsOf(field(point, 'quantileValues')).map(membersOf))
     add('', 'gauge', numberOf(value), ['quantile', String(numberOf(quantile))]);
+}
+
+/**
+ * The observations up to both bounds of each filled bucket. Bucket `i` ends at `2 ** ((i + 1) / 2 ** scale)`. Fine
+ * buckets are merged, so that points of different scales have the same bounds. Negative values count as zero.
+ */
+function exponentialBuckets(point: JsonObject, count: number): Map<number, number> {
+  const positive = membersOf(point.positive);
+  const counts = elementsOf(field(positive, 'bucketCounts')).map(numberOf);
+  const [scale, offset] = [numberOf(point.scale ?? 0), numberOf(positive.offset ?? 0)];
+  const merged = Math.min(scale, MAX_SCALE);
+  let below = count - sumBy(counts, (inBucket) => inBucket);
+  if (!(below >= 0) || Number.isNaN(scale + offset)) return new Map();
+  const upTo = new Map([[0, below]]);
+  for (const [i, inBucket] of counts.entries()) {
+    if (inBucket === 0) continue;
+    const index = Math.floor((offset + i) / 2 ** (scale - merged));
+    const [lower, upper] = [2 ** (index / 2 ** merged), 2 ** ((index + 1) / 2 ** merged)];
+    if (!upTo.has(lower)) upTo.set(lower, below);
+    below += inBucket;
+    upTo.set(upper, below);
+  }
+  return upTo.set(Infinity, count);
 }
 
 const snakeCase = new Map<string, string>();
