@@ -1,3 +1,4 @@
+import { decodeBase64Id } from '../../common/base64.ts';
 import { asString } from '../../common/json.ts';
 import type { LogEvent } from '../event.ts';
 import { flattenFields } from './attributes.ts';
@@ -102,7 +103,7 @@ function collect(fields: LogEvent['fields'], found: Found): void {
     if (id === undefined || id.length > MAX_ID_CHARS) continue;
     // These two keys often hold something other than an id.
     if ((key === 'span' || key === 'trace') && !HEX_ID.test(id) && !id.includes('/')) continue;
-    recordId(found, role, id);
+    recordId(found, role, role === 'request' ? id : decodeBase64Id(id));
   }
 }
 

@@ -1,3 +1,4 @@
+import { decodeBase64Id } from '../../common/base64.ts';
 import { memoizeWeakly } from '../../common/collections.ts';
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
 import { createSpan, type ServiceName, type Span } from '../span.ts';
@@ -86,12 +87,10 @@ function readLinks(value: unknown, traceId: string): string[] | undefined {
   return ids.length > 0 ? ids : undefined;
 }
 
-/** An id in hexadecimal. Protobuf JSON encodes bytes as base64: 12 characters for 8 bytes, 24 for 16. */
+/** An id in hexadecimal. Zeros stand for none. */
 function readId(value: unknown): string | undefined {
-  const id = asString(value);
-  if (id === undefined || /^0+$/.test(id)) return undefined;
-  const isBase64 = (id.length === 12 && id.endsWith('=')) || (id.length === 24 && id.endsWith('=='));
-  return isBase64 ? Buffer.from(id, 'base64').toString('hex') : id;
+  const id = decodeBase64Id(asString(value) ?? '');
+  return /^0*$/.test(id) ? undefined : id;
 }
 
 /** Whether a status code is the given one, as a number, as digits or by any spelling of its name. */

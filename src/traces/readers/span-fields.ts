@@ -48,6 +48,9 @@ const readMessage: Handler = (known, value) => {
 const readHttpStatus: Handler = (known, value) => {
   if (Number(value) >= 500) known.error = true;
 };
+const readPeer: Handler = (known, value) => {
+  known.peer = asString(value) ?? known.peer;
+};
 const readPeerSystem: Handler = (known, value) => {
   known.software ??= asString(value);
 };
@@ -81,12 +84,8 @@ const HANDLERS = new Map<string, Handler>([
       if (GRPC_SERVER_ERRORS.has(Number(value))) known.error = true;
     },
   ],
-  [
-    'peer.service',
-    (known, value) => {
-      known.peer = asString(value) ?? known.peer;
-    },
-  ],
+  ['peer.service', readPeer],
+  ['service.peer.name', readPeer],
   ['server.address', readAddress('serverHost')],
   ['server.port', readAddress('serverPort')],
   ['net.peer.name', readAddress('farHost')],

@@ -98,7 +98,7 @@ ab,2,cart-7f9c8d6b5-x2k4q,Server,${US},5,,,,"{""a"":1}"
     );
     expect(first.details.resource.map(({ name }) => name)).toContain('k8s.pod.name');
     expect(second.details).toMatchObject({ file: 't.csv', line: 4 });
-    const { data } = await callTrace({ 't.csv': text }, { trace_id: 'ab', span_id: '1' });
+    const { data } = await callTrace({ 't.csv': text }, { trace_id: 'ab' });
     expect(JSON.stringify(data)).toContain('acme');
   });
 

@@ -1,3 +1,4 @@
+import { decodeBase64Id } from '../../../common/base64.ts';
 import {
   asNumber,
   asString,
@@ -61,14 +62,16 @@ function recordOfOtlp(
     fields: {
       attributes,
       resource: resource.fields,
-      traceId: record.traceId ?? record.trace_id,
-      spanId: record.spanId ?? record.span_id,
+      traceId: hexId(record.traceId ?? record.trace_id),
+      spanId: hexId(record.spanId ?? record.span_id),
     },
   };
   // A collector that only observed a line knows neither its time nor its level.
   const read = timeMs === undefined && outer.level === undefined ? unwrapMember : recordOfBody;
   return read(text, 'otlp-json', outer, attributes, context);
 }
+
+const hexId = (id: unknown): unknown => (typeof id === 'string' ? decodeBase64Id(id) : id);
 
 /** OTLP attributes as a plain object. */
 function plainAttributes(value: unknown): JsonObject {
