@@ -39,6 +39,14 @@ advice:
     - add consumers or speed up the handler
     - drop or expire what is too old to matter
 findings:
+  requests:
+    score: { base: 0.5 }
+    title: '<writer>: <error>'
+    summary:
+      - <count> of <among> requests, against <usual> at other times.
+    advice:
+      lasting:
+        - compare the rate at which <writer> consumes with the rate at which messages arrive
   late-arrivals:
     score: { base: 0.2, delay: 0.15, sustained: 0.25, oneSender: 0.1, betweenPeers: -0.3, requestIds: -0.15, slowReceiver: -0.4, reordered: -0.15, duringMaintenance: -0.3 }
     title: messages from <from> reach <receiver> late

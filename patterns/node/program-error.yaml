@@ -43,11 +43,12 @@ findings:
       - <count> of <among> requests, against <usual> at other times.
       - <!among?><count:count:request>.
       - The error arose in a call to <callee>.
+      - <metric?>Only metrics show it.
     advice:
       lasting:
-        - open one of these traces, and read the attributes and logs of its deepest failing span on <writer>
+        - <!metric?>open one of these traces, and read the attributes and logs of its deepest failing span on <writer>
       over:
-        - open one of these traces, and read the attributes and logs of its deepest failing span on <writer>
+        - <!metric?>open one of these traces, and read the attributes and logs of its deepest failing span on <writer>
   steady:
     score: { base: 0.3, fatal: 0.15 }
     title: 'throughout on <writer>: <error>'

@@ -91,6 +91,14 @@ reasons:
     advice:
       - 'find the client that holds the most at <node>: one that opens them for each request and never closes them reaches any limit'
 findings:
+  requests:
+    score: { base: 0.5 }
+    title: '<writer>: <error>'
+    summary:
+      - <count> of <among> requests, against <usual> at other times.
+    advice:
+      lasting:
+        - find what holds the connections of <writer>'s pool, such as a path that returns without releasing one
   no-connections:
     score:
       base: 0.66

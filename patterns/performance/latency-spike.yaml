@@ -52,9 +52,10 @@ findings:
     summary:
       - <count> of <among> requests, against <usual> at other times.
       - The time passed in a call to <callee>.
+      - <metric?>Only metrics show it.
     advice:
       lasting:
-        - open one of these traces, and compare the span that spent the time on <writer> with a fast one
+        - <!metric?>open one of these traces, and compare the span that spent the time on <writer> with a fast one
   slow:
     score:
       base: 0.03

@@ -39,6 +39,14 @@ advice:
     - retry in one layer only, with exponential backoff, jitter and a retry budget
     - reject early and cheaply when overloaded
 findings:
+  requests:
+    score: { base: 0.5 }
+    title: '<writer>: <error>'
+    summary:
+      - <count> of <among> requests, against <usual> at other times.
+    advice:
+      lasting:
+        - limit the retries of <writer>, and make each wait longer than the last
   retries:
     score:
       base: 0.3

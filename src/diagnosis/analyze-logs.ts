@@ -111,7 +111,12 @@ export async function rankLogs(
   const symptomIn = ({ changes, steady }: ChangeList): Symptom =>
     readSymptom(request.symptom ?? '', [...changes, ...steady]);
   const surveys = await surveySignals(input, budget);
-  const listChanges = findChanges(run, input.interval, { baseline: healthy?.baseline, surveys, normals });
+  const listChanges = findChanges(run, input.interval, {
+    baseline: healthy?.baseline,
+    surveys,
+    normals,
+    map,
+  });
   const draft = listChanges();
   const inEpisodes = isExceeded
     ? await keepEpisodes(findEpisodes(draft, symptomIn(draft)), input, budget.contextOf('rereading'))
@@ -197,7 +202,7 @@ async function surveySignals({ signals, range }: LogInput, budget: TimeBudget): 
   if (!isInRange && signals.metrics.series.some(({ clock }) => clock === 'epoch'))
     return { requests, metrics: undefined };
   const request = { paths: [], limit: 1, max_bytes: MAX_ANSWER_BYTES, ...(isInRange && range) };
-  const { evidence } = await analyzeSeries(
+  const { evidence, table } = await analyzeSeries(
     signals.metrics,
     signals.baselineMetrics,
     request,
@@ -205,7 +210,7 @@ async function surveySignals({ signals, range }: LogInput, budget: TimeBudget): 
   );
   const series = evidence.subjects.map(({ signal }) => signal.series);
   if (series.length < signals.metrics.series.length) budget.skipped.add('the tests of some metrics');
-  return { requests, metrics: { anomalies: evidence.anomalies, series } };
+  return { requests, metrics: { anomalies: evidence.anomalies, series, table } };
 }
 
 /** Builds the analysis, its charts and what is stored for reuse from a ranking, which it does not change. */

@@ -1,16 +1,22 @@
 /** The analysis behind `analyze_metrics`: reads the series, runs each step and assembles the answer. */
 
-import { groupBy, maxBy, soleItem } from '../common/collections.ts';
+import { groupBy, maxBy, memoize, soleItem } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
 import { counted, countedOf } from '../common/plural.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { UserError } from '../common/user-error.ts';
 import { checkTimezone } from '../logs/times/parse-time.ts';
+import type { Difference } from '../requests/difference.ts';
+import type { Focus } from '../requests/suspects.ts';
+import { rankSuspects, timeliness } from '../requests/suspects.ts';
+import type { SystemMap } from '../system/map.ts';
 import { type FullAnswer, MAX_LIMIT } from './answer.ts';
+import type { SuspectRow } from './answer-schema.ts';
 import { COMPLEXITIES, type MetricsAnswer, type ScalingRow, type ThresholdRow } from './answer-schema.ts';
 import type { MetricsArguments } from './arguments.ts';
+import { calleeRows } from './callees.ts';
 import { findCorrelations } from './correlations.ts';
-import { formatTime, shortName, toAnomalyRow } from './describe.ts';
+import { formatTime, shortName, toAnomalyRow, twoDecimals } from './describe.ts';
 import {
   type Anomaly,
   findInterruptions,
@@ -23,12 +29,12 @@ import { MIN_BASELINE_POINTS } from './detect/episodes.ts';
 import { shapeOf } from './detect/shape.ts';
 import { matcherOf } from './find-series.ts';
 import { findOutliers, groupRows, percentilesOf } from './groups.ts';
+import { anomalyRows, outlierRow } from './metric-rows.ts';
 import { type Metrics, type MetricsContext, readMetrics } from './read/read-metrics.ts';
 import type { Evidence } from './report/figures.ts';
 import { type Curve, findCurves, fitComplexity } from './scaling.ts';
 import type { Series } from './series.ts';
-import { type Signal, type TimeWindow, toSignal } from './signal.ts';
-import { rankSuspects, weighAnomalies } from './suspects.ts';
+import { type Signal, type TimeWindow, toSignal, usualInterval } from './signal.ts';
 import { type Check, checkRule, parseRule, type Rule } from './thresholds.ts';
 import { writeVerdict } from './verdict.ts';
 
@@ -36,6 +42,7 @@ type MetricsRequest = MetricsArguments & TimeWindow;
 
 interface Analysis extends FullAnswer {
   readonly evidence: Evidence;
+  readonly table: readonly Difference[];
 }
 
 /** The accepted chance that healthy noise raises an anomaly in any series of a call. */
@@ -144,12 +151,24 @@ export async function analyzeSeries(
   if (baseline !== undefined || sinceMs !== undefined)
     warnings.push(...checkBaseline(subjects, baseline && references));
 
-  const weighted = weighAnomalies([...changes, ...mergeInterruptions(interruptions, signals)], sinceMs);
-  const anomalies = weighted
-    .filter(({ anomaly }) => anomaly.isSignificant)
-    .map(({ anomaly }) => ({ ...anomaly, values: shapeOf(anomaly, request) }));
+  const found = [...changes, ...mergeInterruptions(interruptions, signals)];
+  const rows = anomalyRows(found, signals);
+  const focus = focusOf(signals, sinceMs);
+  // A change in the harmless direction is often the recovery from an earlier fault.
+  const importance = memoize((one: Anomaly): number => {
+    const row = rows.get(one);
+    return (row ? row.harm * timeliness(row, focus) : 0) + one.score / 10;
+  });
+  found.sort((a, b) => importance(b) - importance(a));
+  const anomalies = found.flatMap((one) =>
+    one.isSignificant ? { ...one, values: shapeOf(one, request), row: rows.get(one) } : [],
+  );
   const outliers = looksForChanges ? findOutliers(subjects) : [];
-  const suspects = rankSuspects(weighted, outliers, signals);
+  const table =
+    anomalies.length + outliers.length === 0
+      ? []
+      : [...rows.values(), ...calleeRows(rows, signals, metrics.map), ...outliers.flatMap(outlierRow)];
+  const suspects = suspectRows(table, signals, metrics.map, focus);
   const notable = [...anomalies, ...outliers].map(({ signal }) => signal);
   const ordered = inOrderOf(notable, subjects);
   const groups = groupRows(ordered, outliers);
@@ -170,7 +189,7 @@ export async function analyzeSeries(
       scaling,
       suspects,
       anomalies,
-      nearest: weighted[0]?.anomaly,
+      nearest: maxBy(found, ({ score }) => score),
       outliers,
       searched,
       tooShort,
@@ -196,6 +215,7 @@ export async function analyzeSeries(
   };
   return {
     answer,
+    table,
     totals: { anomalies: anomalies.length, groups: groups.length, series: subjects.length },
     evidence: {
       time: request,
@@ -208,6 +228,44 @@ export async function analyzeSeries(
       fits,
     },
   };
+}
+
+/** An alert may come this many points before or after the change that it is about. */
+const ALERT_STEPS = 3;
+const MAX_SUSPECTS = 5;
+
+function focusOf(signals: readonly Signal[], sinceMs: number | undefined): Focus {
+  const { times = new Float64Array() } = maxBy(signals, (one) => one.times.at(-1) ?? -Infinity) ?? {};
+  const episode =
+    sinceMs === undefined
+      ? undefined
+      : { startMs: sinceMs, endMs: sinceMs + ALERT_STEPS * usualInterval(times) };
+  return { endMs: times.at(-1) ?? 0, episode };
+}
+
+/** The services at fault. If all nodes are of one service, the nodes are ranked. */
+function suspectRows(
+  table: readonly Difference[],
+  signals: readonly Signal[],
+  map: SystemMap,
+  focus: Focus,
+): SuspectRow[] {
+  const isOneService = new Set(signals.flatMap(({ series }) => series.group ?? [])).size <= 1;
+  const rows = isOneService ? table.map((row) => ({ ...row, service: row.component })) : table;
+  return rankSuspects(
+    rows.filter(({ service }) => service !== ''),
+    map,
+    focus,
+  )
+    .slice(0, MAX_SUSPECTS)
+    .map(({ service, score, reasons }) => ({
+      service,
+      score: twoDecimals(score),
+      why: reasons
+        .slice(0, 2)
+        .map(({ why }) => why)
+        .join('; '),
+    }));
 }
 
 function steepness({ best_fit, candidates = [] }: ScalingRow): number {

@@ -13,7 +13,9 @@ const ROLES: readonly (readonly [Role, RegExp])[] = [
     'errors',
     anyWord('err error fail failed failure timeout dropped drop rejected retry retries restart oom 5xx loss'),
   ],
+  ['resource', anyWord('retrans retans retransmit retransmitted retransmission pending waiting')],
   ['success', anyWord('success availability available up healthy health ready hit idle free avail')],
+  ['resource', anyWord('gc eventloop loop cfs throttled throttling')],
   ['latency', anyWord('latency latencies lat duration delay rtt rt elapsed')],
   [
     'resource',
@@ -44,6 +46,7 @@ const ACCUMULATED_UNIT =
 function wordsOf(name: string): string {
   return ` ${name
     .replace(/([a-z])([A-Z])/g, '$1 $2')
+    .replace(/(?<![a-z])(p\d\d)(?=[a-z])/i, '$1 ')
     .toLowerCase()
     .replace(/[^a-z0-9%]+/g, ' ')
     .trim()} `;
@@ -53,6 +56,49 @@ export function roleOf(metric: string): Role {
   const words = wordsOf(metric);
   return ROLES.find(([, pattern]) => pattern.test(words))?.[0] ?? 'other';
 }
+
+const STATUS_LABEL = /status|code/i;
+const ERROR_LABEL = /^(?:error|exception)(?:[._]type)?$/i;
+
+/** The role of a series. A count of requests with a server's error status counts errors. */
+export function roleOfSeries({ metric, labels, derived }: Series): Role {
+  const role = roleOf(metric);
+  const isOfErrors = Object.entries(labels).some(([name, value]) =>
+    STATUS_LABEL.test(name)
+      ? /^5(?:\d\d|xx)$|error/i.test(value)
+      : ERROR_LABEL.test(name) && !/^(?:none|false|4\d\d)$/i.test(value),
+  );
+  const isCount = !derived && (role === 'traffic' || role === 'other' || metric.endsWith('_count'));
+  return isCount && isOfErrors ? 'errors' : isCount && role === 'latency' ? 'traffic' : role;
+}
+
+/** What a resource metric measures. `waiting`: work that is held up, in a queue, for a pool or for the network. */
+export type Resource = 'throttling' | 'waiting' | 'cpu' | 'memory' | 'other';
+
+const RESOURCES: readonly (readonly [Resource, RegExp])[] = [
+  ['throttling', anyWord('cfs throttled throttling')],
+  [
+    'waiting',
+    anyWord(
+      'pending waiting queue queued backlog lag delay iowait retrans retans retransmit retransmitted retransmission',
+    ),
+  ],
+  ['cpu', anyWord('cpu eventloop loop')],
+  ['memory', anyWord('mem memory heap rss swap gc')],
+];
+
+export function resourceOf(metric: string): Resource {
+  const words = wordsOf(metric);
+  return RESOURCES.find(([, pattern]) => pattern.test(words))?.[0] ?? 'other';
+}
+
+const REQUESTS = anyWord('request req rps qps op throughput workload call');
+
+/** Whether a metric of traffic counts requests, and not bytes or packets. */
+export const countsRequests = (metric: string): boolean => REQUESTS.test(wordsOf(metric));
+
+/** Whether a metric describes the machine that its owner runs on. */
+export const isOfMachine = (metric: string): boolean => /^ (?:node|host) /.test(wordsOf(metric));
 
 /**
  * Whether a name is that of a running total (`requests_total`), or may be (`requests`, which could also count each

@@ -41,3 +41,8 @@ export interface Thinned {
   readonly min: Float64Array;
   readonly max: Float64Array;
 }
+
+/** The service that a series belongs to, or else its node. */
+export function serviceOf({ group, node }: Series): string | undefined {
+  return group ?? node;
+}

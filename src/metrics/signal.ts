@@ -1,6 +1,6 @@
 import { countBelow } from '../common/binary-search.ts';
 import { median } from '../common/statistics/quantile.ts';
-import { counterHintOf, meaningOf, type Role, roleOf } from './metric-names.ts';
+import { counterHintOf, meaningOf, type Role, roleOfSeries } from './metric-names.ts';
 import type { Series, Thinned } from './series.ts';
 
 /** Values without missing ones, and their times. */
@@ -44,7 +44,7 @@ export function toSignal(series: Series, infersCounters = true): Signal {
     series.kind === 'counter' ||
     (infersCounters && series.kind === 'unknown' && isEvidentCounter(series.metric, recorded.values));
   const meaning = meaningOf(series, recorded.values);
-  const common = { series, role: roleOf(series.metric), meaning, recorded };
+  const common = { series, role: roleOfSeries(series), meaning, recorded };
   const quantum = recorded.values.every(Number.isInteger) ? 1 : 0;
   if (meaning || (!isCounter && series.kind !== 'delta') || recorded.values.length < 2)
     return { ...common, ...recorded, isRate: false, resets: [], quantum };

@@ -2,13 +2,14 @@
 
 import { isErrorName, isTraceName } from '../logs/fields/attributes.ts';
 import { roleOfField } from '../logs/fields/names.ts';
+import { maskPath, maskStatement } from './operations.ts';
 
 /**
  * What an attribute is about. `version` and `instance`: the release and the process that did the work. `platform`:
- * anything else about that process. `outcome`: how the request ended, which cannot be why it did. `related`: another
- * part of the same trace.
+ * anything else about that process. `outcome`: how the request ended, which cannot be why it did. `size`: how much its answer
+ * held. `related`: another part of the same trace.
  */
-export type AttributeRole = 'version' | 'instance' | 'request' | 'platform' | 'outcome' | 'related';
+export type AttributeRole = 'version' | 'instance' | 'request' | 'platform' | 'outcome' | 'size' | 'related';
 
 export interface Attribute {
   readonly name: string;
@@ -27,6 +28,18 @@ const INSTANCE = /^(?:k8s\.pod\.name|service\.instance\.id|pod|instance|hostname
 const STATUS = /(?:^|[._])(?:status(?:[._]?code)?|outcome|success|response[._]code)$|^otel\.status/i;
 const RESPONSE = /^bytes$|bytes[._]?(?:sent|out|written)$|(?:^|[._])res(?:ponse)?[._]/i;
 
+/** The number of bytes or items in an answer. */
+const SIZE =
+  /^(?:body_)?bytes(?:_sent)?$|res(?:ponse)?[._]?(?:body[._])?(?:size|bytes|content[._]length)$|(?:^|[._])(?:returned_|n_|num_)?(?:results|hits|rows|items|matches)$|(?:result|hit|row|item|match)s?[._]?count$/i;
+/** Ports and the ids of processes and threads. They tell connections apart, not kinds of work. */
+const INCIDENTAL = /(?:^|[._])(?:port|p?pid|tid|thread[._]?id)$|^remotePort$/i;
+/** What a call addresses. Operations are named after it, so it is kept however many values it has. */
+const TARGET = /^(?:db\.(?:statement|query\.text)|url\.(?:path|full)|http\.(?:target|url))$/;
+
+export function isSizeName(name: string): boolean {
+  return SIZE.test(name);
+}
+
 export class AttributeTable {
   readonly #names = new Map<string, { role: AttributeRole; values: Map<string, Attribute> } | undefined>();
 
@@ -40,7 +53,7 @@ export class AttributeTable {
     let known = this.#names.get(key);
     if (known === undefined) {
       if (this.#names.size >= MAX_NAMES || this.#names.has(key)) return undefined;
-      const isUsable = name.length <= MAX_CHARS && !isTraceName(name);
+      const isUsable = name.length <= MAX_CHARS && !isTraceName(name) && !INCIDENTAL.test(name);
       known = isUsable ? { role: roleOf(name, isResource), values: new Map() } : undefined;
       this.#names.set(key, known);
       if (known === undefined) return undefined;
@@ -48,15 +61,25 @@ export class AttributeTable {
     const { role, values } = known;
     let value = String(given);
     const attribute = values.get(value);
-    if (attribute !== undefined || value.length > MAX_CHARS) return attribute;
-    if (values.size >= MAX_VALUES) {
-      if (!Number.isFinite(Number(value)) || values.size >= 2 * MAX_VALUES) return undefined;
+    if (attribute !== undefined) return attribute;
+    if (TARGET.test(name)) {
+      value = value.slice(0, MAX_CHARS);
+      if (values.size >= MAX_VALUES) value = name.startsWith('db.') ? maskStatement(value) : maskPath(value);
+    } else if (value.length > MAX_CHARS) return undefined;
+    else if (values.size >= MAX_VALUES) {
+      if (!Number.isFinite(Number(value))) return undefined;
       value = String(Number(Number(value).toPrecision(2)));
     }
+    if (values.size >= 2 * MAX_VALUES) return values.get(value);
     const added = values.get(value) ?? { name, value, role };
     values.set(value, added);
     return added;
   }
+}
+
+/** Whether an attribute says how a request ended, which cannot be why it did. */
+export function isOutcome({ role }: Pick<Attribute, 'role'>): boolean {
+  return role === 'outcome' || role === 'size';
 }
 
 export function isVersionName(name: string): boolean {
@@ -67,6 +90,7 @@ function roleOf(name: string, isResource: boolean): AttributeRole {
   if (VERSION.test(name)) return 'version';
   if (INSTANCE.test(name)) return 'instance';
   if (isResource) return 'platform';
+  if (SIZE.test(name)) return 'size';
   return isErrorName(name) ||
     STATUS.test(name) ||
     RESPONSE.test(name) ||

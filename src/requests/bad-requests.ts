@@ -13,8 +13,12 @@ import { logLikelihoodRatio } from '../common/statistics/significance.ts';
 import { contextOf, valueInContext } from './context.ts';
 import { countedRises, sampledRises, unitOfShare } from './counted-rises.ts';
 import { inOrder, type Operation, type Request } from './request.ts';
+import type { Amount } from './series.ts';
 import {
+  amountTests,
+  callTests,
   errorTests,
+  isRefusal,
   kindOf,
   type MarkedSeries,
   MIN_BAD,
@@ -59,6 +63,7 @@ export interface BadRequests {
   readonly hasHistory: boolean;
   /** For slow requests: how many times the usual duration they take at least. */
   readonly factor: number | undefined;
+  readonly amount: Amount | undefined;
   readonly selectors: readonly Selector[];
   /** The log-likelihood ratio. */
   readonly score: number;
@@ -73,15 +78,15 @@ interface Hit extends Series {
 
 /** For each problem. No answer has room for more. */
 const MAX_FOUND = 40;
-/** Three kinds of tests, on operations and on services, as wholes and in segments. They share one chance of a false alarm. */
-const FAMILIES = 12;
+/** Five kinds of tests on operations and three on services, as wholes and in segments. They share one chance of a false alarm. */
+const FAMILIES = 16;
 /** This many bad requests were to be expected, and did not come, before a period counts as over. */
 const MISSED_AT_RECOVERY = 5;
 /** Errors that share this much of the shorter one's words are wordings of the same. */
 const SAME_WORDS = 0.5;
 
 /**
- * Tests operations before their services, errors before slowness, and own time before waiting. A bad request counts
+ * Tests operations before their services, errors before slowness, and own time before calls. A bad request counts
  * for the first series that explains it, so each fault is found once and at its origin.
  * @param byOperation each list in order
  * @param hasTime whether to begin another family of tests
@@ -120,8 +125,10 @@ export function findBadRequests(
       for (const origin of one.change.origins) told.add(origin);
     }
   };
-  for (const testsOf of [errorTests, ownTimeTests, waitingTests])
-    for (const groups of [operations, services]) {
+  for (const testsOf of [errorTests, ownTimeTests, callTests, waitingTests, amountTests])
+    for (const groups of testsOf === callTests || testsOf === amountTests
+      ? [operations]
+      : [operations, services]) {
       const wholes = hasTime() ? groups.map((all) => wholeSeries(all, testsOf(all, usual))) : [];
       search(wholes.flat());
       search(wholes.flatMap(segmentSeries));
@@ -143,7 +150,7 @@ function hitsOf(series: MarkedSeries, tried: number, isReduced: boolean): Hit[] 
   return rises.flatMap(({ events: run, score }) => {
     const times = run.flatMap((i) => (tested[i]?.trace.isBaseline === false ? tested[i].timeMs : []));
     const [startMs = 0, endMs = 0] = [times[0], times.at(-1)];
-    const isHiccup = test.problem === 'slow' && endMs - startMs < HICCUP_MS;
+    const isHiccup = !isRefusal(test.problem) && endMs - startMs < HICCUP_MS;
     return times.length < MIN_BAD || isHiccup ? [] : { ...series, startMs, endMs, score };
   });
 }
@@ -160,7 +167,7 @@ function narrow(hit: Hit, told: ReadonlySet<Request>): Test {
     const origin = test.originOf(request);
     if (origin && !told.has(origin)) origins.set(request, origin);
   }
-  if (test.problem !== 'slow') {
+  if (isRefusal(test.problem)) {
     const [example] = origins.keys();
     const exposure = sumBy(tested, (request) => weightIn(hit, request)) / sumBy(tested, weightOf);
     const members = new Set(tested);
@@ -191,7 +198,7 @@ function areAlike(a: Request | undefined, b: Request | undefined): boolean {
     distinct(one?.error?.toLowerCase().match(/\p{L}{3,30}/gu) ?? []),
   );
   const shared = ours.filter((word) => theirs.includes(word)).length;
-  return shared > 0 && shared >= SAME_WORDS * Math.min(ours.length, theirs.length);
+  return a?.status === b?.status && shared > 0 && shared >= SAME_WORDS * Math.min(ours.length, theirs.length);
 }
 
 /** A bad example counts where it is, and a good one in the times of the requests that it stands for. */
@@ -307,6 +314,7 @@ function describe(hit: Hit): BadRequests | undefined {
     ...sharesOf(all, period),
     hasHistory: isRiseIn(segment) || isRiseIn(all),
     factor: test.factor,
+    amount: test.amount,
     selectors,
     score: hit.score,
   };
@@ -350,13 +358,11 @@ function isSameFault(a: BadRequests, b: BadRequests, test: Test): boolean {
   const [ours, theirs] = [mainOperation(a), mainOperation(b)];
   const sharedMs = Math.min(a.endMs, b.endMs) - Math.max(a.startMs, b.startMs);
   const lengths = [a, b].map(({ startMs, endMs }) => endMs - startMs);
-  if (ours.service !== theirs.service) return false;
-  if (
-    a.problem !== 'slow' &&
-    !areAlike(mainError(a.origins), mainError(b.origins)) &&
-    !(test.isMixed && ours === theirs)
-  )
-    return false;
+  if (ours.service !== theirs.service || a.amount?.name !== b.amount?.name) return false;
+  const [one, other] = [mainError(a.origins), mainError(b.origins)];
+  const isReworded = test.isMixed && ours === theirs && one.status === other.status;
+  if (isRefusal(a.problem) && !areAlike(one, other) && !isReworded) return false;
+  if (a.amount && ours !== theirs) return false;
   // The requests that an operation serves and those that wait for it cannot be counted together.
   if ((a.all[0]?.operation.service === ours.service) !== (b.all[0]?.operation.service === ours.service))
     return false;
@@ -389,6 +395,7 @@ function join(first: Hit, others: readonly Hit[]): Hit {
     segment: first.segment,
     test: {
       problem: first.test.problem,
+      ...(first.test.amount && { amount: first.test.amount }),
       ...(factors.length > 0 && { factor: Math.min(...factors) }),
       originOf: (request) => origins.get(request),
     },

@@ -1,6 +1,7 @@
 /** What is known about a request besides its own attributes: those of its process, its callers and the rest of its trace. */
 
 import type { Attribute } from './attributes.ts';
+import { isOutcome } from './attributes.ts';
 import { entryOf, nameOf, type Request } from './request.ts';
 import type { AttributeView } from './split.ts';
 
@@ -12,10 +13,7 @@ export function contextOf(request: Request): AttributeView {
   const view = new Map<string, Attribute>();
   searchContext(request, (attribute, name, isRelated) => {
     if (!view.has(name))
-      view.set(
-        name,
-        isRelated && attribute.role !== 'outcome' ? { ...attribute, role: 'related' } : attribute,
-      );
+      view.set(name, isRelated && !isOutcome(attribute) ? { ...attribute, role: 'related' } : attribute);
     return false;
   });
   return view;

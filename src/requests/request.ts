@@ -18,6 +18,14 @@ export interface Request {
   readonly outcome: 'ok' | 'rejected' | 'failed';
   /** Why it was not `ok`. Undefined if it only passed on the failure of a request below it. */
   readonly error: string | undefined;
+  /** The HTTP or gRPC status of its answer, or 0. */
+  readonly status: number;
+  /** It waited for a connection from a pool, which is no call. */
+  readonly isPoolWait?: boolean;
+  /** Set for a consumer: the time since its message was sent, or NaN. */
+  readonly queueMs?: number | undefined;
+  readonly spanId?: string;
+  readonly children: readonly Request[];
   /** The service or server that it called, and whether that is known to have given no answer. */
   readonly callee: string | undefined;
   readonly isUnanswered: boolean;
@@ -53,6 +61,14 @@ export function isServed({ parent, operation }: Request): boolean {
   return parent?.operation.service !== operation.service;
 }
 
+/** The calls that a service made for a request, and its steps that have no parts. */
+export function stepsIn(visit: Request): Request[] {
+  const inner = [visit];
+  for (const { children, callee } of inner)
+    for (const child of callee === undefined ? children : []) if (!isServed(child)) inner.push(child);
+  return inner.filter((one) => one !== visit && (one.callee !== undefined || one.children.length === 0));
+}
+
 /** Compares requests by time. Those of a baseline come first. */
 export function inOrder(a: Request, b: Request): number {
   return Number(b.trace.isBaseline) - Number(a.trace.isBaseline) || a.timeMs - b.timeMs;
@@ -61,25 +77,4 @@ export function inOrder(a: Request, b: Request): number {
 /** `checkout POST /orders`. */
 export function nameOf({ service, name }: Operation): string {
   return `${service} ${name}`.trim();
-}
-
-/** More names than this in one service hold ids. */
-const MAX_NAMES = 500;
-const VARIABLE = /\b(?:\d{1,20}|[\da-f]{8,64}(?:-[\da-f]{4,12}){0,4})\b/g;
-
-/** Gives the same object for the same operation. Numbers and ids in a path are masked. */
-export class OperationTable {
-  readonly #services = new Map<string, Map<string, Operation>>();
-
-  intern(service: string, given: string): Operation {
-    const names = this.#services.get(service) ?? new Map<string, Operation>();
-    this.#services.set(service, names);
-    const known = names.get(given);
-    if (known !== undefined) return known;
-    const masked = given.includes('/') ? given.replace(VARIABLE, '*') : given;
-    const name = names.has(masked) || names.size < MAX_NAMES ? masked : 'other operations';
-    const operation = names.get(name) ?? { service, name };
-    names.set(name, operation);
-    return operation;
-  }
 }

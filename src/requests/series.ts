@@ -1,14 +1,29 @@
 /** The series in which requests are tested: the bad ones out of all, by operation, by service, and inside common values. */
 
-import { append, groupBy, maxBy, memoize } from '../common/collections.ts';
+import { append, firstOfEach, groupBy, maxBy, memoize } from '../common/collections.ts';
 import { increment, sumBy } from '../common/counting.ts';
 import { shapeOf } from '../logs/templates/shape.ts';
 import type { Attribute } from './attributes.ts';
+import { isOutcome } from './attributes.ts';
 import { segmentsOf } from './context.ts';
 import type { Operation, Request } from './request.ts';
+import { isServed, stepsIn } from './request.ts';
 import { countOf, medianOf, weightOf } from './weights.ts';
 
-export type Problem = 'failed' | 'rejected' | 'slow';
+/** `calls`: it makes more of them. `queued`: it waited long for its consumer. `empty`: it succeeded with little. */
+export type Problem = 'failed' | 'rejected' | 'slow' | 'calls' | 'queued' | 'empty';
+
+export function isRefusal(problem: Problem): boolean {
+  return problem === 'failed' || problem === 'rejected';
+}
+
+/** The number by which a request is bad, other than its own time: calls of one operation, a delay or a size. */
+export interface Amount {
+  /** The operation that is called, or the attribute. */
+  readonly name: string;
+  readonly usual: number;
+  of(request: Request): number;
+}
 
 /** One way in which a request can be bad. */
 export interface Test {
@@ -17,6 +32,7 @@ export interface Test {
   originOf(request: Request): Request | undefined;
   /** For a slow one: how many times the usual duration it takes at least. */
   readonly factor?: number;
+  readonly amount?: Amount;
   /** Whether it counts errors of any text. */
   readonly isMixed?: boolean;
 }
@@ -47,20 +63,27 @@ const OPENING = { share: 1 / 8, requests: 12 };
 /** The usual durations of an operation, in all and without the time that it waits for others. */
 export type Usual = (operation: Operation) => { readonly durationMs: number; readonly ownMs: number };
 
-/** A fault may fill most of the time, and a cold start its beginning. */
+/** The median among the first requests, or among all if that is better. A fault may fill most of the time, and a cold start its beginning. */
+function usualAmong(
+  requests: readonly Request[],
+  better: (a: number, b: number) => number = Math.min,
+): (read: (request: Request) => number) => number {
+  const healthy = requests.filter(({ trace }) => trace.isBaseline);
+  let left = Math.floor(Math.max(OPENING.requests, countOf(requests) * OPENING.share, countOf(healthy)));
+  const opening = requests.filter((request, i) => {
+    left -= weightOf(request);
+    return left >= 0 || i < OPENING.requests;
+  });
+  return (read) => better(medianOf(opening, read), medianOf(requests, read));
+}
+
 export function usualDurations(byOperation: ReadonlyMap<Operation, readonly Request[]>): Usual {
   return memoize((operation: Operation) => {
-    const done = (byOperation.get(operation) ?? []).filter(
-      ({ outcome, durationMs }) => outcome === 'ok' && durationMs >= 0,
+    const usualOf = usualAmong(
+      (byOperation.get(operation) ?? []).filter(
+        ({ outcome, durationMs }) => outcome === 'ok' && durationMs >= 0,
+      ),
     );
-    const healthy = done.filter(({ trace }) => trace.isBaseline);
-    let left = Math.floor(Math.max(OPENING.requests, countOf(done) * OPENING.share, countOf(healthy)));
-    const opening = done.filter((request, i) => {
-      left -= weightOf(request);
-      return left >= 0 || i < OPENING.requests;
-    });
-    const usualOf = (read: (request: Request) => number): number =>
-      Math.min(medianOf(opening, read), medianOf(done, read));
     return { durationMs: usualOf(({ durationMs }) => durationMs), ownMs: usualOf(({ ownMs }) => ownMs) };
   });
 }
@@ -70,30 +93,31 @@ export function slowFrom(usualMs: number, factor: number): number {
   return Math.max(usualMs, MIN_DELAY_MS) * factor;
 }
 
-/** Equal for errors that differ only in numbers and ids. A bare status is a kind by itself. */
-export function kindOf({ error = '' }: Request): number {
-  return (error.startsWith('status ') && Number(error.slice('status '.length))) || shapeOf(error);
+/** Equal for errors with one status whose texts differ only in numbers and ids. */
+export function kindOf({ error = '', status }: Request): number {
+  return 1_000 * shapeOf(error) + status;
 }
 
-/** One test for each text with which requests fail, and one for all errors of each operation and of all of them. */
+/** One test for each text with which requests fail, and for all errors with one status: of each operation, and of all. */
 export function errorTests(requests: readonly Request[]): Test[] {
-  return (['failed', 'rejected'] as const).flatMap((problem): Test[] => {
-    const bad = requests.filter(({ outcome, error }) => outcome === problem && error !== undefined);
-    const kinds = groupBy(bad, kindOf);
-    const operations = [...groupBy(bad, ({ operation }) => operation).values()];
-    const mixed = (operations.length > 1 ? [...operations, bad] : operations).filter(
+  const bad = requests.filter(({ error }) => error !== undefined);
+  return [...groupBy(bad, ({ outcome, status }) => `${outcome} ${status}`).values()].flatMap((same) => {
+    const kinds = groupBy(same, kindOf);
+    const operations = [...groupBy(same, ({ operation }) => operation).values()];
+    const mixed = (operations.length > 1 ? [...operations, same] : operations).filter(
       (own) => new Set(own.map(kindOf)).size > 1,
     );
-    return [...kinds.values(), ...mixed].flatMap((own, i): Test | [] => {
-      if (own.length < MIN_BAD) return [];
-      const members = new Set(own);
-      return {
-        problem,
-        isMixed: i >= kinds.size,
-        originOf: (request) => (members.has(request) ? request : undefined),
-      };
-    });
+    const problem = same[0]?.outcome === 'failed' ? 'failed' : 'rejected';
+    return [...kinds.values(), ...mixed].flatMap((own, i): Test | [] =>
+      own.length < MIN_BAD ? [] : { problem, isMixed: i >= kinds.size, originOf: among(own) },
+    );
   });
+}
+
+/** The `originOf` of a test whose bad requests are their own origins. */
+function among(bad: readonly Request[]): Test['originOf'] {
+  const members = new Set(bad);
+  return (request) => (members.has(request) ? request : undefined);
 }
 
 /** Tests for the time that requests spend themselves. */
@@ -104,20 +128,19 @@ export function ownTimeTests(requests: readonly Request[], usual: Usual): Test[]
       ({ outcome, ownMs, operation }) =>
         outcome !== 'failed' && ownMs > slowFrom(usual(operation).ownMs, factor),
     );
-    const members = new Set(slow);
-    return { problem: 'slow', factor, originOf: (request) => (members.has(request) ? request : undefined) };
+    return { problem: 'slow', factor, originOf: among(slow) };
   });
 }
 
 /**
- * Tests for the whole time of entry requests, one for each operation that spends most of it. They find what is slow
- * without having been faster: a new call, or many more calls.
+ * Tests for the whole time of entry requests, one for each operation that adds most of it. They find small delays
+ * that add up.
  */
 export function waitingTests(entries: readonly Request[], usual: Usual): Test[] {
   const isSlow = ({ outcome, durationMs, operation }: Request, factor: number): boolean =>
     outcome !== 'failed' && durationMs > slowFrom(usual(operation).durationMs, factor);
   const spenders = entries.flatMap((entry) => {
-    const spender = entry.parent === undefined && isSlow(entry, FACTORS[0]) ? spenderOf(entry) : entry;
+    const spender = entry.parent === undefined && isSlow(entry, FACTORS[0]) ? spenderOf(entry, usual) : entry;
     return spender === entry ? [] : [[entry, spender] as const];
   });
   return [...groupBy(spenders, ([, { operation }]) => operation).values()].flatMap((own) =>
@@ -130,14 +153,79 @@ export function waitingTests(entries: readonly Request[], usual: Usual): Test[] 
   );
 }
 
-/** The longest request of the operation that spent most of a trace's time. */
-function spenderOf(entry: Request): Request {
+/** The longest request of the operation that added most of an entry's delay by being slower. Otherwise the entry. */
+function spenderOf(entry: Request, usual: Usual): Request {
   const { requests } = entry.trace;
   if (requests[0] !== entry) return entry;
-  const spent = new Map<Operation, number>();
-  for (const { operation, ownMs } of requests) increment(spent, operation, ownMs);
-  const [most] = maxBy(spent, ([, ms]) => ms) ?? [];
+  const added = new Map<Operation, number>();
+  for (const { operation, ownMs } of requests)
+    increment(added, operation, ownMs - usual(operation).ownMs || 0);
+  const [most, addedMs = 0] = maxBy(added, ([, ms]) => ms) ?? [];
+  if (2 * addedMs < entry.durationMs - usual(entry.operation).durationMs) return entry;
   return maxBy(requests, ({ operation, ownMs }) => (operation === most ? ownMs : -1)) ?? entry;
+}
+
+/**
+ * Tests for the calls that the requests of one operation make, one for each operation that is called. A request is bad
+ * if it makes more than twice the usual number, or if its extra calls double its time even at their usual speed.
+ */
+export function callTests(requests: readonly Request[], usual: Usual): Test[] {
+  const visits = requests.filter((one) => one.children.length > 0 && isServed(one));
+  const counts = new Map<Operation, Map<Request, number>>();
+  for (const visit of visits)
+    for (const { operation, isPoolWait } of stepsIn(visit)) {
+      if (isPoolWait) continue;
+      const own = counts.get(operation) ?? new Map<Request, number>();
+      counts.set(operation, own.set(visit, (own.get(visit) ?? 0) + 1));
+    }
+  const usualOf = usualAmong(requests);
+  const found = [...counts].flatMap(([called, own]) => {
+    const of = (visit: Request): number => own.get(visit) ?? 0;
+    const amount = { name: called.name, usual: 2 * own.size < requests.length ? 0 : usualOf(of), of };
+    return [...own].flatMap(([visit, count]) => {
+      const extra = count - amount.usual;
+      const extraMs = extra * (usual(called).durationMs || 0);
+      const isMany = extra > Math.max(1, amount.usual);
+      return isMany || extraMs > slowFrom(usual(visit.operation).durationMs, 1)
+        ? { visit, amount, extraMs }
+        : [];
+    });
+  });
+  const costliest = firstOfEach(
+    found.sort((a, b) => b.extraMs - a.extraMs),
+    ({ visit }) => visit,
+  );
+  return [...groupBy(costliest, ({ amount }) => amount)].map(([amount, own]) => ({
+    problem: 'calls',
+    amount,
+    originOf: among(own.map(({ visit }) => visit)),
+  }));
+}
+
+/** Consumers poll and batch, so a shorter time in a queue is no delay. */
+const MIN_QUEUED_MS = 250;
+/** An answer has collapsed if it has at most this share of the usual size. */
+const COLLAPSED = 0.1;
+
+/** Tests for the time that the messages of one operation wait for it, and for each size of its answers. */
+export function amountTests(requests: readonly Request[]): Test[] {
+  const consumed = requests.filter(({ queueMs = Number.NaN }) => queueMs >= 0);
+  const waitOf = ({ queueMs = 0 }: Request): number => queueMs;
+  const wait = { name: 'queue', usual: usualAmong(consumed)(waitOf), of: waitOf };
+  const late = consumed.filter((one) => waitOf(one) > Math.max(MIN_QUEUED_MS, wait.usual) * FACTORS[1]);
+  const done = requests.filter(({ outcome, status }) => outcome === 'ok' && status <= 200);
+  const sizes = (done[0]?.attributes ?? []).filter(({ role }) => role === 'size');
+  return [
+    { problem: 'queued', amount: wait, originOf: among(late) },
+    ...sizes.flatMap(({ name }): Test | [] => {
+      const of = ({ attributes }: Request): number =>
+        Number(attributes.find((one) => one.name === name)?.value);
+      const sized = done.filter((one) => of(one) >= 0);
+      const amount = { name, usual: usualAmong(sized, Math.max)(of), of };
+      const empty = sized.filter((one) => of(one) <= amount.usual * COLLAPSED);
+      return amount.usual > 0 ? { problem: 'empty', amount, originOf: among(empty) } : [];
+    }),
+  ];
 }
 
 /** The series of some requests as a whole. */
@@ -176,7 +264,7 @@ export function segmentSeries(wholes: readonly MarkedSeries[]): MarkedSeries[] {
       for (const attributes of segmentsOf(request))
         for (const attribute of attributes) increment(counts, attribute);
     for (const [attribute, count] of counts)
-      if (count >= least && attribute.role !== 'outcome') append(wanted, attribute, { test, isBad });
+      if (count >= least && !isOutcome(attribute)) append(wanted, attribute, { test, isBad });
   }
   // Many attributes name the same process, or the same route.
   const seen = new Set<string>();

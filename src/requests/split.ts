@@ -6,6 +6,7 @@ import { limitFor, MIN_FACTOR } from '../common/statistics/change-test.ts';
 import { logLikelihoodRatio } from '../common/statistics/significance.ts';
 import { isIdName } from '../logs/fields/names.ts';
 import type { Attribute, AttributeRole } from './attributes.ts';
+import { isOutcome } from './attributes.ts';
 
 export interface Share {
   readonly bad: number;
@@ -209,7 +210,7 @@ function bestChoice(rows: readonly Row[], passed: ReadonlySet<string>): Choice |
   const byName = new Map<string, { role: AttributeRole; tallies: Map<string, Tally> }>();
   for (const { view, isBad } of rows)
     for (const [name, { value, role }] of view) {
-      if (role === 'outcome' || passed.has(name)) continue;
+      if (isOutcome({ role }) || passed.has(name)) continue;
       const known = byName.get(name) ?? { role, tallies: new Map<string, Tally>() };
       byName.set(name, known);
       if (role === 'related') known.role = role;

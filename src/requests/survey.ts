@@ -16,6 +16,8 @@ export interface RequestSurvey {
   readonly requests: readonly Request[];
   /** Each list in order. */
   readonly byOperation: ReadonlyMap<Operation, readonly Request[]>;
+  /** The requests that call another service or a server. */
+  readonly calls: readonly Request[];
   /** The time of the requests, without those of a baseline. */
   readonly span: Period;
   readonly usual: Usual;
@@ -53,6 +55,7 @@ export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean 
   return {
     requests,
     byOperation,
+    calls: requests.filter(({ callee }) => callee !== undefined),
     span,
     usual,
     faults,

@@ -1,5 +1,6 @@
 /** The map of a system: its services, their instances, hosts, addresses, and who calls whom. */
 
+import { distinct } from '../common/collections.ts';
 import { isAddress } from './address.ts';
 
 /** Something that can be at fault. An outside peer is not listed: it is known only as `host:port`. */
@@ -76,6 +77,18 @@ export class SystemMap {
   /** The instances of a service, or those on a host. */
   instancesOf(name: string): string[] {
     return [...(this.#members.get(this.get(name)?.name ?? name) ?? [])];
+  }
+
+  /** The hosts on which an instance, or the instances of a service, are known to run. */
+  hostsOf(name: string): string[] {
+    const own = this.get(name)?.kind === 'service' ? this.instancesOf(name) : [name];
+    return distinct(own.flatMap((one) => this.get(one)?.host ?? []));
+  }
+
+  /** The share of the instances with a known host that run on one. */
+  shareOn(host: string): number {
+    const placed = [...this.#components.values()].filter((one) => one.host !== undefined);
+    return placed.filter((one) => one.host === host).length / placed.length;
   }
 
   /** The IP addresses that belong to a component alone. */

@@ -5,7 +5,7 @@ import type { CausalityAnswer } from './causality/answer.ts';
 import type { SkewRow } from './clock-skew.ts';
 import type { Bottleneck } from './critical-path.ts';
 import type { Flows } from './flows.ts';
-import type { Suspect } from './suspects/rank-suspects.ts';
+import type { Suspect } from './trace-suspects.ts';
 
 /** One row of the overview. */
 export interface TraceRow {

@@ -41,8 +41,14 @@ export function mapSpans(store: SpanStore, map: SystemMap): void {
 function addInstance({ service, details }: Span, map: SystemMap): void {
   const get = (wanted: string): string | undefined =>
     details?.resource.find(({ name }) => name === wanted)?.value;
-  const [pod, address] = [get('k8s.pod.name'), get('k8s.pod.ip')];
+  const [pod = get('service.instance.id'), address] = [get('k8s.pod.name'), get('k8s.pod.ip')];
   map.add({ name: service, kind: 'service' });
-  if (pod !== undefined) map.add({ name: pod, kind: 'instance', service, host: get('k8s.node.name') });
+  if (pod !== undefined)
+    map.add({
+      name: pod,
+      kind: 'instance',
+      service,
+      host: get('k8s.node.name') ?? (get('k8s.pod.name') ? undefined : get('host.name')),
+    });
   if (address !== undefined) map.addAddress(address, pod ?? service);
 }

@@ -6,6 +6,7 @@ import { UserError } from '../common/user-error.ts';
 import { TemplateMiner } from '../logs/templates/template-miner.ts';
 import { checkTimezone, type TimeRange } from '../logs/times/parse-time.ts';
 import { AttributeTable } from '../requests/attributes.ts';
+import type { SystemMap } from '../system/map.ts';
 import { findWithMap } from '../system/objects/load-system.ts';
 import { anomalyScore, findAnomalies } from './anomalies.ts';
 import type { TraceAnswer, TraceRow } from './answer.ts';
@@ -24,8 +25,8 @@ import { ServiceGraph } from './service-graph.ts';
 import { normalizeId, type Span } from './span.ts';
 import { SpanStore } from './span-store.ts';
 import { REQUESTED_TRACE, type Survey, surveyTraces, type TraceSummary } from './survey.ts';
-import { MAX_TESTED_SPANS, observe, type TraceSet } from './suspects/observations.ts';
-import { rankSuspects, type Suspect } from './suspects/rank-suspects.ts';
+import type { TraceSet } from './trace-suspects.ts';
+import { MAX_TESTED_SPANS, type Suspect, traceSuspects } from './trace-suspects.ts';
 import { buildTree } from './tree.ts';
 
 /** The range selects the traces that overlap it. A trace requested by id is always shown. */
@@ -116,7 +117,7 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
   const tested = survey.summaries.filter(({ isConversation }) => !isConversation);
   const numbers = tested.map(({ number }) => number);
   const input = { loaded, numbers, spans: sumBy(tested, (one) => one.spans), requested };
-  const suspects = findSuspects(input, survey, baseline);
+  const suspects = findSuspects(input, survey, baseline, map);
   if (input.spans > MAX_TESTED_SPANS && numbers.length >= MIN_TRACES)
     omissions.push({
       what: 'spans outside the sample of traces that suspects are tested on (narrow "since" and "until")',
@@ -273,12 +274,17 @@ function requestedScore(described: DescribedTrace, survey: Survey): number {
   return anomalyScore(described.detail.anomalies, traceSummary?.slowdown ?? 1);
 }
 
-function findSuspects(input: TraceSet, survey: Survey, baseline: LoadedTraces | undefined): Suspect[] {
+function findSuspects(
+  input: TraceSet,
+  survey: Survey,
+  baseline: LoadedTraces | undefined,
+  map: SystemMap,
+): Suspect[] {
   const healthy = baseline?.store.rows
     ? { loaded: baseline, numbers: baseline.store.traceNumbers(), spans: baseline.store.rows }
     : undefined;
   if (healthy === undefined && input.numbers.length < MIN_TRACES) return [];
-  return rankSuspects(observe(input, healthy), input.loaded.logs.templates(), survey.skew);
+  return traceSuspects(input, healthy, map, survey.skew);
 }
 
 const MAX_SUGGESTED_IDS = 5;
@@ -293,7 +299,7 @@ function noSpansError(loaded: LoadedTraces): UserError {
   const reasons = loaded.warnings.slice(0, MAX_REASONS).map((reason) => reason.slice(0, 200));
   return new UserError(
     `No spans and no records with trace ids in ${counted(loaded.files.length, 'file')}. ` +
-      'Supported inputs are OTLP, Jaeger, Zipkin v2 and Tempo JSON, OpenTelemetry console spans, agent transcripts and exports, log lines with trace ids (fields: trace_id, traceId, traceparent, ...), and logs with vector clocks (set "parser" for a custom format). ' +
+      'Supported inputs are OTLP, Jaeger, Zipkin v2 and Tempo JSON, OpenTelemetry console spans, CSV or TSV tables of spans, agent transcripts and exports, log lines with trace ids (fields: trace_id, traceId, traceparent, ...), and logs with vector clocks (set "parser" for a custom format). ' +
       `For other logs use analyze_logs. ${reasons.join(' ')}`,
   );
 }

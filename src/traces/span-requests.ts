@@ -1,17 +1,21 @@
 /** Spans as requests, for the tests that they share with request lines. */
 
 import type { Attribute } from '../requests/attributes.ts';
-import type { OperationTable, Request, Trace } from '../requests/request.ts';
+import type { OperationTable } from '../requests/operations.ts';
+import type { Request, Trace } from '../requests/request.ts';
 import type { ExampleWeights } from './example-weights.ts';
-import { classifyCall, hasFailedChild, localTimes } from './profile.ts';
+import { classifyCall, localTimes } from './profile.ts';
 import { normalizeId, type Span } from './span.ts';
-import type { TraceTree } from './tree.ts';
+import { children, type TraceTree } from './tree.ts';
 
-const NO_ATTRIBUTES: readonly Attribute[] = [];
-const HTTP_STATUS = /^http\.(?:response\.)?status_code$/;
+const NONE: readonly never[] = [];
+const STATUS = /^(?:http\.(?:response\.)?|rpc\.grpc\.)status_code$/;
 const ERROR_TYPE = /^(?:error|exception)\.(?:type|kind)$/;
+/** The gRPC codes that put the fault with the request: invalid, not found, exists, denied, and the like. */
+const GRPC_REJECTIONS = new Set([3, 5, 6, 7, 9, 11, 16]);
+const POOL_WAIT = /pool.{0,20}(?:connect|acquire|checkout|borrow|wait)|(?:get|acquire)[ ._]?conn/i;
 
-/** An error belongs to the deepest failing span. Spans without a time are left out. */
+/** An error belongs to the deepest span that has it. Spans without a time are left out. */
 export function traceOf(
   tree: TraceTree,
   operations: OperationTable,
@@ -22,41 +26,81 @@ export function traceOf(
   const trace = { id: normalizeId(tree.spans[0]?.traceId ?? ''), requests, isBaseline };
   const own = localTimes(tree);
   const standsFor = weights?.add(tree.spans);
+  const statuses = tree.spans.map(statusOf);
+  const outcomes = tree.spans.map((span, at) => outcomeOf(span, statuses[at] ?? 0));
   const byIndex: Request[] = [];
+  const below: Request[][] = [];
   for (const at of tree.order) {
-    const span = tree.spans[at];
+    const [span, outcome = 'ok', status = 0] = [tree.spans[at], outcomes[at], statuses[at]];
     if (span === undefined || Number.isNaN(span.startUs)) continue;
-    const { attributes = NO_ATTRIBUTES, resource = NO_ATTRIBUTES, file = '', line = 0 } = span.details ?? {};
-    const call = classifyCall(tree, at);
-    const status = Number(attributes.find(({ name }) => HTTP_STATUS.test(name))?.value);
-    const isRejected = status >= 400 && status < 500 && span.kind === 'server';
-    const isOrigin = span.error ? !hasFailedChild(tree, at) : isRejected;
+    const { attributes = NONE, resource = NONE, file = '', line = 0 } = span.details ?? {};
+    const isPoolWait = POOL_WAIT.test(span.operation);
+    const call = isPoolWait ? undefined : classifyCall(tree, at);
+    const callee = call?.callee;
+    const inner = children(tree, at);
+    // A service that fails because its call was rejected is where the failure starts.
+    const isPassedOn = (child: number): boolean =>
+      outcomes[child] === 'failed' || (outcomes[child] === outcome && statuses[child] === status);
+    const parent = byIndex[tree.parent[at] ?? -1];
+    const timeMs = span.startUs / 1000;
+    if (inner.length > 0) below[at] = [];
     const request: Request = {
-      operation: operations.intern(span.service, span.operation),
-      timeMs: span.startUs / 1000,
+      operation: operations.ofSpan(span.service, span.operation, { attributes, callee, status }),
+      timeMs,
       durationMs: span.durationUs / 1000,
       // The gap around a callee's span does not depend on the two clocks.
-      ownMs: call.gapMs ?? (own[at] ?? 0) / 1000,
-      outcome: span.error ? 'failed' : isRejected ? 'rejected' : 'ok',
-      error: isOrigin ? errorOf(span, attributes, status) : undefined,
-      callee: call.callee,
-      isUnanswered: call.unanswered,
+      ownMs: call?.gapMs ?? (own[at] ?? 0) / 1000,
+      outcome,
+      error: outcome !== 'ok' && !inner.some(isPassedOn) ? errorOf(span, outcome, status) : undefined,
+      status,
+      callee,
+      isUnanswered: call?.unanswered === true,
+      isPoolWait,
+      queueMs:
+        span.kind === 'consumer' ? Math.max(0, timeMs - (parent ? endOf(parent) : Number.NaN)) : undefined,
+      spanId: normalizeId(span.spanId),
       attributes,
       resource,
-      parent: byIndex[tree.parent[at] ?? -1],
+      parent,
+      children: below[at] ?? NONE,
       trace,
       file,
       line,
       standsFor: standsFor?.(span),
     };
     byIndex[at] = request;
+    below[tree.parent[at] ?? -1]?.push(request);
     requests.push(request);
   }
   return trace;
 }
 
-function errorOf({ message, step }: Span, attributes: readonly Attribute[], status: number): string {
-  const type = attributes.find(({ name }) => ERROR_TYPE.test(name))?.value;
+function endOf({ timeMs, durationMs }: Request): number {
+  return timeMs + durationMs;
+}
+
+function attributeOf({ details }: Span, name: RegExp): Attribute | undefined {
+  return details?.attributes.find((one) => name.test(one.name));
+}
+
+function statusOf(span: Span): number {
+  return Number(span.details?.attributes.find(isStatus)?.value) || 0;
+}
+
+function isStatus({ name, role }: Attribute): boolean {
+  return role === 'outcome' && STATUS.test(name);
+}
+
+/** SDKs mark a client span as an error on any 4xx, although nothing failed. */
+function outcomeOf({ error }: Span, status: number): Request['outcome'] {
+  if ((status >= 400 && status < 500) || GRPC_REJECTIONS.has(status)) return 'rejected';
+  return error ? 'failed' : 'ok';
+}
+
+function errorOf(span: Span, outcome: Request['outcome'], status: number): string {
+  const code = status >= 400 ? `status ${status}` : outcome === 'rejected' ? `gRPC status ${status}` : '';
+  const type = attributeOf(span, ERROR_TYPE)?.value;
   // What a tool returns to an agent is content.
-  return (step?.role !== 'tool' && message) || type || (status >= 400 ? `status ${status}` : '');
+  const text = (span.step?.role !== 'tool' && span.message) || (type !== String(status) && type) || code;
+  return outcome === 'rejected' && !text.includes(String(status)) ? `${code}: ${text}` : text;
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { AttributeTable } from '../../src/requests/attributes.ts';
-import { OperationTable, type Request, type Trace } from '../../src/requests/request.ts';
+import { OperationTable } from '../../src/requests/operations.ts';
+import type { Request, Trace } from '../../src/requests/request.ts';
 import { surveyRequests } from '../../src/requests/survey.ts';
 import { Random } from './telemetry/simulator.ts';
 

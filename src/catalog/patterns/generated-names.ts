@@ -81,6 +81,7 @@ export interface WeightedFeatures {
     | 'repeats' | 'severalObservers' | 'sustained';
   'connection-exhaustion/pool-empty': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'serverUnreachable' | 'severalObservers' | 'sustained';
+  'connection-exhaustion/requests': never;
   'connection-exhaustion/upstream': 'keptLogging' | 'named' | 'rare' | 'typical';
   'consensus-timeout/repeated-elections': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
@@ -152,6 +153,7 @@ export interface WeightedFeatures {
     | 'requestIds' | 'slowReceiver' | 'sustained';
   'message-delay/reported': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats' | 'severalObservers'
     | 'sustained';
+  'message-delay/requests': never;
   'message-duplication/repeated-ids': 'duringMaintenance' | 'many' | 'namedAsId' | 'redelivered'
     | 'retriedRequests';
   'message-duplication/reported': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
@@ -233,6 +235,7 @@ export interface WeightedFeatures {
   'replication-lag/replay-stopped': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
   'retry-storm/no-backoff': 'rate';
+  'retry-storm/requests': never;
   'retry-storm/retries': 'loadRose' | 'rate' | 'rejections' | 'retries' | 'severalCallers' | 'unreachable';
   'slow-disk/slow-io': 'afterPause' | 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';

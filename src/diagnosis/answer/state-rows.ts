@@ -1,77 +1,17 @@
-/** The rows of an answer that are about the state: suspects, broken objects, what is fine, and the last changes. */
+/** The rows of an answer that are about the state: broken objects, what is fine, and the last changes. */
 
-import { distinct, groupBy } from '../../common/collections.ts';
+import { groupBy } from '../../common/collections.ts';
 import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { ApiObject } from '../../input/objects/api-object.ts';
-import { componentName, hasOwnLog } from '../../system/node.ts';
 import { WORKLOADS } from '../../system/objects/cluster.ts';
-import { describeObject, type Fault } from '../../system/objects/find-problems.ts';
+import { describeObject } from '../../system/objects/find-problems.ts';
 import { isDown, isRetired, replicasOf } from '../../system/objects/pods.ts';
-import { type Conclusion, isSerious } from '../causes/ranking/conclusions.ts';
 import type { StateDiagnosis } from '../causes/ranking/faults.ts';
-import { chainOf } from '../causes/ranking/ranked.ts';
-import type { Analysis, Finding } from './types.ts';
+import type { Analysis } from './types.ts';
 
-const MAX_SUSPECTS = 3;
 const NAMES_SHOWN = 8;
-
-/** If an object is broken: the culprits of the first finding, and of those that come from objects or are confirmed and go on. */
-export function suspectRows(
-  shown: readonly Conclusion[],
-  findings: readonly Finding[],
-  state: StateDiagnosis | undefined,
-): NonNullable<Analysis['suspects']> {
-  if (!shown.some(({ ranked }) => ranked.lead.fault)) return [];
-  return shown
-    .flatMap(({ ranked, role, culprits, nodes }, i) => {
-      const { fault } = ranked.lead;
-      const [finding, [line] = []] = [findings[i], findings[i]?.evidence];
-      const counts =
-        role === 'root-cause' &&
-        isSerious(ranked) &&
-        (fault || i === 0 || (ranked.isConfirmed && finding?.end === null));
-      if (!counts || !finding || !line || culprits.length === 0) return [];
-      const effects = state?.faults.filter(({ cause }) => cause && cause === fault) ?? [];
-      const victims = fault
-        ? []
-        : shown.flatMap((one) => (chainOf(one.ranked).includes(ranked) ? one.nodes : []));
-      const serviceOf = (name: string): string => state?.map.serviceOf(name) ?? name;
-      const own = new Set(culprits.map(({ name }) => serviceOf(name)));
-      const names = [
-        ...effects.flatMap((one) => one.culprits),
-        ...distinct(nodes, victims)
-          .filter(hasOwnLog)
-          .map(({ name }) => name),
-      ];
-      const suffering = distinct(names.map(serviceOf)).filter((name) => !own.has(name));
-      return {
-        component: fault ? componentOf(fault) : listAndCount(culprits.map(componentName), NAMES_SHOWN),
-        why: [finding.title.replace(/^unconfirmed: /, '')],
-        file: line.file,
-        line: line.line,
-        ...(suffering.length > 0 && { suffering }),
-      };
-    })
-    .slice(0, MAX_SUSPECTS);
-}
-
-/** The kinds that are a component themselves. Any other object comes with its user. */
-const COMPONENTS = new Set(['Pod', 'Container', 'Node', 'Job', 'Workload', 'Compose service', ...WORKLOADS]);
-
-function componentOf({
-  object: {
-    kind,
-    metadata: { name },
-  },
-  culprits,
-}: Fault): string {
-  const users = listAndCount(culprits, NAMES_SHOWN);
-  if (COMPONENTS.has(kind)) return users;
-  if (kind === 'Unit') return users === name ? name : `${name} on ${users}`;
-  return users === name ? `${kind} ${name}` : `${kind} ${name} of ${users}`;
-}
 
 /** The fields about objects. None if no object was observed. */
 export function stateRows(

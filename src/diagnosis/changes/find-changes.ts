@@ -4,7 +4,12 @@ import { ALL_TIME, contains, type Interval, overlap, type Period } from '../../c
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
 import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
+import { serviceOf } from '../../metrics/series.ts';
+import type { BadRequests } from '../../requests/bad-requests.ts';
+import type { Difference } from '../../requests/difference.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
+import { faultRows } from '../../requests/table/fault-rows.ts';
+import { SystemMap } from '../../system/map.ts';
 import { QUIET_GAP_MS, TIMEOUT_MS } from '../read/time-scales.ts';
 import { placeOf, placesOf } from '../records/nodes/evidence.ts';
 import type { RequestLine } from '../records/requests/request-line.ts';
@@ -18,11 +23,12 @@ import { deploymentLines } from './deployments.ts';
 import { idChanges } from './id-changes.ts';
 import { lineChanges } from './line-changes.ts';
 import { type LoggedKind, loggedKinds, wholeKind } from './logged-kinds.ts';
-import { type MetricSurvey, metricChanges, ownerOf } from './metric-changes.ts';
+import { type MetricSurvey, metricChanges } from './metric-changes.ts';
 import { isUnrefuted, nodeEvents } from './node-changes.ts';
 import { gapFor, inputOf, type Run, tablesOf, tablesOfEpisode } from './node-logs.ts';
 import { requestChanges } from './request-changes.ts';
 import { isRetold, requestLineChanges } from './request-line-changes.ts';
+import { missedLineRows, surveyResults, surveyRows } from './table-rows.ts';
 import { type TracedLines, tracedLines } from './traced-lines.ts';
 import { valuesIn } from './values/value-changes.ts';
 import type { ValueFact } from './values/value-facts.ts';
@@ -42,6 +48,9 @@ export interface ChangeList extends Surveys, TracedLines {
   /** The lines that a memory calls harmless. They are in no other list. */
   readonly expected: readonly Change[];
   readonly kinds: readonly LoggedKind[];
+  /** How each component differs from its normal or its peers, and who calls whom. */
+  readonly table: readonly Difference[];
+  readonly map: SystemMap;
   /** The services whose spans show how they are doing. */
   readonly traced: ReadonlySet<string>;
   /** The lines that report a release or a change of settings, whether they are changes or not. */
@@ -63,6 +72,7 @@ export interface ChangeList extends Surveys, TracedLines {
 export interface ChangeContext {
   readonly baseline?: Baseline | undefined;
   readonly surveys?: Surveys;
+  readonly map?: SystemMap;
   /** What memories say is normal, for this system or others. */
   readonly normals?: readonly KnownNormal[];
 }
@@ -77,7 +87,7 @@ const NO_SURVEYS: Surveys = { requests: undefined, metrics: undefined };
 export function findChanges(
   run: Run,
   requested: Interval = ALL_TIME,
-  { baseline: given, surveys = NO_SURVEYS, normals = [] }: ChangeContext = {},
+  { baseline: given, surveys = NO_SURVEYS, normals = [], map = new SystemMap() }: ChangeContext = {},
 ): (inEpisodes?: ChangeList['inEpisodes']) => ChangeList {
   const input = inputOf(run);
   const ours = lineChanges(loggedKinds(input), input, requested);
@@ -102,7 +112,21 @@ export function findChanges(
   // The spans of a callee do not show the calls that never reached it.
   const isTraced = ({ node, operation, isUnanswered }: RequestLine): boolean =>
     spanned.has(services.get(node) ?? '') || (spanned.has(operation.service) && !isUnanswered);
-  const served = requestLineChanges(run.built.requests, input, requested, isTraced);
+  const { templateText } = run.built.input;
+  const ofLines = run.built.requests.survey;
+  const results = surveyResults(tables.whole, templateText);
+  const isTold = ({ origins: [{ file, line }] }: BadRequests): boolean =>
+    ofLines.requests.some((one) => one.line === line && one.file === file);
+  const collapsed = { ...results, faults: results.faults.filter((one) => !isTold(one)) };
+  const served = [
+    ...requestLineChanges(ofLines, input, requested, isTraced),
+    ...requestLineChanges(collapsed, input, requested, () => false),
+  ];
+  const table = [
+    ...surveyRows(surveys, input, templateText),
+    ...[collapsed, ofLines].flatMap(faultRows).filter(({ measure }) => measure === 'result'),
+    ...missedLineRows(kinds, input),
+  ].filter(({ period }) => !period || overlap(requested, period));
   const judged =
     healthy && baseline ? againstBaseline(profile, ours, healthy, baseline) : [...ours.values()].flat();
   const lines = judged.filter((one) => !isRetold(one, served));
@@ -166,6 +190,8 @@ export function findChanges(
       .concat(measured.filter(isSteady)),
     expected,
     kinds,
+    table,
+    map,
     span,
     gapMs,
     profile,
@@ -194,7 +220,7 @@ function tracedServices({ requests }: Surveys): Set<string> {
 export function servicesOf({ requests, metrics }: Surveys): string[] {
   return distinct(
     [...(requests?.byOperation.keys() ?? [])].map(({ service }) => service),
-    metrics?.series.flatMap((series) => ownerOf(series) ?? []) ?? [],
+    metrics?.series.flatMap((series) => serviceOf(series) ?? []) ?? [],
   );
 }
 

@@ -5,6 +5,8 @@ import { createEvent } from '../../logs/formats/format.ts';
 import { describeAnomaly, quantityOf as labeledQuantity, toAnomalyRow } from '../../metrics/describe.ts';
 import type { Anomaly } from '../../metrics/detect/anomalies.ts';
 import type { Series } from '../../metrics/series.ts';
+import { serviceOf } from '../../metrics/series.ts';
+import type { Difference } from '../../requests/difference.ts';
 import { makeExcerpt } from '../read/excerpt.ts';
 import { sampleOf } from '../records/stores/record-sample.ts';
 import type { Change } from './change.ts';
@@ -15,33 +17,23 @@ export interface MetricSurvey {
   readonly anomalies: readonly Anomaly[];
   /** The series that were searched. */
   readonly series: readonly Series[];
+  readonly table: readonly Difference[];
 }
 
-const MAX_CHANGES = 60;
-
-export function ownerOf({ group, node }: Series): string | undefined {
-  return group ?? node;
-}
+const MAX_CHANGES = 200;
 
 /** The quantity that a series is a statistic of. */
 export function quantityOf({ metric, derived }: Series): string {
   return derived?.from ?? metric;
 }
 
-/** One change for each quantity of a service, however many instances and percentiles show it. */
-export function metricChanges({ anomalies, series: all }: MetricSurvey): Change[] {
-  const siblings = groupBy(all, (one) => `${ownerOf(one)} ${one.metric}`);
-  const isReplaced = ({ change, end, signal: { series } }: Anomaly): boolean =>
-    change === 'gap' &&
-    end === undefined &&
-    (siblings.get(`${ownerOf(series)} ${series.metric}`) ?? []).some(
-      ({ node, times }) => node !== series.node && (times[0] ?? 0) > (series.times[0] ?? 0),
-    );
+/** One change for each quantity of a service that moved in the harmful direction, however many instances and percentiles show it. */
+export function metricChanges({ anomalies }: MetricSurvey): Change[] {
   const alike = groupBy(
-    anomalies.filter((one) => !isReplaced(one)),
+    anomalies.filter(({ row }) => row),
     ({ signal: { series }, before, during = before }) => {
       return JSON.stringify([
-        ownerOf(series),
+        serviceOf(series),
         quantityOf(series),
         series.derived ? '' : labeledQuantity(series),
         during >= before,
@@ -64,8 +56,8 @@ export function metricChanges({ anomalies, series: all }: MetricSurvey): Change[
       startMs,
       endMs: isDated ? Math.max(...own.map(({ end }) => end ?? series.times.at(-1) ?? 0)) : undefined,
       isOngoing,
-      nodes: distinct(own.map(({ signal }) => signal.series.node ?? ownerOf(series) ?? series.file)),
-      service: ownerOf(series),
+      nodes: distinct(own.map(({ signal }) => signal.series.node ?? serviceOf(series) ?? series.file)),
+      service: serviceOf(series),
       count: own.length,
       severity: 'plain',
       templateId: undefined,

@@ -3,6 +3,7 @@
 import { distinct, groupBy, soleItem, tally } from '../../common/collections.ts';
 import { duration, percent, perMinute } from '../../common/format-numbers.ts';
 import { contains, type Interval, overlap } from '../../common/interval.ts';
+import { counted } from '../../common/plural.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
 import { createEvent } from '../../logs/formats/format.ts';
 import type { Attribute } from '../../requests/attributes.ts';
@@ -10,7 +11,8 @@ import { type BadRequests, mainError } from '../../requests/bad-requests.ts';
 import { contextOf, instanceOf, valueInContext } from '../../requests/context.ts';
 import { entryOf, type Request } from '../../requests/request.ts';
 import type { Rollout } from '../../requests/rollouts.ts';
-import { FACTORS, slowFrom } from '../../requests/series.ts';
+import type { Amount } from '../../requests/series.ts';
+import { FACTORS, isRefusal, slowFrom } from '../../requests/series.ts';
 import { evenSample, type Selector, shareOf, splitByAttributes } from '../../requests/split.ts';
 import type { Laggards, RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
@@ -36,7 +38,7 @@ export function requestChanges(survey: RequestSurvey, requested: Interval): Chan
   // Where most of the time is worse than its end, things have improved.
   const faults = survey.faults.filter(
     ({ hasHistory, isOngoing, problem, startMs, endMs }) =>
-      hasHistory || isOngoing || problem !== 'slow' || 2 * (endMs - startMs) < lengthMs,
+      hasHistory || isOngoing || isRefusal(problem) || 2 * (endMs - startMs) < lengthMs,
   );
   const origins = new Set(faults.flatMap((fault) => fault.origins));
   const others = survey.otherErrors.toSorted((a, b) => countOf(b) - countOf(a)).slice(0, MAX_OTHER_ERRORS);
@@ -76,18 +78,20 @@ function slowSample(
   origins: Origins,
   { operations, tookMs, usualMs }: RequestGroup,
   traits: readonly Trait[],
-  { byOperation }: RequestSurvey,
 ): RecordSample {
   const example =
     origins.find(({ operation, ownMs }) => operation === operations[0] && ownMs >= tookMs) ?? origins[0];
-  const isNew = byOperation.get(example.operation)?.[0] === origins[0];
-  const usual =
-    usualMs !== undefined ? `usually ${duration(usualMs)}` : isNew ? 'a new call' : 'called more often';
-  return sampleOfRequest(
-    example,
-    `${example.operation.name} is slow (${duration(tookMs)}, ${usual})`,
-    traits,
-  );
+  const { operation, callee, children } = example;
+  const way = callee !== undefined && children.length > 0 ? ` on the way to ${callee}` : '';
+  const usual = usualMs === undefined ? '' : `, usually ${duration(usualMs)}`;
+  return sampleOfRequest(example, `${operation.name} is slow (${duration(tookMs)}${way}${usual})`, traits);
+}
+
+function describeAmount({ problem, origins }: BadRequests, { name, usual, of }: Amount): string {
+  const during = medianOf(origins, of);
+  if (problem === 'queued') return `waits ${duration(during)} in its queue (usually ${duration(usual)})`;
+  if (problem === 'empty') return `succeeds with ${name}=${during} (usually ${usual})`;
+  return `makes ${counted(during, 'call')} per request (usually ${usual}) of ${name}`;
 }
 
 function errorSample(origins: Origins, traits: readonly Trait[]): RecordSample {
@@ -99,14 +103,18 @@ function errorSample(origins: Origins, traits: readonly Trait[]): RecordSample {
 }
 
 function faultChange(fault: BadRequests, survey: RequestSurvey): Change {
-  const { problem, origins, during, usual, selectors, startMs, endMs, isOngoing, hasHistory } = fault;
+  const { problem, origins, during, usual, selectors, startMs, endMs, isOngoing, hasHistory, amount } = fault;
   const group = groupOf(problem, origins, survey, fault);
   const traits = traitsOf(origins, selectors, survey);
   const { span } = survey;
-  const isWarmUp = problem === 'slow' && endMs - span.startMs < (span.endMs - span.startMs) * WARM_UP_SHARE;
+  const isWarmUp = !isRefusal(problem) && endMs - span.startMs < (span.endMs - span.startMs) * WARM_UP_SHARE;
   return {
-    change: usual.bad === 0 && problem !== 'slow' ? 'new' : 'surge',
-    sample: problem === 'slow' ? slowSample(origins, group, traits, survey) : errorSample(origins, traits),
+    change: usual.bad === 0 && isRefusal(problem) ? 'new' : 'surge',
+    sample: amount
+      ? sampleOfRequest(origins[0], `${origins[0].operation.name} ${describeAmount(fault, amount)}`, traits)
+      : problem === 'slow'
+        ? slowSample(origins, group, traits)
+        : errorSample(origins, traits),
     startMs,
     endMs,
     isOngoing,
@@ -114,7 +122,9 @@ function faultChange(fault: BadRequests, survey: RequestSurvey): Change {
     severity: problem === 'failed' ? 'error' : 'warning',
     untested: (hasHistory && !isWarmUp) || isOngoing ? undefined : 'startup',
     value: {
-      field: `${problem} requests`,
+      field: amount
+        ? `requests with ${problem === 'empty' ? 'low' : 'high'} ${problem === 'calls' ? 'call count' : amount.name}`
+        : `${problem} requests`,
       before: percent(shareOf(usual)),
       during: percent(shareOf(during)),
     },
@@ -189,7 +199,7 @@ function laggardChange({ slow, selector }: Laggards, survey: RequestSurvey): Cha
   return [
     {
       change: 'surge',
-      sample: slowSample([first, ...later], requests, [], survey),
+      sample: slowSample([first, ...later], requests, []),
       startMs: first.timeMs,
       endMs: slow.at(-1)?.timeMs,
       isOngoing: true,
@@ -232,12 +242,12 @@ function groupOf(
     operations,
     traces: new Set(origins.flatMap(({ trace }) => trace.id ?? [])),
     example: (main.find(({ ownMs }) => ownMs >= tookMs) ?? main[0])?.trace.id,
-    reaches: reachOf(origins, problem, survey),
+    reaches: problem === 'empty' || problem === 'queued' ? [] : reachOf(origins, problem, survey),
     callers: [...callers],
     callee: 2 * countOf(calls) > countOf(main) ? callee : undefined,
     depth: depth / sampled.length,
     tookMs,
-    usualMs: usualMs !== undefined && slowFrom(usualMs, FACTORS[0]) < tookMs ? usualMs : undefined,
+    usualMs: usualMs !== undefined && usualMs < tookMs ? usualMs : undefined,
     instances: instancesOf(origins),
     allInstances: fault ? instancesOf(served.filter(({ timeMs }) => contains(period, timeMs))).length : 0,
   };
@@ -256,7 +266,7 @@ function reachOf(
     .map(([operation, entries]): Reach => {
       const usualMs = usual(operation).durationMs;
       const suffered = entries.filter(({ outcome, durationMs }) =>
-        problem === 'slow' ? durationMs > slowFrom(usualMs, FACTORS[0]) : outcome !== 'ok',
+        isRefusal(problem) ? outcome !== 'ok' : durationMs > slowFrom(usualMs, FACTORS[0]),
       );
       const tookMs = medianOf(suffered.length > 0 ? suffered : entries, ({ durationMs }) => durationMs);
       return { operation, count: countOf(entries), suffered: countOf(suffered), tookMs, usualMs };
@@ -286,10 +296,10 @@ function traitsOf(
         error.includes(value) ||
         operation?.name.includes(value) ||
         selectors.some((one) => one.name === name);
-      if (callee !== undefined && PEER.test(name)) return [];
+      if ((callee !== undefined && PEER.test(name)) || NAMING.test(name)) return [];
       if (count < sampled.length * TYPICAL_SHARE || isTold || value.length > MAX_TRAIT_CHARS) return [];
       const isRare = 2 * (usual.get(attribute) ?? 0) <= peers.length;
-      if (role === 'outcome' && !isRare && sampled[0]?.outcome === 'ok') return [];
+      if (role === 'size' || (role === 'outcome' && !isRare && sampled[0]?.outcome === 'ok')) return [];
       // Too few requests share values by chance.
       if (role !== 'outcome' && (sampled.length < 3 || !(isRare || (isCall && TARGET.test(name))))) return [];
       return {
@@ -308,8 +318,11 @@ function traitsOf(
 
 /** OpenTelemetry's namespaces for what any request of a protocol has, and its names for what a call addresses. */
 const STANDARD = /^(?:db|net|network|http|url|rpc|server|client|messaging|peer|user_agent)\./;
-const TARGET = /^(?:db\.(?:statement|query\.text)|messaging\.destination\.name|url\.path|http\.target)$/;
-const PEER = /^(?:net\.peer\.(?:name|ip|port)|server\.(?:address|port)|peer\.service|url\.full|http\.url)$/;
+const TARGET = /^messaging\.destination\.name$/;
+/** What operations are named after. */
+const NAMING = /^(?:db\.(?:statement|query\.text)|url\.path|http\.target)$/;
+const PEER =
+  /^(?:net\.peer\.(?:name|ip|port)|server\.(?:address|port)|peer\.service|service\.peer\.name|url\.full|http\.url)$/;
 
 function trafficChange(shift: TrafficShift): Change[] {
   const { direction, requests, segment, operations, startMs, endMs, isOngoing, count, expected } = shift;

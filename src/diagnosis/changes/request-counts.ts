@@ -31,7 +31,7 @@ export async function countRequestLines(
 ): Promise<void> {
   for (const change of changes) {
     const fault = change.requestLines?.fault;
-    if (fault && change.isEstimate) await countFault(change, fault, run, read);
+    if (fault && !fault.amount && change.isEstimate) await countFault(change, fault, run, read);
   }
 }
 

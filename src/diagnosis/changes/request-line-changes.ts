@@ -8,7 +8,7 @@ import type { RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
 import { countOf, isSampled } from '../../requests/weights.ts';
 import { isRequestLine, type RequestLine } from '../records/requests/request-line.ts';
-import { type LineSurvey, NO_ROUTE } from '../records/requests/survey-lines.ts';
+import { NO_ROUTE } from '../records/requests/survey-lines.ts';
 import { sampleOf } from '../records/stores/record-sample.ts';
 import { type Change, type ChangeInput, isComplaint } from './change.ts';
 import { requestChanges } from './request-changes.ts';
@@ -25,7 +25,7 @@ interface LineChange extends Change {
  * @param isTraced whether a line reports a request that spans report too
  */
 export function requestLineChanges(
-  { survey }: LineSurvey,
+  survey: RequestSurvey,
   { scan, finalId }: ChangeInput,
   requested: Interval,
   isTraced: (line: RequestLine) => boolean,

@@ -263,7 +263,10 @@ export function byImportance(list: ChangeList, episodes: readonly Episode[], sym
     : [];
   const halfMs = list.gapMs / 4;
   return pickBest(
-    distinct(list.changes, episodes.flatMap(surroundingsOf)),
+    distinct(
+      list.changes.filter(({ metric }) => !metric),
+      episodes.flatMap((one) => [...one.changes.filter(({ metric }) => metric), ...surroundingsOf(one)]),
+    ),
     (one) =>
       worthOf(one, symptom) +
       POINTS.unresolved * Number(isError(one) && one.isOngoing === true && !members.has(one)) +

@@ -3,17 +3,21 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { overlap } from '../../common/interval.ts';
 import type { Series } from '../../metrics/series.ts';
+import { serviceOf } from '../../metrics/series.ts';
+import { usualInterval } from '../../metrics/signal.ts';
 import { flatDependencies } from '../../requests/status.ts';
+import { rankSuspects, type Suspect } from '../../requests/suspects.ts';
 import { isPod, workloadOf } from '../../system/names.ts';
 import { type Change, inTimeOrder, isComplaint } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
-import { ownerOf, quantityOf } from '../changes/metric-changes.ts';
+import { quantityOf } from '../changes/metric-changes.ts';
 import { placeOf } from '../records/nodes/evidence.ts';
 import type { Circumstances, Episode } from './episode.ts';
-import { originsOf, periodOf } from './request-groups.ts';
+import { originsOf } from './request-groups.ts';
 import { type Symptom, textOf } from './symptom.ts';
 
 export const NO_CIRCUMSTANCES: Circumstances = {
+  suspects: [],
   deployments: [],
   metrics: [],
   lines: [],
@@ -24,38 +28,36 @@ export const NO_CIRCUMSTANCES: Circumstances = {
 /** A release is rarely noticed later than this. */
 const MAX_DELAY_MS = 3_600_000;
 const MAX_LINES = 2;
-const OF_REQUESTS = /^(?:http|rpc|grpc)[._]server|request[._]?(?:duration|latency|count|total)/i;
 
 export function circumstancesOf(episode: Episode, list: ChangeList, symptom: Symptom): Circumstances {
   const { changes, first, startMs, endMs } = episode;
   const faults = changes.filter(({ requests, untested }) => requests && !untested);
   const subjects = faults.length > 0 ? faults : [first, episode.suspect ?? first];
-  const names = new Set(
-    subjects.flatMap((one) => [...originsOf(one), ...one.nodes, ...(one.requests?.instances ?? [])]),
-  );
+  const suspects = suspectsOf(episode, list);
+  const names = new Set([
+    ...subjects.flatMap((one) => [...originsOf(one), ...one.nodes, ...(one.requests?.instances ?? [])]),
+    ...suspects.slice(0, 1).flatMap(({ component, service }) => [component, service]),
+  ]);
+  const hosts = new Set([...names].flatMap((name) => list.map.hostsOf(name)));
   const isOwn = ({ service = '', nodes }: Change): boolean =>
     names.has(service) || nodes.some((node) => names.has(node));
   const metrics = list.changes.filter(
     (one) =>
       one.metric &&
-      isOwn(one) &&
+      (isOwn(one) || one.nodes.some((node) => hosts.has(node))) &&
       !changes.includes(one) &&
-      (startMs === undefined ||
-        one.startMs === undefined ||
-        overlap({ startMs, endMs }, periodOf(one), list.gapMs)),
+      movesWith(one, episode, list.gapMs),
   );
   const hasLines = changes.some((one) => !one.requests && isComplaint(one) && list.tracesOf(one).length > 0);
   const traces = new Set(faults.flatMap(({ requests }) => [...(requests?.traces ?? [])]));
-  // A metric of the requests themselves repeats what their spans show.
-  const worthOf = ({ metric }: Change): number =>
-    (metric?.anomaly.score ?? 0) -
-    Number(faults.length > 0 && OF_REQUESTS.test(metric?.anomaly.signal.series.metric ?? ''));
+
   const tested = faults.flatMap(({ requests }) => requests?.fault ?? []);
   return {
+    suspects,
     deployments: episode.background
       ? []
       : deploymentsOf(episode, list, (one) => isOwn(one) || mentions(one, names)),
-    metrics: metrics.sort((a, b) => worthOf(b) - worthOf(a)),
+    metrics: metrics.sort((a, b) => worthOfMetric(b, faults) - worthOfMetric(a, faults)),
     lines:
       hasLines || traces.size === 0
         ? []
@@ -63,6 +65,44 @@ export function circumstancesOf(episode: Episode, list: ChangeList, symptom: Sym
     dependencies: tested.length > 0 && list.requests ? flatDependencies(tested, list.requests.requests) : [],
     flatMetrics: flatMetrics(list, names, symptom),
   };
+}
+
+/** Ranks the rows of an episode's own requests, and the other rows of its time. */
+function suspectsOf({ changes, startMs, endMs }: Episode, { table, map, span }: ChangeList): Suspect[] {
+  const faults = new Set(
+    changes.flatMap(({ requests, requestLines }) => (requests ?? requestLines)?.fault ?? []),
+  );
+  const own = new Set(changes.flatMap(({ metric }) => metric?.anomaly.row ?? []));
+  const episode = startMs === undefined ? undefined : { startMs, endMs };
+  const rows = table.filter((row) => {
+    if (row.fault) return faults.has(row.fault);
+    const isMeanwhile = !row.period || !episode || overlap(row.period, episode);
+    return (
+      isMeanwhile &&
+      (row.scope === 'circumstance' || own.size > 0 || (faults.size > 0 && row.measure === 'steps'))
+    );
+  });
+  return faults.size + own.size === 0 ? [] : rankSuspects(rows, map, { endMs: span.endMs, episode });
+}
+
+/** Whether a metric began to move at the onset of an episode. What builds up may begin long before. */
+function movesWith(
+  { metric, startMs: atMs, endMs: untilMs }: Change,
+  { startMs }: Episode,
+  gapMs: number,
+): boolean {
+  const { change, signal, row } = metric?.anomaly ?? {};
+  if (!signal || row?.measure === 'traffic') return false;
+  if (startMs === undefined || atMs === undefined) return true;
+  const slackMs = gapMs + 2 * usualInterval(signal.times);
+  const buildsUp = change === 'trend' || change === 'saturation' || row?.measure === 'saturation';
+  return atMs <= startMs + slackMs && (buildsUp ? (untilMs ?? Infinity) : atMs) >= startMs - slackMs;
+}
+
+/** Errors, latency and saturation come before any other metric. Beside spans, saturation adds most. */
+function worthOfMetric({ metric }: Change, faults: readonly Change[]): number {
+  const { measure, harm = 0 } = metric?.anomaly.row ?? {};
+  return harm + Number(measure !== 'resource') + Number(measure === 'saturation' && faults.length > 0);
 }
 
 /** Whether a change has one of some names as a word, or the name of one of their pods or replica sets. */
@@ -101,12 +141,12 @@ function deploymentsOf(
 }
 
 function flatMetrics({ metrics }: ChangeList, names: ReadonlySet<string>, symptom: Symptom): Series[] {
-  const keyOf = (series: Series): string => `${ownerOf(series)} ${quantityOf(series)}`;
+  const keyOf = (series: Series): string => `${serviceOf(series)} ${quantityOf(series)}`;
   const moved = new Set(metrics?.anomalies.map(({ signal }) => keyOf(signal.series)));
   const flat = [...groupBy(metrics?.series ?? [], keyOf)].flatMap(([key, [series]]) =>
     series && !moved.has(key) ? series : [],
   );
-  const isOwn = (series: Series): boolean => names.has(ownerOf(series) ?? '');
+  const isOwn = (series: Series): boolean => names.has(serviceOf(series) ?? '');
   // OpenTelemetry abbreviates the word.
   const isAsked = (series: Series): boolean =>
     symptom.names(quantityOf(series).replace(/^db\./, 'database.'));

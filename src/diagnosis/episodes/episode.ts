@@ -1,6 +1,7 @@
 import { distinct, maxBy } from '../../common/collections.ts';
 import type { Series } from '../../metrics/series.ts';
 import type { Dependency } from '../../requests/status.ts';
+import type { Suspect } from '../../requests/suspects.ts';
 import {
   type Change,
   isComplaint,
@@ -42,9 +43,11 @@ export interface Episode {
 
 /** What surrounds an episode without being part of it. */
 export interface Circumstances {
+  /** The components that the rows of its time point to. */
+  readonly suspects: readonly Suspect[];
   /** The releases and changes of settings that concern its services or instances, the most telling first. */
   readonly deployments: readonly Change[];
-  /** The changes in the metrics of its services, the most important first. */
+  /** The metrics that moved at its onset, on a suspect or its host, the most important first. */
   readonly metrics: readonly Change[];
   /** Complaints in its traces that are no change by themselves. */
   readonly lines: readonly Change[];

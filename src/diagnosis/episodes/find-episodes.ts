@@ -1,8 +1,9 @@
 /** Groups changes into episodes and ranks them. It uses no pattern. */
 
 import { groupBy, memoize } from '../../common/collections.ts';
-import { type Period, unionOf } from '../../common/interval.ts';
+import { overlap, type Period, unionOf } from '../../common/interval.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
+import { ALARMING, rankSuspects } from '../../requests/suspects.ts';
 import { type Change, inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { isBrokenWork } from '../changes/id-changes.ts';
@@ -23,6 +24,8 @@ const POINTS = {
   time: 3,
   ongoing: 3.5,
   victims: 1,
+  /** For the score of its first suspect. */
+  explained: 3,
   /** For ten changes or more. */
   breadth: 1,
   /** For each factor of ten in the time since its end, beyond ten minutes. */
@@ -84,9 +87,7 @@ export function findEpisodes(list: ChangeList, symptom: Symptom): Episode[] {
   const complete = (episodes: readonly Episode[]): Episode[] =>
     episodes
       .toSorted((a, b) => relevance(b) - relevance(a))
-      .map((one, i) =>
-        i < MAX_COMPLETED ? { ...one, circumstances: circumstancesOf(one, list, symptom) } : one,
-      );
+      .map((one, i) => (i < MAX_COMPLETED ? completed(one, list, symptom) : one));
   const episodes = complete(
     [
       ...build([...ofRequests, ...running]),
@@ -99,18 +100,54 @@ export function findEpisodes(list: ChangeList, symptom: Symptom): Episode[] {
     ),
   );
   const joined = new Set(episodes.flatMap(({ circumstances }) => circumstances.metrics));
-  const measured = groupBy(
-    changes.filter(
-      (one) =>
-        one.metric &&
-        !joined.has(one) &&
-        (!traced.has(one.service ?? '') || symptom.names(one.sample.message)),
-    ),
-    ({ service }) => service,
-  );
-  return [...episodes, ...complete(build([...measured.values()]))].sort(
+  return [...episodes, ...complete(build(metricGroups(list, joined, symptom)))].sort(
     (a, b) => relevance(b) - relevance(a),
   );
+}
+
+/** Adds the circumstances. If the table has a suspect, the change of its weightiest reason leads. */
+function completed(episode: Episode, list: ChangeList, symptom: Symptom): Episode {
+  const circumstances = circumstancesOf(episode, list, symptom);
+  const reasons = circumstances.suspects[0]?.reasons ?? [];
+  const [first] = reasons.flatMap((row) =>
+    episode.changes.filter(({ requests, metric }) =>
+      row.fault ? requests?.fault === row.fault : metric?.anomaly.row?.why === row.why,
+    ),
+  );
+  if (!first?.metric) return { ...episode, circumstances, first: first ?? episode.first };
+  const isFelt = episode.changes.some(({ metric }) => metric?.anomaly.row?.scope === 'inclusive');
+  return { ...episode, circumstances, first, main: first, harm: isFelt ? 'medium' : 'low' };
+}
+
+/**
+ * The metrics of each suspect that no other episode has, with those of the services that suffer from it. Where nothing
+ * measures harm, or the symptom names a metric, any suspect will do.
+ */
+function metricGroups(
+  { changes, table, map, span, requests }: ChangeList,
+  joined: ReadonlySet<Change>,
+  symptom: Symptom,
+): Change[][] {
+  const left = new Set(changes.filter((one) => one.metric && !joined.has(one)));
+  const rows = table.filter(({ fault, measure }) => !fault && measure !== 'steps');
+  const isBlind = !requests && rows.every(({ scope }) => scope === 'circumstance');
+  const groups: Change[][] = [];
+  for (const { score, reasons, suffering } of left.size > 0 ? rankSuspects(rows, map, span) : []) {
+    const [{ period }] = reasons;
+    const members = [...left].filter(({ metric, service = '' }) => {
+      const { row } = metric?.anomaly ?? {};
+      const isMeanwhile = row?.period && period && overlap(row.period, period);
+      return (
+        isMeanwhile && (reasons.includes(row) || (row.scope === 'inclusive' && suffering.includes(service)))
+      );
+    });
+    const isAsked = members.some(({ sample }) => symptom.names(sample.message));
+    const isOwn = members.some(({ metric }) => reasons.some((row) => row === metric?.anomaly.row));
+    if (!isOwn || !(score >= ALARMING || isBlind || isAsked)) continue;
+    for (const one of members) left.delete(one);
+    groups.push(members);
+  }
+  return groups;
 }
 
 /** Whether an episode shows more than the stray errors that any busy service has. */
@@ -225,6 +262,7 @@ function relevanceOf(episode: Episode, span: Period, symptom: Symptom): number {
       ? POINTS.background[background]
       : POINTS.harm[harm] + POINTS.breadth * Math.min(1, Math.log10(changes.length))) +
     POINTS.words * fit +
+    POINTS.explained * (episode.circumstances.suspects[0]?.score ?? 0) * (first.metric ? 2 : 1) +
     POINTS.time * Number(isNamed) +
     (isOngoing && (complaints.length > 0 || first.traffic || first.ids)
       ? POINTS.ongoing / (isBlip ? 3 : 1)

@@ -4,6 +4,7 @@ import { sumBy } from '../../common/counting.ts';
 import { contains } from '../../common/interval.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import type { Problem } from '../../requests/series.ts';
+import type { RequestGroup } from '../changes/change.ts';
 import { type Change, isAtLeast, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
 import { isBrokenWork } from '../changes/id-changes.ts';
 import { countRecords } from '../changes/logged-kinds.ts';
@@ -35,9 +36,10 @@ const NOTICEABLE_MS = 500;
 
 /** Rates the harm of bad requests, mainly by how many failed or were slow at their entry points. */
 export function requestHarm(faults: readonly Change[], isOngoing: boolean): Harm {
+  const problemOf = ({ problem }: RequestGroup): Problem => (problem === 'calls' ? 'slow' : problem);
   const felt = (problem: Problem): number =>
     sumBy(
-      faults.flatMap(({ requests }) => (requests?.problem === problem ? requests.reaches : [])),
+      faults.flatMap(({ requests }) => (requests && problemOf(requests) === problem ? requests.reaches : [])),
       ({ suffered, tookMs, usualMs }) =>
         problem !== 'slow' || tookMs - usualMs >= NOTICEABLE_MS ? suffered : 0,
     );

@@ -78,7 +78,7 @@ interface Found {
 }
 
 /** The ids of a record, from its fields or else from its text. Undefined if it belongs to no trace. */
-export function findTraceIds(event: LogEvent): TraceIds | undefined {
+export function findTraceIds(event: Pick<LogEvent, 'fields' | 'envelope' | 'raw'>): TraceIds | undefined {
   const found: Found = {};
   collect(event.fields, found);
   collect(event.envelope, found);

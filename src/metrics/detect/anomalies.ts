@@ -4,6 +4,7 @@ import { countBelow } from '../../common/binary-search.ts';
 import { groupBy } from '../../common/collections.ts';
 import { quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
 import { concatenate, stepSpread } from '../../common/statistics/robust.ts';
+import type { Difference } from '../../requests/difference.ts';
 import { fullScaleOf } from '../metric-names.ts';
 import {
   extremesOf,
@@ -55,6 +56,8 @@ export interface Anomaly {
   readonly count?: number;
   /** The other series with the same gap or reset. */
   readonly sharedWith?: readonly Signal[];
+  /** Its row in the table, if it can do harm. */
+  readonly row?: Difference | undefined;
 }
 
 /** One series with what it is compared to. */

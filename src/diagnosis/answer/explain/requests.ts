@@ -3,10 +3,12 @@
 import { duration, percent } from '../../../common/format-numbers.ts';
 import { counted } from '../../../common/plural.ts';
 import { listAndCount } from '../../../common/shorten.ts';
+import { serviceOf } from '../../../metrics/series.ts';
 import { nameOf } from '../../../requests/request.ts';
+import { isRefusal } from '../../../requests/series.ts';
 import { type Selector, shareOf } from '../../../requests/split.ts';
 import type { Change, Reach, RequestGroup } from '../../changes/change.ts';
-import { ownerOf, quantityOf } from '../../changes/metric-changes.ts';
+import { quantityOf } from '../../changes/metric-changes.ts';
 import { maskedValue, shorten } from '../../changes/record-text.ts';
 import type { Episode } from '../../episodes/episode.ts';
 import type { ServiceRow } from '../answer-schema.ts';
@@ -61,10 +63,10 @@ export function describeReach({ reaches, problem, operations }: RequestGroup): s
   const describe = ({ operation, count, suffered, tookMs, usualMs }: Reach): string => {
     const effect =
       suffered === 0
-        ? `none of ${count} ${problem === 'slow' ? 'slowed much' : 'failed'}`
-        : problem === 'slow'
+        ? `none of ${count} ${isRefusal(problem) ? 'failed' : 'slowed much'}`
+        : !isRefusal(problem)
           ? `${suffered} took ${duration(tookMs)}, usually ${duration(usualMs)}`
-          : `${suffered} failed`;
+          : `${suffered} ${problem === 'failed' ? 'failed' : 'rejected or failed'}`;
     return `${shorten(nameOf(operation), NAME_CHARS)} (${effect})`;
   };
   const more = reaches.length - MAX_REACHED;
@@ -92,7 +94,7 @@ export function describeUnchanged({ circumstances: { dependencies, flatMetrics }
   });
   const more = dependencies.slice(MAX_FLAT);
   const metrics = listAndCount(flatMetrics, MAX_FLAT, (one) =>
-    shorten(`${ownerOf(one) ?? ''} ${quantityOf(one)}`.trim(), NAME_CHARS),
+    shorten(`${serviceOf(one) ?? ''} ${quantityOf(one)}`.trim(), NAME_CHARS),
   );
   return [
     ...calls,

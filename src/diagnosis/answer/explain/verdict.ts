@@ -28,7 +28,7 @@ import {
 } from './requests.ts';
 
 /** What a verdict is made from. */
-export interface VerdictInput extends Pick<Analysis, 'objects' | 'objects_fine'> {
+export interface VerdictInput extends Pick<Analysis, 'objects' | 'objects_fine' | 'suspects'> {
   /** The episodes that the answer lists. */
   readonly episodes: readonly Episode[];
   /** What preceded the first of them, the best first. */
@@ -87,6 +87,7 @@ export function writeVerdict(input: VerdictInput): string {
       ? describeFault(finding, input, chars)
       : sentences(
           isNamed ? describeCause(finding, input, chars) : describeLogs(input, chars),
+          !isNamed && describeSuspect(input, chars),
           describeState(input, chars),
         ),
   );
@@ -101,6 +102,15 @@ export function writeVerdict(input: VerdictInput): string {
   );
   // A quoted line may have those words too.
   return isNamed ? verdict : verdict.replace(/(root) (cause)/gi, '$1-$2');
+}
+
+/** The first suspect, with its first reason if no episode tells it. */
+function describeSuspect(
+  { suspects: [first] = [], episodes }: VerdictInput,
+  chars: number,
+): string | undefined {
+  const why = episodes.length > 0 ? '' : `: ${shorten(first?.why[0] ?? '', FAULT_CHARS + chars)}`;
+  return first && `First suspect: ${truncateText(first.component, 2 * NAME_CHARS)}${why}.`;
 }
 
 function sentences(...parts: (string | false | undefined)[]): string {
@@ -268,6 +278,7 @@ function describeCalm(input: VerdictInput, chars: number): string {
     !input.expected?.some(isComplaint) &&
     !hasLead &&
     !input.objects?.length &&
+    !input.suspects?.length &&
     // Events alone do not show that anything is fine.
     (input.objects_fine !== undefined || summary.events > 0 || !summary.objects) &&
     !shortfall.reason &&

@@ -1,5 +1,7 @@
+import type { PatternWith } from '../../../catalog/patterns/names.ts';
 import { distinct } from '../../../common/collections.ts';
 import { percent } from '../../../common/format-numbers.ts';
+import type { Measure } from '../../../requests/difference.ts';
 import { shareOf } from '../../../requests/split.ts';
 import type { Node } from '../../../system/node.ts';
 import { inTimeOrder, isComplaint, isError } from '../../changes/change.ts';
@@ -30,17 +32,19 @@ export function programError(
   const { first, suspect, changes, background, isOngoing, harm } = episode;
   const nodes = new Map(timelines.flatMap((timeline) => timeline.nodes.map((node) => [node.name, node])));
   // A service may have spans and no log.
-  for (const name of episode.nodes)
+  const [blamed] = first.requests || first.metric ? episode.circumstances.suspects : [];
+  for (const name of [...episode.nodes, ...(blamed ? [blamed.component] : [])])
     if (!nodes.has(name))
       nodes.set(name, { name, cluster: name, streams: [], hosts: new Set(), ports: new Set() });
   const nodesOf = (names: readonly string[]): Node[] => names.flatMap((name) => nodes.get(name) ?? []);
   const [writer] = nodesOf(first.nodes);
   const timeline =
-    timelines.find((one) => writer && one.nodes.includes(writer)) ?? (first.requests && timelines[0]);
+    timelines.find((one) => writer && one.nodes.includes(writer)) ??
+    (first.requests || first.metric ? timelines[0] : undefined);
   if (
     !writer ||
     !timeline ||
-    !(isComplaint(first) || first.event === 'exited') ||
+    !(isComplaint(first) || first.event === 'exited' || (blamed && harm !== 'low')) ||
     misreadFiles.has(first.sample.file)
   )
     return undefined;
@@ -53,9 +57,11 @@ export function programError(
       head: quote.line === line ? undefined : message,
     }),
   );
+  const [culprit = writer] = nodesOf(blamed ? [blamed.component] : []);
+  const isElsewhere = blamed !== undefined && blamed.service !== first.service;
   const data = {
-    error: quoteBriefly(first.sample, TITLE_CHARS),
-    writer,
+    error: `${isElsewhere ? `${writer.name} ` : ''}${quoteBriefly(first.sample, TITLE_CHARS)}`,
+    writer: culprit,
     writers: nodesOf(first.nodes),
     count: first.count,
     frame: first.sample.trace?.frame && shorten(first.sample.trace.frame, FRAME_CHARS),
@@ -68,7 +74,7 @@ export function programError(
       message: { id: background === 'steady' ? 'steady' : 'unexplained', data },
       features: { fatal: first.severity === 'fatal' },
     }),
-    culprits: suspect ? data.silent : [writer],
+    culprits: suspect ? data.silent : [culprit],
     affected: nodesOf(episode.nodes),
     interval: { startMs, endMs: isOngoing ? undefined : (episode.endMs ?? startMs) },
     evidence,
@@ -86,14 +92,24 @@ export function programError(
   };
 }
 
-/** The claim for an episode of bad requests: a faulty release if they share a new version, else slowness or errors. */
+/** The pattern that names each measure of the table. Any other is a `program-error`. */
+const PATTERNS: Readonly<Partial<Record<Measure, PatternWith<'requests'>>>> = {
+  time: 'latency-spike',
+  transit: 'latency-spike',
+  calls: 'latency-spike',
+  saturation: 'latency-spike',
+  pool: 'connection-exhaustion',
+  queue: 'message-delay',
+};
+
+/** The claim for an episode of requests or metrics: a faulty release if they share a new version, else by its first row. */
 function requestClaim(
   { first, startMs = 0, circumstances }: Episode,
   common: MessageData,
 ): Claim | undefined {
-  const { requests, selectors = [] } = first;
-  if (requests === undefined) return undefined;
-  const { during, usual } = requests.fault ?? {};
+  const { requests, metric, selectors = [] } = first;
+  if (!requests && !metric) return undefined;
+  const { during, usual } = requests?.fault ?? {};
   const release = circumstances.deployments.find(
     ({ value, startMs: atMs = 0 }) =>
       atMs <= startMs &&
@@ -101,15 +117,20 @@ function requestClaim(
   );
   const data = {
     ...common,
+    count: requests && first.count,
+    metric: metric !== undefined,
     among: during?.all,
     usual: usual && percent(shareOf(usual)),
-    callee: requests.callee && shorten(requests.callee, FRAME_CHARS),
+    callee: requests?.callee && shorten(requests.callee, FRAME_CHARS),
     version: release?.value && shorten(release.value.during, FRAME_CHARS),
   };
-  const pattern = release
-    ? 'faulty-release'
-    : requests.problem === 'slow'
-      ? 'latency-spike'
-      : 'program-error';
-  return { pattern, message: { id: 'requests', data }, features: {} };
+  const reasons = circumstances.suspects[0]?.reasons ?? [];
+  const { measure = requests?.problem === 'slow' ? 'time' : 'errors', scope } =
+    reasons.find((row) => row.scope !== 'circumstance') ?? reasons[0] ?? {};
+  const named = measure === 'calls' && scope === 'inclusive' ? 'retry-storm' : PATTERNS[measure];
+  return {
+    pattern: release ? 'faulty-release' : (named ?? 'program-error'),
+    message: { id: 'requests', data },
+    features: {},
+  };
 }

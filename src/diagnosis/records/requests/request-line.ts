@@ -84,6 +84,10 @@ export class RequestLine implements Request, Trace {
     return this.failure !== undefined;
   }
 
+  get children(): readonly Request[] {
+    return [];
+  }
+
   get trace(): Trace {
     return this;
   }

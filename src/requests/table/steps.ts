@@ -1,12 +1,13 @@
-/** Suspects from what requests call and log. A fault that changes no status and no duration shows only there. */
+/** The rows for what requests call and log. A fault that changes no status and no duration shows only there. */
 
-import { groupBy, maxBy } from '../../common/collections.ts';
-import type { Operation, Request } from '../../requests/request.ts';
-import { MIN_BAD } from '../../requests/series.ts';
-import { shareOf } from '../../requests/split.ts';
-import type { TraceRecord } from '../readers/log-records.ts';
-import { describeExcess, type Excess, findRise, quote, type Reason, weightOf } from './excess.ts';
-import type { Observations } from './observations.ts';
+import { append, groupBy, maxBy } from '../../common/collections.ts';
+import { once } from '../../common/once.ts';
+import type { Difference } from '../difference.ts';
+import type { Operation, Request } from '../request.ts';
+import { MIN_BAD } from '../series.ts';
+import { shareOf } from '../split.ts';
+import type { RequestSurvey } from '../survey.ts';
+import { certaintyOf, describeExcess, type Excess, findRise, quote } from './excess.ts';
 
 /** The requests of an operation that have a child or a template, by child or template. */
 function holders<Key>(
@@ -25,17 +26,17 @@ const HARMLESS = 0.45;
 const NEARLY_ALL = 0.9;
 
 /** Calls and messages that belong to the work of an operation, and are missing from requests that succeed. */
-export function missingCalls({ byOperation, children, consumers }: Observations): Reason[] {
-  const childrenOf = (request: Request): Operation[] =>
-    (children.get(request) ?? []).map((one) => one.operation);
+export function missingCallRows({ byOperation }: RequestSurvey): Difference[] {
+  const childrenOf = ({ children }: Request): Operation[] => children.map((one) => one.operation);
   const series = [...byOperation.values()].flatMap((all) => {
     const done = all.filter(({ outcome }) => outcome === 'ok');
     const called = holders(done, childrenOf);
     return called.map(([child, own]) => ({ done, called, child, own }));
   });
-  return series.flatMap(({ done, called, child, own }): Reason | [] => {
+  return series.flatMap(({ done, called, child, own }): Difference | [] => {
     const { service, name } = child;
-    const predicate = `lack their ${consumers.has(child) ? 'consumer' : 'call of'} ${quote(`${service} ${name}`)}`;
+    const isConsumer = byOperation.get(child)?.[0]?.queueMs !== undefined;
+    const predicate = `lack their ${isConsumer ? 'consumer' : 'call of'} ${quote(`${service} ${name}`)}`;
     const excess = findRise(done, (one) => !own.has(one), series.length);
     if (excess && shareOf(excess.usual) <= 1 - NEARLY_ALL) {
       const lacking = new Set(excess.origins);
@@ -44,24 +45,58 @@ export function missingCalls({ byOperation, children, consumers }: Observations)
         return shared >= NEARLY_ALL * other.size && 2 * shared >= lacking.size;
       });
       if (isReplaced) return [];
-      return { service, weight: HARMLESS * weightOf(excess), why: describeExcess(excess, done, predicate) };
+      return rowOf(service, HARMLESS * certaintyOf(excess), describeExcess(excess, done, predicate), excess);
     }
     // Every message should be consumed, so a loss needs no beginning.
     const current = done.filter(({ trace }) => !trace.isBaseline);
-    const lost = current.filter((one) => !own.has(one)).length;
-    if (!consumers.has(child) || lost < MIN_BAD || 2 * lost > current.length) return [];
+    const origins = current.filter((one) => !own.has(one));
+    const lost = origins.length;
+    if (!isConsumer || lost < MIN_BAD || 2 * lost > current.length) return [];
     const sender = quote(`${current[0]?.operation.service} ${current[0]?.operation.name}`);
-    return {
-      service,
-      weight: Math.min(HARMLESS / 2, (HARMLESS * lost) / current.length / (1 - NEARLY_ALL)),
-      why: `${lost} of ${current.length} ${sender} requests ${predicate}: messages may be lost`,
-    };
+    const harm = Math.min(HARMLESS / 2, (HARMLESS * lost) / current.length / (1 - NEARLY_ALL));
+    const why = `${lost} of ${current.length} ${sender} requests ${predicate}: messages may be lost`;
+    return rowOf(service, harm, why, { origins });
   });
 }
 
-export interface Templates {
-  resolve(template: number): number;
-  text(id: number): string;
+function rowOf(
+  service: string,
+  harm: number,
+  why: string,
+  { origins, period }: Pick<Excess, 'origins' | 'period'>,
+): Difference {
+  const { file = '', line = 0 } = origins[0] ?? {};
+  return { measure: 'steps', component: service, service, harm, scope: 'own', period, why, file, line };
+}
+
+/** A log record with the ids of its trace. */
+export interface LoggedLine {
+  /** Normalized, as the span id is. */
+  readonly traceId: string;
+  readonly spanId: string | undefined;
+  readonly service: string;
+  readonly isError: boolean;
+  /** The id and the text of its template. */
+  readonly template: number;
+  readonly text: string;
+  readonly file: string;
+  readonly line: number;
+}
+
+/** A line whose span is unknown counts for the first request of its service in the trace. */
+function byRequest(requests: readonly Request[], lines: readonly LoggedLine[]): Map<Request, LoggedLine[]> {
+  const traces = groupBy(lines, ({ traceId }): string | undefined => traceId);
+  const logged = new Map<Request, LoggedLine[]>();
+  for (const trace of new Set(requests.map((one) => one.trace))) {
+    const own = traces.get(trace.id) ?? [];
+    const bySpan = new Map(own.length > 0 ? trace.requests.map((one) => [one.spanId, one]) : []);
+    const byService = once(() => groupBy(trace.requests, ({ operation }) => operation.service));
+    for (const line of own) {
+      const request = bySpan.get(line.spanId ?? '') ?? byService().get(line.service)?.[0];
+      if (request) append(logged, request, line);
+    }
+  }
+  return logged;
 }
 
 /** A request that logs an error and succeeds weighs less than one that fails. */
@@ -70,16 +105,18 @@ const LOGGED_ERROR = 0.75;
 const ANY = -1;
 
 /** Templates that an operation began or ceased to log. Shares are per operation, so the mix of requests has no effect. */
-export function logChanges({ byOperation, logged }: Observations, templates: Templates): Reason[] {
+export function statementRows(
+  { byOperation, requests }: RequestSurvey,
+  lines: readonly LoggedLine[],
+): Difference[] {
+  const logged = byRequest(requests, lines);
   const isCovered = coverage([...logged.keys()]);
   const withLogs = new Set([...logged.keys()].map(({ trace }) => trace));
-  const idOf = ({ template }: TraceRecord): number => templates.resolve(template);
-  const errors = new Set(
-    [...logged.values()].flatMap((records) => records.filter(({ error }) => error).map(idOf)),
-  );
+  const idOf = ({ template }: LoggedLine): number => template;
+  const errors = new Set(lines.filter(({ isError }) => isError).map(idOf));
   const victims = new Set<Request>();
   for (const [request, records] of logged)
-    if (records.some(({ error }) => error))
+    if (records.some(({ isError }) => isError))
       for (let above = request.parent; above && !victims.has(above); above = above.parent) victims.add(above);
   // A request that failed is weighed by its span, and one above a logged error reacts to it.
   const isOwnNews = (one: Request): boolean => one.outcome === 'ok' && !victims.has(one);
@@ -91,15 +128,22 @@ export function logChanges({ byOperation, logged }: Observations, templates: Tem
     return used.map(([id, own]) => ({ counted, sampled, id, own }));
   });
   const changes = series.flatMap(({ counted, sampled, id, own }) => {
-    const text = id === ANY ? 'anything' : `"${quote(templates.text(id))}"`;
-    const change = (excess: Excess | undefined, predicate: string, severity: number): Reason | [] =>
-      excess && shareOf(excess.usual) <= 1 - NEARLY_ALL
-        ? {
-            service: counted[0]?.operation.service ?? '',
-            weight: severity * weightOf(excess) * Math.sqrt(shareOf(excess.during)),
-            why: describeExcess(excess, counted, predicate),
-          }
-        : [];
+    const example = [...own]
+      .slice(0, 1)
+      .flatMap((one) => logged.get(one) ?? [])
+      .find(({ template }) => template === id);
+    const text = example ? `"${quote(example.text)}"` : 'anything';
+    const change = (excess: Excess | undefined, predicate: string, severity: number): Difference | [] => {
+      if (!excess || shareOf(excess.usual) > 1 - NEARLY_ALL) return [];
+      const harm = severity * certaintyOf(excess) * Math.sqrt(shareOf(excess.during));
+      const row = rowOf(
+        counted[0]?.operation.service ?? '',
+        harm,
+        describeExcess(excess, counted, predicate),
+        excess,
+      );
+      return example ? { ...row, file: example.file, line: example.line } : row;
+    };
     const tried = 2 * series.length;
     const began = id === ANY ? undefined : findRise(counted, (one) => own.has(one) && isOwnNews(one), tried);
     const ceased = errors.has(id) ? undefined : findRise(sampled, (one) => !own.has(one), tried);
@@ -110,7 +154,7 @@ export function logChanges({ byOperation, logged }: Observations, templates: Tem
   });
   // One change of a code path changes many templates.
   return [...groupBy(changes, ({ service }) => service).values()].flatMap(
-    (own) => maxBy(own, ({ weight }) => weight) ?? [],
+    (own) => maxBy(own, ({ harm }) => harm) ?? [],
   );
 }
 

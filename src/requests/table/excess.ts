@@ -2,31 +2,24 @@
 
 import { maxBy } from '../../common/collections.ts';
 import { clock } from '../../common/format-numbers.ts';
+import type { Interval } from '../../common/interval.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { findShareRises, HICCUP_MS, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { logLikelihoodRatio } from '../../common/statistics/significance.ts';
-import type { BadRequests } from '../../requests/bad-requests.ts';
-import { nameOf, type Request } from '../../requests/request.ts';
-import { type Selector, type Share, shareOf } from '../../requests/split.ts';
+import type { BadRequests } from '../bad-requests.ts';
+import { nameOf, type Request } from '../request.ts';
+import { type Selector, type Share, shareOf } from '../split.ts';
 
 export interface Excess extends Pick<BadRequests, 'during' | 'usual' | 'selectors'> {
   /** The requests that are counted in `during.bad`, or the origins of their faults. */
   readonly origins: readonly Request[];
   /** What `usual` counts. */
-  readonly against: 'before' | 'at other times' | 'in the baseline' | 'other calls';
-  /** Absent if it fills the input. `agoMs` is the time from its end to the last request, and 0 if it goes on. */
-  readonly period?: { readonly startMs: number; readonly endMs: number; readonly agoMs: number };
+  readonly against: 'before' | 'at other times' | 'in the baseline' | 'other calls' | 'on its peers';
+  /** Absent if it fills the input. */
+  readonly period?: Interval;
   /** The log-likelihood ratio over its limit. From 1 on it is significant. */
   readonly margin: number;
-}
-
-/** One reason to suspect a service. */
-export interface Reason {
-  readonly service: string;
-  /** 0..1. */
-  readonly weight: number;
-  readonly why: string;
 }
 
 export type IsBad = (request: Request) => boolean;
@@ -67,29 +60,15 @@ export function findRise(all: readonly Request[], isBad: IsBad, tried: number): 
     const [startMs = 0, endMs = 0, lastMs = 0] = [from, to, -1].map((i) => all.at(i)?.timeMs);
     if (all[to]?.trace.isBaseline || endMs - startMs < HICCUP_MS) return [];
     // The next bad request would be due within one mean gap, and is missed after several.
-    const agoMs = lastMs - endMs > (limitFor(1) * (endMs - startMs)) / run.length ? lastMs - endMs : 0;
+    const isOver = lastMs - endMs > (limitFor(1) * (endMs - startMs)) / run.length;
     const sides = [all.slice(from, to + 1), all.toSpliced(from, to + 1 - from)] as const;
-    const found = compare(sides, isBad, agoMs > 0 ? 'at other times' : 'before', tried * events.length);
+    const found = compare(sides, isBad, isOver ? 'at other times' : 'before', tried * events.length);
     const hasHistory = found && from * shareOf(found.during) >= limitFor(1);
-    return hasHistory && found.margin >= 1 ? { ...found, period: { startMs, endMs, agoMs } } : [];
+    return hasHistory && found.margin >= 1
+      ? { ...found, period: { startMs, endMs: isOver ? endMs : undefined } }
+      : [];
   });
   return maxBy([...rises, riseOverBaseline(all, isBad, tried) ?? []].flat(), ({ margin }) => margin);
-}
-
-/** What is over keeps this part of its weight. */
-const PAST_WEIGHT = 0.2;
-/** Nobody could have noticed a fault and exported its traces in less time. */
-const RECENT_MS = 60_000;
-
-/**
- * 0..1: one half at the limit of significance, and far less below it, where only a large share matters. What is over
- * fades: to one half after about as long as it lasted.
- */
-export function weightOf({ margin, period, during }: Excess): number {
-  const certainty = margin >= 1 ? 1 - 0.5 / margin : 0.25 * margin * shareOf(during);
-  if (period === undefined) return certainty;
-  const halfLifeMs = period.endMs - period.startMs + RECENT_MS;
-  return certainty * Math.max(PAST_WEIGHT, halfLifeMs / (halfLifeMs + period.agoMs));
 }
 
 /**
@@ -98,11 +77,16 @@ export function weightOf({ margin, period, during }: Excess): number {
  */
 export function describeExcess(excess: Excess, counted: readonly Request[], predicate: string): string {
   const { during, usual, against, period, selectors, margin } = excess;
-  const [from, to] = period ? [clock(period.startMs), clock(period.endMs)] : [];
-  const when = period ? (period.agoMs > 0 ? `from ${from} to ${to}, ` : `since ${from}, `) : '';
+  const { startMs, endMs } = period ?? {};
+  const when =
+    startMs === undefined
+      ? ''
+      : endMs === undefined
+        ? `since ${clock(startMs)}, `
+        : `from ${clock(startMs)} to ${clock(endMs)}, `;
   const { operation = { service: '', name: '' } } = counted[0] ?? {};
   const name = counted.every((one) => one.operation === operation) ? nameOf(operation) : operation.service;
-  const ratio = ({ bad, all }: Share): string => `${bad} of ${all}`;
+  const ratio = ({ bad, all }: Share): string => `${Math.round(bad)} of ${Math.round(all)}`;
   return [
     `${when}${ratio(during)} ${quote(name)} requests ${predicate}`,
     usual.all > 0 ? `, against ${ratio(usual)} ${against}` : '',
@@ -111,15 +95,20 @@ export function describeExcess(excess: Excess, counted: readonly Request[], pred
   ].join('');
 }
 
-function describeSelector({ name, values, range }: Selector): string {
-  if (range) return quote(range.to === Infinity ? `${name}>=${range.from}` : `${name}<=${range.to}`);
-  // Each value is masked next to its name, which may mark it as a secret.
-  return listAndCount(values, 3, (value) => quote(`${name}=${value}`)).replaceAll(`, ${name}=`, '|');
-}
-
 const MAX_QUOTE_CHARS = 120;
 
 /** Text from a span or a log, masked and then shortened. */
 export function quote(text: string): string {
   return quoteLine(text, MAX_QUOTE_CHARS);
+}
+
+/** 0..1: one half at the limit of significance, and far less below it, where only a large share matters. */
+export function certaintyOf({ margin, during }: Excess): number {
+  return margin >= 1 ? 1 - 0.5 / margin : 0.25 * margin * shareOf(during);
+}
+
+function describeSelector({ name, values, range }: Selector): string {
+  if (range) return quote(range.to === Infinity ? `${name}>=${range.from}` : `${name}<=${range.to}`);
+  // Each value is masked next to its name, which may mark it as a secret.
+  return listAndCount(values, 3, (value) => quote(`${name}=${value}`)).replaceAll(`, ${name}=`, '|');
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Suspect } from '../../../src/traces/suspects/rank-suspects.ts';
-import { generate, type ScenarioName } from '../../requests/telemetry/generate.ts';
-import { answerOf } from '../fixtures.ts';
+import type { Suspect } from '../../src/traces/trace-suspects.ts';
+import { answerOf } from '../traces/fixtures.ts';
+import { generate, type ScenarioName } from './telemetry/generate.ts';
 
 const START_US = 1_700_000_000_000_000;
 

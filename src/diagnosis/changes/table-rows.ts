@@ -1,0 +1,125 @@
+/** The rows of the table that the spans, the metrics and the lines of an analysis give. */
+
+import { groupBy, soleItem } from '../../common/collections.ts';
+import { clock } from '../../common/format-numbers.ts';
+import { listAndCount } from '../../common/shorten.ts';
+import { findTraceIds } from '../../logs/fields/trace-ids.ts';
+import { createEvent } from '../../logs/formats/format.ts';
+import type { ServedRequest } from '../../logs/requests/served-request.ts';
+import { isSizeName } from '../../requests/attributes.ts';
+import type { Difference } from '../../requests/difference.ts';
+import { OperationTable } from '../../requests/operations.ts';
+import type { RequestSurvey } from '../../requests/survey.ts';
+import { surveyRequests } from '../../requests/survey.ts';
+import { REPLICA_HARM } from '../../requests/table/replica-rows.ts';
+import { requestTable } from '../../requests/table/request-table.ts';
+import type { LoggedLine } from '../../requests/table/steps.ts';
+import { normalizeId } from '../../traces/span.ts';
+import { AFTERMATH_MS, TIMEOUT_MS } from '../read/time-scales.ts';
+import { RecordAttributes } from '../records/requests/record-attributes.ts';
+import { RequestLine } from '../records/requests/request-line.ts';
+import type { ChangeInput } from './change.ts';
+import type { Surveys } from './find-changes.ts';
+import type { LoggedKind } from './logged-kinds.ts';
+import { nodeBuckets } from './logged-kinds.ts';
+import { keptRecords } from './node-logs.ts';
+import { quoteRecord } from './record-text.ts';
+import type { Table } from './values/columns.ts';
+
+/** The rows of the spans, with what was logged for each request, and those of the metrics. */
+export function surveyRows(
+  { requests, metrics }: Surveys,
+  input: ChangeInput,
+  templateText: (id: number) => string,
+): Difference[] {
+  const traced = new Set([...(requests?.byOperation.keys() ?? [])].map(({ service }) => service));
+  // Spans show better than metrics how their service is doing.
+  const measured = (metrics?.table ?? []).filter(
+    ({ measure, scope, service }) =>
+      measure !== 'traffic' && (scope === 'circumstance' || measure === 'state' || !traced.has(service)),
+  );
+  return [...(requests ? requestTable(requests, loggedLines(input, templateText)) : []), ...measured];
+}
+
+/** The records that have trace ids, of the templates whose records were all kept. */
+function loggedLines({ nodes }: ChangeInput, templateText: (id: number) => string): LoggedLine[] {
+  return nodes.flatMap(({ service, templates }) =>
+    [...templates].flatMap(([template, own]) => {
+      if (own.some(({ missingFromMs }) => missingFromMs < Infinity)) return [];
+      const text = templateText(template);
+      const isError = own.some(({ level }) => level === 'error' || level === 'fatal');
+      return keptRecords(own).flatMap(({ event, file }): LoggedLine | [] => {
+        const ids = findTraceIds(event);
+        if (ids === undefined) return [];
+        const [traceId, spanId] = [normalizeId(ids.traceId), ids.spanId && normalizeId(ids.spanId)];
+        return { traceId, spanId, service, isError, template, text, file, line: event.line };
+      });
+    }),
+  );
+}
+
+const ANSWERED: ServedRequest = {
+  status: 200,
+  target: undefined,
+  service: undefined,
+  upstream: undefined,
+  failure: undefined,
+  durationMs: undefined,
+  isLoggedAtEnd: false,
+};
+
+/** The tests for collapsed answers on the lines that report a size or a count, whether or not they log a request. */
+export function surveyResults(tables: readonly Table[], templateText: (id: number) => string): RequestSurvey {
+  const operations = new OperationTable();
+  const attributes = new RecordAttributes();
+  const lines = tables.flatMap(({ node, templateId, rows, weight }) => {
+    if (![...(rows[0]?.values.keys() ?? [])].some(isSizeName)) return [];
+    const operation = operations.intern(node.service, templateText(templateId));
+    return rows.flatMap(({ record: { file, event } }) => {
+      const record = { ...createEvent('unknown', event.raw, {}), ...event };
+      const context = { operation, stream: '', node: node.name, weight };
+      return event.timeMs === undefined
+        ? []
+        : new RequestLine({ file, record }, ANSWERED, context, attributes.read(record, node.name));
+    });
+  });
+  return { ...surveyRequests(lines), traffic: [], rollouts: [] };
+}
+
+/** A line that replicas log this rarely marks an event, such as a reload. */
+const MAX_RECORDS_EACH = 5;
+
+/** The rows for replicas that were logging when all their peers logged a rare line, and did not log it. */
+export function missedLineRows(kinds: readonly LoggedKind[], { nodes, scan }: ChangeInput): Difference[] {
+  const services = groupBy(nodes, ({ service }) => service);
+  return kinds.flatMap(({ writers, severity }) => {
+    const isRare = severity === 'plain' && writers.every(({ series }) => series.count <= MAX_RECORDS_EACH);
+    const later = (isRare ? nodeBuckets(writers) : []).filter(
+      ({ node, startMs }) => startMs > (node.startupEndMs ?? 0),
+    );
+    return [...groupBy(later, ({ node }) => node.service)].flatMap(([service, own]): Difference | [] => {
+      const [last] = own.slice(-1);
+      if (last === undefined) return [];
+      const { series, startMs } = last;
+      const logged = new Set(own.flatMap((one) => (startMs - one.startMs <= AFTERMATH_MS ? one.node : [])));
+      const running = (services.get(service) ?? []).filter(
+        ({ startupEndMs = Infinity, endMs = 0 }) => startupEndMs < startMs && endMs > startMs + TIMEOUT_MS,
+      );
+      const node = soleItem(running.filter((one) => !logged.has(one)));
+      if (node === undefined) return [];
+      const sample = scan.sampleFrom(series, startMs);
+      const peers = listAndCount([...logged], 2, ({ name }) => name);
+      return {
+        measure: 'replica',
+        component: node.name,
+        service,
+        harm: REPLICA_HARM,
+        scope: 'circumstance',
+        period: { startMs, endMs: startMs + AFTERMATH_MS },
+        why: `it did not log "${quoteRecord(sample, 100)}", which ${peers} logged at ${clock(startMs)}`,
+        file: sample.file,
+        line: sample.line,
+      };
+    });
+  });
+}

@@ -1,0 +1,325 @@
+/** The rows for requests that fail, are slow, make more calls, wait in a queue or come back empty. */
+
+import { distinct, firstOfEach, groupBy } from '../../common/collections.ts';
+import { duration } from '../../common/format-numbers.ts';
+import { contains } from '../../common/interval.ts';
+import { plural } from '../../common/plural.ts';
+import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
+import { median } from '../../common/statistics/quantile.ts';
+import type { BadRequests } from '../bad-requests.ts';
+import { contextOf, valueInContext } from '../context.ts';
+import type { Difference, Measure } from '../difference.ts';
+import { entryOf, inOrder, type Request, stepsIn } from '../request.ts';
+import type { Amount, Problem } from '../series.ts';
+import {
+  errorTests,
+  FACTORS,
+  isRefusal,
+  kindOf,
+  MIN_BAD,
+  ownTimeTests,
+  slowFrom,
+  wholeSeries,
+} from '../series.ts';
+import { evenSample, shareOf, splitByAttributes } from '../split.ts';
+import type { RequestSurvey } from '../survey.ts';
+import { countOf, largestFirst, medianOf } from '../weights.ts';
+import { blameFor, replicaAtFault, UNDIVIDED } from './blame.ts';
+import { certaintyOf, compare, describeExcess, type Excess, findRise, quote } from './excess.ts';
+
+/** Bad requests with how sure it is that they are no part of the system's normal. */
+interface Fault {
+  readonly problem: Problem;
+  readonly excess: Excess;
+  readonly counted: readonly Request[];
+  readonly certainty: number;
+  readonly tested?: BadRequests;
+}
+
+/** What was there from the start may be a cold start, or the way in which the system works. */
+const NO_HISTORY = 0.3;
+
+/** Each bad request counts once: in a period that passed the test, else against the baseline, else as a steady state. */
+export function faultRows(survey: RequestSurvey): Difference[] {
+  const withHistory = (wanted: boolean): Fault[] =>
+    survey.faults.flatMap((found) => (found.hasHistory === wanted ? faultOf(found, survey) : []));
+  const faults = withHistory(true);
+  const told = new Set(faults.flatMap(({ excess }) => excess.origins));
+  const others = [
+    withHistory(false),
+    againstBaseline(survey),
+    steadyErrors(survey, told),
+    steadyTransit(survey),
+    laggards(survey),
+  ];
+  for (const fault of others.flat().sort((a, b) => b.certainty - a.certainty)) {
+    const { origins } = fault.excess;
+    if (2 * origins.filter((origin) => told.has(origin)).length >= origins.length) continue;
+    faults.push(fault);
+    for (const origin of origins) told.add(origin);
+  }
+  return faults.flatMap((fault) => rowsOf(fault, survey));
+}
+
+function faultOf(tested: BadRequests, { byOperation }: RequestSurvey): Fault {
+  const { problem, all, startMs, endMs, isOngoing, hasHistory, score } = tested;
+  const excess: Excess = {
+    ...tested,
+    against: isOngoing && hasHistory ? 'before' : 'at other times',
+    period: { startMs, endMs: isOngoing ? undefined : endMs },
+    margin: Math.max(1, score / limitFor(byOperation.size, tested.bad.size)),
+  };
+  return {
+    problem,
+    excess,
+    counted: all,
+    tested,
+    certainty: certaintyOf(excess) * (hasHistory ? 1 : NO_HISTORY),
+  };
+}
+
+/** The baseline fixes the time of a change, so this needs fewer requests than a search for it. */
+function againstBaseline({ requests, byOperation, usual }: RequestSurvey): Fault[] {
+  if (!requests.some(({ trace }) => trace.isBaseline)) return [];
+  const services = [...groupBy(requests, ({ operation }) => operation.service).values()];
+  const groups = [...byOperation.values(), ...services.map((own) => own.sort(inOrder))];
+  const series = groups.flatMap((all) =>
+    [errorTests(all), ownTimeTests(all, usual)].flatMap((tests) => wholeSeries(all, tests)),
+  );
+  return series.flatMap(({ all, test }): Fault | [] => {
+    const excess = findRise(all, (one) => test.originOf(one) !== undefined, series.length);
+    if (!excess) return [];
+    // Any two runs differ significantly in some of their rare events.
+    const isOverall = !excess.period && excess.margin >= 1;
+    const certainty = certaintyOf(excess) * (isOverall ? Math.sqrt(shareOf(excess.during)) : 1);
+    return { problem: test.problem, excess, counted: all, certainty };
+  });
+}
+
+/** The share of failures that a healthy operation may have, unless a baseline shows more. */
+const ERROR_BUDGET = 0.01;
+/** Fewer requests cannot show whether their errors are steady. */
+const MIN_STEADY = 20;
+
+/** Errors that fill the input and hit most of an operation's work, or are too few to have a beginning. */
+function steadyErrors({ byOperation, requests }: RequestSurvey, told: ReadonlySet<Request>): Fault[] {
+  const isBad = (one: Request): boolean =>
+    one.outcome === 'failed' && one.error !== undefined && !told.has(one);
+  const isFew = countOf(requests.filter(({ parent }) => !parent)) < MIN_STEADY;
+  return [...byOperation.values()].flatMap((all): Fault | [] => {
+    const items = all.filter(({ trace }) => !trace.isBaseline);
+    const before = all.slice(0, all.length - items.length);
+    const origins = items.filter(isBad);
+    const during = { bad: countOf(origins), all: countOf(items) };
+    const usual = { bad: before.filter(isBad).length, all: before.length };
+    const normal = Math.max(ERROR_BUDGET, shareOf(usual));
+    const isMost = origins.length >= MIN_BAD && shareOf(during) >= 0.5;
+    if (shareOf(during) < MIN_FACTOR * normal || !(isMost || isFew || usual.all > 0)) return [];
+    const margin = likelihoodRatio(during.bad, during.all - during.bad, normal) / limitFor(byOperation.size);
+    const { selectors } = splitByAttributes({
+      items,
+      usual: before,
+      isBad,
+      attributesOf: contextOf,
+      readValue: valueInContext,
+    });
+    const excess: Excess = { origins, during, usual, against: 'in the baseline', selectors, margin };
+    return {
+      problem: 'failed',
+      excess,
+      counted: items,
+      certainty: shareOf(during) * Math.max(0.5, certaintyOf(excess)),
+    };
+  });
+}
+
+/** Each comparison with other calls reads them all, and no answer has room for more. */
+const MAX_FAR = 20;
+
+/** Calls that mostly spend far longer in transit than other calls. The baseline is left out, as the fault may predate it. */
+function steadyTransit(survey: RequestSurvey): Fault[] {
+  const calls = survey.calls.filter(
+    (one) => !one.isUnanswered && !one.trace.isBaseline && one.children.length > 0,
+  );
+  const byCallee = [...groupBy(calls, ({ callee }) => callee).values()];
+  const transitOf = (some: readonly Request[]): number => medianOf(some, ({ ownMs }) => ownMs);
+  const limitMs = slowFrom(median(byCallee.map(transitOf)), FACTORS[2]);
+  const far = byCallee.filter((own) => transitOf(own) > limitMs).slice(0, MAX_FAR);
+  const isFar = ({ ownMs }: Request): boolean => ownMs > limitMs;
+  return far.flatMap((counted): Fault | [] => {
+    const others = calls.filter(({ callee }) => callee !== counted[0]?.callee);
+    const excess = compare([counted, others], isFar, 'other calls', byCallee.length);
+    // A distant callee looks the same.
+    return excess ? { problem: 'slow', excess, counted, certainty: certaintyOf(excess) / 2 } : [];
+  });
+}
+
+/** The instances that are slow all the time, against their peers. */
+function laggards(survey: RequestSurvey): Fault[] {
+  return survey.laggards.map(({ slow, selector }) => {
+    const { inside: during, outside: usual } = selector;
+    const counted = distinct(slow.map(({ operation }) => operation)).flatMap(
+      (one) => survey.byOperation.get(one) ?? [],
+    );
+    const excess: Excess = {
+      origins: slow,
+      during,
+      usual,
+      against: 'on its peers',
+      selectors: [selector],
+      margin: 1,
+    };
+    return { problem: 'slow', excess, counted, certainty: certaintyOf(excess) };
+  });
+}
+
+/** What the bad requests of a fault do, and how much that hurts each of them, from 0 to 1. */
+interface Reading {
+  readonly measure: Measure;
+  readonly verb: string;
+  readonly hurt: number;
+  readonly scope?: Difference['scope'];
+  readonly times?: Difference['times'];
+}
+
+type Origins = readonly [Request, ...Request[]];
+
+const MAX_SAMPLED = 200;
+
+function rowsOf(fault: Fault, survey: RequestSurvey): Difference[] {
+  const { problem, excess, counted, certainty, tested } = fault;
+  const groups = largestFirst(
+    excess.origins,
+    (one) => `${one.operation.name}\n${one.callee}\n${kindOf(one)}`,
+  );
+  const [example, ...alike] = groups[0]?.[1] ?? [];
+  if (example === undefined) return [];
+  const origins: Origins = [example, ...alike];
+  const { operation, error, file, line } = example;
+  const { own, callee, note } = tested?.amount ? UNDIVIDED : blameFor(origins, survey);
+  const {
+    measure,
+    verb,
+    hurt,
+    scope = 'own',
+    times,
+  } = tested?.amount
+    ? readAmount(problem, origins, tested.amount, survey)
+    : problem === 'slow'
+      ? readSlowness(origins, excess, survey)
+      : readErrors(origins);
+  const place = counted.every((one) => one.operation === operation) ? '' : ` in ${quote(operation.name)}`;
+  const text = error && !tested?.amount ? ` (${groups.length > 1 ? 'such as ' : ''}"${quote(error)}")` : '';
+  const why = describeExcess(excess, counted, `${verb}${place}${note}${text}`);
+  const during = counted.filter((one) => isDuring(excess, one));
+  const members = new Set(excess.origins);
+  const replica = replicaAtFault(during, (one) => tested?.bad.has(one) ?? members.has(one));
+  const harm = certainty * hurt * extentOf(excess, survey);
+  const common = { measure, period: excess.period, times, why, file, line, fault: tested };
+  const suffering = sufferersOf(excess.origins, problem);
+  const ends = [{ service: operation.service, part: own }, callee ?? []].flat();
+  if (replica) {
+    const { service, instance, inside, outside } = replica;
+    const apart = `${inside.bad} of ${inside.all} through ${quote(instance)}, ${outside.bad} of ${outside.all} through its peers`;
+    const isTold = excess.selectors.some(({ values }) => values.includes(instance));
+    return [
+      {
+        ...common,
+        component: instance,
+        service,
+        harm,
+        scope,
+        suffering,
+        why: isTold ? why : `${why}; ${apart}`,
+      },
+    ];
+  }
+  return ends.map(({ service, part }) => ({
+    ...common,
+    component: service,
+    service,
+    harm: harm * part,
+    scope: part < 1 ? 'other-end' : scope,
+    suffering: part < 1 ? [] : suffering,
+  }));
+}
+
+function isDuring({ period }: Excess, { timeMs, trace }: Request): boolean {
+  return !trace.isBaseline && (period === undefined || contains(period, timeMs));
+}
+
+/** How widely a fault is felt: by its share of its operation and of all traces. A fault in few is still a fault. */
+function extentOf(excess: Excess, { requests }: RequestSurvey): number {
+  const entries = countOf(requests.filter((one) => !one.parent && isDuring(excess, one)));
+  const share = shareOf(excess.selectors.at(-1)?.inside ?? excess.during);
+  const reach = Math.min(
+    1,
+    countOf(firstOfEach(excess.origins, ({ trace }) => trace)) / Math.max(1, entries),
+  );
+  return (share * reach) ** (1 / 8);
+}
+
+/** The services that fail with some requests, or wait for them. */
+function sufferersOf(origins: readonly Request[], problem: Problem): string[] {
+  const services = new Set<string>();
+  for (const origin of evenSample(origins, MAX_SAMPLED))
+    for (let at: Request | undefined = origin; at; at = at.queueMs === undefined ? at.parent : undefined)
+      if (!isRefusal(problem) || at.outcome !== 'ok') services.add(at.operation.service);
+  return [...services];
+}
+
+/** A rejection, and a failure that is absorbed before it reaches the entry, hurt half as much as a failed request. */
+const MILD = 0.5;
+
+function readErrors(origins: Origins): Reading {
+  const [{ outcome, isPoolWait }] = origins;
+  if (outcome === 'rejected') return { measure: 'rejections', verb: 'are rejected', hurt: MILD };
+  const felt = origins.filter((one) => entryOf(one).outcome !== 'ok').length / origins.length;
+  const hurt = MILD + (1 - MILD) * felt;
+  return isPoolWait
+    ? { measure: 'pool', verb: 'get no connection from its own pool', hurt }
+    : { measure: 'errors', verb: 'fail', hurt };
+}
+
+/** A delay hurts by its share of the whole request. A request that is shorter than this feels instant. */
+const INSTANT_MS = 50;
+
+function hurtOfDelay(origins: Origins, addedMs: number): number {
+  const wholeMs = medianOf(origins, (one) => entryOf(one).durationMs);
+  return Math.sqrt(Math.max(0, addedMs) / (Math.max(wholeMs || 0, addedMs) + INSTANT_MS));
+}
+
+function readSlowness(origins: Origins, { against }: Excess, { usual }: RequestSurvey): Reading {
+  const [{ operation, isPoolWait, callee, isUnanswered, children }] = origins;
+  const during = medianOf(origins, ({ ownMs }) => ownMs);
+  const before = against === 'other calls' ? 0 : usual(operation).ownMs;
+  const repeats = origins.length / new Set(origins.map(({ trace }) => trace)).size;
+  const amounts = `${duration(during)}${against === 'other calls' ? '' : ` (usually ${duration(before)})`}`;
+  const common = { hurt: hurtOfDelay(origins, (during - before) * repeats), times: { before, during } };
+  if (isPoolWait) return { ...common, measure: 'pool', verb: `wait ${amounts} for its own pool` };
+  if (callee !== undefined && !isUnanswered && children.length > 0)
+    return { ...common, measure: 'transit', verb: `lose ${amounts}` };
+  return { ...common, measure: 'time', verb: `spend ${amounts}` };
+}
+
+function readAmount(problem: Problem, origins: Origins, amount: Amount, { usual }: RequestSurvey): Reading {
+  const during = medianOf(origins, amount.of);
+  const name = quote(amount.name);
+  if (problem === 'empty')
+    return { measure: 'result', verb: `succeed with ${name}=${during} (usually ${amount.usual})`, hurt: 0.7 };
+  if (problem === 'queued') {
+    const verb = `wait ${duration(during)} in their queue (usually ${duration(amount.usual)})`;
+    return { measure: 'queue', verb, hurt: 0.7 * (1 - amount.usual / during), scope: 'inclusive' };
+  }
+  const calls = evenSample(origins, MAX_SAMPLED)
+    .flatMap(stepsIn)
+    .filter(({ operation }) => operation.name === amount.name);
+  const isRetry = 2 * calls.filter(({ outcome }) => outcome !== 'ok').length >= calls.length;
+  const addedMs = medianOf(origins, ({ durationMs }) => durationMs) - usual(origins[0].operation).durationMs;
+  return {
+    measure: 'calls',
+    verb: `${isRetry ? 'retry: they make' : 'make'} ${during} ${plural(during, 'call', 'calls')} per request (usually ${amount.usual}) of ${name}`,
+    // Retries answer a fault of the callee, and add to it.
+    ...(isRetry ? { hurt: MILD, scope: 'inclusive' } : { hurt: hurtOfDelay(origins, addedMs) }),
+  };
+}

@@ -1,0 +1,54 @@
+/** The rows for replicas that report another value than their peers. */
+
+import { distinct, firstOfEach, groupBy, soleItem } from '../../common/collections.ts';
+import { instanceOf } from '../context.ts';
+import type { Difference } from '../difference.ts';
+import type { Request } from '../request.ts';
+import { isServed } from '../request.ts';
+import type { RequestSurvey } from '../survey.ts';
+import { quote } from './excess.ts';
+
+/** Fewer requests do not show that a value is constant. */
+const MIN_REQUESTS = 5;
+/** The last requests of each replica, which show its present value. */
+const LATEST = 20;
+/** A replica that differs does no harm by that alone, so it counts only beside harm. */
+export const REPLICA_HARM = 0.5;
+
+/** An attribute on which the replicas of a service agreed at first, and for which each has a constant value at the end. */
+export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
+  const rows = [...byOperation].flatMap(([{ service }, all]) => {
+    const served = all.filter((one) => isServed(one) && !one.trace.isBaseline);
+    const replicas = [...groupBy(served, instanceOf)].flatMap(([instance, own]) =>
+      instance !== undefined && own.length >= 2 * MIN_REQUESTS ? { instance, own } : [],
+    );
+    const names =
+      replicas.length > 1 ? (served.at(-1)?.attributes ?? []).filter(({ role }) => role === 'request') : [];
+    return names.flatMap(({ name }) => {
+      const constantIn = (some: readonly Request[]): string | undefined =>
+        soleItem(distinct(some.map(({ attributes }) => attributes.find((one) => one.name === name)?.value)));
+      const first = constantIn(replicas.flatMap(({ own }) => own.slice(0, MIN_REQUESTS)));
+      const latest = replicas.map(({ own }) => constantIn(own.slice(-Math.min(LATEST, own.length >> 1))));
+      if (first === undefined || latest.includes(undefined)) return [];
+      return replicas.flatMap(({ instance, own }, i): Difference | [] => {
+        const others = distinct(latest.toSpliced(i, 1));
+        const { file = '', line = 0 } = own.at(-1) ?? {};
+        if (others.includes(latest[i])) return [];
+        const [ours, theirs] = [latest[i], others[0]].map((value) => quote(`${name}=${value}`));
+        const why = `it ${latest[i] === first ? 'still ' : ''}reports ${ours}, its peers ${theirs}`;
+        return {
+          measure: 'replica',
+          component: instance,
+          service,
+          harm: REPLICA_HARM,
+          scope: 'circumstance',
+          period: undefined,
+          why,
+          file,
+          line,
+        };
+      });
+    });
+  });
+  return firstOfEach(rows, ({ component, why }) => `${component} ${why}`);
+}

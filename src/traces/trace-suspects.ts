@@ -1,0 +1,89 @@
+/** The suspects of `reconstruct_trace`: the loaded traces and log records, put to the one ranking. */
+
+import type { Difference } from '../requests/difference.ts';
+import { OperationTable } from '../requests/operations.ts';
+import type { Trace } from '../requests/request.ts';
+import { evenSample } from '../requests/split.ts';
+import { surveyRequests } from '../requests/survey.ts';
+import { rankSuspects } from '../requests/suspects.ts';
+import { requestTable } from '../requests/table/request-table.ts';
+import type { LoggedLine } from '../requests/table/steps.ts';
+import type { SystemMap } from '../system/map.ts';
+import type { SkewRow } from './clock-skew.ts';
+import { skewedServices } from './clock-skew.ts';
+import type { LoadedTraces } from './load-traces.ts';
+import { normalizeId } from './span.ts';
+import { traceOf } from './span-requests.ts';
+import { loadTree } from './survey.ts';
+import type { TraceTree } from './tree.ts';
+
+/** A service that may be at fault, and why. */
+export interface Suspect {
+  service: string;
+  /** 0..1. */
+  score: number;
+  why: string;
+}
+
+/** Some traces of the input or of the baseline, by their numbers in the store. */
+export interface TraceSet {
+  readonly loaded: LoadedTraces;
+  readonly numbers: readonly number[];
+  readonly spans: number;
+  readonly requested?: TraceTree | undefined;
+}
+
+/** Requests take far more memory than stored spans, so larger inputs are tested on an even sample of their traces. */
+export const MAX_TESTED_SPANS = 250_000;
+const MAX_SUSPECTS = 8;
+const MAX_REASONS = 2;
+const SKEW_HARM = 0.4;
+
+export function traceSuspects(
+  input: TraceSet,
+  baseline: TraceSet | undefined,
+  map: SystemMap,
+  skew: readonly SkewRow[],
+): Suspect[] {
+  const operations = new OperationTable();
+  const sets = baseline ? [baseline, input] : [input];
+  const survey = surveyRequests(
+    sets.flatMap((set): Trace[] => {
+      const limit = Math.ceil((set.numbers.length * MAX_TESTED_SPANS) / Math.max(1, set.spans));
+      return evenSample(set.numbers, limit).map((number) =>
+        traceOf(loadTree(set.loaded, number, set.requested), operations, set === baseline),
+      );
+    }),
+  );
+  const templates = input.loaded.logs.templates();
+  const lines = sets.flatMap(({ loaded }) =>
+    loaded.logs.records.map((record): LoggedLine => {
+      const template = templates.resolve(record.template);
+      const spanId = record.spanId && normalizeId(record.spanId);
+      return { ...record, spanId, isError: record.error, template, text: templates.text(template) };
+    }),
+  );
+  const skewed = skewedServices(skew).map(
+    ({ service, description: why }): Difference => ({
+      measure: 'replica',
+      component: service,
+      service,
+      harm: SKEW_HARM,
+      scope: 'own',
+      period: undefined,
+      why,
+      file: '',
+      line: 0,
+    }),
+  );
+  return rankSuspects([...requestTable(survey, lines), ...skewed], map, survey.span)
+    .slice(0, MAX_SUSPECTS)
+    .map(({ service, score, reasons }) => ({
+      service,
+      score: Math.round(score * 100) / 100,
+      why: reasons
+        .slice(0, MAX_REASONS)
+        .map(({ why }) => why)
+        .join('. Also '),
+    }));
+}
