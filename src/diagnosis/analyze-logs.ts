@@ -102,7 +102,7 @@ export async function rankLogs(
 
   const { cluster, map } = input.system;
   const readyMsOf = cluster && firstReadyTimes(cluster, map);
-  const run = { ...runOf({ scan: pass.scan, built }, budget), readyMsOf };
+  const run = { ...runOf({ scan: pass.scan, built }, budget), readyMsOf, map };
   const healthy = input.baseline && examineBaseline(input.baseline, budget);
   const { isExceeded } = pass.scan.budget;
   if (isExceeded) await run.work.ids.followAll(idReading(input, budget.contextOf('rereading')));
@@ -115,7 +115,6 @@ export async function rankLogs(
     baseline: healthy?.baseline,
     surveys,
     normals,
-    map,
   });
   const draft = listChanges();
   const inEpisodes = isExceeded

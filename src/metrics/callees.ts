@@ -1,13 +1,13 @@
 /** Where no calls are known, infers from traffic which services a waiting one calls. */
 
 import { mean, sampleCorrelation } from 'simple-statistics';
-import { groupBy, maxBy } from '../common/collections.ts';
+import { firstOfEach, groupBy } from '../common/collections.ts';
+import { sumBy } from '../common/counting.ts';
 import type { Difference } from '../requests/difference.ts';
 import type { SystemMap } from '../system/map.ts';
 import { valueAt } from './correlations.ts';
 import { shortName, twoDecimals } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
-import { isOutgoing } from './metric-names.ts';
 import { serviceOf } from './series.ts';
 import type { Signal } from './signal.ts';
 
@@ -37,34 +37,43 @@ function findCallees(caller: Signal, signals: readonly Signal[]): { signal: Sign
   });
 }
 
+const MAX_CALLERS = 3;
+
 /**
- * A slow network shows only in the latency of the caller's own calls. If that is the most harmful change, each service
- * that it may call gets a row as the other end.
+ * A slow network shows only in the latency of the callers' own calls. Unless another service is slow itself, each that they may call gets a row as the
+ * other end, which weighs more the more of them may call it.
  */
 export function calleeRows(
   rows: ReadonlyMap<Anomaly, Difference>,
   signals: readonly Signal[],
   map: SystemMap,
 ): Difference[] {
-  const waits = [...rows].filter(
-    ([{ signal, isSignificant }, { measure }]) =>
-      measure === 'time' && isSignificant && isOutgoing(signal.series.metric),
+  const waits = [...rows]
+    .filter(([, { measure }]) => measure === 'transit')
+    .sort(([, a], [, b]) => b.harm - a.harm);
+  const most = waits[0]?.[1].harm ?? 0;
+  const waiting = new Set(waits.flatMap(([, { service, harm }]) => (2 * harm >= most ? service : [])));
+  const isSlowItself = ({ measure, service, harm }: Difference): boolean =>
+    measure === 'time' && !waiting.has(service) && harm > 0.75 * most;
+  if ([...rows.values()].some(isSlowItself)) return [];
+  const callers = firstOfEach(waits, ([, { service }]) => service).slice(
+    0,
+    Math.min(MAX_CALLERS, waiting.size),
   );
-  const [anomaly, row] = maxBy(waits, ([, { harm }]) => harm) ?? [];
-  if (!anomaly || !row) return [];
-  const known = map.calleesOf(row.service);
-  return findCallees(anomaly.signal, signals).flatMap(({ signal: { series }, r }): Difference | [] => {
-    const service = shortName(serviceOf(series) ?? '');
-    if (known.length > 0 && !known.includes(service)) return [];
-    const why = `the slow calls of ${row.service} may go here, since their traffic moves together (r ${twoDecimals(r)})`;
-    return {
-      ...row,
-      measure: 'transit',
-      component: service,
-      service,
-      harm: (row.harm * Math.sqrt(r)) / 2,
-      scope: 'other-end',
-      why,
-    };
+  const guesses = callers.flatMap(([{ signal }, row]) => {
+    const known = map.calleesOf(row.service);
+    return findCallees(signal, signals).flatMap(({ signal: { series }, r }) => {
+      const service = shortName(serviceOf(series) ?? '');
+      const isCaller = callers.some(([, other]) => other.service === service);
+      return isCaller || (known.length > 0 && !known.includes(service)) ? [] : { row, service, r };
+    });
+  });
+  return [...groupBy(guesses, ({ service }) => service)].flatMap(([service, own]): Difference | [] => {
+    const [first] = own;
+    if (first === undefined) return [];
+    const harm = (first.row.harm * sumBy(own, ({ r }) => Math.sqrt(r))) / callers.length;
+    const names = own.map(({ row }) => row.service).join(' and ');
+    const why = `the slow calls of ${names} may go here, since their traffic moves together (r ${twoDecimals(first.r)})`;
+    return { ...first.row, component: service, service, harm, scope: 'other-end', why };
   });
 }

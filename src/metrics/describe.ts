@@ -62,10 +62,13 @@ function notesOf({ change, count = 0, precedents = 0, isOld, sharedWith = [] }: 
   ].filter((note) => note !== false);
 }
 
+/** Labels that SDKs add to every series. */
+const INCIDENTAL = /^(?:process[._]pid|url[._]scheme|network[._]protocol[._]\w{1,20})$/;
+
 /** The metric with the labels that tell a series from the others of its owner: `memory.used (G1 Old Gen, heap)`. */
 export function quantityOf({ id, metric }: Series): string {
   const labels = [...parseSelector(id.slice(Math.max(0, id.indexOf(`${metric}{`)))).labels]
-    .filter(([name]) => !isOwnerKey(name))
+    .filter(([name]) => !isOwnerKey(name) && !INCIDENTAL.test(name))
     .map(([name, value]) => (Number.isNaN(Number(value)) ? value : `${name} ${value}`));
   return shortName(labels.length > 0 ? `${metric} (${labels.join(', ')})` : metric);
 }

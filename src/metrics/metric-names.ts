@@ -73,7 +73,7 @@ export function roleOfSeries({ metric, labels, derived }: Series): Role {
 }
 
 /** What a resource metric measures. `waiting`: work that is held up, in a queue, for a pool or for the network. */
-export type Resource = 'throttling' | 'waiting' | 'cpu' | 'memory' | 'other';
+export type Resource = 'throttling' | 'waiting' | 'pauses' | 'cpu' | 'memory' | 'other';
 
 const RESOURCES: readonly (readonly [Resource, RegExp])[] = [
   ['throttling', anyWord('cfs throttled throttling')],
@@ -83,14 +83,28 @@ const RESOURCES: readonly (readonly [Resource, RegExp])[] = [
       'pending waiting queue queued backlog lag delay iowait retrans retans retransmit retransmitted retransmission',
     ),
   ],
+  ['pauses', anyWord('gc pause')],
   ['cpu', anyWord('cpu eventloop loop')],
-  ['memory', anyWord('mem memory heap rss swap gc')],
+  ['memory', anyWord('mem memory heap rss swap')],
 ];
 
 export function resourceOf(metric: string): Resource {
   const words = wordsOf(metric);
   return RESOURCES.find(([, pattern]) => pattern.test(words))?.[0] ?? 'other';
 }
+
+/** The share of the requests that a percentile is about, against that of a median or a mean. */
+export function tailOf({ metric, labels }: Series): number {
+  const percent = / p(9\d)\d? /.exec(wordsOf(metric))?.[1];
+  const quantile = percent === undefined ? Number(labels.quantile) : Number(percent) / 100;
+  return quantile > 0.5 && quantile < 1 ? 2 * (1 - quantile) : 1;
+}
+
+const HEADROOM = anyWord('free avail available idle');
+
+/** Whether a metric that is better when higher tells how much of a resource is left. */
+export const isHeadroom = (metric: string): boolean =>
+  HEADROOM.test(wordsOf(metric)) && !wordsOf(metric).includes(' replica');
 
 const REQUESTS = anyWord('request req rps qps op throughput workload call');
 

@@ -7,7 +7,15 @@ import { describeWithTime, quantityOf, shortName } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 import type { Outlier } from './groups.ts';
 import { describeOutlier } from './groups.ts';
-import { countsRequests, fullScaleOf, isOfMachine, resourceOf } from './metric-names.ts';
+import {
+  countsRequests,
+  fullScaleOf,
+  isHeadroom,
+  isOfMachine,
+  isOutgoing,
+  resourceOf,
+  tailOf,
+} from './metric-names.ts';
 import { knownUnit, unitOfName } from './read/units.ts';
 import type { Series } from './series.ts';
 import { serviceOf } from './series.ts';
@@ -24,6 +32,8 @@ const NEAR_LIMIT = 0.8;
 const MIN_THROTTLED = 0.2;
 /** A delay is half as harmful at this length as a long one of the same factor. */
 const JITTER_MS = 10;
+/** A shorter wait for the runtime or a pool is not felt. */
+const MIN_PAUSE_MS = 100;
 /** The labels and words of one part of a heap. Parts swell and shrink with each collection. */
 const HEAP_PART = /space|pool|generation|area/i;
 
@@ -33,27 +43,24 @@ export function anomalyRows(
   signals: readonly Signal[],
 ): Map<Anomaly, Difference> {
   const reachOf = reaches(anomalies, signals);
-  const siblings = groupBy(signals, ({ series }) => `${serviceOf(series)} ${series.metric}`);
-  const isReplaced = ({ change, end, signal: { series } }: Anomaly): boolean =>
-    change === 'gap' &&
-    end === undefined &&
-    (siblings.get(`${serviceOf(series)} ${series.metric}`) ?? []).some(
-      (other) => other.series.node !== series.node && (other.series.times[0] ?? 0) > (series.times[0] ?? 0),
-    );
+  const byService = groupBy(signals, ({ series }) => serviceOf(series));
   return new Map(
     anomalies.flatMap((anomaly): [Anomaly, Difference][] => {
-      const { signal, start, end, isSignificant, isOld, sharedWith = [] } = anomaly;
-      const { series } = signal;
-      const reading = read(anomaly, reachOf(anomaly));
-      // A gap in the series of several nodes is one of the collector.
-      if (!reading || isReplaced(anomaly) || sharedWith.some((other) => other.series.node !== series.node))
-        return [];
+      const { signal, change, start, end, isSignificant, isOld, precedents = 0 } = anomaly;
+      const { series, times } = signal;
+      const reading =
+        change === 'gap'
+          ? readGap(anomaly, byService.get(serviceOf(series)) ?? [])
+          : read(anomaly, reachOf(anomaly));
+      const isFromStart = start <= (times[0] ?? 0) && change !== 'trend';
+      // What is high at first and then settles is warming up.
+      if (!reading || (isFromStart && end !== undefined)) return [];
       const kept =
-        (isSignificant ? 1 : KEPT.insignificant) *
-        (isOld ? KEPT.old : 1) *
+        (isSignificant ? 1 : KEPT.insignificant / Math.sqrt(1 + precedents)) *
+        (isOld || isFromStart ? KEPT.old : 1) *
         (isOfMachine(series.metric) && series.group !== undefined ? KEPT.ofMachine : 1);
       // A point reports the interval before it.
-      const period = { startMs: start - (usualInterval(signal.times) || 0), endMs: end };
+      const period = { startMs: start - (usualInterval(times) || 0), endMs: end };
       const why = describeWithTime(anomaly, nameOf(series));
       return [[anomaly, { ...placeOf(series), ...reading, harm: reading.harm * kept, period, why }]];
     }),
@@ -83,75 +90,107 @@ function placeOf(series: Series): Pick<Difference, 'component' | 'service' | 'fi
 }
 
 /**
- * For a latency: the time that it adds to all requests of its service, against the most that this metric adds anywhere.
+ * What a latency or a success rate does to all requests of its service, against the most that this metric does anywhere.
  * Where no series counts requests, all services weigh the same.
  */
 function reaches(anomalies: readonly Anomaly[], signals: readonly Signal[]): (anomaly: Anomaly) => number {
   const counts = groupBy(
-    signals.filter(({ role, series }) => role === 'traffic' && countsRequests(series.metric)),
+    signals.filter(
+      ({ role, series, values }) => role === 'traffic' && countsRequests(series.metric) && values.length > 0,
+    ),
     ({ series }) => series.node,
   );
-  const rateOf = memoize((node: string | undefined) =>
-    mean([1e-9, ...(counts.get(node)?.[0]?.values ?? [1])]),
-  );
+  const rateOf = memoize((node: string | undefined) => mean([...(counts.get(node)?.[0]?.values ?? [1])]));
+  const busiest = Math.max(1e-9, ...[...counts.keys()].map(rateOf));
   const addedBy = ({ signal, before, during = before }: Anomaly): number =>
     (during - before) * rateOf(signal.series.node);
   const byMetric = groupBy(anomalies, ({ signal }) => signal.series.metric);
   const most = memoize((metric: string) => Math.max(...(byMetric.get(metric) ?? []).map(addedBy)));
-  return (anomaly) => Math.max(0, addedBy(anomaly) / most(anomaly.signal.series.metric) || 0) ** (1 / 4);
+  return (anomaly) => {
+    const { role, series } = anomaly.signal;
+    const share =
+      role === 'latency'
+        ? addedBy(anomaly) / most(series.metric)
+        : counts.has(series.node)
+          ? rateOf(series.node) / busiest
+          : 1;
+    return Math.max(0, share || 0) ** (1 / 4);
+  };
+}
+
+/**
+ * A node is silent if most of its series stop and none succeeds them. One series also stops when its requests do, and
+ * those of several nodes stop with their collector.
+ */
+function readGap(
+  { signal, score, start, end, sharedWith = [] }: Anomaly,
+  ofService: readonly Signal[],
+): Reading | undefined {
+  const { node, metric } = signal.series;
+  const own = ofService.filter(({ series }) => series.node === node);
+  const isReplaced =
+    end === undefined &&
+    ofService.some(
+      ({ series, times }) => series.metric === metric && (times[0] ?? 0) > (signal.times[0] ?? start),
+    );
+  const isSilent =
+    2 * (1 + sharedWith.length) > own.length && sharedWith.every(({ series }) => series.node === node);
+  return isSilent && !isReplaced ? { measure: 'uptime', harm: score, scope: 'own' } : undefined;
 }
 
 function read(anomaly: Anomaly, reach: number): Reading | undefined {
   const { signal, change, score, before, during = before } = anomaly;
   const { role, series, meaning } = signal;
-
-  if (change === 'gap' || meaning === 'restarts') return { measure: 'state', harm: score, scope: 'own' };
+  if (meaning === 'restarts') return { measure: 'uptime', harm: score, scope: 'own' };
   if (change === 'reset') return { measure: 'resource', harm: score, scope: 'circumstance' };
-  const isRise = during > before || change === 'saturation';
-  const full = fullScaleOf(series, extremesOf(signal).max);
+  const [low = 0, high = 0] = [Math.abs(before), Math.abs(during)].sort((a, b) => a - b);
+  const growth = change === 'saturation' ? Math.max(0.5, 1 - low / high) : 1 - low / high;
   if (role === 'other' || role === 'traffic')
     return {
       measure: role === 'other' ? 'resource' : 'traffic',
-      harm: score / (isRise ? 3 : 4),
+      harm: (score * growth) / 3,
       scope: 'circumstance',
     };
-  if (isRise === (role === 'success')) return undefined;
-  if (role === 'resource') return readResource(anomaly, full);
+  if ((during > before || change === 'saturation') === (role === 'success')) return undefined;
+  const full = fullScaleOf(series, extremesOf(signal).max);
+  const unit = knownUnit(series.unit ?? unitOfName(series.metric)?.name ?? '');
+  const factor = unit?.base === 'ms' && !signal.isRate ? unit.factor : undefined;
+  if (role === 'resource' || (role === 'success' && isHeadroom(series.metric)))
+    return readResource(anomaly, growth, role === 'resource' ? full : undefined, factor);
   if (role !== 'latency') {
     // One failed request in five is an outage.
-    const harm = full === undefined ? score : Math.sqrt(Math.min(1, (5 * Math.abs(during - before)) / full));
-    return { measure: 'errors', harm, scope: 'inclusive' };
+    const harm = full === undefined ? score : Math.sqrt(Math.min(1, (5 * (high - low)) / full));
+    return { measure: 'errors', harm: harm * reach, scope: 'inclusive' };
   }
-  const unit = knownUnit(series.unit ?? unitOfName(series.metric)?.name ?? '');
-  const factor = unit?.base === 'ms' ? unit.factor : undefined;
-  const times = { before: before * (factor ?? 1), during: during * (factor ?? 1) };
+  const times = { before: before * (factor ?? 1), during: during * (factor ?? 1), share: tailOf(series) };
   const noticed = factor === undefined ? 1 : 1 - JITTER_MS / (JITTER_MS + times.during - times.before);
-  const harm = (1 - Math.sqrt(Math.max(0, before) / during)) * noticed * reach;
-  return { measure: 'time', harm, scope: 'inclusive', times };
+  const harm = (1 - Math.sqrt(1 - growth)) * noticed * reach * times.share ** (1 / 8);
+  return { measure: isOutgoing(series.metric) ? 'transit' : 'time', harm, scope: 'inclusive', times };
 }
 
+/**
+ * @param full the value of a share at its limit
+ * @param factor converts a time to milliseconds
+ */
 function readResource(
-  { signal: { series }, change, score, before, during = before }: Anomaly,
+  { signal: { series }, change, score, during = 0 }: Anomaly,
+  growth: number,
   full: number | undefined,
+  factor: number | undefined,
 ): Reading | undefined {
   const kind = resourceOf(series.metric);
-  const growth = 1 - Math.max(0, before) / during;
   const short = (harm: number): Reading => ({ measure: 'saturation', harm, scope: 'circumstance' });
   if (kind === 'throttling') return during >= MIN_THROTTLED ? short(Math.min(1, during) * growth) : undefined;
+  if (kind === 'waiting' || kind === 'pauses') {
+    const isFelt = factor === undefined ? kind === 'waiting' && during > 1 : during * factor >= MIN_PAUSE_MS;
+    return isFelt ? short(score * growth) : undefined;
+  }
   // A CPU figure without a unit may count cores.
   const isShare = full !== undefined && (full === 100 || /util|ratio/i.test(series.metric));
   if (isShare && during >= NEAR_LIMIT * full) return short(Math.max(score, growth));
-  if (kind === 'waiting' && during > 1) return short(score * growth);
-  if (
-    kind === 'memory' &&
-    change !== 'trend' &&
-    HEAP_PART.test([series.metric, ...Object.keys(series.labels)].join())
-  )
-    return undefined;
-  if (change === 'saturation' && kind === 'other') return short(score);
-  return {
-    measure: 'resource',
-    harm: (score * Math.sqrt(growth)) / (kind === 'memory' ? 2 : 1.5),
-    scope: 'circumstance',
-  };
+  if (kind === 'other' && change === 'saturation') return short(score);
+  const isHeapPart =
+    kind === 'memory' && HEAP_PART.test([series.metric, ...Object.keys(series.labels)].join());
+  if (isHeapPart && (change !== 'trend' || isHeadroom(series.metric))) return undefined;
+  return { measure: 'resource', harm: (score * Math.sqrt(growth)) / 1.5, scope: 'circumstance' };
 }

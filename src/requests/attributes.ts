@@ -30,7 +30,7 @@ const RESPONSE = /^bytes$|bytes[._]?(?:sent|out|written)$|(?:^|[._])res(?:ponse)
 
 /** The number of bytes or items in an answer. */
 const SIZE =
-  /^(?:body_)?bytes(?:_sent)?$|res(?:ponse)?[._]?(?:body[._])?(?:size|bytes|content[._]length)$|(?:^|[._])(?:returned_|n_|num_)?(?:results|hits|rows|items|matches)$|(?:result|hit|row|item|match)s?[._]?count$/i;
+  /^(?:body_)?bytes(?:_sent)?$|res(?:ponse)?[._]?(?:body[._])?(?:size|bytes|content[._]length)$|(?:^|[._])(?:n_|num_)?(?:results|hits|matches)$|returned_rows$|(?:result|hit|row|match)s?[._]?count$/i;
 /** Ports and the ids of processes and threads. They tell connections apart, not kinds of work. */
 const INCIDENTAL = /(?:^|[._])(?:port|p?pid|tid|thread[._]?id)$|^remotePort$/i;
 /** What a call addresses. Operations are named after it, so it is kept however many values it has. */

@@ -5,7 +5,7 @@ import type { BadRequests } from './bad-requests.ts';
 
 /**
  * `time`: spent in the component. `transit`: lost on the way to it. `pool`: waits for its own connections. `calls`: made
- * for each request. `result`: the size of its answers. `steps`: what it calls and logs for each request. `replica`: it
+ * for each request. `result`: the size of its answers. `steps`: what it calls and logs for each request. `uptime`: it restarts or stops reporting. `replica`: it
  * differs from its peers. `state`: a broken object, a silent node, a finding.
  */
 export type Measure =
@@ -21,6 +21,7 @@ export type Measure =
   | 'traffic'
   | 'resource'
   | 'saturation'
+  | 'uptime'
   | 'replica'
   | 'state';
 
@@ -39,8 +40,9 @@ export interface Difference {
   readonly scope: 'own' | 'inclusive' | 'other-end' | 'circumstance';
   /** Undefined if it fills the input or has no time. */
   readonly period: Interval | undefined;
-  /** For a time: its usual and its present value, in a unit that all rows of its source share. */
-  readonly times?: { readonly before: number; readonly during: number } | undefined;
+  /** For a time: its usual and its present value, in a unit that all rows of its source share, and the
+   * share of the requests that it is about. */
+  readonly times?: { readonly before: number; readonly during: number; readonly share?: number } | undefined;
   /** One sentence with its numbers, masked. */
   readonly why: string;
   readonly file: string;

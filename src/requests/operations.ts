@@ -56,8 +56,10 @@ export class OperationTable {
     const get = (...names: string[]): string | undefined =>
       attributes.find((one) => names.includes(one.name))?.value;
     const statement = this.#statements(get('db.query.text', 'db.statement') ?? '');
-    // The command of a document store says less than the name of its span, which has the collection.
-    if (statement !== '' && !name.includes(statement)) return this.#named(service, statement);
+    const [command = '', detail] = statement.toLowerCase().split(' ', 2);
+    // A bare command says no more than the name. A name that the application chose is kept.
+    if (detail !== undefined)
+      return this.#named(service, name.toLowerCase().includes(command) ? statement : `${name} ${statement}`);
     const generic = ONLY_METHOD.exec(name);
     if (generic === null) return this.intern(service, name);
     const method = generic[1] ?? get('http.request.method', 'http.method') ?? name;

@@ -63,10 +63,14 @@ export function isServed({ parent, operation }: Request): boolean {
 
 /** The calls that a service made for a request, and its steps that have no parts. */
 export function stepsIn(visit: Request): Request[] {
+  const steps: Request[] = [];
   const inner = [visit];
-  for (const { children, callee } of inner)
-    for (const child of callee === undefined ? children : []) if (!isServed(child)) inner.push(child);
-  return inner.filter((one) => one !== visit && (one.callee !== undefined || one.children.length === 0));
+  for (const { children } of inner)
+    for (const child of children) {
+      const isStep = child.callee !== undefined || child.children.length === 0 || isServed(child);
+      if (child.queueMs === undefined) (isStep ? steps : inner).push(child);
+    }
+  return steps;
 }
 
 /** Compares requests by time. Those of a baseline come first. */

@@ -2,6 +2,7 @@
 
 import { append, firstOfEach, groupBy, maxBy, memoize } from '../common/collections.ts';
 import { increment, sumBy } from '../common/counting.ts';
+import { median } from '../common/statistics/quantile.ts';
 import { shapeOf } from '../logs/templates/shape.ts';
 import type { Attribute } from './attributes.ts';
 import { isOutcome } from './attributes.ts';
@@ -94,8 +95,8 @@ export function slowFrom(usualMs: number, factor: number): number {
 }
 
 /** Equal for errors with one status whose texts differ only in numbers and ids. */
-export function kindOf({ error = '', status }: Request): number {
-  return 1_000 * shapeOf(error) + status;
+export function kindOf({ error = '', status }: Request): string {
+  return `${status} ${shapeOf(error)}`;
 }
 
 /** One test for each text with which requests fail, and for all errors with one status: of each operation, and of all. */
@@ -195,11 +196,31 @@ export function callTests(requests: readonly Request[], usual: Usual): Test[] {
     found.sort((a, b) => b.extraMs - a.extraMs),
     ({ visit }) => visit,
   );
-  return [...groupBy(costliest, ({ amount }) => amount)].map(([amount, own]) => ({
-    problem: 'calls',
-    amount,
-    originOf: among(own.map(({ visit }) => visit)),
-  }));
+  return [...groupBy(costliest, ({ amount }) => amount)].map(([amount, own]): Test => {
+    const bad = own.map(({ visit }) => visit);
+    const originOf = among(bad);
+    if (median(bad.map(amount.of)) > 1 || !beginsAtOnce(positionsWhere(requests, amount.of)))
+      return { problem: 'calls', amount, originOf };
+    // One call that was never made before is slow itself.
+    const slowest = (visit: Request): Request | undefined => {
+      const below = stepsIn(visit).filter(({ operation }) => operation.name === amount.name);
+      for (const { children } of below) for (const child of children) below.push(child);
+      return maxBy(below, ({ ownMs }) => ownMs);
+    };
+    return {
+      problem: 'slow',
+      factor: FACTORS[0],
+      originOf: memoize((visit: Request) => originOf(visit) && slowest(visit)),
+    };
+  });
+}
+
+/** Whether some positions begin late, and are as dense at first as later. */
+function beginsAtOnce(positions: readonly number[]): boolean {
+  const [first = 0, last = 0] = [positions[0], positions.at(-1)];
+  const gap = (last - first + 1) / positions.length;
+  const early = positions.slice(0, 2 * MIN_BAD);
+  return first > MIN_BAD * gap && (early.at(-1) ?? 0) - first <= MIN_BAD * gap * early.length;
 }
 
 /** Consumers poll and batch, so a shorter time in a queue is no delay. */

@@ -42,14 +42,18 @@ const MIN_LAGGING = 20;
 /** @param hasTime whether to begin another family of tests */
 export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean = () => true): RequestSurvey {
   const requests = traces.flatMap((trace) => trace.requests);
-  const byOperation = groupBy(requests, ({ operation }) => operation);
+  const span = spanOf(requests.flatMap(({ timeMs, trace }) => (trace.isBaseline ? [] : timeMs)));
+  const cut = cutOff(requests, span);
+  const byOperation = groupBy(
+    cut.size > 0 ? requests.filter(({ trace }) => !cut.has(trace)) : requests,
+    ({ operation }) => operation,
+  );
   for (const own of byOperation.values()) own.sort(inOrder);
   const usual = usualDurations(byOperation);
-  const span = spanOf(requests.flatMap(({ timeMs, trace }) => (trace.isBaseline ? [] : timeMs)));
   const faults = findBadRequests(byOperation, usual, hasTime);
   const told = new Set(faults.flatMap(({ origins }) => origins));
   const failed = requests.filter(
-    (one) => one.outcome === 'failed' && one.error !== undefined && !told.has(one),
+    (one) => one.outcome === 'failed' && one.error !== undefined && !told.has(one) && !cut.has(one.trace),
   );
   const kinds = groupBy(failed.sort(inOrder), (one) => `${one.operation.service} ${kindOf(one)}`);
   return {
@@ -67,6 +71,24 @@ export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean 
       usual,
     ),
   };
+}
+
+/** Each process exports its spans in batches, at most this far apart. */
+const EXPORT_LAG_MS = 10_000;
+
+/** The last traces that lack the spans of a callee which answered. They had not been exported yet. */
+function cutOff(requests: readonly Request[], { endMs }: Period): Set<Trace> {
+  const traced = new Set(
+    requests.flatMap(({ parent, operation }) =>
+      parent?.callee === operation.service ? operation.service : [],
+    ),
+  );
+  const isCut = ({ timeMs, isUnanswered, callee = '', outcome, status }: Request): boolean =>
+    isUnanswered &&
+    timeMs > endMs - EXPORT_LAG_MS &&
+    traced.has(callee) &&
+    (outcome !== 'failed' || status >= 400);
+  return new Set(requests.filter(isCut).map(({ trace }) => trace));
 }
 
 function findLaggards(requests: readonly Request[], usual: Usual): Laggards[] {

@@ -35,13 +35,13 @@ interface Weighed {
 /** From this score on, a suspect is worth naming if nobody reported a failure. */
 export const ALARMING = 0.15;
 /** All numbers below are chosen, not fitted. */
-const MIN_WEIGHT = 0.02;
+const MIN_WEIGHT = 0.01;
 /** A suspect with less than this share of the first one's score is left out. */
-const MIN_SHARE_OF_FIRST = 0.15;
+const MIN_SHARE_OF_FIRST = 0.1;
 /** Only the weightiest rows are compared with each other. */
 const MAX_ROWS = 300;
-/** What a row keeps of its weight if another explains it, if it is long over, and outside the episode. */
-const KEPT = { explained: 0.1, past: 0.2, elsewhen: 0.3 };
+/** What a row keeps of its weight if another explains it, if it is long over, outside the episode, and if it follows another. */
+const KEPT = { explained: 0.05, past: 0.2, elsewhen: 0.3, follower: 0.75 };
 /** What a circumstance keeps of its weight if nothing suffers. */
 const ALONE: Partial<Record<Difference['measure'], number>> = {
   saturation: 0.5,
@@ -66,12 +66,13 @@ export function rankSuspects(table: readonly Difference[], topology: Topology, f
     .filter(({ weight }) => weight >= MIN_WEIGHT)
     .sort((a, b) => b.weight - a.weight)
     .slice(0, MAX_ROWS);
+  discountFollowers(rows);
   weighCircumstances(rows, explain(rows, topology));
   const weighty = rows.filter(({ weight }) => weight >= MIN_WEIGHT).sort((a, b) => b.weight - a.weight);
   const suspects = byComponent(weighty)
     .flatMap(suspectOf)
     .sort((a, b) => b.score - a.score);
-  const ranked = withSharedHost(suspects, topology);
+  const ranked = withSharedHost(suspects, topology, focus);
   return ranked.filter(({ score }) => score >= (ranked[0]?.score ?? 0) * MIN_SHARE_OF_FIRST);
 }
 
@@ -88,6 +89,36 @@ function areConcurrent({ period: a }: Difference, { period: b }: Difference): bo
   return !a || !b || overlap(a, b, SLACK_MS);
 }
 
+function beginsLater({ period: a }: Difference, { period: b }: Difference): boolean {
+  return a !== undefined && b !== undefined && a.startMs > b.startMs + SLACK_MS;
+}
+
+function isJustBefore(a: Difference, b: Difference): boolean {
+  return (
+    !beginsLater(a, b) && (a.period?.startMs ?? -Infinity) >= (b.period?.startMs ?? Infinity) - RECENT_MS
+  );
+}
+
+/**
+ * An inclusive row that begins well after another of about its weight is more likely an effect. So is any change in the
+ * steps of requests during a weightier fault.
+ */
+function discountFollowers(rows: readonly Weighed[]): void {
+  const kept = rows.map(({ row, weight }) => {
+    const others = rows.filter(
+      (other) => areConcurrent(row, other.row) && other.row.scope !== 'circumstance',
+    );
+    if (row.measure === 'steps')
+      return others.some((other) => other.row.fault && other.weight > weight && !beginsLater(other.row, row))
+        ? KEPT.elsewhen
+        : 1;
+    const follows = (other: Weighed): boolean =>
+      other.weight >= KEPT.follower * weight && beginsLater(row, other.row);
+    return row.scope === 'inclusive' && others.some(follows) ? KEPT.follower : 1;
+  });
+  for (const [i, one] of rows.entries()) one.weight *= kept[i] ?? 1;
+}
+
 /** Moves the weight of each inclusive row to the deepest row that explains it. Returns the rows that explain one. */
 function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
   const below = memoize((service: string) => {
@@ -100,13 +131,22 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
       return 0;
     if (cause.measure === 'state' && effect.measure !== 'state' && cause.suffering?.includes(effect.service))
       return 1;
+    // A request is rejected for what it holds, and a replica that has just gone its own way may have supplied that.
+    if (cause.measure === 'replica' && effect.measure === 'rejections')
+      return isJustBefore(cause, effect) ? 0.7 : 0;
     if (effect.scope !== 'inclusive') return 0;
     if (below(effect.service).has(cause.service) && !below(cause.service).has(effect.service))
       return explainedShare(cause, effect);
-    // Where calls are unknown: a request includes those that it makes, so only a faster service can be below it.
-    const isUnmapped = below(effect.service).size + topology.callersOf(effect.service).length === 0;
-    const mayBeBelow = cause.times && effect.times && cause.times.before < effect.times.before;
-    return isUnmapped && mayBeBelow ? explainedShare(cause, effect) : 0;
+    // Where its callers are unknown: a request includes those that it makes, so only a much faster service can be below it.
+    const isUnmapped =
+      topology.callersOf(cause.service).length === 0 && !below(cause.service).has(effect.service);
+    const mayBeBelow =
+      cause.measure === 'time' &&
+      cause.times &&
+      effect.times &&
+      (effect.measure === 'transit' || 2 * cause.times.before < effect.times.before);
+    const isShort = cause.measure === 'saturation' && isJustBefore(cause, effect);
+    return isUnmapped && (mayBeBelow || isShort) ? explainedShare(cause, effect) : 0;
   };
   const causes = new Map(
     rows.map((effect) => [
@@ -134,14 +174,17 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
 
 /** How much of a caller's difference one of its callee can explain. A request may call it more than once. */
 function explainedShare(cause: Difference, effect: Difference): number {
+  const comparable = Math.min(1, (2 * cause.harm) / effect.harm);
   if (cause.times && effect.times) {
     const [ours = 0, theirs = 0] = [cause.times, effect.times].map(({ before, during }) => during - before);
-    // An effect does not come long before its cause.
-    const isLate = (cause.period?.startMs ?? -Infinity) > (effect.period?.startMs ?? Infinity) + SLACK_MS;
-    return Math.min(1, (3 * ours) / theirs) / (isLate ? 2 : 1);
+    // A slow tail does not move a median.
+    const covered = Math.min(1, (cause.times.share ?? 1) / (effect.times.share ?? 1));
+    return beginsLater(cause, effect)
+      ? 0
+      : Math.min(1, (3 * ours) / theirs) * comparable * Math.sqrt(covered);
   }
   if (cause.scope === 'circumstance') return cause.measure === 'saturation' ? 1 : 0;
-  return cause.measure === 'traffic' ? 0 : Math.min(1, (2 * cause.harm) / effect.harm);
+  return comparable;
 }
 
 /** A circumstance counts in full if it explains a row, or if its component does harm at the same time. */
@@ -149,11 +192,10 @@ function weighCircumstances(rows: readonly Weighed[], explainers: ReadonlySet<We
   for (const one of rows) {
     const { scope, measure, component, service } = one.row;
     if (scope !== 'circumstance' || explainers.has(one)) continue;
-    const isBeside = ({ row }: Weighed): boolean =>
-      row.scope !== 'circumstance' &&
-      row.measure !== 'traffic' &&
-      (row.component === component || (row.component === service && measure !== 'replica')) &&
-      areConcurrent(row, one.row);
+    const isBeside = (other: Weighed): boolean =>
+      (other.row.scope !== 'circumstance' || explainers.has(other)) &&
+      (other.row.component === component || (other.row.component === service && measure !== 'replica')) &&
+      areConcurrent(other.row, one.row);
     const harm = Math.max(0, ...rows.filter(isBeside).map(({ row }) => row.harm));
     one.weight *= Math.max(ALONE[measure] ?? 0, Math.min(1, harm / ALARMING));
   }
@@ -173,10 +215,12 @@ function suspectOf(rows: readonly Weighed[]): Suspect | [] {
   const [first, ...others] = rows;
   if (first === undefined) return [];
   const { service } = first.row;
-  // Rows of one measure are seldom independent, and further measures count less and less.
-  const measures = firstOfEach(rows, ({ row }) => row.measure);
-  const doubt = measures.reduce((product, { weight }, i) => product * (1 - weight * 0.4 ** i), 1);
-  const comparable = rows.filter(({ weight }) => 2 * weight >= first.weight).map(({ row }) => row.component);
+  // Rows of one measure are seldom independent, unless they are about different requests. Each further one counts half.
+  const measures = firstOfEach(rows, ({ row }) => row.fault ?? row.measure);
+  const doubt = measures.reduce((product, { weight }, i) => product * (1 - weight * 0.5 ** i), 1);
+  const comparable = rows
+    .filter((one) => one === first || (2 * one.weight >= first.weight && one.row.measure !== 'resource'))
+    .map(({ row }) => row.component);
   const stated = rows.find(({ row }) => row.measure === 'state');
   const reasons = distinct(measures, others)
     .slice(1)
@@ -194,8 +238,8 @@ function suspectOf(rows: readonly Weighed[]): Suspect | [] {
 /** The abnormal services are on one host by chance at most this often. A host that is abnormal itself needs less. */
 const HOST_CHANCE = { alone: 0.15, abnormal: 0.6 };
 
-/** Puts a host first if all services that are abnormal by themselves run on it, and others do not. */
-function withSharedHost(suspects: readonly Suspect[], topology: Topology): Suspect[] {
+/** Puts a host first if all services that are abnormal by themselves run on it and began together, and others do not run on it. */
+function withSharedHost(suspects: readonly Suspect[], topology: Topology, { endMs }: Focus): Suspect[] {
   const harmed = suspects.filter(({ reasons }) =>
     reasons.some(({ scope }) => scope === 'own' || scope === 'inclusive'),
   );
@@ -203,7 +247,10 @@ function withSharedHost(suspects: readonly Suspect[], topology: Topology): Suspe
   const hostOf = ({ component }: Suspect): string | undefined => soleItem(topology.hostsOf(component));
   const [first] = abnormal;
   const host = first && hostOf(first);
-  const hosted = abnormal.filter((one) => hostOf(one) === host);
+  const { startMs = 0, endMs: lastMs = endMs } = first?.reasons[0].period ?? {};
+  const isTimely = ({ reasons: [{ period }] }: Suspect): boolean =>
+    (period?.startMs ?? 0) <= startMs + Math.max(SLACK_MS, (lastMs - startMs) / 3);
+  const hosted = abnormal.filter((one) => hostOf(one) === host && isTimely(one));
   if (!first || !host || hosted.length < 2 || hosted.length < 0.75 * abnormal.length) return [...suspects];
   const own = suspects.find(({ component }) => component === host);
   if (topology.shareOn(host) ** (hosted.length - 1) > HOST_CHANCE[own ? 'abnormal' : 'alone'])

@@ -60,7 +60,14 @@ export function traceSuspects(
     loaded.logs.records.map((record): LoggedLine => {
       const template = templates.resolve(record.template);
       const spanId = record.spanId && normalizeId(record.spanId);
-      return { ...record, spanId, isError: record.error, template, text: templates.text(template) };
+      return {
+        ...record,
+        spanId,
+        isError: record.error,
+        isBaseline: loaded !== input.loaded,
+        template,
+        text: templates.text(template),
+      };
     }),
   );
   const skewed = skewedServices(skew).map(

@@ -137,18 +137,17 @@ describe('suspects', () => {
   const ranked = async (all, request = { sinceMs: timeOf(150) }) =>
     (await analyze(all, request)).suspects.map(({ service }) => service);
 
-  it('puts a resource before the latency that callers inherit, and says what moved', async () => {
+  it('puts a resource near its limit before the latency that callers inherit, and says what moved', async () => {
     const all = [
       series('web:latency_ms', step(150, 10, 200)),
       series(
-        'db:cpu_cores',
-        generate(200, (i) => (i < 150 ? 1 : 8)),
+        'db:cpu_percent',
+        generate(200, (i) => (i < 150 ? 10 : 90)),
       ),
     ];
     const answer = await analyze(all, { sinceMs: timeOf(150) });
     expect(answer.suspects).toMatchObject([
-      { service: 'db', why: `cpu_cores rose from 1 to 8 (8x) at ${isoOf(150)}` },
-      { service: 'web' },
+      { service: 'db', why: `cpu_percent rose from 10% to 90% (9x) at ${isoOf(150)}` },
     ]);
     expect(answer.verdict).toContain(
       `weak evidence of a cause: confirm it with analyze_logs or reconstruct_trace around ${isoOf(150)}`,
@@ -181,7 +180,7 @@ describe('suspects', () => {
     it('are not inferred for served calls, or if another service is slow', async () => {
       expect(await ranked(system('server_latency_ms'))).toEqual(['web']);
       const slow = series('cache:server_latency_ms', step(150, 10, 100));
-      expect(await ranked([...system('client_latency_ms'), slow])).toEqual(['web', 'cache']);
+      expect(await ranked([...system('client_latency_ms'), slow])).toEqual(['cache']);
     });
   });
 
@@ -199,10 +198,10 @@ describe('suspects', () => {
     ]);
   });
 
-  it('prefers a fault to a recovery', async () => {
+  it('does not suspect a recovery', async () => {
     expect(
       await ranked([series('a:latency_ms', step(150, 900, 10)), series('b:latency_ms', step(150, 10, 30))]),
-    ).toEqual(['b', 'a']);
+    ).toEqual(['b']);
   });
 
   it('discounts a value that several services share', async () => {

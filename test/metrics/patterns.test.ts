@@ -114,7 +114,7 @@ describe('no suspect', () => {
   it('comes from a gauge that holds a time', async () => {
     const values = generate(200, (i) => (i < 90 ? 0 : timeOf(i - (i % 45)) / 1000));
     expect((await analyze([series('a:last_gc_time_seconds', values)])).suspects).toEqual([]);
-    expect((await analyze([series('a:last_gc_bytes', values)])).suspects).toHaveLength(1);
+    expect((await analyze([series('a:last_flush_bytes', values)])).suspects).toHaveLength(1);
   });
 
   it('comes from random walks, unless one of them jumps', async () => {

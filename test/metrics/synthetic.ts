@@ -1,3 +1,4 @@
+import { SystemMap } from '../../src/system/map.ts';
 /** Seeded series for the tests of the analysis. */
 
 import { analyzeSeries } from '../../src/metrics/analyze-metrics.ts';
@@ -36,6 +37,7 @@ export const metricsOf = (all, isPartial = false) => ({
   series: all,
   warnings: [],
   isPartial,
+  map: new SystemMap(),
 });
 
 export async function analyze(all, request = {}, baseline = undefined) {

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { AttributeTable } from '../../src/requests/attributes.ts';
+import { AttributeTable, isOutcome } from '../../src/requests/attributes.ts';
 
 const roleOf = (name: string) => new AttributeTable().intern(name, 512)?.role;
 
 it.each(['bytes', 'body_bytes_sent', 'http.response.body.size', 'res.contentLength'])(
   'takes %s for an outcome',
-  (name) => expect(roleOf(name)).toBe('outcome'),
+  (name) => expect(isOutcome({ role: roleOf(name) })).toBe(true),
 );
 
 it.each(['bytes_received', 'http.request.body.size', 'reseller.id', 'features.beta'])(

@@ -54,6 +54,8 @@ function survey(plant: (draft: Draft, chance: (share: number) => boolean) => voi
       resource: intern(draft.resource, true),
       callee: undefined,
       isUnanswered: false,
+      status: 0,
+      children: [],
       parent: undefined,
       trace,
       file: 'spans',

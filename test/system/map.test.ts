@@ -72,7 +72,7 @@ describe('an address has one name', () => {
     ['an outside peer', {}, '127.0.0.1', '127.0.0.1:80'],
   ])('in the spans that call %s', async (_, state, address, name) => {
     const files = { ...state, 'spans.json': spansTo(address, 80) };
-    expect((await run(files, 'analyze')).verdict).toContain(`peer=${name} url.path=/levels`);
+    expect((await run(files, 'analyze')).verdict).toContain(`GET ${name}/levels`);
     expect((await run(files, 'trace', '--analyze-flow')).flows.edges).toMatchObject([
       { from: 'web', to: name },
     ]);

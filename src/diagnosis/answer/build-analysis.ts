@@ -1,13 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import type { RowOf } from '../../common/answer-fields.ts';
 import { distinct } from '../../common/collections.ts';
 import type { Omission } from '../../common/omission.ts';
-import type { Suspect } from '../../requests/suspects.ts';
 import { type Conclusion, conclude, isSerious } from '../causes/ranking/conclusions.ts';
 import type { StateDiagnosis } from '../causes/ranking/faults.ts';
 import type { Ranking } from '../causes/ranking/rank.ts';
-import type { Stated } from '../causes/ranking/suspects.ts';
-import { findSuspects } from '../causes/ranking/suspects.ts';
 import type { ClusterTimeline } from '../causes/timeline/timeline.ts';
 import { type Change, isError } from '../changes/change.ts';
 import { type ChangeList, servicesOf } from '../changes/find-changes.ts';
@@ -32,6 +28,7 @@ import { serviceRows } from './service-rows.ts';
 import { findSnapshots } from './snapshot-files.ts';
 import { stateRows } from './state-rows.ts';
 import { logEndings, summarize, withSignals, withState } from './summary.ts';
+import { suspectRows } from './suspects.ts';
 import { templateReport } from './template-report.ts';
 import type { Analysis } from './types.ts';
 import {
@@ -63,8 +60,6 @@ export interface Diagnosis {
 /** The upper limit of `max_findings`. */
 const MAX_FINDINGS = 200;
 const MAX_STEADY = 40;
-const MAX_SUSPECTS = 3;
-const MAX_REASONS = 3;
 const SNAPSHOTS =
   'These files look like state snapshots, not logs. Use compare_state to see whether they differ.';
 const ONLY_ERRORS_WARNING =
@@ -118,9 +113,10 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const steps = [
     ...widerFetch(input.found.captures, episodes[0]?.startMs),
     ...toAgents,
-    ...(selected.some(isSerious) ? [] : stepsWithoutFinding([...changes, ...steady], context)).filter(
-      ({ tool }) => tool !== toAgents[0]?.tool,
-    ),
+    ...(selected.some(isSerious) && !episodes[0]?.first.metric
+      ? []
+      : stepsWithoutFinding([...changes, ...steady], context)
+    ).filter(({ tool }) => tool !== toAgents[0]?.tool),
     ...(snapshots ? [snapshots.step] : []),
   ];
   const peers = peerReports(built.input, input.interval, episodes[0], timelines);
@@ -154,15 +150,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     input.system,
   );
   const objects = stateRows(state);
-  const stated = shown.flatMap((conclusion, i): Stated | [] => {
-    const { title = '', evidence: [first] = [] } = findings[i] ?? {};
-    return first
-      ? { conclusion, why: title.replace(/^unconfirmed: /, ''), file: first.file, line: first.line }
-      : [];
-  });
-  const suspects = findSuspects(changeList, episodes, stated, state, Boolean(request.symptom))
-    .slice(0, MAX_SUSPECTS)
-    .map(suspectRow);
+  const suspects = suspectRows(changeList, episodes, { shown, findings, state }, Boolean(request.symptom));
   const referral = snapshots?.isAllInput ? SNAPSHOTS : undefined;
   const asked = { symptom, nodes: request.nodes ?? [], episode: episodes[0] };
   const services = serviceRows(changeList, asked, input.signals.spans.sampling, built);
@@ -226,12 +214,6 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ...(warnings.length > 0 && { warnings }),
     ...(omissions.length > 0 && { omissions }),
   };
-}
-
-function suspectRow({ component, reasons, suffering }: Suspect, rank: number): RowOf<Analysis['suspects']> {
-  const [{ file, line }] = reasons;
-  const why = distinct(reasons.map((one) => one.why)).slice(0, rank === 0 ? MAX_REASONS : 1);
-  return { component, why, file, line, ...(suffering.length > 0 && { suffering: [...suffering] }) };
 }
 
 /** All warnings. Those that affect the diagnosis come first, since a short answer keeps only the first few. */

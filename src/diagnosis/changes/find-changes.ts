@@ -72,7 +72,7 @@ export interface ChangeList extends Surveys, TracedLines {
 export interface ChangeContext {
   readonly baseline?: Baseline | undefined;
   readonly surveys?: Surveys;
-  readonly map?: SystemMap;
+
   /** What memories say is normal, for this system or others. */
   readonly normals?: readonly KnownNormal[];
 }
@@ -87,7 +87,7 @@ const NO_SURVEYS: Surveys = { requests: undefined, metrics: undefined };
 export function findChanges(
   run: Run,
   requested: Interval = ALL_TIME,
-  { baseline: given, surveys = NO_SURVEYS, normals = [], map = new SystemMap() }: ChangeContext = {},
+  { baseline: given, surveys = NO_SURVEYS, normals = [] }: ChangeContext = {},
 ): (inEpisodes?: ChangeList['inEpisodes']) => ChangeList {
   const input = inputOf(run);
   const ours = lineChanges(loggedKinds(input), input, requested);
@@ -191,7 +191,7 @@ export function findChanges(
     expected,
     kinds,
     table,
-    map,
+    map: run.map ?? new SystemMap(),
     span,
     gapMs,
     profile,

@@ -4,6 +4,7 @@ import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
+import type { SystemMap } from '../../system/map.ts';
 import type { Incarnation } from '../lifecycle/incarnations.ts';
 import type { Lifecycle } from '../lifecycle/lifecycle.ts';
 import { openingOf } from '../lifecycle/startup.ts';
@@ -23,11 +24,12 @@ const MAX_GAP_MS = 300_000;
 export interface Run extends ScannedLogs {
   readonly lifecycles: readonly Lifecycle[];
   readonly work: Work;
+  readonly map?: SystemMap;
   /** When a node that is ready now had finished its first start, by the state. */
   readonly readyMsOf?: ((node: string) => number | undefined) | undefined;
 }
 
-export function inputOf({ scan, built, lifecycles, readyMsOf }: Run): ChangeInput {
+export function inputOf({ scan, built, lifecycles, readyMsOf, map }: Run): ChangeInput {
   const { startMs, endMs, catalog } = built.input;
   const finalId = (templateId: number): number => scan.miner.resolve(templateId);
   const processes = new Map(
@@ -49,7 +51,10 @@ export function inputOf({ scan, built, lifecycles, readyMsOf }: Run): ChangeInpu
     return {
       name: node.name,
       cluster: (resource?.isDeclared && resource.service) || node.cluster,
-      service: resource?.service ?? node.service ?? node.cluster,
+      service:
+        resource?.service ??
+        node.service ??
+        (map?.get(node.name)?.kind === 'service' ? node.name : node.cluster),
       streams: node.streams,
       startMs: activity.firstMs,
       endMs: activity.lastMs,

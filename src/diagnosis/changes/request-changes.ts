@@ -83,7 +83,7 @@ function slowSample(
     origins.find(({ operation, ownMs }) => operation === operations[0] && ownMs >= tookMs) ?? origins[0];
   const { operation, callee, children } = example;
   const way = callee !== undefined && children.length > 0 ? ` on the way to ${callee}` : '';
-  const usual = usualMs === undefined ? '' : `, usually ${duration(usualMs)}`;
+  const usual = usualMs === undefined ? ', a new call' : `, usually ${duration(usualMs)}`;
   return sampleOfRequest(example, `${operation.name} is slow (${duration(tookMs)}${way}${usual})`, traits);
 }
 
@@ -247,7 +247,10 @@ function groupOf(
     callee: 2 * countOf(calls) > countOf(main) ? callee : undefined,
     depth: depth / sampled.length,
     tookMs,
-    usualMs: usualMs !== undefined && usualMs < tookMs ? usualMs : undefined,
+    usualMs:
+      usualMs !== undefined && (FACTORS[0] * usualMs < tookMs || (served[0]?.timeMs ?? 0) < period.startMs)
+        ? usualMs
+        : undefined,
     instances: instancesOf(origins),
     allInstances: fault ? instancesOf(served.filter(({ timeMs }) => contains(period, timeMs))).length : 0,
   };

@@ -26,6 +26,9 @@ import { keptRecords } from './node-logs.ts';
 import { quoteRecord } from './record-text.ts';
 import type { Table } from './values/columns.ts';
 
+/** What the latency and the errors of a service keep of their harm if no trace passes through it. */
+const BESIDE_SPANS = 0.3;
+
 /** The rows of the spans, with what was logged for each request, and those of the metrics. */
 export function surveyRows(
   { requests, metrics }: Surveys,
@@ -34,10 +37,11 @@ export function surveyRows(
 ): Difference[] {
   const traced = new Set([...(requests?.byOperation.keys() ?? [])].map(({ service }) => service));
   // Spans show better than metrics how their service is doing.
-  const measured = (metrics?.table ?? []).filter(
-    ({ measure, scope, service }) =>
-      measure !== 'traffic' && (scope === 'circumstance' || measure === 'state' || !traced.has(service)),
-  );
+  const measured = (metrics?.table ?? []).flatMap((row): Difference | [] => {
+    if (row.measure === 'traffic') return [];
+    if (!requests || row.scope === 'circumstance' || row.measure === 'uptime') return row;
+    return traced.has(row.service) ? [] : { ...row, harm: row.harm * BESIDE_SPANS };
+  });
   return [...(requests ? requestTable(requests, loggedLines(input, templateText)) : []), ...measured];
 }
 
@@ -106,7 +110,8 @@ export function missedLineRows(kinds: readonly LoggedKind[], { nodes, scan }: Ch
         ({ startupEndMs = Infinity, endMs = 0 }) => startupEndMs < startMs && endMs > startMs + TIMEOUT_MS,
       );
       const node = soleItem(running.filter((one) => !logged.has(one)));
-      if (node === undefined) return [];
+      // A line that only a leader logs shows nothing.
+      if (node === undefined || (logged.size < 2 && !writers.some((one) => one.node === node))) return [];
       const sample = scan.sampleFrom(series, startMs);
       const peers = listAndCount([...logged], 2, ({ name }) => name);
       return {

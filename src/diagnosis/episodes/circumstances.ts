@@ -6,7 +6,7 @@ import type { Series } from '../../metrics/series.ts';
 import { serviceOf } from '../../metrics/series.ts';
 import { usualInterval } from '../../metrics/signal.ts';
 import { flatDependencies } from '../../requests/status.ts';
-import { rankSuspects, type Suspect } from '../../requests/suspects.ts';
+import { ALARMING, rankSuspects, type Suspect } from '../../requests/suspects.ts';
 import { isPod, workloadOf } from '../../system/names.ts';
 import { type Change, inTimeOrder, isComplaint } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
@@ -72,17 +72,17 @@ function suspectsOf({ changes, startMs, endMs }: Episode, { table, map, span }: 
   const faults = new Set(
     changes.flatMap(({ requests, requestLines }) => (requests ?? requestLines)?.fault ?? []),
   );
-  const own = new Set(changes.flatMap(({ metric }) => metric?.anomaly.row ?? []));
+  const isOfMetrics = changes.some(({ metric }) => metric);
   const episode = startMs === undefined ? undefined : { startMs, endMs };
   const rows = table.filter((row) => {
     if (row.fault) return faults.has(row.fault);
     const isMeanwhile = !row.period || !episode || overlap(row.period, episode);
     return (
       isMeanwhile &&
-      (row.scope === 'circumstance' || own.size > 0 || (faults.size > 0 && row.measure === 'steps'))
+      (row.scope === 'circumstance' || isOfMetrics || (faults.size > 0 && row.measure === 'steps'))
     );
   });
-  return faults.size + own.size === 0 ? [] : rankSuspects(rows, map, { endMs: span.endMs, episode });
+  return faults.size > 0 || isOfMetrics ? rankSuspects(rows, map, { endMs: span.endMs, episode }) : [];
 }
 
 /** Whether a metric began to move at the onset of an episode. What builds up may begin long before. */
@@ -92,7 +92,7 @@ function movesWith(
   gapMs: number,
 ): boolean {
   const { change, signal, row } = metric?.anomaly ?? {};
-  if (!signal || row?.measure === 'traffic') return false;
+  if (!signal || !row || row.measure === 'traffic' || row.harm < ALARMING) return false;
   if (startMs === undefined || atMs === undefined) return true;
   const slackMs = gapMs + 2 * usualInterval(signal.times);
   const buildsUp = change === 'trend' || change === 'saturation' || row?.measure === 'saturation';
@@ -101,8 +101,11 @@ function movesWith(
 
 /** Errors, latency and saturation come before any other metric. Beside spans, saturation adds most. */
 function worthOfMetric({ metric }: Change, faults: readonly Change[]): number {
-  const { measure, harm = 0 } = metric?.anomaly.row ?? {};
-  return harm + Number(measure !== 'resource') + Number(measure === 'saturation' && faults.length > 0);
+  const { measure, scope, harm = 0 } = metric?.anomaly.row ?? {};
+  const isShownBySpans = scope === 'inclusive' && faults.length > 0;
+  return (
+    harm + (measure === 'resource' ? 0 : isShownBySpans ? 1 : 2) + Number(metric?.anomaly.change === 'trend')
+  );
 }
 
 /** Whether a change has one of some names as a word, or the name of one of their pods or replica sets. */

@@ -1,7 +1,8 @@
 /** Groups changes into episodes and ranks them. It uses no pattern. */
 
 import { groupBy, memoize } from '../../common/collections.ts';
-import { overlap, type Period, unionOf } from '../../common/interval.ts';
+import type { Interval } from '../../common/interval.ts';
+import { ALL_TIME, overlap, type Period, unionOf } from '../../common/interval.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { ALARMING, rankSuspects } from '../../requests/suspects.ts';
 import { type Change, inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
@@ -45,6 +46,8 @@ export function findEpisodes(list: ChangeList, symptom: Symptom): Episode[] {
   const all = changes.filter((one) => {
     const { severity, change, versusBaseline, traffic, ids } = one;
     if (ids) return isBrokenWork(one);
+    // Fewer calls to a store are less work, as when a cache warms up.
+    if (change === 'stopped' && traffic?.requests[0]?.isUnanswered) return false;
     return (
       severity !== 'plain' ||
       (change === 'stopped' && versusBaseline !== 'gone') ||
@@ -99,8 +102,8 @@ export function findEpisodes(list: ChangeList, symptom: Symptom): Episode[] {
         isTested(one) || traced.size === 0 || (one.harm !== 'low' && !traced.has(one.first.service ?? '')),
     ),
   );
-  const joined = new Set(episodes.flatMap(({ circumstances }) => circumstances.metrics));
-  return [...episodes, ...complete(build(metricGroups(list, joined, symptom)))].sort(
+
+  return [...episodes, ...complete(build(metricGroups(list, episodes, symptom)))].sort(
     (a, b) => relevance(b) - relevance(a),
   );
 }
@@ -110,44 +113,59 @@ function completed(episode: Episode, list: ChangeList, symptom: Symptom): Episod
   const circumstances = circumstancesOf(episode, list, symptom);
   const reasons = circumstances.suspects[0]?.reasons ?? [];
   const [first] = reasons.flatMap((row) =>
-    episode.changes.filter(({ requests, metric }) =>
-      row.fault ? requests?.fault === row.fault : metric?.anomaly.row?.why === row.why,
+    episode.changes.filter(({ requests, requestLines, metric }) =>
+      row.fault ? (requests ?? requestLines)?.fault === row.fault : metric?.anomaly.row?.why === row.why,
     ),
   );
-  if (!first?.metric) return { ...episode, circumstances, first: first ?? episode.first };
+  const isEmpty = episode.harm === 'low' && reasons.some(({ measure }) => measure === 'result');
+  if (!first?.metric)
+    return {
+      ...episode,
+      circumstances,
+      first: first ?? episode.first,
+      harm: isEmpty ? 'medium' : episode.harm,
+    };
   const isFelt = episode.changes.some(({ metric }) => metric?.anomaly.row?.scope === 'inclusive');
   return { ...episode, circumstances, first, main: first, harm: isFelt ? 'medium' : 'low' };
 }
 
 /**
- * The metrics of each suspect that no other episode has, with those of the services that suffer from it. Where nothing
- * measures harm, or the symptom names a metric, any suspect will do.
+ * The metrics of each suspect whose time no other episode of its service covers, with the errors and latencies of that
+ * time. Where nothing measures harm, or the symptom names a metric, any suspect will do.
  */
 function metricGroups(
   { changes, table, map, span, requests }: ChangeList,
-  joined: ReadonlySet<Change>,
+  others: readonly Episode[],
   symptom: Symptom,
 ): Change[][] {
+  const joined = new Set(others.flatMap(({ circumstances }) => circumstances.metrics));
   const left = new Set(changes.filter((one) => one.metric && !joined.has(one)));
   const rows = table.filter(({ fault, measure }) => !fault && measure !== 'steps');
   const isBlind = !requests && rows.every(({ scope }) => scope === 'circumstance');
-  const groups: Change[][] = [];
-  for (const { score, reasons, suffering } of left.size > 0 ? rankSuspects(rows, map, span) : []) {
-    const [{ period }] = reasons;
-    const members = [...left].filter(({ metric, service = '' }) => {
-      const { row } = metric?.anomaly ?? {};
-      const isMeanwhile = row?.period && period && overlap(row.period, period);
+  const covered = others.filter(
+    ({ circumstances }) => circumstances.metrics.length + circumstances.suspects.length > 0,
+  );
+  const periods: Interval[] = [];
+  return (left.size > 0 ? rankSuspects(rows, map, span) : []).flatMap(({ service, score, reasons }) => {
+    const [{ period = ALL_TIME }] = reasons;
+    const isCovered =
+      periods.some((one) => overlap(one, period)) ||
+      covered.some(
+        ({ nodes, startMs = 0, endMs }) => nodes.includes(service) && overlap({ startMs, endMs }, period),
+      );
+    const isReason = ({ metric }: Change): boolean =>
+      reasons.some(({ why }) => why === metric?.anomaly.row?.why);
+    const members = [...left].filter((one) => {
+      const { scope, harm = 0, period: own = ALL_TIME } = one.metric?.anomaly.row ?? {};
       return (
-        isMeanwhile && (reasons.includes(row) || (row.scope === 'inclusive' && suffering.includes(service)))
+        overlap(own, period) && (isReason(one) || (scope === 'inclusive' && !requests && 2 * harm >= score))
       );
     });
     const isAsked = members.some(({ sample }) => symptom.names(sample.message));
-    const isOwn = members.some(({ metric }) => reasons.some((row) => row === metric?.anomaly.row));
-    if (!isOwn || !(score >= ALARMING || isBlind || isAsked)) continue;
-    for (const one of members) left.delete(one);
-    groups.push(members);
-  }
-  return groups;
+    if (isCovered || !members.some(isReason) || !(score >= ALARMING || isBlind || isAsked)) return [];
+    periods.push(period);
+    return [members];
+  });
 }
 
 /** Whether an episode shows more than the stray errors that any busy service has. */

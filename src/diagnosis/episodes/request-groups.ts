@@ -84,7 +84,7 @@ function areLinked(a: Change, b: Change): boolean {
       more.callers.includes(rare.service ?? ''))
   )
     return true;
-  if (ours.callee !== undefined && ours.callee === theirs.callee && ours.problem === theirs.problem)
-    return true;
+  const isOfOnePlace = originsOf(a).includes(theirs.callee ?? '') || originsOf(b).includes(ours.callee ?? '');
+  if (isOfOnePlace && ours.problem === theirs.problem) return true;
   return ours.problem !== theirs.problem && ours.operations[0] === theirs.operations[0];
 }

@@ -2,8 +2,8 @@
 
 import { countBelow } from '../../common/binary-search.ts';
 import { groupBy } from '../../common/collections.ts';
-import { quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
-import { concatenate, stepSpread } from '../../common/statistics/robust.ts';
+import { median, quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
+import { concatenate, densestInterval, stepSpread } from '../../common/statistics/robust.ts';
 import type { Difference } from '../../requests/difference.ts';
 import { fullScaleOf } from '../metric-names.ts';
 import {
@@ -116,9 +116,15 @@ export function findLevelChange(subject: Subject, alpha: number): Anomaly | unde
   const isOldTrend =
     found?.change === 'trend' && isContinuous && baseline && findTrend(baseline.values, sensitivity);
   const isChance = found?.isSignificant && !subject.reference && isRandomWalk(history.values, alpha);
-  if (found?.isSignificant && !isOldTrend && !isChance) return found;
+  // The fall from a cold start may be larger than the fault that follows it.
+  const isSettling =
+    found !== undefined && (found.during ?? 0) < found.before === found.start > (window.times[0] ?? 0);
+  if (found?.isSignificant && !isOldTrend && !isChance) return (isSettling && severalfold(subject)) || found;
   return (
-    wholeTrend(subject, sensitivity) ?? thinnedSpike(subject, sensitivity) ?? (isChance ? undefined : found)
+    severalfold(subject) ??
+    wholeTrend(subject, sensitivity) ??
+    thinnedSpike(subject, sensitivity) ??
+    (isChance ? undefined : found)
   );
 }
 
@@ -218,6 +224,36 @@ function scoreOf(
   const relative = Math.abs(during - before) / Math.min(magnitude(before), magnitude(during));
   const unusual = Math.log1p(sigmas) / (Math.log1p(sigmas) + 1);
   return unusual * (1 - 1 / (1 + 2 * Math.sqrt(Math.min(relative, 100))));
+}
+
+/** A plateau is this many times the level before it, and holds this share of the points above its threshold. */
+const PLATEAU = { factor: 4, share: 0.75, points: 5 };
+
+/**
+ * A latency that stays at several times its earlier level. Latencies vary by factors, and percentiles over a sliding
+ * window ramp so smoothly that the tests on differences take them for a random walk.
+ */
+function severalfold(subject: Subject): Anomaly | undefined {
+  const { signal, window, baseline } = subject;
+  const { values, sorted } = window;
+  const low = baseline ? median(baseline.values) : quantileOfSorted(sorted, 0.25);
+  const high = quantileOfSorted(sorted, 0.85);
+  if (signal.role !== 'latency' || !(low > 0) || high < PLATEAU.factor * low) return undefined;
+  const limit = Math.sqrt(low * high);
+  const { from, to } = densestInterval(values, limit, 1);
+  const earlier = (baseline?.values ?? values.subarray(0, from)).slice(-Math.max(PLATEAU.points, to - from));
+  const shareAbove = (some: Float64Array): number =>
+    some.filter((value) => value > limit).length / some.length;
+  const [before, during] = [median(earlier), median(values.subarray(from, to))];
+  const isClear =
+    Math.min(earlier.length, to - from) >= PLATEAU.points &&
+    to - from >= PLATEAU.share * shareAbove(values) * values.length &&
+    shareAbove(earlier) <= 1 - PLATEAU.share &&
+    during >= PLATEAU.factor * before;
+  const score = 0.9 - before / during;
+  return isClear
+    ? { signal, change: 'step', ...spanOf(window, from, to), before, during, score, isSignificant: true }
+    : undefined;
 }
 
 /** A trend over the window and the time before it, or one that the baseline files do not have. */

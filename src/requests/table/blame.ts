@@ -61,7 +61,7 @@ export function blameFor(bad: readonly [Request, ...Request[]], seen: RequestSur
   }
   if (outcome !== 'failed') {
     const odds = calleeOdds(bad, seen.calls, usual);
-    const [own, part] = odds >= 1 ? [OTHER_END / odds, 1] : [1, OTHER_END * odds];
+    const [own, part] = odds >= 1 ? [OTHER_END / odds ** 2, 1] : [1, OTHER_END * odds ** 2];
     return divide(callee, ` in transit to ${quote(callee)}`, own, part);
   }
   const late = bad.filter((call) => call.children.some((one) => one.durationMs > call.durationMs));

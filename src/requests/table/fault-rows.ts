@@ -268,14 +268,14 @@ function sufferersOf(origins: readonly Request[], problem: Problem): string[] {
   return [...services];
 }
 
-/** A rejection, and a failure that is absorbed before it reaches the entry, hurt half as much as a failed request. */
-const MILD = 0.5;
+/** How much each kind of request hurts, against one that fails at its entry. They are chosen, not fitted. */
+const HURT = { absorbed: 0.8, empty: 0.7, queued: 0.7, rejected: 0.5, retried: 0.5 };
 
 function readErrors(origins: Origins): Reading {
   const [{ outcome, isPoolWait }] = origins;
-  if (outcome === 'rejected') return { measure: 'rejections', verb: 'are rejected', hurt: MILD };
+  if (outcome === 'rejected') return { measure: 'rejections', verb: 'are rejected', hurt: HURT.rejected };
   const felt = origins.filter((one) => entryOf(one).outcome !== 'ok').length / origins.length;
-  const hurt = MILD + (1 - MILD) * felt;
+  const hurt = HURT.absorbed + (1 - HURT.absorbed) * felt;
   return isPoolWait
     ? { measure: 'pool', verb: 'get no connection from its own pool', hurt }
     : { measure: 'errors', verb: 'fail', hurt };
@@ -286,15 +286,23 @@ const INSTANT_MS = 50;
 
 function hurtOfDelay(origins: Origins, addedMs: number): number {
   const wholeMs = medianOf(origins, (one) => entryOf(one).durationMs);
-  return Math.sqrt(Math.max(0, addedMs) / (Math.max(wholeMs || 0, addedMs) + INSTANT_MS));
+  return Math.cbrt(Math.max(0, addedMs) / (Math.max(wholeMs || 0, addedMs) + INSTANT_MS));
 }
 
-function readSlowness(origins: Origins, { against }: Excess, { usual }: RequestSurvey): Reading {
+function readSlowness(
+  origins: Origins,
+  { against, period }: Excess,
+  { usual, byOperation }: RequestSurvey,
+): Reading {
   const [{ operation, isPoolWait, callee, isUnanswered, children }] = origins;
   const during = medianOf(origins, ({ ownMs }) => ownMs);
-  const before = against === 'other calls' ? 0 : usual(operation).ownMs;
+  const isNew =
+    period !== undefined &&
+    (byOperation.get(operation)?.[0]?.timeMs ?? 0) >= period.startMs &&
+    2 * usual(operation).ownMs > during;
+  const before = against === 'other calls' || isNew ? 0 : usual(operation).ownMs;
   const repeats = origins.length / new Set(origins.map(({ trace }) => trace)).size;
-  const amounts = `${duration(during)}${against === 'other calls' ? '' : ` (usually ${duration(before)})`}`;
+  const amounts = `${duration(during)}${against === 'other calls' ? '' : isNew ? ' (a new call)' : ` (usually ${duration(before)})`}`;
   const common = { hurt: hurtOfDelay(origins, (during - before) * repeats), times: { before, during } };
   if (isPoolWait) return { ...common, measure: 'pool', verb: `wait ${amounts} for its own pool` };
   if (callee !== undefined && !isUnanswered && children.length > 0)
@@ -306,10 +314,14 @@ function readAmount(problem: Problem, origins: Origins, amount: Amount, { usual 
   const during = medianOf(origins, amount.of);
   const name = quote(amount.name);
   if (problem === 'empty')
-    return { measure: 'result', verb: `succeed with ${name}=${during} (usually ${amount.usual})`, hurt: 0.7 };
+    return {
+      measure: 'result',
+      verb: `succeed with ${name}=${during} (usually ${amount.usual})`,
+      hurt: HURT.empty,
+    };
   if (problem === 'queued') {
     const verb = `wait ${duration(during)} in their queue (usually ${duration(amount.usual)})`;
-    return { measure: 'queue', verb, hurt: 0.7 * (1 - amount.usual / during), scope: 'inclusive' };
+    return { measure: 'queue', verb, hurt: HURT.queued * (1 - amount.usual / during), scope: 'inclusive' };
   }
   const calls = evenSample(origins, MAX_SAMPLED)
     .flatMap(stepsIn)
@@ -320,6 +332,6 @@ function readAmount(problem: Problem, origins: Origins, amount: Amount, { usual 
     measure: 'calls',
     verb: `${isRetry ? 'retry: they make' : 'make'} ${during} ${plural(during, 'call', 'calls')} per request (usually ${amount.usual}) of ${name}`,
     // Retries answer a fault of the callee, and add to it.
-    ...(isRetry ? { hurt: MILD, scope: 'inclusive' } : { hurt: hurtOfDelay(origins, addedMs) }),
+    ...(isRetry ? { hurt: HURT.retried, scope: 'inclusive' } : { hurt: hurtOfDelay(origins, addedMs) }),
   };
 }

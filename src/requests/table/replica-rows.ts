@@ -22,33 +22,41 @@ export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
     const replicas = [...groupBy(served, instanceOf)].flatMap(([instance, own]) =>
       instance !== undefined && own.length >= 2 * MIN_REQUESTS ? { instance, own } : [],
     );
-    const names =
-      replicas.length > 1 ? (served.at(-1)?.attributes ?? []).filter(({ role }) => role === 'request') : [];
-    return names.flatMap(({ name }) => {
-      const constantIn = (some: readonly Request[]): string | undefined =>
-        soleItem(distinct(some.map(({ attributes }) => attributes.find((one) => one.name === name)?.value)));
-      const first = constantIn(replicas.flatMap(({ own }) => own.slice(0, MIN_REQUESTS)));
-      const latest = replicas.map(({ own }) => constantIn(own.slice(-Math.min(LATEST, own.length >> 1))));
-      if (first === undefined || latest.includes(undefined)) return [];
-      return replicas.flatMap(({ instance, own }, i): Difference | [] => {
-        const others = distinct(latest.toSpliced(i, 1));
-        const { file = '', line = 0 } = own.at(-1) ?? {};
-        if (others.includes(latest[i])) return [];
-        const [ours, theirs] = [latest[i], others[0]].map((value) => quote(`${name}=${value}`));
-        const why = `it ${latest[i] === first ? 'still ' : ''}reports ${ours}, its peers ${theirs}`;
-        return {
-          measure: 'replica',
-          component: instance,
-          service,
-          harm: REPLICA_HARM,
-          scope: 'circumstance',
-          period: undefined,
-          why,
-          file,
-          line,
+    const attributes = replicas.length > 1 ? served.slice(-LATEST).flatMap((one) => one.attributes) : [];
+    return distinct(attributes.flatMap(({ name, role }) => (role === 'request' ? name : []))).flatMap(
+      (name) => {
+        const read = ({ attributes }: Request): string | undefined =>
+          attributes.find((one) => one.name === name)?.value;
+        const constantIn = (some: readonly Request[]): string | undefined =>
+          soleItem(distinct(some.flatMap((one) => read(one) ?? [])));
+        const first = constantIn(replicas.flatMap(({ own }) => own.slice(0, MIN_REQUESTS)));
+        const latest = replicas.map(({ own }) => constantIn(own.slice(-Math.min(LATEST, own.length >> 1))));
+        if (first === undefined || latest.includes(undefined)) return [];
+        const period = {
+          startMs: served.find((one) => (read(one) ?? first) !== first)?.timeMs ?? 0,
+          endMs: undefined,
         };
-      });
-    });
+        return replicas.flatMap(({ instance, own }, i): Difference | [] => {
+          const others = distinct(latest.toSpliced(i, 1));
+          const { file = '', line = 0 } = own.at(-1) ?? {};
+          if (others.includes(latest[i])) return [];
+          const [ours, theirs] = [latest[i], others[0]].map((value) => quote(`${name}=${value}`));
+          // Of two that differ, the one that missed a change is the likelier one.
+          const why = `it ${latest[i] === first ? 'still ' : ''}reports ${ours}, its peers ${theirs}`;
+          return {
+            measure: 'replica',
+            component: instance,
+            service,
+            harm: REPLICA_HARM * (latest[i] === first ? 1 : 0.8),
+            scope: 'circumstance',
+            period,
+            why,
+            file,
+            line,
+          };
+        });
+      },
+    );
   });
   return firstOfEach(rows, ({ component, why }) => `${component} ${why}`);
 }

@@ -4,15 +4,26 @@ import type { Difference } from '../difference.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { faultRows } from './fault-rows.ts';
 import { replicaRows } from './replica-rows.ts';
-import type { LoggedLine } from './steps.ts';
+import type { LoggedLine, WentWrong } from './steps.ts';
 import { missingCallRows, statementRows } from './steps.ts';
 
 /** @param lines the log records with the ids of their traces */
 export function requestTable(survey: RequestSurvey, lines: readonly LoggedLine[] = []): Difference[] {
+  const erring = new Set([
+    ...lines.flatMap(({ isError, traceId }) => (isError ? traceId : [])),
+    ...survey.requests.flatMap(({ outcome, trace }) => (outcome === 'failed' ? (trace.id ?? []) : [])),
+  ]);
+  const wentWrong: WentWrong = (requests) =>
+    2 * requests.filter(({ trace }) => erring.has(trace.id ?? '')).length > requests.length;
+  // Requests that used to fail early make more calls once they succeed.
+  const isRecovery = ({ measure, fault }: Difference): boolean =>
+    measure === 'calls' &&
+    fault !== undefined &&
+    wentWrong(fault.all.filter(({ timeMs }) => timeMs < fault.startMs));
   // A release changes what is called and logged, and does no harm by that alone.
   const released = new Set(survey.rollouts.map(({ first }) => first.operation.service));
-  const steps = [...missingCallRows(survey), ...statementRows(survey, lines)].map(
+  const steps = [...missingCallRows(survey, wentWrong), ...statementRows(survey, lines, wentWrong)].map(
     (row): Difference => (released.has(row.service) ? { ...row, scope: 'circumstance' } : row),
   );
-  return [...faultRows(survey), ...steps, ...replicaRows(survey)];
+  return [...faultRows(survey).filter((row) => !isRecovery(row)), ...steps, ...replicaRows(survey)];
 }

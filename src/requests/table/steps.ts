@@ -26,12 +26,12 @@ const HARMLESS = 0.45;
 const NEARLY_ALL = 0.9;
 
 /** Calls and messages that belong to the work of an operation, and are missing from requests that succeed. */
-export function missingCallRows({ byOperation }: RequestSurvey): Difference[] {
+export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentWrong): Difference[] {
   const childrenOf = ({ children }: Request): Operation[] => children.map((one) => one.operation);
   const series = [...byOperation.values()].flatMap((all) => {
     const done = all.filter(({ outcome }) => outcome === 'ok');
     const called = holders(done, childrenOf);
-    return called.map(([child, own]) => ({ done, called, child, own }));
+    return called.flatMap(([child, own]) => (wentWrong([...own]) ? [] : { done, called, child, own }));
   });
   return series.flatMap(({ done, called, child, own }): Difference | [] => {
     const { service, name } = child;
@@ -69,6 +69,9 @@ function rowOf(
   return { measure: 'steps', component: service, service, harm, scope: 'own', period, why, file, line };
 }
 
+/** Whether most of some requests are in traces with an error. What only those do is not missed when it ends. */
+export type WentWrong = (requests: readonly Request[]) => boolean;
+
 /** A log record with the ids of its trace. */
 export interface LoggedLine {
   /** Normalized, as the span id is. */
@@ -76,6 +79,7 @@ export interface LoggedLine {
   readonly spanId: string | undefined;
   readonly service: string;
   readonly isError: boolean;
+  readonly isBaseline?: boolean;
   /** The id and the text of its template. */
   readonly template: number;
   readonly text: string;
@@ -88,7 +92,9 @@ function byRequest(requests: readonly Request[], lines: readonly LoggedLine[]): 
   const traces = groupBy(lines, ({ traceId }): string | undefined => traceId);
   const logged = new Map<Request, LoggedLine[]>();
   for (const trace of new Set(requests.map((one) => one.trace))) {
-    const own = traces.get(trace.id) ?? [];
+    const own = (traces.get(trace.id) ?? []).filter(
+      ({ isBaseline = false }) => isBaseline === trace.isBaseline,
+    );
     const bySpan = new Map(own.length > 0 ? trace.requests.map((one) => [one.spanId, one]) : []);
     const byService = once(() => groupBy(trace.requests, ({ operation }) => operation.service));
     for (const line of own) {
@@ -108,6 +114,7 @@ const ANY = -1;
 export function statementRows(
   { byOperation, requests }: RequestSurvey,
   lines: readonly LoggedLine[],
+  wentWrong: WentWrong,
 ): Difference[] {
   const logged = byRequest(requests, lines);
   const isCovered = coverage([...logged.keys()]);
@@ -146,7 +153,8 @@ export function statementRows(
     };
     const tried = 2 * series.length;
     const began = id === ANY ? undefined : findRise(counted, (one) => own.has(one) && isOwnNews(one), tried);
-    const ceased = errors.has(id) ? undefined : findRise(sampled, (one) => !own.has(one), tried);
+    const ceased =
+      errors.has(id) || wentWrong([...own]) ? undefined : findRise(sampled, (one) => !own.has(one), tried);
     return [
       change(began, `log ${text}`, errors.has(id) ? LOGGED_ERROR : HARMLESS),
       change(ceased, `do not log ${text}`, HARMLESS),

@@ -101,7 +101,7 @@ describe('analyze_logs', { timeout: 60_000 }, () => {
 
   it('accepts a service without logs in `nodes`', async () => {
     const { findings } = await answerFor({ 'a.json': jaeger(600, 400) }, { nodes: ['notary'] });
-    expect(findings[0]?.culprits).toEqual(['notary']);
+    expect(findings[0]?.culprits).toEqual(['notary-1']);
   });
 
   it('masks secrets in attributes', async () => {

@@ -119,8 +119,7 @@ function capState(
     suspects: omitted.head('suspects', suspects, caps.suspects).map(({ why, suffering, ...row }) => ({
       ...row,
       component: quoteLine(row.component, caps.quote),
-      // The findings and the objects have the reason in full.
-      why: why.map((text) => quoteLine(text, caps.details ? caps.prose : caps.quote / 2)),
+      why: why.slice(0, caps.details ? undefined : 2).map((text) => quoteLine(text, caps.prose)),
       ...(suffering && { suffering: omitted.head('node names', suffering, caps.names) }),
     })),
     objects: omitted

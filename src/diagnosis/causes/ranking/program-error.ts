@@ -32,7 +32,7 @@ export function programError(
   const { first, suspect, changes, background, isOngoing, harm } = episode;
   const nodes = new Map(timelines.flatMap((timeline) => timeline.nodes.map((node) => [node.name, node])));
   // A service may have spans and no log.
-  const [blamed] = first.requests || first.metric ? episode.circumstances.suspects : [];
+  const [blamed] = episode.circumstances.suspects;
   for (const name of [...episode.nodes, ...(blamed ? [blamed.component] : [])])
     if (!nodes.has(name))
       nodes.set(name, { name, cluster: name, streams: [], hosts: new Set(), ports: new Set() });
@@ -107,9 +107,9 @@ function requestClaim(
   { first, startMs = 0, circumstances }: Episode,
   common: MessageData,
 ): Claim | undefined {
-  const { requests, metric, selectors = [] } = first;
-  if (!requests && !metric) return undefined;
-  const { during, usual } = requests?.fault ?? {};
+  const { requests, requestLines, metric, selectors = [] } = first;
+  if (!requests && circumstances.suspects.length === 0) return undefined;
+  const { during, usual } = (requests ?? requestLines)?.fault ?? {};
   const release = circumstances.deployments.find(
     ({ value, startMs: atMs = 0 }) =>
       atMs <= startMs &&
@@ -117,7 +117,7 @@ function requestClaim(
   );
   const data = {
     ...common,
-    count: requests && first.count,
+    count: metric ? undefined : first.count,
     metric: metric !== undefined,
     among: during?.all,
     usual: usual && percent(shareOf(usual)),

@@ -1,29 +1,40 @@
 /** Puts broken objects, silent nodes and the culprits of findings beside the table, and ranks them all. */
 
-import { distinct, soleItem } from '../../../common/collections.ts';
-import { clock } from '../../../common/format-numbers.ts';
-import { listAndCount } from '../../../common/shorten.ts';
-import type { Difference } from '../../../requests/difference.ts';
-import { ALARMING, rankSuspects, type Suspect } from '../../../requests/suspects.ts';
-import type { SystemMap } from '../../../system/map.ts';
-import { componentName, hasOwnLog } from '../../../system/node.ts';
-import { WORKLOADS } from '../../../system/objects/cluster.ts';
-import type { Fault } from '../../../system/objects/find-problems.ts';
-import type { ChangeList } from '../../changes/find-changes.ts';
-import type { Episode } from '../../episodes/episode.ts';
-import type { Conclusion } from './conclusions.ts';
-import { isSerious } from './conclusions.ts';
-import type { StateDiagnosis } from './faults.ts';
-import { chainOf } from './ranked.ts';
+import type { RowOf } from '../../common/answer-fields.ts';
+import { distinct, soleItem } from '../../common/collections.ts';
+import { clock } from '../../common/format-numbers.ts';
+import { listAndCount } from '../../common/shorten.ts';
+import type { Difference } from '../../requests/difference.ts';
+import { ALARMING, rankSuspects, type Suspect } from '../../requests/suspects.ts';
+import type { SystemMap } from '../../system/map.ts';
+import { componentName, hasOwnLog } from '../../system/node.ts';
+import { WORKLOADS } from '../../system/objects/cluster.ts';
+import type { Fault } from '../../system/objects/find-problems.ts';
+import type { Conclusion } from '../causes/ranking/conclusions.ts';
+import { isSerious } from '../causes/ranking/conclusions.ts';
+import type { StateDiagnosis } from '../causes/ranking/faults.ts';
+import { chainOf } from '../causes/ranking/ranked.ts';
+import type { ChangeList } from '../changes/find-changes.ts';
+import type { Episode } from '../episodes/episode.ts';
+import type { Analysis, Finding } from './types.ts';
 
 /** A conclusion with its sentence and its first line. */
-export interface Stated {
+interface Stated {
   readonly conclusion: Conclusion;
   readonly why: string;
   readonly file: string;
   readonly line: number;
 }
 
+/** The findings that an answer lists, and the state that some of them are about. */
+interface Causes {
+  readonly shown: readonly Conclusion[];
+  readonly findings: readonly Finding[];
+  readonly state: StateDiagnosis | undefined;
+}
+
+const MAX_SUSPECTS = 3;
+const MAX_REASONS = 3;
 const NAMES_SHOWN = 8;
 /** They are chosen, not fitted. `unconfirmed` is added to half of a finding's confidence. */
 const HARM = { unconfirmed: 0.3, unexplained: 0.3, silent: 0.35, later: 0.6, otherEpisode: 0.5 };
@@ -33,30 +44,35 @@ const HARM = { unconfirmed: 0.3, unexplained: 0.3, silent: 0.35, later: 0.6, oth
  * difference that can explain one.
  * @param episodes those that the answer lists
  */
-export function findSuspects(
+export function suspectRows(
   { table, map, span }: ChangeList,
   episodes: readonly Episode[],
-  stated: readonly Stated[],
-  state: StateDiagnosis | undefined,
+  { shown, findings: worded, state }: Causes,
   hasSymptom: boolean,
-): Suspect[] {
+): RowOf<Analysis['suspects']>[] {
+  const stated = shown.flatMap((conclusion, i): Stated | [] => {
+    const { title = '', evidence: [first] = [] } = worded[i] ?? {};
+    return first
+      ? { conclusion, why: title.replace(/^unconfirmed: /, ''), file: first.file, line: first.line }
+      : [];
+  });
   const [first] = episodes;
   const incident =
     first && first.background !== 'startup' && first.background !== 'stray' && first.harm !== 'low'
       ? first
       : undefined;
-  const conclusions = stated.map(({ conclusion }) => conclusion);
+
   const findings = stated.flatMap((one, i): Difference | [] => {
     const { ranked, role, culprits, interval } = one.conclusion;
     const { fault, candidate } = ranked.lead;
     const isFirm = ranked.isConfirmed || fault !== undefined;
     const counts =
-      i === 0
+      i === 0 || ranked.isLead
         ? isFirm || incident || ranked.severity !== 'medium'
         : fault || (isFirm && interval.endMs === undefined);
     const isRow = candidate.message.id === 'requests';
     return role === 'root-cause' && isSerious(ranked) && counts && !isRow && culprits.length > 0
-      ? findingRow(one, i, conclusions, map, state)
+      ? findingRow(one, i, shown, map, state)
       : [];
   });
   const own = new Set(first?.circumstances.suspects.flatMap(({ reasons }) => reasons));
@@ -68,18 +84,22 @@ export function findSuspects(
       return { ...row, harm: row.harm * HARM.otherEpisode };
     return listed.has(row) || row.scope === 'circumstance' || (hasSymptom && !row.fault) ? row : [];
   });
-  const isAsked = first?.fitsSymptom || first === incident;
+  // An episode of metrics is itself a result of this ranking.
+  const isAsked = (first?.fitsSymptom || first === incident) && !first?.first.metric;
   const episode =
     isAsked && first?.startMs !== undefined ? { startMs: first.startMs, endMs: first.endMs } : undefined;
   const suspects = rankSuspects([...findings, ...silentRows(incident, map), ...rows], map, {
     endMs: span.endMs,
     episode,
   });
-  return suspects.filter(({ score }) => score >= ALARMING || (suspects[0]?.score ?? 0) >= 2 * ALARMING);
+  const { score: best = 0 } = suspects[0] ?? {};
+  const isOfEpisode = suspects[0]?.reasons.some((row) => listed.has(row)) && first?.fitsSymptom;
+  const named = best >= ALARMING || isOfEpisode ? suspects.filter(({ score }) => 4 * score >= best) : [];
+  return named.slice(0, MAX_SUSPECTS).map(suspectRow);
 }
 
 function findingRow(
-  { conclusion: { ranked, culprits, nodes, confidence }, ...place }: Stated,
+  { conclusion: { ranked, culprits, nodes, confidence, interval }, ...place }: Stated,
   position: number,
   conclusions: readonly Conclusion[],
   map: SystemMap,
@@ -106,8 +126,7 @@ function findingRow(
     service: soleItem(services) ?? component,
     harm: harm * HARM.later ** Math.min(position, 2),
     scope: isUnexplained ? 'inclusive' : 'own',
-    // The order of the findings has allowed for their times.
-    period: undefined,
+    period: ranked.isConfirmed || fault || ranked.isLead ? undefined : interval,
     suffering: distinct(names.map((name) => map.serviceOf(name))).filter((name) => !services.includes(name)),
     ...place,
   };
@@ -148,4 +167,18 @@ function componentOf({
   if (COMPONENTS.has(kind)) return users;
   if (kind === 'Unit') return users === name ? name : `${name} on ${users}`;
   return users === name ? `${kind} ${name}` : `${kind} ${name} of ${users}`;
+}
+
+function suspectRow(
+  { component, reasons, suffering }: Suspect,
+  rank: number,
+  all: readonly Suspect[],
+): RowOf<Analysis['suspects']> {
+  const [{ file, line }] = reasons;
+  const isOtherEnd = ({ scope, why }: Difference): boolean =>
+    scope === 'other-end' && all[0]?.reasons.some((one) => one.why === why) === true && rank > 0;
+  const why = distinct(
+    reasons.map((one) => (isOtherEnd(one) ? 'it is the other end of those calls' : one.why)),
+  ).slice(0, rank === 0 ? MAX_REASONS : 1);
+  return { component, why, file, line, ...(suffering.length > 0 && { suffering: [...suffering] }) };
 }
