@@ -362,7 +362,7 @@ function isSameFault(a: BadRequests, b: BadRequests, test: Test): boolean {
   const [one, other] = [mainError(a.origins), mainError(b.origins)];
   const isReworded = test.isMixed && ours === theirs && one.status === other.status;
   if (isRefusal(a.problem) && !areAlike(one, other) && !isReworded) return false;
-  if (a.amount && ours !== theirs) return false;
+  if (ours !== theirs && (a.amount || (a.problem === 'slow' && one.callee !== other.callee))) return false;
   // The requests that an operation serves and those that wait for it cannot be counted together.
   if ((a.all[0]?.operation.service === ours.service) !== (b.all[0]?.operation.service === ours.service))
     return false;

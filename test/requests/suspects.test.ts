@@ -282,9 +282,10 @@ describe('suspects without a baseline', () => {
     expect(always?.score).toBeGreaterThan(0.7);
     const [once] = await rank(shop(4, (i) => (i === 1 ? { stock: { error: 'no such row' } } : {})));
     expect(once?.why).toBe('1 of 4 stock do stock requests fail ("no such row") (not significant)');
-    expect((await suspectsOf(shop(60, (i) => (i % 6 === 0 ? { bank: { silent: true } } : {}))))[0]).toBe(
-      'bank',
-    );
+  });
+
+  it('leave out steady errors that hit a small part of the work', async () => {
+    expect(await rank(shop(60, (i) => (i % 6 === 0 ? { bank: { silent: true } } : {})))).toEqual([]);
   });
 
   it('include a callee that was always far slower to reach than the others', async () => {

@@ -8,7 +8,7 @@ import type { ClusterTimeline } from '../causes/timeline/timeline.ts';
 import { type Change, isError } from '../changes/change.ts';
 import { type ChangeList, servicesOf } from '../changes/find-changes.ts';
 import { preludeOf, steadyByImportance, unlike } from '../episodes/choose-lines.ts';
-import { type Episode, standsOut } from '../episodes/episode.ts';
+import { type Episode, MIN_FIT, standsOut } from '../episodes/episode.ts';
 import type { Symptom } from '../episodes/symptom.ts';
 import { LONG_TIMEOUT_MS } from '../read/time-scales.ts';
 import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
@@ -172,6 +172,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
       prelude,
       changes,
       steady,
+      asked: steady.find((one) => symptom.fit(one) >= MIN_FIT && !episodes[0]?.changes.includes(one)),
       expected: changeList.expected,
       remembered: changeList.remembered.baseline,
       ...lead,

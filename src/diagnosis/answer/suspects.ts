@@ -57,10 +57,10 @@ export function suspectRows(
       : [];
   });
   const [first] = episodes;
+  // Healthy runs have errors that pass by themselves.
+  const isHarmful = first?.harm === 'high' || (first?.harm === 'medium' && (first.isOngoing || hasSymptom));
   const incident =
-    first && first.background !== 'startup' && first.background !== 'stray' && first.harm !== 'low'
-      ? first
-      : undefined;
+    isHarmful && first.background !== 'startup' && first.background !== 'stray' ? first : undefined;
 
   const findings = stated.flatMap((one, i): Difference | [] => {
     const { ranked, role, culprits, interval } = one.conclusion;
@@ -136,7 +136,7 @@ function findingRow(
 function silentRows(episode: Episode | undefined, map: SystemMap): Difference[] {
   const { event, nodes: [node] = [], sample, startMs, endMs } = episode?.suspect ?? {};
   if (!sample || node === undefined || startMs === undefined || event === 'shutdown') return [];
-  const why = `it ${event === 'exited' ? 'exited' : 'stopped logging'} at ${clock(startMs)}, before others complained`;
+  const why = `it ${event === 'exited' ? 'exited' : 'fell silent'} at ${clock(startMs)}, before others complained`;
   const { file, line } = sample;
   return [
     {

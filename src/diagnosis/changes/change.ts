@@ -87,8 +87,7 @@ export interface RequestGroup {
   readonly callers: readonly string[];
   /** What most of them called. */
   readonly callee: string | undefined;
-  /** The mean number of requests above them. */
-  readonly depth: number;
+
   /** The median time that they spent themselves, and the usual one if it is far less. */
   readonly tookMs: number;
   readonly usualMs: number | undefined;

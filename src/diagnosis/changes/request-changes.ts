@@ -226,10 +226,9 @@ function groupOf(
   const [callee, calls = []] = largestFirst(main, (one) => one.callee)[0] ?? [];
   const sampled = evenSample(origins, MAX_SAMPLED);
   const callers = new Set<string>();
-  let depth = 0;
+
   for (const origin of sampled)
     for (let above = origin.parent; above; above = above.parent) {
-      depth++;
       if (problem !== 'failed' || above.outcome === 'failed') callers.add(above.operation.service);
     }
   const instancesOf = (some: readonly Request[]): string[] =>
@@ -245,7 +244,7 @@ function groupOf(
     reaches: problem === 'empty' || problem === 'queued' ? [] : reachOf(origins, problem, survey),
     callers: [...callers],
     callee: 2 * countOf(calls) > countOf(main) ? callee : undefined,
-    depth: depth / sampled.length,
+
     tookMs,
     usualMs:
       usualMs !== undefined && (FACTORS[0] * usualMs < tookMs || (served[0]?.timeMs ?? 0) < period.startMs)
@@ -302,7 +301,11 @@ function traitsOf(
       if ((callee !== undefined && PEER.test(name)) || NAMING.test(name)) return [];
       if (count < sampled.length * TYPICAL_SHARE || isTold || value.length > MAX_TRAIT_CHARS) return [];
       const isRare = 2 * (usual.get(attribute) ?? 0) <= peers.length;
-      if (role === 'size' || (role === 'outcome' && !isRare && sampled[0]?.outcome === 'ok')) return [];
+      if (
+        role === 'size' ||
+        (role === 'outcome' && (!isRare || value === '200') && sampled[0]?.outcome === 'ok')
+      )
+        return [];
       // Too few requests share values by chance.
       if (role !== 'outcome' && (sampled.length < 3 || !(isRare || (isCall && TARGET.test(name))))) return [];
       return {

@@ -2,6 +2,7 @@
 
 import { groupBy, soleItem } from '../../common/collections.ts';
 import { clock } from '../../common/format-numbers.ts';
+import { contains } from '../../common/interval.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { findTraceIds } from '../../logs/fields/trace-ids.ts';
 import { createEvent } from '../../logs/formats/format.ts';
@@ -99,7 +100,9 @@ export function missedLineRows(kinds: readonly LoggedKind[], { nodes, scan }: Ch
   return kinds.flatMap(({ writers, severity }) => {
     const isRare = severity === 'plain' && writers.every(({ series }) => series.count <= MAX_RECORDS_EACH);
     const later = (isRare ? nodeBuckets(writers) : []).filter(
-      ({ node, startMs }) => startMs > (node.startupEndMs ?? 0),
+      ({ node, startMs }) =>
+        startMs > (node.startupEndMs ?? 0) &&
+        !node.restarts.some((one) => contains(one, startMs, TIMEOUT_MS)),
     );
     return [...groupBy(later, ({ node }) => node.service)].flatMap(([service, own]): Difference | [] => {
       const [last] = own.slice(-1);

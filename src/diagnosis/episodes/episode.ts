@@ -153,16 +153,14 @@ export function episodeOf(
   };
 }
 
-/** Builds an episode with bad requests. Its faults give its time, and the deepest of them, their origin, is `first`. */
+/** Builds an episode with bad requests. Its faults give its time. The largest is `first`, until the table has a suspect. */
 function requestEpisode(
   changes: readonly [Change, ...Change[]],
   faults: readonly Change[],
   symptom: Symptom,
 ): Omit<Episode, 'circumstances'> {
   const startMs = Math.min(...faults.map((one) => one.startMs ?? 0));
-  // The order of the first requests is chance, so the largest of equally deep faults leads.
-  const first =
-    maxBy(faults, ({ requests, count }) => Math.round(requests?.depth ?? 0) - 1 / (1 + count)) ?? changes[0];
+  const first = maxBy(faults, ({ count }) => count) ?? changes[0];
   const isOngoing = faults.some((one) => one.isOngoing);
   return {
     changes,

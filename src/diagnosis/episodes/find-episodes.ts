@@ -35,8 +35,6 @@ const POINTS = {
   early: -2,
 };
 
-/** In a traced service, a steady error that fits the symptom counts only if it hits this share of the work. */
-const MIN_STEADY_SHARE = 0.05;
 /** Only this many episodes get their circumstances, because no answer tells more. */
 const MAX_COMPLETED = 12;
 
@@ -73,12 +71,13 @@ export function findEpisodes(list: ChangeList, symptom: Symptom): Episode[] {
     return during === undefined && (isError(one) || symptom.fit(one) >= MIN_FIT);
   });
   // A fault may fill the whole log.
-  const leading = steady.filter((one) => {
-    if (!isComplaint(one) || one.versusBaseline === 'same') return false;
-    const fits = symptom.fit(one) >= MIN_FIT;
-    if (!traced.has(one.service ?? '')) return fits || hitsMostWork(one);
-    return one.requests && (hitsMostWork(one) || (fits && (one.share ?? 0) >= MIN_STEADY_SHARE));
-  });
+  const leading = steady.filter(
+    (one) =>
+      isComplaint(one) &&
+      one.versusBaseline !== 'same' &&
+      hitsMostWork(one) &&
+      (one.requests || !traced.has(one.service ?? '')),
+  );
   const build = (groups: readonly (readonly Change[])[], background?: Episode['background']): Episode[] =>
     groups.flatMap((group) => {
       const [first, ...later] = group.toSorted(inTimeOrder);

@@ -109,36 +109,55 @@ function calleeOdds(bad: readonly [Request, ...Request[]], calls: readonly Reque
 const NEARLY_ALL = 0.9;
 const MAX_COMPARED = { requests: 1_000, spans: 200 };
 
+/** An instance or a host that has a fault alone, and the shares of bad requests through it and through its peers. */
+interface Apart {
+  readonly service: string;
+  readonly component: string;
+  readonly inside: Share;
+  readonly outside: Share;
+}
+
 /**
- * The one instance that nearly all bad requests pass through, unlike the good ones that its peers serve. It may belong
- * to any service of their traces.
+ * The one instance, or else the one host, that nearly all bad requests pass through, unlike the good ones that its peers
+ * serve. It may belong to any service of their traces.
  * @param during the requests of the fault's operations in its period
  */
-export function replicaAtFault(
+export function placeApart(
   during: readonly Request[],
   isBad: (request: Request) => boolean,
-): { service: string; instance: string; inside: Share; outside: Share } | undefined {
-  const passes = evenSample(during, MAX_COMPARED.requests).flatMap((request) =>
+): Apart | undefined {
+  const sampled = evenSample(during, MAX_COMPARED.requests);
+  const bad = sampled.filter(isBad).length;
+  const passes = sampled.flatMap((request) =>
     firstOfEach(
       [request, ...request.trace.requests.slice(0, MAX_COMPARED.spans)],
       ({ operation }) => operation.service,
-    ).map((one) => ({
-      service: one.operation.service,
-      instance: instanceOf(one),
-      bad: Number(isBad(request)),
-    })),
+    ).map((through) => ({ through, bad: Number(isBad(request)) })),
   );
-  const shareIn = (some: typeof passes): Share => ({ bad: sumBy(some, ({ bad }) => bad), all: some.length });
-  const bad = shareIn(passes.filter(({ service }) => service === passes[0]?.service)).bad;
-  const instances = groupBy(passes, ({ service, instance }) => `${service} ${instance}`);
-  const found = [...instances.values()].flatMap((own) => {
-    const { service, instance } = own[0] ?? {};
-    const inside = shareIn(own);
-    if (service === undefined || instance === undefined || inside.bad < NEARLY_ALL * bad) return [];
-    const outside = shareIn(passes.filter((one) => one.service === service && one.instance !== instance));
-    const score = logLikelihoodRatio(inside.bad, inside.all, outside.bad, outside.all);
-    const isApart = shareOf(inside) >= MIN_FACTOR * shareOf(outside) && score >= limitFor(instances.size);
-    return isApart ? { service, instance, inside, outside, score } : [];
-  });
-  return maxBy(found, ({ score }) => score);
+  const services = groupBy(passes, ({ through }) => through.operation.service);
+  const shareIn = (some: typeof passes): Share => ({ bad: sumBy(some, (one) => one.bad), all: some.length });
+  const findBy = (placeOf: (request: Request) => string | undefined): Apart | undefined => {
+    const found = [...services].flatMap(([service, all]) => {
+      const places = groupBy(all, ({ through }) => placeOf(through));
+      return [...places].flatMap(([component, own]) => {
+        const inside = shareIn(own);
+        if (component === undefined || inside.bad < NEARLY_ALL * bad) return [];
+        const outside = shareIn(all.filter(({ through }) => placeOf(through) !== component));
+        const score = logLikelihoodRatio(inside.bad, inside.all, outside.bad, outside.all);
+        const isApart =
+          shareOf(inside) >= MIN_FACTOR * shareOf(outside) && score >= limitFor(services.size * places.size);
+        return isApart
+          ? { service: placeOf === hostOf ? component : service, component, inside, outside, score }
+          : [];
+      });
+    });
+    return maxBy(found, ({ score }) => score);
+  };
+  return findBy(instanceOf) ?? findBy(hostOf);
+}
+
+function hostOf({ resource }: Request): string | undefined {
+  return (
+    resource.find(({ name }) => name === 'k8s.node.name') ?? resource.find(({ name }) => name === 'host.name')
+  )?.value;
 }

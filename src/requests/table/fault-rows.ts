@@ -24,7 +24,7 @@ import {
 import { evenSample, shareOf, splitByAttributes } from '../split.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { countOf, largestFirst, medianOf } from '../weights.ts';
-import { blameFor, replicaAtFault, UNDIVIDED } from './blame.ts';
+import { blameFor, placeApart, UNDIVIDED } from './blame.ts';
 import { certaintyOf, compare, describeExcess, type Excess, findRise, quote } from './excess.ts';
 
 /** Bad requests with how sure it is that they are no part of the system's normal. */
@@ -213,24 +213,24 @@ function rowsOf(fault: Fault, survey: RequestSurvey): Difference[] {
   const why = describeExcess(excess, counted, `${verb}${place}${note}${text}`);
   const during = counted.filter((one) => isDuring(excess, one));
   const members = new Set(excess.origins);
-  const replica = replicaAtFault(during, (one) => tested?.bad.has(one) ?? members.has(one));
+  const apart = placeApart(during, (one) => tested?.bad.has(one) ?? members.has(one));
   const harm = certainty * hurt * extentOf(excess, survey);
   const common = { measure, period: excess.period, times, why, file, line, fault: tested };
   const suffering = sufferersOf(excess.origins, problem);
   const ends = [{ service: operation.service, part: own }, callee ?? []].flat();
-  if (replica) {
-    const { service, instance, inside, outside } = replica;
-    const apart = `${inside.bad} of ${inside.all} through ${quote(instance)}, ${outside.bad} of ${outside.all} through its peers`;
-    const isTold = excess.selectors.some(({ values }) => values.includes(instance));
+  if (apart) {
+    const { service, component, inside, outside } = apart;
+    const shares = `${inside.bad} of ${inside.all} through ${quote(component)}, ${outside.bad} of ${outside.all} through its peers`;
+    const isTold = excess.selectors.some(({ values }) => values.includes(component));
     return [
       {
         ...common,
-        component: instance,
+        component,
         service,
         harm,
         scope,
         suffering,
-        why: isTold ? why : `${why}; ${apart}`,
+        why: isTold ? why : `${why}; ${shares}`,
       },
     ];
   }

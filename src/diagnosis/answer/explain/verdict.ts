@@ -36,6 +36,8 @@ export interface VerdictInput extends Pick<Analysis, 'objects' | 'objects_fine' 
   /** The most important first. */
   readonly changes: readonly Change[];
   readonly steady: readonly Change[];
+  /** The steady error that the symptom asks about. */
+  readonly asked?: Change | undefined;
   /** The lines that a memory calls harmless, and the memory whose baseline was used. */
   readonly expected?: readonly Change[];
   readonly remembered?: KnownNormal | undefined;
@@ -88,6 +90,7 @@ export function writeVerdict(input: VerdictInput): string {
       : sentences(
           isNamed ? describeCause(finding, input, chars) : describeLogs(input, chars),
           !isNamed && describeSuspect(input, chars),
+          !isNamed && input.asked && `${describeObserved(input.asked, chars, input.summary.end)}.`,
           describeState(input, chars),
         ),
   );
@@ -271,6 +274,7 @@ function describeCalm(input: VerdictInput, chars: number): string {
     one.untested === 'startup' ? isError(one) : isComplaint(one) || (one.event ?? 'shutdown') !== 'shutdown',
   );
   const usual = steady.filter(({ versusBaseline }) => versusBaseline !== 'same');
+  const untold = usual.filter((one) => one !== input.asked);
   const hasLead = finding !== undefined && finding.role !== 'background';
   const moved = changes.filter(({ untested, versusBaseline }) => untested !== 'startup' || versusBaseline);
   const isClear =
@@ -299,7 +303,7 @@ function describeCalm(input: VerdictInput, chars: number): string {
     agents?.text,
     status,
     isTraced && !agents?.hasFault && !shortfall.reason && 'No share of failed or slow requests rose.',
-    ...unlike([...news, ...(isTraced ? [] : [...notable, ...usual, ...moved])], hasLead ? 1 : 2).map(
+    ...unlike([...news, ...(isTraced ? [] : [...notable, ...untold, ...moved])], hasLead ? 1 : 2).map(
       (change) => `${describeObserved(change, chars, summary.end)}.`,
     ),
   );
