@@ -39,7 +39,7 @@ export interface Difference {
   readonly scope: 'own' | 'inclusive' | 'other-end' | 'circumstance';
   /** Undefined if it fills the input or has no time. */
   readonly period: Interval | undefined;
-  /** For a time: its usual and its present value, in a unit that all rows of its source share. */
+  /** For a time, or the duration of failed requests: its usual and present value, in a unit that all rows of its source share. */
   readonly times?: { readonly before: number; readonly during: number } | undefined;
   /** One sentence with its numbers, masked. */
   readonly why: string;

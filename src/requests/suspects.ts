@@ -134,7 +134,7 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
 
 /** How much of a caller's difference one of its callee can explain. A request may call it more than once. */
 function explainedShare(cause: Difference, effect: Difference): number {
-  if (cause.times && effect.times) {
+  if (cause.times && effect.times && cause.measure !== 'errors' && effect.measure !== 'errors') {
     const [ours = 0, theirs = 0] = [cause.times, effect.times].map(({ before, during }) => during - before);
     // An effect does not come long before its cause.
     const isLate = (cause.period?.startMs ?? -Infinity) > (effect.period?.startMs ?? Infinity) + SLACK_MS;
