@@ -50,12 +50,10 @@ findings:
       - failures cascade from <node> to <affected>
       - requests to <node> fail with server errors
     summary:
-      - '<!unknownCallee?><during>, <count:count:request> to <node> failed with server errors.'
-      - <unknownCallee?><during>, <node> logged <count:count:failed call> without naming the service that was called.
+      - <during>, <finding>.
+      - <unknownCallee?>The lines do not name the service that was called.
       - Requests on <affected> failed at the same time, and the errors appear to begin at <node>.
-      - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
       - <healthy> showed no such errors.
-      - <isProxy?>A proxy logs the errors of its upstream servers as its own.
       - <noLog?>No log of <node> was provided.
     advice:
       lasting:
@@ -68,10 +66,7 @@ findings:
     score: { base: 0.14, typical: 0.24, named: 0.14, rare: -0.15, keptLogging: 0.1 }
     title: <reporter> gets server errors from <upstream>
     summary:
-      - <during>, <count> of <among> requests from <reporter> to <upstream> failed.
-      - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
-      - The other backends showed no such problem (<healthy>).
-      - Another backend answered <retried> of these requests.
+      - <during>, <finding>.
       - '<!named?>The access log does not name the upstream; check the error log.'
     against:
       no-typical: the requests got no response, not an error response
@@ -79,8 +74,8 @@ findings:
     score: { base: 0.5 }
     title: <route> fails on <reporter>
     summary:
-      - <during>, <count> of <among> requests for <route> got a server error.
-      - <otherRoutes:count:other route was:other routes were> served normally.
+      - <during>, <finding>.
+      - Most other requests were served normally.
     advice:
       lasting: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
       over: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>

@@ -56,10 +56,8 @@ findings:
     score: { base: 0.18, typical: 0.26, named: 0.14, rare: -0.15, keptLogging: 0.05 }
     title: <reporter> cannot reach <upstream>
     summary:
-      - <during>, <count> of <among> requests from <reporter> to <upstream> got no response.
+      - <during>, <finding>.
       - <unreachable?>They timed out while connecting; a host that is down looks the same.
-      - The other backends showed no such problem (<healthy>).
-      - Another backend answered <retried> of these requests.
       - '<!named?>The access log does not name the upstream; check the error log.'
     against:
       no-typical: the access log shows no timeouts while connecting

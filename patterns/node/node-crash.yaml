@@ -99,11 +99,9 @@ findings:
       - <noneHealthy?><reporter> has no healthy server for <upstream>
       - <reporter> gets no response from <upstream>
     summary:
-      - <during>, <count> of <among> requests from <reporter> to <upstream> got no response.
+      - <during>, <finding>.
       - <refused?>The way they failed is typical of refused or reset connections.
       - <noneHealthy?>The servers may be down, or only failing their health checks.
-      - The other backends showed no such problem (<healthy>).
-      - Another backend answered <retried> of these requests.
       - '<!named?>The access log does not name the upstream; check the error log.'
     against:
       keptLogging: <upstream> kept logging

@@ -147,11 +147,11 @@ findings:
       - <lines>.
   rejected-requests:
     score: { base: 0.6 }
-    title: <server> rejects requests as unauthorized (<status>)
-    summary: <during>, <count> of <among> requests in the log of <reporter> got status <status>, under normal load.
+    title: <upstream> rejects requests as unauthorized (<status>)
+    summary: <during>, <finding>. The load was normal.
     advice:
-      lasting: find which key, token or permission expired or changed at <time>, on <server> or its callers
-      over: find which key, token or permission expired or changed at <time>, on <server> or its callers
+      lasting: find which key, token or permission expired or changed at <time>, on <upstream> or its callers
+      over: find which key, token or permission expired or changed at <time>, on <upstream> or its callers
 verify:
   - each pair of components authenticates after both are restarted
   - checks loosened or secrets shared as a workaround; old credentials that still work

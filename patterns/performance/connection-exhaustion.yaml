@@ -137,9 +137,7 @@ findings:
     score: { base: 0.25, typical: 0.2, named: 0.14, rare: -0.15, keptLogging: 0.05 }
     title: <reporter> has no connections left for <upstream>
     summary:
-      - <during>, <count> of <among> requests from <reporter> to <upstream> hit the limit on connections or pending requests.
-      - The other backends showed no such problem (<healthy>).
-      - Another backend answered <retried> of these requests.
+      - <during>, <finding>.
   growing-handles:
     score: { base: 0.5 }
     title: <node> reports a growing number of open connections or files

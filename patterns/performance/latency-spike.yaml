@@ -65,24 +65,21 @@ findings:
       heldWorkers: 0.35
       callersWait: 0.07
       sustained: 0.14
-      onlyProxy: -0.25
       keptLogging: 0.13
       stopped: -0.15
       unreachable: -0.15
     title:
-      - <node> became slow under <load> times the normal load
+      - <slowdown?><node> became slow under <load> times the normal load
       - <slowdown?><node> became slow, along with <affected>
       - <slowdown?><node> became slow
       - <heldWorkers?>requests tie up the workers of <node> for too long
       - <slowOperations?>operations on <node> were slow
-      - <waiting?><node> responds too slowly
+      - <!unknownCallee?><node> responds too slowly
       - requests from <node> time out
     summary:
-      - <during>, durations in the log of <node> rose from a typical <usualMs:duration> to <slowMs:duration>.
+      - <during>, <finding>.
       - '<!slowdown?><lines>.'
-      - <slowdown?><waiting> logged <timeoutCount:count:timeout> waiting for it.
-      - '<!waiting?>Its callers were affected too (<callers>).'
-      - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
+      - <callersWait?>Its callers were affected too.
       - <several?>Several instances were affected alike, which points to something they share.
       - '<!slowdown?><!slowOperations?><timeouts?>A paused or partitioned server looks the same to its callers.'
     advice:
@@ -91,7 +88,6 @@ findings:
         - <heldWorkers?>find what requests on <node> wait for (slow log, a worker's stack, database locks); more workers or a longer timeout will not fix it
         - <several?>find what <node> all wait for from <time> on (a database, a cache, another service), and add its log
     against:
-      onlyProxy: <node> only waits for its backends
       stopped: <node> logged nothing for most of that time
       unreachable: connections from or to <node> also failed
       no-keptLogging: no log shows that <node> kept working
@@ -102,12 +98,8 @@ findings:
       - <slow?><upstream> became slow
       - requests from <reporter> to <upstream> time out
     summary:
-      - <slow?><during>, <count> of <among> requests from <reporter> to <upstream> took about <tookMs:duration>.
-      - <slow?>They normally take <usualMs:duration>.
-      - <timeout?><during>, <count> of <among> requests from <reporter> to <upstream> timed out. A paused or partitioned server looks the same.
-      - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
-      - The other backends showed no such problem (<healthy>).
-      - Another backend answered <retried> of these requests.
+      - <during>, <finding>.
+      - <timeout?>A paused or partitioned server looks the same.
       - '<!named?>The access log does not name the upstream; check the error log.'
   route:
     score: { base: 0.5 }
@@ -115,10 +107,8 @@ findings:
       - <slow?><route> became slow on <reporter>
       - <route> times out on <reporter>
     summary:
-      - <slow?><during>, <count> of <among> requests for <route> took about <tookMs:duration>.
-      - <slow?>They normally take <usualMs:duration>.
-      - <timeout?><during>, <count> of <among> requests for <route> timed out.
-      - <otherRoutes:count:other route was:other routes were> served normally.
+      - <during>, <finding>.
+      - Most other requests were served normally.
     advice:
       lasting: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
       over: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>

@@ -92,11 +92,11 @@ findings:
       - Other clients may count toward the same limit; these lines do not show them.
   rejected-requests:
     score: { base: 0.6 }
-    title: <server> rejects requests as rate-limited (<status>)
-    summary: <during>, <count> of <among> requests in the log of <reporter> got status <status>, under normal load.
+    title: <upstream> rejects requests as rate-limited (<status>)
+    summary: <during>, <finding>. The load was normal.
     advice:
-      lasting: check whether a rate limit on <server> was lowered at <time>, or which other clients share it
-      over: check whether a rate limit on <server> was lowered at <time>, or which other clients share it
+      lasting: check whether a rate limit on <upstream> was lowered at <time>, or which other clients share it
+      over: check whether a rate limit on <upstream> was lowered at <time>, or which other clients share it
 verify:
   - a new object of that type is created without an error, and the count has months of headroom
   - rejected requests that were never retried; similar counts that are near their limits

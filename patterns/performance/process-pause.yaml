@@ -49,9 +49,7 @@ findings:
     score: { base: 0.22, typical: 0.2, named: 0.14, rare: -0.15, keptLogging: -0.35 }
     title: <upstream> did not respond to <reporter>
     summary:
-      - <during>, <count> of <among> requests from <reporter> to <upstream> timed out.
-      - The other backends showed no such problem (<healthy>).
-      - Another backend answered <retried> of these requests.
+      - <during>, <finding>.
     against:
       keptLogging: <upstream> kept logging
   unresponsive:

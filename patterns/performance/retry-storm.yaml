@@ -57,7 +57,7 @@ findings:
       severalCallers: 0.07
       unreachable: -0.35
     title: retries multiplied the load on <node>
-    summary: <during>, <reporters> logged <rate> retries and rejections per second.
+    summary: <during>, <finding>. In all, the logs have <rate> retries and rejections per second.
     against:
       unreachable: the retries did not reach the server
       no-retries: no line reports a retry
@@ -65,8 +65,7 @@ findings:
     score: { base: 0.45, rate: 0.1 }
     title: <node> retries without backoff
     summary:
-      - <during>, <node> logged <rate> failed calls per second and <factor> times as many lines as normal, which suggests that it retries the same requests.
-      - The calls went to <affected>.
+      - <during>, <node> logged <rate> failed calls per second and <load> times as many lines as normal, which suggests that it retries the same requests.
 verify:
   - attempts per request are back near one, and stay there when a dependency failure is injected
   - 'a higher error rate at the edge, since fewer retries expose brief faults to users'

@@ -20,6 +20,8 @@ import {
 import { workOf } from '../../src/diagnosis/work/work.ts';
 import type { LogEvent } from '../../src/logs/event.ts';
 import { eventsOfText } from '../../src/logs/read-events.ts';
+import { mapNodes } from '../../src/system/instances.ts';
+import { SystemMap } from '../../src/system/map.ts';
 import type { Node } from '../../src/system/node.ts';
 import { deepFreeze } from './deep-freeze.ts';
 
@@ -76,7 +78,9 @@ function timelinesOf(
 ): ClusterTimeline[] {
   const lifecycles = systemsOf(built).map(lifecycleOf);
   const work = workOf(built.input);
-  const changeList = findChanges({ scan, built, lifecycles, work })();
+  const map = new SystemMap();
+  mapNodes(built.input.nodes, map);
+  const changeList = findChanges({ scan, built, lifecycles, work }, undefined, { map })();
   return lifecycles.map((one) => deepFreeze(buildTimeline(one, work, changeList)));
 }
 

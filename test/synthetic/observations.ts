@@ -4,6 +4,7 @@ import { lifecycleOf } from '../../src/diagnosis/lifecycle/lifecycle.ts';
 import type { Observation } from '../../src/diagnosis/records/observations/observation.ts';
 import { StreamStats } from '../../src/diagnosis/records/pass/stream-stats.ts';
 import { workOf } from '../../src/diagnosis/work/work.ts';
+import { SystemMap } from '../../src/system/map.ts';
 import type { Node } from '../../src/system/node.ts';
 import { NodeDirectory } from '../../src/system/node-directory.ts';
 import { atSecond } from './write-log.ts';
@@ -76,13 +77,21 @@ export function timelineWith(
     emptyLogs: [],
     observations: observations.toSorted((a, b) => a.timeMs - b.timeMs),
     facts: [],
-    serving: new Set(),
+    requestFaults: [],
+    serving: new Map(),
     callGraph: new Map(),
     logs: new Map(nodes.map((node) => [node, stats])),
     activity: new Map(nodes.map((node) => [node, activity])),
     wrongClocks: [],
     templateText: () => '',
   };
-  const unchanged = { changes: [], steady: [], values: [], inEpisodes: [], span: evidence };
+  const unchanged = {
+    changes: [],
+    steady: [],
+    values: [],
+    inEpisodes: [],
+    span: evidence,
+    map: new SystemMap(),
+  };
   return buildTimeline(lifecycleOf(evidence), workOf(evidence), unchanged);
 }

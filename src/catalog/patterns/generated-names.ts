@@ -120,8 +120,8 @@ export interface WeightedFeatures {
     | 'severalObservers' | 'sustained';
   'latency-spike/requests': never;
   'latency-spike/route': never;
-  'latency-spike/slow': 'callersWait' | 'heldWorkers' | 'keptLogging' | 'onlyProxy' | 'slowOperations'
-    | 'slowdown' | 'stopped' | 'sustained' | 'timeouts' | 'unreachable';
+  'latency-spike/slow': 'callersWait' | 'heldWorkers' | 'keptLogging' | 'slowOperations' | 'slowdown'
+    | 'stopped' | 'sustained' | 'timeouts' | 'unreachable';
   'latency-spike/upstream': 'keptLogging' | 'named' | 'rare' | 'typical';
   'leader-election-churn/frequent-changes': 'changes' | 'stalledLeaders';
   'leader-election-churn/leaders-stall': 'changes' | 'stalledLeaders';

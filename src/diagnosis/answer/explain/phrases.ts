@@ -23,8 +23,6 @@ export function describePhrase(phrase: Phrase): string {
       return TERMS[phrase.term];
     case 'ids':
       return listIds(phrase.ids) || (phrase.otherwise ? TERMS[phrase.otherwise] : '');
-    case 'servers':
-      return phrase.names.join(', ') + (phrase.hasMore ? ' and others' : '');
   }
 }
 

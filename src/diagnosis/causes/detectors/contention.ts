@@ -1,6 +1,7 @@
 import { distinct, groupBy } from '../../../common/collections.ts';
 import { contains, overlap } from '../../../common/interval.ts';
 import { isIdName } from '../../../logs/fields/names.ts';
+import { countOf } from '../../../requests/weights.ts';
 import type { Node } from '../../../system/node.ts';
 import { capturedIn } from '../../../system/products.ts';
 import { factsOf } from '../../read/fact.ts';
@@ -185,9 +186,12 @@ function racingUpdates(timeline: ClusterTimeline, fact: FactOf<'same-before'>): 
       support: conflicts,
       features: {
         many: ramp(conflicts, MIN_CONFLICTS, 10),
-        rolledBack: factsOf(timeline, 'bad-requests').some(
-          (bad) =>
-            bad.node === node && bad.problem === 'error' && overlap(bad, fact) && bad.count >= conflicts / 2,
+        rolledBack: timeline.requestFaults.some(
+          (one) =>
+            one.node === node &&
+            one.problem === 'error' &&
+            overlap(one, fact) &&
+            countOf(one.bad) >= conflicts / 2,
         ),
         redelivered: isRedelivery(timeline, fact),
         acrossRestart: isAcrossRestart(timeline, fact),

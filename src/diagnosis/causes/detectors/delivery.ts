@@ -2,6 +2,7 @@ import type { Signal } from '../../../catalog/patterns/names.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { contains, overlap, type Period, spanOf } from '../../../common/interval.ts';
 import { isIdName, isRequestName, isWaitName, isWorkName } from '../../../logs/fields/names.ts';
+import { countOf } from '../../../requests/weights.ts';
 import { arePeers } from '../../../system/node.ts';
 import type { Contrast } from '../../read/excerpt.ts';
 import { factsOf } from '../../read/fact.ts';
@@ -247,11 +248,10 @@ function linesDuring(
 
 /** The number of failed requests, and of errors on the fact's node, at the time of a fact. */
 function failuresDuring(timeline: ClusterTimeline, fact: NodeFact): number {
-  const requests = [...factsOf(timeline, 'bad-requests'), ...factsOf(timeline, 'bad-route')];
-  const failed = requests.filter((one) => one.problem === 'error' && overlap(one, fact));
+  const failed = timeline.requestFaults.filter((one) => one.problem === 'error' && overlap(one, fact));
   const { node, startMs, endMs } = fact;
   const log = errorsDuring(timeline, node, fact).length > 0 ? timeline.activity.get(node) : undefined;
-  return sumBy(failed, ({ count }) => count) + (log?.problems(startMs, endMs) ?? 0);
+  return sumBy(failed, ({ bad }) => countOf(bad)) + (log?.problems(startMs, endMs) ?? 0);
 }
 
 /** Whether a queue was backed up at the time. Its messages are late or missing at every later stage. */

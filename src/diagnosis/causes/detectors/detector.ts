@@ -92,8 +92,7 @@ export type MessageData = Readonly<
 export type Phrase =
   | { readonly phrase: 'term'; readonly term: Term }
   /** `otherwise` stands in if none of the ids can be shown. */
-  | { readonly phrase: 'ids'; readonly ids: readonly string[]; readonly otherwise?: Term }
-  | { readonly phrase: 'servers'; readonly names: readonly string[]; readonly hasMore: boolean };
+  | { readonly phrase: 'ids'; readonly ids: readonly string[]; readonly otherwise?: Term };
 
 export type Term =
   | 'tls-handshakes'

@@ -12,13 +12,11 @@ import { dns } from './dns.ts';
 import { identity } from './identity.ts';
 import { idleWorker } from './idle-worker.ts';
 import { limits } from './limits.ts';
+import { load } from './load.ts';
 import { memory } from './memory.ts';
 import { release } from './release.ts';
 import { replication } from './replication.ts';
-import { cascade } from './requests/cascade.ts';
-import { latency } from './requests/latency.ts';
-import { load } from './requests/load.ts';
-import { upstreams } from './requests/upstreams.ts';
+import { requests } from './requests.ts';
 import { sharedState } from './shared-state.ts';
 import { storage } from './storage.ts';
 import { supervisor } from './supervisor.ts';
@@ -47,9 +45,7 @@ export const DETECTORS: readonly Detector[] = [
   dns,
   release,
   // Requests
-  upstreams,
-  latency,
-  cascade,
+  requests,
   load,
   // Messages and tasks
   delivery,

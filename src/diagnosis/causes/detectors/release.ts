@@ -1,18 +1,19 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct, groupBy } from '../../../common/collections.ts';
 import type { Period } from '../../../common/interval.ts';
+import { countOf } from '../../../requests/weights.ts';
 import type { Node } from '../../../system/node.ts';
 import { isErrorBurst } from '../../changes/change.ts';
-import { factsOf } from '../../read/fact.ts';
 import { CLOCK_TOLERANCE_MS, QUIET_GAP_MS, SETTLE_MS, TIMEOUT_MS } from '../../read/time-scales.ts';
 import { isInfo } from '../../records/observations/observed.ts';
 import { durationOf, endOf, lineCount, type Spell, spellsOf } from '../../records/observations/spells.ts';
+import { examplesOf } from '../../records/requests/written-faults.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import {
   type Candidate,
   cite,
   citeAll,
-  citeFact,
+  citeLine,
   type Detector,
   type EvidenceLine,
   ramp,
@@ -144,16 +145,16 @@ function otherErrors(timeline: ClusterTimeline): Failures[] {
 
 /** Periods in which an access log shows unusually many error responses. */
 function failedRequests(timeline: ClusterTimeline): Failures[] {
-  return [...factsOf(timeline, 'bad-requests'), ...factsOf(timeline, 'bad-route')]
+  return timeline.requestFaults
     .filter(({ problem }) => problem === 'error' || problem === 'rejected')
-    .map((fact) => ({
+    .map(({ node, startMs, endMs, bad }) => ({
       kind: 'other',
-      nodes: [fact.node],
-      startMs: fact.startMs,
-      endMs: fact.endMs,
-      count: fact.count,
+      nodes: [node],
+      startMs,
+      endMs,
+      count: countOf(bad),
       namesCallee: false,
-      evidence: citeFact(fact, WEIGHT.supporting),
+      evidence: examplesOf(bad).flatMap((line) => citeLine(line, node, WEIGHT.supporting)),
     }));
 }
 

@@ -2,9 +2,9 @@ import type { Category } from '../../../catalog/patterns/categories.ts';
 import type { PatternId } from '../../../catalog/patterns/names.ts';
 import { overlap } from '../../../common/interval.ts';
 import { formOf } from '../../../logs/templates/message-form.ts';
+import { countOf } from '../../../requests/weights.ts';
 import { type Change, isAtLeast, isError, isErrorBurst } from '../../changes/change.ts';
 import { parseSample, recordSeverity } from '../../changes/record-text.ts';
-import { factsOf } from '../../read/fact.ts';
 import { REACTION_MS, TIMEOUT_MS } from '../../read/time-scales.ts';
 import { placeOf, placesOf } from '../../records/nodes/evidence.ts';
 import type { Observation } from '../../records/observations/observation.ts';
@@ -131,10 +131,13 @@ function wasDown({ candidate: { culprits, interval }, pattern, timeline }: Score
 }
 
 function failedRequestsDuring({ candidate, timeline }: Scored): number {
-  return factsOf(timeline, 'bad-requests')
-    .filter(({ problem }) => problem !== 'slow' && problem !== 'rejected')
-    .filter((fact) => overlap(candidate.interval, fact, REACTION_MS))
-    .reduce((sum, { count, retried }) => sum + count - retried, 0);
+  const lines = timeline.requestFaults.flatMap((fault) =>
+    overlap(candidate.interval, fault, REACTION_MS) ? fault.bad : [],
+  );
+  // A failed request with a status below 500 was answered by another server.
+  return countOf(
+    lines.filter(({ outcome, status }) => outcome === 'failed' && !(status > 0 && status < 500)),
+  );
 }
 
 /** Whether it is a likely memory leak and no error burst is a better lead. A leak shows only in routine lines. */

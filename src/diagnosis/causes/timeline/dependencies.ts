@@ -3,9 +3,9 @@ import { distinct } from '../../../common/collections.ts';
 import { hostOf } from '../../../system/address.ts';
 import { instancesCalled, serviceCalled } from '../../../system/names.ts';
 import { hasOwnLog, type Node } from '../../../system/node.ts';
-import { factsOf, type OfNode } from '../../read/fact.ts';
-import { placeOf, type RecordFact } from '../../records/nodes/evidence.ts';
+import { placeOf } from '../../records/nodes/evidence.ts';
 import type { Observed } from '../../records/observations/observed.ts';
+import type { WrittenFault } from '../../records/requests/written-faults.ts';
 
 /** For each node, the nodes that it calls directly or indirectly. */
 export type Dependencies = ReadonlyMap<Node, ReadonlySet<Node>>;
@@ -46,12 +46,7 @@ export function deepestOf(dependencies: Dependencies, nodes: readonly Node[]): N
  */
 export function upstreamsOf(
   { knownNodes }: Pick<Observed, 'knownNodes'>,
-  {
-    node: proxy,
-    service,
-    servers,
-    healthyServers,
-  }: OfNode<Extract<RecordFact, { kind: 'bad-requests' | 'bad-route' }>>,
+  { node: proxy, service, servers, healthyServers }: WrittenFault,
 ): Node[] {
   // A sidecar's inbound requests go to the application beside it.
   if (service !== undefined && serviceCalled(service) === undefined) return [proxy];
@@ -59,7 +54,7 @@ export function upstreamsOf(
   const named = distinct(servers.flatMap((server) => nodeAt(server, others) ?? []));
   if (healthyServers.length > 0 || named.some(hasOwnLog)) return named;
   const instances = instancesCalled(service, others);
-  return instances.length > 0 ? instances : named;
+  return [instances.filter(hasOwnLog), instances].find(({ length }) => length > 0) ?? named;
 }
 
 /** The node with a name or an address. The port decides between nodes that share a host. */
@@ -91,8 +86,8 @@ export function dependenciesOf(observed: Observed): Dependencies {
     );
     direct.set(caller, [...(direct.get(caller) ?? []), ...callees]);
   }
-  for (const fact of factsOf(observed, 'bad-requests'))
-    direct.set(fact.node, distinct(direct.get(fact.node) ?? [], upstreamsOf(observed, fact)));
+  for (const fault of observed.requestFaults)
+    direct.set(fault.node, distinct(direct.get(fault.node) ?? [], upstreamsOf(observed, fault)));
   return new Map([...direct.keys()].map((caller) => [caller, reachableFrom(caller, direct)]));
 }
 

@@ -27,6 +27,7 @@ import { logGapsOf } from './log-gaps.ts';
 import { memberListChanges } from './member-lists.ts';
 import type { Outage } from './reachability.ts';
 import { outagesOf } from './reachability.ts';
+import { type LogRow, rowsOf } from './rows/rows.ts';
 import { inferSubjects } from './subjects.ts';
 
 export type Fact = RecordFact | ValueFact | WorkFact;
@@ -41,6 +42,8 @@ export interface ClusterTimeline extends Omit<Lifecycle, 'facts'>, Omit<SystemWo
   readonly leadership: Leadership;
   readonly outages: readonly Outage[];
   readonly dependencies: Dependencies;
+  /** What its logs add to the table of differences. */
+  readonly rows: readonly LogRow[];
 }
 
 /** Builds the timeline. Each part reads only the parts before it. */
@@ -51,16 +54,17 @@ export function buildTimeline(lifecycle: Lifecycle, work: Work, changeList: Chan
   const maintenance = withHandovers(lifecycle.maintenance, leadership.handovers);
   const own = workOfSystem(work, lifecycle, changeList.inEpisodes);
   const names = new Set(lifecycle.nodes.map(({ name }) => name));
+  const values = ofNodes(changeList.values, lifecycle.nodes);
+  const { observations } = observed;
+  const system = { ...lifecycle, observations, maintenance, dependencies: dependenciesOf(observed) };
   return {
-    ...lifecycle,
+    ...system,
     ...own,
-    observations: observed.observations,
-    facts: [...lifecycle.facts, ...ofNodes([...changeList.values, ...own.facts], lifecycle.nodes)],
+    facts: [...lifecycle.facts, ...values, ...ofNodes(own.facts, lifecycle.nodes)],
     changes: changeList.changes.filter(({ nodes }) => nodes.some((name) => names.has(name))),
     leadership,
-    maintenance,
     outages: outagesOf(observed, maintenance, lifecycle.downtime),
-    dependencies: dependenciesOf(observed),
+    rows: rowsOf(system, values, changeList.map),
   };
 }
 

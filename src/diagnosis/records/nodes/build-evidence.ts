@@ -11,8 +11,8 @@ import { MAX_OBSERVATIONS, type NodeExcerpts } from '../observations/observe.ts'
 import type { LogScan } from '../pass/log-scan.ts';
 import { type StreamScan, statsOf } from '../pass/stream-scan.ts';
 import { StreamStats } from '../pass/stream-stats.ts';
-import { requestFacts } from '../requests/request-facts.ts';
 import { type LineSurvey, surveyLines } from '../requests/survey-lines.ts';
+import { writtenFaults } from '../requests/written-faults.ts';
 import { colocatedServers } from './colocated.ts';
 import type { ClusterEvidence } from './evidence.ts';
 import { activityOf, emptyLogs, type TailedLogs, tailedLogs } from './log-coverage.ts';
@@ -130,8 +130,15 @@ function collectEvidence(
   const lines = new Map(
     [...service].map(([node, own]) => [node, own.flatMap(({ key }) => requests.byStream.get(key) ?? [])]),
   );
-  const facts = [...nodeFacts(written), ...requestFacts(requests, lines)];
-  const { directory, observations } = settleIdentity(logs, excerptsOf(logs, service), startMs, facts, budget);
+  const requestFaults = writtenFaults(requests.survey, lines);
+  const served = [...lines].map(([node, own]) => [node, own.filter(({ callee }) => !callee)] as const);
+  const { directory, observations } = settleIdentity(
+    logs,
+    excerptsOf(logs, service),
+    startMs,
+    requestFaults,
+    budget,
+  );
   const input: ClusterEvidence = {
     catalog,
     nodes: [...streamsOf.keys()],
@@ -142,8 +149,9 @@ function collectEvidence(
     emptyLogs: logs.emptyLogs,
     observations,
     wrongClocks: [],
-    facts,
-    serving: new Set([...lines].flatMap(([node, own]) => (own.some(({ callee }) => !callee) ? node : []))),
+    facts: nodeFacts(written),
+    requestFaults,
+    serving: new Map(served.filter(([, own]) => own.length > 0)),
     callGraph: callGraph(lines, logs.map),
     logs: written,
     activity,

@@ -7,7 +7,8 @@ import type { TimeBackwardsFact, TimeForwardsFact } from '../../summary/file-clo
 import type { Observation } from '../observations/observation.ts';
 import type { RepeatedErrorFact } from '../pass/repeated-errors.ts';
 import type { StreamStats } from '../pass/stream-stats.ts';
-import type { BadRequestsFact, BadRouteFact } from '../requests/request-facts.ts';
+import type { RequestLine } from '../requests/request-line.ts';
+import type { WrittenFault } from '../requests/written-faults.ts';
 
 /** Everything that the logs of one system show, with names resolved to nodes and all times on one clock. */
 export interface ClusterEvidence extends Period {
@@ -24,8 +25,9 @@ export interface ClusterEvidence extends Period {
   readonly facts: readonly OfNode<RecordFact>[];
   /** What each node's service wrote itself, without status reports and other programs on its machine. */
   readonly logs: ReadonlyMap<Node, StreamStats>;
-  /** The nodes that log the requests which they serve. */
-  readonly serving: ReadonlySet<Node>;
+  /** The lines in which each node logs the requests that it serves. Nodes without any have no entry. */
+  readonly serving: ReadonlyMap<Node, readonly RequestLine[]>;
+  readonly requestFaults: readonly WrittenFault[];
   /** The direct callees of each node according to request logs. */
   readonly callGraph: ReadonlyMap<Node, readonly Node[]>;
 
@@ -36,12 +38,7 @@ export interface ClusterEvidence extends Period {
   templateText(id: number): string;
 }
 
-export type RecordFact =
-  | TimeBackwardsFact
-  | TimeForwardsFact
-  | RepeatedErrorFact
-  | BadRequestsFact
-  | BadRouteFact;
+export type RecordFact = TimeBackwardsFact | TimeForwardsFact | RepeatedErrorFact;
 
 /** When a node wrote records. */
 export interface NodeActivity {

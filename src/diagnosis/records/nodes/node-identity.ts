@@ -11,7 +11,6 @@ import { serverBySignature, serverNamed } from '../../../system/products.ts';
 import { resolveNodes } from '../../../system/resolve-nodes.ts';
 import type { HintedStream } from '../../../system/streams.ts';
 import { addEmptyLogOwners } from '../../../system/unlogged-nodes.ts';
-import { factsOf, type OfNode } from '../../read/fact.ts';
 import { sourceOf } from '../../read/record-source.ts';
 import type { Observation } from '../observations/observation.ts';
 import {
@@ -24,7 +23,8 @@ import {
 import type { LogScan } from '../pass/log-scan.ts';
 import { type StreamScan, substreamKey } from '../pass/stream-scan.ts';
 import type { StreamStats } from '../pass/stream-stats.ts';
-import type { EmptyLog, RecordFact } from './evidence.ts';
+import type { WrittenFault } from '../requests/written-faults.ts';
+import type { EmptyLog } from './evidence.ts';
 
 // Feeds a scan to `src/system`, which decides the identity of nodes. `identifyNodes` opens a directory and
 // `settleIdentity` freezes it.
@@ -81,7 +81,7 @@ export function settleIdentity(
   logs: NodeLogs,
   matches: readonly NodeExcerpts[],
   startMs: number,
-  facts: readonly OfNode<RecordFact>[],
+  faults: readonly WrittenFault[],
   budget: number,
 ): { directory: FrozenDirectory; observations: Observation[] } {
   const { scan, catalog, directory, streamsOf } = logs;
@@ -102,15 +102,14 @@ export function settleIdentity(
   const provisional = observe(context, limited);
   const wasSplit = refineClusters(directory.nodes, streamsOf, provisional);
   const observations = wasSplit ? observe(context, limited) : provisional;
-  addFailedUpstreams(directory, facts);
+  addFailedUpstreams(directory, faults);
   return { directory: directory.freeze(), observations };
 }
 
 /** Adds the servers and services that only an access log names, so that a finding can blame them. */
-function addFailedUpstreams(directory: NodeDirectory, facts: readonly OfNode<RecordFact>[]): void {
-  const failures = [...factsOf({ facts }, 'bad-requests'), ...factsOf({ facts }, 'bad-route')];
+function addFailedUpstreams(directory: NodeDirectory, faults: readonly WrittenFault[]): void {
   const checked = new Set<string>();
-  for (const { node: proxy, servers, healthyServers, service } of failures) {
+  for (const { node: proxy, servers, healthyServers, service } of faults) {
     const named = servers.map((server) => directory.resolve(server, proxy) ?? directory.addHost(server));
     const name = serviceCalled(service);
     const isWholeService = healthyServers.length === 0 && !named.some(hasOwnLog);

@@ -54,7 +54,5 @@ describe('a phrase', () => {
     [{ phrase: 'ids', ids: ['a', 'b', 'a', 'c', 'd', 'free text'] }, 'a, b, c and 2 more'],
     [{ phrase: 'ids', ids: ['free text'] }, ''],
     [{ phrase: 'ids', ids: ['free text'], otherwise: 'unnamed-field' }, 'value'],
-    [{ phrase: 'servers', names: ['a', 'b'], hasMore: false }, 'a, b'],
-    [{ phrase: 'servers', names: ['a', 'b'], hasMore: true }, 'a, b and others'],
   ] as const)('%j is worded', (phrase, words) => expect(describePhrase(phrase)).toBe(words));
 });

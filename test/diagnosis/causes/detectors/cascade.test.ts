@@ -1,4 +1,4 @@
-import { cascade } from '../../../../src/diagnosis/causes/detectors/requests/cascade.ts';
+import { requests } from '../../../../src/diagnosis/causes/detectors/requests.ts';
 import { type CallTree, callTree } from '../../../synthetic/call-tree.ts';
 import type { Logs } from '../../../synthetic/diagnose-logs.ts';
 import { every, log4j, service } from '../../../synthetic/write-log.ts';
@@ -48,7 +48,7 @@ function instances(status: number, stepS = 1): Logs {
   };
 }
 
-describeDetector(cascade, {
+describeDetector(requests, {
   fires: [
     fromRates('the services log request ids', ERRORS),
     fromRates('the deepest service fails fastest', { ...ERRORS, format: 'no-ids' }),

@@ -1,24 +1,24 @@
 import { expect, it } from 'vitest';
-import { latency } from '../../../../src/diagnosis/causes/detectors/requests/latency.ts';
+import { requests } from '../../../../src/diagnosis/causes/detectors/requests.ts';
 import { diagnoseLogs, type Logs } from '../../../synthetic/diagnose-logs.ts';
 import { every, gunicorn, log4j, postgres, service } from '../../../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';
 
-const requests = (fromS: number, toS: number, ms: number, stepS = 0.5): string =>
+const served = (fromS: number, toS: number, ms: number, stepS = 0.5): string =>
   every(stepS, fromS, toS, (n) => `info "request completed" "status":200,"durationMs":${ms + (n % 7)}`);
 
 /** A service whose requests take `slowMs` instead of `usualMs` from second 100 to 140. */
 const app = (name: string, usualMs: number, slowMs = usualMs, ...more: string[]): Logs => ({
   [`${name}.log`]: service(name)(
-    requests(0, 100, usualMs),
-    requests(100, 140, slowMs),
-    requests(140, 240, usualMs),
+    served(0, 100, usualMs),
+    served(100, 140, slowMs),
+    served(140, 240, usualMs),
     ...more,
   ),
 });
 
 const underLoad = (ms: number): Logs => ({
-  'shop.log': service('shop')(requests(0, 100, 30), requests(100, 140, ms, 0.05), requests(140, 240, 30)),
+  'shop.log': service('shop')(served(0, 100, 30), served(100, 140, ms, 0.05), served(140, 240, 30)),
 });
 
 const timeouts = (callee: string, fromS: number, toS: number): string =>
@@ -47,7 +47,7 @@ const spike = (name: string, logs: Logs, culprits: string[], startS = 100) => ({
   startS,
 });
 
-describeDetector(latency, {
+describeDetector(requests, {
   fires: [
     spike(
       'one service takes many times as long as usual',
@@ -97,7 +97,7 @@ describeDetector(latency, {
     {
       name: 'the first requests after a start are slow',
       logs: {
-        'shop.log': service('shop')('0 info "service starting"', requests(1, 4, 900), requests(4, 110, 30)),
+        'shop.log': service('shop')('0 info "service starting"', served(1, 4, 900), served(4, 110, 30)),
       },
     },
     {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { upstreams } from '../../../../src/diagnosis/causes/detectors/requests/upstreams.ts';
+import { requests } from '../../../../src/diagnosis/causes/detectors/requests.ts';
 import { diagnoseLogs, type Logs } from '../../../synthetic/diagnose-logs.ts';
 import { every, log4j, service } from '../../../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';
@@ -65,7 +65,7 @@ function rejecting(status: number, stepS = 1): Logs {
   };
 }
 
-describeDetector(upstreams, {
+describeDetector(requests, {
   fires: [
     {
       name: 'a server refuses connections',

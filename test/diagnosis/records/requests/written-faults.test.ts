@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { factsOf } from '../../../../src/diagnosis/read/fact.ts';
+import { countOf } from '../../../../src/requests/weights.ts';
 import { evidenceOf, type Logs } from '../../../synthetic/diagnose-logs.ts';
 
 const START_MS = Date.parse('2026-11-20T10:00:00Z');
@@ -17,9 +17,17 @@ function log(count: number, fieldsOf: (n: number) => object): string {
   return Array.from({ length: count }, (_, n) => line(n)).join('\n');
 }
 
-const factsIn = (logs: Logs) => factsOf(evidenceOf(logs), 'bad-requests');
+const faultsIn = (logs: Logs) =>
+  evidenceOf(logs).requestFaults.map(({ node, problem, bad, usualMs, servers, healthyServers }) => ({
+    node,
+    problem,
+    count: countOf(bad),
+    usualMs,
+    servers,
+    healthyServers,
+  }));
 const problemsIn = (statusOf: (n: number) => number): string[] =>
-  factsIn({ 'shop.log': log(900, (n) => ({ status: statusOf(n) })) }).map(({ problem }) => problem);
+  faultsIn({ 'shop.log': log(900, (n) => ({ status: statusOf(n) })) }).map(({ problem }) => problem);
 
 describe('rejected requests', () => {
   const mixed = (n: number): number => [200, 400, 200, 500][n % 4] ?? 200;
@@ -34,17 +42,9 @@ describe('rejected requests', () => {
     ]));
 });
 
-it('blames the instance that fails, and not the one with its usual errors', () => {
-  const facts = factsIn({
-    'shop-1.log': log(3_000, (n) => ({ status: n % 50 === 0 ? 500 : 200 })),
-    'shop-2.log': log(3_000, (n) => ({ status: n % 50 === 0 || n >= 2_000 ? 500 : 200 })),
-  });
-  expect(facts.map(({ node }) => node.name)).toEqual(['shop-2']);
-});
-
 it('finds slow requests in lines without a status', () => {
-  const facts = factsIn({ 'shop.log': log(900, (n) => ({ duration_ms: n < 600 ? 20 : 900 })) });
-  expect(facts).toMatchObject([{ problem: 'slow', count: 300, usualMs: 20 }]);
+  const faults = faultsIn({ 'shop.log': log(900, (n) => ({ duration_ms: n < 600 ? 20 : 900 })) });
+  expect(faults).toMatchObject([{ problem: 'slow', count: 300, usualMs: 20 }]);
 });
 
 describe('a server that is bad from the first line to the last', () => {
@@ -53,17 +53,17 @@ describe('a server that is bad from the first line to the last', () => {
   });
 
   it('is reported if it gives no response', () =>
-    expect(factsIn(proxy(502))).toMatchObject([{ servers: ['web-1'], healthyServers: ['web-0', 'web-2'] }]));
-  it('is not reported if it answers with errors', () => expect(factsIn(proxy(500))).toEqual([]));
+    expect(faultsIn(proxy(502))).toMatchObject([{ servers: ['web-1'], healthyServers: ['web-0', 'web-2'] }]));
+  it('is not reported if it answers with errors', () => expect(faultsIn(proxy(500))).toEqual([]));
 });
 
 it('estimates from a sample the failures of one of the servers that a proxy takes in turn', () => {
   const fails = (n: number): boolean => n % 4 === 1 && n >= 20_000 && n < 28_000;
-  const [fact, ...others] = factsIn({
+  const [fault, ...others] = faultsIn({
     'proxy.log': log(40_000, (n) => ({ upstream: `web-${n % 4}`, status: fails(n) ? 500 : 200 })),
   });
   expect(others).toEqual([]);
-  expect(fact).toMatchObject({ problem: 'error', servers: ['web-1'] });
-  expect(fact?.count).toBeGreaterThan(1_700);
-  expect(fact?.count).toBeLessThan(2_300);
+  expect(fault).toMatchObject({ problem: 'error', servers: ['web-1'] });
+  expect(fault?.count).toBeGreaterThan(1_700);
+  expect(fault?.count).toBeLessThan(2_300);
 });
