@@ -40,8 +40,10 @@ export interface Difference {
   readonly scope: 'own' | 'inclusive' | 'other-end' | 'circumstance';
   /** Undefined if it fills the input or has no time. */
   readonly period: Interval | undefined;
-  /** For a time: its usual and its present value, in a unit that all rows of its source share, and the
-   * share of the requests that it is about. */
+  /**
+   * For a time, or the duration of failed requests: its usual and its present value, in a unit that all rows of its
+   * source share, and the share of the requests that it is about.
+   */
   readonly times?: { readonly before: number; readonly during: number; readonly share?: number } | undefined;
   /** One sentence with its numbers, masked. */
   readonly why: string;

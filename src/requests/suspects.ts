@@ -135,13 +135,16 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
     if (cause.measure === 'replica' && effect.measure === 'rejections')
       return isJustBefore(cause, effect) ? 0.7 : 0;
     if (effect.scope !== 'inclusive') return 0;
-    if (below(effect.service).has(cause.service) && !below(cause.service).has(effect.service))
+    if (
+      (below(effect.service).has(cause.service) || cause.suffering?.includes(effect.service)) &&
+      !below(cause.service).has(effect.service)
+    )
       return explainedShare(cause, effect);
     // Where its callers are unknown: a request includes those that it makes, so only a much faster service can be below it.
     const isUnmapped =
       topology.callersOf(cause.service).length === 0 && !below(cause.service).has(effect.service);
     const mayBeBelow =
-      cause.measure === 'time' &&
+      cause.measure !== 'transit' &&
       cause.times &&
       effect.times &&
       (effect.measure === 'transit' || 2 * cause.times.before < effect.times.before);
@@ -175,7 +178,7 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
 /** How much of a caller's difference one of its callee can explain. A request may call it more than once. */
 function explainedShare(cause: Difference, effect: Difference): number {
   const comparable = Math.min(1, (2 * cause.harm) / effect.harm);
-  if (cause.times && effect.times) {
+  if (cause.times && effect.times && cause.measure !== 'errors' && effect.measure !== 'errors') {
     const [ours = 0, theirs = 0] = [cause.times, effect.times].map(({ before, during }) => during - before);
     // A slow tail does not move a median.
     const covered = Math.min(1, (cause.times.share ?? 1) / (effect.times.share ?? 1));

@@ -30,12 +30,9 @@ describe('metrics alone', () => {
       }),
       'graph.csv': 'source,target\nweb,cart\ncart,redis\n',
     });
-    expect(answer.suspects).toMatchObject(
-      [{ component: 'redis', suffering: ['cart', 'web'].toSorted(), file: 'm.csv' }].map((one) => ({
-        ...one,
-        suffering: expect.arrayContaining(one.suffering),
-      })),
-    );
+    expect(answer.suspects).toMatchObject([
+      { component: 'redis', suffering: expect.arrayContaining(['cart', 'web']) },
+    ]);
     expect(answer.episodes).toHaveLength(1);
     expect(JSON.stringify(answer.changes)).not.toContain('memory_mb');
   });

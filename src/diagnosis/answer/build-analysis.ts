@@ -150,7 +150,12 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     input.system,
   );
   const objects = stateRows(state);
-  const suspects = suspectRows(changeList, episodes, { shown, findings, state }, Boolean(request.symptom));
+  const suspects = suspectRows(
+    changeList,
+    episodes,
+    { shown, findings, state, timelines },
+    Boolean(request.symptom),
+  );
   const referral = snapshots?.isAllInput ? SNAPSHOTS : undefined;
   const asked = { symptom, nodes: request.nodes ?? [], episode: episodes[0] };
   const services = serviceRows(changeList, asked, input.signals.spans.sampling, built);

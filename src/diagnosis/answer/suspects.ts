@@ -3,6 +3,7 @@
 import type { RowOf } from '../../common/answer-fields.ts';
 import { distinct, soleItem } from '../../common/collections.ts';
 import { clock } from '../../common/format-numbers.ts';
+import { overlap } from '../../common/interval.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { Difference } from '../../requests/difference.ts';
 import { ALARMING, rankSuspects, type Suspect } from '../../requests/suspects.ts';
@@ -14,6 +15,7 @@ import type { Conclusion } from '../causes/ranking/conclusions.ts';
 import { isSerious } from '../causes/ranking/conclusions.ts';
 import type { StateDiagnosis } from '../causes/ranking/faults.ts';
 import { chainOf } from '../causes/ranking/ranked.ts';
+import type { ClusterTimeline } from '../causes/timeline/timeline.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import type { Episode } from '../episodes/episode.ts';
 import type { Analysis, Finding } from './types.ts';
@@ -26,18 +28,19 @@ interface Stated {
   readonly line: number;
 }
 
-/** The findings that an answer lists, and the state that some of them are about. */
+/** The findings that an answer lists, and the state and the timelines that they come from. */
 interface Causes {
   readonly shown: readonly Conclusion[];
   readonly findings: readonly Finding[];
   readonly state: StateDiagnosis | undefined;
+  readonly timelines: readonly ClusterTimeline[];
 }
 
 const MAX_SUSPECTS = 3;
 const MAX_REASONS = 3;
 const NAMES_SHOWN = 8;
 /** They are chosen, not fitted. `unconfirmed` is added to half of a finding's confidence. */
-const HARM = { unconfirmed: 0.3, unexplained: 0.3, silent: 0.35, later: 0.6, otherEpisode: 0.5 };
+const HARM = { unconfirmed: 0.3, unexplained: 0.3, silent: 0.35, logged: 0.4, later: 0.6, otherEpisode: 0.5 };
 
 /**
  * The suspects of an analysis. There are none unless something did harm, or a symptom was reported and the table has a
@@ -45,9 +48,9 @@ const HARM = { unconfirmed: 0.3, unexplained: 0.3, silent: 0.35, later: 0.6, oth
  * @param episodes those that the answer lists
  */
 export function suspectRows(
-  { table, map, span }: ChangeList,
+  { table, map, span, traced }: ChangeList,
   episodes: readonly Episode[],
-  { shown, findings: worded, state }: Causes,
+  { shown, findings: worded, state, timelines }: Causes,
   hasSymptom: boolean,
 ): RowOf<Analysis['suspects']>[] {
   const stated = shown.flatMap((conclusion, i): Stated | [] => {
@@ -75,6 +78,16 @@ export function suspectRows(
       ? findingRow(one, i, shown, map, state)
       : [];
   });
+  // Lines say less than spans, and than a finding that has weighed them.
+  const logged = timelines
+    .flatMap(({ rows }) => rows)
+    .filter(
+      (row) =>
+        incident &&
+        !traced.has(row.service) &&
+        overlap({ startMs: incident.startMs ?? 0, endMs: incident.endMs }, row),
+    )
+    .map((row): Difference => ({ ...row, fault: undefined, harm: row.harm * HARM.logged }));
   const own = new Set(first?.circumstances.suspects.flatMap(({ reasons }) => reasons));
   const listed = new Set(
     episodes.flatMap(({ circumstances }) => circumstances.suspects).flatMap(({ reasons }) => reasons),
@@ -88,7 +101,7 @@ export function suspectRows(
   const isAsked = (first?.fitsSymptom || first === incident) && !first?.first.metric;
   const episode =
     isAsked && first?.startMs !== undefined ? { startMs: first.startMs, endMs: first.endMs } : undefined;
-  const suspects = rankSuspects([...findings, ...silentRows(incident, map), ...rows], map, {
+  const suspects = rankSuspects([...findings, ...silentRows(incident, map), ...logged, ...rows], map, {
     endMs: span.endMs,
     episode,
   });
