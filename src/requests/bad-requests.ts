@@ -362,7 +362,7 @@ function isSameFault(a: BadRequests, b: BadRequests, test: Test): boolean {
   const [one, other] = [mainError(a.origins), mainError(b.origins)];
   const isReworded = test.isMixed && ours === theirs && one.status === other.status;
   if (isRefusal(a.problem) && !areAlike(one, other) && !isReworded) return false;
-  if (ours !== theirs && (a.amount || (a.problem === 'slow' && one.callee !== other.callee))) return false;
+  if (a.amount && ours !== theirs) return false;
   // The requests that an operation serves and those that wait for it cannot be counted together.
   if ((a.all[0]?.operation.service === ours.service) !== (b.all[0]?.operation.service === ours.service))
     return false;
@@ -372,8 +372,9 @@ function isSameFault(a: BadRequests, b: BadRequests, test: Test): boolean {
       name === 'operation' ? [] : values.map((value) => `${name}=${value}`),
     ),
   );
-  const isSameSegment =
-    first.length === 0 || second.length === 0 || first.some((pair) => second.includes(pair));
+  // A slow call and slow work of the service itself are one fault only if the same requests have both.
+  const isUnselected = (first.length === 0 || second.length === 0) && one.callee === other.callee;
+  const isSameSegment = isUnselected || first.some((pair) => second.includes(pair));
   return (
     isSameSegment && 2 * sharedMs >= Math.min(...lengths) && MIN_FACTOR * sharedMs >= Math.max(...lengths)
   );

@@ -59,7 +59,7 @@ it.each([
   ['pods.txt', 'memory-loop', /^Pod permits-.* keeps exiting/],
   ['events.txt', 'failing-probe', /^Pod payments-.* killed by its probe/],
   ['events.txt', 'no-room', /^Pod gates.* cannot be scheduled/],
-  ['describe-pods.txt', 'missing-volume', /permits.* cannot start .*secret "permits" not found/],
+  ['describe-pods.txt', 'missing-volume', /^Secret default\/permits does not exist/],
   ['events.yaml', 'missing-volume', /permits.* cannot start .*secret "permits" not found/],
   ['events.yaml', 'worker-crash', /Node worker3 has Ready=/],
   ['describe-nodes.txt', 'worker-crash', /Node worker3 has Ready=/],

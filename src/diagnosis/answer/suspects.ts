@@ -17,6 +17,7 @@ import type { StateDiagnosis } from '../causes/ranking/faults.ts';
 import { chainOf } from '../causes/ranking/ranked.ts';
 import type { ClusterTimeline } from '../causes/timeline/timeline.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
+import { shorten } from '../changes/record-text.ts';
 import type { Episode } from '../episodes/episode.ts';
 import type { Analysis, Finding } from './types.ts';
 
@@ -38,6 +39,8 @@ interface Causes {
 
 const MAX_SUSPECTS = 3;
 const MAX_REASONS = 3;
+/** The findings and the objects have their reasons in full. */
+const TITLE_CHARS = 120;
 const NAMES_SHOWN = 8;
 /** They are chosen, not fitted. `unconfirmed` is added to half of a finding's confidence. */
 const HARM = { unconfirmed: 0.3, unexplained: 0.3, silent: 0.35, logged: 0.4, later: 0.6, otherEpisode: 0.5 };
@@ -56,7 +59,12 @@ export function suspectRows(
   const stated = shown.flatMap((conclusion, i): Stated | [] => {
     const { title = '', evidence: [first] = [] } = worded[i] ?? {};
     return first
-      ? { conclusion, why: title.replace(/^unconfirmed: /, ''), file: first.file, line: first.line }
+      ? {
+          conclusion,
+          why: shorten(title.replace(/^unconfirmed: /, ''), TITLE_CHARS),
+          file: first.file,
+          line: first.line,
+        }
       : [];
   });
   const [first] = episodes;
@@ -78,6 +86,7 @@ export function suspectRows(
       ? findingRow(one, i, shown, map, state)
       : [];
   });
+  const blamed = new Set(findings.flatMap(({ component }) => component.split(', ')));
   // Lines say less than spans, and than a finding that has weighed them.
   const logged = timelines
     .flatMap(({ rows }) => rows)
@@ -88,10 +97,8 @@ export function suspectRows(
         overlap({ startMs: incident.startMs ?? 0, endMs: incident.endMs }, row),
     )
     .map((row): Difference => ({ ...row, fault: undefined, harm: row.harm * HARM.logged }));
-  const own = new Set(first?.circumstances.suspects.flatMap(({ reasons }) => reasons));
-  const listed = new Set(
-    episodes.flatMap(({ circumstances }) => circumstances.suspects).flatMap(({ reasons }) => reasons),
-  );
+  const own = new Set(first?.circumstances.rows);
+  const listed = new Set(episodes.flatMap(({ circumstances }) => circumstances.rows));
   const rows = table.flatMap((row): Difference | [] => {
     if (row.fault && own.size > 0 && first?.fitsSymptom && !own.has(row))
       return { ...row, harm: row.harm * HARM.otherEpisode };
@@ -101,10 +108,19 @@ export function suspectRows(
   const isAsked = (first?.fitsSymptom || first === incident) && !first?.first.metric;
   const episode =
     isAsked && first?.startMs !== undefined ? { startMs: first.startMs, endMs: first.endMs } : undefined;
-  const suspects = rankSuspects([...findings, ...silentRows(incident, map), ...logged, ...rows], map, {
-    endMs: span.endMs,
-    episode,
-  });
+  const suspects = rankSuspects(
+    [
+      ...findings,
+      ...silentRows(incident, map).filter(({ component }) => !blamed.has(component)),
+      ...logged,
+      ...rows,
+    ],
+    map,
+    {
+      endMs: span.endMs,
+      episode,
+    },
+  );
   const { score: best = 0 } = suspects[0] ?? {};
   const isOfEpisode = suspects[0]?.reasons.some((row) => listed.has(row)) && first?.fitsSymptom;
   const named = best >= ALARMING || isOfEpisode ? suspects.filter(({ score }) => 4 * score >= best) : [];

@@ -5,8 +5,9 @@ import { overlap } from '../../common/interval.ts';
 import type { Series } from '../../metrics/series.ts';
 import { serviceOf } from '../../metrics/series.ts';
 import { usualInterval } from '../../metrics/signal.ts';
+import type { Difference } from '../../requests/difference.ts';
 import { flatDependencies } from '../../requests/status.ts';
-import { ALARMING, rankSuspects, type Suspect } from '../../requests/suspects.ts';
+import { ALARMING, rankSuspects } from '../../requests/suspects.ts';
 import { isPod, workloadOf } from '../../system/names.ts';
 import { type Change, inTimeOrder, isComplaint } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
@@ -17,6 +18,7 @@ import { originsOf } from './request-groups.ts';
 import { type Symptom, textOf } from './symptom.ts';
 
 export const NO_CIRCUMSTANCES: Circumstances = {
+  rows: [],
   suspects: [],
   deployments: [],
   metrics: [],
@@ -33,7 +35,9 @@ export function circumstancesOf(episode: Episode, list: ChangeList, symptom: Sym
   const { changes, first, startMs, endMs } = episode;
   const faults = changes.filter(({ requests, untested }) => requests && !untested);
   const subjects = faults.length > 0 ? faults : [first, episode.suspect ?? first];
-  const suspects = suspectsOf(episode, list);
+  const rows = rowsOf(episode, list);
+  const focus = { endMs: list.span.endMs, episode: startMs === undefined ? undefined : { startMs, endMs } };
+  const suspects = rankSuspects(rows, list.map, focus);
   const names = new Set([
     ...subjects.flatMap((one) => [...originsOf(one), ...one.nodes, ...(one.requests?.instances ?? [])]),
     ...suspects.slice(0, 1).flatMap(({ component, service }) => [component, service]),
@@ -53,6 +57,7 @@ export function circumstancesOf(episode: Episode, list: ChangeList, symptom: Sym
 
   const tested = faults.flatMap(({ requests }) => requests?.fault ?? []);
   return {
+    rows,
     suspects,
     deployments: episode.background
       ? []
@@ -67,22 +72,18 @@ export function circumstancesOf(episode: Episode, list: ChangeList, symptom: Sym
   };
 }
 
-/** Ranks the rows of an episode's own requests, and the other rows of its time. */
-function suspectsOf({ changes, startMs, endMs }: Episode, { table, map, span }: ChangeList): Suspect[] {
+/** The rows of an episode's own requests, and the other rows of its time. An episode of lines alone has none. */
+function rowsOf({ changes, startMs, endMs }: Episode, { table }: ChangeList): Difference[] {
   const faults = new Set(
     changes.flatMap(({ requests, requestLines }) => (requests ?? requestLines)?.fault ?? []),
   );
   const isOfMetrics = changes.some(({ metric }) => metric);
-  const episode = startMs === undefined ? undefined : { startMs, endMs };
-  const rows = table.filter((row) => {
-    if (row.fault) return faults.has(row.fault);
-    const isMeanwhile = !row.period || !episode || overlap(row.period, episode);
-    return (
-      isMeanwhile &&
-      (row.scope === 'circumstance' || isOfMetrics || (faults.size > 0 && row.measure === 'steps'))
-    );
+  const rows = table.filter(({ fault, period, scope, measure }) => {
+    if (fault) return faults.has(fault);
+    const isMeanwhile = !period || startMs === undefined || overlap(period, { startMs, endMs });
+    return isMeanwhile && (scope === 'circumstance' || isOfMetrics || measure === 'steps');
   });
-  return faults.size > 0 || isOfMetrics ? rankSuspects(rows, map, { endMs: span.endMs, episode }) : [];
+  return isOfMetrics || rows.some(({ fault }) => fault) ? rows : [];
 }
 
 /** Whether a metric began to move at the onset of an episode. What builds up may begin long before. */

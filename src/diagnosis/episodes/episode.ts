@@ -1,5 +1,6 @@
 import { distinct, maxBy } from '../../common/collections.ts';
 import type { Series } from '../../metrics/series.ts';
+import type { Difference } from '../../requests/difference.ts';
 import type { Dependency } from '../../requests/status.ts';
 import type { Suspect } from '../../requests/suspects.ts';
 import {
@@ -43,7 +44,8 @@ export interface Episode {
 
 /** What surrounds an episode without being part of it. */
 export interface Circumstances {
-  /** The components that the rows of its time point to. */
+  /** Its rows of the table, and the components that they point to. */
+  readonly rows: readonly Difference[];
   readonly suspects: readonly Suspect[];
   /** The releases and changes of settings that concern its services or instances, the most telling first. */
   readonly deployments: readonly Change[];

@@ -183,10 +183,10 @@ describe('a steady error', () => {
     expect(answer.steady).toEqual([expect.stringMatching(/^91x error store .*no currency$/)]);
   });
 
-  it('leads if it fits the symptom', async () => {
-    const { verdict, episodes, changes } = await alone([OFTEN], { symptom: 'invoices are missing' });
-    expect(verdict).toMatch(/^Throughout, store logged "invoice has no currency"/);
-    expect([episodes?.length, changes]).toEqual([1, undefined]);
+  it('is quoted as steady if it fits the symptom', async () => {
+    const answer = await alone([OFTEN], { symptom: 'invoices are missing' });
+    expect(answer.verdict).toMatch(/^No incident .* Throughout, store logged "invoice has no currency"/);
+    expect([answer.episodes, answer.suspects, answer.findings]).toEqual([undefined, undefined, []]);
   });
 
   it('is an outage if it hits most of the work', async () => {
