@@ -11,7 +11,7 @@ import { type Signal, usualInterval } from './signal.ts';
 /** Only the pairs among this many series are tried. */
 const MAX_SERIES = 10;
 /** The most points by which an effect is taken to follow its cause. */
-export const MAX_LAG_STEPS = 30;
+const MAX_LAG_STEPS = 30;
 /** Points compared on each side of the first change. */
 const REACH = 100;
 const MIN_POINTS = 8;

@@ -2,7 +2,7 @@
 
 import { isErrorName, isTraceName } from '../logs/fields/attributes.ts';
 import { roleOfField } from '../logs/fields/names.ts';
-import { maskPath, maskStatement } from './operations.ts';
+import { maskPath, maskStatement } from './mask-targets.ts';
 
 /**
  * What an attribute is about. `version` and `instance`: the release and the process that did the work. `platform`:

@@ -17,7 +17,9 @@ describe.each(NAMES)('%s', (name) => {
     );
 
   it('shows the decisive line regardless of the findings, and does not report a healthy system', async () => {
-    const { changes, steady, other_lines, verdict } = await answerIn(`${FOLDER}${name}/logs`);
+    // A concise answer does not repeat the lines that a finding quotes.
+    const options = { detail: 'full', maxBytes: 20_000 } as const;
+    const { changes, steady, other_lines, verdict } = await answerIn(`${FOLDER}${name}/logs`, options);
     expect(isDecisive([changes, steady, other_lines])).toBe(true);
     expect(verdict).not.toMatch(/^No failure/);
   });

@@ -46,12 +46,12 @@ const NAMES_SHOWN = 8;
 const HARM = { unconfirmed: 0.3, unexplained: 0.3, silent: 0.35, logged: 0.4, later: 0.6, otherEpisode: 0.5 };
 
 /**
- * The suspects of an analysis. There are none unless something did harm, or a symptom was reported and the table has a
+ * The suspects of an analysis. There are none unless something did harm, or a symptom or a baseline was given and the table has a
  * difference that can explain one.
  * @param episodes those that the answer lists
  */
 export function suspectRows(
-  { table, map, span, traced }: ChangeList,
+  { table, map, span, traced, requests }: ChangeList,
   episodes: readonly Episode[],
   { shown, findings: worded, state, timelines }: Causes,
   hasSymptom: boolean,
@@ -97,30 +97,21 @@ export function suspectRows(
         overlap({ startMs: incident.startMs ?? 0, endMs: incident.endMs }, row),
     )
     .map((row): Difference => ({ ...row, fault: undefined, harm: row.harm * HARM.logged }));
+  const isSuspected = hasSymptom || requests?.requests.some(({ trace }) => trace.isBaseline);
   const own = new Set(first?.circumstances.rows);
   const listed = new Set(episodes.flatMap(({ circumstances }) => circumstances.rows));
   const rows = table.flatMap((row): Difference | [] => {
-    if (row.fault && own.size > 0 && first?.fitsSymptom && !own.has(row))
-      return { ...row, harm: row.harm * HARM.otherEpisode };
-    return listed.has(row) || row.scope === 'circumstance' || (hasSymptom && !row.fault) ? row : [];
+    if (!listed.has(row)) return row.scope === 'circumstance' || (isSuspected && !row.fault) ? row : [];
+    const isAside = row.fault && own.size > 0 && first?.fitsSymptom && !own.has(row);
+    return isAside ? { ...row, harm: row.harm * HARM.otherEpisode } : row;
   });
   // An episode of metrics is itself a result of this ranking.
   const isAsked = (first?.fitsSymptom || first === incident) && !first?.first.metric;
   const episode =
     isAsked && first?.startMs !== undefined ? { startMs: first.startMs, endMs: first.endMs } : undefined;
-  const suspects = rankSuspects(
-    [
-      ...findings,
-      ...silentRows(incident, map).filter(({ component }) => !blamed.has(component)),
-      ...logged,
-      ...rows,
-    ],
-    map,
-    {
-      endMs: span.endMs,
-      episode,
-    },
-  );
+  const silent = silentRows(incident, map).filter(({ component }) => !blamed.has(component));
+  const focus = { endMs: span.endMs, episode };
+  const suspects = rankSuspects([...findings, ...silent, ...logged, ...rows], map, focus);
   const { score: best = 0 } = suspects[0] ?? {};
   const isOfEpisode = suspects[0]?.reasons.some((row) => listed.has(row)) && first?.fitsSymptom;
   const named = best >= ALARMING || isOfEpisode ? suspects.filter(({ score }) => 4 * score >= best) : [];

@@ -7,7 +7,6 @@ import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
 import { serviceOf } from '../../metrics/series.ts';
 import type { BadRequests } from '../../requests/bad-requests.ts';
 import type { Difference } from '../../requests/difference.ts';
-import type { RequestSurvey } from '../../requests/survey.ts';
 import { faultRows } from '../../requests/table/fault-rows.ts';
 import { SystemMap } from '../../system/map.ts';
 import { QUIET_GAP_MS, TIMEOUT_MS } from '../read/time-scales.ts';
@@ -23,21 +22,16 @@ import { deploymentLines } from './deployments.ts';
 import { idChanges } from './id-changes.ts';
 import { lineChanges } from './line-changes.ts';
 import { type LoggedKind, loggedKinds, wholeKind } from './logged-kinds.ts';
-import { type MetricSurvey, metricChanges } from './metric-changes.ts';
+import { metricChanges } from './metric-changes.ts';
 import { isUnrefuted, nodeEvents } from './node-changes.ts';
 import { gapFor, inputOf, type Run, tablesOf, tablesOfEpisode } from './node-logs.ts';
 import { requestChanges } from './request-changes.ts';
 import { isRetold, requestLineChanges } from './request-line-changes.ts';
+import type { Surveys } from './table-rows.ts';
 import { missedLineRows, surveyResults, surveyRows } from './table-rows.ts';
 import { type TracedLines, tracedLines } from './traced-lines.ts';
 import { valuesIn } from './values/value-changes.ts';
 import type { ValueFact } from './values/value-facts.ts';
-
-/** The results of the tests on the inputs that are not logs. */
-export interface Surveys {
-  readonly requests: RequestSurvey | undefined;
-  readonly metrics: MetricSurvey | undefined;
-}
 
 /** What differs from normal in the inputs, and what does not. It is independent of the detectors. */
 export interface ChangeList extends Surveys, TracedLines {

@@ -20,9 +20,9 @@ import { AFTERMATH_MS, TIMEOUT_MS } from '../read/time-scales.ts';
 import { RecordAttributes } from '../records/requests/record-attributes.ts';
 import { RequestLine } from '../records/requests/request-line.ts';
 import type { ChangeInput } from './change.ts';
-import type { Surveys } from './find-changes.ts';
 import type { LoggedKind } from './logged-kinds.ts';
 import { nodeBuckets } from './logged-kinds.ts';
+import type { MetricSurvey } from './metric-changes.ts';
 import { keptRecords } from './node-logs.ts';
 import { quoteRecord } from './record-text.ts';
 import type { Table } from './values/columns.ts';
@@ -130,4 +130,10 @@ export function missedLineRows(kinds: readonly LoggedKind[], { nodes, scan }: Ch
       };
     });
   });
+}
+
+/** The results of the tests on the inputs that are not logs. */
+export interface Surveys {
+  readonly requests: RequestSurvey | undefined;
+  readonly metrics: MetricSurvey | undefined;
 }

@@ -60,7 +60,7 @@ export function originsOf({ service, requests }: Change): string[] {
   return [service ?? [], requests?.callee ?? []].flat();
 }
 
-export function periodOf({ startMs = 0, endMs }: Change): Interval {
+function periodOf({ startMs = 0, endMs }: Change): Interval {
   return { startMs, endMs };
 }
 
