@@ -8,7 +8,7 @@ import { UserError } from '../common/user-error.ts';
 import { checkTimezone } from '../logs/times/parse-time.ts';
 import type { Difference } from '../requests/difference.ts';
 import type { Focus } from '../requests/suspects.ts';
-import { rankSuspects, timeliness } from '../requests/suspects.ts';
+import { ALARMING, rankSuspects, timeliness } from '../requests/suspects.ts';
 import type { SystemMap } from '../system/map.ts';
 import { type FullAnswer, MAX_LIMIT } from './answer.ts';
 import type { SuspectRow } from './answer-schema.ts';
@@ -29,6 +29,7 @@ import { MIN_BASELINE_POINTS } from './detect/episodes.ts';
 import { shapeOf } from './detect/shape.ts';
 import { matcherOf } from './find-series.ts';
 import { findOutliers, groupRows, percentilesOf } from './groups.ts';
+import { measuresHarm } from './metric-names.ts';
 import { anomalyRows, outlierRow } from './metric-rows.ts';
 import { type Metrics, type MetricsContext, readMetrics } from './read/read-metrics.ts';
 import type { Evidence } from './report/figures.ts';
@@ -243,7 +244,10 @@ function focusOf(signals: readonly Signal[], sinceMs: number | undefined): Focus
   return { endMs: times.at(-1) ?? 0, episode };
 }
 
-/** The services at fault. If all nodes are of one service, the nodes are ranked. */
+/**
+ * The services at fault. If all nodes are of one service, the nodes are ranked. Weak ones are listed only for a given
+ * time, or where nothing measures harm.
+ */
 function suspectRows(
   table: readonly Difference[],
   signals: readonly Signal[],
@@ -252,11 +256,13 @@ function suspectRows(
 ): SuspectRow[] {
   const isOneService = new Set(signals.flatMap(({ series }) => series.group ?? [])).size <= 1;
   const rows = isOneService ? table.map((row) => ({ ...row, service: row.component })) : table;
-  return rankSuspects(
+  const ranked = rankSuspects(
     rows.filter(({ service }) => service !== ''),
     map,
     focus,
-  )
+  );
+  const isAsked = focus.episode !== undefined || !signals.some(({ series }) => measuresHarm(series));
+  return (isAsked || (ranked[0]?.score ?? 0) >= ALARMING ? ranked : [])
     .slice(0, MAX_SUSPECTS)
     .map(({ service, score, reasons }) => ({
       service,

@@ -100,6 +100,17 @@ export function tailOf({ metric, labels }: Series): number {
   return quantile > 0.5 && quantile < 1 ? 2 * (1 - quantile) : 1;
 }
 
+/** Whether a series shows how the requests of its owner are doing. */
+export const measuresHarm = (series: Series): boolean =>
+  ['latency', 'errors', 'success'].includes(roleOfSeries(series));
+
+/** Whether a series is about requests that were rejected. Their latency harms nobody. */
+export function isOfRejections({ labels }: Series): boolean {
+  return Object.entries(labels).some(
+    ([name, value]) => STATUS_LABEL.test(name) && /^4(?:\d\d|xx)$/.test(value),
+  );
+}
+
 const HEADROOM = anyWord('free avail available idle');
 
 /** Whether a metric that is better when higher tells how much of a resource is left. */

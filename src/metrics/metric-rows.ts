@@ -12,6 +12,7 @@ import {
   fullScaleOf,
   isHeadroom,
   isOfMachine,
+  isOfRejections,
   isOutgoing,
   resourceOf,
   tailOf,
@@ -25,7 +26,7 @@ import { extremesOf, usualInterval } from './signal.ts';
 type Reading = Pick<Difference, 'measure' | 'harm' | 'scope' | 'times'>;
 
 /** What a row keeps of its harm. They are chosen, not fitted. */
-const KEPT = { insignificant: 0.5, old: 0.5, ofMachine: 0.3 };
+const KEPT = { insignificant: 0.5, old: 0.5, onePoint: 0.3, ofMachine: 0.3 };
 /** From this share of its limit on, a resource is short. */
 const NEAR_LIMIT = 0.8;
 /** From this share of throttled time on, requests wait for the CPU. */
@@ -34,8 +35,8 @@ const MIN_THROTTLED = 0.2;
 const JITTER_MS = 10;
 /** A shorter wait for the runtime or a pool is not felt. */
 const MIN_PAUSE_MS = 100;
-/** The labels and words of one part of a heap. Parts swell and shrink with each collection. */
-const HEAP_PART = /space|pool|generation|area/i;
+/** The labels and words of a heap and its parts, which swell and shrink with each collection. */
+const HEAP = /heap|space|pool|generation|area/i;
 
 /** The row of each anomaly that can do harm. */
 export function anomalyRows(
@@ -58,6 +59,7 @@ export function anomalyRows(
       const kept =
         (isSignificant ? 1 : KEPT.insignificant / Math.sqrt(1 + precedents)) *
         (isOld || isFromStart ? KEPT.old : 1) *
+        (end === start ? KEPT.onePoint : 1) *
         (isOfMachine(series.metric) && series.group !== undefined ? KEPT.ofMachine : 1);
       // A point reports the interval before it.
       const period = { startMs: start - (usualInterval(times) || 0), endMs: end };
@@ -162,6 +164,7 @@ function read(anomaly: Anomaly, reach: number): Reading | undefined {
     const harm = full === undefined ? score : Math.sqrt(Math.min(1, (5 * (high - low)) / full));
     return { measure: 'errors', harm: harm * reach, scope: 'inclusive' };
   }
+  if (isOfRejections(series)) return undefined;
   const times = { before: before * (factor ?? 1), during: during * (factor ?? 1), share: tailOf(series) };
   const noticed = factor === undefined ? 1 : 1 - JITTER_MS / (JITTER_MS + times.during - times.before);
   const harm = (1 - Math.sqrt(1 - growth)) * noticed * reach * times.share ** (1 / 8);
@@ -189,8 +192,7 @@ function readResource(
   const isShare = full !== undefined && (full === 100 || /util|ratio/i.test(series.metric));
   if (isShare && during >= NEAR_LIMIT * full) return short(Math.max(score, growth));
   if (kind === 'other' && change === 'saturation') return short(score);
-  const isHeapPart =
-    kind === 'memory' && HEAP_PART.test([series.metric, ...Object.keys(series.labels)].join());
-  if (isHeapPart && (change !== 'trend' || isHeadroom(series.metric))) return undefined;
+  const isHeap = kind === 'memory' && HEAP.test([series.metric, ...Object.keys(series.labels)].join());
+  if (isHeap && (change !== 'trend' || isHeadroom(series.metric))) return undefined;
   return { measure: 'resource', harm: (score * Math.sqrt(growth)) / 1.5, scope: 'circumstance' };
 }

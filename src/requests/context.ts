@@ -59,6 +59,13 @@ export function segmentsOf(request: Request): (readonly Attribute[])[] {
   return [request.attributes, request.resource, entry === request ? [] : entry.attributes];
 }
 
+/** The machine on which the work was done, if it is known. */
+export function hostOf({ resource }: Request): string | undefined {
+  return (
+    resource.find(({ name }) => name === 'k8s.node.name') ?? resource.find(({ name }) => name === 'host.name')
+  )?.value;
+}
+
 /** The name of the process that did the work, if it is known. */
 export function instanceOf({ resource, attributes }: Request): string | undefined {
   const isInstance = ({ role }: Attribute): boolean => role === 'instance';

@@ -44,7 +44,9 @@ export interface Request {
 
 /** The requests that one request from outside gave rise to. A line of a log is a trace by itself. */
 export interface Trace {
+  /** Normalized, and as the input has it. */
   readonly id: string | undefined;
+  readonly writtenId?: string | undefined;
   /** Parents come before their children. */
   readonly requests: readonly Request[];
   /** It is from a healthy run, which only shows what is normal. */

@@ -129,7 +129,12 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
   const shareOf = (cause: Difference, effect: Difference): number => {
     if (cause.service === effect.service || cause.scope === 'other-end' || !areConcurrent(cause, effect))
       return 0;
-    if (cause.measure === 'state' && effect.measure !== 'state' && cause.suffering?.includes(effect.service))
+    if (
+      cause.measure === 'state' &&
+      cause.scope === 'own' &&
+      effect.measure !== 'state' &&
+      cause.suffering?.includes(effect.service)
+    )
       return 1;
     // A request is rejected for what it holds, and a replica that has just gone its own way may have supplied that.
     if (cause.measure === 'replica' && effect.measure === 'rejections')
@@ -197,10 +202,13 @@ function weighCircumstances(rows: readonly Weighed[], explainers: ReadonlySet<We
     if (scope !== 'circumstance' || explainers.has(one)) continue;
     const isBeside = (other: Weighed): boolean =>
       (other.row.scope !== 'circumstance' || explainers.has(other)) &&
-      (other.row.component === component || (other.row.component === service && measure !== 'replica')) &&
+      (other.row.component === component ||
+        (other.row.component === service && (measure !== 'replica' || isJustBefore(one.row, other.row)))) &&
       areConcurrent(other.row, one.row);
     const harm = Math.max(0, ...rows.filter(isBeside).map(({ row }) => row.harm));
-    one.weight *= Math.max(ALONE[measure] ?? 0, Math.min(1, harm / ALARMING));
+    // Any busy service uses more of something, so that weighs no more than the harm beside it.
+    const beside = measure === 'traffic' ? 0 : harm / (measure === 'resource' ? one.weight : ALARMING);
+    one.weight *= Math.max(ALONE[measure] ?? 0, Math.min(1, beside));
   }
 }
 

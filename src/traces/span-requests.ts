@@ -23,7 +23,8 @@ export function traceOf(
   weights?: ExampleWeights,
 ): Trace {
   const requests: Request[] = [];
-  const trace = { id: normalizeId(tree.spans[0]?.traceId ?? ''), requests, isBaseline };
+  const writtenId = tree.spans[0]?.traceId ?? '';
+  const trace = { id: normalizeId(writtenId), writtenId, requests, isBaseline };
   const own = localTimes(tree);
   const standsFor = weights?.add(tree.spans);
   const statuses = tree.spans.map(statusOf);

@@ -154,7 +154,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     changeList,
     episodes,
     { shown, findings, state, timelines },
-    Boolean(request.symptom),
+    request.symptom ? symptom : undefined,
   );
   const referral = snapshots?.isAllInput ? SNAPSHOTS : undefined;
   const asked = { symptom, nodes: request.nodes ?? [], episode: episodes[0] };

@@ -17,8 +17,10 @@ import type { StateDiagnosis } from '../causes/ranking/faults.ts';
 import { chainOf } from '../causes/ranking/ranked.ts';
 import type { ClusterTimeline } from '../causes/timeline/timeline.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
+import { namedCalleeRows } from '../changes/named-callees.ts';
 import { shorten } from '../changes/record-text.ts';
 import type { Episode } from '../episodes/episode.ts';
+import type { Symptom } from '../episodes/symptom.ts';
 import type { Analysis, Finding } from './types.ts';
 
 /** A conclusion with its sentence and its first line. */
@@ -54,7 +56,7 @@ export function suspectRows(
   { table, map, span, traced, requests }: ChangeList,
   episodes: readonly Episode[],
   { shown, findings: worded, state, timelines }: Causes,
-  hasSymptom: boolean,
+  symptom: Symptom | undefined,
 ): RowOf<Analysis['suspects']>[] {
   const stated = shown.flatMap((conclusion, i): Stated | [] => {
     const { title = '', evidence: [first] = [] } = worded[i] ?? {};
@@ -69,7 +71,8 @@ export function suspectRows(
   });
   const [first] = episodes;
   // Healthy runs have errors that pass by themselves.
-  const isHarmful = first?.harm === 'high' || (first?.harm === 'medium' && (first.isOngoing || hasSymptom));
+  const isHarmful =
+    first?.harm === 'high' || (first?.harm === 'medium' && (first.isOngoing || symptom !== undefined));
   const incident =
     isHarmful && first.background !== 'startup' && first.background !== 'stray' ? first : undefined;
 
@@ -82,10 +85,17 @@ export function suspectRows(
         ? isFirm || incident || ranked.severity !== 'medium'
         : fault || (isFirm && interval.endMs === undefined);
     const isRow = candidate.message.id === 'requests';
-    return role === 'root-cause' && isSerious(ranked) && counts && !isRow && culprits.length > 0
+    const isPlaced = isFirm
+      ? culprits.length > 0
+      : distinct(culprits.map(({ name }) => map.serviceOf(name))).length === 1;
+    return role === 'root-cause' && isSerious(ranked) && counts && !isRow && isPlaced
       ? findingRow(one, i, shown, map, state)
       : [];
   });
+  const named = namedCalleeRows(
+    incident?.changes.filter(({ service = '' }) => !traced.has(service)) ?? [],
+    map,
+  );
   const blamed = new Set(findings.flatMap(({ component }) => component.split(', ')));
   // Lines say less than spans, and than a finding that has weighed them.
   const logged = timelines
@@ -97,11 +107,16 @@ export function suspectRows(
         overlap({ startMs: incident.startMs ?? 0, endMs: incident.endMs }, row),
     )
     .map((row): Difference => ({ ...row, fault: undefined, harm: row.harm * HARM.logged }));
-  const isSuspected = hasSymptom || requests?.requests.some(({ trace }) => trace.isBaseline);
+  const isSuspected =
+    symptom || first?.background === 'steady' || requests?.requests.some(({ trace }) => trace.isBaseline);
   const own = new Set(first?.circumstances.rows);
   const listed = new Set(episodes.flatMap(({ circumstances }) => circumstances.rows));
   const rows = table.flatMap((row): Difference | [] => {
-    if (!listed.has(row)) return row.scope === 'circumstance' || (isSuspected && !row.fault) ? row : [];
+    const { measure, scope, fault, period, component, service, why } = row;
+    if (measure === 'replica' && symptom?.names(why.replaceAll(service, ''))) return { ...row, scope: 'own' };
+    const isUnlikePeers = !period && component !== service;
+    if (!listed.has(row))
+      return scope === 'circumstance' || (!fault && (isSuspected || isUnlikePeers)) ? row : [];
     const isAside = row.fault && own.size > 0 && first?.fitsSymptom && !own.has(row);
     return isAside ? { ...row, harm: row.harm * HARM.otherEpisode } : row;
   });
@@ -111,11 +126,11 @@ export function suspectRows(
     isAsked && first?.startMs !== undefined ? { startMs: first.startMs, endMs: first.endMs } : undefined;
   const silent = silentRows(incident, map).filter(({ component }) => !blamed.has(component));
   const focus = { endMs: span.endMs, episode };
-  const suspects = rankSuspects([...findings, ...silent, ...logged, ...rows], map, focus);
+  const suspects = rankSuspects([...findings, ...silent, ...named, ...logged, ...rows], map, focus);
   const { score: best = 0 } = suspects[0] ?? {};
   const isOfEpisode = suspects[0]?.reasons.some((row) => listed.has(row)) && first?.fitsSymptom;
-  const named = best >= ALARMING || isOfEpisode ? suspects.filter(({ score }) => 4 * score >= best) : [];
-  return named.slice(0, MAX_SUSPECTS).map(suspectRow);
+  const likely = best >= ALARMING || isOfEpisode ? suspects.filter(({ score }) => 4 * score >= best) : [];
+  return likely.slice(0, MAX_SUSPECTS).map(suspectRow);
 }
 
 function findingRow(
@@ -145,7 +160,7 @@ function findingRow(
     component,
     service: soleItem(services) ?? component,
     harm: harm * HARM.later ** Math.min(position, 2),
-    scope: isUnexplained ? 'inclusive' : 'own',
+    scope: isUnexplained || (!ranked.isConfirmed && pattern.id === 'cascading-failure') ? 'inclusive' : 'own',
     period: ranked.isConfirmed || fault || ranked.isLead ? undefined : interval,
     suffering: distinct(names.map((name) => map.serviceOf(name))).filter((name) => !services.includes(name)),
     ...place,

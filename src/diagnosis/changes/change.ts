@@ -94,6 +94,8 @@ export interface RequestGroup {
   /** The instances that have them, and how many served their operations meanwhile. */
   readonly instances: readonly string[];
   readonly allInstances: number;
+  /** The host of them all, if others served their operations too. */
+  readonly host: string | undefined;
 }
 
 /** One difference from normal. */

@@ -8,7 +8,7 @@ import { behaviorOf } from '../../common/statistics/usual-rate.ts';
 import { createEvent } from '../../logs/formats/format.ts';
 import type { Attribute } from '../../requests/attributes.ts';
 import { type BadRequests, mainError } from '../../requests/bad-requests.ts';
-import { contextOf, instanceOf, valueInContext } from '../../requests/context.ts';
+import { contextOf, hostOf, instanceOf, valueInContext } from '../../requests/context.ts';
 import { entryOf, type Request } from '../../requests/request.ts';
 import type { Rollout } from '../../requests/rollouts.ts';
 import type { Amount } from '../../requests/series.ts';
@@ -240,7 +240,7 @@ function groupOf(
     fault,
     operations,
     traces: new Set(origins.flatMap(({ trace }) => trace.id ?? [])),
-    example: (main.find(({ ownMs }) => ownMs >= tookMs) ?? main[0])?.trace.id,
+    example: (main.find(({ ownMs }) => ownMs >= tookMs) ?? main[0])?.trace.writtenId,
     reaches: problem === 'empty' || problem === 'queued' ? [] : reachOf(origins, problem, survey),
     callers: [...callers],
     callee: 2 * countOf(calls) > countOf(main) ? callee : undefined,
@@ -251,6 +251,7 @@ function groupOf(
         ? usualMs
         : undefined,
     instances: instancesOf(origins),
+    host: distinct(served.map(hostOf)).length > 1 ? soleItem(distinct(origins.map(hostOf))) : undefined,
     allInstances: fault ? instancesOf(served.filter(({ timeMs }) => contains(period, timeMs))).length : 0,
   };
 }

@@ -4,6 +4,7 @@ import { groupBy, memoize } from '../../common/collections.ts';
 import type { Interval } from '../../common/interval.ts';
 import { ALL_TIME, overlap, type Period, unionOf } from '../../common/interval.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
+import { measuresHarm } from '../../metrics/metric-names.ts';
 import { ALARMING, rankSuspects } from '../../requests/suspects.ts';
 import { type Change, inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
@@ -133,14 +134,14 @@ function completed(episode: Episode, list: ChangeList, symptom: Symptom): Episod
  * time. Where nothing measures harm, or the symptom names a metric, any suspect will do.
  */
 function metricGroups(
-  { changes, table, map, span, requests }: ChangeList,
+  { changes, table, map, span, requests, metrics }: ChangeList,
   others: readonly Episode[],
   symptom: Symptom,
 ): Change[][] {
   const joined = new Set(others.flatMap(({ circumstances }) => circumstances.metrics));
   const left = new Set(changes.filter((one) => one.metric && !joined.has(one)));
   const rows = table.filter(({ fault, measure }) => !fault && measure !== 'steps');
-  const isBlind = !requests && rows.every(({ scope }) => scope === 'circumstance');
+  const isBlind = !requests && !metrics?.series.some(measuresHarm);
   const covered = others.filter(
     ({ circumstances }) => circumstances.metrics.length + circumstances.suspects.length > 0,
   );

@@ -69,7 +69,7 @@ function sharedShare(ids: Iterable<string>, traces: ReadonlySet<string>): number
   return all.filter((id) => traces.has(id)).length / Math.max(1, all.length);
 }
 
-/** Whether two faults are in the same traces, are about the same callee, or are one operation's slowness and errors. */
+/** Whether two faults are in the same traces, are about the same callee or host, or are one operation's slowness and errors. */
 function areLinked(a: Change, b: Change): boolean {
   const [ours, theirs] = [a.requests, b.requests];
   if (!ours || !theirs || !overlap(periodOf(a), periodOf(b))) return false;
@@ -85,6 +85,7 @@ function areLinked(a: Change, b: Change): boolean {
   )
     return true;
   const isOfOnePlace = originsOf(a).includes(theirs.callee ?? '') || originsOf(b).includes(ours.callee ?? '');
-  if (isOfOnePlace && ours.problem === theirs.problem) return true;
+  const isOfOneHost = ours.host !== undefined && ours.host === theirs.host;
+  if ((isOfOnePlace || isOfOneHost) && ours.problem === theirs.problem) return true;
   return ours.problem !== theirs.problem && ours.operations[0] === theirs.operations[0];
 }

@@ -6,8 +6,9 @@ import { contains } from '../../common/interval.ts';
 import { limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { logLikelihoodRatio } from '../../common/statistics/significance.ts';
-import { instanceOf } from '../context.ts';
+import { hostOf, instanceOf } from '../context.ts';
 import { entryOf, type Request } from '../request.ts';
+import type { Problem } from '../series.ts';
 import { FACTORS, slowFrom, type Usual } from '../series.ts';
 import type { Share } from '../split.ts';
 import { evenSample, shareOf } from '../split.ts';
@@ -26,10 +27,14 @@ export interface Blame {
 const OTHER_END = 0.4;
 export const UNDIVIDED: Blame = { own: 1, note: '' };
 
-/** @param bad requests of one operation, in order, with the same outcome and callee */
-export function blameFor(bad: readonly [Request, ...Request[]], seen: RequestSurvey): Blame {
+/** @param bad requests of one operation, in order, with the same callee */
+export function blameFor(
+  bad: readonly [Request, ...Request[]],
+  problem: Problem,
+  seen: RequestSurvey,
+): Blame {
   const { usual } = seen;
-  const [{ operation, isUnanswered, outcome, callee: named }] = bad;
+  const [{ operation, isUnanswered, callee: named }] = bad;
   const all = seen.byOperation.get(operation) ?? [];
   // A call without an answer may not name its callee, which the other calls of its operation do.
   const callee =
@@ -44,22 +49,22 @@ export function blameFor(bad: readonly [Request, ...Request[]], seen: RequestSur
     call.outcome === 'ok' && call.operation !== operation && contains(period, call.timeMs);
   if (callee === undefined) {
     const next =
-      outcome === 'failed' && isWaiting && !bad[0].isPoolWait ? unreachedCallee(bad, all) : undefined;
+      problem === 'failed' && isWaiting && !bad[0].isPoolWait ? unreachedCallee(bad, all) : undefined;
     return divide(next, ` without reaching ${quote(next ?? '')}`, 1, OTHER_END);
   }
   const calling = ` calling ${quote(callee)}`;
   // The request was wrong, or the callee has become stricter.
-  if (outcome === 'rejected') return divide(callee, calling, OTHER_END, 1);
+  if (problem === 'rejected') return divide(callee, calling, OTHER_END, 1);
   if (isUnanswered) {
     const calls = seen.calls.filter((call) => call.callee === callee);
     if (calls.some((call) => !call.isUnanswered))
       return divide(callee, `${calling}, which recorded no span`, OTHER_END, 1);
     // Of a callee that never records spans, such as a database, only the caller's side is known. A quick error in
     // one of its operations is its answer to a wrong request.
-    const isAnswer = outcome === 'failed' && bad[0].status < 500 && !isWaiting && calls.some(isOtherSuccess);
+    const isAnswer = problem === 'failed' && bad[0].status < 500 && !isWaiting && calls.some(isOtherSuccess);
     return isAnswer ? divide(callee, calling, 1, OTHER_END) : divide(callee, calling, OTHER_END, 1);
   }
-  if (outcome !== 'failed') {
+  if (problem !== 'failed') {
     const odds = calleeOdds(bad, seen.calls, usual);
     const [own, part] = odds >= 1 ? [OTHER_END / odds ** 2, 1] : [1, OTHER_END * odds ** 2];
     return divide(callee, ` in transit to ${quote(callee)}`, own, part);
@@ -85,7 +90,9 @@ function calleeOdds(bad: readonly [Request, ...Request[]], calls: readonly Reque
   const startMs = entryOf(bad[0]).timeMs;
   const lastEntry = entryOf(bad.at(-1) ?? bad[0]);
   const endMs = lastEntry.timeMs + lastEntry.durationMs;
-  const during = calls.filter((one) => !one.trace.isBaseline && one.timeMs >= startMs && one.timeMs <= endMs);
+  const during = calls.filter(
+    (one) => !one.trace.isBaseline && isAnsweredCall(one) && one.timeMs >= startMs && one.timeMs <= endMs,
+  );
   const slowShare = (some: readonly Request[]): number =>
     some.filter((one) => one.ownMs > slowFrom(usual(one.operation).ownMs, FACTORS[0])).length / some.length;
   const outgoing = groupBy(
@@ -156,8 +163,7 @@ export function placeApart(
   return findBy(instanceOf) ?? findBy(hostOf);
 }
 
-function hostOf({ resource }: Request): string | undefined {
-  return (
-    resource.find(({ name }) => name === 'k8s.node.name') ?? resource.find(({ name }) => name === 'host.name')
-  )?.value;
+/** Whether the time on its way is known. A message to a consumer is not waited for. */
+export function isAnsweredCall({ children: [child] }: Request): boolean {
+  return child !== undefined && child.queueMs === undefined;
 }

@@ -1,8 +1,9 @@
 /** A share of requests that is higher than it should be: how it is found, weighed and worded. */
 
-import { maxBy } from '../../common/collections.ts';
+import { firstOfEach, maxBy } from '../../common/collections.ts';
 import { clock } from '../../common/format-numbers.ts';
 import type { Interval } from '../../common/interval.ts';
+import { contains } from '../../common/interval.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { findShareRises, HICCUP_MS, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
@@ -10,6 +11,8 @@ import { logLikelihoodRatio } from '../../common/statistics/significance.ts';
 import type { BadRequests } from '../bad-requests.ts';
 import { nameOf, type Request } from '../request.ts';
 import { type Selector, type Share, shareOf } from '../split.ts';
+import type { RequestSurvey } from '../survey.ts';
+import { countOf } from '../weights.ts';
 
 export interface Excess extends Pick<BadRequests, 'during' | 'usual' | 'selectors'> {
   /** The requests that are counted in `during.bad`, or the origins of their faults. */
@@ -111,4 +114,19 @@ function describeSelector({ name, values, range }: Selector): string {
   if (range) return quote(range.to === Infinity ? `${name}>=${range.from}` : `${name}<=${range.to}`);
   // Each value is masked next to its name, which may mark it as a secret.
   return listAndCount(values, 3, (value) => quote(`${name}=${value}`)).replaceAll(`, ${name}=`, '|');
+}
+
+export function isDuring({ period }: Excess, { timeMs, trace }: Request): boolean {
+  return !trace.isBaseline && (period === undefined || contains(period, timeMs));
+}
+
+/** How widely a fault is felt: by its share of its operation and of all traces. A fault in few is still a fault. */
+export function extentOf(excess: Excess, { requests }: Pick<RequestSurvey, 'requests'>): number {
+  const entries = countOf(requests.filter((one) => !one.parent && isDuring(excess, one)));
+  const share = shareOf(excess.selectors.at(-1)?.inside ?? excess.during);
+  const reach = Math.min(
+    1,
+    countOf(firstOfEach(excess.origins, ({ trace }) => trace)) / Math.max(1, entries),
+  );
+  return (share * reach) ** (1 / 8);
 }

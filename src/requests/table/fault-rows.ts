@@ -1,8 +1,7 @@
 /** The rows for requests that fail, are slow, make more calls, wait in a queue or come back empty. */
 
-import { distinct, firstOfEach, groupBy } from '../../common/collections.ts';
+import { distinct, groupBy } from '../../common/collections.ts';
 import { duration } from '../../common/format-numbers.ts';
-import { contains } from '../../common/interval.ts';
 import { plural } from '../../common/plural.ts';
 import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
@@ -24,8 +23,17 @@ import {
 import { evenSample, shareOf, splitByAttributes } from '../split.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { countOf, largestFirst, medianOf } from '../weights.ts';
-import { blameFor, placeApart, UNDIVIDED } from './blame.ts';
-import { certaintyOf, compare, describeExcess, type Excess, findRise, quote } from './excess.ts';
+import { blameFor, isAnsweredCall, placeApart, UNDIVIDED } from './blame.ts';
+import {
+  certaintyOf,
+  compare,
+  describeExcess,
+  type Excess,
+  extentOf,
+  findRise,
+  isDuring,
+  quote,
+} from './excess.ts';
 
 /** Bad requests with how sure it is that they are no part of the system's normal. */
 interface Fault {
@@ -42,7 +50,9 @@ const NO_HISTORY = 0.3;
 /** Each bad request counts once: in a period that passed the test, else against the baseline, else as a steady state. */
 export function faultRows(survey: RequestSurvey): Difference[] {
   const withHistory = (wanted: boolean): Fault[] =>
-    survey.faults.flatMap((found) => (found.hasHistory === wanted ? faultOf(found, survey) : []));
+    survey.faults.flatMap((found) =>
+      found.hasHistory === wanted && !isWarmUp(found) ? faultOf(found, survey) : [],
+    );
   const faults = withHistory(true);
   const told = new Set(faults.flatMap(({ excess }) => excess.origins));
   const others = [
@@ -59,6 +69,10 @@ export function faultRows(survey: RequestSurvey): Difference[] {
     for (const origin of origins) told.add(origin);
   }
   return faults.flatMap((fault) => rowsOf(fault, survey));
+}
+
+function isWarmUp({ problem, hasHistory, isOngoing }: BadRequests): boolean {
+  return !isRefusal(problem) && !hasHistory && !isOngoing;
 }
 
 function faultOf(tested: BadRequests, { byOperation }: RequestSurvey): Fault {
@@ -138,9 +152,7 @@ const MAX_FAR = 20;
 
 /** Calls that mostly spend far longer in transit than other calls. The baseline is left out, as the fault may predate it. */
 function steadyTransit(survey: RequestSurvey): Fault[] {
-  const calls = survey.calls.filter(
-    (one) => !one.isUnanswered && !one.trace.isBaseline && one.children.length > 0,
-  );
+  const calls = survey.calls.filter((one) => isAnsweredCall(one) && !one.trace.isBaseline);
   const byCallee = [...groupBy(calls, ({ callee }) => callee).values()];
   const transitOf = (some: readonly Request[]): number => medianOf(some, ({ ownMs }) => ownMs);
   const limitMs = slowFrom(median(byCallee.map(transitOf)), FACTORS[2]);
@@ -196,7 +208,7 @@ function rowsOf(fault: Fault, survey: RequestSurvey): Difference[] {
   if (example === undefined) return [];
   const origins: Origins = [example, ...alike];
   const { operation, error, file, line } = example;
-  const { own, callee, note } = tested?.amount ? UNDIVIDED : blameFor(origins, survey);
+  const { own, callee, note } = tested?.amount ? UNDIVIDED : blameFor(origins, problem, survey);
   const {
     measure,
     verb,
@@ -242,21 +254,6 @@ function rowsOf(fault: Fault, survey: RequestSurvey): Difference[] {
     scope: part < 1 ? 'other-end' : scope,
     suffering: part < 1 ? [] : suffering,
   }));
-}
-
-function isDuring({ period }: Excess, { timeMs, trace }: Request): boolean {
-  return !trace.isBaseline && (period === undefined || contains(period, timeMs));
-}
-
-/** How widely a fault is felt: by its share of its operation and of all traces. A fault in few is still a fault. */
-function extentOf(excess: Excess, { requests }: RequestSurvey): number {
-  const entries = countOf(requests.filter((one) => !one.parent && isDuring(excess, one)));
-  const share = shareOf(excess.selectors.at(-1)?.inside ?? excess.during);
-  const reach = Math.min(
-    1,
-    countOf(firstOfEach(excess.origins, ({ trace }) => trace)) / Math.max(1, entries),
-  );
-  return (share * reach) ** (1 / 8);
 }
 
 /** The services that fail with some requests, or wait for them. */

@@ -7,7 +7,7 @@ import type { Operation, Request } from '../request.ts';
 import { MIN_BAD } from '../series.ts';
 import { shareOf } from '../split.ts';
 import type { RequestSurvey } from '../survey.ts';
-import { certaintyOf, describeExcess, type Excess, findRise, quote } from './excess.ts';
+import { certaintyOf, describeExcess, type Excess, extentOf, findRise, quote } from './excess.ts';
 
 /** The requests of an operation that have a child or a template, by child or template. */
 function holders<Key>(
@@ -142,7 +142,8 @@ export function statementRows(
     const text = example ? `"${quote(example.text)}"` : 'anything';
     const change = (excess: Excess | undefined, predicate: string, severity: number): Difference | [] => {
       if (!excess || shareOf(excess.usual) > 1 - NEARLY_ALL) return [];
-      const harm = severity * certaintyOf(excess) * Math.sqrt(shareOf(excess.during));
+      const harm =
+        severity * certaintyOf(excess) * Math.sqrt(shareOf(excess.during)) * extentOf(excess, { requests });
       const row = rowOf(
         counted[0]?.operation.service ?? '',
         harm,

@@ -36,7 +36,10 @@ describe('time on the way', () => {
   it('counts against the caller if its other calls lose it too', async () => {
     const answer = await analyze((_, isLate) =>
       web(
-        ...['stock', 'rates', 'users'].map((name) => call('web', serve(name, '/'), { ms: isLate ? 300 : 1 })),
+        span('web', 'send', KIND.producer, {
+          parts: [span('mailer', 'process', KIND.consumer, { waitMs: 5 })],
+        }),
+        ...['stock', 'rates'].map((name) => call('web', serve(name, '/'), { ms: isLate ? 300 : 1 })),
       ),
     );
     expect(componentsOf(answer)[0]).toBe('web');
@@ -178,6 +181,26 @@ describe('groups', () => {
     ]);
   });
 
+  it('name a replica that is always slower, and one whose value the symptom asks about', async () => {
+    const slow = await analyze((i) =>
+      serve('stock', '/', { resource: pod('stock', i % 3), ms: i % 3 === 1 ? 300 : 5 }),
+    );
+    expect(componentsOf(slow)).toEqual(['stock-1']);
+    const rootOf = (i, isLate) =>
+      serve('stock', '/', { attributes: { tariff: isLate && i % 3 ? 8 : 7 }, resource: pod('stock', i % 3) });
+    expect(componentsOf(await analyze(rootOf, { symptom: 'the tariff is stale' }))).toEqual(['stock-0']);
+  });
+
+  it('make one episode of the services on a slow host', async () => {
+    const answer = await analyze((i, isLate) => {
+      const [name, replica] = [['stock', 'rates', 'users'][i % 3], Math.floor(i / 3) % 3];
+      const resource = pod(name, replica, ['elm', 'oak', 'ash'][replica]);
+      return serve(name, '/', { resource, ms: isLate && replica === 0 ? 700 : 3 });
+    });
+    expect(answer.episodes).toHaveLength(1);
+    expect([answer.suspects[0].component, answer.findings[0].culprits]).toEqual(['elm', ['elm']]);
+  });
+
   it('do not suspect a replica that differs while nothing suffers', async () => {
     const answer = await analyze(
       (i, isLate) =>
@@ -237,6 +260,27 @@ describe('a statement that requests no longer log', () => {
 
   it('is no reason after a release', async () => {
     expect((await analyze(rootOf('2'), { symptom: 'Totals are too high' }, files)).suspects).toBeUndefined();
+  });
+});
+
+describe('an error in logs alone', () => {
+  const logsWith = (error) => ({
+    'checkout.log': linesOf(240, (i, isLate) =>
+      isLate && i % 2 ? { level: 'error', msg: error } : { msg: 'order placed' },
+    ),
+    ...Object.fromEntries(
+      [0, 1].map((n) => [`pricing-${n}.log`, linesOf(240, () => ({ msg: 'quoted', price: 10 + n }))]),
+    ),
+  });
+
+  it.each([
+    ['cannot reach inventory:8080: connection refused', 'inventory:8080'],
+    ['cannot reach pricing', 'pricing'],
+    ['call to pricing failed: status 500', 'pricing'],
+    ['cannot reach the end of the basket', 'checkout'],
+    ['call to refresh failed', 'checkout'],
+  ])('"%s" counts against %s', async (error, component) => {
+    expect(componentsOf(await answerFor(logsWith(error)))[0]).toBe(component);
   });
 });
 
