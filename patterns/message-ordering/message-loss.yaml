@@ -65,8 +65,12 @@ findings:
       over: 'note the offsets in the log of <node>, and find why they are gone: retention shorter than a consumer''s downtime, or an out-of-sync leader'
   slow-consumer:
     score: { base: 0.62, repeats: 0.08, sustained: 0.05, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.05, duringMaintenance: -0.3 }
-    title: <node> drops messages that a consumer did not read in time
+    title:
+      - <observers> drops messages that <node> did not read in time
+      - <observers> drops messages that a consumer did not read in time
     summary: <lines>.
+    advice:
+      lasting: find why the consumer reads more slowly than messages arrive, and give it fewer messages or a buffer of its own
 verify:
   - as many messages consumed as published over a full run, no gaps in the sequence
   - 'duplicates from resending messages that did arrive; handlers must be idempotent'

@@ -31,9 +31,12 @@ advice:
 findings:
   unexplained:
     score: { base: 0.4, fatal: 0.15 }
-    title: 'new on <writer>: <error>'
+    title:
+      - '<isNew?>new on <writer>: <error>'
+      - '<writer>: <error>'
     summary:
-      - <writers> logged it <count:count:time>, and no known pattern explains it.
+      - <!total?><writers> logged it <count:count:time>, and no known pattern explains it.
+      - <writers> logged it <count:count:time> then and <total:count:time> in all, and no known pattern explains it.
       - <silent> stopped logging just before other nodes reported problems.
       - It was thrown at <frame>.
   requests:

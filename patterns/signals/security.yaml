@@ -462,6 +462,9 @@
     - 'shutdown while in init'
     - '{SSL_ERROR_ZERO_RETURN|SSLZeroReturnError|SSLEOFError}'
     - '{SSL|TLS|OpenSSL|SSL_read|SSL_write} ... {connection reset by peer|broken pipe}'
+    # A damaged record breaks a connection that was open.
+    - 'decryption failed or bad record mac'
+    - '{alert|alert:} {bad record mac|bad_record_mac}'
     # Not about a failed handshake.
     - 'failed to send closeNotify alert'
     - 'SSL_ERROR_NONE'

@@ -1460,12 +1460,15 @@
       - 'Truncating <any> to offset <n> below high watermark'
       - 'Fetch offset <n> is out of range for partition'
       - 'is out of range for partition <any> resetting offset'
+    librdkafka:
+      - 'Broker: Offset out of range'
     spark:
       - 'some data may have been missed'
   cases:
     says:
       - 'WARN Truncating readings-3 to offset 21 below high watermark 23'
       - 'INFO Fetch offset 1 is out of range for partition readings-4, resetting offset'
+      - 'WARN readings [2]: offset reset (at offset 7, broker 1) to END: Broker: Offset out of range'
     silent:
       - 'INFO Truncating to 23 has no effect as the largest offset in the log is 22'
       - 'INFO Resetting offset for partition readings-5 to offset 0.'

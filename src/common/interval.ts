@@ -42,8 +42,8 @@ export function unionOf(intervals: readonly Interval[]): (timeMs: number) => boo
 /** From the first start of some periods to their last end. */
 export function spanOf(periods: readonly Period[]): Period {
   return {
-    startMs: Math.min(...periods.map(({ startMs }) => startMs)),
-    endMs: Math.max(...periods.map(({ endMs }) => endMs)),
+    startMs: periods.reduce((first, { startMs }) => Math.min(first, startMs), Infinity),
+    endMs: periods.reduce((last, { endMs }) => Math.max(last, endMs), -Infinity),
   };
 }
 

@@ -7,7 +7,7 @@ import { surveyRequests } from '../requests/survey.ts';
 import { queriedFiles } from '../system/objects/load-system.ts';
 import { firstReadyTimes } from '../system/objects/pods.ts';
 import type { StoredAnalysis } from './answer/analysis-store.ts';
-import { buildAnalysis } from './answer/build-analysis.ts';
+import { buildAnalysis, listedEpisodes } from './answer/build-analysis.ts';
 import { buildChartData, type ChartData } from './answer/chart-data.ts';
 import { readExitErrors } from './answer/exit-errors.ts';
 import { findShortfall } from './answer/explain/partial-result.ts';
@@ -16,6 +16,7 @@ import { namesIn } from './answer/reuse/node-names.ts';
 import type { Analysis } from './answer/types.ts';
 import type { AnalyzeRequest } from './arguments.ts';
 import { buildTimelines, detectCandidates, detectInBaseline } from './causes/diagnose-in-time.ts';
+import { isSerious } from './causes/ranking/conclusions.ts';
 import type { StateDiagnosis } from './causes/ranking/faults.ts';
 import { diagnoseState } from './causes/ranking/faults.ts';
 import { withFaults } from './causes/ranking/object-findings.ts';
@@ -32,6 +33,7 @@ import type { Surveys } from './changes/table-rows.ts';
 import { byImportance } from './episodes/choose-lines.ts';
 import type { Episode } from './episodes/episode.ts';
 import { findEpisodes } from './episodes/find-episodes.ts';
+import { justBefore, onsetOf } from './episodes/just-before.ts';
 import { readSymptom, type Symptom } from './episodes/symptom.ts';
 import { lifecyclesOf } from './lifecycle/lifecycle.ts';
 import { otherFileWarnings } from './read/other-telemetry.ts';
@@ -219,7 +221,15 @@ export async function explainRanking(
   budget: TimeBudget,
 ): Promise<AnalysisRun> {
   const { timelines, changeList, episodes, symptom, ranking } = diagnosis;
-  const changes = byImportance(changeList, episodes, symptom);
+  const [first] = listedEpisodes({ episodes, ranking, changeList }, input.request.symptom);
+  const onset = onsetOf(first, leadingCause(ranking));
+  const precursors = justBefore(onset, changeList, symptom);
+  const changes = byImportance(
+    changeList,
+    episodes,
+    precursors.map(({ change }) => change),
+    symptom,
+  );
   const run = budget.contextOf('diagnosis');
   const logs = { scan: input.pass.scan, built: input.built };
   if (budget.allowsStep()) await selectLines(changes, changeList.kinds, logs, periodReader(input, run));
@@ -232,7 +242,7 @@ export async function explainRanking(
   });
   run.signal?.throwIfAborted();
   const shortfall = findShortfall(input, budget.skipped);
-  const analysis = buildAnalysis(input, { ...diagnosis, changes, exitErrors, shortfall });
+  const analysis = buildAnalysis(input, { ...diagnosis, changes, onset, precursors, exitErrors, shortfall });
   const { isOutOfTime } = shortfall;
   const charts = buildChartData(
     { ...logs, requested: input.interval, sampling: input.signals.spans.sampling },
@@ -272,5 +282,15 @@ function toStored({ analysis_id: id, root, findings }: Analysis, input: LogInput
     ...(input.files.length + input.system.aside.length === 0 && {
       warnings: otherFileWarnings(input.found.others),
     }),
+  };
+}
+
+/** The start and the culprits of the first finding, if it is a serious fault that began in the input. */
+function leadingCause({ findings: [first] }: Ranking): Parameters<typeof onsetOf>[1] {
+  if (first === undefined || first.background || !isSerious(first)) return undefined;
+  const { candidate, isTimed } = first.lead;
+  return {
+    startMs: isTimed ? candidate.interval.startMs : undefined,
+    culprits: candidate.culprits.map(({ name }) => name),
   };
 }

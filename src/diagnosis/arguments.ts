@@ -47,6 +47,11 @@ export const analyzeLogsInput = z.strictObject({
     .default('concise')
     .describe('full adds evidence and minor findings')
     .register(flag, { value: 'LEVEL', help: 'With full, show more evidence and minor findings' }),
+  format: z
+    .enum(['fields', 'text'])
+    .default('fields')
+    .describe('text: one page, best for reading')
+    .register(flag, { value: 'FORMAT', help: 'With --json and text, print the page as one field' }),
   report_path: z
     .string()
     .describe('Also write a report: .md or .html')
@@ -54,10 +59,10 @@ export const analyzeLogsInput = z.strictObject({
     .register(flag, { value: 'FILE' }),
   max_bytes: maxBytesParam
     .unwrap()
-    .describe('Answer size, up to 40000; default 8000, or 16000 with full')
+    .describe('Answer size, up to 40000; default 4000 as text, 8000 as fields')
     .optional()
     .register(flag, {
-      help: 'Size limit of the answer, up to 40000 (default: 8000, or 16000 with --detail full)',
+      help: 'Size limit of the answer, up to 40000 (default: 4000, 8000 with --json, 16000 with --detail full)',
     }),
 });
 
@@ -65,7 +70,7 @@ export type AnalyzeArguments = z.output<typeof analyzeLogsInput>;
 
 /** The arguments of `analyze_logs` that decide its result, and the range that `since` and `until` stand for. */
 export interface AnalyzeRequest
-  extends Omit<AnalyzeArguments, 'text' | 'detail' | 'max_bytes' | 'report_path'>,
+  extends Omit<AnalyzeArguments, 'text' | 'detail' | 'format' | 'max_bytes' | 'report_path'>,
     TimeRange {
   /** Pasted text has a path too. */
   paths: string[];

@@ -26,11 +26,21 @@ export interface WaterfallChart {
   hidden: number;
 }
 
+export type MapRole = 'first suspect' | 'other suspect' | 'suffers';
+export type MapEdgeKind = 'calls' | 'calls with failures' | 'depends on';
+
 export interface ServiceMapChart {
   /** Callers stand in lower columns than their callees, except in a cycle. `row` is 0..1. */
-  services: { name: string; column: number; row: number; isSuspect: boolean; opens: string }[];
+  services: { name: string; column: number; row: number; role?: MapRole | undefined; opens?: string }[];
   /** `from` and `to` index `services`. */
-  edges: { from: number; to: number; calls: number; failed: number; title: string }[];
+  edges: {
+    from: number;
+    to: number;
+    kind: MapEdgeKind;
+    calls?: number;
+    note?: string | undefined;
+    title: string;
+  }[];
 }
 
 export interface SpaceTimeChart {

@@ -87,7 +87,7 @@ export function flatDependencies(faults: readonly BadRequests[], requests: reado
       const expectedFailures = (earlier.failed * during.requests) / earlier.requests;
       const isFlat =
         Math.min(earlier.requests, during.requests) >= MIN_CALLS &&
-        during.failed <= MAX_GROWTH * expectedFailures + 2 &&
+        during.failed <= MAX_GROWTH * expectedFailures &&
         during.p95Ms <= MAX_GROWTH * earlier.p95Ms;
       return isFlat ? { name, before: earlier, during } : [];
     })

@@ -101,6 +101,11 @@ export class SystemMap {
     return [...(this.#callees.get(this.serviceOf(name)) ?? [])];
   }
 
+  /** Every pair of services of which the first calls the second. */
+  calls(): [caller: string, callee: string][] {
+    return [...this.#callees].flatMap(([from, all]) => Array.from(all, (to): [string, string] => [from, to]));
+  }
+
   callersOf(name: string): string[] {
     return [...(this.#callers.get(this.serviceOf(name)) ?? [])];
   }

@@ -136,10 +136,10 @@ describe('hostile names and lines', () => {
   it('are quoted as they are, beside suggested commands that run in a shell', async () => {
     const folder = hostileFolder();
     const { stdout } = await run(folder, 'analyze', `--logs=${FILE}`);
-    expect(stdout).toContain(`\n- ${SHOWN_NAME} (${FILE}): 30 lines`);
+    expect(stdout).toContain(` ${SHOWN_NAME}: flushed segment 31 `);
     expect(stdout).toContain(`No space left on device ${CALL} \`<img src=y> [a](https://a.example)`);
-    const commands = [...stdout.matchAll(/^- Next: dsdebug (.*?) \((?:what all|context of the key)/gm)];
-    expect(commands).toHaveLength(2);
+    const commands = [...stdout.matchAll(/^Next, [^:]*: dsdebug (.*)/gm)];
+    expect(commands).toHaveLength(1);
     for (const [, words] of commands) {
       const result = await run(folder, ...shellWords(`${words} --json`, folder));
       expect(result.stderr).toBe('');

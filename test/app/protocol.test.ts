@@ -63,7 +63,7 @@ describe('the server', () => {
     }
     const { verdict, analysis_id, root } = result.structuredContent ?? {};
     expect(root).toBe(PARTITION);
-    expect(textOf(result).startsWith(`**${String(verdict)}**`)).toBe(true);
+    expect(textOf(result).startsWith(`${String(verdict)}\nSuspects\n`)).toBe(true);
 
     const errors = await call('query_logs', { analysis_id, levels: 'error', limit: '3' });
     expect(errors.structuredContent).toMatchObject({ root: PARTITION, total: expect.any(Number) });

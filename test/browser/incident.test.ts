@@ -35,9 +35,17 @@ describe('the incident report', () => {
     expect(await dialog.locator('.focus').textContent()).toContain('peer became inactive');
   });
 
+  it('marks the suspect on a map above the timeline', async () => {
+    const page = await open(DEMO);
+    const map = page.locator('[data-chart="serviceMap"]');
+    expect(await map.locator('.roles text').allTextContents()).toEqual(['first suspect']);
+    expect((await map.boundingBox()).y).toBeLessThan((await page.locator(TIMELINE).boundingBox()).y);
+  });
+
   it('works by keyboard, and returns the focus to the mark', async () => {
     const page = await open(DEMO);
-    for (let i = 0; i < 3; i++) await page.keyboard.press('Tab');
+    await page.locator(`${TIMELINE} a`).first().focus();
+    for (let i = 0; i < 2; i++) await page.keyboard.press('Tab');
     const isOnMark = () =>
       page
         .locator(MARKS)

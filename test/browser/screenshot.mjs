@@ -1,4 +1,4 @@
-// Makes the picture in the README: the verdict and timeline of the demo's report. Needs `chromium` on PATH.
+// Makes the picture in the README: the verdict, map and timeline of the demo's report. Needs `chromium` on PATH.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,7 @@ try {
     paths: ['sessions/etcd-leader-cut-off/logs'],
     report_path: join(folder, 'report.html'),
   });
-  const page = await browser.newPage({ viewport: { width: 1100, height: 800 }, deviceScaleFactor: 1.5 });
+  const page = await browser.newPage({ viewport: { width: 1100, height: 1000 }, deviceScaleFactor: 1.5 });
   await page.goto(pathToFileURL(report).href);
   const top = (await page.locator('.lead').boundingBox()).y - 8;
   const chart = await page.locator('[data-chart="timeline"]').boundingBox();

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { explainRanking, rankLogs } from '../../src/diagnosis/analyze-logs.ts';
 import { keep } from '../../src/diagnosis/analyze-once.ts';
-import { renderMarkdown } from '../../src/diagnosis/answer/render/markdown.ts';
+import { fitPage, renderPage } from '../../src/diagnosis/answer/page/page.ts';
 import { writeReport } from '../../src/diagnosis/answer/report/write-report.ts';
 import { fitSize } from '../../src/diagnosis/answer/size/fit-size.ts';
 import type { AnalyzeRequest } from '../../src/diagnosis/arguments.ts';
@@ -37,7 +37,7 @@ describe('a frozen ranking and frozen findings', () => {
           role: first.role,
           confidence: first.confidence,
         });
-        expect(renderMarkdown(answer)).toContain(first.pattern);
+        expect(renderPage(fitPage(kept.analysis, { detail, maxBytes, call }))).toContain(first.pattern);
       }
     }
     for (const ending of ['md', 'html']) {

@@ -96,6 +96,7 @@ export function sampleAnalysis(size: number, changes: Partial<Analysis> = {}): A
         episode: `E${i + 1}`,
       },
       brief: `shard ${i} has no leader`,
+      body: `shard ${i} has no leader`,
       places: [],
       order: i,
       isRedundant: false,

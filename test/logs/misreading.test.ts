@@ -95,7 +95,7 @@ describe('with a file that was not understood', () => {
   it('a cause may come from another file', async () => {
     const log = HEADER + logOf(9, (i) => `${at(100 + i)} ERROR ${FULL}`);
     const { verdict } = await run('analyze', { 'a.log': log, 'b.log': tuples(40) });
-    expect(verdict).toMatch(/^Partial result: b\.log.*disk-full on a/);
+    expect(verdict).toMatch(/^Partial result: b\.log.*First suspect: a ran out of disk space/);
   });
 
   it('a query warns', async () => {

@@ -71,7 +71,8 @@ it('shows beside spans what moved at the onset on the suspect, saturation first'
       'mail:cpu_cores': step(1, 4),
     }),
   });
-  expect(answer.verdict).toContain('pool_pending rose');
+  expect(answer.suspects[0].why.join()).toContain('pool_pending');
+  expect(answer.verdict).not.toContain('threads');
   expect(answer.episodes).toHaveLength(1);
   expect(answer.episodes[0].metrics.map((text) => text.split(' ')[1]).toSorted()).toEqual([
     'pool_pending',

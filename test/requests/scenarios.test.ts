@@ -24,7 +24,8 @@ const MORE: Partial<Record<ScenarioName, (result: Awaited<ReturnType<typeof run>
   },
   'partial-rollout'({ answer, episode, rows }) {
     expect(answer.findings[0]?.pattern).toBe('faulty-release');
-    expect(answer.verdict).toMatch(/2 of 9 instances.*before the onset/);
+    expect(answer.verdict).toContain('2 of 9 instances');
+    expect(JSON.stringify(rows)).toContain('before the onset');
     expect(rows.map(({ text }) => text).join()).toMatch(/rolling out shipments/);
     expect(JSON.stringify(rows)).not.toMatch(/rolling out tracking|sdk/);
     expect(episode?.unchanged?.join()).toContain('accounts: errors');
@@ -33,7 +34,8 @@ const MORE: Partial<Record<ScenarioName, (result: Awaited<ReturnType<typeof run>
     expect(episode?.end).toEqual(expect.any(String));
   },
   'fault-before-deploy'({ answer }) {
-    expect(answer.verdict).toContain('after the onset, which it cannot have caused');
+    expect(answer.verdict).not.toContain('rolled out');
+    expect(JSON.stringify(answer.changes)).toContain('after the onset, which it cannot have caused');
     expect(answer.findings[0]?.pattern).not.toBe('faulty-release');
   },
   'slow-pod'({ rows }) {
@@ -60,7 +62,7 @@ describe.each(SEEDS)('generated telemetry, seed %i', (seed) => {
       expect(answer.episodes).toBeUndefined();
       expect(answer.findings).toEqual([]);
       expect(answer.verdict).toMatch(
-        /^No incident stands out.* requests \(\d+\/min\), [\d.]+% failed, (?:[\d.]+% rejected, )?p50 /,
+        /^No incident stands out.*No share of failed or slow requests rose.* failed, p95 /,
       );
     } else {
       const origin = name === 'dead-service' ? episode?.summary : episode?.nodes[0];

@@ -39,6 +39,7 @@ export async function runTool<Input extends z.ZodObject, Output extends z.ZodObj
     ...PLAIN_STYLE,
     call: (call) => suggestedCommand(call, TOOLS, readPaths),
     advice: (text) => inCommandLineTerms(text, input),
+    heading: (text) => (terminal.color ? `**${text}**` : text),
   });
   progress.stop();
   if (!outcome.ok) {

@@ -26,6 +26,8 @@ import { reconstructTraceTool } from '../tools/reconstruct-trace.ts';
 import type {
   AnalyzeLogsAnswer,
   AnalyzeLogsArguments,
+  AnalyzeLogsPage,
+  AnalyzeLogsPageArguments,
   AnalyzeMetricsAnswer,
   AnalyzeMetricsArguments,
   CallOptions,
@@ -48,8 +50,14 @@ import type {
   ReconstructTraceArguments,
 } from './types.ts';
 
-/** Diagnoses a system from its logs: ranked findings with evidence, what changed, and a timeline. */
-export function analyzeLogs(args: AnalyzeLogsArguments, options?: CallOptions): Promise<AnalyzeLogsAnswer> {
+/** Diagnoses a system from its logs, as one page of text. */
+export function analyzeLogs(args: AnalyzeLogsPageArguments, options?: CallOptions): Promise<AnalyzeLogsPage>;
+/** Diagnoses a system from its logs: suspects, ranked findings with evidence, what changed, and a timeline. */
+export function analyzeLogs(args: AnalyzeLogsArguments, options?: CallOptions): Promise<AnalyzeLogsAnswer>;
+export function analyzeLogs(
+  args: AnalyzeLogsArguments | AnalyzeLogsPageArguments,
+  options?: CallOptions,
+): Promise<object> {
   return invoke(analyzeLogsTool, args, options);
 }
 

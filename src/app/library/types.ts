@@ -5,7 +5,7 @@
 import type { z } from 'zod';
 import type { matchFailurePatternOutput } from '../../catalog/matching/answer-schema.ts';
 import type { matchFailurePatternInput } from '../../catalog/matching/arguments.ts';
-import type { analyzeLogsOutput } from '../../diagnosis/answer/answer-schema.ts';
+import type { analyzeLogsOutput, analyzeLogsPageOutput } from '../../diagnosis/answer/answer-schema.ts';
 import type { analyzeLogsInput } from '../../diagnosis/arguments.ts';
 import type { checkHistoryOutput } from '../../histories/answer-schema.ts';
 import type { checkHistoryInput } from '../../histories/arguments.ts';
@@ -36,8 +36,14 @@ export interface CallOptions {
   onProgress?: ((doneBytes: number, totalBytes: number) => void) | undefined;
 }
 
-export type AnalyzeLogsArguments = z.input<typeof analyzeLogsInput>;
+export type AnalyzeLogsArguments = Omit<z.input<typeof analyzeLogsInput>, 'format'> & {
+  format?: 'fields' | undefined;
+};
 export type AnalyzeLogsAnswer = z.input<typeof analyzeLogsOutput>;
+/** The arguments of `analyzeLogs` that ask for one page of text. */
+export type AnalyzeLogsPageArguments = Omit<AnalyzeLogsArguments, 'format'> & { format: 'text' };
+/** The verdict, and the whole answer as one page of text. */
+export type AnalyzeLogsPage = z.input<typeof analyzeLogsPageOutput>;
 export type Finding = NonNullable<AnalyzeLogsAnswer['findings']>[number];
 export type Episode = NonNullable<AnalyzeLogsAnswer['episodes']>[number];
 export type Change = NonNullable<AnalyzeLogsAnswer['changes']>[number];

@@ -44,7 +44,7 @@ function formatPaths(text: string | undefined): string {
 
 function analyzeArguments(paths: string | undefined, symptoms: string | undefined): string {
   const symptom = symptoms && `, "symptom": ${JSON.stringify(symptoms.slice(0, MAX_SYMPTOM_CHARS))}`;
-  return `"paths": ${formatPaths(paths)}${symptom ?? ''}`;
+  return `"paths": ${formatPaths(paths)}${symptom ?? ''}, "format": "text"`;
 }
 
 /** The reported symptoms as a block quote; empty if there are none. */
@@ -63,9 +63,9 @@ const investigate: PromptSpec = {
     text: `${quoteSymptoms(symptoms)}Find the root cause. Work in this order, and show file and line for each claim.
 
 1. Search past incidents: memory_search with the symptoms, and two or three other phrasings as alternatives (including the error text you expect in the logs).
-2. Observe: analyze_logs { ${analyzeArguments(paths, symptoms)} }. Read the first episode and its changes; a finding that is not confirmed is only a lead. Check that every expected node was read (query_logs, group_by node), and read warnings and omissions.
-3. Hypothesize: write down at least two explanations of its earliest change, using findings and ruled_out; for each, what the faulty node, its peers and its clients would have logged, and what would contradict it. Save them with memory_create, type working.
-4. Test: try to refute the leading hypothesis with query_logs (its next_steps first): the seconds before the onset on all nodes, the silent nodes, the lines each alternative predicts. Use reconstruct_trace for spans or trace ids, analyze_metrics for metrics, and compare_state for snapshots.
+2. Observe: analyze_logs { ${analyzeArguments(paths, symptoms)} }. Read the whole page; a suspect is only a lead unless the verdict says root cause. Check that every expected node was read, and read the warnings and what was left out.
+3. Hypothesize: write down at least two explanations of its earliest change, using the suspects and what came just before ("detail": "full" adds alternatives); for each, what the faulty node, its peers and its clients would have logged, and what would contradict it. Save them with memory_create, type working.
+4. Test: try to refute the leading hypothesis with query_logs (the next call of the page first): the seconds before the onset on all nodes, the silent nodes, the lines each alternative predicts. Use reconstruct_trace for spans or trace ids, analyze_metrics for metrics, and compare_state for snapshots.
 5. Conclude: what broke first, where, when; what followed; what refuted the alternatives; what is unknown and which log or metric would settle it.
 6. Store the session: memory_create, type episodic, with symptoms as someone would search for them, evidence, outcome, and links to the analysis_id, the pattern and the module.`,
     resource: 'dsdebug://reference/methodology',
@@ -144,7 +144,7 @@ const verifyFix: PromptSpec = {
 
 1. analyze_logs { ${analyzeArguments(paths, symptoms)}, "baseline_paths": ${formatPaths(baseline_paths)}, "detail": "full" }.
 2. Did it work? The old failure must not be among the episodes, findings or steady errors, and the run must include the original trigger: the same load, the same fault, for long enough. State the time range, the nodes, and the evidence that the trigger occurred.
-3. What regressed? Go through baseline (gone, surging, fading, latencies) and templates.new_since_baseline; for each significant row, read its lines with query_logs and say whether the fix explains it.
+3. What regressed? Go through the changes and the Baseline rows; for each significant row, read its lines with query_logs and say whether the fix explains it.
 4. Verdict: fixed, not fixed, or not shown; what is still unproven and the test that would prove it.
 5. Record it: memory_update on the memory of this incident (outcome, and whether the memories that were used helped or misled).`,
   }),

@@ -5,6 +5,7 @@ import { renderPattern } from '../../catalog/patterns/render-pattern.ts';
 import { loadProjectPatterns } from '../../catalog/project/load-patterns.ts';
 import { packageFile } from '../../common/package-files.ts';
 import type { RunContext } from '../../common/run-context.ts';
+import { codeBlock } from '../../common/safety/markup.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
 import { MAX_ANSWER_BYTES } from '../../common/size/fit-to-size.ts';
 import { UserError } from '../../common/user-error.ts';
@@ -145,10 +146,12 @@ const analyses: ResourceProvider = {
   async read(id, context) {
     const kept = await findAnalysis(id, context);
     if (kept === undefined) return undefined;
-    const { fitSize } = await import('../../diagnosis/answer/size/fit-size.ts');
-    const { renderMarkdown } = await import('../../diagnosis/answer/render/markdown.ts');
+    const { fitPage, renderPage } = await import('../../diagnosis/answer/page/page.ts');
     const { analysis, call } = kept;
-    return renderMarkdown(sanitize(fitSize(analysis, { detail: 'full', maxBytes: MAX_ANSWER_BYTES, call })));
+    return codeBlock(
+      renderPage(fitPage(analysis, { detail: 'full', maxBytes: MAX_ANSWER_BYTES, call })),
+      'text',
+    );
   },
 };
 

@@ -1,6 +1,5 @@
 import { fileURLToPath } from 'node:url';
 import { packageFile } from '../../common/package-files.ts';
-import { sanitize } from '../../common/safety/safe-output.ts';
 
 /** Incidents of the skill's worked examples: 0.3 MB of JSON and of text in several formats. */
 const EXAMPLES = ['etcd-leader-cut-off/logs', 'patroni-leader-cut-off/logs', 'rabbitmq-one-link-lost/logs'];
@@ -14,12 +13,11 @@ export async function warmUp(signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
   const { analyzeLogs } = await import('../../diagnosis/analyze-logs.ts');
   signal.throwIfAborted();
-  const { fitSize } = await import('../../diagnosis/answer/size/fit-size.ts');
-  const { DEFAULT_BYTES } = await import('../../diagnosis/answer/size/size-caps.ts');
+  const { fitPage, PAGE_BYTES } = await import('../../diagnosis/answer/page/page.ts');
   const context = { baseFolder: fileURLToPath(packageFile('sessions')), roots: [], signal };
   for (const path of EXAMPLES) {
     const { analysis } = await analyzeLogs({ paths: [path], max_findings: 10 }, context);
     signal.throwIfAborted();
-    sanitize(fitSize(analysis, { detail: 'concise', maxBytes: DEFAULT_BYTES.concise, call: {}, output: {} }));
+    fitPage(analysis, { detail: 'concise', maxBytes: PAGE_BYTES.concise, call: {} });
   }
 }

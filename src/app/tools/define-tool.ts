@@ -12,7 +12,7 @@ export interface ToolContext extends AnalysisContext {
 /** What a handler returns. `data` may hold raw log text: `callTool` sanitizes it and passes the result to `render`. */
 export interface ToolResult<Data extends object = object> {
   data: Data;
-  /** The same facts as Markdown. Must take all text from its argument, which is the sanitized `data`. */
+  /** The same facts as Markdown. Must take all text from its argument, the sanitized `data`, or from a sanitized `Page`. */
   render(data: Data, style: MarkdownStyle): string;
   /** The absolute path of a report or page that the call wrote. The server links to it. */
   written?: string | undefined;

@@ -1,7 +1,6 @@
 /** How the tools that diagnose use the memory. It is loaded only when a call needs it. */
 
 import type { RecalledMemory } from '../../common/answer-fields.ts';
-import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { leadingRows } from '../../common/size/choose-rows.ts';
 import { ignoreUserError, UserError } from '../../common/user-error.ts';
@@ -26,28 +25,6 @@ export async function recallRows(query: RecallQuery, maxBytes: number): Promise<
   const room = maxBytes * MEMORY_SHARE - jsonBytes({ memories: [] }) + 1;
   const whole = leadingRows(recalled, room, (row) => row);
   return leadingRows([...whole, ...recalled.slice(whole.length).map(briefly)], room, (row) => row);
-}
-
-export function renderRecalled(rows: readonly RecalledMemory[], style: MarkdownStyle): string[] {
-  if (rows.length === 0) return [];
-  const lines = rows.map((row) => {
-    const facts = [
-      row.id,
-      row.shared && 'shared',
-      row.outcome,
-      row.status,
-      `score ${row.score}`,
-      row.same_system !== undefined && (row.same_system ? 'same system' : 'another system'),
-      row.helped && `helped ${row.helped}x`,
-      row.misled && `misled ${row.misled}x`,
-      row.why,
-    ];
-    const lessons = [row.cause && `Cause: ${row.cause}`, row.fix && `Fix: ${row.fix}`, row.snippet];
-    return [`- **${row.title}** ${facts.filter(Boolean).join(', ')}`, ...lessons.filter(Boolean)].join(
-      '\n  ',
-    );
-  });
-  return [[style.advice('## Seen before (read with memory_get)'), ...lines].join('\n')];
 }
 
 /** The arguments of a write, with what they say of a project's patterns and of an analysis. */

@@ -59,6 +59,8 @@ export interface MarkdownStyle {
   call(call: SuggestedCall): string;
   /** Formats an error or advice that may name parameters and tools. */
   advice(text: string): string;
+  /** Formats a line of a plain-text page that opens it or one of its sections. */
+  heading(text: string): string;
   /** Formats text that is always shown as code, such as `file:line`. */
   code(text: string): string;
   /** Formats text that a reader may copy: a log line or a call. */
@@ -69,6 +71,7 @@ export interface MarkdownStyle {
 export const PLAIN_STYLE: MarkdownStyle = {
   call: (call) => `${call.tool} ${JSON.stringify(call.arguments)}`,
   advice: (text) => text,
+  heading: (text) => text,
   code: codeSpan,
   quote: (text) => text,
 };

@@ -17,7 +17,7 @@ const NULL_ALLOWED = new Set(['end', 'trace']);
 
 /**
  * The gate that every answer passes before it is rendered, returned or written to a file. Returns a copy of the same
- * shape in which every key and string is cleaned and masked and, except for {@link MULTI_LINE_FIELD}, is one line.
+ * shape in which every key and string is cleaned and masked and, except for a page and {@link MULTI_LINE_FIELD}, is one line.
  */
 export function sanitize<Value>(value: Value): Value {
   return mapStrings(value, sanitizeField, sanitizeLine);
@@ -25,6 +25,8 @@ export function sanitize<Value>(value: Value): Value {
 
 function sanitizeField(text: string, field: string): string {
   if (isSecretField(field.slice(field.lastIndexOf('.') + 1), text)) return REDACTED;
+  // The rows of a page are unrelated, so a secret in one must not mask those that follow.
+  if (field === 'page') return sanitizeLines(text);
   if (MULTI_LINE_FIELD.test(field)) return sanitizeLines(cleanAndMask(text));
   const line = sanitizeLine(text);
   return NAME_FIELD.test(field) ? cleanName(line || text) : line;

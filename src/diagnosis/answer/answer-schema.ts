@@ -83,6 +83,8 @@ const changes = rows({
   last: optionalString,
   nodes: texts,
   count: number,
+  /** All such lines of these nodes in the input, if they are more than `count`. */
+  total: optionalNumber,
   level: word<Level>().optional(),
   ...place,
   /** A sample record without its header. For a stack trace, the message and the deepest cause. */
@@ -250,6 +252,16 @@ export const analyzeLogsOutput = z.object({
   omissions,
 });
 
+/** The answer with `format: "text"`. */
+export const analyzeLogsPageOutput = analyzeLogsOutput
+  .pick({ verdict: true, analysis_id: true, root: true })
+  .extend({ page: string });
+
+/** Either answer, for `tools/list`, which takes one schema. */
+export const analyzeLogsToolOutput = analyzeLogsOutput
+  .partial({ summary: true, templates: true, findings: true })
+  .extend({ page: optionalString });
+
 /** An analysis that is fitted into its size limit, with the verdict first. */
 export type AnalysisAnswer = z.output<typeof analyzeLogsOutput>;
 export type ShownFinding = z.output<typeof finding>;
@@ -263,8 +275,4 @@ export type TemplateRow = RowOf<AnalysisAnswer['templates']['rare']>;
 export type TemplateBurst = RowOf<TemplateRow['spells']>;
 export type Alternative = RowOf<AnalysisAnswer['ruled_out']>;
 
-export type {
-  BaselineComparison,
-  LatencyChange,
-  TemplateChange,
-} from '../changes/baseline/comparison-schema.ts';
+export type { BaselineComparison } from '../changes/baseline/comparison-schema.ts';

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { distinct } from '../../common/collections.ts';
+import { iso } from '../../common/iso.ts';
 import type { Omission } from '../../common/omission.ts';
 import { type Conclusion, conclude, isSerious } from '../causes/ranking/conclusions.ts';
 import type { StateDiagnosis } from '../causes/ranking/faults.ts';
@@ -7,8 +8,9 @@ import type { Ranking } from '../causes/ranking/rank.ts';
 import type { ClusterTimeline } from '../causes/timeline/timeline.ts';
 import { type Change, isError } from '../changes/change.ts';
 import { type ChangeList, servicesOf } from '../changes/find-changes.ts';
-import { preludeOf, steadyByImportance, unlike } from '../episodes/choose-lines.ts';
+import { steadyByImportance, unlike } from '../episodes/choose-lines.ts';
 import { type Episode, MIN_FIT, standsOut } from '../episodes/episode.ts';
+import type { Onset, Precursor } from '../episodes/just-before.ts';
 import type { Symptom } from '../episodes/symptom.ts';
 import { LONG_TIMEOUT_MS } from '../read/time-scales.ts';
 import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
@@ -24,7 +26,7 @@ import type { Shortfall } from './explain/partial-result.ts';
 import { writeVerdict } from './explain/verdict.ts';
 import { peerReports } from './peers.ts';
 import { selectNodes, unknownNodes } from './select-nodes.ts';
-import { serviceRows } from './service-rows.ts';
+import { askedFigures, serviceRows } from './service-rows.ts';
 import { findSnapshots } from './snapshot-files.ts';
 import { stateRows } from './state-rows.ts';
 import { logEndings, summarize, withSignals, withState } from './summary.ts';
@@ -47,6 +49,8 @@ export interface Diagnosis {
   /** `changes` and `episodes` have the most important first. */
   changes: readonly Change[];
   episodes: readonly Episode[];
+  onset: Onset | undefined;
+  precursors: readonly Precursor[];
   symptom: Symptom;
   ranking: Ranking;
   /** Undefined if no object was observed. */
@@ -98,14 +102,9 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   };
   const findings = buildFindings(shown, context);
   const [outside] = excludedCause ? buildFindings([excludedCause], context) : [];
-  const episodes = diagnosis.episodes.filter(
-    (episode, i) =>
-      standsOut(episode) ||
-      episode.fitsSymptom ||
-      ranking.names.has(episode) ||
-      (i === 0 && Boolean(request.symptom) && changeList.traced.size === 0),
-  );
-  const prelude = episodes[0] ? preludeOf(episodes[0], changeList, symptom) : [];
+  const episodes = listedEpisodes(diagnosis, request.symptom);
+
+  const [onsetMs] = diagnosis.onset?.timesMs ?? [];
   const steady = steadyByImportance(changeList.steady, symptom);
   const snapshots = findSnapshots(pass, request.paths);
   const agents = input.signals.agents(input.range);
@@ -174,9 +173,9 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   return {
     verdict: writeVerdict({
       episodes,
-      prelude,
       changes,
       steady,
+      figures: askedFigures(changeList, symptom, episodes[0], built),
       asked: steady.find((one) => symptom.fit(one) >= MIN_FIT && !episodes[0]?.changes.includes(one)),
       expected: changeList.expected,
       remembered: changeList.remembered.baseline,
@@ -198,10 +197,15 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
 
     findings,
     ...(steps.length > 0 && { next_steps: steps }),
-    episodes: episodes.slice(0, MAX_FINDINGS).map((episode, i) => episodeEntry(episode, i, nameOf(episode))),
-    changes: changeEntries(changes, episodes, prelude, changeList),
-    steady: unlike(steady, MAX_STEADY).map(steadyRow),
-    expected: steadyByImportance(changeList.expected, symptom).slice(0, MAX_STEADY).map(steadyRow),
+    episodes: episodes
+      .slice(0, MAX_FINDINGS)
+      .map((episode, i) => episodeEntry(episode, i, nameOf(episode), summary.end)),
+    changes: changeEntries(changes, episodes, diagnosis.precursors, changeList),
+    ...(onsetMs !== undefined && { onset: iso(onsetMs) }),
+    steady: unlike(steady, MAX_STEADY).map((one) => steadyRow(one, changeList.span)),
+    expected: steadyByImportance(changeList.expected, symptom)
+      .slice(0, MAX_STEADY)
+      .map((one) => steadyRow(one, changeList.span)),
     totals: { changes: changes.length, steady: steady.length + changeList.expected.length },
     incidents: request.symptom ? [] : separateIncidents(shown),
     otherLines: otherLines(changeList),
@@ -220,6 +224,20 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ...(warnings.length > 0 && { warnings }),
     ...(omissions.length > 0 && { omissions }),
   };
+}
+
+/** The episodes that an answer lists: those that stand out, fit the symptom or have a finding. */
+export function listedEpisodes(
+  { episodes, ranking, changeList }: Pick<Diagnosis, 'episodes' | 'ranking' | 'changeList'>,
+  symptom: string | undefined,
+): Episode[] {
+  return episodes.filter(
+    (episode, i) =>
+      standsOut(episode) ||
+      episode.fitsSymptom ||
+      ranking.names.has(episode) ||
+      (i === 0 && Boolean(symptom) && changeList.traced.size === 0),
+  );
 }
 
 /** All warnings. Those that affect the diagnosis come first, since a short answer keeps only the first few. */

@@ -36,6 +36,8 @@ import { bucketsOf } from '../summary/summary.ts';
 import type { ChangeRow } from './answer-schema.ts';
 import type { Diagnosis } from './build-analysis.ts';
 import { describeSelectors } from './explain/requests.ts';
+import type { MapFigure } from './map-chart.ts';
+import { mapFigure } from './map-chart.ts';
 import type { Analysis, Finding } from './types.ts';
 
 const RATE_BINS = 120;
@@ -59,6 +61,7 @@ export interface ChartData {
   /** The most important surges, stops and moved values. */
   trends: { row: ChangeRow; sparkline: Sparkline | undefined }[];
   figures: RequestFigure[];
+  map: MapFigure | undefined;
 }
 
 /** The rate per minute, the bad share from 0 to 1, and durations in ms. Null without requests or durations. */
@@ -141,7 +144,7 @@ export function buildChartData(
       row,
       sparkline: change.metric ? metricSparkline(change.metric.anomaly) : logSparkline(change, run, views),
     }));
-  return { views, lanes, trends, figures };
+  return { views, lanes, trends, figures, map: mapFigure(changeList.map, analysis) };
 }
 
 /** Whether a finding is about something that failed. */

@@ -16,8 +16,9 @@ import { type Change, isComplaint, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { isBrokenWork } from '../changes/id-changes.ts';
 import { parseSample, quoteRecord } from '../changes/record-text.ts';
-import { keyLinesOf, preludeOf } from '../episodes/choose-lines.ts';
+import { keyLinesOf } from '../episodes/choose-lines.ts';
 import { type Episode, weightOf } from '../episodes/episode.ts';
+import { justBefore, onsetOf } from '../episodes/just-before.ts';
 import type { Symptom } from '../episodes/symptom.ts';
 import type { Finding } from './types.ts';
 
@@ -67,7 +68,10 @@ export function recognitionOf(
   );
   const first = episodes.slice(0, MAX_EPISODES);
   const incidents = first.map((episode) => {
-    const members = new Set([...episode.changes, ...preludeOf(episode, list, symptom)]);
+    const members = new Set([
+      ...episode.changes,
+      ...justBefore(onsetOf(episode), list, symptom).map(({ change }) => change),
+    ]);
     return ranked.filter((one) => members.has(one));
   });
   const moved = changes.filter(({ untested }) => untested !== 'startup' && untested !== 'stray');

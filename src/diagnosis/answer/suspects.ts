@@ -1,10 +1,10 @@
 /** Puts broken objects, silent nodes and the culprits of findings beside the table, and ranks them all. */
 
 import type { RowOf } from '../../common/answer-fields.ts';
-import { distinct, soleItem } from '../../common/collections.ts';
+import { distinct, firstOfEach, soleItem } from '../../common/collections.ts';
 import { clock } from '../../common/format-numbers.ts';
 import { overlap } from '../../common/interval.ts';
-import { listAndCount } from '../../common/shorten.ts';
+import { listAndCount, truncateText } from '../../common/shorten.ts';
 import type { Difference } from '../../requests/difference.ts';
 import { ALARMING, rankSuspects, type Suspect } from '../../requests/suspects.ts';
 import type { SystemMap } from '../../system/map.ts';
@@ -18,7 +18,7 @@ import { chainOf } from '../causes/ranking/ranked.ts';
 import type { ClusterTimeline } from '../causes/timeline/timeline.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { namedCalleeRows } from '../changes/named-callees.ts';
-import { shorten } from '../changes/record-text.ts';
+import { shorten } from '../changes/shorten-text.ts';
 import type { Episode } from '../episodes/episode.ts';
 import type { Symptom } from '../episodes/symptom.ts';
 import type { Analysis, Finding } from './types.ts';
@@ -42,7 +42,7 @@ interface Causes {
 const MAX_SUSPECTS = 3;
 const MAX_REASONS = 3;
 /** The findings and the objects have their reasons in full. */
-const TITLE_CHARS = 120;
+const TITLE_CHARS = 200;
 const NAMES_SHOWN = 8;
 /** They are chosen, not fitted. `unconfirmed` is added to half of a finding's confidence. */
 const HARM = { unconfirmed: 0.3, unexplained: 0.3, silent: 0.35, logged: 0.4, later: 0.6, otherEpisode: 0.5 };
@@ -62,8 +62,11 @@ export function suspectRows(
     const { title = '', evidence: [first] = [] } = worded[i] ?? {};
     return first
       ? {
-          conclusion,
-          why: shorten(title.replace(/^unconfirmed: /, ''), TITLE_CHARS),
+          conclusion: placed(conclusion),
+          why: (conclusion.ranked.lead.fault ? truncateText : shorten)(
+            title.replace(/^unconfirmed: /, ''),
+            TITLE_CHARS,
+          ),
           file: first.file,
           line: first.line,
         }
@@ -130,7 +133,18 @@ export function suspectRows(
   const { score: best = 0 } = suspects[0] ?? {};
   const isOfEpisode = suspects[0]?.reasons.some((row) => listed.has(row)) && first?.fitsSymptom;
   const likely = best >= ALARMING || isOfEpisode ? suspects.filter(({ score }) => 4 * score >= best) : [];
-  return likely.slice(0, MAX_SUSPECTS).map(suspectRow);
+  return firstOfEach(likely, ({ component }) => component)
+    .slice(0, MAX_SUSPECTS)
+    .map(suspectRow);
+}
+
+/** A confirmed finding without a culprit is placed at its only node, whose sidecars count as part of it. */
+function placed(conclusion: Conclusion): Conclusion {
+  const { culprits, nodes, ranked } = conclusion;
+  const only = nodes.filter((one) =>
+    nodes.every((other) => other === one || other.name.startsWith(`${one.name}.`)),
+  );
+  return culprits.length === 0 && ranked.isConfirmed ? { ...conclusion, culprits: only } : conclusion;
 }
 
 function findingRow(
@@ -205,15 +219,21 @@ function componentOf({
 }
 
 function suspectRow(
-  { component, reasons, suffering }: Suspect,
+  { component, service, reasons, suffering }: Suspect,
   rank: number,
   all: readonly Suspect[],
 ): RowOf<Analysis['suspects']> {
   const [{ file, line }] = reasons;
   const isOtherEnd = ({ scope, why }: Difference): boolean =>
     scope === 'other-end' && all[0]?.reasons.some((one) => one.why === why) === true && rank > 0;
+  // The reasons of a service include those of all its instances.
+  const isOfSibling = (one: Difference): boolean =>
+    one.service === service && one.component !== service && one.component !== component;
+  const own = component === service ? reasons : reasons.filter((one, i) => i === 0 || !isOfSibling(one));
+  const sentenceOf = (one: Difference): string =>
+    isOfSibling(one) ? one.why.replace(/^it /, () => `${one.component} `) : one.why;
   const why = distinct(
-    reasons.map((one) => (isOtherEnd(one) ? 'it is the other end of those calls' : one.why)),
+    own.map((one) => (isOtherEnd(one) ? 'it is the other end of those calls' : sentenceOf(one))),
   ).slice(0, rank === 0 ? MAX_REASONS : 1);
   return { component, why, file, line, ...(suffering.length > 0 && { suffering: [...suffering] }) };
 }

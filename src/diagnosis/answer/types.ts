@@ -8,6 +8,8 @@ export type * from './answer-schema.ts';
 export interface Evidence extends Readonly<RowOf<ShownFinding['evidence']>> {
   /** The part of `text` to keep when it is shortened. Answers do not have it. */
   readonly words?: string;
+  /** The record without its header, for the page. Answers do not have it either. */
+  readonly brief?: string;
 }
 
 /** A finding before it is shortened. All answers of an analysis share it, so it cannot be edited. */
@@ -22,6 +24,8 @@ export interface ChangeEntry {
   row: ChangeRow;
   /** Its text for a concise answer. */
   brief: string;
+  /** The same without the logger. */
+  body: string;
   /** The places of the lines of its record that a finding may quote. */
   places: string[];
   /** Its place in time order. */
@@ -29,6 +33,8 @@ export interface ChangeEntry {
   /** Whether other rows or its episode already say the same, or it is a stray error. */
   isRedundant: boolean;
   isMinor: boolean;
+  /** Its rank among what came just before the onset. */
+  precursor?: number;
   /** Whether its row has numbers and attributes that a quote of its line lacks. */
   isMeasured?: boolean;
 }
@@ -37,6 +43,8 @@ export interface EpisodeEntry {
   row: EpisodeRow;
   /** Its summary, if other parts of the answer quote its lines. */
   brief: string;
+  /** The place of the line that its summary quotes. */
+  place: string;
   isSerious: boolean;
 }
 
@@ -50,6 +58,8 @@ export interface Analysis
   steady: string[];
   /** The steady rows of lines that a memory calls harmless. */
   expected?: string[];
+  /** When the first episode or finding began. */
+  onset?: string;
   /** How many changes and steady errors there are. The lists may have fewer. */
   totals: { changes: number; steady: number };
   /** One line of every other template. Undefined if there are too many. */

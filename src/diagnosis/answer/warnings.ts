@@ -36,7 +36,7 @@ export function missingLogWarnings(
   );
   const byName = groupBy(names, ({ name }) => name);
   const warnings = new Map<string, string>();
-  for (const { id, role, culprits, nodes, start } of findings) {
+  for (const { role, culprits, nodes, start } of findings) {
     if (role !== 'root-cause') continue;
     // If a machine's logs are missing, it gets one warning for all its servers.
     const affected = new Set(nodes);
@@ -52,7 +52,7 @@ export function missingLogWarnings(
       if (!hasOwnLog(node))
         warnings.set(
           node.name,
-          `${node.name}: ${id} blames it based only on other nodes' reports; its own log is missing. Add it: ${WHY_OWN_LOG}`,
+          `${node.name}: it is blamed only on other nodes' reports; its own log is missing. Add it: ${WHY_OWN_LOG}`,
         );
       else if (
         firstMs !== undefined &&
@@ -61,7 +61,7 @@ export function missingLogWarnings(
       )
         warnings.set(
           node.name,
-          `${node.name}: its log begins at ${iso(firstMs)}, after ${id} began. Add the older log (rotated, or from the previous container) if there is one: ${WHY_OWN_LOG}`,
+          `${node.name}: its log begins at ${iso(firstMs)}, after the fault began. Add the older log (rotated, or from the previous container) if there is one: ${WHY_OWN_LOG}`,
         );
     }
   }
@@ -74,7 +74,7 @@ export function truncatedLogWarnings({ tailed, input: { activity } }: BuiltEvide
   if (tailed === undefined || truncated.length === 0) return [];
   const fromMs = Math.max(...truncated.map(([, { tailedFromMs = 0 }]) => tailedFromMs));
   return [
-    `${listNames(truncated.map(([node]) => node))}: exactly ${counted(tailed.lines, 'line')}, which suggests tail or an export limit. Lines before ${iso(fromMs)} are missing: fetch all logs by time (--since), from a few minutes before the incident.`,
+    `${listNames(truncated.map(([node]) => node))}: exactly ${counted(tailed.lines, 'line')}, which suggests tail or an export limit. Lines before ${iso(fromMs)} may be missing: fetch all logs by time (--since), from a few minutes before the incident.`,
   ];
 }
 

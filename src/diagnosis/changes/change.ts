@@ -1,5 +1,6 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import type { Period } from '../../common/interval.ts';
+import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
 import type { Anomaly } from '../../metrics/detect/anomalies.ts';
 import type { BadRequests } from '../../requests/bad-requests.ts';
@@ -107,7 +108,14 @@ export interface Change {
   endMs: number | undefined;
   /** The first entry is the node that wrote `sample`. */
   nodes: string[];
+  /** Its records from `startMs` to `endMs`. For a line that stopped, those before. */
   count: number;
+  /** All such records of its nodes in the input, if they are more than `count`. */
+  whole?: Bucket;
+  /** Equal for the kinds of line that differ only in a URL, a number or the name of a task. */
+  family?: string;
+  /** How many of those kinds it counts. */
+  spellings?: number;
   severity: RecordSeverity;
   /** Final id of its template; undefined for requests and whole nodes, which span templates. */
   templateId: number | undefined;
@@ -148,7 +156,7 @@ export interface Change {
   requestLines?: { fault: BadRequests | undefined; span: Period };
   /** Its count and shares are computed from a sample. */
   isEstimate?: boolean;
-  /** It is a release, or a change of settings. */
+  /** It is a new version in the spans. */
   isDeployment?: boolean;
   /** It is listed because it was logged in the traces of an episode. */
   isInTraces?: boolean;

@@ -1,4 +1,4 @@
-import { distinct, groupBy, maxBy, tally } from '../../common/collections.ts';
+import { distinct, firstOfEach, groupBy, maxBy, tally } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { ALL_TIME, contains, type Interval, overlap, type Period } from '../../common/interval.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
@@ -18,13 +18,16 @@ import { compareRuns, type RunComparison } from './baseline/compare-runs.ts';
 import { type Baseline, type Profile, profileOf } from './baseline/profile.ts';
 import { applyNormals, type Remembered } from './baseline/remembered.ts';
 import { type Change, type ChangeInput, inTimeOrder, isComplaint, type NodeLog } from './change.ts';
-import { deploymentLines } from './deployments.ts';
+import { foldChanges } from './fold-changes.ts';
 import { idChanges } from './id-changes.ts';
 import { lineChanges } from './line-changes.ts';
 import { type LoggedKind, loggedKinds, wholeKind } from './logged-kinds.ts';
 import { metricChanges } from './metric-changes.ts';
 import { isUnrefuted, nodeEvents } from './node-changes.ts';
 import { gapFor, inputOf, type Run, tablesOf, tablesOfEpisode } from './node-logs.ts';
+import type { RareLine } from './rare-lines.ts';
+import { rareLines } from './rare-lines.ts';
+import { recounter } from './recount.ts';
 import { requestChanges } from './request-changes.ts';
 import { isRetold, requestLineChanges } from './request-line-changes.ts';
 import type { Surveys } from './table-rows.ts';
@@ -47,8 +50,8 @@ export interface ChangeList extends Surveys, TracedLines {
   readonly map: SystemMap;
   /** The services whose spans show how they are doing. */
   readonly traced: ReadonlySet<string>;
-  /** The lines that report a release or a change of settings, whether they are changes or not. */
-  readonly deployments: readonly Change[];
+  /** The last occurrences of each rare line in a period, whether it is a change or not. */
+  readonly rareLines: (period: Period) => RareLine[];
   /** What the numbers in the logs show. */
   readonly values: readonly ValueFact[];
   /** For each episode that the first records do not reach, the records around it. */
@@ -163,10 +166,20 @@ export function findChanges(
       untested !== 'steady' &&
       (untested !== 'startup' || severity !== 'plain' || isOutlier || versusBaseline),
   );
+  const usual = firstOfEach(
+    lines.filter(
+      (one) => isSteady(one) && (one.versusBaseline ? isComplaint(one) : one.severity !== 'plain'),
+    ),
+    (one) => `${one.family} ${one.nodes}`,
+  );
+  const families = new Set(usual.map(({ family }) => family));
+  const recount = recounter(kinds, input, families);
+  const counted = (some: readonly Change[]): Change[] =>
+    some.flatMap((one) => recount(one) ?? []).map(withService);
   const changesWith = (values: readonly Change[]): Change[] =>
     markStrays(
       [
-        ...fold([...listed, ...withEvents(values)].sort(inTimeOrder), gapMs).map(withService),
+        ...counted(foldChanges([...listed, ...withEvents(values)].sort(inTimeOrder), gapMs)),
         ...measured.filter((one) => !isSteady(one)),
       ].sort(inTimeOrder),
       { ...input, span: whole },
@@ -174,14 +187,12 @@ export function findChanges(
   const list = {
     ...surveys,
     traced: tracedServices(surveys),
-    ...tracedLines(kinds, input, surveys.requests?.requests),
-    steady: lines
-      .filter(
-        (one) =>
-          one.untested === 'steady' && (one.versusBaseline ? isComplaint(one) : one.severity !== 'plain'),
-      )
-      .map((one) => withService({ ...one, share: one.count / workOf(one.nodes) }))
-      .concat(measured.filter(isSteady)),
+    ...tracedLines(kinds, input, recount, surveys.requests?.requests),
+    rareLines: rareLines(kinds, input, recount),
+    steady: [
+      ...counted(usual.map((one) => ({ ...one, share: one.count / workOf(one.nodes) }))),
+      ...measured.filter(isSteady),
+    ],
     expected,
     kinds,
     table,
@@ -191,7 +202,6 @@ export function findChanges(
     profile,
     baseline,
     remembered,
-    deployments: deploymentLines(input.nodes),
   };
   return (inEpisodes = []) => {
     const values = valuesIn([
@@ -286,48 +296,6 @@ function markOutliers(
       ? { ...change, isOutlier: true }
       : change,
   );
-}
-
-/**
- * Folds changes, given in time order, that say the same at about the same time: one change on several nodes, and the
- * ordinary lines of a node that stop or surge together, as the steps of one operation do.
- */
-function fold(changes: readonly Change[], gapMs: number): Change[] {
-  const gaps = groupBy(
-    changes.filter(({ event }) => event),
-    ({ nodes }) => nodes[0],
-  );
-  const isInGap = ({ nodes, startMs = 0 }: Change): boolean =>
-    gaps.get(nodes[0])?.some((gap) => Math.abs((gap.startMs ?? 0) - startMs) <= TIMEOUT_MS) ?? false;
-  const folded: Change[] = [];
-  const latest = new Map<string, Change>();
-  for (const one of changes) {
-    const { change, event, templateId, detail, value, nodes, startMs, severity } = one;
-    const isTraffic =
-      severity === 'plain' && change !== 'value' && value !== undefined && startMs !== undefined;
-    if (isTraffic && change === 'stopped' && isInGap(one)) continue;
-    const open = (key: string): Change | undefined => {
-      const first = latest.get(key);
-      return first && startMs !== undefined && startMs - (first.startMs ?? 0) <= gapMs ? first : undefined;
-    };
-    const [sameLine, sameNode] = [
-      `${change} ${event && event + nodes} ${templateId} ${detail} ${value?.field}`,
-      `${change} ${nodes[0]}`,
-    ];
-    const first = change === 'new' ? undefined : open(sameLine);
-    if (first !== undefined) {
-      first.nodes = distinct(first.nodes, nodes);
-      first.count += one.count;
-      first.endMs = first.endMs && one.endMs && Math.max(first.endMs, one.endMs);
-      first.isOngoing ||= one.isOngoing === true;
-    } else if (!isTraffic || open(sameNode) === undefined) {
-      const copy = { ...one };
-      folded.push(copy);
-      latest.set(sameLine, copy);
-      if (isTraffic) latest.set(sameNode, copy);
-    }
-  }
-  return folded;
 }
 
 /** Rare complaints can be stray only if they arrive in this many separate parts of the time. */

@@ -54,7 +54,8 @@ function isSteady({ ids, count }: Change): boolean {
 /** Whether a change shows ids whose work went wrong, and not just a rare branch with another step, actor or result. */
 export function isBrokenWork(change: Change): boolean {
   const { ids } = change;
-  if (ids === undefined || isSteady(change)) return false;
+  // A program may skip or repeat what it logs only for debugging.
+  if (ids === undefined || isSteady(change) || change.sample.level === 'debug') return false;
   if (ids.type === 'twice') return ids.isLast;
   if (ids.type === 'stopped' && !ids.cases[0].step.entry.kind.events.has('finish')) return true;
   return ids.hasOnset || ids.type === 'repeating';

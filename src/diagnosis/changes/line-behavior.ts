@@ -128,7 +128,7 @@ export function watchOf(nodes: readonly NodeLog[]): Period {
   };
 }
 
-export function isAtStartup({ node, endMs }: NodeBucket): boolean {
+export function isAtStartup({ node, endMs }: Pick<NodeBucket, 'node' | 'endMs'>): boolean {
   return endMs < (node.startupEndMs ?? -Infinity);
 }
 

@@ -3,18 +3,19 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { perMinute } from '../../common/format-numbers.ts';
-import { contains, type Interval, type Period } from '../../common/interval.ts';
+import { contains, type Interval, lengthOf, type Period, spanOf } from '../../common/interval.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import { behaviorOf, findLulls } from '../../common/statistics/usual-rate.ts';
 import {
   AFTERMATH_MS,
+  MAX_BACKOFF_MS,
   MIN_OUTAGE_MS,
   REACTION_MS,
   SAME_MOMENT_MS,
   SETTLE_MS,
   TIMEOUT_MS,
 } from '../read/time-scales.ts';
-import { type Change, type ChangeInput, isAtLeast } from './change.ts';
+import { type Change, type ChangeInput, isAtLeast, OUTAGE_ERRORS } from './change.ts';
 import { isAtStartup, isOrdinary, type Judged, judgeKinds, MAX_RUNS, watchOf } from './line-behavior.ts';
 import {
   countRecords,
@@ -24,12 +25,12 @@ import {
   splitAtGaps,
   wholeKind,
 } from './logged-kinds.ts';
+import { PER_MINUTE } from './recount.ts';
 
 interface Context extends ChangeInput {
   readonly requested: Interval;
 }
 
-const PER_MINUTE = 'lines/min';
 /** In a log without timestamps, nothing is new among this many first records. */
 const OPENING_RECORDS = 5;
 /** A line is overdue after this many of its long pauses. */
@@ -76,6 +77,24 @@ function followsRestart({ node, endMs }: NodeBucket): boolean {
 function fewRuns(buckets: readonly NodeBucket[], gapMs: number, maxGapMs = Infinity): NodeBucket[][] {
   const runs = splitAtGaps(buckets, gapMs, maxGapMs);
   return runs.length > MAX_RUNS ? fewRuns(buckets, 2 * gapMs) : runs;
+}
+
+/** The fewest bursts that show a retry. */
+const MIN_RETRIES = 3;
+
+/** Joins the bursts of a complaint if they come as retries do: of about one size, with pauses of about one length. */
+function joinRetries(runs: NodeBucket[][]): NodeBucket[][] {
+  const pauses = runs.slice(1).map((run, i) => (run[0]?.startMs ?? 0) - lastTimeOf(runs[i] ?? []));
+  const areAlike = (values: readonly number[]): boolean => Math.max(...values) <= 2 * Math.min(...values);
+  const isRetried =
+    runs.length >= MIN_RETRIES &&
+    // Many errors that fill minutes are an outage of their own.
+    !runs.every((run) => lengthOf(spanOf(run)) >= AFTERMATH_MS && countRecords(run) >= OUTAGE_ERRORS) &&
+    // Single lines come this evenly by chance, unless they are close.
+    Math.max(...pauses) <= (countRecords(runs[0] ?? []) > 2 ? MAX_BACKOFF_MS : 2 * AFTERMATH_MS) &&
+    areAlike(pauses) &&
+    areAlike(runs.map(countRecords));
+  return isRetried ? [runs.flat()] : runs;
 }
 
 /** The requested part of some buckets as a change. */
@@ -127,13 +146,14 @@ function newRuns(line: LoggedKind, judged: readonly Judged[], context: Context):
   const all = judged.flatMap(({ buckets }) => buckets).sort((a, b) => a.startMs - b.startMs);
   const atStartup = startupBuckets(line, all);
   const gapMs = context.gapMs * RUN_GAP_SHARE;
+  // A line that comes with each of several incidents has no rhythm of its own.
+  const isOfIncidents = judged.every(({ kind }) => kind === 'steady');
+  const split = (buckets: readonly NodeBucket[]): NodeBucket[][] =>
+    isOfIncidents || isOrdinary(line)
+      ? fewRuns(buckets, gapMs, isOfIncidents ? gapMs : Infinity)
+      : joinRetries(fewRuns(buckets, gapMs));
   const runsOf = (isStartup: boolean): Change[] =>
-    fewRuns(
-      all.filter((bucket) => atStartup.has(bucket) === isStartup),
-      gapMs,
-      // A line that comes with each of several incidents has no rhythm of its own.
-      judged.every(({ kind }) => kind === 'steady') ? gapMs : Infinity,
-    ).flatMap((run) =>
+    split(all.filter((bucket) => atStartup.has(bucket) === isStartup)).flatMap((run) =>
       changeOf(line, run, context).map((change): Change => {
         const isTested = change.count > 2 && run.some((bucket) => tested.has(bucket));
         const isRepeat = (change.startMs ?? 0) > (line.sample.timeMs ?? Infinity);
@@ -171,6 +191,7 @@ function startupBuckets(line: LoggedKind, all: readonly NodeBucket[]): Set<NodeB
 function surgesOf({ line, buckets, surges }: Judged, context: Context): Change[] {
   return surges.flatMap((surge) => {
     const { startMs, endMs, count, expected } = surge;
+    // The rates of the test. `recounter` replaces them with counted ones.
     const [before, during] = [perMinute(expected, endMs - startMs), perMinute(count, endMs - startMs)];
     return changeOf(
       line,
@@ -227,12 +248,11 @@ function stopsOf({ line, buckets }: Judged, { scan, requested }: Context, tried:
         return [];
       if (behaviorOf(earlier, { startMs: watch.startMs, endMs: startMs }, tried).kind !== 'steady') return [];
       const isOngoing = endMs >= watch.endMs;
-      const later = countRecords(own.filter((bucket) => bucket.startMs >= endMs));
+
       const value = {
         field: PER_MINUTE,
         before: perMinute(expected, endMs - startMs),
         during: perMinute(count, endMs - startMs),
-        after: isOngoing ? undefined : perMinute(later, watch.endMs - endMs),
       };
       const sample = scan.sampleBefore(last.series, startMs);
       const period = { startMs, endMs: isOngoing ? undefined : endMs, isOngoing };

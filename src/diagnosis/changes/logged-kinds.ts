@@ -2,6 +2,7 @@ import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import type { Bucket } from '../../common/statistics/usual-rate.ts';
+import { isProblem } from '../../logs/event.ts';
 import type { RecordSample } from '../records/stores/record-sample.ts';
 import type { LineKind } from '../summary/line-kinds.ts';
 import { bucketsOf, firstMsOf, type Series } from '../summary/summary.ts';
@@ -18,6 +19,8 @@ export interface NodeBucket extends Bucket {
 export interface LoggedKind extends LineKind {
   readonly severity: RecordSeverity;
   readonly hasFailureSignal: boolean;
+  /** Equal for the kinds that a reader would count as one line. */
+  readonly family: string;
   readonly writers: readonly { readonly series: Series; readonly node: NodeLog }[];
   /** Its first record. */
   readonly sample: RecordSample;
@@ -41,9 +44,32 @@ export function loggedKinds(input: ChangeInput): LoggedKind[] {
       // Empty lines, separators and ASCII art say nothing.
       if (!sample.trace && !(severity === 'plain' ? /\p{L}{2}/u : /[\p{L}\d]/u).test(recordBody(sample)))
         return [];
-      return [{ ...kind, severity, hasFailureSignal, writers, sample }];
+      return [{ ...kind, severity, hasFailureSignal, family: familyOf(kind, sample), writers, sample }];
     },
   );
+}
+
+const MAX_FAMILY_CHARS = 400;
+/** A path, also that of a URL, whose host stays. */
+const PATH = /(?<![/:\w])\/[^\s"',;)]{1,400}|(?<=:\/\/[^\s/]{1,100})\/[^\s"',;)]{0,400}/g;
+const METHOD = /\b(?:GET|HEAD|POST|PUT|PATCH|DELETE)\b/g;
+/** The name of a unit of work: `task billing.send`, `job="resize"`. */
+const WORK_NAME =
+  /\b(task|job|workflow|activity)(?:[_ ]?(?:name|type|id))?(?:[=:] ?[\w"'.-]{1,80}| ["'][^"']{1,80}["']| \w{1,40}[_.-][\w.-]{1,80})/gi;
+/** A word with a digit, unless it may be an HTTP status. */
+const NUMBERED = /\b(?![1-5]\d\d\b)[a-z_]{0,40}\d\w{0,80}/gi;
+
+/** The level, the sentence and the error of a kind, without what varies from one occurrence to the next. */
+function familyOf({ key, level, detail, signals }: LineKind, { message, trace }: RecordSample): string {
+  // An error that is thrown at one place is one error, whoever logs it.
+  if (trace?.frame && detail !== '') return `${level} ${signals} ${trace.frame} ${detail.replace(PATH, '/')}`;
+  const head = message.slice(0, MAX_FAMILY_CHARS);
+  const text = isProblem(level) ? head.replace(PATH, '/').replace(METHOD, '').replace(WORK_NAME, '$1') : head;
+  const sentence = text.replace(NUMBERED, '0');
+  // With a single word, the fields say what happened.
+  return /\p{L} .{0,400}\p{L}/u.test(sentence)
+    ? `${level} ${signals} ${sentence} ${detail.replace(PATH, '/')}`
+    : key;
 }
 
 /** The buckets of some writers, in time order. */
@@ -70,6 +96,7 @@ export function wholeKind({
   signals,
   severity,
   hasFailureSignal,
+  family,
   writers,
   sample,
 }: LoggedKind): Change {
@@ -77,7 +104,10 @@ export function wholeKind({
     change: 'new',
     sample,
     startMs: sample.timeMs,
-    endMs: sample.timeMs,
+    endMs:
+      sample.timeMs &&
+      writers.reduce((latest, { series }) => Math.max(latest, series.last.atMs), sample.timeMs),
+    family,
     nodes: distinct(writers.map(({ node }) => node.name)),
     count: sumBy(writers, ({ series }) => series.count),
     severity,

@@ -130,3 +130,12 @@ export function tablesOfEpisode({ nodes, finalId }: ChangeInput, sources: readon
     ),
   );
 }
+
+/** The least share of templates that two replicas have in common. */
+const REPLICA_SHARE = 0.5;
+
+/** Whether two nodes of a service log the same. If they do not, they have different roles. */
+export function areReplicas(a: NodeLog, b: NodeLog): boolean {
+  const shared = [...a.templates.keys()].filter((id) => b.templates.has(id)).length;
+  return shared >= REPLICA_SHARE * Math.max(a.templates.size, b.templates.size) - 1;
+}

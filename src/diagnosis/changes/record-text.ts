@@ -1,7 +1,6 @@
 import { isSecretField, maskFields, maskSecrets } from '../../common/safety/mask-secrets.ts';
-import { MAX_QUOTE_CHARS, quoteLine } from '../../common/safety/quote-line.ts';
+import { MAX_QUOTE_CHARS } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
-import { truncateText } from '../../common/shorten.ts';
 import {
   eventAttributes,
   type Field,
@@ -15,6 +14,7 @@ import type { Excerpt } from '../read/excerpt.ts';
 import type { KeptRecord } from '../records/stores/kept-record.ts';
 import { type RecordSample, sampleOf } from '../records/stores/record-sample.ts';
 import type { RecordSeverity } from './change.ts';
+import { FAILURE_WORDS, MAX_READ_CHARS, PACKAGE, shorten } from './shorten-text.ts';
 
 const MAX_FIELDS = 40;
 const MAX_VALUE_CHARS = 1_000;
@@ -95,10 +95,6 @@ export function parseKeptSample({
 /** `java.io.IOException: ...` or `KeyError: ...` inside a message. */
 const INLINE_EXCEPTION = /\b[A-Z]\w{1,60}(?:Exception|Error)(?:: |\(\S)/;
 
-/** Generic English failure words. They rate the severity of a record and match no failure pattern. */
-export const FAILURE_WORDS =
-  /\b(?:fail(?:s|ed|ing|ure)?|error|exception|fatal|panic|abort\w{0,3}|crash\w{0,3}|kill\w{0,3}|died|dead|lost|broken|corrupt\w{0,3}|invalid|illegal|bad|refus\w{2,3}|reject\w{0,3}|denied|forbidden|timed out|expired|exceed\w{0,3}|exhausted|missing|retrying|dropp\w{2,3}|cannot|can't|could not|couldn't|unable|not (?:found|enough|allowed|responding|connected)|no such|too (?:many|long|large|slow)|out of|un(?:reach|avail|us|recover|schedul)able|un(?:healthy|expected|defined|authorized))\b(?![=_]|: ?(?:0|false|null)\b)/i;
-
 /** Rates a record by its level, then its stack trace, then its words. */
 export function recordSeverity(sample: RecordSample, hasFailureSignal = false): RecordSeverity {
   const { level } = sample;
@@ -110,51 +106,9 @@ export function recordSeverity(sample: RecordSample, hasFailureSignal = false): 
   return !isVerbose && (hasFailureSignal || FAILURE_WORDS.test(body)) ? 'suspect' : 'plain';
 }
 
-/** Text past this length is ignored. */
-const MAX_READ_CHARS = 4_000;
-const PACKAGE = /\b(?:[a-z][a-z\d_]{0,30}\.){2,12}(?=[A-Z])/g;
-const UUID = /\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/gi;
-const LONG_WORD = /[^\s,;=()[\]{}"]{61,}/g;
 const MAX_LOGGER_CHARS = 40;
-const MIN_CHAIN_CHARS = 100;
-const HEAD_SHARE = 0.55;
 /** The minimum share of a quote that the message keeps next to a long cause. */
 const MESSAGE_SHARE = 0.4;
-
-/**
- * Sanitizes and masks a text and shortens it to `maxChars`. Package names, UUIDs and very long words go first,
- * then the middle, because errors and their values are usually at the ends. A failure word in the middle is kept
- * with what follows it.
- */
-export function shorten(text: string, maxChars: number = MAX_QUOTE_CHARS): string {
-  const safe = quoteLine(text, MAX_READ_CHARS).replace(/[ \t]{2,}/g, ' ');
-  if (safe.length <= maxChars) return safe;
-  const compact = safe
-    .replace(PACKAGE, '')
-    .replace(UUID, '$1…')
-    .replace(LONG_WORD, (word) => truncateText(word, 25) + tail(word, 30));
-  if (compact.length <= maxChars) return compact;
-  const headChars = Math.floor(maxChars * HEAD_SHARE);
-  const ends = head(compact, headChars) + lastWords(compact, maxChars - headChars);
-  const failure = compact.search(FAILURE_WORDS);
-  if (failure < 0 || FAILURE_WORDS.test(ends)) return ends;
-  const third = Math.floor(maxChars / 3);
-  return head(compact, third) + head(compact.slice(failure), third) + lastWords(compact, third);
-}
-
-/** The start of a text and an ellipsis, cut at a word boundary if one is near. */
-function head(text: string, chars: number): string {
-  return truncateText(text, chars).replace(/(?: \|)? [^ ]{0,12}…$/, '…');
-}
-
-function lastWords(text: string, chars: number): string {
-  return tail(text, chars).replace(/^[^ ]{0,12} /, '');
-}
-
-/** The end of a text, without splitting a surrogate pair. */
-function tail(text: string, chars: number): string {
-  return text.slice(-chars).replace(/^[\udc00-\udfff]/, '');
-}
 
 /** Quotes a record for an answer: its body and the root cause of its stack trace. */
 export function quoteRecord(sample: RecordSample, maxChars: number = MAX_QUOTE_CHARS): string {
@@ -169,9 +123,16 @@ export function quoteRecord(sample: RecordSample, maxChars: number = MAX_QUOTE_C
 }
 
 /** Like `quoteRecord`, prefixed with the logger or source file, which is often the only mention of the subsystem. */
-export function quoteWithLogger(sample: RecordSample, maxChars: number = MAX_QUOTE_CHARS): string {
+export function quoteWithLogger(
+  sample: RecordSample,
+  nodes: readonly string[],
+  maxChars: number = MAX_QUOTE_CHARS,
+): string {
   const logger = shorten((sample.component ?? '').replace(PACKAGE, ''), MAX_LOGGER_CHARS);
-  const prefix = logger.length < 2 || sample.message.includes(logger) ? '' : `${logger}: `;
+  const prefix =
+    logger.length < 2 || [sample.message, ...nodes].some((text) => text.includes(logger))
+      ? ''
+      : `${logger}: `;
   return prefix + quoteRecord(sample, Math.min(maxChars, MAX_QUOTE_CHARS - prefix.length));
 }
 
@@ -181,18 +142,11 @@ export function maskedValue(field: string, value: string): string {
   return pair.slice(pair.indexOf('=') + 1);
 }
 
-/** Quotes a record in a sentence: its innermost cause if the message does not fit too, and cut only once. */
+/** Quotes a record in a sentence: its innermost cause if the message does not fit too. */
 export function quoteBriefly(sample: RecordSample, maxChars: number): string {
-  const compact = (text: string): string =>
-    shorten(text, MAX_READ_CHARS).replace(PACKAGE, '').replace(UUID, '$1…');
-  const whole = compact(quoteRecord(sample, MAX_READ_CHARS));
-  if (whole.length <= maxChars) return whole;
+  const whole = quoteRecord(sample, MAX_READ_CHARS).replace(PACKAGE, '');
   const cause = sample.trace?.cause;
-  const text = cause?.includes(' ') ? compact(cause) : whole;
-  // A chain of wrapped errors ends in its reason.
-  const isChain =
-    maxChars >= MIN_CHAIN_CHARS &&
-    cause === undefined &&
-    /: |Caused by/.test(bodyParts(sample)[0].slice(maxChars * HEAD_SHARE));
-  return isChain ? shorten(bodyParts(sample)[0], maxChars) : head(text, maxChars);
+  if (whole.length <= maxChars) return whole;
+  if (cause === undefined) return shortenBody(bodyParts(sample), maxChars);
+  return shorten((cause.includes(' ') ? cause : whole).replace(PACKAGE, ''), maxChars);
 }

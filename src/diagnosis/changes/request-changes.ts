@@ -1,7 +1,9 @@
 /** The results of the tests on requests, as changes. */
 
 import { distinct, groupBy, soleItem, tally } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { duration, percent, perMinute } from '../../common/format-numbers.ts';
+import type { Period } from '../../common/interval.ts';
 import { contains, type Interval, overlap } from '../../common/interval.ts';
 import { counted } from '../../common/plural.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
@@ -16,8 +18,9 @@ import { FACTORS, isRefusal, slowFrom } from '../../requests/series.ts';
 import { evenSample, type Selector, shareOf, splitByAttributes } from '../../requests/split.ts';
 import type { Laggards, RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
-import { countOf, largestFirst, medianOf, weightAmong } from '../../requests/weights.ts';
+import { before, countOf, largestFirst, medianOf, weightAmong, weightIn } from '../../requests/weights.ts';
 import { makeExcerpt } from '../read/excerpt.ts';
+import { TIMEOUT_MS } from '../read/time-scales.ts';
 import { type RecordSample, sampleOf } from '../records/stores/record-sample.ts';
 import type { Change, Reach, RequestGroup } from './change.ts';
 
@@ -51,7 +54,7 @@ export function requestChanges(survey: RequestSurvey, requested: Interval): Chan
         ({ requests, direction }) =>
           direction === 'fall' || 2 * countOf(requests.filter((one) => origins.has(one))) < countOf(requests),
       )
-      .flatMap(trafficChange),
+      .flatMap((shift) => trafficChange(shift, survey.span)),
     ...survey.rollouts.map(rolloutChange),
   ].filter(({ startMs = 0, endMs }) => overlap(requested, { startMs, endMs }));
 }
@@ -331,8 +334,9 @@ const NAMING = /^(?:db\.(?:statement|query\.text)|url\.path|http\.target)$/;
 const PEER =
   /^(?:net\.peer\.(?:name|ip|port)|server\.(?:address|port)|peer\.service|service\.peer\.name|url\.full|http\.url)$/;
 
-function trafficChange(shift: TrafficShift): Change[] {
-  const { direction, requests, segment, operations, startMs, endMs, isOngoing, count, expected } = shift;
+/** The test finds the period, and counts the calls of a trace as one. The row has all calls. */
+function trafficChange(shift: TrafficShift, span: Period): Change[] {
+  const { direction, requests, segment, operations, startMs } = shift;
   const isRise = direction === 'rise';
   const example = isRise
     ? requests.find(({ timeMs }) => timeMs >= startMs)
@@ -340,8 +344,15 @@ function trafficChange(shift: TrafficShift): Change[] {
   if (example === undefined) return [];
   const { service, name } = example.operation;
   const isNew = isRise && requests[0] === example;
+  const endMs = isNew ? Math.max(shift.endMs, requests.at(-1)?.timeMs ?? 0) : shift.endMs;
+  const isOngoing = shift.isOngoing || (isNew && span.endMs - endMs <= TIMEOUT_MS);
+  const countIn = (period: Period): number => Math.round(sumBy(requests, (one) => weightIn(period, one)));
+  // The period of a fall lies between two requests.
+  const count = countIn(isRise ? { startMs, endMs } : { startMs: startMs + 1, endMs: endMs - 1 });
+  const earlier = countIn(before(isRise ? startMs : startMs + 1));
   const what = isNew ? 'is new' : `has ${isRise ? 'more' : count === 0 ? 'no' : 'less'} traffic`;
-  const rate = (some: number): string => perMinute(some, endMs - startMs);
+  const [usual, during] = [perMinute(earlier, startMs - span.startMs), perMinute(count, endMs - startMs)];
+  if (Number(during) > Number(usual) !== isRise) return [];
   return [
     {
       change: isNew ? 'new' : isRise ? 'surge' : 'stopped',
@@ -354,9 +365,9 @@ function trafficChange(shift: TrafficShift): Change[] {
         [service],
         operations.map((one) => one.service),
       ),
-      count: isRise ? count : countOf(requests),
+      count: isRise ? count : earlier,
       severity: 'plain',
-      value: { field: 'requests/min', before: rate(expected), during: rate(count) },
+      value: { field: 'requests/min', before: usual, during },
       traffic: shift,
     },
   ];

@@ -1,7 +1,8 @@
 /** Replaces the estimates of faults in sampled request lines with counts over all lines of their periods. */
 
+import { pick } from '../../common/collections.ts';
 import { percent } from '../../common/format-numbers.ts';
-import { contains, type Period } from '../../common/interval.ts';
+import { contains, type Period, spanOf } from '../../common/interval.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { retain } from '../../logs/lazy-event.ts';
 import type { BadRequests } from '../../requests/bad-requests.ts';
@@ -21,7 +22,7 @@ const MAX_HELD = 5_000;
 /** A fault may begin this many gaps between its sampled requests before the first of them, and end as late. */
 const MARGIN_GAPS = 10;
 
-type Row = Counted & { readonly timeMs: number };
+type Row = Counted & Pick<RequestLine, 'timeMs' | 'loggedMs'>;
 
 /** Counts the faults among some changes. One whose lines cannot be read stays an estimate. */
 export async function countRequestLines(
@@ -53,7 +54,7 @@ async function countFault(
       : line.outcome === problem && kinds.has(kindOf(line));
   const marginMs = unitOf(origins) > 1 ? (MARGIN_GAPS * (endMs - startMs)) / origins.length : 0;
   const period = { startMs: startMs - marginMs, endMs: endMs + marginMs };
-  const held: Request[] | undefined = fault.during.all <= MAX_HELD ? [] : undefined;
+  const held: RequestLine[] | undefined = fault.during.all <= MAX_HELD ? [] : undefined;
   const rows: Row[] = [];
   let { selectors } = fault;
   const readerOf = scan.requestReaders();
@@ -68,13 +69,18 @@ async function countFault(
     const readValue = (name: string): string | undefined =>
       name === 'operation' ? operation.name : attributes.valueOf(name, record, node.name, served.upstream);
     if (held) held.push(line);
-    else rows.push({ timeMs: line.timeMs, isBad: isBad(line), depth: depthIn(selectors, readValue) });
+    else
+      rows.push({
+        ...pick(line, ['timeMs', 'loggedMs']),
+        isBad: isBad(line),
+        depth: depthIn(selectors, readValue),
+      });
   };
   // A request may be logged at its end.
   const longestMs = fault.all.reduce((most, { durationMs }) => Math.max(most, durationMs || 0), 0);
   if (!(await read(nodes, [{ ...period, endMs: period.endMs + 2 * longestMs }], take))) return;
   if (held) {
-    const split = splitByAttributes({
+    const split = splitByAttributes<Request>({
       items: held.filter(({ timeMs }) => contains(fault, timeMs)),
       usual: fault.all.filter((one) => !contains(fault, one.timeMs) && !fault.bad.has(one)),
       isBad,
@@ -84,7 +90,7 @@ async function countFault(
     if (split.selectors.length > 0) ({ selectors } = split);
     for (const line of held) {
       const depth = depthIn(selectors, (name) => valueInContext(line, name));
-      rows.push({ timeMs: line.timeMs, isBad: isBad(line), depth });
+      rows.push({ ...pick(line, ['timeMs', 'loggedMs']), isBad: isBad(line), depth });
     }
   }
   const exact = widen(
@@ -98,7 +104,10 @@ async function countFault(
   const { bad } = counts.selectors.at(-1)?.inside ?? counts.whole;
   // The lines of the sample were not found again, as when a file was replaced.
   if (2 * bad < origins.length) return;
-  Object.assign(change, exact);
+  const stamps = rows
+    .filter((row) => row.isBad && row.depth === selectors.length && contains(exact, row.timeMs))
+    .map(({ loggedMs }) => ({ startMs: loggedMs, endMs: loggedMs }));
+  Object.assign(change, spanOf(stamps));
   change.selectors = counts.selectors;
   change.count = bad;
   const others = fault.all.filter(({ timeMs }) => !contains(exact, timeMs));

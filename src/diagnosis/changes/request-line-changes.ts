@@ -3,7 +3,9 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { duration } from '../../common/format-numbers.ts';
-import { type Interval, overlap } from '../../common/interval.ts';
+import type { Period } from '../../common/interval.ts';
+import { type Interval, overlap, spanOf } from '../../common/interval.ts';
+import type { Request } from '../../requests/request.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
 import { countOf, isSampled } from '../../requests/weights.ts';
@@ -58,6 +60,7 @@ export function requestLineChanges(
       return {
         ...change,
         ...common,
+        ...(requests.fault && stampsOf(requests.fault.origins)),
         change: isOther ? change.change : 'surge',
         sample: record,
         // As for other steady lines, it is their share of all the work.
@@ -93,4 +96,14 @@ export function isRetold(change: Change, requests: readonly LineChange[]): boole
       overlap(periodOf(one), periodOf(change)),
   );
   return isComplaint(change) && 2 * sumBy(same, ({ count }) => count) > change.count;
+}
+
+/** The first and last time as the lines are stamped. The tests place a request at its start, which may be far earlier. */
+function stampsOf(requests: readonly Request[]): Period {
+  return spanOf(
+    requests.map((one) => {
+      const timeMs = isRequestLine(one) ? one.loggedMs : one.timeMs;
+      return { startMs: timeMs, endMs: timeMs };
+    }),
+  );
 }

@@ -23,7 +23,7 @@ import type { ChangeInput } from './change.ts';
 import type { LoggedKind } from './logged-kinds.ts';
 import { nodeBuckets } from './logged-kinds.ts';
 import type { MetricSurvey } from './metric-changes.ts';
-import { keptRecords } from './node-logs.ts';
+import { areReplicas, keptRecords } from './node-logs.ts';
 import { quoteRecord } from './record-text.ts';
 import type { Table } from './values/columns.ts';
 
@@ -115,6 +115,7 @@ export function missedLineRows(kinds: readonly LoggedKind[], { nodes, scan }: Ch
       const node = soleItem(running.filter((one) => !logged.has(one)));
       // A line that only a leader logs shows nothing.
       if (node === undefined || (logged.size < 2 && !writers.some((one) => one.node === node))) return [];
+      if (!areReplicas(node, last.node)) return [];
       const sample = scan.sampleFrom(series, startMs);
       const peers = listAndCount([...logged], 2, ({ name }) => name);
       return {

@@ -10,6 +10,7 @@ import { TIMEOUT_MS } from '../read/time-scales.ts';
 import type { StoredRecord } from '../summary/summary.ts';
 import { type Change, type ChangeInput, isAtLeast } from './change.ts';
 import { type LoggedKind, wholeKind } from './logged-kinds.ts';
+import type { Recount } from './recount.ts';
 
 export interface TracedLines {
   /** The traces of a change, as far as its sampled records show them. */
@@ -21,6 +22,7 @@ export interface TracedLines {
 export function tracedLines(
   kinds: readonly LoggedKind[],
   { scan }: ChangeInput,
+  recount: Recount,
   spans: readonly Request[] = [],
 ): TracedLines {
   // Of a trace that stayed in the source, it is unknown which fault it is in.
@@ -54,16 +56,18 @@ export function tracedLines(
             .sort((a, b) => a.record.atMs - b.record.atMs);
           const [first] = found;
           if (first === undefined) return [];
-          return {
-            ...wholeKind(kind),
-            sample: scan.sampleFrom(first.series, first.record.atMs),
-            startMs: first.record.atMs,
-            endMs: found.at(-1)?.record.atMs,
-            nodes: [...new Set(found.map(({ node }) => node.name))],
-            count: found.length,
-            untested: 'rare',
-            isInTraces: true,
-          };
+          return (
+            recount({
+              ...wholeKind(kind),
+              sample: scan.sampleFrom(first.series, first.record.atMs),
+              startMs: first.record.atMs,
+              endMs: found.at(-1)?.record.atMs,
+              nodes: [...new Set(found.map(({ node }) => node.name))],
+              count: found.length,
+              untested: 'rare',
+              isInTraces: true,
+            }) ?? []
+          );
         })
         .sort(
           (a, b) =>

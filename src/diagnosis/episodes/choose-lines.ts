@@ -1,18 +1,19 @@
 /** Decides which changes a reader sees first. */
 
-import { distinct, groupBy, maxBy, memoize, memoizeWeakly } from '../../common/collections.ts';
+import { distinct, maxBy, memoize, memoizeWeakly } from '../../common/collections.ts';
 import { contains } from '../../common/interval.ts';
 import { isProblem } from '../../logs/event.ts';
-import { type Change, inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
+import { type Change, isAtLeast, isComplaint, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
-import { LONG_TIMEOUT_MS, REACTION_MS, SAME_MOMENT_MS } from '../read/time-scales.ts';
+import { LONG_TIMEOUT_MS, SAME_MOMENT_MS } from '../read/time-scales.ts';
 import { type Episode, weightOf } from './episode.ts';
 import { type Symptom, tellingWords, textOf } from './symptom.ts';
 
-const MAX_PRELUDE_MS = 3_600_000;
 const EARLIEST_ERRORS = 3;
+/** This many of the latest errors with stack traces outside the first episode come before its ordinary lines. */
+const OTHER_TRACES = 2;
 const LEADING_METRICS = 1;
-const PRELUDE = { first: 3, all: 5 };
+const LEADING_PRECURSORS = 3;
 /** Only this many of the best changes are compared with each other. The rest stay in the order of their scores. */
 const MAX_COMPARED = 300;
 const MAX_PICKED = 60;
@@ -27,9 +28,9 @@ const POINTS = {
   ongoing: 0.7,
   /** For an error that goes on outside the first episode. */
   unresolved: 1.5,
-  prelude: 1,
-  /** For the first of several lines in a row: a decision is logged before its steps. */
-  opening: 0.7,
+  precursor: 1,
+  /** For an error with a stack trace, which says more than any new ordinary line. */
+  trace: 2,
   repeat: -0.5,
   verbose: -1,
   background: -1,
@@ -56,6 +57,17 @@ function likeness(a: Change, b: Change): number {
     a.sample.timeMs === b.sample.timeMs
   )
     return 1;
+  // A stop that ends differs from one that lasts, and each period of a node's value has its own numbers.
+  if (a.change === 'stopped' && b.change === 'stopped' && !a.event && a.isOngoing !== b.isOngoing) return 0;
+  if (
+    a.change === 'value' &&
+    b.change === 'value' &&
+    a.nodes[0] === b.nodes[0] &&
+    a.templateId === b.templateId &&
+    a.severity === 'plain' &&
+    a.templateId !== undefined
+  )
+    return SAME_SHARE / 2;
   if (a.change !== b.change && (a.sample.level !== b.sample.level || !isProblem(a.sample.level))) return 0;
   if (
     isComplaint(a) &&
@@ -70,11 +82,11 @@ function likeness(a: Change, b: Change): number {
   return shared / Math.max(1, ours.size + theirs.size - shared);
 }
 
-function areSimultaneous(a: Change, b: Change): boolean {
+export function areSimultaneous(a: Change, b: Change): boolean {
   return a.nodes[0] === b.nodes[0] && Math.abs((a.startMs ?? Number.NaN) - (b.startMs ?? 0)) < SAME_MOMENT_MS;
 }
 
-function saysTheSame(a: Change, b: Change): boolean {
+export function saysTheSame(a: Change, b: Change): boolean {
   return a === b || likeness(a, b) >= SAME_SHARE;
 }
 
@@ -137,77 +149,6 @@ function nearness({ startMs = Infinity }: Change, episode: Episode, halfMs: numb
   return 1 / (1 + apartMs / halfMs);
 }
 
-/** The new lines and changed values before an episode's first error, such as a deploy or a reload, the best first. */
-export function preludeOf(episode: Episode, { changes, gapMs }: ChangeList, symptom: Symptom): Change[] {
-  const { first, startMs, background } = episode;
-  if (background === 'steady' || background === 'stray') return [];
-  // What lies between a single error and the burst that follows it may link the two.
-  const onset =
-    episode.changes.find(
-      (one) => isErrorBurst(one) && Math.abs((one.startMs ?? 0) - (first.startMs ?? 0)) <= gapMs,
-    ) ?? first;
-  // A line stops some time after its last record.
-  const mayHaveStopped = (one: Change): boolean =>
-    first.change === 'stopped' && (one.startMs ?? 0) <= (first.startMs ?? 0) + LONG_TIMEOUT_MS;
-  const earlier = changes.filter(
-    (one) =>
-      (inTimeOrder(one, onset) < 0 || mayHaveStopped(one)) &&
-      !isError(one) &&
-      (one.change === 'new' || one.change === 'value') &&
-      !one.metric &&
-      // Traces show which services have a part in it.
-      (!first.requests || episode.nodes.includes(one.service ?? '')),
-  );
-  if (startMs === undefined)
-    return earlier
-      .filter(({ sample }) => sample.file === first.sample.file)
-      .slice(-PRELUDE.all)
-      .reverse();
-  const fresh = earlier.filter(
-    ({ untested, startMs }) => startMs !== undefined && (untested ?? 'rare') === 'rare',
-  );
-  // In a quiet system the last thing that happened may be long ago, unless it belongs to earlier errors.
-  const near = fresh.filter(
-    (one, i) =>
-      startMs - (one.startMs ?? 0) <= 2 * gapMs ||
-      (i >= fresh.length - PRELUDE.all &&
-        first.untested === undefined &&
-        startMs - (one.startMs ?? 0) <= MAX_PRELUDE_MS &&
-        !changes.some(
-          (other) =>
-            isErrorBurst(other) &&
-            inTimeOrder(other, first) < 0 &&
-            (other.endMs ?? 0) + gapMs >= (one.startMs ?? 0),
-        )),
-  );
-  // The steps of a shutdown or a start say no more than the event itself.
-  const events = episode.changes.filter(({ event }) => event);
-  const isStep = ({ nodes, startMs = 0 }: Change): boolean =>
-    events.some(
-      (one) =>
-        one.event === 'shutdown' &&
-        one.nodes[0] === nodes[0] &&
-        startMs >= (one.startMs ?? 0) &&
-        startMs < (one.endMs ?? Infinity),
-    );
-  const openings = new Set(
-    [...groupBy(near, ({ nodes }) => nodes[0]).values()].flatMap((own) =>
-      own.filter(({ startMs = 0 }, i) => startMs - (own[i - 1]?.startMs ?? -Infinity) > REACTION_MS),
-    ),
-  );
-  const scoreOf = (one: Change): number =>
-    worthOf(one, symptom) / 2 +
-    POINTS.nearOnset * nearness(one, episode, gapMs / 4) -
-    Number(isStep(one)) -
-    Number(inTimeOrder(one, first) > 0) / 2 +
-    POINTS.opening * Number(openings.has(one));
-  const best = unlike(pickBest(near, scoreOf), MAX_PICKED);
-  // Two lines are enough to recognize one event.
-  return best
-    .filter((one, i) => best.slice(0, i).filter((other) => areSimultaneous(one, other)).length < 2)
-    .slice(0, PRELUDE.all);
-}
-
 /** Whether a line only repeats what the traces of its episode show: a caller logs it, or it is older than the fault. */
 export function isEcho({ requests, service, startMs = 0 }: Change, episode: Episode): boolean {
   const { first } = episode;
@@ -237,13 +178,20 @@ export function surroundingsOf({ circumstances: { deployments, metrics, lines } 
   return [...deployments, ...metrics, ...lines];
 }
 
-/** All changes, the most important first: the key lines of the first episode, what preceded them, and then the rest. */
-export function byImportance(list: ChangeList, episodes: readonly Episode[], symptom: Symptom): Change[] {
+/**
+ * All changes, the most important first: the key lines of the first episode, its errors with stack traces, what
+ * preceded them, and then the rest.
+ */
+export function byImportance(
+  list: ChangeList,
+  episodes: readonly Episode[],
+  precursors: readonly Change[],
+  symptom: Symptom,
+): Change[] {
   const [episode, ...others] = episodes;
-  const prelude = episode ? preludeOf(episode, list, symptom) : [];
   const members = new Set([
     ...(episode?.changes ?? []),
-    ...prelude,
+    ...precursors,
     ...(episode ? surroundingsOf(episode) : []),
   ]);
   const { deployments = [], metrics = [], lines = [] } = episode?.circumstances ?? {};
@@ -254,17 +202,31 @@ export function byImportance(list: ChangeList, episodes: readonly Episode[], sym
     ? [
         ...keyLinesOf(episode),
         episode.suspect ?? [],
+        ...unlike(
+          episode.changes.filter((one) => hasTrace(one) && !isEcho(one, episode)),
+          EARLIEST_ERRORS,
+        ),
         ...reported.slice(0, EARLIEST_ERRORS).map(({ first }) => first),
         ...lines,
         ...metrics.slice(0, LEADING_METRICS),
         ...(episode.first.requests ? deployments : []),
-        ...prelude.slice(0, PRELUDE.first),
+        ...precursors.slice(0, LEADING_PRECURSORS),
+        ...unlike(
+          list.changes
+            .filter(
+              (one) =>
+                hasTrace(one) && isAtLeast(one.severity, 'error') && !members.has(one) && !isStray(one, list),
+            )
+            .reverse(),
+          OTHER_TRACES,
+        ),
       ].flat()
     : [];
   const halfMs = list.gapMs / 4;
   return pickBest(
     distinct(
       list.changes.filter(({ metric }) => !metric),
+      precursors,
       episodes.flatMap((one) => [...one.changes.filter(({ metric }) => metric), ...surroundingsOf(one)]),
     ),
     (one) =>
@@ -272,7 +234,8 @@ export function byImportance(list: ChangeList, episodes: readonly Episode[], sym
       POINTS.unresolved * Number(isError(one) && one.isOngoing === true && !members.has(one)) +
       POINTS.stray * Number(isStray(one, list) && !members.has(one)) +
       POINTS.stray * Number(episode?.changes.includes(one) === true && isEcho(one, episode)) +
-      POINTS.prelude * Number(prelude.includes(one)) +
+      POINTS.precursor * Number(precursors.includes(one)) +
+      POINTS.trace * Number(hasTrace(one)) +
       POINTS.firstEpisode * Number(members.has(one) || (episode !== undefined && isDuring(one, episode))) +
       (episode ? POINTS.nearOnset * nearness(one, episode, halfMs) : 0),
     distinct(leading).filter(({ untested }) => untested !== 'steady'),
@@ -295,4 +258,8 @@ export function isDuring(
 export function steadyByImportance(steady: readonly Change[], symptom: Symptom): Change[] {
   const scoreOf = memoize((one: Change) => weightOf(one) + POINTS.words * symptom.fit(one));
   return steady.toSorted((a, b) => scoreOf(b) - scoreOf(a) || b.count - a.count);
+}
+
+function hasTrace(change: Change): boolean {
+  return isError(change) && change.sample.trace !== undefined;
 }

@@ -1,21 +1,21 @@
 /** Finds what surrounds an episode: deployments, its services' metrics, lines in its traces, and what stayed flat. */
 
 import { distinct, groupBy } from '../../common/collections.ts';
-import { overlap } from '../../common/interval.ts';
+import type { Interval } from '../../common/interval.ts';
+import { contains, overlap } from '../../common/interval.ts';
+import { median } from '../../common/statistics/quantile.ts';
 import type { Series } from '../../metrics/series.ts';
 import { serviceOf } from '../../metrics/series.ts';
 import { usualInterval } from '../../metrics/signal.ts';
 import type { Difference } from '../../requests/difference.ts';
 import { flatDependencies } from '../../requests/status.ts';
 import { ALARMING, rankSuspects } from '../../requests/suspects.ts';
-import { isPod, workloadOf } from '../../system/names.ts';
-import { type Change, inTimeOrder, isComplaint } from '../changes/change.ts';
+import { type Change, isComplaint, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { quantityOf } from '../changes/metric-changes.ts';
-import { placeOf } from '../records/nodes/evidence.ts';
 import type { Circumstances, Episode } from './episode.ts';
 import { originsOf } from './request-groups.ts';
-import { type Symptom, textOf } from './symptom.ts';
+import type { Symptom } from './symptom.ts';
 
 export const NO_CIRCUMSTANCES: Circumstances = {
   rows: [],
@@ -59,16 +59,17 @@ export function circumstancesOf(episode: Episode, list: ChangeList, symptom: Sym
   return {
     rows,
     suspects,
-    deployments: episode.background
-      ? []
-      : deploymentsOf(episode, list, (one) => isOwn(one) || mentions(one, names)),
+    deployments: episode.background ? [] : deploymentsOf(episode, list, isOwn),
     metrics: metrics.sort((a, b) => worthOfMetric(b, faults) - worthOfMetric(a, faults)),
     lines:
       hasLines || traces.size === 0
         ? []
-        : list.linesOf(traces, { startMs: startMs ?? 0, endMs }).slice(0, MAX_LINES),
+        : list
+            .linesOf(traces, { startMs: startMs ?? 0, endMs })
+            .filter((one) => isError(one) || list.steady.every(({ family }) => family !== one.family))
+            .slice(0, MAX_LINES),
     dependencies: tested.length > 0 && list.requests ? flatDependencies(tested, list.requests.requests) : [],
-    flatMetrics: flatMetrics(list, names, symptom),
+    flatMetrics: flatMetrics(list, names, symptom, { startMs: startMs ?? 0, endMs }),
   };
 }
 
@@ -109,50 +110,57 @@ function worthOfMetric({ metric }: Change, faults: readonly Change[]): number {
   );
 }
 
-/** Whether a change has one of some names as a word, or the name of one of their pods or replica sets. */
-function mentions(change: Change, names: ReadonlySet<string>): boolean {
-  const owners = new Set([...names].filter(isPod).map((pod) => pod.slice(0, pod.lastIndexOf('-'))));
-  return (textOf(change).match(/[\w.-]{2,120}/g) ?? []).some(
-    (word) =>
-      owners.has(word) || [word, workloadOf(word), word.replace(/\.$/, '')].some((name) => names.has(name)),
-  );
-}
-
-/** The release that the bad requests have, the last event before the onset, and the first and the last after it. */
+/** The release that the bad requests have, the last one before the onset, and the first after it. */
 function deploymentsOf(
   { first, startMs, endMs = 0 }: Episode,
   list: ChangeList,
   concerns: (change: Change) => boolean,
 ): Change[] {
   if (startMs === undefined) return [];
-  const known = new Map(
-    list.changes
-      .filter(({ templateId }) => templateId !== undefined)
-      .map((one) => [placeOf(one.sample), one]),
-  );
-  const all = [...list.changes.filter(({ isDeployment }) => isDeployment), ...list.deployments]
-    .filter(({ startMs: atMs = 0 }) => atMs >= startMs - MAX_DELAY_MS && atMs <= endMs + list.gapMs)
-    .filter(concerns)
-    .sort(inTimeOrder);
-  const [before, after] = [true, false].map((wanted) =>
-    all.filter((one) => (one.startMs ?? 0) <= startMs === wanted),
+  const period = { startMs: startMs - MAX_DELAY_MS, endMs: endMs + list.gapMs };
+  const all = list.changes.filter(
+    (one) => one.isDeployment && contains(period, one.startMs ?? 0) && concerns(one),
   );
   const versions = first.selectors?.flatMap(({ role, values }) => (role === 'version' ? values : [])) ?? [];
-  const selected = all.filter(({ value }) => value && versions.includes(value.during));
-  const isLine = ({ value }: Change): boolean => value === undefined;
-  const chosen = [...selected, before?.findLast(isLine), before?.at(-1), after?.[0], after?.findLast(isLine)];
-  return distinct(chosen.flatMap((one) => (one ? (known.get(placeOf(one.sample)) ?? one) : [])));
+  const isBefore = (one: Change): boolean => (one.startMs ?? 0) <= startMs;
+  return distinct(
+    all.filter(({ value }) => value && versions.includes(value.during)),
+    all.filter(isBefore).slice(-1),
+    all.filter((one) => !isBefore(one)).slice(0, 1),
+  );
 }
 
-function flatMetrics({ metrics }: ChangeList, names: ReadonlySet<string>, symptom: Symptom): Series[] {
+/** A metric is flat if its medians before and during an episode differ by at most this share. */
+const MAX_DRIFT = 0.25;
+
+/** Not passing the test is not enough to be called unchanged. */
+function isFlat({ times, values }: Series, period: Interval): boolean {
+  const medianIn = (test: (ms: number) => boolean): number | undefined => {
+    const some = Array.from(values).filter((_, i) => test(times[i] ?? 0));
+    return some.length > 0 ? median(some) : undefined;
+  };
+  const [before, during] = [medianIn((ms) => ms < period.startMs), medianIn((ms) => contains(period, ms))];
+  return (
+    before !== undefined && during !== undefined && Math.abs(during - before) <= MAX_DRIFT * Math.abs(before)
+  );
+}
+
+function flatMetrics(
+  { metrics }: ChangeList,
+  names: ReadonlySet<string>,
+  symptom: Symptom,
+  period: Interval,
+): Series[] {
   const keyOf = (series: Series): string => `${serviceOf(series)} ${quantityOf(series)}`;
   const moved = new Set(metrics?.anomalies.map(({ signal }) => keyOf(signal.series)));
-  const flat = [...groupBy(metrics?.series ?? [], keyOf)].flatMap(([key, [series]]) =>
-    series && !moved.has(key) ? series : [],
-  );
   const isOwn = (series: Series): boolean => names.has(serviceOf(series) ?? '');
   // OpenTelemetry abbreviates the word.
   const isAsked = (series: Series): boolean =>
     symptom.names(quantityOf(series).replace(/^db\./, 'database.'));
-  return distinct(flat.filter(isAsked), flat.filter(isOwn));
+  const flat = [...groupBy(metrics?.series ?? [], keyOf)].flatMap(([key, all]) =>
+    all[0] && !moved.has(key) && (isOwn(all[0]) || isAsked(all[0])) && all.every((one) => isFlat(one, period))
+      ? all[0]
+      : [],
+  );
+  return distinct(flat.filter(isAsked), flat);
 }

@@ -15,7 +15,7 @@ import {
 } from '../changes/change.ts';
 import { isBrokenWork } from '../changes/id-changes.ts';
 import { countRecords } from '../changes/logged-kinds.ts';
-import { FAILURE_WORDS } from '../changes/record-text.ts';
+import { FAILURE_WORDS } from '../changes/shorten-text.ts';
 import { AFTERMATH_MS, REACTION_MS, SAME_MOMENT_MS } from '../read/time-scales.ts';
 import { type Harm, harmOf, requestHarm, steadyHarm } from './harm.ts';
 import type { Symptom } from './symptom.ts';
@@ -47,7 +47,7 @@ export interface Circumstances {
   /** Its rows of the table, and the components that they point to. */
   readonly rows: readonly Difference[];
   readonly suspects: readonly Suspect[];
-  /** The releases and changes of settings that concern its services or instances, the most telling first. */
+  /** The new versions in the spans of its services, the most telling first. */
   readonly deployments: readonly Change[];
   /** The metrics that moved at its onset, on a suspect or its host, the most important first. */
   readonly metrics: readonly Change[];

@@ -1,6 +1,6 @@
 /** Groups changes into episodes and ranks them. It uses no pattern. */
 
-import { groupBy, memoize } from '../../common/collections.ts';
+import { distinct, groupBy, memoize } from '../../common/collections.ts';
 import type { Interval } from '../../common/interval.ts';
 import { ALL_TIME, overlap, type Period, unionOf } from '../../common/interval.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
@@ -103,9 +103,36 @@ export function findEpisodes(list: ChangeList, symptom: Symptom): Episode[] {
     ),
   );
 
-  return [...episodes, ...complete(build(metricGroups(list, episodes, symptom)))].sort(
+  const ranked = [...episodes, ...complete(build(metricGroups(list, episodes, symptom)))].sort(
     (a, b) => relevance(b) - relevance(a),
   );
+  return distinct(firstBurst(ranked, symptom), ranked);
+}
+
+/** The longest pause after which the same errors are one problem that comes and goes. */
+const RECURRENCE_MS = 2 * MAX_BACKOFF_MS;
+
+/** The episode in which the errors of the leading one began, if that only repeats them and was not asked for by its time. */
+function firstBurst([leading, ...others]: readonly Episode[], symptom: Symptom): Episode[] {
+  if (leading?.startMs === undefined || symptom.mentions(leading.startMs)) return [];
+  const families = leading.changes.filter(isComplaint).map(({ family }) => family);
+  const earlier = others
+    .filter(
+      ({ changes, first, background }) =>
+        !background &&
+        first.family !== undefined &&
+        first.family === leading.first.family &&
+        first.nodes[0] === leading.first.nodes[0] &&
+        families.every((family) => changes.some((one) => one.family === family)),
+    )
+    .sort((a, b) => (b.startMs ?? 0) - (a.startMs ?? 0));
+  const began = earlier.reduce((later, one) => {
+    const pauseMs = (later.startMs ?? 0) - (one.endMs ?? 0);
+    return pauseMs > 0 && pauseMs <= RECURRENCE_MS && 10 * one.first.count >= leading.first.count
+      ? one
+      : later;
+  }, leading);
+  return families.length > 0 ? [began] : [];
 }
 
 /** Adds the circumstances. If the table has a suspect, the change of its weightiest reason leads. */

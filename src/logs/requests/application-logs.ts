@@ -29,6 +29,8 @@ const FRAMEWORK_LINES = [
   // tower-http and Ktor.
   String.raw`\bfinished processing request latency=${TOOK} status=${STATUS}`,
   String.raw`(?:^| )${STATUS} [A-Z][A-Za-z ]{1,30}: ${METHOD} - /\S{0,500}(?: in ${TOOK})?`,
+  // A request line followed by pairs.
+  String.raw`(?:^| )${METHOD} /\S{0,500} status=${STATUS} (?:duration|elapsed|latency|took)(?:_ms=(?<ms>[\d.]{1,12})|=${TOOK})`,
   // A request line with only its duration.
   String.raw`(?:^| )${METHOD} /\S{0,500} (?:took|(?:completed|finished|handled|served) in) ${TOOK}$`,
 ];

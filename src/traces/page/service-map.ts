@@ -1,11 +1,11 @@
 /** The part of a page that shows who calls whom. */
 
-import { groupBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import type { Block, Detail, Text } from '../../pages/document.ts';
+import { placeServices } from '../../pages/map-layout.ts';
 import { formatDuration, type ServiceMapChart } from '../../pages/trace-charts.ts';
 import type { ServiceEdge } from '../flows.ts';
-import { describeEdge, walkEdges } from '../render/flow-diagrams.ts';
+import { describeEdge } from '../render/flow-diagrams.ts';
 import { label, percent } from '../render/layout.ts';
 
 const MAX_SERVICES = 60;
@@ -22,12 +22,17 @@ export function serviceMap(
   const services = placeServices(drawn).map((place, i) => ({ ...place, opens: `service-${i}` }));
   const index = new Map(services.map(({ name }, i) => [name, i]));
   const data: ServiceMapChart = {
-    services: services.map((one) => ({ ...one, name: label(one.name), isSuspect: one.name === suspects[0] })),
+    services: services.map((one) => ({
+      ...one,
+      name: label(one.name),
+      ...(one.name === suspects[0] && { role: 'first suspect' }),
+    })),
     edges: drawn.map((edge) => ({
       from: index.get(edge.from) ?? 0,
       to: index.get(edge.to) ?? 0,
       calls: edge.count,
-      failed: edge.errors,
+      kind: edge.errors > 0 ? 'calls with failures' : 'calls',
+      ...(edge.errors > 0 && { note: `${edge.errors} of ${edge.count} failed` }),
       title: `${label(edge.from)} → ${label(edge.to)}: ${describeEdge(edge)}`,
     })),
   };
@@ -57,37 +62,6 @@ function chooseEdges(edges: readonly ServiceEdge[], [suspect]: readonly string[]
     chosen.push(edge);
   }
   return chosen;
-}
-
-/** A layered layout: each service stands one column after its last caller, near the mean row of its callers. */
-function placeServices(edges: readonly ServiceEdge[]): { name: string; column: number; row: number }[] {
-  const steps = walkEdges(edges);
-  const callers = groupBy(
-    steps.flatMap(({ edge, closesCycle }) => (closesCycle ? [] : edge)),
-    ({ to }) => to,
-  );
-  const callersOf = (name: string): string[] => (callers.get(name) ?? []).map(({ from }) => from);
-  const columns = new Map<string, number>();
-  const columnOf = (name: string): number => {
-    const column = columns.get(name) ?? 1 + Math.max(-1, ...callersOf(name).map(columnOf));
-    columns.set(name, column);
-    return column;
-  };
-  const names = [...new Set(steps.flatMap(({ edge }) => [edge.from, edge.to]))];
-  const rows = new Map<string, number>();
-  const pull = (name: string): number =>
-    callersOf(name).reduce((sum, from, _, all) => sum + (rows.get(from) ?? 0) / all.length, 0);
-  return [...groupBy(names, columnOf)]
-    .sort(([a], [b]) => a - b)
-    .flatMap(([column, members]) =>
-      members
-        .sort((a, b) => pull(a) - pull(b))
-        .map((name, i) => {
-          const row = (i + 0.5) / members.length;
-          rows.set(name, row);
-          return { name, column, row };
-        }),
-    );
 }
 
 function edgeTable(edges: readonly ServiceEdge[]): Block[] {

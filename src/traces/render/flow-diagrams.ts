@@ -1,7 +1,7 @@
 /** The calls between services over all traces, as text. */
 
-import { groupBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
+import { walkEdges } from '../../pages/map-layout.ts';
 import { formatDuration } from '../../pages/trace-charts.ts';
 import type { ServiceEdge } from '../flows.ts';
 import { label } from './layout.ts';
@@ -17,34 +17,6 @@ export function describeEdge({ count, errors, unanswered, p95_ms }: ServiceEdge)
     ...(unanswered ? [`${unanswered === count ? 'all' : unanswered} without a server span`] : []),
     ...(p95_ms === undefined ? [] : [`p95 ${formatDuration(p95_ms * 1000)}`]),
   ].join(', ');
-}
-
-/** An edge as a depth-first walk meets it. `closesCycle` means that it leads back to one of its callers. */
-interface Step {
-  edge: ServiceEdge;
-  depth: number;
-  closesCycle: boolean;
-}
-
-/** Visits every edge once, starting at the services that nobody calls. It recurses, so pass at most a few hundred. */
-export function walkEdges(edges: readonly ServiceEdge[]): Step[] {
-  const outgoing = groupBy(edges, ({ from }) => from);
-  const called = new Set(edges.map(({ to }) => to));
-  const steps: Step[] = [];
-  const [seen, open] = [new Set<string>(), new Set<string>()];
-  const visit = (service: string, depth: number): void => {
-    if (seen.has(service)) return;
-    seen.add(service);
-    open.add(service);
-    for (const edge of outgoing.get(service) ?? []) {
-      steps.push({ edge, depth, closesCycle: open.has(edge.to) });
-      visit(edge.to, depth + 1);
-    }
-    open.delete(service);
-  };
-  for (const service of outgoing.keys()) if (!called.has(service)) visit(service, 0);
-  for (const service of outgoing.keys()) visit(service, 0);
-  return steps;
 }
 
 /** Each service with its callees below it, which are listed once. `!` marks failures. */

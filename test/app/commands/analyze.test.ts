@@ -63,7 +63,12 @@ describe('the default answer', () => {
   });
 
   it('suggests each call once', async () => {
-    const calls = (await runCommand(['analyze', DEMO])).stdout.match(/dsdebug (query|analyze) [^(\n]*/g);
+    const { findings } = JSON.parse(
+      (await runCommand(['analyze', DEMO, '--json', '--detail', 'full'])).stdout,
+    );
+    const calls = findings.flatMap(({ next_steps = [] }) =>
+      next_steps.map((step) => JSON.stringify(step.arguments)),
+    );
     expect(calls.length).toBeGreaterThan(1);
     expect(calls).toEqual([...new Set(calls)]);
   });

@@ -79,6 +79,7 @@ const TABLES: Table[] = [
       'date-order': dateOrder,
       'max-findings': ['many', '--max-findings must be an integer from 1 to 200, but got "many".'],
       detail: ['ful', 'did you mean full?'],
+      format: ['txt', 'did you mean text?'],
       'max-bytes': maxBytes,
       report: ['@report.pdf', '--report must end in'],
       'fail-on': ['hgih', '--fail-on: unknown value "hgih"; did you mean high?'],

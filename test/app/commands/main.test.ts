@@ -57,7 +57,7 @@ describe('dsdebug analyze', () => {
     const files = ['rmq1.log', 'rmq2.log', 'rmq3.log'].map((name) => join(PARTITION, name));
     const plain = await run('analyze', '--logs', ...files);
     expect(plain).toMatchObject({ status: 0, stderr: '' });
-    expect(plain.stdout).toMatch(/^\*\*/);
+    expect(plain.stdout).toMatch(/^Root cause: /);
     expect(plain.stdout).not.toContain('\u001b');
     const { findings } = JSON.parse((await run('analyze', '--logs', ...files, '--json')).stdout);
     expect(findings.length).toBeGreaterThan(0);

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, expectTypeOf, it, onTestFinished } from 'vitest';
 import {
   type AnalyzeLogsAnswer,
+  type AnalyzeLogsPage,
   analyzeLogs,
   checkHistory,
   type Finding,
@@ -30,6 +31,14 @@ describe('the library', () => {
     const { analysis_id } = analysis;
     expect((await queryLogs({ analysis_id, limit: 2 })).records).toHaveLength(2);
     expect((await matchFailurePattern({ analysis_id })).matches?.[0]?.pattern).toBe('network-partition');
+  });
+
+  it('gives the page its own type', async () => {
+    const answer = await analyzeLogs({ paths, format: 'text' }, { baseFolder });
+    expectValidAnswer('analyze_logs', answer);
+    expectTypeOf(answer).toEqualTypeOf<AnalyzeLogsPage>();
+    expect(Object.keys(answer)).toEqual(['verdict', 'analysis_id', 'root', 'page']);
+    expect(answer.page).toContain('\nSuspects\n1 etcd3');
   });
 
   it('masks secrets and omits empty values', async () => {

@@ -25,7 +25,7 @@ describe('rare templates without a finding', () => {
     expect(rareTemplates(await analyze(STARTUP_WARNING))).toEqual([]);
   });
 
-  it('list the first warning, the line before it, then later warnings', async () => {
+  it('list the warnings before an ordinary line', async () => {
     const analysis = await analyze(
       '40.5 info "price list changed hands"',
       '70.5 warn "ledger looks odd"',
@@ -33,8 +33,8 @@ describe('rare templates without a finding', () => {
     );
     expect(rareTemplates(analysis)).toEqual([
       'tariff has no zone',
-      'price list changed hands',
       'ledger looks odd',
+      'price list changed hands',
     ]);
     expect(analysis.templates.rare?.[0]?.start).toBe('2026-11-20T10:00:50.500Z');
   });

@@ -19,7 +19,7 @@ describe('missing logs', () => {
       [sampleFinding('F1', 1, { culprits: ['10.0.0.3'] })],
       known,
     );
-    expect(warning).toMatch(/^10\.0\.0\.3: F1 blames it .* its own log is missing/);
+    expect(warning).toMatch(/^10\.0\.0\.3: it is blamed .* its own log is missing/);
     expect(more).toEqual([]);
   });
   it('are reported once per node', () => {
@@ -55,7 +55,7 @@ describe('a log that begins late', () => {
 
   it("is reported if its node's fault began earlier", () =>
     expect(warningsFrom(50)).toEqual([
-      expect.stringMatching(/^rmq3: its log begins at .*10:01:20.*after F1 began/),
+      expect.stringMatching(/^rmq3: its log begins at .*10:01:20.*after the fault began/),
     ]));
   it('is not reported if it covers the start of the fault', () => expect(warningsFrom(30)).toEqual([]));
 });

@@ -1,5 +1,11 @@
 import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
 import type { AnalysisAnswer } from '../../../src/diagnosis/answer/answer-schema.ts';
+import {
+  fitPage,
+  PAGE_BYTES,
+  type PageOptions,
+  renderPage,
+} from '../../../src/diagnosis/answer/page/page.ts';
 import { fitSize } from '../../../src/diagnosis/answer/size/fit-size.ts';
 import type { AnalyzeRequest } from '../../../src/diagnosis/arguments.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
@@ -22,4 +28,14 @@ export function answerFor(
   options: Partial<AnalyzeRequest> = {},
 ): Promise<AnalysisAnswer> {
   return answerIn(temporaryFolder(logs), options);
+}
+
+/** The page of `format: "text"` for logs given by file name. */
+export async function pageFor(
+  logs: Record<string, string>,
+  options: Partial<AnalyzeRequest & PageOptions> = {},
+): Promise<string> {
+  const request = { ...DEFAULTS, maxBytes: PAGE_BYTES.concise, paths: ['.'], ...options };
+  const { analysis } = await analyzeLogs(request, { baseFolder: temporaryFolder(logs) });
+  return renderPage(fitPage(analysis, { ...request, call: {} }));
 }

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AnalysisAnswer } from '../../../src/diagnosis/answer/answer-schema.ts';
-import { renderMarkdown } from '../../../src/diagnosis/answer/render/markdown.ts';
-import { shorten } from '../../../src/diagnosis/changes/record-text.ts';
+import { shorten } from '../../../src/diagnosis/changes/shorten-text.ts';
 import { atSecond, every, log4j, service } from '../../synthetic/write-log.ts';
 import { answerFor } from './answer-for.ts';
 
@@ -291,11 +290,6 @@ describe('the rest of the answer', () => {
       { from: 'api', to: '10.0.0.7', problem: 'refused', count: 5, time: iso(100.5), last: iso(108.5) },
       { from: 'api', to: '10.0.0.8', problem: 'connect timeout', count: 1, time: iso(150.5) },
     ]);
-  });
-
-  it('carries the changes in Markdown', async () => {
-    const answer = await answerFor({ 'api.log': api(work(), '100.5 info "moved to <b>spare</b>"') });
-    expect(renderMarkdown(answer)).toContain('`api.log:102`: moved to <b>spare</b>');
   });
 
   it('masks secrets in messages, fields and changed values', async () => {

@@ -55,6 +55,15 @@ describe('episodes', () => {
     expect((await alone(outages)).episodes).toHaveLength(4);
   });
 
+  it('begin with the first burst of an error that comes and goes', async () => {
+    const bursts = [
+      [600, 30],
+      [900, 100],
+      [1_500, 20],
+    ].map(([at, length]) => every(1, at + 0.5, at + length, 'ERROR invoice has no currency'));
+    expect((await alone(bursts)).verdict).toMatch(/^From 10:10:00 .*150 in all, last at 10:25:19/);
+  });
+
   it('are none for a few short clumps, or for a single error', async () => {
     const clumps = [200, 450, 1_000, 1_150, 1_600].map((at) =>
       every(1, at + 0.5, at + 12, 'ERROR invoice has no currency'),
@@ -110,8 +119,8 @@ describe('episodes', () => {
       '300.5 INFO rotated the keys',
       '1195.5 INFO switched to painter two',
     ]);
-    expect(verdict).toMatch(/switched to painter two.*upside down/);
-    expect(verdict).not.toContain('rotated');
+    expect(verdict).toContain('upside down');
+    expect(changes?.find(({ text }) => text.includes('rotated'))?.episode).toBeUndefined();
     expect(changes?.find(({ text }) => text.includes('painter'))?.episode).toBe('E1');
   });
 });

@@ -28,7 +28,7 @@ describe('time on the way', () => {
     ]);
     expect(answer.suspects[0].suffering.toSorted()).toEqual(['billing', 'cart', 'search']);
     expect(answer.findings[0]).toMatchObject({ pattern: 'latency-spike', culprits: ['stock'] });
-    expect(answer.verdict).toContain('First suspect: stock.');
+    expect(answer.verdict).toContain('First suspect: stock');
     const traced = await answerOf({ 'spans.json': spansOf(240, rootOf) }, { paths: ['spans.json'] });
     expect(traced.suspects[0].service).toBe('stock');
   });

@@ -9,8 +9,10 @@ import { OPAQUE_IDS } from '../../../system/names.ts';
 import { givenNames, listNames, type Node } from '../../../system/node.ts';
 import type { Conclusion } from '../../causes/ranking/conclusions.ts';
 import type { Ranked } from '../../causes/ranking/ranked.ts';
+import { parseSample, quoteRecord } from '../../changes/record-text.ts';
 import type { Evidence, Finding } from '../types.ts';
 import { type ExitErrors, explain } from './explain.ts';
+import { ANCHOR_CHARS } from './format.ts';
 import { nextSteps, type StepContext, unsuggested } from './next-steps.ts';
 import type { Quote } from './quotes.ts';
 
@@ -40,7 +42,10 @@ function toFinding(conclusion: Conclusion, context: FindingContext, suggested: S
   const { candidate, pattern, isTimed } = lead;
   const text = explain(conclusion, context.exitErrors?.get(ranked));
   const lines = text.quotes.map((quote) => toEvidence(quote, context));
-  const evidence = lines.map(sanitized);
+  const evidence = lines.map((line, i) => ({
+    ...sanitized(line),
+    ...(i < SHOWN_LINES && briefOf(line)),
+  }));
   const sentences = [
     ...text.summary,
     ...describeAliases(culprits, evidence),
@@ -96,6 +101,14 @@ function toEvidence(
     ...(words && { words }),
     ...(head !== undefined && { record: quoteEvidence(head, MAX_RECORD_CHARS) }),
   };
+}
+
+const BRIEF_CHARS = 180;
+
+/** An evidence line without its header, unless the matched words would go too. */
+function briefOf({ file, line, text, words = '' }: Evidence): Pick<Evidence, 'brief'> {
+  const brief = quoteRecord(parseSample({ file, line, text, timeMs: undefined }), BRIEF_CHARS);
+  return brief !== '' && brief.includes(words.slice(-ANCHOR_CHARS).trim()) ? { brief } : {};
 }
 
 /** Cleans, masks and shortens an evidence line. Matched words that this changes may be a secret, and are dropped. */

@@ -37,7 +37,7 @@ export function amount(value: number): string {
 
 const QUOTE_CHARS = 80;
 /** This many characters from the end of the matched phrase locate it in the parsed line. */
-const ANCHOR_CHARS = 10;
+export const ANCHOR_CHARS = 10;
 /** Room after the matched phrase in a message that is cut at its start. */
 const TRAILING_CHARS = 15;
 

@@ -48,16 +48,6 @@ export function describeEnding({ ending, last_line: last }: NodeSummary): string
   return `; ends ${how}${last ? ` (${last.file}:${last.line}: ${last.text})` : ''}`;
 }
 
-/** The start and end of a finding, as a clause that starts with a comma. Empty if it has no time. */
-export function describeTimeSpan({ start, end, end_unconfirmed: isUnconfirmed }: Finding): string {
-  if (start === undefined) return '';
-  if (end === null) return `, from ${start}, ongoing at the end of the logs`;
-  const isMoment = end === undefined || end === start;
-  if (!isUnconfirmed) return isMoment ? `, at ${start}` : `, ${start} to ${end}`;
-  // The last error does not show a recovery.
-  return `, from ${start}${isMoment ? '' : `, last seen at ${end}`}, no recovery logged`;
-}
-
 /** `120 records from 3 nodes, 900 spans`. */
 export function describeInput(
   { events, spans, series, objects }: Analysis['summary'],
@@ -70,4 +60,10 @@ export function describeInput(
   ].filter(Boolean);
   const logs = counted(events, 'record') + (nodes === undefined ? '' : ` from ${counted(nodes, 'node')}`);
   return (events > 0 || others.length === 0 ? [logs, ...others] : others).join(', ');
+}
+
+/** The date that all records share, `2026-11-22`; undefined where there are several or none. */
+export function commonDay({ summary: { start, end } }: Pick<Analysis, 'summary'>): string | undefined {
+  const day = start?.slice(0, 10);
+  return day !== undefined && end?.startsWith(day) ? day : undefined;
 }

@@ -2,7 +2,8 @@
 
 import { clock } from '../../../common/format-numbers.ts';
 import { counted } from '../../../common/plural.ts';
-import { parseKeptSample, quoteBriefly, shorten } from '../../changes/record-text.ts';
+import { parseKeptSample, quoteBriefly } from '../../changes/record-text.ts';
+import { shorten } from '../../changes/shorten-text.ts';
 import { countCases, type Deviation } from '../../work/ids/deviations.ts';
 import { countIds, type Step } from '../../work/ids/stories.ts';
 import { describePhrase } from './phrases.ts';

@@ -97,7 +97,7 @@ export function stepsWithoutFinding(
   }
   if (change?.requests?.example !== undefined) return [showTrace(change.requests.example, paths)];
   const first = change?.sample;
-  const why = 'context of the most important change: start here if users saw a failure';
+  const why = 'the context of the most telling line';
   return first ? [linesAround(first, analysisId, why)] : [];
 }
 

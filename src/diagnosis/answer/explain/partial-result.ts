@@ -1,3 +1,4 @@
+import { sumBy } from '../../../common/counting.ts';
 import { percent } from '../../../common/format-numbers.ts';
 import type { Omission } from '../../../common/omission.ts';
 import { counted, plural } from '../../../common/plural.ts';
@@ -17,7 +18,7 @@ interface Coverage {
   found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'captures'>;
   pass: {
     scan: LogScan;
-    reports: readonly Pick<FileReport, 'isIncomplete' | 'misread'>[];
+    reports: readonly Pick<FileReport, 'isIncomplete' | 'misread' | 'bytes'>[];
     readShare: number;
     omissions: readonly Omission[];
   };
@@ -33,6 +34,8 @@ export interface Shortfall {
   reason: string | undefined;
   /** How a source reduced the input, for the verdict. Undefined if none did. */
   reduction: string | undefined;
+  /** Whether a file was not understood, however small. */
+  hasMisread: boolean;
   /** Whether the time budget is a reason. */
   isOutOfTime: boolean;
   /** The steps that were skipped. Reading reports its own omissions. */
@@ -64,11 +67,18 @@ export function findShortfall(input: Coverage, skipped: ReadonlySet<string>): Sh
     reason: reasons.length > 0 ? reasons.join('; ') : undefined,
     reduction: input.found.captures.map(describeReduction).find((text) => text !== undefined),
     isOutOfTime,
+    hasMisread: input.pass.reports.some(({ misread }) => misread),
     omissions: skipped.size > 0 ? [omission] : [],
   };
 }
 
+/** Files that were not understood can change the result from this share of the bytes of all logs. Less is a warning. */
+const MISREAD_SHARE = 0.1;
+
 function describeMisread({ pass }: Coverage): string[] {
+  const bytesOf = (reports: Coverage['pass']['reports']): number => sumBy(reports, ({ bytes }) => bytes);
+  if (bytesOf(pass.reports.filter(({ misread }) => misread)) < MISREAD_SHARE * bytesOf(pass.reports))
+    return [];
   const [first, ...others] = pass.reports.flatMap(({ misread }) => misread ?? []);
   if (first === undefined) return [];
   const more =

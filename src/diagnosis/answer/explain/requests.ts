@@ -9,7 +9,8 @@ import { isRefusal } from '../../../requests/series.ts';
 import { type Selector, shareOf } from '../../../requests/split.ts';
 import type { Change, Reach, RequestGroup } from '../../changes/change.ts';
 import { quantityOf } from '../../changes/metric-changes.ts';
-import { maskedValue, shorten } from '../../changes/record-text.ts';
+import { maskedValue } from '../../changes/record-text.ts';
+import { shorten } from '../../changes/shorten-text.ts';
 import type { Episode } from '../../episodes/episode.ts';
 import type { ServiceRow } from '../answer-schema.ts';
 

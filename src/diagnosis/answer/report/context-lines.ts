@@ -7,7 +7,7 @@ import type { LogFile } from '../../../logs/event.ts';
 import type { RecordRow } from '../../../logs/query/answer-schema.ts';
 import { readAround } from '../../../logs/query/read-around.ts';
 import type { Block, Detail, Inline, Line } from '../../../pages/document.ts';
-import { FAILURE_WORDS } from '../../changes/record-text.ts';
+import { FAILURE_WORDS } from '../../changes/shorten-text.ts';
 import type { StoredAnalysis } from '../analysis-store.ts';
 import { sourceFromAnalysis } from '../reuse/open-log-source.ts';
 

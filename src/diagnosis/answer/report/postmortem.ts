@@ -16,8 +16,7 @@ import {
 import { isSerious } from '../../causes/ranking/conclusions.ts';
 import type { AnalysisAnswer, ChangeRow } from '../answer-schema.ts';
 import { type ChartData, isIncident } from '../chart-data.ts';
-import { describeInput, describeNodes, describeRole } from '../explain/fragments.ts';
-import { commonDay } from '../render/markdown.ts';
+import { commonDay, describeInput, describeNodes, describeRole } from '../explain/fragments.ts';
 import type { Evidence, Finding, NextStep } from '../types.ts';
 import { appendix, changeLine, type ReportStyle } from './appendix.ts';
 import { type ContextLines, markedText } from './context-lines.ts';
@@ -38,6 +37,8 @@ export interface ReportInput {
   charts: ChartData;
   /** The changes of `answer`, the most important first. */
   ranked: readonly ChangeRow[];
+  /** Those that came just before the onset, in time order. */
+  precursors: readonly ChangeRow[];
   /** The shell command for a suggested call. Undefined if the input was pasted or piped. */
   commandOf: ((step: NextStep) => string) | undefined;
 }
@@ -69,15 +70,16 @@ export function buildPostmortem(input: ReportInput, lines: ContextLines): PageDo
     blocks: [
       ...section('Summary', 2, [
         { paragraph: inPlainTerms(answer.verdict), lead: first?.severity ?? 'info' },
-        ...lanesFirst,
         {
           paragraph: {
             faint: `A draft by dsdebug, based on ${read}. Check it, and read it for secrets before you share it.`,
           },
         },
       ]),
-      ...section('Impact', 2, impact(answer, style)),
-      ...section('State', 2, state(answer)),
+      ...section('Suspects', 2, suspects(input, style)),
+      ...section('Objects', 2, state(answer)),
+      ...section('Just before', 2, [{ lines: input.precursors.map((row) => changeLine(row, style)) }]),
+      ...section('Impact', 2, [...lanesFirst, ...impact(answer, style)]),
       ...section('Episodes', 2, episodes(input, style)),
       ...section('Services', 2, serviceTables(services)),
       ...section('Steady errors', 2, [{ list: (answer.steady ?? []).map((code) => ({ code })) }]),
@@ -91,13 +93,35 @@ export function buildPostmortem(input: ReportInput, lines: ContextLines): PageDo
   };
 }
 
+/** The map, then each suspect with its reasons. */
+function suspects({ answer, charts: { map } }: ReportInput, { lines }: ReportStyle): Block[] {
+  const table = (answer.suspects ?? []).map(({ component, why, suffering = [], ...place }, i): Text[] => [
+    [`${i + 1} `, { strong: component }],
+    why.join('; '),
+    listNames(suffering),
+    lines.link(place),
+  ]);
+  const label = 'Map of the system, with the suspects and those who suffer marked';
+  return [
+    ...(map ? [{ chart: 'serviceMap', label, data: map.chart }] : []),
+    ...(map?.hidden
+      ? [{ paragraph: { faint: `The map leaves out ${counted(map.hidden, 'distant link')}.` } }]
+      : []),
+    { head: ['Suspect', 'Why', 'Suffering from it', 'Source'], table },
+  ];
+}
+
 /** The broken objects, the last changes, and what is fine. */
 function state({ objects = [], rollouts = [], objects_fine: fine }: AnalysisAnswer): Block[] {
-  const rows = [
-    ...objects.map(({ object, problem, file, line }) => `${object} ${problem} (${file}:${line})`),
-    ...rollouts.map(({ object, change, file, line }) => `${object} ${change} (${file}:${line})`),
+  const table = [...objects, ...rollouts].map((one): Text[] => [
+    { strong: one.object },
+    { code: 'problem' in one ? one.problem : one.change },
+    `${one.file}:${one.line}`,
+  ]);
+  return [
+    { head: ['Object', 'Problem or last change', 'Source'], table },
+    ...(fine ? [{ paragraph: `Fine: ${fine}.` }] : []),
   ];
-  return [{ list: rows.map((code) => ({ code })) }, ...(fine ? [{ paragraph: `Fine: ${fine}.` }] : [])];
 }
 
 function orElse(blocks: Block[], text: string): Block[] {

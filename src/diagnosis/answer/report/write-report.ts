@@ -31,8 +31,9 @@ export async function writeReport(path: string, kept: KeptAnalysis, context: Run
   const entries = analysis.changes.slice(0, changes.length);
   const inTime = entries.toSorted((a, b) => a.order - b.order);
   const ranked = entries.flatMap((entry) => changes[inTime.indexOf(entry)] ?? []);
+  const precursors = changes.filter((_, i) => inTime[i]?.precursor !== undefined);
   const commandOf = await commandsFor(call, context.baseFolder);
-  const report = buildPostmortem({ ...safe, ranked, commandOf }, lines);
+  const report = buildPostmortem({ ...safe, ranked, precursors, commandOf }, lines);
   if (extname(path).toLowerCase() !== '.html')
     return writeOutput(path, renderMarkdownPage(report), 'report_path');
   const details = [...(report.details ?? []), ...(await lines.read(kept, context))];

@@ -34,7 +34,7 @@ export function loadCall(id: string): SavedCall | undefined {
   const parsed = analyzeLogsInput.safeParse(Object.fromEntries(given));
   // A later release may have saved an argument that this one does not know.
   if (!parsed.success) return undefined;
-  const { detail, max_bytes, ...deciding } = parsed.data;
+  const { detail, format, max_bytes, ...deciding } = parsed.data;
   return { ...saved, request: { ...deciding, sinceMs, untilMs } };
 }
 

@@ -3,7 +3,7 @@ import { distinct } from '../../../common/collections.ts';
 import type { OmissionList } from '../../../common/omission.ts';
 import { quoteEvidence, quoteLine } from '../../../common/safety/quote-line.ts';
 import { isProblem } from '../../../logs/event.ts';
-import { shorten } from '../../changes/record-text.ts';
+import { shorten } from '../../changes/shorten-text.ts';
 import { placeOf } from '../../records/nodes/evidence.ts';
 import type {
   AnalysisAnswer,
@@ -274,7 +274,7 @@ function capFinding(
     summary: quoteLine(finding.summary, room(caps.prose)),
     culprits: capCulprits(finding.culprits, caps, omitted),
     nodes: omitted.head('node names', finding.nodes, caps.names),
-    evidence: evidence.map(({ words, record, ...line }) => ({
+    evidence: evidence.map(({ words, brief, record, ...line }) => ({
       ...line,
       ...(record !== undefined && { record: quoteEvidence(record, caps.details ? caps.quote : caps.brief) }),
       text: quoteEvidence(line.text, Math.min(caps.quote, 2 * room(caps.quote)), words),

@@ -85,7 +85,7 @@ function shortenNames(finding: ShownFinding, chars: number): ShownFinding {
 }
 
 /** Adds the original arguments to a suggested `analyze_logs` call, except those that it overrides. */
-function completeCall(omission: Omission, { call, output }: FitOptions): Omission {
+export function completeCall(omission: Omission, { call, output }: FitOptions): Omission {
   const { see } = omission;
   if (see?.tool !== 'analyze_logs') return omission;
   return {

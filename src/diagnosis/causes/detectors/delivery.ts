@@ -6,7 +6,13 @@ import { countOf } from '../../../requests/weights.ts';
 import { arePeers } from '../../../system/node.ts';
 import type { Contrast } from '../../read/excerpt.ts';
 import { factsOf } from '../../read/fact.ts';
-import { LONG_TIMEOUT_MS, MIN_OUTAGE_MS, QUIET_GAP_MS, SAME_MOMENT_MS } from '../../read/time-scales.ts';
+import {
+  AFTERMATH_MS,
+  LONG_TIMEOUT_MS,
+  MIN_OUTAGE_MS,
+  QUIET_GAP_MS,
+  SAME_MOMENT_MS,
+} from '../../read/time-scales.ts';
 import type { Observation } from '../../records/observations/observation.ts';
 import { GENERIC_FAILURE } from '../../records/observations/signal-groups.ts';
 import { lineCount } from '../../records/observations/spells.ts';
@@ -55,7 +61,14 @@ const HANDLER_FAILED: readonly Signal[] = [
 /** A broker or consumer states that accepted messages were thrown away. One such line is enough. */
 const DISCARDED: readonly StatedFault[] = [
   { pattern: 'message-loss', message: 'truncated', signals: ['messages-gone'], culprit: 'observer' },
-  { pattern: 'message-loss', message: 'slow-consumer', signals: ['backlog-dropped'], culprit: 'observer' },
+  // A server that keeps running is not at fault for a client that it cuts off.
+  {
+    pattern: 'message-loss',
+    message: 'slow-consumer',
+    signals: ['backlog-dropped'],
+    culprit: ({ subjects }) => subjects[0],
+    gapMs: 2 * AFTERMATH_MS,
+  },
 ];
 
 function reports({ observations }: ClusterTimeline): StatedFault[] {

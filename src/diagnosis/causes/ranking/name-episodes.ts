@@ -2,7 +2,7 @@
 
 import { SEVERITIES, type Severity } from '../../../catalog/patterns/categories.ts';
 import { distinct, groupBy, memoize } from '../../../common/collections.ts';
-import { contains } from '../../../common/interval.ts';
+import { contains, spanOf } from '../../../common/interval.ts';
 import type { Node } from '../../../system/node.ts';
 import { type Change, isError, isErrorBurst } from '../../changes/change.ts';
 import { type Episode, standsOut } from '../../episodes/episode.ts';
@@ -167,6 +167,11 @@ function passesBar(
   if (isError(first) && (lead.pattern.role === 'symptom' || (impact.isRoutine && !impact.isWidespread)))
     return false;
   if (isOutlived(one, episode)) return false;
+  // Different programs that keep crashing together have a cause in common.
+  const programs = distinct(
+    one.group.members.flatMap(({ candidate }) => candidate.culprits.map(({ cluster }) => cluster)),
+  );
+  if (lead.pattern.id === 'crash-loop' && one.group.kind === 'parallel' && programs.length > 1) return false;
   const blamesSuspect = one.group.members.some(({ candidate }) =>
     candidate.culprits.some(({ name }) => suspect?.nodes.includes(name)),
   );
@@ -176,15 +181,14 @@ function passesBar(
   );
 }
 
-/** Whether a finding ended before its episode's ongoing errors began, so that it is not their cause. */
+/** Whether a finding ended before its episode's ongoing errors began, or long before their last, so that it is not their cause. */
 function isOutlived({ group }: Ranked, { main }: Episode): boolean {
-  return (
-    main.isOngoing === true &&
-    main.untested === undefined &&
-    group.members.every(
-      ({ candidate }) => (candidate.interval.endMs ?? Infinity) + TIMEOUT_MS < (main.startMs ?? 0),
-    )
+  const { isOngoing, untested, startMs = 0, endMs = 0 } = main;
+  const { startMs: fromMs, endMs: toMs } = spanOf(
+    group.members.map(({ candidate: { interval } }) => ({ ...interval, endMs: interval.endMs ?? Infinity })),
   );
+  const isLeftBehind = isError(main) && endMs - toMs > Math.max(AFTERMATH_MS, toMs - fromMs);
+  return isOngoing === true && untested === undefined && (toMs + TIMEOUT_MS < startMs || isLeftBehind);
 }
 
 function beginsIn({ group }: Ranked, { startMs = -Infinity, endMs }: Episode): boolean {

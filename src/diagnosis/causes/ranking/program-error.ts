@@ -6,7 +6,9 @@ import { shareOf } from '../../../requests/split.ts';
 import type { Node } from '../../../system/node.ts';
 import { inTimeOrder, isComplaint, isError } from '../../changes/change.ts';
 import { countRecords } from '../../changes/logged-kinds.ts';
-import { quoteBriefly, shorten } from '../../changes/record-text.ts';
+import { quoteBriefly } from '../../changes/record-text.ts';
+import { literalWord } from '../../changes/recount.ts';
+import { shorten, shortenFrame } from '../../changes/shorten-text.ts';
 import { keyLinesOf } from '../../episodes/choose-lines.ts';
 import type { Episode } from '../../episodes/episode.ts';
 import {
@@ -64,7 +66,9 @@ export function programError(
     writer: culprit,
     writers: nodesOf(first.nodes),
     count: first.count,
-    frame: first.sample.trace?.frame && shorten(first.sample.trace.frame, FRAME_CHARS),
+    total: first.whole?.count,
+    isNew: literalWord(first) === 'new',
+    frame: first.sample.trace?.frame && shortenFrame(first.sample.trace.frame, FRAME_CHARS),
     silent: nodesOf(suspect?.nodes ?? []),
   };
   const { startMs = timeline.startMs } = suspect && inTimeOrder(suspect, first) < 0 ? suspect : first;
@@ -78,7 +82,7 @@ export function programError(
     affected: nodesOf(episode.nodes),
     interval: { startMs, endMs: isOngoing ? undefined : (episode.endMs ?? startMs) },
     evidence,
-    support: first.requests ? first.count : countRecords(changes.filter(isError)),
+    support: first.requests ? first.count : Math.max(first.count, countRecords(changes.filter(isError))),
     caveats: { endUnconfirmed: !first.requests?.fault },
   };
   const lead = { ...scoreCandidate(candidate, { id: 'unexplained' }, timeline), alternatives: [] };

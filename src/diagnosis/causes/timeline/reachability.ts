@@ -148,10 +148,12 @@ function answersIn({ observations }: Observed): (loss: ContactLoss) => boolean {
     .filter(({ text }) => SERVER_ERROR.test(text));
   const rejections = pairIndex([...errors, ...observations.find(['tls-failure', 'auth-failure'])]);
   const reconnects = pairIndex(observations.find(['connection-established', 'member-joined']));
-  // A peer that announces its shutdown, or drops a replica for lagging, closes the connection on purpose.
+  // A peer that announces its shutdown, or drops a replica or a client that it cannot serve, closes the connection on purpose.
   const stops = pairIndex(observations.find(['process-stopping', 'member-left']));
-  const drops = pairIndex(observations.find(['replication-lag']));
+  const drops = pairIndex(observations.find(['replication-lag', 'backlog-dropped', 'too-large']));
+  const cuts = pairIndex(observations.find(['backlog-dropped']));
   return (loss) =>
+    cuts(loss, 0, 0) ||
     rejections(loss, -TIMEOUT_MS, TIMEOUT_MS) ||
     stops(loss, -SAME_MOMENT_MS, SAME_MOMENT_MS) ||
     (CLOSED.includes(loss.line.signal) && drops(loss, -CLOCK_TOLERANCE_MS, CLOCK_TOLERANCE_MS)) ||

@@ -54,7 +54,7 @@ export function applyNormals(profile: Profile, normals: readonly KnownNormal[]):
   const expected = new Map<LoggedKind, KnownNormal>();
   for (const { kind, template } of rules.length > 0 ? profile.lines : []) {
     if (kind === undefined) continue;
-    const logged = quoteWithLogger(kind.sample, MAX_COMPARED_CHARS);
+    const logged = quoteWithLogger(kind.sample, [], MAX_COMPARED_CHARS);
     const line = { words: phrase(`${logged} ${kind.sample.message}`), parts: phrases(template) };
     const rule = rules.find((one) => isExpected(one, line, kind.detail));
     if (rule) expected.set(kind, rule.normal);

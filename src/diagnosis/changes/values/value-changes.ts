@@ -177,18 +177,22 @@ function shiftChange(
   };
 }
 
-function growthChange(table: Table, { fact, column, cells }: Growth): Candidate {
-  const described = describe(column.field, column.unit, fact.from, fact.to);
+/** A growth from its lowest record to its highest. Its fact has smoothed values, which no line shows. */
+function growthChange(table: Table, { column, cells }: Growth): Candidate {
+  const low = maxBy(cells.slice(0, Math.ceil(cells.length / 2)), ({ value }) => -Number(value)) ?? cells[0];
+  const risen = cells.slice(cells.indexOf(low));
+  const high = maxBy(risen, ({ value }) => Number(value)) ?? low;
+  const described = describe(column.field, column.unit, low.value, high.value);
   // A shift at the same time describes it better, with the value afterward.
   const weight = 1 - 1 / described.weight;
-  const { startMs, endMs } = fact;
+  const count = risen.indexOf(high) + 1;
   return {
     ...described,
     weight,
-    ...placeIn(table, column, cells.at(-1) ?? cells[0]),
-    startMs,
-    endMs,
-    count: cells.length,
+    ...placeIn(table, column, high),
+    startMs: low.timeMs,
+    endMs: high.timeMs,
+    count,
   };
 }
 
@@ -223,10 +227,8 @@ function shiftFact(
     ...nearest(column.cells.slice(0, from), before),
     ...nearest(typical, during),
   ]);
-  const [initialMs, count] = [Number(unusual[0]?.value), Math.round(unusual.length * table.weight)];
-  return [
-    { ...base, kind: 'latency-shift', contrasts, usualMs: before, shiftedMs: during, initialMs, count },
-  ];
+  const count = Math.round(unusual.length * table.weight);
+  return [{ ...base, kind: 'latency-shift', contrasts, usualMs: before, shiftedMs: during, count }];
 }
 
 function statesIn(points: readonly Point<number | string>[], tried: number): ValueShift<number | string>[] {

@@ -18,8 +18,6 @@ interface LatencyShiftFact extends ValueFactBase {
   usualMs: number;
   /** The median within the interval. */
   shiftedMs: number;
-  /** The first value in the interval. */
-  initialMs: number;
   /** The number of slow records in the interval. */
   count: number;
 }

@@ -28,6 +28,8 @@ export interface Sighting extends Period, Pick<Difference, 'harm' | 'times' | 'f
   /** The nodes that it counts against. Empty for an upstream server that a proxy does not name. */
   readonly nodes: readonly Node[];
   readonly writers: readonly [Node, ...Node[]];
+  /** The time of its first line, if requests are logged at their end. */
+  readonly loggedFromMs?: number;
   /** The number of requests or lines. */
   readonly count: number;
   /** Its lines: those that match a signal, or else some examples. */
@@ -60,7 +62,8 @@ export function describeSighting({ kind, nodes, writers, count, times, requests 
 }
 
 /** The sentence of a sighting with its time. */
-export function whyOf(sighting: Sighting, { startMs, endMs }: Interval): string {
+export function whyOf(sighting: Sighting, { startMs: beganMs, endMs }: Interval): string {
+  const startMs = sighting.loggedFromMs ?? beganMs;
   const when = endMs === undefined ? `since ${clock(startMs)}` : `from ${clock(startMs)} to ${clock(endMs)}`;
   return `${when}, ${describeSighting(sighting)}`;
 }

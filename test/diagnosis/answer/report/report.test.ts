@@ -45,6 +45,7 @@ describe('the Markdown report', () => {
     const text = await report('md', { paths, timezone: 'Europe/Berlin' });
     expect(text.match(/(?<=^## ).*/gm)).toEqual([
       'Summary',
+      'Suspects',
       'Impact',
       'Episodes',
       'Timeline',
@@ -139,6 +140,7 @@ it('shows a risk, but not as an incident', () => {
     answer,
     charts: { views: [], lanes: [], trends: [], figures: [] },
     ranked: [],
+    precursors: [],
     commandOf: undefined,
   };
   expect(renderMarkdownPage(buildPostmortem(input, new ContextLines([])))).toMatch(

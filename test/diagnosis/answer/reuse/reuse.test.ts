@@ -79,7 +79,7 @@ describe('an analysis id', () => {
     const id = await analysisId({ paths: [path], timezone: 'Europe/Berlin' });
     expect(await query(id, restarted())).toEqual(await query(id, server));
     expect(await match(id, restarted())).toEqual(await match(id, server));
-    expect(await readResource(`dsdebug://analysis/${id}`, restarted())).toContain(`analysis_id \`${id}\``);
+    expect(await readResource(`dsdebug://analysis/${id}`, restarted())).toContain(`Analysis ${id}.`);
   });
 
   it('works if it was saved in the first format', async () => {

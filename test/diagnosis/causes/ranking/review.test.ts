@@ -78,7 +78,7 @@ describe('a new error that no pattern explains', () => {
       },
     ]);
     expect(verdict).toMatch(
-      /^From 10:01:40 store logged "the moon is wrong" \(3 times\)\. Last seen at 10:01:48/,
+      /^From 10:01:40 store logged "the moon is wrong" \(3 times\)\. The episode ends at 10:01:48/,
     );
   });
 

@@ -28,7 +28,7 @@ describe('logs truncated to their last lines', () => {
   it('are reported, with the time from which all are complete', async () => {
     const analysis = await analyze({ 'd1.log': tail(busy, 50), 'd2.log': tail(quiet, 50) });
     expect(truncationWarning(analysis)).toMatch(
-      /^d1 and d2: exactly 50 lines, .* Lines before \S+:02:5\d\S* are missing/,
+      /^d1 and d2: exactly 50 lines, .* Lines before \S+:02:5\d\S* may be missing/,
     );
   });
   it('are reported if they share a file', async () => {

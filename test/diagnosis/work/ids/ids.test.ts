@@ -71,7 +71,7 @@ const begun = (lines: Line[]) => lines.slice(0, 2);
 describe('ids that stop early', () => {
   it.each(Object.keys(LAYOUTS))('are named, with one story, in %s', async (layout) => {
     const { rows, verdict } = await run(only([20, 41], begun), { layout });
-    expect(rows).toMatchObject([{ change: 'stopped', count: 2 }]);
+    expect(rows).toMatchObject([{ change: 'value', count: 2 }]);
     expect(verdict).toContain('2 of 60 similar ids (PX-720, PX-741) never reached');
     expect(verdict).not.toMatch(/root cause/i);
     expect(rows[0].story).toEqual([
@@ -84,7 +84,7 @@ describe('ids that stop early', () => {
     ['random', (n) => ((n + 7) * 2654435761).toString(16).padStart(12, 'a')],
     ['a named number', (n) => `id=${5000 + n}`],
   ])('are found if the id is %s', async (_, idOf) => {
-    expect((await run(only([20], begun), { idOf })).rows).toMatchObject([{ change: 'stopped', count: 1 }]);
+    expect((await run(only([20], begun), { idOf })).rows).toMatchObject([{ change: 'value', count: 1 }]);
   });
 
   it('are found if two queues log the same steps for them', async () => {
@@ -94,7 +94,7 @@ describe('ids that stop early', () => {
         [i / 2 + 0.2, queue, `job completed queue=${queue} job=${id}`],
       ]);
     const { rows } = await run((_, n, id) => queued(id).slice(0, n === 20 ? 1 : 4));
-    expect(rows).toMatchObject([{ change: 'stopped', count: 1 }]);
+    expect(rows).toMatchObject([{ change: 'value', count: 1 }]);
   });
 
   it('are found if one in seven stops', async () => {
@@ -231,7 +231,7 @@ describe('actors whose ids stop', () => {
 
   it('do not if one waits for a third', async () => {
     const { patterns, rows } = await run(asking('customs'));
-    expect(rows).toMatchObject([{ change: 'stopped' }]);
+    expect(rows).toMatchObject([{ change: 'value' }]);
     expect(patterns).not.toContain('distributed-deadlock');
   });
 });
@@ -274,7 +274,7 @@ describe('ids with more lines', () => {
   it('are reported from the time they grew, with the step that did', async () => {
     const { rows } = await run(only(from(40), chatty));
     expect(rows).toMatchObject([
-      { change: 'surge', count: 20, text: expect.stringContaining('Comparing picture') },
+      { change: 'value', count: 20, text: expect.stringContaining('Comparing picture') },
     ]);
   });
 
@@ -304,7 +304,7 @@ describe('ids beyond the budget of kept records', () => {
     ['are an episode if many stop all the time', (n) => n % 20 === 7, 1],
   ])('%s', async (_, stops, episodes) => {
     const answer = await run((lines, n) => (stops(n) ? begun(lines) : lines), { count });
-    expect(answer.rows).toMatchObject([{ change: 'stopped' }]);
+    expect(answer.rows).toMatchObject([{ change: 'value' }]);
     expect(answer.episodes ?? []).toHaveLength(episodes);
   });
 

@@ -114,10 +114,9 @@ function spellsAbout(
     const [count, period, [first]] = [lineCount(observations), periodOf(observations), observations];
     if (count < least || isChronic(system, period)) return [];
     const writers = [first.observer, ...distinct(observations.map((one) => one.observer)).slice(1)] as const;
-    // A wait is logged when it ends.
-    const startMs = period.startMs - (kind === 'retries' ? 0 : Math.min(first.attrs.ms ?? 0, SETTLE_MS));
+
     const harm = ((HURT[kind] ?? HURT.other) * count) / (count + least);
-    return { ...period, startMs, kind, harm, nodes: [node], writers, count, observations };
+    return { ...period, kind, harm, nodes: [node], writers, count, observations };
   });
 }
 
@@ -128,7 +127,7 @@ function isChronic(system: Surroundings, period: Period): boolean {
 
 export function risenDurations(system: Surroundings, facts: ValueFacts): Sighting[] {
   return factsOf({ facts }, 'latency-shift').flatMap((fact): Sighting | [] => {
-    const { node, field, usualMs, shiftedMs, count, endMs, excerpts, contrasts } = fact;
+    const { node, field, usualMs, shiftedMs, count, startMs, endMs, excerpts, contrasts } = fact;
     // A duration without a unit is in nanoseconds if, read as milliseconds, its operations would outlast the logs.
     const isTooLong = usualMs >= AFTERMATH_MS && shiftedMs > lengthOf(system);
     const unit = isBareDuration(field) && isTooLong ? NS_PER_MS : 1;
@@ -137,8 +136,7 @@ export function risenDurations(system: Surroundings, facts: ValueFacts): Sightin
     const harm = times.before === 0 && times.during === 1_000 ? 0 : harmOfDelay(times);
     // Time spent in a queue is a delay of messages, not of the service that logs it.
     if (harm === 0 || count < MIN_SLOW_RECORDS || isWaitName(field) || isChronic(system, fact)) return [];
-    // An operation is logged when it ends, so the first slow one began earlier.
-    const startMs = fact.startMs - Math.min(fact.initialMs / unit, AFTERMATH_MS);
+
     return {
       startMs,
       endMs,

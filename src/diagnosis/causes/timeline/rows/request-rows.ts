@@ -49,6 +49,7 @@ export function badRequestLines(system: Surroundings, written: WrittenFault): Si
   const times = { before: Math.max(1, usualMs), during: medianOf(bad, ({ durationMs }) => durationMs) };
   const lastMs = maxBy(bad, ({ loggedMs }) => loggedMs)?.loggedMs ?? written.endMs;
   const isDown = outcome === 'unanswered' && 2 * count >= among;
+  const firstMs = maxBy(bad, ({ loggedMs }) => -loggedMs)?.loggedMs ?? written.startMs;
   const period = { startMs: written.startMs, endMs: Math.max(lastMs, isDown ? ejectedUntil(written) : 0) };
   const isMild = kind === 'rejected' || (kind === 'slow' && times.during < NOTICEABLE_MS);
   const hurt = kind === 'slow' ? harmOfDelay(times) : kind === 'rejected' ? 0.5 : 1;
@@ -60,6 +61,7 @@ export function badRequestLines(system: Surroundings, written: WrittenFault): Si
   const { status = 0, error } = largestFirst(bad, (one) => one.error)[0]?.[1][0] ?? {};
   return {
     ...period,
+    loggedFromMs: firstMs,
     kind,
     harm: hurt * (count / among) ** (1 / 4),
     times: usualMs >= 0 && outcome !== 'unanswered' ? times : undefined,

@@ -1,0 +1,97 @@
+import { describe, expect, it } from 'vitest';
+import { every, log4j } from '../synthetic/write-log.ts';
+import { answerFor } from './changes/answer-for.ts';
+
+const work = every(1, 0, 1_200, 'INFO order # stored');
+const rootCauses = ({ findings }) =>
+  findings.filter(({ role }) => role === 'root-cause').map(({ pattern }) => pattern);
+
+describe('a wrong cause', () => {
+  it('is not read into a corrupt TLS record', async () => {
+    const answerTo = (error: string) =>
+      answerFor({ 'worker.log': log4j(work, every(2, 600.5, 700, `ERROR query failed: ${error}`)) });
+    expect(rootCauses(await answerTo('SSL error: sslv3 alert bad record mac'))).not.toContain(
+      'tls-auth-failure',
+    );
+    expect(rootCauses(await answerTo('SSL error: sslv3 alert certificate expired'))).toContain(
+      'tls-auth-failure',
+    );
+  });
+
+  it('is not a server that cuts off one client and keeps running', async () => {
+    const { suspects, findings } = await answerFor({
+      'nats.log': log4j(
+        every(5, 0, 1_200, 'INFO delivered batch #'),
+        every(
+          50,
+          600.1,
+          1_200,
+          'INFO 10.9.7.44:50842 - cid:111 - "v1.13.0:go:wallboard" - Slow Consumer Detected: WriteDeadline of 2s exceeded',
+        ),
+      ),
+      'wallboard.log': log4j(
+        work,
+        every(50, 601, 1_200, 'WARN disconnected from nats error=EOF'),
+        every(50, 604, 1_200, 'INFO reconnected to nats'),
+      ),
+    });
+    expect(suspects?.[0]?.component).toBe('wallboard');
+    expect(findings.flatMap(({ culprits }) => culprits)).not.toContain('nats');
+  });
+
+  it('is not an error that ended while others go on', async () => {
+    const full = every(
+      0.2,
+      600.2,
+      620,
+      (n) => `ERROR ${n % 2 ? 'write failed' : 'could not extend the journal'}: No space left on device`,
+    );
+    const verdictWith = async (toS: number) =>
+      (
+        await answerFor({
+          'db.log': log4j(every(2, 0, 1_200, 'INFO wrote page #'), full),
+          'api.log': log4j(work, every(0.1, 601.45, toS, 'ERROR db rejects posting #')),
+        })
+      ).verdict;
+    expect(await verdictWith(620)).toMatch(/root cause/i);
+    expect(await verdictWith(1_200)).not.toMatch(/root cause/i);
+  });
+
+  it('is not a steady error that hits little of the work', async () => {
+    const answer = await answerFor({
+      'api.log': log4j(work, every(30, 3.5, 1_200, 'ERROR password authentication failed for user "probe"')),
+    });
+    expect(answer.steady).toHaveLength(1);
+    expect(rootCauses(answer)).toEqual([]);
+  });
+
+  it('is not the wait between the steps of a workflow', async () => {
+    const flows = Array.from({ length: 200 }, (_, i) => ({
+      id: `workflow_id=task-${7_000 + i}`,
+      at: 5 * i,
+      waitS: i < 100 ? 1 : 60,
+    }));
+    const { findings } = await answerFor({
+      'api.log': log4j(...flows.map(({ id, at }) => `${at} INFO workflow started ${id}`)),
+      'worker.log': log4j(
+        ...flows.flatMap(({ id, at, waitS }) => [
+          `${at + 0.2} INFO activity completed activity=prepare ${id}`,
+          `${at + 0.3 + waitS} INFO activity completed activity=run ${id}`,
+        ]),
+      ),
+    });
+    expect(findings.map(({ pattern }) => pattern)).not.toContain('message-delay');
+  });
+});
+
+it('counts an error that is thrown at one place as one, whoever logs it', async () => {
+  const trace =
+    '\njava.lang.IllegalStateException: no agents\n\tat com.shop.Scheduler.pick(Scheduler.java:248)\n';
+  const log = log4j(
+    work,
+    '600.5 ERROR could not notify the subnet@',
+    '603.5 ERROR port creation went wrong@',
+  ).replaceAll('@\n', trace);
+  const { changes } = await answerFor({ 'api.log': log });
+  expect(changes).toMatchObject([{ count: 2, frame: expect.stringContaining('Scheduler.java:248') }]);
+});
