@@ -1,3 +1,4 @@
+import { isOtlpProtobuf } from '../otlp/framing.ts';
 import { decompressHead, detectCompression } from './compression.ts';
 import { type Located, type OpenContent, openContent, readPart } from './content.ts';
 import { HEAD_BYTES, isText } from './encoding.ts';
@@ -8,8 +9,11 @@ export interface Inspection {
   modifiedMs: number;
   /** Changes with the file; absent for content that is not a file on disk. */
   version: string | undefined;
-  /** Set if it must be unpacked. `stream` is a tar archive, or compressed data other than gzip or zstd text. */
-  packed?: 'zip' | 'stream';
+  /**
+   * Set if it must be unpacked. `stream` is a tar archive, or compressed data other than gzip or zstd text. `otlp` is
+   * protobuf, which is converted to JSON.
+   */
+  packed?: 'zip' | 'stream' | 'otlp';
   /** Why it is not read, worded to follow its name; undefined for text and archives. */
   refused?: string;
   /** Whether skipping it deserves a warning: yes for an archive of logs, no for an image. */
@@ -73,6 +77,7 @@ function classifyContent(content: OpenContent, path: string): Classification {
   const start = head.toString('latin1', 0, 8);
   if (start.startsWith('PK\x03\x04')) return isCompressed ? { packed: 'stream' } : classifyZip(path);
   if (isTar(head) || detectCompression(head) !== undefined) return { packed: 'stream' };
+  if (isOtlpProtobuf(head)) return { packed: 'otlp' };
   const unsupported = UNSUPPORTED.find(({ magic }) => start.startsWith(magic));
   if (unsupported !== undefined) return { refused: unsupported.advice, shouldWarn: true };
   if (isCompressed || !isHole(head)) return isText(head) ? {} : BINARY;

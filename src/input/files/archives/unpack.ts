@@ -80,7 +80,8 @@ async function unpackLevel(
 ): Promise<void> {
   const writer = new MemberWriter(run.spool, modifiedMs);
   try {
-    await (packed === 'zip' ? unpackZip : unpackStream)(file, writer, run.limits);
+    if (packed === 'otlp') await (await import('./otlp.ts')).unpackOtlp(file, writer, run.limits);
+    else await (packed === 'zip' ? unpackZip : unpackStream)(file, writer, run.limits);
   } catch (error) {
     if (!(error instanceof OutOfTime)) throw error;
     run.isLate = true;
