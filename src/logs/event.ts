@@ -48,6 +48,8 @@ export interface Resource {
   host: string | undefined;
   /** Whether the names come from metadata, which always means the writer. A program's own `host` may mean a peer. */
   isDeclared: boolean;
+  /** @internal Set if they come from the OTLP copies of other records in the file, which ties the two files to one node. */
+  isFromExport?: true;
 }
 
 /** What the analysis found out about a file's timestamps. */
@@ -99,6 +101,11 @@ export interface LogFile {
   repeatedLines?: number;
   /** Whether each record is written twice in a row. The second copy is skipped. */
   isDoubled?: boolean;
+  /**
+   * @internal The lines whose records are also in an OTLP file, and are skipped here. If one instance exported them all,
+   * it is the `writer` of the other records too.
+   */
+  exported?: { lines: ReadonlySet<number>; writer?: Pick<LogEvent, 'node' | 'resource'> } | undefined;
   /**
    * Set if it holds the state of a cluster. Its records are then its events and journal lines, unless `onlyLogs` is
    * set, and the logs between its sections. Ages count back from `takenMs`.

@@ -1,4 +1,5 @@
 import { join, relative, sep } from 'node:path';
+import { groupBy } from '../common/collections.ts';
 import { counted } from '../common/plural.ts';
 import { GroupedWarnings } from '../common/problems.ts';
 import { listFirst } from '../common/shorten.ts';
@@ -123,10 +124,12 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   const root = origins.length > 0 ? commonFolder(origins) : baseFolder;
   const nameOf = (path: string): string => streamedName(path, streams) ?? nameUnder(root, path);
   const { captures, warnings } = await readCaptures(origins, mayRead);
+  const files = inReadingOrder(texts, nameOf, states);
+  const repeats = purpose === 'metrics' ? [] : await countExportedOnce(files, options);
   return {
     root,
     captures,
-    files: inReadingOrder(texts, nameOf, states),
+    files,
     others: Array.from(others, ([{ path, content, bytes, modifiedMs }, kind]) => {
       const name = nameOf(path);
       return { kind, name, path, file: { path, content, bytes, modifiedMs, name } };
@@ -139,8 +142,21 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
       ...collected.empty,
       ...leftOutWarning(collected, maxFiles),
       ...problems.lines(nameOf),
+      ...repeats,
     ],
   };
+}
+
+const OTLP_START = /^\s{0,16}\{\s{0,16}"resource_?(logs|spans|metrics)"/i;
+
+/** Marks the records that are both in an OTLP file and in another log. Returns warnings. */
+async function countExportedOnce(files: readonly LogFile[], options: FindOptions): Promise<string[]> {
+  const logs = files.filter(({ bytes, state }) => bytes > 0 && state === undefined);
+  if (logs.length < 2) return [];
+  const bySignal = groupBy(logs, (file) => OTLP_START.exec(fileHead(file))?.[1]?.toLowerCase() ?? 'none');
+  const [exports, plain] = [bySignal.get('logs'), bySignal.get('none')];
+  if (exports === undefined || plain === undefined) return [];
+  return (await import('./exported-records.ts')).markExported(exports, plain, options);
 }
 
 function dropCaptureMetadata(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {

@@ -7,6 +7,7 @@ import { oversizedWarnings } from './formats/envelopes/partial-lines.ts';
 import type { FormatContext } from './formats/format.ts';
 import { END_BYTES, fileHead } from './formats/probe/file-ends.ts';
 import { createRecordJoiner, type RecordJoiner } from './formats/records/joiner.ts';
+import { LazyEvent } from './lazy-event.ts';
 import { judgeReading } from './misreading.ts';
 import { RecordLines } from './record-lines.ts';
 import { skipLines } from './skip-lines.ts';
@@ -78,7 +79,21 @@ export async function readEvents(
 
 /** Applies what the analysis found out about a file: its overlap with the previous one, its duplicates and its clock. */
 export function withCorrections(file: LogFile, onEvent: EventReceiver): EventReceiver {
-  return skipOverlap(skipDuplicates(correctClock(onEvent, file), file), file);
+  return skipOverlap(skipExported(skipDuplicates(correctClock(onEvent, file), file), file), file);
+}
+
+function skipExported(onEvent: EventReceiver, { exported }: LogFile): EventReceiver {
+  if (exported === undefined) return onEvent;
+  const { lines, writer } = exported;
+  return (event) => {
+    if (lines.has(event.line)) return undefined;
+    const service = event.resource?.service;
+    if (writer === undefined || (service !== undefined && service !== writer.resource?.service))
+      return onEvent(event);
+    if (!(event instanceof LazyEvent)) return onEvent({ ...event, ...writer });
+    event.label = { ...event.label, ...writer };
+    return onEvent(event);
+  };
 }
 
 function skipOverlap(onEvent: EventReceiver, { repeatedLines }: LogFile): EventReceiver {

@@ -206,6 +206,7 @@ const PLACEHOLDER = /^(?:localhost(?:\.localdomain)?|127\.0\.0\.1|::1|\(none\)|u
  * A file with several nodes has to tell them apart, so a name that occurs in several such files identifies a node. The name in
  * a single-node file may be a default (`vm`, `myid:1`) and does not, unless it is a pod's or from metadata: such a file joins
  * the pod's streams in multi-node files, or else files of its series (`08_44.csv`, `08_45.csv`) that cover other times.
+ * A log file also joins the OTLP file that has copies of its records.
  * @param streams one for each node of a file
  */
 export function sharedNames<T extends Stream>(streams: readonly T[]): Map<string, T[]> {
@@ -216,7 +217,8 @@ export function sharedNames<T extends Stream>(streams: readonly T[]): Map<string
     if (name === '' || PLACEHOLDER.test(name)) continue;
     const inMultiNodeFiles = all.filter(isInMultiNodeFile);
     const isOnePod = (isPod(name) || all.every(isDeclared)) && (inMultiNodeFiles.length > 0 || isSeries(all));
-    const same = isOnePod ? all : inMultiNodeFiles;
+    const isExported = all.some(({ resources }) => resources?.[0]?.isFromExport);
+    const same = isOnePod || isExported ? all : inMultiNodeFiles;
     if (same.length > 1) shared.set(name, same);
   }
   return shared;

@@ -29,7 +29,14 @@ export class ParsedFiles {
   /** Like `readRecords`. Records are held as written, so each reading may apply other corrections. */
   readonly read: typeof readRecords = async (file, index, onEvent, options = {}) => {
     if (index !== undefined || !this.fits([file])) return readRecords(file, index, onEvent, options);
-    const { clockAheadMs, strayTimes, isDoubled: _doubled, repeatedLines: _repeated, ...asWritten } = file;
+    const {
+      clockAheadMs,
+      strayTimes,
+      isDoubled: _doubled,
+      repeatedLines: _repeated,
+      exported: _exported,
+      ...asWritten
+    } = file;
     const correct = withCorrections(file, onEvent);
     const deliver = (event: LogEvent): boolean =>
       correct(clockAheadMs || strayTimes ? { ...event } : event) !== false;

@@ -51,7 +51,9 @@ export async function sampleFiles(
       );
     });
     const text = Buffer.concat([Buffer.from(`${head.join('\n')}\n`), ...slices]);
-    samples.push({ ...file, bytes: text.length, content: bufferContent(text, file.modifiedMs) });
+    // A sample has other line numbers than its file.
+    const exported = file.exported && { ...file.exported, lines: new Set<number>() };
+    samples.push({ ...file, exported, bytes: text.length, content: bufferContent(text, file.modifiedMs) });
   }
   return samples;
 }

@@ -141,7 +141,7 @@ async function readStarts(
     if (has(event.line)) events.push(retain(event));
     return event.line > last ? false : undefined;
   };
-  const asWritten = { ...file, newestFirst: false, isDoubled: false, repeatedLines: 0 };
+  const asWritten = { ...file, newestFirst: false, isDoubled: false, repeatedLines: 0, exported: undefined };
   await readRecords(asWritten, index, collect, {
     asLines: true,
     fromLine: first,
