@@ -41,7 +41,7 @@ const LAYERS = {
   'diagnosis/causes': [['diagnose-in-time.ts'], ['ranking'], ['detectors'], ['timeline']],
   sql: [['query-sql.ts'], ['render.ts'], ['answer.ts'], ['load'], ['run'], ['arguments.ts', 'tables.ts']],
   catalog: [['project'], ['matching'], ['signals'], ['patterns']],
-  input: [['sources'], ['captures', 'objects'], ['files', 'json']],
+  input: [['sources', 'recording'], ['captures', 'objects'], ['files', 'json'], ['otlp']],
 };
 /** The entry points: the command line, the library, worker threads, the SQL process, and the build step that compiles the catalog. */
 const ENTRY_POINTS = [
@@ -82,11 +82,13 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^node:readline/, /^$/, 'too slow for logs: src/input/files reads lines'],
   [
     /^node:child_process$/,
-    /^(input\/sources\/kinds\/containers\/program|sql\/run\/processes)\.ts$/,
-    'only kubectl, docker and the SQL process are started',
+    /^(input\/sources\/kinds\/containers\/program|input\/recording\/process-tree|sql\/run\/processes)\.ts$/,
+    'only kubectl, docker, a recorded command and the SQL process are started',
   ],
   [/^undici$/, /^input\/sources\/http\.ts$/, 'all requests go through one client'],
-  [/^node:(https?|dgram|tls)$/, /^$/, 'all requests go through one client'],
+  [/^protobufjs\b/, /^input\/otlp\/protobuf\.ts$/, 'protobuf is decoded in one place'],
+  [/^node:http$/, /^input\/recording\/receiver\.ts$/, 'only a recording listens'],
+  [/^node:(https|dgram|tls)$/, /^$/, 'all requests go through one client'],
   [/^node:net$/, /^system\/address\.ts$/, 'used only to parse addresses'],
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],
 ];

@@ -13,6 +13,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>
   'check-history': () => import('./check-history.ts'),
   'compare-state': () => import('./compare-state.ts'),
   fetch: () => import('./fetch.ts'),
+  record: () => import('./record.ts'),
   templates: () => import('./templates.ts'),
   memory: () => import('./memory.ts'),
   doctor: () => import('./doctor.ts'),

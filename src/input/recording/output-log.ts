@@ -1,0 +1,83 @@
+import { basename, extname } from 'node:path';
+import { StringDecoder } from 'node:string_decoder';
+import { stripVTControlCharacters } from 'node:util';
+import { MIB } from '../../common/quantity.ts';
+import { formatNanos, toNanos } from '../captures/log-entry.ts';
+import type { RecordingFolder } from './folder.ts';
+
+/** A longer line is split. */
+const MAX_LINE_CHARS = MIB;
+const MAX_SERVICES = 200;
+/** A line of a container, or Compose's report that it exited. */
+const COMPOSE_LINE = /^(\w[\w.-]{0,127})(?: {1,128}\|(?: |$)|(?= exited with code \d))/;
+const ATTACHING = 'Attaching to ';
+/** Words of a command line that only start the program that matters. */
+const LAUNCHER =
+  /^(?:-.*|node|python[\d.]{0,5}|ruby|java|dotnet|deno|bun|tsx|go|cargo|npm|npx|pnpm|yarn|uv|poetry|run|exec|start|sh|bash|env|docker|podman)$/;
+
+/**
+ * Saves the output of a command, with the time of arrival before each line, as `docker logs --timestamps` does. The lines
+ * of a Compose container go to a log of its name.
+ */
+export class OutputLog {
+  lines = 0;
+  readonly #folder: RecordingFolder;
+  readonly #name: string;
+  readonly #isCompose: boolean;
+  readonly #services = new Set<string>();
+
+  constructor(folder: RecordingFolder, command: readonly string[]) {
+    this.#folder = folder;
+    this.#isCompose = command
+      .slice(0, 3)
+      .some((word) => /^(?:docker-|podman-)?compose$/.test(basename(word)));
+    this.#name = this.#isCompose ? 'compose' : programName(command);
+  }
+
+  /** A receiver for one stream, whose lines are kept apart from those of the other until they are complete. */
+  stream(): { write(chunk: Buffer): void; end(): void } {
+    const decoder = new StringDecoder();
+    let partial = '';
+    return {
+      write: (chunk) => {
+        const lines = decoder.write(chunk).split('\n');
+        lines[0] = partial + lines[0];
+        partial = (lines.at(-1) ?? '').length > MAX_LINE_CHARS ? '' : (lines.pop() ?? '');
+        this.#save(lines);
+      },
+      end: () => this.#save([partial + decoder.end()].filter((line) => line !== '')),
+    };
+  }
+
+  #save(lines: readonly string[]): void {
+    const stamp = formatNanos(toNanos(Date.now()));
+    const texts = new Map<string, string>();
+    for (const written of lines) {
+      const plain = stripVTControlCharacters(written).trimEnd();
+      // A terminal shows only what follows the last carriage return.
+      const line = plain.slice(plain.lastIndexOf('\r') + 1);
+      if (line.startsWith(ATTACHING))
+        for (const name of line.slice(ATTACHING.length).split(', ')) this.#addService(name);
+      const [prefix = '', service = ''] = COMPOSE_LINE.exec(line) ?? [];
+      // Tables have bars too, so the name must be known or be numbered like a container's.
+      if (service !== '' && (this.#isCompose || /[a-z][-_]\d{1,3}$/.test(service))) this.#addService(service);
+      const isService = service !== '' && this.#services.has(service);
+      const name = isService ? service : this.#name;
+      const text = isService && prefix !== service ? line.slice(prefix.length) : line;
+      texts.set(name, `${texts.get(name) ?? ''}${stamp} ${text}\n`);
+    }
+    for (const [name, text] of texts) this.#folder.append(`${name}.log`, text);
+    this.lines += lines.length;
+  }
+
+  #addService(name: string): void {
+    if (this.#services.size < MAX_SERVICES) this.#services.add(name);
+  }
+}
+
+/** `server` for `node src/server.js`, and `e2e` for `npm run e2e`. */
+function programName(command: readonly string[]): string {
+  const word = command.find((each) => !LAUNCHER.test(basename(each))) ?? '';
+  const name = basename(word, extname(word)).replaceAll(':', '-');
+  return !word.includes(' ') && /^\w[\w-]{0,63}$/.test(name) ? name : 'output';
+}

@@ -1,0 +1,119 @@
+import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { readdirSync, readFileSync } from 'node:fs';
+import { constants } from 'node:os';
+import type { Readable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { errorCode, errorReason } from '../../common/problems.ts';
+import { UserError } from '../../common/user-error.ts';
+
+/** Descendants inherit this variable, which identifies those that leave the process group. */
+const MARK = 'DSDEBUG_RECORDING';
+const GRACE_SECONDS = 5;
+const POLL_MS = 25;
+/** Ends the process group `$1` once its standard input closes, which happens even if this process is killed. */
+const WATCHER = `read _; kill -TERM -$1 && sleep ${GRACE_SECONDS} && kill -KILL -$1`;
+const HAS_GROUPS = process.platform !== 'win32';
+
+/** A command and all processes that it starts. */
+export interface ProcessTree {
+  stdout: Readable;
+  stderr: Readable;
+  /** The exit status as a shell reports it: 128 plus its number for a signal. */
+  exited: Promise<number>;
+  /** Signals the command's process group, as a terminal does. */
+  signal(signal: NodeJS.Signals): void;
+  /** Ends what is still running, by force after a few seconds. @returns whether anything was */
+  stop(): Promise<boolean>;
+}
+
+/** Starts a command without a shell, in a process group of its own. @throws UserError if it cannot be started */
+export async function startTree(
+  [program = '', ...args]: readonly string[],
+  env: NodeJS.ProcessEnv,
+): Promise<ProcessTree> {
+  const mark = randomUUID();
+  let child: ChildProcessByStdio<null, Readable, Readable>;
+  try {
+    child = spawn(program, args, {
+      env: { ...env, [MARK]: mark },
+      stdio: ['inherit', 'pipe', 'pipe'],
+      detached: HAS_GROUPS,
+    });
+    await once(child, 'spawn');
+  } catch (error) {
+    const reason = errorCode(error) === 'ENOENT' ? 'no such program' : errorReason(error);
+    throw new UserError(
+      `cannot run "${program}": ${reason}. Pass a program and its arguments after --, or sh -c '...' for shell syntax.`,
+    );
+  }
+  const { pid, stdout, stderr } = child;
+  if (pid === undefined) throw new Error('the command has no process id');
+  const group = HAS_GROUPS ? -pid : pid;
+  const startTicks = readStat('self')?.startTicks;
+  const watcher = HAS_GROUPS
+    ? spawn('/bin/sh', ['-c', WATCHER, 'sh', `${pid}`], {
+        stdio: ['pipe', 'ignore', 'ignore'],
+        detached: true,
+      })
+    : undefined;
+  // Without a shell there is no watcher, and the recording works all the same.
+  watcher?.on('error', () => {});
+  const running = (): number[] =>
+    startTicks === undefined ? [group].filter((id) => send(id, 0)) : findDescendants(pid, mark, startTicks);
+  return {
+    stdout,
+    stderr,
+    exited: new Promise((resolve) =>
+      child.once('exit', (code, signal) => resolve(code ?? 128 + (signal ? constants.signals[signal] : 0))),
+    ),
+    signal: (signal) => void send(group, signal),
+    async stop() {
+      const found = running();
+      for (const signal of ['SIGTERM', 'SIGKILL'] as const) {
+        const untilMs = performance.now() + GRACE_SECONDS * 1_000;
+        for (const id of running()) send(id, signal);
+        while (running().length > 0 && performance.now() < untilMs) await sleep(POLL_MS);
+      }
+      watcher?.kill('SIGKILL');
+      return found.length > 0;
+    },
+  };
+}
+
+/** False if there is no such process, or it belongs to another user. */
+function send(id: number, signal: NodeJS.Signals | 0): boolean {
+  try {
+    return process.kill(id, signal);
+  } catch {
+    return false;
+  }
+}
+
+/** The live processes that are in a group or carry a mark, among those started since a time. Needs Linux's `/proc`. */
+function findDescendants(group: number, mark: string, sinceTicks: number): number[] {
+  return readdirSync('/proc')
+    .filter((name) => {
+      const stat = /^\d+$/.test(name) ? readStat(name) : undefined;
+      if (stat === undefined || stat.isZombie || stat.startTicks < sinceTicks) return false;
+      return stat.group === group || readProcess(name, 'environ').includes(`${MARK}=${mark}`);
+    })
+    .map(Number);
+}
+
+function readStat(pid: string): { isZombie: boolean; group: number; startTicks: number } | undefined {
+  const text = readProcess(pid, 'stat');
+  // The fields follow the program's name, which is in parentheses and may hold anything.
+  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
+  if (text === '') return undefined;
+  return { isZombie: fields[0] === 'Z', group: Number(fields[2]), startTicks: Number(fields[19]) };
+}
+
+function readProcess(pid: string, file: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/${file}`, 'latin1');
+  } catch {
+    return '';
+  }
+}

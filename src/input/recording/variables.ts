@@ -1,0 +1,59 @@
+/** The environment that makes an OpenTelemetry SDK export to a recording. */
+
+import { SIGNALS } from '../otlp/schema.ts';
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+const PREFIX = 'OTEL_EXPORTER_OTLP_';
+const LOOPBACK = new Set(['localhost', '127.0.0.1', '[::1]']);
+
+/** The variables to add to an environment. For OpenTelemetry, an empty variable is not set. */
+export function exporterVariables(endpoint: string, env: Environment): Record<string, string> {
+  const wanted = {
+    [`${PREFIX}ENDPOINT`]: endpoint,
+    [`${PREFIX}PROTOCOL`]: 'http/protobuf',
+    OTEL_TRACES_EXPORTER: 'otlp',
+    OTEL_LOGS_EXPORTER: 'otlp',
+    OTEL_METRICS_EXPORTER: 'otlp',
+    OTEL_BSP_SCHEDULE_DELAY: '200',
+    OTEL_BLRP_SCHEDULE_DELAY: '200',
+    OTEL_METRIC_EXPORT_INTERVAL: '1000',
+    // The JavaScript SDK rejects a timeout that is longer than the interval.
+    ...(!env.OTEL_METRIC_EXPORT_INTERVAL && { OTEL_METRIC_EXPORT_TIMEOUT: '1000' }),
+  };
+  return Object.fromEntries(Object.entries(wanted).filter(([name]) => !env[name]));
+}
+
+/** Warns of the user's variables that keep a signal from arriving. An endpoint may hold a password, so none is quoted. */
+export function exporterWarnings(endpoint: string, env: Environment): string[] {
+  const lost = new Map<string, string[]>();
+  for (const signal of SIGNALS) {
+    const upper = signal.toUpperCase();
+    const setting = (name: string): string =>
+      env[`${PREFIX}${upper}_${name}`] ? `${PREFIX}${upper}_${name}` : PREFIX + name;
+    const [address, protocol, exporter] = [
+      setting('ENDPOINT'),
+      setting('PROTOCOL'),
+      `OTEL_${upper}_EXPORTER`,
+    ];
+    const causes = [
+      env.OTEL_SDK_DISABLED?.toLowerCase() === 'true' && 'OTEL_SDK_DISABLED is true',
+      !(env[exporter] || 'otlp').includes('otlp') && `${exporter} does not include otlp`,
+      !isSameServer(env[address] || endpoint, endpoint) && `${address} is not ${endpoint}`,
+      env[protocol] === 'grpc' && `${protocol} is grpc, but only HTTP is received`,
+    ];
+    for (const cause of causes) if (cause) lost.set(cause, [...(lost.get(cause) ?? []), signal]);
+  }
+  return Array.from(
+    lost,
+    ([cause, signals]) =>
+      `${cause}, so ${signals.length === SIGNALS.length ? 'nothing' : `no ${signals.join(' or ')}`} will arrive as OTLP from a program that uses it. Unset the variable.`,
+  );
+}
+
+function isSameServer(given: string, endpoint: string): boolean {
+  if (!URL.canParse(given)) return false;
+  const [a, b] = [new URL(given), new URL(endpoint)];
+  const isSameHost = a.hostname === b.hostname || (LOOPBACK.has(a.hostname) && LOOPBACK.has(b.hostname));
+  return isSameHost && a.protocol === b.protocol && a.port === b.port;
+}

@@ -1,0 +1,146 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { runCommand } from '../app/run-command.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { exportOf, span } from '../input/otlp/messages.ts';
+import { CLI, spawnCommand } from './built-program.ts';
+
+const PROGRAM = fileURLToPath(new URL('../input/recording/sdk-program.mjs', import.meta.url));
+const RECORD = ['record', '--out', 'run', '--port', '0'];
+const isLinux = process.platform === 'linux';
+
+/** Starts a recording, and returns once it has printed something to stdout. */
+async function start(...command: string[]) {
+  const cwd = temporaryFolder();
+  const child = spawn(process.execPath, [CLI, ...RECORD, '--', ...command], { cwd });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  let stderr = '';
+  child.stderr.on('data', (chunk) => {
+    stderr += chunk;
+  });
+  const ended = once(child, 'close').then(([status]) => ({ status, stderr }));
+  return { cwd, child, ended, first: String(await once(child.stdout, 'data')) };
+}
+
+function isRunning(pid: string): boolean {
+  try {
+    return !readFileSync(`/proc/${pid.trim()}/stat`, 'utf8').includes(') Z ');
+  } catch {
+    return false;
+  }
+}
+
+describe('dsdebug record', () => {
+  it.each(['http', 'proto'])('records all signals of the SDK with its %s exporters', async (encoding) => {
+    const cwd = temporaryFolder();
+    // The longer interval leaves only the export at shutdown, however slow the machine is.
+    const env = { OTEL_METRIC_EXPORT_INTERVAL: '600000', OTEL_EXPORTER_OTLP_COMPRESSION: 'gzip' };
+    const { status, stdout, stderr } = spawnCommand(
+      [...RECORD, '--', process.execPath, PROGRAM, encoding, 'crash'],
+      { cwd, env },
+    );
+    expect([status, stdout]).toEqual([1, expect.stringContaining('lookup failed')]);
+    expect(stderr).toMatch(/recorded 10 spans, 10 log records, 2 metrics, .*\nNext: dsdebug analyze run\n$/);
+    expect(stderr).not.toContain('Recording:');
+    const analysis = (await runCommand(['analyze', 'run'], { cwd })).stdout;
+    expect(analysis).toMatch(/11 records, 10 spans, \d+ metric series .* Nodes: stock[;.]/);
+    expect(analysis).toContain('stock table missing');
+    const traces = readFileSync(join(cwd, 'run/traces.jsonl'), 'utf8');
+    for (const value of [/"intValue":"?-9/, /"doubleValue":0.5/, /"boolValue":false/, /"stringValue":"é"/])
+      expect(traces).toMatch(value);
+    expect(readFileSync(join(cwd, 'run/metrics.jsonl'), 'utf8').replaceAll('"', '')).toContain(
+      'bucketCounts:[1,5,4,0',
+    );
+  });
+
+  it('makes each container of Compose a node, with times', async () => {
+    const cwd = temporaryFolder();
+    spawnCommand([...RECORD, '--', 'printf', 'api-1  | up\\napi-2  | up\\napi-2 exited with code 137\\n'], {
+      cwd,
+    });
+    const { stdout } = await runCommand(['query', 'run', '--group-by', 'node'], { cwd });
+    expect(stdout).toMatch(/2 +api-2 +\(api-2.log:1, \d{4}-/);
+    expect(stdout).toMatch(/1 +api-1 /);
+  });
+
+  it.each(['SIGINT', 'SIGKILL'] as const)(
+    'prints the variables, and keeps what it acknowledged after %s',
+    async (signal) => {
+      const { cwd, child, ended, first } = await start();
+      const endpoint = /^export OTEL_EXPORTER_OTLP_ENDPOINT=(http:\/\/127\.0\.0\.1:\d+)$/m.exec(first)?.[1];
+      const headers = { 'content-type': 'application/x-protobuf' };
+      await fetch(`${endpoint}/v1/traces`, {
+        method: 'POST',
+        headers,
+        body: new Uint8Array(exportOf([span(1), span(2)])),
+      });
+      child.kill(signal);
+      expect((await ended).status).toBe(signal === 'SIGINT' ? 0 : null);
+      expect((await runCommand(['trace', 'run'], { cwd })).stdout).toContain('2 spans');
+    },
+  );
+
+  it.each([
+    ['SIGINT', 130],
+    ['SIGTERM', 143],
+  ] as const)('passes %s to the command', async (signal, status) => {
+    const { child, ended } = await start(
+      process.execPath,
+      '-e',
+      'console.log("up"); setInterval(() => {}, 1e6)',
+    );
+    child.kill(signal);
+    expect((await ended).status).toBe(status);
+  });
+
+  it.runIf(isLinux).each([
+    ['in the background', 'sleep 600 & echo $!'],
+    ['in its own session', 'setsid sleep 600 & echo $!'],
+    ['that ignores SIGTERM', 'trap "" TERM; sleep 600 & echo $!'],
+  ])('ends a grandchild %s', async (_, script) => {
+    const { ended, first } = await start('sh', '-c', script);
+    expect(await ended).toEqual({ status: 0, stderr: expect.stringContaining('left running') });
+    expect(isRunning(first)).toBe(false);
+  });
+
+  it.runIf(isLinux)('ends the command when it is killed itself', async () => {
+    const { child, first } = await start('sh', '-c', 'sleep 600 & echo $!; wait');
+    expect(isRunning(first)).toBe(true);
+    child.kill('SIGKILL');
+    while (isRunning(first)) await sleep(10);
+  });
+
+  it('keeps whole lines and exits with 2 when a file cannot grow', () => {
+    const cwd = temporaryFolder();
+    const args = [
+      '-c',
+      'ulimit -f 1; exec "$@"',
+      'sh',
+      process.execPath,
+      CLI,
+      ...RECORD,
+      '--',
+      'seq',
+      '1000',
+    ];
+    const { status, stderr } = spawnSync('sh', args, { cwd, encoding: 'utf8' });
+    expect([status, stderr]).toEqual([2, expect.stringContaining('cannot write seq.log')]);
+    expect(readFileSync(join(cwd, 'run/seq.log'), 'utf8')).toMatch(/^$|\n$/);
+  });
+
+  it.each([
+    [['--out', '.'], 'is not empty'],
+    [['--out', 'file'], 'it is a file'],
+    [['--port', '70000'], '--port must be a whole number from 0 to 65535'],
+    [['--host', ''], '--host is empty'],
+    [['--', './missing'], 'cannot run "./missing": no such program'],
+  ])('refuses %j', async (args, message) => {
+    const { status, stderr } = await runCommand([...RECORD, ...args], { cwd: temporaryFolder({ file: '' }) });
+    expect([status, stderr]).toEqual([2, expect.stringContaining(message)]);
+  });
+});

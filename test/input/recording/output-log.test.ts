@@ -1,0 +1,44 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { RecordingFolder } from '../../../src/input/recording/folder.ts';
+import { OutputLog } from '../../../src/input/recording/output-log.ts';
+import { temporaryFolder } from '../files/temporary-folder.ts';
+
+/** The files for some output that arrives byte by byte, with `T` for each time. */
+function save(command: string, text: string): Record<string, string> {
+  const out = temporaryFolder();
+  const folder = new RecordingFolder(out, () => {});
+  const stream = new OutputLog(folder, command.split(' ')).stream();
+  for (const byte of Buffer.from(text)) stream.write(Buffer.of(byte));
+  stream.end();
+  folder.close();
+  const read = (name: string): string => readFileSync(join(out, name), 'utf8').replace(/^\S{29}Z/gm, 'T');
+  return Object.fromEntries(readdirSync(out).map((name) => [name, read(name)]));
+}
+
+it('gives each line a time, and drops colors and redrawn text', () => {
+  expect(save('node src/server.js', '\x1b[31mcafé\x1b[0m\r\n10%\r99%\n  last')).toEqual({
+    'server.log': 'T café\nT 99%\nT   last\n',
+  });
+});
+
+it('splits the output of Compose by container', () => {
+  const text =
+    ' Network shop Created\n\x1b[36mdb     | \x1b[0mready\napi-1  |   at a.js\napi-1 exited with code 137\n';
+  expect(save('docker compose up', text)).toEqual({
+    'compose.log': 'T  Network shop Created\n',
+    'db.log': 'T ready\n',
+    'api-1.log': 'T   at a.js\nT api-1 exited with code 137\n',
+  });
+});
+
+it('splits it when a script runs Compose, but leaves tables whole', () => {
+  expect(
+    save('npm run test:e2e', 'Attaching to db, ../x\ndb  | up\nweb-2  | up\ncart.js  | 80\n../x | up\n'),
+  ).toEqual({
+    'test-e2e.log': 'T Attaching to db, ../x\nT cart.js  | 80\nT ../x | up\n',
+    'db.log': 'T up\n',
+    'web-2.log': 'T up\n',
+  });
+});

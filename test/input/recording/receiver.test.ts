@@ -1,0 +1,100 @@
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { connect } from 'node:http2';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { MAX_BODY_BYTES } from '../../../src/input/recording/export-body.ts';
+import { RecordingFolder } from '../../../src/input/recording/folder.ts';
+import { Receiver } from '../../../src/input/recording/receiver.ts';
+import { temporaryFolder } from '../files/temporary-folder.ts';
+import { exportOf, log, span } from '../otlp/messages.ts';
+
+const JSON_TYPE = { 'content-type': 'application/json; charset=utf-8' };
+const PROTOBUF = { 'content-type': 'application/x-protobuf' };
+const GZIP = { ...PROTOBUF, 'content-encoding': 'gzip' };
+const SPANS = exportOf([span(1), span(2)]);
+
+async function start() {
+  const out = temporaryFolder();
+  const problems: string[] = [];
+  const report = (problem: string): void => void problems.push(problem);
+  const folder = new RecordingFolder(out, report);
+  const receiver = new Receiver(folder, report);
+  const endpoint = await receiver.listen('127.0.0.1', 0);
+  onTestFinished(() => receiver.close().then(() => folder.close()));
+  const post = (
+    headers: Record<string, string>,
+    body: Buffer | string,
+    path = '/v1/traces',
+    method = 'POST',
+  ) => fetch(endpoint + path, { method, headers, body: new Uint8Array(Buffer.from(body)) });
+  return { out, problems, folder, receiver, endpoint, post };
+}
+
+describe('the receiver', () => {
+  it('has written an export when it answers, in the encoding of the request', async () => {
+    const { out, receiver, post } = await start();
+    const answer = await post(GZIP, gzipSync(SPANS));
+    expect([answer.status, answer.headers.get('content-type'), await answer.text()]).toEqual([
+      200,
+      PROTOBUF['content-type'],
+      '',
+    ]);
+    const text =
+      '{"resourceSpans":\r\n[{"scopeSpans":[{"spans":[{"endTimeUnixNano":1700000000000000001}]}]}]}';
+    expect(await (await post(JSON_TYPE, text)).json()).toEqual({});
+    const lines = readFileSync(join(out, 'traces.jsonl'), 'utf8').split('\n');
+    expect(lines).toEqual([expect.stringContaining('0202020202020202'), text.replace('\r\n', ''), '']);
+    expect(receiver.counts.traces).toBe(3);
+  });
+
+  it('accepts an empty export and writes nothing', async () => {
+    const { out, post } = await start();
+    expect([(await post(PROTOBUF, '')).status, (await post(JSON_TYPE, '{}')).status]).toEqual([200, 200]);
+    expect(readdirSync(out)).toEqual([]);
+  });
+
+  const LARGE = Buffer.alloc(MAX_BODY_BYTES + 1);
+  it.each<[string, number, Record<string, string>, Buffer | string, string?, string?]>([
+    ['ends inside a field', 400, PROTOBUF, SPANS.subarray(0, -3)],
+    ['wrong type', 400, PROTOBUF, exportOf([log('up')])],
+    ['invalid JSON', 400, JSON_TYPE, '{"resourceSpans":['],
+    ['must be a list', 400, JSON_TYPE, '{"resourceSpans":3}'],
+    ['it holds logs', 400, JSON_TYPE, '{"resourceLogs":[]}'],
+    ['not valid gzip', 400, GZIP, SPANS],
+    ['web pages', 403, { ...JSON_TYPE, origin: 'http://example.com' }, '{}'],
+    ['unknown path', 404, PROTOBUF, SPANS, '/v1/traces/x'],
+    ['Use POST', 405, PROTOBUF, SPANS, '/v1/traces', 'PUT'],
+    ['the body exceeds the limit of 16 MiB', 413, PROTOBUF, LARGE],
+    ['unpacked body exceeds', 413, GZIP, gzipSync(LARGE)],
+    ['Content-Type', 415, { 'content-type': 'text/plain' }, '{}'],
+    ['Content-Encoding', 415, { ...PROTOBUF, 'content-encoding': 'br' }, SPANS],
+  ])('says "%s" with status %i, and goes on', async (message, status, ...request) => {
+    const { out, problems, post } = await start();
+    const answer = await post(...request);
+    expect([answer.status, await answer.text()]).toEqual([status, expect.stringContaining(message)]);
+    expect(answer.headers.has('access-control-allow-origin')).toBe(false);
+    expect([problems, readdirSync(out)]).toEqual([[expect.stringContaining(message)], []]);
+    expect((await post(PROTOBUF, SPANS)).status).toBe(200);
+  });
+
+  it('asks for a retry when it cannot write', async () => {
+    const { out, folder, receiver, post } = await start();
+    mkdirSync(join(out, 'traces.jsonl'));
+    const answer = await post(PROTOBUF, SPANS);
+    expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5']);
+    expect([folder.isIncomplete, receiver.counts.traces]).toEqual([true, 0]);
+  });
+
+  it('reports a sender that uses gRPC', async () => {
+    const { endpoint, problems } = await start();
+    await new Promise((resolve) => connect(endpoint).on('error', resolve).on('close', resolve));
+    expect(problems).toContainEqual(expect.stringContaining('gRPC'));
+  });
+
+  it('names a port that is in use', async () => {
+    const { endpoint, folder } = await start();
+    const second = new Receiver(folder, () => {}).listen('127.0.0.1', Number(new URL(endpoint).port));
+    await expect(second).rejects.toThrow(/is in use.*--port 0/);
+  });
+});
