@@ -28,6 +28,7 @@ const LAYERS = {
     ['analyze-once.ts'],
     ['analyze-logs.ts'],
     ['answer'],
+    ['verification'],
     ['causes'],
     ['episodes'],
     ['changes'],

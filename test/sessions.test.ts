@@ -67,8 +67,11 @@ describe.each(recorded)('the recorded session %s', (name) => {
 
   it('quotes log lines verbatim', () => {
     expect(misquotes(text, (file) => readLog(name, file))).toEqual([]);
-    // Traces have no lines to quote, and a reproduction rests mainly on metrics or state.
-    const minQuotes = existsSync(join(ROOT, `sessions/${name}/traces`)) ? 0 : isReproduction ? 2 : 6;
+    // Traces and a program that is run anew have no lines to quote, and a reproduction rests mainly on metrics or state.
+    const hasNoLines = ['traces', 'agents.mjs'].some((part) =>
+      existsSync(join(ROOT, 'sessions', name, part)),
+    );
+    const minQuotes = hasNoLines ? 0 : isReproduction ? 2 : 6;
     expect(text.match(/^ *- `[\w-]+\.log:\d+`/gm)?.length ?? 0).toBeGreaterThanOrEqual(minQuotes);
   });
 

@@ -1,6 +1,7 @@
 import { loadProjectPatterns } from '../catalog/project/load-patterns.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
+import { UserError } from '../common/user-error.ts';
 import type { KnownNormal, Recognition, StoredBaseline } from '../logs/templates/fingerprint.ts';
 import type { RequestedRange, TimeRange } from '../logs/times/parse-time.ts';
 import { surveyRequests } from '../requests/survey.ts';
@@ -11,6 +12,7 @@ import { buildAnalysis, listedEpisodes } from './answer/build-analysis.ts';
 import { buildChartData, type ChartData } from './answer/chart-data.ts';
 import { readExitErrors } from './answer/exit-errors.ts';
 import { findShortfall } from './answer/explain/partial-result.ts';
+import { withVerification } from './answer/explain/verification.ts';
 import { recognitionOf } from './answer/recognition.ts';
 import { namesIn } from './answer/reuse/node-names.ts';
 import type { Analysis } from './answer/types.ts';
@@ -38,12 +40,14 @@ import { readSymptom, type Symptom } from './episodes/symptom.ts';
 import { lifecyclesOf } from './lifecycle/lifecycle.ts';
 import { otherFileWarnings } from './read/other-telemetry.ts';
 import { isPastDeadline } from './read/read-file.ts';
-import { TimeBudget } from './read/time-budget.ts';
+import { TimeBudget, withBudgetShare } from './read/time-budget.ts';
 import { type LogInput, readLogs, type ScannedLogs } from './records/read-logs.ts';
 import { idReading, keepEpisodes } from './records/reread/beyond-budget.ts';
 import { readCrashErrors } from './records/reread/crash-errors.ts';
 import { findProjectLines } from './records/reread/project-lines.ts';
 import { periodReader } from './records/reread/read-periods.ts';
+import type { ComparedRun } from './verification/sign.ts';
+import { verify } from './verification/verify.ts';
 import { workOf } from './work/work.ts';
 
 /** An analysis, and what later calls need from it. */
@@ -86,8 +90,49 @@ export async function analyzeLogs(
   context: RunContext,
   normals: readonly KnownNormal[] = [],
 ): Promise<AnalysisRun> {
+  const earlier = given.before_paths && (await analyzeEarlier(given, given.before_paths, context, normals));
   const budget = new TimeBudget(context);
-  return explainRanking(await rankLogs(given, budget, normals), budget);
+  const ranked = await rankLogs(given, budget, normals);
+  const run = await explainRanking(ranked, budget);
+  if (earlier === undefined) return run;
+  const verification = verify(earlier.compared, comparedRun(ranked), earlier.symptom);
+  const analysis = withVerification(run.analysis, verification, earlier.run.analysis);
+  // A memory of the fix is to be recognized by the incident, which this run no longer has.
+  const { recognition } = analysis.verification?.outcome === 'gone' ? earlier.run : run;
+  return { ...run, analysis, recognition, isOutOfTime: run.isOutOfTime || earlier.run.isOutOfTime };
+}
+
+/** Analyzes the whole run that had the fault, in half of the time. */
+async function analyzeEarlier(
+  { symptom, timezone, date_order }: AnalyzeRequest,
+  paths: string[],
+  context: RunContext,
+  normals: readonly KnownNormal[],
+): Promise<{ run: AnalysisRun; compared: ComparedRun; symptom: Symptom }> {
+  const budget = new TimeBudget({ ...withBudgetShare(context, 1 / 2), onProgress: () => undefined });
+  try {
+    const ranked = await rankLogs({ paths, symptom, timezone, date_order, max_findings: 1 }, budget, normals);
+    return {
+      run: await explainRanking(ranked, budget),
+      compared: comparedRun(ranked),
+      symptom: ranked.symptom,
+    };
+  } catch (error) {
+    throw error instanceof UserError ? new UserError(`"before_paths": ${error.message}`) : error;
+  }
+}
+
+function comparedRun(ranked: RankedLogs): ComparedRun {
+  const { input, changeList, ranking, timelines, state } = ranked;
+  const surveys = [changeList.requests ?? [], input.built.requests.survey].flat();
+  return {
+    changeList,
+    episodes: listedEpisodes(ranked, input.request.symptom),
+    ranking,
+    timelines,
+    state,
+    surveys,
+  };
 }
 
 /** Reads the logs and runs every step up to and including the ranking. */

@@ -23,12 +23,13 @@ export async function analyzeOnce(
   // Taken before reading, so that a write during the analysis counts as a change.
   const logs = await fileVersions(request.paths, context);
   const baseline = request.baseline_paths && (await fileVersions(request.baseline_paths, context));
+  const earlier = request.before_paths && (await fileVersions(request.before_paths, context));
   const normals = (await context.recallNormals?.()) ?? [];
   const known = normals.map(({ id, updatedMs }) => `${id} ${updatedMs}`);
   const key = resultKey(
     request,
     [context.baseFolder, (await loadProjectPatterns(context)).version, ...known],
-    request.baseline_paths ? [logs, baseline] : [logs],
+    [logs, ...(request.baseline_paths ? [baseline] : []), ...(request.before_paths ? [earlier] : [])],
   );
   let kept = key === undefined ? undefined : context.analyses.list().find((one) => one.key === key);
   let range: TimeRange = request;
@@ -82,15 +83,17 @@ async function savedRequest(
   baseFolder: string,
 ): Promise<SavedCall['request']> {
   const { nodes, symptom, since, until, sinceTimeOfDay, untilTimeOfDay, isRelative, ...saved } = request;
-  const { paths, baseline_paths } = request;
+  const { paths, baseline_paths, before_paths } = request;
   const absolute = (given: readonly string[]): Promise<string[]> =>
     Promise.all(given.map((path) => absolutePattern(path, baseFolder)));
-  // A pasted or piped baseline is not saved: it cannot be read again, and a paste's path is a digest of its text.
-  const isOnDisk = baseline_paths?.every((path) => streamName(path) === undefined);
+  // A pasted or piped run is not saved: it cannot be read again, and a paste's path is a digest of its text.
+  const onDisk = async (given: readonly string[]): Promise<string[]> =>
+    given.every((path) => streamName(path) === undefined) ? absolute(given) : [];
   return {
     ...saved,
     paths: await absolute(paths),
-    ...(baseline_paths && { baseline_paths: isOnDisk ? await absolute(baseline_paths) : [] }),
+    ...(baseline_paths && { baseline_paths: await onDisk(baseline_paths) }),
+    ...(before_paths && { before_paths: await onDisk(before_paths) }),
     ...(sinceMs !== undefined && { sinceMs }),
     ...(untilMs !== undefined && { untilMs }),
   };

@@ -39,6 +39,11 @@ export const analyzeLogsInput = z.strictObject({
     .describe('Logs of a healthy run to compare with')
     .optional()
     .register(flag, { value: 'GLOB', form: 'repeated' }),
+  before_paths: z
+    .array(z.string())
+    .describe('A run that had the fault, to learn whether it is gone')
+    .optional()
+    .register(flag, { value: 'GLOB', form: 'repeated' }),
   timezone: timezoneParam,
   date_order: dateOrderParam,
   max_findings: z.int().min(1).max(200).default(10).describe('Maximum findings'),

@@ -11,6 +11,7 @@ import type { SavedCall } from './answer/reuse/saved-call.ts';
 const CHANGED =
   'The files have changed since this analysis ran. It was rebuilt from their current content, so its findings, node names and line numbers may differ.';
 const NO_BASELINE = 'This analysis was rebuilt without its baseline, which can no longer be read.';
+const NO_EARLIER_RUN = 'This analysis was rebuilt without the earlier run, which can no longer be read.';
 const ALL_NODES = 'This analysis was rebuilt for all nodes, because the cache stores no node names.';
 const NO_SYMPTOM =
   'This analysis was rebuilt without its symptom, which the cache does not store, so its findings may be in another order.';
@@ -40,11 +41,12 @@ export async function rebuildAnalysis(
 }
 
 async function runAgain(id: string, saved: SavedCall, context: AnalysisContext): Promise<KeptAnalysis> {
-  const { baseline_paths, ...withoutBaseline } = saved.request;
+  const { baseline_paths, before_paths, ...own } = saved.request;
   const logs = await fileVersions(saved.request.paths, context);
   const version = logs?.stable;
   const baselineVersion = await readableVersion(baseline_paths ?? [], context);
-  const request = baselineVersion === undefined ? withoutBaseline : saved.request;
+  const hasEarlier = (await readableVersion(before_paths ?? [], context)) !== undefined;
+  const request = { ...own, ...(baselineVersion && { baseline_paths }), ...(hasEarlier && { before_paths }) };
   const run = await analyzeLogs({ ...request, analysisId: id }, context, await context.recallNormals?.());
   const isChanged =
     version !== saved.version || (baselineVersion ?? saved.baselineVersion) !== saved.baselineVersion;
@@ -53,6 +55,7 @@ async function runAgain(id: string, saved: SavedCall, context: AnalysisContext):
     ...(run.isOutOfTime ? [PARTIAL] : []),
     ...(isChanged ? [CHANGED] : []),
     ...(baseline_paths !== undefined && baselineVersion === undefined ? [NO_BASELINE] : []),
+    ...(before_paths !== undefined && !hasEarlier ? [NO_EARLIER_RUN] : []),
     ...(saved.hadSymptom ? [NO_SYMPTOM] : []),
     ...(saved.hadNodes ? [ALL_NODES] : []),
   ];

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { RunContext } from '../common/run-context.ts';
 import { UserError } from '../common/user-error.ts';
 import type { AnalysisContext, KeptAnalysis } from './answer/analysis-store.ts';
+import { withBudgetShare } from './read/time-budget.ts';
 
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
@@ -44,12 +45,6 @@ export async function restoreAnalysis(
       'An analysis of pasted text or piped input is not saved, and others last until they leave the cache. ' +
       'Call analyze_logs to create one, or pass "paths" instead.',
   );
-}
-
-function withBudgetShare(context: AnalysisContext, share: number): AnalysisContext {
-  if (context.deadlineMs === undefined) return context;
-  const nowMs = performance.now();
-  return { ...context, deadlineMs: nowMs + (context.deadlineMs - nowMs) * share };
 }
 
 /** The result of another call's rebuild. Undefined if that call fails or is canceled, or outlasts this one's budget. */

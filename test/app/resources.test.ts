@@ -163,7 +163,7 @@ describe('prompts', () => {
   it.each(['investigate', 'debug_consensus', 'verify_fix'])('%s passes the symptom, if any', async (name) => {
     const { client } = await startServer(GOLDEN);
     const callWith = async (symptoms: string) => {
-      const given = { paths: 'logs', symptoms, ...(name === 'verify_fix' && { baseline_paths: 'old' }) };
+      const given = { paths: 'logs', symptoms, ...(name === 'verify_fix' && { before_paths: 'old' }) };
       const { messages } = await client.getPrompt({ name, arguments: given });
       return JSON.parse(/analyze_logs (\{.*? \})/.exec(messages[0].content.text)[1]);
     };
@@ -173,9 +173,9 @@ describe('prompts', () => {
 
   it('say what is missing or unknown', async () => {
     const { client } = await startServer(GOLDEN);
-    await expect(client.getPrompt({ name: 'verify_fix', arguments: { paths: 'logs' } })).rejects.toThrow(
-      /"baseline_paths" is missing/,
-    );
+    await expect(
+      client.getPrompt({ name: 'verify_fix', arguments: { before_paths: 'old' } }),
+    ).rejects.toThrow(/"paths" is missing/);
     await expect(client.getPrompt({ name: 'verify_fixes' })).rejects.toThrow(/did you mean verify_fix\?/);
     await expect(client.getPrompt({ name: 'investigate', arguments: { path: 'logs' } })).rejects.toThrow(
       /unknown argument "path"/,

@@ -11,7 +11,8 @@ function needsProcess(command: string): boolean {
 describe('a shell block of the documents works', () => {
   it.each(SHELL_BLOCKS.filter(({ commands }) => !commands.some(needsProcess)))('$name', (block) =>
     expectBlockWorks(block, (command, surroundings) =>
-      command.startsWith('dsdebug ')
+      // A recording takes over the signals of its process.
+      command.startsWith('dsdebug ') && !command.startsWith('dsdebug record')
         ? runCommand(shellWords(command, surroundings.cwd).slice(1), surroundings)
         : runInShell(command, surroundings),
     ),

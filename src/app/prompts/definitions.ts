@@ -129,24 +129,24 @@ const verifyFix: PromptSpec = {
   name: 'verify_fix',
   title: 'Verify a fix',
   description:
-    'Did the fix work, and what got worse? Compares the logs after it with those of a healthy run.',
+    'Did the fix work, and what got worse? Compares a run after it with the one that had the fault.',
   arguments: [
     { name: 'paths', description: 'Logs after the fix, comma-separated', required: true },
     {
-      name: 'baseline_paths',
-      description: 'Logs of a healthy run, or from before the fix, comma-separated',
-      required: true,
+      name: 'before_paths',
+      description: 'Logs of the run that had the fault, comma-separated',
+      required: false,
     },
+    { name: 'baseline_paths', description: 'Logs of a healthy run, comma-separated', required: false },
     { name: 'symptoms', description: 'What was wrong before the fix', required: false },
   ],
-  build: ({ paths, baseline_paths, symptoms }) => ({
+  build: ({ paths, before_paths, baseline_paths, symptoms }) => ({
     text: `Verify a fix${symptoms === undefined ? '' : ` for: "${symptoms}"`}. A quiet log does not prove that it works.
 
-1. analyze_logs { ${analyzeArguments(paths, symptoms)}, "baseline_paths": ${formatPaths(baseline_paths)}, "detail": "full" }.
-2. Did it work? The old failure must not be among the episodes, findings or steady errors, and the run must include the original trigger: the same load, the same fault, for long enough. State the time range, the nodes, and the evidence that the trigger occurred.
-3. What regressed? Go through the changes and the Baseline rows; for each significant row, read its lines with query_logs and say whether the fix explains it.
-4. Verdict: fixed, not fixed, or not shown; what is still unproven and the test that would prove it.
-5. Record it: memory_update on the memory of this incident (outcome, and whether the memories that were used helped or misled).`,
+1. analyze_logs { ${analyzeArguments(paths, symptoms)}${before_paths === undefined ? '' : `, "before_paths": ${formatPaths(before_paths)}`}${baseline_paths === undefined ? '' : `, "baseline_paths": ${formatPaths(baseline_paths)}`} }.${before_paths === undefined ? ' Add "before_paths", the run that had the fault; ask if it is not known.' : ''} If there is no run yet, make one with: dsdebug record --out fixed -- COMMAND
+2. Read the outcome. Not exercised: repeat the run with as many requests as it says. Reduced or still there: report both figures and investigate again. Gone: check with query_logs that the original trigger occurred in this run, since the comparison cannot tell.
+3. For each row under Worse, read its lines with query_logs and say whether the fix explains it.
+4. If it is gone, make the page's memory_create call with your fix filled in, or memory_update if this incident has a memory.`,
   }),
 };
 

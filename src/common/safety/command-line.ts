@@ -57,7 +57,7 @@ export function findFlag(
 
 /** A tool's name, or a parameter of `analyze_logs` in double quotes. */
 const TOOL_TERM =
-  /\b[a-z]{5,11}_(?:logs|state|metrics|trace)\b|"(?:since|until|nodes|timezone|date_order|baseline_paths|max_findings)"/g;
+  /\b[a-z]{5,11}_(?:logs|state|metrics|trace)\b|"(?:since|until|nodes|timezone|date_order|baseline_paths|before_paths|max_findings)"/g;
 
 /** Rewrites advice from an analysis for the reader of a report, who has the command line and no tools. */
 export function inPlainTerms(text: string): string {
@@ -105,7 +105,11 @@ function optionWords(flags: Flags, parameter: string, value: unknown): string[] 
       ...separate.flatMap(([path, member]) => optionWords(flags, path, member)),
     ];
   }
-  const values = toStrings(form === 'json' ? JSON.stringify(value) : value);
+  // A link of a memory is written as its target.
+  const items = [value].flat().map((item) => (isObject(item) && 'to' in item ? item.to : item));
+  const values = toStrings(
+    form === 'json' ? JSON.stringify(value) : items.filter((item) => item !== undefined),
+  );
   if (values.length === 0) return [];
   const option = shellQuote(`--${name}`);
   if (form === 'repeated') return values.map((each) => `${option}=${shellQuote(each)}`);

@@ -25,6 +25,7 @@ import {
 } from '../../common/answer-fields.ts';
 import type { Level } from '../../logs/event.ts';
 import { baselineComparison, templateFields } from '../changes/baseline/comparison-schema.ts';
+import { OUTCOMES } from '../verification/sign.ts';
 
 /** A line that supports a claim. `text` is a verbatim part of that line (secrets masked, control characters made visible). */
 const evidence = z.object({
@@ -156,10 +157,14 @@ const summary = z.object({
 
 const templateRows = rows(templateFields);
 
+const comparisons = rows({ what: string, before: string, after: string });
+
 export const analyzeLogsOutput = z.object({
   verdict: string,
   analysis_id: string,
   root: string.describe('Base folder of all file names'),
+  /** With `before_paths`: the signs of the earlier incident, then what else is better, and what is worse. */
+  verification: z.object({ outcome: z.enum(OUTCOMES), rows: comparisons, worse: comparisons }).optional(),
   /** The components at fault, the likeliest first. `suffering` are those that only fail because of one. */
   suspects: rows({ component: string, why: texts, ...place, suffering: strings }),
   /** What is not in its desired state, the deepest first. */

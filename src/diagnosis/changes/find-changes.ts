@@ -127,7 +127,7 @@ export function findChanges(
   const judged =
     healthy && baseline ? againstBaseline(profile, ours, healthy, baseline) : [...ours.values()].flat();
   const lines = judged.filter((one) => !isRetold(one, served));
-  const quoted = placesOf(lines.filter(isComplaint).map(({ sample }) => sample));
+  const quoted = placesOf([...lines.filter(isComplaint), ...served].map(({ sample }) => sample));
   const events = run.lifecycles.flatMap(nodeEvents).filter(isUnrefuted(surveys.requests));
   const withEvents = (values: readonly Change[]): Change[] =>
     [

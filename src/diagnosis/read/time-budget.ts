@@ -59,6 +59,12 @@ const SMALL_FILES_SHARE = 0.4;
 export function withTimeForNodes(context: RunContext, files: readonly { bytes: number }[]): RunContext {
   const bytes = sumBy(files, (file) => file.bytes);
   if (files.length <= MANY_FILES || bytes > files.length * SMALL_FILE_BYTES) return context;
+  return withBudgetShare(context, SMALL_FILES_SHARE);
+}
+
+/** A context whose deadline comes after a share of the time that is left. */
+export function withBudgetShare<Context extends RunContext>(context: Context, share: number): Context {
+  if (context.deadlineMs === undefined) return context;
   const nowMs = performance.now();
-  return { ...context, deadlineMs: nowMs + ((context.deadlineMs ?? Infinity) - nowMs) * SMALL_FILES_SHARE };
+  return { ...context, deadlineMs: nowMs + (context.deadlineMs - nowMs) * share };
 }

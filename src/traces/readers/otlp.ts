@@ -21,7 +21,8 @@ export function isOtlpSpan(value: JsonObject): boolean {
  * `onUnit` if the times are not in nanoseconds.
  */
 export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void): Span | undefined {
-  const traceId = readId(value.traceId ?? value.trace_id);
+  // A span that was not recorded has zeros for both ids. One with an id of its own is real.
+  const traceId = decodeBase64Id(asString(value.traceId ?? value.trace_id) ?? '') || undefined;
   const spanId = readId(value.spanId ?? value.span_id);
   if (traceId === undefined || spanId === undefined) return undefined;
   const start = value.startTimeUnixNano ?? value.start_time_unix_nano;

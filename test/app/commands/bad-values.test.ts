@@ -78,6 +78,7 @@ const TABLES: Table[] = [
       timezone,
       'date-order': dateOrder,
       'max-findings': ['many', '--max-findings must be an integer from 1 to 200, but got "many".'],
+      before: ['nothing-here', 'No such file'],
       detail: ['ful', 'did you mean full?'],
       format: ['txt', 'did you mean text?'],
       'max-bytes': maxBytes,

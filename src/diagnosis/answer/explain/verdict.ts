@@ -121,22 +121,22 @@ function join(parts: readonly Part[], extras: number): string {
 
 /** The first suspect, with its first reason that the sentences before it lack. */
 function describeSuspect(
-  { suspects: [first] = [] }: VerdictInput,
+  { suspects: [first] = [], finding }: VerdictInput,
   told: string,
   chars: number,
 ): string | undefined {
   if (first === undefined) return undefined;
   const name = truncateText(first.component, 2 * NAME_CHARS);
-  const why = first.why.slice(0, 2).find((one) => !isTold(one, told));
+  const why = first.why.find((one, i) => (i === 0 || finding?.title.endsWith(one)) && !isTold(one, told));
   if (why === undefined) return `First suspect: ${name}.`;
   const reason = shorten(why, Math.max(chars, GOOD_QUOTE_CHARS));
   return `First suspect: ${reason.startsWith(`${name} `) ? '' : `${name}: `}${reason}.`;
 }
 
-/** Whether a text has most words of a reason, or all of its figures if it has a time and counts. */
+/** Whether a text has most words of a reason, or all but one of its figures if it has a time and counts. */
 export function isTold(reason: string, text: string): boolean {
   const [known, figures] = [new Set(text.match(NUMBER)), reason.match(NUMBER) ?? []];
-  const hasFigures = figures.length >= MIN_FIGURES && figures.every((one) => known.has(one));
+  const hasFigures = figures.length >= MIN_FIGURES && figures.filter((one) => !known.has(one)).length <= 1;
   return hasFigures || toldShare(reason, `${text} new`) >= TOLD_SHARE;
 }
 
@@ -304,7 +304,7 @@ function describeExpected(expected: readonly Change[]): string | false {
   );
 }
 
-function patternAndCulprits({ pattern, culprits }: Finding): string {
+export function patternAndCulprits({ pattern, culprits }: Pick<Finding, 'pattern' | 'culprits'>): string {
   return culprits.length > 0 ? `${pattern} on ${listAndCount(culprits, 3)}` : pattern;
 }
 

@@ -9,17 +9,20 @@ import { listAndCount, truncateText } from '../../../common/shorten.ts';
 import { describeAgent, describeProblem } from '../../../traces/agents/survey-agents.ts';
 import { isSerious } from '../../causes/ranking/conclusions.ts';
 import { LIKELY } from '../../causes/ranking/score.ts';
-import { head as startOf } from '../../changes/shorten-text.ts';
+import { PACKAGE, head as startOf } from '../../changes/shorten-text.ts';
 import { AFTERMATH_MS, SAME_MOMENT_MS, TIMEOUT_MS } from '../../read/time-scales.ts';
 import { placeOf } from '../../records/nodes/evidence.ts';
 import type { ChangeRow, NodeSummary } from '../answer-schema.ts';
 import { commonDay, describeInput, describeNodes } from '../explain/fragments.ts';
 import { fieldName, timeOf } from '../explain/observed.ts';
 import { isTold, toldShare } from '../explain/verdict.ts';
+import { describeComparison } from '../explain/verification.ts';
 import type { Analysis, ChangeEntry, Evidence, Finding } from '../types.ts';
 
 /** In the order of the page. */
 export const SECTIONS = [
+  'compared',
+  'worse',
   'memories',
   'suspects',
   'objects',
@@ -54,6 +57,7 @@ type Row = PageRow & { readonly entry?: ChangeEntry };
 /** The rank of what only a longer page shows. */
 export const LATE = 100;
 const MAX_MINOR_CHANGES = 6;
+const OF_INCIDENT: readonly Section[] = ['suspects', 'before', 'since', 'others'];
 const MAX_OTHER_LINES = 20;
 const MAX_NAMES = 6;
 const EVIDENCE_LINES = 4;
@@ -79,7 +83,7 @@ export function isCalmRun({ episodes, suspects, objects, findings, agent_problem
 /** The ordinary lines of a run without an incident and without an all-clear, if they are few. The fault may be in one. */
 export function fewOtherLines(analysis: Analysis): readonly string[] {
   const { otherLines = [], verdict } = analysis;
-  const isOpen = isCalmRun(analysis) && !verdict.startsWith('No failure');
+  const isOpen = isCalmRun(analysis) && !analysis.verification && !verdict.startsWith('No failure');
   return isOpen && otherLines.length <= MAX_OTHER_LINES ? otherLines : [];
 }
 
@@ -87,13 +91,15 @@ export function sectionTitles(analysis: Analysis): Record<Section, string> {
   const { onset, episodes, suspects } = analysis;
   const time = onset === undefined ? '' : ` ${timeIn(analysis, onset)}`;
   return {
+    compared: 'Compared with the earlier run',
+    worse: 'Worse',
     memories: 'Seen before',
     suspects: suspects?.length ? 'Suspects' : 'Lead',
     objects: 'Objects',
     agents: 'Agents',
     before: `Just before${time}`,
     since: time === '' ? 'Changes' : 'New since',
-    others: episodes.length > 1 ? 'Other episodes' : 'At other times',
+    others: episodes.length > 1 || analysis.verification ? 'Other episodes' : 'At other times',
     findings: 'Findings',
     steady: 'Always there',
     other: 'Other lines',
@@ -137,6 +143,7 @@ export function pageRows(
     steady,
     expected = [],
     warnings = [],
+    verification,
   } = analysis;
   const isCalm = isCalmRun(analysis);
   const problems = objects.map((one) => {
@@ -148,7 +155,20 @@ export function pageRows(
     return `Changed${time}: ${one.object} ${quoteLine(one.change, PROSE_CHARS)}  ${placeText(one)}`;
   });
   const changes = changeRows(analysis, isBrief);
-  return [
+  const rows = [
+    // The verdict has the first row of each list.
+    ...listRows(
+      'compared',
+      (verification?.rows ?? []).map(describeComparison).filter((text) => !verdict.includes(text)),
+      [-0.5, 2],
+      { noun: 'comparison' },
+    ),
+    ...listRows(
+      'worse',
+      (verification?.worse ?? []).map(describeComparison).filter((text) => !verdict.includes(text)),
+      [-0.7, 1],
+      { noun: 'comparison' },
+    ),
     ...listRows('memories', memories.map(describeMemory), [0, 14], { noun: 'memory' }),
     ...suspectRows(analysis),
     ...withEpisodes(analysis, isBrief ? withEvidence(analysis, changes) : changes),
@@ -174,6 +194,13 @@ export function pageRows(
     )
       // How times were read matters only beside an incident.
       .map((row) => (row.text.includes(': timestamps have no ') ? { ...row, rank: row.rank + 15 } : row)),
+  ];
+  if (verification?.outcome !== 'gone' || verification.worse?.length) return rows;
+  // Whatever else this run has is no news, and gets a line each.
+  const others = analysis.episodes.map(({ row }) => row.summary);
+  return [
+    ...rows.map((row) => (OF_INCIDENT.includes(row.section) ? { ...row, rank: row.rank + LATE } : row)),
+    ...listRows('others', isBrief ? others : [], [8, 4], { noun: 'episode' }),
   ];
 }
 
@@ -263,11 +290,7 @@ function changeRows(analysis: Analysis, isBrief: boolean): Row[] {
     const isSince = !(leadMs >= SAME_MOMENT_MS) && (onset === undefined || (row.episode ?? 'E1') === 'E1');
     const isEarly = !isSince && row.episode === 'E1' && !(leadMs > AFTERMATH_MS);
     const section = precursor !== undefined || isEarly ? 'before' : isSince ? 'since' : 'others';
-    const isQuoted =
-      isBrief &&
-      i < KEY_ROWS &&
-      verdict.includes(entry.body.slice(-REMINDER_CHARS)) &&
-      toldShare(entry.body, verdict) === 1;
+    const isQuoted = isBrief && i < KEY_ROWS && verdict.includes(entry.body.replace(PACKAGE, ''));
     // The verdict and the suspect have all its facts.
     if (isQuoted && !row.frame && row.field && suspect && placeText(suspect) === placeText(row)) return [];
     const quote = isQuoted ? startOf(entry.body, REMINDER_CHARS) : isBrief ? entry.brief : row.text;

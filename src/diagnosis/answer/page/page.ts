@@ -46,7 +46,9 @@ export function fitPage(analysis: Analysis, options: PageOptions): Page {
   const { detail, memories = [] } = options;
   const isDefault = detail === 'concise' && options.maxBytes <= PAGE_BYTES.concise;
   const maxBytes =
-    isDefault && isCalmRun(analysis) ? Math.min(options.maxBytes, calmBytes(analysis)) : options.maxBytes;
+    isDefault && isCalmRun(analysis) && !analysis.verification
+      ? Math.min(options.maxBytes, calmBytes(analysis))
+      : options.maxBytes;
   const all = [...pageRows(analysis, memories, isDefault), ...(isDefault ? [] : detailRows(analysis))].sort(
     (a, b) => a.rank - b.rank,
   );

@@ -41,6 +41,7 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
     verdict: quoteLine(analysis.verdict, caps.verdict),
     analysis_id: analysis.analysis_id,
     root: analysis.root,
+    ...capVerification(analysis, caps, omitted),
     ...capState(analysis, caps, omitted),
     episodes: episodes.map(({ row: { finding = '', reaches, metrics, unchanged, ...row }, brief }, i) => ({
       ...row,
@@ -108,6 +109,20 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
     Object.keys(answer).filter((key) => key !== 'findings'),
   );
   return answer;
+}
+
+function capVerification(
+  { verification }: Analysis,
+  caps: SizeCaps,
+  omitted: OmissionList,
+): Pick<AnalysisAnswer, 'verification'> {
+  if (verification === undefined) return {};
+  const [rows, worse] = [verification.rows, verification.worse].map((all = []) =>
+    omitted.head('comparisons', all, 2 * caps.objects),
+  );
+  const capped = { outcome: verification.outcome, rows, worse };
+  dropEmptyLists(capped);
+  return { verification: capped };
 }
 
 function capState(

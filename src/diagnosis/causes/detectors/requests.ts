@@ -116,7 +116,7 @@ function name(timeline: ClusterTimeline, group: Rows, family: Family, own: Rows)
   const lead = maxBy(rows, (row) => telling(row) + row.harm / 2);
   if (lead === undefined) return [];
   const { kind, count, nodes, writers, requests } = lead;
-  const period = spanOf(rows);
+  const period = spanOf(rows.map((row) => ({ ...row, startMs: row.loggedFromMs ?? row.startMs })));
   const affected = distinct(group.flatMap((row) => [...row.nodes, ...row.writers]));
   const evidence = distinct([lead], rows, group).flatMap((row) => {
     const weight = rows.includes(row) ? WEIGHT.key : WEIGHT.supporting;

@@ -1,0 +1,31 @@
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+import { runInShell } from '../documents/shell-blocks.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
+
+const PROGRAM = fileURLToPath(new URL('../../sessions/agents-double-claim/agents.mjs', import.meta.url));
+
+it('records a double claim, verifies its fix, and recalls the fix when the fault returns', {
+  timeout: 120_000,
+}, () => {
+  const cwd = temporaryFolder();
+  const run = (command: string, status = 0) => {
+    const result = runInShell(command, { cwd, env: { DSDEBUG_DB: join(cwd, 'memory.db'), PROGRAM } });
+    expect(result.status, result.stderr).toBe(status);
+    return result.stdout;
+  };
+  for (const [out, flag] of [
+    ['broken', ''],
+    ['fixed', '--fixed'],
+    ['again', ''],
+  ])
+    run(`dsdebug record --port 0 --out ${out} -- "$NODE" "$PROGRAM" ${flag}`);
+  expect(run('dsdebug analyze broken')).toMatch(/^Root cause: .*task-double-claim/);
+  expect(run('dsdebug analyze again --before broken --fail-on critical', 1)).toMatch(/^Still there: /);
+
+  const page = run('dsdebug analyze fixed --before broken --fail-on medium');
+  const [, store] = /^Next, [^:]*: (.*)$/m.exec(page) ?? [];
+  run(store.replace('WHAT YOU CHANGED', 'claim in one step'));
+  expect(run('dsdebug analyze again')).toMatch(/^Seen before\n.*Fix: claim in one step/m);
+});
