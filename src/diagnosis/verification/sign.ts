@@ -58,7 +58,7 @@ const SIGNIFICANT = 3.3;
 /** A rate is reduced if it fell by this factor. Two runs of one fault differ by less. */
 const REDUCTION = 2.5;
 
-export function rateOf({ bad, all }: Tally): number {
+function rateOf({ bad, all }: Tally): number {
   return all > 0 ? bad / all : 0;
 }
 

@@ -238,8 +238,7 @@ export function limitEvents(entries: readonly TimelineEntry[], limit: number): T
     })
     .sort((a, b) => a.distanceMs - b.distanceMs)
     .map(({ entry }) => entry);
-  // A single entry is a logged event, since the finding already has its own start.
-  const logged = limit === 1 ? nearest.filter(({ file }) => file !== undefined) : [];
-  const chosen = new Set([...new Set([...logged, ...beginnings, ...ofFindings, ...nearest])].slice(0, limit));
+
+  const chosen = new Set([...new Set([...beginnings, ...ofFindings, ...nearest])].slice(0, limit));
   return entries.filter((entry) => chosen.has(entry));
 }

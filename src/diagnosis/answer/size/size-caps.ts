@@ -167,7 +167,8 @@ export const REDUCTIONS: SizePolicy<SizeCaps, unknown>['reductions'] = [
   CONCISE_CAPS,
   // The lists that mostly repeat the changes and the suspects go down to one row before those or the nodes are cut.
   { timeline: 3, peers: 2, services: 1, nextSteps: 1, nodeFiles: 1, steady: 3, otherFindings: 1 },
-  { timeline: 1, peers: 1, recommendations: 1, formats: 1, steady: 2, evidence: 3, names: 4 },
+  // A timeline keeps the onset and one logged event, since programs read the fields of both.
+  { timeline: 2, peers: 1, recommendations: 1, formats: 1, steady: 2, evidence: 3, names: 4 },
   { healthyNodes: 1, nodes: 4, warnings: 2 },
   { shrink: 'changes', to: 12 },
   { otherFindings: 0, leads: 3, nodes: 2, prose: 300, quote: 260, brief: 70, names: 3 },
