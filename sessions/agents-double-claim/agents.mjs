@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const isFixed = process.argv.includes('--fixed');
-const tickets = Array.from({ length: 90 }, (_, i) => ({ id: `T-${100 + i}`, owner: undefined }));
+const tickets = Array.from({ length: 96 }, (_, i) => ({ id: `T-${100 + i}`, owner: undefined }));
 
 function log(agent, msg, ticket) {
   process.stdout.write(`${JSON.stringify({ time: new Date(), level: 'info', node: agent, msg, ticket })}\n`);

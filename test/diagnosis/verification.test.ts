@@ -67,6 +67,20 @@ describe('an error in logs', () => {
     );
   });
 
+  it('is still there at another level', async () => {
+    const quiet = Object.fromEntries(
+      Object.entries(broken).map(([name, text]) => [name, text.replaceAll('ERROR', 'INFO')]),
+    );
+    expect((await compare(broken, quiet)).verification.outcome).toBe('still there');
+  });
+
+  it('is not exercised if its work begins and never ends', async () => {
+    const hung = Object.fromEntries(
+      Object.entries(run()).map(([name, text]) => [name, text.replace(/^.*was booked\n/gm, '')]),
+    );
+    expect((await compare(broken, hung)).verification.outcome).toBe('not exercised');
+  });
+
   it('is not exercised by other software', async () => {
     const other = { 'mail.log': log4j(every(1, 0, 600, 'INFO delivered a letter')) };
     expect((await compare(broken, other)).verification.outcome).toBe('not exercised');
@@ -121,6 +135,45 @@ describe('bad requests', () => {
     expect(verification.worse).toContainEqual(
       expect.objectContaining({ what: 'web GET /orders', after: expect.stringContaining('p95 3 s') }),
     );
+  });
+});
+
+describe('spans that fail throughout', () => {
+  /** Two operations in turn. @param fails whether the checkout with some number does */
+  const spans = (fails: (n: number) => boolean, { status = 200, name = 'POST /checkout' } = {}) => {
+    const span = (n: number, own: string, code: number) => ({
+      traceId: (2 * n + own.length).toString(16).padStart(30, 'a') + own.length.toString(16).padStart(2, '0'),
+      spanId: 'b'.repeat(16),
+      name: own,
+      kind: 2,
+      startTimeUnixNano: `${1_790_000_000 + n}000000000`,
+      endTimeUnixNano: `${1_790_000_000 + n}020000000`,
+      attributes: [{ key: 'http.response.status_code', value: { intValue: code } }],
+      status: code >= 500 ? { code: 2, message: 'pool exhausted' } : {},
+    });
+    const all = Array.from({ length: 240 }, (_, n) => [
+      span(n, 'GET /items', 200),
+      span(n, name, fails(n) ? 500 : status),
+    ]).flat();
+    const resource = { attributes: [{ key: 'service.name', value: { stringValue: 'shop' } }] };
+    return { 'traces.json': JSON.stringify({ resourceSpans: [{ resource, scopeSpans: [{ spans: all }] }] }) };
+  };
+  const never = () => false;
+
+  it.each([
+    ['gone', spans(never)],
+    ['still there', spans((n) => n > 120 && n % 3 > 0)],
+    ['not exercised', spans(never, { name: 'GET /help' })],
+    ['not exercised', spans(never, { status: 401 })],
+  ])('are %s', async (outcome, after) => {
+    expect(
+      (
+        await compare(
+          spans((n) => n % 3 > 0),
+          after,
+        )
+      ).verification.outcome,
+    ).toBe(outcome);
   });
 });
 

@@ -72,7 +72,12 @@ async function learnFromAnalysis(
   const { analysis, recognition, asBaseline } = kept;
   const [incident = []] = recognition.incidents;
   const warnings = [...(kept.warnings ?? [])];
-  if (!baseline && expected === undefined && analysis.episodes.length === 0 && analysis.findings.length === 0)
+  if (
+    !baseline &&
+    expected === undefined &&
+    analysis.episodes.length + analysis.findings.length === 0 &&
+    analysis.verification?.outcome !== 'gone'
+  )
     warnings.push(
       `${id} shows no incident, so this memory will hardly be recognized from logs. Give "symptoms", and quote a line in "evidence".`,
     );

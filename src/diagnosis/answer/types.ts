@@ -68,7 +68,7 @@ export interface Analysis
   interrupted: string[];
   /** The ids of the findings that a short answer keeps even at the cost of changes. */
   incidents: string[];
-  /** With `before_paths`: the severities of the findings that the earlier run lacks. */
+  /** With `before_paths`: the severities of what got worse, and of the findings that the earlier run lacks. */
   novel?: Finding['severity'][];
   /** Why the result is partial. The verdict starts with it. */
   unread?: string;

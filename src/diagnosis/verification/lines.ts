@@ -21,6 +21,8 @@ const STEP_CHARS = 50;
 const MIN_STEPS = 5;
 /** With fewer occurrences a sign has no rate of its own within its episode, so its whole run is taken. */
 const MIN_FOR_RATE = 3;
+/** A step that is this much rarer than the others of its work no longer runs. */
+const MIN_FALL = 10;
 const NAME = /[\p{L}\p{N}][\p{L}\p{N}_.-]{0,200}/gu;
 
 /** The wording of each kind of line of a run without the names of its nodes, and a search by that wording. */
@@ -41,7 +43,7 @@ const wordingsOf = memoizeWeakly(({ changeList: { profile } }: ComparedRun) => {
   return { texts, find: templateFinder([...texts], ([, text]) => text) };
 });
 
-/** The kinds of line in a run that are the same as some kinds of another, whatever their ids, versions and hosts. */
+/** The kinds of line in a run that are the same as some kinds of another, whatever their level, ids, versions and hosts. */
 export function kindsLike(kinds: readonly LoggedKind[], from: ComparedRun, run: ComparedRun): LoggedKind[] {
   const codeOf = ({ detail }: LoggedKind): string | undefined => detail.split('code=')[1];
   const families = new Set(kinds.map(({ family }) => family));
@@ -50,7 +52,7 @@ export function kindsLike(kinds: readonly LoggedKind[], from: ComparedRun, run: 
     kinds.flatMap((kind) =>
       wordingsOf(run)
         .find(wordingsOf(from).texts.get(kind) ?? '')
-        .flatMap(([other]) => (other.level === kind.level && codeOf(other) === codeOf(kind) ? other : [])),
+        .flatMap(([other]) => (codeOf(other) === codeOf(kind) ? other : [])),
     ),
   );
 }
@@ -89,12 +91,14 @@ export function complaintCounter(
 }
 
 /**
- * The ordinary line that stands for the work in which something went wrong: the one that most often precedes it in its
- * log, shares its words, or stopped with it.
+ * The ordinary line that stands for the work in which something went wrong: the one that shares its words, most often
+ * precedes it in its log, or stopped with it. Of several with its words, such as a start and an end, the one that is now
+ * rarest counts.
  */
 function stepOf(
   kinds: readonly LoggedKind[],
   earlier: ComparedRun,
+  later: ComparedRun,
   period: Period | undefined,
 ): LoggedKind | undefined {
   const {
@@ -123,18 +127,24 @@ function stepOf(
     ids.has(id) && !ids.has(log[i - 1]?.id ?? id) ? (log[i - 1]?.id ?? []) : [],
   );
   const [counts, words] = [tally(preceding), tellingWords(kinds[0]?.sample.message ?? '')];
-  return maxBy(
-    own.length > 0 ? own : routine,
+  const related = own.filter((kind) =>
+    [...tellingWords(kind.sample.message)].some((word) => words.has(word)),
+  );
+  const countIn = (run: ComparedRun, kind: LoggedKind): number =>
+    counterOf(kindsLike([kind], earlier, run))(WHOLE_RUN);
+  const best = maxBy(
+    related.length > 0 ? related : own.length > 0 ? own : routine,
     (kind) =>
       (kinds.includes(kind) ? 4 : 0) +
       (2 * (counts.get(kind.templateId) ?? 0)) / Math.max(1, preceding.length) +
-      Number([...tellingWords(kind.sample.message)].some((word) => words.has(word))) +
       Number(
         episode?.changes.some(({ change, family }) => change === 'stopped' && family === kind.family) ===
           true,
       ) +
       Math.log10(sumBy(kind.writers, ({ series }) => series.count)) / 10,
   );
+  const keptShare = (kind: LoggedKind): number => countIn(later, kind) / countIn(earlier, kind);
+  return related.find((kind) => best && MIN_FALL * keptShare(kind) < keptShare(best)) ?? best;
 }
 
 /** What went wrong some number of times in each run, and the lines near which it did. */
@@ -154,7 +164,7 @@ export function stepSign(
   earlier: ComparedRun,
   later: ComparedRun,
 ): Sign | [] {
-  const step = stepOf(kinds, earlier, incident);
+  const step = stepOf(kinds, earlier, later, incident);
   const period =
     incident && countEarlier(incident) >= MIN_FOR_RATE && lengthOf(incident) > 0 ? incident : undefined;
   // Time shows nothing if the later run is of other software.

@@ -1,5 +1,6 @@
 /** The operations of two runs: the bad requests of an incident, and the errors, latency and calls of each. */
 
+import type { Severity } from '../../catalog/patterns/categories.ts';
 import { distinct, groupBy, soleItem } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { duration } from '../../common/format-numbers.ts';
@@ -13,12 +14,15 @@ import { matches } from '../../requests/split.ts';
 import { vitalsOf } from '../../requests/status.ts';
 import { largestFirst, medianOf, weightIn } from '../../requests/weights.ts';
 import { workloadOf } from '../../system/names.ts';
+import type { Change } from '../changes/change.ts';
+import { OUTAGE_ERRORS } from '../changes/change.ts';
 import { NO_ROUTE } from '../records/requests/survey-lines.ts';
 import {
   type ComparedRun,
   type ComparisonRow,
   isHigher,
   judge,
+  periodOf,
   type Sign,
   type Tally,
   tallyOf,
@@ -58,9 +62,35 @@ function describeOperation(operation: Operation): string {
   return operation.name === NO_ROUTE ? `requests of ${operation.service}` : nameOf(operation);
 }
 
+/** Requests that are bad in one way: those of a fault, or those that are bad throughout. */
+export type Bad = Pick<BadRequests, 'problem' | 'selectors' | 'amount' | 'startMs'> & {
+  readonly origins: readonly Request[];
+};
+
+/** The bad requests of a change. Undefined if it is not about requests. */
+export function badRequestsOf(
+  { requests, requestLines, sample, selectors = [] }: Change,
+  { surveys }: ComparedRun,
+): Bad | undefined {
+  const group = requests ?? requestLines;
+  if (group === undefined || group.fault) return group?.fault;
+  const all = surveys.flatMap((survey) => survey.requests);
+  const quoted = all.find(
+    ({ file, line, timeMs }) => file === sample.file && line === sample.line && timeMs === sample.timeMs,
+  );
+  const operations = requests?.operations ?? (quoted ? [quoted.operation] : []);
+  const problem = requests?.problem ?? (quoted?.outcome === 'ok' ? undefined : quoted?.outcome);
+  const origins = all.filter(
+    (one) =>
+      operations.includes(one.operation) &&
+      (one.outcome === problem || (problem === 'slow' && requests?.traces.has(one.trace.id ?? ''))),
+  );
+  return problem && { problem, origins, selectors, amount: undefined, startMs: -Infinity };
+}
+
 /** The signs of some bad requests. They are counted where the work came in, since a fix may remove the step that failed. */
 export function requestSigns(
-  fault: BadRequests,
+  fault: Bad,
   period: Period | undefined,
   earlier: ComparedRun,
   later: ComparedRun,
@@ -77,7 +107,10 @@ export function requestSigns(
     .flatMap(([operation, origins]): Sign | [] => {
       const { isBad, word } = testOf(fault, origins, visitsTo(operation, earlier));
       const counter = (run: ComparedRun): ((period: Period) => Tally) => {
-        const all = visitsTo(operation, run).filter(isInSegment);
+        const asked = visitsTo(operation, run).filter(isInSegment);
+        // If most are turned away, only the others can show the fault.
+        const admitted = asked.filter((one) => one.outcome !== 'rejected' || isBad(one));
+        const all = 2 * admitted.length < asked.length ? admitted : asked;
         const bad = all.filter(isBad);
         const count = (some: readonly Request[], within: Period): number =>
           Math.round(sumBy(some, (one) => weightIn(within, one)));
@@ -91,14 +124,14 @@ export function requestSigns(
         what: describeOperation(operation) + where,
         before: describe(during) + (usual.bad > 0 ? ` (usually ${usual.bad} of ${usual.all})` : ''),
         after: describe(after),
-        ...judge(tallies, 'request'),
+        ...judge(tallies, 'request', !isRefusal(fault.problem)),
       };
     });
 }
 
 /** Whether a visit of any run is bad as those of a fault were, and the words for that. */
 function testOf(
-  { problem, amount, startMs }: BadRequests,
+  { problem, amount, startMs }: Bad,
   origins: readonly Request[],
   all: readonly Request[],
 ): { isBad: (visit: Request) => boolean; word: string } {
@@ -140,6 +173,7 @@ function testOf(
 
 interface Figures {
   readonly failures: Tally;
+  readonly rejections: Tally;
   readonly durations: number[];
   readonly p50Ms: number;
   readonly p95Ms: number;
@@ -149,11 +183,12 @@ interface Figures {
 
 function figuresOf(all: readonly Request[], period: Period): Figures {
   const visits = all.filter((one) => weightIn(period, one) > 0);
-  const { requests, failed, p50Ms, p95Ms } = vitalsOf(visits, period);
+  const { requests, failed, rejected, p50Ms, p95Ms } = vitalsOf(visits, period);
   // A request that fails ends early.
   const done = visits.filter(({ outcome }) => outcome === 'ok');
   return {
     failures: { bad: Math.round(failed), all: Math.round(requests) },
+    rejections: { bad: Math.round(rejected), all: Math.round(requests) },
     durations: visits.flatMap(({ durationMs }) => (durationMs >= 0 ? durationMs : [])),
     p50Ms,
     p95Ms,
@@ -161,9 +196,10 @@ function figuresOf(all: readonly Request[], period: Period): Figures {
   };
 }
 
-function describeFigures({ failures: { bad, all }, p50Ms, p95Ms, calls }: Figures): string {
+function describeFigures({ failures: { bad, all }, rejections, p50Ms, p95Ms, calls }: Figures): string {
   return [
     `${bad} of ${all} failed`,
+    rejections.bad > 0 && `${rejections.bad} rejected`,
     p50Ms >= 0 && `p50 ${duration(p50Ms)}, p95 ${duration(p95Ms)}`,
     calls > 0 && `calls per request ${Number(calls.toFixed(1))}`,
   ]
@@ -171,9 +207,11 @@ function describeFigures({ failures: { bad, all }, p50Ms, p95Ms, calls }: Figure
     .join(', ');
 }
 
-/** Each tells whether the first figures are worse than the second: by failures, by time and by calls. */
+/** Each tells whether the first figures are worse than the second: by failures, by rejections, by time and by calls. */
 const MEASURES: readonly ((a: Figures, b: Figures) => boolean)[] = [
   (a, b) => isHigher(a.failures, b.failures),
+  // Work that failed before may rightly be rejected now.
+  (a, b) => isHigher(a.rejections, { ...b.rejections, bad: b.rejections.bad + b.failures.bad }),
   (a, b) =>
     areMany(a, b) &&
     (a.p50Ms >= slowFrom(b.p50Ms, DIFFERENT.latency) ||
@@ -181,6 +219,10 @@ const MEASURES: readonly ((a: Figures, b: Figures) => boolean)[] = [
     rankSum(b.durations, a.durations).z >= DIFFERENT.z,
   (a, b) => areMany(a, b) && a.calls >= Math.max(b.calls + 1, DIFFERENT.calls * b.calls),
 ];
+
+function severityOf({ failures }: Figures, earlier: Figures): Severity {
+  return isHigher(failures, earlier.failures) && failures.bad >= OUTAGE_ERRORS ? 'high' : 'medium';
+}
 
 function areMany(a: Figures, b: Figures): boolean {
   return Math.min(a.durations.length, b.durations.length) >= MIN_REQUESTS;
@@ -209,6 +251,11 @@ export function compareOperations(
       const old = visitsTo(operation, earlier);
       const [during, whole] = [figuresOf(old, period ?? WHOLE_RUN), figuresOf(old, WHOLE_RUN)];
       const after = figuresOf(all.filter(isServed), WHOLE_RUN);
+      // An incident that fills a part of this run too is no improvement.
+      const isRecurring = later.episodes.some((one) => {
+        const part = figuresOf(all.filter(isServed), periodOf(one, later) ?? WHOLE_RUN);
+        return part.failures.all > 0 && !MEASURES.some((isWorse) => isWorse(during, part));
+      });
       const row = (figures: Figures): ComparisonRow => ({
         what: describeOperation(operation),
         before: describeFigures(figures),
@@ -219,8 +266,10 @@ export function compareOperations(
           (isWorse) => isWorse(after, whole) && (!areMany(after, during) || isWorse(after, during)),
         )
       )
-        return { isWorse: true, row: row(whole) };
-      return MEASURES.some((isWorse) => isWorse(during, after)) ? { isWorse: false, row: row(during) } : [];
+        return { isWorse: true, row: { ...row(whole), severity: severityOf(after, whole) } };
+      return MEASURES.some((isWorse) => isWorse(during, after)) && !isRecurring
+        ? { isWorse: false, row: row(during) }
+        : [];
     });
   const rowsIf = (wanted: boolean): ComparisonRow[] =>
     rows.flatMap((one) => (one.isWorse === wanted ? one.row : []));

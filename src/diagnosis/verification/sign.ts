@@ -1,5 +1,6 @@
 /** One sign of an incident, counted in the run that had it and in a later one, and what the counts show. */
 
+import type { Severity } from '../../catalog/patterns/categories.ts';
 import { maxBy } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
 import { counted } from '../../common/plural.ts';
@@ -38,6 +39,8 @@ export interface ComparisonRow {
   readonly what: string;
   readonly before: string;
   readonly after: string;
+  /** For something that got worse: the harm that it shows. */
+  readonly severity?: Severity;
 }
 
 export interface Sign extends ComparisonRow {
@@ -71,13 +74,17 @@ export function isHigher(a: Tally, b: Tally): boolean {
   return excessOf(a, b) >= SIGNIFICANT;
 }
 
-/** @param unit the noun for what `all` counts */
+/**
+ * @param unit the noun for what `all` counts
+ * @param isTail whether any run has a few, as it has slow requests
+ */
 export function judge(
   { during, usual, after }: Tallies,
   unit: string,
+  isTail: boolean = false,
 ): Pick<Sign, 'outcome' | 'needed' | 'isRare'> {
   const needed = Math.ceil(MIN_EXPECTED / (rateOf(during) - rateOf(usual)));
-  const isBack = after.bad === 0 || (usual.bad > 0 && !isHigher(after, usual));
+  const isBack = after.bad === 0 || ((usual.bad > 0 || (isTail && usual.all > 0)) && !isHigher(after, usual));
   if (isBack && after.all >= needed && (after.bad === 0 || isHigher(during, after)))
     return { outcome: 'gone' };
   if (isBack && 2 * rateOf(after) < rateOf(during) + rateOf(usual))

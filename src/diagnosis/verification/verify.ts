@@ -11,14 +11,14 @@ import { describeObject, type Fault } from '../../system/objects/find-problems.t
 import { isSerious } from '../causes/ranking/conclusions.ts';
 import type { Ranked } from '../causes/ranking/ranked.ts';
 import { compareRuns } from '../changes/baseline/compare-runs.ts';
-import { type Change, isComplaint, isError } from '../changes/change.ts';
+import { type Change, isComplaint, isError, OUTAGE_ERRORS } from '../changes/change.ts';
 import { parseKeptSample, quoteBriefly } from '../changes/record-text.ts';
 import { shorten } from '../changes/shorten-text.ts';
 import { keyLinesOf, steadyByImportance, unlike } from '../episodes/choose-lines.ts';
 import { MIN_FIT, standsOut } from '../episodes/episode.ts';
 import type { Symptom } from '../episodes/symptom.ts';
 import { complaintCounter, kindsLike, kindsOf, lineSign, QUOTE_CHARS, stepSign } from './lines.ts';
-import { compareOperations, requestSigns } from './operations.ts';
+import { badRequestsOf, compareOperations, requestSigns } from './operations.ts';
 import {
   type ComparedRun,
   type ComparisonRow,
@@ -69,11 +69,12 @@ export function verify(earlier: ComparedRun, later: ComparedRun, symptom: Sympto
               what: describeObject(fault),
               before: earlier.state ? 'no problem' : 'not listed',
               after: fault.text,
+              severity: 'high' as const,
             },
       ),
       ...operations.worse,
       ...newComplaints(earlier, later),
-      ...durations.worse,
+      ...durations.worse.map((row) => ({ ...row, severity: 'medium' as const })),
     ],
     novel,
   };
@@ -117,13 +118,19 @@ function signsOf(
     finding.lead.candidate.message.id !== 'requests';
   const cause = isCause ? [findingSign(finding, earlier, later)].flat() : [];
   const ofChange = (change: Change): Sign | Sign[] => {
-    const fault = (change.requests ?? change.requestLines)?.fault;
+    const fault = badRequestsOf(change, earlier);
     if (fault) return requestSigns(fault, period, earlier, later);
     return change.family !== undefined && change.change !== 'value' && isComplaint(change)
       ? lineSign(change, period, earlier, later)
       : changeSign(change, earlier, later);
   };
-  if (episode && (standsOut(episode) || episode.fitsSymptom || !isCause)) {
+  // A harmless episode that the cause does not explain is not the incident.
+  const isAside =
+    isCause &&
+    episode?.harm === 'low' &&
+    (earlier.ranking.names.get(episode) !== finding || !standsOut(episode)) &&
+    !episode.fitsSymptom;
+  if (episode && !isAside) {
     const faults = episode.changes.filter(({ requests, requestLines }) => (requests ?? requestLines)?.fault);
     const key = episode.first.requests?.fault
       ? [episode.first, ...faults]
@@ -143,7 +150,15 @@ function signsOf(
     symptom,
   ).filter(isComplaint);
   const asked = errors.filter((one) => symptom.fit(one) >= MIN_FIT);
-  return unlike(asked.length > 0 ? asked : errors.filter(isError), MAX_LINES).flatMap(ofChange);
+  const chosen = asked.length > 0 ? asked : errors.filter(isError);
+  // Requests count the work better than lines do.
+  return unlike(
+    distinct(
+      chosen.filter(({ requests }) => requests),
+      chosen,
+    ),
+    MAX_LINES,
+  ).flatMap(ofChange);
 }
 
 /** A count that has no times. It is given for the whole run only. */
@@ -281,7 +296,14 @@ function newComplaints(earlier: ComparedRun, later: ComparedRun): ComparisonRow[
   return rows
     .sort((a, b) => Number(isError(b.change)) - Number(isError(a.change)) || b.count - a.count)
     .slice(0, MAX_NEW_LINES)
-    .map(({ change: { nodes, sample }, count }) => ({
+
+    .map(({ change, change: { nodes, sample }, count }) => ({
+      severity:
+        change.severity === 'fatal' || (isError(change) && count >= OUTAGE_ERRORS)
+          ? 'high'
+          : isError(change)
+            ? 'medium'
+            : 'low',
       what: `${nodes[0]} "${quoteBriefly(sample, QUOTE_CHARS)}" (${sample.file}:${sample.line})`,
       before: 'never',
       after: counted(count, 'time'),

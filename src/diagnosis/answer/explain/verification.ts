@@ -81,7 +81,7 @@ export function withVerification(
     verification: { outcome, rows, worse: worseRows },
     next_steps: [...steps, ...(analysis.next_steps ?? [])],
     warnings,
-    novel: novel.map(({ severity }) => severity),
+    novel: [...novel, ...verification.worse].flatMap(({ severity }) => severity ?? []),
   };
 }
 
@@ -100,6 +100,7 @@ function storeFix(
         /\.? Fix:/,
         '. Fix:',
       ),
+      status: 'confirmed',
       outcome: 'resolved',
       links: [{ to: id }],
     },
