@@ -189,3 +189,31 @@ describe('jaeger with only api/v3', () => {
     });
   });
 });
+
+describe('a trace with a warning', () => {
+  const CUT = 'trace has more than 2 spans, showing first 2 spans only';
+
+  it.each([
+    [{ warnings: [CUT] }, 1],
+    [{ tags: [{ key: '@jaeger@warnings', value: CUT }] }, 1],
+    [{ warnings: ['clock skew adjustment disabled'] }, 0],
+    [{ tags: [{ key: 'note', value: CUT }] }, 0],
+  ])('%j has %i gaps', async (extra, gaps) => {
+    const { config } = await jaegerWith([trace('a1', [10, 20], extra)]);
+    const { files, missing } = await drain(jaegerSource, config, request);
+    expect([files['api.jsonl'].length, missing.length]).toEqual([2, gaps]);
+  });
+
+  it('is incomplete when it is fetched by id through api/v3', async () => {
+    const value = { arrayValue: { values: [{ stringValue: CUT }] } };
+    const more = { attributes: [{ key: '@jaeger@warnings', value }] };
+    const traceId = 'ab'.repeat(16);
+    const result = otlpTrace(traceId, [{ startMs: sinceMs, more }]);
+    const server = await serve(({ url }) =>
+      url.pathname.endsWith('/services') ? { services: [] } : { result },
+    );
+    onTestFinished(() => server.close());
+    const { missing } = await drain(jaegerSource, { address: server.url }, { ...request, traceId });
+    expect(missing).toMatchObject([{ why: expect.stringContaining('max_trace_size') }]);
+  });
+});

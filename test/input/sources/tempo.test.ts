@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { tempoSource } from '../../../src/input/sources/kinds/tempo.ts';
 import { analyze, fetchFrom, runTool } from '../../servers/support/run.ts';
 import { drain } from './harness.ts';
@@ -129,5 +129,52 @@ describe('tempo', () => {
     expect(errors.records).toMatchObject([{ node: 'web', text: expect.stringContaining('failed') }]);
     const traced = await runTool('reconstruct_trace', { paths: [path], trace_id: idOf(150) });
     expect(JSON.stringify(traced)).toContain('pool exhausted');
+  });
+});
+
+describe('the last seconds before now', () => {
+  const steady = many(120, (i) => [{ startMs: sinceMs + 500 + i * 1000 }]);
+  const untilMs = sinceMs + 120_000;
+
+  async function fetchAt(nowMs: number, options = {}, fromMs = sinceMs) {
+    vi.useFakeTimers({ toFake: ['Date'], now: nowMs });
+    onTestFinished(() => void vi.useRealTimers());
+    // Moves the range of a search as Tempo 3 does.
+    const { url } = await tempo(steady, ({ url: { pathname, searchParams } }) => {
+      const cutoff = nowMs / 1000 - 30;
+      if (pathname !== '/api/search' || Number(searchParams.get('end')) <= cutoff) return;
+      searchParams.set('end', `${cutoff}`);
+      if (Number(searchParams.get('start')) >= cutoff) searchParams.set('start', `${cutoff - 870}`);
+    });
+    const config = { address: url, options: { limit: '20', ...options } };
+    const { files, missing } = await drain(tempoSource, config, { sinceMs: fromMs, untilMs });
+    const lines = files['api.jsonl'] ?? [];
+    expect(new Set(lines).size).toBe(lines.length);
+    return { traces: lines.length, missing };
+  }
+
+  it('are reported as missing', async () => {
+    expect(await fetchAt(untilMs)).toMatchObject({
+      traces: 88,
+      missing: [{ what: 'traces from 2026-11-02T10:01:28.000Z on' }],
+    });
+  });
+
+  it('are reported if they are the whole window', async () => {
+    expect(await fetchAt(untilMs, {}, untilMs - 10_000)).toMatchObject({ traces: 0, missing: [{}] });
+  });
+
+  it('are no gap in a window that ended earlier', async () => {
+    expect(await fetchAt(untilMs + 40_000)).toEqual({ traces: 120, missing: [] });
+  });
+
+  it('give no trace twice if the option is wrong', async () => {
+    const { traces, missing } = await fetchAt(untilMs, { cutoff: '0' });
+    expect(traces).toBe(90);
+    expect(missing[0].why).toContain('traces of an earlier time');
+  });
+
+  it('must be a number', async () => {
+    await expect(fetchAt(untilMs, { cutoff: '30s' })).rejects.toThrow('cutoff=30');
   });
 });

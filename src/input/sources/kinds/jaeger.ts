@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { distinct, groupBy } from '../../../common/collections.ts';
 import { membersOf, objectsIn, parseJson } from '../../../common/json.ts';
 import { UserError } from '../../../common/user-error.ts';
+import type { Missing } from '../../captures/entry.ts';
 import { endpointOf, standardVariables } from '../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest } from '../http.ts';
 import {
@@ -17,7 +18,7 @@ import {
   UnknownName,
   type Window,
 } from '../source.ts';
-import { formatUs, spansOfJaeger, spansOfOtlp, toHex } from './span-lines.ts';
+import { formatUs, type Span, spansOfJaeger, spansOfOtlp, toHex } from './span-lines.ts';
 import { type Found, type Loaded, pageOfTrace, parseLimit, searchWindow } from './trace-search.ts';
 
 /** Some storage backends index milliseconds. */
@@ -40,6 +41,8 @@ const V3_NAMES: Readonly<Record<string, readonly string[]>> = {
   maxDuration: ['durationMax', 'duration_max'],
   tags: ['attributes'],
 };
+/** The warning of a query service with `max_trace_size`. Its other warnings, as on clock skew, lose nothing. */
+const CUT_WARNING = /trace has more than (\d{1,12}) spans/;
 
 const namesSchema = z.array(z.string()).nullable();
 const servicesSchema = z.union([
@@ -86,8 +89,10 @@ class Jaeger implements Source {
     // Many releases ignore tags in `api/v3`. Those that have no other API do not.
     const known = await this.#connect(filters.tags ? ['/api', '/api/v3'] : undefined);
     const { traceId } = request;
-    if (traceId)
-      return yield pageOfTrace(traceId, await this.#read({ path: `/traces/${toHex(traceId) ?? 0}` }));
+    if (traceId) {
+      const { spans, missing } = await this.#read({ path: `/traces/${toHex(traceId) ?? 0}` });
+      return yield pageOfTrace(traceId, { spans, missing: [...missing, ...findCut(traceId, spans)] });
+    }
     const searches = chooseServices(services, known).map((service) => ({
       what: `traces of ${service}`,
       run: (fromUs: number, toUs: number, limit: number) =>
@@ -157,7 +162,7 @@ class Jaeger implements Source {
     const hits = [...groupBy(spans, ({ traceId }) => traceId)].map(([id, own]) => ({
       id,
       startUs: own.reduce((us, { startUs }) => Math.min(us, startUs), Infinity),
-      load: () => ({ spans: own, missing: [] }),
+      load: () => ({ spans: own, missing: findCut(id, own) }),
     }));
     return { hits, missing };
   }
@@ -183,6 +188,18 @@ class Jaeger implements Source {
         })),
     };
   }
+}
+
+/** The warning is an attribute of one span, or in the old API among its `warnings`. */
+function findCut(id: string, spans: readonly Span[]): Missing[] {
+  for (const { record } of spans) {
+    const marked = objectsIn(record.attributes ?? record.tags).find(({ key }) => key === '@jaeger@warnings');
+    const kept = CUT_WARNING.exec(JSON.stringify([record.warnings, marked?.value]))?.[1];
+    if (kept === undefined) continue;
+    const why = `Jaeger cut the trace after ${kept} spans. Raise max_trace_size of its query service.`;
+    return [{ what: `spans of trace ${id}`, why }];
+  }
+  return [];
 }
 
 function parseSelector(selector: string): { services: string[]; filters: Filters } {

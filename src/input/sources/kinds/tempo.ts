@@ -2,17 +2,35 @@
 
 import * as z from 'zod';
 import { distinct } from '../../../common/collections.ts';
+import { iso } from '../../../common/iso.ts';
 import { elementsOf, membersOf, objectsIn } from '../../../common/json.ts';
 import { UserError } from '../../../common/user-error.ts';
+import type { Missing } from '../../captures/entry.ts';
 import { endpointOf, standardVariables } from '../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest, ResponseTooLarge } from '../http.ts';
-import { type Source, type SourceKind, UnknownName, type Window } from '../source.ts';
+import {
+  type FetchRequest,
+  type Page,
+  type Source,
+  type SourceKind,
+  UnknownName,
+  type Window,
+} from '../source.ts';
 import { formatUs, spansOfOtlp, toHex, toMicros } from './span-lines.ts';
-import { type Found, type Loaded, pageOfTrace, parseLimit, searchWindow } from './trace-search.ts';
+import {
+  type Found,
+  type Loaded,
+  pageOfTrace,
+  parseLimit,
+  searchWindow,
+  type TraceStore,
+} from './trace-search.ts';
 
 const SECOND_US = 1_000_000;
 /** A trace is sought this far around its start, which spares Tempo most of its blocks. */
 const AROUND_US = 3600 * SECOND_US;
+/** Allows for the server's clock, and for its rounding to seconds. */
+const SLACK_S = 2;
 const DESCRIBED = { tags: 10, values: 300 };
 const FIRST_TAGS = ['resource.service.name', 'name', 'status'];
 /** Tells where a span ran or how it ended. */
@@ -34,10 +52,11 @@ export const tempoSource: SourceKind = {
     'TraceQL (none: all traces), such as { resource.service.name = "checkout" && status = error }.',
   emptyHelp:
     "Check the names and their scopes (resource., span.), and that the window lies within Tempo's retention.",
-  options: ['tenant', 'limit'],
+  options: ['tenant', 'limit', 'cutoff'],
   hasTraceIds: true,
   open(config, context): Source {
     const limit = parseLimit(config.options.limit ?? '200');
+    const cutoffS = parseCutoff(config.options.cutoff ?? '30');
     const endpoint = endpointOf(config, context.env, [standardVariables('TEMPO', context.env)], {
       'x-scope-orgid': config.options.tenant,
     });
@@ -52,12 +71,48 @@ export const tempoSource: SourceKind = {
         if (traceId) return yield pageOfTrace(traceId, await loadTrace(http, traceId));
         const q = queryOf(selector);
         const run = (fromUs: number, toUs: number, most: number) => search(http, q, fromUs, toUs, most);
-        yield* searchWindow({ limit, unitUs: SECOND_US, searches: [{ what: 'traces', run }] }, request);
+        const store = { limit, unitUs: SECOND_US, searches: [{ what: 'traces', run }] };
+        yield* searchBeforeCutoff(store, request, cutoffS);
       },
       describe: (request) => describeTags(http, request),
     };
   },
 };
+
+function parseCutoff(given: string): number {
+  if (given !== '' && Number.isInteger(Number(given)) && Number(given) >= 0) return Number(given);
+  throw new UserError(
+    'The option "cutoff" must be a whole number of seconds, such as cutoff=30 or cutoff=0.',
+  );
+}
+
+/**
+ * Tempo 3 ends every search at its `query_end_cutoff` before now, and answers one that starts later with the traces
+ * of the last 15 minutes. So that time is not searched, and is reported as missing.
+ */
+async function* searchBeforeCutoff(
+  store: TraceStore,
+  request: FetchRequest,
+  cutoffS: number,
+): AsyncGenerator<Page> {
+  const searchableMs = (Math.floor(Date.now() / 1000) - cutoffS - SLACK_S) * 1000;
+  if (cutoffS === 0 || request.untilMs <= searchableMs) return yield* searchWindow(store, request);
+  const untilMs = Math.max(request.sinceMs, searchableMs);
+  for await (const page of searchWindow(store, { ...request, untilMs })) {
+    if (!page.isLast) yield page;
+    else return yield { ...page, missing: [...(page.missing ?? []), recentGap(untilMs, cutoffS)] };
+  }
+  // A search that stopped at the record limit has not reached the cutoff.
+  if (untilMs === request.sinceMs)
+    yield { entries: [], cursor: {}, isLast: true, missing: [recentGap(untilMs, cutoffS)] };
+}
+
+function recentGap(fromMs: number, cutoffS: number): Missing {
+  return {
+    what: `traces from ${iso(fromMs)} on`,
+    why: `Tempo 3 does not search the last ${cutoffS} s. Fetch that time again later; for an earlier Tempo, give the source the option cutoff=0.`,
+  };
+}
 
 function queryOf(selector: string): string {
   if (selector === '' || selector.includes('{')) return selector || '{}';
@@ -83,17 +138,26 @@ async function search(
       "The answer is not that of a Tempo search. Check that the source's URL is Tempo's HTTP address, usually on port 3200.",
     );
   const { traces, metrics } = answer.data;
-  const hits = traces.map(({ traceID, startTimeUnixNano, durationMs }) => {
+  const found = traces.map(({ traceID, startTimeUnixNano, durationMs }) => {
     const [id, startUs] = [toHex(traceID) ?? traceID, toMicros(startTimeUnixNano) || fromUs];
-    const range = rangeOf(startUs - AROUND_US, startUs + durationMs * 1000 + AROUND_US);
-    return { id, startUs, load: () => loadTrace(http, id, range) };
+    const endUs = startUs + durationMs * 1000;
+    const range = rangeOf(startUs - AROUND_US, endUs + AROUND_US);
+    return { id, startUs, endUs, load: () => loadTrace(http, id, range) };
   });
-  const gap = {
-    what: `some traces from ${formatUs(fromUs)} to ${formatUs(toUs)}`,
-    why: `Tempo finished ${metrics.completedJobs} of the ${metrics.totalJobs} jobs of the search.`,
-  };
+  const what = `some traces from ${formatUs(fromUs)} to ${formatUs(toUs)}`;
+  // A trace that ended earlier was written with an earlier part of the window.
+  const hits = found.filter(({ endUs }) => endUs >= Number(query.start) * SECOND_US - SECOND_US);
+  if (hits.length < found.length) {
+    const why =
+      'Tempo answered with traces of an earlier time. Fetch again later, and set the option "cutoff" to the seconds of its query_end_cutoff.';
+    return { hits, missing: [{ what, why }] };
+  }
+  const why = `Tempo finished ${metrics.completedJobs} of the ${metrics.totalJobs} jobs of the search.`;
   // A search that reaches its limit leaves jobs undone too.
-  return { hits, missing: hits.length < limit && metrics.completedJobs < metrics.totalJobs ? [gap] : [] };
+  return {
+    hits,
+    missing: hits.length < limit && metrics.completedJobs < metrics.totalJobs ? [{ what, why }] : [],
+  };
 }
 
 /** Only the second version of the API, which older servers lack, says whether a trace is whole. */
