@@ -15,7 +15,7 @@ export const fetchTelemetryInput = z.strictObject({
     .string()
     .min(1)
     .max(300)
-    .describe('A namespace, table or index, or a trace id')
+    .describe('A namespace, table, index, data source or trace id')
     .optional()
     .register(flag, { value: 'NAME' }),
   since: z

@@ -1,3 +1,4 @@
+import { counted } from '../../common/plural.ts';
 import { errorMessage } from '../../common/problems.ts';
 import { maskSecrets, removeSecrets } from '../../common/safety/mask-secrets.ts';
 import { UserError } from '../../common/user-error.ts';
@@ -8,9 +9,12 @@ const CHECK_TIMEOUT_MS = 15_000;
 
 /** A source that is open for one call. */
 export interface Connection {
-  kind: SourceKind;
+  /** With the signal and selector language of the source's delegate, once it has one. */
+  readonly kind: SourceKind;
   source: Source;
   receivedBytes: number;
+  /** Says that the server limited the rate of requests, which may be why a call ran out of time. */
+  rateLimit?: string;
   /** What the source has registered with `identify`. */
   identity: Set<string>;
   /** Removes the source's credentials, and anything else that looks like a secret, from a message. */
@@ -26,8 +30,12 @@ export async function connect(
   const kind = await loadKind(config);
   const secrets: string[] = [];
   const identity = new Set<string>();
+  let refusals = 0;
   const connection: Connection = {
-    kind,
+    get kind(): SourceKind {
+      const { signal, selectorHelp, emptyHelp, widen } = connection.source.delegate ?? kind;
+      return { ...kind, signal, selectorHelp, emptyHelp, ...(widen && { widen }) };
+    },
     identity,
     receivedBytes: 0,
     scrub: (text) => maskSecrets(removeSecrets(text, secrets)),
@@ -36,6 +44,10 @@ export async function connect(
       signal,
       onBytes(bytes) {
         connection.receivedBytes += bytes;
+      },
+      onRateLimit(pauseMs) {
+        const pause = pauseMs > 0 ? `at least ${Math.ceil(pauseMs / 1000)} s` : 'a while';
+        connection.rateLimit = `the server's rate limit refused ${counted(++refusals, 'request')} (HTTP 429); wait ${pause} before the next call`;
       },
       addSecret: (secret) => void secrets.push(secret),
       identify: (part) => void identity.add(part),
@@ -58,7 +70,8 @@ export async function checkSource(
   } catch (error) {
     const said = errorMessage(error);
     const isLate = signal.aborted && !(error instanceof UserError);
-    const problem = isLate ? `no answer within ${CHECK_TIMEOUT_MS / 1000} s; check its address` : said;
+    const late = connection?.rateLimit ?? `no answer within ${CHECK_TIMEOUT_MS / 1000} s; check its address`;
+    const problem = isLate ? late : said;
     return { ok: false, text: `${label}: ${(connection?.scrub ?? maskSecrets)(problem)}` };
   }
 }

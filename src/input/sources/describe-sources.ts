@@ -1,5 +1,6 @@
 /** The answer to `describe`: what each source holds, and the call that fetches it. */
 
+import type { NextStep } from '../../common/answer-fields.ts';
 import { iso } from '../../common/iso.ts';
 import { errorMessage } from '../../common/problems.ts';
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
@@ -39,16 +40,18 @@ export async function describeSources(
   ];
   const { since, until, selector: given } = asked;
   const steps = described.flatMap(
-    ({ config, kind, selector = given, scope = asked.scope, newestMs = Infinity }) =>
-      newestMs < Date.parse(since)
-        ? []
-        : {
-            tool: 'fetch_telemetry',
-            arguments: { source: config.name, since, until, selector, scope },
-            why: `fetch these ${kind.signal}`,
-          },
+    ({ config, kind, selector = given, scope = asked.scope, newestMs = Infinity, nextScopes }) => {
+      const step = (more: object, why: string): NextStep => ({
+        tool: 'fetch_telemetry',
+        arguments: { source: config.name, since, until, ...more },
+        why,
+      });
+      if (nextScopes)
+        return nextScopes.map((next) => step({ describe: true, scope: next }, `describe this ${kind.scope}`));
+      return newestMs < Date.parse(since) ? [] : step({ selector, scope }, `fetch these ${kind.signal}`);
+    },
   );
-  const isStale = steps.length < described.length;
+  const isStale = described.some(({ newestMs = Infinity }) => newestMs < Date.parse(since));
   return fitToSize(MAX_BYTES, {
     caps: CAPS,
     reductions: [
@@ -83,15 +86,16 @@ async function ask(
   let connection: Connection | undefined;
   try {
     connection = await connect(config, process.env, signal);
+    const description = await describeSource(connection, requestOf(asked, connection.kind));
     const { kind, scrub } = connection;
-    const description = await describeSource(connection, requestOf(asked, kind));
     return { ...description, warnings: description.warnings?.map(scrub) ?? [], config, kind };
   } catch (error) {
     const hints =
       connection && error instanceof UnknownName
         ? await suggestNames(connection, requestOf(asked, connection.kind))
         : [];
-    const why = signal.aborted ? 'It did not answer in time; try a shorter window.' : errorMessage(error);
+    const advice = connection?.rateLimit ?? 'try a shorter window';
+    const why = signal.aborted ? `It did not answer in time; ${advice}.` : errorMessage(error);
     return [`${config.name}:`, (connection?.scrub ?? maskSecrets)(why), ...hints].join(' ');
   }
 }

@@ -3,8 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { errorCode } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { Endpoint } from './http.ts';
-import type { Environment, SourceConfig } from './source.ts';
+import type { Endpoint, Environment, SourceConfig } from './source.ts';
 
 /** What the variables of one product say. `url` is the server that they were set for, or empty. */
 export interface Variables extends Endpoint {
@@ -33,11 +32,12 @@ export function standardVariables(prefix: string, env: Environment): Variables {
  * @throws UserError if an option names a variable or a file that is missing
  */
 export function endpointOf(
-  { kind, address, options, rivals = [] }: SourceConfig,
+  { kind, address, options, rivals = [], endpoint }: SourceConfig,
   env: Environment,
   products: readonly [Variables, ...Variables[]],
   headers: Endpoint['headers'] = {},
 ): Endpoint {
+  if (endpoint) return { ...endpoint, headers: { ...endpoint.headers, ...withValues(headers) } };
   const url = address || (products.find((one) => one.url)?.url ?? '');
   const hasLogin = (one: Variables): boolean => Boolean(one.user || one.token || one.tokenFile);
   const unclaimed = products.filter((one) => !one.url && !rivals.includes(one.kind ?? kind));

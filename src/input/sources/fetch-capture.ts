@@ -125,12 +125,13 @@ export function stopSignal({ signal, deadlineMs }: Pick<FetchContext, 'signal' |
 }
 
 async function storePages(
-  { kind, source, scrub, identity }: Connection,
+  connection: Connection,
   writer: CaptureWriter,
   notes: Notes,
   { asked, maxRecords, earlier }: FetchJob,
   { settings, signal, onProgress }: FetchContext,
 ): Promise<Cut | undefined> {
+  const { kind, source, scrub, identity } = connection;
   const maxBytes = settings.limitBytes / 2;
   const lastRecord = writer.records + maxRecords;
   const pages = source.fetch({
@@ -138,9 +139,10 @@ async function storePages(
     maxRecords,
     ...(notes.cursor && { cursor: notes.cursor }),
   });
-  const stopped = (): Cut => ({
-    why: signal?.reason === OUT_OF_TIME ? OUT_OF_TIME : 'the fetch was canceled',
-  });
+  const stopped = (): Cut => {
+    const why = signal?.reason === OUT_OF_TIME ? OUT_OF_TIME : 'the fetch was canceled';
+    return { why: connection.rateLimit ? `${why} after ${connection.rateLimit}` : why };
+  };
   let isWriting = false;
   try {
     for await (const page of pages) {
@@ -226,14 +228,14 @@ function buildManifest(
 
 function nothingFetched(
   { config, asked }: FetchJob,
-  { kind }: Connection,
+  { kind, rateLimit }: Connection,
   notes: Notes,
   hints: readonly string[],
   cut?: Cut,
 ): UserError {
   if (cut)
     return new UserError(
-      `Nothing came from ${config.name} before the fetch ended: ${cut.why}. Try a shorter window or a narrower "selector".`,
+      `Nothing came from ${config.name} before the fetch ended: ${cut.why}.${rateLimit ? '' : ' Try a shorter window or a narrower "selector".'}`,
     );
   const remarks = [...notes.missing.map(({ what, why }) => `Missing: ${what} (${why}).`), ...notes.warnings];
   return new UserError(

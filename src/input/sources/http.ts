@@ -9,7 +9,7 @@ import { Agent, type Dispatcher, EnvHttpProxyAgent, request } from 'undici';
 import { errorCode } from '../../common/problems.ts';
 import { isSecretName, removeSecrets } from '../../common/safety/mask-secrets.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { SourceContext } from './source.ts';
+import type { Endpoint, SourceContext } from './source.ts';
 
 const ATTEMPTS = 4;
 const FIRST_DELAY_MS = 250;
@@ -31,31 +31,8 @@ const TENANT_HEADER = /tenant|orgid|accountid|projectid/;
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
 const TRANSIENT = /^(?:ECONNRESET|ECONNREFUSED|EPIPE|EAI_AGAIN|UND_ERR_(?:SOCKET|RES_\w+))$/;
 const LOOPBACK = /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/;
-
-/** A server and how to sign in. Empty values count as absent. */
-export interface Endpoint {
-  /** May have a path prefix, and `user:password@`, which wins over `user` and `password`. */
-  url: string;
-  user?: string | undefined;
-  password?: string | undefined;
-  /** Sent as `Authorization: SCHEME TOKEN`; wins over `user` and `password`. */
-  token?: string | undefined;
-  /** Default `Bearer`. */
-  tokenScheme?: string;
-  /** The header that carries the token. Default `authorization`. */
-  tokenHeader?: string | undefined;
-  headers?: Readonly<Record<string, string | undefined>>;
-  /** Values that no message may show. */
-  secrets?: readonly string[];
-  /** How long the server may be silent. */
-  patienceMs?: number | undefined;
-  /** Paths of PEM files. */
-  caFile?: string | undefined;
-  certFile?: string | undefined;
-  keyFile?: string | undefined;
-  /** The variables that hold the credentials, for the advice after HTTP 401 or 403. */
-  credentialVariables: string;
-}
+const GRAFANA_ADVICE =
+  "It sent a web page of Grafana. To read through Grafana, configure NAME=grafana:URL with the address of Grafana's home page, and put a service account token in GRAFANA_TOKEN.";
 
 export interface HttpRequest {
   /** Default GET, or POST if there is a body. */
@@ -146,8 +123,10 @@ export class HttpClient {
   }
 
   /** The whole response. A response that breaks off is requested again. */
-  text(call: HttpRequest): Promise<string> {
-    return this.#retry(call, (body) => readText(body, MAX_BODY_BYTES));
+  async text(call: HttpRequest): Promise<string> {
+    const text = await this.#retry(call, (body) => readText(body, MAX_BODY_BYTES));
+    if (isGrafanaPage(text)) throw new UserError(`The server's answer holds no data. ${GRAFANA_ADVICE}`);
+    return text;
   }
 
   /** The response as it arrives. Throws if it breaks off. */
@@ -177,6 +156,7 @@ export class HttpClient {
           return result;
         }
         const text = await readText(body, MAX_ERROR_BYTES).catch(() => '');
+        if (status === 429) this.#context.onRateLimit?.(retryAfterMs);
         const isRetried = isTimeout(status, text) ? !call.mayShrink : RETRIED.has(status);
         if (isFinal || !isRetried || retryAfterMs > MAX_DELAY_MS)
           throw this.#refusal(status, text, retryAfterMs);
@@ -258,7 +238,8 @@ export class HttpClient {
       advice = ` Check the credentials in ${this.#endpoint.credentialVariables}.`;
     else if (retryAfterMs > 0) advice = ` It asks to try again in ${Math.ceil(retryAfterMs / 1000)} s.`;
     const meaning = status === 429 ? ' (too many requests)' : '';
-    const said = body.trim() === '' ? '.' : `: ${this.#excerpt(body)}`;
+    const quoted = body.trim() === '' ? '.' : `: ${this.#excerpt(body)}`;
+    const said = isGrafanaPage(body) ? `. ${GRAFANA_ADVICE}` : quoted;
     return new HttpError(`The server answered HTTP ${status}${meaning}${said}${advice}`, status, body);
   }
 }
@@ -266,6 +247,10 @@ export class HttpClient {
 /** Whether a response says that the server gave up on a slow request. */
 export function isTimeout(status: number, body: string): boolean {
   return status === 408 || status === 504 || (status === 503 && /timed out|timeout/i.test(body));
+}
+
+function isGrafanaPage(body: string): boolean {
+  return body.trimStart().startsWith('<') && body.includes('<title>Grafana</title>');
 }
 
 /** The pause that a `Retry-After` header asks for, given as seconds or as a date. 0 if it is neither. */

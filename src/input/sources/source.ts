@@ -16,6 +16,33 @@ export interface SourceConfig {
   problem?: string;
   /** The kinds of the sources at other addresses that have no login of their own. */
   rivals?: readonly string[];
+  /** Set by a source that reads through another kind. It replaces the address, the login and that kind's variables. */
+  endpoint?: Endpoint;
+}
+
+/** A server and how to sign in. Empty values count as absent. */
+export interface Endpoint {
+  /** May have a path prefix, and `user:password@`, which wins over `user` and `password`. */
+  url: string;
+  user?: string | undefined;
+  password?: string | undefined;
+  /** Sent as `Authorization: SCHEME TOKEN`; wins over `user` and `password`. */
+  token?: string | undefined;
+  /** Default `Bearer`. */
+  tokenScheme?: string;
+  /** The header that carries the token. Default `authorization`. */
+  tokenHeader?: string | undefined;
+  headers?: Readonly<Record<string, string | undefined>>;
+  /** Values that no message may show. */
+  secrets?: readonly string[];
+  /** How long the server may be silent. */
+  patienceMs?: number | undefined;
+  /** Paths of PEM files. */
+  caFile?: string | undefined;
+  certFile?: string | undefined;
+  keyFile?: string | undefined;
+  /** The variables that hold the credentials, for the advice after HTTP 401 or 403. */
+  credentialVariables: string;
 }
 
 /** Where a fetch goes on. Plain JSON that is stored in the manifest, so it must hold no credential. */
@@ -75,6 +102,8 @@ export interface SourceContext {
   signal: AbortSignal;
   /** Counts the bytes that were received. */
   onBytes(bytes: number): void;
+  /** Notes an answer of HTTP 429, with the pause that it asks for, or 0. */
+  onRateLimit?(pauseMs: number): void;
   /** Registers a credential, which is then removed from every message. */
   addSecret(secret: string): void;
   /** Registers, before the first page, what identifies the data: a server, a tenant, a cluster. A capture has one. */
@@ -93,8 +122,10 @@ export interface Listing {
 export interface Description {
   /** The most useful first. */
   labels: readonly Listing[];
-  /** The values that `scope` may take. Its name is `namespace`, `table` or `index`. */
+  /** The values that `scope` may take. Its name is `namespace`, `table`, `index` or `data source`. */
   scopes?: Listing | undefined;
+  /** Set if nothing can be fetched without a scope: those to describe next. */
+  nextScopes?: readonly string[];
   /** The time of the newest record. It may lie before the window. */
   newestMs?: number | undefined;
   /** Arguments that fetch what was described, if the request's own do not. */
@@ -107,6 +138,8 @@ export interface Description {
 export class UnknownName extends UserError {}
 
 export interface Source {
+  /** The kind through which it reads, once a request has chosen one. */
+  readonly delegate?: SourceKind | undefined;
   /**
    * Reads a time window. Ends when all of it was yielded or reported as missing. The caller may stop early, so
    * cleanup belongs in `finally`.

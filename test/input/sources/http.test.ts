@@ -6,7 +6,8 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type Endpoint, HttpClient, parseRetryAfter } from '../../../src/input/sources/http.ts';
+import { HttpClient, parseRetryAfter } from '../../../src/input/sources/http.ts';
+import type { Endpoint } from '../../../src/input/sources/source.ts';
 import { temporaryFolder } from '../files/temporary-folder.ts';
 import { serve, sourceContext } from './harness.ts';
 

@@ -5,6 +5,7 @@ export const KINDS: Readonly<Record<string, () => Promise<SourceKind>>> = {
   clickhouse: async () => (await import('./clickhouse/index.ts')).clickhouseSource,
   docker: async () => (await import('./docker/index.ts')).dockerSource,
   elasticsearch: async () => (await import('./opensearch/index.ts')).opensearchSource,
+  grafana: async () => (await import('./grafana.ts')).grafanaSource,
   jaeger: async () => (await import('./jaeger.ts')).jaegerSource,
   kubernetes: async () => (await import('./kubernetes/index.ts')).kubernetesSource,
   loki: async () => (await import('./loki/index.ts')).lokiSource,

@@ -1,0 +1,152 @@
+/** Loki, Tempo and Prometheus behind Grafana's data source proxy, each read by its own client. */
+
+import * as z from 'zod';
+import { groupBy } from '../../../common/collections.ts';
+import { iso } from '../../../common/iso.ts';
+import { listAndCount } from '../../../common/shorten.ts';
+import { UserError } from '../../../common/user-error.ts';
+import { requestOf } from '../arguments.ts';
+import { endpointOf, standardVariables } from '../endpoint.ts';
+import { HttpClient } from '../http.ts';
+import {
+  type Description,
+  type Endpoint,
+  type FetchRequest,
+  type Listing,
+  type Page,
+  type Source,
+  type SourceConfig,
+  type SourceContext,
+  type SourceKind,
+  UnknownName,
+  type Window,
+} from '../source.ts';
+import { lokiSource } from './loki/index.ts';
+import { prometheusSource } from './prometheus.ts';
+import { tempoSource } from './tempo.ts';
+
+/** By the `type` of a data source. */
+const CLIENTS: ReadonlyMap<string, SourceKind> = new Map([
+  ['loki', lokiSource],
+  ['tempo', tempoSource],
+  ['prometheus', prometheusSource],
+]);
+const NAMES_SHOWN = 12;
+/** A uid becomes a segment of a path. */
+const UID = /^[\w-]{1,100}$/;
+
+const listSchema = z.array(z.object({ uid: z.string(), name: z.string(), type: z.string() }));
+
+type DataSource = z.output<typeof listSchema>[number] & { client: SourceKind };
+
+export const grafanaSource: SourceKind = {
+  signal: 'logs',
+  selectorHelp:
+    'That of the data source in "scope": LogQL for Loki (logs), TraceQL for Tempo (traces), PromQL for Prometheus (metrics).',
+  emptyHelp: 'Describe the source to list its data sources.',
+  options: ['node', 'limit', 'cutoff', 'step'],
+  scope: 'data source',
+  open: (config, context) => new Grafana(config, context),
+};
+
+class Grafana implements Source {
+  delegate: SourceKind | undefined;
+  readonly #config: SourceConfig;
+  readonly #context: SourceContext;
+  readonly #endpoint: Endpoint;
+  readonly #http: HttpClient;
+
+  constructor(config: SourceConfig, context: SourceContext) {
+    const { env } = context;
+    const variables = {
+      ...standardVariables('GRAFANA', env),
+      token: env.GRAFANA_SERVICE_ACCOUNT_TOKEN || env.GRAFANA_TOKEN,
+      credentialVariables: 'GRAFANA_SERVICE_ACCOUNT_TOKEN or GRAFANA_TOKEN',
+    };
+    this.#config = config;
+    this.#context = context;
+    this.#endpoint = endpointOf(config, env, [variables]);
+    this.#http = new HttpClient(this.#endpoint, context);
+  }
+
+  async check(): Promise<string> {
+    const { usable } = await this.#list();
+    return `Grafana, data sources: ${listAndCount(usable, NAMES_SHOWN, ({ name, type }) => `${name} (${type})`)}`;
+  }
+
+  async *fetch(request: FetchRequest): AsyncGenerator<Page> {
+    const chosen = choose((await this.#list()).usable, request.scope);
+    const pages = this.#open(chosen).fetch({ ...request, ...forClient(request, chosen) });
+    for await (const page of pages) yield { ...page, signal: chosen.client.signal };
+  }
+
+  async describe(request: Window): Promise<Description> {
+    const { usable, warnings } = await this.#list();
+    const scopes = listingOf('data source', usable);
+    if (request.scope === undefined && usable.length > 1) {
+      const types = [...groupBy(usable, ({ type, client }) => `${type} (${client.signal})`)];
+      const labels = types.map(([name, group]) => listingOf(name, group));
+      return { scopes, labels, warnings, nextScopes: labels.flatMap(({ values }) => values[0]?.value ?? []) };
+    }
+    const chosen = choose(usable, request.scope);
+    return { ...(await this.#open(chosen).describe(forClient(request, chosen))), scopes, scope: chosen.name };
+  }
+
+  /** @throws UserError if no data source can be read */
+  async #list(): Promise<{ usable: DataSource[]; warnings: string[] }> {
+    const listed = listSchema.safeParse(await this.#http.json({ path: '/api/datasources' }));
+    if (!listed.success)
+      throw new UserError(
+        "The answer is not Grafana's list of data sources. Check that the source's URL is that of Grafana's home page, and that Grafana is version 9 or later.",
+      );
+    const usable: DataSource[] = [];
+    const others: string[] = [];
+    for (const one of listed.data) {
+      const client = CLIENTS.get(one.type);
+      if (client && UID.test(one.uid)) usable.push({ ...one, client });
+      else others.push(`${one.name} (${one.type})`);
+    }
+    const skipped = `Not readable through Grafana: ${listAndCount(others, NAMES_SHOWN, (name) => name)}.`;
+    const warnings = others.length > 0 ? [skipped] : [];
+    if (usable.length > 0) return { usable, warnings };
+    throw new UserError(
+      [
+        'Grafana lists no Loki, Tempo or Prometheus data source. Check the organization of the service account, and that it has the permission datasources:read.',
+        ...warnings,
+      ].join(' '),
+    );
+  }
+
+  /** The address is Grafana's own with a longer path. The `url` that Grafana lists for a data source is never used. */
+  #open({ uid, client }: DataSource): Source {
+    const url = new URL(this.#endpoint.url);
+    url.pathname = `${url.pathname.replace(/\/$/, '')}/api/datasources/proxy/uid/${uid}`;
+    this.delegate = client;
+    return client.open({ ...this.#config, endpoint: { ...this.#endpoint, url: url.href } }, this.#context);
+  }
+}
+
+/** A scope is a name, a uid, or a type that only one data source has. */
+function choose(usable: readonly DataSource[], scope: string | undefined): DataSource {
+  const wanted = scope?.toLowerCase();
+  const exact = usable.find(({ name }) => name === scope) ?? usable.find(({ uid }) => uid === scope);
+  const [first, second] = usable.filter(
+    ({ name, type }) => wanted === undefined || wanted === type || wanted === name.toLowerCase(),
+  );
+  const chosen = exact ?? (second ? undefined : first);
+  if (chosen) return chosen;
+  throw new UnknownName(
+    first
+      ? 'Several data sources fit. Give the name of one as "scope".'
+      : `Grafana has no Loki, Tempo or Prometheus data source "${scope}".`,
+  );
+}
+
+/** The request as the client would get it directly: without the scope, and with a trace id recognized. */
+function forClient({ sinceMs, untilMs, selector }: Window, { client }: DataSource): Window {
+  return requestOf({ since: iso(sinceMs), until: iso(untilMs - 1), selector }, client);
+}
+
+function listingOf(name: string, dataSources: readonly DataSource[]): Listing {
+  return { name, values: dataSources.map((one) => ({ value: one.name })) };
+}
