@@ -20,6 +20,7 @@ import { sanitizeLine } from '../../common/safety/safe-output.ts';
 import { listCaptures, prepareCaptures, sizeOf } from '../../input/captures/retention.ts';
 import { parseSources } from '../../input/sources/config.ts';
 import { checkSource } from '../../input/sources/connection.ts';
+import { findVisibleSources } from '../../input/sources/visible-sources.ts';
 import { checkMemory } from '../../memory/health-check.ts';
 import { loadDriver } from '../../memory/store/load-driver.ts';
 import { defineCommand } from './define-command.ts';
@@ -52,6 +53,7 @@ export const command = defineCommand({
     terminal.out('The server reads logs and writes reports only under the folders after "serve".\n');
     if (input.flag('source') || process.env.DSDEBUG_SOURCES)
       terminal.out('To use your sources there, add DSDEBUG_SOURCES and their credentials under "env".\n');
+    terminal.out(sourceSuggestions(input.all('source')));
     await loadDriver().catch(() =>
       terminal.out(
         'With this Node only the log tools work. Apply the fix above and run doctor again with the Node that the host should use.\n',
@@ -147,6 +149,27 @@ async function sourceChecks(definitions: readonly string[]): Promise<Check[]> {
   } catch (error) {
     return [{ ok: false, text: `sources: ${errorMessage(error)}` }];
   }
+}
+
+/** The configuration for each source in sight whose kind is not configured yet. None of them is contacted. */
+function sourceSuggestions(definitions: readonly string[]): string {
+  const configured = parseSources(definitions, process.env);
+  const found = findVisibleSources(process.env).filter(({ kind }) =>
+    configured.every((config) => config.kind !== kind),
+  );
+  if (found.length === 0) return '';
+  const all = found.map(({ definition }) => definition).join(' ');
+  const lines = [
+    '',
+    'Sources that you could add (not contacted):',
+    ...found.map(({ definition, origin, variables }) => {
+      const needs = variables.length > 0 ? `; a host also needs ${variables.join(', ')} under "env"` : '';
+      return `  ${definition} (from ${origin}${needs})`;
+    }),
+    'To add all, set this in your shell or under "env", and run doctor again to test them:',
+    `  export DSDEBUG_SOURCES=${process.env.DSDEBUG_SOURCES ? '"$DSDEBUG_SOURCES "' : ''}${shellQuote(all)}`,
+  ];
+  return `${lines.map(sanitizeLine).join('\n')}\n`;
 }
 
 /** A path that is likely to disappear: it contains a version number, a per-shell id, or is inside a package. */
