@@ -7,6 +7,7 @@ import type { FoundFiles } from '../logs/find-files.ts';
 import { hasPrintedSpan } from '../logs/formats/records/printed-span.ts';
 import { readEvents } from '../logs/read-events.ts';
 import type { TemplateMiner } from '../logs/templates/template-miner.ts';
+import { findPartialLists } from './agents/langfuse-pages.ts';
 import { Conversations } from './agents/read-conversations.ts';
 import { JsonClocks } from './causality/json-clocks.ts';
 import { LogMessages } from './readers/log-messages.ts';
@@ -22,7 +23,10 @@ export interface LoadedTraces {
   root: string;
   files: LogFile[];
   /** The files that held spans. */
-  spanFiles: ({ file: LogFile; layout: SpanLayout } & Pick<SpanFileReport, 'isDamaged' | 'hasMetrics'>)[];
+  spanFiles: ({ file: LogFile; layout: SpanLayout } & Pick<
+    SpanFileReport,
+    'isDamaged' | 'hasMetrics' | 'pages'
+  >)[];
   /** The spans built from transcripts and MCP logs. No single place in a file has their attributes. */
   assembled: SpanRecord[];
   store: SpanStore;
@@ -107,6 +111,10 @@ export async function loadTraces(
       loaded.unread = files.slice(index);
       break;
     }
+  }
+  for (const [part, warning] of findPartialLists(loaded.spanFiles)) {
+    part.isDamaged = true;
+    loaded.warnings.push(`${part.file.name}: ${warning}`);
   }
   const { records, warnings } = reading.conversations.finish();
   loaded.assembled = records;

@@ -60,6 +60,10 @@ export interface AgentStep {
   cachedTokens: number;
   /** Whether it comes from a transcript or an MCP log, whose steps are not the requests of a service. */
   isConversation: boolean;
+  /** The subagent whose steps lie below this call, if it has no span of its own. */
+  callee?: string | undefined;
+  /** Whether it is the part of a tool call that carries the call's error. */
+  isExecution?: boolean;
   file: string;
   line: number;
 }

@@ -14,8 +14,13 @@ export function assignAgents(given: Span[]): Span[] {
   const agents: (string | undefined)[] = [];
   for (const at of order) {
     const span = spans[at];
-    agents[at] = span?.step?.agent ?? agents[parent[at] ?? -1];
-    if (span?.step !== undefined) span.service = agents[at] ?? span.service;
+    const above = parent[at] ?? -1;
+    const agent = span?.step?.agent ?? agents[above];
+    agents[at] = span?.step?.callee ?? agent;
+    if (span?.step === undefined) continue;
+    // The phases of a call belong to the caller, also if the call starts a subagent.
+    const caller = span.step.role === 'other' && spans[above]?.step?.callee ? spans[above] : undefined;
+    span.service = caller?.service ?? agent ?? span.service;
   }
   const totals = new Set<number>();
   for (const at of order.toReversed()) {

@@ -1,6 +1,7 @@
 /** What the readers of transcripts and MCP logs share. Both pair requests with results that come lines or files later. */
 
 import { asString, digestOf, type JsonObject, objectsIn } from '../../common/json.ts';
+import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { SpanRecord } from '../span.ts';
 import { CALL_DIGEST, CALL_STATE, type StepParts, stepToOtlp } from './step.ts';
@@ -70,6 +71,11 @@ export function answerCall(call: Draft, content: unknown, isError: boolean, endM
 export function abandonCall(call: Draft, reason: string): void {
   call.attributes[CALL_STATE] = 'unanswered';
   call.error = reason;
+}
+
+/** The error of a model call that was retried and never answered. */
+export function describeRetries(reason: string, attempts: number): string {
+  return `${counted(attempts, 'attempt')} without an answer: ${reason}`;
 }
 
 export function toRecord(format: string, draft: Draft): SpanRecord {

@@ -82,7 +82,7 @@ function fromLangfuse(span: JsonObject): JsonObject {
     spanId: span.id,
     parentSpanId: span.parentObservationId ?? span.parent_observation_id,
     operation,
-    subject: asString(operation === 'chat' ? (span.model ?? span.name) : span.name),
+    subject: asString(operation === 'chat' ? (span.model ?? span.providedModelName ?? span.name) : span.name),
     startMs: parseMs(span.startTime ?? span.start_time),
     endMs: parseMs(
       span.endTime ?? span.end_time ?? (span.type === 'EVENT' && (span.startTime ?? span.start_time)),

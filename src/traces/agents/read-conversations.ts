@@ -1,10 +1,13 @@
 import { counted } from '../../common/plural.ts';
 import { readLines } from '../../input/files/read-lines.ts';
 import type { LogFile } from '../../logs/event.ts';
+import { fileHead } from '../../logs/formats/probe/file-ends.ts';
 import type { ReadOptions, SpanFileReport } from '../readers/read-json-spans.ts';
 import type { SpanRecord } from '../span.ts';
+import { RolloutReader } from './codex-rollouts.ts';
 import { type ConversationReader, toRecord } from './conversation.ts';
 import { McpLogReader } from './mcp-logs.ts';
+import { isRolloutHead } from './transcript-head.ts';
 import { TranscriptReader } from './transcripts.ts';
 
 /** The spans of conversations stay in memory until the last file is read. */
@@ -12,10 +15,15 @@ const MAX_DRAFTS = 200_000;
 
 /** Builds spans from transcripts and MCP logs, in which one trace may be spread over several files. */
 export class Conversations {
-  readonly #readers = { transcript: new TranscriptReader(), 'mcp-log': new McpLogReader() };
+  readonly #readers = {
+    transcript: new TranscriptReader(),
+    rollout: new RolloutReader(),
+    'mcp-log': new McpLogReader(),
+  };
 
   async read(file: LogFile, layout: 'transcript' | 'mcp-log', options: ReadOptions): Promise<SpanFileReport> {
-    const reader: ConversationReader = this.#readers[layout];
+    const format = layout === 'transcript' && isRolloutHead(fileHead(file)) ? 'rollout' : layout;
+    const reader: ConversationReader = this.#readers[format];
     const before = reader.drafts.length;
     const damaged: number[] = [];
     const isFull = (): boolean => reader.drafts.length >= MAX_DRAFTS;
@@ -39,7 +47,7 @@ export class Conversations {
     const spans = reader.drafts.length - before;
     return {
       spans,
-      formats: new Map(spans > 0 ? [[layout, spans]] : []),
+      formats: new Map(spans > 0 ? [[format, spans]] : []),
       hasSpanLists: true,
       hasLogs: false,
       isRead: layout === 'transcript' || before > 0,

@@ -3,6 +3,7 @@
 import { asNumber, asString, digestOf, type JsonObject } from '../../common/json.ts';
 import { forEachAttribute } from '../readers/span-fields.ts';
 import type { AgentStep, Span, SpanRecord } from '../span.ts';
+import { CLAUDE_CONTENT, CLAUDE_EXECUTION, isClaudeSpan, readClaudeSpan } from './claude-spans.ts';
 
 export const INPUT_TOKENS = 'gen_ai.usage.input_tokens';
 export const OUTPUT_TOKENS = 'gen_ai.usage.output_tokens';
@@ -37,12 +38,14 @@ const ROLES: ReadonlyMap<string, AgentStep['role']> = new Map([
   ),
 ]);
 
+const CONVERSATIONS: ReadonlySet<unknown> = new Set(['transcript', 'rollout', 'mcp-log']);
+
 const CONTENT =
   /^(?:(?:input|output)\.value|gen_ai\.(?:input|output|prompt|completion|system_instructions|tool\.args|tool\.call\.(?:arguments|result))|llm\.(?:input_messages|output_messages|prompts)|retrieval\.documents|tool\.call\.digest)(?:\.|$)/;
 
 /** Whether an attribute holds what an agent read or wrote. */
 export function isContentName(name: string): boolean {
-  return CONTENT.test(name);
+  return CONTENT.test(name) || CLAUDE_CONTENT.has(name);
 }
 
 /**
@@ -51,15 +54,17 @@ export function isContentName(name: string): boolean {
  */
 export function readStep(span: Span, { value, file, line }: SpanRecord): AgentStep | undefined {
   const list = value.attributes ?? value.tags;
-  let isStep = false;
+  const isClaude = isClaudeSpan(span.operation);
+  let isStep = isClaude;
   forEachAttribute(list, (key) => {
     isStep ||= MARKERS.has(key);
   });
   if (!isStep) return undefined;
   const all = new Map<string, unknown>();
   forEachAttribute(list, (key, one) => all.set(key, one));
+  const own = isClaude ? readClaudeSpan(span.operation, all) : {};
   const get = (name: keyof typeof NAMES): unknown =>
-    NAMES[name].map((key) => all.get(key)).find((one) => one !== undefined && one !== null);
+    own[name] ?? NAMES[name].map((key) => all.get(key)).find((one) => one !== undefined && one !== null);
   const [inputTokens, outputTokens] = [asNumber(get('inputTokens')), asNumber(get('outputTokens'))];
   if (inputTokens !== undefined && !all.has(INPUT_TOKENS)) addAttribute(list, INPUT_TOKENS, inputTokens);
   if (outputTokens !== undefined && !all.has(OUTPUT_TOKENS)) addAttribute(list, OUTPUT_TOKENS, outputTokens);
@@ -79,7 +84,8 @@ export function readStep(span: Span, { value, file, line }: SpanRecord): AgentSt
     inputTokens: inputTokens ?? 0,
     outputTokens: outputTokens ?? 0,
     cachedTokens: asNumber(get('cachedTokens')) ?? 0,
-    isConversation: value.format === 'transcript' || value.format === 'mcp-log',
+    isConversation: CONVERSATIONS.has(value.format),
+    ...(isClaude && { callee: asString(own.callee), isExecution: span.operation === CLAUDE_EXECUTION }),
     file,
     line,
   };

@@ -66,8 +66,8 @@ export class AgentSurvey {
       row.output_tokens += outputTokens;
       if (cachedTokens > 0) row.cached_tokens = (row.cached_tokens ?? 0) + cachedTokens;
       if (role === 'tool' || role === 'handoff') calls.push({ span, run: runs[above] ?? -1 });
-      if (role === 'tool') this.#addCall(span, tree.spans[above]);
-      else if (span.error && !isPropagated(tree, at)) this.#note('failed', span);
+      if (role === 'tool') this.#addCall(withExecution(span, tree, at), tree.spans[above]);
+      else if (span.error && !span.step.isExecution && !isPropagated(tree, at)) this.#note('failed', span);
     }
     this.#findRepeats(calls.sort((a, b) => a.span.startUs - b.span.startUs || 0));
   }
@@ -155,6 +155,15 @@ export class AgentSurvey {
       }));
     return { agents: [...this.#roots.values()].flatMap(flatten), problems };
   }
+}
+
+/** A tool call with the error of its execution, where that is a span of its own. */
+function withExecution(call: Step, tree: TraceTree, at: number): Step {
+  for (const child of children(tree, at)) {
+    const span = tree.spans[child];
+    if (span?.error && span.step?.isExecution) return { ...call, error: true, message: span.message };
+  }
+  return call;
 }
 
 /** A run may fail for a reason of its own after a tool did, so in a conversation only a failed model call explains it. */

@@ -5,8 +5,23 @@ const MARKER = /"(?:sessionId|session_id|leafUuid|parentUuid|file-history-snapsh
 const RECORD_START =
   /^\s{0,8}(?:\[\s{0,8})?\{\s{0,8}(?:"parentUuid": ?(?:null|"[\w-]{1,40}"),\s{0,8}"(?:isSidechain|logicalParentUuid)"|"type": ?"(?:queue-operation|file-history-snapshot)"|"type": ?"system",\s{0,8}"subtype": ?"(?:init|hook_started)")/;
 
-/** Whether a text is the start of a transcript of Claude Code or the Agent SDK. */
+const ROLLOUT_LINE =
+  /^\s{0,8}\{"timestamp": ?"[^"]{1,40}", ?(?:"\w{1,20}": ?\d{1,20}, ?)?"type": ?"(?:session_meta|response_item|event_msg|turn_context|compacted)", ?"payload"/;
+/** Early versions write a header, and then items without an envelope. */
+const EARLY_HEADER = /^\{"id":"[\da-f-]{36}","timestamp":"[^"]{1,40}","instructions"/;
+const EARLY_ITEM = /^\{"(?:record_type":"state|type":"(?:message|function_call))"/m;
+
+/** Whether a text is the start of a rollout of Codex. Its first line may be longer than the text. */
+export function isRolloutHead(head: string): boolean {
+  if (ROLLOUT_LINE.test(head) || (EARLY_HEADER.test(head) && EARLY_ITEM.test(head))) return true;
+  if (!head.includes('"session_meta"')) return false;
+  const { type, payload } = membersOf(parseJson(head.split('\n', 1)[0] ?? ''));
+  return type === 'session_meta' && isObject(payload);
+}
+
+/** Whether a text is the start of a transcript of Claude Code, the Agent SDK or Codex. */
 export function isTranscriptHead(head: string): boolean {
+  if (isRolloutHead(head)) return true;
   if (!MARKER.test(head)) return false;
   const lines = head.split('\n').filter((line) => line.trim() !== '');
   const records = lines.map((line) => membersOf(parseJson(line)));

@@ -12,11 +12,13 @@ import {
   parseJson,
 } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
+import { type FailedTask, readFailedTask, readRetry } from './claude-notices.ts';
 import {
   abandonCall,
   answerCall,
   type ConversationReader,
   type Draft,
+  describeRetries,
   isOpen,
   openCall,
   type Place,
@@ -36,6 +38,8 @@ interface Run {
   /** The digest of its first prompt. */
   prompt: string | undefined;
   isOver: boolean;
+  /** The failed attempts at a model call since the last answer. */
+  retries?: { count: number; reason: string; startMs: number; place: Place } | undefined;
 }
 
 export class TranscriptReader implements ConversationReader {
@@ -79,6 +83,7 @@ class Session {
   /** The calls that start a subagent, by id. */
   readonly #delegations = new Map<unknown, { agent: string; prompt: string; call: Draft }>();
   readonly #callOfAgent = new Map<unknown, unknown>();
+  readonly #failedTasks = new Map<string, FailedTask & { run: Run; timeMs: number; place: Place }>();
 
   constructor(id: string, drafts: Draft[]) {
     this.#id = id;
@@ -92,8 +97,14 @@ class Session {
     if (typeof uuid === 'string') this.#threadOfRecord.set(uuid, thread);
     const { agentId } = membersOf(record.data);
     if (type === 'progress' && agentId) this.#callOfAgent.set(agentId, record.parentToolUseID);
-    if (type !== 'user' && type !== 'assistant' && type !== 'result') return;
     const timeMs = Date.parse(asString(record.timestamp) ?? '');
+    const task = readFailedTask(record);
+    if (task && !this.#failedTasks.has(task.id)) {
+      const owner = this.#threads.get(thread) ?? this.#startRun(thread, timeMs, place);
+      this.#failedTasks.set(task.id, { ...task, run: owner, timeMs, place });
+    }
+    const reason = readRetry(record);
+    if (type !== 'user' && type !== 'assistant' && type !== 'result' && reason === undefined) return;
     const { content } = membersOf(record.message);
     const results = objectsIn(content).filter((block) => block.type === 'tool_result');
     const isPrompt = type === 'user' && results.length === 0 && !record.isMeta && !record.isCompactSummary;
@@ -102,6 +113,14 @@ class Session {
       run = this.#startRun(thread, timeMs, place);
       if (isPrompt) run.prompt = digestOf([textOf(content)]);
     }
+    if (reason !== undefined)
+      run.retries = {
+        startMs: run.lastMs,
+        place,
+        ...run.retries,
+        reason,
+        count: (run.retries?.count ?? 0) + 1,
+      };
     if (type === 'assistant') this.#addMessage(run, record, timeMs, place);
     if (type === 'result') endRun(run, record);
     for (const { tool_use_id: id, content: result, is_error: isError } of results) {
@@ -157,6 +176,10 @@ class Session {
     const { id, model, usage, content } = membersOf(record.message);
     const hasFailed = record.isApiErrorMessage === true || typeof record.error === 'string';
     if (model === '<synthetic>' && !hasFailed) return;
+    run.retries = undefined;
+    // In `stream-json` a retry does not name its subagent, so it was counted for the main agent.
+    const main = record.parent_tool_use_id ? this.#threads.get(MAIN) : undefined;
+    if (main) main.retries = undefined;
     const spanId = asString(id ?? record.requestId ?? record.uuid) ?? `message-${this.#steps.size}`;
     const subject = hasFailed ? undefined : asString(model);
     const message =
@@ -194,6 +217,7 @@ class Session {
   /** Returns the number of subagents that finished and left no records. */
   finish(): number {
     const unclaimed = this.#linkSubagents();
+    this.#addFailedTasks();
     const current = new Set(this.#threads.values());
     for (const run of this.#runs) {
       const lastMessage = run.steps.findLastIndex(({ operation }) => operation === 'chat');
@@ -202,12 +226,37 @@ class Session {
       for (const [i, step] of run.steps.entries())
         if (isOpen(step) && (isOver || i < lastMessage))
           abandonCall(step, 'the run went on or ended without it');
-      run.span.error ??= run.steps[lastMessage]?.error;
+      run.span.error ??= (this.#addRetries(run) ?? run.steps[lastMessage])?.error;
       if (this.#root === undefined) continue;
       this.#root.startMs = -latest(-this.#root.startMs, -run.span.startMs);
       this.#root.endMs = latest(this.#root.endMs, run.span.endMs);
     }
     return unclaimed.filter((call) => !isOpen(call) && call.error === undefined).length;
+  }
+
+  /** Retries that got an answer in the end are part of that model call. */
+  #addRetries({ retries, span, lastMs: endMs }: Run): Draft | undefined {
+    if (retries === undefined) return undefined;
+    const { count, reason, startMs, place } = retries;
+    const ids = { spanId: `retries-${span.spanId}`, parentSpanId: span.spanId };
+    return this.#draft(
+      { ...ids, operation: 'chat', startMs, endMs, error: describeRetries(reason, count) },
+      place,
+    );
+  }
+
+  #addFailedTasks(): void {
+    for (const { id, callId, summary, run, timeMs, place } of this.#failedTasks.values()) {
+      // A task in the foreground fails its call, which is reported already.
+      if (this.#steps.get(callId)?.error !== undefined) continue;
+      const ids = { spanId: `task-${id}`, parentSpanId: run.span.spanId };
+      const times = { startMs: timeMs, endMs: timeMs };
+      this.#draft(
+        { ...ids, ...times, operation: 'step', subject: 'a background task', error: summary },
+        place,
+      );
+      run.span.endMs = latest(run.span.endMs, timeMs);
+    }
   }
 
   #wentOnAfter(run: Run): boolean {
@@ -248,6 +297,7 @@ function endRun(run: Run, { subtype, is_error: isError, usage }: JsonObject): vo
   const reason = asString(subtype) ?? '';
   if (reason.startsWith('error')) run.span.error = reason;
   else if (isError === true) run.span.error = 'the result is an error';
+  else run.retries = undefined;
   const tokensOf = ({ attributes }: Draft): number => asNumber(attributes[OUTPUT_TOKENS]) ?? 0;
   const rest = (asNumber(membersOf(usage).output_tokens) ?? 0) - sumBy(run.steps, tokensOf);
   const last = run.steps.findLast(({ operation }) => operation === 'chat');

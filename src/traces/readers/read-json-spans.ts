@@ -7,6 +7,7 @@ import { readText } from '../../input/files/read-bytes.ts';
 import type { LogFile } from '../../logs/event.ts';
 import { hasPrintedSpan } from '../../logs/formats/records/printed-span.ts';
 import { isTraceHeader, langfuseTraceName } from '../agents/exports.ts';
+import { type ListPage, readListPage } from '../agents/langfuse-pages.ts';
 import { readStep } from '../agents/step.ts';
 import type { ServiceName, Span, SpanRecord, SpanSink } from '../span.ts';
 import { consoleSpanToOtlp } from './console-spans.ts';
@@ -38,6 +39,8 @@ export interface SpanFileReport {
   isRead?: boolean;
   /** Whether some of the file could not be read. */
   isDamaged?: boolean;
+  /** The pages of a longer list that it holds. */
+  pages?: ListPage[];
   warnings: string[];
 }
 
@@ -72,7 +75,9 @@ export async function readJsonSpans(
   sink: SpanSink,
   options: ReadOptions,
 ): Promise<SpanFileReport> {
+  const pages: ListPage[] = [];
   const report: SpanFileReport = {
+    pages,
     spans: 0,
     formats: new Map(),
     hasSpanLists: layout === 'table',
@@ -115,6 +120,8 @@ export async function readJsonSpans(
       addSpan(document);
       return;
     }
+    const page = readListPage(membersOf(document));
+    if (page) pages.push(page);
     for (const one of unwrapHits(document)) {
       if (isLogDocument(one)) report.hasLogs = true;
       else if (layout === 'bare' || isSpanDocument(one)) addSpan(one);

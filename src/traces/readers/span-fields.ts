@@ -184,6 +184,7 @@ export function internAttributes(
   return attributes;
 }
 
+/** A list or a map stays in OTLP's form, in which equal values can still be compared. */
 function unwrapAnyValue(value: JsonObject): unknown {
   return (
     value.stringValue ??
@@ -193,7 +194,11 @@ function unwrapAnyValue(value: JsonObject): unknown {
     value.string_value ??
     value.int_value ??
     value.bool_value ??
-    value.double_value
+    value.double_value ??
+    value.kvlistValue ??
+    value.arrayValue ??
+    value.kvlist_value ??
+    value.array_value
   );
 }
 
