@@ -5,10 +5,11 @@ import { UserError } from '../common/user-error.ts';
 import type { KnownNormal, Recognition, StoredBaseline } from '../logs/templates/fingerprint.ts';
 import type { RequestedRange, TimeRange } from '../logs/times/parse-time.ts';
 import { surveyRequests } from '../requests/survey.ts';
+import { processesOf } from '../system/dumps/processes.ts';
 import { queriedFiles } from '../system/objects/load-system.ts';
 import { firstReadyTimes } from '../system/objects/pods.ts';
 import type { StoredAnalysis } from './answer/analysis-store.ts';
-import { buildAnalysis, listedEpisodes } from './answer/build-analysis.ts';
+import { buildAnalysis, listedEpisodes, soleWriters } from './answer/build-analysis.ts';
 import { buildChartData, type ChartData } from './answer/chart-data.ts';
 import { readExitErrors } from './answer/exit-errors.ts';
 import { findShortfall } from './answer/explain/partial-result.ts';
@@ -195,14 +196,17 @@ export async function rankLogs(
       : changeList.remembered.baseline?.baseline?.faults,
     isExpected: expectedTest(changeList.expected, changes, pass.scan.miner),
   });
-  const state = cluster?.objects.length
-    ? diagnoseState(cluster, map, {
-        changeList,
-        lastErrors: await readCrashErrors(input, budget.contextOf('rereading')),
-        symptom: request.symptom ?? '',
-        requested: input.interval,
-      })
-    : undefined;
+  const processes = processesOf(input.dumped.dumps, soleWriters(built));
+  const state =
+    cluster?.objects.length || processes.length > 0
+      ? diagnoseState(cluster, map, {
+          changeList,
+          processes,
+          lastErrors: await readCrashErrors(input, budget.contextOf('rereading')),
+          symptom: request.symptom ?? '',
+          requested: input.interval,
+        })
+      : undefined;
   const ranking = {
     ...ofLogs,
     ...(state && withFaults(ofLogs, state, episodes, timelines, Boolean(request.symptom))),

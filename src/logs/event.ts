@@ -111,6 +111,8 @@ export interface LogFile {
    * set, and the logs between its sections. Ages count back from `takenMs`.
    */
   state?: { takenMs?: number; onlyLogs?: boolean };
+  /** @internal The lines that belong to thread dumps. A reading without an index skips them. */
+  dumpLines?: ReadonlySet<number>;
   /** For concatenated logs: the lines at which another log starts. */
   joins?: readonly number[];
   /** The zone of timestamps that have none, if it was inferred from other logs (`UTC+02:00`). */

@@ -53,7 +53,8 @@ export async function readEvents(
   const settings = file.state && options.asLines === true ? new SettingLines() : undefined;
   const lines = await readLines(
     file,
-    (text, line) => (texts.push(settings?.mask(text) ?? text, line) ? undefined : false),
+    (text, line) =>
+      file.dumpLines?.has(line) || texts.push(settings?.mask(text) ?? text, line) ? undefined : false,
     options,
   );
   texts.end();

@@ -13,6 +13,8 @@ export const OBJECT_FINDING: FindingSpec = {
   ],
   advice: {
     lasting: [
+      '<isDeadlock?>make the code that waits in <object> take its locks in one order and release them; a restart ends it for now',
+      '<isQueue?>take another dump of <object>; if the same ones still wait, find out why the holder does not let go',
       '<isUnit?>find out why <object> is down (journalctl -u), and start it',
       '<isNode?>check whether <object> is up and reachable; if so, read its kubelet log (journalctl -u kubelet)',
       '<hasRollout?>correct or roll back the last change (kubectl rollout undo)',

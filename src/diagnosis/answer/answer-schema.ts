@@ -123,8 +123,13 @@ const summary = z.object({
   bytes: number,
   events: number,
   unparsed_lines: number,
-  /** The numbers of spans, metric series and objects read. `events` counts none of them. */
-  ...secondary({ spans: optionalNumber, series: optionalNumber, objects: optionalNumber }),
+  /** The numbers of spans, metric series, objects and dumps read. `events` counts none of them. */
+  ...secondary({
+    spans: optionalNumber,
+    series: optionalNumber,
+    objects: optionalNumber,
+    dumps: optionalNumber,
+  }),
   ...period,
   formats: table({ format: string, files: number, lines: number }),
   nodes: table({
@@ -173,6 +178,10 @@ export const analyzeLogsOutput = z.object({
   objects_fine: optionalString,
   /** What the last rollout changed in a broken workload, and other recent changes of objects. */
   rollouts: rows({ object: string, time: optionalString, change: string, ...place }),
+  /** The threads, goroutines or sessions of each process that has a dump, counted by state. */
+  dumps: rows({ component: string, summary: string, ...place }),
+  /** The groups of them that wait with equal stacks, the blocked and the largest first. */
+  waits: rows({ component: string, summary: string, ...place }),
   /** Changes that belong together, the most relevant first. They have no times without timestamps; `end` is null while one lasts. */
   episodes: rows({
     id: string,

@@ -17,6 +17,7 @@ import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
 import { emptyLogs } from '../records/nodes/log-coverage.ts';
 import type { LogInput } from '../records/read-logs.ts';
 import { changeEntries, episodeEntry, otherLines, steadyRow } from './change-rows.ts';
+import { describeDumps, dumpRows } from './dump-rows.ts';
 import { agentSteps, describeAgents } from './explain/agents.ts';
 import { alternativesOf } from './explain/alternatives.ts';
 import { listEvents } from './explain/event-list.ts';
@@ -29,7 +30,7 @@ import { selectNodes, unknownNodes } from './select-nodes.ts';
 import { askedFigures, serviceRows } from './service-rows.ts';
 import { findSnapshots } from './snapshot-files.ts';
 import { stateRows } from './state-rows.ts';
-import { logEndings, summarize, withSignals, withState } from './summary.ts';
+import { logEndings, summarize, withDumps, withSignals, withState } from './summary.ts';
 import { suspectRows } from './suspects.ts';
 import { templateReport } from './template-report.ts';
 import type { Analysis } from './types.ts';
@@ -98,7 +99,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     writerOf: soleWriters(built),
     exitErrors,
     traces,
-    hasLogs: pass.files.length > 0,
+    hasLogs: pass.files.length + input.dumped.aside.length > 0,
   };
   const findings = buildFindings(shown, context);
   const [outside] = excludedCause ? buildFindings([excludedCause], context) : [];
@@ -135,7 +136,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ...shortfall.omissions,
     ...omittedFindings(ranking.findings.length, selected.length, findings.length),
   ];
-  const summary = withState(
+  const totals = withState(
     withSignals(
       summarize(
         built,
@@ -148,6 +149,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ),
     input.system,
   );
+  const summary = withDumps(totals, input.dumped);
   const objects = stateRows(state);
   const suspects = suspectRows(
     changeList,
@@ -185,6 +187,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
       shortfall,
       referral,
       agents: agents && describeAgents(agents),
+      dumps: describeDumps(state?.processes ?? []),
       suspects,
       ...objects,
       isOfObject: (excludedCause ?? shown[0])?.ranked.lead.fault !== undefined,
@@ -193,6 +196,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     root: input.root,
     suspects,
     ...objects,
+    ...dumpRows(state?.processes ?? []),
     summary,
 
     findings,
@@ -282,7 +286,7 @@ function omittedFindings(ranked: number, selected: number, shown: number): Omiss
 }
 
 /** Returns a lookup of the node that wrote a file. It gives undefined if several did. */
-function soleWriters({ streamsOf }: BuiltEvidence): (file: string) => string | undefined {
+export function soleWriters({ streamsOf }: BuiltEvidence): (file: string) => string | undefined {
   const writers = new Map<string, Set<string>>();
   for (const [node, streams] of streamsOf) {
     for (const file of streams.flatMap((stream) => [...stream.files])) {

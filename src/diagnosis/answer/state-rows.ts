@@ -5,6 +5,7 @@ import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { ApiObject } from '../../input/objects/api-object.ts';
+import { PROCESS } from '../../system/dumps/processes.ts';
 import { WORKLOADS } from '../../system/objects/cluster.ts';
 import { describeObject } from '../../system/objects/find-problems.ts';
 import { isDown, isRetired, replicasOf } from '../../system/objects/pods.ts';
@@ -17,25 +18,27 @@ const NAMES_SHOWN = 8;
 export function stateRows(
   state: StateDiagnosis | undefined,
 ): Pick<Analysis, 'objects' | 'objects_fine' | 'rollouts'> {
-  if (state === undefined) return {};
+  if (!state?.cluster.objects.length) return {};
   const { faults, rollouts, cluster } = state;
   const fine = describeFine(state);
   return {
-    objects: faults.map((fault) => {
-      const {
-        text,
-        evidence: [{ file, line }],
-        members,
-        culprits,
-      } = fault;
-      const isMany = members.length > 1 && culprits.length > 1;
-      return {
-        object: describeObject(fault),
-        problem: isMany ? `${text} (the same for ${listAndCount(culprits.slice(1), NAMES_SHOWN)})` : text,
-        file,
-        line,
-      };
-    }),
+    objects: faults
+      .filter(({ object }) => object.kind !== PROCESS)
+      .map((fault) => {
+        const {
+          text,
+          evidence: [{ file, line }],
+          members,
+          culprits,
+        } = fault;
+        const isMany = members.length > 1 && culprits.length > 1;
+        return {
+          object: describeObject(fault),
+          problem: isMany ? `${text} (the same for ${listAndCount(culprits.slice(1), NAMES_SHOWN)})` : text,
+          file,
+          line,
+        };
+      }),
     ...(fine && { objects_fine: fine }),
     rollouts: rollouts.map((one) => ({
       object: describeObject(one),

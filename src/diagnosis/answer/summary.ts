@@ -5,6 +5,7 @@ import { iso } from '../../common/iso.ts';
 import { once } from '../../common/once.ts';
 import type { FileReport } from '../../logs/event.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
+import type { LoadedDumps } from '../../system/dumps/load-dumps.ts';
 import type { Node } from '../../system/node.ts';
 import type { LoadedSystem } from '../../system/objects/load-system.ts';
 import type { Change } from '../changes/change.ts';
@@ -212,5 +213,21 @@ export function withState(
     formats: [...logs.formats, { format: 'objects', files: states.length, lines }].sort(
       (a, b) => b.lines - a.lines,
     ),
+  };
+}
+
+/** Adds the dumps and their files to the totals. */
+export function withDumps(
+  logs: Analysis['summary'],
+  { dumps, aside, lines }: LoadedDumps,
+): Analysis['summary'] {
+  if (dumps.length === 0) return logs;
+  const files = new Set(dumps.map(({ place }) => place.file)).size;
+  return {
+    ...logs,
+    files: logs.files + aside.length,
+    bytes: logs.bytes + sumBy(aside, ({ bytes }) => bytes),
+    dumps: dumps.length,
+    formats: [...logs.formats, { format: 'dump', files, lines }].sort((a, b) => b.lines - a.lines),
   };
 }

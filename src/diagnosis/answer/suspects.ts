@@ -7,6 +7,7 @@ import { overlap } from '../../common/interval.ts';
 import { listAndCount, truncateText } from '../../common/shorten.ts';
 import type { Difference } from '../../requests/difference.ts';
 import { ALARMING, rankSuspects, type Suspect } from '../../requests/suspects.ts';
+import { PROCESS } from '../../system/dumps/processes.ts';
 import type { SystemMap } from '../../system/map.ts';
 import { componentName, hasOwnLog } from '../../system/node.ts';
 import { WORKLOADS } from '../../system/objects/cluster.ts';
@@ -203,7 +204,16 @@ function silentRows(episode: Episode | undefined, map: SystemMap): Difference[] 
 }
 
 /** The kinds that are a component themselves. Any other object comes with its user. */
-const COMPONENTS = new Set(['Pod', 'Container', 'Node', 'Job', 'Workload', 'Compose service', ...WORKLOADS]);
+const COMPONENTS = new Set([
+  'Pod',
+  'Container',
+  'Node',
+  'Job',
+  'Workload',
+  'Compose service',
+  PROCESS,
+  ...WORKLOADS,
+]);
 
 function componentOf({
   object: {

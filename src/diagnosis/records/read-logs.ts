@@ -13,6 +13,7 @@ import { describeRange, describeSpans, resolveRange } from '../../logs/times/tim
 import { readTimeSpans } from '../../logs/times/time-spans.ts';
 import { inferTimeZones } from '../../logs/times/time-zones.ts';
 import { inferYears } from '../../logs/times/years.ts';
+import { type LoadedDumps, loadDumps } from '../../system/dumps/load-dumps.ts';
 import { mapNodes } from '../../system/instances.ts';
 import type { LoadedSystem } from '../../system/objects/load-system.ts';
 import { loadSystem } from '../../system/objects/load-system.ts';
@@ -57,6 +58,8 @@ export interface LogInput extends Reading {
   signals: SignalReader;
   /** The state, and the map of all inputs. */
   system: LoadedSystem;
+  /** The dumps, less those that are stamped with a time outside `range`. */
+  dumped: LoadedDumps;
   /** The files that were left out before reading. */
   found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'others' | 'captures'>;
   warnings: string[];
@@ -80,12 +83,15 @@ export async function readLogs(
   const found = await findTelemetry(given.paths, context);
   checkFileLimit(found);
   if (found.isLate) context.onSkipped?.('opening or unpacking some files (see warnings)');
-  const dated = inferYears(await inferDateOrders(found.files, given.date_order, context));
+  const dumped = await loadDumps(found.files, context);
+  const dated = inferYears(await inferDateOrders(dumped.logs, given.date_order, context));
   const system = await loadSystem(
     given.timezone === undefined ? inferTimeZones(dated) : dated,
     context,
     given.timezone,
   );
+  system.aside.push(...dumped.aside);
+  system.gaps.push(...dumped.gaps);
   const { logs: files, map, cluster } = system;
   const signals = new SignalReader(given.timezone, map);
   await signals.read(found.others, found.root, withTimeForLogs(context, found));
@@ -101,7 +107,7 @@ export async function readLogs(
   const { pass } = reading;
   await signals.read(mixedLogs(pass), found.root, context);
   const notes = {
-    warnings: [...rangeWarnings, ...system.warnings, ...found.warnings, ...pass.warnings],
+    warnings: [...rangeWarnings, ...system.warnings, ...dumped.warnings, ...found.warnings, ...pass.warnings],
     omissions: [...pass.omissions],
   };
   const input = {
@@ -115,6 +121,14 @@ export async function readLogs(
     baseline: await readBaseline(request, signals, context, notes),
     signals,
     system,
+    dumped: {
+      ...dumped,
+      dumps: dumped.dumps.filter(
+        ({ timeMs }) =>
+          timeMs === undefined ||
+          (timeMs >= (range.sinceMs ?? -Infinity) && timeMs <= (range.untilMs ?? Infinity)),
+      ),
+    },
     found,
   };
   notes.warnings.push(...signals.warnings);
@@ -122,6 +136,7 @@ export async function readLogs(
     signals.periods().some((period) => overlap(period, input.interval)) ||
     signals.metrics?.series.some(({ clock }) => clock !== 'epoch') ||
     signals.agents(range) !== undefined ||
+    input.dumped.dumps.length > 0 ||
     (cluster?.objects.length ?? 0) > 0;
   if (!hasSignals && [...pass.scan.streams.values()].every(({ requested }) => requested.records === 0))
     throw new UserError(await explainNoRecords(input, context));
@@ -190,8 +205,9 @@ async function readBaseline(
   if (request.baseline_paths === undefined) return undefined;
   const found = await findTelemetry(request.baseline_paths, context);
   checkFileLimit(found);
+  const dumped = await loadDumps(found.files, context);
   const { logs, map } = await loadSystem(
-    await inferDateOrders(found.files, request.date_order, context),
+    await inferDateOrders(dumped.logs, request.date_order, context),
     context,
   );
   found.files = logs;
@@ -211,7 +227,7 @@ async function readBaseline(
   const others = [...found.others, ...mixedLogs(pass)];
   await signals.read(others, found.root, { ...context, onProgress: () => undefined }, true);
   if (pass.scan.streams.size === 0) {
-    if (others.length > 0) return undefined;
+    if (others.length + dumped.dumps.length > 0) return undefined;
     throw new UserError(
       `no records found in ${counted(found.files.length, 'file')} of "baseline_paths"; pass the logs of a healthy run, or omit it`,
     );

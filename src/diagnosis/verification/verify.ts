@@ -6,6 +6,7 @@ import { duration } from '../../common/format-numbers.ts';
 import type { Period } from '../../common/interval.ts';
 import { counted } from '../../common/plural.ts';
 import { templateTest } from '../../logs/templates/fingerprint.ts';
+import { PROCESS } from '../../system/dumps/processes.ts';
 import { workloadOf } from '../../system/names.ts';
 import { describeObject, type Fault } from '../../system/objects/find-problems.ts';
 import { isSerious } from '../causes/ranking/conclusions.ts';
@@ -254,6 +255,11 @@ function objectSign(fault: Fault, { state }: ComparedRun): Sign {
   const row = { what: describeObject(fault), before: fault.text };
   const left = state?.faults.find(({ culprits }) => culprits.some((name) => names.has(workloadOf(name))));
   if (left) return { ...row, after: left.text, outcome: 'still there' };
+  const isDumped = state?.processes.some(({ name }) => names.has(workloadOf(name)));
+  if (fault.object.kind === PROCESS)
+    return isDumped
+      ? { ...row, after: 'no hang', outcome: 'gone' }
+      : { ...row, after: 'no dump', outcome: 'not exercised', needed: 'a new dump under the same file name' };
   const isListed = state?.cluster.objects.some(
     ({ kind, form, metadata }) =>
       form !== 'events' &&

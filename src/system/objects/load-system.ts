@@ -155,7 +155,9 @@ export function queriedFiles(logs: readonly LogFile[], { aside }: Pick<LoadedSys
   const states = new Map(aside.map((file) => [file.path, file.state]));
   const paths = new Set(logs.map(({ path }) => path));
   return [
-    ...logs.map((file) => (file.state ? { ...file, state: states.get(file.path) ?? {} } : file)),
+    ...logs.map(({ dumpLines: _skipped, ...file }) =>
+      file.state ? { ...file, state: states.get(file.path) ?? {} } : file,
+    ),
     ...aside.filter(({ path }) => !paths.has(path)),
   ];
 }

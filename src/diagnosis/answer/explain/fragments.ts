@@ -50,13 +50,14 @@ export function describeEnding({ ending, last_line: last }: NodeSummary): string
 
 /** `120 records from 3 nodes, 900 spans`. */
 export function describeInput(
-  { events, spans, series, objects }: Analysis['summary'],
+  { events, spans, series, objects, dumps }: Analysis['summary'],
   nodes?: number,
 ): string {
   const others = [
     spans && counted(spans, 'span'),
     series && counted(series, 'metric series', 'metric series'),
     objects && counted(objects, 'object'),
+    dumps && counted(dumps, 'dump'),
   ].filter(Boolean);
   const logs = counted(events, 'record') + (nodes === undefined ? '' : ` from ${counted(nodes, 'node')}`);
   return (events > 0 || others.length === 0 ? [logs, ...others] : others).join(', ');

@@ -53,6 +53,8 @@ export interface VerdictInput extends Pick<Analysis, 'objects' | 'objects_fine' 
   readonly referral: string | undefined;
   /** A sentence about the agents in the input. A fault of theirs rules out an all-clear. */
   readonly agents?: { text: string; hasFault: boolean } | undefined;
+  /** A sentence about the dumps in the input, and whether they rule out an all-clear. */
+  readonly dumps?: { text: string; isOpen: boolean } | undefined;
 }
 
 const NAME_CHARS = 50;
@@ -86,6 +88,7 @@ export function writeVerdict(input: VerdictInput): string {
       describeSuspect(input, join(what, 0), chars),
       episodes[0] || input.figures ? { extra: asked } : asked,
       describeState(input, chars),
+      episodes[0] && !input.dumps?.isOpen ? { extra: input.dumps?.text } : input.dumps?.text,
     ];
   };
   const verdict = sentences(
@@ -256,6 +259,7 @@ function describeCalm(input: VerdictInput, chars: number): Part[] {
     !input.expected?.some(isComplaint) &&
     !hasLead &&
     !input.objects?.length &&
+    !input.dumps?.isOpen &&
     !input.suspects?.length &&
     // Events alone do not show that anything is fine.
     (input.objects_fine !== undefined || summary.events > 0 || !summary.objects) &&

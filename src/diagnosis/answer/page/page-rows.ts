@@ -1,6 +1,6 @@
 /** The rows that a page may show, each with its section and its rank. */
 
-import type { RecalledMemory } from '../../../common/answer-fields.ts';
+import type { RecalledMemory, RowOf } from '../../../common/answer-fields.ts';
 import { distinct } from '../../../common/collections.ts';
 import { duration } from '../../../common/format-numbers.ts';
 import { counted } from '../../../common/plural.ts';
@@ -26,6 +26,7 @@ export const SECTIONS = [
   'memories',
   'suspects',
   'objects',
+  'dumps',
   'agents',
   'before',
   'since',
@@ -96,6 +97,7 @@ export function sectionTitles(analysis: Analysis): Record<Section, string> {
     memories: 'Seen before',
     suspects: suspects?.length ? 'Suspects' : 'Lead',
     objects: 'Objects',
+    dumps: 'Dumps',
     agents: 'Agents',
     before: `Just before${time}`,
     since: time === '' ? 'Changes' : 'New since',
@@ -175,6 +177,11 @@ export function pageRows(
     ...listRows('objects', problems, [1, 4], { noun: 'object', order: 0 }),
     ...listRows('objects', changed, [7, 8], { noun: 'rollout', order: 1 }),
     ...listRows('objects', fine && !verdict.includes(fine) ? [`Fine: ${fine}`] : [], [6, 0], { order: 2 }),
+    ...listRows('dumps', (analysis.dumps ?? []).map(describeDump), [1, 4], { noun: 'dump', order: 0 }),
+    ...listRows('dumps', (analysis.waits ?? []).map(describeDump), [2, 4], {
+      noun: 'waiting group',
+      order: 1,
+    }),
     ...listRows('agents', (analysis.agent_problems ?? []).map(describeProblem), [1, 4], {
       noun: 'problem',
       order: 0,
@@ -206,6 +213,10 @@ export function pageRows(
 
 function placeText({ file, line }: { file: string; line: number }): string {
   return `${file}:${line}`;
+}
+
+function describeDump({ component, summary, ...place }: RowOf<Analysis['dumps']>): string {
+  return `${component}: ${summary}  ${placeText(place)}`;
 }
 
 function describeMemory({

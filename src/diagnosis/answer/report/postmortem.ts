@@ -78,6 +78,7 @@ export function buildPostmortem(input: ReportInput, lines: ContextLines): PageDo
       ]),
       ...section('Suspects', 2, suspects(input, style)),
       ...section('Objects', 2, state(answer)),
+      ...section('Dumps', 2, threads(answer, style)),
       ...section('Just before', 2, [{ lines: input.precursors.map((row) => changeLine(row, style)) }]),
       ...section('Impact', 2, [...lanesFirst, ...impact(answer, style)]),
       ...section('Episodes', 2, episodes(input, style)),
@@ -124,13 +125,23 @@ function state({ objects = [], rollouts = [], objects_fine: fine }: AnalysisAnsw
   ];
 }
 
+/** The threads of each process by state, then the groups that wait. */
+function threads({ dumps = [], waits = [] }: AnalysisAnswer, { lines }: ReportStyle): Block[] {
+  const table = [...dumps, ...waits].map(({ component, summary, ...place }): Text[] => [
+    { strong: component },
+    { code: summary },
+    lines.link(place),
+  ]);
+  return [{ head: ['Process', 'Threads', 'Source'], table }];
+}
+
 function orElse(blocks: Block[], text: string): Block[] {
   return blocks.length > 0 ? blocks : [{ paragraph: text }];
 }
 
 /** Whether the input has logs. False if it has only spans, metrics or state. */
-function hasLogs({ summary: { events, spans, series, objects } }: AnalysisAnswer): boolean {
-  return events > 0 || !(spans || series || objects);
+function hasLogs({ summary: { events, spans, series, objects, dumps } }: AnalysisAnswer): boolean {
+  return events > 0 || !(spans || series || objects || dumps);
 }
 
 function impact(answer: AnalysisAnswer, style: ReportStyle): Block[] {

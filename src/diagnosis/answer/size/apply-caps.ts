@@ -126,10 +126,10 @@ function capVerification(
 }
 
 function capState(
-  { suspects = [], objects = [], objects_fine: fine, rollouts = [] }: Analysis,
+  { suspects = [], objects = [], objects_fine: fine, rollouts = [], dumps = [], waits = [] }: Analysis,
   caps: SizeCaps,
   omitted: OmissionList,
-): Pick<AnalysisAnswer, 'suspects' | 'objects' | 'objects_fine' | 'rollouts'> {
+): Pick<AnalysisAnswer, 'suspects' | 'objects' | 'objects_fine' | 'rollouts' | 'dumps' | 'waits'> {
   return {
     suspects: omitted.head('suspects', suspects, caps.suspects).map(({ why, suffering, ...row }) => ({
       ...row,
@@ -144,6 +144,8 @@ function capState(
     rollouts: omitted
       .head('rollouts', rollouts, Math.floor(caps.objects / 2))
       .map((row) => ({ ...row, change: quoteLine(row.change, caps.prose) })),
+    dumps: omitted.head('dumps', dumps, caps.objects),
+    waits: omitted.head('groups of waiting threads', waits, caps.objects),
   };
 }
 

@@ -2,9 +2,10 @@
 
 import { distinct } from '../../../common/collections.ts';
 import { type Interval, overlap } from '../../../common/interval.ts';
-import type { ApiObject } from '../../../input/objects/api-object.ts';
+import { type ApiObject, emptySnapshot } from '../../../input/objects/api-object.ts';
+import type { DumpedProcess } from '../../../system/dumps/processes.ts';
 import type { SystemMap } from '../../../system/map.ts';
-import type { Cluster } from '../../../system/objects/cluster.ts';
+import { Cluster } from '../../../system/objects/cluster.ts';
 import { type Fault, findFaults } from '../../../system/objects/find-problems.ts';
 import { type LoggedError, type Problem, RECENT_MS } from '../../../system/objects/problem.ts';
 import { type Rollout, rolloutsOf } from '../../../system/objects/rollouts.ts';
@@ -19,6 +20,8 @@ export interface StateDiagnosis {
   readonly map: SystemMap;
   /** The deepest first. */
   readonly faults: readonly Fault[];
+  /** The processes that have dumps. Their hangs are among the faults. */
+  readonly processes: readonly DumpedProcess[];
   /** The changes to workloads that have a fault, and the recent ones of others. The latest first. */
   readonly rollouts: readonly Rollout[];
   /** When the state was saved, or the logs end if that is earlier. */
@@ -30,15 +33,17 @@ export interface StateDiagnosis {
 export interface StateContext {
   readonly changeList: ChangeList;
   readonly lastErrors: ReadonlyMap<ApiObject, LoggedError>;
+  readonly processes: readonly DumpedProcess[];
   readonly symptom: string;
   readonly requested: Interval;
 }
 
 export function diagnoseState(
-  cluster: Cluster,
+  listed: Cluster | undefined,
   map: SystemMap,
-  { changeList, lastErrors, symptom, requested }: StateContext,
+  { changeList, lastErrors, processes, symptom, requested }: StateContext,
 ): StateDiagnosis {
+  const cluster = listed ?? new Cluster(emptySnapshot(), undefined);
   const { changes, steady, span } = changeList;
   const errors = [...changes, ...steady]
     .filter(
@@ -64,10 +69,17 @@ export function diagnoseState(
       ({ services, timeMs = -Infinity }) => timeMs >= fromMs || services.some((name) => broken.has(name)),
     )
     .sort((a, b) => (b.timeMs ?? 0) - (a.timeMs ?? 0));
+  const hangs = processes.flatMap(({ fault }) => fault ?? []);
   return {
     cluster,
     map,
-    faults,
+    // A deadlock is deeper than the probes that fail because of it.
+    faults: distinct(
+      hangs.filter(({ certainty }) => certainty === 'stated'),
+      faults,
+      hangs,
+    ),
+    processes,
     rollouts,
     isNamed,
     endMs: Math.min(cluster.clock.nowMs, span.endMs || Infinity),

@@ -4,6 +4,7 @@ import type { PatternId } from '../../../catalog/patterns/names.ts';
 import { OBJECT_FINDING } from '../../../catalog/patterns/object-finding.ts';
 import { distinct, memoize } from '../../../common/collections.ts';
 import { overlap } from '../../../common/interval.ts';
+import { PROCESS } from '../../../system/dumps/processes.ts';
 import type { Node } from '../../../system/node.ts';
 import { describeObject, type Fault, isFirm } from '../../../system/objects/find-problems.ts';
 import { RECENT_MS } from '../../../system/objects/problem.ts';
@@ -118,6 +119,7 @@ export function withFaults(
       (one) =>
         isSolid(one) &&
         !mayCause(root, one) &&
+        !mayCauseHang(root, one.fault) &&
         root.lead.nodes.some(({ name }) => one.reaches(name)) &&
         (!root.lead.isTimed || coincides(one.fault, interval)) &&
         (!root.isConfirmed ||
@@ -172,6 +174,12 @@ export function withFaults(
       if (!name?.isConfirmed || explainerOf(name)) names.set(episode, causes.get(one) ?? findingOf(one));
     }
   return { findings: distinct(logsLead ? [first] : [], ofObjects, named.findings.map(revise)), names };
+}
+
+/** Whether a confirmed finding, such as a full disk, can be why threads wait. A dump does not say which came first. */
+function mayCauseHang({ isConfirmed, lead: { pattern } }: Ranked, fault: Fault): boolean {
+  const isEffect = GENERIC.has(pattern.id) || pattern.id === fault.pattern || pattern.role === 'symptom';
+  return fault.object.kind === PROCESS && isConfirmed === true && !isEffect;
 }
 
 /** Whether something can be an effect of a fault in time. A fault that lasts may be older than the state shows. */
@@ -273,6 +281,8 @@ function objectFinding(
       rollout !== undefined && (rollout.timeMs ?? Infinity) >= (sinceMs ?? cluster.clock.nowMs) - RECENT_MS,
     isOver: endMs !== undefined,
     isUnit: fault.object.kind === 'Unit',
+    isDeadlock: fault.object.kind === PROCESS && certainty === 'stated',
+    isQueue: fault.object.kind === PROCESS,
     isNode: fault.object.kind === 'Node',
     isSetting: id === 'misconfiguration' && depth !== 'pod' && depth !== 'readiness',
   };

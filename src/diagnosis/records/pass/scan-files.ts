@@ -146,6 +146,9 @@ function contextStart(
   );
 }
 
+/** An index would join the lines of a dump to the log's records, so only a very large log with a dump gets one. */
+const MAX_UNINDEXED_BYTES = 64 * 2 ** 20;
+
 async function buildIndexes(
   files: readonly LogFile[],
   { timezone }: AnalyzeRequest,
@@ -153,7 +156,8 @@ async function buildIndexes(
   { kept }: ScanVocabulary,
   progress: Progress,
 ): Promise<Pass['indexes']> {
-  const { byName } = await indexFiles(files, {
+  const indexed = files.filter(({ dumpLines, bytes }) => !dumpLines || bytes > MAX_UNINDEXED_BYTES);
+  const { byName } = await indexFiles(indexed, {
     cache: userCache(),
     kept: () => kept,
     timezone,

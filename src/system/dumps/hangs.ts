@@ -1,0 +1,162 @@
+/** Folds the threads of a dump, and finds who waits for whom: cycles, and queues behind a lock. */
+
+import { distinct, groupBy, maxBy } from '../../common/collections.ts';
+import { duration } from '../../common/format-numbers.ts';
+import { counted, plural } from '../../common/plural.ts';
+import { listAndCount } from '../../common/shorten.ts';
+import { brief, clauses, lines, type Problem } from '../objects/problem.ts';
+import type { Dump, Frame, Thread } from './dump.ts';
+
+export type Hang = Pick<Problem, 'pattern' | 'text' | 'evidence' | 'certainty'>;
+type Group = readonly [Thread, ...Thread[]];
+
+/** Chosen, not fitted: a busy process has a few threads at a lock at any moment, and none for a minute. */
+export const MIN_QUEUE = 5;
+const MIN_QUEUE_BEHIND_IDLE = 2;
+const LONG_WAIT_MS = 60_000;
+const SITE_CHARS = 90;
+const MAX_NAMED = 3;
+
+/** The groups of threads with equal stacks that may wait in application code: the blocked first, then the largest. */
+export function waitingGroups({ threads }: Dump): Group[] {
+  const waiting = threads.filter(
+    ({ state, frames }) =>
+      state === 'blocked' ||
+      ((state === 'waiting' || state === 'unknown') && frames.some((one) => one.isApplication)),
+  );
+  return groupsOf(waiting, ({ state, frames, holders }) =>
+    [state, holders?.[0]?.place.line, ...frames.map(({ text, form = text }) => form)].join('\n'),
+  )
+    .filter((group) => group.length > 1 || group[0].state !== 'unknown')
+    .sort((a, b) => Number(b[0].state === 'blocked') - Number(a[0].state === 'blocked'));
+}
+
+/** `6 threads are blocked on a monitor in Shop.lookup (Shop.java:13), behind thread "reload"`. */
+export function describeGroup(group: Group, dump: Dump): string {
+  const [holder] = group[0].holders ?? [];
+  return `${counted(group.length, dump.noun)} ${describeWait(group)}${holder ? `, behind ${brief(holder.name, SITE_CHARS)}` : ''}`;
+}
+
+/** A cycle, or else the longest queue that is too long or too old to be ordinary contention. */
+export function findHang(dump: Dump): Hang | undefined {
+  const { threads, noun, deadlock } = dump;
+  const blocked = threads.filter(({ state }) => state === 'blocked');
+  const cycle = findCycle(blocked);
+  if (cycle) {
+    const names = cycle.map(({ name }) => brief(name, SITE_CHARS));
+    const others = blocked.length - cycle.length;
+    const text = clauses(
+      '; ',
+      `has a deadlock: ${names.length === 2 ? names.join(' and ') : listAndCount(names, MAX_NAMED)} wait for each other in ${listAndCount(distinct(cycle.map(siteOf)), 2)}`,
+      others > 0 && `${counted(others, `more ${noun}`)} ${plural(others, 'is', 'are')} blocked`,
+    );
+    const evidence = lines(cycle[0].place, ...cycle.slice(1).map(({ place }) => place));
+    return { pattern: 'distributed-deadlock', certainty: 'stated', text, evidence };
+  }
+  if (deadlock) {
+    const [first] = groupsOf(blocked, siteOf);
+    const [main] = threads;
+    const detail = first ? describeGroup(first, dump) : main && `${main.name} is in ${siteOf(main)}`;
+    const text = clauses('; ', 'has a deadlock: all goroutines are asleep', detail);
+    return {
+      pattern: 'distributed-deadlock',
+      certainty: 'stated',
+      text,
+      evidence: lines(deadlock, (first?.[0] ?? main)?.place),
+    };
+  }
+  const heads = new Map<Thread, Thread>();
+  for (const queue of groupsOf(blocked, (one) =>
+    one.holders?.length ? headOf(one, heads) : (one.lock ?? siteOf(one)),
+  )) {
+    const [first] = queue;
+    const holder = first.holders?.length ? headOf(first, heads) : undefined;
+    const open = threads.filter(({ state, lock }) => state === 'idle in transaction' && lock === first.lock);
+    const suspect = holder ?? open[0];
+    // One goroutine that can never send is a leak, and no hang.
+    const isOld =
+      first.awaits !== 'a channel send' && queue.some(({ waitedMs = 0 }) => waitedMs >= LONG_WAIT_MS);
+    if (!isOld && queue.length < (suspect?.state.startsWith('idle') ? MIN_QUEUE_BEHIND_IDLE : MIN_QUEUE))
+      continue;
+    const text = clauses(
+      '; ',
+      `has ${queue.length} of ${counted(threads.length, noun)} ${describeWait(queue).replace(/^(?:is|are) /, '')}`,
+      holder
+        ? `the holder, ${brief(holder.name, SITE_CHARS)}, is ${describeHolder(holder)}`
+        : suspect &&
+            `${listAndCount(open, MAX_NAMED, ({ name }) => name)} ${plural(open.length, 'is', 'are')} idle in transaction`,
+    );
+    const pattern = first.awaits === 'a pooled connection' ? 'connection-exhaustion' : 'lock-queue';
+    return { pattern, certainty: 'likely', text, evidence: lines(first.place, suspect?.place) };
+  }
+  return undefined;
+}
+
+/** The largest first. */
+function groupsOf(threads: readonly Thread[], keyOf: (thread: Thread) => unknown): Group[] {
+  return [...groupBy(threads, keyOf).values()]
+    .flatMap(([first, ...rest]): Group[] => (first ? [[first, ...rest]] : []))
+    .sort((a, b) => b.length - a.length);
+}
+
+/** The innermost frame of the application, masked. */
+function siteOf(thread: Thread): string {
+  return brief(frameOf(thread)?.text ?? 'unlisted code', SITE_CHARS);
+}
+
+function frameOf({ frames }: Thread): Frame | undefined {
+  return frames.find(({ isApplication }) => isApplication) ?? frames[0];
+}
+
+function describeWait(group: Group): string {
+  const [{ state, awaits, name }] = group;
+  const kinds = distinct(group.map((one) => one.awaits ?? ''));
+  const what =
+    state === 'blocked' ? ` blocked on ${kinds.join(' or ')}` : awaits ? ` waiting for ${awaits}` : '';
+  const longest = maxBy(group, ({ waitedMs = 0 }) => waitedMs)?.waitedMs ?? 0;
+  const isExact = !name.startsWith('session') && group.every(({ waitedMs }) => waitedMs === longest);
+  const time =
+    longest >= LONG_WAIT_MS && longest % 60_000 === 0
+      ? counted(longest / 60_000, 'minute')
+      : duration(longest);
+  const [most = group] = groupsOf(group, (one) => frameOf(one)?.form ?? frameOf(one)?.text);
+  const isSame = most.every((one) => frameOf(one)?.text === frameOf(most[0])?.text);
+  const site = isSame ? siteOf(most[0]) : brief(frameOf(most[0])?.form, SITE_CHARS);
+  const where = `${most.length < group.length ? `, ${most.length} of them` : ''} in ${site}`;
+  return `${plural(group.length, 'is', 'are')}${what}${longest > 0 ? ` for ${isExact ? '' : 'up to '}${time}` : ''}${where}`;
+}
+
+function describeHolder(holder: Thread): string {
+  const { state, frames } = holder;
+  if (state === 'idle in transaction') return state;
+  const call = frames[0]?.isApplication === false && frames[0].text.split(' ', 1)[0];
+  return `in ${siteOf(holder)}${call ? `, calling ${brief(call, SITE_CHARS)}` : ''}`;
+}
+
+/** The thread at the end of a chain of holders, which has no cycle. */
+function headOf(thread: Thread, known: Map<Thread, Thread>): Thread {
+  const chain: Thread[] = [];
+  let head = thread;
+  for (let next = head.holders?.[0]; next; next = head.holders?.[0]) {
+    chain.push(head);
+    head = known.get(head) ?? next;
+  }
+  for (const one of chain) known.set(one, head);
+  return head;
+}
+
+/** Threads of which each waits for the next, and the last for the first. A depth-first search without recursion. */
+function findCycle(blocked: readonly Thread[]): Group | undefined {
+  const [done, onPath] = [new Set<Thread>(), new Set<Thread>()];
+  for (const start of blocked) {
+    const path = [start];
+    for (let last = path.at(-1); last; last = path.at(-1)) {
+      onPath.add(last);
+      const next = last.holders?.find((one) => !done.has(one));
+      if (next && onPath.has(next)) return [next, ...path.slice(path.indexOf(next) + 1)];
+      if (next) path.push(next);
+      else done.add(path.pop() ?? last);
+    }
+  }
+  return undefined;
+}

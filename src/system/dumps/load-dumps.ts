@@ -1,0 +1,102 @@
+/** Finds the dumps among some files and inside them, and keeps their lines out of the logs. */
+
+import { counted } from '../../common/plural.ts';
+import type { RunContext } from '../../common/run-context.ts';
+import { readText } from '../../input/files/read-bytes.ts';
+import { readLines } from '../../input/files/read-lines.ts';
+import type { LogFile } from '../../logs/event.ts';
+import { filePart } from '../../logs/formats/probe/file-ends.ts';
+import type { Dump } from './dump.ts';
+import { DumpSplitter } from './dump-splitter.ts';
+import { GOROUTINE } from './go.ts';
+
+export interface LoadedDumps {
+  readonly dumps: Dump[];
+  /** The other files. Those that hold a dump too have `dumpLines`. */
+  readonly logs: LogFile[];
+  /** The files that hold nothing but dumps. */
+  readonly aside: LogFile[];
+  /** The number of lines of dumps. */
+  lines: number;
+  readonly warnings: string[];
+  /** What was not read completely, as clauses. */
+  readonly gaps: string[];
+}
+
+/** Every dump has one of these. Searching bytes for them costs far less than reading lines. */
+const MARKERS = [
+  '.Thread.State: ',
+  '(most recent call first)',
+  'Python v',
+  'wait_event',
+  'WAIT_EVENT',
+  'goroutine ',
+];
+const MARKER_BYTES = 400;
+/** A larger file is searched only at its two ends. */
+const MAX_WHOLE_BYTES = 32 * 2 ** 20;
+const END_BYTES = 4 * 2 ** 20;
+
+export async function loadDumps(files: readonly LogFile[], context: RunContext): Promise<LoadedDumps> {
+  const loaded: LoadedDumps = { dumps: [], logs: [], aside: [], lines: 0, warnings: [], gaps: [] };
+  const { signal, deadlineMs = Infinity } = context;
+  // The logs keep most of the time.
+  const options = { deadlineMs: (3 * performance.now() + deadlineMs) / 4, ...(signal && { signal }) };
+  let [cut, late] = [0, 0];
+  for (const file of files) {
+    const splitter = new DumpSplitter(file.name);
+    const isLate = performance.now() > options.deadlineMs;
+    const isSearched = !file.state && file.bytes > 0 && !isLate;
+    if (isLate) late++;
+    const report =
+      isSearched && (await mayHoldDump(file, options)) && (await readLines(file, splitter.push, options));
+    splitter.end();
+    const { dumps, lines, hasLog } = splitter;
+    if (!report || dumps.length === 0) {
+      loaded.logs.push(file);
+      continue;
+    }
+    for (const dump of dumps) loaded.dumps.push(dump);
+    loaded.lines += hasLog ? lines.size : report.lines;
+    if (report.isIncomplete) cut++;
+    if (hasLog || report.isIncomplete) loaded.logs.push({ ...file, dumpLines: lines });
+    else {
+      loaded.aside.push(file);
+      loaded.warnings.push(...report.warnings);
+    }
+  }
+  if (late > 0 && performance.now() < deadlineMs)
+    loaded.warnings.push(
+      `The time budget left ${counted(late, 'file')} unsearched for thread dumps. Pass fewer files to have any read.`,
+    );
+  if (cut > 0) loaded.gaps.push(`${counted(cut, 'file')} with dumps could not be read to the end`);
+  return loaded;
+}
+
+async function mayHoldDump(file: LogFile, options: Parameters<typeof readText>[2]): Promise<boolean> {
+  const isLarge = file.bytes > MAX_WHOLE_BYTES;
+  let isFound =
+    isLarge && hasMarker(Buffer.from(filePart(file, file.bytes - END_BYTES, END_BYTES), 'latin1'));
+  let last = Buffer.alloc(0);
+  const search = (chunk: Buffer): boolean => {
+    isFound ||= hasMarker(chunk) || hasMarker(Buffer.concat([last, chunk.subarray(0, MARKER_BYTES)]));
+    last = Buffer.from(chunk.subarray(-MARKER_BYTES));
+    return !isFound;
+  };
+  await readText(file, search, { ...options, maxBytes: isLarge ? END_BYTES : MAX_WHOLE_BYTES });
+  return isFound;
+}
+
+function hasMarker(bytes: Buffer): boolean {
+  return MARKERS.some((marker) => {
+    for (let at = bytes.indexOf(marker); at >= 0; at = bytes.indexOf(marker, at + 1)) {
+      if (marker !== 'goroutine ') return true;
+      // The trace of a panic has only a running goroutine.
+      if (
+        GOROUTINE.exec(bytes.toString('latin1', at, at + MARKER_BYTES))?.[2]?.startsWith('running') === false
+      )
+        return true;
+    }
+    return false;
+  });
+}
