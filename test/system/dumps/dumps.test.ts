@@ -1,0 +1,199 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import type { AnalysisAnswer } from '../../../src/diagnosis/answer/answer-schema.ts';
+import { runCommand } from '../../app/run-command.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'dumps-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const fixture = (name: string): string => readFileSync(new URL(`fixtures/${name}`, import.meta.url), 'utf8');
+
+function save(text: string, name = 'shop.log'): string {
+  const path = join(mkdtempSync(join(root, 'case-')), name);
+  writeFileSync(path, text);
+  return path;
+}
+
+async function analyze(text: string, ...flags: string[]): Promise<AnalysisAnswer> {
+  const { stdout } = await runCommand(['analyze', '--logs', save(text), '--json', ...flags]);
+  return JSON.parse(stdout);
+}
+
+const stamp = (second: number): string => new Date(Date.UTC(2026, 2, 1, 10, 0, second)).toISOString();
+const log = (from: number, count = 20): string =>
+  Array.from({ length: count }, (_, i) => `${stamp(from + i)} INFO served order ${from + i}\n`).join('');
+const eachLine = (text: string, wrap: (line: string) => string): string =>
+  `${text.trimEnd().split('\n').map(wrap).join('\n')}\n`;
+
+describe('a dump with a hang', () => {
+  it.each([
+    ['java-deadlock.txt', 'distributed-deadlock', 'thread "reserve" and thread "refund" wait for each other'],
+    ['go-asleep.txt', 'distributed-deadlock', 'asleep; 7 goroutines are blocked on a mutex'],
+    ['pg-cycle.txt', 'distributed-deadlock', 'session 14094 and session 14095 wait for each other'],
+    [
+      'java-held.txt',
+      'lock-queue',
+      '6 of 21 threads blocked on a monitor in Shop.lookup (Shop.java:13); the holder, thread "reload"',
+    ],
+    ['go-held.txt', 'lock-queue', '6 of 14 goroutines blocked on a mutex in main.(*Store).Put (shop.go:14)'],
+    ['go-sigquit.txt', 'lock-queue', '6 of 20 goroutines blocked'],
+    [
+      'faulthandler-held.txt',
+      'lock-queue',
+      '6 of 15 threads blocked on a lock or semaphore in checkout (shop.py:9)',
+    ],
+    [
+      'py-spy-held.txt',
+      'lock-queue',
+      '6 of 15 threads blocked on a lock or semaphore in checkout (shop.py:9)',
+    ],
+    [
+      'pg-held.txt',
+      'lock-queue',
+      '4 of 10 sessions blocked on a lock for up to 984 ms in update orders set paid = ?',
+    ],
+    ['pg-held.csv', 'lock-queue', '4 of 10 sessions blocked'],
+    ['pg-blockers.txt', 'lock-queue', 'the holder, session 13892, is idle in transaction'],
+  ])('is a finding and a suspect in %s', async (name, pattern, words) => {
+    const text = fixture(name);
+    const { verdict, findings, suspects, summary } = await analyze(text);
+    expect(verdict).toContain(words);
+    expect(findings).toMatchObject([{ pattern, severity: 'high', culprits: ['shop'] }]);
+    expect(findings[0]?.confirmed ?? false).toBe(pattern === 'distributed-deadlock');
+    expect(suspects).toMatchObject([{ component: 'shop', file: 'shop.log' }]);
+    expect(summary).toMatchObject({ files: 1, events: 0, dumps: 1 });
+  });
+
+  it('shows on the page, in the report and in the exit status', async () => {
+    const report = join(root, 'report.md');
+    const path = save(fixture('java-deadlock.txt'));
+    const { stdout, status } = await runCommand([
+      'analyze',
+      '--logs',
+      path,
+      '--fail-on',
+      'high',
+      '--report',
+      report,
+    ]);
+    const group = '6 threads are blocked on a monitor in Shop.lookup (Shop.java:13), behind thread "reserve"';
+    expect(status).toBe(1);
+    expect(stdout).toContain(`shop: ${group}  shop.log:93`);
+    expect(readFileSync(report, 'utf8')).toContain(group);
+  });
+
+  it('is masked', async () => {
+    const text = fixture('pg-cycle.txt').replaceAll(
+      'update orders set paid = 9',
+      "alter role app password 'Xk29sLq81mZ'",
+    );
+    const answer = JSON.stringify(await analyze(text, '--detail', 'full'));
+    expect(answer).toContain('alter role');
+    expect(answer).not.toContain('Xk29sLq81mZ');
+  });
+
+  it('counts the threads of one dump when a file has several', async () => {
+    const { dumps } = await analyze(fixture('go-held.txt').repeat(3));
+    expect(dumps?.[0]?.summary).toBe('14 goroutines (7 idle, 6 blocked, 1 running) (one of 3 dumps)');
+  });
+
+  it('says when a later dump has none', async () => {
+    const { verdict } = await analyze(fixture('java-held.txt') + fixture('java-idle.txt'));
+    expect(verdict).toContain('a later dump shows no hang');
+  });
+
+  it.each([
+    ['java-idle.txt', 'gone'],
+    ['java-held.txt', 'still there'],
+  ])('is compared with %s as %s', async (name, outcome) => {
+    const { verification } = await analyze(fixture(name), '--before', save(fixture('java-held.txt')));
+    expect(verification?.outcome).toBe(outcome);
+  });
+});
+
+describe('a dump without a hang', () => {
+  it.each([
+    ['java-idle.txt', '20 threads'],
+    ['go-idle.txt', '8 goroutines'],
+    ['faulthandler-idle.txt', '7 threads'],
+    ['py-spy-idle.txt', '7 threads'],
+    ['pg-idle.txt', '5 sessions'],
+  ])('is only counted in %s', async (name, count) => {
+    const { verdict, findings = [], suspects, waits } = await analyze(fixture(name));
+    expect(verdict).toContain(`No failure found in 1 dump. No hang shows in ${count}`);
+    expect([findings, suspects, waits]).toEqual([[], undefined, undefined]);
+  });
+
+  it('may have a few goroutines at a lock, unless they have waited for minutes', async () => {
+    const few = fixture('go-held.txt').split('\n\n').slice(0, 5).join('\n\n');
+    expect((await analyze(few)).suspects).toBeUndefined();
+    const old = await analyze(few.replaceAll('Lock]', 'Lock, 14 minutes]'));
+    expect(old.verdict).toContain('2 of 5 goroutines blocked on a mutex for 14 minutes');
+  });
+});
+
+describe('a dump inside a log', () => {
+  const wrappers: Record<string, (line: string) => string> = {
+    nothing: (line) => line,
+    'a timestamp': (line) => `${stamp(20)} ${line}`,
+    CRI: (line) => `${stamp(20)} stdout F ${line}`,
+    Compose: (line) => `shop-1  | ${line}`,
+    "Docker's JSON": (line) => JSON.stringify({ log: `${line}\n`, stream: 'stdout', time: stamp(20) }),
+  };
+  describe.each(Object.entries(wrappers))('behind %s', (_, wrap) => {
+    it.each(['java-held.txt', 'go-held.txt', 'faulthandler-held.txt', 'pg-held.txt'])(
+      'leaves the records around %s',
+      async (name) => {
+        const dump = fixture(name).replace(/^2027.*\n/, '');
+        const { summary, findings } = await analyze(eachLine(log(0) + dump + log(21), wrap));
+        expect(summary).toMatchObject({ events: 40, dumps: 1 });
+        expect(findings).toMatchObject([{ pattern: 'lock-queue', culprits: [summary.nodes[0]?.node] }]);
+      },
+    );
+  });
+
+  it('leaves the records between its lines', async () => {
+    const lines = fixture('go-held.txt').split('\n');
+    const { summary, verdict } = await analyze(
+      `${log(0)}${lines.slice(0, 24).join('\n')}\n${log(20, 2)}${lines.slice(24).join('\n')}`,
+    );
+    expect(summary.events).toBe(22);
+    expect(verdict).toContain('6 of 14 goroutines');
+  });
+
+  it('is one deadlock when Go reports it', async () => {
+    const { findings } = await analyze(log(0) + fixture('go-asleep.txt'));
+    expect(findings).toMatchObject([{ pattern: 'distributed-deadlock', confirmed: true }]);
+  });
+
+  it('is left out if it is stamped before the requested time', async () => {
+    const text = log(0) + eachLine(fixture('go-held.txt'), (line) => `${stamp(20)} ${line}`) + log(21);
+    expect((await analyze(text, '--since', stamp(30))).dumps).toBeUndefined();
+  });
+
+  it('can still be queried', async () => {
+    const { analysis_id: id } = await analyze(log(0) + fixture('go-held.txt'));
+    const { stdout } = await runCommand(['query', '--analysis-id', id, '--text', 'lockSlow', '--json']);
+    expect(JSON.parse(stdout).total).toBeGreaterThan(0);
+  });
+});
+
+describe('what is no dump', () => {
+  it.each([
+    ['a panic', fixture('go-panic.txt')],
+    ['a panic beside blocked goroutines', `panic: no such order\n\n${fixture('go-held.txt')}`],
+    ['a segmentation fault', `Fatal Python error: Segmentation fault\n\n${fixture('faulthandler-held.txt')}`],
+    ['a recovered panic', `${fixture('go-held.txt').split('\n\n')[0]}\n`],
+    [
+      'a line that names the columns',
+      `${stamp(20)} INFO select pid, state, wait_event, query from pg_stat_activity\n`,
+    ],
+    ['another expanded table', '-[ RECORD 1 ]---\nname | wait_event\n'],
+  ])('stays in the log: %s', async (_, text) => {
+    const { dumps, summary } = await analyze(log(0) + text);
+    expect(dumps).toBeUndefined();
+    expect(summary.lines).toBe((log(0) + text).trimEnd().split('\n').length);
+  });
+});
