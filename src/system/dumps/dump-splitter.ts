@@ -125,7 +125,10 @@ function unwrap(written: string): { text: string; label?: string | undefined; ti
       return { text: written };
     }
   }
-  const plain = written.includes('\x1b') ? stripVTControlCharacters(written) : written;
+  const plain = (written.includes('\x1b') ? stripVTControlCharacters(written) : written).replaceAll(
+    '\u00a0',
+    ' ',
+  );
   const [prefix = '', container, pod, program] = LABEL.exec(plain) ?? [];
   const [stamp = '', time] = STAMP.exec(plain.slice(prefix.length)) ?? [];
   // rsyslog escapes tabs.

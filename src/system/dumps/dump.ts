@@ -6,7 +6,7 @@ import type { Place } from '../../input/objects/api-object.ts';
  * `blocked`: it waits for a lock, a permit or a pooled connection. `waiting`: for a reply or a result. `idle`: for work.
  * `unknown`: the dump does not tell.
  */
-export type ThreadState = 'blocked' | 'waiting' | 'running' | 'idle in transaction' | 'idle' | 'unknown';
+type ThreadState = 'blocked' | 'waiting' | 'running' | 'idle in transaction' | 'idle' | 'unknown';
 
 export interface Frame {
   /** A function with its source line, or a statement. */
@@ -64,7 +64,7 @@ export type WaitRule = readonly [frames: RegExp, state: ThreadState, awaits?: st
 /** Sets the state of a thread by the first rule that matches what its own code called. False if none does. */
 export function applyRules(thread: Thread, rules: readonly WaitRule[]): boolean {
   const own = thread.frames.findIndex(({ isApplication }) => isApplication);
-  const calls = thread.frames.slice(0, own < 0 ? undefined : own + 1).map(({ text }) => text);
+  const calls = thread.frames.slice(0, own < 0 ? undefined : Math.max(1, own)).map(({ text }) => text);
   const rule = rules.find(([pattern]) => calls.some((call) => pattern.test(call)));
   if (rule) [, thread.state, thread.awaits] = rule;
   return rule !== undefined;

@@ -2,8 +2,7 @@
 
 import { applyRules, type DumpReader, type Frame, fileName, type Thread, type WaitRule } from './dump.ts';
 
-export const GOROUTINE =
-  /^goroutine (\d{1,12}) (?:gp=\w{1,20} m=\w{1,10} (?:mp=\w{1,20} )?)?\[([^\]]{1,300})\]/;
+const GOROUTINE = /^goroutine (\d{1,12}) (?:gp=\w{1,20} m=\w{1,10} (?:mp=\w{1,20} )?)?\[([^\]]{1,300})\]/;
 const CALL = /^(\S{1,500})\([^()]{0,1000}\)$/;
 const SOURCE = /^(.{1,500}\.(?:go|s):\d{1,7})(?: \+0x| fp=|$)/;
 const OTHER =

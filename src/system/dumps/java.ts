@@ -17,13 +17,14 @@ const LIBRARY =
   /^(?:javax?|jdk|sun|com\.sun|kotlinx?|scala|com\.zaxxer|org\.(?:postgresql|apache\.(?:commons|http|hc|logging))|com\.mysql|ch\.qos|okhttp3|okio)\./;
 
 const RULES: readonly WaitRule[] = [
-  [/\.(?:getTask|take|poll|accept|select|epollWait|sleep) /, 'idle'],
+  // Sockets and pools poll too, so they come before the idle calls.
+  [/Socket(?:InputStream|Impl)\.(?:read|connect) |\.socketRead0 /, 'waiting', 'a socket'],
   [/\.(?:getConnection|borrowObject|leaseConnection) /, 'blocked', 'a pooled connection'],
+  [/\.(?:getTask|take|poll|accept|select|epollWait|sleep) /, 'idle'],
   [/Blocking(?:Queue|Deque)\.put /, 'waiting', 'room in a queue'],
   [/Lock\.lock(?:Interruptibly)? |StampedLock\.(?:read|write)Lock /, 'blocked', 'a lock'],
   [/Semaphore\.acquire/, 'blocked', 'a semaphore'],
   [/Future(?:Task)?\.(?:get|join) /, 'waiting', 'a result'],
-  [/Socket(?:InputStream|Impl)\.(?:read|connect) |\.socketRead0 /, 'waiting', 'a socket'],
   [/\.(?:wait|park|waitForReferencePendingList) /, 'idle'],
 ];
 

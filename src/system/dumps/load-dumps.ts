@@ -8,7 +8,6 @@ import type { LogFile } from '../../logs/event.ts';
 import { filePart } from '../../logs/formats/probe/file-ends.ts';
 import type { Dump } from './dump.ts';
 import { DumpSplitter } from './dump-splitter.ts';
-import { GOROUTINE } from './go.ts';
 
 export interface LoadedDumps {
   readonly dumps: Dump[];
@@ -23,16 +22,23 @@ export interface LoadedDumps {
   readonly gaps: string[];
 }
 
-/** Every dump has one of these. Searching bytes for them costs far less than reading lines. */
-const MARKERS = [
-  '.Thread.State: ',
-  '(most recent call first)',
-  'Python v',
-  'wait_event',
-  'WAIT_EVENT',
-  'goroutine ',
+/**
+ * Every dump has one of these texts, on a line that passes its test. Searching bytes costs far less than reading lines,
+ * and least for a text that is long or begins with a rare character.
+ */
+const MARKERS: readonly (readonly [text: string, around?: RegExp])[] = [
+  ['java.lang.Thread.State: '],
+  ['(most recent call first)'],
+  ['(idle)', /Thread \w{1,20} \(idle/],
+  ['(active', /Thread \w{1,20} \(active/],
+  ['_event', /wait_event/],
+  ['WAIT_EVENT'],
+  ['Wait Event'],
+  // The trace of a panic has only a running goroutine.
+  ['goroutine ', /goroutine \d{1,12} (?:gp=[\w =]{1,80})?\[(?!running)/],
 ];
-const MARKER_BYTES = 400;
+const LEAD_BYTES = 32;
+const MARKER_BYTES = 128;
 /** A larger file is searched only at its two ends. */
 const MAX_WHOLE_BYTES = 32 * 2 ** 20;
 const END_BYTES = 4 * 2 ** 20;
@@ -88,15 +94,10 @@ async function mayHoldDump(file: LogFile, options: Parameters<typeof readText>[2
 }
 
 function hasMarker(bytes: Buffer): boolean {
-  return MARKERS.some((marker) => {
-    for (let at = bytes.indexOf(marker); at >= 0; at = bytes.indexOf(marker, at + 1)) {
-      if (marker !== 'goroutine ') return true;
-      // The trace of a panic has only a running goroutine.
-      if (
-        GOROUTINE.exec(bytes.toString('latin1', at, at + MARKER_BYTES))?.[2]?.startsWith('running') === false
-      )
+  return MARKERS.some(([text, around]) => {
+    for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text, at + 1))
+      if (!around || around.test(bytes.toString('latin1', Math.max(0, at - LEAD_BYTES), at + MARKER_BYTES)))
         return true;
-    }
     return false;
   });
 }

@@ -20,9 +20,9 @@ const MAX_ROW_CHARS = 65_536;
 
 export function postgresDump(first: string): DumpReader | undefined {
   if (RECORD.test(first)) return expandedTable();
-  if (!/wait_event/i.test(first)) return undefined;
+  if (!/wait[_ ]event/i.test(first)) return undefined;
   for (const separator of ['|', '│', ',', ';', '\t']) {
-    const names = cellsOf(first, separator).map((name) => name.toLowerCase());
+    const names = cellsOf(first, separator).map((name) => name.toLowerCase().replaceAll(' ', '_'));
     if (isActivity(names)) return table(names, separator);
   }
   return undefined;
@@ -40,6 +40,12 @@ function cellsOf(row: string, separator: string): string[] {
     ? row.split(separator)
     : splitCells(row, separator).map(({ value }) => value);
   return cells.map((cell) => cell.trim());
+}
+
+/** A whole number as a spreadsheet or a database client may format it: `13,892`, `13892.0`, `1.3892E+04`. */
+function plainNumber(cell: string): string {
+  if (/^\d{1,3}(?:[,.\s]\d{3}){1,3}$/.test(cell)) return cell.replace(/\D/g, '');
+  return cell === '' ? cell : String(Number(cell));
 }
 
 function isBar(separator: string): boolean {
@@ -73,8 +79,9 @@ function table(names: readonly string[], separator: string): DumpReader {
         values.splice(query, extra + 1, values.slice(query, query + extra + 1).join(separator));
       const cells = new Map(names.map((name, i) => [name, values[i] ?? '']));
       if (values.length < Math.max(2, names.length - 1)) return false;
-      if (cells.get('pid') === '') continueQuery(rows.at(-1), cells.get('query'));
-      else if (/^\d{1,10}$/.test(cells.get('pid') ?? '')) rows.push({ place, cells });
+      const pid = plainNumber(cells.get('pid') ?? '');
+      if (pid === '') continueQuery(rows.at(-1), cells.get('query'));
+      else if (/^\d{1,10}$/.test(pid)) rows.push({ place, cells: cells.set('pid', pid) });
       else return false;
       return true;
     },

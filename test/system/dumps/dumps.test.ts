@@ -84,6 +84,22 @@ describe('a dump with a hang', () => {
     expect(readFileSync(report, 'utf8')).toContain(group);
   });
 
+  it('is read from a table that a database client has formatted', async () => {
+    const rows = [1, 2, 3, 4, 5].map((i) => `"13,00${i}",active,Lock,delete from orders\n`).join('');
+    const { verdict } = await analyze(`Pid,State,Wait Event Type,Query\n${rows}`);
+    expect(verdict).toContain('5 of 5 sessions blocked');
+  });
+
+  it('is an exhausted pool if threads poll for a connection', async () => {
+    const text = fixture('java-idle.txt')
+      .replaceAll('LinkedBlockingQueue.take(', 'SynchronousQueue.poll(')
+      .replaceAll(
+        'java.util.concurrent.ThreadPoolExecutor.getTask(',
+        'com.zaxxer.hikari.pool.HikariPool.getConnection(',
+      );
+    expect((await analyze(text)).findings).toMatchObject([{ pattern: 'connection-exhaustion' }]);
+  });
+
   it('is masked', async () => {
     const text = fixture('pg-cycle.txt').replaceAll(
       'update orders set paid = 9',
