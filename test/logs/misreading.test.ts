@@ -39,8 +39,8 @@ describe('a file, with and without the index,', () => {
   it.each([
     ['no header on any line', logOf(40, (i) => `saved order ${i}`)],
     [
-      'levels under an unknown key',
-      logOf(40, (i) => JSON.stringify({ time: at(i), stufe: 'ERROR', msg: 'x' })),
+      'levels under an unknown key after the message',
+      logOf(40, (i) => JSON.stringify({ time: at(i), msg: 'x', stufe: 'ERROR' })),
     ],
   ])('is not understood either if it has %s', async (_, text) => {
     expect(await misreadOf(text)).toMatchObject({ reason: expect.stringContaining('40 of 40 records') });

@@ -23,6 +23,20 @@ export function endOfValue(text: string, start: number, limit: number): number |
   return undefined;
 }
 
+/** Splits objects that follow each other without a separator. The last part is whatever remains. */
+export function splitObjects(text: string): string[] {
+  const parts: string[] = [];
+  for (let start = 0; start < text.length; ) {
+    let end = start;
+    do end = endOfValue(text, end + 1, text.length) ?? text.length;
+    while (text[end] === ',');
+    parts.push(text.slice(start, end + 1));
+    start = text.indexOf('{', end + 1);
+    if (start < 0) break;
+  }
+  return parts;
+}
+
 const MAX_SEARCHED_DEPTH = 32;
 
 /**

@@ -1,4 +1,5 @@
-import { isObject } from '../../common/json.ts';
+import { isObject, membersOf } from '../../common/json.ts';
+import { splitObjects } from '../../input/json/text.ts';
 import type { LogEvent } from '../event.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import {
@@ -33,6 +34,7 @@ export function readJson(text: string, context: FormatContext): ReadResult {
   }
   if (value !== undefined) return undefined;
   return (
+    readExports(text, context) ??
     timedRecord(parseTruncatedJson(text), text, context) ??
     readConcatenated(text, context) ??
     timedRecord(parseLooseJson(text), text, context)
@@ -44,6 +46,20 @@ function readEntry({ text, read }: DocumentEntry): LogEvent {
   const record = read();
   record.raw = text;
   return record;
+}
+
+/** Reads exports that a delivery stream wrote one after another. A part that is no export stays one record. */
+function readExports(text: string, context: FormatContext): LogEvent[] | undefined {
+  if (context.depth > 0 || !text.startsWith('{')) return undefined;
+  const parts = splitObjects(text).map((part) => {
+    const value = membersOf(parseJsonLine(part));
+    return { part, value, entries: entriesOfObject(value, findMembers(value), part, context) };
+  });
+  if (parts.length < 2 || !parts.some(({ entries }) => entries)) return undefined;
+  return parts.flatMap(
+    ({ part, value, entries }) =>
+      entries?.map(readEntry) ?? { ...recordOfObject(value, part, context), raw: part },
+  );
 }
 
 function timedRecord(value: unknown, text: string, context: FormatContext): LogEvent | undefined {

@@ -128,7 +128,9 @@ function readHeroku(text: string, start: number, end: number, context: FormatCon
   const inner = text.slice(open + 1, end - 2);
   const numeric = /^\d+$/.test(inner);
   const parts = { timeMs: context.time.ms, component: text.slice(start, open) };
-  const source = numeric ? { pid: Number(inner) } : { node: /[.\d]/.test(inner) ? inner : undefined };
+  // After another program's name, a plain word in brackets is a thread.
+  const isDyno = /[.\d]/.test(inner) || parts.component === 'heroku';
+  const source = numeric ? { pid: Number(inner) } : { node: isDyno ? inner : undefined };
   return unwrap(text.slice(end + 1), 'syslog', { ...parts, ...source }, context);
 }
 

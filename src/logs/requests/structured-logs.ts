@@ -1,6 +1,7 @@
 import { parseDurationMs } from '../../common/quantity.ts';
 import type { LogEvent } from '../event.ts';
 import { flattenFields, pathOf } from '../fields/attributes.ts';
+import { holdsMethod, holdsStatus, holdsTarget } from '../formats/json/content.ts';
 import { plainKey } from '../formats/json/keys.ts';
 import { getField } from '../lazy-event.ts';
 import {
@@ -43,11 +44,11 @@ const names = (list: string): string[] => list.split(' ');
 /** Normalized field names that proxies, frameworks and their operators use, in order of preference. */
 const NAMES = {
   status: names(
-    'responsecode downstreamstatus status statuscode httpstatus httpstatuscode httpresponsestatuscode edgeresponsestatus',
+    'responsecode downstreamstatus status statuscode httpstatus httpstatuscode httpresponsestatuscode',
   ),
-  method: names('method requestmethod httpmethod httprequestmethod clientrequestmethod'),
+  method: names('method requestmethod httpmethod'),
   path: names(
-    'path requestpath uri requesturi url requesturl urlpath httpurl httppath httproute route resourcepath clientrequesturi request',
+    'path requestpath uri requesturi url requesturl urlpath httpurl httppath httproute route resourcepath request',
   ),
   upstream: names('upstreamaddr upstreamaddress upstreamhost serviceaddr upstream dyno'),
   service: names('upstreamcluster proxyupstreamname upstreamname routername'),
@@ -85,7 +86,7 @@ export function createFieldReader(fields: Record<string, unknown>): RequestReade
   const readDurationMs = createDurationReader(paths, fields);
   return paths.has('grpccode')
     ? createGrpcReader(paths, readDurationMs)
-    : createHttpReader(paths, readDurationMs);
+    : createHttpReader(paths, fields, readDurationMs);
 }
 
 type DurationReader = ((event: LogEvent) => number | undefined) | undefined;
@@ -116,9 +117,19 @@ function findField(paths: FieldPaths, of: keyof typeof NAMES): FieldPath | undef
   return NAMES[of].map((name) => paths.get(name)).find((path) => path !== undefined);
 }
 
-function createHttpReader(paths: FieldPaths, readDurationMs: DurationReader): RequestReader | undefined {
+function createHttpReader(
+  paths: FieldPaths,
+  fields: Record<string, unknown>,
+  readDurationMs: DurationReader,
+): RequestReader | undefined {
   const fieldFor = (of: keyof typeof NAMES): FieldPath | undefined => findField(paths, of);
-  const [status, method, path] = (['status', 'method', 'path'] as const).map(fieldFor);
+  const holding = (test: (key: string, value: unknown) => boolean): FieldPath | undefined =>
+    [...paths.values()].find((each) => test(each.at(-1) ?? '', fieldText({ fields }, each)));
+  const method = fieldFor('method') ?? holding((_, value) => holdsMethod(value));
+  // Without an HTTP method, a path may be a file and a code may be any program's.
+  const isHttp = holdsMethod(fieldText({ fields }, method));
+  const path = fieldFor('path') ?? (isHttp ? holding(holdsTarget) : undefined);
+  const status = fieldFor('status') ?? (isHttp ? holding(holdsStatus) : undefined);
   // Fastify logs the method and path in an earlier record.
   const isRequest = status ? method || path || paths.has('responsetime') : method && path && readDurationMs;
   if (!isRequest) return undefined;

@@ -98,7 +98,8 @@ export async function readJsonSpans(
 
   const addSpan = (given: unknown, line = layout === 'printed' ? printedLine : splitter.line): void => {
     if (isTraceHeader(given)) return;
-    const value = consoleSpanToOtlp(membersOf(given)) ?? membersOf(given);
+    const value =
+      consoleSpanToOtlp(membersOf(given)) ?? table.convertObject(membersOf(given)) ?? membersOf(given);
     const record = { file: file.name, line, value };
     const found = readSpan(record, onUnit);
     if (found === undefined) {

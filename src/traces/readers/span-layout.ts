@@ -7,6 +7,7 @@ import { findSpanHeader } from '../../logs/formats/tables/span-columns.ts';
 import { stripEscapes } from '../../logs/formats/text/escapes.ts';
 import { isTranscriptHead } from '../agents/transcript-head.ts';
 import { isConsoleSpan } from './console-spans.ts';
+import { flatSpanOf } from './flat-spans.ts';
 import { isJaegerSpan } from './jaeger.ts';
 import { SpanSplitter } from './span-splitter.ts';
 import { isZipkinSpan } from './zipkin.ts';
@@ -136,13 +137,16 @@ export function isSpanLine({ fields, raw, own }: LogEvent): boolean {
 export function hasSpanOnlyFields(value: JsonObject): boolean {
   if ('localEndpoint' in value || 'binaryAnnotations' in value) return isZipkinSpan(value);
   if ('operationName' in value && 'startTime' in value) return isJaegerSpan(value);
-  return 'startTimeUnixNano' in value || 'start_time_unix_nano' in value || isConsoleSpan(value);
+  return 'startTimeUnixNano' in value || 'start_time_unix_nano' in value || needsConversion(value);
 }
+
+const needsConversion = (value: JsonObject): boolean =>
+  isConsoleSpan(value) || flatSpanOf(value) !== undefined;
 
 /** Unwraps the documents of an Elasticsearch dump or search response, or a page of spans. Any other value is returned as it is. */
 export function unwrapHits(value: unknown): unknown[] {
   const page = objectsIn(membersOf(value).data);
-  if (page.some(isConsoleSpan)) return page;
+  if (page.some(needsConversion)) return page;
   const hits = isObject(value) && isObject(value.hits) ? value.hits.hits : undefined;
   return (Array.isArray(hits) ? hits : [value]).map((hit: unknown) =>
     isObject(hit) && isObject(hit._source) ? hit._source : hit,

@@ -10,6 +10,7 @@ import { TimestampParser } from '../../logs/times/timestamp-parser.ts';
 import { workloadOf } from '../../system/names.ts';
 import { UNKNOWN_SERVICE } from '../span.ts';
 import { microsToNanos } from './console-spans.ts';
+import { flatSpanOf } from './flat-spans.ts';
 import { parsePrinted } from './printed-objects.ts';
 import { forEachAttribute } from './span-fields.ts';
 
@@ -49,6 +50,12 @@ export class TableSpans {
         `the durations have no unit and were read as ${this.#guessedUnit}, going by the start times. For another unit, name the column like duration_ms`,
     ];
     return { problems: problems.filter((problem) => problem !== false), isDamaged: this.#misshapen > 0 };
+  }
+
+  /** Converts an object whose members are named like columns. Undefined for any other. */
+  convertObject(value: JsonObject): JsonObject | undefined {
+    const row = flatSpanOf(value);
+    return row && this.#convert(row.cells, row.header);
   }
 
   #start(first: string): void {

@@ -30,7 +30,7 @@ export function declaredInstance(members: Members, object: JsonObject): Instance
       resource: { service: service ?? containerName, host: textOf(machine), isDeclared: true },
     };
   }
-  const place = textOf(better(host, node));
+  const place = shortName(better(host, node));
   if (isMachineLog && containerName === undefined)
     return { node: place ?? serviceName(members), resource: undefined };
   const name = onHost(containerName ?? service, place);
@@ -49,7 +49,7 @@ export function ownInstance(members: Members, object: JsonObject, context: Forma
   context.namesService ??= members.service !== undefined;
   if (named !== undefined && METADATA.test(named.name)) return declaredInstance(members, object);
   if ((isAmbiguous && !context.isLabelled) || isTargetHost(named, object)) named = undefined;
-  const node = textOf(named);
+  const node = shortName(named);
   if (node === undefined)
     return context.namesService || context.isLabelled
       ? { node: serviceName(members), resource: undefined }
@@ -59,7 +59,27 @@ export function ownInstance(members: Members, object: JsonObject, context: Forma
   const isHost = named === members.host;
   const host = textOf(members.host);
   if (service === undefined && (isHost || host === undefined)) return { node, resource: undefined };
-  return { node: isHost ? onHost(service, node) : node, resource: { service, host, isDeclared: false } };
+  return {
+    node: isHost || isOpaque(named) ? onHost(service, node) : node,
+    resource: { service, host, isDeclared: false },
+  };
+}
+
+/** An id of hexadecimal digits, with or without the hyphens of a UUID. */
+const ID = /^[\da-f][\da-f-]{31,}$/i;
+const DOCKER_ID_CHARS = 64;
+const SHORT_ID_CHARS = 12;
+
+/** Whether a name says nothing about the program: it is an id, or the name of a log stream. */
+function isOpaque(found: Member | undefined): boolean {
+  return found !== undefined && (found.name.includes('stream') || ID.test(String(found.value)));
+}
+
+/** Shortens a long id: to its start as Docker does, or to its end if it is longer, since those share a prefix. */
+function shortName(found: Member | undefined): string | undefined {
+  const name = textOf(found);
+  if (name === undefined || name.length < DOCKER_ID_CHARS || !ID.test(name)) return name;
+  return name.length === DOCKER_ID_CHARS ? name.slice(0, SHORT_ID_CHARS) : name.slice(-SHORT_ID_CHARS);
 }
 
 /** The name of a service on a host. Either may be unknown. */

@@ -20,7 +20,7 @@ export interface KeyRole {
 
 /** The keys of each role in lower case, most reliable first. */
 const KEYS: Record<Role, string> = {
-  time: '__realtime_timestamp @t @timestamp $date timestamp time ts t datetime date_time date eventtime event_time logtime log_time timereported asctime timeunixnano observedtimestamp timestampms time_local time_iso8601 start_time starttime startutc startlocal received_at _time syslog_timestamp time_stamp timegenerated timecreated systemtime unixtime epoch eventtimestamp created creationtime lasttimestamp firsttimestamp creationtimestamp __timestamp__ log.time @time instant observedtimeunixnano messagetime createdat loggedat',
+  time: '__realtime_timestamp @t @timestamp $date timestamp time ts t datetime date_time date eventtime event_time logtime log_time asctime timeunixnano observedtimestamp timestampms time_local time_iso8601 start_time starttime startutc startlocal _time syslog_timestamp time_stamp systemtime created lasttimestamp firsttimestamp creationtimestamp __timestamp__ log.time @time instant observedtimeunixnano',
   level:
     'log.level severity_text severitytext level severity @l loglevel log_level @level levelname level_name lvl lev priority prio levelvalue level_value levelno severitynumber severity_number s loglevelname syslog_severity error_severity type_level status_level severitylevel sev l status type',
   message:

@@ -2,6 +2,7 @@
 import { asString, elementsOf, isObject, type JsonObject, membersOf } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
 import type { FormatContext } from '../format.ts';
+import { proseIn, requestIn } from './content.ts';
 import { hasOwnLevel, nestedRecord, recordOfObject, unwrapMember } from './envelopes.ts';
 import { roleOfKey } from './keys.ts';
 import { findMembers, HEADER, isLogLine, type Members } from './members.ts';
@@ -129,6 +130,7 @@ function isRecord(element: unknown, columns: readonly string[]): boolean {
   const signs = Number(time !== undefined) + Number(hasMessage) + Number(hasOwnLevel(members));
   return (
     signs >= 2 ||
+    (time !== undefined && (requestIn(object) ?? proseIn(object)) !== undefined) ||
     (hasMessage && HEADER.test(String(message.value))) ||
     nestedRecord(object, members) !== undefined
   );

@@ -1,7 +1,9 @@
 import { codeAt, isDigit } from '../../../common/chars.ts';
 import { isObject, type JsonObject } from '../../../common/json.ts';
+import { parseDurationMs } from '../../../common/quantity.ts';
 import { epochToMs } from '../../times/epoch.ts';
 import { levelOfWord } from '../text/levels.ts';
+import { holdsLevel, holdsTime } from './content.ts';
 import {
   type KeyRole,
   LAST_SEGMENT_RANK,
@@ -32,6 +34,9 @@ const TIME = SLOTS.indexOf('time');
 const POD = SLOTS.indexOf('pod');
 const MESSAGE = SLOTS.indexOf('message');
 
+/** The rank of a member that was recognized by its value alone. */
+export const CONTENT_RANK = 1_000;
+
 /**
  * Finds the time, level, message and source among the members of a structured record, including nested ones.
  */
@@ -42,8 +47,8 @@ export function findMembers(object: JsonObject): Members {
   if (message !== undefined && message.rank >= LAST_SEGMENT_RANK)
     collect(siblingsOf(message.key, object), '', slots, 1);
   return {
-    time: slots[0],
-    level: slots[1],
+    time: isUsableTime(slots[0]) ? slots[0] : (timeByContent(object) ?? slots[0]),
+    level: slots[1] ?? levelByContent(object, message),
     message: slots[2] ?? lineUnderAnyKey(object),
     node: slots[3],
     service: slots[4],
@@ -53,6 +58,26 @@ export function findMembers(object: JsonObject): Members {
     container: slots[8],
     host: slots[9],
   };
+}
+
+/** A small number under `time` is a duration. */
+function isUsableTime(time: Member | undefined): boolean {
+  return time !== undefined && (typeof time.value !== 'number' || epochToMs(time.value) !== undefined);
+}
+
+function timeByContent(object: JsonObject): Member | undefined {
+  for (const key in object)
+    if (holdsTime(key, object[key])) return { key, value: object[key], rank: CONTENT_RANK, name: key };
+  return undefined;
+}
+
+/** Loggers write the level before the message. A level word after it is a value that the message is about. */
+function levelByContent(object: JsonObject, message: Member | undefined): Member | undefined {
+  for (const key in object) {
+    if (key === message?.key) break;
+    if (holdsLevel(object[key])) return { key, value: object[key], rank: CONTENT_RANK, name: key };
+  }
+  return undefined;
 }
 
 /** The start of a whole log line: JSON, logfmt, klog, an access log, or a timestamp with at most a level or a PID before it. */
@@ -106,6 +131,7 @@ function collect(object: JsonObject, prefix: string, slots: Slots, depth: number
     const rank = isFirst && isOwnTime(found, value) ? -1 : found.rank + depth * NESTED_RANK;
     if (known !== undefined && known.rank <= rank) continue;
     if (found.role === 'node' && !canBeNode(value)) continue;
+    if (found.role === 'service' && !canBeService(value)) continue;
     if (found.role === 'level' && !canBeLevel(found, value)) continue;
     if (found.role === 'message' && typeof value !== 'string') continue;
     if (found.role === 'time' && depth > 0 && typeof value === 'number' && epochToMs(value) === undefined)
@@ -159,13 +185,19 @@ function canBeLevel(key: KeyRole, value: unknown): boolean {
   return typeof value === 'string' && levelOfWord(value) !== undefined && !/^\d/.test(value);
 }
 
-/** Rejects versions (`v20.1.0`), booleans and fractions. */
+/** Rejects versions (`v20.1.0`), durations, booleans and fractions. An integer is a member's id. */
 function canBeNode(value: unknown): boolean {
   if (typeof value === 'number') return Number.isInteger(value);
   if (typeof value !== 'string' || value.length > 200) return false;
   const mayBeVersion = isDigit(codeAt(value, 0)) || isDigit(codeAt(value, 1));
-  return !mayBeVersion || !/^v?\d+\.\d+(?:\.\d+)?(?:[-+].*)?$/.test(value);
+  return !mayBeVersion || !(/^v?\d+\.\d+(?:\.\d+)?(?:[-+].*)?$/.test(value) || isDuration(value));
 }
+
+function canBeService(value: unknown): boolean {
+  return typeof value === 'string' && canBeNode(value) && !/^\d+$/.test(value);
+}
+
+const isDuration = (text: string): boolean => /\D$/.test(text) && parseDurationMs(text) !== undefined;
 
 /** The value of a member as a name. Undefined if it is blank. */
 export function textOf(member: Member | undefined): string | undefined {

@@ -4,8 +4,9 @@ import type { Level, LogEvent } from '../../event.ts';
 import { epochTextToMs, epochToMs } from '../../times/epoch.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
 import { levelOfMessage, levelOfNumber, levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
+import { proseIn, requestIn } from './content.ts';
 import { declaredInstance, ownInstance } from './instance.ts';
-import { findMembers, type Member, type Members, textOf } from './members.ts';
+import { CONTENT_RANK, findMembers, type Member, type Members, textOf } from './members.ts';
 
 /** Builds a record from the members of an object. `text` is the message if no member holds one. */
 export function recordOfMembers(
@@ -59,8 +60,8 @@ function findMessage(members: Members, object: JsonObject, text: string): string
       const inner = nested.message ?? nested.msg ?? nested.stringValue;
       return typeof inner === 'string' ? inner : JSON.stringify(nested);
     }
-  const { method = object.RequestMethod, path, uri, url, request } = object;
-  const target = path ?? uri ?? url ?? object.RequestPath;
+  const { method, path, uri, url, request } = object;
+  const target = path ?? uri ?? url;
   if (typeof request === 'string') return request;
   if (typeof method === 'string' && typeof target === 'string') return `${method} ${target}`;
   for (const key in object) {
@@ -68,7 +69,7 @@ function findMessage(members: Members, object: JsonObject, text: string): string
     const inner = isObject(nested) ? (nested.message ?? nested.msg) : undefined;
     if (typeof inner === 'string') return inner;
   }
-  return text;
+  return requestIn(object) ?? (members.time && proseIn(object)) ?? text;
 }
 
 /**
@@ -91,7 +92,9 @@ export function timeOfValue(value: unknown, context: FormatContext): number | un
 }
 
 function findTime(found: Member | undefined, object: JsonObject, context: FormatContext): number | undefined {
-  if (found === undefined) return undefined;
+  // The stamp of an envelope is more reliable than a date under an unknown name.
+  if (found === undefined || (found.rank === CONTENT_RANK && context.enclosingMs !== undefined))
+    return undefined;
   const { date, time } = object;
   if (
     typeof date === 'string' &&
@@ -112,7 +115,10 @@ const AZURE_LEVELS: readonly Level[] = ['debug', 'info', 'warn', 'error', 'fatal
 export function levelOfMembers(members: Members, object: JsonObject): Level | undefined {
   const found = members.level;
   if (found === undefined) return '@t' in object ? 'info' : undefined;
-  const { key, value } = found;
+  const { key } = found;
+  // Tables and logfmt give numbers as text.
+  const value =
+    typeof found.value === 'string' && /^\d{1,5}$/.test(found.value) ? Number(found.value) : found.value;
   if (key === 'Severity' && 'Machine' in object && 'Type' in object)
     return levelOfFoundationDb(Number(value));
   if (typeof value === 'string') return levelOfWord(value);

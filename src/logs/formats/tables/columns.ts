@@ -1,6 +1,10 @@
+import { maxBy } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
 import { isSecretName } from '../../../common/safety/secrets/secret-names.ts';
 import { isErrorName } from '../../fields/attributes.ts';
+import { countWords, holdsLevel, holdsMethod, holdsTarget, holdsTime } from '../json/content.ts';
 import { plainKey, roleOfKey } from '../json/keys.ts';
+import { isVagueLevel } from '../json/members.ts';
 
 /** The columns of a table. */
 export interface TableHeader {
@@ -19,6 +23,8 @@ export interface TableHeader {
   message: number;
   /** It and the columns that stand in for it where it is empty. */
   messages?: readonly number[];
+  /** The rows are HTTP requests without a text. `message` is the column of their targets. */
+  isRequests?: boolean;
   /** Indexes of the columns that may hold the time, most reliable first. */
   times: readonly number[];
   /** Indexes of the columns whose name marks a secret. */
@@ -61,26 +67,63 @@ function withWriterKeys(keys: readonly string[]): string[] {
   });
 }
 
-/** Describes the columns with the given names. */
-export function createHeader(names: readonly string[], separator: string, line: number): TableHeader {
+/**
+ * Describes the columns with the given names.
+ * @param rows the values of some rows. They show the time, message and level where no name does.
+ */
+export function createHeader(
+  names: readonly string[],
+  separator: string,
+  line: number,
+  rows: readonly (readonly string[])[] = [],
+): TableHeader {
   const keys = withWriterKeys(names.map(columnKey));
   const indexes = [...keys.keys()];
   const roles = keys.map(roleOfKey);
-  const times = indexes
+  const secrets = indexes.filter((i) => isSecretName(names[i] ?? ''));
+  const valuesOf = (i: number): string[] => rows.flatMap((row) => row[i] || []);
+  /** The columns in which most rows pass a test. */
+  const holding = (test: (key: string, value: string) => boolean): number[] =>
+    indexes.filter(
+      (i) =>
+        !secrets.includes(i) &&
+        2 * valuesOf(i).filter((value) => test(names[i] ?? '', value)).length > rows.length,
+    );
+  const named = indexes
     .filter((i) => roles[i]?.role === 'time')
     .sort((a, b) => (roles[a]?.rank ?? 0) - (roles[b]?.rank ?? 0));
+  const times = named.length > 0 ? named : holding(holdsTime);
   const messages = messageColumns(keys);
+  const [method] = messages.length > 0 ? [] : holding((_, value) => holdsMethod(value));
+  const [target] = method === undefined ? [] : holding(holdsTarget);
+  if (messages.length === 0) {
+    // A label repeats its few values, so each value counts once.
+    const words = (i: number): number => sumBy([...new Set(valuesOf(i))], countWords);
+    const texts = holding((_, value) => countWords(value) > 0).filter(
+      (i) => roles[i]?.role === undefined || roles[i]?.role === 'message',
+    );
+    const found = target ?? maxBy(texts, words);
+    if (found !== undefined) messages.push(found);
+  }
   const [message = -1] = messages;
-  const secrets = indexes.filter((i) => isSecretName(names[i] ?? ''));
+  const hasLevel = roles.some((role) => role?.role === 'level' && !isVagueLevel(role));
+  const [level] = hasLevel ? [] : holding((_, value) => holdsLevel(value));
+  if (level !== undefined && roles[level] === undefined) keys[level] = 'level';
   const kind = message >= 0 && times.length > 0 ? 'export' : 'unknown';
-  return { kind, line, separator, names, keys, message, messages, times, secrets };
+  const isRequests = target !== undefined;
+  return { kind, line, separator, names, keys, message, messages, times, secrets, isRequests };
 }
 
-/** Drops a note such as `(UTC)`, and the `@` that CloudWatch and Datadog put before any name. */
+/**
+ * Drops a note such as `(UTC)`, the `@` that CloudWatch and Datadog put before any name, and the `_s` by which Log
+ * Analytics marks text.
+ */
 function columnKey(name: string): string {
   const key = name
     .toLowerCase()
     .replace(/ ?[([][^()[\]]{0,40}[)\]]$/, '')
     .replace(/[\s/-]+/g, '_');
-  return roleOfKey(key) === undefined ? key.replace(/^@/, '') : key;
+  if (roleOfKey(key) !== undefined) return key;
+  const role = key.endsWith('_s') ? roleOfKey(key.slice(0, -2))?.role : undefined;
+  return role === undefined || role === 'time' ? key.replace(/^@/, '') : key.slice(0, -2);
 }

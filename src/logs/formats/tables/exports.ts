@@ -5,7 +5,7 @@ import { createEvent, type EventParts, type FormatContext } from '../format.ts';
 import { attributesIn, unwrapMember } from '../json/envelopes.ts';
 import { prefixOfContainer } from '../json/keys.ts';
 import { parseJsonLine } from '../json/parse.ts';
-import { partsOfEnvelope, timeOfValue } from '../json/record.ts';
+import { partsOfEnvelope, recordOfMembers, timeOfValue } from '../json/record.ts';
 import type { Cell } from './cells.ts';
 import type { TableHeader } from './columns.ts';
 import { cellsOfRow } from './rows.ts';
@@ -20,6 +20,11 @@ export function recordOfRow(row: string, header: TableHeader, context: FormatCon
   if (cells.length === 1) return undefined;
   const rowMs = timeOfRow(cells, header, context);
   if (rowMs === undefined && cells.length < header.names.length) return undefined;
+  if (header.isRequests === true) {
+    const fields = rowLabels(cells, header, -1);
+    const request = recordOfMembers(fields, row, context);
+    return { ...request, format: 'export', timeMs: rowMs };
+  }
   const message = header.messages?.find((column) => cells[column]?.value) ?? header.message;
   const [first = '', ...rest] = rowMessage(cells, message).split('\n');
   const { outer, attributes } = envelopeOfRow(cells, header, message, context);

@@ -3,7 +3,7 @@ import { TimestampParser } from '../../times/timestamp-parser.ts';
 import { readLine } from '../registry.ts';
 import { splitCells } from './cells.ts';
 import { createHeader, type TableHeader } from './columns.ts';
-import { isEmptyRow } from './rows.ts';
+import { cellsOfRow, isEmptyRow, tableRows } from './rows.ts';
 
 /** The header row is looked for in this many lines at the start of a file. */
 const HEAD_LINES = 32;
@@ -40,8 +40,21 @@ export function findHeader(lines: readonly string[], fileName: string): TableHea
   const header =
     candidates.find(({ kind }) => kind === 'export') ??
     candidates.find((each) => (isTableFile || hasPlainNames(each)) && fitsRows(each, lines.slice(each.line)));
-  if (header !== undefined) return holdsRecords(lines.slice(0, header.line - 1)) ? undefined : header;
+  if (header !== undefined)
+    return holdsRecords(lines.slice(0, header.line - 1)) ? undefined : withContent(header, lines);
   return isTableFile ? candidates.find(({ line }) => line === 1) : undefined;
+}
+
+/** Describes the columns again, with the rows below the header. */
+function withContent(header: TableHeader, lines: readonly string[]): TableHeader {
+  const rows: string[][] = [];
+  const joiner = tableRows(header, (row) => {
+    const values = cellsOfRow(row, header).map(({ value }) => value.trim());
+    if (values.length >= header.names.length) rows.push(values);
+    return true;
+  });
+  for (const text of lines.slice(header.line)) joiner.push(text.trimEnd(), 0);
+  return createHeader(header.names, header.separator, header.line, rows);
 }
 
 /** Reads a line as a header, with the separator that gives the most names. */

@@ -15,7 +15,7 @@ const NAMES = {
     'resourceservicename',
   ],
   pod: ['podname', 'pod', 'k8spodname', 'cmdbid'],
-  operation: ['operationname', 'spanname', 'operation', 'name', 'methodname'],
+  operation: ['resourcename', 'operationname', 'spanname', 'operation', 'name', 'methodname'],
   kind: ['spankind', 'kind'],
   status: ['statuscode', 'otelstatuscode', 'status'],
   error: ['error', 'iserror', 'haserror'],
@@ -50,7 +50,14 @@ export function findSpanHeader(head: string): SpanHeader | undefined {
   const [line = ''] = head.split(/[\r\n]/, 1);
   const separator = /^[^{[]{0,2000}trace/i.test(line) ? /[\t,;|]/.exec(line)?.[0] : undefined;
   if (separator === undefined) return undefined;
-  const names = splitCells(line, separator).map(({ value }) => value);
+  return spanHeaderOf(
+    splitCells(line, separator).map(({ value }) => value),
+    separator,
+  );
+}
+
+/** Like `findSpanHeader`, for the names of the columns. */
+export function spanHeaderOf(names: readonly string[], separator: string): SpanHeader | undefined {
   const keys = names.map((name) =>
     name
       .toLowerCase()

@@ -21,6 +21,8 @@ const SAMPLES: Sample[] = [
     name: 'heroku router',
     text: '2024-01-15T10:30:45.123456+00:00 heroku[router]: at=info method=GET path="/" host=x.herokuapp.com dyno=web.1 status=200',
     time: '2024-01-15T10:30:45.123Z',
+    level: 'info',
+    node: 'router',
     message: 'GET /',
   },
   {

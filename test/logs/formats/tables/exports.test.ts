@@ -105,7 +105,7 @@ describe('a table whose header is not understood', () => {
     [
       'a.txt',
       `Zeit;Rechner;Meldung\n${at(1)};db1;boom`,
-      'line 1 (Zeit, Rechner, Meldung) has no known time or',
+      'line 1 (Zeit, Rechner, Meldung) has no known message',
     ],
     ['a.csv', `Title\ntime,details\n${at(1)},boom`, 'line 2 (time, details) has no known message column'],
   ])('gives a warning for %s', async (name, text, warning) => {
