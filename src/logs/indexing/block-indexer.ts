@@ -5,6 +5,7 @@ import { Utf8Converter } from '../../input/files/encoding.ts';
 import { type KnownEncoding, type LineProblems, textEnd } from '../../input/files/line-decoder.ts';
 import type { LogEvent } from '../event.ts';
 import { isPartialCriLine } from '../formats/envelopes/partial-lines.ts';
+import { postgresDetail } from '../formats/records/attachments.ts';
 import { hasContinuationRules } from '../formats/records/open-record.ts';
 import { mayStartTrace } from '../formats/traces/joiner.ts';
 import type { Doubts } from '../misreading.ts';
@@ -293,7 +294,8 @@ function standsAlone(event: LogEvent): boolean {
     event.rest === undefined &&
     event.timeMs !== undefined &&
     !hasContinuationRules(event.format) &&
-    !mayStartTrace(event)
+    !mayStartTrace(event) &&
+    postgresDetail(event) === undefined
   );
 }
 

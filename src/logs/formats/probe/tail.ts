@@ -111,6 +111,7 @@ const YEAR_MS = 365.25 * DAY_MS;
 /** The lines sampled at each end. */
 const YEAR_SAMPLE_LINES = 16;
 const LAYOUT_CHARS = 12;
+const YEAR = /\b20\d\d[-/:. ]/;
 
 /**
  * Places timestamps without a year near the dated records at the ends of the same log, if the file was modified much
@@ -121,18 +122,24 @@ export function adoptYear(head: string, tail: string, context: FormatContext): v
   const dated: number[] = [];
   const yearless: number[] = [];
   let hasDates = true;
-  const lines = [
-    ...head.split('\n', YEAR_SAMPLE_LINES),
-    ...tail.split('\n').slice(-YEAR_SAMPLE_LINES),
-  ].filter((line) => /^\S/.test(line) && line.includes(':'));
-  // One line stands for all that start alike.
-  const layouts = new Map(lines.map((line) => [line.slice(0, LAYOUT_CHARS).replace(/\d/g, '0'), line]));
-  for (const line of layouts.values()) {
-    const times = recordTimes([line], context);
-    (time.sawYearless ? yearless : dated).push(...times);
-    hasDates &&= !time.sawDateless;
-    time.forgetLines();
-  }
+  const sample = (lines: readonly string[]): void => {
+    // One line stands for all that start alike and agree in having a year.
+    const layouts = new Map(
+      lines
+        .filter((line) => /^\S/.test(line) && line.includes(':'))
+        .map((line) => [`${line.slice(0, LAYOUT_CHARS).replace(/\d/g, '0')}${YEAR.test(line)}`, line]),
+    );
+    for (const line of [...layouts.values()].slice(-2 * YEAR_SAMPLE_LINES)) {
+      const times = recordTimes([line], context);
+      const { sawYearless, sawDateless } = time;
+      time.forgetLines();
+      (sawYearless && !hasOwnYear(line, times, context) ? yearless : dated).push(...times);
+      hasDates &&= !sawDateless;
+    }
+  };
+  sample([...head.split('\n', YEAR_SAMPLE_LINES), ...tail.split('\n').slice(-YEAR_SAMPLE_LINES)]);
+  if (yearless.length > 0 && dated.length === 0)
+    sample([...head.split('\n').slice(0, -1), ...tail.split('\n')].filter((line) => YEAR.test(line)));
   const isInSeason = (ms: number): boolean =>
     yearless.length === 0 ||
     yearless.some(
@@ -141,6 +148,17 @@ export function adoptYear(head: string, tail: string, context: FormatContext): v
   const latestMs = Math.max(...dated.filter(isInSeason)) + YEAR_MS / 2;
   // A clock that was never set shows 1970.
   if (hasDates && latestMs > 2 * YEAR_MS && latestMs < time.latestMs) time.setLatest(latestMs, false);
+}
+
+/** Whether the record inside a header without a year has one: its time does not move with the upper bound. */
+function hasOwnYear(line: string, [timeMs]: readonly number[], context: FormatContext): boolean {
+  const { time } = context;
+  const { latestMs } = time;
+  time.setLatest(latestMs + 2 * YEAR_MS, false);
+  const [movedMs] = recordTimes([line], context);
+  time.setLatest(latestMs, false);
+  time.forgetLines();
+  return movedMs === timeMs;
 }
 
 /**

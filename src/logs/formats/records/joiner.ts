@@ -14,6 +14,7 @@ import { recordOfW3cRow } from '../tables/w3c.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
 import { TraceJoiner } from '../traces/joiner.ts';
+import { isJsonBody, postgresDetail } from './attachments.ts';
 import {
   extendBlock,
   firstElementLine,
@@ -128,7 +129,8 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
       flush();
       return !stopped;
     }
-    if (current !== undefined && !isInEnvelope && takesLine(current, text)) return append(raw, line);
+    if (current !== undefined && !isInEnvelope && (takesLine(current, text) || isJsonBody(current, text)))
+      return append(raw, line);
     context.continues = context.isBare = false;
     context.envelopeMs = undefined;
     context.isInReport = current?.format === 'crash' && current.own !== undefined;
@@ -157,6 +159,9 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     if (current !== undefined && !Array.isArray(found)) {
       found.raw = raw;
       found.line = line;
+      const isSameProcess = current.format === found.format && current.pid === found.pid;
+      const detail = isSameProcess && isSameStream(found, current) ? postgresDetail(found) : undefined;
+      if (detail !== undefined) return append(raw, line, detail);
       const trace = traces.join(current, found);
       if (trace !== undefined) {
         current = trace;
@@ -187,6 +192,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     if (readTrace(text) && (laterMs > MAX_TRACE_DELAY_MS || endsBeforeTrace(open, text))) return false;
     if (open.rest !== undefined && open.rest.length >= MAX_REST) return context.continues;
     if (context.continues || takesLine(open, text)) return true;
+    if (!isBare && laterMs <= MAX_TRACE_DELAY_MS && isJsonBody(open, text)) return true;
     if (context.isBare !== true || repeatsLastLine(open, text)) return false;
     if (open.format === 'access-log' || (found.pid ?? open.pid) !== open.pid) return false;
     return continuesCrashReport(open, text)

@@ -439,7 +439,7 @@ const SAMPLES: Sample[] = [
     time: '2024-01-15T10:30:45.123Z',
     level: 'error',
     message: 'deadlock detected',
-    events: 2,
+    events: 1,
   },
   {
     name: 'a client that quotes a PostgreSQL hint',
