@@ -91,7 +91,9 @@ findings:
   untimed:
     score: { base: 0.7 }
     reasons_of: crash-loop
-    title: <node> crashed
+    title:
+      - <atStart?><node> failed to start
+      - <node> crashed
     summary: <node> exited with <quote>.
   upstream:
     score: { base: 0.22, typical: 0.22, named: 0.16, rare: -0.15, keptLogging: -0.35 }

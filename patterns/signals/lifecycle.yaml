@@ -1125,6 +1125,9 @@
       - '{unable|failed|failure} to {configure|load configuration|read configuration|apply configuration}'
       - 'invalid configuration'
       - 'missing {environment variable|required environment variable|mandatory environment variable}'
+      - 'environment variable <any> {is required|must be set}'
+      - '<any> environment variable {is required|must be set}'
+      - 'line <n>: <any>: unbound variable'
       - 'configuration error'
       - 'error in configuration'
       - 'failed to load {config|configuration}'
@@ -1193,12 +1196,14 @@
       - 'data directory <any> has {wrong ownership|invalid permissions}'
       - 'could not access the server configuration file'
       - 'invalid data directory'
+      - 'superuser password is not specified'
     mysql:
       - 'Can''t start server'
       - 'Plugin ''InnoDB'' init function returned error'
       - '{[ERROR]|[Server]} Aborting'
       - '[ERROR] ... unknown {variable|option} '''
       - 'Failed to open log'
+      - 'password option is not specified'
     rabbitmq:
       - 'application_start_failure'
       - 'could_not_start'
@@ -1210,6 +1215,8 @@
       - 'InconsistentClusterIdException'
       - 'Failed to acquire lock on file .lock'
       - 'already registered in path'
+    confluent:
+      - '{KAFKA|ZOOKEEPER|CONNECT|KSQL|SCHEMA_REGISTRY}_<any> is required'
     mongodb:
       - 'Failed to set up listener'
       - 'exception in initAndListen'
@@ -1280,6 +1287,8 @@
       - '29742:S 22 Nov 2026 16:40:16.067 # Short read or OOM loading DB. Unrecoverable error, aborting now.'
       - 'listen tcp 0.0.0.0:8080: bind: address already in use'
       - 'Error: Missing required environment variable DATABASE_URL'
+      - 'KAFKA_PROCESS_ROLES is required.'
+      - '/entrypoint.sh: line 4: DB_HOST: unbound variable'
       - 'nats-server: /etc/nats.conf:6:33: unknown field "max_files"'
       - 'postgres: could not access the server configuration file "/data/postgresql.conf": Permission denied'
       - '2026-11-22 10:00:05 0 [ERROR] mariadbd: unknown variable ''max_conections=10'''

@@ -9,6 +9,8 @@ import { TemplateStats } from './template-stats.ts';
 /** The most templates tracked per stream. Records of further ones only count toward the stream's totals. */
 const MAX_TEMPLATES = 20_000;
 const MAX_PIDS = 256;
+/** A process that gives up logs the reason and little more. */
+const FINAL_RECORDS = 3;
 /** This many records of a template are searched for repeated errors, and then a sample. */
 const ALL_ERRORS = 64;
 /** The largest stride of that sample. It is odd, so that it does not fall in step with errors that alternate. */
@@ -34,6 +36,8 @@ export class StreamStats {
   readonly errors = new RepeatedErrors();
   /** For each of its first PIDs, the last time at which the log switched to that PID. */
   readonly takeoversMs = new Map<number, number>();
+  /** The line numbers of its last records without a timestamp. */
+  readonly finalLines: number[] = [];
   #pid: number | undefined;
   #current: FileClock;
   readonly #stride: number;
@@ -85,6 +89,7 @@ export class StreamStats {
     const { timeMs, pid } = event;
     this.activity.add(timeMs, event.level);
     this.#current.add(event);
+    if (timeMs === undefined && this.finalLines.push(event.line) > FINAL_RECORDS) this.finalLines.shift();
     if (pid === this.#pid || pid === undefined || timeMs === undefined) return;
     this.#pid = pid;
     if (this.takeoversMs.size < MAX_PIDS || this.takeoversMs.has(pid)) this.takeoversMs.set(pid, timeMs);

@@ -83,6 +83,12 @@ describeDetector(availability, {
       startS: undefined,
       logs: { 'db1.log': TRACEBACK },
     },
+    {
+      name: 'a container whose output ends with a startup error',
+      ...crash,
+      startS: undefined,
+      logs: { 'db1.log': 'Configuring\n/entrypoint.sh: line 4: DB_HOST: unbound variable\n' },
+    },
     { name: 'a panic at every start', ...loop, logs: withPeer(restarted(50, 80, THREE_FAILED_STARTS), 80) },
     {
       name: 'starts that log only why they fail',
@@ -102,6 +108,11 @@ describeDetector(availability, {
     },
   ],
   quiet: [
+    ...['listening on 0.0.0.0:80', 'one job done\nqueue is empty\nsleeping now'].map((after) => ({
+      name: `a startup error without timestamps before ${JSON.stringify(after)}`,
+      patterns,
+      logs: { 'db1.log': `could not bind [::]:80\n${after}\n` },
+    })),
     { name: 'a graceful restart', healthy: true, logs: withPeer(restarted(50, 70, shutdown(50))) },
     { name: 'a graceful shutdown', healthy: true, logs: withPeer(server(50, shutdown(50)), 150) },
     {

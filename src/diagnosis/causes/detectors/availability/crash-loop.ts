@@ -7,6 +7,7 @@ import {
   QUIET_GAP_MS,
   SETTLE_MS,
 } from '../../../read/time-scales.ts';
+import { isAfter, type Observation } from '../../../records/observations/observation.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { type Candidate, citeAll, ramp, WEIGHT } from '../detector.ts';
 import { citeExit, type Exit } from './exits.ts';
@@ -108,10 +109,11 @@ function hasOutlasted({ endMs }: ClusterTimeline, next: Incarnation, series: Ser
 }
 
 /** Crashes and loops from fatal errors in logs without timestamps, such as the early output of a container. */
-export function untimedCrashes({ observations, activity }: ClusterTimeline): Candidate[] {
-  const lines = observations
+export function untimedCrashes(timeline: ClusterTimeline): Candidate[] {
+  const lines = timeline.observations
     .find(['crash-report', 'startup-failed'])
-    .filter((line) => line.level === 'fatal' && !activity.has(line.observer));
+    .filter((line) => !timeline.activity.has(line.observer))
+    .filter((line) => line.level === 'fatal' || endsStart(timeline, line));
   return [...groupBy(lines, ({ observer }) => observer)].map(([node, own]) => {
     const byTemplate = groupBy(own, ({ signal, templateId }) => `${signal} ${templateId}`);
     const repeats = maxBy(byTemplate.values(), ({ length }) => length) ?? [];
@@ -119,7 +121,10 @@ export function untimedCrashes({ observations, activity }: ClusterTimeline): Can
     const timeMs = own[0]?.timeMs ?? 0;
     return {
       pattern: isLoop ? 'crash-loop' : 'node-crash',
-      message: { id: 'untimed', data: { crashes: repeats.length } },
+      message: {
+        id: 'untimed',
+        data: { crashes: repeats.length, atStart: own[0]?.signal === 'startup-failed' },
+      },
       culprits: [node],
       affected: [],
       interval: { startMs: timeMs, endMs: undefined },
@@ -127,4 +132,16 @@ export function untimedCrashes({ observations, activity }: ClusterTimeline): Can
       features: {},
     };
   });
+}
+
+/** Whether a log ends with a startup error. A process that survived it would go on logging, or report that it is ready. */
+function endsStart({ logs, observations }: ClusterTimeline, line: Observation): boolean {
+  const { signal, level, observer } = line;
+  if (signal !== 'startup-failed' || (level !== undefined && level !== 'error')) return false;
+  const stats = logs.get(observer);
+  return (
+    stats?.clocks.at(-1)?.file === line.file &&
+    line.line >= (stats.finalLines[0] ?? Infinity) &&
+    !observations.find(['process-ready'], { observer }).some((ready) => isAfter(ready, line))
+  );
 }
