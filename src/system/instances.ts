@@ -11,17 +11,17 @@ import type { NodeDirectory } from './node-directory.ts';
 import type { Stream } from './streams.ts';
 
 /**
- * Returns a function that shortens `service@host` to the host, if no other service runs on it and its name is
- * neither an id nor, among several services, an address.
+ * Returns a function that shortens `service@host` to the host, if no other service runs on it and its name is not a
+ * generated one among several services.
  */
 export function instanceNamer(known: readonly Instance[]): (instance: Instance) => string | undefined {
   const qualified = known.filter((instance) => hostInName(instance) !== undefined);
   const services = new Set(qualified.map(({ resource }) => resource?.service));
   const isShort = new Map<string | undefined, boolean>();
   for (const [host = '', all] of groupBy(qualified, hostInName)) {
-    const isVague = isOpaqueId(host) || (services.size > 1 && addressInHostName(host) !== undefined);
+    const isGenerated = isOpaqueId(host) || addressInHostName(host) !== undefined;
     const isAlone = all.every(({ node }) => node === all[0]?.node);
-    for (const { node } of all) isShort.set(node, isAlone && !isVague);
+    for (const { node } of all) isShort.set(node, isAlone && !(isGenerated && services.size > 1));
   }
   const hosts = new Set(qualified.map(hostInName));
   return ({ node, resource }) => {

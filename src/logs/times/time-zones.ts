@@ -3,7 +3,7 @@ import type { LogFile } from '../event.ts';
 import { latestTimeMs } from '../file-context.ts';
 import type { FormatContext } from '../formats/format.ts';
 import { END_BYTES, fileHead, fileTail } from '../formats/probe/file-ends.ts';
-import { detectMargin, inferYear, recordTimes } from '../formats/probe/tail.ts';
+import { adoptYear, detectMargin, inferYear, recordTimes } from '../formats/probe/tail.ts';
 import { readLine } from '../formats/registry.ts';
 import { DAY_MS } from './calendar.ts';
 import { withoutStrays } from './stray-times.ts';
@@ -85,6 +85,7 @@ function readSpan(file: LogFile): Span | undefined {
   const context = utcContext(file);
   context.margin = detectMargin(tail, context);
   inferYear(tail, context);
+  adoptYear(fileHead(file), tail, context);
   const ends = file.bytes <= END_BYTES ? [tail] : [fileHead(file), tail.slice(tail.indexOf('\n') + 1)];
   const times = ends.flatMap((text) =>
     withoutStrays(recordTimes(text.split('\n'), context), latestTimeMs(file)),
