@@ -29,22 +29,23 @@ export function holdsLevel(value: unknown): boolean {
   return typeof value === 'string' && LEVEL.test(value);
 }
 
-const WORD = /(?:^|\s)\p{L}{2}/gu;
+/** Chinese and Japanese have no spaces, so two of their characters count as a word. */
+const WORD = /(?:^|\s)[^\p{L}\s]{0,8}\p{L}{2}|[\u3040-\u9fff]{2}/gu;
 const MAX_JUDGED_CHARS = 500;
 
 /** How much a value reads like a message: its number of words, or 0 if it has fewer than two. */
 export function countWords(value: unknown): number {
-  if (typeof value !== 'string' || !value.includes(' ') || DATE_TIME.test(value)) return 0;
+  if (typeof value !== 'string' || DATE_TIME.test(value)) return 0;
   const words = value.slice(0, MAX_JUDGED_CHARS).match(WORD)?.length ?? 0;
   return words < 2 ? 0 : words;
 }
 
-/** The member with the most words. */
+/** The member with the most words. The last wins a tie, since labels usually precede the message. */
 export function proseIn(object: JsonObject): string | undefined {
-  let [best, most]: [string | undefined, number] = [undefined, 0];
+  let [best, most]: [string | undefined, number] = [undefined, 1];
   for (const key in object) {
     const words = countWords(object[key]);
-    if (words > most) [best, most] = [String(object[key]), words];
+    if (words >= most) [best, most] = [String(object[key]), words];
   }
   return best;
 }

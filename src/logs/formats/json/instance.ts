@@ -30,13 +30,16 @@ export function declaredInstance(members: Members, object: JsonObject): Instance
       resource: { service: service ?? containerName, host: textOf(machine), isDeclared: true },
     };
   }
-  const place = shortName(better(host, node));
+  const named = better(host, node);
+  const place = shortName(named);
   if (isMachineLog && containerName === undefined)
     return { node: place ?? serviceName(members), resource: undefined };
   const name = onHost(containerName ?? service, place);
+  // A stream or an instance is no machine, so its name cannot stand for the service.
+  const machine = name !== place && named !== host && isOpaque(named) ? undefined : place;
   return name === undefined
     ? NONE
-    : { node: name, resource: { service: service ?? containerName, host: place, isDeclared: true } };
+    : { node: name, resource: { service: service ?? containerName, host: machine, isDeclared: true } };
 }
 
 /** The instance that a program names in its own record, where the same keys may mean a peer or a component. */

@@ -55,6 +55,10 @@ describe('members with unknown names', () => {
     expect(read(json({ page: { rows: [entry, entry] } }))).toMatchObject([record, record]);
   });
 
+  it.each(['order\u00a0stored', '**order** (stored)', '订单已经保存'])('may have the message %s', (what) => {
+    expect(read(json({ ...entry, what }))).toMatchObject([{ message: what.replace('\u00a0', ' ') }]);
+  });
+
   it('may describe requests, with a duration under `time`', () => {
     const request = { method: 'GET', url: 'https://shop.example/a' };
     const entries = [{ startedDateTime: AT, time: 41, request, response: { status: 502 } }];
@@ -87,6 +91,12 @@ describe('the name of a node', () => {
   ])('in %j is %s', (names, node) => {
     expect(read(json({ time: AT, level: 'info', msg: 'stored', ...names }))).toMatchObject([{ node }]);
   });
+});
+
+it('does not take an instance id for a machine', () => {
+  const resource = { labels: { service_name: 'orders' } };
+  const entry = { timestamp: AT, textPayload: 'stored', resource, labels: { instanceId: 'ab'.repeat(80) } };
+  expect(read(json(entry))).toMatchObject([{ node: 'orders@abababababab', resource: { host: undefined } }]);
 });
 
 it('reads exports that share a line', () => {
