@@ -41,6 +41,9 @@ export function isDeclared({ resources }: Stream): boolean {
   return resources?.[0]?.isDeclared === true;
 }
 
+/** Where every record names a numbered replica, as those of Compose do, one record is enough: it may be all that a failed start leaves. */
+const REPLICA = /[a-z][-_]\d{1,3}$/;
+
 /** Groups the streams of each file into nodes. A file is one node unless several labels are frequent in it. */
 export function groupStreams(
   streams: readonly HintedStream[],
@@ -56,7 +59,7 @@ export function groupStreams(
       : labelsNamePeers(all, fileStem(source), stems)
         ? all.map((stream) => ({ ...stream, rawNode: undefined }))
         : dropCalleeLabels(all, source, paths);
-    const threshold = minNodeRecords(list);
+    const threshold = list.every(({ rawNode = '' }) => REPLICA.test(rawNode)) ? 1 : minNodeRecords(list);
     const isLabeled = isFullyLabeled(list);
     const named = list.filter(
       (stream) =>

@@ -1,7 +1,7 @@
 import { parseDurationMs } from '../../common/quantity.ts';
 import type { LogEvent } from '../event.ts';
 import { flattenFields, pathOf } from '../fields/attributes.ts';
-import { holdsMethod, holdsStatus, holdsTarget } from '../formats/json/content.ts';
+import { holdsMethod, holdsRequestLine, holdsStatus, holdsTarget } from '../formats/json/content.ts';
 import { plainKey } from '../formats/json/keys.ts';
 import { getField } from '../lazy-event.ts';
 import {
@@ -127,8 +127,9 @@ function createHttpReader(
     [...paths.values()].find((each) => test(each.at(-1) ?? '', fieldText({ fields }, each)));
   const method = fieldFor('method') ?? holding((_, value) => holdsMethod(value));
   // Without an HTTP method, a path may be a file and a code may be any program's.
-  const isHttp = holdsMethod(fieldText({ fields }, method));
-  const path = fieldFor('path') ?? (isHttp ? holding(holdsTarget) : undefined);
+  const request = holding((_, value) => holdsRequestLine(value));
+  const isHttp = request !== undefined || holdsMethod(fieldText({ fields }, method));
+  const path = fieldFor('path') ?? request ?? (isHttp ? holding(holdsTarget) : undefined);
   const status = fieldFor('status') ?? (isHttp ? holding(holdsStatus) : undefined);
   // Fastify logs the method and path in an earlier record.
   const isRequest = status ? method || path || paths.has('responsetime') : method && path && readDurationMs;

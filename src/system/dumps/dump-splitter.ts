@@ -3,12 +3,12 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { Place } from '../../input/objects/api-object.ts';
 import type { Dump, DumpFormat, DumpReader } from './dump.ts';
-import { goDump } from './go.ts';
+import { goDump, goProfile } from './go.ts';
 import { javaDump } from './java.ts';
 import { postgresDump } from './postgres.ts';
 import { pythonDump } from './python.ts';
 
-const FORMATS: readonly DumpFormat[] = [goDump, javaDump, pythonDump, postgresDump];
+const FORMATS: readonly DumpFormat[] = [goDump, goProfile, javaDump, pythonDump, postgresDump];
 
 /** What Compose, `kubectl logs --prefix` and syslog put before a line. One group names the writer. */
 const LABEL =

@@ -1,4 +1,4 @@
-/** Reads the goroutine dumps of Go: SIGQUIT, `runtime.Stack`, and the goroutine profile with `debug=2`. */
+/** Reads the goroutine dumps of Go: SIGQUIT, `runtime.Stack`, and the goroutine profile as text. */
 
 import { applyRules, type DumpReader, type Frame, fileName, type Thread, type WaitRule } from './dump.ts';
 
@@ -15,6 +15,13 @@ const RULES: readonly WaitRule[] = [
   [/^database\/sql\.\(\*DB\)\.conn /, 'blocked', 'a pooled connection'],
   [/^net\/http\.\(\*persistConn\)\.roundTrip /, 'waiting', 'an HTTP response'],
 ];
+
+const PROFILE_RULES: readonly WaitRule[] = [
+  ...RULES,
+  [/^(?:internal\/)?sync\.\S{0,30}Mutex/, 'blocked', 'a mutex'],
+];
+const HANDLER =
+  /^(?:net\/http\.(?:serverHandler|HandlerFunc|\(\*conn\)\.serve )|google\.golang\.org\/grpc\.\(\*Server\)\.processUnaryRPC)/;
 
 export function goDump(first: string): DumpReader | undefined {
   if (!GOROUTINE.test(first)) return undefined;
@@ -60,9 +67,45 @@ function classify(thread: Thread, status: string): void {
   // A short wait to send is ordinary backpressure.
   else if (status.startsWith('chan send'))
     [thread.state, thread.awaits] = [minutes ? 'blocked' : 'waiting', 'a channel send'];
+  // A worker waits on a channel for work. A handler already has some.
+  else if (/^(?:chan receive|select)/.test(status) && isHandling(thread))
+    [thread.state, thread.awaits] = ['waiting', 'a channel'];
 }
 
 /** The runtime has semaphores of its own, on which its workers rest. */
 function isLocking({ text }: Frame): boolean {
   return text.includes('Mutex');
+}
+
+function isHandling({ frames }: Thread): boolean {
+  return frames.some(({ text }) => HANDLER.test(text));
+}
+
+const PROFILE = /^goroutine profile: total \d/;
+const PROFILE_GROUP = /^(\d{1,7}) @(?: 0x[\da-f]{1,16}|$)/;
+const PROFILE_FRAME = /^#\s{1,9}0x[\da-f]{1,16}\s{1,9}(\S{1,500})\+0x[\da-f]{1,8}\s{1,99}(\S{1,500})$/;
+const MAX_GOROUTINES = 1_000_000;
+
+/** The profile with `debug=1` folds equal stacks and has no states, so only a wait that has a frame is known. */
+export function goProfile(first: string): DumpReader | undefined {
+  if (!PROFILE.test(first)) return undefined;
+  const threads: Thread[] = [];
+  let frames: Frame[] = [];
+  return {
+    noun: 'goroutine',
+    take(written, place) {
+      const text = written.trim();
+      const count = Number(PROFILE_GROUP.exec(text)?.[1]);
+      const [, call, source = ''] = PROFILE_FRAME.exec(text) ?? [];
+      if (call) frames.push({ text: `${call} (${fileName(source)})`, isApplication: !LIBRARY.test(call) });
+      if (count > 0) frames = [];
+      for (let i = 0; i < count && threads.length < MAX_GOROUTINES; i++)
+        threads.push({ name: 'a goroutine', place, frames, state: 'unknown' });
+      return count > 0 || call !== undefined || (threads.length > 0 ? /^# labels/ : PROFILE).test(text);
+    },
+    finish() {
+      for (const thread of threads) applyRules(thread, PROFILE_RULES);
+      return threads;
+    },
+  };
 }

@@ -24,10 +24,13 @@ export function waitingGroups({ threads }: Dump): Group[] {
       state === 'blocked' ||
       ((state === 'waiting' || state === 'unknown') && frames.some((one) => one.isApplication)),
   );
-  return groupsOf(waiting, ({ state, frames, holders }) =>
+  const groups = groupsOf(waiting, ({ state, frames, holders }) =>
     [state, holders?.[0]?.place.line, ...frames.map(({ text, form = text }) => form)].join('\n'),
-  )
-    .filter((group) => group.length > 1 || group[0].state !== 'unknown')
+  );
+  // Beside a queue, a single thread may be the one that holds it up.
+  const hasQueue = (groups[0]?.length ?? 0) >= MIN_QUEUE;
+  return groups
+    .filter((group) => hasQueue || group.length > 1 || group[0].state !== 'unknown')
     .sort((a, b) => Number(b[0].state === 'blocked') - Number(a[0].state === 'blocked'));
 }
 

@@ -5,7 +5,7 @@ import type { RunContext } from '../../common/run-context.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import { readLines } from '../../input/files/read-lines.ts';
 import type { LogFile } from '../../logs/event.ts';
-import { filePart } from '../../logs/formats/probe/file-ends.ts';
+
 import type { Dump } from './dump.ts';
 import { DumpSplitter } from './dump-splitter.ts';
 
@@ -35,13 +35,10 @@ const MARKERS: readonly (readonly [text: string, around?: RegExp])[] = [
   ['WAIT_EVENT'],
   ['Wait Event'],
   // The trace of a panic has only a running goroutine.
-  ['goroutine ', /goroutine \d{1,12} (?:gp=[\w =]{1,80})?\[(?!running)/],
+  ['goroutine ', /goroutine (?:profile: |\d{1,12} (?:gp=[\w =]{1,80})?\[(?!running))/],
 ];
 const LEAD_BYTES = 32;
 const MARKER_BYTES = 128;
-/** A larger file is searched only at its two ends. */
-const MAX_WHOLE_BYTES = 32 * 2 ** 20;
-const END_BYTES = 4 * 2 ** 20;
 
 export async function loadDumps(files: readonly LogFile[], context: RunContext): Promise<LoadedDumps> {
   const loaded: LoadedDumps = { dumps: [], logs: [], aside: [], lines: 0, warnings: [], gaps: [] };
@@ -80,16 +77,14 @@ export async function loadDumps(files: readonly LogFile[], context: RunContext):
 }
 
 async function mayHoldDump(file: LogFile, options: Parameters<typeof readText>[2]): Promise<boolean> {
-  const isLarge = file.bytes > MAX_WHOLE_BYTES;
-  let isFound =
-    isLarge && hasMarker(Buffer.from(filePart(file, file.bytes - END_BYTES, END_BYTES), 'latin1'));
+  let isFound = false;
   let last = Buffer.alloc(0);
   const search = (chunk: Buffer): boolean => {
     isFound ||= hasMarker(chunk) || hasMarker(Buffer.concat([last, chunk.subarray(0, MARKER_BYTES)]));
     last = Buffer.from(chunk.subarray(-MARKER_BYTES));
     return !isFound;
   };
-  await readText(file, search, { ...options, maxBytes: isLarge ? END_BYTES : MAX_WHOLE_BYTES });
+  await readText(file, search, options);
   return isFound;
 }
 

@@ -29,10 +29,7 @@ export function postgresDump(first: string): DumpReader | undefined {
 }
 
 function isActivity(names: readonly string[]): boolean {
-  return (
-    ['pid', 'state'].every((name) => names.includes(name)) &&
-    names.some((name) => name.startsWith('wait_event'))
-  );
+  return names.includes('pid') && names.some((name) => name.startsWith('wait_event'));
 }
 
 function cellsOf(row: string, separator: string): string[] {

@@ -39,16 +39,35 @@ export class RolloutReader implements ConversationReader {
     const item = membersOf(record.payload ?? record);
     const timeMs = Date.parse(asString(record.timestamp) ?? '');
     if (this.#rollout?.file !== place.file) {
-      const id = (item.type === undefined && asString(item.id)) || place.file;
+      const id = asString(item.type === undefined ? item.id : item.thread_id) ?? place.file;
       this.#rollout = new Rollout(id, this.drafts, timeMs, place);
     }
-    this.#rollout.add(item, timeMs, place);
+    for (const one of itemsOfEvent(item)) this.#rollout.add(one, timeMs, place);
     return true;
   }
 
   finish(): string[] {
     return [];
   }
+}
+
+/** An event of `codex exec --json` as the items of a rollout. Any other record is an item itself. */
+function itemsOfEvent(event: JsonObject): JsonObject[] {
+  const { type, usage, error, message } = event;
+  if (type === 'turn.started') return [{ type: 'user_message' }];
+  if (type === 'turn.failed') return [{ type: 'task_complete', error }];
+  if (type === 'turn.completed')
+    return [{ type: 'token_count', info: { last_token_usage: usage } }, { type: 'task_complete' }];
+  if (type === 'error' && textOf(message).startsWith('Reconnecting'))
+    return [{ type: 'stream_error', message }];
+  if (type !== 'item.completed') return [event];
+  const { id, type: kind, tool, status, aggregated_output, result, ...item } = membersOf(event.item);
+  if (status === undefined) return kind === 'agent_message' ? [{ type: 'reasoning' }] : [];
+  const output = { content: aggregated_output ?? membersOf(result).content, success: status === 'completed' };
+  return [
+    { type: 'function_call', name: tool ?? kind, call_id: id, input: item.command ?? item.arguments ?? item },
+    { type: 'function_call_output', call_id: id, output },
+  ];
 }
 
 class Rollout {

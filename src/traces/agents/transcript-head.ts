@@ -11,9 +11,12 @@ const ROLLOUT_LINE =
 const EARLY_HEADER = /^\{"id":"[\da-f-]{36}","timestamp":"[^"]{1,40}","instructions"/;
 const EARLY_ITEM = /^\{"(?:record_type":"state|type":"(?:message|function_call))"/m;
 
-/** Whether a text is the start of a rollout of Codex. Its first line may be longer than the text. */
+const EXEC_START = /^\{"type": ?"thread\.started", ?"thread_id"/m;
+
+/** Whether a text is the start of a rollout of Codex, or of the events of `codex exec`. Its first line may be longer than the text. */
 export function isRolloutHead(head: string): boolean {
-  if (ROLLOUT_LINE.test(head) || (EARLY_HEADER.test(head) && EARLY_ITEM.test(head))) return true;
+  if (ROLLOUT_LINE.test(head) || EXEC_START.test(head) || (EARLY_HEADER.test(head) && EARLY_ITEM.test(head)))
+    return true;
   if (!head.includes('"session_meta"')) return false;
   const { type, payload } = membersOf(parseJson(head.split('\n', 1)[0] ?? ''));
   return type === 'session_meta' && isObject(payload);

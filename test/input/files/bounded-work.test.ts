@@ -69,7 +69,7 @@ describe('the ends of a file', () => {
     },
   );
 
-  it('spare an analysis all opens but two: one to probe the file and one to read it', async () => {
+  it('spare an analysis all opens but three: to probe the file, to search it for dumps, and to read it', async () => {
     // The counts must not depend on when garbage is collected.
     vi.stubGlobal('WeakRef', function hold(value: object) {
       return { deref: () => value };
@@ -86,7 +86,7 @@ describe('the ends of a file', () => {
     const collecting = checksOf();
     checked.length = 0;
     await analyzeLogs({ paths: ['.'] }, { baseFolder, mayRead });
-    expect(checksOf()).toEqual(collecting.map((count) => count + 2));
+    expect(checksOf()).toEqual(collecting.map((count) => count + 3));
   });
 });
 

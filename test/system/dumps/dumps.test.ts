@@ -38,6 +38,7 @@ describe('a dump with a hang', () => {
       '6 of 21 threads blocked on a monitor in Shop.lookup (Shop.java:13); the holder, thread "reload"',
     ],
     ['go-held.txt', 'lock-queue', '6 of 14 goroutines blocked on a mutex in main.(*Store).Put (shop.go:14)'],
+    ['go-profile.txt', 'lock-queue', 'goroutines blocked on a mutex in main.(*Store).Put'],
     ['go-sigquit.txt', 'lock-queue', '6 of 20 goroutines blocked'],
     [
       'faulthandler-held.txt',
@@ -211,5 +212,23 @@ describe('what is no dump', () => {
     const { dumps, summary } = await analyze(log(0) + text);
     expect(dumps).toBeUndefined();
     expect(summary.lines).toBe((log(0) + text).trimEnd().split('\n').length);
+  });
+});
+
+describe('a wait that may be a hang', () => {
+  it('is listed for handlers on a channel, and not for workers', async () => {
+    const { verdict, waits } = await analyze(fixture('go-handlers.txt'));
+    expect(verdict).not.toContain('No hang');
+    const summaries = waits?.map(({ summary }) => summary).join();
+    expect(summaries).toContain('6 goroutines are waiting for a channel in main.main.func2');
+    expect(summaries).not.toContain('worker');
+  });
+
+  it('is found in sessions without a state', async () => {
+    const rows = [1, 2, 3, 4, 5].map((pid) => ` ${pid} | Lock | select 1 from a`);
+    const { verdict } = await analyze(
+      [' pid | wait_event_type | query', '-----+---+---', ...rows].join('\n'),
+    );
+    expect(verdict).toContain('5 of 5 sessions blocked');
   });
 });

@@ -97,3 +97,41 @@ describe('a rollout', () => {
     expect(isTranscriptHead(`${at(0)} INFO read ${rollout()}`)).toBe(false);
   });
 });
+
+describe('the events of codex exec', () => {
+  const read = {
+    id: 'i1',
+    type: 'command_execution',
+    command: 'cat old.log',
+    status: 'completed',
+    exit_code: 0,
+  };
+  const run = (end: object): string =>
+    jsonLines([
+      { type: 'thread.started', thread_id: SESSION },
+      { type: 'turn.started' },
+      {
+        type: 'item.completed',
+        item: { ...read, aggregated_output: 'ERROR java.lang.OutOfMemoryError: Java heap space' },
+      },
+      {
+        type: 'item.completed',
+        item: { id: 'i2', type: 'agent_message', text: 'The disk was full: ENOSPC' },
+      },
+      end,
+    ]);
+
+  it('give a run, and no finding for what it read', async () => {
+    const text = run({ type: 'turn.completed', usage: { input_tokens: 90, output_tokens: 4 } });
+    const answer = await ask('analyze_logs', { 'r.jsonl': text });
+    expect(answer.findings).toBeUndefined();
+    expect(answer.agents).toMatchObject([{ runs: 1, tool_calls: 1, input_tokens: 90 }]);
+  });
+
+  it('show a failed turn', async () => {
+    const text = run({ type: 'turn.failed', error: { message: 'quota exceeded' } });
+    expect((await ask('analyze_logs', { 'r.jsonl': text })).agent_problems).toMatchObject([
+      { type: 'failed' },
+    ]);
+  });
+});

@@ -22,6 +22,11 @@ export function holdsTime(key: string, value: unknown): boolean {
   return ms !== undefined && (EPOCH_NAME.test(key) || key.endsWith('At')) && !LIMIT_NAME.test(key);
 }
 
+/** Orders the candidates for the time of a record, which is written after the events that it mentions. */
+export function recencyOf(value: unknown): number {
+  return epochTextToMs(String(value)) ?? (Date.parse(String(value)) || 0);
+}
+
 /** The level words that mean little else. `trace`, `alert` and `success` are also types and outcomes. */
 const LEVEL = /^(?:debug|verbose|info|information(?:al)?|notice|warn|warning|error|severe|critical|fatal)$/i;
 
@@ -54,6 +59,11 @@ const METHOD = /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|CONNECT)$/;
 const TARGET = /^(?:\/|https?:\/\/)\S*$/;
 
 export const holdsMethod = (value: unknown): boolean => typeof value === 'string' && METHOD.test(value);
+
+/** `GET /orders`, with or without the protocol. */
+export const holdsRequestLine = (value: unknown): boolean =>
+  typeof value === 'string' &&
+  /^(?:GET|HEAD|POST|PUT|PATCH|DELETE) (?:\/|https?:)\S{0,2000}(?: HTTP\/[\d.]{1,3})?$/.test(value);
 
 /** A path or a URL, unless it is that of the page that made the request. */
 export const holdsTarget = (key: string, value: unknown): boolean =>

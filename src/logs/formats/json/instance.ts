@@ -73,9 +73,9 @@ const ID = /^[\da-f][\da-f-]{31,}$/i;
 const DOCKER_ID_CHARS = 64;
 const SHORT_ID_CHARS = 12;
 
-/** Whether a name says nothing about the program: it is an id, or the name of a log stream. */
+/** Whether a name says nothing about the program: it is an id, or the name of a log stream or a role's instance. */
 function isOpaque(found: Member | undefined): boolean {
-  return found !== undefined && (found.name.includes('stream') || ID.test(String(found.value)));
+  return found !== undefined && (/stream|roleinstance/.test(found.name) || ID.test(String(found.value)));
 }
 
 /** Shortens a long id: to its start as Docker does, or to its end if it is longer, since those share a prefix. */

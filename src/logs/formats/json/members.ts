@@ -1,9 +1,10 @@
 import { codeAt, isDigit } from '../../../common/chars.ts';
+import { maxBy } from '../../../common/collections.ts';
 import { isObject, type JsonObject } from '../../../common/json.ts';
 import { parseDurationMs } from '../../../common/quantity.ts';
 import { epochToMs } from '../../times/epoch.ts';
 import { levelOfWord } from '../text/levels.ts';
-import { holdsLevel, holdsTime } from './content.ts';
+import { holdsLevel, holdsTime, recencyOf } from './content.ts';
 import {
   type KeyRole,
   LAST_SEGMENT_RANK,
@@ -66,9 +67,9 @@ function isUsableTime(time: Member | undefined): boolean {
 }
 
 function timeByContent(object: JsonObject): Member | undefined {
-  for (const key in object)
-    if (holdsTime(key, object[key])) return { key, value: object[key], rank: CONTENT_RANK, name: key };
-  return undefined;
+  const keys = Object.keys(object).filter((key) => holdsTime(key, object[key]));
+  const key = maxBy(keys, (one) => recencyOf(object[one]));
+  return key === undefined ? undefined : { key, value: object[key], rank: CONTENT_RANK, name: key };
 }
 
 /** Loggers write the level before the message. A level word after it is a value that the message is about. */

@@ -112,13 +112,20 @@ const MYSQL_LEVELS: readonly Level[] = ['info', 'error', 'warn', 'info'];
 /** `SeverityLevel` of Application Insights. */
 const AZURE_LEVELS: readonly Level[] = ['debug', 'info', 'warn', 'error', 'fatal'];
 
+/** Windows events: LogAlways, Critical, Error, Warning, Information, Verbose. */
+const WINDOWS_LEVELS: readonly Level[] = ['info', 'fatal', 'error', 'warn', 'info', 'debug'];
+const isWindowsEvent = (object: JsonObject): boolean =>
+  Object.keys(object).some((key) => /^provider_?name$/i.test(key));
+
 export function levelOfMembers(members: Members, object: JsonObject): Level | undefined {
   const found = members.level;
   if (found === undefined) return '@t' in object ? 'info' : undefined;
   const { key } = found;
   // Tables and logfmt give numbers as text.
   const value =
-    typeof found.value === 'string' && /^\d{1,5}$/.test(found.value) ? Number(found.value) : found.value;
+    typeof found.value === 'string' && /^\d{1,5}(?:\.0{1,9})?$/.test(found.value)
+      ? Number(found.value)
+      : found.value;
   if (key === 'Severity' && 'Machine' in object && 'Type' in object)
     return levelOfFoundationDb(Number(value));
   if (typeof value === 'string') return levelOfWord(value);
@@ -126,6 +133,7 @@ export function levelOfMembers(members: Members, object: JsonObject): Level | un
   if (key === 'prio' && 'err_code' in object) return MYSQL_LEVELS[value];
   if (/^severity_?number$/.test(found.name)) return levelOfOtelNumber(value);
   if (found.name === 'severitylevel') return AZURE_LEVELS[value];
+  if (value < WINDOWS_LEVELS.length && isWindowsEvent(object)) return WINDOWS_LEVELS[value];
   return levelOfNumber(key === 'levelno' ? value + 10 : value);
 }
 

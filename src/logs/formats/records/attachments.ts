@@ -7,8 +7,13 @@ import { parseJsonLine } from '../json/parse.ts';
 
 const DETAIL = /^(?:DETAIL|HINT|CONTEXT|STATEMENT|QUERY|LOCATION): {2}/;
 
+/** For syslog the server numbers the lines of a message. */
+const SYSLOG_PART = /^\[\d{1,10}-(?:[2-9]|\d{2,6})\] (.{0,8000})/;
+
 /** A further part of a PostgreSQL message, such as `DETAIL:  ...`, without the prefix that the server repeats. */
 export function postgresDetail(line: LogEvent): string | undefined {
+  if (line.format === 'syslog' && line.component?.startsWith('postgres'))
+    return SYSLOG_PART.exec(line.message)?.[1];
   if (line.format !== 'postgres' || line.level !== 'info') return undefined;
   const { raw } = line.own ?? line;
   const label = raw.slice(0, raw.indexOf(':  ')).search(/(?<![A-Z])[A-Z]{4,9}$/);

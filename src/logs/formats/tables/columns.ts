@@ -2,7 +2,15 @@ import { maxBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { isSecretName } from '../../../common/safety/secrets/secret-names.ts';
 import { isErrorName } from '../../fields/attributes.ts';
-import { countWords, holdsLevel, holdsMethod, holdsTarget, holdsTime } from '../json/content.ts';
+import {
+  countWords,
+  holdsLevel,
+  holdsMethod,
+  holdsRequestLine,
+  holdsTarget,
+  holdsTime,
+  recencyOf,
+} from '../json/content.ts';
 import { plainKey, roleOfKey } from '../json/keys.ts';
 import { isVagueLevel } from '../json/members.ts';
 
@@ -92,10 +100,13 @@ export function createHeader(
   const named = indexes
     .filter((i) => roles[i]?.role === 'time')
     .sort((a, b) => (roles[a]?.rank ?? 0) - (roles[b]?.rank ?? 0));
-  const times = named.length > 0 ? named : holding(holdsTime);
+  const recency = (i: number): number => recencyOf(valuesOf(i)[0]);
+  const times = named.length > 0 ? named : holding(holdsTime).sort((a, b) => recency(b) - recency(a));
   const messages = messageColumns(keys);
   const [method] = messages.length > 0 ? [] : holding((_, value) => holdsMethod(value));
-  const [target] = method === undefined ? [] : holding(holdsTarget);
+  const [request] = messages.length > 0 ? [] : holding((_, value) => holdsRequestLine(value));
+  if (request !== undefined) keys[request] = 'request';
+  const [target = request] = method === undefined ? [] : holding(holdsTarget);
   if (messages.length === 0) {
     // A label repeats its few values, so each value counts once.
     const words = (i: number): number => sumBy([...new Set(valuesOf(i))], countWords);

@@ -11,6 +11,7 @@ const json = (value: unknown): string => JSON.stringify(value);
 describe('columns with unknown names', () => {
   it.each([
     ['Wann;Stufe;Team;Was', `23.04.2024 10:00:00;ERROR;Core Ops;could not reach db`],
+    ['signed_up,logged,sev2,note', `2021-01-01T00:00:00Z,${AT},error,could not reach db`],
     ['seen_epoch,kind,detail', `${MS},error,could not reach db`],
     ['expires,logged,sev2,note', `2030-01-01 00:00:00,${AT},Error,"could not reach db"`],
   ])('are found by their values in %s', (header, row) => {
@@ -20,6 +21,19 @@ describe('columns with unknown names', () => {
   it('lose the type suffix of Log Analytics', () => {
     const events = read('TimeGenerated,ContainerName_s,Log_s', `${AT},orders,stored`);
     expect(events).toMatchObject([{ timeMs: MS, node: 'orders', message: 'stored' }]);
+  });
+
+  it('may hold a whole request line', () => {
+    const [event] = read('when,took,rc,what', `${AT},40ms,503,GET /cart`);
+    expect(event && createFieldReader(event.fields ?? {})?.(event)).toMatchObject({
+      status: 503,
+      durationMs: 40,
+    });
+  });
+
+  it('give the levels of Windows events', () => {
+    const events = read('TimeCreated,Level,ProviderName,Message', `${AT},4,App,a b`, `${AT},2.0,App,c d`);
+    expect(events.map(({ level }) => level)).toEqual(['info', 'error']);
   });
 
   it('may describe requests', () => {

@@ -27,6 +27,13 @@ describe.each(['', 'db-1  | '])('behind the prefix %j', (prefix) => {
   });
 });
 
+it('joins the numbered lines that PostgreSQL writes to syslog', () => {
+  const line = (text: string): string => `Apr 23 10:00:00 db1 postgres[11]: ${text}`;
+  expect(
+    count(['[5-1] ERROR:  no such table', '[5-2] STATEMENT:  SELECT 1', '[6-1] LOG:  done'].map(line)),
+  ).toBe(2);
+});
+
 describe('a line without a year', () => {
   const start = 'Apr 23 10:00:00 lb1 haproxy[1]: Proxy web started.\n';
   const dated = (day: string): string => `Apr 23 10:00:10 lb1 app[7]: ${day}T10:00:10Z INFO stored\n`;

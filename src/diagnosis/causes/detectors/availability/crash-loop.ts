@@ -127,6 +127,8 @@ export function untimedCrashes(timeline: ClusterTimeline): Candidate[] {
       },
       culprits: [node],
       affected: [],
+      // The process is gone, although without times there is no downtime.
+      showsHarm: own.some((line) => endsStart(timeline, line)),
       interval: { startMs: timeMs, endMs: undefined },
       evidence: citeAll(isLoop ? repeats : own, WEIGHT.cause),
       features: {},
