@@ -40,7 +40,14 @@ const LAYERS = {
     ['arguments.ts'],
   ],
   'diagnosis/causes': [['diagnose-in-time.ts'], ['ranking'], ['detectors'], ['timeline']],
-  sql: [['query-sql.ts'], ['render.ts'], ['answer.ts'], ['load'], ['run'], ['arguments.ts', 'tables.ts']],
+  sql: [
+    ['query-sql.ts'],
+    ['render.ts'],
+    ['answer.ts'],
+    ['load'],
+    ['run'],
+    ['arguments.ts', 'tables.ts', 'values.ts'],
+  ],
   catalog: [['project'], ['matching'], ['signals'], ['patterns']],
   input: [['sources', 'recording'], ['captures', 'objects'], ['files', 'json'], ['otlp']],
 };

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { realpathSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, realpathSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, join } from 'node:path';
 import type { RunContext } from './run-context.ts';
 import { isAllowed } from './safety/allowed-paths.ts';
 
@@ -8,14 +9,30 @@ import { isAllowed } from './safety/allowed-paths.ts';
 export type ProjectContext = Pick<RunContext, 'baseFolder' | 'roots'>;
 
 /**
- * The real paths of the existing `.dsdebug/PART` folders: in each allowed folder of a server, else in the base folder.
+ * The real paths of the existing `.dsdebug/PART` folders: in each allowed folder of a server, else in the base folder's project.
  * They come from a repository, so a link that leads out of those folders is not followed. The caller must not follow
  * links among their files.
  */
-export function projectFolders({ baseFolder, roots }: ProjectContext, part: 'patterns' | 'memory'): string[] {
-  const within = roots ?? realFolder(baseFolder);
+export function projectFolders(
+  { baseFolder, roots }: ProjectContext,
+  part: 'patterns' | 'memory' | '.',
+): string[] {
+  const within = roots ?? realFolder(baseFolder).map(projectRoot);
   const found = within.flatMap((root) => realFolder(join(root, '.dsdebug', part)));
   return [...new Set(found)].filter(isAllowed(within));
+}
+
+/**
+ * The nearest folder with a `.dsdebug` in the git checkout that a folder is in, else the top of that checkout. Outside
+ * one it is the folder itself. A checkout of the home folder is no project.
+ */
+export function projectRoot(folder: string): string {
+  let nearest: string | undefined;
+  for (let at = folder; at !== dirname(at) && at !== homedir(); at = dirname(at)) {
+    if (existsSync(join(at, '.dsdebug'))) nearest ??= at;
+    if (existsSync(join(at, '.git'))) return nearest ?? at;
+  }
+  return folder;
 }
 
 const current = new AsyncLocalStorage<ProjectContext>();
@@ -28,7 +45,8 @@ export function inProject<T>(context: ProjectContext, work: () => T): T {
 /** The real paths of the folders that may hold `.dsdebug`. None outside `inProject`. */
 export function currentRoots(): string[] {
   const context = current.getStore();
-  return context === undefined ? [] : (context.roots ?? [context.baseFolder]).flatMap(realFolder);
+  if (context === undefined) return [];
+  return context.roots?.flatMap(realFolder) ?? realFolder(context.baseFolder).map(projectRoot);
 }
 
 /** The real path of a folder; none if it is missing, inaccessible or a file. */

@@ -27,7 +27,7 @@ import { projectCandidates } from './causes/ranking/project-candidates.ts';
 import { likelyFaults, type Ranking, rank } from './causes/ranking/rank.ts';
 import type { ClusterTimeline } from './causes/timeline/timeline.ts';
 import { type Baseline, storedBaseline } from './changes/baseline/profile.ts';
-import { expectedTest } from './changes/baseline/remembered.ts';
+import { expectedPeers, expectedTest } from './changes/baseline/remembered.ts';
 import { type ChangeList, findChanges } from './changes/find-changes.ts';
 import { selectLines } from './changes/line-selectors.ts';
 import type { Run } from './changes/node-logs.ts';
@@ -143,7 +143,7 @@ export async function rankLogs(
   normals: readonly KnownNormal[] = [],
 ): Promise<RankedLogs> {
   const reading = budget.contextOf('reading');
-  const input = await readLogs(given, reading);
+  const input = await readLogs(given, reading, expectedPeers(normals));
   const { request, pass, built } = input;
   const project = await loadProjectPatterns(reading);
   input.warnings.unshift(...project.warnings);
@@ -310,6 +310,7 @@ export async function explainRanking(
       symptom,
       analysis.findings,
       ranking.findings[0]?.lead.fault,
+      analysis.place,
     ),
     asBaseline: storedBaseline(changeList.profile, faults),
     stored: toStored(analysis, input),

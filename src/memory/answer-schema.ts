@@ -32,6 +32,7 @@ const overview = {
 };
 
 export const memorySearchOutput = z.object({
+  notice: optionalString,
   results: table({
     ...overview,
     score: optionalNumber,
@@ -48,6 +49,7 @@ export const memorySearchOutput = z.object({
 
 /** `memories` answers a request by id; `module` and the fields after it, a request by module. */
 export const memoryGetOutput = z.object({
+  notice: optionalString,
   memories: rows({
     ...overview,
     /** An object if the content is JSON and not truncated. */
@@ -57,6 +59,8 @@ export const memoryGetOutput = z.object({
     evidence: rows({ file: optionalString, line: optionalNumber, text: optionalString }),
     links: rows({ ...link, title: optionalString }),
     ...secondary({
+      expected: strings,
+      baseline: optionalBoolean,
       project: optionalString,
       linked_from: rows({ ...named, rel: string }),
       supersedes: strings,
@@ -121,6 +125,7 @@ const group = {
 const rated = rows({ ...named, ...secondary({ helped: number, misled: number }) });
 
 export const memoryStatsOutput = z.object({
+  notice: optionalString,
   total: number,
   expired: optionalNumber,
   superseded: optionalNumber,

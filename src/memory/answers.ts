@@ -6,7 +6,7 @@ import type { GetAnswer, SearchResults } from './answer-schema.ts';
 import type { SearchArguments } from './arguments.ts';
 import type { MemoryDetails, ModuleHealth } from './get.ts';
 import type { SearchAnswer } from './search.ts';
-import { type DetailLimits, detailView, hitView, sessionView } from './views.ts';
+import { type DetailLimits, detailView, hitView, sessionView, sharedNotice } from './views.ts';
 
 /** Builds a search answer of at most `maxBytes` as JSON, dropping the lowest-ranked results first. */
 export function answerSearch(
@@ -30,6 +30,7 @@ export function answerSearch(
         total - results,
       );
       return {
+        ...sharedNotice(rows.slice(0, results)),
         results: rows.slice(0, results),
         total,
         ...(warnings.length > 0 && { warnings }),
@@ -41,13 +42,15 @@ export function answerSearch(
 }
 
 /** Explains an empty or weak result and suggests what to try. */
-function searchHint({ hits, stored }: SearchAnswer, request: SearchArguments): string | undefined {
+function searchHint({ hits, stored, hidden }: SearchAnswer, request: SearchArguments): string | undefined {
   const asked = request.query !== undefined || (request.alternatives ?? []).length > 0;
   if (hits.length > 0) {
     return hits.every(({ weak }) => weak === true)
       ? 'Only weak matches were found; there may be no similar memory. Try "alternatives" with the error text you expect in the log.'
       : undefined;
   }
+  if (hidden)
+    return `No memory is visible here. ${counted(hidden, 'shared memory')} can be found only where the folder that holds .dsdebug is allowed and has the files.`;
   if (stored === 0) return 'The memory is empty. Store what you learn with memory_create.';
   const filters = Object.entries(request)
     .filter(
@@ -108,7 +111,11 @@ export function answerGet(
 }
 
 function showMemories(memories: readonly MemoryDetails[], warnings: string[], caps: DetailLimits): GetAnswer {
-  const answer: GetAnswer = { memories: memories.map((memory) => detailView(memory, caps)) };
+  const shown = memories.flatMap(({ memory, linkedFrom }) => [memory, ...linkedFrom]);
+  const answer: GetAnswer = {
+    ...sharedNotice(shown),
+    memories: memories.map((memory) => detailView(memory, caps)),
+  };
   const omissions = memories.flatMap((memory) => omittedDetails(memory, caps));
   if (omissions.length > 0) answer.omissions = omissions;
   if (warnings.length > 0) answer.warnings = warnings;
@@ -130,6 +137,7 @@ function omittedDetails(
   }
   const entries =
     excess(memory.evidence.length, caps.lists) +
+    excess(memory.expected.length, caps.lists) +
     excess(links.length, caps.lists) +
     excess(linkedFrom.length, caps.lists);
   if (entries > 0) {
@@ -163,6 +171,7 @@ export function answerModule(health: ModuleHealth, maxBytes: number): GetAnswer 
       const older = health.total - sessions;
       omitted.add({ what: `older ${plural(older, 'memory')} of the module`, count: older, see });
       return {
+        ...sharedNotice(health.memories),
         module: health.module,
         ...(health.lastChecked !== undefined && { last_checked: health.lastChecked }),
         ...(health.knownIssues.length > 0 && { known_issues: health.knownIssues.slice(0, 40) }),

@@ -71,6 +71,11 @@ const fields = {
     .describe('The linked analysis is normal')
     .optional()
     .register(flag, { help: "Store the linked analysis as its system's normal" }),
+  force: z
+    .boolean()
+    .describe('Even with a serious finding')
+    .optional()
+    .register(flag, { help: 'Store a baseline even if its analysis has a serious finding' }),
   started_at: text('Incident start, ISO', 'TIME'),
   ended_at: text('Incident end, ISO', 'TIME'),
   expires_at: text('Expiry, ISO', 'TIME'),

@@ -46,7 +46,7 @@ const MIN_COMMON_WEIGHT = 4;
 const AGREEMENT = { otherCause: 0.6, oneCause: 0.8 };
 const MIN_SCORE = 0.3;
 /** A quoted error says less than a fingerprint, and words less than an error. A pattern only fills a list. */
-const SCORE = { quote: 0.6, words: 0.55, pattern: MIN_SCORE };
+const SCORE = { place: 0.65, quote: 0.6, words: 0.55, pattern: MIN_SCORE };
 const OTHER_SYSTEM = 0.7;
 const REFUTED = 0.7;
 
@@ -71,7 +71,7 @@ export function recallNormals(nowMs: number = Date.now()): Promise<KnownNormal[]
   );
 }
 
-/** Finds the memories of this incident: by its fingerprint, by errors that they quote, and by the symptom. */
+/** Finds the memories of this incident: by its fingerprint, by errors that they quote, by their evidence, and by the symptom. */
 export async function recallMemories(
   { recognition, phrasings }: RecallQuery,
   nowMs: number = Date.now(),
@@ -79,6 +79,7 @@ export async function recallMemories(
   const hits = [
     ...(recognition ? await quietly((store) => byFingerprint(store, recognition, nowMs)) : []),
     ...(recognition ? await quietly((store) => byQuote(store, recognition.errors, nowMs)) : []),
+    ...(recognition ? await quietly((store) => byEvidence(store, recognition.lines, nowMs)) : []),
     ...(await byWords(phrasings, nowMs)),
   ];
   if (hits.length === 0) return [];
@@ -98,19 +99,32 @@ function isOfIncident({ baseline, expected, outcome }: MemoryRecord): boolean {
   return baseline === undefined && (expected.length === 0 || outcome !== undefined);
 }
 
-function byFingerprint({ db }: Store, { incidents, changes, causes }: Recognition, nowMs: number): Hit[] {
+function byFingerprint(
+  { db }: Store,
+  { incidents, changes, causes, place, isKnownByPlace }: Recognition,
+  nowMs: number,
+): Hit[] {
   const templates = changes.map(({ template }) => template);
   const current = weightIn(changes);
-  return findBySeq(db, findByTemplates(db, templates, nowMs, CANDIDATES)).flatMap((memory) => {
-    const { incident: stored = [], cause } = memory.fingerprint ?? {};
+  return findBySeq(db, findByTemplates(db, templates, place, nowMs, CANDIDATES)).flatMap((memory) => {
+    const { incident: stored = [], cause, place: former } = memory.fingerprint ?? {};
+    const isPlaced = isKnownByPlace && place !== undefined && former !== undefined;
+    const isElsewhere =
+      isPlaced &&
+      (place.component !== former.component ||
+        (place.operation ?? former.operation) !== (former.operation ?? place.operation));
+    if (isElsewhere || !isOfIncident(memory)) return [];
     const remembered = weightIn(stored);
     // The logs may hold other incidents too.
     const explained = Math.max(0, ...incidents.map((incident) => commonShare(incident, remembered)));
     const isAgreed = cause === undefined ? causes.length === 0 : causes.includes(cause);
     const agreement = isAgreed ? 1 : cause && causes.length > 0 ? AGREEMENT.otherCause : AGREEMENT.oneCause;
     const score = agreement * Math.sqrt(commonShare(stored, current) * explained);
-    if (score < MIN_OVERLAP || commonWeight(stored, current) < MIN_COMMON_WEIGHT || !isOfIncident(memory))
-      return [];
+    if (score < MIN_OVERLAP || commonWeight(stored, current) < MIN_COMMON_WEIGHT) {
+      if (!isPlaced || place.kind !== former.kind) return [];
+      const where = [place.component, place.operation].filter(Boolean).join(' ');
+      return { memory, score: SCORE.place, why: `it has the same first suspect: ${where} (${place.kind})` };
+    }
     const recurring = stored.filter((line) => current(line) > 0).length;
     return { memory, score, why: `the logs have ${recurring} of its ${counted(stored.length, 'change')}` };
   });
@@ -138,11 +152,13 @@ function commonShare(lines: readonly Line[], theirs: (line: Line) => number): nu
 const MIN_QUOTED_WORDS = 4;
 /** A quote of this many words is enough, however long the error is. */
 const LONG_QUOTE_WORDS = 8;
+/** Evidence was chosen as such, so it needs fewer words than a quote in other text. */
+const MIN_EVIDENCE_WORDS = 3;
 const PROBE_WORDS = 3;
 const MAX_QUOTE_CHARS = 80;
 
-function byQuote({ db }: Store, errors: readonly string[], nowMs: number): Hit[] {
-  const phrases = errors.map(constantWords).filter(({ length }) => length >= MIN_QUOTED_WORDS);
+/** The memories that have the rarest words of some phrases. */
+function findQuoting({ db }: Store, phrases: readonly string[][], nowMs: number): MemoryRecord[] {
   const probes = phrases.flatMap((words) =>
     [...new Set(words.filter((word) => !isStopWord(word)))]
       .map((word) => ({ word, memories: documentFrequency(db, stem(word)) }))
@@ -154,7 +170,38 @@ function byQuote({ db }: Store, errors: readonly string[], nowMs: number): Hit[]
   if (probes.length === 0) return [];
   const { candidates } = findCandidates(db, [...new Set(probes)], { nowMs }, CANDIDATES);
   const seqs = candidates.map(({ seq }) => seq);
-  return findBySeq(db, seqs).flatMap((memory) => {
+  return findBySeq(db, seqs);
+}
+
+/** A memory without a fingerprint fits if most of its evidence lines are among those of the incident. */
+function byEvidence(store: Store, lines: readonly string[], nowMs: number): Hit[] {
+  const phrases = lines
+    .map((line) => constantWords(line).slice(0, LONG_QUOTE_WORDS))
+    .filter(({ length }) => length > 1);
+  return findQuoting(store, phrases, nowMs).flatMap((memory) => {
+    const quotes = memory.evidence.flatMap(({ text }) => (text ? ` ${constantWords(text).join(' ')} ` : []));
+    const found = quotes.flatMap(
+      (quote) => phrases.find((words) => quote.includes(` ${words.join(' ')} `))?.join(' ') ?? [],
+    );
+    const isTelling = new Set(found.join(' ').split(' ')).size >= MIN_EVIDENCE_WORDS;
+    if (
+      memory.fingerprint?.incident.length ||
+      !isTelling ||
+      2 * found.length <= quotes.length ||
+      !isOfIncident(memory)
+    )
+      return [];
+    return {
+      memory,
+      score: SCORE.quote,
+      why: `the logs have ${found.length} of its ${counted(quotes.length, 'evidence line')}`,
+    };
+  });
+}
+
+function byQuote(store: Store, errors: readonly string[], nowMs: number): Hit[] {
+  const phrases = errors.map(constantWords).filter(({ length }) => length >= MIN_QUOTED_WORDS);
+  return findQuoting(store, phrases, nowMs).flatMap((memory) => {
     const { title, symptoms, evidence, content, is_json } = memory;
     const texts = [
       title,

@@ -18,6 +18,7 @@ import {
   findNewest,
   verifyIndex,
 } from './store/search-index.ts';
+import { countHidden } from './store/shared-files.ts';
 
 /** How many full-text matches are reranked. */
 const CANDIDATES = 100;
@@ -39,6 +40,8 @@ export interface SearchAnswer {
   total: number;
   /** The number of memories in the database. */
   stored: number;
+  /** If there are none: the shared memories of folders that are not in use. */
+  hidden?: number;
   warnings: string[];
 }
 
@@ -82,6 +85,7 @@ function search(
   const { query: text, alternatives = [], limit } = request;
   const { nowMs } = filter;
   const stored = countMemories(db);
+  if (stored === 0) return { hits: [], total: 0, stored, hidden: countHidden(db) };
   const phrasings = [text ?? '', ...alternatives].filter((phrasing) => phrasing.trim() !== '');
   if (phrasings.length === 0) {
     const { seqs, total } = findNewest(db, filter, limit);

@@ -31,25 +31,26 @@ interface Request {
 }
 
 const MAX_WARNINGS = 5;
+const MAX_HINTS = 3;
 const MAX_NAME_CHARS = 80;
 
 /** The first rows of a result, with a call for the next ones. @throws UserError if not even the column names fit */
 export function fitRows(result: Rows, database: Database, { sql, call, maxBytes }: Request): SqlAnswer {
-  const { total, hasMore, missingKeys } = result;
+  const { total, hasMore, missingKeys, hints, compared } = result;
   const columns = result.columns.map((name) => quoteLine(name, MAX_NAME_CHARS) || "''");
   const all = result.rows.map((row) => row.map(showCell));
   const empty = tablesIn(sql).filter((table) => database.counts[table] === 0);
   const hint = [
     ...(total === 0 ? ['The query returned no rows.'] : []),
+    ...hints.slice(0, MAX_HINTS).map((text) => quoteLine(text)),
+    ...compared.slice(0, MAX_HINTS).map((profile) => quoteLine(describeValues(profile))),
     ...(missingKeys.length > 0
       ? [
           `No row that was read has the attribute ${listAndCount(missingKeys, 3, (key) => `'${truncateText(key, MAX_NAME_CHARS)}'`)}.`,
         ]
       : []),
     ...(total === 0 || empty.length > 0 ? [describeCounts(database, call)] : []),
-    ...(total === 0 || missingKeys.length > 0
-      ? ['Omit "sql" to see the keys and values. A numeric attribute equals 500, not \'500\'.']
-      : []),
+    ...(total === 0 || missingKeys.length > 0 ? ['Omit "sql" to see the keys and values.'] : []),
   ].join(' ');
   return fitToSize(maxBytes, {
     caps: { rows: all.length, warnings: MAX_WARNINGS, chars: MAX_QUOTE_CHARS, hasCall: true },
@@ -124,9 +125,9 @@ export function fitDescription(
           ...omitted.head('columns (raise "max_bytes")', of(table, false), caps.columns),
           ...attributes.slice(0, caps.attributes),
         ];
-        return shown.map(({ name, isAttribute, count, distinct, values }) => [
+        return shown.map(({ count, distinct, values, ...column }) => [
           table,
-          isAttribute ? `attr(attrs, '${truncateText(name, 200).replaceAll("'", "''")}')` : name,
+          expressionOf(column),
           count,
           distinct,
           values.slice(0, caps.values).join(', '),
@@ -142,6 +143,17 @@ export function fitDescription(
       };
     },
   });
+}
+
+function expressionOf({ name, isAttribute }: Pick<Profile, 'name' | 'isAttribute'>): string {
+  return isAttribute ? `attr(attrs, '${truncateText(name, 200).replaceAll("'", "''")}')` : name;
+}
+
+function describeValues({ table, count, distinct, values, ...column }: Profile): string {
+  const isWhole = distinct === values.length || !values[0]?.endsWith(')');
+  const held =
+    count === 0 ? 'only NULL' : `${isWhole ? '' : `${distinct} values, such as `}${values.join(', ')}`;
+  return `In ${table}, ${expressionOf(column)} holds ${held}.`;
 }
 
 /** Answers hold no null and no empty text, and a row cannot leave a value out, so both are written as in SQL. */

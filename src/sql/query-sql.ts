@@ -53,7 +53,10 @@ export async function querySql(args: SqlArguments, context: SqlContext): Promise
     ? await versionOf(analysis, context)
     : (await fileVersions(paths ?? [], context))?.exact;
   return withDatabase(key, version, load, async (database) => {
-    const result = await runJob({ path: database.path, sql, maxMemoryBytes: limits.maxMemoryBytes }, context);
+    const result = await runJob(
+      { path: database.path, measures: database.measures, sql, maxMemoryBytes: limits.maxMemoryBytes },
+      context,
+    );
     const request = { sql: sql ?? '', call: withoutDefaults(querySqlInput, args), maxBytes: args.max_bytes };
     return result.kind === 'rows'
       ? fitRows(result, database, request)

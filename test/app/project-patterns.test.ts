@@ -80,6 +80,29 @@ describe('the files of project patterns', () => {
     expect(problems.join()).toMatch(/first 100 of 102 .*a\.yaml: not a regular file/);
   });
 
+  it.each([
+    ["'LDG-44\\d\\d'", 'between slashes'],
+    ["'sealed for book <*>'", 'placeholder'],
+    ["'/sealed\\nagain/'", 'line break'],
+    ["'/costs $5 each/'", 'inside the text'],
+  ])('get a warning for %s', async (entry, advice) => {
+    const { warnings } = await loadProjectPatterns({ baseFolder: project({ 'a.yaml': pattern(entry) }) });
+    expect(warnings).toEqual([expect.stringContaining(advice)]);
+  });
+
+  it('get a warning if they lie where they are not read', async () => {
+    const baseFolder = project({
+      'a.yaml': pattern("'/^LDG-4\\d+$/', 'v1.2 (sealed)'"),
+      '../b.yaml': pattern(),
+    });
+    mkdirSync(join(baseFolder, '.dsdebug/patterns/ledger'));
+    const { warnings } = await loadProjectPatterns({ baseFolder });
+    expect(warnings).toEqual([
+      expect.stringContaining('patterns/ledger:'),
+      expect.stringContaining('.dsdebug/b.yaml'),
+    ]);
+  });
+
   it('are listed by doctor', async () => {
     const cwd = project({ 'a.yaml': pattern(), 'b.yaml': 'id: b' });
     const { stdout } = await runCommand(['doctor'], { cwd, env: { DSDEBUG_DB: join(cwd, 'memory.db') } });
@@ -104,7 +127,7 @@ describe('a project pattern in an analysis', () => {
       },
     ]);
     expect(findings[0].evidence[0].line).toBe(602);
-    expect(verdict).toContain(`Root cause: ${TITLE}`);
+    expect(verdict).toContain(`Root cause: project pattern "${TITLE}"`);
     expect(warnings[0]).toContain('b.yaml');
   });
 

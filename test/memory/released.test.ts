@@ -55,7 +55,7 @@ describe('a database of format 1', () => {
     expect(await who.json('stats')).toMatchObject({ total: RELEASED_LINES.length });
     expect(await who.get('mem-9d19ff997ba2')).toMatchObject({ title: FOUND });
     const recalled = await readMemory(({ db }) => [
-      findByTemplates(db, ['a b'], 0, 5),
+      findByTemplates(db, ['a b'], undefined, 0, 5),
       findWithNormal(db, 0, 5),
     ]);
     expect(recalled?.value).toEqual([[], []]);

@@ -125,6 +125,7 @@ async function projectChecks({ folders }: AllowedFolders): Promise<Check[]> {
   );
   return [
     ...distinct(listed).map((text) => ({ ok: true, text: sanitizeLine(`project pattern: ${text}`) })),
+    ...distinct(served.doubts, local.doubts).map((text) => ({ ok: true, isWarning: true, text })),
     ...distinct(served.problems, local.problems).map((text) => ({
       ok: true,
       isWarning: true,

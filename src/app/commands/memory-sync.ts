@@ -35,6 +35,11 @@ export async function runSync(
   const { folder, project, changes, shared, absent, warnings } = answer;
   const lines = [
     ...changes.map(({ action, id, title = '' }) => `${action.padEnd(8)} ${id} ${title}`.trim()),
+    ...changes.flatMap(({ id, conflicts }) =>
+      conflicts
+        ? `Conflict: somebody else also changed ${conflicts.join(', ')} of ${id}. The file keeps their values, and yours are in its content as "Conflicting edit"; a fingerprint or baseline must be linked again. Choose with dsdebug memory update.`
+        : [],
+    ),
     `${isDryRun ? 'Dry run: would make' : 'Made'} ${counted(changes.length, 'change')}, leaving ${counted(shared, 'shared memory')} in ${folder}.`,
     `Sync shares the memories of project "${project}", and those without a project that were created in this repository. Working memories stay private.`,
   ];

@@ -152,6 +152,9 @@ export const memoryStatsTool = defineTool({
     const { memoryStats } = await import('../../memory/stats.ts');
     const { renderStats } = await import('../../memory/render.ts');
     const { sinceMs = 0, untilMs = Number.MAX_SAFE_INTEGER } = parseTimeRange(since, until);
-    return toolResult(await memoryStats({ sinceMs, untilMs }), renderStats);
+    const { sharedNotice } = await import('../../memory/views.ts');
+    const stats = await memoryStats({ sinceMs, untilMs });
+    const named = [...(stats.helped ?? []), ...(stats.misled ?? []), ...(stats.unresolved ?? [])];
+    return toolResult({ ...sharedNotice(named), ...stats }, renderStats);
   },
 });

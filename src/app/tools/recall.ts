@@ -42,14 +42,14 @@ export async function withLinked<Fields extends Linking>(
   return { ...fields, links, learned: await learnFromAnalysis(fields, context) };
 }
 
-type Linking = Pick<UpdateArguments, 'links' | 'baseline' | 'expected'>;
+type Linking = Pick<UpdateArguments, 'links' | 'baseline' | 'expected' | 'force'>;
 
 /**
  * What a memory stores of the first analysis that it is linked to.
  * @throws UserError if it is to be a baseline and cannot be one.
  */
 async function learnFromAnalysis(
-  { links = [], baseline, expected }: Linking,
+  { links = [], baseline, expected, force }: Linking,
   context: AnalysisContext,
 ): Promise<Learned & { warnings: string[] }> {
   const { ANALYSIS_ID } = await import('../../memory/fields.ts');
@@ -82,12 +82,27 @@ async function learnFromAnalysis(
       `${id} shows no incident, so this memory will hardly be recognized from logs. Give "symptoms", and quote a line in "evidence".`,
     );
   if (!baseline)
-    return { fingerprint: { incident, cause: recognition.causes[0], system: recognition.system }, warnings };
+    return {
+      fingerprint: {
+        incident,
+        cause: recognition.causes[0],
+        place: recognition.place,
+        system: recognition.system,
+      },
+      warnings,
+    };
   if (analysis.unread !== undefined || recognition.system.length === 0)
     throw new UserError(
       `${id} cannot be a baseline: ${analysis.unread ?? 'it has no ordinary log lines by which its system could be recognized'}. Expected a complete analysis of unfiltered logs.`,
     );
-  if (analysis.episodes.some(({ isSerious }) => isSerious))
+  const serious = analysis.findings.find(
+    ({ role, severity }) => role === 'root-cause' && severity !== 'low' && severity !== 'info',
+  );
+  if (serious && !force)
+    throw new UserError(
+      `${id} cannot be a baseline: it has the ${serious.severity} finding ${serious.pattern}, and later analyses would call that normal. Link the analysis of a healthy run, or set "force" if this one is.`,
+    );
+  if (serious || analysis.episodes.some(({ isSerious }) => isSerious))
     warnings.push(
       `${id} has an incident, whose errors now count as normal. If that is wrong, call memory_update with "baseline" false.`,
     );

@@ -85,7 +85,10 @@ function renderMatch(match: PatternMatch, rank: number, style: MarkdownStyle): s
     ['What to do', match.mitigations],
     [
       style.advice('Seen before (read with memory_get)'),
-      match.memories?.map(({ id, title, score }) => `${title} (${id}, score ${score})`),
+      match.memories?.map(
+        ({ id, title, score, shared }) =>
+          `${shared ? `shared memory "${title}"` : title} (${id}, score ${score})`,
+      ),
     ],
     ['Public incidents', match.incidents?.map(({ title, url, system }) => `${title} (${system}) ${url}`)],
   ];

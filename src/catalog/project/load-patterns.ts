@@ -11,6 +11,8 @@ export interface ProjectPatterns {
   readonly patterns: readonly ProjectPattern[];
   /** A sentence for each file that is not used. */
   readonly problems: readonly string[];
+  /** One for each entry that is used, but will hardly ever match. */
+  readonly doubts: readonly string[];
   /** The first problems, for an answer. */
   readonly warnings: readonly string[];
   /** Changes with the content of any file. */
@@ -21,12 +23,16 @@ const MAX_FILES = 100;
 const MAX_FILE_BYTES = 16_384;
 const MAX_WARNINGS = 3;
 
+const YAML_FILE = /\.ya?ml$/i;
+const WHERE = 'only .yaml files directly in .dsdebug/patterns are read. Move or rename it.';
+
 let latest: ProjectPatterns | undefined;
 
 /** The patterns in `.dsdebug/patterns`, as the files are now. A bad file is a problem, and the others still load. */
 export async function loadProjectPatterns(context: ProjectContext): Promise<ProjectPatterns> {
   const problems: string[] = [];
   const files = projectFolders(context, 'patterns').flatMap((folder) => readFolder(folder, problems));
+  for (const name of misplacedFiles(context)) problems.push(`.dsdebug/${name}: ${WHERE}`);
   const version = createHash('sha256')
     .update(JSON.stringify([files, problems]))
     .digest('hex');
@@ -48,8 +54,28 @@ export async function loadProjectPatterns(context: ProjectContext): Promise<Proj
   const warnings = safe.slice(0, MAX_WARNINGS).map((problem) => `Pattern not used: ${problem}`);
   if (safe.length > MAX_WARNINGS)
     warnings.push('More pattern files are not used; dsdebug doctor lists them.');
-  latest = { patterns, problems: safe, warnings, version };
+  const doubts = patterns.flatMap((pattern) =>
+    pattern.doubts.map((doubt) => quoteLine(`Pattern may never match: ${doubt}`, 500)),
+  );
+  latest = {
+    patterns,
+    problems: safe,
+    doubts,
+    warnings: [...warnings, ...doubts.slice(0, MAX_WARNINGS)],
+    version,
+  };
   return latest;
+}
+
+/** What lies beside `patterns` and looks as if it belonged in it. */
+function misplacedFiles(context: ProjectContext): string[] {
+  try {
+    return projectFolders(context, '.')
+      .flatMap((folder) => readdirSync(folder))
+      .filter((name) => YAML_FILE.test(name) || name === 'pattern');
+  } catch {
+    return [];
+  }
 }
 
 function readFolder(folder: string, problems: string[]): { file: string; text: string }[] {
@@ -61,7 +87,16 @@ function readFolder(folder: string, problems: string[]): { file: string; text: s
       return [];
     }
   };
-  const names = attempt(folder, () => readdirSync(folder)).filter((name) => /^[^.].*\.ya?ml$/i.test(name));
+  const entries = attempt(folder, () => readdirSync(folder, { withFileTypes: true })).filter(
+    ({ name }) => !name.startsWith('.'),
+  );
+  const names = entries.map(({ name }) => name).filter((name) => YAML_FILE.test(name));
+  for (const entry of entries.slice(0, MAX_FILES))
+    if (
+      !YAML_FILE.test(entry.name) &&
+      (entry.isDirectory() || /\.(?:json|toml|ya?ml\.txt)$/i.test(entry.name))
+    )
+      problems.push(`.dsdebug/patterns/${entry.name}: ${WHERE}`);
   if (names.sort().length > MAX_FILES)
     problems.push(`${folder}: only the first ${MAX_FILES} of ${names.length} files are read. Remove some.`);
   return names.slice(0, MAX_FILES).flatMap((name) => {

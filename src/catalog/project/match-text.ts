@@ -42,7 +42,7 @@ export function matchWithProject(
     return [
       {
         pattern: id,
-        name: title,
+        name: `project pattern "${title}"`,
         category: pattern.category,
         score,
         matched,

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { errorMessage } from '../../common/problems.ts';
 import { sanitizeLine } from '../../common/safety/safe-output.ts';
+import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { entrySearch, type TextSearch } from '../../logs/query/filters.ts';
 import { CATEGORIES } from '../patterns/categories.ts';
 import { readYaml } from '../patterns/read-yaml.ts';
@@ -11,6 +12,8 @@ export interface ProjectPattern extends Omit<z.infer<typeof projectFile>, 'match
   /** Its file, from `.dsdebug` on. */
   readonly file: string;
   readonly match: readonly string[];
+  /** A sentence for each entry that will hardly ever match. */
+  readonly doubts: readonly string[];
   /** Finds any entry of `match`. */
   readonly search: Pick<TextSearch, 'test' | 'required'>;
 }
@@ -47,6 +50,7 @@ export async function parsePattern(file: string, yaml: string): Promise<ProjectP
   const content = readYaml(projectFile, file, yaml, problems, { maxAliases: 0 });
   if (content === undefined) return `${problems.slice(0, 3).join('; ')}. ${FORM}.`;
   const searches: TextSearch[] = [];
+  const doubts: string[] = [];
   for (const [i, entry] of content.match.entries()) {
     const key = `match[${i}]`;
     const search = await entrySearch(entry, key).catch(errorMessage);
@@ -55,8 +59,31 @@ export async function parsePattern(file: string, yaml: string): Promise<ProjectP
       return `${file}: ${key}: the regular expression is too large. Use + or * instead of large counts.`;
     if (search.test('') || UNRELATED_LINES.every(search.test))
       return `${file}: ${key}: matches nearly every line. Use words that only this failure logs.`;
+    const doubt = whyUnlikely(entry, search);
+    if (doubt !== undefined) doubts.push(`${file}: ${key} ${doubt}.`);
     searches.push(search);
   }
   const test = (line: string): boolean => searches.some((search) => search.test(line));
-  return { ...content, file, search: { test, required: searches.flatMap(({ required }) => required) } };
+  return {
+    ...content,
+    file,
+    doubts,
+    search: { test, required: searches.flatMap(({ required }) => required) },
+  };
+}
+
+const REGEX_SYNTAX = /\\[dwsb.]|\.[*+]|\[(?:a-z|A-Z|0-9|\^)|\(\?|^\^|\w\$$|\w\|\w/;
+
+function whyUnlikely(entry: string, { instructions }: TextSearch): string | undefined {
+  if (entry.includes('\n') || (instructions !== undefined && /(?<![\\^])\\n/.test(entry)))
+    return 'has a line break, but lines are matched one by one';
+  if (entry.includes('<*>') || entry.includes(REDACTED))
+    return 'has a placeholder of an answer, which no log has. Use a /regex/ with .*';
+  if (instructions === undefined)
+    return REGEX_SYNTAX.test(entry)
+      ? 'is searched as plain text. Put a regular expression between slashes'
+      : undefined;
+  return /\w\^|(?<!\\)\$[\w ]/.test(entry.replace(/\[[^\]]{0,200}\]/g, ''))
+    ? 'has ^ or $ inside the text. Escape it with a backslash'
+    : undefined;
 }

@@ -34,6 +34,7 @@ const FINDERS: readonly ((text: string) => Span[])[] = [
   findSecretData,
   findCardNumbers,
   findEncodedSecrets,
+  findOtlpArguments,
 ];
 
 const BASE64_RUN = /(?<![A-Za-z\d+/])[A-Za-z\d+/]{16,}={0,2}/g;
@@ -46,6 +47,27 @@ function findEncodedSecrets(text: string): Span[] {
   return matchSpans(text, BASE64_RUN, (run) => ENCODED_ASCII.test(run)).filter(({ start, end }) => {
     const decoded = decodeBase64Text(text.slice(start, end - ((end - start) % 4)));
     return decoded !== undefined && FINDERS.some((find) => find(decoded).length > 0);
+  });
+}
+
+const OTLP_ITEM = /\{\s?"string_?[vV]alue":\s?"((?:[^"\\]|\\.){0,2000})"\s?\}/dg;
+/** Items of one list have only a comma and a space between them. */
+const ITEM_GAP = 2;
+
+/** Finds secrets among arguments as OTLP writes them, each in an object of its own. */
+function findOtlpArguments(text: string): Span[] {
+  if (!text.includes('alue":"-') && !text.includes('alue": "-')) return [];
+  const lists: (Span & { item: string })[][] = [];
+  let listEnd = -Infinity;
+  for (const { 0: whole, 1: item = '', index, indices } of text.matchAll(OTLP_ITEM)) {
+    if (index - listEnd > ITEM_GAP) lists.push([]);
+    const [start = 0, end = 0] = indices?.[1] ?? [];
+    lists.at(-1)?.push({ start, end, item });
+    listEnd = index + whole.length;
+  }
+  return lists.flatMap((list) => {
+    const masked = maskArguments(list.map(({ item }) => item));
+    return list.filter(({ item }, i) => masked[i] !== item && !item.includes(REDACTED));
   });
 }
 
@@ -130,12 +152,12 @@ function maskValue(key: string, value: unknown, depth: number, listKind?: unknow
 }
 
 /** Masks arguments in the context of their neighbors: `["redis-cli", "-a", "x"]`. */
-function maskArguments(items: readonly string[]): readonly unknown[] {
+export function maskArguments(items: readonly string[]): readonly string[] {
   if (!items.some((item) => item.startsWith('-'))) return items;
   const masked = maskSecrets(JSON.stringify(items));
   try {
     const parsed: unknown = JSON.parse(masked);
-    if (Array.isArray(parsed)) return parsed;
+    if (Array.isArray(parsed)) return parsed.map(String);
   } catch {
     // A mask covered a quote of the list.
   }

@@ -31,7 +31,7 @@ import { askedFigures, serviceRows } from './service-rows.ts';
 import { findSnapshots } from './snapshot-files.ts';
 import { stateRows } from './state-rows.ts';
 import { logEndings, summarize, withDumps, withSignals, withState } from './summary.ts';
-import { suspectRows } from './suspects.ts';
+import { findSuspects, placeOfSuspect, suspectRow } from './suspects.ts';
 import { templateReport } from './template-report.ts';
 import type { Analysis } from './types.ts';
 import {
@@ -151,12 +151,13 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   );
   const summary = withDumps(totals, input.dumped);
   const objects = stateRows(state);
-  const suspects = suspectRows(
+  const ranked = findSuspects(
     changeList,
     episodes,
     { shown, findings, state, timelines },
     request.symptom ? symptom : undefined,
   );
+  const suspects = ranked.map(suspectRow);
   const referral = snapshots?.isAllInput ? SNAPSHOTS : undefined;
   const asked = { symptom, nodes: request.nodes ?? [], episode: episodes[0] };
   const services = serviceRows(changeList, asked, input.signals.spans.sampling, built);
@@ -171,7 +172,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     namesFirst: episodes.slice(0, 1).some((first) => ranking.names.get(first) === ranking.findings[0]),
   };
   const nameOf = (episode: Episode): Conclusion | undefined =>
-    shown.find(({ ranked }) => ranked === ranking.names.get(episode));
+    shown.find((one) => one.ranked === ranking.names.get(episode));
   return {
     verdict: writeVerdict({
       episodes,
@@ -212,6 +213,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
       .map((one) => steadyRow(one, changeList.span)),
     totals: { changes: changes.length, steady: steady.length + changeList.expected.length },
     incidents: request.symptom ? [] : separateIncidents(shown),
+    ...(ranked[0] && { place: placeOfSuspect(ranked[0], findings[0]) }),
     otherLines: otherLines(changeList),
     interrupted: distinct(changes.flatMap(({ event, nodes }) => (event ? nodes : []))),
     ...(shortfall.reason !== undefined && { unread: shortfall.reason }),

@@ -1,7 +1,9 @@
 /** What identifies the incident and the system of an analysis, without times, ids or host names. */
 
 import { distinct } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
+import type { IncidentPlace } from '../../logs/templates/fingerprint.ts';
 import {
   constantWords,
   type Fingerprint,
@@ -43,6 +45,7 @@ export function recognitionOf(
   symptom: Symptom,
   findings: readonly Finding[],
   fault?: Fault,
+  place?: IncidentPlace,
 ): Recognition {
   const { lines } = list.profile;
   const hosts = new Set(lines.flatMap(({ nodes = [] }) => nodes));
@@ -99,6 +102,8 @@ export function recognitionOf(
     causes: findings.flatMap(({ confirmed, role, pattern }) =>
       confirmed && role === 'root-cause' ? pattern : [],
     ),
+    place,
+    isKnownByPlace: fault !== undefined || isMostlyMeasured(incidents[0] ?? moved),
     system: usualTemplates(list.profile).map(mask),
     templates: distinct(lines.toSorted((a, b) => b.count - a.count).map(({ template }) => template))
       .slice(0, MAX_TEMPLATES)
@@ -107,7 +112,20 @@ export function recognitionOf(
       .flatMap(keyLinesOf)
       .filter(isComplaint)
       .map(({ sample }) => quoteRecord(sample)),
+    lines: distinct(
+      first
+        .flatMap(keyLinesOf)
+        .flatMap(({ sample, templateId }) => (templateId === undefined ? [] : sample.message)),
+      (finding?.role === 'root-cause' ? finding.evidence : []).map(
+        ({ file, line, text = '' }) => parseSample({ file, line, text, timeMs: undefined }).message,
+      ),
+    ),
   };
+}
+
+function isMostlyMeasured(changes: readonly Change[]): boolean {
+  const measured = changes.filter(({ requests, traffic, metric }) => requests ?? traffic ?? metric);
+  return 2 * sumBy(measured, tellingWeight) >= sumBy(changes, tellingWeight);
 }
 
 /** The text that identifies a change: its node event, or else its template with its id deviation, field and detail. */

@@ -5,10 +5,12 @@ import { distinct, firstOfEach, soleItem } from '../../common/collections.ts';
 import { clock } from '../../common/format-numbers.ts';
 import { overlap } from '../../common/interval.ts';
 import { listAndCount, truncateText } from '../../common/shorten.ts';
+import type { IncidentPlace } from '../../logs/templates/fingerprint.ts';
 import type { Difference } from '../../requests/difference.ts';
 import { ALARMING, rankSuspects, type Suspect } from '../../requests/suspects.ts';
 import { PROCESS } from '../../system/dumps/processes.ts';
 import type { SystemMap } from '../../system/map.ts';
+import { workloadOf } from '../../system/names.ts';
 import { componentName, hasOwnLog } from '../../system/node.ts';
 import { WORKLOADS } from '../../system/objects/cluster.ts';
 import type { Fault } from '../../system/objects/find-problems.ts';
@@ -53,12 +55,12 @@ const HARM = { unconfirmed: 0.3, unexplained: 0.3, silent: 0.35, logged: 0.4, la
  * difference that can explain one.
  * @param episodes those that the answer lists
  */
-export function suspectRows(
+export function findSuspects(
   { table, map, span, traced, requests }: ChangeList,
   episodes: readonly Episode[],
   { shown, findings: worded, state, timelines }: Causes,
   symptom: Symptom | undefined,
-): RowOf<Analysis['suspects']>[] {
+): Suspect[] {
   const stated = shown.flatMap((conclusion, i): Stated | [] => {
     const { title = '', evidence: [first] = [] } = worded[i] ?? {};
     return first
@@ -134,9 +136,20 @@ export function suspectRows(
   const { score: best = 0 } = suspects[0] ?? {};
   const isOfEpisode = suspects[0]?.reasons.some((row) => listed.has(row)) && first?.fitsSymptom;
   const likely = best >= ALARMING || isOfEpisode ? suspects.filter(({ score }) => 4 * score >= best) : [];
-  return firstOfEach(likely, ({ component }) => component)
-    .slice(0, MAX_SUSPECTS)
-    .map(suspectRow);
+  return firstOfEach(likely, ({ component }) => component).slice(0, MAX_SUSPECTS);
+}
+
+/** Where a fault is, in names that outlast a pod. */
+export function placeOfSuspect(
+  { service, reasons: [first] }: Suspect,
+  finding: Finding | undefined,
+): IncidentPlace {
+  const operation = first.fault?.origins[0]?.operation.name;
+  return {
+    component: service.split(/,? /).map(workloadOf).join(' '),
+    ...(operation !== undefined && { operation }),
+    kind: first.measure === 'state' ? (finding?.pattern ?? 'state') : first.measure,
+  };
 }
 
 /** A confirmed finding without a culprit is placed at its only node, whose sidecars count as part of it. */
@@ -228,7 +241,7 @@ function componentOf({
   return users === name ? `${kind} ${name}` : `${kind} ${name} of ${users}`;
 }
 
-function suspectRow(
+export function suspectRow(
   { component, service, reasons, suffering }: Suspect,
   rank: number,
   all: readonly Suspect[],

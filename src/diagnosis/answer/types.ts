@@ -1,4 +1,5 @@
 import type { RowOf } from '../../common/answer-fields.ts';
+import type { IncidentPlace } from '../../logs/templates/fingerprint.ts';
 import type { AnalysisAnswer, ChangeRow, EpisodeRow, ShownFinding } from './answer-schema.ts';
 
 export type { NextStep } from '../../common/answer-fields.ts';
@@ -70,6 +71,8 @@ export interface Analysis
   incidents: string[];
   /** With `before_paths`: the severities of what got worse, and of the findings that the earlier run lacks. */
   novel?: Finding['severity'][];
+  /** The first suspect, as a memory keeps it. */
+  place?: IncidentPlace;
   /** Why the result is partial. The verdict starts with it. */
   unread?: string;
 }

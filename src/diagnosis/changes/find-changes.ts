@@ -16,7 +16,7 @@ import type { Source } from '../records/stores/sources.ts';
 import { againstBaseline } from './baseline/against-baseline.ts';
 import { compareRuns, type RunComparison } from './baseline/compare-runs.ts';
 import { type Baseline, type Profile, profileOf } from './baseline/profile.ts';
-import { applyNormals, type Remembered } from './baseline/remembered.ts';
+import { applyNormals, isSharpRise, type Remembered } from './baseline/remembered.ts';
 import { type Change, type ChangeInput, inTimeOrder, isComplaint, type NodeLog } from './change.ts';
 import { foldChanges } from './fold-changes.ts';
 import { idChanges } from './id-changes.ts';
@@ -100,6 +100,7 @@ export function findChanges(
   const expected = profile.lines.flatMap(({ kind, count }): Change[] => {
     const expectedBy = kind && remembered.expected.get(kind);
     if (kind === undefined || expectedBy === undefined) return [];
+    if (ours.get(kind)?.some((one) => isSharpRise(one, kind))) return [];
     const isListed = kind.severity !== 'plain' || Boolean(ours.get(kind)?.length);
     ours.delete(kind);
     return isListed ? [{ ...wholeKind(kind), count, untested: 'steady', expectedBy }] : [];

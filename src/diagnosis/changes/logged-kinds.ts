@@ -44,7 +44,16 @@ export function loggedKinds(input: ChangeInput): LoggedKind[] {
       // Empty lines, separators and ASCII art say nothing.
       if (!sample.trace && !(severity === 'plain' ? /\p{L}{2}/u : /[\p{L}\d]/u).test(recordBody(sample)))
         return [];
-      return [{ ...kind, severity, hasFailureSignal, family: familyOf(kind, sample), writers, sample }];
+      return [
+        {
+          ...kind,
+          severity,
+          hasFailureSignal,
+          family: familyOf(kind, sample) + (kind.peers ?? ''),
+          writers,
+          sample,
+        },
+      ];
     },
   );
 }

@@ -74,11 +74,13 @@ const CONTEXT_MS = 300_000;
 
 /**
  * Finds and scans the logs and the baseline of a request, and builds their evidence.
+ * @param peers those that expected lines name
  * @throws UserError if a path cannot be used, there are too many files, or no record was read.
  */
 export async function readLogs(
   given: AnalyzeRequest & RequestedRange,
   context: RunContext,
+  peers: readonly string[] = [],
 ): Promise<LogInput> {
   const found = await findTelemetry(given.paths, context);
   checkFileLimit(found);
@@ -102,7 +104,7 @@ export async function readLogs(
       : []),
   ]);
   const request: AnalyzeRequest = { ...given, ...range };
-  const reading = await readOnOneClock(system, request, withTimeForNodes(context, files));
+  const reading = await readOnOneClock(system, request, withTimeForNodes(context, files), peers);
   mapNodes(reading.built.input.nodes, map);
   const { pass } = reading;
   await signals.read(mixedLogs(pass), found.root, context);
@@ -164,13 +166,14 @@ async function readOnOneClock(
   { logs: files, map }: LoadedSystem,
   request: AnalyzeRequest,
   context: RunContext,
+  peers: readonly string[],
 ): Promise<Reading> {
   const read = async (logs: readonly LogFile[], run: RunContext, earlier?: Pass): Promise<Reading> => {
     const pass = await scanFiles(
       logs,
       { aroundMs: CONTEXT_MS, ...request },
       run,
-      standardVocabulary(),
+      { ...standardVocabulary(), peers },
       earlier,
     );
     return { pass, built: buildEvidence(pass.scan, loadCatalog(), files, map) };

@@ -9,6 +9,7 @@ import { shapeOf } from '../../logs/templates/shape.ts';
 import type { Template } from '../../logs/templates/template-miner.ts';
 import { continuationLines } from '../read/stack-traces.ts';
 import { codesInRecord, codesInText } from './error-codes.ts';
+import { peersAmong } from './expected-peers.ts';
 
 /**
  * Records that a reader would call the same line: they have one level, one wording and one error. A kind is finer than
@@ -21,6 +22,8 @@ export interface LineKind {
   level: Level | undefined;
   /** The form of its root cause, error field or continuation lines, then any status code (`code=503`). May be empty. */
   detail: string;
+  /** The expected peers that its records name. Only complaints are told apart by them. */
+  peers?: readonly string[];
   signals: readonly Signal[];
 }
 
@@ -56,6 +59,13 @@ export class LineKinds {
   /** For each kind without a code: how many of its records have one, and its kinds by code. */
   readonly #codes = new Map<LineKind, { records: number; kinds: Map<string, LineKind> }>();
 
+  readonly #peers: readonly string[];
+
+  /** @param peers those that expected lines name */
+  constructor(peers: readonly string[] = []) {
+    this.#peers = peers;
+  }
+
   /** The kind of a record. Undefined if the kind is new and there are too many. */
   of(event: LogEvent, known: ShapeTraits): LineKind | undefined {
     const { kinds, hasTraceField } = known;
@@ -68,7 +78,9 @@ export class LineKinds {
       if (kinds.size < MAX_KINDS_PER_SHAPE) kinds.set(key, found);
     }
     const { kind, codesIn } = found;
-    const own = kind && codesIn ? this.#withCode(kind, event, codesIn) : kind;
+    const coded = kind && codesIn ? this.#withCode(kind, event, codesIn) : kind;
+    const isComplaint = isProblem(event.level) || known.signals.length > 0;
+    const own = coded && isComplaint && this.#peers.length > 0 ? this.#withPeers(coded, event) : coded;
     return own && this.#merged.size > 0 ? (this.#merged.get(own) ?? own) : own;
   }
 
@@ -89,7 +101,7 @@ export class LineKinds {
         for (const kind of kinds.values()) withoutCode.set(kind, plain);
     const byTemplate = groupBy(
       distinct(logged.map((kind) => withoutCode.get(kind) ?? kind)),
-      ({ templateId, level }) => `${finalId(templateId)} ${level}`,
+      ({ templateId, level, peers }) => `${finalId(templateId)} ${level} ${peers}`,
     );
     for (const [first, ...others] of [...byTemplate.values()].flatMap(groupAlike)) {
       if (first === undefined) continue;
@@ -126,6 +138,11 @@ export class LineKinds {
       known.kinds.set(code, kind);
     }
     return kind;
+  }
+
+  #withPeers(plain: LineKind, { raw }: LogEvent): LineKind {
+    const peers = peersAmong(this.#peers, raw);
+    return (peers.length > 0 && this.#intern({ ...plain, key: `${plain.key}\0${peers}`, peers })) || plain;
   }
 
   #intern(kind: LineKind): LineKind | undefined {

@@ -18,6 +18,10 @@ const template = z.string().transform((text) => text.slice(0, MAX_TEMPLATE_CHARS
 const name = template;
 const count = z.number().nonnegative();
 
+/** The first suspect: its service, its operation if the fault has one, and its pattern or the measure that differs. */
+const placeSchema = z.object({ component: name, operation: name.optional(), kind: name });
+export type IncidentPlace = z.infer<typeof placeSchema>;
+
 /** Identifies an incident, and the system that had it. */
 export const fingerprintSchema = z.object({
   /** Its changes, the most telling first. `logged` is new or more frequent; `weight` is relative to the others. */
@@ -26,6 +30,8 @@ export const fingerprintSchema = z.object({
     .max(MAX_INCIDENT_LINES),
   /** The pattern of its root cause, if the analysis named one. */
   cause: name.optional(),
+  /** Earlier releases did not store it, and ignore it. */
+  place: placeSchema.optional(),
   /** The system's usual templates, the most frequent first. */
   system: z.array(template).max(MAX_SYSTEM_LINES),
 });
@@ -136,6 +142,9 @@ export interface Recognition {
   incidents: Fingerprint['incident'][];
   /** The patterns of the root causes that the analysis names, the first one first. */
   causes: string[];
+  place: IncidentPlace | undefined;
+  /** The first incident shows mostly in spans, metrics or objects, whose changes read alike wherever they are. */
+  isKnownByPlace: boolean;
   /** All that differs from normal. */
   changes: Fingerprint['incident'];
   /** The usual templates, and all others that a comparison of systems needs. */
@@ -143,6 +152,8 @@ export interface Recognition {
   templates: string[];
   /** The messages of the key errors, as they were logged. */
   errors: string[];
+  /** The messages of the key lines and of the first root cause's evidence, at any level. */
+  lines: string[];
 }
 
 /** What one memory says is normal. */

@@ -143,3 +143,11 @@ function hasPathAt(text: string, index: number, path: string): boolean {
   const isWhole = path.endsWith(sep) || !/[\w-]/.test(text.charAt(index + path.length));
   return path.length > 1 && isWhole && text.startsWith(path, index);
 }
+
+export function hasText(path: string | undefined, text: string): boolean {
+  try {
+    return path !== undefined && readSharedFile(path) === text;
+  } catch {
+    return false;
+  }
+}

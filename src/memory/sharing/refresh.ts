@@ -2,7 +2,6 @@
 
 import { lstatSync } from 'node:fs';
 import { join } from 'node:path';
-import { membersOf } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
 import { currentRoots, projectFolders } from '../../common/project-folders.ts';
 import { indexText } from '../content.ts';
@@ -23,16 +22,28 @@ import { indexMemory } from '../store/search-index.ts';
 import {
   editsOf,
   type FileEntry,
+  forgetFiles,
   isFolderLoaded,
   isLoaded,
   loadedStamps,
   noteCheckout,
   noteFolder,
+  noteTombstone,
   saveEntry,
   sharingOf,
+  tombstoneBranch,
 } from '../store/shared-files.ts';
 import { digest, findCheckout } from './checkout.ts';
-import { formatSharedFile, type Listing, listFiles, parseSharedFile, readSharedFile } from './files.ts';
+import {
+  formatSharedFile,
+  formatTombstone,
+  hasText,
+  type Listing,
+  listFiles,
+  parseSharedFile,
+  readSharedFile,
+} from './files.ts';
+import { mergeEdits } from './merge.ts';
 
 /** With more files than this, they are checked only when their folder changes, as it does whenever git writes one. */
 const ALWAYS_CHECKED = 1000;
@@ -111,7 +122,7 @@ export function scanProject(
     try {
       const { size, ctimeMs, ino } = lstatSync(path);
       const stamp = `${size} ${ctimeMs} ${ino} ${feedback.length} ${feedback.at(-1)?.at_ms}`;
-      if (stamps.get(id) === stamp || sharingOf(db, id) === 'deleted') continue;
+      if (stamps.get(id) === stamp || staysDeleted(db, { id, root, branch }, path)) continue;
       pending.push(prepareLoad(db, { id, root, stamp, branch }, readSharedFile(path), feedback));
     } catch (error) {
       ignore(id, path, describeFault(error));
@@ -121,6 +132,21 @@ export function scanProject(
   flush();
   noteCheckout(db, root, branch, listing.files);
   return { ...listing, problems };
+}
+
+/** Whether the user deleted a memory, and its tombstone has not been replaced on the branch that had it. */
+function staysDeleted(
+  db: Database,
+  { id, root, branch }: Pick<FileEntry, 'id' | 'root' | 'branch'>,
+  path: string,
+): boolean {
+  if (sharingOf(db, id) !== 'deleted') return false;
+  const hadTombstone = tombstoneBranch(db, id, root) === branch;
+  const isTombstone = hasText(path, formatTombstone(id));
+  if (isTombstone && !hadTombstone) noteTombstone(db, id, root, branch);
+  if (isTombstone || !hadTombstone) return true;
+  forgetFiles(db, id);
+  return false;
 }
 
 /** Parses a file, or throws. Returns the part of loading it that needs the write lock. */
@@ -144,28 +170,11 @@ function prepareLoad(
     if (sharingOf(db, id) === 'deleted') return;
     const edits = editsOf(db, id, root);
     const version = digest(text + (edits ?? ''));
-    if (record && !own && !isLoaded(db, id, version)) storeVersion(db, withEdits(record, edits));
+    if (record && !own && !isLoaded(db, id, version))
+      storeVersion(db, mergeEdits(record, edits, () => fullHistory(db, id)).record);
     if (own) addHistory(db, id, Date.now(), 'shared');
     if (record && mergeHistory(db, id, feedback) > 0) countFeedback(db, id);
     saveEntry(db, { ...file, version, state: record ? 'present' : 'tombstone' });
-  };
-}
-
-/** The user's unsynced fields replace those of the file, except in the lists that an update only appends to. */
-function withEdits(record: NewRecord, edits = '{}'): NewRecord {
-  const fields = Object.entries(membersOf(JSON.parse(edits))).map(([name, value]) => [
-    name,
-    value ?? undefined,
-  ]);
-  const edited: NewRecord = { ...record, ...Object.fromEntries(fields) };
-  const union = <T>(theirs: T[], ours: T[]): T[] => [
-    ...new Map([...theirs, ...ours].map((item) => [JSON.stringify(item), item])).values(),
-  ];
-  return {
-    ...edited,
-    evidence: union(record.evidence, edited.evidence),
-    links: union(record.links, edited.links),
-    ruled_out: union(record.ruled_out, edited.ruled_out),
   };
 }
 

@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, realpathSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { errorMessage } from '../../common/problems.ts';
-import { inProject } from '../../common/project-folders.ts';
+import { inProject, projectRoot } from '../../common/project-folders.ts';
 import { isAllowed } from '../../common/safety/allowed-paths.ts';
 import { replaceFile, writeAll } from '../../common/safety/output-file.ts';
 import { UserError } from '../../common/user-error.ts';
@@ -18,11 +18,15 @@ import {
   findUnshared,
   idsInState,
   isLoaded,
+  noteTombstone,
   saveEntry,
   sharingOf,
+  tombstoneBranch,
 } from '../store/shared-files.ts';
+import { publicNames } from '../views.ts';
 import { digest, findCheckout, originOf } from './checkout.ts';
-import { formatSharedFile, formatTombstone, parseSharedFile, readSharedFile } from './files.ts';
+import { formatSharedFile, formatTombstone, hasText, parseSharedFile, readSharedFile } from './files.ts';
+import { mergeEdits } from './merge.ts';
 import { type Project, readProject, scanProject } from './refresh.ts';
 
 export interface SyncRequest {
@@ -38,6 +42,8 @@ interface Change {
   action: 'added' | 'updated' | 'feedback' | 'deleted' | 'erased';
   id: string;
   title?: string;
+  /** The fields that somebody else changed too. */
+  conflicts?: string[];
 }
 
 interface Step extends Change {
@@ -61,7 +67,7 @@ export interface SyncAnswer {
 
 /** Throws a `UserError` for an unknown id, a read-only database and a folder that cannot be written. */
 export function syncMemories(baseFolder: string, request: SyncRequest): Promise<SyncAnswer> {
-  const root = realpathSync(baseFolder);
+  const root = projectRoot(realpathSync(baseFolder));
   const folder = join(root, '.dsdebug', 'memory');
   const name = request.project ?? basename(findCheckout(root)?.repository ?? root);
   return inProject({ baseFolder: root }, async () => {
@@ -118,6 +124,7 @@ function planSync(db: Database, project: Project, name: string, { ids }: SyncReq
           action: files.has(id) ? 'updated' : 'added',
           id,
           title,
+          ...conflictsIn(db, id, files.get(id), edits),
           file: { name: `${id}.json`, text },
           record,
         });
@@ -135,18 +142,36 @@ function planSync(db: Database, project: Project, name: string, { ids }: SyncReq
   const absent = idsInState(db, root, 'missing', 'elsewhere').filter(
     (id) => !chosen.has(id) && fullHistory(db, id).some(({ action }) => action === 'shared'),
   );
-  steps.push(...planDeletions(db, root, files).filter(({ id }) => !chosen.has(id)));
+  steps.push(...planDeletions(db, project, files).filter(({ id }) => !chosen.has(id)));
   const kept = unshared.filter(({ id }) => !chosen.has(id)).length;
   const shared = new Set([...present, ...[...chosen].filter((id) => !problems.has(id))]).size;
   return { steps, shared, private: kept, absent, warnings: [...problems.values()] };
 }
 
-function planDeletions(db: Database, root: string, files: ReadonlyMap<string, string>): Step[] {
+function conflictsIn(
+  db: Database,
+  id: string,
+  path: string | undefined,
+  edits: string | undefined,
+): Pick<Change, 'conflicts'> {
+  const file =
+    path !== undefined &&
+    edits !== undefined &&
+    isLoaded(db, id) &&
+    parseSharedFile(readSharedFile(path), id);
+  const conflicts = file ? publicNames(mergeEdits(file, edits, () => fullHistory(db, id)).conflicts) : [];
+  return conflicts.length > 0 ? { conflicts } : {};
+}
+
+function planDeletions(db: Database, { root, branch }: Project, files: ReadonlyMap<string, string>): Step[] {
   const steps: Step[] = [];
-  for (const [id, path] of files) {
+  for (const id of files.keys()) {
     const text = formatTombstone(id);
-    if (sharingOf(db, id) === 'deleted' && !hasText(path, text))
-      steps.push({ action: 'deleted', id, file: { name: `${id}.json`, text } });
+    // A deletion is written once. Git takes it to other branches, and may take it back.
+    if (sharingOf(db, id) === 'deleted' && tombstoneBranch(db, id, root) === undefined) {
+      const record = (db: Database): void => noteTombstone(db, id, root, branch);
+      steps.push({ action: 'deleted', id, file: { name: `${id}.json`, text }, record });
+    }
   }
   for (const id of idsInState(db, root, 'tombstone')) {
     const memory = findMemory(db, id, 'main.memories');
@@ -159,14 +184,6 @@ function planDeletions(db: Database, root: string, files: ReadonlyMap<string, st
     steps.push({ action: 'erased', id, title: memory.title, record });
   }
   return steps;
-}
-
-function hasText(path: string | undefined, text: string): boolean {
-  try {
-    return path !== undefined && readSharedFile(path) === text;
-  } catch {
-    return false;
-  }
 }
 
 /** Each file is replaced atomically, so a sync that was interrupted is completed by the next one. */

@@ -50,10 +50,13 @@ export function rowNumbers(db: Database): { seqs: number[]; isExact: boolean } {
   return { seqs: [...new Set(lists.flat().map(Number))].sort((a, b) => a - b), isExact: true };
 }
 
+/** A title where nothing else says that it comes from a repository. */
+const MARKED_TITLE = `iif(shared, 'shared memory "' || title || '"', title) AS title`;
+
 /** Titles by id. Unknown ids are left out. */
 export function findTitles(db: Database, ids: readonly string[]): Map<string, string> {
   const rows = db.arrays(
-    'SELECT id, title FROM memories WHERE id IN (SELECT value FROM json_each(?))',
+    `SELECT id, ${MARKED_TITLE} FROM memories WHERE id IN (SELECT value FROM json_each(?))`,
     JSON.stringify(ids),
   );
   return new Map(rows.map(([id, title]) => [String(id), String(title)]));
@@ -63,8 +66,7 @@ const titled = z.object({ id: z.string(), title: z.string() });
 
 /** The newest memories whose id or title contains `text`, ignoring ASCII case. */
 export function findTitled(db: Database, text: string, limit: number): z.infer<typeof titled>[] {
-  const sql =
-    "SELECT id, title FROM memories WHERE instr(lower(id || ' ' || title), lower(?)) > 0 ORDER BY seq DESC LIMIT ?";
+  const sql = `SELECT id, ${MARKED_TITLE} FROM memories WHERE instr(lower(id || ' ' || title), lower(?)) > 0 ORDER BY seq DESC LIMIT ?`;
   return db.rows(titled, sql, text, limit);
 }
 

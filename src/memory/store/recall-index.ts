@@ -1,6 +1,7 @@
 /** Finds the memories that may bear on an analysis, without reading the others. */
 
 import { createHash } from 'node:crypto';
+import type { IncidentPlace } from '../../logs/templates/fingerprint.ts';
 import { constantWords, type Fingerprint } from '../../logs/templates/fingerprint.ts';
 import type { Database } from './database.ts';
 import { filterClause } from './filter.ts';
@@ -18,18 +19,28 @@ function keysOf(template: string): number[] {
   );
 }
 
+function keysOfPlace(place: IncidentPlace | undefined): number[] {
+  return place
+    ? [createHash('sha256').update(`@${place.component} ${place.kind}`).digest().readUIntBE(0, 6)]
+    : [];
+}
+
 /** Replaces the index entries of a memory's fingerprint. */
 export function indexFingerprint(db: Database, seq: number, fingerprint: Fingerprint | undefined): void {
   db.run('DELETE FROM incident_keys WHERE seq = ?', seq);
   const lines = fingerprint?.incident.slice(0, INDEXED_LINES) ?? [];
-  for (const key of lines.flatMap(({ template }) => keysOf(template)))
+  for (const key of [
+    ...lines.flatMap(({ template }) => keysOf(template)),
+    ...keysOfPlace(fingerprint?.place),
+  ])
     db.run('INSERT OR IGNORE INTO incident_keys (key, seq) VALUES (?, ?)', key, seq);
 }
 
-/** Row numbers of the current memories whose incident has some of these templates, those with the most first. */
+/** Row numbers of the current memories whose incident has this place or some of these templates, those with the most first. */
 export function findByTemplates(
   db: Database,
   templates: readonly string[],
+  place: IncidentPlace | undefined,
   nowMs: number,
   limit: number,
 ): number[] {
@@ -40,7 +51,7 @@ export function findByTemplates(
          WHERE key IN (SELECT value FROM json_each(?)) GROUP BY seq) AS found
        JOIN memories m ON m.seq = found.seq WHERE ${sql}
        ORDER BY found.common DESC, m.helped - m.misled DESC, m.seq DESC LIMIT ?`,
-      JSON.stringify(templates.flatMap(keysOf)),
+      JSON.stringify([...templates.flatMap(keysOf), ...keysOfPlace(place)]),
       ...params,
       limit,
     )

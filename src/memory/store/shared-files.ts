@@ -103,6 +103,11 @@ export function sharingOf(db: Database, id: string): 'private' | 'shared' | 'del
   return states.length > 0 ? 'shared' : 'private';
 }
 
+/** The number of shared memories that are not visible in this call. */
+export function countHidden(db: Database): number {
+  return Number(db.value('SELECT count(*) FROM hidden'));
+}
+
 /** Whether a memory only came from a repository. Throws for format 1. */
 export function isSharedByOthers(db: Database, id: string): boolean {
   const sql = `SELECT 1 FROM history WHERE memory_id = ? AND action IN ('created', 'imported', 'shared')`;
@@ -114,6 +119,19 @@ export function markDeleted(db: Database, id: string): void {
   db.run(`UPDATE shared_files SET state = 'deleted', is_loaded = 0, edits = NULL WHERE id = ?`, id);
 }
 
+/** The branch on which a folder last had the tombstone of a memory that the user deleted. */
+export function tombstoneBranch(db: Database, id: string, root: string): unknown {
+  return db.value(
+    `SELECT branch FROM shared_files WHERE id = ? AND root = ? AND stamp = 'tombstone'`,
+    id,
+    root,
+  );
+}
+
+export function noteTombstone(db: Database, id: string, root: string, branch: string): void {
+  saveEntry(db, { id, root, branch, state: 'deleted', stamp: 'tombstone', version: '' });
+}
+
 export function forgetFiles(db: Database, id: string): void {
   db.run('DELETE FROM shared_files WHERE id = ?', id);
 }
@@ -121,18 +139,27 @@ export function forgetFiles(db: Database, id: string): void {
 /** Feedback has files of its own, and a file has no time of change. */
 const NOT_IN_FILE = new Set(['helped', 'misled', 'updated_ms']);
 
+/** The member of `edits` that has the value from which each edit started. Earlier releases ignore it. */
+export const BASES = 'bases';
+
 /** Adds the fields that changed to the edits of the current project. Other checkouts load their own version again. */
 export function recordEdits(db: Database, before: MemoryRecord, after: MemoryRecord): void {
   const was = new Map(Object.entries(before));
   for (const [name, value] of Object.entries(after)) {
     if (NOT_IN_FILE.has(name) || JSON.stringify(was.get(name)) === JSON.stringify(value)) continue;
     db.run(`UPDATE shared_files SET is_loaded = (${IS_VISIBLE}) WHERE id = ?`, after.id);
+    // A further edit keeps its base, unless the row has since taken a value from the file.
     db.run(
-      `UPDATE shared_files SET version = '', edits = json_set(coalesce(edits, '{}'), ?, json(?))
-       WHERE id = ? AND is_loaded`,
-      `$.${name}`,
-      JSON.stringify(value ?? null),
-      after.id,
+      `UPDATE shared_files SET version = '', edits = json_set(coalesce(edits, '{}'), @field, json(@value), @base,
+         json(iif(edits -> @field = json(@was) OR json_type(edits, @field) = 'array', coalesce(edits -> @base, @was), @was)))
+       WHERE id = @id AND is_loaded`,
+      {
+        id: after.id,
+        field: `$.${name}`,
+        base: `$.${BASES}.${name}`,
+        value: JSON.stringify(value ?? null),
+        was: JSON.stringify(was.get(name) ?? null),
+      },
     );
   }
 }

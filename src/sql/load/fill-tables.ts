@@ -12,6 +12,7 @@ import { scanRecords } from '../../logs/query/read-records.ts';
 import { readMetricsFiles } from '../../metrics/read/read-metrics.ts';
 import type { SystemMap } from '../../system/map.ts';
 import { loadTraces } from '../../traces/load-traces.ts';
+import type { Measures } from '../values.ts';
 import { LogRows } from './log-rows.ts';
 import { SpanRows } from './span-rows.ts';
 import { NARROW, type TableWriter } from './table-writer.ts';
@@ -37,7 +38,7 @@ export async function fillTables(
   writer: TableWriter,
   { logs, others, map }: Inputs,
   context: RunContext,
-): Promise<{ warnings: string[]; isPartial: boolean }> {
+): Promise<{ warnings: string[]; isPartial: boolean; measures: Measures }> {
   const { root, timezone } = logs;
   const { sinceMs = -Infinity, untilMs = Infinity, nodes } = writer.scope;
   const late = new UserError(`The input cannot be loaded within the time budget. ${NARROW}`);
@@ -124,6 +125,7 @@ export async function fillTables(
   );
   if (unknown?.length) warnings.unshift(`"nodes": no row is from ${unknown.join(', ')}.`);
   return {
+    measures: masker.measures.measures(),
     warnings: distinct(warnings, read?.warnings ?? []),
     isPartial:
       scan.incomplete.length > 0 ||

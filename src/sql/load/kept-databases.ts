@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import type { Database } from './load-database.ts';
 
 const MAX_KEPT = 3;
@@ -36,7 +37,10 @@ export async function withDatabase<Result>(
       // Another call's load may have been canceled, or have had less time.
       if (!isReused) throw error;
     });
-    return await (database === undefined ? withDatabase(key, version, load, use) : use(database));
+    // A cleaner of temporary files may have removed it.
+    const isLost = database === undefined || (isReused && !existsSync(database.path));
+    if (isLost && kept.get(key) === entry) forget(key);
+    return await (isLost ? withDatabase(key, version, load, use) : use(database));
   } finally {
     release(entry);
   }

@@ -11,6 +11,7 @@ import { storeFault } from '../../memory/store/driver.ts';
 import { loadDriver } from '../../memory/store/load-driver.ts';
 import { guardFile } from '../run/processes.ts';
 import type { Table } from '../tables.ts';
+import type { Measures } from '../values.ts';
 import { fillTables, type Inputs } from './fill-tables.ts';
 import { PARTIAL } from './open-inputs.ts';
 import { type LoadLimits, type Scope, TableWriter } from './table-writer.ts';
@@ -20,6 +21,7 @@ export interface Database {
   path: string;
   root: string;
   counts: Record<Table, number>;
+  measures: Measures;
   notices: string[];
   warnings: string[];
   remove(): void;
@@ -55,9 +57,9 @@ export async function loadDatabase(
     const connection = driver.open(path, { mustExist: true });
     try {
       const writer = new TableWriter(connection, scope, limits);
-      const { warnings, isPartial } = await fillTables(writer, inputs, context);
+      const { warnings, isPartial, measures } = await fillTables(writer, inputs, context);
       const notices = distinct(inputs.logs.notices, isPartial ? [PARTIAL] : []);
-      return { path, root: inputs.logs.root, counts: writer.counts, notices, warnings, remove };
+      return { path, root: inputs.logs.root, counts: writer.counts, measures, notices, warnings, remove };
     } finally {
       connection.close();
     }

@@ -8,8 +8,9 @@ import { findMembers } from '../../logs/formats/json/members.ts';
 import { isMaskedByContext, type QueryRecord } from '../../logs/query/record-fields.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
 import { TemplateMiner } from '../../logs/templates/template-miner.ts';
+import { typed } from '../values.ts';
 import type { TableWriter } from './table-writer.ts';
-import { typed, type ValueMasker } from './value-masker.ts';
+import type { ValueMasker } from './value-masker.ts';
 
 /** A longer record may have been truncated, or be one of a batch. */
 const MAX_PLAIN_CHARS = 4000;
@@ -50,6 +51,7 @@ export class LogRows {
     const traceId = findTraceIds(event)?.traceId;
     const isVerbatim = isPlain && event.envelope === undefined && record.header === undefined;
     const attributes = attributesOf(record);
+    for (const key in attributes) this.#masker.measures.add(key, attributes[key]);
     this.#writer.add('logs', timeMs, [
       this.#masker.text(resource?.service ?? node),
       this.#masker.text(node),

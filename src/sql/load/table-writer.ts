@@ -19,13 +19,15 @@ export interface LoadLimits {
 export const NARROW =
   'Load a part with "since", "until" or "nodes", or pass fewer files. Nothing is sampled.';
 
-/** The types of the columns that are not text. `template` holds an id until the view replaces it. */
+/** The types of the columns that are not plain text. `template` holds an id until the view replaces it. */
 const TYPES: Readonly<Record<string, string>> = {
   ms: 'NUMERIC',
   duration_ms: 'REAL',
   value: 'REAL',
   error: 'INTEGER',
   line: 'INTEGER',
+  level: 'TEXT COLLATE NOCASE',
+  kind: 'TEXT COLLATE NOCASE',
   template: 'INTEGER',
 };
 

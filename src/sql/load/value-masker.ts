@@ -3,6 +3,7 @@ import { maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { sanitizeLines } from '../../common/safety/safe-output.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { flatten, mask } from '../../traces/readers/span-annotations.ts';
+import { MeasureFinder, typed } from '../values.ts';
 
 const MAX_KNOWN = 50_000;
 const MAX_KNOWN_CHARS = 500;
@@ -11,6 +12,8 @@ const MAX_KNOWN_CHARS = 500;
 export class ValueMasker {
   /** Most values recur, and masking is the slowest step of a load. */
   readonly #known = new Map<string, string>();
+  /** Sees every attribute that is stored. */
+  readonly measures = new MeasureFinder();
 
   text(text: string): string;
   text(text: string | undefined): string | undefined;
@@ -39,6 +42,7 @@ export class ValueMasker {
       const own: Record<string, unknown> = Object.create(null);
       for (const [given, text] of flatten(list)) {
         const [key, value] = [this.text(given), typed(this.attribute(given, text))];
+        this.measures.add(key, value);
         own[key] = key in own ? [own[key], value].flat() : value;
       }
       for (const key in own) members[key] ??= own[key];
@@ -54,12 +58,4 @@ export class ValueMasker {
     if (key.length <= MAX_KNOWN_CHARS) this.#known.set(key, masked);
     return masked;
   }
-}
-
-/** Text that spells a number or a boolean becomes one, so that `status=500` and `"status":500` compare alike. */
-export function typed(text: string): string | number | boolean {
-  if (text === 'true' || text === 'false') return text === 'true';
-  const isNumber =
-    /^-?(?:0|[1-9]\d{0,15})(?:\.\d{1,20})?$/.test(text) && Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER;
-  return isNumber ? Number(text) : text;
 }

@@ -3,9 +3,12 @@ import { keepStart } from '../../common/shorten.ts';
 import type { Connection } from '../../memory/store/driver.ts';
 import { loadDriver } from '../../memory/store/load-driver.ts';
 import { TABLE_NAMES } from '../tables.ts';
+import type { Measures } from '../values.ts';
+import { rewriteComparisons } from './comparisons.ts';
 import { defineFunctions } from './functions.ts';
 import type { Cell, Job, Reply, Rows } from './messages.ts';
 import { profileTable } from './profile.ts';
+import { tablesIn } from './statement.ts';
 
 /** Enough context to mask the part of a value that an answer shows. */
 const MAX_CELL_CHARS = 1200;
@@ -14,22 +17,35 @@ const MAX_KEPT_CHARS = 200_000;
 const MAX_COUNTED_ROWS = 50_000;
 
 /** Runs a job on its file, which is opened read-only. Blocks its thread until the query ends. */
-export async function execute({ path, sql }: Job): Promise<Reply> {
+export async function execute({ path, sql, measures }: Job): Promise<Reply> {
   try {
     const connection = (await loadDriver()).open(path, { readOnly: true, mustExist: true });
     // Sorting in memory keeps a query within the memory limit instead of filling the disk.
     connection.exec('PRAGMA query_only = ON; PRAGMA temp_store = MEMORY');
-    if (sql !== undefined) return readRows(connection, sql);
-    return { kind: 'description', profiles: TABLE_NAMES.flatMap((table) => profileTable(connection, table)) };
+    if (sql !== undefined) return readRows(connection, sql, measures);
+    return {
+      kind: 'description',
+      profiles: TABLE_NAMES.flatMap((table) => profileTable(connection, table, measures)),
+    };
   } catch (error) {
     return { kind: 'error', message: errorMessage(error) };
   }
 }
 
-function readRows(connection: Connection, sql: string): Rows {
-  const usage = defineFunctions(connection);
+function readRows(connection: Connection, given: string, measures: Measures): Rows {
+  const usage = defineFunctions(connection, measures);
+  const { sql, compared } = rewriteComparisons(given, measures);
   const { columns, rows } = connection.prepare(sql).stream();
-  const result: Rows = { kind: 'rows', columns, rows: [], total: 0, hasMore: false, missingKeys: [] };
+  const result: Rows = {
+    kind: 'rows',
+    columns,
+    rows: [],
+    total: 0,
+    hasMore: false,
+    missingKeys: [],
+    hints: [],
+    compared: [],
+  };
   let chars = 0;
   for (const row of rows) {
     result.hasMore = result.total === MAX_COUNTED_ROWS;
@@ -42,7 +58,24 @@ function readRows(connection: Connection, sql: string): Rows {
   }
   const { isFound, problem } = usage;
   if (problem !== undefined) throw new Error(problem);
-  return { ...result, missingKeys: [...isFound.keys()].filter((key) => !isFound.get(key)) };
+  const keys = [...isFound.keys()];
+  const units = keys.flatMap((key) => {
+    const unit = Object.hasOwn(measures, key) && measures[key];
+    return unit ? `'${key}' is in ${unit === 'B' ? 'bytes' : unit}.` : [];
+  });
+  const isEmpty = result.total <= 1 && result.rows.flat().every((cell) => cell === 0 || cell === null);
+  const profiles =
+    isEmpty && compared.size > 0
+      ? tablesIn(given).flatMap((table) => profileTable(connection, table, measures))
+      : [];
+  return {
+    ...result,
+    missingKeys: keys.filter((key) => !isFound.get(key)),
+    hints: [...usage.hints, ...units],
+    compared: profiles.filter(
+      ({ name, count, isAttribute }) => compared.has(name) && (count > 0 || !isAttribute),
+    ),
+  };
 }
 
 /** Numbers that JSON cannot hold exactly become text, and a blob becomes an SQL literal. */

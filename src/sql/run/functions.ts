@@ -7,20 +7,24 @@ import { errorMessage } from '../../common/problems.ts';
 import { parseQuantity } from '../../common/quantity.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import { parseBucket } from '../../common/units.ts';
+import { toQuantity } from '../../logs/query/field-conditions.ts';
+import { parseTime } from '../../logs/times/parse-time.ts';
 import type { Connection, SqlValue } from '../../memory/store/driver.ts';
+import { type Measures, readValue } from '../values.ts';
 
 /** What the functions have met so far. */
 interface Usage {
   /** The keys that `attr` was given, and whether it found each. */
   isFound: Map<string, boolean>;
+  readonly hints: Set<string>;
   /** An invalid argument of an aggregate. Node 22 loses the error that one throws. */
   problem?: string;
 }
 
 /** Adds the functions of `FUNCTIONS`. The result changes while a query runs. */
-export function defineFunctions(connection: Connection): Usage {
+export function defineFunctions(connection: Connection, measures: Measures): Usage {
   const isFound = new Map<string, boolean>();
-  const usage: Usage = { isFound };
+  const usage: Usage = { isFound, hints: new Set() };
   let last: { text: unknown; members: JsonObject } = { text: null, members: {} };
   connection.defineFunction('attr', (text, given) => {
     const key = String(given);
@@ -28,8 +32,15 @@ export function defineFunctions(connection: Connection): Usage {
     if (text !== last.text) last = { text, members: membersOf(parseJson(String(text))) };
     const value = Object.hasOwn(last.members, key) ? last.members[key] : null;
     if (isFound.get(key) !== true) isFound.set(key, value !== null);
-    return toSqlValue(value);
+    return toSqlValue(readValue(key, value, measures));
   });
+
+  // `rewriteComparisons` adds the calls of these three.
+  connection.defineFunction('as_number', (value) =>
+    typeof value === 'number' ? value : (toQuantity(String(value))?.value ?? null),
+  );
+  connection.defineFunction('as_ms', (value) => timeOf(value, usage) ?? null);
+  connection.defineFunction('as_time', (value) => formatTime(timeOf(value, usage)) ?? null);
 
   const regexOf = memoize(compileRegex);
   connection.defineFunction('regexp', (pattern, text) =>
@@ -54,6 +65,10 @@ export function defineFunctions(connection: Connection): Usage {
     step(state, given, percent) {
       if (typeof percent !== 'number' || percent < 0 || percent > 100)
         usage.problem = 'the second argument of percentile must be a number from 0 to 100';
+      else if (percent > 0 && percent < 1)
+        usage.hints.add(
+          `percentile takes a number from 0 to 100, so ${percent} is near the minimum. You may mean ${Number((percent * 100).toPrecision(12))}.`,
+        );
       const value = typeof given === 'string' ? parseQuantity(given)?.value : given;
       if (typeof value === 'number') state.values.push(value);
       state.share = Number(percent) / 100;
@@ -62,6 +77,24 @@ export function defineFunctions(connection: Connection): Usage {
     result: ({ values, share }) => (values.length === 0 ? null : quantile(values, share)),
   });
   return usage;
+}
+
+/** A time in any ISO spelling, UTC unless it has a zone, or in seconds or milliseconds since the epoch. */
+function timeOf(value: unknown, { hints }: Usage): number | undefined {
+  if (value === null) return undefined;
+  const text = String(typeof value === 'number' ? Math.round(value) : value);
+  try {
+    return parseTime(
+      text.replace(/^\d{4}-\d\d$/, '$&-01').replace(/^[\d-]{10}[T ]\d\d$/, '$&:00'),
+      'time',
+      'start',
+    );
+  } catch {
+    hints.add(
+      "A time was compared with something that is no date, which matches no row. Write '2026-01-31 08:09:00', or time(time) > '08:09:00'.",
+    );
+    return undefined;
+  }
 }
 
 /** Converts a JSON value as `json_extract` does. */

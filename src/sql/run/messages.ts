@@ -1,9 +1,11 @@
 import type { Table } from '../tables.ts';
+import type { Measures } from '../values.ts';
 
 /** What the SQL process is asked. Without `sql` it describes the tables. */
 export interface Job {
   path: string;
   sql: string | undefined;
+  measures: Measures;
   maxMemoryBytes: number;
 }
 
@@ -19,6 +21,10 @@ export interface Rows {
   hasMore: boolean;
   /** The keys that `attr` looked for and never found. */
   missingKeys: string[];
+  /** What may differ from what the query meant. */
+  hints: string[];
+  /** If nothing matched: the columns and attributes that the conditions name. */
+  compared: Profile[];
 }
 
 /** The values of a column or an attribute. */

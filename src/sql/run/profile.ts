@@ -4,6 +4,7 @@ import { membersOf, parseJson } from '../../common/json.ts';
 import { truncateText } from '../../common/shorten.ts';
 import type { Connection } from '../../memory/store/driver.ts';
 import { TABLES, type Table } from '../tables.ts';
+import { type Measures, readValue } from '../values.ts';
 import type { Profile } from './messages.ts';
 
 /** Further values of a column or an attribute are not told apart. */
@@ -49,7 +50,7 @@ function literal(value: string | number): string {
 }
 
 /** Profiles the columns of a table, and then its attributes, the most frequent first. Reads every row. */
-export function profileTable(connection: Connection, table: Table): Profile[] {
+export function profileTable(connection: Connection, table: Table, measures: Measures): Profile[] {
   const columns = TABLES[table].map((name) => ({ name, tally: new Tally() }));
   const attributes = new Map<string, Tally>();
   const tallyOf = memoize((key: string) => {
@@ -60,7 +61,7 @@ export function profileTable(connection: Connection, table: Table): Profile[] {
   let [first, last] = ['', ''];
   for (const row of connection.prepare(`SELECT * FROM ${table}`).stream().rows) {
     const members = membersOf(parseJson(String(row.pop())));
-    for (const key in members) tallyOf(key).add(members[key]);
+    for (const key in members) tallyOf(key).add(readValue(key, members[key], measures));
     for (const [i, value] of row.entries())
       columns[i]?.tally.add(typeof value === 'bigint' ? Number(value) : value);
     const [time] = row;

@@ -22,6 +22,16 @@ const READ_ONLY = '"sql" must be one SELECT statement, which may begin with WITH
  * @throws UserError for any other statement, and for several
  */
 export function checkQuery(sql: string): string {
+  const [first = '', ...others] = blankQuoted(sql).split(';');
+  if (others.some((other) => other.trim() !== ''))
+    throw new UserError(`${READ_ONLY}. Make one call for each statement.`);
+  if (!/^(?:select|with|values)\b/i.test(first.trimStart()))
+    throw new UserError(`${READ_ONLY}. Omit "sql" to see their columns and attributes.`);
+  return sql.slice(0, first.trimEnd().length);
+}
+
+/** A query with spaces for its comments, and with question marks for its strings and quoted names. */
+export function blankQuoted(sql: string): string {
   let code = '';
   while (code.length < sql.length) {
     const at = code.length;
@@ -33,13 +43,20 @@ export function checkQuery(sql: string): string {
       code = code.padEnd(end < 0 ? sql.length : end + closer.length, opener.length === 2 ? ' ' : '?');
     }
   }
-  const [first = '', ...others] = code.split(';');
-  if (others.some((other) => other.trim() !== ''))
-    throw new UserError(`${READ_ONLY}. Make one call for each statement.`);
-  if (!/^(?:select|with|values)\b/i.test(first.trimStart()))
-    throw new UserError(`${READ_ONLY}. Omit "sql" to see their columns and attributes.`);
-  return sql.slice(0, first.trimEnd().length);
+  return code;
 }
+
+/** What other dialects write, and what to write instead. */
+const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
+  [/\bilike\b/i, 'Write LIKE for ILIKE; it ignores case.'],
+  [/::/, 'Write CAST(x AS INTEGER), REAL or TEXT for a cast with two colons.'],
+  [
+    /\bwithin\s{1,9}group\b|percentile_(?:cont|disc)|quantile/i,
+    'Write percentile(x, 95) for a percentile; there is no WITHIN GROUP.',
+  ],
+  [/\binterval\b/i, "Write datetime(x, '-5 minutes') or ms - 300000 for an INTERVAL."],
+  [/\b(?:date_trunc|time_bucket)\b/i, "Write bucket(ms, '1m') to round a time."],
+];
 
 /** The tables whose names occur in a query. */
 export function tablesIn(sql: string): Table[] {
@@ -49,7 +66,13 @@ export function tablesIn(sql: string): Table[] {
 
 /** An error of SQLite, with the names that exist. */
 export function explainSqlError(message: string, sql: string): UserError {
-  const start = `SQL error: ${truncateText(message, 500).replace(/[.?]$/, '')}.`;
+  // After the word "token" and a colon, the text would be masked as a secret.
+  const reason = truncateText(message, 500).replace('unrecognized token:', 'unrecognized text');
+  const start = `SQL error: ${reason.replace(/[.?]$/, '')}.`;
+  const code = blankQuoted(sql);
+  const advice = REPLACEMENTS.flatMap(([form, text]) => (form.test(code) ? text : []));
+  if (advice.length > 0 && /syntax error|unrecognized|no such function/.test(message))
+    return new UserError(`${start} ${advice.join(' ')}`);
   if (/readonly|cannot modify|returns? data/.test(message)) return new UserError(`${READ_ONLY}.`);
   if (message.includes(' function'))
     return new UserError(`${start} Besides SQLite's functions there are: ${FUNCTIONS}.`);

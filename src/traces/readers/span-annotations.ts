@@ -1,7 +1,7 @@
 /** The attributes and events of a span, in any format. The analysis does not keep them. */
 
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
-import { isSecretField } from '../../common/safety/mask-secrets.ts';
+import { isSecretField, maskArguments } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { isSecretNeighbor } from '../../common/safety/secrets/neighbors.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
@@ -95,13 +95,7 @@ const ANY_VALUE = /^(string|int|bool|double|bytes|array|kvlist)(?:Value|_value)$
 function flattenValue(key: string, value: unknown, depth: number): Pair[] {
   if (typeof value !== 'object' || value === null) return [[key, String(value ?? '')]];
   if (depth >= MAX_DEPTH) return [[key, '…']];
-  if (Array.isArray(value))
-    return value
-      .flatMap((item) => flattenValue(key, item, depth + 1))
-      .map(([name, item], i, items) => [
-        name,
-        isSecretNeighbor(items[i - 1]?.[1] ?? '', item) ? REDACTED : item,
-      ]);
+  if (Array.isArray(value)) return maskItems(value.flatMap((item) => flattenValue(key, item, depth + 1)));
   const [name = '', inner] = Object.entries(value)[0] ?? [];
   if (name === '' && inner === undefined) return [[key, '']];
   const type = ANY_VALUE.exec(name)?.[1];
@@ -110,6 +104,14 @@ function flattenValue(key: string, value: unknown, depth: number): Pair[] {
   return type === 'kvlist'
     ? flatten(inner.values, `${key}.`, depth + 1)
     : flattenValue(key, inner.values, depth);
+}
+
+/** Masks the items of a list while they are together, since one may name the next: `--password`, `x`. */
+function maskItems(pairs: readonly Pair[]): Pair[] {
+  const items = pairs.map(([, item], i) =>
+    isSecretNeighbor(pairs[i - 1]?.[1] ?? '', item) ? REDACTED : item,
+  );
+  return maskArguments(items).map((item, i) => [pairs[i]?.[0] ?? '', item]);
 }
 
 /** Precedes a stack trace with its innermost cause and application frame, which truncation would remove. */

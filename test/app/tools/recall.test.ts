@@ -94,14 +94,14 @@ describe('recall by fingerprint', () => {
     expect((await analyze({ errors: [SEALED] })).memories).toBeUndefined();
   });
 
-  it('stores no secret, id or host name', async () => {
+  it('stores no secret or id, and no host name in a template', async () => {
     const { folder, remember, data } = await setUp();
     const leak = (i, host) => `ERROR [db] login from ${host} failed password=swordfish session 77${i}`;
     const { id } = await remember({ errors: [leak], host: 'gandalf' });
     await data('memory_get', { id });
     const bytes = ['memory.db', 'memory.db-wal'].map((name) => readFileSync(join(folder, '.memory', name)));
     expect(bytes.join()).toContain('login from');
-    expect(bytes.join()).not.toMatch(/swordfish|gandalf|77601/);
+    expect(bytes.join()).not.toMatch(/swordfish|from gandalf|77601/);
   });
 
   it('warns if the analysis is gone or shows nothing', async () => {
@@ -206,12 +206,93 @@ describe('expected lines', () => {
     expect(steady).toEqual([expect.stringContaining('shared memory')]);
   });
 
+  it.each([
+    ['10.0.0.9:8125', '10.0.7.20:5432'],
+    ['db1', 'db10'],
+  ])('about %s do not cover %s', async (harmless, other) => {
+    const { analyze, data } = await setUp();
+    const refused = (peer) => () => `ERROR [net] cannot reach ${peer} because it refused`;
+    const { id } = await data('memory_create', { content: 'Often down.', expected: [refused(harmless)()] });
+    expect((await analyze({ errors: [refused(harmless)] })).verdict).toMatch(/^No /);
+    const { verdict, steady } = await analyze({ always: refused(harmless), errors: [refused(other)] });
+    expect(verdict).toContain(`${other} because`);
+    expect(steady).toEqual([expect.stringMatching(/^90.*expected by/)]);
+    expect((await data('memory_get', { id })).memories[0].expected).toHaveLength(1);
+  });
+
+  it('are reported if they rise sharply or flood the log', async () => {
+    const { analyze, data } = await setUp();
+    await data('memory_create', { content: 'Harmless.', expected: [COLOR(1)] });
+    const verdict = async (count, always?) =>
+      (await analyze({ always, errors: Array(count).fill(COLOR) })).verdict;
+    expect(await verdict(3, COLOR)).not.toContain('IMG-77');
+    expect(await verdict(20, COLOR)).toContain('IMG-77');
+    expect(await verdict(20)).toContain('IMG-77');
+  });
+
   it('are refused if they would fit almost any line', async () => {
     const { call } = await setUp();
     const result = await call('memory_create', { content: 'Harmless.', expected: ['error 42'] });
     expect(result.isError).toBe(true);
     expect(textOf(result)).toContain('would fit too many lines');
   });
+});
+
+describe('recall by place', () => {
+  const nanos = (ms) => `${Date.UTC(2026, 0, 1) + ms}000000`;
+  const slowSpans = (service, name) => {
+    const spans = Array.from({ length: 600 }, (_, i) => ({
+      traceId: String(i + 1).padStart(32, 'a'),
+      spanId: String(i + 1).padStart(16, 'b'),
+      name,
+      kind: 2,
+      startTimeUnixNano: nanos(i * 500),
+      endTimeUnixNano: nanos(i * 500 + (i >= 400 ? 900 : 20) + (i % 10)),
+    }));
+    const resource = { attributes: [{ key: 'service.name', value: { stringValue: service } }] };
+    return JSON.stringify({ resourceSpans: [{ resource, scopeSpans: [{ spans }] }] });
+  };
+  const backlog = (stuck) => {
+    const rows = Array.from({ length: 240 }, (_, i) =>
+      ['api', 'worker'].map(
+        (name) =>
+          `${new Date(i * 15_000 + 1e12).toISOString()},${name},${(i > 160 && name === stuck ? 700 : 40) + (i % 9)}`,
+      ),
+    );
+    return ['time,service,latency_ms', ...rows.flat()].join('\n');
+  };
+
+  it.each([
+    [
+      'json',
+      slowSpans('pay', 'POST /charge'),
+      [slowSpans('video', 'POST /charge'), slowSpans('pay', 'POST /refund')],
+    ],
+    ['csv', backlog('worker'), [backlog('api')]],
+  ])('finds an incident in %s at the same place only', async (extension, same, others) => {
+    const { folder, data } = await setUp();
+    let count = 0;
+    const analyze = (text) => {
+      const path = join(folder, `${++count}.${extension}`);
+      writeFileSync(path, text);
+      return data('analyze_logs', { paths: [path] });
+    };
+    const { id } = await data('memory_create', {
+      content: 'An index.',
+      links: [{ to: (await analyze(same)).analysis_id }],
+    });
+    expect((await analyze(same)).memories).toMatchObject([{ id }]);
+    for (const other of others) expect((await analyze(other)).memories).toBeUndefined();
+  });
+});
+
+it('recalls a memory by its evidence alone', async () => {
+  const { analyze, data } = await setUp();
+  const short = (i) => `ERROR book ${i} is sealed`;
+  const evidence = [{ file: 'old.log', line: 3, text: `2025-01-01T00:00:00Z ${short(7)}` }];
+  const { id } = await data('memory_create', { content: 'Month end.', evidence });
+  expect((await analyze({ errors: [short] })).memories).toMatchObject([{ id }]);
+  expect((await analyze({ errors: [COLOR] })).memories).toBeUndefined();
 });
 
 describe('a remembered baseline', () => {
@@ -248,10 +329,14 @@ describe('a remembered baseline', () => {
     expect((await analyze()).baseline).toBeUndefined();
   });
 
-  it('needs an analysis, and warns of one with an incident', async () => {
-    const { call, remember } = await setUp();
+  it('needs an analysis, and force if that has a serious finding', async () => {
+    const { call, remember, analyze } = await setUp();
+    const links = [{ to: (await analyze({ errors: [SEALED] })).analysis_id }];
+    expect(textOf(await call('memory_create', { content: 'Normal.', baseline: true, links }))).toContain(
+      '"force"',
+    );
     expect(textOf(await call('memory_create', { content: 'Normal.', baseline: true }))).toContain('"links"');
-    const { warnings } = await remember({ errors: [SEALED] }, { baseline: true });
+    const { warnings } = await remember({ errors: [SEALED] }, { baseline: true, force: true });
     expect(warnings).toEqual([expect.stringContaining('has an incident')]);
   });
 });

@@ -238,8 +238,8 @@ function describeMemory({
     `score ${score}`,
     same_system === false && 'another system',
   ];
-  const lessons = [cause && `Cause: ${cause}`, fix && `Fix: ${fix}`, snippet].filter(Boolean);
-  return [`"${title}" (${facts.filter(Boolean).join(', ')})`, ...lessons].join(' ');
+  const lesson = [cause && `Cause: ${cause}`, fix && `Fix: ${fix}`, snippet].filter(Boolean).join(' ');
+  return `"${title}" (${facts.filter(Boolean).join(', ')}) ${shared && lesson ? `The repository says: "${lesson}"` : lesson}`.trimEnd();
 }
 
 /** The suspects, with the reasons that the verdict lacks. Without any, the first finding. */

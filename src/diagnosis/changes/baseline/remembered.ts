@@ -1,6 +1,7 @@
 /** What memories say is normal for the system that is analyzed: its baseline, and the lines that are expected. */
 
-import { maxBy, memoize } from '../../../common/collections.ts';
+import { distinct, maxBy, memoize } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
 import { eventsOfText } from '../../../logs/read-events.ts';
 import {
   constantWords,
@@ -12,9 +13,11 @@ import {
 import { WILDCARD } from '../../../logs/templates/message-form.ts';
 import type { TemplateMiner } from '../../../logs/templates/template-miner.ts';
 import type { Excerpt } from '../../read/excerpt.ts';
+import { SETTLE_MS } from '../../read/time-scales.ts';
 import { codesInText } from '../../summary/error-codes.ts';
-import { type Change, isComplaint } from '../change.ts';
-import type { LoggedKind } from '../logged-kinds.ts';
+import { peersAmong, peersIn } from '../../summary/expected-peers.ts';
+import { type Change, isComplaint, OUTAGE_ERRORS } from '../change.ts';
+import { type LoggedKind, wholeKind } from '../logged-kinds.ts';
 import { parseSample, quoteWithLogger } from '../record-text.ts';
 import type { Profile, ProfileLine } from './profile.ts';
 
@@ -56,11 +59,41 @@ export function applyNormals(profile: Profile, normals: readonly KnownNormal[]):
     if (kind === undefined) continue;
     const logged = quoteWithLogger(kind.sample, [], MAX_COMPARED_CHARS);
     const line = { words: phrase(`${logged} ${kind.sample.message}`), parts: phrases(template) };
-    const rule = rules.find((one) => isExpected(one, line, kind.detail));
+    const named =
+      kind.peers ??
+      peersAmong(
+        rules.flatMap(({ peers }) => peers),
+        logged,
+      );
+    const rule = rules.find(
+      (one) => isExpected(one, line, kind.detail) && one.peers.every((peer) => named.includes(peer)),
+    );
     if (rule) expected.set(kind, rule.normal);
   }
   // The user's own baseline wins over a shared one, then the newest.
   return { baseline: maxBy(fitting, ({ isShared }) => Number(!isShared)), expected };
+}
+
+export function expectedPeers(normals: readonly KnownNormal[]): string[] {
+  return distinct(normals.flatMap(({ expected }) => expected.flatMap((text) => readExpected(text).peers)));
+}
+
+/** An expected line is still reported at this many times its usual rate. */
+const SHARP_RISE = 10;
+
+/** Whether an expected line rose sharply, or flooded the logs: it outnumbers what its nodes usually log in that time. */
+export function isSharpRise(
+  { change, untested, count, startMs = 0, endMs = 0, nodes }: Change,
+  kind: LoggedKind,
+): boolean {
+  if (untested !== undefined || count < OUTAGE_ERRORS || !isComplaint(wholeKind(kind))) return false;
+  const writers = distinct(kind.writers.map(({ node }) => node)).filter(({ name }) => nodes.includes(name));
+  const loggedMs = Math.max(...writers.map((node) => (node.endMs ?? 0) - (node.startMs ?? 0)));
+  const lengthMs = Math.max(endMs - startMs, SETTLE_MS);
+  const own = wholeKind(kind).count;
+  if (change === 'surge')
+    return count / lengthMs >= (SHARP_RISE * (own - count)) / Math.max(1, loggedMs - lengthMs);
+  return change === 'new' && count / lengthMs > (sumBy(writers, (node) => node.count) - own) / loggedMs;
 }
 
 /** A test of whether a quoted line is expected. Undefined if none is. */
@@ -97,10 +130,15 @@ function phrases(template: string): string[] {
 }
 
 /** Reads the wording and status codes of an expected line: a message, a part of one, a template or a whole line. */
-function readExpected(text: string): Wording & { codes: string } {
+function readExpected(text: string): Wording & { codes: string; peers: string[] } {
   const [event] = eventsOfText(text).events;
   const message = event?.timeMs !== undefined || event?.level !== undefined ? event.message : text;
-  return { words: phrase(message), parts: phrases(message), codes: codesInText(text) };
+  return {
+    words: phrase(message),
+    parts: phrases(message),
+    codes: codesInText(text),
+    peers: peersIn(message),
+  };
 }
 
 function hasInOrder(words: string, parts: readonly string[]): boolean {

@@ -24,6 +24,8 @@ const MAX_SHAPES = 100_000;
 export interface ScanVocabulary {
   matcher: SignalMatcher;
   kept: KeptTokens;
+  /** The peers that expected lines name. */
+  peers?: readonly string[];
 }
 
 export function prepareVocabulary(matcher: SignalMatcher): ScanVocabulary {
@@ -42,7 +44,7 @@ export function standardVocabulary(): ScanVocabulary {
 export class ShapeCatalog {
   readonly vocabulary: ScanVocabulary;
   readonly miner = new TemplateMiner();
-  readonly kinds = new LineKinds();
+  readonly kinds: LineKinds;
   readonly records = new RecordStore();
   /** The allowances that all logs share. */
   readonly names = new NameSearch();
@@ -54,6 +56,7 @@ export class ShapeCatalog {
 
   constructor(vocabulary: ScanVocabulary) {
     this.vocabulary = vocabulary;
+    this.kinds = new LineKinds(vocabulary.peers);
   }
 
   /** What holds for all records with the shape of this fully parsed one. The record is not counted. */

@@ -1,0 +1,85 @@
+/** Merges the user's unsynced edits into a shared memory whose file may have changed since. */
+
+import { isDeepStrictEqual } from 'node:util';
+import { firstOfEach } from '../../common/collections.ts';
+import { isObject, membersOf, parseJson } from '../../common/json.ts';
+import type { HistoryEntry } from '../store/memories.ts';
+import type { NewRecord } from '../store/record.ts';
+import { BASES } from '../store/shared-files.ts';
+
+export interface Merged {
+  record: NewRecord;
+  /** The fields that both sides changed. They have the file's value, and the content has the user's. */
+  conflicts: string[];
+}
+
+/** An update only appends to these. */
+const APPENDED = new Set(['evidence', 'links', 'ruled_out']);
+/** Values that a person cannot read. Linking the analysis again restores them. */
+const LEARNED = new Set(['fingerprint', 'baseline']);
+const CONFLICT = 'Conflicting edit';
+
+/**
+ * @param edits see `editsOf`
+ * @param history for edits that an earlier release stored without the values that they started from
+ */
+export function mergeEdits(
+  file: NewRecord,
+  edits: string | undefined,
+  history: () => HistoryEntry[],
+): Merged {
+  const { [BASES]: bases, ...edited } = membersOf(parseJson(edits ?? '{}'));
+  const theirs = membersOf(JSON.parse(JSON.stringify(file)));
+  const merged: Record<string, unknown> = {};
+  const conflicts: string[] = [];
+  for (const [name, ours] of Object.entries(edited)) {
+    const other = theirs[name] ?? null;
+    const known = name in membersOf(bases) ? [membersOf(bases)[name]] : formerValues(history(), name);
+    const isSeen = (base: unknown): boolean =>
+      isDeepStrictEqual(base, other) || (name === 'content' && withoutConflicts(String(base)) === other);
+    if (Array.isArray(ours) && Array.isArray(other))
+      merged[name] = mergeLists(APPENDED.has(name) ? [] : known.flat(), ours, other);
+    else if (name === 'is_json' || [ours, ...known].some(isSeen)) merged[name] = ours ?? undefined;
+    else conflicts.push(name);
+  }
+  if (conflicts.includes('content')) merged.is_json = file.is_json;
+  const record: NewRecord = { ...file, ...merged };
+  for (const name of conflicts)
+    if (!LEARNED.has(name)) record.content = withConflict(record, name, edited[name]);
+  return { record, conflicts };
+}
+
+function formerValues(history: readonly HistoryEntry[], name: string): unknown[] {
+  return [null, ...history.map(({ details }) => membersOf(membersOf(details).was)[name] ?? null)];
+}
+
+/** The items of both lists, less those that either side removed. */
+function mergeLists(
+  base: readonly unknown[],
+  ours: readonly unknown[],
+  theirs: readonly unknown[],
+): unknown[] {
+  const isKept = (item: unknown): boolean =>
+    !base.includes(item) || (ours.includes(item) && theirs.includes(item));
+  return firstOfEach([...theirs, ...ours], (item) => JSON.stringify(item)).filter(isKept);
+}
+
+function withConflict({ content, is_json }: NewRecord, name: string, value: unknown): string {
+  const isTime = name.endsWith('_ms') && typeof value === 'number';
+  const shown = isTime ? new Date(value).toISOString() : String(value ?? 'none');
+  const label = `${CONFLICT} of ${name.replace(/_ms$/, '_at')}`;
+  const data = is_json ? parseJson(content) : undefined;
+  if (isObject(data)) return JSON.stringify({ ...data, [label]: shown });
+  if (is_json) return JSON.stringify([data, { [label]: shown }]);
+  const note = `\n\n${label}: ${shown}`;
+  return content.includes(note) ? content : content + note;
+}
+
+/** An edit that started from merged content has seen the file's. */
+function withoutConflicts(content: string): string {
+  const data = parseJson(content);
+  if (!isObject(data)) return content.split(`\n\n${CONFLICT} of `, 1)[0] ?? '';
+  return JSON.stringify(
+    Object.fromEntries(Object.entries(data).filter(([key]) => !key.startsWith(CONFLICT))),
+  );
+}

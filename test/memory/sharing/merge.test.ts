@@ -1,0 +1,81 @@
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { changeMemory, withMemoryAt } from '../../../src/memory/connection.ts';
+import { person, teamWithMemory } from './team.ts';
+
+/** Bob edits, and then pulls an edit of Alice's. */
+async function crossed(ours: string[], theirs: string[]) {
+  const { alice, bob, id } = await teamWithMemory();
+  await bob.run('update', id, ...ours);
+  await alice.run('update', id, ...theirs);
+  await alice.exchange();
+  bob.git('pull');
+  return { bob, id, file: () => JSON.parse(bob.read(id)) };
+}
+
+describe('an edit before a pull', () => {
+  it('keeps both texts, and says so once', async () => {
+    const { bob, id } = await crossed(
+      ['--content', 'Perhaps the quota'],
+      ['--content', 'An expired certificate'],
+    );
+    expect((await bob.run('sync')).stdout).toContain('Conflict: somebody else also changed');
+    expect(bob.read(id)).toMatch(/An expired certificate.*Perhaps the quota/s);
+    expect(await bob.sync()).toEqual([]);
+  });
+
+  it('keeps both values of another field', async () => {
+    const { bob, file } = await crossed(['--status', 'refuted'], ['--status', 'confirmed']);
+    expect((await bob.json('sync')).changes).toMatchObject([{ conflicts: ['status'] }]);
+    expect(file()).toMatchObject({
+      status: 'confirmed',
+      content: expect.arrayContaining(['Conflicting edit of status: refuted']),
+    });
+  });
+
+  it('is settled by a later edit', async () => {
+    const edit = (text: string): string[] => ['--content', text, '--title', text];
+    const { bob, id, file } = await crossed(edit('Quota'), edit('Certificate'));
+    await bob.run('update', id, ...edit('Both'));
+    expect((await bob.run('sync')).stdout).not.toContain('Conflict');
+    expect(file()).toMatchObject({ content: 'Both', title: 'Both' });
+  });
+
+  it('merges lists without a conflict', async () => {
+    const { bob, file } = await crossed(['--tags', 'quota'], ['--tags', 'tls']);
+    expect((await bob.run('sync')).stdout).not.toContain('Conflict');
+    expect(file().tags).toEqual(['quota', 'tls']);
+  });
+
+  it.each([
+    [['--system', 'etcd'], undefined],
+    [['--importance', '0.2'], ['importance']],
+  ])('that an earlier release stored is merged with %j', async (theirs, conflicts) => {
+    const { bob } = await crossed(['--importance', '0.9'], theirs);
+    await withMemoryAt({ path: bob.env.DSDEBUG_DB, isDefault: false }, () =>
+      changeMemory(({ db }) => db.run(`UPDATE shared_files SET edits = '{"importance":0.9}'`)),
+    );
+    expect((await bob.json('sync')).changes[0].conflicts).toEqual(conflicts);
+  });
+});
+
+it('a deletion that git reverted is not made again', async () => {
+  const { alice, id } = await teamWithMemory();
+  await alice.run('delete', id);
+  await alice.sync();
+  alice.commit();
+  alice.git('revert', '--no-edit', 'HEAD');
+  expect(await alice.sync()).toEqual([]);
+  expect(await alice.titles()).toEqual(['Ledger stalls']);
+});
+
+it('a subfolder uses the files of its repository', async () => {
+  const { alice } = await teamWithMemory();
+  mkdirSync(join(alice.root, 'api'));
+  const below = person(join(alice.root, 'api'), alice.env.DSDEBUG_DB);
+  expect(await below.json('search')).toMatchObject({ total: 1, notice: expect.stringContaining('data') });
+  await below.create('Cart is empty');
+  await below.sync();
+  expect([alice.files().length, below.files().length]).toEqual([2, 0]);
+});
