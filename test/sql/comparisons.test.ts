@@ -40,6 +40,8 @@ describe('a comparison', () => {
     ["attr(attrs, 'http.status') = '500'", 1],
     ["attr(attrs, 'api') IN ('1.1', '1.9')", 3],
     ["attr(attrs, 'api') = '1.10' AND attr(attrs, 'shelf') = '010'", 1],
+    ["attrs ->> 'took' > 400", 2],
+    ["level >= 'warning'", 2],
     ["level = 'ERROR' OR level IN ('Warning')", 2],
     ["message <> 'time > ''2026-03-01 10:01:00'' '", 4],
   ])('%s holds for %i rows', async (condition, count) => {
@@ -51,6 +53,21 @@ describe('a comparison', () => {
       "SELECT count(*) FROM (SELECT lag(time) OVER (ORDER BY ms) AS t FROM logs) WHERE t >= '2026-03-01 10:01:00'";
     expect(await rowsOf(folder(), sql)).toEqual([[2]]);
   });
+});
+
+it.each([
+  [
+    "SELECT count(*) FROM (SELECT time t, attr(attrs, 'took') k FROM logs) WHERE t < '2026-03-01 10:01:00' AND k > '1s'",
+    [1],
+  ],
+  [
+    "SELECT avg(attrs ->> 'took'), max(regexp_extract(message, '\\d+')), sum(attr(attrs, 'took')) FROM logs",
+    [804, 900, 2412],
+  ],
+])('%s gives numbers', async (sql, row) => {
+  const { rows, columns } = await ask(folder(), sql);
+  expect(rows).toEqual([row]);
+  expect(sql).toContain(columns[0]);
 });
 
 it('measures are numbers, and labels are not', async () => {
@@ -96,6 +113,7 @@ it('a load whose file has vanished is made again', async () => {
 
 it.each([
   ['--password', 'Zq22xK7vPw9mTb4Lr'],
+  ['sshpass', '-p', 'Zq22xK7vPw9mTb4Lr'],
   ['redis-cli', '-a', 'Zq22xK7vPw9mTb4Lr'],
 ])('the arguments %s %s are masked in every signal', async (...args) => {
   const spans = otlpExport('api', [{ id: 1, failed: true }]);
@@ -110,7 +128,7 @@ it.each([
     'spans.json': JSON.stringify(spans),
     'logs.json': JSON.stringify({ resourceLogs: [{ resource, scopeLogs: [{ logRecords }] }] }),
     'metrics.json': JSON.stringify({ resourceMetrics: [{ resource, scopeMetrics: [{ metrics }] }] }),
-    'app.log': jsonLines([{ time: at(0), level: 'error', msg: 'gave up', args }]),
+    'app.log': jsonLines([{ time: at(0), level: 'error', msg: `gave up on [${args.join(', ')}]`, args }]),
   });
   const cells =
     'SELECT attrs FROM logs UNION ALL SELECT attrs FROM spans UNION ALL SELECT attrs FROM metrics';

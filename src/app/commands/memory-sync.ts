@@ -1,6 +1,7 @@
 import { counted } from '../../common/plural.ts';
 import type { Flags } from '../../common/safety/command-line.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
+import type { SyncAnswer } from '../../memory/sharing/sync.ts';
 import { syncMemories } from '../../memory/sharing/sync.ts';
 import type { CommandInput, Terminal } from './define-command.ts';
 
@@ -35,11 +36,7 @@ export async function runSync(
   const { folder, project, changes, shared, absent, warnings } = answer;
   const lines = [
     ...changes.map(({ action, id, title = '' }) => `${action.padEnd(8)} ${id} ${title}`.trim()),
-    ...changes.flatMap(({ id, conflicts }) =>
-      conflicts
-        ? `Conflict: somebody else also changed ${conflicts.join(', ')} of ${id}. The file keeps their values, and yours are in its content as "Conflicting edit"; a fingerprint or baseline must be linked again. Choose with dsdebug memory update.`
-        : [],
-    ),
+    ...changes.flatMap(describeConflict),
     `${isDryRun ? 'Dry run: would make' : 'Made'} ${counted(changes.length, 'change')}, leaving ${counted(shared, 'shared memory')} in ${folder}.`,
     `Sync shares the memories of project "${project}", and those without a project that were created in this repository. Working memories stay private.`,
   ];
@@ -60,4 +57,13 @@ export async function runSync(
   );
   for (const warning of warnings) terminal.err(`dsdebug: ${warning}\n`);
   return warnings.length > 0 ? 2 : 0;
+}
+
+function describeConflict({ action, id, conflicts }: SyncAnswer['changes'][number]): string[] {
+  if (conflicts === undefined) return [];
+  const advice =
+    action === 'deleted'
+      ? 'Their version is in git; restore the file to keep it.'
+      : 'The file keeps their values, and its content has yours as "Conflicting edit"; a fingerprint or baseline must be linked again. Choose with dsdebug memory update.';
+  return [`Conflict: somebody else also changed ${conflicts.join(', ')} of ${id}. ${advice}`];
 }

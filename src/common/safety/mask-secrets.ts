@@ -34,7 +34,7 @@ const FINDERS: readonly ((text: string) => Span[])[] = [
   findSecretData,
   findCardNumbers,
   findEncodedSecrets,
-  findOtlpArguments,
+  findListedArguments,
 ];
 
 const BASE64_RUN = /(?<![A-Za-z\d+/])[A-Za-z\d+/]{16,}={0,2}/g;
@@ -54,12 +54,15 @@ const OTLP_ITEM = /\{\s?"string_?[vV]alue":\s?"((?:[^"\\]|\\.){0,2000})"\s?\}/dg
 /** Items of one list have only a comma and a space between them. */
 const ITEM_GAP = 2;
 
-/** Finds secrets among arguments as OTLP writes them, each in an object of its own. */
-function findOtlpArguments(text: string): Span[] {
-  if (!text.includes('alue":"-') && !text.includes('alue": "-')) return [];
+const BARE_ITEM = /(?<=\[|, )([^\s,[\]"']{1,500})(?=, |\])/dg;
+
+/** Finds secrets among arguments as OTLP lists them, each in an object of its own, or as Java does, without quotes. */
+function findListedArguments(text: string): Span[] {
+  const isOtlp = text.includes('alue":"-') || text.includes('alue": "-');
+  if (!isOtlp && !text.includes(', -')) return [];
   const lists: (Span & { item: string })[][] = [];
   let listEnd = -Infinity;
-  for (const { 0: whole, 1: item = '', index, indices } of text.matchAll(OTLP_ITEM)) {
+  for (const { 0: whole, 1: item = '', index, indices } of text.matchAll(isOtlp ? OTLP_ITEM : BARE_ITEM)) {
     if (index - listEnd > ITEM_GAP) lists.push([]);
     const [start = 0, end = 0] = indices?.[1] ?? [];
     lists.at(-1)?.push({ start, end, item });
@@ -141,14 +144,14 @@ function maskValue(key: string, value: unknown, depth: number, listKind?: unknow
   if (typeof value !== 'object' || value === null) return value;
   if (depth > MAX_DEPTH) return REDACTED;
   if (!Array.isArray(value)) return maskMembers(value, key, depth, listKind);
-  const items = value.map((item, i) =>
+  const given = value.every((item) => typeof item === 'string') ? maskArguments(value) : value;
+  return given.map((item, i) =>
     typeof value[i - 1] === 'string' &&
     typeof item !== 'object' &&
     isSecretNeighbor(value[i - 1], String(item))
       ? REDACTED
       : maskValue(key, item, depth + 1, listKind),
   );
-  return items.every((item) => typeof item === 'string') ? maskArguments(items) : items;
 }
 
 /** Masks arguments in the context of their neighbors: `["redis-cli", "-a", "x"]`. */

@@ -16,6 +16,7 @@ import {
   clearEdits,
   editsOf,
   findUnshared,
+  hasOtherVersion,
   idsInState,
   isLoaded,
   noteTombstone,
@@ -142,7 +143,7 @@ function planSync(db: Database, project: Project, name: string, { ids }: SyncReq
   const absent = idsInState(db, root, 'missing', 'elsewhere').filter(
     (id) => !chosen.has(id) && fullHistory(db, id).some(({ action }) => action === 'shared'),
   );
-  steps.push(...planDeletions(db, project, files).filter(({ id }) => !chosen.has(id)));
+  steps.push(...planDeletions(db, project, new Map([...files].filter(([id]) => !chosen.has(id))), problems));
   const kept = unshared.filter(({ id }) => !chosen.has(id)).length;
   const shared = new Set([...present, ...[...chosen].filter((id) => !problems.has(id))]).size;
   return { steps, shared, private: kept, absent, warnings: [...problems.values()] };
@@ -163,27 +164,51 @@ function conflictsIn(
   return conflicts.length > 0 ? { conflicts } : {};
 }
 
-function planDeletions(db: Database, { root, branch }: Project, files: ReadonlyMap<string, string>): Step[] {
+function planDeletions(
+  db: Database,
+  { root, branch }: Project,
+  files: ReadonlyMap<string, string>,
+  problems: Map<string, string>,
+): Step[] {
   const steps: Step[] = [];
-  for (const id of files.keys()) {
+  for (const [id, path] of files) {
     const text = formatTombstone(id);
     // A deletion is written once. Git takes it to other branches, and may take it back.
     if (sharingOf(db, id) === 'deleted' && tombstoneBranch(db, id, root) === undefined) {
       const record = (db: Database): void => noteTombstone(db, id, root, branch);
-      steps.push({ action: 'deleted', id, file: { name: `${id}.json`, text }, record });
+      const isChanged = hasOtherVersion(db, id, root, versionOf(path));
+      steps.push({
+        action: 'deleted',
+        id,
+        ...(isChanged && { conflicts: ['the file'] }),
+        file: { name: `${id}.json`, text },
+        record,
+      });
     }
   }
   for (const id of idsInState(db, root, 'tombstone')) {
     const memory = findMemory(db, id, 'main.memories');
     // Another checkout may still have the memory.
     if (memory === undefined || !files.has(id) || isLoaded(db, id)) continue;
-    const record = (db: Database): void => {
-      deleteRow(db, memory);
-      clearEdits(db, id, root, editsOf(db, id, root));
-    };
+    if (editsOf(db, id, root) !== undefined) {
+      problems.set(
+        id,
+        `Somebody else deleted ${id}, which you have edited. To keep it, run dsdebug memory sync ${id}; to let it go, dsdebug memory delete ${id}.`,
+      );
+      continue;
+    }
+    const record = (db: Database): void => void deleteRow(db, memory);
     steps.push({ action: 'erased', id, title: memory.title, record });
   }
   return steps;
+}
+
+function versionOf(path: string): string {
+  try {
+    return digest(readSharedFile(path));
+  } catch {
+    return '';
+  }
 }
 
 /** Each file is replaced atomically, so a sync that was interrupted is completed by the next one. */

@@ -116,7 +116,10 @@ export function isSharedByOthers(db: Database, id: string): boolean {
 
 /** Keeps a memory from being loaded again, and makes the next sync replace its file by a tombstone. */
 export function markDeleted(db: Database, id: string): void {
-  db.run(`UPDATE shared_files SET state = 'deleted', is_loaded = 0, edits = NULL WHERE id = ?`, id);
+  db.run(
+    `UPDATE shared_files SET state = 'deleted', is_loaded = 0, version = iif(edits IS NULL, version, ''), edits = NULL WHERE id = ?`,
+    id,
+  );
 }
 
 /** The branch on which a folder last had the tombstone of a memory that the user deleted. */
@@ -126,6 +129,12 @@ export function tombstoneBranch(db: Database, id: string, root: string): unknown
     id,
     root,
   );
+}
+
+/** Whether a file is another than the last that was loaded. False if the user had edited it, which hides that. */
+export function hasOtherVersion(db: Database, id: string, root: string, version: string): boolean {
+  const known = db.value('SELECT version FROM shared_files WHERE id = ? AND root = ?', id, root);
+  return Boolean(known) && known !== version;
 }
 
 export function noteTombstone(db: Database, id: string, root: string, branch: string): void {
@@ -150,7 +159,7 @@ export function recordEdits(db: Database, before: MemoryRecord, after: MemoryRec
     db.run(`UPDATE shared_files SET is_loaded = (${IS_VISIBLE}) WHERE id = ?`, after.id);
     // A further edit keeps its base, unless the row has since taken a value from the file.
     db.run(
-      `UPDATE shared_files SET version = '', edits = json_set(coalesce(edits, '{}'), @field, json(@value), @base,
+      `UPDATE shared_files SET version = '', stamp = '', edits = json_set(coalesce(edits, '{}'), @field, json(@value), @base,
          json(iif(edits -> @field = json(@was) OR json_type(edits, @field) = 'array', coalesce(edits -> @base, @was), @was)))
        WHERE id = @id AND is_loaded`,
       {

@@ -2,145 +2,141 @@
 
 import { levelOfWord } from '../../logs/formats/text/levels.ts';
 import { type Measures, readValue, typed } from '../values.ts';
-import { blankQuoted } from './statement.ts';
+import { isName, type Term, termsOf } from './terms.ts';
 
-/** A word, a literal, an operator, or a pair of parentheses with the name before it. */
-interface Term {
-  /** In lower case, without a table's name or quotes. `?` for a literal text, and empty for bare parentheses. */
-  name: string;
-  start: number;
-  end: number;
-  inner?: Term[];
-}
-
-const TOKEN = /\?+|\d[\w.]*|\w+|->>|<>|[<>=!]=|\|\||\S/g;
 const ORDER = new Set(['<', '<=', '>', '>=', 'between']);
 const EQUALITY = new Set(['=', '==', '!=', '<>', 'in']);
 /** These bind more tightly than a comparison, so a term beside one is only a part of an operand. */
-const TIGHTER = new Set(['||', '+', '-', '*', '/', '%', '->>', 'collate']);
-const KEYWORDS = /^(?:select|where|and|or|not|in|on|when|then|else|between|having|as|from|join|by)$/;
-/** Functions that give a time if their argument is one. */
-const KEEP_TIME = new Set(['', 'min', 'max', 'lag', 'lead', 'first_value', 'last_value', 'coalesce']);
+const TIGHTER = new Set(['||', '+', '-', '*', '/', '%', 'collate']);
+/** Functions that give one of the values of their first argument. */
+const SELECTORS = new Set(['', 'min', 'max', 'lag', 'lead', 'first_value', 'last_value', 'coalesce']);
+const TIMES = new Set(['time', 'bucket()', 'datetime()']);
 const EXTRACTORS = new Set(['attr', 'json_extract', 'regexp_extract']);
+const SUMS = new Set(['avg', 'sum', 'total']);
+const QUANTITY = /^\d{1,15}(?:\.\d{1,9})? ?[a-zµ]{0,3}$/i;
 
 export interface Rewritten {
   sql: string;
   /** The columns and attributes that it compares. */
-  compared: Set<string>;
+  compared: ReadonlySet<string>;
 }
 
 /** Makes times compare as times and extracted text as numbers, and spells literals as the tables do. */
 export function rewriteComparisons(sql: string, measures: Measures): Rewritten {
-  const edits: [start: number, end: number, text: string][] = [];
-  const compared = new Set<string>();
-  const times = new Set(['time']);
-  const literalOf = (term: Term | undefined): string | undefined =>
-    term?.name === '?' ? sql.slice(term.start + 1, term.end - 1) : undefined;
-  const wrap = ({ start, end }: Term, name: string): unknown =>
-    edits.push([start, start, `${name}(`], [end, end, ')']);
-  const isTime = ({ name, inner }: Term): boolean => {
-    if (inner === undefined) return times.has(name);
-    const [first] = inner.filter((one) => one.name !== 'select');
-    return (
-      name === 'bucket' ||
-      name === 'datetime' ||
-      (KEEP_TIME.has(name) && first !== undefined && isTime(first))
-    );
-  };
-
-  const compare = (operator: string, subject: Term, others: readonly Term[]): void => {
-    const key = EXTRACTORS.has(subject.name) ? literalOf(subject.inner?.at(-1)) : undefined;
-    compared.add(key?.replace(/^\$\./, '').replaceAll('"', '') ?? subject.name);
-    for (const other of others) {
-      const text = literalOf(other);
-      const respell = (value: unknown): unknown =>
-        value !== text && edits.push([other.start, other.end, String(value)]);
-      if (operator === 'like') {
-        if (text && subject.name === 'time') respell(`'${text.replace(/^([\d-]{10}) /, '$1T')}'`);
-      } else if (subject.name === 'ms' && (text !== undefined || isTime(other))) wrap(other, 'as_ms');
-      else if (text === undefined) continue;
-      else if (subject.name === 'level') respell(`'${levelOfWord(text) ?? text}'`);
-      else if (subject.name === 'duration_ms') wrap(other, 'as_number');
-      else if (subject.name === 'attr') respell(readValue(key ?? '', typed(text), measures));
-    }
-  };
-
-  const visit = (terms: readonly Term[]): void => {
-    const whole = (i: number): Term[] =>
-      [terms[i - 1], terms[i], terms[i + 1]].some((one) => TIGHTER.has(one?.name ?? ''))
-        ? []
-        : terms.slice(i, i + 1);
-    for (const [i, term] of terms.entries()) {
-      const { name, inner } = term;
-      if (inner) visit(inner);
-      const [before, after] = [terms[i - 1], terms[i + 1]];
-      if (name === 'as' && before && after && isTime(before)) times.add(after.name);
-      if (!ORDER.has(name) && !EQUALITY.has(name) && name !== 'like' && name !== 'regexp') continue;
-      const [left] = whole(before?.name === 'not' ? i - 2 : i - 1);
-      const listed = name === 'in' ? (after?.inner ?? []).filter((one) => one.name === '?') : whole(i + 1);
-      const right =
-        name === 'between' && terms[i + 2]?.name === 'and' ? [...listed, ...whole(i + 3)] : listed;
-      if (left === undefined) continue;
-      const operands = [left, ...right];
-      const isComparison = name !== 'like' && name !== 'regexp';
-      const subject =
-        operands.find((one) => one.name === 'ms') ?? operands.find((one) => one.name !== '?') ?? left;
-      if (isComparison && subject.name !== 'ms' && operands.some(isTime)) {
-        compared.add('time');
-        for (const one of operands) if (!times.has(one.name)) wrap(one, 'as_time');
-        continue;
-      }
-      compare(
-        isComparison ? name : 'like',
-        subject,
-        operands.filter((one) => one !== subject),
-      );
-      const hasNumber = operands.some(
-        (one) => /^\d/.test(one.name) || /^\d{1,15}(?:\.\d{1,9})? ?[a-zµ]{1,3}$/i.test(literalOf(one) ?? ''),
-      );
-      const extracted = operands.filter(
-        (one) => EXTRACTORS.has(one.name) && (one.name === 'regexp_extract' || ORDER.has(name)),
-      );
-      if (isComparison && hasNumber && extracted.length > 0)
-        for (const one of operands)
-          if (extracted.includes(one) || (one.name === '?' && subject.name !== 'attr'))
-            wrap(one, 'as_number');
-    }
-  };
-
-  visit(termsOf(sql));
+  const rewriter = new Rewriter(sql, measures);
+  rewriter.visit(termsOf(sql));
   let rewritten = sql;
-  for (const [start, end, text] of edits.sort((a, b) => b[0] - a[0] || b[1] - a[1]))
+  for (const [start, end, text] of rewriter.edits.sort((a, b) => b[0] - a[0] || b[1] - a[1]))
     rewritten = rewritten.slice(0, start) + text + rewritten.slice(end);
-  return { sql: rewritten, compared };
+  return { sql: rewritten, compared: rewriter.compared };
 }
 
-function termsOf(sql: string): Term[] {
-  const top: Term = { name: '', start: 0, end: sql.length, inner: [] };
-  const open = [top];
-  for (const { 0: token, index } of blankQuoted(sql).matchAll(TOKEN)) {
-    const terms = open.at(-1)?.inner ?? [];
-    const last = terms.at(-1);
-    const end = index + token.length;
-    const isQuotedName = token.startsWith('?') && sql[index] !== "'";
-    const name = (isQuotedName ? sql.slice(index + 1, end - 1) : token.replace(/^\?+/, '?')).toLowerCase();
-    if (name === '(') {
-      const isCall =
-        last !== undefined && !last.inner && /^[a-z_]/.test(last.name) && !KEYWORDS.test(last.name);
-      const term = isCall ? last : { name: '', start: index, end };
-      if (!isCall) terms.push(term);
-      term.inner = [];
-      open.push(term);
-    } else if (name === ')' && open.length > 1) Object.assign(open.pop() ?? {}, { end });
-    else if (last?.name === '.' || last?.name === 'over') {
-      // `l.time` and `lag(time) OVER w` are one term each.
-      terms.pop();
-      Object.assign(terms.at(-1) ?? {}, last.name === '.' ? { name, end } : { end });
-    } else terms.push({ name, start: index, end });
-    if (name === ')' && open.at(-1)?.inner?.at(-1)?.name === 'over') {
-      open.at(-1)?.inner?.pop();
-      Object.assign(open.at(-1)?.inner?.at(-1) ?? {}, { end });
+class Rewriter {
+  readonly edits: [start: number, end: number, text: string][] = [];
+  readonly compared = new Set<string>();
+  readonly #sql: string;
+  readonly #measures: Measures;
+  /** The origin of each alias. */
+  readonly #aliases = new Map<string, Term>();
+
+  constructor(sql: string, measures: Measures) {
+    this.#sql = sql;
+    this.#measures = measures;
+  }
+
+  visit(terms: readonly Term[]): void {
+    const whole = (i: number): Term[] =>
+      [i - 1, i, i + 1].some((at) => TIGHTER.has(terms[at]?.name ?? ''))
+        ? []
+        : terms.slice(Math.max(0, i), i + 1);
+    for (const [i, term] of terms.entries()) {
+      const { name, inner } = term;
+      const before = terms[i - 1]?.name;
+      if (inner) this.visit(inner);
+      if (inner?.length === 1) this.#aggregate(name, inner[0] ?? term);
+      const named = terms[before === 'as' ? i - 2 : i - 1];
+      if (
+        isName(term) &&
+        named &&
+        (named.inner || isName(named)) &&
+        [',', 'from'].includes(terms[i + 1]?.name ?? '')
+      )
+        for (const one of whole(terms.indexOf(named))) this.#aliases.set(name, this.#originOf(one));
+      if (!ORDER.has(name) && !EQUALITY.has(name) && name !== 'like' && name !== 'regexp') continue;
+      const listed =
+        name === 'in' ? (terms[i + 1]?.inner ?? []).filter((one) => one.name === '?') : whole(i + 1);
+      const upper = name === 'between' && terms[i + 2]?.name === 'and' ? whole(i + 3) : [];
+      for (const left of whole(before === 'not' ? i - 2 : i - 1))
+        this.#compare(name, left, [...listed, ...upper]);
     }
   }
-  return top.inner ?? [];
+
+  /** The column or the call that the values of a term come from. */
+  #originOf(term: Term): Term {
+    const first = SELECTORS.has(term.name) && term.inner?.find(({ name }) => name !== 'select');
+    if (first && !term.inner?.some(({ name }) => TIGHTER.has(name))) return this.#originOf(first);
+    return (term.inner === undefined && this.#aliases.get(term.name)) || term;
+  }
+
+  #isTime(term: Term): boolean {
+    const { name, inner } = this.#originOf(term);
+    return TIMES.has(inner ? `${name}()` : name);
+  }
+
+  #aggregate(name: string, argument: Term): void {
+    const source = this.#originOf(argument).name;
+    if (!EXTRACTORS.has(source)) return;
+    if (SUMS.has(name)) this.#wrap(argument, 'as_number');
+    else if ((name === 'min' || name === 'max') && source !== 'attr') this.#wrap(argument, 'as_value');
+  }
+
+  #compare(operator: string, left: Term, right: readonly Term[]): void {
+    const operands = [left, ...right];
+    const sources = operands.map((one) => this.#originOf(one));
+    const { name, inner } =
+      sources.find((one) => one.name === 'ms') ?? sources.find((one) => one.name !== '?') ?? left;
+    const key = EXTRACTORS.has(name) ? this.#literalOf(inner?.at(-1)) : undefined;
+    const literals = operands.filter((one) => one.name === '?');
+    const times = operands.filter((one) => this.#isTime(one));
+    const isNumeric = operands.some((one) => QUANTITY.test(this.#literalOf(one) ?? one.name));
+    const hasNumber = operands.some((one) => /^\d/.test(one.name));
+    this.compared.add(key?.replace(/^\$\./, '').replaceAll('"', '') ?? (times.length > 0 ? 'time' : name));
+    if (operator === 'like' || operator === 'regexp') {
+      if (name === 'time') this.#respell(literals, (text) => `'${text.replace(/^([\d-]{10}) /, '$1T')}'`);
+    } else if (name === 'ms') this.#wrapAll([...literals, ...times], 'as_ms');
+    else if (times.length > 0)
+      this.#wrapAll(
+        operands.filter((one) => one.name !== 'time' || one.inner),
+        'as_time',
+      );
+    else if (name === 'level' && ORDER.has(operator)) this.#wrapAll(operands, 'as_level');
+    else if (name === 'level') this.#respell(literals, (text) => `'${levelOfWord(text) ?? text}'`);
+    else if (name === 'duration_ms') this.#wrapAll(literals, 'as_number');
+    else if (
+      EXTRACTORS.has(name) &&
+      (ORDER.has(operator) ? isNumeric : hasNumber && name === 'regexp_extract')
+    )
+      this.#wrapAll(operands, 'as_number');
+    else if (name === 'attr')
+      this.#respell(literals, (text) => {
+        const value = readValue(key ?? '', typed(text), this.#measures);
+        return typeof value === 'string' ? `'${text}'` : String(value);
+      });
+  }
+
+  #literalOf(term: Term | undefined): string | undefined {
+    return term?.name === '?' ? this.#sql.slice(term.start + 1, term.end - 1) : undefined;
+  }
+
+  #respell(literals: readonly Term[], spell: (text: string) => string): void {
+    for (const term of literals) this.edits.push([term.start, term.end, spell(this.#literalOf(term) ?? '')]);
+  }
+
+  #wrap({ start, end }: Term, name: string): void {
+    this.edits.push([start, start, ` ${name}(`], [end, end, ')']);
+  }
+
+  #wrapAll(terms: readonly Term[], name: string): void {
+    for (const term of terms) this.#wrap(term, name);
+  }
 }

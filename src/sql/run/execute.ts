@@ -35,7 +35,9 @@ export async function execute({ path, sql, measures }: Job): Promise<Reply> {
 function readRows(connection: Connection, given: string, measures: Measures): Rows {
   const usage = defineFunctions(connection, measures);
   const { sql, compared } = rewriteComparisons(given, measures);
-  const { columns, rows } = connection.prepare(sql).stream();
+  // The names of the columns, and any error, are those of the query as it was written.
+  const { columns } = connection.prepare(given).stream();
+  const { rows } = connection.prepare(sql).stream();
   const result: Rows = {
     kind: 'rows',
     columns,

@@ -7,10 +7,13 @@ import { errorMessage } from '../../common/problems.ts';
 import { parseQuantity } from '../../common/quantity.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import { parseBucket } from '../../common/units.ts';
+import { levelOfWord } from '../../logs/formats/text/levels.ts';
 import { toQuantity } from '../../logs/query/field-conditions.ts';
 import { parseTime } from '../../logs/times/parse-time.ts';
 import type { Connection, SqlValue } from '../../memory/store/driver.ts';
-import { type Measures, readValue } from '../values.ts';
+import { type Measures, readValue, typed } from '../values.ts';
+
+const LEVELS: readonly string[] = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
 
 /** What the functions have met so far. */
 interface Usage {
@@ -35,10 +38,18 @@ export function defineFunctions(connection: Connection, measures: Measures): Usa
     return toSqlValue(readValue(key, value, measures));
   });
 
-  // `rewriteComparisons` adds the calls of these three.
+  // `rewriteComparisons` adds the calls of these.
   connection.defineFunction('as_number', (value) =>
     typeof value === 'number' ? value : (toQuantity(String(value))?.value ?? null),
   );
+  connection.defineFunction('as_value', (value) => {
+    const quantity = typeof value === 'string' ? toQuantity(value) : undefined;
+    return toSqlValue(quantity?.unit ? quantity.value : typeof value === 'string' ? typed(value) : value);
+  });
+  connection.defineFunction('as_level', (value) => {
+    const level = levelOfWord(String(value));
+    return level === undefined ? null : LEVELS.indexOf(level);
+  });
   connection.defineFunction('as_ms', (value) => timeOf(value, usage) ?? null);
   connection.defineFunction('as_time', (value) => formatTime(timeOf(value, usage)) ?? null);
 

@@ -108,10 +108,10 @@ function flattenValue(key: string, value: unknown, depth: number): Pair[] {
 
 /** Masks the items of a list while they are together, since one may name the next: `--password`, `x`. */
 function maskItems(pairs: readonly Pair[]): Pair[] {
-  const items = pairs.map(([, item], i) =>
+  return maskArguments(pairs.map(([, item]) => item)).map((item, i) => [
+    pairs[i]?.[0] ?? '',
     isSecretNeighbor(pairs[i - 1]?.[1] ?? '', item) ? REDACTED : item,
-  );
-  return maskArguments(items).map((item, i) => [pairs[i]?.[0] ?? '', item]);
+  ]);
 }
 
 /** Precedes a stack trace with its innermost cause and application frame, which truncation would remove. */

@@ -209,6 +209,7 @@ describe('expected lines', () => {
   it.each([
     ['10.0.0.9:8125', '10.0.7.20:5432'],
     ['db1', 'db10'],
+    ['http://statsd/health', 'http://payments/health'],
   ])('about %s do not cover %s', async (harmless, other) => {
     const { analyze, data } = await setUp();
     const refused = (peer) => () => `ERROR [net] cannot reach ${peer} because it refused`;

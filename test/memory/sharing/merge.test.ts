@@ -79,3 +79,25 @@ it('a subfolder uses the files of its repository', async () => {
   await below.sync();
   expect([alice.files().length, below.files().length]).toEqual([2, 0]);
 });
+
+it('a conflicting title outlasts an edit of the content', async () => {
+  const { bob, id } = await crossed(['--title', 'Quota'], ['--title', 'Certificate']);
+  await bob.run('update', id, '--content', 'More is known');
+  await bob.sync();
+  expect(bob.read(id)).toContain('Conflicting edit of title: Quota');
+});
+
+it('a deletion and an edit are both reported', async () => {
+  const { alice, bob, id } = await teamWithMemory();
+  await alice.run('delete', id);
+  await bob.run('update', id, '--system', 'etcd');
+  await bob.exchange();
+  await bob.run('update', id, '--content', 'Not synced');
+  alice.git('pull');
+  expect((await alice.run('sync')).stdout).toContain('Conflict');
+  await alice.exchange();
+  bob.git('pull');
+  expect((await bob.run('sync')).stderr).toContain('which you have edited');
+  await bob.sync(id);
+  expect(bob.read(id)).toContain('Not synced');
+});
