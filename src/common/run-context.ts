@@ -15,4 +15,6 @@ export interface RunContext {
   onSkipped?: (what: string) => void;
   /** For tests: the size from which a file is indexed. */
   minIndexedBytes?: number;
+  /** The limit of the table of records, if it is not the usual one. */
+  maxRows?: number;
 }

@@ -29,9 +29,7 @@ import type { ClusterTimeline } from './causes/timeline/timeline.ts';
 import { type Baseline, storedBaseline } from './changes/baseline/profile.ts';
 import { expectedPeers, expectedTest } from './changes/baseline/remembered.ts';
 import { type ChangeList, findChanges } from './changes/find-changes.ts';
-import { selectLines } from './changes/line-selectors.ts';
 import type { Run } from './changes/node-logs.ts';
-import { countRequestLines } from './changes/request-counts.ts';
 import type { Surveys } from './changes/table-rows.ts';
 import { byImportance } from './episodes/choose-lines.ts';
 import type { Episode } from './episodes/episode.ts';
@@ -40,13 +38,10 @@ import { justBefore, onsetOf } from './episodes/just-before.ts';
 import { readSymptom, type Symptom } from './episodes/symptom.ts';
 import { lifecyclesOf } from './lifecycle/lifecycle.ts';
 import { otherFileWarnings } from './read/other-telemetry.ts';
-import { isPastDeadline } from './read/read-file.ts';
 import { TimeBudget, withBudgetShare } from './read/time-budget.ts';
+import { findProjectLines } from './records/pass/project-lines.ts';
 import { type LogInput, readLogs, type ScannedLogs } from './records/read-logs.ts';
-import { idReading, keepEpisodes } from './records/reread/beyond-budget.ts';
-import { readCrashErrors } from './records/reread/crash-errors.ts';
-import { findProjectLines } from './records/reread/project-lines.ts';
-import { periodReader } from './records/reread/read-periods.ts';
+import { readCrashErrors } from './records/table/crash-errors.ts';
 import type { ComparedRun } from './verification/sign.ts';
 import { verify } from './verification/verify.ts';
 import { workOf } from './work/work.ts';
@@ -153,32 +148,23 @@ export async function rankLogs(
   const readyMsOf = cluster && firstReadyTimes(cluster, map);
   const run = { ...runOf({ scan: pass.scan, built }, budget), readyMsOf, map };
   const healthy = input.baseline && examineBaseline(input.baseline, budget);
-  const { isExceeded } = pass.scan.budget;
-  if (isExceeded) await run.work.ids.followAll(idReading(input, budget.contextOf('rereading')));
+
   reading.signal?.throwIfAborted();
 
-  const symptomIn = ({ changes, steady }: ChangeList): Symptom =>
-    readSymptom(request.symptom ?? '', [...changes, ...steady]);
   const surveys = await surveySignals(input, budget);
-  const listChanges = findChanges(run, input.interval, {
+  const changeList = findChanges(run, input.interval, {
     baseline: healthy?.baseline,
     surveys,
     normals,
   });
-  const draft = listChanges();
-  const inEpisodes = isExceeded
-    ? await keepEpisodes(findEpisodes(draft, symptomIn(draft)), input, budget.contextOf('rereading'))
-    : [];
-  const changeList = inEpisodes.length > 0 ? listChanges(inEpisodes) : draft;
   const { changes, steady } = changeList;
-  const counting = budget.contextOf('rereading');
-  await countRequestLines(changes, { scan: pass.scan, built }, periodReader(input, counting));
-  if (isPastDeadline(counting) && changes.some((one) => one.isEstimate && one.requestLines?.fault))
-    budget.skipped.add('the exact counts of some requests');
-  const symptom = symptomIn(changeList);
+  const symptom = readSymptom(request.symptom ?? '', [...changes, ...steady]);
   const episodes = findEpisodes(changeList, symptom);
 
-  const timelines = buildTimelines(run, changeList, budget);
+  const onsetsMs = [...episodes.slice(0, FOLLOWED_EPISODES), input.interval].flatMap(
+    ({ startMs = -Infinity }) => (Number.isFinite(startMs) ? startMs : []),
+  );
+  const timelines = buildTimelines(run, changeList, budget, onsetsMs);
   const candidates = [
     ...projectCandidates(projectLines, timelines, changeList),
     ...detectCandidates(timelines, budget),
@@ -202,7 +188,7 @@ export async function rankLogs(
       ? diagnoseState(cluster, map, {
           changeList,
           processes,
-          lastErrors: await readCrashErrors(input, budget.contextOf('rereading')),
+          lastErrors: readCrashErrors(input, budget.contextOf('rereading')),
           symptom: request.symptom ?? '',
           requested: input.interval,
         })
@@ -224,6 +210,8 @@ export async function rankLogs(
   };
 }
 
+const FOLLOWED_EPISODES = 3;
+
 function runOf(logs: ScannedLogs, budget: TimeBudget): Run {
   return { ...logs, lifecycles: lifecyclesOf(logs.built.systems, budget), work: workOf(logs.built.input) };
 }
@@ -234,7 +222,7 @@ function examineBaseline(
   budget: TimeBudget,
 ): { run: Run; changeList: ChangeList; baseline: Baseline } {
   const run = runOf(logs, budget);
-  const changeList = findChanges(run)();
+  const changeList = findChanges(run);
   return { run, changeList, baseline: { ...changeList.profile, root: logs.root } };
 }
 
@@ -281,8 +269,7 @@ export async function explainRanking(
   );
   const run = budget.contextOf('diagnosis');
   const logs = { scan: input.pass.scan, built: input.built };
-  if (budget.allowsStep()) await selectLines(changes, changeList.kinds, logs, periodReader(input, run));
-  const exitErrors = await readExitErrors(ranking.findings, {
+  const exitErrors = readExitErrors(ranking.findings, {
     built: input.built,
     changes,
     pass: input.pass,

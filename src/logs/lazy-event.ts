@@ -32,6 +32,8 @@ export function labelOf(event: LogEvent): RecordLabel {
 export interface RecordSource {
   firstLine(start: number, end: number): string;
   parse(start: number, end: number, line: number): LogEvent;
+  /** Bytes that contain a record, and their position in the file. They are valid until the next call. */
+  blockAround(start: number, end: number): { bytes: Buffer; offset: number };
   /** Announces that records are read in order from this byte on, so that they need not be read one by one. */
   seek(start: number): void;
   /** A string or number in a line of JSON, read without parsing. Null if the line must be parsed. */

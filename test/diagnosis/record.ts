@@ -30,8 +30,13 @@ export function record(seconds: number, message: string, fields?: Record<string,
 /** Stands in for template mining: a template is a message with its digits masked. */
 const templateIds = new Map<string, number>();
 
-export function collect(events: readonly LogEvent[], stream = 'a', file = 'a.log'): StreamStats {
-  const collector = new StreamStats(stream, file);
+export function collect(
+  events: readonly LogEvent[],
+  stream = 'a',
+  file = 'a.log',
+  table = undefined,
+): StreamStats {
+  const collector = new StreamStats(stream, file, 1, table);
   for (const event of events) {
     const shape = event.message.replace(/\S*\d\S*/g, '*');
     const id = templateIds.get(shape) ?? templateIds.size;

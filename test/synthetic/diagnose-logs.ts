@@ -80,7 +80,7 @@ function timelinesOf(
   const work = workOf(built.input);
   const map = new SystemMap();
   mapNodes(built.input.nodes, map);
-  const changeList = findChanges({ scan, built, lifecycles, work, map })();
+  const changeList = findChanges({ scan, built, lifecycles, work, map });
   return lifecycles.map((one) => deepFreeze(buildTimeline(one, work, changeList)));
 }
 

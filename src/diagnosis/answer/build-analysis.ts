@@ -258,7 +258,7 @@ function collectWarnings(
     // No truncation warning during a rollout, because the logs of new instances begin late.
     ...(changeList.requests?.rollouts.length ? [] : truncatedLogWarnings(built)),
     ...missingLogWarnings(findings, built),
-    ...unfollowedWarnings(pass.scan, idsUntilMs),
+    ...unfollowedWarnings(pass.scan, built, idsUntilMs),
     ...emptyLogWarnings(emptyLogs(files)),
     ...colocatedProgramWarnings(built),
     ...outOfRangeWarnings(interval, ranking.outside, findings),

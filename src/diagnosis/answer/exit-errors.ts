@@ -16,8 +16,8 @@ import { REACTION_MS, SAME_MOMENT_MS } from '../read/time-scales.ts';
 import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
 import { placeOf } from '../records/nodes/evidence.ts';
 import type { Pass } from '../records/pass/scan-files.ts';
-import { type LastMoment, readLastRecords } from '../records/reread/last-records.ts';
 import { quotedLine } from '../records/stores/excerpt-log.ts';
+import { type LastMoment, readLastRecords } from '../records/table/last-records.ts';
 import { EXIT_ERROR_CHARS, type ExitErrors } from './explain/explain.ts';
 import { lastRecord } from './summary.ts';
 
@@ -39,10 +39,7 @@ export interface ExitContext {
 }
 
 /** Finds the errors that each crashed process logged just before it exited, since the crash line rarely says why. */
-export async function readExitErrors(
-  findings: readonly Ranked[],
-  context: ExitContext,
-): Promise<Map<Ranked, ExitErrors>> {
+export function readExitErrors(findings: readonly Ranked[], context: ExitContext): Map<Ranked, ExitErrors> {
   const found = new Map<Ranked, ExitErrors>();
   let searches = 0;
   for (const finding of findings.filter(({ lead }) => CRASHES.has(lead.pattern.id) && !lead.fault)) {
@@ -50,7 +47,7 @@ export async function readExitErrors(
     const isWanted = moment !== undefined && searches++ < MAX_SEARCHES;
     const canRead = isWanted && !isPastDeadline(context.run);
     if (isWanted && !canRead) context.run.onSkipped?.('the search for the last errors before crashes');
-    const errors = canRead ? firstErrors(moment, await readLastRecords(moment, context, context.run)) : [];
+    const errors = canRead ? firstErrors(moment, readLastRecords(moment, context)) : [];
     const [first = listedError(finding.lead, context), ...more] = errors;
     if (first === undefined) continue;
     const listed = context.changes.find(({ sample }) => placeOf(sample.quote) === placeOf(first));

@@ -11,7 +11,8 @@ import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
 import { findNeighbors } from '../records/nodes/colocated.ts';
 import type { ClusterEvidence, EmptyLog } from '../records/nodes/evidence.ts';
 import type { LogScan } from '../records/pass/log-scan.ts';
-import { unfollowedFromMs } from '../records/statements/followed-records.ts';
+import { workVocabulary } from '../records/table/row-fields.ts';
+import { hasUnfollowedWork } from '../work/work.ts';
 import { candidateTitle } from './explain/explain.ts';
 import type { Evidence, Finding } from './types.ts';
 
@@ -145,16 +146,14 @@ export function outOfRangeWarnings(
   return ids.length > 0 ? [quoted, ...faults] : faults;
 }
 
-/** Warns if a log has more records about tasks and shared state than are followed. */
-export function unfollowedWarnings({ streams }: LogScan, idsUntilMs: number): string[] {
-  const fromMs = unfollowedFromMs([...streams.values()].map(({ stats }) => stats));
-  const ids = Number.isFinite(idsUntilMs)
-    ? [`Ids were followed only until ${iso(idsUntilMs)}. Pass "since" for later ones.`]
-    : [];
-  if (fromMs === undefined) return ids;
-  const after = fromMs > 0 ? `from ${iso(fromMs)} on` : 'in the later records';
+/** Warns if some records have no row in the table, or are about more tasks and shared state than are followed. */
+export function unfollowedWarnings({ table }: LogScan, built: BuiltEvidence, idsUntilMs: number): string[] {
   return [
-    ...ids,
-    `The logs are too long to follow every task, version and progress value. Outside the leading episodes, double claims, lost updates, stale reads, divergence and regressions ${after} can be missed. To check a time for them, pass it as "since".`,
-  ];
+    table.thinned > 0 &&
+      `The input exceeds the table of records. All records are counted, but the values of ${counted(table.thinned, 'later record')} were not read. Pass "since" to read them.`,
+    Number.isFinite(idsUntilMs) &&
+      `Ids were followed only until ${iso(idsUntilMs)}. Pass "since" for later ones.`,
+    built.systems.some(({ logs }) => hasUnfollowedWork(logs.values(), workVocabulary())) &&
+      'The logs are too long to follow every task, version and progress value. Outside their start, the leading episodes and the times of unusual ids, double claims, stale reads, divergence and regressions can be missed. To check a time for them, pass it as "since".',
+  ].filter((text) => text !== false);
 }

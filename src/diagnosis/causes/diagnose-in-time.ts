@@ -12,9 +12,10 @@ export function buildTimelines(
   { lifecycles, work }: Run,
   changeList: ChangeList,
   budget: TimeBudget,
+  onsetsMs: readonly number[] = [],
 ): ClusterTimeline[] {
   const timelines = lifecycles.flatMap((one) =>
-    budget.allowsStep() ? buildTimeline(one, work, changeList) : [],
+    budget.allowsStep() ? buildTimeline(one, work, changeList, onsetsMs) : [],
   );
   const skipped = lifecycles.length - timelines.length;
   if (skipped > 0) budget.skipped.add(`${skipped} of ${counted(lifecycles.length, 'system')}`);

@@ -12,7 +12,6 @@ import { SystemMap } from '../../system/map.ts';
 import { QUIET_GAP_MS, TIMEOUT_MS } from '../read/time-scales.ts';
 import { placeOf, placesOf } from '../records/nodes/evidence.ts';
 import type { RequestLine } from '../records/requests/request-line.ts';
-import type { Source } from '../records/stores/sources.ts';
 import { againstBaseline } from './baseline/against-baseline.ts';
 import { compareRuns, type RunComparison } from './baseline/compare-runs.ts';
 import { type Baseline, type Profile, profileOf } from './baseline/profile.ts';
@@ -21,18 +20,21 @@ import { type Change, type ChangeInput, inTimeOrder, isComplaint, type NodeLog }
 import { foldChanges } from './fold-changes.ts';
 import { idChanges } from './id-changes.ts';
 import { lineChanges } from './line-changes.ts';
+import { withLineSelectors } from './line-selectors.ts';
 import { type LoggedKind, loggedKinds, wholeKind } from './logged-kinds.ts';
 import { metricChanges } from './metric-changes.ts';
 import { isUnrefuted, nodeEvents } from './node-changes.ts';
-import { gapFor, inputOf, type Run, tablesOf, tablesOfEpisode } from './node-logs.ts';
+import { gapFor, inputOf, type Run } from './node-logs.ts';
 import type { RareLine } from './rare-lines.ts';
 import { rareLines } from './rare-lines.ts';
 import { recounter } from './recount.ts';
 import { requestChanges } from './request-changes.ts';
+import { countRequestLines } from './request-counts.ts';
 import { isRetold, requestLineChanges } from './request-line-changes.ts';
 import type { Surveys } from './table-rows.ts';
 import { missedLineRows, surveyResults, surveyRows } from './table-rows.ts';
 import { type TracedLines, tracedLines } from './traced-lines.ts';
+import { tablesOf } from './values/columns.ts';
 import { valuesIn } from './values/value-changes.ts';
 import type { ValueFact } from './values/value-facts.ts';
 
@@ -54,8 +56,7 @@ export interface ChangeList extends Surveys, TracedLines {
   readonly rareLines: (period: Period) => RareLine[];
   /** What the numbers in the logs show. */
   readonly values: readonly ValueFact[];
-  /** For each episode that the first records do not reach, the records around it. */
-  readonly inEpisodes: readonly (readonly Source[])[];
+
   /** The part of the logs that was requested. */
   readonly span: Period;
   /** The quiet time that separates two incidents. */
@@ -76,21 +77,17 @@ export interface ChangeContext {
 
 const NO_SURVEYS: Surveys = { requests: undefined, metrics: undefined };
 
-/**
- * Finds the changes in the requested time. The rest of the logs, and a baseline, only show what is normal.
- * @returns a function that gives them. In logs that exceed the budget of kept records, call it again with the records
- * around the episodes of the first list.
- */
+/** Finds the changes in the requested time. The rest of the logs, and a baseline, only show what is normal. */
 export function findChanges(
   run: Run,
   requested: Interval = ALL_TIME,
   { baseline: given, surveys = NO_SURVEYS, normals = [] }: ChangeContext = {},
-): (inEpisodes?: ChangeList['inEpisodes']) => ChangeList {
+): ChangeList {
   const input = inputOf(run);
   const ours = lineChanges(loggedKinds(input), input, requested);
   const kinds = [...ours.keys()];
-  const tables = tablesOf(input);
-  const profile = profileOf(run, tables.whole, ours, requested);
+  const tables = input.nodes.flatMap(tablesOf);
+  const profile = profileOf(run, tables, ours, requested);
   const remembered = applyNormals(
     profile,
     given ? normals.map((one) => ({ ...one, baseline: undefined })) : normals,
@@ -112,7 +109,7 @@ export function findChanges(
     spanned.has(services.get(node) ?? '') || (spanned.has(operation.service) && !isUnanswered);
   const { templateText } = run.built.input;
   const ofLines = run.built.requests.survey;
-  const results = surveyResults(tables.whole, templateText);
+  const results = surveyResults(tables, templateText);
   const isTold = ({ origins: [{ file, line }] }: BadRequests): boolean =>
     ofLines.requests.some((one) => one.line === line && one.file === file);
   const collapsed = { ...results, faults: results.faults.filter((one) => !isTold(one)) };
@@ -153,7 +150,7 @@ export function findChanges(
   const gapMs = input.span.endMs > 0 ? input.gapMs : gapFor(whole.endMs - whole.startMs);
   const withService = (one: Change): Change => ({ ...one, service: services.get(one.nodes[0] ?? '') });
   const measured = [
-    ...served.map(withService),
+    ...served.map((one) => withService(one.untested === 'steady' ? one : countRequestLines(one, run))),
     ...idChanges(run.work.ids.deviations)
       .filter(({ startMs = 0, endMs }) => overlap(requested, { startMs, endMs }))
       .map(withService),
@@ -177,15 +174,17 @@ export function findChanges(
   const recount = recounter(kinds, input, families);
   const counted = (some: readonly Change[]): Change[] =>
     some.flatMap((one) => recount(one) ?? []).map(withService);
-  const changesWith = (values: readonly Change[]): Change[] =>
-    markStrays(
-      [
-        ...counted(foldChanges([...listed, ...withEvents(values)].sort(inTimeOrder), gapMs)),
-        ...measured.filter((one) => !isSteady(one)),
-      ].sort(inTimeOrder),
-      { ...input, span: whole },
-    );
-  const list = {
+  const values = valuesIn(tables);
+  const changes = markStrays(
+    [
+      ...counted(foldChanges([...listed, ...withEvents(values.changes)].sort(inTimeOrder), gapMs)),
+      ...measured.filter((one) => !isSteady(one)),
+    ].sort(inTimeOrder),
+    { ...input, span: whole },
+  );
+  return {
+    changes: withLineSelectors(changes, kinds, run),
+    values: values.facts,
     ...surveys,
     traced: tracedServices(surveys),
     ...tracedLines(kinds, input, recount, surveys.requests?.requests),
@@ -203,13 +202,6 @@ export function findChanges(
     profile,
     baseline,
     remembered,
-  };
-  return (inEpisodes = []) => {
-    const values = valuesIn([
-      ...tables.all,
-      ...inEpisodes.flatMap((sources) => tablesOfEpisode(input, sources)),
-    ]);
-    return { ...list, changes: changesWith(values.changes), values: values.facts, inEpisodes };
   };
 }
 

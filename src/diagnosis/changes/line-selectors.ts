@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import type { Period } from '../../common/interval.ts';
 import { isProblem, type LogEvent } from '../../logs/event.ts';
 import { retain } from '../../logs/lazy-event.ts';
 import type { Attribute } from '../../requests/attributes.ts';
@@ -15,7 +16,7 @@ import {
 import type { Node } from '../../system/node.ts';
 import type { ScannedLogs } from '../records/read-logs.ts';
 import { RecordAttributes } from '../records/requests/record-attributes.ts';
-import type { ReadPeriods } from '../records/reread/read-periods.ts';
+import { hasAllRows, rowsOf } from '../records/table/sources.ts';
 import type { LineKind } from '../summary/line-kinds.ts';
 import { type Change, isErrorBurst } from './change.ts';
 import type { LoggedKind } from './logged-kinds.ts';
@@ -25,23 +26,19 @@ interface Row {
   readonly kind: LineKind | undefined;
 }
 
-const MAX_CHANGES = 3;
+const MAX_CHANGES = 4;
 /** The fewest errors that can pass the test of a split. */
 const MIN_ERRORS = 5;
 /** About this many records are parsed for each sample. */
 const MAX_PARSED = 1_000;
 const GOLDEN_RATIO = 0.618_033_988_75;
 
-/**
- * Sets the selectors of the first tested errors that have none.
- * @param changes the most important first
- */
-export async function selectLines(
+/** Some changes, with selectors for the largest tested errors among them. */
+export function withLineSelectors(
   changes: readonly Change[],
   kinds: readonly LoggedKind[],
   run: ScannedLogs,
-  read: ReadPeriods,
-): Promise<void> {
+): Change[] {
   const errors = changes.filter(
     (one) =>
       isErrorBurst(one) &&
@@ -51,7 +48,9 @@ export async function selectLines(
       isProblem(one.sample.level) &&
       (one.sample.fields ?? one.sample.resource) !== undefined,
   );
-  for (const change of errors.slice(0, MAX_CHANGES)) {
+  const largest = errors.sort((a, b) => b.count - a.count).slice(0, MAX_CHANGES);
+  return changes.map((change) => {
+    if (!largest.includes(change)) return change;
     const { templateId, detail, severity } = change;
     const own = kinds
       .filter(
@@ -61,28 +60,31 @@ export async function selectLines(
     const peers = kinds.flatMap(({ writers }) =>
       writers.flatMap(({ node }) => (node.service === change.service ? node.name : [])),
     );
-    const selectors = await select(change, new Set(own), new Set(peers), run, read);
-    if (selectors) change.selectors = selectors;
-  }
+    const selectors = select(change, new Set(own), new Set(peers), run);
+    return selectors ? { ...change, selectors } : change;
+  });
 }
 
 /**
- * The selectors of a change, chosen from a sample and counted over all records of its period. Undefined if the records
- * cannot all be read.
+ * The selectors of a change, chosen from a sample and counted over all records of its period. Undefined if some
+ * have no row.
  */
-async function select(
+function select(
   change: Change,
   kinds: ReadonlySet<LineKind | undefined>,
   peers: ReadonlySet<string>,
   { scan, built }: ScannedLogs,
-  read: ReadPeriods,
-): Promise<Selector[] | undefined> {
+): Selector[] | undefined {
   const { startMs, endMs, sample } = change;
   const service = [...built.streamStats].filter(([node]) => peers.has(node.name));
   // A reduced log favors rare records.
-  if (startMs === undefined || endMs === undefined || service.some(([, { thinned }]) => thinned.length > 0))
+  if (startMs === undefined || endMs === undefined || !service.every(([, log]) => hasAllRows(log, endMs)))
     return undefined;
-  const nodes = service.map(([node]) => node);
+  const read = (period: Period, take: (event: LogEvent, node: Node) => void): void => {
+    const rows = service.flatMap(([node, log]) => Array.from(rowsOf(log, period), (row) => ({ row, node })));
+    for (const { row, node } of rows.sort((a, b) => a.row - b.row))
+      if (scan.table.timeOf(row) !== undefined) take(scan.table.event(row), node);
+  };
   const [total = 0, problems = 0] = (['countBetween', 'problemsBetween'] as const).map((count) =>
     sumBy(service, ([, { activity }]) => activity[count](startMs, endMs)),
   );
@@ -101,20 +103,20 @@ async function select(
   // The records at the level of the change are sampled apart, since they may be few.
   const [alike, other, earlier] = [sampler(during, problems), sampler(during, total), sampler(before, 0)];
   const fromMs = startMs - (endMs - startMs) * Math.min(1, MAX_PARSED / total);
-  const wasRead = await read(nodes, [{ startMs: fromMs, endMs }], (event, node) =>
+  read({ startMs: fromMs, endMs }, (event, node) =>
     ((event.timeMs ?? 0) < startMs ? earlier : event.level === sample.level ? alike : other)(event, node),
   );
-  if (!wasRead) return undefined;
+
   const { names, selectors } = split(during, before, kinds);
   if (selectors.length === 0) return [];
   const all: Counted[] = [];
-  const isCounted = await read(nodes, [{ startMs, endMs }], (event, node) => {
+  read({ startMs, endMs }, (event, node) => {
     const readValue = (name: string): string | undefined => attributes.valueOf(name, event, node.name);
     if (names.some((name) => readValue(name) === undefined)) return;
     const isBad = event.level === sample.level && kinds.has(scan.kindOf(event));
     all.push({ isBad, depth: depthIn(selectors, readValue) });
   });
-  return isCounted ? countSelected(selectors, all).selectors : undefined;
+  return countSelected(selectors, all).selectors;
 }
 
 /** The fields that are compared, and the selectors among the records that have them all. */

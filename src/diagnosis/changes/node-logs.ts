@@ -2,20 +2,15 @@
 
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
-import { sumBy } from '../../common/counting.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import type { SystemMap } from '../../system/map.ts';
 import type { Incarnation } from '../lifecycle/incarnations.ts';
 import type { Lifecycle } from '../lifecycle/lifecycle.ts';
 import { openingOf } from '../lifecycle/startup.ts';
 import { LONG_TIMEOUT_MS, SETTLE_MS } from '../read/time-scales.ts';
-import type { TemplateStats } from '../records/pass/template-stats.ts';
 import type { ScannedLogs } from '../records/read-logs.ts';
-import type { KeptRecord } from '../records/stores/kept-record.ts';
-import type { Source } from '../records/stores/sources.ts';
 import type { Work } from '../work/work.ts';
 import type { ChangeInput, NodeLog } from './change.ts';
-import { type Table, tableOf } from './values/columns.ts';
 
 const GAPS_PER_LOG = 40;
 const MAX_GAP_MS = 300_000;
@@ -83,52 +78,6 @@ export function inputOf({ scan, built, lifecycles, readyMsOf, map }: Run): Chang
 /** The quiet time that separates two incidents. It grows with the log's length, as slow systems are watched longer. */
 export function gapFor(lengthMs: number): number {
   return Math.min(MAX_GAP_MS, Math.max(LONG_TIMEOUT_MS, lengthMs / GAPS_PER_LOG));
-}
-
-/** Parses the kept records of some templates, and puts them in time order. */
-export function keptRecords(templates: readonly Pick<TemplateStats, 'kept'>[]): KeptRecord[] {
-  return inOrder(templates.flatMap(({ kept }) => kept));
-}
-
-function inOrder(records: KeptRecord[]): KeptRecord[] {
-  return records.sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0));
-}
-
-/**
- * The tables of each template and node: one of the first records and, if those are not all, one of an even sample.
- * `whole` has the tables that span their log.
- */
-export function tablesOf({ nodes }: ChangeInput): { all: Table[]; whole: Table[] } {
-  const all = nodes.flatMap((node) =>
-    [...node.templates].map(([id, own]) => {
-      const first = tableOf(node, id, keptRecords(own)) ?? [];
-      if (own.every(({ missingFromMs }) => missingFromMs === Infinity))
-        return { first, sampled: [], whole: first };
-      const sampled =
-        tableOf(
-          node,
-          id,
-          inOrder(own.flatMap(({ sample }) => sample)),
-          sumBy(own, ({ count }) => count),
-        ) ?? [];
-      return { first, sampled, whole: sampled };
-    }),
-  );
-  return {
-    all: all.flatMap(({ first, sampled }) => [first, sampled].flat()),
-    whole: all.flatMap(({ whole }) => whole),
-  };
-}
-
-/** The tables of the records around an episode, unless the first records reach that far. */
-export function tablesOfEpisode({ nodes, finalId }: ChangeInput, sources: readonly Source[]): Table[] {
-  const isNew = ({ stats, episode }: Source): boolean => (episode?.knownUntilMs ?? 0) < stats.missingFromMs;
-  const byNode = groupBy(sources.filter(isNew), ({ stream }) => stream);
-  return nodes.flatMap((node) =>
-    [...groupBy(byNode.get(node.name) ?? [], ({ templateId }) => finalId(templateId))].flatMap(
-      ([id, own]) => tableOf(node, id, keptRecords(own.map(({ stats }) => stats))) ?? [],
-    ),
-  );
 }
 
 /** The least share of templates that two replicas have in common. */

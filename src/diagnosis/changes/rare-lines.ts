@@ -1,6 +1,6 @@
 /** The single occurrences of lines that are logged now and then, such as a reload, a migration or a flag. */
 
-import { distinct, groupBy } from '../../common/collections.ts';
+import { distinct, groupBy, memoize } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
 import { contains, lengthOf, spanOf } from '../../common/interval.ts';
 import { once } from '../../common/once.ts';
@@ -12,7 +12,7 @@ import type { Change, ChangeInput, NodeLog } from './change.ts';
 import { isAtStartup } from './line-behavior.ts';
 import type { LoggedKind, NodeBucket } from './logged-kinds.ts';
 import { lastTimeOf, nodeBuckets, splitAtGaps, wholeKind } from './logged-kinds.ts';
-import { areReplicas, keptRecords } from './node-logs.ts';
+import { areReplicas } from './node-logs.ts';
 import { parseKeptSample } from './record-text.ts';
 import type { Recount } from './recount.ts';
 
@@ -56,23 +56,34 @@ export function rareLines(
     }),
   );
 
+  /** For each node, the rare lines that may end a job. */
+  const endings = once(() =>
+    groupBy(
+      rare().flatMap(({ alike: [kind], all }) => {
+        const message = kind?.sample.message ?? '';
+        const words = wordsOf(message);
+        const byNode = BEGINS.test(message) ? [] : [...groupBy(all, ({ node }) => node)];
+        return byNode.map(([node, buckets]) => ({ node, words, buckets }));
+      }),
+      ({ node }) => node,
+    ),
+  );
+
   /** The start of a job, and the first later line of its node that shares most of its other words. */
   const jobOf = ({ sample }: Change, { node, startMs }: NodeBucket, period: Period): RareLine['job'] => {
     const isStart =
       isAtStartup({ node, endMs: startMs }) || node.restarts.some((one) => contains(one, startMs));
     const words = wordsOf(sample.message.replace(BEGINS, ''));
     if (isStart || !BEGINS.test(sample.message) || words.length === 0) return undefined;
-    const ends = rare().flatMap(({ alike: [kind], all }) => {
-      const message = kind?.sample.message ?? '';
-      const shared = wordsOf(message).filter((word) => words.includes(word));
-      const isEnd = shared.length >= Math.min(2, words.length / 2) && !BEGINS.test(message);
-      return (isEnd && all.find((one) => one.node === node && one.endMs >= startMs)?.endMs) || [];
+    const ends = (endings().get(node) ?? []).flatMap((line) => {
+      const isEnd = line.words.filter((word) => words.includes(word)).length >= Math.min(2, words.length / 2);
+      return (isEnd && line.buckets.find((one) => one.endMs >= startMs)?.endMs) || [];
     });
     const endMs = Math.min(...ends);
     return endMs <= period.endMs ? undefined : { endMs: Number.isFinite(endMs) ? endMs : undefined };
   };
 
-  return (period) =>
+  const linesIn = (period: Period): RareLine[] =>
     rare().flatMap(({ alike, all, runs }) =>
       runs
         .filter(([first]) => first && contains(period, first.startMs))
@@ -115,6 +126,8 @@ export function rareLines(
           };
         }),
     );
+  const known = memoize((startMs: number) => memoize((endMs: number) => linesIn({ startMs, endMs })));
+  return ({ startMs, endMs }) => known(startMs)(endMs);
 }
 
 function wordsOf(text: string): string[] {
@@ -124,11 +137,10 @@ function wordsOf(text: string): string[] {
 /** The first record of a bucket, with its own values. The summary has only some samples of a line. */
 function recordAt({ series, node, startMs }: NodeBucket, { scan }: ChangeInput): RecordSample {
   const sample = scan.sampleFrom(series, startMs);
-  const kept =
-    sample.timeMs === startMs
-      ? undefined
-      : keptRecords(node.templates.get(series.kind.templateId) ?? []).find(
-          ({ event }) => event.timeMs === startMs,
-        );
-  return kept ? parseKeptSample(kept) : sample;
+  if (sample.timeMs === startMs) return sample;
+  for (const { table, rows } of node.templates.get(series.kind.templateId) ?? []) {
+    const row = rows.find((one) => table.timeOf(one) === startMs);
+    if (row !== undefined) return parseKeptSample(table.record(row));
+  }
+  return sample;
 }

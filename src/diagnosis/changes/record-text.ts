@@ -11,7 +11,7 @@ import {
 import { createEvent } from '../../logs/formats/format.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import type { Excerpt } from '../read/excerpt.ts';
-import type { KeptRecord } from '../records/stores/kept-record.ts';
+import type { KeptRecord } from '../records/statements/kept-record.ts';
 import { type RecordSample, sampleOf } from '../records/stores/record-sample.ts';
 import type { RecordSeverity } from './change.ts';
 import { FAILURE_WORDS, MAX_READ_CHARS, PACKAGE, shorten } from './shorten-text.ts';

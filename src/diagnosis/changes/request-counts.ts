@@ -3,9 +3,7 @@
 import { pick } from '../../common/collections.ts';
 import { percent } from '../../common/format-numbers.ts';
 import { contains, type Period, spanOf } from '../../common/interval.ts';
-import type { LogEvent } from '../../logs/event.ts';
 import { retain } from '../../logs/lazy-event.ts';
-import type { BadRequests } from '../../requests/bad-requests.ts';
 import { contextOf, valueInContext } from '../../requests/context.ts';
 import type { Request } from '../../requests/request.ts';
 import { kindOf, slowFrom } from '../../requests/series.ts';
@@ -13,8 +11,8 @@ import { type Counted, countSelected, depthIn, shareOf, splitByAttributes } from
 import { countOf, unitOf } from '../../requests/weights.ts';
 import type { Node } from '../../system/node.ts';
 import type { ScannedLogs } from '../records/read-logs.ts';
-import { RequestLine } from '../records/requests/request-line.ts';
-import type { ReadPeriods } from '../records/reread/read-periods.ts';
+import { lineAt, RequestLine } from '../records/requests/request-line.ts';
+import { hasAllRows, rowsOf } from '../records/table/sources.ts';
 import type { Change } from './change.ts';
 
 /** Up to this many requests of a fault are all held and split again, since their sample is too small for selectors. */
@@ -24,28 +22,14 @@ const MARGIN_GAPS = 10;
 
 type Row = Counted & Pick<RequestLine, 'timeMs' | 'loggedMs'>;
 
-/** Counts the faults among some changes. One whose lines cannot be read stays an estimate. */
-export async function countRequestLines(
-  changes: readonly Change[],
-  run: ScannedLogs,
-  read: ReadPeriods,
-): Promise<void> {
-  for (const change of changes) {
-    const fault = change.requestLines?.fault;
-    if (fault && !fault.amount && change.isEstimate) await countFault(change, fault, run, read);
-  }
-}
-
-async function countFault(
-  change: Change,
-  fault: BadRequests,
-  { scan, built }: ScannedLogs,
-  read: ReadPeriods,
-): Promise<void> {
+/** A change of request lines with exact figures. It stays an estimate if some of its lines have no row. */
+export function countRequestLines(change: Change, { scan: { table }, built }: ScannedLogs): Change {
+  const fault = change.requestLines?.fault;
+  if (!fault || fault.amount || !change.isEstimate) return change;
   const { survey, attributes, writers, operationOf } = built.requests;
   const { origins, problem, factor = 0, startMs, endMs } = fault;
   const nodes = [...(writers.get(origins[0].operation.service) ?? [])];
-  if (nodes.some((node) => built.streamStats.get(node)?.thinned.length)) return;
+
   const operations = new Set(fault.all.map(({ operation }) => operation));
   const kinds = new Set(origins.map(kindOf));
   const isBad = (line: Request): boolean =>
@@ -57,9 +41,11 @@ async function countFault(
   const held: RequestLine[] | undefined = fault.during.all <= MAX_HELD ? [] : undefined;
   const rows: Row[] = [];
   let { selectors } = fault;
-  const readerOf = scan.requestReaders();
-  const take = (record: LogEvent, node: Node, file: string): void => {
-    const served = readerOf(record)?.(record);
+  const take = (row: number, node: Node): void => {
+    const { readRequest } = table.formOf(row);
+    if (readRequest === undefined || table.timeOf(row) === undefined) return;
+    const { file, record } = lineAt(table, row);
+    const served = readRequest(record);
     const operation = served && operationOf(served, node, file);
     if (!served || !operation || !operations.has(operation)) return;
     const own = held && attributes.read(retain(record), node.name, served.upstream);
@@ -78,7 +64,10 @@ async function countFault(
   };
   // A request may be logged at its end.
   const longestMs = fault.all.reduce((most, { durationMs }) => Math.max(most, durationMs || 0), 0);
-  if (!(await read(nodes, [{ ...period, endMs: period.endMs + 2 * longestMs }], take))) return;
+  const logged = { ...period, endMs: period.endMs + 2 * longestMs };
+  const logs = [...built.streamStats].filter(([node]) => nodes.includes(node));
+  if (!logs.every(([, log]) => hasAllRows(log, logged.endMs))) return change;
+  for (const [node, log] of logs) for (const row of rowsOf(log, logged)) take(row, node);
   if (held) {
     const split = splitByAttributes<Request>({
       items: held.filter(({ timeMs }) => contains(fault, timeMs)),
@@ -103,21 +92,22 @@ async function countFault(
   );
   const { bad } = counts.selectors.at(-1)?.inside ?? counts.whole;
   // The lines of the sample were not found again, as when a file was replaced.
-  if (2 * bad < origins.length) return;
+  if (2 * bad < origins.length) return change;
   const stamps = rows
     .filter((row) => row.isBad && row.depth === selectors.length && contains(exact, row.timeMs))
     .map(({ loggedMs }) => ({ startMs: loggedMs, endMs: loggedMs }));
-  Object.assign(change, spanOf(stamps));
-  change.selectors = counts.selectors;
-  change.count = bad;
+
   const others = fault.all.filter(({ timeMs }) => !contains(exact, timeMs));
   const usual = { bad: countOf(others.filter((one) => fault.bad.has(one))), all: countOf(others) };
-  change.value &&= {
-    ...change.value,
-    before: percent(shareOf(usual)),
-    during: percent(shareOf(counts.whole)),
+  const shares = { before: percent(shareOf(usual)), during: percent(shareOf(counts.whole)) };
+  return {
+    ...change,
+    ...spanOf(stamps),
+    ...(change.value && { value: { ...change.value, ...shares } }),
+    selectors: counts.selectors,
+    count: bad,
+    isEstimate: false,
   };
-  change.isEstimate = false;
 }
 
 /** Extends a period to either side, as far as the share of bad requests stays above half of that within it. */

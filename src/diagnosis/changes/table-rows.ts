@@ -1,6 +1,7 @@
 /** The rows of the table that the spans, the metrics and the lines of an analysis give. */
 
 import { groupBy, soleItem } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { clock } from '../../common/format-numbers.ts';
 import { contains } from '../../common/interval.ts';
 import { listAndCount } from '../../common/shorten.ts';
@@ -19,11 +20,12 @@ import { normalizeId } from '../../traces/span.ts';
 import { AFTERMATH_MS, TIMEOUT_MS } from '../read/time-scales.ts';
 import { RecordAttributes } from '../records/requests/record-attributes.ts';
 import { RequestLine } from '../records/requests/request-line.ts';
+import { evenly, fairLevel } from '../records/table/choose-rows.ts';
 import type { ChangeInput } from './change.ts';
 import type { LoggedKind } from './logged-kinds.ts';
 import { nodeBuckets } from './logged-kinds.ts';
 import type { MetricSurvey } from './metric-changes.ts';
-import { areReplicas, keptRecords } from './node-logs.ts';
+import { areReplicas } from './node-logs.ts';
 import { quoteRecord } from './record-text.ts';
 import type { Table } from './values/columns.ts';
 
@@ -46,19 +48,33 @@ export function surveyRows(
   return [...(requests ? requestTable(requests, loggedLines(input, templateText)) : []), ...measured];
 }
 
-/** The records that have trace ids, of the templates whose records were all kept. */
+/** The most records that are parsed for their trace ids, and for the attributes beside a size. */
+const MAX_PARSED = { traced: 25_000, sized: 10_000, ofOneSize: 1_000 };
+
+/** The records that have trace ids. The most frequent templates are left out if there are too many. */
 function loggedLines({ nodes }: ChangeInput, templateText: (id: number) => string): LoggedLine[] {
+  const counts = nodes.flatMap(({ templates }) =>
+    [...templates.values()].map((own) => sumBy(own, ({ count }) => count)),
+  );
+  const level = fairLevel(counts, MAX_PARSED.traced);
   return nodes.flatMap(({ service, templates }) =>
     [...templates].flatMap(([template, own]) => {
-      if (own.some(({ missingFromMs }) => missingFromMs < Infinity)) return [];
+      if (
+        own.some(({ missingFromMs }) => missingFromMs < Infinity) ||
+        sumBy(own, ({ count }) => count) > level
+      )
+        return [];
       const text = templateText(template);
       const isError = own.some(({ level }) => level === 'error' || level === 'fatal');
-      return keptRecords(own).flatMap(({ event, file }): LoggedLine | [] => {
-        const ids = findTraceIds(event);
-        if (ids === undefined) return [];
-        const [traceId, spanId] = [normalizeId(ids.traceId), ids.spanId && normalizeId(ids.spanId)];
-        return { traceId, spanId, service, isError, template, text, file, line: event.line };
-      });
+      const records = own.flatMap(({ table, rows }) => rows.map((row) => table.record(row)));
+      return records
+        .sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0))
+        .flatMap(({ event, file }): LoggedLine | [] => {
+          const ids = findTraceIds(event);
+          if (ids === undefined) return [];
+          const [traceId, spanId] = [normalizeId(ids.traceId), ids.spanId && normalizeId(ids.spanId)];
+          return { traceId, spanId, service, isError, template, text, file, line: event.line };
+        });
     }),
   );
 }
@@ -77,10 +93,22 @@ const ANSWERED: ServedRequest = {
 export function surveyResults(tables: readonly Table[], templateText: (id: number) => string): RequestSurvey {
   const operations = new OperationTable();
   const attributes = new RecordAttributes();
-  const lines = tables.flatMap(({ node, templateId, rows, weight }) => {
-    if (![...(rows[0]?.values.keys() ?? [])].some(isSizeName)) return [];
+  const sized = tables.filter(({ records, rows: [first = 0] }) =>
+    records.formOf(first).fields.some(({ role, name }) => role === 'value' && isSizeName(name)),
+  );
+  const level = Math.min(
+    MAX_PARSED.ofOneSize,
+    fairLevel(
+      sized.map(({ rows }) => rows.length),
+      MAX_PARSED.sized,
+    ),
+  );
+  const lines = sized.flatMap(({ node, templateId, records, rows, ...table }) => {
     const operation = operations.intern(node.service, templateText(templateId));
-    return rows.flatMap(({ record: { file, event } }) => {
+    const chosen = evenly(rows, level);
+    const weight = (table.weight * rows.length) / chosen.length;
+    return chosen.flatMap((row) => {
+      const { file, event } = records.record(row);
       const record = { ...createEvent('unknown', event.raw, {}), ...event };
       const context = { operation, stream: '', node: node.name, weight };
       return event.timeMs === undefined

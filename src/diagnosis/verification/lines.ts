@@ -9,7 +9,6 @@ import type { Change } from '../changes/change.ts';
 import { isAtStartup } from '../changes/line-behavior.ts';
 import type { NodeBucket } from '../changes/logged-kinds.ts';
 import { countRecords, type LoggedKind, nodeBuckets } from '../changes/logged-kinds.ts';
-import { keptRecords } from '../changes/node-logs.ts';
 import { quoteBriefly } from '../changes/record-text.ts';
 import { tellingWords } from '../episodes/symptom.ts';
 import { SETTLE_MS } from '../read/time-scales.ts';
@@ -120,7 +119,11 @@ function stepOf(
   const own = routine.filter(({ writers }) => writers.some(({ node }) => nodes.has(node)));
   const [node] = nodes;
   const log = [...(node?.templates ?? [])]
-    .flatMap(([id, stats]) => keptRecords(stats).map(({ file, event }) => ({ id, file, line: event.line })))
+    .flatMap(([id, own]) =>
+      own.flatMap(({ table, rows }) =>
+        rows.map((row) => ({ id, file: table.fileOf(row), line: table.lineOf(row) })),
+      ),
+    )
     .sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line);
   const ids = new Set(kinds.map(({ templateId }) => templateId));
   const preceding = log.flatMap(({ id }, i) =>

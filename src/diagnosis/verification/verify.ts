@@ -202,7 +202,9 @@ function templateIdOf(
     writers.some(({ node }) =>
       node.templates
         .get(templateId)
-        ?.some(({ kept }) => kept.some((one) => one.event.line === line && one.file === file)),
+        ?.some(({ table, rows }) =>
+          rows.some((row) => table.lineOf(row) === line && table.fileOf(row) === file),
+        ),
     ),
   )?.templateId;
 }

@@ -1,12 +1,15 @@
-import { groupBy, maxBy, memoize, distinct as unique } from '../../common/collections.ts';
+import { groupBy, maxBy, distinct as unique } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
+import { sortedCopy } from '../../common/statistics/quantile.ts';
 import type { Level } from '../../logs/event.ts';
 import { type Contrast, excerptOf, type StreamExcerpt } from '../read/excerpt.ts';
-import { type Statement, statementOf } from '../records/statements/statement.ts';
+import type { KeptRecord } from '../records/statements/kept-record.ts';
+import { isNumeric, type Statement, statementOf } from '../records/statements/statement.ts';
 import type { Vocabulary } from '../records/statements/vocabulary.ts';
-import type { KeptRecord } from '../records/stores/kept-record.ts';
-import { gaplessPeriod, type Source } from '../records/stores/sources.ts';
+import { evenly } from '../records/table/choose-rows.ts';
+import { completeUntilMs, type Source } from '../records/table/sources.ts';
 
-/** A kept record with its statement: its words, events and named values. */
+/** A record with its statement: its words, events and named values. */
 export interface Entry extends Statement {
   readonly stream: string;
   readonly templateId: number;
@@ -25,59 +28,153 @@ interface Selection {
 
 /** This many evenly spaced records of a template are read first, to decide whether the others are needed. */
 const PROBES = 5;
+/**
+ * A statement costs a parse and a kilobyte. Up to `all` records about one subject are followed. Of more, a `window` at
+ * the start and one at each onset are, with a `leadIn` that shows what was usual.
+ */
+export const FOLLOWED = { all: 25_000, window: 4_000, leadIn: 1_000 };
 
-/** The records that the scan kept. Each is read at most once, and only if its template is of interest. */
+export const RANK_STEP = 25;
+
+/** The sources of a template, with a few of its records. */
+interface Probed {
+  readonly sources: readonly Source[];
+  readonly probes: readonly Entry[];
+}
+
+/** The records of one window of time. Each is read at most once, and only if its template is of interest. */
 export class Records {
   readonly vocabulary: Vocabulary;
-  readonly #templates: readonly { sources: readonly Source[]; probes: readonly Entry[] }[];
-  readonly #entriesOf = memoize((source: Source) =>
-    source.stats.kept.map((record) => this.#entry(source, record)),
-  );
+  readonly #templates: readonly Probed[];
+  /** The onsets of this window and those before it. Empty for the first. */
+  readonly #onsetsMs: readonly number[];
 
-  constructor(sources: readonly Source[], vocabulary: Vocabulary) {
+  readonly #entries = new Map<number, Entry>();
+
+  private constructor(templates: readonly Probed[], vocabulary: Vocabulary, onsetsMs: readonly number[]) {
+    this.#templates = templates;
     this.vocabulary = vocabulary;
-    this.#templates = [...groupBy(sources, ({ templateId }) => templateId).values()].map((own) => ({
-      sources: own,
-      probes: this.#probe(own),
-    }));
+    this.#onsetsMs = onsetsMs;
   }
 
-  /** Whether a template has none of its records kept, so that nothing is known about it. */
+  /** The windows of some sources. All but the first are empty unless a selection has too many records. */
+  static windowsOf(
+    sources: readonly Source[],
+    vocabulary: Vocabulary,
+    onsetsMs: () => readonly number[],
+  ): Records[] {
+    const templates = [...groupBy(sources, ({ templateId }) => templateId).values()].map((own) => {
+      const source = maxBy(own, ({ stats }) => stats.rows.length);
+      return {
+        sources: own,
+        probes: source ? probeRows(source).map((row) => entryOf(source, row, vocabulary)) : [],
+      };
+    });
+    const sorted =
+      sumBy(sources, ({ stats }) => stats.rows.length) > FOLLOWED.all
+        ? onsetsMs().toSorted((a, b) => a - b)
+        : [];
+    return Array.from(
+      { length: sorted.length + 1 },
+      (_, i) => new Records(templates, vocabulary, sorted.slice(0, i)),
+    );
+  }
+
+  /** Whether a template has no row, so that nothing is known about it. */
   get hasUnknownTemplates(): boolean {
     return this.#templates.some(({ probes }) => probes.length === 0);
   }
 
-  /** A few records of each template. */
-  get probes(): Entry[] {
-    return this.#templates.flatMap(({ probes }) => probes);
-  }
-
   /** The records of the templates in which a probe passes a test. */
   select(test: (probe: Entry) => boolean): Selection {
-    const sources = this.#templates.flatMap(({ sources: own, probes }) => (probes.some(test) ? own : []));
-    const { afterMs, untilMs } = gaplessPeriod(sources);
-    const entries = afterMs < untilMs ? sources.flatMap(this.#entriesOf) : [];
-    return { entries: entries.filter(({ timeMs }) => timeMs > afterMs).sort(compareEntries), untilMs };
+    const { rows, untilMs } = this.#rowsOf(
+      this.#templates.flatMap(({ sources, probes }) => (probes.some(test) ? sources : [])),
+    );
+    const entries = rows
+      .sort((a, b) => a.row - b.row)
+      .map(({ source, row }) => {
+        const entry = this.#entries.get(row) ?? entryOf(source, row, this.vocabulary);
+        this.#entries.set(row, entry);
+        return entry;
+      });
+    return { entries: entries.sort(compareEntries), untilMs };
   }
 
-  #probe(sources: readonly Source[]): Entry[] {
-    const source = maxBy(sources, ({ stats }) => stats.kept.length);
-    const kept = source?.stats.kept ?? [];
-    const places = Array.from({ length: PROBES }, (_, i) =>
-      Math.round((i * (kept.length - 1)) / (PROBES - 1)),
-    );
-    // Structured records of one template may differ in their fields.
-    const shapes = new Map(kept.map(({ event }, at) => [Object.keys(event.fields ?? {}).length, at]));
-    return [...new Set([...places, ...[...shapes.values()].slice(0, PROBES)])].flatMap((at) =>
-      source && kept[at] ? this.#entry(source, kept[at]) : [],
-    );
+  /** The rows of some sources in this window, and the time up to which none is missing. */
+  #rowsOf(sources: readonly Source[]): { rows: { source: Source; row: number }[]; untilMs: number } {
+    const { afterMs, untilMs } = this.#periodOf(sources);
+    const rows: { source: Source; row: number }[] = [];
+    for (const source of afterMs < untilMs ? sources : [])
+      for (const row of source.stats.rows) {
+        const timeMs = timeIn(source, row);
+        if (timeMs > afterMs && timeMs <= untilMs) rows.push({ source, row });
+      }
+    // Records without times cannot be cut by time.
+    return { rows: rows.slice(0, FOLLOWED.all), untilMs: Math.min(untilMs, completeUntilMs(sources)) };
   }
 
-  #entry({ stream, templateId, stats: { level } }: Source, record: KeptRecord): Entry {
-    const { words, events, values, vectors } = statementOf(record, this.vocabulary);
-    const timeMs = record.event.timeMs ?? 0;
-    return { words, events, values, vectors, stream, templateId, level, timeMs, record };
+  #periodOf(sources: readonly Source[]): { afterMs: number; untilMs: number } {
+    if (sumBy(sources, ({ stats }) => stats.rows.length) <= FOLLOWED.all)
+      return { afterMs: this.#onsetsMs.length > 0 ? Infinity : -Infinity, untilMs: Infinity };
+    // Evenly spaced times tell where a window of about this many records ends.
+    const times = spacedTimes(sources, RANK_STEP);
+    const [size, leadIn] = [FOLLOWED.window / RANK_STEP, FOLLOWED.leadIn / RANK_STEP];
+    let [from, to] = [0, size];
+    for (const onsetMs of this.#onsetsMs) {
+      const onset = times.findLastIndex((timeMs) => timeMs < onsetMs);
+      from = Math.max(to, onset - leadIn);
+      // An onset that the last window covers needs none of its own.
+      if (onset + leadIn > to) to = from + size;
+    }
+    const edge = (at: number): number => (at === 0 ? -Infinity : (times[at - 1] ?? Infinity));
+    return { afterMs: edge(from), untilMs: edge(to) };
   }
+}
+
+/** The times of every `step`th row of some sources, sorted. */
+export function spacedTimes(sources: readonly Source[], step: number): Float64Array {
+  const times: number[] = [];
+  let at = 0;
+  for (const source of sources) {
+    const { rows } = source.stats;
+    for (; at < rows.length; at += step) times.push(timeIn(source, rows[at] ?? 0));
+    at -= rows.length;
+  }
+  return sortedCopy(times);
+}
+
+function timeIn({ stats }: Source, row: number): number {
+  return stats.table.timeOf(row) ?? 0;
+}
+
+/** Evenly spaced rows of a source, and some with other fields, since structured records of one template may differ. */
+export function probeRows({ stats: { table, rows } }: Source): number[] {
+  const spaced = Array.from(
+    { length: PROBES },
+    (_, i) => rows[Math.round((i * (rows.length - 1)) / (PROBES - 1))],
+  );
+  const bySize = new Map(evenly(rows, FOLLOWED.leadIn).map((row) => [table.formOf(row).fields.length, row]));
+  return unique(spaced, [...bySize.values()].slice(0, PROBES)).flatMap((row) => row ?? []);
+}
+
+function entryOf(
+  { stream, templateId, stats: { level, table } }: Source,
+  row: number,
+  vocabulary: Vocabulary,
+): Entry {
+  const record = table.record(row);
+  const { words, events, values, vectors } = statementOf(record, vocabulary);
+  return {
+    words,
+    events,
+    values,
+    vectors,
+    stream,
+    templateId,
+    level,
+    timeMs: record.event.timeMs ?? 0,
+    record,
+  };
 }
 
 /** Orders by time, and records of the same time by file and line. */
@@ -122,13 +219,6 @@ export interface Slot {
   readonly name: string;
   readonly distinct: ReadonlySet<string>;
   readonly isNumeric: boolean;
-}
-
-const NUMBER = /^\d+(?:\.\d+)?(?:%|[a-zµ]{1,3}|\/\d+)?$/i;
-
-/** Whether a value is a number, with or without a unit. */
-export function isNumeric(value: string): boolean {
-  return value.length <= 20 && NUMBER.test(value);
 }
 
 const NUMBERED_NAME = /^[a-z]{1,40}[-_#]\d{1,20}$/i;

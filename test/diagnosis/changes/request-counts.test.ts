@@ -1,10 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { percent } from '../../../src/common/format-numbers.ts';
-import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
 import type { Analysis } from '../../../src/diagnosis/answer/types.ts';
-import { LogScan } from '../../../src/diagnosis/records/pass/log-scan.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
-import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 import { analyzeFiles } from '../analyze-files.ts';
 
 const START_MS = Date.parse('2026-03-01T00:00:00Z');
@@ -91,33 +87,12 @@ describe('more request lines than the sample holds', () => {
   it.each([
     ['rare', ({ luck }: Served) => luck < 0.002],
     ['frequent for one tenant', ({ luck, tenant }: Served) => tenant === 'tc' && luck < 0.3],
-  ])('stay quiet, and are not read again, when errors are steady and %s', async (_, isBad) => {
-    const readers = vi.spyOn(LogScan.prototype, 'requestReaders');
+  ])('stay quiet when errors are steady and %s', async (_, isBad) => {
     const analysis = await analyzeFiles(logOf(all, (one) => http(isBad(one) ? 500 : 200)));
     expect(analysis.episodes).toEqual([]);
     expect(analysis.services).toMatchObject([
       { requests: expect.closeTo(all.length, -2), failed: all.filter(isBad).length },
     ]);
-    expect(readers).not.toHaveBeenCalled();
-  });
-
-  it('say that their counts are estimates when the time ends before they are counted', async () => {
-    const isBad = faultOf(60_000, 80_000, 0.7);
-    const baseFolder = temporaryFolder(logOf(all, (one) => http(200, isBad(one) ? 900 : 30)));
-    const now = vi.spyOn(performance, 'now').mockReturnValue(0);
-    const { requestReaders } = LogScan.prototype;
-    vi.spyOn(LogScan.prototype, 'requestReaders').mockImplementation(function (this: LogScan) {
-      now.mockReturnValue(90_000);
-      return requestReaders.call(this);
-    });
-    const run = await analyzeLogs({ ...REQUEST, paths: ['.'] }, { baseFolder, deadlineMs: 100_000 });
-    expect(rowsOf(run.analysis)).toMatchObject([
-      {
-        note: 'counts and shares are estimates from a sample',
-        only_where: [expect.stringContaining('tc: about ')],
-      },
-    ]);
-    expect(run.isOutOfTime).toBe(true);
   });
 
   it('give the exact split of a new error that is no request', async () => {

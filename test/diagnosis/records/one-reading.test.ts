@@ -1,13 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { loadCatalog } from '../../../src/catalog/patterns/load-catalog.ts';
+import { type KeptRecord, keptValues } from '../../../src/diagnosis/records/statements/kept-record.ts';
 import { statementOf } from '../../../src/diagnosis/records/statements/statement.ts';
 import { Vocabulary } from '../../../src/diagnosis/records/statements/vocabulary.ts';
-import {
-  identifiersOf,
-  type KeptRecord,
-  keptValues,
-} from '../../../src/diagnosis/records/stores/kept-record.ts';
-import { Records } from '../../../src/diagnosis/work/entries.ts';
 import { splitWords } from '../../../src/logs/fields/words.ts';
 
 /** Records that count how often their message is read. */
@@ -34,11 +29,9 @@ function countedRecords(length: number): { kept: KeptRecord[]; reads: () => numb
 describe('a kept record', () => {
   it('is read as a statement once, for probes, selections and several systems', () => {
     const { kept, reads } = countedRecords(50);
-    const stats = { kept, missingFromMs: Infinity, level: undefined, mayCount: false };
-    for (let system = 0; system < 3; system++) {
+    for (let reader = 0; reader < 3; reader++) {
       const vocabulary = new Vocabulary(loadCatalog().coordination);
-      const records = new Records([{ stream: 'worker', templateId: 1, stats }], vocabulary);
-      expect(records.select(({ events }) => events.has('claim')).entries).toHaveLength(50);
+      expect(kept.filter((record) => statementOf(record, vocabulary).events.has('claim'))).toHaveLength(50);
     }
     // Once to find the header before it, and once to split it.
     expect(reads()).toBe(2 * 50);
@@ -58,7 +51,7 @@ describe('a kept record', () => {
     const { kept } = countedRecords(50);
     const split = splitWords('worker-1 claimed job-99 at version 99');
     for (const record of kept) record.split = split;
-    expect(kept.filter((record) => identifiersOf(record).get('at version') === 99)).toHaveLength(50);
+
     expect(
       kept.filter((record) => statementOf(record, vocabulary).values.get('job') === 'job-99'),
     ).toHaveLength(50);

@@ -5,7 +5,7 @@ import { counted } from '../../../common/plural.ts';
 import { parseKeptSample, quoteBriefly } from '../../changes/record-text.ts';
 import { shorten } from '../../changes/shorten-text.ts';
 import { countCases, type Deviation } from '../../work/ids/deviations.ts';
-import { countIds, type Step } from '../../work/ids/stories.ts';
+import { countIds, idOf, type Step } from '../../work/ids/stories.ts';
 import { describePhrase } from './phrases.ts';
 
 const STEP_CHARS = 90;
@@ -22,7 +22,7 @@ export function describeDeviation(ids: Deviation): string {
   const { cases, cohort } = ids;
   const count = countCases(ids);
   const isSample = count > cases.length;
-  const named = cases.slice(0, isSample ? 1 : undefined).map(({ story }) => story.id);
+  const named = cases.slice(0, isSample ? 1 : undefined).map(({ story }) => idOf(story));
   const names = describePhrase({ phrase: 'ids', ids: named });
   const list = names && ` (${isSample ? 'such as ' : ''}${names})`;
   const which = `${isSample ? 'about ' : ''}${count} of ${countIds(cohort.stories)} similar ids${list}`;

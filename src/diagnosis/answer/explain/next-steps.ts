@@ -3,6 +3,7 @@ import type { Capture } from '../../../input/files/capture-manifest.ts';
 import { traceIdInText } from '../../../logs/fields/trace-ids.ts';
 import type { Onset } from '../../causes/detectors/detector.ts';
 import { type Change, isError } from '../../changes/change.ts';
+import { idOf } from '../../work/ids/stories.ts';
 import type { Evidence, Finding, NextStep } from '../types.ts';
 
 /** The time that a suggested query covers before and after the start of a fault. */
@@ -92,7 +93,7 @@ export function stepsWithoutFinding(
   if (change?.metric)
     return [{ tool: 'analyze_metrics', arguments: { paths }, why: 'all that changed in the metrics' }];
   if (change?.ids) {
-    const filter = { analysis_id: analysisId, text: change.ids.cases[0].story.id, format: 'lines' };
+    const filter = { analysis_id: analysisId, text: idOf(change.ids.cases[0].story), format: 'lines' };
     return [{ tool: 'query_logs', arguments: filter, why: 'all lines of the first deviating id' }];
   }
   if (change?.requests?.example !== undefined) return [showTrace(change.requests.example, paths)];

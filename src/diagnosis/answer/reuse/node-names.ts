@@ -49,7 +49,7 @@ export async function nameNodes(
   const { logs, map } = system;
   const samples = await sampleFiles(logs, context);
   const request = { paths: [], max_findings: 1 };
-  const quiet = { ...context, onProgress: () => undefined, minIndexedBytes: Infinity };
+  const quiet = { ...context, onProgress: () => undefined, minIndexedBytes: Infinity, maxRows: 0 };
   const { scan, files: read } = await scanFiles(samples, request, quiet, standardVocabulary());
   const streams = [...scan.streams.values()];
   const emptyFiles = logs.flatMap(({ name, bytes }) => (bytes === 0 ? name : []));

@@ -7,7 +7,7 @@ import type { Change } from '../../changes/change.ts';
 import type { ChangeList } from '../../changes/find-changes.ts';
 import { countRecords, lastTimeOf, splitAtGaps } from '../../changes/logged-kinds.ts';
 import { compareExcerpts } from '../../read/excerpt.ts';
-import type { ProjectLines } from '../../records/reread/project-lines.ts';
+import type { ProjectLines } from '../../records/pass/project-lines.ts';
 import { listBuckets } from '../../summary/histogram.ts';
 import { type Candidate, WEIGHT } from '../detectors/detector.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';

@@ -47,12 +47,17 @@ export interface ClusterTimeline extends Omit<Lifecycle, 'facts'>, Omit<SystemWo
 }
 
 /** Builds the timeline. Each part reads only the parts before it. */
-export function buildTimeline(lifecycle: Lifecycle, work: Work, changeList: ChangeList): ClusterTimeline {
+export function buildTimeline(
+  lifecycle: Lifecycle,
+  work: Work,
+  changeList: ChangeList,
+  onsetsMs: readonly number[] = [],
+): ClusterTimeline {
   const attributed = withSubjects(lifecycle);
   const observed = revised(attributed, markSteady(attributed.observations.all, changeList, lifecycle));
   const leadership = leadershipOf(observed);
   const maintenance = withHandovers(lifecycle.maintenance, leadership.handovers);
-  const own = workOfSystem(work, lifecycle, changeList.inEpisodes);
+  const own = workOfSystem(work, lifecycle, onsetsMs);
   const names = new Set(lifecycle.nodes.map(({ name }) => name));
   const values = ofNodes(changeList.values, lifecycle.nodes);
   const { observations } = observed;

@@ -10,6 +10,7 @@ import {
   type StoredBaseline,
 } from '../../../logs/templates/fingerprint.ts';
 import type { ScannedLogs } from '../../records/read-logs.ts';
+import { evenly } from '../../records/table/choose-rows.ts';
 import { bucketsOf } from '../../summary/summary.ts';
 import type { Change } from '../change.ts';
 import type { LoggedKind } from '../logged-kinds.ts';
@@ -31,6 +32,9 @@ export interface Profile {
 
 /** A healthy run. `root` is the folder of its files, or the id of the memory that holds it. */
 export type Baseline = Profile & { root: string };
+
+/** This many values of a duration are enough to compare two runs. */
+const MAX_COMPARED = 1_000;
 
 /** The part of a run that lies in an interval. `changes` are those of each kind of line, judged by the run itself. */
 export function profileOf(
@@ -71,22 +75,22 @@ export function profileOf(
       },
     ];
   });
-  const durations = tables.flatMap(({ node, templateId, rows }) =>
-    columnsOf(rows)
-      .filter(isDuration)
-      .flatMap(({ field, numbers }): Durations | [] => {
-        const cells = numbers.filter(({ timeMs }) => timeMs !== undefined && contains(interval, timeMs));
-        if (cells[0] === undefined) return [];
-        const { file, event } = cells[0].record;
-        const values = cells.map(({ value }) => value);
-        return {
-          template: texts.get(templateId) ?? '',
-          field: labelOf(field),
-          values,
-          node: node.name,
-          first: { file, line: event.line },
-        };
-      }),
+  const durations = tables.flatMap(({ node, templateId, records, rows }) =>
+    columnsOf(records, rows, isDuration).flatMap(({ field, isNumeric, ...column }): Durations | [] => {
+      const inside = [...column.rows.keys()].filter((i) =>
+        contains(interval, column.timeAt(i) ?? Number.NaN),
+      );
+      const row = column.rows[inside[0] ?? -1];
+      if (row === undefined || !isNumeric) return [];
+      const values = evenly(inside, MAX_COMPARED).map((i) => column.values[i] ?? 0);
+      return {
+        template: texts.get(templateId) ?? '',
+        field: labelOf(field),
+        values,
+        node: node.name,
+        first: { file: records.fileOf(row), line: records.lineOf(row) },
+      };
+    }),
   );
   return { lines, durations };
 }

@@ -1,85 +1,95 @@
-/** Reads the numbers and words of kept records into columns. It is the one reader of values in the diagnosis. */
+/** The columns of one template on one node, over all its rows. It is the one reader of values in the diagnosis. */
 
-import { groupBy } from '../../../common/collections.ts';
+import { groupBy, memoize } from '../../../common/collections.ts';
 import type { Quantity } from '../../../common/quantity.ts';
-import { eventAttributes } from '../../../logs/fields/attributes.ts';
 import { roleOfField } from '../../../logs/fields/names.ts';
-import { type KeptRecord, keptValues } from '../../records/stores/kept-record.ts';
-import { isPicked } from '../../records/stores/record-budget.ts';
+import type { RecordTable, RowForm } from '../../records/table/record-table.ts';
 import type { NodeLog } from '../change.ts';
-import { MIN_USUAL, type Point } from './shifts.ts';
+import { MIN_USUAL } from './shifts.ts';
 
-/** A record with the values of its fields. */
-export interface Row {
-  readonly record: KeptRecord;
-  readonly values: ReadonlyMap<string, Quantity | string>;
-}
-
-/** Evenly spaced records of one template on one node, in time order. */
+/** The rows of one template on one node, in time order. */
 export interface Table {
   readonly node: NodeLog;
   readonly templateId: number;
-  readonly rows: readonly Row[];
-  /** The number of records that each row stands for. */
+  readonly records: RecordTable;
+  readonly rows: readonly number[];
+  /** The number of records that each row stands for. It is above 1 only if some have none. */
   readonly weight: number;
 }
 
-export interface Cell<Value = number | string> extends Point<Value> {
-  readonly record: KeptRecord;
-}
-
-/** The values of one field. Durations are in milliseconds. */
+/** The values of one field, with the row of each. Durations are in milliseconds, and words are hashes. */
 export interface Column {
   readonly field: string;
   readonly unit: Quantity['unit'];
-  readonly cells: readonly Cell[];
-  /** The same cells if all are numbers, else none. */
-  readonly numbers: readonly Cell<number>[];
+  readonly rows: readonly number[];
+  readonly values: readonly number[];
+  readonly isNumeric: boolean;
+  /** The time of the value at a position. */
+  timeAt(i: number): number | undefined;
+  /** That value as the record has it. */
+  textAt(i: number): string;
 }
 
-const MAX_ROWS = 1_000;
 const MAX_SUBJECTS = 8;
 
-/**
- * A table of some consecutive or evenly spaced records. Undefined if they are too few to show what is usual.
- * @param count the number of records that they stand for
- */
-export function tableOf(
-  node: NodeLog,
-  templateId: number,
-  records: readonly KeptRecord[],
-  count = records.length,
-): Table | undefined {
-  if (records.length <= MIN_USUAL) return undefined;
-  const rows = sample(records, MAX_ROWS).map(toRow);
-  return { node, templateId, rows, weight: count / rows.length };
-}
-
-/** One column for each field of the first row. */
-export function columnsOf(rows: readonly Row[]): Column[] {
-  return [...(rows[0]?.values ?? [])].map(([field, initial]) => {
-    const cells: Cell[] = [];
-    for (const { record, values } of rows) {
-      const value = values.get(field);
-      if (value !== undefined)
-        cells.push({
-          record,
-          timeMs: record.event.timeMs,
-          value: typeof value === 'string' ? value : value.value,
-        });
-    }
-    const numbers = cells.filter((cell): cell is Cell<number> => typeof cell.value === 'number');
-    return {
-      field,
-      unit: typeof initial === 'string' ? '' : initial.unit,
-      cells,
-      numbers: numbers.length === cells.length ? numbers : [],
-    };
+/** The table of each template of a node that has enough rows to show what is usual. */
+export function tablesOf(node: NodeLog): Table[] {
+  return [...node.templates].flatMap(([templateId, own]): Table | [] => {
+    const [first, ...others] = own;
+    const rows = others.length === 0 ? (first?.rows ?? []) : own.flatMap((stats) => stats.rows);
+    if (first === undefined || rows.length <= MIN_USUAL) return [];
+    const weight = own.reduce((sum, { count }) => sum + count, 0) / rows.length;
+    return { node, templateId, records: first.table, rows: first.table.inTimeOrder(rows), weight };
   });
 }
 
+function positionOf({ fields }: RowForm, field: string): number {
+  return fields.findIndex(({ role, name }) => role === 'value' && name === field);
+}
+
+/** One column for each field of the first row, or for those that pass a test. */
+export function columnsOf(
+  records: RecordTable,
+  rows: readonly number[],
+  isWanted: (column: Pick<Column, 'field' | 'unit'>) => boolean = () => true,
+): Column[] {
+  const columns = (rows[0] === undefined ? [] : records.formOf(rows[0]).fields)
+    .flatMap(({ role, name: field, unit }) =>
+      role === 'value' ? { field, unit: unit === 'word' ? '' : unit } : [],
+    )
+    .filter(isWanted)
+    .map(({ field, unit }) => {
+      const [own, values]: [number[], number[]] = [[], []];
+      const timeAt = (i: number): number | undefined =>
+        own[i] === undefined ? undefined : records.timeOf(own[i]);
+      const textAt = (i: number): string => {
+        const row = own[i] ?? 0;
+        const at = positionOf(records.formOf(row), field);
+        return records.formOf(row).fields[at]?.unit === 'word' ? records.textOf(row, at) : String(values[i]);
+      };
+      return { field, unit, rows: own, values, isNumeric: true, timeAt, textAt };
+    });
+  const positionsIn = memoize((form: RowForm) =>
+    columns.map((column) => {
+      const at = positionOf(form, column.field);
+      if (form.fields[at]?.unit === 'word') column.isNumeric = false;
+      return at;
+    }),
+  );
+  for (const row of columns.length > 0 ? rows : []) {
+    const positions = positionsIn(records.formOf(row));
+    for (let i = 0; i < positions.length; i++) {
+      const [at = -1, column] = [positions[i], columns[i]];
+      if (at < 0 || column === undefined) continue;
+      column.rows.push(row);
+      column.values.push(records.valueAt(row, at));
+    }
+  }
+  return columns;
+}
+
 /** Whether a column holds measured times. A timeout or an interval is a setting. */
-export function isDuration({ field, unit }: Column): boolean {
+export function isDuration({ field, unit }: Pick<Column, 'field' | 'unit'>): boolean {
   return unit === 'ms' && roleOfField(field).kind !== 'ignored';
 }
 
@@ -89,36 +99,19 @@ export function labelOf(field: string): string {
 }
 
 /** Splits rows by subject if they report on several in turn (`host=pg1`, `host=pg2`), as status lines often do. */
-export function bySubject(rows: readonly Row[]): (readonly Row[])[] {
-  for (const [field, first] of rows[0]?.values ?? []) {
-    if (typeof first !== 'string') continue;
-    const subjects = groupBy(rows, ({ values }) => values.get(field));
-    const early = new Set(rows.slice(0, 2 * subjects.size).map(({ values }) => values.get(field)));
-    if (subjects.size > 1 && subjects.size <= MAX_SUBJECTS && early.size === subjects.size)
-      return [...subjects.values()];
+export function bySubject(records: RecordTable, rows: readonly number[]): (readonly number[])[] {
+  for (const { role, name, unit } of records.formOf(rows[0] ?? 0).fields) {
+    if (role !== 'value' || unit !== 'word') continue;
+    const positionIn = memoize((form: RowForm) => positionOf(form, name));
+    const subjectOf = (row: number): number | undefined => {
+      const at = positionIn(records.formOf(row));
+      return at < 0 ? undefined : records.valueAt(row, at);
+    };
+    const early = new Set(rows.slice(0, 2 * MAX_SUBJECTS).map(subjectOf));
+    if (early.size === 1 || early.size > MAX_SUBJECTS || !rows.every((row) => early.has(subjectOf(row))))
+      continue;
+    if (new Set(rows.slice(0, 2 * early.size).map(subjectOf)).size === early.size)
+      return [...groupBy(rows, subjectOf).values()];
   }
   return [rows];
-}
-
-/** About `limit` evenly spaced records, plus each record that follows a run of equal messages. */
-function sample(records: readonly KeptRecord[], limit: number): KeptRecord[] {
-  let run = 0;
-  return records.filter(({ event }, i) => {
-    const wasConstant = run >= MIN_USUAL;
-    run = event.message === records[i - 1]?.event.message ? run + 1 : 0;
-    return (wasConstant && run === 0) || isPicked(i, records.length / limit);
-  });
-}
-
-function toRow(record: KeptRecord): Row {
-  const values = new Map<string, Quantity | string>();
-  const all = keptValues(record, eventAttributes(record.event));
-  for (const { name, value } of all.sort(
-    (a, b) => Number(a.field !== undefined) - Number(b.field !== undefined),
-  )) {
-    const role = roleOfField(name);
-    const isNamedDuration = typeof value === 'object' && value.unit === '' && role.kind === 'duration';
-    values.set(name, isNamedDuration ? { value: value.value * role.factorMs, unit: 'ms' } : value);
-  }
-  return { record, values };
 }

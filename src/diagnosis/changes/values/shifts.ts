@@ -1,28 +1,30 @@
 /** The test for a change, applied to the values of a field: unusual values as a share of all values. */
-import { groupBy } from '../../../common/collections.ts';
+import { tally } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { findShareRises, HICCUP_MS, MIN_FACTOR } from '../../../common/statistics/change-test.ts';
 import { median, quantile } from '../../../common/statistics/quantile.ts';
+import { evenly } from '../../records/table/choose-rows.ts';
 
-export interface Point<Value> {
-  readonly value: Value;
-  readonly timeMs: number | undefined;
+/** Numbers, or hashes of words, in time order. */
+interface Points {
+  readonly values: readonly number[];
+  timeAt(i: number): number | undefined;
 }
 
-/** The points from `from` up to `to` differ from those before them. */
-interface Run<Value> {
+/** The values from `from` up to `to` differ from those before them. */
+interface Run {
   readonly from: number;
   readonly to: number;
-  /** The unusual points among them. Usual ones may lie in between. */
-  readonly unusual: readonly Point<Value>[];
+  /** The positions of the unusual values among them. Usual ones may lie in between. */
+  readonly unusual: readonly number[];
   /** The log-likelihood ratio. 0 for a constant that departs too briefly for the test. */
   readonly score: number;
 }
 
-export interface ValueShift<Value> extends Run<Value> {
-  readonly before: Value;
+export interface ValueShift extends Run {
+  readonly before: number;
   /** The median or the most frequent of the unusual values. */
-  readonly during: Value;
+  readonly during: number;
 }
 
 /** This many values show what is usual. */
@@ -36,41 +38,46 @@ const MIN_RUN = 3;
 /** The most shifts that a state has. A field with more is a variable. */
 const MAX_STATE_SHIFTS = 4;
 
+/** This many evenly spaced values show a level as well as all do. */
+export const LEVEL_VALUES = 1_000;
+
 /**
  * Where amounts are far above their usual range or, except for durations, far below it. The strongest shift is first.
  * @param tried the number of fields that are tested
  */
-export function numberShifts(
-  points: readonly Point<number>[],
-  kind: 'duration' | 'number',
-  tried: number,
-): ValueShift<number>[] {
-  const sizes = points.map(({ value }) => Math.abs(value));
+export function numberShifts(points: Points, kind: 'duration' | 'number', tried: number): ValueShift[] {
+  const { values } = points;
+  const sizes = values.some((value) => value < 0) ? values.map(Math.abs) : values;
   if (sizes.length <= MIN_USUAL || isCounter(sizes)) return [];
   // A fault may fill most of a log, and a warm-up its beginning.
-  const levels = [median(sizes.slice(0, 2 * MIN_USUAL)), median(sizes)];
+  const levels = [median(sizes.slice(0, 2 * MIN_USUAL)), median(evenly(sizes, LEVEL_VALUES))];
   const [low, high, margin] = [Math.min(...levels), Math.max(...levels), MIN_DIFFERENCE[kind]];
   const ceiling = Math.max(low * MIN_FACTOR, low + margin);
   const floor = Math.min(high / MIN_FACTOR, high - margin);
-  const tests = LIMITS.map((times) => (value: number) => Math.abs(value) >= ceiling * times);
-  if (kind === 'number') tests.push((value) => Math.abs(value) <= floor);
-  const found = tests.map((test) => intervalsOf(points, test, tried * tests.length));
-  if (kind === 'number') found.push(onlyDeparture(points, 1));
-  const shifts = found.flatMap((intervals) =>
-    intervals.flatMap((interval) => {
-      const earlier = points
-        .filter((_, i) => i < interval.from && !intervals.some(({ from, to }) => i >= from && i < to))
-        .map(({ value }) => value);
-      const during = median(interval.unusual.map(({ value }) => value));
-      const [usual, size] = [earlier.map(Math.abs), Math.abs(during)];
-      const isShift = isFarFrom(usual, size, margin) && !hasWandered(usual, size, sizes, interval.from);
-      return isShift ? { ...interval, before: median(earlier), during } : [];
-    }),
+  const ranges = LIMITS.map((times) => [ceiling * times, Infinity]);
+  if (kind === 'number') ranges.push([0, floor]);
+  const found = ranges.map(([least = 0, most = 0]) =>
+    intervalsOf(points, positionsWithin(sizes, least, most), tried * ranges.length),
   );
-  const strongest: ValueShift<number>[] = [];
+  if (kind === 'number') found.push(onlyDeparture(values, 1));
+  const shifts = found.flatMap((intervals) => {
+    const outside = valuesOutside(values, intervals);
+    return intervals.flatMap((interval) => {
+      const count =
+        interval.from - sumBy(intervals, ({ from, to }) => (from < interval.from ? to - from : 0));
+      const earlier = evenly(outside, LEVEL_VALUES, 0, count);
+      const during = median(evenly(interval.unusual, LEVEL_VALUES).map((i) => values[i] ?? 0));
+      const latest = outside.slice(Math.max(0, count - LEVEL_VALUES), Math.max(0, count)).map(Math.abs);
+      const isShift =
+        isFarFrom(earlier.map(Math.abs), Math.abs(during), margin) &&
+        !hasWandered(latest, Math.abs(during), sizes, interval.from);
+      return isShift ? { ...interval, before: median(earlier), during } : [];
+    });
+  });
+  const strongest: ValueShift[] = [];
   for (const shift of shifts.sort((a, b) => b.score - a.score))
     if (!strongest.some(({ from, to }) => from < shift.to && shift.from < to)) strongest.push(shift);
-  const isRecovery = ({ from, before, during }: ValueShift<number>): boolean =>
+  const isRecovery = ({ from, before, during }: ValueShift): boolean =>
     strongest.some(
       (other) =>
         other.to <= from && Math.abs(during - other.before) * MIN_FACTOR < Math.abs(before - other.before),
@@ -78,46 +85,63 @@ export function numberShifts(
   return strongest.filter((shift) => !isRecovery(shift));
 }
 
+/** The values before the last of some runs that are in none of them. */
+function valuesOutside(values: readonly number[], runs: readonly Run[]): number[] {
+  const outside: number[] = [];
+  let at = 0;
+  for (const { from, to } of runs.toSorted((a, b) => a.from - b.from)) {
+    for (; at < from; at++) outside.push(values[at] ?? 0);
+    at = Math.max(at, to);
+  }
+  return outside;
+}
+
+function positionsWithin(values: readonly number[], least: number, most: number): number[] {
+  const positions: number[] = [];
+  for (let i = 0; i < values.length; i++)
+    if ((values[i] ?? 0) >= least && (values[i] ?? 0) <= most) positions.push(i);
+  return positions;
+}
+
 /** Where a field that nearly always had one value has another. */
-export function stateShifts<State>(points: readonly Point<State>[], tried: number): ValueShift<State>[] {
-  const before = majority(points.slice(0, MIN_USUAL), 0.8);
+export function stateShifts(points: Points, tried: number): ValueShift[] {
+  const { values } = points;
+  const before = majority(values.slice(0, MIN_USUAL), 0.8);
   if (before === undefined) return [];
-  const tested = intervalsOf(points, (value) => value !== before, tried);
+  const others: number[] = [];
+  for (let i = 0; i < values.length; i++) if (values[i] !== before) others.push(i);
+  const tested = intervalsOf(points, others, tried);
   if (tested.length > MAX_STATE_SHIFTS) return [];
-  return (tested.length > 0 ? tested : onlyDeparture(points, MIN_RUN)).flatMap((interval) => {
-    const during = majority(interval.unusual, 0.5);
-    const isEstablished = interval.from >= Math.max(MIN_USUAL, points.length / 10);
+  return (tested.length > 0 ? tested : onlyDeparture(values, MIN_RUN)).flatMap((interval) => {
+    const during = majority(
+      interval.unusual.map((i) => values[i] ?? 0),
+      0.5,
+    );
+    const isEstablished = interval.from >= Math.max(MIN_USUAL, Math.min(values.length, LEVEL_VALUES) / 10);
     return during !== undefined && isEstablished ? { ...interval, before, during } : [];
   });
 }
 
-/** The value that more than this share of the points have. */
-function majority<Value>(points: readonly Point<Value>[], share: number): Value | undefined {
-  return [...groupBy(points, ({ value }) => value)].find(
-    ([, all]) => all.length > points.length * share,
-  )?.[0];
+/** The value that more than this share of some have. */
+function majority(values: readonly number[], share: number): number | undefined {
+  return [...tally(values)].find(([, count]) => count > values.length * share)?.[0];
 }
 
-function intervalsOf<Value>(
-  points: readonly Point<Value>[],
-  isUnusual: (value: Value) => boolean,
-  tried: number,
-): Run<Value>[] {
-  const events = [...points.keys()].filter((i) => points[i] !== undefined && isUnusual(points[i].value));
-  return findShareRises(events, points.length, tried).flatMap(({ events: run, score }) => {
-    const unusual = run.flatMap((i) => points[i] ?? []);
-    const lastedMs = (unusual.at(-1)?.timeMs ?? Infinity) - (unusual[0]?.timeMs ?? 0);
-    if (lastedMs < HICCUP_MS || run.length < MIN_RUN) return [];
-    return { from: run[0] ?? 0, to: (run.at(-1) ?? 0) + 1, unusual, score };
+function intervalsOf({ values, timeAt }: Points, events: readonly number[], tried: number): Run[] {
+  if (events.length < MIN_RUN) return [];
+  return findShareRises(events, values.length, tried).flatMap(({ events: unusual, score }) => {
+    const [from = 0, last = 0] = [unusual[0], unusual.at(-1)];
+    const lastedMs = (timeAt(last) ?? Infinity) - (timeAt(from) ?? 0);
+    return lastedMs < HICCUP_MS || unusual.length < MIN_RUN ? [] : { from, to: last + 1, unusual, score };
   });
 }
 
 /** The one run in which a constant has other values. A constant has no spread, so this needs no test. */
-function onlyDeparture<Value>(points: readonly Point<Value>[], minLength: number): Run<Value>[] {
-  const differs = ({ value }: Point<Value>): boolean => value !== points[0]?.value;
-  const [from, to] = [points.findIndex(differs), points.findLastIndex(differs) + 1];
-  const unusual = points.slice(from, to);
-  return unusual.length >= minLength && unusual.every(differs) ? [{ from, to, unusual, score: 0 }] : [];
+function onlyDeparture(values: readonly number[], minLength: number): Run[] {
+  const differs = (value: number): boolean => value !== values[0];
+  const [from, to] = [values.findIndex(differs), values.findLastIndex(differs) + 1];
+  if (from < 0 || to - from < minLength || !values.slice(from, to).every(differs)) return [];
+  return [{ from, to, unusual: Array.from({ length: to - from }, (_, i) => from + i), score: 0 }];
 }
 
 function isFarFrom(usual: readonly number[], value: number, margin: number): boolean {
@@ -145,12 +169,11 @@ function hasWandered(usual: readonly number[], value: number, all: readonly numb
   const usualStep = sumBy(stepsOf(usual), Math.abs) / usual.length;
   const spread = sumBy(usual, (one) => Math.abs(one - middle)) / usual.length;
   if (usual.length >= WALK_VALUES && usualStep >= INDEPENDENT_STEP * spread) return false;
-  const steps = stepsOf(all).map(Math.abs);
-  // Sampling thins out later values, which lengthens their steps.
-  const recent = steps.slice(Math.max(0, at - WALK_VALUES)).slice(0, WALK_VALUES);
-  const step = Math.max(usualStep, median(recent));
-  const hasLeap =
-    Math.max(...steps.slice(at - 1, at + MIN_USUAL)) > Math.max(distance / 2, LEAP_STEPS * step);
+  const stepsIn = (from: number, to: number): number[] => stepsOf(all.slice(from, to + 1)).map(Math.abs);
+  // A walk may speed up, and a thinned table lengthens later steps.
+  const start = Math.max(0, at - WALK_VALUES);
+  const step = Math.max(usualStep, median(stepsIn(start, start + WALK_VALUES)));
+  const hasLeap = Math.max(...stepsIn(at - 1, at + MIN_USUAL)) > Math.max(distance / 2, LEAP_STEPS * step);
   return !hasLeap && distance <= WALK_REACH * step * Math.sqrt(all.length);
 }
 
@@ -163,11 +186,21 @@ const MIN_TREND = 0.7;
 
 /** Whether values move in one direction from the start, apart from resets, like a total, an age or a countdown. */
 function isCounter(values: readonly number[]): boolean {
-  const steps = stepsOf(values);
-  const moves = steps.filter((step) => step !== 0);
-  const isEarly = steps.findIndex((step) => step !== 0) < Math.max(MIN_USUAL, steps.length / 10);
-  const trend = sumBy(moves, Math.sign) / moves.length;
-  const range = Math.max(...values) - Math.min(...values);
-  const isGradual = moves.every((step) => step * Math.sign(trend) < range / 2);
-  return isEarly && isGradual && moves.length >= MIN_USUAL && Math.abs(trend) >= MIN_TREND;
+  let [moves, balance, firstMove, rise, fall] = [0, 0, Infinity, -Infinity, -Infinity];
+  let [least, most] = [values[0] ?? 0, values[0] ?? 0];
+  for (let i = 1; i < values.length; i++) {
+    const value = values[i] ?? 0;
+    const step = value - (values[i - 1] ?? 0);
+    if (step === 0) continue;
+    moves++;
+    balance += Math.sign(step);
+    firstMove = Math.min(firstMove, i - 1);
+    rise = Math.max(rise, step);
+    fall = Math.max(fall, -step);
+    least = Math.min(least, value);
+    most = Math.max(most, value);
+  }
+  const isEarly = firstMove < Math.max(MIN_USUAL, (values.length - 1) / 10);
+  const isGradual = (balance > 0 ? rise : fall) < (most - least) / 2;
+  return isEarly && isGradual && moves >= MIN_USUAL && Math.abs(balance / moves) >= MIN_TREND;
 }

@@ -15,8 +15,9 @@ import {
   wordsOfName,
 } from '../../../logs/fields/names.ts';
 import { MIN_OUTAGE_MS, TIMEOUT_MS } from '../../read/time-scales.ts';
-import { type Cell, type Column, labelOf, type Table } from './columns.ts';
-import { stepsOf } from './shifts.ts';
+import { evenly } from '../../records/table/choose-rows.ts';
+import { type Column, labelOf, type Table } from './columns.ts';
+import { LEVEL_VALUES, stepsOf } from './shifts.ts';
 import { factOf, type GrowthFact, type HotKeyFact, type NoProgressFact } from './value-facts.ts';
 
 /** A trend has at least this many steps. */
@@ -32,17 +33,17 @@ const GROWTH = { factor: 2, upward: 0.8, leap: 0.6, begun: 0.05, fallen: 0.3 };
 export interface Growth {
   readonly fact: GrowthFact;
   readonly column: Column;
-  readonly cells: readonly [Cell, ...Cell[]];
+  readonly positions: readonly number[];
 }
 
 /** The periods in which a gauge grows without falling back: up to its peak, and likewise before and after that. */
 export function growthsIn(table: Table, column: Column): Growth[] {
-  const { field, unit, numbers } = column;
+  const { field, unit, values, isNumeric, timeAt } = column;
   const isGauge = unit === 'B' || unit === '%' || (unit === '' && isGaugeName(field));
-  if (!isGauge || roleOfField(field).kind !== 'plain' || numbers[0]?.timeMs === undefined) return [];
-  const size = Math.ceil(numbers.length / MAX_LEVELS);
-  const levels = Array.from({ length: Math.floor(numbers.length / size) }, (_, i) =>
-    median(numbers.slice(i * size, (i + 1) * size).map(({ value }) => value)),
+  if (!isGauge || roleOfField(field).kind !== 'plain' || !isNumeric || timeAt(0) === undefined) return [];
+  const size = Math.ceil(values.length / MAX_LEVELS);
+  const levels = Array.from({ length: Math.floor(values.length / size) }, (_, i) =>
+    median(evenly(values, LEVEL_VALUES, i * size, (i + 1) * size)),
   );
   const search = (first: number, end: number): Growth[] => {
     const part = levels.slice(first, end);
@@ -53,15 +54,16 @@ export function growthsIn(table: Table, column: Column): Growth[] {
     const steps = stepsOf(part.slice(bottom, top + 1));
     const monotone = sumBy(steps, (step) => Math.max(0, step)) / sumBy(steps, Math.abs);
     const begun = part.findLastIndex((level, i) => i < top && level <= from + (to - from) * GROWTH.begun);
-    const [cell, ...cells] = numbers.slice((first + begun) * size, (first + top + 1) * size);
+
     const later = search(first + top + 1, end);
     const isSteady =
       steps.length >= MIN_STEPS &&
       monotone >= GROWTH.upward &&
       Math.max(...steps) <= (to - from) * GROWTH.leap;
-    if (cell === undefined || !isSteady || from < 0 || to < Math.max(from * GROWTH.factor, from + MIN_STEPS))
+    if (first + begun < 0 || !isSteady || from < 0 || to < Math.max(from * GROWTH.factor, from + MIN_STEPS))
       return later;
-    const base = factOf(table, column, [cell, ...cells]);
+    const positions = range((first + begun) * size, (first + top + 1) * size);
+    const base = factOf(table, column, positions);
     if (lengthOf(base) < TIMEOUT_MS) return later;
     const fellBack = part.slice(top).some((level) => level < from + (to - from) * GROWTH.fallen);
     const perMinute = ((to - from) * 60_000) / lengthOf(base);
@@ -75,9 +77,13 @@ export function growthsIn(table: Table, column: Column): Growth[] {
       monotone,
       fellBack,
     };
-    return [...search(first, first + bottom + 1), { fact, column, cells: [cell, ...cells] }, ...later];
+    return [...search(first, first + bottom + 1), { fact, column, positions }, ...later];
   };
   return search(0, levels.length);
+}
+
+function range(from: number, to: number): number[] {
+  return Array.from({ length: to - from }, (_, i) => from + i);
 }
 
 /** A counter at zero has stalled only once the other has grown this much, since a new process has completed nothing. */
@@ -86,39 +92,33 @@ const MIN_FIRST_ATTEMPTS = 20;
 /** The largest stall in which one counter keeps growing while a counter of completed work keeps its value. */
 export function stallIn(table: Table, columns: readonly Column[]): NoProgressFact[] {
   const counters = columns.filter(
-    ({ field, unit, numbers }) => unit === '' && numbers[0]?.timeMs !== undefined && labelOf(field) !== '',
+    ({ field, unit, isNumeric, timeAt }) =>
+      unit === '' && isNumeric && timeAt(0) !== undefined && labelOf(field) !== '',
   );
   const growing = counters.filter(({ field }) => !isProgressName(field) && !isIdName(field));
   const stalls = counters
     .filter(({ field }) => isProgressName(wordsOfName(field).at(-1) ?? ''))
     .flatMap((stuck) =>
       growing
-        .filter(({ numbers }) => numbers.length === stuck.numbers.length)
+        .filter(({ values }) => values.length === stuck.values.length)
         .flatMap((column): NoProgressFact | [] => {
-          const runs: Cell<number>[][] = [];
-          for (const [i, cell] of column.numbers.entries()) {
+          const { values } = column;
+          let [from, to, start] = [0, 0, 0];
+          for (let i = 0; i < values.length; i++) {
             const goesOn =
-              cell.value > (column.numbers[i - 1]?.value ?? Infinity) &&
-              stuck.numbers[i]?.value === stuck.numbers[i - 1]?.value;
-            if (goesOn) runs.at(-1)?.push(cell);
-            else runs.push([cell]);
+              (values[i] ?? 0) > (values[i - 1] ?? Infinity) && stuck.values[i] === stuck.values[i - 1];
+            if (!goesOn) start = i;
+            if (i + 1 - start > to - from) [from, to] = [start, i + 1];
           }
-          const run = maxBy(runs, ({ length }) => length) ?? [];
-          const grownBy = (run.at(-1)?.value ?? 0) - (run[0]?.value ?? 0);
-          const hasBegun = stuck.numbers.some(({ record, value }) => record === run[0]?.record && value > 0);
-          // A number that also falls is an amount for each step, not a total.
-          const isTotal =
-            stepsOf(stuck.numbers.map(({ value }) => value)).filter((step) => step < 0).length <= 1;
+          const grownBy = (values[to - 1] ?? 0) - (values[from] ?? 0);
+          const hasBegun = (stuck.values[from] ?? 0) > 0;
           // A counter that was reset has to catch up first.
-          const wasReset = (runs[runs.indexOf(run) - 1]?.at(-1)?.value ?? 0) > (run[0]?.value ?? 0);
-          if (
-            run.length < MIN_STEPS ||
-            !isTotal ||
-            wasReset ||
-            grownBy < (hasBegun ? MIN_STEPS : MIN_FIRST_ATTEMPTS)
-          )
+          const wasReset = (values[from - 1] ?? 0) > (values[from] ?? 0);
+          if (to - from < MIN_STEPS || wasReset || grownBy < (hasBegun ? MIN_STEPS : MIN_FIRST_ATTEMPTS))
             return [];
-          const base = factOf(table, column, run);
+          // A number that also falls is an amount for each step, not a total.
+          if (stepsOf(stuck.values).filter((step) => step < 0).length > 1) return [];
+          const base = factOf(table, column, range(from, to));
           return lengthOf(base) < MIN_OUTAGE_MS
             ? []
             : { ...base, kind: 'no-progress', stuck: labelOf(stuck.field), grownBy };
@@ -135,13 +135,13 @@ const HOT = { records: 20, share: 0.5, factor: 2, maxTime: 0.75 };
 
 /** The periods in which the most frequent value of a key takes most of the records, although it usually does not. */
 export function hotKeysIn(table: Table, column: Column, tried: number): HotKeyFact[] {
-  const { field, cells, numbers } = column;
+  const { field, values: cells, isNumeric, timeAt } = column;
   // A number is a key if its field is named as a partition. Other names, such as `queue`, then give an amount.
-  const isKey = numbers.length > 0 ? isTopologyName(wordsOfName(field).at(-1) ?? '') : isShardKeyName(field);
-  if (!isKey || cells[0]?.timeMs === undefined) return [];
-  const [value] = maxBy(tally(cells.map((cell) => cell.value)), ([, count]) => count) ?? [];
-  const places = cells.flatMap((cell, i) => (cell.value === value ? i : []));
-  const watchedMs = (cells.at(-1)?.timeMs ?? 0) - cells[0].timeMs;
+  const isKey = isNumeric ? isTopologyName(wordsOfName(field).at(-1) ?? '') : isShardKeyName(field);
+  if (!isKey || timeAt(0) === undefined) return [];
+  const [value] = maxBy(tally(cells), ([, count]) => count) ?? [];
+  const places = [...cells.keys()].filter((i) => cells[i] === value);
+  const watchedMs = (timeAt(cells.length - 1) ?? 0) - (timeAt(0) ?? 0);
   // The axis counts the records of other keys, so that the odds are tested: a share of a half cannot triple.
   const ranks = places.map((place, i) => place - i);
   const counts = coarsen(
@@ -152,11 +152,7 @@ export function hotKeysIn(table: Table, column: Column, tried: number): HotKeyFa
   return findShifts(series, 'rise', tried).flatMap(({ from, to }): HotKeyFact | [] => {
     const events = places.filter((place, i) => place - i >= from && place - i < to);
     const among = (events.at(-1) ?? 0) - (events[0] ?? 0) + 1;
-    const base = factOf(
-      table,
-      column,
-      events.flatMap((i) => cells[i] ?? []),
-    );
+    const base = factOf(table, column, events);
     const elsewhere = places.length - events.length;
     // A key is not hot just because the others dropped.
     const isBusier =
@@ -168,7 +164,7 @@ export function hotKeysIn(table: Table, column: Column, tried: number): HotKeyFa
     return {
       ...base,
       kind: 'hot-key',
-      value: String(value),
+      value: column.textAt(places[0] ?? 0),
       share,
       usualShare: elsewhere / (cells.length - among),
       count,

@@ -1,14 +1,15 @@
-import { groupBy, maxBy } from '../../../common/collections.ts';
+import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
 import { lengthOf, overlap } from '../../../common/interval.ts';
 import type { Quantity } from '../../../common/quantity.ts';
 import { maskSecrets } from '../../../common/safety/mask-secrets.ts';
 import { REDACTED } from '../../../common/safety/secrets/redaction.ts';
 import { median } from '../../../common/statistics/quantile.ts';
 import { isBareDuration, roleOfField } from '../../../logs/fields/names.ts';
+import { evenly, evenPositions } from '../../records/table/choose-rows.ts';
 import type { Change } from '../change.ts';
 import { parseKeptSample, recordBody } from '../record-text.ts';
-import { bySubject, type Cell, type Column, columnsOf, isDuration, type Table } from './columns.ts';
-import { MIN_USUAL, numberShifts, type Point, stateShifts, type ValueShift } from './shifts.ts';
+import { bySubject, type Column, columnsOf, isDuration, type Table } from './columns.ts';
+import { LEVEL_VALUES, MIN_USUAL, numberShifts, stateShifts, type ValueShift } from './shifts.ts';
 import { type Growth, growthsIn, hotKeysIn, stallIn } from './trends.ts';
 import { factOf, type ValueFact } from './value-facts.ts';
 
@@ -43,12 +44,15 @@ export function valuesIn(tables: readonly Table[]): Values {
   const tried = tables.length * FIELDS_PER_TEMPLATE;
   const found = tables.map((table) => {
     const { startupEndMs = -Infinity } = table.node;
-    const rows = table.rows.filter(({ record }) => (record.event.timeMs ?? Infinity) >= startupEndMs);
-    const subjects = (rows.length > MIN_USUAL ? bySubject(rows) : []).map(columnsOf);
+    const { records } = table;
+    const rows = table.rows.filter((row) => (records.timeOf(row) ?? Infinity) >= startupEndMs);
+    const subjects = (rows.length > MIN_USUAL ? bySubject(records, rows) : []).map((own) =>
+      columnsOf(records, own),
+    );
     const shifts = subjects.flat().flatMap((column) => shiftsIn(column, tried));
     const growths = subjects.flat().flatMap((column) => growthsIn(table, column));
     const [only, other] = subjects;
-    const keys = other === undefined ? (only ?? []) : columnsOf(rows);
+    const keys = other === undefined ? (only ?? []) : columnsOf(records, rows);
     return {
       node: table.node,
       candidates: [
@@ -134,108 +138,112 @@ function maskSecretValue(change: Candidate): Candidate {
   return { ...change, weight: 0, value: { field: value.field, before: REDACTED, during: REDACTED, after } };
 }
 
-/** Where a column differs from its earlier values. */
-interface ColumnShift extends ValueShift<number | string> {
+/** Where a column differs from its earlier values. A state is given as text. */
+interface ColumnShift extends Omit<ValueShift, 'before' | 'during'> {
   readonly column: Column;
-  /** The cells of the interval that are nearer to the unusual value than to the usual one. */
-  readonly typical: readonly [Cell, ...Cell[]];
+  /** The positions in the interval whose values are nearer to the unusual value than to the usual one. */
+  readonly typical: readonly [number, ...number[]];
+  readonly before: number | string;
+  readonly during: number | string;
   readonly after: number | string | undefined;
 }
 
 function shiftsIn(column: Column, tried: number): ColumnShift[] {
-  const { field, unit, cells, numbers } = column;
+  const { field, unit, values, isNumeric, textAt } = column;
   if (IDENTIFIER.test(field) || CALENDAR_NAME.test(field)) return [];
-  if (cells.every(({ value }) => value === cells[0]?.value)) return [];
-  const isAmount = unit !== '' || roleOfField(field).kind === 'plain';
-  const amounts = isAmount ? numberShifts(numbers, unit === 'ms' ? 'duration' : 'number', tried) : [];
-  const shifts = amounts.length > 0 || unit !== '' ? amounts : statesIn(cells, tried);
-  return shifts.flatMap((shift): ColumnShift | [] => {
+  if (values.every((value) => value === values[0])) return [];
+  const isAmount = isNumeric && (unit !== '' || roleOfField(field).kind === 'plain');
+  const amounts = isAmount ? numberShifts(column, unit === 'ms' ? 'duration' : 'number', tried) : [];
+  const areStates = amounts.length === 0 && unit === '';
+  return (areStates ? stateShifts(column, tried) : amounts).flatMap((shift): ColumnShift | [] => {
     const { from, to, before, during } = shift;
-    const isTypical = ({ value }: Cell): boolean =>
-      typeof during === 'string'
-        ? String(value) === during
-        : Math.abs(Number(value) - during) < Math.abs(Number(value) - Number(before));
-    const [first, ...others] = cells.slice(from, to).filter(isTypical);
-    const after =
-      shifts === amounts && to < cells.length
-        ? median(numbers.slice(to).map(({ value }) => value))
-        : cells[to]?.value;
-    return first ? { ...shift, column, typical: [first, ...others], after } : [];
+    const isTypical = (value: number): boolean =>
+      areStates ? value === during : Math.abs(value - during) < Math.abs(value - before);
+    const [first, ...others] = values
+      .slice(from, to)
+      .flatMap((value, i) => (isTypical(value) ? from + i : []));
+    if (first === undefined) return [];
+    const common = { ...shift, column, typical: [first, ...others] as const };
+    const isOver = to < values.length;
+    if (!areStates)
+      return { ...common, after: isOver ? median(evenly(values, LEVEL_VALUES, to)) : undefined };
+    const states = { before: textAt(values.indexOf(before)), during: textAt(first) };
+    const isState = (text: string): boolean => text.length <= MAX_STATE_CHARS && !CALENDAR_VALUE.test(text);
+    return Object.values(states).every(isState)
+      ? { ...common, ...states, after: isOver ? textAt(to) : undefined }
+      : [];
   });
 }
 
 function shiftChange(
   table: Table,
-  { column, typical, unusual, before, during, after }: ColumnShift,
+  { column, typical, unusual, from, to, before, during, after }: ColumnShift,
 ): Candidate {
   return {
     ...describe(column.field, column.unit, before, during, after),
     ...placeIn(table, column, typical[0]),
-    startMs: unusual[0]?.timeMs,
-    endMs: unusual.at(-1)?.timeMs,
+    startMs: column.timeAt(from),
+    endMs: column.timeAt(to - 1),
     count: unusual.length,
   };
 }
 
 /** A growth from its lowest record to its highest. Its fact has smoothed values, which no line shows. */
-function growthChange(table: Table, { column, cells }: Growth): Candidate {
-  const low = maxBy(cells.slice(0, Math.ceil(cells.length / 2)), ({ value }) => -Number(value)) ?? cells[0];
-  const risen = cells.slice(cells.indexOf(low));
-  const high = maxBy(risen, ({ value }) => Number(value)) ?? low;
-  const described = describe(column.field, column.unit, low.value, high.value);
-  // A shift at the same time describes it better, with the value afterward.
-  const weight = 1 - 1 / described.weight;
-  const count = risen.indexOf(high) + 1;
+function growthChange(table: Table, { column, positions }: Growth): Candidate {
+  const valueAt = (i: number): number => column.values[i] ?? 0;
+  const low = maxBy(positions.slice(0, Math.ceil(positions.length / 2)), (i) => -valueAt(i)) ?? 0;
+  const high = maxBy(positions.slice(positions.indexOf(low)), valueAt) ?? low;
+  const described = describe(column.field, column.unit, valueAt(low), valueAt(high));
   return {
     ...described,
-    weight,
+    // A shift at the same time describes it better, with the value afterward.
+    weight: 1 - 1 / described.weight,
     ...placeIn(table, column, high),
-    startMs: low.timeMs,
-    endMs: high.timeMs,
-    count,
+    startMs: column.timeAt(low),
+    endMs: column.timeAt(high),
+    count: high - low + 1,
   };
 }
 
+/** The most values of a chart. */
+const MAX_POINTS = 1_000;
+
 function placeIn(
-  { node, templateId }: Table,
-  { numbers }: Column,
-  { record }: Cell,
+  { node, templateId, records }: Table,
+  { rows, values, isNumeric, timeAt }: Column,
+  at: number,
 ): Pick<Candidate, 'sample' | 'nodes' | 'templateId'> & Required<Pick<Change, 'points'>> {
+  const drawn = isNumeric
+    ? distinct(evenPositions(0, values.length, MAX_POINTS), [at]).sort((a, b) => a - b)
+    : [];
   return {
-    sample: parseKeptSample(record),
+    sample: parseKeptSample(records.record(rows[at] ?? 0)),
     nodes: [node.name],
     templateId,
-    points: numbers.flatMap(({ timeMs, value }) => (timeMs === undefined ? [] : [[timeMs, value]])),
+    points: drawn.flatMap((i) => {
+      const timeMs = timeAt(i);
+      return timeMs === undefined ? [] : [[timeMs, values[i] ?? 0]];
+    }),
   };
 }
 
 function shiftFact(
   table: Table,
-  { column, typical, unusual, from, before, during }: ColumnShift,
+  { column, typical, unusual, from, to, before, during }: ColumnShift,
 ): ValueFact[] {
-  if (typeof before === 'string' || typeof during === 'string' || typical[0].timeMs === undefined) return [];
-  const base = {
-    ...factOf(table, column, typical),
-    startMs: unusual[0]?.timeMs ?? 0,
-    endMs: unusual.at(-1)?.timeMs ?? 0,
-  };
+  const { values, timeAt } = column;
+  if (typeof before === 'string' || typeof during === 'string' || timeAt(typical[0]) === undefined) return [];
+  const base = { ...factOf(table, column, typical), startMs: timeAt(from) ?? 0, endMs: timeAt(to - 1) ?? 0 };
   if (column.unit !== 'ms') return [{ ...base, kind: 'value-shift', from: before, to: during }];
   if (!isDuration(column)) return [];
-  const nearest = (cells: readonly Cell[], value: number): Cell[] =>
-    [maxBy(cells, (cell) => -Math.abs(Number(cell.value) - value)) ?? []].flat();
+  const nearest = (positions: Iterable<number>, value: number): number[] =>
+    [maxBy(positions, (i) => -Math.abs((values[i] ?? 0) - value)) ?? []].flat();
   const { contrasts } = factOf(table, column, [
-    ...nearest(column.cells.slice(0, from), before),
+    ...nearest(evenPositions(0, from, LEVEL_VALUES), before),
     ...nearest(typical, during),
   ]);
   const count = Math.round(unusual.length * table.weight);
   return [{ ...base, kind: 'latency-shift', contrasts, usualMs: before, shiftedMs: during, count }];
-}
-
-function statesIn(points: readonly Point<number | string>[], tried: number): ValueShift<number | string>[] {
-  const isState = (text: string): boolean => text.length <= MAX_STATE_CHARS && !CALENDAR_VALUE.test(text);
-  return stateShifts(points, tried)
-    .map(({ before, during, ...shift }) => ({ ...shift, before: String(before), during: String(during) }))
-    .filter(({ before, during }) => isState(before) && isState(during));
 }
 
 /** Formats a number with its unit. Non-integers get four significant digits. */

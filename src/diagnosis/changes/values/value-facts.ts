@@ -2,7 +2,7 @@
 
 import { excerptOf, firstAndLast } from '../../read/excerpt.ts';
 import type { FactBase } from '../../read/fact.ts';
-import { type Cell, type Column, labelOf, type Table } from './columns.ts';
+import { type Column, labelOf, type Table } from './columns.ts';
 
 export type ValueFact = LatencyShiftFact | ValueShiftFact | GrowthFact | NoProgressFact | HotKeyFact;
 
@@ -65,23 +65,24 @@ export interface HotKeyFact extends ValueFactBase {
 
 const MAX_EXCERPTS = 6;
 
-/** The place and the lines of a fact that some cells show. The first and the last are its contrast. */
+/** The place and the lines of a fact that some values of a column show. The first and the last are its contrast. */
 export function factOf(
-  { node, templateId }: Table,
-  { field }: Column,
-  cells: readonly Cell[],
+  { node, templateId, records }: Table,
+  { field, rows, timeAt }: Column,
+  positions: readonly number[],
 ): Required<ValueFactBase> {
-  const quoted = Math.min(MAX_EXCERPTS, cells.length);
-  const excerpts = Array.from(
-    { length: quoted },
-    (_, i) => cells[Math.round((i * (cells.length - 1)) / Math.max(1, quoted - 1))],
-  ).flatMap((cell) => (cell ? excerptOf(cell.record.file, cell.record.event) : []));
+  const quoted = Math.min(MAX_EXCERPTS, positions.length);
+  const excerpts = Array.from({ length: quoted }, (_, i) => {
+    const at = positions[Math.round((i * (positions.length - 1)) / Math.max(1, quoted - 1))] ?? 0;
+    const { file, event } = records.record(rows[at] ?? 0);
+    return excerptOf(file, event);
+  });
   return {
     stream: node.name,
     templateId,
     field: labelOf(field),
-    startMs: cells[0]?.timeMs ?? 0,
-    endMs: cells.at(-1)?.timeMs ?? 0,
+    startMs: timeAt(positions[0] ?? -1) ?? 0,
+    endMs: timeAt(positions.at(-1) ?? -1) ?? 0,
     excerpts,
     contrasts: firstAndLast(excerpts, node.name),
   };

@@ -62,11 +62,13 @@ export function buildEvidence(
   };
   const streams = [...scan.streams.values()];
   const tailed = tailedLogs(scan);
-  const logs = groupByNode(scanned, identifyNodes(scanned, streams), streams);
-  const requests = surveyLines(scan.requests.logs(), (key) => ({
-    node: logs.directory.ofStream(key),
+  const directory = identifyNodes(scanned, streams);
+  // Grouping merges the rows of a node's streams.
+  const requests = surveyLines(scan, (key) => ({
+    node: directory.ofStream(key),
     service: scan.streams.get(key)?.resources[0]?.service,
   }));
+  const logs = groupByNode(scanned, directory, streams);
   const all = collectEvidence(logs, { tailed, requests }, MAX_OBSERVATIONS);
   const sites = sitesOf(streams);
   const observed = once(() => tally(all.input.observations.map(({ observer }) => observer)));

@@ -8,6 +8,7 @@ import type { OfNode } from '../../read/fact.ts';
 import { findClockSteps } from '../../summary/file-clock.ts';
 import type { StreamStats } from '../pass/stream-stats.ts';
 import type { RequestLine } from '../requests/request-line.ts';
+import { evenly } from '../table/choose-rows.ts';
 import type { RecordFact } from './evidence.ts';
 
 /** The clock steps and repeated errors of each node. */
@@ -64,10 +65,15 @@ export function hasOnlyErrors(nodes: readonly StreamStats[]): boolean {
   );
 }
 
+const GREP_PROBES = 20;
+
 function looksGrepped({ templates }: StreamStats): boolean {
   return [...templates.values()].every(
-    ({ level, kept }) =>
+    ({ level, table, rows }) =>
       isProblem(level) ||
-      kept.every(({ event }) => GREP_TERMS.test(event.message + JSON.stringify(event.fields ?? ''))),
+      evenly(rows, GREP_PROBES).every((row) => {
+        const { message, fields = '' } = table.record(row).event;
+        return GREP_TERMS.test(message + JSON.stringify(fields));
+      }),
   );
 }

@@ -178,7 +178,9 @@ const MAX_TEMPLATES = 60;
 /** The known server that wrote some logs, by its signatures. */
 function detectServer(streams: readonly StreamScan[]): string | undefined {
   const kinds = streams.flatMap(({ stats }) => [...stats.templates.values()]).slice(0, MAX_TEMPLATES);
-  return serverBySignature(kinds.flatMap(({ kept }) => kept[0]?.event.raw ?? []));
+  return serverBySignature(
+    kinds.flatMap(({ table, rows: [row] }) => (row === undefined ? [] : table.record(row).event.raw)),
+  );
 }
 
 /** The node that wrote a record of a file. */

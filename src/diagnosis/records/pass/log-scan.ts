@@ -5,7 +5,6 @@ import { ALL_TIME, type Period, spanOf } from '../../../common/interval.ts';
 import type { Bucket } from '../../../common/statistics/usual-rate.ts';
 import { type FileReport, isProblem, type LogEvent } from '../../../logs/event.ts';
 import { hasRest, LazyEvent, type RecordLabel, retain } from '../../../logs/lazy-event.ts';
-import type { RequestReader } from '../../../logs/requests/served-request.ts';
 import { ShapeTable, shapeOfRecord } from '../../../logs/templates/record-shape.ts';
 import type { TemplateMiner } from '../../../logs/templates/template-miner.ts';
 import type { OmittedRecords, OmittedSink } from '../../read/omitted-records.ts';
@@ -31,9 +30,8 @@ import {
   shouldSample,
   trackBursts,
 } from '../stores/excerpt-log.ts';
-import type { RecordBudget } from '../stores/record-budget.ts';
 import type { RecordSample } from '../stores/record-sample.ts';
-import type { RequestSample } from '../stores/request-sample.ts';
+import type { RecordTable, RowShape } from '../table/record-table.ts';
 import { endsProcess, matchExcerpt, structuralExcerpt } from './excerpts.ts';
 import type { ProgramRoles, RolesByStream } from './programs.ts';
 import type { ShapeInfo } from './record-template.ts';
@@ -70,7 +68,7 @@ interface Routine {
   readonly stats: TemplateStats;
 }
 
-type ScannedShape = ShapeInfo & { routines: Map<RecordLabel, Routine> | undefined };
+type ScannedShape = ShapeInfo & RowShape & { routines: Map<RecordLabel, Routine> | undefined };
 
 /** Whether a record has another PID than the one before it, in a log where that can mean a restart. */
 function mayBeNewProcess(stream: StreamScan, { pid }: LogEvent): boolean {
@@ -79,9 +77,9 @@ function mayBeNewProcess(stream: StreamScan, { pid }: LogEvent): boolean {
 }
 
 /**
- * One pass over log records. It collects the templates, signals, statistics and node names of each stream. Memory is
- * bounded for any log length, and scans that share their shapes merge in any order. An indexed record is parsed only if
- * it is the first of its shape or is sampled.
+ * One pass over log records. It fills the table, and collects the templates, signals, statistics and node names of each
+ * stream. Scans that share their shapes merge in any order. An indexed record is parsed only if it is the first of its
+ * layout or has a phrase.
  */
 export class LogScan implements OmittedSink {
   readonly miner: TemplateMiner;
@@ -94,8 +92,7 @@ export class LogScan implements OmittedSink {
   readonly lengths = new Map<string, Pick<FileReport, 'lines' | 'events' | 'endsMidLine'>>();
   readonly vocabulary: ScanVocabulary;
   /** Shared by all scans with the same shapes. */
-  readonly requests: RequestSample;
-  readonly budget: RecordBudget;
+  readonly table: RecordTable;
   readonly #catalog: ShapeCatalog;
   readonly #stride: number;
   #shapes = new ShapeTable<ScannedShape>();
@@ -122,8 +119,7 @@ export class LogScan implements OmittedSink {
     this.#catalog = catalog;
     this.vocabulary = catalog.vocabulary;
     this.miner = catalog.miner;
-    this.requests = catalog.requests;
-    this.budget = catalog.budget;
+    this.table = catalog.table;
 
     this.#stride = stride;
     this.#streams = new StreamTable(stride, catalog);
@@ -146,50 +142,17 @@ export class LogScan implements OmittedSink {
     return record ? this.#catalog.records.sample(record) : this.sampleFrom(series);
   }
 
-  /** The line kind of a record that is read again. */
+  /** The line kind of a record of the table. */
   kindOf(event: LogEvent): LineKind | undefined {
     return this.#catalog.kinds.of(event, this.#catalog.describe(this.#shapeOf(event), retain(event)));
-  }
-
-  /** Returns a function that gives the request reader of records that are read again. Each shape is parsed once. */
-  requestReaders(): (event: LogEvent) => RequestReader | undefined {
-    const readers = new Map<number, RequestReader | undefined>();
-    return (event) => {
-      const shape = this.#shapeOf(event);
-      if (!readers.has(shape)) readers.set(shape, this.#catalog.describe(shape, retain(event)).readRequest);
-      return readers.get(shape);
-    };
   }
 
   #shapeOf(event: LogEvent): number {
     return event instanceof LazyEvent ? event.shape : shapeOfRecord(event, this.vocabulary.kept);
   }
 
-  /** Returns a function that gives the template of records that are read again. Each shape is parsed once. */
-  templateFinder(): (event: LogEvent) => number {
-    const known = new ShapeTable<number>();
-    return (event) => {
-      const shape = this.#shapeOf(event);
-      let id = known.get(shape);
-      if (id === undefined) {
-        id = this.#catalog.describe(shape, retain(event)).template.id;
-        known.add(shape, id);
-      }
-      return id;
-    };
-  }
-
   recordOf(record: StoredRecord): LogEvent {
     return this.#catalog.records.parse(record);
-  }
-
-  /** The records of some streams that the summary has from a period, in order. */
-  recordsBetween(streams: readonly string[], fromMs: number, toMs: number, file: string): LogEvent[] {
-    return [...this.summary.series.values()]
-      .flatMap(({ stream, samples, last }) => (streams.includes(stream) ? [...samples.records, last] : []))
-      .filter((record) => record.file === file && record.atMs >= fromMs && record.atMs <= toMs)
-      .sort((a, b) => a.atMs - b.atMs || a.ordinal - b.ordinal)
-      .map((record) => this.#catalog.records.parse(record));
   }
 
   /** Adds the next record of a file. `source` is the file name without its rotation suffix. */
@@ -219,11 +182,11 @@ export class LogScan implements OmittedSink {
       names.read(nameSearch, stream.nameSearch, event, stream.hints);
     if (program !== undefined) stream.programs.add(program, event, signals);
     if (program !== undefined && stream.programs.isColocated(roles, program)) {
-      stream.colocatedStats ??= new StreamStats(stream.key, file, this.#stride, this.budget);
+      stream.colocatedStats ??= new StreamStats(stream.key, file, this.#stride, this.table);
       stream.colocatedStats.switchFile(file);
-      stream.colocatedStats.add(event, template.id);
+      stream.colocatedStats.add(event, template.id, info);
       this.#addSignals(stream, event, info);
-    } else this.#addServiceRecord(file, stream, event, info);
+    } else this.#addServiceRecord(stream, event, info);
     if (event instanceof LazyEvent && series && this.#isRoutine(stream, event, info)) {
       const stats = stream.stats.templates.get(template.id);
       info.routines ??= new Map();
@@ -251,13 +214,12 @@ export class LogScan implements OmittedSink {
       return false;
     const { stream, series, stats } = routine;
     if (stream.file !== file || mayBeNewProcess(stream, event)) return false;
-    const { template, readRequest } = info.known;
+    const { template } = info.known;
     addRequested(stream.requested, this.#bounds, event, this.#clockMs);
     info.sampling.records++;
     this.miner.count(template);
     countRecord(series, this.#catalog.records.store(file, event, ++stream.records, this.#clockMs));
-    stream.stats.addRoutine(event, stats);
-    if (readRequest !== undefined) this.requests.offer(stream, file, event, readRequest);
+    stream.stats.addRoutine(event, stats, info);
     rememberRecord(stream, event, info);
     this.#last = stream;
     return true;
@@ -350,12 +312,10 @@ export class LogScan implements OmittedSink {
   }
 
   /** Adds a record of the stream's own service, as opposed to a co-located process. */
-  #addServiceRecord(file: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
+  #addServiceRecord(stream: StreamScan, event: LogEvent, info: ScannedShape): void {
     const { known } = info;
-    stream.stats.add(event, known.template.id, this.#isSample);
     // A sample favors rare records, so its share of failed requests is too high.
-    if (known.readRequest !== undefined && !this.#isSample)
-      this.requests.offer(stream, file, event, known.readRequest);
+    stream.stats.add(event, known.template.id, this.#isSample ? { shape: info.shape } : info, this.#isSample);
     this.#watchForRestart(stream, event, info);
     if (hasRest(event) ? known.isCrashReport : endsProcess(event))
       stream.excerpts.add(this.#structuralExcerpt('crash-report', stream, event, info));
@@ -387,9 +347,8 @@ export class LogScan implements OmittedSink {
     }
   }
 
-  /** Fits the kept records into their budget and merges the line kinds. Call it once, after all records and merges. */
+  /** Merges the line kinds. Call it once, after all records and merges. */
   finish(): void {
-    this.budget.divide();
     const series = [...this.summary.series.values()].sort((a, b) => firstMsOf(a) - firstMsOf(b));
     const logged = series.map(({ kind }) => kind);
     mergeKinds(
@@ -398,14 +357,10 @@ export class LogScan implements OmittedSink {
     );
   }
 
-  /** Takes its records out of the shared counts and budgets, when another scan replaces it. */
+  /** Takes its records out of the shared counts and excerpts, when another scan replaces it. Its rows stay unused. */
   discard(): void {
     for (const [id, { records }] of this.#samplings) this.miner.count({ id }, -records);
-    for (const stream of this.streams.values()) {
-      stream.excerpts.replace([]);
-      this.requests.discard(stream);
-      for (const { templates } of statsOf(stream)) for (const stats of templates.values()) stats.release();
-    }
+    for (const stream of this.streams.values()) stream.excerpts.replace([]);
   }
 
   #infoFor(stream: StreamScan, event: LogEvent): ScannedShape {
@@ -422,7 +377,13 @@ export class LogScan implements OmittedSink {
       sampling = newSampling(this.#stride);
       this.#samplings.set(template.id, sampling);
     }
-    const info: ScannedShape = { known, sampling, routines: undefined };
+    const info: ScannedShape = {
+      known,
+      sampling,
+      shape,
+      readRequest: known.readRequest,
+      routines: undefined,
+    };
     if (this.#shapes.size >= MAX_SHAPES) this.#shapes = new ShapeTable();
     this.#shapes.add(shape, info);
     return info;

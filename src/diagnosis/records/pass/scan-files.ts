@@ -16,7 +16,8 @@ import { ParsedFiles } from '../../read/parsed-files.ts';
 import { readCounts } from '../../read/read-counts.ts';
 import type { FilePass } from '../../read/read-file.ts';
 import { groupRotated } from '../../read/rotation.ts';
-import { stridesFor } from '../stores/record-budget.ts';
+import { fairLevel } from '../table/choose-rows.ts';
+import { RecordTable } from '../table/record-table.ts';
 import { bridgeFileBorders } from './file-borders.ts';
 import { LogScan } from './log-scan.ts';
 import { dropRoutineRecurrences } from './routine-openings.ts';
@@ -75,7 +76,7 @@ export async function scanFiles(
   };
   const strides = stridesFor(logs.map((pieces) => sumBy(pieces, (file) => recordsIn(file, indexes, wider))));
   const strideOf = new Map(logs.map((pieces, i) => [pieces[0]?.name, strides[i]]));
-  const shapes = new ShapeCatalog(vocabulary);
+  const shapes = new ShapeCatalog(vocabulary, new RecordTable(context.maxRows));
   const scan = new LogScan(shapes);
   const readLog = (pieces: readonly LogFile[], pace: Pace): Promise<LogPass> => {
     const bytes = sizeOf(pieces);
@@ -106,6 +107,17 @@ export async function scanFiles(
     parsed,
     ...assemble(scan, logs.flat(), reads, { indexes, request, progress }),
   };
+}
+
+const SEARCHED_RECORDS = 50_000;
+
+/**
+ * The stride of each log: how many times it exceeds its fair share of `SEARCHED_RECORDS`, at least 1. The search for
+ * phrases and repeated errors is thinned by that factor.
+ */
+function stridesFor(recordsByLog: readonly number[]): number[] {
+  const level = fairLevel(recordsByLog, SEARCHED_RECORDS);
+  return recordsByLog.map((records) => Math.max(1, Math.round(records / level)));
 }
 
 /** About how many records of a file will be read. */

@@ -9,11 +9,9 @@ import { mix, ShapeTable } from '../../../logs/templates/record-shape.ts';
 import { type KeptTokens, keepTokens } from '../../../logs/templates/shape.ts';
 import { TemplateMiner } from '../../../logs/templates/template-miner.ts';
 import { LineKinds } from '../../summary/line-kinds.ts';
-import { CoordinationFollower } from '../statements/followed-records.ts';
 import { ExcerptBudget } from '../stores/excerpt-log.ts';
-import { RecordBudget } from '../stores/record-budget.ts';
 import { RecordStore } from '../stores/record-sample.ts';
-import { RequestSample } from '../stores/request-sample.ts';
+import { RecordTable } from '../table/record-table.ts';
 import { endsProcess, signalsExit } from './excerpts.ts';
 import { NameSearch, newShapeNames } from './name-search.ts';
 import { type KnownShape, templateInput } from './record-template.ts';
@@ -46,15 +44,14 @@ export class ShapeCatalog {
   readonly miner = new TemplateMiner();
   readonly kinds: LineKinds;
   readonly records = new RecordStore();
-  /** The allowances that all logs share. */
+  /** What all logs share. */
   readonly names = new NameSearch();
   readonly excerpts = new ExcerptBudget();
-  readonly requests = new RequestSample();
-  readonly #follower = new CoordinationFollower();
-  readonly budget = new RecordBudget((record) => this.#follower.follows(record));
+  readonly table: RecordTable;
   #shapes = new ShapeTable<KnownShape>();
 
-  constructor(vocabulary: ScanVocabulary) {
+  constructor(vocabulary: ScanVocabulary, table: RecordTable = new RecordTable()) {
+    this.table = table;
     this.vocabulary = vocabulary;
     this.kinds = new LineKinds(vocabulary.peers);
   }

@@ -10,7 +10,7 @@ import type { LineKind } from '../../summary/line-kinds.ts';
 import { type RequestedCounts, requestedCounts } from '../../summary/requested-counts.ts';
 import type { Series } from '../../summary/summary.ts';
 import { type ExcerptBudget, ExcerptLog, type SignalExcerpt } from '../stores/excerpt-log.ts';
-import type { RecordBudget } from '../stores/record-budget.ts';
+import type { RecordTable } from '../table/record-table.ts';
 import { newStreamNames, type StreamNames } from './name-search.ts';
 import { Programs } from './programs.ts';
 import type { ShapeInfo } from './record-template.ts';
@@ -226,10 +226,10 @@ export function rememberRecord(stream: StreamScan, event: LogEvent, { known, sam
 /** Past this limit, further nodes and aggregated logs of a file are attributed to the file itself. */
 export const MAX_STREAMS = 2_000;
 
-/** The budgets of all streams. */
+/** What all streams share. */
 interface Shared {
   readonly excerpts: ExcerptBudget;
-  readonly budget: RecordBudget;
+  readonly table: RecordTable;
 }
 
 /** The streams of a scan. Those of the current file are cached, so that most lookups build no key. */
@@ -282,7 +282,7 @@ export class StreamTable {
       file,
       source,
       node,
-      new StreamStats(key, file, this.#stride, this.#shared.budget),
+      new StreamStats(key, file, this.#stride, this.#shared.table),
     );
   }
 

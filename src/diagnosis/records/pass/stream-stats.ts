@@ -2,7 +2,7 @@ import type { Bucket } from '../../../common/statistics/usual-rate.ts';
 import type { Level, LogEvent } from '../../../logs/event.ts';
 import { Activity } from '../../summary/activity.ts';
 import { FileClock } from '../../summary/file-clock.ts';
-import { RecordBudget } from '../stores/record-budget.ts';
+import { RecordTable, type RowShape } from '../table/record-table.ts';
 import { RepeatedErrors } from './repeated-errors.ts';
 import { TemplateStats } from './template-stats.ts';
 
@@ -22,7 +22,7 @@ export interface OmittedTemplate extends Bucket {
   level: Level | undefined;
 }
 
-/** The timing, templates and repeated errors of one log stream, in bounded memory. */
+/** The timing, templates and repeated errors of one log stream. */
 export class StreamStats {
   /** The key of the stream, and later the name of its node. */
   stream: string;
@@ -41,16 +41,18 @@ export class StreamStats {
   #pid: number | undefined;
   #current: FileClock;
   readonly #stride: number;
-  readonly #budget: RecordBudget;
+  readonly #table: RecordTable;
+  /** The time of the latest record that had one. */
+  #clockMs: number | undefined;
 
   /**
    * @param stream a key that identifies the stream
    * @param file the file name for excerpts
    * @param stride see `stridesFor`
    */
-  constructor(stream: string, file: string, stride = 1, budget: RecordBudget = new RecordBudget()) {
+  constructor(stream: string, file: string, stride = 1, table: RecordTable = new RecordTable()) {
     this.stream = stream;
-    this.#budget = budget;
+    this.#table = table;
     this.#stride = stride;
     this.#current = new FileClock(file);
     this.clocks = [this.#current];
@@ -61,32 +63,36 @@ export class StreamStats {
     if (file === this.#current.file) return;
     this.#current = new FileClock(file);
     this.clocks.push(this.#current);
-    for (const template of this.templates.values()) template.file = file;
   }
 
   /**
    * Adds the next record of the current file.
    * @param isSample it was chosen from a period of a reduced log, so its values may be unusual for its template
    */
-  add(event: LogEvent, templateId: number, isSample = false): void {
+  add(event: LogEvent, templateId: number, shape: RowShape = { shape: templateId }, isSample = false): void {
     this.#count(event);
-    const template = this.#statsOf(templateId, event.level);
+    const template = this.#statsOf(templateId);
     const seen = template?.count ?? 0;
     const weight = seen < ALL_ERRORS ? 1 : Math.min(MAX_ERROR_STRIDE, this.#stride | 1);
     if (seen % weight === 0) this.errors.add(event, this.#current.file, weight);
     if (template === undefined) return;
-    if (isSample && template.isThinned) template.addUnkept(event);
-    else template.add(event);
+    if (isSample && template.isThinned) template.add(event, undefined);
+    else this.#addRow(event, template, shape);
   }
 
   /** Like `add`, for a record without an error whose template is known. */
-  addRoutine(event: LogEvent, template: TemplateStats): void {
+  addRoutine(event: LogEvent, template: TemplateStats, shape: RowShape): void {
     this.#count(event);
-    template.add(event);
+    this.#addRow(event, template, shape);
+  }
+
+  #addRow(event: LogEvent, template: TemplateStats, shape: RowShape): void {
+    template.add(event, this.#table.add(event, this.#current.file, this.#clockMs, shape, template.count));
   }
 
   #count(event: LogEvent): void {
     const { timeMs, pid } = event;
+    this.#clockMs = timeMs ?? this.#clockMs;
     this.activity.add(timeMs, event.level);
     this.#current.add(event);
     if (timeMs === undefined && this.finalLines.push(event.line) > FINAL_RECORDS) this.finalLines.shift();
@@ -100,7 +106,7 @@ export class StreamStats {
     let [warnings, errors] = [0, 0];
     for (const omitted of templates) {
       const { templateId, level, count } = omitted;
-      this.#statsOf(templateId, level)?.addOmitted(omitted, level);
+      this.#statsOf(templateId)?.addOmitted(omitted, level);
       if (level === 'warn') warnings += count;
       else if (level === 'error' || level === 'fatal') errors += count;
     }
@@ -115,10 +121,10 @@ export class StreamStats {
   }
 
   /** Finds or creates the statistics of a template. Undefined if it is new and there are too many. */
-  #statsOf(templateId: number, level: Level | undefined): TemplateStats | undefined {
+  #statsOf(templateId: number): TemplateStats | undefined {
     const known = this.templates.get(templateId);
     if (known !== undefined || this.templates.size >= MAX_TEMPLATES) return known;
-    const template = new TemplateStats(this.#current.file, this.#budget.open(templateId, level));
+    const template = new TemplateStats(this.#table);
     this.templates.set(templateId, template);
     return template;
   }

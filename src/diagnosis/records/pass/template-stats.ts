@@ -1,67 +1,29 @@
-import { distinct } from '../../../common/collections.ts';
-import { sumBy } from '../../../common/counting.ts';
 import type { Bucket } from '../../../common/statistics/usual-rate.ts';
 import type { Level, LogEvent } from '../../../logs/event.ts';
 import { isPlausibleTime } from '../../../logs/times/calendar.ts';
 import { exceptionLine } from '../../read/stack-traces.ts';
-import type { KeptRecord } from '../stores/kept-record.ts';
-import type { KeptRecords } from '../stores/record-budget.ts';
+import type { RecordTable } from '../table/record-table.ts';
 
-/** The statistics of one template in one stream: its count and its kept records. */
+/** One template in one stream: its count, and its rows in the table. */
 export class TemplateStats {
+  readonly table: RecordTable;
   count = 0;
   level: Level | undefined;
   /** The time of its earliest record. */
   firstMs = Number.POSITIVE_INFINITY;
   /** Whether a reduced log omits some of its records. */
   isThinned = false;
-  /** The file that is being read. */
-  file: string;
-  /** Its lists of kept records. The first is that of its own log, and merging adds others. */
-  readonly #lists: KeptRecords[];
-  #kept: readonly KeptRecord[] | undefined;
-  #omittedFromMs = Number.POSITIVE_INFINITY;
+  /** In the order in which they were read. */
+  rows: number[] = [];
+  /** The time of the first record that has no row. */
+  missingFromMs = Number.POSITIVE_INFINITY;
 
-  constructor(file: string, kept: KeptRecords) {
-    this.#lists = [kept];
-    this.file = file;
+  constructor(table: RecordTable) {
+    this.table = table;
   }
 
-  /** Its first records, as many as the budget allows. Read it only after the scan. */
-  get kept(): readonly KeptRecord[] {
-    // A node's streams may be merged more than once.
-    const lists = distinct(this.#lists);
-    // The budget shortens the lists when it makes room for episodes.
-    if (this.#kept?.length !== sumBy(lists, ({ length }) => length))
-      this.#kept = lists.flatMap(({ all }) => all);
-    return this.#kept;
-  }
-
-  /** Evenly spaced records from the whole log. Read it only after the scan. */
-  get sample(): readonly KeptRecord[] {
-    return distinct(this.#lists).flatMap(({ sample }) => sample);
-  }
-
-  /** The time of the first record that is not kept. */
-  get missingFromMs(): number {
-    return this.#lists.reduce(
-      (earliest, list) => Math.min(earliest, list.missingFromMs),
-      this.#omittedFromMs,
-    );
-  }
-
-  /** Returns its records to the budget. */
-  release(): void {
-    for (const list of this.#lists) list.truncate(0);
-  }
-
-  add(event: LogEvent): void {
-    this.addUnkept(event);
-    this.#lists[0]?.add(event, this.file);
-  }
-
-  /** Counts a record without keeping it. */
-  addUnkept(event: LogEvent): void {
+  /** Counts a record. `row` is undefined if it has none. */
+  add(event: LogEvent, row: number | undefined): void {
     this.count++;
     // Without a level, a stack trace on the first record marks the template as an error. On a later record it may
     // belong to an unrelated crash.
@@ -69,6 +31,8 @@ export class TemplateStats {
       event.level ?? (this.count === 1 && exceptionLine(event) !== undefined ? 'error' : undefined);
     const { timeMs } = event;
     if (timeMs !== undefined && timeMs < this.firstMs && isPlausibleTime(timeMs)) this.firstMs = timeMs;
+    if (row === undefined) this.missingFromMs = Math.min(this.missingFromMs, timeMs ?? 0);
+    else this.rows.push(row);
   }
 
   addOmitted(omitted: Bucket, level: Level | undefined): void {
@@ -76,8 +40,7 @@ export class TemplateStats {
     this.count += omitted.count;
     this.level ??= level;
     this.firstMs = Math.min(this.firstMs, omitted.startMs);
-
-    this.#omittedFromMs = Math.min(this.#omittedFromMs, omitted.startMs);
+    this.missingFromMs = Math.min(this.missingFromMs, omitted.startMs);
   }
 
   merge(other: TemplateStats): void {
@@ -85,7 +48,9 @@ export class TemplateStats {
     this.isThinned ||= other.isThinned;
     this.level ??= other.level;
     this.firstMs = Math.min(this.firstMs, other.firstMs);
-    for (const list of other.#lists) this.#lists.push(list);
-    this.#omittedFromMs = Math.min(this.#omittedFromMs, other.#omittedFromMs);
+    // A node's streams may be merged more than once.
+    const [first] = other.rows;
+    if (first !== undefined && !this.rows.includes(first)) this.rows = this.rows.concat(other.rows);
+    this.missingFromMs = Math.min(this.missingFromMs, other.missingFromMs);
   }
 }

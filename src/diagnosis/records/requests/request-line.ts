@@ -1,12 +1,22 @@
 import type { LogEvent } from '../../../logs/event.ts';
-import { parseAt } from '../../../logs/lazy-event.ts';
+import { retain } from '../../../logs/lazy-event.ts';
 import { FAILURE_TEXTS, type Failure, type ServedRequest } from '../../../logs/requests/served-request.ts';
 import type { Attribute } from '../../../requests/attributes.ts';
 import type { Operation, Request, Trace } from '../../../requests/request.ts';
-import type { SampledLine } from '../stores/request-sample.ts';
+import type { RecordTable } from '../table/record-table.ts';
 
 /** nginx's status for a request whose client disconnected. */
 const CLIENT_CLOSED = 499;
+
+interface Line {
+  readonly file: string;
+  readonly record: LogEvent;
+}
+
+/** The line of a row. An indexed one is not parsed, so that many can be held. */
+export function lineAt(table: RecordTable, row: number): Line {
+  return { file: table.fileOf(row), record: table.event(row) };
+}
 
 /** What is known about a line besides its request. */
 interface LineContext {
@@ -39,10 +49,10 @@ export class RequestLine implements Request, Trace {
   readonly callee: string | undefined;
   readonly upstream: string | undefined;
   readonly file: string;
-  readonly #record: SampledLine['record'];
+  readonly #record: Line['record'];
 
   constructor(
-    { file, record }: Pick<SampledLine, 'file' | 'record'>,
+    { file, record }: Line,
     served: ServedRequest,
     context: LineContext,
     { attributes, resource }: Pick<Request, 'attributes' | 'resource'> = { attributes: [], resource: [] },
@@ -97,7 +107,7 @@ export class RequestLine implements Request, Trace {
   }
 
   parse(): LogEvent {
-    return 'source' in this.#record ? parseAt(this.#record) : this.#record;
+    return retain(this.#record);
   }
 }
 

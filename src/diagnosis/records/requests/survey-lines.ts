@@ -2,17 +2,22 @@
 
 import { groupBy, memoize } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
-import { parseAt } from '../../../logs/lazy-event.ts';
+import { retain } from '../../../logs/lazy-event.ts';
 import { Routes } from '../../../logs/requests/routes.ts';
 import type { ServedRequest } from '../../../logs/requests/served-request.ts';
+import { isPlausibleTime } from '../../../logs/times/calendar.ts';
 import { OperationTable } from '../../../requests/operations.ts';
 import type { Operation } from '../../../requests/request.ts';
 import { type RequestSurvey, surveyRequests } from '../../../requests/survey.ts';
 import { baseName, serviceCalled } from '../../../system/names.ts';
 import type { Node } from '../../../system/node.ts';
-import type { SampledLine, SampledLog } from '../stores/request-sample.ts';
+import type { LogScan } from '../pass/log-scan.ts';
+import type { StreamScan } from '../pass/stream-scan.ts';
+import { fairLevel, isPicked } from '../table/choose-rows.ts';
+import type { RecordTable } from '../table/record-table.ts';
+import { rowsOf } from '../table/sources.ts';
 import { RecordAttributes } from './record-attributes.ts';
-import { RequestLine } from './request-line.ts';
+import { lineAt, RequestLine } from './request-line.ts';
 
 export interface LineSurvey {
   readonly survey: RequestSurvey;
@@ -32,7 +37,7 @@ export const NO_ROUTE = 'requests';
 type WriterOf = (stream: string) => { node: Node | undefined; service: string | undefined };
 
 interface Placed {
-  readonly line: SampledLine;
+  readonly row: number;
   readonly stream: string;
   readonly node: Node;
   /** The service of that node. */
@@ -41,11 +46,11 @@ interface Placed {
 }
 
 /**
- * Parses the sampled request lines and runs the request tests on them. The instances of a service are pooled. Calls to
+ * Parses the chosen request lines and runs the request tests on them. The instances of a service are pooled. Calls to
  * another service are tested apart from the requests that it logs itself.
  */
-export function surveyLines(logs: readonly SampledLog[], writerOf: WriterOf): LineSurvey {
-  const placed = placeLines(logs, writerOf);
+export function surveyLines({ table, streams }: LogScan, writerOf: WriterOf): LineSurvey {
+  const placed = placeLines(table, [...streams.values()], writerOf);
   const byWriter = groupBy(placed, ({ writer }) => writer);
   const operations = new OperationTable();
   const attributes = new RecordAttributes();
@@ -64,18 +69,25 @@ export function surveyLines(logs: readonly SampledLog[], writerOf: WriterOf): Li
     return operations.intern(name, routes.routeOf(served) ?? NO_ROUTE);
   };
   const lines: RequestLine[] = [];
-  for (const { line, stream, node, writer, weight } of placed) {
-    const { record, read } = line;
-    if ('source' in record) record.source.seek(record.start);
-    const event = 'source' in record ? parseAt(record) : record;
-    const served = read(event);
+  for (const { row, stream, node, writer, weight } of placed) {
+    const event = retain(table.event(row));
+    const served = table.formOf(row).readRequest?.(event);
     if (served === undefined) continue;
     const context = { operation: operationIn(writer, served), stream, node: node.name, weight };
-    lines.push(new RequestLine(line, served, context, attributes.read(event, node.name, served.upstream)));
+    lines.push(
+      new RequestLine(
+        lineAt(table, row),
+        served,
+        context,
+        attributes.read(event, node.name, served.upstream),
+      ),
+    );
   }
   const writerIn = memoize((node: Node) => {
     const own = placed.filter((one) => one.node === node);
-    return memoize((file: string) => (own.find(({ line }) => line.file === file) ?? own[0])?.writer ?? '');
+    return memoize(
+      (file: string) => (own.find(({ row }) => table.fileOf(row) === file) ?? own[0])?.writer ?? '',
+    );
   });
   return {
     survey: surveyRequests(lines),
@@ -86,26 +98,64 @@ export function surveyLines(logs: readonly SampledLog[], writerOf: WriterOf): Li
   };
 }
 
-/** The lines to read, in the order of their files. All instances of a service are sampled at one rate. */
-function placeLines(logs: readonly SampledLog[], writerOf: WriterOf): Placed[] {
-  const named = logs.flatMap((log) => {
-    const { node, service = node?.service } = writerOf(log.stream);
-    return node ? { ...log, node, writer: service ?? (baseName(node.name) || node.name) } : [];
+/** The most lines that go through the tests, each of which costs as much as scanning dozens of others. */
+const MAX_LINES = { any: 15_000, errors: 5_000 };
+
+/**
+ * The lines to test, in the order of their files. All instances of a service are sampled at one rate. The lines of each
+ * error status are also sampled apart, so that all of a rare error are tested.
+ */
+function placeLines(table: RecordTable, streams: readonly StreamScan[], writerOf: WriterOf): Placed[] {
+  const logs = streams.flatMap(({ key: stream, stats }) => {
+    const requestRows = rowsOf(stats).filter(
+      (row) => table.formOf(row).readRequest && isPlausibleTime(table.timeOf(row) ?? 0),
+    );
+    const { node, service = node?.service } = writerOf(stream);
+    if (node === undefined || requestRows.length === 0) return [];
+    const statusOf = (i: number): number | undefined => errorStatusOf(table, requestRows[i] ?? 0);
+    const byStatus = groupBy(requestRows.keys(), statusOf);
+    return {
+      stream,
+      node,
+      writer: service ?? (baseName(node.name) || node.name),
+      rows: requestRows,
+      byStatus,
+    };
   });
-  const placed = [...groupBy(named, ({ writer }) => writer).values()].flatMap((own) => {
-    const rate = Math.min(...own.map((log) => log.rate));
-    const kept = own.flatMap(({ lines, stream, node, writer }) =>
-      lines.flatMap((line) =>
-        line.lot < Math.max(rate, line.errors?.rate ?? 0) ? { line, stream, node, writer } : [],
-      ),
+  const level = fairLevel(
+    logs.map(({ rows }) => rows.length),
+    MAX_LINES.any,
+  );
+  const errorLevel = fairLevel(
+    logs.flatMap(({ byStatus }) =>
+      [...byStatus].flatMap(([status, own]) => (status === undefined ? [] : own.length)),
+    ),
+    MAX_LINES.errors,
+  );
+  const placed = [...groupBy(logs, ({ writer }) => writer).values()].flatMap((own) => {
+    const stride = Math.max(...own.map(({ rows }) => rows.length / level));
+    const strata = own.flatMap(({ byStatus, rows, ...log }) =>
+      [...byStatus].map(([status, all]) => {
+        const least = status === undefined ? stride : Math.min(stride, all.length / errorLevel);
+        const chosen = all.flatMap((i) => (isPicked(i, least) ? { ...log, row: rows[i] ?? 0 } : []));
+        return { key: status === undefined ? '' : `${status} ${log.stream}`, count: all.length, chosen };
+      }),
     );
     // The weights of each stratum add up to its exact count.
-    return [...groupBy(kept, ({ line }) => line.errors)].flatMap(([errors, some]) => {
-      const weight = (errors?.seen ?? sumBy(own, ({ good }) => good)) / some.length;
-      return some.map(({ line, stream, node, writer }): Placed => ({ line, stream, node, writer, weight }));
+    return [...groupBy(strata, ({ key }) => key).values()].flatMap((alike) => {
+      const chosen = alike.flatMap((one) => one.chosen);
+      const weight = sumBy(alike, ({ count }) => count) / chosen.length;
+      return chosen.map((one): Placed => ({ ...one, weight }));
     });
   });
-  return [...groupBy(placed, ({ line }) => line.file).values()].flatMap((own) =>
-    own.sort((a, b) => a.line.record.line - b.line.record.line),
+  return [...groupBy(placed, ({ row }) => table.fileOf(row)).values()].flatMap((own) =>
+    own.sort((a, b) => table.lineOf(a.row) - table.lineOf(b.row)),
   );
+}
+
+/** The status of a request that failed or was rejected, or 0 if it got no answer. */
+function errorStatusOf(table: RecordTable, row: number): number | undefined {
+  const { statusAt, isUnanswered } = table.formOf(row);
+  const status = statusAt < 0 ? 0 : table.valueAt(row, statusAt);
+  return isUnanswered || status >= 400 ? status : undefined;
 }

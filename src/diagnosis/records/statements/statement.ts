@@ -15,7 +15,7 @@ import {
   startOf,
   substanceStart,
 } from '../../../logs/fields/words.ts';
-import { type KeptRecord, type RecordData, wordsOf } from '../stores/kept-record.ts';
+import { type KeptRecord, type RecordData, wordsOf } from '../statements/kept-record.ts';
 import type { EventWord, Vocabulary } from './vocabulary.ts';
 
 /** A record read into words and named values, in the same form whether it is JSON, logfmt or prose. */
@@ -60,11 +60,6 @@ export function statementOf(record: KeptRecord, vocabulary: Vocabulary): Stateme
   const statement = statements.get(record) ?? read(record, vocabulary);
   statements.set(record, statement);
   return statement;
-}
-
-/** The statement of a record that is not kept, without caching. */
-export function readStatement(event: RecordData, vocabulary: Vocabulary): Statement {
-  return read({ event, file: '' }, vocabulary);
 }
 
 function read(kept: KeptRecord, vocabulary: Vocabulary): Statement {
@@ -289,4 +284,11 @@ function canonicalJson(value: unknown, depth: number): string {
     ([key, inner]) => (Array.isArray(value) ? '' : `${key}:`) + canonicalJson(inner, depth + 1),
   );
   return `{${parts.sort().join()}}`;
+}
+
+const NUMBER = /^\d+(?:\.\d+)?(?:%|[a-zµ]{1,3}|\/\d+)?$/i;
+
+/** Whether a value is a number, with or without a unit. */
+export function isNumeric(value: string): boolean {
+  return value.length <= 20 && NUMBER.test(value);
 }

@@ -1,10 +1,10 @@
 import { append, groupBy, maxBy } from '../../../common/collections.ts';
 import { median } from '../../../common/statistics/quantile.ts';
+import { isNumeric } from '../../records/statements/statement.ts';
 import type { Vocabulary } from '../../records/statements/vocabulary.ts';
 import {
   type Entry,
   isNumberedName,
-  isNumeric,
   isWriterPlace,
   namedActor,
   type Records,

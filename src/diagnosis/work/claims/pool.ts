@@ -1,4 +1,4 @@
-import type { KeptRecord } from '../../records/stores/kept-record.ts';
+import type { KeptRecord } from '../../records/statements/kept-record.ts';
 
 /** How firmly the wording of a claim excludes other workers. With `finish`, the workers log only results. */
 export type Verb = 'claim' | 'take' | 'start' | 'finish';

@@ -250,7 +250,7 @@ function twiceAlone(cohort: Cohort, countsOf: Routine['countsOf']): Deviation[] 
   const cases = stories.flatMap((story) => {
     const [first, step] = story.steps;
     const isSame = step?.entry.record.event.message === first?.entry.record.event.message;
-    return step && isSame && !isConnectionName(`${story.first.entry.idName} ${story.id}`)
+    return step && isSame && !isConnectionName(`${story.first.entry.idName} ${story.first.entry.id}`)
       ? { story, step }
       : [];
   });

@@ -1,52 +1,61 @@
 /** Finds the ids in the logs by how they are used, and follows them through all their records. */
 
-import { distinct, groupBy, maxBy, tally } from '../../../common/collections.ts';
+import { groupBy, maxBy, tally } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import type { Period } from '../../../common/interval.ts';
 import { once } from '../../../common/once.ts';
+
 import type { StreamStats } from '../../records/pass/stream-stats.ts';
-import type { IdReading } from '../../records/reread/beyond-budget.ts';
-import type { Vocabulary } from '../../records/statements/vocabulary.ts';
-import type { ChosenId } from '../../records/stores/id-table.ts';
-import { gaplessPeriod, sourcesOf } from '../../records/stores/sources.ts';
-import { Records } from '../entries.ts';
+import { completeUntilMs, type Source, sourcesOf } from '../../records/table/sources.ts';
+import { FOLLOWED, probeRows, RANK_STEP, spacedTimes } from '../entries.ts';
+import { type ChosenId, chooseIds } from './choose-ids.ts';
 import { type Deviation, deviationsOf, USUAL } from './deviations.ts';
 import { type HopFact, hopFactsOf } from './hop-facts.ts';
-import { IdCollector, idsIn } from './id-records.ts';
-import { type Cohort, cohortsOf, kindOf, MIN_IDS } from './stories.ts';
+import { type IdRecord, IdRows, type Mentions } from './id-records.ts';
+import { type Cohort, cohortsOf, countIds, kindOf, MIN_IDS } from './stories.ts';
 
 /** The ids of one form. */
 interface Form {
-  readonly name: string;
-  readonly sources: ReturnType<typeof sourcesOf>;
   readonly hasSteps: boolean;
-  ids: readonly ChosenId[];
+  readonly mentions: Mentions;
   /** Up to this time, no record of them is missing. Later ones are left out. */
-  untilMs: number;
+  readonly untilMs: number;
 }
 
-/** Finds the ids in the kept records and follows them. Only the templates that have ids are read again. */
+/** The chosen ids have about this many records in all. */
+const MAX_CHOSEN_RECORDS = 150_000;
+/** This many of the earliest mentions show whether the ids of a form have steps. If not, a long form is left out. */
+const FIRST_MENTIONS = 10_000;
+
 export class FollowedIds {
-  readonly #vocabulary: Vocabulary;
   readonly #templateText: (id: number) => string;
-  readonly #sources: ReturnType<typeof sourcesOf>;
+  readonly #sources: readonly Source[];
   readonly #periods: ReadonlyMap<string, Period>;
+  readonly #rows = new IdRows();
   readonly #forms = once(() => this.#findForms());
-  readonly #cohorts = once((): Cohort[] =>
-    this.#forms().flatMap(({ ids, untilMs }) => cohortsOf(ids, untilMs, this.#templateText)),
-  );
+  readonly #cohorts = once((): Cohort[] => {
+    const rate = MAX_CHOSEN_RECORDS / sumBy(this.#forms(), ({ mentions }) => mentions.rows.length);
+    return this.#forms().flatMap(({ mentions, untilMs }) =>
+      cohortsOf(chooseIds(mentions, this.#rows, rate), untilMs, this.#templateText),
+    );
+  });
   readonly #periodOf = (stream: string): Period => this.#periods.get(stream) ?? { startMs: 0, endMs: 0 };
   readonly #deviations = once(() =>
     this.#cohorts().flatMap((cohort) => deviationsOf(cohort, this.#periodOf)),
   );
+  readonly #unusual = once(() =>
+    this.#cohorts()
+      .flatMap(({ stories }) => {
+        const most = countIds(stories) * (1 - USUAL);
+        const classes = groupBy(stories, ({ steps }) => sumBy(steps, ({ entry }) => entry.kind.hash));
+        return [...classes.values()].filter((own) => countIds(own) <= most);
+      })
+      .sort((a, b) => b.length - a.length)
+      .flatMap(([story]) => story?.first.entry ?? []),
+  );
   readonly #hopFacts = once(() => hopFactsOf(this.#cohorts(), this.#periodOf));
 
-  constructor(
-    streamStats: readonly StreamStats[],
-    vocabulary: Vocabulary,
-    templateText: (id: number) => string,
-  ) {
-    this.#vocabulary = vocabulary;
+  constructor(streamStats: readonly StreamStats[], templateText: (id: number) => string) {
     this.#templateText = templateText;
     this.#sources = sourcesOf(streamStats);
     this.#periods = new Map(
@@ -66,67 +75,57 @@ export class FollowedIds {
     return this.#hopFacts();
   }
 
+  /** For each rare set of steps, the first record of the first id that has it. The most frequent set comes first. */
+  get unusual(): readonly IdRecord[] {
+    return this.#unusual();
+  }
+
   /** The time up to which all ids that have several steps were followed. */
   get untilMs(): number {
     return Math.min(...this.#forms().flatMap(({ hasSteps, untilMs }) => (hasSteps ? untilMs : [])));
   }
 
-  /** Reads the records of the ids that were not all kept. Call it before `deviations` and `hopFacts`. */
-  async followAll({ read, span, maxRecords, maxParsed }: IdReading): Promise<void> {
-    // A reduced log does not have the records that it omits.
-    const cut = this.#forms().filter(
-      ({ hasSteps, untilMs, sources }) =>
-        Number.isFinite(untilMs) && !sources.some(({ stats }) => stats.isThinned) && hasSteps,
-    );
-    if (cut.length === 0) return;
-    const sources = distinct(cut.flatMap((form) => form.sources));
-    const count = sumBy(sources, ({ stats }) => stats.count);
-    const endMs =
-      count > maxRecords
-        ? Math.floor(span.startMs + ((span.endMs - span.startMs) * maxRecords) / count)
-        : Infinity;
-    const collector = new IdCollector(cut, this.#vocabulary, maxParsed);
-    const period = { startMs: span.startMs, endMs: Math.min(span.endMs, endMs) };
-    if (!(await read(sources, period, (event, file, source) => collector.add(event, file, source)))) return;
-    const untilMs = Math.min(endMs, collector.missingFromMs - 1);
-    const chosen = collector.table.choose();
-    for (const form of cut.filter((one) => one.untilMs < untilMs)) {
-      form.ids = upTo(chosen.get(form.name) ?? [], untilMs);
-      form.untilMs = untilMs;
-    }
-  }
-
   #findForms(): Form[] {
-    const vocabulary = this.#vocabulary;
-    const { probes } = new Records(this.#sources, vocabulary);
     const byTemplate = groupBy(this.#sources, ({ templateId }) => templateId);
+    const seen = [...byTemplate].flatMap(([templateId, sources]) => {
+      const source = maxBy(sources, ({ stats }) => stats.rows.length);
+      if (source === undefined) return [];
+      const { table } = source.stats;
+      return probeRows(source).flatMap((row) => {
+        const { fields, events } = table.formOf(row);
+        return fields.flatMap(({ idForm }, at) =>
+          idForm ? { idForm, id: table.valueAt(row, at), templateId, events } : [],
+        );
+      });
+    });
     // An id links several kinds of records, and one kind of record has many ids.
-    const seen = probes.flatMap((probe) => idsIn(probe, vocabulary).map((one) => ({ ...one, probe })));
-    const forms = [...groupBy(seen, ({ form }) => form)].flatMap(([name, own]) => {
-      const kinds = groupBy(own, ({ probe }) => kindOf(probe, this.#templateText));
+    return [...groupBy(seen, ({ idForm }) => idForm)].flatMap(([name, own]): Form | [] => {
+      const kinds = groupBy(own, (probe) => kindOf(probe, this.#templateText));
       const varies = [...kinds.values()].some((some) => new Set(some.map(({ id }) => id)).size > 2);
       if (!(kinds.size > 1 && varies) && new Set(own.map(({ id }) => id)).size <= 4) return [];
-      const templates = new Set(own.map(({ probe }) => probe.templateId));
-      return { name, sources: [...templates].flatMap((id) => byTemplate.get(id) ?? []) };
-    });
-    const collector = new IdCollector(forms, vocabulary);
-    for (const source of distinct(forms.flatMap(({ sources }) => sources)))
-      for (const record of source.stats.kept) if (record.event.timeMs) collector.addKept(record, source);
-    const chosen = collector.table.choose();
-    return forms.map(({ name, sources }): Form => {
-      const ids = chosen.get(name) ?? [];
-      const { untilMs } = gaplessPeriod(sources);
-      return { name, sources, hasSteps: haveSteps(ids), ids: upTo(ids, untilMs), untilMs };
+      const templates = new Set(own.map(({ templateId }) => templateId));
+      return this.#follow(
+        name,
+        [...templates].flatMap((id) => byTemplate.get(id) ?? []),
+      );
     });
   }
-}
 
-function upTo(ids: Form['ids'], untilMs: number): Form['ids'] {
-  if (untilMs === Infinity) return ids;
-  return ids.flatMap((one) => {
-    const records = one.records.filter(({ timeMs }) => timeMs <= untilMs);
-    return records.length > 0 ? { ...one, records } : [];
-  });
+  #follow(name: string, sources: readonly Source[]): Form | [] {
+    const untilMs = completeUntilMs(sources);
+    const firstMs = Math.min(
+      untilMs,
+      spacedTimes(sources, RANK_STEP)[FIRST_MENTIONS / RANK_STEP] ?? Infinity,
+    );
+    const first = this.#rows.mentionsOf(name, sources, firstMs);
+    const hasSteps = haveSteps(chooseIds(first, this.#rows, 1));
+    if (!hasSteps && sumBy(sources, ({ stats }) => stats.rows.length) > FOLLOWED.all) return [];
+    return {
+      hasSteps,
+      mentions: firstMs < untilMs ? this.#rows.mentionsOf(name, sources, untilMs) : first,
+      untilMs,
+    };
+  }
 }
 
 /** This many of the earliest ids decide whether their form is followed. */
@@ -136,7 +135,7 @@ const FIRST_IDS = 25 * MIN_IDS;
  * Whether the earliest ids look like pieces of work: most of those with several kinds of records begin only once, and
  * enough begin alike to be compared. Names that are used again and again, such as those of threads, have no sequence.
  */
-function haveSteps(ids: Form['ids']): boolean {
+function haveSteps(ids: readonly ChosenId[]): boolean {
   const linked = ids
     .map(({ records }) => ({ records, first: maxBy(records, ({ timeMs }) => -timeMs) }))
     .sort((a, b) => (a.first?.timeMs ?? 0) - (b.first?.timeMs ?? 0))

@@ -278,7 +278,7 @@ function reorderings({ passages, isWithinService }: Hop, tried: number): OutOfOr
     ({ sent, done }) => `${sent.entry.stream} ${done?.entry.stream}`,
   );
   return [...routes.values()].flatMap((own) => {
-    const numbers = own.map(({ story }) => Number(/(?<![\da-z])\d{1,15}$/i.exec(story.id)?.[0]));
+    const numbers = own.map(({ story }) => story.first.entry.serial);
     // Only ids that count up have an order that the receiver could rely on.
     if (!numbers.every((number, i) => number > (numbers[i - 1] ?? -1))) return [];
     const passed = new Map<Passage, { places: number; by: Passage }>();

@@ -4,7 +4,8 @@ import { connectedComponents, distinct, groupBy, memoize, tally } from '../../..
 import { sumBy } from '../../../common/counting.ts';
 import { isProblem } from '../../../logs/event.ts';
 import { compareExcerpts } from '../../read/excerpt.ts';
-import type { ChosenId, IdRecord, RecordKind } from '../../records/stores/id-table.ts';
+import type { ChosenId } from './choose-ids.ts';
+import type { IdRecord, RecordKind } from './id-records.ts';
 
 /** One record of an id. */
 export interface Step {
@@ -16,7 +17,7 @@ export interface Step {
 }
 
 /** The records of one id, in time order. */
-export interface Story extends Pick<ChosenId, 'id' | 'weight'> {
+export interface Story extends Pick<ChosenId, 'weight'> {
   readonly steps: readonly Step[];
   readonly first: Step;
   readonly last: Step;
@@ -40,7 +41,7 @@ export function cohortsOf(
   templateText: (id: number) => string,
 ): Cohort[] {
   const all = ids
-    .map(({ id, weight, records }) => ({ id, weight, records: inOrder(records) }))
+    .map(({ weight, records }) => ({ weight, records: inOrder(records) }))
     .sort(({ records: [a] }, { records: [b] }) => (a && b ? compareExcerpts(a, b) : 0));
   const actorOf = actorsOf(ids.map(({ records }) => records));
   const stages = stagesOf(all.slice(0, MIN_IDS).map(({ records }) => records));
@@ -48,10 +49,10 @@ export function cohortsOf(
     (kind: RecordKind) =>
       kindOf(kind, templateText) + stages.map((name) => `,${kind.parts.get(name) ?? ''}`).join(''),
   );
-  const stories = all.flatMap(({ id, weight, records }): Story | [] => {
+  const stories = all.flatMap(({ weight, records }): Story | [] => {
     const steps = records.map((entry): Step => ({ kind: nameOf(entry.kind), actor: actorOf(entry), entry }));
     const [first, last] = [steps[0], steps.at(-1)];
-    return first && last ? { id, weight, steps, first, last } : [];
+    return first && last ? { weight, steps, first, last } : [];
   });
   const openingOf = openingsOf(stories);
   const deploymentOf = deploymentsOf(stories);
@@ -72,6 +73,11 @@ function deploymentsOf(stories: readonly Story[]): Map<string, number> {
     .filter(({ length }) => length > 1);
   const groups = connectedComponents(distinct(links.flat()), links);
   return new Map(groups.flatMap((nodes, i) => nodes.map((node): [string, number] => [node, i])));
+}
+
+/** The id of a story as its first record has it. This parses the record. */
+export function idOf({ first }: Story): string {
+  return first.entry.id;
 }
 
 /** The number of ids that some stories stand for. */

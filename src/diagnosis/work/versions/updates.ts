@@ -1,10 +1,12 @@
-import { groupBy } from '../../../common/collections.ts';
-import { isGaugeName, isWorkName, roleOfField } from '../../../logs/fields/names.ts';
+import { groupBy, memoize } from '../../../common/collections.ts';
+import { once } from '../../../common/once.ts';
+import { isClockName, isGaugeName, isWorkName, roleOfField } from '../../../logs/fields/names.ts';
 import type { StreamExcerpt } from '../../read/excerpt.ts';
 import type { FactBase } from '../../read/fact.ts';
 import { CLOCK_TOLERANCE_MS } from '../../read/time-scales.ts';
-import { identifiersOf, type KeptRecord, type Value } from '../../records/stores/kept-record.ts';
-import { gaplessPeriod, type Source } from '../../records/stores/sources.ts';
+import type { KeptRecord } from '../../records/statements/kept-record.ts';
+import type { RecordTable, RowForm } from '../../records/table/record-table.ts';
+import { completeUntilMs, type Source } from '../../records/table/sources.ts';
 import { contrastOf } from '../entries.ts';
 
 /** Two updates of one key start from the same value, so one of them is lost. */
@@ -19,37 +21,76 @@ export interface SameBeforeFact extends FactBase {
   excerpts: StreamExcerpt[];
 }
 
-/** A record that may be an update. */
-interface Update {
-  stream: string;
-  templateId: number;
-  timeMs: number;
-  record: KeptRecord;
-  /** Its words and integers by name, once they were needed. Most templates are rejected after a few records. */
-  values: ReadonlyMap<string, Value> | undefined;
-}
+/** An integer, or a word as the text of its hash. */
+type Value = number | string;
 
-function valuesOf(update: Update): ReadonlyMap<string, Value> {
-  update.values ??= identifiersOf(update.record);
-  return update.values;
-}
+/** The positions of the words and plain numbers in the rows of a form, by their last key. Vector clocks are left out. */
+const positions = new WeakMap<RowForm, ReadonlyMap<string, number>>();
 
-/** The records of one template in time order, from the time in which no stream's are incomplete. */
-function updatesIn(sources: readonly Source[]): Update[] {
-  const { afterMs, untilMs } = gaplessPeriod(sources);
-  return sources
-    .flatMap(({ stream, templateId, stats: { kept } }) =>
-      kept.map(
-        (record): Update => ({
-          stream,
-          templateId,
-          timeMs: record.event.timeMs ?? 0,
-          record,
-          values: undefined,
-        }),
+function positionsIn(form: RowForm): ReadonlyMap<string, number> {
+  const found =
+    positions.get(form) ??
+    new Map(
+      form.fields.flatMap(({ role, name, key = name, unit }, at): [string, number][] =>
+        role === 'value' &&
+        (unit === '' || unit === 'word') &&
+        !name.split('.').slice(0, -1).some(isClockName)
+          ? [[key, at]]
+          : [],
       ),
-    )
-    .filter(({ timeMs }) => timeMs > afterMs && timeMs <= untilMs)
+    );
+  positions.set(form, found);
+  return found;
+}
+
+/** A record that may be an update. */
+class Update {
+  readonly stream: string;
+  readonly templateId: number;
+  readonly timeMs: number;
+  readonly #table: RecordTable;
+  readonly #row: number;
+
+  constructor({ stream, templateId, stats: { table } }: Source, row: number) {
+    this.stream = stream;
+    this.templateId = templateId;
+    this.timeMs = table.timeOf(row) ?? 0;
+    this.#table = table;
+    this.#row = row;
+  }
+
+  get record(): KeptRecord {
+    return this.#table.record(this.#row);
+  }
+
+  /** Its words and integers by name. */
+  get values(): [string, Value][] {
+    return [...positionsIn(this.#table.formOf(this.#row)).keys()].flatMap((name): [string, Value][] => {
+      const value = this.get(name);
+      return value === undefined ? [] : [[name, value]];
+    });
+  }
+
+  get(name: string): Value | undefined {
+    const form = this.#table.formOf(this.#row);
+    const at = positionsIn(form).get(name);
+    if (at === undefined) return undefined;
+    const value = this.#table.valueAt(this.#row, at);
+    return form.fields[at]?.unit === 'word' ? String(value) : Number.isSafeInteger(value) ? value : undefined;
+  }
+}
+
+/** The first records of one template in time order, from the time in which no stream's are incomplete. */
+function updatesIn(sources: readonly Source[], limit = Infinity): Update[] {
+  const each = Math.max(MIN_RECORDS_DERIVED, Math.ceil(limit / sources.length));
+  const untilMs = sources.reduce(
+    (ms, { stats: { table, rows } }) =>
+      rows[each] === undefined ? ms : Math.min(ms, table.timeOf(rows[each - 1] ?? 0) ?? 0),
+    completeUntilMs(sources),
+  );
+  return sources
+    .flatMap((source) => source.stats.rows.slice(0, each).map((row) => new Update(source, row)))
+    .filter(({ timeMs }) => timeMs <= untilMs)
     .sort((a, b) => a.timeMs - b.timeMs);
 }
 
@@ -67,6 +108,8 @@ const MIN_RECORDS = 10;
 const MIN_RECORDS_DERIVED = 40;
 const MAX_NAMES = 8;
 const MAX_TEMPLATES = 24;
+/** The chain must show among this many first records. Only then are the others read. */
+const FIRST_UPDATES = 2_000;
 /** This many records show which fields vary and which are amounts. */
 const MAX_PROBED = 200;
 /**
@@ -92,27 +135,42 @@ const asStated: Interpretation['startOf'] = (_, before) => before;
  * the same value. The instances of a service are read together, since they may share the value, and then one by one.
  */
 export function lostUpdates(sources: readonly Source[]): SameBeforeFact[] {
-  const counting = sources.filter(({ stats }) => stats.kept.length >= MIN_RECORDS && mayCount(stats.kept));
+  const counting = sources.filter(({ stats }) => stats.rows.length >= MIN_RECORDS && mayCount(stats));
   return [...groupBy(counting, ({ templateId }) => templateId).values()]
     .slice(0, MAX_TEMPLATES)
     .flatMap((own) => {
-      const updates = updatesIn(own);
-      const shared = own.length > 1 ? conflictsIn(updates, true) : [];
+      const [first, all] = [updatesIn(own, FIRST_UPDATES), once(() => updatesIn(own))];
+      const shared = own.length > 1 ? conflictsIn(first, all, true) : [];
       if (shared.length > 0) return shared;
-      return [...groupBy(updates, ({ stream }) => stream).values()].flatMap((one) => conflictsIn(one, false));
+      return own.flatMap((one) =>
+        conflictsIn(
+          updatesIn([one], FIRST_UPDATES / own.length),
+          once(() => updatesIn([one])),
+          false,
+        ),
+      );
     });
 }
 
 /** Whether the first of some records has an integer that could be a counter. */
-function mayCount([first]: readonly KeptRecord[]): boolean {
-  const values = first === undefined ? [] : [...identifiersOf(first)];
-  return values.some(([name, value]) => typeof value === 'number' && roleOfField(name).kind === 'plain');
+function mayCount({ table, rows: [first = 0] }: Source['stats']): boolean {
+  return table.formOf(first).fields.some(({ role, name, unit }, i) => {
+    const isInteger = role === 'value' && unit === '' && Number.isSafeInteger(table.valueAt(first, i));
+    return isInteger && roleOfField(name.slice(name.lastIndexOf('.') + 1)).kind === 'plain';
+  });
 }
 
-function conflictsIn(updates: readonly Update[], isShared: boolean): SameBeforeFact[] {
+function conflictsIn(
+  updates: readonly Update[],
+  all: () => readonly Update[],
+  isShared: boolean,
+): SameBeforeFact[] {
   const probed = updates.slice(0, MAX_PROBED);
   const item = itemName(probed);
   const streams = new Set(updates.map(({ stream }) => stream)).size;
+  const repeats = memoize(
+    (key: string) => updates.length - new Set(updates.map((update) => update.get(key))).size >= MIN_CHAINED,
+  );
   for (const interpretation of interpretations(probed)) {
     const { key = '', after, other, startOf } = interpretation;
     const isStated = startOf === asStated && other !== undefined;
@@ -121,8 +179,9 @@ function conflictsIn(updates: readonly Update[], isShared: boolean): SameBeforeF
     // A gauge, such as a count of open connections, also falls between two lines.
     if (other === undefined && isGaugeName(after)) continue;
     if (isShared && !isStated && updates.length < streams * MIN_RECORDS_DERIVED) continue;
-    const conflicts = findConflicts(updates, interpretation, isShared).filter(
-      ([a, b]) => isStated || item === undefined || valuesOf(a).get(item) !== valuesOf(b).get(item),
+    if (!repeats(key) || findConflicts(updates, interpretation, isShared) === undefined) continue;
+    const conflicts = (findConflicts(all(), interpretation, isShared) ?? []).filter(
+      ([a, b]) => isStated || item === undefined || a.get(item) !== b.get(item),
     );
     if (conflicts.length < MIN_CONFLICTS[isStated ? 'stated' : 'derived']) continue;
     const nameOf = (name: string): string => (name.startsWith('#') ? '' : name);
@@ -140,10 +199,10 @@ function conflictsIn(updates: readonly Update[], isShared: boolean): SameBeforeF
 
 /** The name of an id that has a different value in most records. */
 function itemName(updates: readonly Update[]): string | undefined {
-  return [...(updates[0] ? valuesOf(updates[0]) : [])].find(
+  return (updates[0]?.values ?? []).find(
     ([name, value]) =>
       (typeof value === 'string' ? roleOfField(name).kind === 'plain' : isWorkName(name)) &&
-      new Set(updates.map((update) => valuesOf(update).get(name))).size * 2 > updates.length,
+      new Set(updates.map((update) => update.get(name))).size * 2 > updates.length,
   )?.[0];
 }
 
@@ -153,9 +212,9 @@ function areSiblings(a: string, b: string | undefined): boolean {
 }
 
 function interpretations(updates: readonly Update[]): Interpretation[] {
-  const varying = [...(updates[0] ? valuesOf(updates[0]) : [])]
+  const varying = (updates[0]?.values ?? [])
     .filter(([name]) => ['plain', 'position'].includes(roleOfField(name).kind))
-    .filter(([name, value]) => updates.some((update) => valuesOf(update).get(name) !== value))
+    .filter(([name, value]) => updates.some((update) => update.get(name) !== value))
     .slice(0, MAX_NAMES);
   const numbers = varying.flatMap(([name, value]) =>
     typeof value === 'number' && roleOfField(name).kind === 'plain' ? name : [],
@@ -177,7 +236,7 @@ function interpretations(updates: readonly Update[]): Interpretation[] {
 const MIN_VALUES = 10;
 
 function isAmount(name: string, updates: readonly Update[]): boolean {
-  return new Set(updates.map((update) => valuesOf(update).get(name))).size >= MIN_VALUES;
+  return new Set(updates.map((update) => update.get(name))).size >= MIN_VALUES;
 }
 
 /** Two updates that started from the same value. */
@@ -195,20 +254,20 @@ interface Last {
 }
 
 /**
- * Finds pairs of updates that started from the same value. Empty unless the earlier records form a chain under this
+ * Finds pairs of updates that started from the same value. Undefined unless the earlier records form a chain under this
  * interpretation.
  */
 function findConflicts(
   updates: readonly Update[],
   interpretation: Interpretation,
   isShared: boolean,
-): Conflict[] {
-  const lasts = new Map<Value, Last>();
+): Conflict[] | undefined {
+  const lasts = new Map<Value | undefined, Last>();
   const found: Conflict[] = [];
   const baseline = { chained: 0, across: isShared ? 0 : MIN_CHAINED_ACROSS, stray: 0 };
   let resumed = 0;
   for (const update of updates) {
-    const { key, from, to } = readChange(valuesOf(update), interpretation);
+    const { key, from, to } = readChange(update, interpretation);
     if (from === to) continue;
     const last = lasts.get(key);
     const next: Last = { update, from, to, conflicts: [] };
@@ -220,14 +279,15 @@ function findConflicts(
       found.push(...last.conflicts);
       resumed = last.conflicts.length > 0 ? 0 : resumed + 1;
     } else if (baseline.chained < MIN_CHAINED || baseline.across < MIN_CHAINED_ACROSS) {
-      if (from === last.from || ++baseline.stray >= MAX_STRAY) return [];
+      if (from === last.from || ++baseline.stray >= MAX_STRAY) return undefined;
     } else if (from === last.from && update.timeMs - last.update.timeMs <= CLOCK_TOLERANCE_MS)
       next.conflicts = [...last.conflicts, [last.update, update]];
   }
+  if (baseline.chained < MIN_CHAINED) return undefined;
   return isShared || interpretation.other !== undefined || resumed >= MIN_RESUMED ? found : [];
 }
 
-function readChange(values: ReadonlyMap<string, Value>, { key, after, other, startOf }: Interpretation) {
+function readChange(values: Update, { key, after, other, startOf }: Interpretation) {
   const to = Number(values.get(after));
   const from = startOf(to, other === undefined ? 1 : Number(values.get(other)));
   return { key: key === undefined ? undefined : values.get(key), from, to };

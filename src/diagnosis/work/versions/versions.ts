@@ -3,8 +3,9 @@ import { sumBy } from '../../../common/counting.ts';
 import { median } from '../../../common/statistics/quantile.ts';
 import type { FactBase } from '../../read/fact.ts';
 import { CLOCK_TOLERANCE_MS } from '../../read/time-scales.ts';
+import { isNumeric } from '../../records/statements/statement.ts';
 import type { Vocabulary } from '../../records/statements/vocabulary.ts';
-import { compareEntries, contrastOf, type Entry, isNumeric, type Records, slotsOf } from '../entries.ts';
+import { compareEntries, contrastOf, type Entry, type Records, slotsOf } from '../entries.ts';
 import type { OutOfOrderFact } from '../ids/hop-facts.ts';
 import type { SameBeforeFact } from './updates.ts';
 

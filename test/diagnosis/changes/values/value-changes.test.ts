@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Change } from '../../../../src/diagnosis/changes/change.ts';
-import { tableOf } from '../../../../src/diagnosis/changes/values/columns.ts';
+import { tablesOf } from '../../../../src/diagnosis/changes/values/columns.ts';
 import { valuesIn } from '../../../../src/diagnosis/changes/values/value-changes.ts';
 import { collect, every, record, START_MS } from '../../record.ts';
 
@@ -26,9 +26,8 @@ const logNormal = (random: Random, sigma: number): number =>
 /** The changes in a log with one line a second. */
 function changesOf(count: number, line: Line, startupSeconds = 5): Change[] {
   const collector = collect(every(1, 0, count, (seconds, i) => record(seconds, line(i))));
-  const node = { name: 'a', startupEndMs: START_MS + startupSeconds * 1000 };
-  const tables = [...collector.templates].flatMap(([id, { kept }]) => tableOf(node, id, kept) ?? []);
-  return valuesIn(tables).changes;
+  const templates = new Map([...collector.templates].map(([id, stats]) => [id, [stats]]));
+  return valuesIn(tablesOf({ name: 'a', startupEndMs: START_MS + startupSeconds * 1000, templates })).changes;
 }
 
 const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);
@@ -79,7 +78,7 @@ describe('planted changes', () => {
     expect(missed.length).toBeLessThanOrEqual(SEEDS.length / 20);
   });
 
-  it('describe and quote the slow values, also after the kept records', () => {
+  it('describe and quote the slow values late in a log', () => {
     const random = seeded(1);
     const ms = (i: number) => (i > 8000 && i < 9000 && random() < 0.25 ? 60_000 : logNormal(random, 1));
     expect(changesOf(10_000, (i) => `request took ${ms(i)}ms`)).toMatchObject([
@@ -87,9 +86,16 @@ describe('planted changes', () => {
     ]);
   });
 
-  it.each([0, 1, 2, 3])('include every fourth request of a sampled log, from %i on', (turn) => {
+  it.each([0, 1, 2, 3])('include every fourth request of a long log, from %i on', (turn) => {
     const ms = (i: number) => (i >= 4000 && i < 4400 && i % 4 === turn ? 60_000 : 20);
     expect(changesOf(5000, (i) => `request took ${ms(i)}ms`)).toMatchObject([{ severity: 'warning' }]);
+  });
+
+  it('include a short slowdown in a long log, with its exact start and count', () => {
+    const ms = (i: number) => (i >= 70_000 && i < 70_030 ? 5_000 : 20 + (i % 7));
+    expect(changesOf(100_000, (i) => `request took ${ms(i)}ms`)).toMatchObject([
+      { startMs: START_MS + 70_000_000, count: 30 },
+    ]);
   });
 
   it.each([30, 1500])('include a constant that departs once in %i records', (count) => {

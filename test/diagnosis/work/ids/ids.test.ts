@@ -283,7 +283,7 @@ describe('ids with more lines', () => {
   });
 });
 
-describe('ids beyond the budget of kept records', () => {
+describe('ids in long logs', () => {
   const count = 6_000;
   const late = only([5_900, 5_910, 5_920], begun);
 

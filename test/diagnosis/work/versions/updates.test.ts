@@ -1,19 +1,14 @@
 import { describe, expect, it } from 'vitest';
+import { RecordTable } from '../../../../src/diagnosis/records/table/record-table.ts';
+import { sourcesOf } from '../../../../src/diagnosis/records/table/sources.ts';
 import { lostUpdates } from '../../../../src/diagnosis/work/versions/updates.ts';
 import type { LogEvent } from '../../../../src/logs/event.ts';
 import { collect, every, record } from '../../record.ts';
 
 /** The lost updates in the logs of some instances. */
 function lostIn(...logs: LogEvent[][]) {
-  return lostUpdates(
-    logs.flatMap((events, i) =>
-      [...collect(events, `s${i}`).templates].map(([templateId, stats]) => ({
-        stream: `s${i}`,
-        templateId,
-        stats,
-      })),
-    ),
-  );
+  const table = new RecordTable();
+  return lostUpdates(sourcesOf(logs.map((events, i) => collect(events, `s${i}`, `s${i}.log`, table))));
 }
 
 /** Parcels taken in, one a half second; `onShelf` gives the count after the nth. */

@@ -3,7 +3,7 @@ import type { Node } from '../../../../system/node.ts';
 import { REACTION_MS } from '../../../read/time-scales.ts';
 import { quote } from '../../../work/entries.ts';
 import { countCases, type Deviation, handoffsOf, isHandedBack } from '../../../work/ids/deviations.ts';
-import { isSetback, type Step, type Story } from '../../../work/ids/stories.ts';
+import { idOf, isSetback, type Step, type Story } from '../../../work/ids/stories.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import {
   type Candidate,
@@ -63,8 +63,8 @@ function handoffLoop(timeline: ClusterTimeline, deviation: Deviation): Candidate
         id: 'handoff-loop',
         data: {
           actors: idList(names),
-          ids: idList(cases.map((one) => one.story.id)),
-          first: idList([story.id]),
+          ids: idList(cases.map((one) => idOf(one.story))),
+          first: idList([idOf(story)]),
           times: turns.length,
         },
       },
@@ -119,7 +119,7 @@ function mutualWait(timeline: ClusterTimeline, deviation: Deviation): Candidate[
   const circle = maxBy(circles, ({ length }) => length) ?? [];
   if (circle.length === 0) return [];
   const steps = circle.map(({ step }) => step);
-  const ids = distinct(circle.map(({ story }) => story.id));
+  const ids = distinct(circle.map(({ story }) => idOf(story)));
   const evidence = citeSteps(timeline, steps, 'task-last-seen');
   return [
     {
@@ -129,7 +129,7 @@ function mutualWait(timeline: ClusterTimeline, deviation: Deviation): Candidate[
         data: {
           actors: idList(steps.map(({ actor }) => actor)),
           ids: idList(ids),
-          others: cases.filter(({ story }) => !ids.includes(story.id)).length || undefined,
+          others: cases.filter(({ story }) => !ids.includes(idOf(story))).length || undefined,
         },
       },
       culprits: writersOf(evidence),
@@ -164,7 +164,7 @@ function absentMember(timeline: ClusterTimeline, deviation: Deviation): Candidat
         data: {
           actor: idList([lastSeen.actor]),
           count: countCases(deviation),
-          ids: idList(cases.map(({ story }) => story.id)),
+          ids: idList(cases.map(({ story }) => idOf(story))),
         },
       },
       culprits: writersOf(own),

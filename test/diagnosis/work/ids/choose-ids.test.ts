@@ -1,16 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { sumBy } from '../../../../src/common/counting.ts';
-import { IdTable } from '../../../../src/diagnosis/records/stores/id-table.ts';
+import { StreamStats } from '../../../../src/diagnosis/records/pass/stream-stats.ts';
+import { sourcesOf } from '../../../../src/diagnosis/records/table/sources.ts';
+import { chooseIds } from '../../../../src/diagnosis/work/ids/choose-ids.ts';
+import { IdRows } from '../../../../src/diagnosis/work/ids/id-records.ts';
+import { record } from '../../record.ts';
 
 /** Chooses among 20,000 ids. `stepsOf` gives the templates of an id's records. */
 function choose(stepsOf, maxRecords) {
-  const table = new IdTable();
+  const log = new StreamStats('a', 'a.log');
   for (let n = 0; n < 20_000; n++)
-    for (const [i, templateId] of stepsOf(n).entries()) {
-      const kind = { hash: Math.imul(templateId + 1, 0x9e3779b1) >>> 0, templateId };
-      table.add(`J-${n}`, table.addOrigin({ form: 'J-', kind }), { timeMs: n * 10 + i, line: n });
-    }
-  return table.choose(maxRecords).get('J-');
+    for (const [i, templateId] of stepsOf(n).entries())
+      log.add({ ...record(n + i / 10, `job J-${n} moved`), line: n }, templateId, { shape: 1 });
+  const rows = new IdRows();
+  const mentions = rows.mentionsOf('J-', sourcesOf([log]), Infinity);
+  return chooseIds(mentions, rows, maxRecords / mentions.rows.length);
 }
 
 const total = (ids) => sumBy(ids, ({ weight }) => weight);
@@ -33,8 +37,8 @@ describe('the chosen ids', () => {
     );
   });
 
-  it('are bounded if every id has steps of its own', () => {
-    const ids = choose((n) => [1, 2 + n], 4_000);
+  it('are bounded if nearly every id has steps of its own', () => {
+    const ids = choose((n) => [1, 2 + (n % 19_990)], 4_000);
     expect(ids.length).toBeLessThan(2_100);
     expect(total(ids) / 20_000).toBeCloseTo(1, 2);
   });

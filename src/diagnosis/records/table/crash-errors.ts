@@ -5,22 +5,21 @@ import type { RunContext } from '../../../common/run-context.ts';
 import { type ApiObject, timeOf } from '../../../input/objects/api-object.ts';
 import type { LogEvent, LogFile } from '../../../logs/event.ts';
 import { isProblem } from '../../../logs/event.ts';
-import { readRecords } from '../../../logs/indexing/read-records.ts';
 import { retain } from '../../../logs/lazy-event.ts';
 import { errorLine, parseStackTrace } from '../../../logs/stack-trace.ts';
 import type { Node } from '../../../system/node.ts';
 import { isDown, statusesOf } from '../../../system/objects/pods.ts';
 import type { LoggedError } from '../../../system/objects/problem.ts';
 import { isPastDeadline } from '../../read/read-file.ts';
-import { writerOf } from '../nodes/node-identity.ts';
 import type { LogInput } from '../read-logs.ts';
 import { quotedLine } from '../stores/excerpt-log.ts';
+import { rowsOf } from './sources.ts';
 
 /** The most logs that are read. Crashes beyond them are listed without their error. */
 const MAX_LOGS = 50;
-/** The reason for an exit is among this many last records of its run, and this many last lines of its file. */
+/** The reason for an exit is among this many last records of its run. */
 const LAST_RECORDS = 20;
-const LAST_LINES = 5_000;
+
 /** Standard output and standard error are not in order, so the very last record may be a routine one. */
 const FINAL_RECORDS = 3;
 /** The time of an exit is given in whole seconds. */
@@ -28,10 +27,7 @@ const ROUNDING_MS = 1_000;
 /** What `kubectl logs` prints in place of a log that it cannot get. */
 const NO_LOG = /^(?:Error from server|unable to retrieve container logs)/;
 
-export async function readCrashErrors(
-  input: LogInput,
-  run: RunContext,
-): Promise<Map<ApiObject, LoggedError>> {
+export function readCrashErrors(input: LogInput, run: RunContext): Map<ApiObject, LoggedError> {
   const {
     system: { cluster },
     built,
@@ -74,13 +70,7 @@ export async function readCrashErrors(
     // The current run may only have begun, so the previous one is read too.
     for (const file of files.slice(-2)) {
       const isRunning = container?.state?.running !== undefined && file === files.at(-1);
-      const records = await lastRecords(
-        file,
-        node,
-        isRunning && exitMs ? exitMs + ROUNDING_MS : Infinity,
-        input,
-        run,
-      );
+      const records = lastRecords(file, node, isRunning && exitMs ? exitMs + ROUNDING_MS : Infinity, input);
       const error = innermostError(records, isDown(pod) && !isRunning);
       if (error) errors.unshift({ ...error, file: file.name, node: node.name });
     }
@@ -90,37 +80,13 @@ export async function readCrashErrors(
   return found;
 }
 
-async function lastRecords(
-  file: LogFile,
-  node: Node,
-  untilMs: number,
-  { built, pass, request }: LogInput,
-  { signal, deadlineMs }: RunContext,
-): Promise<LogEvent[]> {
-  const records: LogEvent[] = [];
-  const fromLine =
-    untilMs < Infinity || file.newestFirst
-      ? 0
-      : Math.max(0, (pass.scan.lengths.get(file.name)?.lines ?? 0) - LAST_LINES);
-  const take = (event: LogEvent): undefined | false => {
-    if (writerOf(built.directory, file, event) !== node) return undefined;
-    if (
-      (event.timeMs ?? 0) > untilMs ||
-      (untilMs < Infinity && event.timeMs === undefined && records.length === 0)
-    )
-      return false;
-    if (!NO_LOG.test(event.raw) && records.push(retain(event)) > LAST_RECORDS) records.shift();
-    return undefined;
-  };
-  // A part of a file must not be held in place of the whole.
-  const read = pass.parsed.has(file) ? pass.parsed.read : readRecords;
-  await read(file, pass.indexes.get(file.name), take, {
-    timezone: request.timezone,
-    signal,
-    deadlineMs,
-    fromLine,
-  });
-  return records;
+function lastRecords(file: LogFile, node: Node, untilMs: number, { built, pass }: LogInput): LogEvent[] {
+  const { table } = pass.scan;
+  const rows = rowsOf(built.streamStats.get(node)).filter((row) => table.fileOf(row) === file.name);
+  const later = untilMs === Infinity ? -1 : rows.findIndex((row) => !(table.clockOf(row) <= untilMs));
+  return [...rows.subarray(0, later < 0 ? undefined : later).subarray(-LAST_RECORDS)]
+    .map((row) => retain(table.event(row)))
+    .filter(({ raw }) => !NO_LOG.test(raw));
 }
 
 /** The cause in the last stack trace, else the last error, else the last output of a run that ended, unless it is routine. */
