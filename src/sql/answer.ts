@@ -8,7 +8,7 @@ import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
 import { listAndCount, truncateText } from '../common/shorten.ts';
 import { fitToSize } from '../common/size/fit-to-size.ts';
 import { UserError } from '../common/user-error.ts';
-import type { Database } from './load/load-database.ts';
+import type { Overview } from './load/load-database.ts';
 import type { Cell, Profile, Rows } from './run/messages.ts';
 import { tablesIn } from './run/statement.ts';
 import { TABLE_NAMES, type Table, tableSignature } from './tables.ts';
@@ -35,11 +35,11 @@ const MAX_HINTS = 3;
 const MAX_NAME_CHARS = 80;
 
 /** The first rows of a result, with a call for the next ones. @throws UserError if not even the column names fit */
-export function fitRows(result: Rows, database: Database, { sql, call, maxBytes }: Request): SqlAnswer {
+export function fitRows(result: Rows, overview: Overview, { sql, call, maxBytes }: Request): SqlAnswer {
   const { total, hasMore, missingKeys, hints, compared } = result;
   const columns = result.columns.map((name) => quoteLine(name, MAX_NAME_CHARS) || "''");
   const all = result.rows.map((row) => row.map(showCell));
-  const empty = tablesIn(sql).filter((table) => database.counts[table] === 0);
+  const empty = tablesIn(sql).filter((table) => overview.counts[table] === 0);
   const hint = [
     ...(total === 0 ? ['The query returned no rows.'] : []),
     ...hints.slice(0, MAX_HINTS).map((text) => quoteLine(text)),
@@ -49,7 +49,7 @@ export function fitRows(result: Rows, database: Database, { sql, call, maxBytes 
           `No row that was read has the attribute ${listAndCount(missingKeys, 3, (key) => `'${truncateText(key, MAX_NAME_CHARS)}'`)}.`,
         ]
       : []),
-    ...(total === 0 || empty.length > 0 ? [describeCounts(database, call)] : []),
+    ...(total === 0 || empty.length > 0 ? [describeCounts(overview, call)] : []),
     ...(total === 0 || missingKeys.length > 0 ? ['Omit "sql" to see the keys and values.'] : []),
   ].join(' ');
   return fitToSize(maxBytes, {
@@ -74,8 +74,8 @@ export function fitRows(result: Rows, database: Database, { sql, call, maxBytes 
       const isCut = (cell: string | number): number =>
         Number(typeof cell === 'string' && cell.length >= caps.chars - 1 && cell.endsWith('…'));
       omitted.count('ends of long values (read them with substr or attr)', sumBy(rows.flat(), isCut));
-      const root = columns.includes('file') && { root: database.root };
-      return { ...frame(database, caps.warnings, omitted), ...root, columns, rows, hint };
+      const root = columns.includes('file') && { root: overview.root };
+      return { ...frame(overview, caps.warnings, omitted), ...root, columns, rows, hint };
     },
     lastResorts() {
       throw new UserError('The result has too many columns for "max_bytes". Select fewer, or raise it.');
@@ -86,11 +86,11 @@ export function fitRows(result: Rows, database: Database, { sql, call, maxBytes 
 /** One row for each column and attribute that has values. If there is no room, the rarest attributes are only named. */
 export function fitDescription(
   profiles: readonly Profile[],
-  database: Database,
+  overview: Overview,
   { call, maxBytes }: Request,
 ): SqlAnswer {
-  const filled = TABLE_NAMES.filter((table) => database.counts[table] > 0);
-  const hint = `${describeCounts(database, call)} Columns: ${(filled.length > 0 ? filled : TABLE_NAMES).map(tableSignature).join('; ')}.`;
+  const filled = TABLE_NAMES.filter((table) => overview.counts[table] !== 0);
+  const hint = `${describeCounts(overview, call)} Columns: ${(filled.length > 0 ? filled : TABLE_NAMES).map(tableSignature).join('; ')}.`;
   const of = (table: Table, isAttribute: boolean): Profile[] =>
     profiles.filter(
       (profile) => profile.table === table && profile.isAttribute === isAttribute && profile.count > 0,
@@ -135,8 +135,8 @@ export function fitDescription(
       });
       const columns = ['table', 'column', 'rows', 'distinct', 'common values (rows) or range'];
       return {
-        ...frame(database, caps.warnings, omitted),
-        root: database.root,
+        ...frame(overview, caps.warnings, omitted),
+        root: overview.root,
         columns,
         rows,
         hint: sentences.join(' '),
@@ -162,7 +162,7 @@ function showCell(cell: Cell): string | number {
 }
 
 function frame(
-  { notices, warnings }: Database,
+  { notices, warnings }: Overview,
   maxWarnings: number,
   omitted: OmissionList,
 ): Pick<SqlAnswer, 'notice' | 'warnings'> {
@@ -173,8 +173,8 @@ function followUp(call: Request['call'], sql: string): SuggestedCall {
   return { tool: 'query_sql', arguments: { ...call, sql } };
 }
 
-function describeCounts({ counts }: Database, call: Request['call']): string {
+function describeCounts({ counts }: Overview, call: Request['call']): string {
   const filters = ['since', 'until', 'nodes'].filter((name) => name in call).map((name) => `"${name}"`);
-  const sizes = TABLE_NAMES.map((table) => `${table} has ${counted(counts[table], 'row')}`);
+  const sizes = Object.entries(counts).map(([table, rows]) => `${table} has ${counted(rows, 'row')}`);
   return `The table ${sizes.join(', ')}${filters.length > 0 ? ` within ${filters.join(' and ')}` : ''}.`;
 }

@@ -127,10 +127,11 @@ describe('the tables', () => {
     'refuse input beyond %j, and take a part',
     async (sqlLimits) => {
       const folder = threeSignals();
-      await expect(ask(folder, COUNTS, {}, { sqlLimits })).rejects.toThrow(
+      const sql = COUNTS.replaceAll('*', 'attrs');
+      await expect(ask(folder, sql, {}, { sqlLimits })).rejects.toThrow(
         /too large for SQL.*"since", "until" or "nodes"/,
       );
-      expect(await rowsOf(folder, COUNTS, { nodes: ['w2'] }, { sqlLimits })).toEqual([[3, 0, 0]]);
+      expect(await rowsOf(folder, sql, { nodes: ['w2'] }, { sqlLimits })).toEqual([[3, 0, 0]]);
     },
   );
 

@@ -12,6 +12,7 @@ import { scanRecords } from '../../logs/query/read-records.ts';
 import { readMetricsFiles } from '../../metrics/read/read-metrics.ts';
 import type { SystemMap } from '../../system/map.ts';
 import { loadTraces } from '../../traces/load-traces.ts';
+import type { Table } from '../tables.ts';
 import type { Measures } from '../values.ts';
 import { LogRows } from './log-rows.ts';
 import { SpanRows } from './span-rows.ts';
@@ -25,33 +26,42 @@ export interface Inputs {
   map?: SystemMap | undefined;
 }
 
+/** What the reading of one table found. It does not depend on which other tables are loaded. */
+export interface TableReport {
+  measures: Measures;
+  warnings: string[];
+  isPartial: boolean;
+  /** The names in the scope that no row has. */
+  missingNodes: string[];
+}
+
 /** After this share of the time budget, a load of everything is given up if it would take twice the budget. */
 const TRIAL_SHARE = 0.2;
 /** What the reader of metrics may hold before the scope applies. Beyond that it would thin the series. */
 const METRIC_LIMITS = { series: 200_000, points: 10_000_000 };
 
 /**
- * Reads all inputs into the tables. Returns the warnings, and whether a damaged file left some input unread.
+ * Reads the parts in the writer's scope into the tables. Log files may hold spans and metrics, and span files metrics,
+ * so the files of one table are also read for those after it.
  * @throws UserError if the input is too large for the limits or the time budget
  */
 export async function fillTables(
   writer: TableWriter,
   { logs, others, map }: Inputs,
   context: RunContext,
-): Promise<{ warnings: string[]; isPartial: boolean; measures: Measures }> {
+): Promise<Record<Table, TableReport>> {
   const { root, timezone } = logs;
-  const { sinceMs = -Infinity, untilMs = Infinity, nodes } = writer.scope;
+  const { sinceMs = -Infinity, untilMs = Infinity, nodes, parts } = writer.scope;
   const late = new UserError(`The input cannot be loaded within the time budget. ${NARROW}`);
   const checkProgress = (): void => {
     writer.checkRoom();
     if (performance.now() > (context.deadlineMs ?? Infinity)) throw late;
   };
-  const masker = new ValueMasker();
-  const logRows = new LogRows(writer, masker);
+  const maskers = { logs: new ValueMasker(), spans: new ValueMasker(), metrics: new ValueMasker() };
+  const logRows = new LogRows(writer, maskers.logs);
   const hasRange = sinceMs > -Infinity || untilMs < Infinity;
-  // An index pays only if it lets the scan skip records.
   const isScoped = hasRange || nodes !== undefined;
-  const indexed = isScoped ? logs.files.filter((file) => !file.newestFirst) : [];
+  const indexed = logs.files.filter((file) => !file.newestFirst);
   const { byName } = await queryIndexes(indexed, logs, context);
   const totalBytes = sumBy(logs.files, ({ bytes }) => bytes);
   const startMs = performance.now();
@@ -67,7 +77,7 @@ export async function fillTables(
   const options = {
     indexes: { byName, onRead },
     window,
-    readsFields: true,
+    readsFields: parts.includes('log text'),
     warnAboutZone: hasRange && !logs.isAnalyzed,
   };
   const scan = await scanRecords(logs, options, context, (record) => logRows.add(record));
@@ -78,23 +88,22 @@ export async function fillTables(
     ...logs.files.filter(({ name }) => scan.skipped.get(name)?.has(wanted)),
   ];
 
-  const store = new SpanRows(writer, masker);
-  const traces = await loadTraces({ root, files: filesOf('spans'), warnings: [] }, context, {
+  const store = new SpanRows(writer, maskers.spans);
+  const spanFiles = parts.includes('spans') || parts.includes('metrics') ? filesOf('spans') : [];
+  const traces = await loadTraces({ root, files: spanFiles, warnings: [] }, context, {
     store,
     onlySpans: true,
     timezone,
   });
   store.finish();
   checkProgress();
-  const warnings = [...logs.warnings, ...scan.warnings, ...traces.warnings];
-  if (store.copies > 0) warnings.push(`${counted(store.copies, 'copy', 'copies')} of spans left out.`);
 
   const files = distinct(
     filesOf('metrics'),
     traces.spanFiles.flatMap(({ file, hasMetrics }) => (hasMetrics ? file : [])),
   );
   const read =
-    files.length === 0
+    files.length === 0 || !parts.includes('metrics')
       ? undefined
       : await readMetricsFiles(
           { root, files, warnings: [] },
@@ -110,9 +119,9 @@ export async function fillTables(
       throw new UserError(
         `The metrics have more than ${counted(METRIC_LIMITS.points, 'point')}. Pass fewer files.`,
       );
-    if (!writer.hasNode(node, group)) continue;
-    const names = [metric, group ?? node, node].map((name) => masker.text(name));
-    const attrs = `{${masker.members([labels, unit && { unit }])}}`;
+    if (!writer.hasNode('metrics', node, group)) continue;
+    const names = [metric, group ?? node, node].map((name) => maskers.metrics.text(name));
+    const attrs = `{${maskers.metrics.members([labels, unit && { unit }])}}`;
     for (const [i, value] of values.entries())
       if (!Number.isNaN(value) && (clock !== 'epoch' || writer.hasTime(times[i])))
         writer.add('metrics', times[i], [...names, value, attrs], clock === 'epoch');
@@ -120,16 +129,19 @@ export async function fillTables(
     context.signal?.throwIfAborted();
   }
   writer.finish(logRows.templates());
-  const unknown = nodes?.filter(
-    (name) => !writer.foundNodes.has(name.toLowerCase()) && !logs.nodesNamed?.(name).length,
-  );
-  if (unknown?.length) warnings.unshift(`"nodes": no row is from ${unknown.join(', ')}.`);
+  const report = (table: Table, warnings: string[], isPartial = false): TableReport => ({
+    measures: maskers[table].measures.measures(),
+    warnings: [...logs.warnings, ...scan.warnings, ...warnings],
+    isPartial: isPartial || scan.incomplete.length > 0,
+    missingNodes: (nodes ?? []).filter(
+      (name) => !writer.foundNodes[table].has(name.toLowerCase()) && !logs.nodesNamed?.(name).length,
+    ),
+  });
+  const isDamaged = traces.spanFiles.some(({ isDamaged }) => isDamaged);
+  const copies = store.copies > 0 ? [`${counted(store.copies, 'copy', 'copies')} of spans left out.`] : [];
   return {
-    measures: masker.measures.measures(),
-    warnings: distinct(warnings, read?.warnings ?? []),
-    isPartial:
-      scan.incomplete.length > 0 ||
-      traces.spanFiles.some(({ isDamaged }) => isDamaged) ||
-      read?.isPartial === true,
+    logs: report('logs', []),
+    spans: report('spans', [...traces.warnings, ...copies], isDamaged),
+    metrics: report('metrics', [...traces.warnings, ...(read?.warnings ?? [])], isDamaged || read?.isPartial),
   };
 }

@@ -11,8 +11,7 @@ import { storeFault } from '../../memory/store/driver.ts';
 import { loadDriver } from '../../memory/store/load-driver.ts';
 import { guardFile } from '../run/processes.ts';
 import type { Table } from '../tables.ts';
-import type { Measures } from '../values.ts';
-import { fillTables, type Inputs } from './fill-tables.ts';
+import { fillTables, type Inputs, type TableReport } from './fill-tables.ts';
 import { PARTIAL } from './open-inputs.ts';
 import { type LoadLimits, type Scope, TableWriter } from './table-writer.ts';
 
@@ -21,10 +20,24 @@ export interface Database {
   path: string;
   root: string;
   counts: Record<Table, number>;
-  measures: Measures;
-  notices: string[];
-  warnings: string[];
+  reports: Record<Table, TableReport>;
+  notices: readonly string[];
   remove(): void;
+}
+
+export type Overview = ReturnType<typeof overviewOf>;
+
+/** What an answer says about the input. It covers only the given tables, whichever others are loaded. */
+export function overviewOf({ root, counts, reports, notices }: Database, tables: readonly Table[]) {
+  const own = tables.map((table) => reports[table]);
+  const missing = own.map((one) => one.missingNodes).reduce((a, b) => a.filter((name) => b.includes(name)));
+  const aboutNodes = missing.length > 0 ? [`"nodes": no row is from ${missing.join(', ')}.`] : [];
+  return {
+    root,
+    counts: Object.fromEntries(tables.map((table) => [table, counts[table]])),
+    notices: distinct(notices, own.some(({ isPartial }) => isPartial) ? [PARTIAL] : []),
+    warnings: distinct(aboutNodes, ...own.map(({ warnings }) => warnings)),
+  };
 }
 
 /**
@@ -57,9 +70,9 @@ export async function loadDatabase(
     const connection = driver.open(path, { mustExist: true });
     try {
       const writer = new TableWriter(connection, scope, limits);
-      const { warnings, isPartial, measures } = await fillTables(writer, inputs, context);
-      const notices = distinct(inputs.logs.notices, isPartial ? [PARTIAL] : []);
-      return { path, root: inputs.logs.root, counts: writer.counts, measures, notices, warnings, remove };
+      const reports = await fillTables(writer, inputs, context);
+      const { root, notices } = inputs.logs;
+      return { path, root, counts: writer.counts, reports, notices, remove };
     } finally {
       connection.close();
     }

@@ -24,6 +24,7 @@ export class SpanRows extends SpanStore {
   }
 
   override add(span: Span, record?: SpanRecord): void {
+    if (!this.#writer.scope.parts.includes('spans')) return;
     // A step outside the time range may name the agent of one inside it.
     if (span.step === undefined && !this.#writer.hasTime(span.startUs / 1000)) return;
     const { attributes, tags, tag, binaryAnnotations, events, resource, process } = record?.value ?? {};
@@ -31,14 +32,7 @@ export class SpanRows extends SpanStore {
       event.name === 'exception' ? [event.attributes] : [],
     );
     const resources = [membersOf(resource).attributes, membersOf(process).tags];
-    const members = this.#masker.members([
-      attributes,
-      tags,
-      tag,
-      binaryAnnotations,
-      ...exceptions,
-      ...resources,
-    ]);
+    const members = this.#members([attributes, tags, tag, binaryAnnotations, ...exceptions, ...resources]);
     if (span.service === '') this.#writer.checkRoom(this.#waiting.push({ span, members }));
     else this.#accept(span, span, members);
   }
@@ -56,7 +50,7 @@ export class SpanRows extends SpanStore {
       const owner = resolveService(waiting.span.processKey);
       if (owner === undefined) this.#waiting.push(waiting);
       else {
-        const resource = resources.get(owner.attributes) ?? this.#masker.members([owner.attributes]);
+        const resource = resources.get(owner.attributes) ?? this.#members([owner.attributes]);
         resources.set(owner.attributes, resource);
         this.#accept(waiting.span, owner, [resource, waiting.members].filter(Boolean).join(','));
       }
@@ -70,18 +64,22 @@ export class SpanRows extends SpanStore {
       if (this.#writer.hasTime(span.startUs / 1000)) this.#write(span, span, members);
   }
 
+  #members(lists: readonly unknown[]): string {
+    return this.#writer.scope.parts.includes('span attributes') ? this.#masker.members(lists) : '';
+  }
+
   #accept(span: Span, owner: ServiceName, members: string): void {
     const owned = span.step ? { ...span, service: owner.service, host: owner.host ?? span.host } : span;
     const isInRange = this.#writer.hasTime(span.startUs / 1000);
     if (!this.#steps.add({ span: owned, members: isInRange ? members : '' }))
       this.#write(span, owner, members);
-    else if (isInRange && this.#writer.hasNode(owner.service, owned.host))
+    else if (isInRange && this.#writer.hasNode('spans', owner.service, owned.host))
       this.#writer.checkRoom(++this.#heldRows);
   }
 
   #write(span: Span, owner: ServiceName, members: string): void {
     const node = owner.host ?? span.host ?? owner.service;
-    if (!this.#writer.hasNode(owner.service, node)) return;
+    if (!this.#writer.hasNode('spans', owner.service, node)) return;
     const identity = [
       span.traceId,
       span.spanId,

@@ -4,10 +4,12 @@ import { matchName } from '../../logs/query/filters.ts';
 import type { TimeRange } from '../../logs/times/parse-time.ts';
 import type { Connection, SqlValue, Statement } from '../../memory/store/driver.ts';
 import { TABLE_NAMES, TABLES, type Table } from '../tables.ts';
+import type { Part } from './parts.ts';
 
-/** Which rows are loaded. */
+/** Which rows and columns are loaded. */
 export interface Scope extends TimeRange {
   nodes: readonly string[] | undefined;
+  parts: readonly Part[];
 }
 
 export interface LoadLimits {
@@ -35,8 +37,8 @@ const TYPES: Readonly<Record<string, string>> = {
 export class TableWriter {
   readonly counts: Record<Table, number> = { logs: 0, spans: 0, metrics: 0 };
   readonly scope: Scope;
-  /** The names in `scope.nodes` that some row had, in lower case. */
-  readonly foundNodes = new Set<string | undefined>();
+  /** The names in `scope.nodes` that some row of a table had, in lower case. */
+  readonly foundNodes = { logs: new Set(), spans: new Set(), metrics: new Set() };
   readonly #connection: Connection;
   readonly #limits: LoadLimits;
   readonly #inserts = new Map<Table, Statement>();
@@ -71,10 +73,10 @@ export class TableWriter {
   }
 
   /** Whether one of the names of a row's writer is in the scope. */
-  hasNode(...names: (string | undefined)[]): boolean {
+  hasNode(table: Table, ...names: (string | undefined)[]): boolean {
     if (this.#isWanted === undefined) return true;
     const wanted = names.filter(this.#isWanted);
-    for (const name of wanted) this.foundNodes.add(name?.toLowerCase());
+    for (const name of wanted) this.foundNodes[table].add(name?.toLowerCase());
     return wanted.length > 0;
   }
 

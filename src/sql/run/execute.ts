@@ -8,7 +8,7 @@ import { rewriteComparisons } from './comparisons.ts';
 import { defineFunctions } from './functions.ts';
 import type { Cell, Job, Reply, Rows } from './messages.ts';
 import { profileTable } from './profile.ts';
-import { tablesIn } from './statement.ts';
+import { tablesIn, wordsIn } from './statement.ts';
 
 /** Enough context to mask the part of a value that an answer shows. */
 const MAX_CELL_CHARS = 1200;
@@ -22,10 +22,10 @@ export async function execute({ path, sql, measures }: Job): Promise<Reply> {
     const connection = (await loadDriver()).open(path, { readOnly: true, mustExist: true });
     // Sorting in memory keeps a query within the memory limit instead of filling the disk.
     connection.exec('PRAGMA query_only = ON; PRAGMA temp_store = MEMORY');
-    if (sql !== undefined) return readRows(connection, sql, measures);
+    if (sql !== undefined) return readRows(connection, sql, Object.assign({}, ...Object.values(measures)));
     return {
       kind: 'description',
-      profiles: TABLE_NAMES.flatMap((table) => profileTable(connection, table, measures)),
+      profiles: TABLE_NAMES.flatMap((table) => profileTable(connection, table, measures[table] ?? {})),
     };
   } catch (error) {
     return { kind: 'error', message: errorMessage(error) };
@@ -75,7 +75,8 @@ function readRows(connection: Connection, given: string, measures: Measures): Ro
     missingKeys: keys.filter((key) => !isFound.get(key)),
     hints: [...usage.hints, ...units],
     compared: profiles.filter(
-      ({ name, count, isAttribute }) => compared.has(name) && (count > 0 || !isAttribute),
+      ({ name, count, isAttribute }) =>
+        compared.has(name) && (!isAttribute || (count > 0 && wordsIn(given).has('attrs'))),
     ),
   };
 }

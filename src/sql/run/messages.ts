@@ -5,7 +5,7 @@ import type { Measures } from '../values.ts';
 export interface Job {
   path: string;
   sql: string | undefined;
-  measures: Measures;
+  measures: Partial<Record<Table, Measures>>;
   maxMemoryBytes: number;
 }
 

@@ -24,13 +24,19 @@ export function guardFile(path: string): () => void {
   return () => void guard.kill('SIGKILL');
 }
 
+/** Starts the process for one job, which can get ready while the tables are loaded. The caller kills it. */
+export function startProcess(): ChildProcess {
+  return start([], false).on('error', () => {});
+}
+
 /**
- * Runs a job in a process of its own, which is killed at the deadline and on cancellation.
+ * Runs a job in its process until the deadline or a cancellation.
  * @throws UserError if the statement is invalid or runs out of time or memory
  */
-export async function runJob(job: Job, { signal, deadlineMs = Infinity }: RunContext): Promise<Result> {
+export async function runJob(child: ChildProcess, job: Job, context: RunContext): Promise<Result> {
+  const { signal, deadlineMs = Infinity } = context;
   signal?.throwIfAborted();
-  const child = start([], false);
+  if (!child.connected) throw new UserError('The process for the query ended before it began. Try again.');
   const finished = new AbortController();
   let timer: NodeJS.Timeout | undefined;
   try {
@@ -55,6 +61,5 @@ export async function runJob(job: Job, { signal, deadlineMs = Infinity }: RunCon
   } finally {
     finished.abort();
     clearTimeout(timer);
-    child.kill('SIGKILL');
   }
 }

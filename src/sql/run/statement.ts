@@ -58,9 +58,12 @@ const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:date_trunc|time_bucket)\b/i, "Write bucket(ms, '1m') to round a time."],
 ];
 
+/** The words of a query in lower case, quoted ones too, since SQLite may take a string for a name. */
+export const wordsIn = (sql: string): Set<string> => new Set(sql.toLowerCase().split(/\W/));
+
 /** The tables whose names occur in a query. */
 export function tablesIn(sql: string): Table[] {
-  const words = new Set(sql.toLowerCase().split(/\W/));
+  const words = wordsIn(sql);
   return TABLE_NAMES.filter((table) => words.has(table));
 }
 

@@ -1,0 +1,151 @@
+import { appendFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { IndexedText } from '../../src/logs/indexing/indexed-text.ts';
+import { partsFor } from '../../src/sql/load/parts.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { ask, at, jsonLines, otlpExport, rowsOf, threeSignals } from './fixtures.ts';
+
+const SECRET = 'hunterXqv';
+const INDEXED = { indexing: { minBytes: 0, threads: 0 } };
+const BY_LEVEL = 'SELECT node, level, count(*) FROM logs GROUP BY 1, 2';
+
+/** Whether a query reads the files. */
+async function loads(folder: string, sql?: string): Promise<boolean> {
+  const onProgress = vi.fn();
+  await ask(folder, sql, {}, { onProgress });
+  return onProgress.mock.calls.length > 0;
+}
+
+/** Waits until loads are reused. Files with a round change time are not trusted at first. */
+async function settled(folder: string): Promise<string> {
+  await expect.poll(() => loads(folder, 'SELECT count(*) FROM metrics'), { timeout: 60_000 }).toBe(false);
+  return folder;
+}
+
+describe('the text of logs', () => {
+  it.each([
+    'SELECT Message FROM logs',
+    'SELECT 1 FROM logs WHERE "component" = 1',
+    "SELECT l.'trace_id' FROM logs l",
+    'SELECT 1 FROM logs JOIN spans USING (attrs)',
+    'SELECT * FROM logs',
+    'SELECT DISTINCT*/* all */FROM[logs]',
+    'SELECT l.*, 1 FROM logs l',
+    'SELECT "l" . * FROM logs l',
+    'WITH a AS (SELECT * FROM logs) SELECT 1 FROM a',
+    'SELECT * FROM (logs)',
+    'SELECT * FROM (SELECT 1) JOIN logs',
+    'SELECT * FROM (SELECT 1) "limit", logs',
+    'SELECT * FROM (SELECT * FROM logs) LIMIT 1',
+    'SELECT count(*) FROM logs NATURAL JOIN spans',
+    'SELECT (1,2,3,4,5,6,7,8,9,10,11,12) IN logs',
+    'SELECT 1 FROM spans, log_records',
+    `SELECT ${'('.repeat(9000)}1${')'.repeat(9000)} FROM logs`,
+    undefined,
+  ])('is loaded for statement %#', (sql) => {
+    expect(partsFor(sql)).toContain('log text');
+  });
+
+  it.each([
+    BY_LEVEL,
+    'SELECT time, ms, service, template, file, line FROM logs',
+    'SELECT ms * 2, line*line FROM logs',
+    "SELECT '*', 1 FROM logs WHERE level IN ('warn') AND node IN (SELECT node FROM spans)",
+    `SELECT * FROM (${BY_LEVEL}) LIMIT -1 OFFSET 9`,
+    'SELECT * FROM spans',
+    'SELECT attrs FROM metrics',
+  ])('is not loaded for %s', (sql) => {
+    expect(partsFor(sql)).not.toContain('log text');
+  });
+
+  it('is parsed once for each shape, unless the query reads it', async () => {
+    const records = Array.from({ length: 2000 }, (_, i) => ({ time: at(i), msg: `job ${i} done` }));
+    const folder = temporaryFolder({ 'a.log': jsonLines(records) });
+    const parse = vi.spyOn(IndexedText.prototype, 'parseAll');
+    onTestFinished(() => parse.mockRestore());
+    const sql = 'SELECT template, count(*), max(line), max(time) FROM logs GROUP BY 1';
+    expect(await rowsOf(folder, sql, {}, INDEXED)).toEqual([['job <*> done', 2000, 2000, at(1999)]]);
+    expect(parse.mock.calls.length).toBeLessThan(50);
+    expect(await rowsOf(folder, 'SELECT count(DISTINCT message) FROM logs', {}, INDEXED)).toEqual([[2000]]);
+    expect(parse.mock.calls.length).toBeGreaterThan(2000);
+  });
+});
+
+describe('a load', () => {
+  it('serves queries that need less, and no others', async () => {
+    const folder = await settled(threeSignals());
+    const steps = [
+      [BY_LEVEL, true],
+      ['SELECT max(time) FROM logs', false],
+      ['SELECT message FROM logs', true],
+      ['SELECT template FROM logs', false],
+      ['SELECT name FROM spans', true],
+      ['SELECT attrs FROM spans', true],
+      [BY_LEVEL, false],
+      [undefined, true],
+      ['SELECT * FROM logs, spans, metrics', false],
+    ] as const;
+    for (const [sql, isLoaded] of steps) expect(await loads(folder, sql), sql).toBe(isLoaded);
+  });
+
+  it('meets the limits with what the query uses, whatever came before', async () => {
+    const folder = await settled(threeSignals());
+    const count = (from: string, maxChars = 1000) =>
+      rowsOf(folder, `SELECT count(*) FROM ${from}`, {}, { sqlLimits: { maxRows: 9, maxChars } });
+    for (let round = 0; round < 2; round++) {
+      expect([await count('logs'), await count('spans')]).toEqual([[[9]], [[4]]]);
+      expect(await count('logs', 300)).toEqual([[9]]);
+      await expect(count('logs, spans')).rejects.toThrow('too large');
+      await expect(count("logs WHERE message > ''", 300)).rejects.toThrow('too large');
+    }
+  });
+
+  it('of an empty table is followed by a count of the others', async () => {
+    const { hint } = await ask(threeSignals(), 'SELECT count(*) FROM spans', { nodes: ['w2'] });
+    expect(hint).toContain('logs has 3 rows, spans has 0 rows, metrics has 0 rows');
+  });
+});
+
+describe.each([
+  ['parsed', {}],
+  ['indexed', INDEXED],
+])('the answer on %s logs', (_, context) => {
+  /** Secrets, a stack trace, a copy of a span, a damaged file, and attributes that differ between the tables. */
+  function awkwardInput(): string {
+    const folder = threeSignals();
+    const lines = ['12345', SECRET, 'ab12cd34ef', '67890'].map(
+      (word, i) => `${at(i)} WARN login password=${word} took=1.5s node=x${i}\n`,
+    );
+    const trace = `${at(7)} ERROR failed token=${SECRET}\njava.io.IOException: reset\n\tat a.B.c(B.java:1)\n`;
+    writeFileSync(join(folder, 'text.log'), `${lines.join('')}${trace}2026-03-01 10:00:09 INFO no zone\n`);
+    const spans = otlpExport(
+      'api',
+      Array.from({ length: 12 }, (_, i) => ({ id: 10 + i, attributes: { took: 'long' } })),
+    );
+    appendFileSync(join(folder, 'spans.jsonl'), `${jsonLines([spans, spans])}{"resourceSpans":[{"scope`);
+    return folder;
+  }
+
+  it.each([
+    ['SELECT time, ms, service, node, level, template, file, line FROM logs', {}],
+    [BY_LEVEL, { nodes: ['w1', 'coder', 'w9'], since: at(2) }],
+    ["SELECT count(*) FROM logs WHERE node = 'w9'", {}],
+    ["SELECT attr(attrs, 'took') FROM logs WHERE level = 'warn'", {}],
+    ['SELECT line FROM logs WHERE line > 99', {}],
+    ['SELECT service, node, name, duration_ms, error, trace_id FROM spans', {}],
+    ['SELECT name FROM spans', { nodes: ['w1'] }],
+    ['SELECT name, value FROM metrics', {}],
+    ['SELECT count(*) FROM logs NATURAL JOIN logs', {}],
+  ])('to %s with %j is the same after everything was loaded', async (sql, args) => {
+    const folder = await settled(awkwardInput());
+    const first = await ask(folder, sql, args, context);
+    await ask(folder, undefined, args, context);
+    expect(await ask(folder, sql, args, context)).toEqual(first);
+  });
+
+  it('has masked templates without the text', async () => {
+    const sql = `SELECT max(instr(template, '${SECRET}')), max(instr(template, 'REDACTED')) > 0 FROM logs`;
+    expect(await rowsOf(awkwardInput(), sql, {}, context)).toEqual([[0, 1]]);
+  });
+});
