@@ -259,7 +259,7 @@ export function wholeSeries(requests: readonly Request[], tests: readonly Test[]
     .filter(({ badAt }) => badAt.length >= MIN_BAD);
 }
 
-function positionsWhere<Item>(items: readonly Item[], test: (item: Item) => unknown): number[] {
+export function positionsWhere<Item>(items: readonly Item[], test: (item: Item) => unknown): number[] {
   const positions: number[] = [];
   items.forEach((item, i) => {
     if (test(item)) positions.push(i);

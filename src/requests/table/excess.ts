@@ -10,6 +10,7 @@ import { findShareRises, HICCUP_MS, limitFor, MIN_FACTOR } from '../../common/st
 import { logLikelihoodRatio } from '../../common/statistics/significance.ts';
 import type { BadRequests } from '../bad-requests.ts';
 import { nameOf, type Request } from '../request.ts';
+import { positionsWhere } from '../series.ts';
 import { type Selector, type Share, shareOf } from '../split.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { countOf } from '../weights.ts';
@@ -57,7 +58,7 @@ function riseOverBaseline(all: readonly Request[], isBad: IsBad, tried: number):
  * baseline, which was often taken just before the fault was noticed.
  */
 export function findRise(all: readonly Request[], isBad: IsBad, tried: number): Excess | undefined {
-  const events = all.flatMap((request, i) => (isBad(request) ? i : []));
+  const events = positionsWhere(all, isBad);
   const rises = findShareRises(events, all.length, tried).flatMap(({ events: run }): Excess | [] => {
     const [from = 0, to = 0] = [run[0], run.at(-1)];
     const [startMs = 0, endMs = 0, lastMs = 0] = [from, to, -1].map((i) => all.at(i)?.timeMs);

@@ -7,7 +7,7 @@ import type { Operation, Request } from '../request.ts';
 import { MIN_BAD } from '../series.ts';
 import { shareOf } from '../split.ts';
 import type { RequestSurvey } from '../survey.ts';
-import { certaintyOf, describeExcess, type Excess, extentOf, findRise, quote } from './excess.ts';
+import { certaintyOf, describeExcess, type Excess, extentOf, findRise, type IsBad, quote } from './excess.ts';
 
 /** The requests of an operation that have a child or a template, by child or template. */
 function holders<Key>(
@@ -25,6 +25,24 @@ const HARMLESS = 0.45;
 /** What this share of an operation's requests do is part of its work. */
 const NEARLY_ALL = 0.9;
 
+/**
+ * The clearest rise of a share that is otherwise rare. A rise is compared with the requests before and after it, so the
+ * test is skipped if no start and end of the series together have so low a share. That holds for most optional steps.
+ */
+function findRareRise(all: readonly Request[], isBad: IsBad, tried: number): Excess | undefined {
+  const allowed = 1 - NEARLY_ALL;
+  // Each sum is the number of bad requests that a part could still take.
+  let [sum, bestStart, best] = [0, -Infinity, -Infinity];
+  for (const request of all) {
+    sum += allowed - Number(isBad(request));
+    best = Math.max(best, bestStart - sum);
+    bestStart = Math.max(bestStart, sum);
+  }
+  // The margin covers rounding.
+  const excess = best + sum > -allowed / 2 ? findRise(all, isBad, tried) : undefined;
+  return excess && shareOf(excess.usual) <= allowed ? excess : undefined;
+}
+
 /** Calls and messages that belong to the work of an operation, and are missing from requests that succeed. */
 export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentWrong): Difference[] {
   const childrenOf = ({ children }: Request): Operation[] => children.map((one) => one.operation);
@@ -37,8 +55,8 @@ export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentW
     const { service, name } = child;
     const isConsumer = byOperation.get(child)?.[0]?.queueMs !== undefined;
     const predicate = `lack their ${isConsumer ? 'consumer' : 'call of'} ${quote(`${service} ${name}`)}`;
-    const excess = findRise(done, (one) => !own.has(one), series.length);
-    if (excess && shareOf(excess.usual) <= 1 - NEARLY_ALL) {
+    const excess = findRareRise(done, (one) => !own.has(one), series.length);
+    if (excess) {
       const lacking = new Set(excess.origins);
       const isReplaced = called.some(([, other]) => {
         const shared = [...other].filter((one) => lacking.has(one)).length;
@@ -141,7 +159,7 @@ export function statementRows(
       .find(({ template }) => template === id);
     const text = example ? `"${quote(example.text)}"` : 'anything';
     const change = (excess: Excess | undefined, predicate: string, severity: number): Difference | [] => {
-      if (!excess || shareOf(excess.usual) > 1 - NEARLY_ALL) return [];
+      if (!excess) return [];
       const harm =
         severity * certaintyOf(excess) * Math.sqrt(shareOf(excess.during)) * extentOf(excess, { requests });
       const row = rowOf(
@@ -153,9 +171,9 @@ export function statementRows(
       return example ? { ...row, file: example.file, line: example.line } : row;
     };
     const tried = 2 * series.length;
-    const began = id === ANY ? undefined : findRise(counted, (one) => own.has(one) && isOwnNews(one), tried);
+    const began = id === ANY ? undefined : findRareRise(counted, (one) => own.has(one) && isOwnNews(one), tried);
     const ceased =
-      errors.has(id) || wentWrong([...own]) ? undefined : findRise(sampled, (one) => !own.has(one), tried);
+      errors.has(id) || wentWrong([...own]) ? undefined : findRareRise(sampled, (one) => !own.has(one), tried);
     return [
       change(began, `log ${text}`, errors.has(id) ? LOGGED_ERROR : HARMLESS),
       change(ceased, `do not log ${text}`, HARMLESS),
