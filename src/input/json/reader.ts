@@ -54,6 +54,8 @@ export class JsonReader<Place> {
   #start = 0;
   #startLine = 1;
   #isInValue = false;
+  /** Whether the visitor does not want the current value. */
+  #isSkipped = false;
   /** The last object in the current value that begins a line. If the value breaks off, a document starts there. */
   #restart: { offset: number; line: number } | undefined;
   #skipsLine = false;
@@ -178,12 +180,14 @@ export class JsonReader<Place> {
       frame.key === undefined ? frame.expected === 'name' && first === QUOTE : frame.expected === 'value';
     if (!fits) this.#fault('punctuation');
     frame.isEmpty = false;
+    this.#isSkipped = false;
     if (isContainer) {
       // Without its name, no visitor can use the value.
       if (frame.key === undefined) this.#fault('scalar');
       frame.key ??= '';
       const isArray = first === OPEN_BRACKET;
-      const place = this.#visitor.enter(frame.place, frame.key, isArray);
+      this.#isSkipped = this.#visitor.skips?.(frame.place, frame.key, isArray) === true;
+      const place = this.#isSkipped ? undefined : this.#visitor.enter(frame.place, frame.key, isArray);
       if (place !== undefined) {
         passValue(frame);
         this.#frame = createFrame(frame, place, isArray);
@@ -204,6 +208,11 @@ export class JsonReader<Place> {
 
   #deliver(): void {
     const frame = this.#frame;
+    if (this.#isSkipped) {
+      this.#endValue();
+      passValue(frame);
+      return;
+    }
     const { key } = frame;
     const { bytes } = this.#buffer;
     const first = this.#start < 0 ? undefined : bytes[this.#start];

@@ -30,6 +30,8 @@ export interface JsonVisitor<Place> {
   readonly root: Place;
   /** Returns a place to stream the members of this object or array, or undefined to receive it whole. */
   enter(parent: Place, key: string, isArray: boolean): Place | undefined;
+  /** Whether to pass over this object or array without parsing it. It is asked before `enter`. */
+  skips?(parent: Place, key: string, isArray: boolean): boolean;
   value(parent: Place, key: string, value: unknown): void;
   /** Called for each place that `enter` returned, even if its document breaks off. */
   leave(place: Place, isComplete: boolean): void;

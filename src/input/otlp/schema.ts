@@ -10,6 +10,14 @@ export const LISTS: Readonly<Record<Signal, readonly [string, string, string]>> 
   metrics: ['resourceMetrics', 'scopeMetrics', 'metrics'],
 };
 
+/** The signal whose resources a member of an export lists. Protobuf's JSON also allows the names in snake case. */
+export const SIGNAL_OF_LIST: ReadonlyMap<string, Signal> = new Map(
+  SIGNALS.flatMap((signal) => {
+    const [name] = LISTS[signal];
+    return [name, name.replace('resource', 'resource_').toLowerCase()].map((key) => [key, signal] as const);
+  }),
+);
+
 const TIMES = '2 startTimeUnixNano fixed64, 3 timeUnixNano fixed64';
 const TEMPORALITY = '2 aggregationTemporality uint32';
 

@@ -10,6 +10,7 @@ import {
 } from './json/document.ts';
 import { recordOfObject } from './json/envelopes.ts';
 import { findMembers } from './json/members.ts';
+import { skipOtherExport } from './json/otlp.ts';
 import { parseJsonLine, parseLooseJson, parseTruncatedJson } from './json/parse.ts';
 import { recordOfMembers } from './json/record.ts';
 
@@ -19,6 +20,7 @@ import { recordOfMembers } from './json/record.ts';
  */
 export function readJson(text: string, context: FormatContext): ReadResult {
   if (text[0] === '[' && !/^\[[[ ]{0,4}[{"]/.test(text)) return undefined;
+  if (context.depth === 0 && skipOtherExport(text, context)) return [];
   const value = parseJsonLine(text);
   if (Array.isArray(value)) {
     const entries = entriesOfArray(value, text, context);

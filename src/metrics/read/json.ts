@@ -1,6 +1,7 @@
 import { counted } from '../../common/plural.ts';
 import { JsonReader } from '../../input/json/reader.ts';
 import type { JsonFault, JsonVisitor } from '../../input/json/visitor.ts';
+import { SIGNAL_OF_LIST } from '../../input/otlp/schema.ts';
 import type { MetricsFile } from './metrics-file.ts';
 import { plainNumber } from './numbers.ts';
 
@@ -22,6 +23,7 @@ export async function readJson(input: MetricsFile, format: JsonFormat): Promise<
     {
       root: '',
       enter: format.enter.bind(format),
+      skips: (_, key) => (SIGNAL_OF_LIST.get(key) ?? 'metrics') !== 'metrics',
       value: format.value.bind(format),
       leave: format.leave.bind(format),
       fault: (_, fault) => {

@@ -3,6 +3,7 @@ import { JsonReader } from '../../input/json/reader.ts';
 import { parseWord } from '../../input/json/scan.ts';
 import { quoteNonFinite, repairStrings } from '../../input/json/text.ts';
 import type { JsonFault, JsonVisitor } from '../../input/json/visitor.ts';
+import { SIGNAL_OF_LIST } from '../../input/otlp/schema.ts';
 
 /** Receives the output of a {@link SpanSplitter}, in document order. */
 interface SplitReceiver {
@@ -76,6 +77,13 @@ export class SpanSplitter implements JsonVisitor<Part> {
 
   end(): void {
     this.#reader.end();
+  }
+
+  /** OTLP logs and metrics have their own readers. The envelope gets an empty list in their place. */
+  skips(parent: Part, key: string, isArray: boolean): boolean {
+    if (!isArray || (SIGNAL_OF_LIST.get(key) ?? 'traces') === 'traces') return false;
+    addMember(parent, key, []);
+    return true;
   }
 
   enter(parent: Part, key: string, isArray: boolean): Part | undefined {

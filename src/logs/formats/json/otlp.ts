@@ -36,6 +36,19 @@ export function listsOfOtlp(request: JsonObject, context: FormatContext): Record
   });
 }
 
+const OTHER_EXPORT = /^\{ ?"resource(?:(Spans|_spans)|Metrics|_metrics)": ?\[/;
+/** A further list of resources, or the start of another object or of a record after the export. */
+const MORE_THAN_ONE_EXPORT = /"resource(?:Spans|Logs|Metrics|_spans|_logs|_metrics)"|\]\}[^,\]}]/;
+
+/** Notes a line that is one export of spans or metrics, without parsing it, since their own readers do that. */
+export function skipOtherExport(text: string, context: FormatContext): boolean {
+  const start = OTHER_EXPORT.exec(text);
+  if (start === null || !text.endsWith(']}') || MORE_THAN_ONE_EXPORT.test(text.slice(start[0].length)))
+    return false;
+  skip(start[1] === undefined ? 'metrics' : 'spans', context);
+  return true;
+}
+
 function recordOfOtlp(
   record: JsonObject,
   resource: EventParts,
