@@ -9,7 +9,7 @@ import { LISTS, MESSAGES, type Signal } from './schema.ts';
 const [VARINT, FIXED_64, SIZED, FIXED_32] = [0, 1, 2, 5];
 const MAX_DEPTH = 100;
 
-type Scalar = readonly [wireType: number, read: (reader: Reader) => unknown];
+type Scalar = readonly [wireType: number, read: (reader: Reader, bytes: Buffer) => unknown];
 
 interface Field {
   name: string;
@@ -18,10 +18,10 @@ interface Field {
   scalar: Scalar | undefined;
 }
 
-const readBytes = (reader: Reader, encoding: BufferEncoding): string => {
-  const { buffer, byteOffset, length } = reader.bytes();
-  return Buffer.from(buffer, byteOffset, length).toString(encoding);
-};
+/** Moves past some bytes, and returns where they start. @throws RangeError if there are fewer */
+const pass = (reader: Reader, length: number): number => reader.skip(length).pos - length;
+const readBytes = (reader: Reader, bytes: Buffer, encoding: BufferEncoding): string =>
+  bytes.toString(encoding, pass(reader, reader.uint32()), reader.pos);
 /** JSON has `NaN` and `Infinity` as strings. */
 const finiteOrText = (value: number): number | string => (Number.isFinite(value) ? value : String(value));
 
@@ -32,12 +32,12 @@ const SCALARS: Readonly<Record<string, Scalar>> = {
   int64: [VARINT, (reader) => String(reader.int64())],
   uint64: [VARINT, (reader) => String(reader.uint64())],
   fixed32: [FIXED_32, (reader) => reader.fixed32()],
-  fixed64: [FIXED_64, (reader) => String(reader.fixed64())],
-  sfixed64: [FIXED_64, (reader) => String(reader.sfixed64())],
+  fixed64: [FIXED_64, (reader, bytes) => String(bytes.readBigUInt64LE(pass(reader, 8)))],
+  sfixed64: [FIXED_64, (reader, bytes) => String(bytes.readBigInt64LE(pass(reader, 8)))],
   double: [FIXED_64, (reader) => finiteOrText(reader.double())],
   string: [SIZED, (reader) => reader.string()],
-  bytes: [SIZED, (reader) => readBytes(reader, 'base64')],
-  id: [SIZED, (reader) => readBytes(reader, 'hex')],
+  bytes: [SIZED, (reader, bytes) => readBytes(reader, bytes, 'base64')],
+  id: [SIZED, (reader, bytes) => readBytes(reader, bytes, 'hex')],
 };
 
 /** The fields of each message, by number. */
@@ -64,14 +64,21 @@ const ITEM_DEPTH = 3;
 export function decodeExport(bytes: Buffer, signal: Signal): { request: JsonObject; damage?: string } {
   const request: JsonObject = {};
   try {
-    readMessage(protobuf.Reader.create(bytes), bytes.length, `export ${signal}`, request, 0);
+    readMessage(protobuf.Reader.create(bytes), bytes, bytes.length, `export ${signal}`, request, 0);
     return { request };
   } catch (error) {
     return { request, damage: error instanceof RangeError ? 'it ends inside a field' : errorMessage(error) };
   }
 }
 
-function readMessage(reader: Reader, end: number, type: string, into: JsonObject, depth: number): void {
+function readMessage(
+  reader: Reader,
+  bytes: Buffer,
+  end: number,
+  type: string,
+  into: JsonObject,
+  depth: number,
+): void {
   if (depth > MAX_DEPTH) throw new Error(`values are nested more than ${MAX_DEPTH} deep`);
   const fields = FIELDS.get(type) ?? [];
   while (reader.pos < end) {
@@ -80,16 +87,16 @@ function readMessage(reader: Reader, end: number, type: string, into: JsonObject
     const field = fields[tag >>> 3];
     if (tag < 8) throw new Error('a field has the number 0');
     if (field === undefined) reader.skipType(wireType);
-    else if (wireType === field.scalar?.[0]) store(into, field, field.scalar[1](reader));
+    else if (wireType === field.scalar?.[0]) store(into, field, field.scalar[1](reader, bytes));
     else if (wireType !== SIZED || (field.scalar && !field.isRepeated))
       throw new Error(`"${field.name}" has the wrong type`);
     else {
       const fieldEnd = reader.uint32() + reader.pos;
-      if (field.scalar) while (reader.pos < fieldEnd) store(into, field, field.scalar[1](reader));
+      if (field.scalar) while (reader.pos < fieldEnd) store(into, field, field.scalar[1](reader, bytes));
       else {
         const inner: JsonObject = {};
         if (depth + 1 < ITEM_DEPTH) store(into, field, inner);
-        readMessage(reader, fieldEnd, field.type, inner, depth + 1);
+        readMessage(reader, bytes, fieldEnd, field.type, inner, depth + 1);
         if (depth + 1 >= ITEM_DEPTH) store(into, field, inner);
       }
     }
@@ -98,7 +105,7 @@ function readMessage(reader: Reader, end: number, type: string, into: JsonObject
 }
 
 function store(into: JsonObject, { name, isRepeated }: Field, value: unknown): void {
-  const list = into[name];
+  const list = isRepeated ? into[name] : undefined;
   if (Array.isArray(list)) list.push(value);
   else into[name] = isRepeated ? [value] : value;
 }

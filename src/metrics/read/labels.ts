@@ -26,10 +26,26 @@ export function normalKey(name: string): string {
   return name.toLowerCase().replace(/[\s.-]+/g, '_');
 }
 
+const OWNER_KEYS = [...NODE_KEYS, ...GROUP_KEYS];
+const RANKED = { count: 1_000, chars: 100 };
+/** A cache, because all series of a resource have the same label names. */
+const ranks = new Map<string, number>();
+
+/** The position in `OWNER_KEYS` of the pattern that a name matches, or -1. */
+function ownerRank(name: string): number {
+  let rank = ranks.get(name);
+  if (rank === undefined) {
+    const key = normalKey(name);
+    rank = OWNER_KEYS.findIndex((pattern) => pattern.test(key));
+    // A copy, since a slice of the input would keep its whole chunk in memory.
+    if (ranks.size < RANKED.count && name.length <= RANKED.chars) ranks.set(structuredClone(name), rank);
+  }
+  return rank;
+}
+
 /** Whether a label or column of this name says whose a series is. */
 export function isOwnerKey(name: string): boolean {
-  const key = normalKey(name);
-  return NODE_KEYS.some((pattern) => pattern.test(key)) || GROUP_KEYS.some((pattern) => pattern.test(key));
+  return ownerRank(name) >= 0;
 }
 
 export interface Owner {
@@ -38,12 +54,14 @@ export interface Owner {
 }
 
 export function ownerOf(labels: Labels): Owner {
-  const entries = [...labels].map(([name, value]) => ({ key: normalKey(name), value }));
-  const valuesOf = (patterns: readonly RegExp[]): string[] =>
-    patterns.flatMap((pattern) => entries.filter(({ key }) => pattern.test(key)).map(({ value }) => value));
-  const instances = valuesOf(NODE_KEYS);
+  const names = [...labels.keys()].filter(isOwnerKey).sort((a, b) => ownerRank(a) - ownerRank(b));
+  const valuesOf = (ofNodes: boolean): string[] =>
+    names
+      .filter((name) => ownerRank(name) < NODE_KEYS.length === ofNodes)
+      .map((name) => labels.get(name) ?? '');
+  const instances = valuesOf(true);
   const instance = instances.find((value) => !OPAQUE.test(value)) ?? instances[0];
-  return { instance, group: valuesOf(GROUP_KEYS)[0] ?? DEPLOYMENT_POD.exec(instance ?? '')?.[1] };
+  return { instance, group: valuesOf(false)[0] ?? DEPLOYMENT_POD.exec(instance ?? '')?.[1] };
 }
 
 /** `{a="1",b="2"}` in the order of the names; empty without labels. */

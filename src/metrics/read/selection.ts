@@ -18,13 +18,13 @@ interface Pattern {
 
 /** Decides which series are read. Patterns ignore case, and have `*` and `?` as wildcards. */
 export class Selection {
+  readonly selectsAll: boolean;
   readonly #patterns: Pattern[];
-  readonly #selectsAll: boolean;
   readonly #matched = new Set<Pattern>();
   readonly #seen = new Set<string>();
 
   constructor(select: readonly string[] = [], keep: readonly string[] = []) {
-    this.#selectsAll = select.length === 0;
+    this.selectsAll = select.length === 0;
     this.#patterns = [...select, ...keep].map((text, i) => {
       const { name, labels } = parseSelector(text);
       return {
@@ -43,7 +43,7 @@ export class Selection {
    * @param shown its labels as its id shows them
    */
   accepts(names: readonly string[], shown: string, labels: Labels): boolean {
-    if (this.#selectsAll) return true;
+    if (this.selectsAll) return true;
     if (this.#seen.size < MAX_REMEMBERED) this.#seen.add(names[0] ?? '');
     const lower = names.map((name) => name.toLowerCase());
     const ids = shown === '' ? lower : [...lower, ...lower.map((name) => name + shown.toLowerCase())];

@@ -54,7 +54,7 @@ export class SeriesStore {
     const ownKey = `${origin.files[0]?.name}\n${key}`;
     const known = this.#tracks.get(key) ?? this.#tracks.get(ownKey);
     if (known !== undefined) return known;
-    if (!this.#isSelected(identity, origin)) return undefined;
+    if (!this.selection.selectsAll && !this.#isSelected(identity, origin)) return undefined;
     if (this.#tracks.size >= this.limits.series) {
       this.isFull = true;
       return undefined;

@@ -171,9 +171,12 @@ export function statementRows(
       return example ? { ...row, file: example.file, line: example.line } : row;
     };
     const tried = 2 * series.length;
-    const began = id === ANY ? undefined : findRareRise(counted, (one) => own.has(one) && isOwnNews(one), tried);
+    const began =
+      id === ANY ? undefined : findRareRise(counted, (one) => own.has(one) && isOwnNews(one), tried);
     const ceased =
-      errors.has(id) || wentWrong([...own]) ? undefined : findRareRise(sampled, (one) => !own.has(one), tried);
+      errors.has(id) || wentWrong([...own])
+        ? undefined
+        : findRareRise(sampled, (one) => !own.has(one), tried);
     return [
       change(began, `log ${text}`, errors.has(id) ? LOGGED_ERROR : HARMLESS),
       change(ceased, `do not log ${text}`, HARMLESS),
