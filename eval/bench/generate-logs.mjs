@@ -1,6 +1,6 @@
 // Writes one hour of a cluster's logs, the same on every run: node eval/bench/generate-logs.mjs FOLDER MIB
 // `app.jsonl` and `mixed.log` have that size and five nodes each. The folders `nodes-N` hold JSON in one file per node,
-// and `otlp` spans and logs. They have the sizes below, but at most MIB. `meta.json` describes them all.
+// and `otlp*` spans and logs. They have the sizes below, but at most MIB. `meta.json` describes them all.
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { FAILING_SERVICE, writeOtlp } from './generate-otlp.mjs';
@@ -55,11 +55,11 @@ for (const { nodes, mib: dealtMib } of dealt) {
   mkdirSync(join(folder, name));
   lines[name] = writeLogs(dealtMib, nodes, jsonRecord, (node) => join(folder, name, `${node}.log`));
 }
-const otlp = { mib: Math.min(mib, OTLP_MIB), culprit: FAILING_SERVICE };
-otlp.spans = writeOtlp(join(folder, 'otlp'), otlp.mib * 2 ** 20, {
-  startMs: START_MS,
-  spanMs: SPAN_MS,
-  isFaultAt,
-});
+const otlpMib = Math.min(mib, OTLP_MIB);
+const otlp = {
+  mib: otlpMib,
+  culprit: FAILING_SERVICE,
+  ...writeOtlp(folder, otlpMib * 2 ** 20, { startMs: START_MS, spanMs: SPAN_MS, isFaultAt }),
+};
 const meta = { lines, dealt, otlp, culprit: CULPRIT, middleMs: START_MS + SPAN_MS / 2 };
 writeFileSync(join(folder, 'meta.json'), JSON.stringify(meta));

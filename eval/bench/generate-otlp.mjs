@@ -1,6 +1,7 @@
 // One hour of a shop's spans and logs, as the file exporter of the OpenTelemetry Collector writes them.
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { encodeExport } from './encode-otlp.mjs';
 import { routineMessages } from './log-messages.mjs';
 import { createRandom } from './random.mjs';
 
@@ -22,19 +23,22 @@ const attributes = (values) =>
     value: typeof value === 'number' ? { intValue: String(value) } : { stringValue: value },
   }));
 
-/** Writes about `bytes` to a new folder. Returns the number of spans. */
+/** The folders of the same exports: a JSON file for each signal, one JSON file for both, and protobuf. */
+export const OTLP_FOLDERS = { json: 'otlp', mixed: 'otlp-mixed', protobuf: 'otlp-protobuf' };
+
+/** Writes about `bytes` of JSON, or as many exports, to each of those folders. Returns the counts of their items. */
 export function writeOtlp(folder, bytes, { startMs, spanMs, isFaultAt }) {
   const random = createRandom(20_260_116);
   const routineMessage = routineMessages(random);
   const pending = { spans: new Map(), logRecords: new Map() };
+  const counts = { spans: 0, logRecords: 0 };
   const add = (kind, service, item) => {
     if (!pending[kind].has(service)) pending[kind].set(service, []);
     pending[kind].get(service).push(item);
+    counts[kind]++;
   };
-  let spans = 0;
 
   function addSpan(service, kind, callee, ids, fromMs, { endMs, isFailed }) {
-    spans++;
     add('spans', service, {
       ...ids,
       name: `POST /${callee}`,
@@ -82,17 +86,21 @@ export function writeOtlp(folder, bytes, { startMs, spanMs, isFaultAt }) {
       resource: { attributes: attributes({ 'service.name': service }) },
       [`scope${signal}`]: [{ scope: { name: 'http' }, [kind]: items }],
     }));
-    appendFileSync(join(folder, file), `${JSON.stringify({ [`resource${signal}`]: resources })}\n`);
+    const request = { [`resource${signal}`]: resources };
+    const line = `${JSON.stringify(request)}\n`;
+    appendFileSync(join(folder, OTLP_FOLDERS.json, `${file}.jsonl`), line);
+    appendFileSync(join(folder, OTLP_FOLDERS.mixed, 'signals.jsonl'), line);
+    appendFileSync(join(folder, OTLP_FOLDERS.protobuf, `${file}.pb`), encodeExport(request));
     pending[kind].clear();
   }
 
-  mkdirSync(folder);
+  for (const name of Object.values(OTLP_FOLDERS)) mkdirSync(join(folder, name));
   const requests = Math.ceil(bytes / REQUEST_BYTES);
   for (let i = 1; i <= requests; i++) {
     serve('frontend', random.hex(32), undefined, startMs + (i / requests) * spanMs);
     if (i % REQUESTS_PER_BATCH !== 0 && i < requests) continue;
-    flush('traces.jsonl', 'Spans', 'spans');
-    flush('logs.jsonl', 'Logs', 'logRecords');
+    flush('traces', 'Spans', 'spans');
+    flush('logs', 'Logs', 'logRecords');
   }
-  return spans;
+  return counts;
 }

@@ -1,4 +1,5 @@
-// Compares the analysis of logs with a `JSON.parse` loop, ripgrep, lnav and DuckDB: npm run bench -- [MIB]
+// Compares the analysis of logs with a `JSON.parse` loop, ripgrep, lnav and DuckDB: npm run bench -- [MIB] [--otlp]
+// With --otlp it measures only the rows for OTLP.
 // Runs on Linux and macOS. Exits with 1 if an analysis skips lines or misses the planted fault.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -7,6 +8,7 @@ import { availableParallelism, cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { OTLP_FOLDERS } from './generate-otlp.mjs';
 import { CLI } from './mcp-client.mjs';
 import { canMeasureMemory } from './measure-command.mjs';
 import { withServer } from './measure-server.mjs';
@@ -20,6 +22,7 @@ const IDLE_MS = 4_000;
 /** Long enough for any size, so that every analysis reads all of its input. */
 const BUDGET_MS = 3_600_000;
 const GENERATOR = [
+  'encode-otlp.mjs',
   'generate-logs.mjs',
   'generate-otlp.mjs',
   'log-formats.mjs',
@@ -33,6 +36,7 @@ const RECORDED = {
 };
 
 const beside = (name) => fileURLToPath(new URL(name, import.meta.url));
+const metaOf = (logs) => JSON.parse(readFileSync(join(logs, 'meta.json'), 'utf8'));
 const progress = (text) => process.stderr.write(`${text}\n`);
 
 /** The folder with the generated logs. They are kept for the next run, until the generator changes. */
@@ -74,7 +78,7 @@ function checkAnalysis({ findings: [first] = [], summary }, unit, count, culprit
 }
 
 async function dsdebugRows(logs, work) {
-  const { lines, dealt, otlp, culprit, middleMs } = JSON.parse(readFileSync(join(logs, 'meta.json'), 'utf8'));
+  const { lines, dealt, culprit, middleMs } = metaOf(logs);
   const rows = [];
   const measure = async ({ call }, task, tool, input, describe) => {
     progress(`dsdebug: ${task}`);
@@ -84,9 +88,7 @@ async function dsdebugRows(logs, work) {
   };
   const analyze = (server, task, name) =>
     measure(server, task, 'analyze_logs', { paths: [join(logs, name)] }, (answer) =>
-      name === 'otlp'
-        ? checkAnalysis(answer, 'spans', otlp.spans, otlp.culprit)
-        : checkAnalysis(answer, 'lines', lines[name], culprit),
+      checkAnalysis(answer, 'lines', lines[name], culprit),
     );
   const query = (server, task, input) =>
     measure(server, task, 'query_logs', input, ({ total = 0 }) => ({ result: `${total} records` }));
@@ -113,7 +115,6 @@ async function dsdebugRows(logs, work) {
         );
       });
   }
-  await serve('otlp', (server) => analyze(server, `${otlp.mib} MiB of OTLP logs and spans`, 'otlp'));
   for (const { nodes, mib } of dealt) {
     const name = `nodes-${nodes}`;
     await serve(name, (server) => analyze(server, `${mib} MiB in ${nodes} files, JSON`, name));
@@ -130,10 +131,34 @@ async function dsdebugRows(logs, work) {
     });
   }
   await serve('app.jsonl', (server) => analyze(server, 'again in a new server, JSON', 'app.jsonl'));
-  const worstOf = (key) => rows.reduce((worst, row) => (row[key] > worst[key] ? row : worst));
+  return rows;
+}
+
+/** The same exports in each layout. ripgrep and lnav get the JSON file with both signals. */
+async function otlpRows(logs, work) {
+  const { mib, spans, culprit } = metaOf(logs).otlp;
+  const file = join(logs, OTLP_FOLDERS.mixed, 'signals.jsonl');
+  const rows = [...ripgrepRows(file, 'OTLP JSON'), ...lnavRows(file, 'OTLP JSON', work)];
+  for (const [name, task] of [
+    [OTLP_FOLDERS.json, `${mib} MiB of OTLP JSON, a file for each signal`],
+    [OTLP_FOLDERS.mixed, 'the same in one file'],
+    [OTLP_FOLDERS.protobuf, 'the same as protobuf'],
+  ]) {
+    progress(`dsdebug: ${task}`);
+    const { answer, ...cost } = await withDsdebug(logs, join(work, name), ({ call }) =>
+      call('analyze_logs', { paths: [join(logs, name)] }),
+    );
+    rows.push({ program: 'dsdebug', task, ...cost, ...checkAnalysis(answer, 'spans', spans, culprit) });
+  }
+  return rows;
+}
+
+/** The longest ping and the highest peak among the tool calls. */
+function worstRows(rows) {
+  const calls = rows.filter(({ pingMs }) => pingMs !== undefined);
+  const worstOf = (key) => calls.reduce((worst, row) => (row[key] > worst[key] ? row : worst));
   const [slowest, largest] = ['pingMs', 'peakMib'].map(worstOf);
   return [
-    ...rows,
     {
       program: 'dsdebug',
       task: 'longest unanswered ping',
@@ -160,21 +185,24 @@ async function startupRows(logs, work) {
   ];
 }
 
-async function run(mib) {
+async function run(mib, isOnlyOtlp) {
   const logs = logsOf(mib);
   const [jsonFile, textFile] = [join(logs, 'app.jsonl'), join(logs, 'mixed.log')];
   const work = mkdtempSync(join(tmpdir(), 'dsdebug-bench-work-'));
   try {
     progress('JSON.parse, ripgrep, lnav and DuckDB');
     const reference = parseLoopRow(jsonFile);
-    const rows = [
-      reference,
-      ...ripgrepRows(jsonFile),
-      ...lnavRows(textFile, work),
-      ...duckDbRows(jsonFile, textFile),
-      ...(await dsdebugRows(logs, work)),
-      ...(await startupRows(logs, work)),
-    ];
+    const rows = [reference];
+    if (!isOnlyOtlp)
+      rows.push(
+        ...ripgrepRows(jsonFile, 'JSON'),
+        ...lnavRows(textFile, 'text', work),
+        ...duckDbRows(jsonFile, textFile),
+        ...(await dsdebugRows(logs, work)),
+      );
+    rows.push(...(await otlpRows(logs, work)));
+    rows.push(...worstRows(rows));
+    if (!isOnlyOtlp) rows.push(...(await startupRows(logs, work)));
     const machine = `${availableParallelism()} cores (${cpus()[0]?.model}), ${process.platform}`;
     const notes = [
       `${mib} MiB per file; ${machine}, Node ${process.versions.node}.`,
@@ -191,12 +219,13 @@ async function run(mib) {
   }
 }
 
-const [size = String(DEFAULT_MIB), ...extra] = process.argv.slice(2);
+const args = process.argv.slice(2);
+const [size = String(DEFAULT_MIB), ...extra] = args.filter((arg) => arg !== '--otlp');
 if (process.platform === 'win32') {
   progress('The benchmark measures other programs through sh. Run it on Linux, macOS or WSL.');
   process.exitCode = 2;
 } else if (!/^[1-9]\d*$/.test(size) || extra.length > 0) {
   progress(`Expected one size in MiB, such as ${DEFAULT_MIB}, but got "${[size, ...extra].join(' ')}".`);
-  progress('Usage: npm run bench -- [MIB]');
+  progress('Usage: npm run bench -- [MIB] [--otlp]');
   process.exitCode = 2;
-} else process.exitCode = await run(Number(size));
+} else process.exitCode = await run(Number(size), args.includes('--otlp'));

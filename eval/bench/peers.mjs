@@ -42,21 +42,23 @@ function peerRows(name, program, install, measureRows) {
 
 const NO_MATCH_STATUS = 1;
 
-export function ripgrepRows(jsonFile) {
+export function ripgrepRows(file, kind) {
   return peerRows('ripgrep', 'rg', 'brew install ripgrep, or apt install ripgrep', () => {
-    const command = ['rg', '--no-config', '--count', '--include-zero', '-F', ABSENT_TEXT, jsonFile];
+    const command = ['rg', '--no-config', '--count', '--include-zero', '-F', ABSENT_TEXT, file];
     const cost = measure(command, NO_MATCH_STATUS);
-    return [{ task: 'search for absent text, JSON', ...cost, result: `${cost.output} lines` }];
+    return [{ task: `search for absent text, ${kind}`, ...cost, result: `${cost.output} lines` }];
   });
 }
 
-/** lnav indexes the text file and counts its records by level. It keeps its settings in `home`. */
-export function lnavRows(textFile, home) {
+/** lnav indexes the file and counts its records by level. It keeps its settings in `home`. */
+export function lnavRows(file, kind, home) {
   return peerRows('lnav', 'lnav', 'brew install lnav, or apt install lnav', () => {
     const sql = ';SELECT sum(records) FROM (SELECT count(*) AS records FROM all_logs GROUP BY log_level)';
-    const command = ['env', `HOME=${home}`, `XDG_CONFIG_HOME=${home}`, 'lnav', '-n', '-c', sql, textFile];
+    const command = ['env', `HOME=${home}`, `XDG_CONFIG_HOME=${home}`, 'lnav', '-n', '-c', sql, file];
     const cost = measure(command, 0, 1);
-    return [{ task: 'count by level, text', ...cost, result: `${/\d*$/.exec(cost.output)[0] || 0} records` }];
+    return [
+      { task: `count by level, ${kind}`, ...cost, result: `${/\d*$/.exec(cost.output)[0] || 0} records` },
+    ];
   });
 }
 

@@ -16,9 +16,9 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-it('generates OTLP with the spans and the culprit that the benchmark expects', async () => {
+it.each(['otlp', 'otlp-mixed', 'otlp-protobuf'])('generates %s as the benchmark expects', async (name) => {
   const { otlp } = JSON.parse(readFileSync(join(first, 'meta.json'), 'utf8'));
-  const { summary, findings } = await analyzeLogs({ paths: [join(first, 'otlp')] });
+  const { summary, findings } = await analyzeLogs({ paths: [join(first, name)] });
   expect(summary).toMatchObject({ spans: otlp.spans, unparsed_lines: 0 });
   expect(findings?.[0]).toMatchObject({ culprits: [otlp.culprit] });
 });
