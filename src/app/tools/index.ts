@@ -54,7 +54,7 @@ export const INSTRUCTIONS = [
   '',
   'Investigate in four steps',
   '1. Observe: read the page: suspects, broken objects, what came just before, and what is new since. What was always there is not what changed.',
-  '2. Hypothesize: the verdict names a root cause only if the logs prove it. Otherwise a suspect is a lead. What explains the earliest change?',
+  '2. Hypothesize: the verdict names a root cause only on strong evidence. Otherwise a suspect is a lead. What explains the earliest change?',
   '3. Test: if the page does not settle it, make its next call. Try to refute the suspect; check the other episodes.',
   '4. Verify: cite file and line for each claim and state what is unknown. After a fix, pass the old run as before_paths.',
   '',
