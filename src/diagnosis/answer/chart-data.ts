@@ -375,7 +375,7 @@ function logSparkline(
   const node = built.input.nodes.find(({ name }) => name === nodes[0]);
   const all =
     change.change === 'value'
-      ? (change.points ?? [])
+      ? (change.points?.() ?? [])
       : ratePoints(
           [...scan.summary.series.values()]
             .filter(

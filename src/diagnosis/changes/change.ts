@@ -137,7 +137,7 @@ export interface Change {
   /** The value that changed, with units. */
   value?: { field: string; before: string; during: string; after?: string | undefined };
   /** The times and numbers in which that change was found. */
-  points?: [timeMs: number, value: number][];
+  points?: () => [timeMs: number, value: number][];
   /** How it relates to the baseline: only here, only there, in both, or a duration with another median. */
   versusBaseline?: 'new' | 'gone' | 'same' | 'median';
   /** The memory that calls it harmless. */

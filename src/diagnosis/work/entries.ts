@@ -32,7 +32,7 @@ const PROBES = 5;
  * A statement costs a parse and a kilobyte. Up to `all` records about one subject are followed. Of more, a `window` at
  * the start and one at each onset are, with a `leadIn` that shows what was usual.
  */
-export const FOLLOWED = { all: 25_000, window: 4_000, leadIn: 1_000 };
+export const FOLLOWED = { all: 25_000, window: 2_000, leadIn: 500 };
 
 export const RANK_STEP = 25;
 

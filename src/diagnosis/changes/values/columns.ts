@@ -76,10 +76,16 @@ export function columnsOf(
       return at;
     }),
   );
+  let form: RowForm | undefined;
+  let positions: readonly number[] = [];
   for (const row of columns.length > 0 ? rows : []) {
-    const positions = positionsIn(records.formOf(row));
+    if (records.formOf(row) !== form) {
+      form = records.formOf(row);
+      positions = positionsIn(form);
+    }
     for (let i = 0; i < positions.length; i++) {
-      const [at = -1, column] = [positions[i], columns[i]];
+      const at = positions[i] ?? -1;
+      const column = columns[i];
       if (at < 0 || column === undefined) continue;
       column.rows.push(row);
       column.values.push(records.valueAt(row, at));

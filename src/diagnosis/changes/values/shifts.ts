@@ -2,7 +2,7 @@
 import { tally } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { findShareRises, HICCUP_MS, MIN_FACTOR } from '../../../common/statistics/change-test.ts';
-import { median, quantile } from '../../../common/statistics/quantile.ts';
+import { median, quantileOfSorted, sortedCopy } from '../../../common/statistics/quantile.ts';
 import { evenly } from '../../records/table/choose-rows.ts';
 
 /** Numbers, or hashes of words, in time order. */
@@ -67,10 +67,11 @@ export function numberShifts(points: Points, kind: 'duration' | 'number', tried:
         interval.from - sumBy(intervals, ({ from, to }) => (from < interval.from ? to - from : 0));
       const earlier = evenly(outside, LEVEL_VALUES, 0, count);
       const during = median(evenly(interval.unusual, LEVEL_VALUES).map((i) => values[i] ?? 0));
-      const latest = outside.slice(Math.max(0, count - LEVEL_VALUES), Math.max(0, count)).map(Math.abs);
+      const latest = (): number[] =>
+        outside.slice(Math.max(0, count - LEVEL_VALUES), Math.max(0, count)).map(Math.abs);
       const isShift =
         isFarFrom(earlier.map(Math.abs), Math.abs(during), margin) &&
-        !hasWandered(latest, Math.abs(during), sizes, interval.from);
+        !hasWandered(latest(), Math.abs(during), sizes, interval.from);
       return isShift ? { ...interval, before: median(earlier), during } : [];
     });
   });
@@ -145,9 +146,11 @@ function onlyDeparture(values: readonly number[], minLength: number): Run[] {
 }
 
 function isFarFrom(usual: readonly number[], value: number, margin: number): boolean {
-  const isAbove = value >= Math.max(median(usual) * MIN_FACTOR, quantile(usual, 0.9) * 2);
-  const isBelow = value * MIN_FACTOR < quantile(usual, 0.1);
-  return usual.length >= MIN_USUAL && Math.abs(value - median(usual)) >= margin && (isAbove || isBelow);
+  const sorted = sortedCopy(usual);
+  const middle = quantileOfSorted(sorted, 0.5);
+  const isAbove = value >= Math.max(middle * MIN_FACTOR, quantileOfSorted(sorted, 0.9) * 2);
+  const isBelow = value * MIN_FACTOR < quantileOfSorted(sorted, 0.1);
+  return usual.length >= MIN_USUAL && Math.abs(value - middle) >= margin && (isAbove || isBelow);
 }
 
 /** A random walk of n steps stays within this many mean steps times the square root of n. */

@@ -213,17 +213,17 @@ function placeIn(
   { rows, values, isNumeric, timeAt }: Column,
   at: number,
 ): Pick<Candidate, 'sample' | 'nodes' | 'templateId'> & Required<Pick<Change, 'points'>> {
-  const drawn = isNumeric
-    ? distinct(evenPositions(0, values.length, MAX_POINTS), [at]).sort((a, b) => a - b)
-    : [];
+  const drawn = (): number[] =>
+    isNumeric ? distinct(evenPositions(0, values.length, MAX_POINTS), [at]).sort((a, b) => a - b) : [];
   return {
     sample: parseKeptSample(records.record(rows[at] ?? 0)),
     nodes: [node.name],
     templateId,
-    points: drawn.flatMap((i) => {
-      const timeMs = timeAt(i);
-      return timeMs === undefined ? [] : [[timeMs, values[i] ?? 0]];
-    }),
+    points: () =>
+      drawn().flatMap((i) => {
+        const timeMs = timeAt(i);
+        return timeMs === undefined ? [] : [[timeMs, values[i] ?? 0]];
+      }),
   };
 }
 

@@ -67,23 +67,21 @@ export class LineSlots {
       let wordLow = SEED;
       let wordHigh = 0;
       let seen = 0;
-      let prefix = 0;
       do {
-        // The `job-` of `job-17` tells what kind of id it is.
-        if (kind > seen && kind === DIGIT && (bytes[at - 1] === MINUS || bytes[at - 1] === UNDERSCORE))
-          prefix = wordLow;
         seen |= kind;
         wordLow = Math.imul(wordLow ^ byte, PRIME);
-        wordHigh = (Math.imul(wordHigh, 31) + wordLow) | 0;
+        wordHigh = ((wordHigh << 5) - wordHigh + wordLow) | 0;
         byte = bytes[++at] ?? 0;
         kind = classes[byte] ?? 0;
-      } while (kind !== SEPARATOR && at < end && (byte !== DOT || classes[bytes[at + 1] ?? 0] !== SEPARATOR));
+        // A dot joins two parts of a word, but does not end one.
+        if (byte === DOT && classes[bytes[at + 1] ?? 0] === SEPARATOR) break;
+      } while (kind !== SEPARATOR && at < end);
       if (seen >= DIGIT || (byte === QUOTE && opensValue(bytes, start))) {
         const number = seen >= DIGIT ? this.#numberIn(bytes, start, at) : Number.NaN;
         this.hashes[count] = joined(wordLow, wordHigh);
         this.numbers[count] = number;
         this.#ends[count++] = at;
-        wordLow = Number.isNaN(number) ? prefix : this.#unit;
+        wordLow = !Number.isNaN(number) ? this.#unit : seen > DIGIT ? prefixOf(bytes, start) : 0;
         wordHigh = 0;
       }
       low = Math.imul(low ^ wordLow, PRIME);
@@ -144,6 +142,14 @@ export class LineSlots {
     for (let i = 0; i < slots; i++) hash = mix(hash, this.hashes[first + i] ?? 0, i);
     return hash;
   }
+}
+
+/** The hash of the `job-` of `job-17`, which tells what kind of id it is. 0 for a word without such a prefix. */
+function prefixOf(bytes: Uint8Array, start: number): number {
+  let hash = SEED;
+  let at = start;
+  for (; CLASSES[bytes[at] ?? 0] === LETTER; at++) hash = Math.imul(hash ^ (bytes[at] ?? 0), PRIME);
+  return at > start && (bytes[at - 1] === MINUS || bytes[at - 1] === UNDERSCORE) ? hash : 0;
 }
 
 /** Whether a word follows `":"` or `": "`. */

@@ -249,7 +249,8 @@ function twiceAlone(cohort: Cohort, countsOf: Routine['countsOf']): Deviation[] 
   // Only a repeat of the same message counts, and not for the id of a connection, which is meant to be used again.
   const cases = stories.flatMap((story) => {
     const [first, step] = story.steps;
-    const isSame = step?.entry.record.event.message === first?.entry.record.event.message;
+    const isSame =
+      step !== undefined && step.entry.record.event.message === first?.entry.record.event.message;
     return step && isSame && !isConnectionName(`${story.first.entry.idName} ${story.first.entry.id}`)
       ? { story, step }
       : [];
