@@ -85,6 +85,7 @@ const REPLICA_SHARE = 0.5;
 
 /** Whether two nodes of a service log the same. If they do not, they have different roles. */
 export function areReplicas(a: NodeLog, b: NodeLog): boolean {
-  const shared = [...a.templates.keys()].filter((id) => b.templates.has(id)).length;
+  let shared = 0;
+  for (const id of a.templates.keys()) if (b.templates.has(id)) shared++;
   return shared >= REPLICA_SHARE * Math.max(a.templates.size, b.templates.size) - 1;
 }

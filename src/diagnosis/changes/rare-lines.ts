@@ -46,6 +46,7 @@ export function rareLines(
   const { nodes, span } = input;
   const services = groupBy(nodes, ({ service }) => service);
   const isLate = ({ startMs = 0 }: NodeLog): boolean => startMs > span.startMs + AFTERMATH_MS;
+  const isReplicaOf = memoize((node: NodeLog) => memoize((other: NodeLog) => areReplicas(other, node)));
   const rare = once(() =>
     [...groupBy(kinds, ({ family }) => family).values()].flatMap((alike) => {
       const writers = alike.flatMap((kind) => kind.writers);
@@ -111,7 +112,7 @@ export function rareLines(
               one !== node &&
               (one.startMs ?? Infinity) < startMs &&
               (one.endMs ?? 0) > startMs &&
-              areReplicas(one, node),
+              isReplicaOf(node)(one),
           );
           const starts = runs.map(([one]) => ({ from: one?.startMs ?? 0, to: one?.startMs ?? 0, count: 1 }));
           const isNewInstance =

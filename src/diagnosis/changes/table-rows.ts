@@ -17,6 +17,7 @@ import { REPLICA_HARM } from '../../requests/table/replica-rows.ts';
 import { requestTable } from '../../requests/table/request-table.ts';
 import type { LoggedLine } from '../../requests/table/steps.ts';
 import { normalizeId } from '../../traces/span.ts';
+import { LIMITS } from '../read/limits.ts';
 import { AFTERMATH_MS, TIMEOUT_MS } from '../read/time-scales.ts';
 import { RecordAttributes } from '../records/requests/record-attributes.ts';
 import { RequestLine } from '../records/requests/request-line.ts';
@@ -48,15 +49,15 @@ export function surveyRows(
   return [...(requests ? requestTable(requests, loggedLines(input, templateText)) : []), ...measured];
 }
 
-/** The most records that are parsed for their trace ids, and for the attributes beside a size. */
-const MAX_PARSED = { traced: 25_000, sized: 10_000, ofOneSize: 1_000 };
+/** The most lines of one template whose size is tested. */
+const MAX_SIZED = 1_000;
 
 /** The records that have trace ids. The most frequent templates are left out if there are too many. */
 function loggedLines({ nodes }: ChangeInput, templateText: (id: number) => string): LoggedLine[] {
   const counts = nodes.flatMap(({ templates }) =>
     [...templates.values()].map((own) => sumBy(own, ({ count }) => count)),
   );
-  const level = fairLevel(counts, MAX_PARSED.traced);
+  const level = fairLevel(counts, LIMITS.tracedLines);
   return nodes.flatMap(({ service, templates }) =>
     [...templates].flatMap(([template, own]) => {
       if (
@@ -97,10 +98,10 @@ export function surveyResults(tables: readonly Table[], templateText: (id: numbe
     records.formOf(first).fields.some(({ role, name }) => role === 'value' && isSizeName(name)),
   );
   const level = Math.min(
-    MAX_PARSED.ofOneSize,
+    MAX_SIZED,
     fairLevel(
       sized.map(({ rows }) => rows.length),
-      MAX_PARSED.sized,
+      LIMITS.sizedLines,
     ),
   );
   const lines = sized.flatMap(({ node, templateId, records, rows, ...table }) => {

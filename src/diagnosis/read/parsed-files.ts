@@ -4,8 +4,8 @@ import type { FileReport, LogEvent, LogFile } from '../../logs/event.ts';
 import { type ReadRecordsOptions, readRecords } from '../../logs/indexing/read-records.ts';
 import { withCorrections } from '../../logs/read-events.ts';
 
-/** The memory limit for all held files. A record counts as the length of its text plus `RECORD_BYTES`. */
-const MAX_BYTES = 32 * 2 ** 20;
+/** The memory limit for all held files. A record counts as the length of its text plus `RECORD_BYTES`. The table holds the same objects. */
+const MAX_BYTES = 128 * 2 ** 20;
 const RECORD_BYTES = 200;
 /** Records usually take at most this multiple of the size of their file. */
 const GROWTH = 4;

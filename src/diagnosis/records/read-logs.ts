@@ -19,6 +19,7 @@ import type { LoadedSystem } from '../../system/objects/load-system.ts';
 import { loadSystem } from '../../system/objects/load-system.ts';
 import type { AnalyzeRequest } from '../arguments.ts';
 import { findTelemetry } from '../read/other-telemetry.ts';
+import { ParsedFiles } from '../read/parsed-files.ts';
 import { SignalReader } from '../read/read-signals.ts';
 import { withTimeForNodes } from '../read/time-budget.ts';
 import { type BuiltEvidence, buildEvidence } from './nodes/build-evidence.ts';
@@ -82,7 +83,11 @@ export async function readLogs(
   context: RunContext,
   peers: readonly string[] = [],
 ): Promise<LogInput> {
-  const found = await findTelemetry(given.paths, context);
+  const parsed = new ParsedFiles();
+  const found = await findTelemetry(given.paths, {
+    ...context,
+    readExport: (file, onEvent, options) => parsed.read(file, undefined, onEvent, options),
+  });
   checkFileLimit(found);
   if (found.isLate) context.onSkipped?.('opening or unpacking some files (see warnings)');
   const dumped = await loadDumps(found.files, context);
@@ -104,7 +109,7 @@ export async function readLogs(
       : []),
   ]);
   const request: AnalyzeRequest = { ...given, ...range };
-  const reading = await readOnOneClock(system, request, withTimeForNodes(context, files), peers);
+  const reading = await readOnOneClock(system, request, withTimeForNodes(context, files), peers, parsed);
   mapNodes(reading.built.input.nodes, map);
   const { pass } = reading;
   await signals.read(mixedLogs(pass), found.root, context);
@@ -167,6 +172,7 @@ async function readOnOneClock(
   request: AnalyzeRequest,
   context: RunContext,
   peers: readonly string[],
+  parsed: ParsedFiles,
 ): Promise<Reading> {
   const read = async (logs: readonly LogFile[], run: RunContext, earlier?: Pass): Promise<Reading> => {
     const pass = await scanFiles(
@@ -174,7 +180,7 @@ async function readOnOneClock(
       { aroundMs: CONTEXT_MS, ...request },
       run,
       { ...standardVocabulary(), peers },
-      earlier,
+      earlier ?? { parsed },
     );
     return { pass, built: buildEvidence(pass.scan, loadCatalog(), files, map) };
   };

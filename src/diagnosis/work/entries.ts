@@ -3,6 +3,7 @@ import { sumBy } from '../../common/counting.ts';
 import { sortedCopy } from '../../common/statistics/quantile.ts';
 import type { Level } from '../../logs/event.ts';
 import { type Contrast, excerptOf, type StreamExcerpt } from '../read/excerpt.ts';
+import { LIMITS } from '../read/limits.ts';
 import type { KeptRecord } from '../records/statements/kept-record.ts';
 import { isNumeric, type Statement, statementOf } from '../records/statements/statement.ts';
 import type { Vocabulary } from '../records/statements/vocabulary.ts';
@@ -28,11 +29,10 @@ interface Selection {
 
 /** This many evenly spaced records of a template are read first, to decide whether the others are needed. */
 const PROBES = 5;
-/**
- * A statement costs a parse and a kilobyte. Up to `all` records about one subject are followed. Of more, a `window` at
- * the start and one at each onset are, with a `leadIn` that shows what was usual.
- */
-export const FOLLOWED = { all: 25_000, window: 2_000, leadIn: 500 };
+/** The share of a window that lies before its onset and shows what was usual. */
+const LEAD_IN = 1 / 4;
+/** This many evenly spaced rows of a template show which fields its records have. */
+const FORM_PROBES = 500;
 
 export const RANK_STEP = 25;
 
@@ -71,7 +71,7 @@ export class Records {
       };
     });
     const sorted =
-      sumBy(sources, ({ stats }) => stats.rows.length) > FOLLOWED.all
+      sumBy(sources, ({ stats }) => stats.rows.length) > LIMITS.followed
         ? onsetsMs().toSorted((a, b) => a - b)
         : [];
     return Array.from(
@@ -110,15 +110,16 @@ export class Records {
         if (timeMs > afterMs && timeMs <= untilMs) rows.push({ source, row });
       }
     // Records without times cannot be cut by time.
-    return { rows: rows.slice(0, FOLLOWED.all), untilMs: Math.min(untilMs, completeUntilMs(sources)) };
+    return { rows: rows.slice(0, LIMITS.followed), untilMs: Math.min(untilMs, completeUntilMs(sources)) };
   }
 
   #periodOf(sources: readonly Source[]): { afterMs: number; untilMs: number } {
-    if (sumBy(sources, ({ stats }) => stats.rows.length) <= FOLLOWED.all)
+    if (sumBy(sources, ({ stats }) => stats.rows.length) <= LIMITS.followed)
       return { afterMs: this.#onsetsMs.length > 0 ? Infinity : -Infinity, untilMs: Infinity };
     // Evenly spaced times tell where a window of about this many records ends.
     const times = spacedTimes(sources, RANK_STEP);
-    const [size, leadIn] = [FOLLOWED.window / RANK_STEP, FOLLOWED.leadIn / RANK_STEP];
+    const size = Math.ceil(LIMITS.window / RANK_STEP);
+    const leadIn = Math.ceil(size * LEAD_IN);
     let [from, to] = [0, size];
     for (const onsetMs of this.#onsetsMs) {
       const onset = times.findLastIndex((timeMs) => timeMs < onsetMs);
@@ -153,7 +154,7 @@ export function probeRows({ stats: { table, rows } }: Source): number[] {
     { length: PROBES },
     (_, i) => rows[Math.round((i * (rows.length - 1)) / (PROBES - 1))],
   );
-  const bySize = new Map(evenly(rows, FOLLOWED.leadIn).map((row) => [table.formOf(row).fields.length, row]));
+  const bySize = new Map(evenly(rows, FORM_PROBES).map((row) => [table.formOf(row).fields.length, row]));
   return unique(spaced, [...bySize.values()].slice(0, PROBES)).flatMap((row) => row ?? []);
 }
 

@@ -3,6 +3,7 @@
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { overlap } from '../../common/interval.ts';
+import { LIMITS } from '../read/limits.ts';
 import type { ClusterEvidence } from '../records/nodes/evidence.ts';
 import type { StreamStats } from '../records/pass/stream-stats.ts';
 import { type Statement, statementOf } from '../records/statements/statement.ts';
@@ -11,7 +12,7 @@ import { workVocabulary } from '../records/table/row-fields.ts';
 import { completeUntilMs, type Source, sourcesOf } from '../records/table/sources.ts';
 import { workerPools } from './claims/claims.ts';
 import type { WorkerPool } from './claims/pool.ts';
-import { FOLLOWED, Records } from './entries.ts';
+import { Records } from './entries.ts';
 import type { Deviation } from './ids/deviations.ts';
 import { FollowedIds } from './ids/followed-ids.ts';
 import type { HopFact } from './ids/hop-facts.ts';
@@ -86,7 +87,7 @@ function withoutEchoes(facts: readonly VersionFact[]): VersionFact[] {
 export function hasUnfollowedWork(streamStats: Iterable<StreamStats>, vocabulary: Vocabulary): boolean {
   const sources = sourcesOf(streamStats);
   const isTooMuch = (some: readonly Source[]): boolean =>
-    completeUntilMs(some) < Infinity || sumBy(some, ({ stats }) => stats.count) > FOLLOWED.all;
+    completeUntilMs(some) < Infinity || sumBy(some, ({ stats }) => stats.count) > LIMITS.followed;
   const isOfWork = ([source]: readonly Source[]): boolean => {
     const row = source?.stats.rows[0];
     return (

@@ -157,6 +157,8 @@ export class IndexedText implements RecordSource {
       return this.#readOne(start, end);
     if (loaded.owner === this) return loaded;
     if (end - start < block.bytes && this.#singleReads++ < MAX_SINGLE_READS) return this.#readOne(start, end);
+    // Files that are read in turn would otherwise load a block for each record.
+    this.#singleReads = 0;
     memory ??= Buffer.allocUnsafeSlow(MAX_BLOCK_BYTES);
     const buffer =
       block.bytes <= memory.length ? memory.subarray(0, block.bytes) : Buffer.allocUnsafe(block.bytes);

@@ -7,7 +7,8 @@ import { SystemMap } from '../../../system/map.ts';
 import type { Node } from '../../../system/node.ts';
 import type { FrozenDirectory, NodeDirectory } from '../../../system/node-directory.ts';
 import { sitesOf, withinSite } from '../../../system/sites.ts';
-import { MAX_OBSERVATIONS, type NodeExcerpts } from '../observations/observe.ts';
+import { LIMITS } from '../../read/limits.ts';
+import type { NodeExcerpts } from '../observations/observe.ts';
 import type { LogScan } from '../pass/log-scan.ts';
 import { type StreamScan, statsOf } from '../pass/stream-scan.ts';
 import { StreamStats } from '../pass/stream-stats.ts';
@@ -69,7 +70,7 @@ export function buildEvidence(
     service: scan.streams.get(key)?.resources[0]?.service,
   }));
   const logs = groupByNode(scanned, directory, streams);
-  const all = collectEvidence(logs, { tailed, requests }, MAX_OBSERVATIONS);
+  const all = collectEvidence(logs, { tailed, requests }, LIMITS.observations);
   const sites = sitesOf(streams);
   const observed = once(() => tally(all.input.observations.map(({ observer }) => observer)));
 
@@ -77,7 +78,7 @@ export function buildEvidence(
   const budgetOf = (own: readonly StreamScan[]): number => {
     const nodes = new Set(own.flatMap(({ key }) => all.directory.ofStream(key) ?? []));
     const count = sumBy(nodes, (node) => observed().get(node) ?? 0);
-    return Math.max(MIN_BUDGET, (MAX_OBSERVATIONS * count) / Math.max(1, all.input.observations.length));
+    return Math.max(MIN_BUDGET, (LIMITS.observations * count) / Math.max(1, all.input.observations.length));
   };
   /** Collects the evidence of some streams alone, but keeps the names that their nodes have among all. */
   const collectSubset = (own: readonly StreamScan[]): Collected => {

@@ -258,7 +258,6 @@ function isAboutPeer(context: ObserveContext, excerpt: SignalExcerpt): boolean {
  * The limit on the observations of an analysis. Resolving names and every later step take time in proportion to it.
  * Only the first and last record of each signal on each node can exceed it.
  */
-export const MAX_OBSERVATIONS = 10_000;
 
 /** Thins the phrase matches of some nodes to a limit. */
 export function limitExcerpts(nodes: readonly NodeExcerpts[], limit: number): NodeExcerpts[] {

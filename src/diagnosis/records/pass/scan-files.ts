@@ -12,6 +12,7 @@ import type { FileIndex } from '../../../logs/indexing/file-index.ts';
 import { indexFiles } from '../../../logs/indexing/index-files.ts';
 import { inTurns, type Pace } from '../../../logs/indexing/turns.ts';
 import type { AnalyzeRequest } from '../../arguments.ts';
+import { LIMITS } from '../../read/limits.ts';
 import { ParsedFiles } from '../../read/parsed-files.ts';
 import { readCounts } from '../../read/read-counts.ts';
 import type { FilePass } from '../../read/read-file.ts';
@@ -50,14 +51,14 @@ export interface Pass {
 /**
  * Indexes the large files, reads each log into a scan of its own, and merges the scans. The logs advance together, so
  * that each is read in part if the time budget ends.
- * @param earlier a pass over the same files, whose indexes and records are reused
+ * @param earlier the records that are already parsed, and the indexes of an earlier pass over the same files
  */
 export async function scanFiles(
   files: readonly LogFile[],
   request: AnalyzeRequest,
   context: RunContext,
   vocabulary: ScanVocabulary,
-  earlier?: Pass,
+  earlier?: Pick<Pass, 'parsed'> & Partial<Pick<Pass, 'indexes'>>,
 ): Promise<Pass> {
   const logs = await groupRotated(files);
   const counts = await readCounts(files, context);
@@ -109,14 +110,12 @@ export async function scanFiles(
   };
 }
 
-const SEARCHED_RECORDS = 50_000;
-
 /**
- * The stride of each log: how many times it exceeds its fair share of `SEARCHED_RECORDS`, at least 1. The search for
+ * The stride of each log: how many times it exceeds its fair share of `LIMITS.searchedRecords`, at least 1. The search for
  * phrases and repeated errors is thinned by that factor.
  */
 function stridesFor(recordsByLog: readonly number[]): number[] {
-  const level = fairLevel(recordsByLog, SEARCHED_RECORDS);
+  const level = fairLevel(recordsByLog, LIMITS.searchedRecords);
   return recordsByLog.map((records) => Math.max(1, Math.round(records / level)));
 }
 

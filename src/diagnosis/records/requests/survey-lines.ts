@@ -11,6 +11,7 @@ import type { Operation } from '../../../requests/request.ts';
 import { type RequestSurvey, surveyRequests } from '../../../requests/survey.ts';
 import { baseName, serviceCalled } from '../../../system/names.ts';
 import type { Node } from '../../../system/node.ts';
+import { LIMITS } from '../../read/limits.ts';
 import type { LogScan } from '../pass/log-scan.ts';
 import type { StreamScan } from '../pass/stream-scan.ts';
 import { fairLevel, isPicked } from '../table/choose-rows.ts';
@@ -98,9 +99,6 @@ export function surveyLines({ table, streams }: LogScan, writerOf: WriterOf): Li
   };
 }
 
-/** The most lines that go through the tests, each of which costs as much as scanning dozens of others. */
-const MAX_LINES = { any: 15_000, errors: 5_000 };
-
 /**
  * The lines to test, in the order of their files. All instances of a service are sampled at one rate. The lines of each
  * error status are also sampled apart, so that all of a rare error are tested.
@@ -124,13 +122,13 @@ function placeLines(table: RecordTable, streams: readonly StreamScan[], writerOf
   });
   const level = fairLevel(
     logs.map(({ rows }) => rows.length),
-    MAX_LINES.any,
+    LIMITS.requestLines,
   );
   const errorLevel = fairLevel(
     logs.flatMap(({ byStatus }) =>
       [...byStatus].flatMap(([status, own]) => (status === undefined ? [] : own.length)),
     ),
-    MAX_LINES.errors,
+    LIMITS.errorLines,
   );
   const placed = [...groupBy(logs, ({ writer }) => writer).values()].flatMap((own) => {
     const stride = Math.max(...own.map(({ rows }) => rows.length / level));

@@ -3,6 +3,7 @@ import type { SignalAttrs } from '../../../catalog/signals/signal.ts';
 import { type Level, type LogEvent, lineNumberAt } from '../../../logs/event.ts';
 import { ownText } from '../../../logs/own-text.ts';
 import { type Excerpt, excerptStart } from '../../read/excerpt.ts';
+import { LIMITS } from '../../read/limits.ts';
 import { thinFairly } from './thinning.ts';
 
 /** The maximum number of characters kept of a line. */
@@ -60,9 +61,6 @@ interface Sample {
   latest: SignalExcerpt | undefined;
 }
 
-/** The number of excerpts that the streams of a scan share. Between thinnings they hold up to twice as many. */
-const MAX_EXCERPTS = 10_000;
-
 /** Limits the excerpts of all streams of a scan together. */
 export class ExcerptBudget {
   readonly #logs = new Set<ExcerptLog>();
@@ -70,7 +68,7 @@ export class ExcerptBudget {
   /** How many more excerpts may be added before the logs are thinned. */
   #credit: number;
 
-  constructor(limit = MAX_EXCERPTS) {
+  constructor(limit: number = LIMITS.observations) {
     this.#limit = limit;
     this.#credit = 2 * limit;
   }

@@ -5,14 +5,13 @@ import { isProblem } from '../../../logs/event.ts';
 import { LazyEvent, parseAt, type RecordLabel, type RecordSource, retain } from '../../../logs/lazy-event.ts';
 import type { RequestReader } from '../../../logs/requests/served-request.ts';
 import { mix, ShapeTable } from '../../../logs/templates/record-shape.ts';
+import { LIMITS } from '../../read/limits.ts';
 import { copyRecord, type KeptRecord } from '../statements/kept-record.ts';
 import { isPicked } from './choose-rows.ts';
 import { Layout } from './layouts.ts';
 import { LineSlots } from './line-slots.ts';
 import { type RowFields, readFields } from './row-fields.ts';
 
-/** The number of rows that the table holds. A row takes about 110 bytes, and 1 GiB of logs has up to 8 million. */
-const MAX_ROWS = 8_000_000;
 /** How many rows a record counts as if it had to be parsed for its values, and if no index can give it again. */
 const COST = { parsed: 20, held: 40 };
 /** Past the limit, the share of records that get a row halves with each such part of the limit. */
@@ -94,7 +93,7 @@ export class RecordTable {
   readonly #records = new Map<number, KeptRecord>();
 
   /** @param limit 0 for a scan that needs no table */
-  constructor(limit: number = MAX_ROWS) {
+  constructor(limit: number = LIMITS.rows) {
     this.#limit = limit;
   }
 

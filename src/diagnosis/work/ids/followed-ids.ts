@@ -4,10 +4,11 @@ import { groupBy, maxBy, tally } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import type { Period } from '../../../common/interval.ts';
 import { once } from '../../../common/once.ts';
+import { LIMITS } from '../../read/limits.ts';
 
 import type { StreamStats } from '../../records/pass/stream-stats.ts';
 import { completeUntilMs, type Source, sourcesOf } from '../../records/table/sources.ts';
-import { FOLLOWED, probeRows, RANK_STEP, spacedTimes } from '../entries.ts';
+import { probeRows, RANK_STEP, spacedTimes } from '../entries.ts';
 import { type ChosenId, chooseIds } from './choose-ids.ts';
 import { type Deviation, deviationsOf, USUAL } from './deviations.ts';
 import { type HopFact, hopFactsOf } from './hop-facts.ts';
@@ -22,8 +23,6 @@ interface Form {
   readonly untilMs: number;
 }
 
-/** The chosen ids have about this many records in all. */
-const MAX_CHOSEN_RECORDS = 150_000;
 /** This many of the earliest mentions show whether the ids of a form have steps. If not, a long form is left out. */
 const FIRST_MENTIONS = 10_000;
 
@@ -34,7 +33,7 @@ export class FollowedIds {
   readonly #rows = new IdRows();
   readonly #forms = once(() => this.#findForms());
   readonly #cohorts = once((): Cohort[] => {
-    const rate = MAX_CHOSEN_RECORDS / sumBy(this.#forms(), ({ mentions }) => mentions.rows.length);
+    const rate = LIMITS.idRecords / sumBy(this.#forms(), ({ mentions }) => mentions.rows.length);
     return this.#forms().flatMap(({ mentions, untilMs }) =>
       cohortsOf(chooseIds(mentions, this.#rows, rate), untilMs, this.#templateText),
     );
@@ -119,7 +118,7 @@ export class FollowedIds {
     );
     const first = this.#rows.mentionsOf(name, sources, firstMs);
     const hasSteps = haveSteps(chooseIds(first, this.#rows, 1));
-    if (!hasSteps && sumBy(sources, ({ stats }) => stats.rows.length) > FOLLOWED.all) return [];
+    if (!hasSteps && sumBy(sources, ({ stats }) => stats.rows.length) > LIMITS.followed) return [];
     return {
       hasSteps,
       mentions: firstMs < untilMs ? this.#rows.mentionsOf(name, sources, untilMs) : first,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadCatalog } from '../../../../src/catalog/patterns/load-catalog.ts';
+import { LIMITS } from '../../../../src/diagnosis/read/limits.ts';
 import { buildEvidence } from '../../../../src/diagnosis/records/nodes/build-evidence.ts';
-import { MAX_OBSERVATIONS } from '../../../../src/diagnosis/records/observations/observe.ts';
 import { LogScan } from '../../../../src/diagnosis/records/pass/log-scan.ts';
 import { ShapeCatalog } from '../../../../src/diagnosis/records/pass/shape-catalog.ts';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
@@ -41,7 +41,7 @@ describe('the evidence of hundreds of nodes', () => {
     logs['db-399.log'] += `\n${stamp(errors + 1)} ERROR write failed: no space left on device`;
     const { nodes, observations } = buildEvidence(scanEach(logs), loadCatalog()).input;
     expect(nodes).toHaveLength(count);
-    expect(observations.length).toBeLessThanOrEqual(MAX_OBSERVATIONS);
+    expect(observations.length).toBeLessThanOrEqual(LIMITS.observations);
     const refusals = observations.filter(({ signal }) => signal === 'connection-refused');
     const pairs = new Set(refusals.map(({ observer, subjects }) => `${observer.name} ${subjects[0]?.name}`));
     expect(pairs).toEqual(new Set(nodes.map((_, i) => `db-${i} db-${(i + 1) % count}`)));

@@ -1,0 +1,25 @@
+/** How many records the steps of an analysis take on. `test/full/limits.test.ts` varies these. */
+export const LIMITS = {
+  /** The rows of the table. A row takes about 110 bytes, and 1 GiB of logs has up to 8 million. */
+  rows: 8_000_000,
+
+  // The steps below need a parse or an object for each record, so they choose theirs from the table.
+
+  /** All records about one subject, such as tasks or versions, are followed if they are no more than this. */
+  followed: 25_000,
+  /** Otherwise, this many are followed at the start and at each onset. */
+  window: 2_000,
+  /** The records of the ids whose steps are compared. Ids with rare steps are always among them. */
+  idRecords: 150_000,
+  /** The request lines that are tested, and those with an error status that are tested in addition. */
+  requestLines: 15_000,
+  errorLines: 5_000,
+  /** The lines whose size is tested for a collapse. */
+  sizedLines: 10_000,
+  /** The lines that are joined to spans by their trace id. */
+  tracedLines: 25_000,
+  /** In a log with more than its share of this many records, fewer repeats of a template are searched for phrases. */
+  searchedRecords: 50_000,
+  /** The records with a phrase of the catalog that detectors see. Each stands for those left out around it. */
+  observations: 10_000,
+};
