@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../common/binary-search.ts';
 import { groupBy, maxBy, distinct as unique } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { sortedCopy } from '../../common/statistics/quantile.ts';
@@ -103,12 +104,12 @@ export class Records {
   /** The rows of some sources in this window, and the time up to which none is missing. */
   #rowsOf(sources: readonly Source[]): { rows: { source: Source; row: number }[]; untilMs: number } {
     const { afterMs, untilMs } = this.#periodOf(sources);
-    const rows: { source: Source; row: number }[] = [];
-    for (const source of afterMs < untilMs ? sources : [])
-      for (const row of source.stats.rows) {
-        const timeMs = timeIn(source, row);
-        if (timeMs > afterMs && timeMs <= untilMs) rows.push({ source, row });
-      }
+    const rows = (afterMs < untilMs ? sources : []).flatMap((source) => {
+      const all = source.stats.timedRows;
+      const after = (ms: number): number =>
+        partitionPoint(all.length, (i) => timeIn(source, all[i] ?? 0) <= ms);
+      return all.slice(after(afterMs), after(untilMs)).map((row) => ({ source, row }));
+    });
     // Records without times cannot be cut by time.
     return { rows: rows.slice(0, LIMITS.followed), untilMs: Math.min(untilMs, completeUntilMs(sources)) };
   }

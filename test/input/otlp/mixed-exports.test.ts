@@ -39,6 +39,19 @@ function spansIn(text) {
 
 afterEach(() => vi.restoreAllMocks());
 
+it('parses each export of logs once if a plain log lies beside it', async () => {
+  const all = Array.from({ length: 600 }, (_, i) => i);
+  const folder = temporaryFolder({
+    'logs.jsonl': all.map((i) => `${logs(i)}\n`).join(''),
+    'output.log': all
+      .map((i) => `${new Date((1_772_359_200 + i) * 1000).toISOString()} INFO record-${i}.\n`)
+      .join(''),
+  });
+  const parse = vi.spyOn(JSON, 'parse');
+  expect((await analyzeLogs({ paths: [folder] })).summary.events).toBe(600);
+  expect(parse.mock.calls.filter(([text]) => text.includes('record-300.'))).toHaveLength(1);
+});
+
 describe('a file with all signals of OTLP', () => {
   it('has each export parsed once', async () => {
     const lines = Array.from({ length: 600 }, (_, i) => [logs(i), spans(i), metrics(i)]).flat();

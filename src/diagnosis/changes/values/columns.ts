@@ -36,10 +36,11 @@ const MAX_SUBJECTS = 8;
 export function tablesOf(node: NodeLog): Table[] {
   return [...node.templates].flatMap(([templateId, own]): Table | [] => {
     const [first, ...others] = own;
-    const rows = others.length === 0 ? (first?.rows ?? []) : own.flatMap((stats) => stats.rows);
-    if (first === undefined || rows.length <= MIN_USUAL) return [];
+    const rows =
+      others.length === 0 ? first?.timedRows : first?.table.inTimeOrder(own.flatMap((stats) => stats.rows));
+    if (first === undefined || rows === undefined || rows.length <= MIN_USUAL) return [];
     const weight = own.reduce((sum, { count }) => sum + count, 0) / rows.length;
-    return { node, templateId, records: first.table, rows: first.table.inTimeOrder(rows), weight };
+    return { node, templateId, records: first.table, rows, weight };
   });
 }
 

@@ -18,8 +18,16 @@ export class TemplateStats {
   /** The time of the first record that has no row. */
   missingFromMs = Number.POSITIVE_INFINITY;
 
+  #timedRows: readonly number[] = [];
+
   constructor(table: RecordTable) {
     this.table = table;
+  }
+
+  /** The rows in time order. */
+  get timedRows(): readonly number[] {
+    if (this.#timedRows.length !== this.rows.length) this.#timedRows = this.table.inTimeOrder(this.rows);
+    return this.#timedRows;
   }
 
   /** Counts a record. `row` is undefined if it has none. */
