@@ -154,6 +154,6 @@ export function unfollowedWarnings({ table }: LogScan, built: BuiltEvidence, ids
     Number.isFinite(idsUntilMs) &&
       `Ids were followed only until ${iso(idsUntilMs)}. Pass "since" for later ones.`,
     built.systems.some(({ logs }) => hasUnfollowedWork(logs.values(), workVocabulary())) &&
-      'The logs are too long to follow every task, version and progress value. Outside their start, the leading episodes and the times of unusual ids, double claims, stale reads, divergence and regressions can be missed. To check a time for them, pass it as "since".',
+      'The logs are too long to follow every task, version and progress value. They were followed at the start, in the leading episodes, and where ids or versions first look unusual. Elsewhere, double claims, stale reads, divergence and regressions can be missed, and their counts cover only those times. To check a time for them, pass it as "since".',
   ].filter((text) => text !== false);
 }

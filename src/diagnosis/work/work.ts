@@ -1,6 +1,6 @@
 /** What the records say about pieces of work and shared state: ids, claims and versions. */
 
-import { groupBy } from '../../common/collections.ts';
+import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { overlap } from '../../common/interval.ts';
 import { LIMITS } from '../read/limits.ts';
@@ -18,6 +18,7 @@ import { FollowedIds } from './ids/followed-ids.ts';
 import type { HopFact } from './ids/hop-facts.ts';
 import { type Regression, regressions } from './versions/progress.ts';
 import { type Divergence, divergences } from './versions/replica-states.ts';
+import { setbackTimes } from './versions/setbacks.ts';
 import { lostUpdates, type SameBeforeFact } from './versions/updates.ts';
 import { type VersionFact, versionFacts } from './versions/versions.ts';
 
@@ -43,6 +44,7 @@ export function workOf({ logs, templateText }: ClusterEvidence): Work {
   return { vocabulary: workVocabulary(), ids: new FollowedIds([...logs.values()], templateText) };
 }
 
+/** Besides the onsets, this many times of ids with rare steps are followed, and as many of numbers that fall. */
 const UNUSUAL_WINDOWS = 2;
 
 /**
@@ -57,12 +59,16 @@ export function workOfSystem(
   const names = new Set([...logs.keys()].map(({ name }) => name));
   const isOwn = ({ stream }: { stream: string }): boolean => names.has(stream);
   const sources = sourcesOf(logs.values());
-  const unusualMs = (): number[] =>
-    ids.unusual
+  const windows = Records.windowsOf(sources, vocabulary, () => [
+    ...onsetsMs,
+    ...ids.unusual
       .filter(isOwn)
       .slice(0, UNUSUAL_WINDOWS)
-      .map(({ timeMs }) => timeMs);
-  const windows = Records.windowsOf(sources, vocabulary, () => [...onsetsMs, ...unusualMs()]);
+      .map(({ timeMs }) => timeMs),
+    ...distinct(setbackTimes(sources, vocabulary))
+      .sort((a, b) => a - b)
+      .slice(0, UNUSUAL_WINDOWS),
+  ]);
   const versions = [...windows.flatMap((records) => versionFacts(records)), ...lostUpdates(sources)];
   return {
     divergences: windows.flatMap((records) => divergences(records)),

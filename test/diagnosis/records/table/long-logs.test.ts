@@ -84,6 +84,31 @@ it('follows late claims that no error points to', async () => {
   expect(textsOf(answer)).toContain(`claimed job J-${FAULT}`);
 });
 
+it('follows late progress that falls without an error', async () => {
+  const done = (s) => (s >= FAULT && s < FAULT + 60 && s % 20 === 0 ? s - 900 : s);
+  const files = logs((s) =>
+    ['import', 'export'].map((job, i) => [
+      'worker.log',
+      i / 2,
+      { msg: 'progress', job: `${job}-1`, processed: done(s) * (i + 1) },
+    ]),
+  );
+  expect((await answerFor(files)).findings).toMatchObject([{ pattern: 'progress-regression' }]);
+});
+
+it('finds a late lost update among all rows', async () => {
+  const isLost = (s) => s >= FAULT && s < FAULT + 5;
+  let balance = 0;
+  const files = logs((s) =>
+    [0, 1].map((i) => {
+      const before = i === 1 && isLost(s) ? balance - 3 : balance;
+      balance = before + 3 + i;
+      return [`teller-${i}.log`, i / 10, { msg: 'balance changed', before, after: balance }];
+    }),
+  );
+  expect((await answerFor(files)).findings).toMatchObject([{ pattern: 'lost-update' }]);
+});
+
 it('keeps the records of a requested time, whatever came before it', async () => {
   const files = logs((s) => [checked(s >= FAULT), ['api.log', 0, 'INFO cart was shown']]);
   const answer = await answerFor(files, {
