@@ -19,7 +19,7 @@ export interface Attribute {
 
 const MAX_NAMES = 4_000;
 /** Further values of a name are ids. Further numbers are rounded instead. */
-const MAX_VALUES = 5_000;
+export const MAX_VALUES = 5_000;
 const MAX_CHARS = 300;
 
 const VERSION =
@@ -53,8 +53,8 @@ export class AttributeTable {
     let known = this.#names.get(key);
     if (known === undefined) {
       if (this.#names.size >= MAX_NAMES || this.#names.has(key)) return undefined;
-      const isUsable = name.length <= MAX_CHARS && !isTraceName(name) && !INCIDENTAL.test(name);
-      known = isUsable ? { role: roleOf(name, isResource), values: new Map() } : undefined;
+      const role = roleOf(name, isResource);
+      known = role && { role, values: new Map() };
       this.#names.set(key, known);
       if (known === undefined) return undefined;
     }
@@ -86,7 +86,9 @@ export function isVersionName(name: string): boolean {
   return VERSION.test(name);
 }
 
-function roleOf(name: string, isResource: boolean): AttributeRole {
+/** Undefined for a name that tells no kinds of work apart. */
+export function roleOf(name: string, isResource = false): AttributeRole | undefined {
+  if (name.length > MAX_CHARS || isTraceName(name) || INCIDENTAL.test(name)) return undefined;
   if (VERSION.test(name)) return 'version';
   if (INSTANCE.test(name)) return 'instance';
   if (isResource) return 'platform';

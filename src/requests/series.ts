@@ -59,7 +59,7 @@ export const FACTORS = [2, 4, 10, 30] as const;
 /** Smaller differences are jitter, whatever their factor. */
 const MIN_DELAY_MS = 10;
 /** The usual duration is that of the first part of the requests, or of all if that is shorter. */
-const OPENING = { share: 1 / 8, requests: 12 };
+export const OPENING = { share: 1 / 8, requests: 12 };
 
 /** The usual durations of an operation, in all and without the time that it waits for others. */
 export type Usual = (operation: Operation) => { readonly durationMs: number; readonly ownMs: number };

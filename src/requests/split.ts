@@ -141,39 +141,6 @@ export function splitByAttributes<Item>({
   };
 }
 
-/** An item for `countSelected`. `depth` is the number of leading selectors that it is within. */
-export interface Counted {
-  readonly isBad: boolean;
-  readonly depth: number;
-}
-
-export function depthIn(
-  selectors: readonly Selector[],
-  readValue: (name: string) => string | undefined,
-): number {
-  const failed = selectors.findIndex((selector) => !matches(selector, readValue(selector.name)));
-  return failed < 0 ? selectors.length : failed;
-}
-
-/** The share of some items, and the selectors with the shares among them. */
-export function countSelected(
-  selectors: readonly Selector[],
-  items: readonly Counted[],
-): { whole: Share; selectors: Selector[] } {
-  const within = (least: number): Share => {
-    const own = items.filter(({ depth }) => depth >= least);
-    return { bad: sumBy(own, ({ isBad }) => Number(isBad)), all: own.length };
-  };
-  const whole = within(0);
-  return {
-    whole,
-    selectors: selectors.map((selector, i) => {
-      const inside = within(i + 1);
-      return { ...selector, inside, outside: without(whole, inside) };
-    }),
-  };
-}
-
 function only({ name, role, value }: Attribute, rows: readonly Row[]): Omit<Selector, 'inside' | 'outside'> {
   return {
     name,

@@ -154,8 +154,8 @@ export interface Change {
   ids?: Deviation;
   /** For request lines: the fault that they show, and their time. */
   requestLines?: { fault: BadRequests | undefined; span: Period };
-  /** Its count and shares are computed from a sample. */
-  isEstimate?: boolean;
+  /** What is not exact, because one request stands for several. With its count, its shares are not either. */
+  estimated?: 'count' | 'shares' | undefined;
   /** It is a new version in the spans. */
   isDeployment?: boolean;
   /** It is listed because it was logged in the traces of an episode. */

@@ -29,7 +29,6 @@ import type { RareLine } from './rare-lines.ts';
 import { rareLines } from './rare-lines.ts';
 import { recounter } from './recount.ts';
 import { requestChanges } from './request-changes.ts';
-import { countRequestLines } from './request-counts.ts';
 import { isRetold, requestLineChanges } from './request-line-changes.ts';
 import type { Surveys } from './table-rows.ts';
 import { missedLineRows, surveyResults, surveyRows } from './table-rows.ts';
@@ -109,7 +108,7 @@ export function findChanges(
     spanned.has(services.get(node) ?? '') || (spanned.has(operation.service) && !isUnanswered);
   const { templateText } = run.built.input;
   const ofLines = run.built.requests.survey;
-  const results = surveyResults(tables, templateText);
+  const results = surveyResults(tables, templateText, run.built.requests.attributes);
   const isTold = ({ origins: [{ file, line }] }: BadRequests): boolean =>
     ofLines.requests.some((one) => one.line === line && one.file === file);
   const collapsed = { ...results, faults: results.faults.filter((one) => !isTold(one)) };
@@ -150,7 +149,7 @@ export function findChanges(
   const gapMs = input.span.endMs > 0 ? input.gapMs : gapFor(whole.endMs - whole.startMs);
   const withService = (one: Change): Change => ({ ...one, service: services.get(one.nodes[0] ?? '') });
   const measured = [
-    ...served.map((one) => withService(one.untested === 'steady' ? one : countRequestLines(one, run))),
+    ...served.map(withService),
     ...idChanges(run.work.ids.deviations)
       .filter(({ startMs = 0, endMs }) => overlap(requested, { startMs, endMs }))
       .map(withService),

@@ -1,37 +1,31 @@
 /** Finds the field values that tell the records of a new error from the other records of its service. */
 
-import { groupBy } from '../../common/collections.ts';
+import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import type { Period } from '../../common/interval.ts';
-import { isProblem, type LogEvent } from '../../logs/event.ts';
-import { retain } from '../../logs/lazy-event.ts';
+import { isProblem } from '../../logs/event.ts';
 import type { Attribute } from '../../requests/attributes.ts';
-import {
-  type Counted,
-  countSelected,
-  depthIn,
-  type Selector,
-  splitByAttributes,
-} from '../../requests/split.ts';
-import type { Node } from '../../system/node.ts';
+import { type Selector, splitByAttributes } from '../../requests/split.ts';
 import type { ScannedLogs } from '../records/read-logs.ts';
-import { RecordAttributes } from '../records/requests/record-attributes.ts';
-import { hasAllRows, rowsOf } from '../records/table/sources.ts';
+import { evenly } from '../records/table/choose-rows.ts';
+import { hasAllRows } from '../records/table/sources.ts';
 import type { LineKind } from '../summary/line-kinds.ts';
 import { type Change, isErrorBurst } from './change.ts';
 import type { LoggedKind } from './logged-kinds.ts';
 
 interface Row {
-  readonly view: Map<string, Attribute>;
-  readonly kind: LineKind | undefined;
+  readonly row: number;
+  readonly node: string;
+  readonly templateId: number;
+  readonly isBad: boolean;
+  attributes?: readonly Attribute[];
 }
 
 const MAX_CHANGES = 4;
 /** The fewest errors that can pass the test of a split. */
 const MIN_ERRORS = 5;
-/** About this many records are parsed for each sample. */
-const MAX_PARSED = 1_000;
-const GOLDEN_RATIO = 0.618_033_988_75;
+/** This many errors and as many other records show which fields to compare. */
+const MAX_COMPARED = 1_000;
 
 /** Some changes, with selectors for the largest tested errors among them. */
 export function withLineSelectors(
@@ -65,89 +59,68 @@ export function withLineSelectors(
   });
 }
 
-/**
- * The selectors of a change, chosen from a sample and counted over all records of its period. Undefined if some
- * have no row.
- */
+/** The selectors of a change, counted over all records of its period. Undefined if some have no row. */
 function select(
   change: Change,
   kinds: ReadonlySet<LineKind | undefined>,
   peers: ReadonlySet<string>,
   { scan, built }: ScannedLogs,
-): Selector[] | undefined {
+): readonly Selector[] | undefined {
   const { startMs, endMs, sample } = change;
   const service = [...built.streamStats].filter(([node]) => peers.has(node.name));
   // A reduced log favors rare records.
   if (startMs === undefined || endMs === undefined || !service.every(([, log]) => hasAllRows(log, endMs)))
     return undefined;
-  const read = (period: Period, take: (event: LogEvent, node: Node) => void): void => {
-    const rows = service.flatMap(([node, log]) => Array.from(rowsOf(log, period), (row) => ({ row, node })));
-    for (const { row, node } of rows.sort((a, b) => a.row - b.row))
-      if (scan.table.timeOf(row) !== undefined) take(scan.table.event(row), node);
+  const { table, miner } = scan;
+  const { attributes } = built.requests;
+  const rowsIn = (period: Period): Row[] =>
+    service.flatMap(([{ name: node }, log]) =>
+      [...log.templates].flatMap(([id, stats]) => {
+        const templateId = miner.resolve(id);
+        const isBad = (row: number): boolean => {
+          const event = templateId === change.templateId ? table.event(row) : undefined;
+          return event !== undefined && event.level === sample.level && kinds.has(scan.kindOf(event));
+        };
+        return stats.rowsIn(period).map((row) => ({ row, node, templateId, isBad: isBad(row) }));
+      }),
+    );
+  const attributesOf = (one: Row): readonly Attribute[] => {
+    one.attributes ??= [...attributes.of(one.row), ...attributes.resourceOf(one.row, one.node)];
+    return one.attributes;
   };
-  const [total = 0, problems = 0] = (['countBetween', 'problemsBetween'] as const).map((count) =>
-    sumBy(service, ([, { activity }]) => activity[count](startMs, endMs)),
-  );
-  const [during, before]: [Row[], Row[]] = [[], []];
-  const attributes = new RecordAttributes();
-  const sampler = (rows: Row[], count: number): ((event: LogEvent, node: Node) => void) => {
-    let seen = 0;
-    return (event, node) => {
-      if ((seen++ * GOLDEN_RATIO) % 1 >= MAX_PARSED / count || rows.length > 4 * MAX_PARSED) return;
-      const kind = scan.kindOf(event);
-      const own = attributes.read(retain(event), node.name);
-      const view = new Map([...own.attributes, ...own.resource].map((one) => [one.name, one]));
-      rows.push({ view, kind });
-    };
-  };
-  // The records at the level of the change are sampled apart, since they may be few.
-  const [alike, other, earlier] = [sampler(during, problems), sampler(during, total), sampler(before, 0)];
-  const fromMs = startMs - (endMs - startMs) * Math.min(1, MAX_PARSED / total);
-  read({ startMs: fromMs, endMs }, (event, node) =>
-    ((event.timeMs ?? 0) < startMs ? earlier : event.level === sample.level ? alike : other)(event, node),
-  );
+  const readValue = (one: Row, name: string): string | undefined =>
+    attributesOf(one).findLast((attribute) => attribute.name === name)?.value;
 
-  const { names, selectors } = split(during, before, kinds);
-  if (selectors.length === 0) return [];
-  const all: Counted[] = [];
-  read({ startMs, endMs }, (event, node) => {
-    const readValue = (name: string): string | undefined => attributes.valueOf(name, event, node.name);
-    if (names.some((name) => readValue(name) === undefined)) return;
-    const isBad = event.level === sample.level && kinds.has(scan.kindOf(event));
-    all.push({ isBad, depth: depthIn(selectors, readValue) });
-  });
-  return countSelected(selectors, all).selectors;
+  const during = rowsIn({ startMs, endMs });
+  const [bad = [], others = []] = [true, false].map((is) =>
+    evenly(
+      during.filter(({ isBad }) => isBad === is),
+      MAX_COMPARED,
+    ),
+  );
+  const names = distinct(bad.flatMap((one) => attributesOf(one).map(({ name }) => name))).filter(
+    (name) =>
+      2 * bad.filter((one) => readValue(one, name) !== undefined).length > bad.length &&
+      describesWork(others, (one) => readValue(one, name)),
+  );
+  if (names.length === 0) return [];
+  const leadMs = (endMs - startMs) * Math.min(1, MAX_COMPARED / during.length);
+  return splitByAttributes({
+    // A record without a field is on neither side of it. With fields, the records that have them all are compared.
+    items: during.filter((one) => names.every((name) => readValue(one, name) !== undefined)),
+    usual: rowsIn({ startMs: startMs - leadMs, endMs: startMs - 1 }).filter(({ isBad }) => !isBad),
+    isBad: ({ isBad }) => isBad,
+    attributesOf: (one) =>
+      new Map(attributesOf(one).flatMap((own) => (names.includes(own.name) ? [[own.name, own]] : []))),
+    readValue,
+  }).selectors;
 }
 
-/** The fields that are compared, and the selectors among the records that have them all. */
-function split(
-  during: readonly Row[],
-  before: readonly Row[],
-  kinds: ReadonlySet<LineKind | undefined>,
-): { names: string[]; selectors: readonly Selector[] } {
-  const isBad = ({ kind }: Row): boolean => kinds.has(kind);
-  const bad = during.filter(isBad);
-  const others = during.filter((row) => !isBad(row));
-  const names = [...new Set(bad.flatMap(({ view }) => [...view.keys()]))].filter(
-    (name) => 2 * bad.filter(({ view }) => view.has(name)).length > bad.length && describesWork(name, others),
-  );
-  // A record without a field is on neither side of it. With fields, the records that have them all are compared.
-  const items = during.filter(({ view }) => names.every((name) => view.has(name)));
-  const { selectors } = splitByAttributes({
-    items,
-    usual: before.filter((row) => !isBad(row)),
-    isBad,
-    attributesOf: ({ view }) => new Map([...view].filter(([name]) => names.includes(name))),
-    readValue: ({ view }, name) => view.get(name)?.value,
-  });
-  return { names, selectors };
-}
-
-/** Whether a field varies among the records of one kind, unlike a logger, an event name or a source line. */
-function describesWork(name: string, rows: readonly Row[]): boolean {
-  const having = rows.filter(({ view }) => view.has(name));
-  const varying = [...groupBy(having, ({ kind }) => kind?.templateId).values()].filter((own) =>
-    own.some(({ view }) => view.get(name) !== own[0]?.view.get(name)),
+/** Whether a field varies among the records of one template, unlike a logger, an event name or a source line. */
+function describesWork(rows: readonly Row[], readValue: (row: Row) => string | undefined): boolean {
+  const having = rows.filter((row) => readValue(row) !== undefined);
+  const varying = [...groupBy(having, ({ templateId }) => templateId).values()].filter(
+    (own) => new Set(own.map(readValue)).size > 1,
   );
   return 2 * sumBy(varying, ({ length }) => length) > having.length;
 }

@@ -5,6 +5,7 @@ import { sumBy } from '../../common/counting.ts';
 import { duration } from '../../common/format-numbers.ts';
 import type { Period } from '../../common/interval.ts';
 import { type Interval, overlap, spanOf } from '../../common/interval.ts';
+import type { BadRequests } from '../../requests/bad-requests.ts';
 import type { Request } from '../../requests/request.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
@@ -49,7 +50,7 @@ export function requestLineChanges(
       const own = byService.get(line.operation.service) ?? [];
       const common = {
         nodes: distinct([line.node], requests?.instances ?? []),
-        isEstimate: isSampled(own),
+        estimated: estimatedIn(requests?.fault, own),
         requestLines: { fault: requests?.fault, span: survey.span },
       };
       if (requests === undefined) return { ...change, ...common, sample: { ...sample, quote: record.quote } };
@@ -70,6 +71,11 @@ export function requestLineChanges(
       };
     },
   );
+}
+
+function estimatedIn(fault: BadRequests | undefined, ofService: readonly Request[]): Change['estimated'] {
+  if (isSampled(fault?.origins ?? ofService)) return 'count';
+  return fault && isSampled(fault.all) ? 'shares' : undefined;
 }
 
 /** Whether a shift concerns only a segment or a few routes, and not most of the lines of its service. */

@@ -6,8 +6,6 @@ import { clock } from '../../common/format-numbers.ts';
 import { contains } from '../../common/interval.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { findTraceIds } from '../../logs/fields/trace-ids.ts';
-import { createEvent } from '../../logs/formats/format.ts';
-import type { ServedRequest } from '../../logs/requests/served-request.ts';
 import { isSizeName } from '../../requests/attributes.ts';
 import type { Difference } from '../../requests/difference.ts';
 import { OperationTable } from '../../requests/operations.ts';
@@ -19,8 +17,8 @@ import type { LoggedLine } from '../../requests/table/steps.ts';
 import { normalizeId } from '../../traces/span.ts';
 import { LIMITS } from '../read/limits.ts';
 import { AFTERMATH_MS, TIMEOUT_MS } from '../read/time-scales.ts';
-import { RecordAttributes } from '../records/requests/record-attributes.ts';
 import { RequestLine } from '../records/requests/request-line.ts';
+import type { RowAttributes } from '../records/requests/row-attributes.ts';
 import { evenly, fairLevel } from '../records/table/choose-rows.ts';
 import type { ChangeInput } from './change.ts';
 import type { LoggedKind } from './logged-kinds.ts';
@@ -80,20 +78,23 @@ function loggedLines({ nodes }: ChangeInput, templateText: (id: number) => strin
   );
 }
 
-const ANSWERED: ServedRequest = {
+const ANSWERED = {
   status: 200,
-  target: undefined,
+  outcome: 'ok',
+  error: undefined,
   service: undefined,
   upstream: undefined,
   failure: undefined,
-  durationMs: undefined,
   isLoggedAtEnd: false,
-};
+} as const;
 
 /** The tests for collapsed answers on the lines that report a size or a count, whether or not they log a request. */
-export function surveyResults(tables: readonly Table[], templateText: (id: number) => string): RequestSurvey {
+export function surveyResults(
+  tables: readonly Table[],
+  templateText: (id: number) => string,
+  attributes: RowAttributes,
+): RequestSurvey {
   const operations = new OperationTable();
-  const attributes = new RecordAttributes();
   const sized = tables.filter(({ records, rows: [first = 0] }) =>
     records.formOf(first).fields.some(({ role, name }) => role === 'value' && isSizeName(name)),
   );
@@ -108,14 +109,10 @@ export function surveyResults(tables: readonly Table[], templateText: (id: numbe
     const operation = operations.intern(node.service, templateText(templateId));
     const chosen = evenly(rows, level);
     const weight = (table.weight * rows.length) / chosen.length;
-    return chosen.flatMap((row) => {
-      const { file, event } = records.record(row);
-      const record = { ...createEvent('unknown', event.raw, {}), ...event };
-      const context = { operation, stream: '', node: node.name, weight };
-      return event.timeMs === undefined
-        ? []
-        : new RequestLine({ file, record }, ANSWERED, context, attributes.read(record, node.name));
-    });
+    const kind = { ...ANSWERED, operation, table: records, stream: '', node: node.name };
+    return chosen.flatMap((row) =>
+      records.timeOf(row) === undefined ? [] : new RequestLine(kind, row, Number.NaN, weight, attributes),
+    );
   });
   return { ...surveyRequests(lines), traffic: [], rollouts: [] };
 }

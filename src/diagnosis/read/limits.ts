@@ -11,9 +11,8 @@ export const LIMITS = {
   window: 2_000,
   /** The records of the ids whose steps are compared. Ids with rare steps are always among them. */
   idRecords: 150_000,
-  /** The request lines that are tested, and those with an error status that are tested in addition. */
-  requestLines: 15_000,
-  errorLines: 5_000,
+  /** The routine requests that are tested one by one, and as many that failed, were rejected or were slow. */
+  requests: 100_000,
   /** The lines whose size is tested for a collapse. */
   sizedLines: 10_000,
   /** The lines that are joined to spans by their trace id. */

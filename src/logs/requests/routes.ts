@@ -16,6 +16,13 @@ const MAX_DEPTH = 7;
 /** A word, an API version or a framework's placeholder. Any other segment may be an id or a secret. */
 const NAME = /^(?:[A-Za-z_.:{}<>-]{1,24} ?|v\d\d?)$/;
 
+const VARIABLE_SEGMENT = /\/(?!v\d\d?(?:\/|$))[^/\d]{0,300}\d[^/]{0,300}/g;
+
+/** A target with `0` for each segment that has a digit and is no API version. Its route stays the same. */
+export function withoutIds(target: string): string {
+  return target.replace(VARIABLE_SEGMENT, '/0');
+}
+
 /** The routes of one service: the method and path, with `*` for variable segments (`GET /books/*`). */
 export class Routes {
   readonly #root: Branch = { route: '', below: new Map() };

@@ -70,10 +70,11 @@ export function describeChangeNote({
   versusBaseline,
   isInTraces,
   ids,
-  isEstimate,
+  estimated,
 }: Change): string | undefined {
   if (ids) return describeDeviation(ids);
-  if (isEstimate) return 'counts and shares are estimates from a sample';
+  if (estimated)
+    return estimated === 'count' ? 'the count and shares are estimates' : 'the shares are estimates';
   if (isInTraces) return 'logged in the same traces';
   if (event) return EVENTS[event];
   if (isOutlier) return 'at the start of its log, but not on its peers';

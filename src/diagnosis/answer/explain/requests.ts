@@ -32,8 +32,8 @@ function describeSelector({ name, role, values, range, among }: Selector): strin
 export function describeSelectors({
   selectors = [],
   requests,
-  isEstimate,
-}: Pick<Change, 'selectors' | 'requests' | 'isEstimate'>): string[] {
+  estimated,
+}: Pick<Change, 'selectors' | 'requests' | 'estimated'>): string[] {
   const parts = selectors.map((selector) => {
     const { instances = [], allInstances = 0 } = requests ?? {};
     const isOfSome =
@@ -45,7 +45,7 @@ export function describeSelectors({
   });
   return selectors.map(
     ({ inside, outside }, i) =>
-      `${parts.slice(0, i + 1).join(' and ')}: ${isEstimate ? 'about ' : ''}${percent(shareOf(inside))} against ${percent(shareOf(outside))}`,
+      `${parts.slice(0, i + 1).join(' and ')}: ${estimated ? 'about ' : ''}${percent(shareOf(inside))} against ${percent(shareOf(outside))}`,
   );
 }
 

@@ -144,7 +144,9 @@ export class LogScan implements OmittedSink {
 
   /** The line kind of a record of the table. */
   kindOf(event: LogEvent): LineKind | undefined {
-    return this.#catalog.kinds.of(event, this.#catalog.describe(this.#shapeOf(event), retain(event)));
+    const shape = this.#shapeOf(event);
+    const known = this.#shapes.get(shape)?.known ?? this.#catalog.describe(shape, retain(event));
+    return this.#catalog.kinds.of(event, known);
   }
 
   #shapeOf(event: LogEvent): number {

@@ -1,3 +1,5 @@
+import { partitionPoint } from '../../../common/binary-search.ts';
+import type { Period } from '../../../common/interval.ts';
 import type { Bucket } from '../../../common/statistics/usual-rate.ts';
 import type { Level, LogEvent } from '../../../logs/event.ts';
 import { isPlausibleTime } from '../../../logs/times/calendar.ts';
@@ -28,6 +30,16 @@ export class TemplateStats {
   get timedRows(): readonly number[] {
     if (this.#timedRows.length !== this.rows.length) this.#timedRows = this.table.inTimeOrder(this.rows);
     return this.#timedRows;
+  }
+
+  /** Those with a time in a period. */
+  rowsIn({ startMs, endMs }: Period): number[] {
+    const { table, timedRows } = this;
+    const timeAt = (i: number): number => table.timeOf(timedRows[i] ?? 0) ?? 0;
+    return timedRows.slice(
+      partitionPoint(timedRows.length, (i) => timeAt(i) < Math.max(1, startMs)),
+      partitionPoint(timedRows.length, (i) => timeAt(i) <= endMs),
+    );
   }
 
   /** Counts a record. `row` is undefined if it has none. */

@@ -1,101 +1,131 @@
 import type { LogEvent } from '../../../logs/event.ts';
 import { retain } from '../../../logs/lazy-event.ts';
-import { FAILURE_TEXTS, type Failure, type ServedRequest } from '../../../logs/requests/served-request.ts';
+import { FAILURE_TEXTS, type Failure } from '../../../logs/requests/served-request.ts';
 import type { Attribute } from '../../../requests/attributes.ts';
 import type { Operation, Request, Trace } from '../../../requests/request.ts';
 import type { RecordTable } from '../table/record-table.ts';
+import type { RequestKind } from '../table/request-kinds.ts';
+import type { RowAttributes } from './row-attributes.ts';
 
 /** nginx's status for a request whose client disconnected. */
 const CLIENT_CLOSED = 499;
+const NO_CHILDREN: readonly Request[] = [];
 
-interface Line {
-  readonly file: string;
-  readonly record: LogEvent;
-}
-
-/** The line of a row. An indexed one is not parsed, so that many can be held. */
-export function lineAt(table: RecordTable, row: number): Line {
-  return { file: table.fileOf(row), record: table.event(row) };
-}
-
-/** What is known about a line besides its request. */
-interface LineContext {
-  readonly operation: Operation;
-  /** The key of the stream that wrote it, and the name of its node. */
+/** What the lines of one kind of request in one stream have in common. */
+export interface LoggedRequest extends RequestKind, Pick<Request, 'operation' | 'outcome' | 'error'> {
+  readonly table: RecordTable;
+  /** The key of the stream that wrote them, and the name of its node. */
   readonly stream: string;
   readonly node: string;
-  readonly weight: number;
 }
 
-/** A request that a line of a log reports. It is a trace by itself. */
+export function outcomeOf({ status = 0, failure }: RequestKind): Pick<Request, 'outcome' | 'error'> {
+  const isRejected = status >= 400 && status !== CLIENT_CLOSED;
+  const outcome = failure || status >= 500 ? 'failed' : isRejected ? 'rejected' : 'ok';
+  return {
+    outcome,
+    error: failure ? FAILURE_TEXTS[failure] : outcome === 'ok' ? undefined : `status ${status}`,
+  };
+}
+
+/** A request that a row of the table reports. It is a trace by itself, and small, since there may be many. */
 export class RequestLine implements Request, Trace {
   readonly operation: Operation;
   readonly timeMs: number;
   readonly durationMs: number;
-  readonly outcome: Request['outcome'];
-  readonly error: string | undefined;
   readonly attributes: readonly Attribute[];
   readonly resource: readonly Attribute[];
-  /** No trace id is stored, because a change quotes the line, which shows any. */
-  readonly id = undefined;
-  readonly parent = undefined;
-  readonly isBaseline = false;
-  readonly stream: string;
-  readonly node: string;
   readonly weight: number;
-  readonly status: number;
-  readonly failure: Failure | undefined;
-  /** The writer's names for the service that it called and for the server that it tried. */
-  readonly callee: string | undefined;
-  readonly upstream: string | undefined;
-  readonly file: string;
-  readonly #record: Line['record'];
+  readonly #kind: LoggedRequest;
+  readonly #row: number;
 
   constructor(
-    { file, record }: Line,
-    served: ServedRequest,
-    context: LineContext,
-    { attributes, resource }: Pick<Request, 'attributes' | 'resource'> = { attributes: [], resource: [] },
+    kind: LoggedRequest,
+    row: number,
+    durationMs: number,
+    weight: number,
+    attributes: RowAttributes,
   ) {
-    const { status = 0, failure, durationMs, isLoggedAtEnd } = served;
-    const isRejected = status >= 400 && status !== CLIENT_CLOSED;
-    this.operation = context.operation;
-    this.timeMs = (record.timeMs ?? 0) - (isLoggedAtEnd ? durationMs || 0 : 0);
-    this.durationMs = durationMs ?? Number.NaN;
-    this.outcome = failure || status >= 500 ? 'failed' : isRejected ? 'rejected' : 'ok';
-    this.error = failure ? FAILURE_TEXTS[failure] : this.outcome === 'ok' ? undefined : `status ${status}`;
-    this.attributes = attributes;
-    this.resource = resource;
-    this.stream = context.stream;
-    this.node = context.node;
-    this.weight = context.weight;
-    this.status = status;
-    this.failure = failure;
-    this.callee = served.service;
-    this.upstream = served.upstream;
-    this.file = file;
-    this.#record = record;
+    this.operation = kind.operation;
+    this.timeMs = (kind.table.timeOf(row) ?? 0) - (kind.isLoggedAtEnd ? durationMs || 0 : 0);
+    this.durationMs = durationMs;
+    this.attributes = attributes.of(row, kind.upstream);
+    this.resource = attributes.resourceOf(row, kind.node);
+    this.weight = weight;
+    this.#kind = kind;
+    this.#row = row;
+  }
+
+  get outcome(): Request['outcome'] {
+    return this.#kind.outcome;
+  }
+
+  get error(): string | undefined {
+    return this.#kind.error;
+  }
+
+  get status(): number {
+    return this.#kind.status ?? 0;
+  }
+
+  get failure(): Failure | undefined {
+    return this.#kind.failure;
+  }
+
+  get isUnanswered(): boolean {
+    return this.#kind.failure !== undefined;
+  }
+
+  /** The writer's name for the service that it called. */
+  get callee(): string | undefined {
+    return this.#kind.service;
+  }
+
+  /** The writer's name for the server that it tried. */
+  get upstream(): string | undefined {
+    return this.#kind.upstream;
+  }
+
+  get stream(): string {
+    return this.#kind.stream;
+  }
+
+  get node(): string {
+    return this.#kind.node;
+  }
+
+  get file(): string {
+    return this.#kind.table.fileOf(this.#row);
   }
 
   get line(): number {
-    return this.#record.line;
+    return this.#kind.table.lineOf(this.#row);
   }
 
   /** The time of its record, which may be the end of the request. */
   get loggedMs(): number {
-    return this.#record.timeMs ?? this.timeMs;
+    return this.#kind.table.timeOf(this.#row) ?? this.timeMs;
   }
 
   get ownMs(): number {
     return this.durationMs;
   }
 
-  get isUnanswered(): boolean {
-    return this.failure !== undefined;
+  /** No trace id is stored, because a change quotes the line, which shows any. */
+  get id(): undefined {
+    return undefined;
+  }
+
+  get parent(): undefined {
+    return undefined;
+  }
+
+  get isBaseline(): boolean {
+    return false;
   }
 
   get children(): readonly Request[] {
-    return [];
+    return NO_CHILDREN;
   }
 
   get trace(): Trace {
@@ -107,7 +137,7 @@ export class RequestLine implements Request, Trace {
   }
 
   parse(): LogEvent {
-    return retain(this.#record);
+    return retain(this.#kind.table.event(this.#row));
   }
 }
 

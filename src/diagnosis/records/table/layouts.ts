@@ -68,9 +68,7 @@ export class Layout {
       const number = word ? word.hash : Number(value);
       values[i] = number;
       if (!isReadable) continue;
-      const tried =
-        known ??
-        allOrigins(i, slots, word, (word ? word.isConstant : role === 'status') ? number : undefined);
+      const tried = known ?? allOrigins(i, slots, word, word?.isConstant ? number : undefined);
       const before = origins.length;
       for (let at = 0; at < tried.length; at += ORIGIN_SIZE)
         if (tried[at] === i) addIfFitting(tried, at, number, slots, origins);

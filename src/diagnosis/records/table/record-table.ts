@@ -3,17 +3,19 @@
 import type { LogEvent } from '../../../logs/event.ts';
 import { isProblem } from '../../../logs/event.ts';
 import { LazyEvent, parseAt, type RecordLabel, type RecordSource, retain } from '../../../logs/lazy-event.ts';
-import type { RequestReader } from '../../../logs/requests/served-request.ts';
+import type { RequestReader, ServedRequest } from '../../../logs/requests/served-request.ts';
 import { mix, ShapeTable } from '../../../logs/templates/record-shape.ts';
 import { LIMITS } from '../../read/limits.ts';
 import { copyRecord, type KeptRecord } from '../statements/kept-record.ts';
 import { isPicked } from './choose-rows.ts';
+import { HeldRecords } from './held-records.ts';
 import { Layout } from './layouts.ts';
 import { LineSlots } from './line-slots.ts';
+import { type RequestKind, RequestKinds } from './request-kinds.ts';
 import { type RowFields, readFields } from './row-fields.ts';
 
-/** How many rows a record counts as if it had to be parsed for its values, and if no index can give it again. */
-const COST = { parsed: 20, held: 40 };
+/** A record counts as this many more rows if it had to be parsed for its values, or has a new kind of request. */
+const COST = { parsed: 20, newKind: 4 };
 /** Past the limit, the share of records that get a row halves with each such part of the limit. */
 const THINNING_STEP = 1 / 32;
 /** This many of the first records of a template on a node always get a row. */
@@ -28,9 +30,9 @@ export interface RowShape {
 }
 
 /** What many rows have in common: their shape, and the fields that their values belong to. */
-export interface RowForm extends RowShape, Omit<RowFields, 'values'> {
-  /** The position of the request's status among the fields, or -1. */
-  readonly statusAt: number;
+export interface RowForm extends Pick<RowShape, 'shape'>, Omit<RowFields, 'values'> {
+  /** The kind and the duration of a request follow the values of its fields. */
+  readonly mayBeRequest: boolean;
 }
 
 /** Where some rows are from. Those of a file without an index have no source. */
@@ -84,7 +86,10 @@ export class RecordTable {
   readonly #values = new Column(Float64Array);
   readonly #places: RowPlace[] = [];
   readonly #forms: RowForm[] = [];
-  readonly #held: LogEvent[] = [];
+  readonly #held = new HeldRecords();
+  readonly #requestKinds = new RequestKinds();
+  /** The weights of the last rows: those that were added past the limit. */
+  readonly #weights = new Column(Float64Array);
   readonly #placeIdsOf = new Map<RecordLabel | string, number[]>();
   readonly #formIdsOf = new Map<string, number>();
   #layouts = new ShapeTable<Layout>();
@@ -112,29 +117,42 @@ export class RecordTable {
     shape: RowShape,
     ordinal: number,
   ): number | undefined {
-    if (this.#used >= this.#limit && !this.#isPicked(event, ordinal)) {
-      this.thinned++;
-      return undefined;
+    if (this.#used >= this.#limit) {
+      const stride = this.#strideFor(event, ordinal);
+      if (!isPicked(ordinal, stride)) {
+        this.thinned++;
+        return undefined;
+      }
+      this.#weights.push(stride);
     }
     const lazy = event instanceof LazyEvent ? event : undefined;
     const formId = this.#readValues(event, shape);
-    this.#used += lazy ? 1 : COST.held;
+    this.#used++;
     this.#clocks.push(event.timeMs ?? clockMs ?? Number.NaN);
     this.#lines.push(event.line);
-    this.#starts.push(lazy ? lazy.start : this.#held.push(event) - 1);
+    this.#starts.push(lazy ? lazy.start : this.#held.add(event));
     this.#lengths.push(lazy ? lazy.end - lazy.start : 0);
     this.#placeIds.push(this.#placeIdOf(file, lazy, event.timeMs !== undefined));
     this.#formIds.push(formId);
     this.#firsts.push(this.#values.length);
     const count = this.#forms[formId]?.fields.length ?? 0;
     for (let i = 0; i < count; i++) this.#values.push(this.#read[i] ?? Number.NaN);
+    if (shape.readRequest) this.#addRequest(shape.readRequest(event));
     return this.size - 1;
   }
 
-  #isPicked({ level }: LogEvent, ordinal: number): boolean {
-    if (this.#limit === 0) return ordinal === 0;
-    if (ordinal < (isProblem(level) ? ALWAYS_HELD.problem : ALWAYS_HELD.routine)) return true;
-    return isPicked(ordinal, 2 ** (1 + Math.floor((this.#used / this.#limit - 1) / THINNING_STEP)));
+  #addRequest(served: ServedRequest | undefined): void {
+    const known = this.#requestKinds.all.length;
+    const id = served === undefined ? -1 : this.#requestKinds.idOf(served);
+    if (id === known) this.#used += COST.newKind;
+    this.#values.push(id);
+    this.#values.push(served?.durationMs ?? Number.NaN);
+  }
+
+  /** Past the limit, one of this many records like this one gets a row. */
+  #strideFor({ level }: LogEvent, ordinal: number): number {
+    if (ordinal < (isProblem(level) && this.#limit > 0 ? ALWAYS_HELD.problem : ALWAYS_HELD.routine)) return 1;
+    return 2 ** (1 + Math.floor((this.#used / this.#limit - 1) / THINNING_STEP));
   }
 
   /** Fills `#read`, and returns the id of the form. */
@@ -147,7 +165,7 @@ export class RecordTable {
       const stop = event.label.hasRest ? bytes.indexOf(NEWLINE, from) : -1;
       slots.read(bytes, from, stop < 0 ? end : stop);
     } else slots.readText(event.raw);
-    const key = mix(shape.shape, slots.layout, slots.count);
+    const key = mix(shape.shape, slots.layout, 2 * slots.count + Number(shape.readRequest !== undefined));
     let layout = this.#layouts.get(key);
     if (layout?.form !== undefined && layout.read(slots, this.#read)) return layout.form;
 
@@ -156,20 +174,20 @@ export class RecordTable {
       layout = new Layout();
       this.#layouts.add(key, layout);
     }
-    const parsed = readFields(retain(event), shape.readRequest);
+    const parsed = readFields(retain(event));
     const formId = this.#formIdOf(parsed, shape);
     layout.learn(slots, parsed, formId, this.#read);
     if (event instanceof LazyEvent) this.#used += COST.parsed;
     return formId;
   }
 
-  #formIdOf({ fields, events, parts, isUnanswered }: RowFields, { shape, readRequest }: RowShape): number {
-    let key = `${shape} ${isUnanswered} ${[...events]} ${[...parts]}`;
+  #formIdOf({ fields, events, parts }: RowFields, { shape, readRequest }: RowShape): number {
+    const mayBeRequest = readRequest !== undefined;
+    let key = `${shape} ${mayBeRequest} ${[...events]} ${[...parts]}`;
     for (const { role, name, unit, idForm = '' } of fields) key += `\0${role}${name} ${unit}${idForm}`;
     let id = this.#formIdsOf.get(key);
     if (id === undefined) {
-      const statusAt = fields.findIndex(({ role }) => role === 'status');
-      id = this.#forms.push({ shape, readRequest, fields, events, parts, isUnanswered, statusAt }) - 1;
+      id = this.#forms.push({ shape, mayBeRequest, fields, events, parts }) - 1;
       this.#formIdsOf.set(key, id);
     }
     return id;
@@ -214,10 +232,31 @@ export class RecordTable {
     return this.#values.at(this.#firsts.at(row) + field);
   }
 
-  /** That value as the record has it. This parses the record. */
+  /** The request that a row reports, if any. Rows share these objects. */
+  requestOf(row: number): RequestKind | undefined {
+    const { mayBeRequest, fields } = this.formOf(row);
+    return mayBeRequest ? this.#requestKinds.all[this.valueAt(row, fields.length)] : undefined;
+  }
+
+  /** The duration of that request, or NaN. */
+  durationOf(row: number): number {
+    return this.valueAt(row, this.formOf(row).fields.length + 1);
+  }
+
+  /** How many records a row stands for. It is above 1 only past the limit. */
+  weightOf(row: number): number {
+    const at = row - (this.size - this.#weights.length);
+    return at < 0 ? 1 : this.#weights.at(at);
+  }
+
+  isIndexed(row: number): boolean {
+    return this.#placeOf(row).source !== undefined;
+  }
+
+  /** A value as the record has it. This parses the record. */
   textOf(row: number, field: number): string {
-    const { fields, readRequest } = this.formOf(row);
-    const parsed = readFields(retain(this.event(row)), readRequest);
+    const { fields } = this.formOf(row);
+    const parsed = readFields(retain(this.event(row)));
     const { role, name } = fields[field] ?? {};
     return String(
       parsed.values[parsed.fields.findIndex((one) => one.role === role && one.name === name)] ?? '',
@@ -228,7 +267,7 @@ export class RecordTable {
   event(row: number): LogEvent {
     const { source, label } = this.#placeOf(row);
     const start = this.#starts.at(row);
-    if (source === undefined || label === undefined) return this.#held[start] ?? missing(row);
+    if (source === undefined || label === undefined) return this.#held.at(start) ?? missing(row);
     source.seek(start);
     const event = new LazyEvent(source, label);
     event.moveTo(start, start + this.#lengths.at(row), this.lineOf(row), label);

@@ -4,16 +4,16 @@ import { loadCatalog } from '../../../catalog/patterns/load-catalog.ts';
 import { once } from '../../../common/once.ts';
 import type { Quantity } from '../../../common/quantity.ts';
 import type { LogEvent } from '../../../logs/event.ts';
-import { eventAttributes } from '../../../logs/fields/attributes.ts';
+import { eventAttributes, type Field, flattenFields } from '../../../logs/fields/attributes.ts';
 import { isIdName, isTopologyName, roleOfField } from '../../../logs/fields/names.ts';
-import type { RequestReader } from '../../../logs/requests/served-request.ts';
+import { isVersionName } from '../../../requests/attributes.ts';
 import { copyRecord, keptValues } from '../statements/kept-record.ts';
 import { isNumeric, type Statement, statementOf } from '../statements/statement.ts';
 import { Vocabulary } from '../statements/vocabulary.ts';
 
 interface FieldSpec {
-  /** `serial` follows an `id`, and is the number at its end. `status` is that of a request. */
-  readonly role: 'value' | 'id' | 'serial' | 'writer' | 'status';
+  /** `serial` follows an `id`, and is the number at its end. `release` is the writer's version. */
+  readonly role: 'value' | 'id' | 'serial' | 'writer' | 'release';
   readonly name: string;
   /** The last part of the name of a nested field. */
   readonly key?: string | undefined;
@@ -29,13 +29,11 @@ export interface RowFields {
   readonly events: Statement['events'];
   /** The values that may name a stage of the work, such as a queue. */
   readonly parts: ReadonlyMap<string, string>;
-  /** It reports a request that got no answer, whatever its status. */
-  readonly isUnanswered: boolean;
 }
 
 export const workVocabulary = once(() => new Vocabulary(loadCatalog().coordination));
 
-export function readFields(event: LogEvent, readRequest: RequestReader | undefined): RowFields {
+export function readFields(event: LogEvent): RowFields {
   const vocabulary = workVocabulary();
   const record = copyRecord(event, '');
   const [fields, values]: [FieldSpec[], (number | string)[]] = [[], []];
@@ -68,9 +66,20 @@ export function readFields(event: LogEvent, readRequest: RequestReader | undefin
   const writer = worker ?? event.component;
   if (hasIds && writer !== undefined) add({ role: 'writer', name: '', unit: 'word' }, writer);
 
-  const served = readRequest?.(event);
-  if (served?.status !== undefined) add({ role: 'status', name: '', unit: '' }, served.status);
-  return { fields, values, events: statement.events, parts, isUnanswered: served?.failure !== undefined };
+  const release = releaseOf(event);
+  if (release !== undefined && event.raw.includes(release))
+    add({ role: 'release', name: '', unit: 'word' }, release);
+  return { fields, values, events: statement.events, parts };
+}
+
+/** The version of the program that wrote a record. */
+export function releaseOf({ fields, envelope }: LogEvent): string | undefined {
+  const find = (members: LogEvent['fields']): Field | undefined =>
+    flattenFields(members).find(({ name }) =>
+      isVersionName(name.startsWith('resource.') ? name.slice('resource.'.length) : name),
+    );
+  const value = (find(envelope) ?? find(fields))?.value;
+  return typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;
 }
 
 const MAX_ID_CHARS = 64;
