@@ -41,6 +41,7 @@ findings:
     title: replicas that merged the same updates hold different data
     summary:
       - <count> of <total:count:clock> that several replicas logged had different values of "<field>". At <agreed> they all agreed.
+      - <!whole?>Replicas logged different values of "<field>" at <count:count:clock>.
       - Equal clocks mean that the same updates were seen, so this is not lag.
       - 'Replicas that differ: <replicas>.'
       - 'Objects: <objects>.'

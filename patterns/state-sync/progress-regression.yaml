@@ -39,7 +39,8 @@ findings:
     score: { base: 0.62, many: 0.25, isProgress: 0.1, unkeyed: -0.15 }
     title: <what> went backward on <node>
     summary:
-      - The value went down <count:count:time> with no reset or retry logged, first from <before> to <after>. It rose in <rises:count:other update>.
+      - The value went down <count:count:time> with no reset or retry logged, first from <before> to <after>.
+      - It rose in <rises:count:other update>.
       - 'Objects: <objects>.'
 verify:
   - recorded progress only increases, and all agents report the same value

@@ -43,6 +43,7 @@ findings:
     title: replicas hold different data at the same version
     summary:
       - <count> of <total:count:version> that several replicas logged had different values of "<field>". At <agreed> they all agreed.
+      - <!whole?>Replicas logged different values of "<field>" at <count:count:version>.
       - 'Replicas that differ: <replicas>.'
       - 'Objects: <objects>.'
       - <converged?>They agreed again later.

@@ -161,10 +161,8 @@ export async function rankLogs(
   const symptom = readSymptom(request.symptom ?? '', [...changes, ...steady]);
   const episodes = findEpisodes(changeList, symptom);
 
-  const onsetsMs = [...episodes.slice(0, FOLLOWED_EPISODES), input.interval].flatMap(
-    ({ startMs = -Infinity }) => (Number.isFinite(startMs) ? startMs : []),
-  );
-  const timelines = buildTimelines(run, changeList, budget, onsetsMs);
+  const onsetMs = given.sinceMs ?? episodes[0]?.startMs;
+  const timelines = buildTimelines(run, changeList, budget, onsetMs);
   const candidates = [
     ...projectCandidates(projectLines, timelines, changeList),
     ...detectCandidates(timelines, budget),
@@ -209,8 +207,6 @@ export async function rankLogs(
     faults: likelyFaults(candidates),
   };
 }
-
-const FOLLOWED_EPISODES = 3;
 
 function runOf(logs: ScannedLogs, budget: TimeBudget): Run {
   return { ...logs, lifecycles: lifecyclesOf(logs.built.systems, budget), work: workOf(logs.built.input) };

@@ -249,7 +249,7 @@ export function listedEpisodes(
 /** All warnings. Those that affect the diagnosis come first, since a short answer keeps only the first few. */
 function collectWarnings(
   { built, interval, files, pass, warnings }: LogInput,
-  { ranking, changeList, idsUntilMs }: Diagnosis,
+  { ranking, changeList, timelines, idsUntilMs }: Diagnosis,
   findings: Analysis['findings'],
   unknownNames: readonly string[],
 ): string[] {
@@ -258,7 +258,7 @@ function collectWarnings(
     // No truncation warning during a rollout, because the logs of new instances begin late.
     ...(changeList.requests?.rollouts.length ? [] : truncatedLogWarnings(built)),
     ...missingLogWarnings(findings, built),
-    ...unfollowedWarnings(pass.scan, built, idsUntilMs),
+    ...unfollowedWarnings(pass.scan, timelines, idsUntilMs),
     ...emptyLogWarnings(emptyLogs(files)),
     ...colocatedProgramWarnings(built),
     ...outOfRangeWarnings(interval, ranking.outside, findings),

@@ -43,8 +43,9 @@ export function serviceRows(
 }
 
 function rowsOf({ requests, span }: RequestSurvey, requested: Period, sampling: number): ServiceRow[] {
+  // The first requests began before the first line, which reports their end.
   const period = {
-    startMs: Math.max(requested.startMs, span.startMs),
+    startMs: requested.startMs > span.startMs + TIMEOUT_MS ? requested.startMs : span.startMs,
     endMs: Math.min(requested.endMs, span.endMs),
   };
   const rounded = (ms: number): number => Number(ms.toPrecision(3));

@@ -11,8 +11,7 @@ import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
 import { findNeighbors } from '../records/nodes/colocated.ts';
 import type { ClusterEvidence, EmptyLog } from '../records/nodes/evidence.ts';
 import type { LogScan } from '../records/pass/log-scan.ts';
-import { workVocabulary } from '../records/table/row-fields.ts';
-import { hasUnfollowedWork } from '../work/work.ts';
+import type { SystemWork } from '../work/work.ts';
 import { candidateTitle } from './explain/explain.ts';
 import type { Evidence, Finding } from './types.ts';
 
@@ -135,7 +134,7 @@ export function outOfRangeWarnings(
   const isOutside = ({ time = '' }: Evidence): boolean =>
     time !== '' && !contains(requested, Date.parse(time), 1);
   const ids = findings.filter(({ evidence }) => evidence.some(isOutside)).map(({ id }) => id);
-  const quoted = `Evidence for ${ids.join(', ')} extends beyond the requested time: the logs around it were read for context. Counts cover only the requested time.`;
+  const quoted = `Evidence for ${ids.join(', ')} extends beyond the requested time: the logs around it were read for context. The counts of lines may include them.`;
   const faults = outside
     .slice(0, MAX_OUTSIDE_FAULTS)
     .map(({ lead }) => ({ title: candidateTitle(lead), startMs: lead.candidate.interval.startMs }))
@@ -147,13 +146,17 @@ export function outOfRangeWarnings(
 }
 
 /** Warns if some records have no row in the table, or are about more tasks and shared state than are followed. */
-export function unfollowedWarnings({ table }: LogScan, built: BuiltEvidence, idsUntilMs: number): string[] {
+export function unfollowedWarnings(
+  { table }: LogScan,
+  systems: readonly Pick<SystemWork, 'isPartlyFollowed'>[],
+  idsUntilMs: number,
+): string[] {
   return [
     table.thinned > 0 &&
       `The input exceeds the table of records. All records are counted, but the values of ${counted(table.thinned, 'later record')} were not read. Pass "since" to read them.`,
     Number.isFinite(idsUntilMs) &&
       `Ids were followed only until ${iso(idsUntilMs)}. Pass "since" for later ones.`,
-    built.systems.some(({ logs }) => hasUnfollowedWork(logs.values(), workVocabulary())) &&
-      'The logs are too long to follow every task, version and progress value. They were followed at the start, in the leading episodes, and where ids or versions first look unusual. Elsewhere, double claims, stale reads, divergence and regressions can be missed, and their counts cover only those times. To check a time for them, pass it as "since".',
+    systems.some(({ isPartlyFollowed }) => isPartlyFollowed) &&
+      'Too many records of tasks, versions or progress are irregular to follow them all. Double claims, lost updates, stale reads, divergence and regressions can be missed or miscounted. Narrow "since" and "until" to check a time.',
   ].filter((text) => text !== false);
 }

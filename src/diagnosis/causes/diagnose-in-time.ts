@@ -12,10 +12,10 @@ export function buildTimelines(
   { lifecycles, work }: Run,
   changeList: ChangeList,
   budget: TimeBudget,
-  onsetsMs: readonly number[] = [],
+  onsetMs?: number,
 ): ClusterTimeline[] {
   const timelines = lifecycles.flatMap((one) =>
-    budget.allowsStep() ? buildTimeline(one, work, changeList, onsetsMs) : [],
+    budget.allowsStep() ? buildTimeline(one, work, changeList, onsetMs) : [],
   );
   const skipped = lifecycles.length - timelines.length;
   if (skipped > 0) budget.skipped.add(`${skipped} of ${counted(lifecycles.length, 'system')}`);

@@ -4,7 +4,7 @@ import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { duration } from '../../common/format-numbers.ts';
 import type { Period } from '../../common/interval.ts';
-import { type Interval, overlap, spanOf } from '../../common/interval.ts';
+import { contains, type Interval, overlap, spanOf } from '../../common/interval.ts';
 import type { BadRequests } from '../../requests/bad-requests.ts';
 import type { Request } from '../../requests/request.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
@@ -33,7 +33,7 @@ export function requestLineChanges(
   requested: Interval,
   isTraced: (line: RequestLine) => boolean,
 ): LineChange[] {
-  const traffic = survey.traffic.filter((shift) => isOfPart(shift, survey));
+  const traffic = survey.traffic.filter((shift) => isOfPart(shift, survey) && !isLoggedMeanwhile(shift));
   const lines = survey.requests.filter(isRequestLine);
   const byService = groupBy(lines, ({ operation }) => operation.service);
   return requestChanges({ ...survey, traffic }, requested).flatMap(
@@ -76,6 +76,12 @@ export function requestLineChanges(
 function estimatedIn(fault: BadRequests | undefined, ofService: readonly Request[]): Change['estimated'] {
   if (isSampled(fault?.origins ?? ofService)) return 'count';
   return fault && isSampled(fault.all) ? 'shares' : undefined;
+}
+
+/** Whether the lines go on during a fall. Requests are placed at their start, so slow ones leave a gap behind them. */
+function isLoggedMeanwhile(shift: TrafficShift): boolean {
+  const logged = shift.requests.filter((one) => isRequestLine(one) && contains(shift, one.loggedMs));
+  return shift.direction === 'fall' && 2 * countOf(logged) > shift.expected;
 }
 
 /** Whether a shift concerns only a segment or a few routes, and not most of the lines of its service. */

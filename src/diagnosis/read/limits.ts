@@ -5,10 +5,10 @@ export const LIMITS = {
 
   // The steps below need a parse or an object for each record, so they choose theirs from the table.
 
-  /** All records about one subject, such as tasks or versions, are followed if they are no more than this. */
+  /** The records about one subject, such as tasks or versions, that are parsed. Of more, a search chooses the unusual. */
   followed: 25_000,
-  /** Otherwise, this many are followed at the start and at each onset. */
-  window: 2_000,
+  /** The records that are parsed beside those, to show what is usual. */
+  usual: 2_000,
   /** The records of the ids whose steps are compared. Ids with rare steps are always among them. */
   idRecords: 150_000,
   /** The routine requests that are tested one by one, and as many that failed, were rejected or were slow. */

@@ -1,6 +1,6 @@
-import { partitionPoint } from '../../common/binary-search.ts';
 import { groupBy, maxBy, distinct as unique } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import type { Period } from '../../common/interval.ts';
 import { sortedCopy } from '../../common/statistics/quantile.ts';
 import type { Level } from '../../logs/event.ts';
 import { type Contrast, excerptOf, type StreamExcerpt } from '../read/excerpt.ts';
@@ -8,7 +8,7 @@ import { LIMITS } from '../read/limits.ts';
 import type { KeptRecord } from '../records/statements/kept-record.ts';
 import { isNumeric, type Statement, statementOf } from '../records/statements/statement.ts';
 import type { Vocabulary } from '../records/statements/vocabulary.ts';
-import { evenly } from '../records/table/choose-rows.ts';
+import { evenly, fairLevel } from '../records/table/choose-rows.ts';
 import { completeUntilMs, type Source } from '../records/table/sources.ts';
 
 /** A record with its statement: its words, events and named values. */
@@ -19,66 +19,70 @@ export interface Entry extends Statement {
   /** 0 if it has no timestamp. */
   readonly timeMs: number;
   readonly record: KeptRecord;
+  readonly source: Source;
+  readonly row: number;
+  /** Records about one object follow each other without a gap only if they are in the same run. */
+  readonly run: number;
+  /** How many records it stands for. */
+  readonly weight: number;
 }
 
 /** Some records in time order. */
 interface Selection {
   readonly entries: readonly Entry[];
-  /** Up to this time, no record of their templates is missing. */
+  /** Up to this time, the selection tells what all records of their templates would. */
   readonly untilMs: number;
+  /** None of those records was left out. */
+  readonly isWhole: boolean;
 }
+
+/** The sources of a template, with a few of its records. */
+export interface Probed {
+  readonly sources: readonly Source[];
+  readonly probes: readonly Entry[];
+}
+
+export interface ChosenRow extends Partial<Pick<Entry, 'run' | 'weight'>> {
+  readonly source: Source;
+  readonly row: number;
+}
+
+/** The rows that a search of all rows chose: those that are unusual, and enough others to show what is usual. */
+export interface Choice {
+  readonly rows: readonly ChosenRow[];
+  /** False if there were too many unusual ones. */
+  readonly hasAllUnusual: boolean;
+}
+
+/** Undefined if the columns do not hold what the search needs. */
+export type Search = (templates: readonly Probed[]) => Choice | undefined;
 
 /** This many evenly spaced records of a template are read first, to decide whether the others are needed. */
 const PROBES = 5;
-/** The share of a window that lies before its onset and shows what was usual. */
+/** The share of a stretch that lies before the onset and shows what was usual. */
 const LEAD_IN = 1 / 4;
 /** This many evenly spaced rows of a template show which fields its records have. */
 const FORM_PROBES = 500;
 
 export const RANK_STEP = 25;
 
-/** The sources of a template, with a few of its records. */
-interface Probed {
-  readonly sources: readonly Source[];
-  readonly probes: readonly Entry[];
-}
-
-/** The records of one window of time. Each is read at most once, and only if its template is of interest. */
+/** The records of one system. They are parsed only if their template is of interest, and a search chooses among many. */
 export class Records {
   readonly vocabulary: Vocabulary;
+  /** Whether some selection may lack a record that shows a fault. */
+  isPartial = false;
   readonly #templates: readonly Probed[];
-  /** The onsets of this window and those before it. Empty for the first. */
-  readonly #onsetsMs: readonly number[];
+  readonly #onsetMs: number;
 
-  readonly #entries = new Map<number, Entry>();
-
-  private constructor(templates: readonly Probed[], vocabulary: Vocabulary, onsetsMs: readonly number[]) {
-    this.#templates = templates;
+  /** @param onsetMs the time that is read if there are many records and no search applies */
+  constructor(sources: readonly Source[], vocabulary: Vocabulary, onsetMs = -Infinity) {
     this.vocabulary = vocabulary;
-    this.#onsetsMs = onsetsMs;
-  }
-
-  /** The windows of some sources. All but the first are empty unless a selection has too many records. */
-  static windowsOf(
-    sources: readonly Source[],
-    vocabulary: Vocabulary,
-    onsetsMs: () => readonly number[],
-  ): Records[] {
-    const templates = [...groupBy(sources, ({ templateId }) => templateId).values()].map((own) => {
+    this.#onsetMs = onsetMs;
+    this.#templates = [...groupBy(sources, ({ templateId }) => templateId).values()].map((own) => {
       const source = maxBy(own, ({ stats }) => stats.rows.length);
-      return {
-        sources: own,
-        probes: source ? probeRows(source).map((row) => entryOf(source, row, vocabulary)) : [],
-      };
+      const probes = source ? probeRows(source).map((row) => entryOf({ source, row }, vocabulary)) : [];
+      return { sources: own, probes };
     });
-    const sorted =
-      sumBy(sources, ({ stats }) => stats.rows.length) > LIMITS.followed
-        ? onsetsMs().toSorted((a, b) => a - b)
-        : [];
-    return Array.from(
-      { length: sorted.length + 1 },
-      (_, i) => new Records(templates, vocabulary, sorted.slice(0, i)),
-    );
   }
 
   /** Whether a template has no row, so that nothing is known about it. */
@@ -86,51 +90,93 @@ export class Records {
     return this.#templates.some(({ probes }) => probes.length === 0);
   }
 
-  /** The records of the templates in which a probe passes a test. */
-  select(test: (probe: Entry) => boolean): Selection {
-    const { rows, untilMs } = this.#rowsOf(
-      this.#templates.flatMap(({ sources, probes }) => (probes.some(test) ? sources : [])),
-    );
-    const entries = rows
-      .sort((a, b) => a.row - b.row)
-      .map(({ source, row }) => {
-        const entry = this.#entries.get(row) ?? entryOf(source, row, this.vocabulary);
-        this.#entries.set(row, entry);
-        return entry;
-      });
-    return { entries: entries.sort(compareEntries), untilMs };
-  }
-
-  /** The rows of some sources in this window, and the time up to which none is missing. */
-  #rowsOf(sources: readonly Source[]): { rows: { source: Source; row: number }[]; untilMs: number } {
-    const { afterMs, untilMs } = this.#periodOf(sources);
-    const rows = (afterMs < untilMs ? sources : []).flatMap((source) => {
-      const all = source.stats.timedRows;
-      const after = (ms: number): number =>
-        partitionPoint(all.length, (i) => timeIn(source, all[i] ?? 0) <= ms);
-      return all.slice(after(afterMs), after(untilMs)).map((row) => ({ source, row }));
-    });
+  /** The records of the templates in which a probe passes a test. If they are many, those that `search` chooses. */
+  select(test: (probe: Entry) => boolean, search: Search): Selection {
+    const templates = this.#passing(test);
+    const sources = templates.flatMap((template) => template.sources);
+    const untilMs = completeUntilMs(sources);
+    if (untilMs < Infinity) this.isPartial = true;
+    if (countRows(sources) <= LIMITS.followed)
+      return { entries: this.#read(firstRows(sources, Infinity)), untilMs, isWhole: true };
+    const choice = search(templates);
+    if (!choice?.hasAllUnusual) this.isPartial = true;
+    if (choice) return { entries: this.#read(choice.rows), untilMs, isWhole: false };
+    const stretch = this.#stretchOf(sources);
     // Records without times cannot be cut by time.
-    return { rows: rows.slice(0, LIMITS.followed), untilMs: Math.min(untilMs, completeUntilMs(sources)) };
+    const entries = this.#read(rowsDuring(sources, [stretch]).slice(0, LIMITS.followed));
+    return { entries, untilMs: Math.min(untilMs, stretch.endMs), isWhole: false };
   }
 
-  #periodOf(sources: readonly Source[]): { afterMs: number; untilMs: number } {
-    if (sumBy(sources, ({ stats }) => stats.rows.length) <= LIMITS.followed)
-      return { afterMs: this.#onsetsMs.length > 0 ? Infinity : -Infinity, untilMs: Infinity };
-    // Evenly spaced times tell where a window of about this many records ends.
-    const times = spacedTimes(sources, RANK_STEP);
-    const size = Math.ceil(LIMITS.window / RANK_STEP);
-    const leadIn = Math.ceil(size * LEAD_IN);
-    let [from, to] = [0, size];
-    for (const onsetMs of this.#onsetsMs) {
-      const onset = times.findLastIndex((timeMs) => timeMs < onsetMs);
-      from = Math.max(to, onset - leadIn);
-      // An onset that the last window covers needs none of its own.
-      if (onset + leadIn > to) to = from + size;
-    }
-    const edge = (at: number): number => (at === 0 ? -Infinity : (times[at - 1] ?? Infinity));
-    return { afterMs: edge(from), untilMs: edge(to) };
+  /** The records of such templates, or the first of each if they are many. */
+  opening(test: (probe: Entry) => boolean): readonly Entry[] {
+    const templates = this.#passing(test);
+    const counts = templates.map(({ sources }) => countRows(sources));
+    const isFew = sumBy(counts, (count) => count) <= LIMITS.followed;
+    const each = isFew ? Infinity : Math.max(2 * PROBES, fairLevel(counts, LIMITS.usual));
+    return this.#read(
+      templates.flatMap(({ sources }) => firstRows(sources, Math.ceil(each / sources.length)).slice(0, each)),
+    );
   }
+
+  /** The records of such templates, or those in some periods if they are many. */
+  during(test: (probe: Entry) => boolean, periods: readonly Period[]): Omit<Selection, 'isWhole'> {
+    const sources = this.#passing(test).flatMap((template) => template.sources);
+    const untilMs = completeUntilMs(sources);
+    if (countRows(sources) <= LIMITS.followed)
+      return { entries: this.#read(firstRows(sources, Infinity)), untilMs };
+    const timeOf = ({ source, row }: ChosenRow): number => timeIn(source, row);
+    const rows = rowsDuring(sources, periods).sort((a, b) => timeOf(a) - timeOf(b));
+    const next = rows[LIMITS.followed];
+    if (next) this.isPartial = true;
+    return {
+      entries: this.#read(rows.slice(0, LIMITS.followed)),
+      untilMs: Math.min(untilMs, next ? timeOf(next) - 1 : Infinity),
+    };
+  }
+
+  /** The number of records in a period that have the stream and the template of any of some entries. */
+  countLike(entries: readonly Entry[], period: Period): number {
+    return sumBy(new Set(entries.map(({ source }) => source)), ({ stats }) => stats.rowsIn(period).length);
+  }
+
+  #passing(test: (probe: Entry) => boolean): Probed[] {
+    return this.#templates.filter(({ probes }) => probes.some(test));
+  }
+
+  #read(rows: readonly ChosenRow[]): Entry[] {
+    return rows
+      .toSorted((a, b) => a.row - b.row)
+      .map((row) => entryOf(row, this.vocabulary))
+      .sort(compareEntries);
+  }
+
+  /** A period around the onset, or else from the start, that has about `LIMITS.usual` records. */
+  #stretchOf(sources: readonly Source[]): Period {
+    const times = spacedTimes(sources, RANK_STEP);
+    const size = Math.ceil(LIMITS.usual / RANK_STEP);
+    const from = times.findLastIndex((timeMs) => timeMs < this.#onsetMs) - Math.ceil(size * LEAD_IN);
+    return { startMs: times[from] ?? -Infinity, endMs: times[Math.max(0, from) + size] ?? Infinity };
+  }
+}
+
+function countRows(sources: readonly Source[]): number {
+  return sumBy(sources, ({ stats }) => stats.rows.length);
+}
+
+function firstRows(sources: readonly Source[], each: number): ChosenRow[] {
+  return sources.flatMap((source) => source.stats.timedRows.slice(0, each).map((row) => ({ source, row })));
+}
+
+/** The rows of some sources in any of some periods, each once. */
+function rowsDuring(sources: readonly Source[], periods: readonly Period[]): ChosenRow[] {
+  let doneMs = -Infinity;
+  return periods
+    .toSorted((a, b) => a.startMs - b.startMs)
+    .flatMap(({ startMs, endMs }) => {
+      const rest = { startMs: Math.max(startMs, doneMs + 1), endMs };
+      doneMs = Math.max(doneMs, endMs);
+      return sources.flatMap((source) => source.stats.rowsIn(rest).map((row) => ({ source, row })));
+    });
 }
 
 /** The times of every `step`th row of some sources, sorted. */
@@ -159,11 +205,9 @@ export function probeRows({ stats: { table, rows } }: Source): number[] {
   return unique(spaced, [...bySize.values()].slice(0, PROBES)).flatMap((row) => row ?? []);
 }
 
-function entryOf(
-  { stream, templateId, stats: { level, table } }: Source,
-  row: number,
-  vocabulary: Vocabulary,
-): Entry {
+function entryOf({ source, row, run = 0, weight = 1 }: ChosenRow, vocabulary: Vocabulary): Entry {
+  const { stream, templateId, stats } = source;
+  const { level, table } = stats;
   const record = table.record(row);
   const { words, events, values, vectors } = statementOf(record, vocabulary);
   return {
@@ -176,6 +220,10 @@ function entryOf(
     level,
     timeMs: record.event.timeMs ?? 0,
     record,
+    source,
+    row,
+    run,
+    weight,
   };
 }
 

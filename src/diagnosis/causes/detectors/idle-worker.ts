@@ -3,7 +3,7 @@ import type { Node } from '../../../system/node.ts';
 import { isInMaintenance } from '../../lifecycle/maintenance.ts';
 import { excerptOf } from '../../read/excerpt.ts';
 import { CLOCK_TOLERANCE_MS, QUIET_GAP_MS } from '../../read/time-scales.ts';
-import type { Attempt, WorkerPool } from '../../work/claims/pool.ts';
+import { type Attempt, countAttempts, type WorkerPool } from '../../work/claims/pool.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { type Candidate, citeLine, type Detector, type EvidenceLine, WEIGHT } from './detector.ts';
 import { nodesNamed } from './fact-candidate.ts';
@@ -31,15 +31,11 @@ const MIN_RECORDS = 2;
 /** The long periods in which a worker mentions no task of its pool. */
 function idlePeriods(
   timeline: ClusterTimeline,
-  { attempts, usualMs, untilMs = -Infinity }: WorkerPool,
+  { timesIn, usualMs, untilMs = -Infinity }: WorkerPool,
   { name }: Node,
 ): Period[] {
   const endMs = Math.min(timeline.endMs, untilMs);
-  const times = attempts
-    .flatMap(({ steps }) => steps)
-    .filter(({ stream }) => stream === name)
-    .map(({ timeMs }) => timeMs)
-    .sort((a, b) => a - b);
+  const times = timesIn(name);
   return times
     .map((startMs, i) => ({ startMs, endMs: times[i + 1] ?? endMs }))
     .filter((period) => period.endMs - period.startMs >= Math.max(QUIET_GAP_MS, MIN_TASK_LENGTHS * usualMs));
@@ -51,7 +47,11 @@ function candidateOf(timeline: ClusterTimeline, pool: WorkerPool, node: Node, id
   const meanwhile = done.filter(({ worker, last }) => worker !== node.name && contains(idle, last.timeMs));
   const share = before.filter(({ worker }) => worker === node.name).length / Math.max(1, before.length);
   // A worker that did all the work before has handed over to a standby.
-  if (share === 1 || share * meanwhile.length < MIN_MISSED_TASKS || !looksHealthy(timeline, node, idle))
+  if (
+    share === 1 ||
+    share * countAttempts(meanwhile) < MIN_MISSED_TASKS ||
+    !looksHealthy(timeline, node, idle)
+  )
     return [];
   const last = pool.attempts.findLast(
     ({ worker, taken }) => worker === node.name && taken.timeMs <= idle.startMs,
@@ -65,7 +65,7 @@ function candidateOf(timeline: ClusterTimeline, pool: WorkerPool, node: Node, id
   return [
     {
       pattern: 'byzantine-silent-failure',
-      message: { id: 'idle-worker', data: { count: meanwhile.length, task: holdsTask && last.id } },
+      message: { id: 'idle-worker', data: { count: countAttempts(meanwhile), task: holdsTask && last.id } },
       culprits: [node],
       affected: peers,
       interval: { startMs: idle.startMs, endMs: idle.endMs < timeline.endMs ? idle.endMs : undefined },

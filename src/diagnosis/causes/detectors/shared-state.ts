@@ -43,7 +43,8 @@ function divergentReplicas(timeline: ClusterTimeline, divergence: Divergence): C
   const cited = citePairs(timeline, conflicts, 'divergence');
   const data: MessageData = {
     count: conflicts.length,
-    total: conflicts.length + agreed,
+    whole: divergence.isWhole,
+    total: divergence.isWhole && conflicts.length + agreed,
     agreed,
     field: { phrase: 'ids', ids: [field], otherwise: 'unnamed-field' },
     replicas: idList(replicas),
@@ -96,7 +97,7 @@ function fallingValue(
           count: falls.length,
           before: String(first.from),
           after: String(first.to),
-          rises,
+          rises: rises ?? false,
           objects: idList(falls.map(({ object }) => object)),
         },
       },

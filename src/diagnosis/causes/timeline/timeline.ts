@@ -51,13 +51,13 @@ export function buildTimeline(
   lifecycle: Lifecycle,
   work: Work,
   changeList: ChangeList,
-  onsetsMs: readonly number[] = [],
+  onsetMs?: number,
 ): ClusterTimeline {
   const attributed = withSubjects(lifecycle);
   const observed = revised(attributed, markSteady(attributed.observations.all, changeList, lifecycle));
   const leadership = leadershipOf(observed);
   const maintenance = withHandovers(lifecycle.maintenance, leadership.handovers);
-  const own = workOfSystem(work, lifecycle, onsetsMs);
+  const own = workOfSystem(work, lifecycle, onsetMs);
   const names = new Set(lifecycle.nodes.map(({ name }) => name));
   const values = ofNodes(changeList.values, lifecycle.nodes);
   const { observations } = observed;

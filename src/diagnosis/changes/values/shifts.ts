@@ -165,13 +165,20 @@ const WALK_VALUES = 30;
  */
 const INDEPENDENT_STEP = 1.15;
 
+/** Whether there are enough values to tell that each is independent of the one before it. */
+export function areIndependent(values: readonly number[]): boolean {
+  const middle = median(values);
+  return (
+    values.length >= WALK_VALUES &&
+    sumBy(stepsOf(values), Math.abs) >= INDEPENDENT_STEP * sumBy(values, (one) => Math.abs(one - middle))
+  );
+}
+
 /** Whether a series may have come from its usual values to the value near index `at` by a random walk. */
 function hasWandered(usual: readonly number[], value: number, all: readonly number[], at: number): boolean {
-  const middle = median(usual);
-  const distance = Math.abs(value - middle);
+  if (areIndependent(usual)) return false;
+  const distance = Math.abs(value - median(usual));
   const usualStep = sumBy(stepsOf(usual), Math.abs) / usual.length;
-  const spread = sumBy(usual, (one) => Math.abs(one - middle)) / usual.length;
-  if (usual.length >= WALK_VALUES && usualStep >= INDEPENDENT_STEP * spread) return false;
   const stepsIn = (from: number, to: number): number[] => stepsOf(all.slice(from, to + 1)).map(Math.abs);
   // A walk may speed up, and a thinned table lengthens later steps.
   const start = Math.max(0, at - WALK_VALUES);

@@ -17,7 +17,7 @@ import {
 import { MIN_OUTAGE_MS, TIMEOUT_MS } from '../../read/time-scales.ts';
 import { evenly } from '../../records/table/choose-rows.ts';
 import { type Column, labelOf, type Table } from './columns.ts';
-import { LEVEL_VALUES, stepsOf } from './shifts.ts';
+import { areIndependent, LEVEL_VALUES, stepsOf } from './shifts.ts';
 import { factOf, type GrowthFact, type HotKeyFact, type NoProgressFact } from './value-facts.ts';
 
 /** A trend has at least this many steps. */
@@ -45,6 +45,8 @@ export function growthsIn(table: Table, column: Column): Growth[] {
   const levels = Array.from({ length: Math.floor(values.length / size) }, (_, i) =>
     median(evenly(values, LEVEL_VALUES, i * size, (i + 1) * size)),
   );
+  // Among many independent values, a few rise in a row by chance.
+  if (areIndependent(levels)) return [];
   const search = (first: number, end: number): Growth[] => {
     const part = levels.slice(first, end);
     if (part.length <= MIN_STEPS) return [];

@@ -49,14 +49,17 @@ export function valuesIn(tables: readonly Table[]): Values {
     const subjects = (rows.length > MIN_USUAL ? bySubject(records, rows) : []).map((own) =>
       columnsOf(records, own),
     );
-    const shifts = subjects.flat().flatMap((column) => shiftsIn(column, tried));
+    const byColumn = subjects.flat().map((column) => shiftsIn(column, tried));
+    const shifts = byColumn.flat();
     const growths = subjects.flat().flatMap((column) => growthsIn(table, column));
     const [only, other] = subjects;
     const keys = other === undefined ? (only ?? []) : columnsOf(records, rows);
     return {
       node: table.node,
       candidates: [
-        ...shifts.map((shift) => shiftChange(table, shift)),
+        ...byColumn.flatMap((own) =>
+          recurThroughout(own) ? [] : own.map((shift) => shiftChange(table, shift)),
+        ),
         ...growths.map((one) => growthChange(table, one)),
       ],
       facts: [
@@ -73,6 +76,14 @@ export function valuesIn(tables: readonly Table[]): Values {
     ),
     facts: longestOf(found.flatMap(({ facts }) => facts)),
   };
+}
+
+/** A field that shifts in each of this many equal parts of its values is a variable with phases. */
+const RECURRING_PARTS = 10;
+
+function recurThroughout(shifts: readonly ColumnShift[]): boolean {
+  const parts = shifts.map(({ from, column }) => Math.floor((RECURRING_PARTS * from) / column.values.length));
+  return new Set(parts).size === RECURRING_PARTS;
 }
 
 /** Keeps the longest of the overlapping facts of one kind and field, which several tables or subjects may give. */

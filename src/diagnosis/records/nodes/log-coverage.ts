@@ -82,6 +82,8 @@ export function tailedLogs(scan: LogScan): TailedLogs | undefined {
 function logsOf({ streams: all, lengths }: LogScan): Log[] {
   return [...groupBy(all.values(), ({ file }) => file)].flatMap(([file, streams]): Log | Log[] => {
     const { lines = 0, events } = lengths.get(file) ?? {};
+    // The lines of a file of exports hold many records each.
+    if (events !== undefined && events > lines) return [];
     const isFromTop = sumBy(streams, ({ records }) => records) === events;
     const max = streams.reduce((known, { records }) => Math.max(known, records), 0);
     const isEach = max % ROUND === 0 && streams.filter(({ records }) => records === max).length > 1;

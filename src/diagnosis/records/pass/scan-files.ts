@@ -69,10 +69,15 @@ export async function scanFiles(
   const sizeOf = (some: readonly LogFile[]): number =>
     sumBy(some, ({ name, bytes }) => indexes.get(name)?.text.bytes ?? bytes);
   const { sinceMs = -Infinity, untilMs = Infinity, aroundMs = 0 } = request;
+  // Without an index, the size of a long context is not known before it is read.
+  const unindexedBytes = sumBy(files, ({ name, bytes }) => (indexes.has(name) ? 0 : bytes));
   const bounds = { startMs: sinceMs, endMs: untilMs };
   const wider = {
     ...request,
-    sinceMs: aroundMs === 0 ? sinceMs : contextStart(sinceMs, aroundMs, indexes),
+    sinceMs:
+      aroundMs === 0
+        ? sinceMs
+        : contextStart(sinceMs, aroundMs, indexes, unindexedBytes > MAX_CONTEXT_BYTES ? aroundMs : undefined),
     untilMs: untilMs + aroundMs,
   };
   const strides = stridesFor(logs.map((pieces) => sumBy(pieces, (file) => recordsIn(file, indexes, wider))));

@@ -32,12 +32,12 @@ export class TemplateStats {
     return this.#timedRows;
   }
 
-  /** Those with a time in a period. */
+  /** Those in a period. A row without a time is at 0. */
   rowsIn({ startMs, endMs }: Period): number[] {
     const { table, timedRows } = this;
     const timeAt = (i: number): number => table.timeOf(timedRows[i] ?? 0) ?? 0;
     return timedRows.slice(
-      partitionPoint(timedRows.length, (i) => timeAt(i) < Math.max(1, startMs)),
+      partitionPoint(timedRows.length, (i) => timeAt(i) < startMs),
       partitionPoint(timedRows.length, (i) => timeAt(i) <= endMs),
     );
   }

@@ -19,6 +19,9 @@ interface Log {
   kindOf(row: number): LoggedRequest | undefined;
 }
 
+/** The classes that are folded keep this share of the limit together, and at least this many rows each. */
+const FOLDED_SHARE = 1 / 5;
+const MIN_KEPT = 500;
 /** This many durations give the usual one of an operation. */
 const MAX_DURATIONS = 2_000;
 
@@ -63,14 +66,14 @@ function weigh(table: RecordTable, logs: readonly Log[]): Map<number, number> {
   for (const classes of [routine, unusual]) {
     const sizes = classes.map(({ length }) => length);
     const total = sumBy(sizes, (size) => size);
-    // Half of the room is shared equally, and half by size.
-    const least = total <= LIMITS.requests ? Infinity : fairLevel(sizes, LIMITS.requests / 2);
+    const level = total <= LIMITS.requests ? Infinity : fairLevel(sizes, LIMITS.requests / 2);
     for (const rows of classes) {
-      const kept = evenPositions(
-        0,
-        rows.length,
-        Math.max(least, (rows.length * LIMITS.requests) / 2 / total),
+      // The counts of a class that does not fit are estimates in any case, and need fewer rows.
+      const room = Math.max(
+        Math.min(level, MIN_KEPT),
+        (rows.length / total) * LIMITS.requests * FOLDED_SHARE,
       );
+      const kept = evenPositions(0, rows.length, rows.length <= level ? Infinity : room);
       const share = rows.length / kept.length;
       for (const i of kept) weights.set(rows[i] ?? 0, share * table.weightOf(rows[i] ?? 0));
     }

@@ -39,7 +39,7 @@ export interface Sighting extends Period, Pick<Difference, 'harm' | 'times' | 'f
   /** Set if it rests on request lines. With `isOfRoute`, only those of their commonest route are counted. */
   readonly requests?: Pick<WrittenFault, 'healthyServers'> &
     Record<'among' | 'status', number> &
-    Record<'isForwarded' | 'isOfRoute', boolean> &
+    Record<'isForwarded' | 'isOfRoute' | 'isCountEstimated' | 'isAmongEstimated', boolean> &
     Record<'route' | 'error', string | undefined>;
 }
 
@@ -53,7 +53,8 @@ export function describeSighting({ kind, nodes, writers, count, times, requests 
   }
   const { among, isForwarded, isOfRoute, route, error, healthyServers } = requests;
   return [
-    `${count} of ${among} ${isOfRoute ? `${quote(route ?? '')} ` : ''}requests`,
+    `${requests.isCountEstimated ? 'about ' : ''}${count} of ${requests.isAmongEstimated && !requests.isCountEstimated ? 'about ' : ''}${among} `,
+    `${isOfRoute ? `${quote(route ?? '')} ` : ''}requests`,
     `${isForwarded ? ` from ${from}` : ''}${to && ` to ${to}`} `,
     error ? `${kind === 'rejected' ? 'were rejected' : 'failed'} (${error})` : (took ?? 'were slow'),
     route && !isOfRoute ? `, most often ${quote(route)}` : '',

@@ -292,3 +292,20 @@ const NUMBER = /^\d+(?:\.\d+)?(?:%|[a-zµ]{1,3}|\/\d+)?$/i;
 export function isNumeric(value: string): boolean {
   return value.length <= 20 && NUMBER.test(value);
 }
+
+const AMOUNT = /^v?(\d{1,15}(?:\.\d{1,20})?)(?:(%)|\/(\d{1,15}))?$/;
+
+/** `7`, `v7`, `70%` or `7/10`. */
+export interface Amount {
+  readonly value: number;
+  readonly isPercent: boolean;
+  /** The 10 of `7/10`, or empty. */
+  readonly total: string;
+}
+
+export function amountIn(text: string): Amount | undefined {
+  const [, number, percent, total = ''] = AMOUNT.exec(text) ?? [];
+  return number === undefined
+    ? undefined
+    : { value: Number(number), isPercent: percent !== undefined, total };
+}

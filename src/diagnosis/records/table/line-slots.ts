@@ -13,6 +13,8 @@ const ZERO = 48;
 const COLON = 58;
 const BACKSLASH = 92;
 const UNDERSCORE = 95;
+/** The `v` of `v7`. */
+const VERSION_MARK = 118;
 const CLASSES = Uint8Array.from({ length: 256 }, (_, code) => {
   const char = String.fromCharCode(code);
   return /\d/.test(char) ? DIGIT : /[\w.-]/.test(char) || code > 127 ? LETTER : SEPARATOR;
@@ -95,7 +97,8 @@ export class LineSlots {
 
   /** A decimal with an optional unit, or NaN. Hexadecimal letters make it an id, except for the `b` of bytes. */
   #numberIn(bytes: Uint8Array, start: number, end: number): number {
-    const first = bytes[start] === MINUS ? start + 1 : start;
+    const isNegative = bytes[start] === MINUS;
+    const first = isNegative || bytes[start] === VERSION_MARK ? start + 1 : start;
     let at = first;
     let digits = 0;
     let scale = 0;
@@ -109,7 +112,7 @@ export class LineSlots {
       }
     }
     if (at === first || end - at > MAX_UNIT_BYTES) return Number.NaN;
-    let unit = 1;
+    let unit = isNegative ? 1 : 1 + first - start;
     let isUnit = at === end || (end - at === 1 && ((bytes[at] ?? 0) | 32) === 98);
     for (; at < end; at++) {
       const byte = bytes[at] ?? 0;
@@ -118,7 +121,7 @@ export class LineSlots {
       unit = Math.imul(unit ^ byte, PRIME);
     }
     this.#unit = unit;
-    return isUnit ? (first > start ? -digits : digits) / (scale || 1) : Number.NaN;
+    return isUnit ? (isNegative ? -digits : digits) / (scale || 1) : Number.NaN;
   }
 
   /** The number at the end of a slot, as in `job-17`, or NaN. */

@@ -8,12 +8,15 @@ import { eventAttributes, type Field, flattenFields } from '../../../logs/fields
 import { isIdName, isTopologyName, roleOfField } from '../../../logs/fields/names.ts';
 import { isVersionName } from '../../../requests/attributes.ts';
 import { copyRecord, keptValues } from '../statements/kept-record.ts';
-import { isNumeric, type Statement, statementOf } from '../statements/statement.ts';
+import { type Amount, amountIn, isNumeric, type Statement, statementOf } from '../statements/statement.ts';
 import { Vocabulary } from '../statements/vocabulary.ts';
 
 interface FieldSpec {
-  /** `serial` follows an `id`, and is the number at its end. `release` is the writer's version. */
-  readonly role: 'value' | 'id' | 'serial' | 'writer' | 'release';
+  /**
+   * `serial` follows an `id`, and is the number at its end. A `measure` may be a version or progress. `release` is the
+   * writer's version.
+   */
+  readonly role: 'value' | 'id' | 'serial' | 'writer' | 'measure' | 'release';
   readonly name: string;
   /** The last part of the name of a nested field. */
   readonly key?: string | undefined;
@@ -57,6 +60,9 @@ export function readFields(event: LogEvent): RowFields {
     if (vocabulary.means(name, 'part') && !/\d/.test(value)) parts.set(name, value);
     if (vocabulary.means(name, 'worker') && event.fields?.[name] && !vocabulary.means(name, 'unrelated'))
       worker ??= value;
+    const amount = amountIn(value);
+    if (amount && mayMeasure(name, amount, statement, vocabulary))
+      add({ role: 'measure', name, unit: '' }, amount.value);
     const idForm = idFormOf(name, value, vocabulary);
     if (idForm === undefined) continue;
     hasIds = true;
@@ -80,6 +86,20 @@ export function releaseOf({ fields, envelope }: LogEvent): string | undefined {
     );
   const value = (find(envelope) ?? find(fields))?.value;
   return typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;
+}
+
+function mayMeasure(
+  name: string,
+  { isPercent, total }: Amount,
+  { words }: Statement,
+  vocabulary: Vocabulary,
+): boolean {
+  return (
+    isPercent ||
+    total !== '' ||
+    vocabulary.means(name, 'version', 'position', 'progress', 'percent') ||
+    words.includes('progress')
+  );
 }
 
 const MAX_ID_CHARS = 64;

@@ -2,16 +2,20 @@ import { append, groupBy, maxBy } from '../../../common/collections.ts';
 import { median } from '../../../common/statistics/quantile.ts';
 import { isNumeric } from '../../records/statements/statement.ts';
 import type { Vocabulary } from '../../records/statements/vocabulary.ts';
+import { completeUntilMs } from '../../records/table/sources.ts';
 import {
   type Entry,
   isNumberedName,
   isWriterPlace,
   namedActor,
   type Records,
+  type Search,
   type Slot,
   slotsOf,
 } from '../entries.ts';
-import type { Mention, Verb, WorkerPool } from './pool.ts';
+import { rowsOfRareIds } from '../ids/choose-ids.ts';
+import { IdRows, type Mentions } from '../ids/id-records.ts';
+import type { Attempt, Mention, Verb, WorkerPool } from './pool.ts';
 import { actionOf, announcesWork, attemptsOf, learnLifecycle, type Step } from './replay.ts';
 
 /** The order of the pools by verb, the firmest claim first. */
@@ -30,7 +34,8 @@ const RANDOM_ID = /^(?=.{0,40}\d)[\da-f-]{12,40}$/i;
 /** The records with which workers take tasks, all in one wording. */
 interface Claims {
   readonly verb: Verb;
-  readonly entries: readonly Entry[];
+  /** All of them, or the first of many. */
+  readonly entries: readonly [Entry, ...Entry[]];
   /** The name of the task's id. */
   readonly idName: string;
   /** The records call it a task, a job or the like, and say in known words that it begins. */
@@ -45,9 +50,9 @@ interface Claims {
 export function workerPools(records: Records): WorkerPool[] {
   const { vocabulary } = records;
   const mayClaim = (entry: Entry): boolean => verbOf(entry, vocabulary) !== undefined;
-  const taking = records.select(mayClaim).entries.filter((entry) => entry.timeMs > 0 && mayClaim(entry));
+  const taking = records.opening(mayClaim).filter((entry) => entry.timeMs > 0 && mayClaim(entry));
   const followed = new Set<string>();
-  return [...groupBy(taking, (entry) => `${actionOf(entry)} ${slotOf(entry, vocabulary)}`).values()]
+  return [...groupBy(taking, (entry) => kindOf(entry, vocabulary)).values()]
     .flatMap((entries) => describeClaims(entries, vocabulary) ?? [])
     .sort((a, b) => ORDER.indexOf(a.verb) - ORDER.indexOf(b.verb) || b.entries.length - a.entries.length)
     .slice(0, MAX_POOLS)
@@ -74,6 +79,10 @@ function verbOf(entry: Entry, vocabulary: Vocabulary): Verb | undefined {
   return namesWork ? 'start' : undefined;
 }
 
+function kindOf(entry: Entry, vocabulary: Vocabulary): string {
+  return `${actionOf(entry)} ${slotOf(entry, vocabulary)}`;
+}
+
 function slotOf(entry: Entry, vocabulary: Vocabulary): string {
   const action = actionOf(entry);
   if (action === 'mention') return String(entry.templateId);
@@ -94,7 +103,7 @@ function wordingOf({ words }: Entry, vocabulary: Vocabulary): string {
 }
 
 function describeClaims(entries: readonly Entry[], vocabulary: Vocabulary): Claims | undefined {
-  const [first] = entries;
+  const [first, ...later] = entries;
   const verb = first && verbOf(first, vocabulary);
   if (first === undefined || verb === undefined || entries.length < 2) return undefined;
   const slots = slotsOf(entries);
@@ -124,7 +133,7 @@ function describeClaims(entries: readonly Entry[], vocabulary: Vocabulary): Clai
     [best.slot.name, ...first.words].some((word) => vocabulary.means(word, 'task'));
   return {
     verb,
-    entries,
+    entries: [first, ...later],
     idName: best.slot.name,
     isTask,
     workerName,
@@ -161,8 +170,7 @@ function followTasks(claims: Claims, records: Records): WorkerPool | undefined {
   const { verb, idName, workerName, partNames } = claims;
   const workerOf = ({ stream, values }: Entry): string => values.get(workerName ?? '\0') ?? stream;
   const isInferred = verb === 'start' && !claims.isTask;
-  const own = new Set(claims.entries);
-  const workers = new Set(claims.entries.map(workerOf));
+  const [first] = claims.entries;
   const ids = new Set(claims.entries.flatMap(({ values }) => values.get(idName) ?? []));
   const idIn = ({ values }: Entry): string | undefined => {
     if (ids.has(values.get(idName) ?? '')) return values.get(idName);
@@ -171,16 +179,34 @@ function followTasks(claims: Claims, records: Records): WorkerPool | undefined {
         return value;
     return undefined;
   };
+  let mentions: Mentions | undefined;
+  const search: Search = (templates) => {
+    const idForm = idFormIn(first, idName);
+    const sources = templates.flatMap((template) => template.sources);
+    mentions =
+      idForm === undefined ? undefined : new IdRows().mentionsOf(idForm, sources, completeUntilMs(sources));
+    return mentions && rowsOfRareIds(mentions);
+  };
+  // A template whose first records are about older tasks is recognized by the name of the id.
+  const { entries, untilMs } = records.select(
+    (probe) => idIn(probe) !== undefined || probe.values.has(idName),
+    search,
+  );
+  const kind = kindOf(first, vocabulary);
+  const own = new Set(
+    entries.filter(
+      (entry) =>
+        entry.timeMs > 0 && verbOf(entry, vocabulary) !== undefined && kindOf(entry, vocabulary) === kind,
+    ),
+  );
+  const workers = new Set([...claims.entries, ...own].map(workerOf));
+  for (const id of [...own].flatMap(({ values }) => values.get(idName) ?? [])) ids.add(id);
   const actorIn = ({ stream, values }: Entry): string | undefined => {
     if (workerName === undefined)
       return workers.has(stream) ? stream : [...values.values()].find((one) => workers.has(one));
     if (workers.has(values.get(workerName) ?? '')) return values.get(workerName);
     return [...values.values()].find((value) => workers.has(value) && !isNumeric(value));
   };
-  // A template whose first records are about older tasks is recognized by the name of the id.
-  const { entries, untilMs } = records.select(
-    (probe) => idIn(probe) !== undefined || probe.values.has(idName),
-  );
   const histories = new Map<string, Step[]>();
   for (const entry of entries) {
     const id = entry.timeMs <= untilMs ? idIn(entry) : undefined;
@@ -221,7 +247,26 @@ function followTasks(claims: Claims, records: Records): WorkerPool | undefined {
     verb,
     isInferred,
     untilMs: records.hasUnknownTemplates ? undefined : untilMs,
+    timesIn: (stream) =>
+      (mentions ? mentionTimes(mentions, stream) : stepTimes(attempts, stream)).sort((a, b) => a - b),
   };
+}
+
+function idFormIn({ source, row }: Entry, idName: string): string | undefined {
+  return source.stats.table.formOf(row).fields.find(({ role, name }) => role === 'id' && name === idName)
+    ?.idForm;
+}
+
+function mentionTimes({ rows, fields }: Mentions, stream: string): number[] {
+  return fields.flatMap(({ source }, i) =>
+    source.stream === stream ? source.stats.table.clockOf(rows[i] ?? 0) : [],
+  );
+}
+
+function stepTimes(attempts: readonly Attempt[], stream: string): number[] {
+  return attempts.flatMap(({ steps }) =>
+    steps.flatMap((step) => (step.stream === stream ? step.timeMs : [])),
+  );
 }
 
 /** An id with more parts than this is not a task. */

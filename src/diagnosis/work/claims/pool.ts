@@ -1,3 +1,4 @@
+import { sumBy } from '../../../common/counting.ts';
 import type { KeptRecord } from '../../records/statements/kept-record.ts';
 
 /** How firmly the wording of a claim excludes other workers. With `finish`, the workers log only results. */
@@ -20,6 +21,8 @@ export interface Attempt {
   /** The name of a stream, or the name that the records give the worker. */
   readonly worker: string;
   readonly id: string;
+  /** How many attempts it stands for. Above 1 only for the usual ones of a long log. */
+  readonly weight: number;
   readonly taken: Mention;
   /** The record that ended the attempt, or else its last step. */
   last: Mention;
@@ -46,4 +49,11 @@ export interface WorkerPool {
   readonly isInferred: boolean;
   /** Up to when all records were read. Undefined if some are missing throughout. */
   readonly untilMs: number | undefined;
+  /** The times at which a stream logs about any of the tasks, in order. */
+  timesIn(stream: string): number[];
+}
+
+/** The number of attempts that some stand for. */
+export function countAttempts(attempts: readonly Pick<Attempt, 'weight'>[]): number {
+  return Math.round(sumBy(attempts, ({ weight }) => weight));
 }

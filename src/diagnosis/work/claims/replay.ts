@@ -119,6 +119,7 @@ export function attemptsOf(
       const attempt: Attempt = {
         worker,
         id,
+        weight: entry.weight,
         taken: step,
         last: step,
         outcome: 'open',

@@ -12,8 +12,8 @@ import { probeRows, RANK_STEP, spacedTimes } from '../entries.ts';
 import { type ChosenId, chooseIds } from './choose-ids.ts';
 import { type Deviation, deviationsOf, USUAL } from './deviations.ts';
 import { type HopFact, hopFactsOf } from './hop-facts.ts';
-import { type IdRecord, IdRows, type Mentions } from './id-records.ts';
-import { type Cohort, cohortsOf, countIds, kindOf, MIN_IDS } from './stories.ts';
+import { IdRows, type Mentions } from './id-records.ts';
+import { type Cohort, cohortsOf, kindOf, MIN_IDS } from './stories.ts';
 
 /** The ids of one form. */
 interface Form {
@@ -42,16 +42,7 @@ export class FollowedIds {
   readonly #deviations = once(() =>
     this.#cohorts().flatMap((cohort) => deviationsOf(cohort, this.#periodOf)),
   );
-  readonly #unusual = once(() =>
-    this.#cohorts()
-      .flatMap(({ stories }) => {
-        const most = countIds(stories) * (1 - USUAL);
-        const classes = groupBy(stories, ({ steps }) => sumBy(steps, ({ entry }) => entry.kind.hash));
-        return [...classes.values()].filter((own) => countIds(own) <= most);
-      })
-      .sort((a, b) => b.length - a.length)
-      .flatMap(([story]) => story?.first.entry ?? []),
-  );
+
   readonly #hopFacts = once(() => hopFactsOf(this.#cohorts(), this.#periodOf));
 
   constructor(streamStats: readonly StreamStats[], templateText: (id: number) => string) {
@@ -72,11 +63,6 @@ export class FollowedIds {
   /** The ids that were lost, late, queued or reordered between two steps. */
   get hopFacts(): readonly HopFact[] {
     return this.#hopFacts();
-  }
-
-  /** For each rare set of steps, the first record of the first id that has it. The most frequent set comes first. */
-  get unusual(): readonly IdRecord[] {
-    return this.#unusual();
   }
 
   /** The time up to which all ids that have several steps were followed. */

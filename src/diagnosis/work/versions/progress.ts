@@ -1,8 +1,10 @@
 import { append, groupBy, maxBy } from '../../../common/collections.ts';
 import type { StreamExcerpt } from '../../read/excerpt.ts';
 import { SAME_MOMENT_MS } from '../../read/time-scales.ts';
+import { amountIn } from '../../records/statements/statement.ts';
 import type { EventWord, Vocabulary } from '../../records/statements/vocabulary.ts';
 import { compareEntries, type Entry, isNumberedName, quote, type Records, slotsOf } from '../entries.ts';
+import { oddSteps } from './odd-steps.ts';
 
 /** The times that a value which should only rise went down, in one kind of record. */
 export interface Regression {
@@ -12,8 +14,8 @@ export interface Regression {
   readonly isStated: boolean;
   /** In time order. */
   readonly falls: readonly Fall[];
-  /** The number of updates that raised the value. */
-  readonly rises: number;
+  /** The number of updates that raised the value. Undefined if not all were parsed. */
+  readonly rises: number | undefined;
 }
 
 /** Two consecutive records of one object in one log. */
@@ -45,7 +47,6 @@ interface Update {
   readonly next: Reading | undefined;
 }
 
-const AMOUNT = /^v?(\d{1,15}(?:\.\d{1,20})?)(?:(%)|\/(\d{1,15}))?$/;
 /** What stands before the number in `progress of job 7: 40` and `progress set to 40`. */
 const LINKS = new Set(['', 'to', 'at', 'now', 'is', 'value', 'new', 'current']);
 const MIN_RISES = 2;
@@ -63,11 +64,17 @@ const RESETS: readonly EventWord[] = ['reset', 'retry', 'fail', 'release', 'expi
 /** Finds progress values and versions that go down without a reset. */
 export function regressions(records: Records): Regression[] {
   const { vocabulary } = records;
-  const readings = records
-    .select((probe) => readingOf(probe, vocabulary) !== undefined)
-    .entries.flatMap((entry) => readingOf(entry, vocabulary) ?? []);
+  const nameIn = (probe: Entry): string | undefined => readingOf(probe, vocabulary)?.name;
+  const { entries, isWhole } = records.select(
+    (probe) => nameIn(probe) !== undefined,
+    oddSteps(nameIn, ['fall', 'restart'], vocabulary),
+  );
+  const readings = entries.flatMap((entry) => readingOf(entry, vocabulary) ?? []);
   return [...groupBy(readings, ({ entry, name }) => `${entry.templateId} ${name}`).values()].flatMap(
-    (own) => regressionIn(own, records) ?? [],
+    (own) => {
+      const found = regressionIn(own, records);
+      return found ? { ...found, ...(!isWhole && { rises: undefined }) } : [];
+    },
   );
 }
 
@@ -78,11 +85,12 @@ function readingOf(entry: Entry, vocabulary: Vocabulary): Reading | undefined {
 
   let other: Reading | undefined;
   for (const [name, text] of values) {
-    const [, number, percent, total = ''] = AMOUNT.exec(text) ?? [];
-    if (number === undefined || vocabulary.means(name, 'other', 'gauge', 'unrelated', 'attempt', 'id'))
+    const amount = amountIn(text);
+    if (amount === undefined || vocabulary.means(name, 'other', 'gauge', 'unrelated', 'attempt', 'id'))
       continue;
-    const reading = { entry, name, value: Number(number), total };
-    const isShare = percent !== undefined || vocabulary.means(name, 'percent');
+    const { value, total, isPercent } = amount;
+    const reading = { entry, name, value, total };
+    const isShare = isPercent || vocabulary.means(name, 'percent');
     const saysProgress = words.includes('progress');
     const isProgress =
       vocabulary.wordsOf(name).includes('progress') ||
@@ -123,7 +131,7 @@ function regressionIn(readings: readonly Reading[], records: Records): Regressio
   const unplanned = all.filter((fall) => !startsOver(fall, isCyclic) && !isLoggedOutOfTurn(fall));
   if (unplanned.length === 0 || rises < Math.max(MIN_RISES, MIN_RISES_PER_FALL * unplanned.length))
     return undefined;
-  const isExplained = explanations(records, objects);
+  const isExplained = explanations(records, objects, unplanned);
   const falls = unplanned
     .filter((fall) => !isExplained(fall) && (objects.length > 0 || idsIn(fall.before) === idsIn(fall.after)))
     .sort((a, b) => compareEntries(a.after.entry, b.after.entry))
@@ -174,7 +182,9 @@ function updatesOf(readings: readonly Reading[], names: readonly string[]): Upda
   for (const series of groupBy(readings, keyOf).values())
     for (let i = 1; i < series.length; i++) {
       const [first, before, after] = [series[0], series[i - 1], series[i]];
-      if (first && before && after) updates.push({ first, before, after, next: series[i + 1] });
+      const next = series[i + 1]?.entry.run === after?.entry.run ? series[i + 1] : undefined;
+      if (first && before && after && before.entry.run === after.entry.run)
+        updates.push({ first, before, after, next });
     }
   return updates;
 }
@@ -250,14 +260,24 @@ function startsOver(fall: Update, isCyclic: boolean): boolean {
 }
 
 /** Returns a test for whether a fall is explained: by a reset between its two records, or a refusal just after them. */
-function explanations(records: Records, objects: readonly string[]): (fall: Update) => boolean {
+function explanations(
+  records: Records,
+  objects: readonly string[],
+  falls: readonly Update[],
+): (fall: Update) => boolean {
   const { vocabulary } = records;
   const isReset = ({ events }: Entry): boolean => RESETS.some((event) => events.has(event));
   const isTaken = ({ events }: Entry): boolean =>
     events.has('claim') || events.has('take') || events.has('start');
   const isRelevant = (entry: Entry): boolean =>
     isReset(entry) || isTaken(entry) || entry.events.has('reject');
-  const { entries, untilMs } = records.select(isRelevant);
+  const { entries, untilMs } = records.during(
+    isRelevant,
+    falls.map(({ before, after }) => ({
+      startMs: before.entry.timeMs - SAME_MOMENT_MS,
+      endMs: after.entry.timeMs + SAME_MOMENT_MS,
+    })),
+  );
   const byValue = new Map<string, Entry[]>();
   const general = new Map<string, Entry[]>();
   for (const entry of entries.filter(isRelevant)) {

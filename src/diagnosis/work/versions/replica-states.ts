@@ -11,6 +11,7 @@ import {
   type Slot,
   slotsOf,
 } from '../entries.ts';
+import { oddSteps } from './odd-steps.ts';
 
 /** Replicas that logged different data for the same version or vector clock. */
 export interface Divergence {
@@ -26,6 +27,8 @@ export interface Divergence {
   readonly conflicts: readonly Conflict[];
   /** The number of versions at which all replicas agreed. */
   readonly agreed: number;
+  /** All records were compared. Otherwise, more versions agreed. */
+  readonly isWhole: boolean;
   /** The number of different values on which at least two replicas agreed. */
   readonly sharedValues: number;
   /** Each object that differed was equal again at a later version. */
@@ -60,9 +63,12 @@ const MAX_AMBIGUOUS_SHARE = 0.2;
 /** Compares the hashes and values that replicas log for equal versions. */
 export function divergences(records: Records): Divergence[] {
   const { vocabulary } = records;
-  const reports = records
-    .select((probe) => reportOf(probe, vocabulary) !== undefined)
-    .entries.flatMap((entry) => reportOf(entry, vocabulary) ?? []);
+  const nameIn = (probe: Entry): string | undefined => reportOf(probe, vocabulary)?.versionName;
+  const { entries, isWhole } = records.select(
+    (probe) => nameIn(probe) !== undefined,
+    oddSteps(nameIn, ['tie'], vocabulary),
+  );
+  const reports = entries.flatMap((entry) => reportOf(entry, vocabulary) ?? []);
   return [...groupBy(reports, ({ versionName, field }) => `${versionName} ${field}`).values()].flatMap(
     (own) => {
       // A leader and its followers may word the same report differently.
@@ -71,7 +77,8 @@ export function divergences(records: Records): Divergence[] {
       const apart = templates.length > 1 ? templates.flatMap((one) => compare(one, vocabulary) ?? []) : [];
       const found =
         together && (templates.length === 1 || together.sharedValues > 1) ? [together, ...apart] : apart;
-      return maxBy(found, ({ conflicts }) => conflicts.length) ?? [];
+      const worst = maxBy(found, ({ conflicts }) => conflicts.length);
+      return worst ? { ...worst, isWhole } : [];
     },
   );
 }
@@ -107,7 +114,10 @@ function reportOf(entry: Entry, vocabulary: Vocabulary): Report | undefined {
   return versionName === undefined || !version ? undefined : { entry, versionName, version, field, data };
 }
 
-function compare(reports: readonly Report[], vocabulary: Vocabulary): Divergence | undefined {
+function compare(
+  reports: readonly Report[],
+  vocabulary: Vocabulary,
+): Omit<Divergence, 'isWhole'> | undefined {
   const [first] = reports;
   if (first === undefined) return undefined;
   const { field, versionName } = first;

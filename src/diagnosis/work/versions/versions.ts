@@ -1,5 +1,6 @@
 import { groupBy, maxBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
+import { contains, type Period } from '../../../common/interval.ts';
 import { median } from '../../../common/statistics/quantile.ts';
 import type { FactBase } from '../../read/fact.ts';
 import { CLOCK_TOLERANCE_MS } from '../../read/time-scales.ts';
@@ -7,6 +8,7 @@ import { isNumeric } from '../../records/statements/statement.ts';
 import type { Vocabulary } from '../../records/statements/vocabulary.ts';
 import { compareEntries, contrastOf, type Entry, type Records, slotsOf } from '../entries.ts';
 import type { OutOfOrderFact } from '../ids/hop-facts.ts';
+import { OLD_MS, oddSteps } from './odd-steps.ts';
 import type { SameBeforeFact } from './updates.ts';
 
 /** Records of a template contain older versions of entities than were logged well before. */
@@ -28,15 +30,16 @@ interface VersionRecord {
   /** The name of the object's id. */
   readonly field: string;
   readonly id: string;
-  /** Equal in all logs for the same object. */
+  /** Equal in all logs for the same object and run. */
   readonly object: string;
   readonly version: number;
 }
 
 type Pair = readonly [VersionRecord, VersionRecord];
 
-/** A version is stale only if a newer one was logged this long before, since a read may be concurrent with a write. */
-const OLD_MS = 500;
+/** The number of records like some in a period, whether they were chosen or not. */
+type CountAmong = (own: readonly VersionRecord[], period: Period) => number;
+
 /** The number of records that must each have the next version of their object before an anomaly counts. */
 const MIN_IN_ORDER = 20;
 const MIN_PAIRS = 5;
@@ -53,7 +56,14 @@ const IN_PATH = /\/([a-z_-]{2,40})\/(?!v\d+\b)([a-z_-]{0,20}\d[\w-]{0,40})/i;
 export function versionFacts(records: Records): VersionFact[] {
   const { vocabulary } = records;
   // Formats have a version too, which is 0 or 1 in every record.
-  const { entries, untilMs } = records.select((probe) => (vocabulary.versionIn(probe.values)?.[1] ?? 0) > 1);
+  const { entries, untilMs, isWhole } = records.select(
+    (probe) => (vocabulary.versionIn(probe.values)?.[1] ?? 0) > 1,
+    oddSteps(({ values }) => vocabulary.versionIn(values)?.[0], ['fall', 'stale', 'tie'], vocabulary),
+  );
+  const countAmong: CountAmong = (own, period) => {
+    const inside = own.flatMap(({ entry }) => (contains(period, entry.timeMs) ? entry : []));
+    return isWhole ? inside.length : records.countLike(inside, period);
+  };
   const complete = entries.filter(
     ({ timeMs, values }) => timeMs > 0 && timeMs <= untilMs && vocabulary.versionIn(values),
   );
@@ -68,7 +78,7 @@ export function versionFacts(records: Records): VersionFact[] {
   return [...groupBy(all, ({ entry }) => kindOf(entry, vocabulary)).values()].flatMap((kind) => [
     ...concurrentWrites(kind, records),
     ...[...groupBy(kind, ({ entry }) => entry.stream).values()].flatMap<VersionFact>(
-      (own) => brokenSequence(own, originOf) ?? staleReads(own, newer),
+      (own) => brokenSequence(own, originOf, countAmong) ?? staleReads(own, newer, countAmong),
     ),
   ]);
 }
@@ -94,7 +104,7 @@ function readingsOf(entries: readonly Entry[], vocabulary: Vocabulary): VersionR
       // In `Saved PAGE-7`, the word before the id does not say what it is.
       const isUnnamed = /^@?$/.test(field) || vocabulary.isEventWord(field);
       const label = isUnnamed ? (vocabulary.wordsOf(value)[0] ?? '') : (field.split('.').at(-1) ?? '');
-      return { entry, field: label, id: value, object: `${lastWord(name)} ${object}`, version };
+      return { entry, field: label, id: value, object: `${entry.run} ${lastWord(name)} ${object}`, version };
     });
   return slotsOf(entries)
     .filter(({ name, distinct }) => distinct.size > 1 || vocabulary.means(name, 'object'))
@@ -159,6 +169,7 @@ function newerVersions(all: readonly VersionRecord[]): Map<VersionRecord, Versio
 function staleReads(
   own: readonly VersionRecord[],
   newer: ReadonlyMap<VersionRecord, VersionRecord>,
+  countAmong: CountAmong,
 ): StaleVersionFact[] {
   const pairsIn = (some: readonly VersionRecord[]): Pair[] =>
     some.flatMap((one): Pair[] => {
@@ -168,13 +179,18 @@ function staleReads(
   const from = own.findIndex((one, i) => newer.has(one) && pairsIn(own.slice(i, i + MIN_FRESH)).length > 1);
   const spell = own.slice(from, own.findLastIndex((one) => newer.has(one)) + 1);
   const pairs = pairsIn(spell);
-  if (from < MIN_FRESH || pairs.length < Math.max(MIN_PAIRS, spell.length * MIN_STALE_SHARE)) return [];
+  if (from < MIN_FRESH) return [];
+  const among = countAmong(spell, {
+    startMs: spell[0]?.entry.timeMs ?? 0,
+    endMs: spell.at(-1)?.entry.timeMs ?? 0,
+  });
+  if (pairs.length < Math.max(MIN_PAIRS, among * MIN_STALE_SHARE)) return [];
   if (pairsIn(own.slice(0, from)).length > from * MAX_STALE_BEFORE) return [];
   return describe(pairs, [1]).map((base) => ({
     ...base,
     kind: 'stale-version',
     stale: pairs.length,
-    among: spell.length,
+    among,
   }));
 }
 
@@ -186,6 +202,7 @@ function staleReads(
 function brokenSequence(
   own: readonly VersionRecord[],
   originOf: (one: VersionRecord) => Entry,
+  countAmong: CountAmong,
 ): VersionFact[] | undefined {
   const newest = new Map<string, VersionRecord>();
   const seen = new Set<string>();
@@ -212,7 +229,7 @@ function brokenSequence(
       kind: 'out-of-order',
       field: `${base.field}.version`,
       late: late.length,
-      among: own.filter(({ entry }) => entry.timeMs >= base.startMs && entry.timeMs <= base.endMs).length,
+      among: countAmong(own, base),
       places: median(late.map(([newer, older]) => newer.version - older.version)),
       ...(sender !== undefined && sender !== base.stream && others.length === 0 && { sentBy: sender }),
     }),
@@ -242,15 +259,18 @@ function concurrentWrites(kind: readonly VersionRecord[], records: Records): Sam
       .concat(words)
       .join();
   const isRefusal = ({ events }: Entry): boolean => events.has('reject') || events.has('reset');
-  const isRefused = ([{ entry, id }]: Pair): boolean =>
-    records
-      .select(isRefusal)
+  const isRefused = ([{ entry, id }]: Pair): boolean => {
+    const near = {
+      startMs: entry.timeMs - 2 * CLOCK_TOLERANCE_MS,
+      endMs: entry.timeMs + 2 * CLOCK_TOLERANCE_MS,
+    };
+    return records
+      .during(isRefusal, [near])
       .entries.some(
         (other) =>
-          Math.abs(other.timeMs - entry.timeMs) <= 2 * CLOCK_TOLERANCE_MS &&
-          isRefusal(other) &&
-          [...other.values.values()].includes(id),
+          contains(near, other.timeMs) && isRefusal(other) && [...other.values.values()].includes(id),
       );
+  };
   const ties = steps.filter(
     ([a, b]) => isTie([a, b]) && a.entry.stream !== b.entry.stream && contentOf(a) !== contentOf(b),
   );

@@ -1,7 +1,7 @@
 import { distinct, groupBy } from '../../../../common/collections.ts';
 import type { Node } from '../../../../system/node.ts';
 import { excerptOf } from '../../../read/excerpt.ts';
-import type { Attempt, WorkerPool } from '../../../work/claims/pool.ts';
+import { type Attempt, countAttempts, type WorkerPool } from '../../../work/claims/pool.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { citeLine, type EvidenceLine, idList, type Phrase, WEIGHT } from '../detector.ts';
 import { nodesNamed } from '../fact-candidate.ts';
@@ -23,11 +23,15 @@ export function attemptsByTask({ attempts }: WorkerPool): Attempt[][] {
   return [...groupBy(attempts, ({ id }) => id).values()];
 }
 
+export function countTasks(pool: WorkerPool): number {
+  return countAttempts(attemptsByTask(pool).flatMap(([first]) => first ?? []));
+}
+
 /** The number of tasks that a pool completed between two times. */
 export function completedBetween({ attempts }: WorkerPool, fromMs: number, toMs: number): number {
-  return attempts.filter(
-    ({ outcome, last }) => outcome === 'done' && last.timeMs > fromMs && last.timeMs < toMs,
-  ).length;
+  return countAttempts(
+    attempts.filter(({ outcome, last }) => outcome === 'done' && last.timeMs > fromMs && last.timeMs < toMs),
+  );
 }
 
 /** The nodes that made some attempts. For a worker that is not a node, the node that logged its claim. */

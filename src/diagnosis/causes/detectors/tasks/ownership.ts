@@ -5,7 +5,7 @@ import type { Contrast } from '../../../read/excerpt.ts';
 import { SAME_MOMENT_MS, TIMEOUT_MS } from '../../../read/time-scales.ts';
 import { placeOf, placesOf } from '../../../records/nodes/evidence.ts';
 import type { Spell } from '../../../records/observations/spells.ts';
-import type { Attempt, Mention, WorkerPool } from '../../../work/claims/pool.ts';
+import { type Attempt, countAttempts, type Mention, type WorkerPool } from '../../../work/claims/pool.ts';
 import { quote } from '../../../work/entries.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { asNonspecific, type Candidate, citeLine, idList, ramp, WEIGHT } from '../detector.ts';
@@ -15,6 +15,7 @@ import {
   attemptsByTask,
   citeAttempts,
   completedBetween,
+  countTasks,
   listTasks,
   nodesMentioning,
   workersOf,
@@ -203,7 +204,7 @@ function overlappingClaims(
       ({ first, repeated }) => repeated && first.history.some(({ action }) => action === 'expire'),
     );
   if (!exclusive && sharedShare > MAX_SHARED_SHARE.take) return [];
-  const twice = repeats.length;
+  const twice = countAttempts(overlaps.flatMap(({ first, repeated }) => (repeated ? first : [])));
   const quotePair = ([one, other]: readonly [Mention, Mention]): Contrast => [quote(one), quote(other)];
   const claims = overlaps.slice(0, 2).map(({ first, second }) => quotePair([first.taken, second.taken]));
   const effects = repeats.slice(0, 2).map(quotePair);
@@ -213,8 +214,8 @@ function overlappingClaims(
       message: {
         id: 'overlapping-claims',
         data: {
-          count: overlaps.length,
-          total: tasks.length,
+          count: countAttempts(overlaps.map(({ first }) => first)),
+          total: countTasks(pool),
           tasks: listTasks(attempts),
           workers: idList(attempts.map(({ worker }) => worker)),
           twice: twice > 0 && twice,
@@ -267,8 +268,8 @@ function orphans(timeline: ClusterTimeline, pool: WorkerPool, held: readonly Aba
       message: {
         id: 'abandoned',
         data: {
-          count: held.length,
-          total: attemptsByTask(pool).length,
+          count: countAttempts(held),
+          total: countTasks(pool),
           tasks: listTasks(held),
           workers: idList(held.map(({ worker }) => worker)),
           exit: first.exitMs,

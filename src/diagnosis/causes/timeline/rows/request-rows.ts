@@ -2,7 +2,7 @@
 
 import { groupBy, maxBy } from '../../../../common/collections.ts';
 import { lengthOf, type Period } from '../../../../common/interval.ts';
-import { countOf, largestFirst, medianOf } from '../../../../requests/weights.ts';
+import { countOf, isSampled, largestFirst, medianOf, unitOf } from '../../../../requests/weights.ts';
 import { QUIET_GAP_MS, SUSTAINED_MS, TIMEOUT_MS } from '../../../read/time-scales.ts';
 import { harmOfDelay, NOTICEABLE_MS, type Sighting } from '../../../records/requests/sighting.ts';
 import { NO_ROUTE } from '../../../records/requests/survey-lines.ts';
@@ -70,7 +70,17 @@ export function badRequestLines(system: Surroundings, written: WrittenFault): Si
     writers: [node],
     count,
     excerpts: examplesOf(bad),
-    requests: { among, status, error, isForwarded, route, isOfRoute, healthyServers },
+    requests: {
+      among,
+      status,
+      error,
+      isForwarded,
+      route,
+      isOfRoute,
+      healthyServers,
+      isCountEstimated: isSampled(bad),
+      isAmongEstimated: isSampled(within(written, all)),
+    },
   };
 }
 
@@ -86,7 +96,5 @@ function ejectedUntil({ all, logged, endMs }: WrittenFault): number {
   );
   const untilMs =
     all.find(({ timeMs }) => timeMs > endMs)?.timeMs ?? (isReplaced ? endMs : periodOf(logged).endMs);
-  return expectedIn({ startMs: endMs, endMs: untilMs }, all) >= MIN_MISSED * (all[0]?.weight ?? 1)
-    ? untilMs
-    : endMs;
+  return expectedIn({ startMs: endMs, endMs: untilMs }, all) >= MIN_MISSED * unitOf(all) ? untilMs : endMs;
 }
