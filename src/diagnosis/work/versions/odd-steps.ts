@@ -5,7 +5,6 @@
 
 import { append, groupBy, maxBy, memoize } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
-import { mix } from '../../../logs/templates/record-shape.ts';
 import { LIMITS } from '../../read/limits.ts';
 import type { Vocabulary } from '../../records/statements/vocabulary.ts';
 import type { RowForm } from '../../records/table/record-table.ts';
@@ -158,19 +157,23 @@ function steadiness(readings: readonly Reading[], key: Field | undefined): numbe
 /** Returns a test for whether two records with one version are more than copies: two writes, or different data. */
 function repeatTest(vocabulary: Vocabulary): (a: Reading, b: Reading) => boolean {
   const dataIn = memoize(({ fields }: RowForm) =>
-    fields.flatMap(({ role, name, idForm }, at) =>
-      (role === 'value' && vocabulary.means(name, 'hash', 'value')) ||
-      (idForm?.startsWith('?') && !vocabulary.means(name, 'id', 'task', 'worker', 'object'))
-        ? at
-        : [],
+    fields.findIndex(
+      ({ role, name, idForm }) =>
+        (role === 'value' && vocabulary.means(name, 'hash', 'value')) ||
+        (idForm?.startsWith('?') && !vocabulary.means(name, 'id', 'task', 'worker', 'object')),
     ),
   );
   const formOf = ({ source, row }: Reading): RowForm => source.stats.table.formOf(row);
-  const dataOf = (one: Reading): number =>
-    dataIn(formOf(one)).reduce((hash, at) => mix(hash, one.source.stats.table.valueAt(one.row, at), 0), 0);
-  return (a, b) =>
-    (dataOf(a) !== 0 && dataOf(b) !== 0 && dataOf(a) !== dataOf(b)) ||
-    (a.source.templateId === b.source.templateId && dataOf(a) === 0 && !formOf(a).events.has('read'));
+  const dataOf = (one: Reading): number | undefined => {
+    const at = dataIn(formOf(one));
+    return at < 0 ? undefined : one.source.stats.table.valueAt(one.row, at);
+  };
+  return (a, b) => {
+    const [ours, theirs] = [dataOf(a), dataOf(b)];
+    return ours === undefined || theirs === undefined
+      ? a.source.templateId === b.source.templateId && !formOf(a).events.has('read')
+      : ours !== theirs;
+  };
 }
 
 function oddStepsIn(

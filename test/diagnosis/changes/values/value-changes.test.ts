@@ -54,6 +54,7 @@ describe('stationary values', () => {
       'dates and clocks',
       () => (i) => `tick on=2026-03-0${i < 30 ? 1 : 2} hour=${i < 30 ? 23 : 0} sec=${i % 60}`,
     ],
+    ['sizes at random', (r) => () => `claimed memory ${Math.round(1_000 + r() * 9_000)} MB`],
     ['a random walk', (r) => summed('balance', 30, () => 5 * normal(r))],
   ])('give no change in 19 of 20 runs: %s', (_name, make) => {
     const noisy = SEEDS.filter(
@@ -129,4 +130,10 @@ describe('planted changes', () => {
       { value: { before: '[REDACTED]', during: '[REDACTED]' } },
     ]);
   });
+});
+
+it('takes a shift that recurs all through a log for a phase, and not one that begins to recur', () => {
+  const slowFrom = (from: number) => (i: number) => `sync took ${i >= from && i % 200 >= 170 ? 900 : 10}ms`;
+  expect(changesOf(4_000, slowFrom(0))).toEqual([]);
+  expect(changesOf(4_000, slowFrom(2_000))).not.toEqual([]);
 });

@@ -44,6 +44,17 @@ describe('logs truncated to their last lines', () => {
       truncationWarning(await analyze({ 'd1.log': tail(busy, 53), 'd2.log': tail(quiet, 53) })),
     ).toBeUndefined();
   });
+  it('are not assumed for a round number of exports', async () => {
+    const exportOf = (n: number) => {
+      const logRecords = [0, 1].map((i) => ({
+        timeUnixNano: `${1_790_000_000 + 2 * n + i}000000000`,
+        body: { stringValue: 'profile kept' },
+      }));
+      return JSON.stringify({ resourceLogs: [{ scopeLogs: [{ logRecords }] }] });
+    };
+    const exports = Array.from({ length: 1_000 }, (_, n) => exportOf(n)).join('\n');
+    expect(truncationWarning(await analyze({ 'logs.jsonl': exports }))).toBeUndefined();
+  });
   it('are not assumed next to a longer log', async () => {
     expect(
       truncationWarning(await analyze({ 'd1.log': tail(busy, 100), 'd2.log': tail(quiet, 137) })),

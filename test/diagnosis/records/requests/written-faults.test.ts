@@ -57,13 +57,12 @@ describe('a server that is bad from the first line to the last', () => {
   it('is not reported if it answers with errors', () => expect(faultsIn(proxy(500))).toEqual([]));
 });
 
-it('estimates from a sample the failures of one of the servers that a proxy takes in turn', () => {
+it('counts the failures of one of the servers that a proxy takes in turn', () => {
   const fails = (n: number): boolean => n % 4 === 1 && n >= 20_000 && n < 28_000;
   const [fault, ...others] = faultsIn({
     'proxy.log': log(40_000, (n) => ({ upstream: `web-${n % 4}`, status: fails(n) ? 500 : 200 })),
   });
   expect(others).toEqual([]);
   expect(fault).toMatchObject({ problem: 'error', servers: ['web-1'] });
-  expect(fault?.count).toBeGreaterThan(1_700);
-  expect(fault?.count).toBeLessThan(2_300);
+  expect(fault?.count).toBe(2_000);
 });

@@ -1,6 +1,7 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { percent } from '../../../src/common/format-numbers.ts';
 import type { Analysis } from '../../../src/diagnosis/answer/types.ts';
+import { LIMITS } from '../../../src/diagnosis/read/limits.ts';
 import { analyzeFiles } from '../analyze-files.ts';
 
 const START_MS = Date.parse('2026-03-01T00:00:00Z');
@@ -57,15 +58,14 @@ const faultOf =
   ({ n, tenant, luck }: Served): boolean =>
     tenant === 'tc' && n >= from && n < to && luck < share;
 
-describe('more request lines than the sample holds', () => {
-  afterEach(() => vi.restoreAllMocks());
+describe('100,000 request lines', () => {
   const all = requests(100_001);
 
   it.each([
     ['a few failures', faultOf(60_000, 62_400, 0.08), http(500)],
     ['failures within seconds', faultOf(60_000, 60_150, 1), http(500)],
     ['a few rejections', faultOf(60_000, 62_400, 0.08), http(429)],
-    ['more failures than are kept', faultOf(40_000, 98_000, 0.95), http(500)],
+    ['many failures', faultOf(40_000, 98_000, 0.95), http(500)],
     ['slow requests', faultOf(60_000, 80_000, 0.7), http(200, 900)],
   ])('give the exact count and split of %s', async (_, isBad, bad) => {
     const log = logOf(all, (one) => (isBad(one) ? bad : http(one.luck > 0.98 ? 404 : 200)));
@@ -104,5 +104,38 @@ describe('more request lines than the sample holds', () => {
       count,
       only_where,
     });
+  });
+});
+
+describe('more request lines than are tested one by one', () => {
+  const all = requests(40_001);
+  const rowsWith = async (fields) => {
+    const { requests: usual } = LIMITS;
+    onTestFinished(() => void Object.assign(LIMITS, { requests: usual }));
+    LIMITS.requests = 2_000;
+    const analysis = await analyzeFiles(logOf(all, fields));
+    expect(analysis.services).toMatchObject([{ requests: all.length }]);
+    return rowsOf(analysis);
+  };
+
+  it('keep the exact count of a few slow requests of one route', async () => {
+    const isSlow = ({ n }) => n >= 30_000 && n < 30_200 && n % 5 === 0;
+    const rows = await rowsWith((one) => ({
+      ...http(200, isSlow(one) ? 3_000 : 30),
+      path: one.n % 5 === 0 ? '/checkout' : '/cart',
+    }));
+    expect(rows).toMatchObject([{ count: 40, note: 'the shares are estimates' }]);
+  });
+
+  it('keep the exact count of failures beside many steady rejections', async () => {
+    const isBad = faultOf(30_000, 33_000, 1);
+    const rows = await rowsWith((one) => http(isBad(one) ? 500 : one.luck < 0.2 ? 404 : 200));
+    expect(rows).toMatchObject([{ count: all.filter(isBad).length }]);
+  });
+
+  it('call the count of too many failures an estimate', async () => {
+    const [row] = await rowsWith(({ n }) => http(n >= 20_000 && n < 30_000 ? 500 : 200));
+    expect(row.note).toBe('the count and shares are estimates');
+    expect(row.count).toBeCloseTo(10_000, -2);
   });
 });
