@@ -183,7 +183,7 @@ function oddStepsIn(
 ): OddStep[] {
   const steps: OddStep[] = [];
   const lastIn = new Map<Source, number>();
-  const firstWith = new Map<number, number>();
+  const [firstWith, lastWith] = [new Map<number, number>(), new Map<number, number>()];
   const valueAt = (i: number | undefined): number => history[i ?? -1]?.value ?? Number.NaN;
   let [settled, newest] = [0, 0];
   for (const [to, reading] of history.entries()) {
@@ -198,8 +198,12 @@ function oddStepsIn(
     if (same === undefined) firstWith.set(value, to);
     else if (isRepeat(same, reading)) add('tie', firstWith.get(value));
     lastIn.set(source, to);
+    if (same) lastWith.set(value, to);
   }
-  return steps;
+  // All records of a version are needed to tell which of them differ from the majority.
+  return steps.map((step) =>
+    step.oddity === 'tie' ? { ...step, to: lastWith.get(valueAt(step.to)) ?? step.to } : step,
+  );
 }
 
 /** The first records of the first objects, and those around each odd step, the rarest kinds of step first. */
