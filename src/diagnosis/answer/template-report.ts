@@ -10,6 +10,7 @@ import { type Change, inTimeOrder, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { countRecords, lastTimeOf, nodeBuckets, splitAtGaps, wholeKind } from '../changes/logged-kinds.ts';
 import { SUSTAINED_MS } from '../read/time-scales.ts';
+import { bucketsOf } from '../summary/summary.ts';
 import type { TemplateBurst, TemplateRow } from './answer-schema.ts';
 import { stripJsonHeader } from './explain/findings.ts';
 import type { Analysis } from './types.ts';
@@ -43,9 +44,14 @@ export function templateReport(
     if (id === undefined || first === undefined || list.length >= MAX_ROWS) continue;
     const alike = kindsOf.get(id) ?? [];
     const writers = alike.flatMap((kind) => kind.writers);
-    const buckets = nodeBuckets(writers).filter(({ startMs }) => contains(span, startMs));
-    const count = countRecords(buckets) + sumBy(writers, ({ series }) => series.untimed?.count ?? 0);
+    const count = sumBy(
+      writers,
+      ({ series }) =>
+        countRecords(bucketsOf(series).filter(({ startMs }) => contains(span, startMs))) +
+        (series.untimed?.count ?? 0),
+    );
     if (list === rare && count > RARE_COUNT * countRecords(own)) continue;
+    const buckets = isDetailed ? nodeBuckets(writers).filter(({ startMs }) => contains(span, startMs)) : [];
     const [origin = first] = alike.map(wholeKind).sort(inTimeOrder);
     const { sample } = contains(span, origin.startMs ?? span.startMs) ? origin : first;
     const details = isDetailed && {

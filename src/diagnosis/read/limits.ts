@@ -11,7 +11,7 @@ export const LIMITS = {
   usual: 2_000,
   /** The records of the ids whose steps are compared. Ids with rare steps are always among them. */
   idRecords: 150_000,
-  /** The routine requests that are tested one by one, and as many that failed, were rejected or were slow. */
+  /** The requests that are tested one by one. Of more, half may be routine, and half failed, rejected or slow. */
   requests: 100_000,
   /** The lines whose size is tested for a collapse. */
   sizedLines: 10_000,

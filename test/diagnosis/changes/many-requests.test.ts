@@ -59,7 +59,7 @@ const faultOf =
     tenant === 'tc' && n >= from && n < to && luck < share;
 
 describe('100,000 request lines', () => {
-  const all = requests(100_001);
+  const all = requests(99_999);
 
   it.each([
     ['a few failures', faultOf(60_000, 62_400, 0.08), http(500)],

@@ -40,7 +40,7 @@ export function foldRequests(
     }
 }
 
-/** The weights of the rows that are kept. Routine requests and all others have a limit each. */
+/** The weights of the rows that are kept. Routine requests and all others have half of the limit each. */
 function weigh(table: RecordTable, logs: readonly Log[]): Map<number, number> {
   const answered = new Map<Operation, number[]>();
   const unusual: number[][] = [];
@@ -66,7 +66,7 @@ function weigh(table: RecordTable, logs: readonly Log[]): Map<number, number> {
   for (const classes of [routine, unusual]) {
     const sizes = classes.map(({ length }) => length);
     const total = sumBy(sizes, (size) => size);
-    const level = total <= LIMITS.requests ? Infinity : fairLevel(sizes, LIMITS.requests / 2);
+    const level = fairLevel(sizes, LIMITS.requests / 2);
     for (const rows of classes) {
       // The counts of a class that does not fit are estimates in any case, and need fewer rows.
       const room = Math.max(

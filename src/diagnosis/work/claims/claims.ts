@@ -171,6 +171,8 @@ function followTasks(claims: Claims, records: Records): WorkerPool | undefined {
   const workerOf = ({ stream, values }: Entry): string => values.get(workerName ?? '\0') ?? stream;
   const isInferred = verb === 'start' && !claims.isTask;
   const [first] = claims.entries;
+  const workers = new Set(claims.entries.map(workerOf));
+  if (!claims.isTask && workers.size < 2) return undefined;
   const ids = new Set(claims.entries.flatMap(({ values }) => values.get(idName) ?? []));
   const idIn = ({ values }: Entry): string | undefined => {
     if (ids.has(values.get(idName) ?? '')) return values.get(idName);
@@ -199,7 +201,7 @@ function followTasks(claims: Claims, records: Records): WorkerPool | undefined {
         entry.timeMs > 0 && verbOf(entry, vocabulary) !== undefined && kindOf(entry, vocabulary) === kind,
     ),
   );
-  const workers = new Set([...claims.entries, ...own].map(workerOf));
+  for (const entry of own) workers.add(workerOf(entry));
   for (const id of [...own].flatMap(({ values }) => values.get(idName) ?? [])) ids.add(id);
   const actorIn = ({ stream, values }: Entry): string | undefined => {
     if (workerName === undefined)
@@ -238,7 +240,7 @@ function followTasks(claims: Claims, records: Records): WorkerPool | undefined {
   // Connections are accepted, votes granted and goods reserved, too. Tasks pass through workers and take time.
   const isWork = claims.isTask
     ? workers.size > 1 || hasOwnResults
-    : workers.size > 1 && hasOwnResults && ownResults >= MIN_UNNAMED_TASKS && usualMs >= MIN_USUAL_MS;
+    : hasOwnResults && ownResults >= MIN_UNNAMED_TASKS && usualMs >= MIN_USUAL_MS;
   if (!isWork || (verb === 'start' && done.length < tasks.length * MIN_FINISHED_SHARE)) return undefined;
   return {
     workers: [...workers],
