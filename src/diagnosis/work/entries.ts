@@ -90,15 +90,19 @@ export class Records {
     return this.#templates.some(({ probes }) => probes.length === 0);
   }
 
-  /** The records of the templates in which a probe passes a test. If they are many, those that `search` chooses. */
-  select(test: (probe: Entry) => boolean, search: Search): Selection {
+  /**
+   * The records of the templates in which a probe passes a test.
+   * @param search chooses among more than `searchAbove` records
+   */
+  select(test: (probe: Entry) => boolean, search: Search, searchAbove: number = LIMITS.followed): Selection {
     const templates = this.#passing(test);
     const sources = templates.flatMap((template) => template.sources);
     const untilMs = completeUntilMs(sources);
     if (untilMs < Infinity) this.isPartial = true;
-    if (countRows(sources) <= LIMITS.followed)
+    const count = countRows(sources);
+    const choice = count > searchAbove ? search(templates) : undefined;
+    if (choice === undefined && count <= LIMITS.followed)
       return { entries: this.#read(firstRows(sources, Infinity)), untilMs, isWhole: true };
-    const choice = search(templates);
     if (!choice?.hasAllUnusual) this.isPartial = true;
     if (choice) return { entries: this.#read(choice.rows), untilMs, isWhole: false };
     const stretch = this.#stretchOf(sources);

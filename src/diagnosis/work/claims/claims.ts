@@ -1,8 +1,8 @@
 import { append, groupBy, maxBy } from '../../../common/collections.ts';
 import { median } from '../../../common/statistics/quantile.ts';
+import { LIMITS } from '../../read/limits.ts';
 import { isNumeric } from '../../records/statements/statement.ts';
 import type { Vocabulary } from '../../records/statements/vocabulary.ts';
-import { completeUntilMs } from '../../records/table/sources.ts';
 import {
   type Entry,
   isNumberedName,
@@ -13,8 +13,8 @@ import {
   type Slot,
   slotsOf,
 } from '../entries.ts';
-import { rowsOfRareIds } from '../ids/choose-ids.ts';
-import { IdRows, type Mentions } from '../ids/id-records.ts';
+import type { Mentions } from '../ids/id-records.ts';
+import { chooseTasks, mentionsOfTasks } from './choose-tasks.ts';
 import type { Attempt, Mention, Verb, WorkerPool } from './pool.ts';
 import { actionOf, announcesWork, attemptsOf, learnLifecycle, type Step } from './replay.ts';
 
@@ -183,16 +183,20 @@ function followTasks(claims: Claims, records: Records): WorkerPool | undefined {
   };
   let mentions: Mentions | undefined;
   const search: Search = (templates) => {
-    const idForm = idFormIn(first, idName);
-    const sources = templates.flatMap((template) => template.sources);
-    mentions =
-      idForm === undefined ? undefined : new IdRows().mentionsOf(idForm, sources, completeUntilMs(sources));
-    return mentions && rowsOfRareIds(mentions);
+    const found = mentionsOfTasks(
+      claims.entries,
+      idName,
+      templates.flatMap(({ sources }) => sources),
+    );
+    const choice = found && chooseTasks(found);
+    mentions = choice && found;
+    return choice;
   };
   // A template whose first records are about older tasks is recognized by the name of the id.
   const { entries, untilMs } = records.select(
     (probe) => idIn(probe) !== undefined || probe.values.has(idName),
     search,
+    LIMITS.usual,
   );
   const kind = kindOf(first, vocabulary);
   const own = new Set(
@@ -252,11 +256,6 @@ function followTasks(claims: Claims, records: Records): WorkerPool | undefined {
     timesIn: (stream) =>
       (mentions ? mentionTimes(mentions, stream) : stepTimes(attempts, stream)).sort((a, b) => a - b),
   };
-}
-
-function idFormIn({ source, row }: Entry, idName: string): string | undefined {
-  return source.stats.table.formOf(row).fields.find(({ role, name }) => role === 'id' && name === idName)
-    ?.idForm;
 }
 
 function mentionTimes({ rows, fields }: Mentions, stream: string): number[] {

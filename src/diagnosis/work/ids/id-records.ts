@@ -35,8 +35,8 @@ export class IdRows {
   readonly #kinds = new Map<string, RecordKind>();
   readonly #writers = new Map<number, string>();
 
-  /** The mentions of a form in the timed rows of some sources, up to a time. */
-  mentionsOf(idForm: string, sources: readonly Source[], untilMs: number): Mentions {
+  /** The mentions of one form, or of any, in the timed rows of some sources, up to a time. */
+  mentionsOf(idForm: string | undefined, sources: readonly Source[], untilMs: number): Mentions {
     const mentions: Mentions = { rows: [], fields: [] };
     for (const source of sources) {
       const { table, rows } = source.stats;
@@ -53,7 +53,7 @@ export class IdRows {
     return mentions;
   }
 
-  #fieldsOf(wanted: string, { fields, events, parts }: RowForm, source: Source): IdField[] {
+  #fieldsOf(wanted: string | undefined, { fields, events, parts }: RowForm, source: Source): IdField[] {
     const {
       templateId,
       stats: { level },
@@ -63,7 +63,7 @@ export class IdRows {
     this.#kinds.set(key, kind);
     const writerAt = fields.findIndex(({ role }) => role === 'writer');
     return fields.flatMap(({ idForm, name }, at) =>
-      idForm === wanted ? { source, kind, name, at, writerAt } : [],
+      idForm !== undefined && idForm === (wanted ?? idForm) ? { source, kind, name, at, writerAt } : [],
     );
   }
 
