@@ -82,6 +82,8 @@ const MAX_FOUND = 40;
 const FAMILIES = 16;
 /** This many bad requests were to be expected, and did not come, before a period counts as over. */
 const MISSED_AT_RECOVERY = 5;
+/** The test may miss either end of a period by this share of its length. */
+const DATING_ERROR = 0.25;
 /** Errors that share this much of the shorter one's words are wordings of the same. */
 const SAME_WORDS = 0.5;
 
@@ -226,7 +228,12 @@ function stillHolds(whole: Hit, told: ReadonlySet<Request>, tried: number): bool
     const origin = whole.test.originOf(request);
     return origin && !told.has(origin) ? origin : undefined;
   };
-  const hit = { ...whole, test: { ...whole.test, originOf } };
+  // Failures displace rejections, which would then seem high at all other times.
+  const tested =
+    whole.test.problem === 'rejected'
+      ? whole.tested.filter(({ outcome }) => outcome !== 'failed')
+      : whole.tested;
+  const hit = { ...whole, tested, test: { ...whole.test, originOf } };
   const { during, usual } = sharesOf(hit.tested, hit);
   const bad = hit.tested.filter(originOf);
   if (
@@ -272,7 +279,7 @@ function describe(hit: Hit): BadRequests | undefined {
   const shares = sharesOf(all, hit).during;
   // The good examples of the period share the good requests that were counted in it.
   const scale = (shares.all - shares.bad) / sumBy(items, (one) => (bad.has(one) ? 0 : weightOf(one)));
-  const { selectors, selects } = splitByAttributes({
+  const { selectors, selects, countedAmong } = splitByAttributes({
     items,
     weigh: (request, names) => (bad.has(request) ? weightOf(request) : weightAmong(request, names) * scale),
     usual: all.filter((request) => !isIn(hit, request) && !bad.has(request)),
@@ -315,7 +322,7 @@ function describe(hit: Hit): BadRequests | undefined {
     hasHistory: isRiseIn(segment) || isRiseIn(all),
     factor: test.factor,
     amount: test.amount,
-    selectors,
+    selectors: countedAmong((request) => isIn(period, request)),
     score: hit.score,
   };
 }
@@ -328,7 +335,11 @@ function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hi
   const { during, usual } = sharesOf(segment, hit);
   const unit = unitOf([...bad]);
   const [high, low] = [during.bad / (during.all + unit), (usual.bad + unit / 2) / (usual.all + unit)];
-  // A segment that exists only during the fault, such as a release, has no usual share. Examples are too sparse.
+  const contrast = logLikelihoodRatio(during.bad, during.all, usual.bad, usual.all) / unitOf(segment);
+  // A segment that exists only during the fault, such as a release, has no usual share and is bad throughout.
+  if (livesWithin(segment, hit) && contrast < limitFor(1))
+    return segment.filter((request) => bad.has(request));
+  // Examples are too sparse.
   if (high < MIN_FACTOR * low || hasExamples(segment))
     return segment.filter((request) => bad.has(request) && isIn(hit, request));
   const [gain, loss] = [Math.log(high / low), Math.log((1 - high) / (1 - low))];
@@ -341,6 +352,13 @@ function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hi
     if (overlaps && sum > best.sum) best = { sum, from, to: i + 1 };
   }
   return segment.slice(best.from, best.to).filter((request) => bad.has(request));
+}
+
+/** Whether some requests begin and end with a period, as far as the test can date it. */
+function livesWithin(segment: readonly Request[], { startMs, endMs }: Hit): boolean {
+  const marginMs = (endMs - startMs) * DATING_ERROR;
+  const widened = { startMs: startMs - marginMs, endMs: endMs + marginMs };
+  return segment.every((request) => isIn(widened, request));
 }
 
 /** The operation at which most of some bad requests arose. */

@@ -1,6 +1,6 @@
 /** For whom: the attribute values that separate the bad requests of a period from the good ones. */
 
-import { maxBy } from '../common/collections.ts';
+import { groupBy, maxBy } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
 import { limitFor, MIN_FACTOR } from '../common/statistics/change-test.ts';
 import { logLikelihoodRatio } from '../common/statistics/significance.ts';
@@ -33,6 +33,8 @@ export interface Split<Item> {
   readonly selectors: readonly Selector[];
   /** Whether an item, of any time, is within all selectors. */
   selects(item: Item): boolean;
+  /** The same selectors, with their shares among some of the items. */
+  countedAmong(isCounted: (item: Item) => boolean): Selector[];
 }
 
 /** The attributes of an item by name. Where several separate equally well, the earlier is preferred. */
@@ -75,6 +77,8 @@ const MAX_VALUES = 12;
 const MAX_SAMPLED = 1_500;
 /** "Only where" needs this share of the bad items. */
 const MIN_COVERED = 0.5;
+/** A value with this share of the bad items is no stray, however few good ones were sampled. */
+const MIN_VALUE_SHARE = 0.1;
 /** Attributes whose scores are this close select the same items. */
 const NEARLY_EQUAL = 0.9;
 /** A value is an effect of the failure if at most this share of the items that have it are good. */
@@ -105,12 +109,22 @@ export function splitByAttributes<Item>({
     return { bad: ofBad, all: ofBad + ofGood };
   };
   const whole = count(inside, []);
+  const selected: (typeof inside)[] = [];
   const selectors: Selector[] = [];
   const passed = new Set<string>();
+  // A few bad items can seem to be all of a value only because none of its good ones was sampled.
+  const least = Math.min((whole.all - whole.bad) / Math.max(1, good.length), whole.bad * MIN_VALUE_SHARE);
+  const withoutStrays = (choice: Choice | undefined): Choice | undefined => {
+    if (choice === undefined || choice.range || least <= 1) return choice;
+    const byValue = groupBy(inside.bad, (item) => readValue(item, choice.name));
+    const isKnown = (value: string): boolean =>
+      count({ bad: byValue.get(value) ?? [], good: [] }, []).bad >= least;
+    return { ...choice, values: choice.values.filter((value, i) => i === 0 || isKnown(value)) };
+  };
   while (selectors.length < MAX_DEPTH) {
     const isFirst = selectors.length === 0;
     const choice =
-      bestChoice(rows, passed) ??
+      withoutStrays(bestChoice(rows, passed)) ??
       (isFirst && segment && !passed.has(segment.name) ? only(segment, rows) : undefined);
     if (choice === undefined) break;
     passed.add(choice.name);
@@ -132,12 +146,24 @@ export function splitByAttributes<Item>({
     const { name, role, values, range, among } = choice;
     const outside = without(whole, now);
     selectors.push({ name, role, values, range, among, inside: now, outside });
+    selected.push(next);
     inside = next;
     rows = rows.filter(({ view }) => matches(choice, view.get(choice.name)?.value));
   }
   return {
     selectors,
     selects: (item) => selectors.every((selector) => matches(selector, readValue(item, selector.name))),
+    countedAmong: (isCounted) => {
+      const part = (some: typeof inside, depth: number): Share =>
+        count(
+          { bad: some.bad.filter(isCounted), good: some.good.filter(isCounted) },
+          selectors.slice(0, depth).map(({ name }) => name),
+        );
+      return selectors.map((selector, i) => {
+        const own = part(selected[i] ?? inside, i + 1);
+        return { ...selector, inside: own, outside: without(part({ bad, good }, 0), own) };
+      });
+    },
   };
 }
 

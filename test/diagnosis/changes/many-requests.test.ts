@@ -95,6 +95,12 @@ describe('100,000 request lines', () => {
     ]);
   });
 
+  it('show no rise in rejections before a tenant that only fails', async () => {
+    const isBad = faultOf(50_000, Infinity, 1);
+    const log = logOf(all, (one) => http(isBad(one) ? 500 : one.luck > 0.98 ? 404 : 200));
+    expect(rowsOf(await analyzeFiles(log))).toMatchObject([{ field: 'failed requests' }]);
+  });
+
   it('give the exact split of a new error that is no request', async () => {
     const isBad = faultOf(60_000, 90_000, 0.4);
     const log = logOf(all, (one) => (isBad(one) ? { level: 'error', msg: 'cannot store the invoice' } : {}));
@@ -131,6 +137,32 @@ describe('more request lines than are tested one by one', () => {
     const isBad = faultOf(30_000, 33_000, 1);
     const rows = await rowsWith((one) => http(isBad(one) ? 500 : one.luck < 0.2 ? 404 : 200));
     expect(rows).toMatchObject([{ count: all.filter(isBad).length }]);
+  });
+
+  it.each([20_000, 25_000, 30_000])(
+    'count all failures of a release from request %i, on all routes',
+    async (from) => {
+      const isNew = ({ n, tenant }) => n >= from && tenant < 'td';
+      const isBad = (one) => isNew(one) && one.luck < 0.3;
+      const rows = await rowsWith((one) => ({
+        ...http(isBad(one) || one.luck > 0.998 ? 500 : 200),
+        tenant: undefined,
+        path: ['/cart', '/checkout', '/search'][one.n % 3],
+        version: isNew(one) ? '2.4.0' : '2.3.1',
+      }));
+      expect(rows).toMatchObject([
+        {
+          count: expect.closeTo(all.filter(isBad).length, -2),
+          only_where: [expect.stringMatching(/^version=2\.4\.0: /)],
+        },
+      ]);
+    },
+  );
+
+  it.each([800, 1_500, 3_000])('give the share of a tenant within a fault of %i requests', async (length) => {
+    const isBad = faultOf(30_000, 30_000 + length, 1);
+    const rows = await rowsWith((one) => http(isBad(one) || one.luck < 0.005 ? 500 : 200));
+    expect(rows).toMatchObject([{ only_where: [expect.stringMatching(/^tenant=tc: about (100|9\d)% /)] }]);
   });
 
   it('call the count of too many failures an estimate', async () => {
