@@ -186,7 +186,7 @@ export async function rankLogs(
       ? diagnoseState(cluster, map, {
           changeList,
           processes,
-          lastErrors: readCrashErrors(input, budget.contextOf('rereading')),
+          lastErrors: readCrashErrors(input, budget.contextOf('diagnosis')),
           symptom: request.symptom ?? '',
           requested: input.interval,
         })

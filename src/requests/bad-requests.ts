@@ -279,7 +279,7 @@ function describe(hit: Hit): BadRequests | undefined {
   const shares = sharesOf(all, hit).during;
   // The good examples of the period share the good requests that were counted in it.
   const scale = (shares.all - shares.bad) / sumBy(items, (one) => (bad.has(one) ? 0 : weightOf(one)));
-  const { selectors, selects, countedAmong } = splitByAttributes({
+  const { selectors, selects, recount } = splitByAttributes({
     items,
     weigh: (request, names) => (bad.has(request) ? weightOf(request) : weightAmong(request, names) * scale),
     usual: all.filter((request) => !isIn(hit, request) && !bad.has(request)),
@@ -322,7 +322,7 @@ function describe(hit: Hit): BadRequests | undefined {
     hasHistory: isRiseIn(segment) || isRiseIn(all),
     factor: test.factor,
     amount: test.amount,
-    selectors: countedAmong((request) => isIn(period, request)),
+    selectors: recount(all.filter((request) => isIn(period, request))),
     score: hit.score,
   };
 }
@@ -335,11 +335,11 @@ function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hi
   const { during, usual } = sharesOf(segment, hit);
   const unit = unitOf([...bad]);
   const [high, low] = [during.bad / (during.all + unit), (usual.bad + unit / 2) / (usual.all + unit)];
-  const contrast = logLikelihoodRatio(during.bad, during.all, usual.bad, usual.all) / unitOf(segment);
+  const differsOutside =
+    logLikelihoodRatio(during.bad, during.all, usual.bad, usual.all) / unitOf(segment) >= limitFor(1);
   // A segment that exists only during the fault, such as a release, has no usual share and is bad throughout.
-  if (livesWithin(segment, hit) && contrast < limitFor(1))
-    return segment.filter((request) => bad.has(request));
-  // Examples are too sparse.
+  if (!differsOutside && existsOnlyDuring(segment, hit)) return segment.filter((request) => bad.has(request));
+  // The ends cannot be dated better without a clear rise, or from the few examples of a reduced capture.
   if (high < MIN_FACTOR * low || hasExamples(segment))
     return segment.filter((request) => bad.has(request) && isIn(hit, request));
   const [gain, loss] = [Math.log(high / low), Math.log((1 - high) / (1 - low))];
@@ -354,8 +354,8 @@ function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hi
   return segment.slice(best.from, best.to).filter((request) => bad.has(request));
 }
 
-/** Whether some requests begin and end with a period, as far as the test can date it. */
-function livesWithin(segment: readonly Request[], { startMs, endMs }: Hit): boolean {
+/** Whether all requests of a segment are in the period of a hit, allowing for the error in its dates. */
+function existsOnlyDuring(segment: readonly Request[], { startMs, endMs }: Hit): boolean {
   const marginMs = (endMs - startMs) * DATING_ERROR;
   const widened = { startMs: startMs - marginMs, endMs: endMs + marginMs };
   return segment.every((request) => isIn(widened, request));

@@ -33,8 +33,8 @@ export interface Split<Item> {
   readonly selectors: readonly Selector[];
   /** Whether an item, of any time, is within all selectors. */
   selects(item: Item): boolean;
-  /** The same selectors, with their shares among some of the items. */
-  countedAmong(isCounted: (item: Item) => boolean): Selector[];
+  /** The same selectors, with their shares among other items, such as those of a corrected period. */
+  recount(items: readonly Item[]): Selector[];
 }
 
 /** The attributes of an item by name. Where several separate equally well, the earlier is preferred. */
@@ -77,8 +77,8 @@ const MAX_VALUES = 12;
 const MAX_SAMPLED = 1_500;
 /** "Only where" needs this share of the bad items. */
 const MIN_COVERED = 0.5;
-/** A value with this share of the bad items is no stray, however few good ones were sampled. */
-const MIN_VALUE_SHARE = 0.1;
+/** A value with this share of the bad items is named, however few good ones were sampled. */
+const MAJOR_VALUE_SHARE = 0.1;
 /** Attributes whose scores are this close select the same items. */
 const NEARLY_EQUAL = 0.9;
 /** A value is an effect of the failure if at most this share of the items that have it are good. */
@@ -101,39 +101,41 @@ export function splitByAttributes<Item>({
   const rowsOf = (some: readonly Item[], isBad: boolean): Row[] =>
     evenSample(some, MAX_SAMPLED).map((item) => ({ view: attributesOf(item), isBad }));
   let rows = [...rowsOf(bad, true), ...rowsOf(good, false)];
-  let inside = { bad, good };
-  const count = (some: typeof inside, names: readonly string[]): Share => {
-    const [ofBad = 0, ofGood = 0] = [some.bad, some.good].map((own) =>
-      sumBy(own, (item) => weigh(item, names)),
-    );
-    return { bad: ofBad, all: ofBad + ofGood };
+  let inside = items;
+  const count = (some: readonly Item[], within: readonly Pick<Selector, 'name'>[] = []): Share => {
+    const names = within.map(({ name }) => name);
+    const share = { bad: 0, all: 0 };
+    for (const item of some) {
+      const weight = weigh(item, names);
+      share.all += weight;
+      if (isBad(item)) share.bad += weight;
+    }
+    return share;
   };
-  const whole = count(inside, []);
-  const selected: (typeof inside)[] = [];
+  const whole = count(items);
   const selectors: Selector[] = [];
   const passed = new Set<string>();
-  // A few bad items can seem to be all of a value only because none of its good ones was sampled.
-  const least = Math.min((whole.all - whole.bad) / Math.max(1, good.length), whole.bad * MIN_VALUE_SHARE);
-  const withoutStrays = (choice: Choice | undefined): Choice | undefined => {
-    if (choice === undefined || choice.range || least <= 1) return choice;
-    const byValue = groupBy(inside.bad, (item) => readValue(item, choice.name));
-    const isKnown = (value: string): boolean =>
-      count({ bad: byValue.get(value) ?? [], good: [] }, []).bad >= least;
-    return { ...choice, values: choice.values.filter((value, i) => i === 0 || isKnown(value)) };
+  // In a sample, a value with fewer bad items than one good item stands for can look all bad by chance.
+  const goodWeight = (whole.all - whole.bad) / Math.max(1, good.length);
+  const minBad = Math.min(goodWeight, whole.bad * MAJOR_VALUE_SHARE);
+  const withoutChanceValues = (choice: Choice | undefined): Choice | undefined => {
+    if (choice === undefined || choice.range || minBad <= 1) return choice;
+    const badWith = groupBy(inside.filter(isBad), (item) => readValue(item, choice.name));
+    const values = choice.values.filter(
+      (value, i) => i === 0 || count(badWith.get(value) ?? []).bad >= minBad,
+    );
+    return { ...choice, values };
   };
   while (selectors.length < MAX_DEPTH) {
     const isFirst = selectors.length === 0;
     const choice =
-      withoutStrays(bestChoice(rows, passed)) ??
+      withoutChanceValues(bestChoice(rows, passed)) ??
       (isFirst && segment && !passed.has(segment.name) ? only(segment, rows) : undefined);
     if (choice === undefined) break;
     passed.add(choice.name);
     const has = (item: Item): boolean => matches(choice, readValue(item, choice.name));
-    const next = { bad: inside.bad.filter(has), good: inside.good.filter(has) };
-    const now = count(
-      next,
-      [...selectors, choice].map(({ name }) => name),
-    );
+    const next = inside.filter(has);
+    const now = count(next, [...selectors, choice]);
     const before = selectors.at(-1)?.inside ?? whole;
     if (shareOf(now) < MIN_FACTOR * shareOf(without(before, now))) continue;
     const isEffect =
@@ -146,22 +148,19 @@ export function splitByAttributes<Item>({
     const { name, role, values, range, among } = choice;
     const outside = without(whole, now);
     selectors.push({ name, role, values, range, among, inside: now, outside });
-    selected.push(next);
     inside = next;
     rows = rows.filter(({ view }) => matches(choice, view.get(choice.name)?.value));
   }
   return {
     selectors,
     selects: (item) => selectors.every((selector) => matches(selector, readValue(item, selector.name))),
-    countedAmong: (isCounted) => {
-      const part = (some: typeof inside, depth: number): Share =>
-        count(
-          { bad: some.bad.filter(isCounted), good: some.good.filter(isCounted) },
-          selectors.slice(0, depth).map(({ name }) => name),
-        );
+    recount: (others) => {
+      const total = count(others);
+      let selected = others;
       return selectors.map((selector, i) => {
-        const own = part(selected[i] ?? inside, i + 1);
-        return { ...selector, inside: own, outside: without(part({ bad, good }, 0), own) };
+        selected = selected.filter((item) => matches(selector, readValue(item, selector.name)));
+        const share = count(selected, selectors.slice(0, i + 1));
+        return { ...selector, inside: share, outside: without(total, share) };
       });
     },
   };
