@@ -107,10 +107,13 @@ function shiftsOf(series: Series, span: Period, edgeMs: number, tried: number): 
       const { from, to, count, expected, score } = shift;
       // More traffic at first and less afterward is a fall.
       if (direction === 'rise' ? from <= edgeMs : from >= length - edgeMs) return [];
-      // Coarse cells look more regular than the requests are, so the plain counts must pass too.
-      if (likelihoodRatio(count, total - count, (to - from) / length) < limitFor(tried, CELLS ** 2))
-        return [];
       const period = { startMs: span.startMs + from, endMs: span.startMs + to };
+      // Where the sample is sparser than elsewhere, the same count is less evidence.
+      const inside = requests.filter(({ timeMs }) => timeMs >= period.startMs && timeMs <= period.endMs);
+      const sparseness = isReduced ? 1 : Math.max(1, unitOf(inside) / unit);
+      // Coarse cells look more regular than the requests are, so the plain counts must pass too.
+      const evidence = likelihoodRatio(count, total - count, (to - from) / length) / sparseness;
+      if (evidence < limitFor(tried, CELLS ** 2)) return [];
       if (segment && !outgrows(series, period)) return [];
       const operations = requests.slice(0, 1).map(({ operation }) => operation);
       return {

@@ -153,7 +153,7 @@ export function unfollowedWarnings(
 ): string[] {
   return [
     table.thinned > 0 &&
-      `The input exceeds the table of records. All records are counted, but the values of ${counted(table.thinned, 'later record')} were not read. Pass "since" to read them.`,
+      `The input exceeds the table of records. All records are counted, but the values of ${counted(table.thinned, 'later record')} were not read, so counts of values and requests are estimates. Pass "since" to read them.`,
     Number.isFinite(idsUntilMs) &&
       `Ids were followed only until ${iso(idsUntilMs)}. Pass "since" for later ones.`,
     systems.some(({ isPartlyFollowed }) => isPartlyFollowed) &&

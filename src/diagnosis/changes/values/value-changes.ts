@@ -1,4 +1,5 @@
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
 import { lengthOf, overlap } from '../../../common/interval.ts';
 import type { Quantity } from '../../../common/quantity.ts';
 import { maskSecrets } from '../../../common/safety/mask-secrets.ts';
@@ -195,7 +196,7 @@ function shiftChange(
     ...placeIn(table, column, typical[0]),
     startMs: column.timeAt(from),
     endMs: column.timeAt(to - 1),
-    count: unusual.length,
+    count: sumBy(unusual, (i) => table.records.weightOf(column.rows[i] ?? 0)),
   };
 }
 
@@ -212,7 +213,7 @@ function growthChange(table: Table, { column, positions }: Growth): Candidate {
     ...placeIn(table, column, high),
     startMs: column.timeAt(low),
     endMs: column.timeAt(high),
-    count: high - low + 1,
+    count: sumBy(column.rows.slice(low, high + 1), (row) => table.records.weightOf(row)),
   };
 }
 

@@ -140,6 +140,12 @@ describe('past the limit of the table', () => {
     expect(await warningsAt(undefined)).not.toContain('exceeds the table');
   });
 
+  it('a changed value counts the records that its rows stand for', async () => {
+    const { analysis } = await analyze(store(SECONDS / 2), 20_000);
+    const { count } = analysis.changes.find(({ row }) => row.during === 'readonly').row;
+    expect(count / (SECONDS / 2)).toBeCloseTo(1, 1);
+  });
+
   it('ids whose later records have no row are not taken for unfinished', async () => {
     const { analysis } = await analyze(
       logs((s) => [
