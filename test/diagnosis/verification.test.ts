@@ -111,6 +111,29 @@ describe('an error in logs', () => {
   });
 });
 
+describe('a cause whose effects crowd at the end', () => {
+  const tickets = (claimsOf: (ticket: number) => number) => {
+    const agents = [0, 1, 2].map((agent) =>
+      Array.from({ length: 96 }, (_, i) =>
+        (agent + i) % 3 < claimsOf(i)
+          ? ['claimed ticket', 'sent reply', 'completed ticket'].map(
+              (step, n) => `${i + n * 0.3 + agent * 0.01} INFO ${step} ticket=T-${100 + i}`,
+            )
+          : [],
+      ).flat(),
+    );
+    return Object.fromEntries(agents.map((lines, i) => [`agent-${i + 1}.log`, log4j(...lines)]));
+  };
+
+  it('is measured by the cause', async () => {
+    const broken = tickets((i) => (i >= 88 ? 3 : 1 + Number(i % 8 === 0)));
+    const { episodes } = await analyzeLogs({ paths: [temporaryFolder(broken)] });
+    expect(episodes[0].summary).toMatch(/grew to 9 lines/);
+    const fixed = tickets(() => 1);
+    expect((await compare(broken, fixed)).verdict).toMatch(/^Gone: evidence of task-double-claim/);
+  });
+});
+
 describe('bad requests', () => {
   it('are counted for their operation', async () => {
     expect((await compare(requests({ status: 500 }), requests())).verdict).toMatch(

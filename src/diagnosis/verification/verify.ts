@@ -143,7 +143,9 @@ function signsOf(
     )
       .slice(0, MAX_LINES)
       .flatMap(ofChange);
-    return episode.harm === 'low' && faults.length === 0 ? [...cause, ...signs] : [...signs, ...cause];
+    // Ids that deviate are only those effects of the cause that happen to crowd, so the cause is the better measure.
+    const isWeak = episode.harm === 'low' || episode.changes.every(({ ids }) => ids);
+    return isWeak && faults.length === 0 ? [...cause, ...signs] : [...signs, ...cause];
   }
   if (cause.length > 0) return cause;
   const errors = steadyByImportance(
