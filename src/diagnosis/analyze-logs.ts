@@ -39,7 +39,6 @@ import { readSymptom, type Symptom } from './episodes/symptom.ts';
 import { lifecyclesOf } from './lifecycle/lifecycle.ts';
 import { otherFileWarnings } from './read/other-telemetry.ts';
 import { TimeBudget, withBudgetShare } from './read/time-budget.ts';
-import { findProjectLines } from './records/pass/project-lines.ts';
 import { type LogInput, readLogs, type ScannedLogs } from './records/read-logs.ts';
 import { readCrashErrors } from './records/table/crash-errors.ts';
 import type { ComparedRun } from './verification/sign.ts';
@@ -138,11 +137,10 @@ export async function rankLogs(
   normals: readonly KnownNormal[] = [],
 ): Promise<RankedLogs> {
   const reading = budget.contextOf('reading');
-  const input = await readLogs(given, reading, expectedPeers(normals));
-  const { request, pass, built } = input;
   const project = await loadProjectPatterns(reading);
-  input.warnings.unshift(...project.warnings);
-  const projectLines = await findProjectLines(project.patterns, input, budget.contextOf('rereading'));
+  const logs = await readLogs(given, reading, { peers: expectedPeers(normals), project: project.patterns });
+  const input = { ...logs, warnings: [...project.warnings, ...logs.warnings] };
+  const { request, pass, built } = input;
 
   const { cluster, map } = input.system;
   const readyMsOf = cluster && firstReadyTimes(cluster, map);
@@ -164,7 +162,7 @@ export async function rankLogs(
   const onsetMs = given.sinceMs ?? episodes[0]?.startMs;
   const timelines = buildTimelines(run, changeList, budget, onsetMs);
   const candidates = [
-    ...projectCandidates(projectLines, timelines, changeList),
+    ...projectCandidates(run, timelines, changeList),
     ...detectCandidates(timelines, budget),
   ];
   const ofLogs = rank(timelines, candidates, {

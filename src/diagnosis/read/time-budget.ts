@@ -2,7 +2,7 @@ import { sumBy } from '../../common/counting.ts';
 import type { RunContext } from '../../common/run-context.ts';
 
 /** The share of the budget after which each stage stops. The rest is for ranking and for building the answer. */
-const STAGE_ENDS = { reading: 0.75, rereading: 0.82, diagnosis: 0.93 };
+const STAGE_ENDS = { reading: 0.75, diagnosis: 0.93 };
 /** The diagnosis gets at least this long, however late it starts: logs that were read should yield findings. */
 const MIN_DIAGNOSIS_MS = 2_000;
 /** Reading gets at least this long, or all of a shorter budget, since the diagnosis has its own minimum. */

@@ -31,7 +31,7 @@ import {
 } from './nodes/clock-correction.ts';
 import type { LogScan } from './pass/log-scan.ts';
 import { type Pass, scanFiles } from './pass/scan-files.ts';
-import { standardVocabulary } from './pass/shape-catalog.ts';
+import { type ScanVocabulary, standardVocabulary } from './pass/shape-catalog.ts';
 
 /** The scan of some logs and the evidence built from it. */
 export interface ScannedLogs {
@@ -44,6 +44,8 @@ interface Reading {
   pass: Pass;
   built: BuiltEvidence;
 }
+
+type Sought = Pick<ScanVocabulary, 'peers' | 'project'>;
 
 /** Everything that was read for an analysis. */
 export interface LogInput extends Reading {
@@ -75,13 +77,13 @@ const CONTEXT_MS = 300_000;
 
 /**
  * Finds and scans the logs and the baseline of a request, and builds their evidence.
- * @param peers those that expected lines name
+ * @param sought what the scan looks for beside the catalog's phrases
  * @throws UserError if a path cannot be used, there are too many files, or no record was read.
  */
 export async function readLogs(
   given: AnalyzeRequest & RequestedRange,
   context: RunContext,
-  peers: readonly string[] = [],
+  sought: Sought = {},
 ): Promise<LogInput> {
   const parsed = new ParsedFiles();
   const found = await findTelemetry(given.paths, {
@@ -109,7 +111,7 @@ export async function readLogs(
       : []),
   ]);
   const request: AnalyzeRequest = { ...given, ...range };
-  const reading = await readOnOneClock(system, request, withTimeForNodes(context, files), peers, parsed);
+  const reading = await readOnOneClock(system, request, withTimeForNodes(context, files), sought, parsed);
   mapNodes(reading.built.input.nodes, map);
   const { pass } = reading;
   await signals.read(mixedLogs(pass), found.root, context);
@@ -171,7 +173,7 @@ async function readOnOneClock(
   { logs: files, map }: LoadedSystem,
   request: AnalyzeRequest,
   context: RunContext,
-  peers: readonly string[],
+  sought: Sought,
   parsed: ParsedFiles,
 ): Promise<Reading> {
   const read = async (logs: readonly LogFile[], run: RunContext, earlier?: Pass): Promise<Reading> => {
@@ -179,7 +181,7 @@ async function readOnOneClock(
       logs,
       { aroundMs: CONTEXT_MS, ...request },
       run,
-      { ...standardVocabulary(), peers },
+      { ...standardVocabulary(), ...sought },
       earlier ?? { parsed },
     );
     return { pass, built: buildEvidence(pass.scan, loadCatalog(), files, map) };

@@ -3,11 +3,13 @@ import type { ProjectPattern } from '../../../catalog/project/project-pattern.ts
 import { distinct, groupBy } from '../../../common/collections.ts';
 import { contains } from '../../../common/interval.ts';
 import { behaviorOf } from '../../../common/statistics/usual-rate.ts';
+import type { Node } from '../../../system/node.ts';
 import type { Change } from '../../changes/change.ts';
 import type { ChangeList } from '../../changes/find-changes.ts';
 import { countRecords, lastTimeOf, splitAtGaps } from '../../changes/logged-kinds.ts';
 import { compareExcerpts } from '../../read/excerpt.ts';
-import type { ProjectLines } from '../../records/pass/project-lines.ts';
+import type { ProjectLines } from '../../records/pass/project-search.ts';
+import type { ScannedLogs } from '../../records/read-logs.ts';
 import { listBuckets } from '../../summary/histogram.ts';
 import { type Candidate, WEIGHT } from '../detectors/detector.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -15,10 +17,14 @@ import type { Scored } from './score.ts';
 
 /** A candidate for each run of lines that match a pattern of the project. Steady lines are one chronic candidate. */
 export function projectCandidates(
-  found: readonly ProjectLines[],
+  { scan, built }: ScannedLogs,
   timelines: readonly ClusterTimeline[],
   changeList: ChangeList,
 ): Scored[] {
+  const found = scan.projectLines.flatMap((lines) => {
+    const node = built.directory.ofStream(lines.stream);
+    return node ? { ...lines, node } : [];
+  });
   return timelines.flatMap((timeline) => {
     const inSystem = found.filter(({ node }) => timeline.nodes.includes(node));
     return [...groupBy(inSystem, ({ pattern }) => pattern)].flatMap(([pattern, own]) =>
@@ -29,7 +35,7 @@ export function projectCandidates(
 
 function candidatesOf(
   project: ProjectPattern,
-  found: readonly ProjectLines[],
+  found: readonly (ProjectLines & { node: Node })[],
   timeline: ClusterTimeline,
   { changes, steady, kinds, baseline, span, gapMs }: ChangeList,
 ): Scored[] {

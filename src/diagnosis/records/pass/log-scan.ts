@@ -34,6 +34,7 @@ import type { RecordSample } from '../stores/record-sample.ts';
 import type { RecordTable, RowShape } from '../table/record-table.ts';
 import { endsProcess, matchExcerpt, structuralExcerpt } from './excerpts.ts';
 import type { ProgramRoles, RolesByStream } from './programs.ts';
+import { type ProjectLines, type ProjectSearch, projectSearch } from './project-search.ts';
 import type { ShapeInfo } from './record-template.ts';
 import { inferPreviousEnd, RestartTracker } from './restarts.ts';
 import type { ScanVocabulary, ShapeCatalog } from './shape-catalog.ts';
@@ -90,6 +91,7 @@ export class LogScan implements OmittedSink {
   readonly reversedFiles = new Set<string>();
   /** The lines and records of each file, regardless of the requested time range. */
   readonly lengths = new Map<string, Pick<FileReport, 'lines' | 'events' | 'endsMidLine'>>();
+  readonly projectLines: ProjectLines[] = [];
   readonly vocabulary: ScanVocabulary;
   /** Shared by all scans with the same shapes. */
   readonly table: RecordTable;
@@ -107,6 +109,7 @@ export class LogScan implements OmittedSink {
   readonly #restarts = new RestartTracker();
   readonly #roles: RolesByStream;
   readonly #bounds: Period;
+  readonly #searchProject: ProjectSearch | undefined;
 
   /**
    * @param stride see `stridesFor`
@@ -120,7 +123,8 @@ export class LogScan implements OmittedSink {
     this.vocabulary = catalog.vocabulary;
     this.miner = catalog.miner;
     this.table = catalog.table;
-
+    const { project = [] } = catalog.vocabulary;
+    this.#searchProject = project.length > 0 ? projectSearch(project, bounds, this.projectLines) : undefined;
     this.#stride = stride;
     this.#streams = new StreamTable(stride, catalog);
     this.streams = this.#streams.byKey;
@@ -170,6 +174,7 @@ export class LogScan implements OmittedSink {
     const roles = program === undefined ? undefined : this.#roles.get(writer.key);
     const stream = this.#streamOf(writer, roles, program);
     stream.records++;
+    this.#searchProject?.(file, stream.key, event);
     if (event.resource !== undefined) addResource(stream, event.resource);
     addRequested(stream.requested, this.#bounds, event, this.#clockMs);
     const info = this.#infoFor(stream, event);
@@ -217,6 +222,7 @@ export class LogScan implements OmittedSink {
     const { stream, series, stats } = routine;
     if (stream.file !== file || mayBeNewProcess(stream, event)) return false;
     const { template } = info.known;
+    this.#searchProject?.(file, stream.key, event);
     addRequested(stream.requested, this.#bounds, event, this.#clockMs);
     info.sampling.records++;
     this.miner.count(template);
@@ -343,6 +349,7 @@ export class LogScan implements OmittedSink {
   merge(other: LogScan, isCut = false): void {
     this.#streams.isFull ||= other.#streams.isFull;
     mergeSummaries(this.summary, other.summary);
+    for (const lines of other.projectLines) this.projectLines.push(lines);
     for (const theirs of other.streams.values()) {
       theirs.stats.activity.isCut = isCut;
       this.#streams.put(mergeStreamScans(this.streams.get(theirs.key), theirs));

@@ -1,4 +1,5 @@
 import { loadCatalog } from '../../../catalog/patterns/load-catalog.ts';
+import type { ProjectPattern } from '../../../catalog/project/project-pattern.ts';
 import type { Rule } from '../../../catalog/signals/phrase-index.ts';
 import { SignalMatcher } from '../../../catalog/signals/signal-matcher.ts';
 import { distinct } from '../../../common/collections.ts';
@@ -24,6 +25,8 @@ export interface ScanVocabulary {
   kept: KeptTokens;
   /** The peers that expected lines name. */
   peers?: readonly string[];
+  /** The project's own patterns. They do not change a shape, which the index caches for all projects. */
+  project?: readonly ProjectPattern[];
 }
 
 export function prepareVocabulary(matcher: SignalMatcher): ScanVocabulary {
