@@ -19,6 +19,7 @@ import { applyNormals, isSharpRise, type Remembered } from './baseline/remembere
 import { type Change, type ChangeInput, inTimeOrder, isComplaint, type NodeLog } from './change.ts';
 import { foldChanges } from './fold-changes.ts';
 import { idChanges } from './id-changes.ts';
+import { watchOf } from './line-behavior.ts';
 import { lineChanges } from './line-changes.ts';
 import { withLineSelectors } from './line-selectors.ts';
 import { type LoggedKind, loggedKinds, wholeKind } from './logged-kinds.ts';
@@ -311,10 +312,8 @@ function markStrays(changes: readonly Change[], { nodes, span }: ChangeInput): C
   const clusterOf = new Map(nodes.map(({ name, cluster }) => [name, cluster]));
   const byCluster = groupBy(arrivals, ({ one }) => clusterOf.get(one.nodes[0] ?? '') ?? one.service);
   // There are none during start-up.
-  const watch = {
-    startMs: Math.min(arrivals[0]?.startMs ?? Infinity, span.startMs + MIN_FACTOR * partMs),
-    endMs: span.endMs,
-  };
+  const readyMs = Math.max(watchOf(nodes).startMs, span.startMs + MIN_FACTOR * partMs);
+  const watch = { startMs: Math.min(arrivals[0]?.startMs ?? Infinity, readyMs), endMs: span.endMs };
   // They stand out where they crowd, in the whole system or in one service.
   const crowded = new Set(
     [arrivals, ...byCluster.values()].flatMap((own) => {

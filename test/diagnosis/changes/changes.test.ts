@@ -319,3 +319,18 @@ describe('shortening', () => {
     expect(shorten(`${filler}permission denied for uid 7 ${filler}`)).toContain('denied for uid 7');
   });
 });
+
+describe('rare errors that come all the time', () => {
+  it('are no episode beside a burst, also if they prolong the opening of the log', async () => {
+    const rare = every(
+      0.6,
+      0.3,
+      570,
+      (n) => `${n % 4 ? 'warn' : 'error'} "${word(n + 700)} ${word(n * 7 + 900)}"`,
+    );
+    const { episodes } = await answerFor({
+      'api.log': api(work(0, 570), rare, every(0.1, 397, 410, 'error "ledger rejects posting #"')),
+    });
+    expect(episodes).toEqual([expect.objectContaining({ start: iso(397), end: iso(409.9) })]);
+  });
+});
