@@ -120,7 +120,9 @@ findings:
       minor: -0.16
       wokeUp: -0.18
       reportsLoss: -0.22
-    title: <node> was down
+    title:
+      - <several?><node> were down
+      - <node> was down
     summary:
       - <refused?><during>, <node> refused connections from <observers>.
       - <!refused?>At <time>, <observers> lost their connections to <node>, as when a process exits.

@@ -35,6 +35,7 @@ export function missingLogWarnings(
     [node.name, ...givenNames([node])].map((name) => ({ name, node })),
   );
   const byName = groupBy(names, ({ name }) => name);
+  const missing = new Set<string>();
   const warnings = new Map<string, string>();
   for (const { role, culprits, nodes, start } of findings) {
     if (role !== 'root-cause') continue;
@@ -49,11 +50,7 @@ export function missingLogWarnings(
       // A truncated log has its own warning.
       if (tailedFromMs !== undefined) continue;
 
-      if (!hasOwnLog(node))
-        warnings.set(
-          node.name,
-          `${node.name}: it is blamed only on other nodes' reports; its own log is missing. Add it: ${WHY_OWN_LOG}`,
-        );
+      if (!hasOwnLog(node)) missing.add(node.name);
       else if (
         firstMs !== undefined &&
         start !== undefined &&
@@ -65,7 +62,9 @@ export function missingLogWarnings(
         );
     }
   }
-  return [...warnings.values()].slice(0, MAX_MISSING_LOGS);
+  const who = `${listAndCount([...missing], MAX_MISSING_LOGS)}: ${missing.size > 1 ? 'each' : 'it'}`;
+  const absent = `${who} is blamed only on other nodes' reports; its own log is missing. Add it: ${WHY_OWN_LOG}`;
+  return [...(missing.size > 0 ? [absent] : []), ...warnings.values()].slice(0, MAX_MISSING_LOGS);
 }
 
 /** Warns of logs that seem truncated to their last lines, and says from when all logs are complete. */

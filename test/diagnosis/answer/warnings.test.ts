@@ -26,6 +26,16 @@ describe('missing logs', () => {
     const findings = ['F1', 'F2'].map((id) => sampleFinding(id, 1, { culprits: ['10.0.0.3'] }));
     expect(missingLogWarnings(findings, known)).toHaveLength(1);
   });
+  it('share one warning', () => {
+    const culprits = ['10.0.0.3', '10.0.0.4'];
+    const refused = culprits.map((host) =>
+      every(2, 30, 50, `ERROR dial tcp ${host}:2380: connect: connection refused`),
+    );
+    const logs = buildLogs({ 'node-1.log': log4j(every(1, 0, 60, 'INFO stored block #'), ...refused) });
+    expect(missingLogWarnings([sampleFinding('F1', 1, { culprits })], logs)).toEqual([
+      expect.stringMatching(/^10\.0\.0\.3, 10\.0\.0\.4: each is blamed/),
+    ]);
+  });
   it('are not reported for a culprit with its own log', () => {
     expect(
       missingLogWarnings(
