@@ -6,10 +6,17 @@ import { ALL_TIME, overlap, type Period, unionOf } from '../../common/interval.t
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { measuresHarm } from '../../metrics/metric-names.ts';
 import { ALARMING, rankSuspects } from '../../requests/suspects.ts';
-import { type Change, inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
+import {
+  type Change,
+  inTimeOrder,
+  isComplaint,
+  isError,
+  isErrorBurst,
+  OUTAGE_ERRORS,
+} from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { isBrokenWork } from '../changes/id-changes.ts';
-import { MAX_BACKOFF_MS, REACTION_MS } from '../read/time-scales.ts';
+import { AFTERMATH_MS, MAX_BACKOFF_MS, REACTION_MS } from '../read/time-scales.ts';
 import { circumstancesOf, NO_CIRCUMSTANCES } from './circumstances.ts';
 import { type Episode, episodeOf, MIN_FIT, NOTICED_MS, weightOf } from './episode.ts';
 import { hitsMostWork } from './harm.ts';
@@ -287,15 +294,22 @@ function withoutTrail(group: Group, gapMs: number): Group[] {
   );
 }
 
+/** Whether a line is logged less than once a minute, and too seldom for an outage. */
+function isTrickle({ family, change, severity, count, startMs = 0, endMs = startMs }: Change): boolean {
+  const isLine = family !== undefined && change === 'new' && severity !== 'fatal';
+  return isLine && count < OUTAGE_ERRORS && count * AFTERMATH_MS < endMs - startMs;
+}
+
 function relevanceOf(episode: Episode, span: Period, symptom: Symptom): number {
   const { changes, main, first, harm, background, isOngoing, startMs, endMs = span.endMs } = episode;
   const complaints = changes.filter(isComplaint);
   const isNamed =
     background === undefined &&
     [startMs, first.startMs].some((ms) => ms !== undefined && symptom.mentions(ms));
-  // A line or two at the very end, or without a time, does not show that anything goes on.
+  // A line or two at the very end, or without a time, does not show that anything goes on. Nor does a trickle.
   const isBlip =
     startMs === undefined ||
+    changes.every(isTrickle) ||
     (harm === 'low' && !first.traffic && !first.ids && complaints.every(({ count }) => count <= 2));
   // A line that merely coincides with a fault of requests does not make it the one that was reported.
   const telling = first.requests && !background ? changes.filter(({ requests }) => requests) : changes;

@@ -113,6 +113,14 @@ describe('episodes', () => {
     expect(verdict).toContain('Still going on');
   });
 
+  it('begin with a recent outage, not with a trickle that goes on', async () => {
+    const { episodes } = await alone([
+      every(0.2, 1_300.5, 1_340, 'ERROR invoice has no currency'),
+      every(95, 1_030.5, 1_801, 'ERROR avatar is drawn upside down'),
+    ]);
+    expect(episodes.map(({ summary }) => /invoice|avatar/.exec(summary)?.[0])).toEqual(['invoice', 'avatar']);
+  });
+
   it('show the first-time line before the first error, but not an old one', async () => {
     const { verdict, changes } = await alone([
       AVATARS,
