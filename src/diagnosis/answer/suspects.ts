@@ -1,7 +1,7 @@
 /** Puts broken objects, silent nodes and the culprits of findings beside the table, and ranks them all. */
 
 import type { RowOf } from '../../common/answer-fields.ts';
-import { distinct, firstOfEach, soleItem } from '../../common/collections.ts';
+import { distinct, soleItem } from '../../common/collections.ts';
 import { clock } from '../../common/format-numbers.ts';
 import { overlap } from '../../common/interval.ts';
 import { listAndCount, truncateText } from '../../common/shorten.ts';
@@ -136,7 +136,9 @@ export function findSuspects(
   const { score: best = 0 } = suspects[0] ?? {};
   const isOfEpisode = suspects[0]?.reasons.some((row) => listed.has(row)) && first?.fitsSymptom;
   const likely = best >= ALARMING || isOfEpisode ? suspects.filter(({ score }) => 4 * score >= best) : [];
-  return firstOfEach(likely, ({ component }) => component).slice(0, MAX_SUSPECTS);
+  const isNew = ({ component }: Suspect, i: number): boolean =>
+    !likely.slice(0, i).some((one) => [one.component, ...one.component.split(', ')].includes(component));
+  return likely.filter(isNew).slice(0, MAX_SUSPECTS);
 }
 
 /** Where a fault is, in names that outlast a pod. */
