@@ -1,10 +1,48 @@
 import { describe, expect, it } from 'vitest';
+import { lineCount } from '../../src/diagnosis/records/observations/spells.ts';
+import { describeSighting } from '../../src/diagnosis/records/requests/sighting.ts';
+import { buildLogs } from '../synthetic/diagnose-logs.ts';
 import { every, log4j } from '../synthetic/write-log.ts';
 import { answerFor } from './changes/answer-for.ts';
 
 const work = every(1, 0, 1_200, 'INFO order # stored');
 const rootCauses = ({ findings }) =>
   findings.filter(({ role }) => role === 'root-cause').map(({ pattern }) => pattern);
+
+describe('two peers that refuse a node in turn, 300 times each', () => {
+  const logs = {
+    'api.log': log4j(
+      work,
+      ...[1, 2].map((n) =>
+        every(0.2, 1_100.1, 1_160, `ERROR leader lost: connection refused to 10.0.0.${n}:2380`),
+      ),
+    ),
+  };
+
+  it('each get their own count, as an estimate', () => {
+    const { observations } = buildLogs(logs).input;
+    for (const host of ['10.0.0.1', '10.0.0.2']) {
+      const own = observations.filter(
+        ({ signal, text }) => signal === 'connection-refused' && text.includes(host),
+      );
+      expect(Math.abs(lineCount(own) - 300)).toBeLessThan(30);
+      const [{ observer, subjects }] = own;
+      const sighting = {
+        kind: 'unreached',
+        nodes: subjects,
+        writers: [observer],
+        count: 300,
+        observations: own,
+      };
+      expect(describeSighting(sighting)).toContain('logged about 300 failed connections');
+    }
+  });
+
+  it('are each a suspect once', async () => {
+    const names = (await answerFor(logs)).suspects.flatMap(({ component }) => component.split(', '));
+    expect(names.sort()).toEqual(['10.0.0.1:2380', '10.0.0.2:2380']);
+  });
+});
 
 describe('a wrong cause', () => {
   it('is not read into a corrupt TLS record', async () => {

@@ -12,7 +12,7 @@ import type { Scored } from '../../causes/ranking/score.ts';
 import { parseSample, quoteRecord } from '../../changes/record-text.ts';
 import { placesOf } from '../../records/nodes/evidence.ts';
 import { recordOf } from '../../records/observations/observation.ts';
-import { lineCount } from '../../records/observations/spells.ts';
+import { isEstimated, lineCount } from '../../records/observations/spells.ts';
 import { render, renderAll } from './messages.ts';
 import { chooseQuotes, type Quote } from './quotes.ts';
 
@@ -126,16 +126,17 @@ function summaryOf(ranked: Ranked, support: number): string[] {
   const { lead, background, cause, impact } = ranked;
   const { candidate } = lead;
   const example = render(' such as <quote>', candidate) ?? '';
+  const isSample = isEstimated(candidate.evidence.flatMap(({ observation }) => observation ?? []));
   const lines = counted(support, 'line');
   if (background === 'chronic')
     return [
-      `${lines}${example} ${plural(support, 'occurs', 'occur')} at a steady rate throughout the logs, so this is not what changed.`,
+      `${isSample ? 'About ' : ''}${lines}${example} ${plural(support, 'occurs', 'occur')} at a steady rate throughout the logs, so this is not what changed.`,
     ];
   const sentences =
     lead.isTimed || lead.fault
       ? renderAll(lead.spec.summary, candidate)
       : [
-          `The evidence is ${lines} about ${listNames(lead.nodes)}${example && `,${example}`}.`,
+          `The evidence is ${isSample ? 'some ' : ''}${lines} about ${listNames(lead.nodes)}${example && `,${example}`}.`,
           'Without timestamps, the start time and the order of events are unknown.',
         ];
   sentences.push(...(cause || lead.fault ? [] : describeFailover(lead)), ...describeGroup(ranked));

@@ -4,7 +4,7 @@ import { counted } from '../../../common/plural.ts';
 import { listNames } from '../../../system/node.ts';
 import type { Candidate, EvidenceLine, MessageData, Phrase } from '../../causes/detectors/detector.ts';
 import { placesOf } from '../../records/nodes/evidence.ts';
-import { lineCount } from '../../records/observations/spells.ts';
+import { isEstimated, lineCount } from '../../records/observations/spells.ts';
 import { amount, during, quoteMessage, size, when } from './format.ts';
 import { describePhrase } from './phrases.ts';
 import { matchedWords } from './quotes.ts';
@@ -91,11 +91,10 @@ function describeLines(evidence: readonly EvidenceLine[]): string | undefined {
   if (key === undefined) return undefined;
   const lines = evidence.filter(({ observation }) => observation?.signal === key.observation?.signal);
   const times = lines.flatMap(({ timeMs }) => timeMs ?? []).sort((a, b) => a - b);
-  const count = Math.max(
-    placesOf(lines).size,
-    lineCount(lines.flatMap(({ observation }) => observation ?? [])),
-  );
+  const observed = lines.flatMap(({ observation }) => observation ?? []);
+  const count = Math.max(placesOf(lines).size, lineCount(observed));
+  const about = isEstimated(observed) ? 'about ' : '';
   const period = times[0] === undefined ? '' : `${during(times[0], times.at(-1))}, `;
-  const example = count === 1 ? '' : `${counted(count, 'line')} such as `;
+  const example = count === 1 ? '' : `${about}${counted(count, 'line')} such as `;
   return `${period}${listNames(lines.map(({ node }) => node))} logged ${example}${show(key, '')}`;
 }

@@ -90,6 +90,11 @@ export function lineCount(observations: readonly Observation[]): number {
   return Math.round(sum([...weights.values()]));
 }
 
+/** Whether `lineCount` is an estimate, because some observations stand for several lines. */
+export function isEstimated(observations: readonly Observation[]): boolean {
+  return observations.some(({ weight }) => weight !== 1);
+}
+
 /** The time of the last of some records. Undefined if the logs end too soon after it to know that it was the last. */
 export function endOf(
   { endMs }: Pick<ClusterEvidence, 'endMs'>,

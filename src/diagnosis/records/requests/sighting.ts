@@ -8,6 +8,7 @@ import { quote } from '../../../requests/table/excess.ts';
 import { listNames, type Node } from '../../../system/node.ts';
 import type { Contrast, Excerpt } from '../../read/excerpt.ts';
 import type { Observation } from '../observations/observation.ts';
+import { isEstimated } from '../observations/spells.ts';
 import type { WrittenFault } from './written-faults.ts';
 
 /** What the lines of each kind of spell report. */
@@ -44,12 +45,14 @@ export interface Sighting extends Period, Pick<Difference, 'harm' | 'times' | 'f
 }
 
 /** `60 of 60 requests from www to shop2 failed (connection refused), unlike those to shop1`, masked. */
-export function describeSighting({ kind, nodes, writers, count, times, requests }: Sighting): string {
+export function describeSighting(sighting: Sighting): string {
+  const { kind, nodes, writers, count, times, requests, observations = [] } = sighting;
   const [from, to] = [writers, nodes].map((some) => quote(listNames(some)));
   const took = times && `took ${duration(times.during)} (usually ${duration(times.before)})`;
   if (requests === undefined) {
     const what = kind in SPELLS ? SPELLS[kind as SpellKind] : `operations that ${took}`;
-    return `${from} logged ${count} ${what}${writers.some((one) => nodes.includes(one)) ? '' : ` for ${to}`}`;
+    const about = isEstimated(observations) ? 'about ' : '';
+    return `${from} logged ${about}${count} ${what}${writers.some((one) => nodes.includes(one)) ? '' : ` for ${to}`}`;
   }
   const { among, isForwarded, isOfRoute, route, error, healthyServers } = requests;
   return [

@@ -4,6 +4,7 @@ import { type Level, type LogEvent, lineNumberAt } from '../../../logs/event.ts'
 import { ownText } from '../../../logs/own-text.ts';
 import { type Excerpt, excerptStart } from '../../read/excerpt.ts';
 import { LIMITS } from '../../read/limits.ts';
+import { isPicked } from '../table/choose-rows.ts';
 import { thinFairly } from './thinning.ts';
 
 /** The maximum number of characters kept of a line. */
@@ -237,5 +238,5 @@ export function samplingStride({ matched, fullRate }: Sampling): number {
 
 /** Whether the template's next record is kept. */
 export function shouldSample(sampling: Sampling): boolean {
-  return sampling.matched % samplingStride(sampling) === 0;
+  return isPicked(sampling.matched, samplingStride(sampling));
 }
