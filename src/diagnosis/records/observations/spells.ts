@@ -1,5 +1,6 @@
 import { sum } from '../../../common/counting.ts';
 import type { Period } from '../../../common/interval.ts';
+import { median } from '../../../common/statistics/quantile.ts';
 import { MAX_BACKOFF_MS, MIN_OUTAGE_MS, QUIET_GAP_MS, SETTLE_MS } from '../../read/time-scales.ts';
 import { type ClusterEvidence, placeOf } from '../nodes/evidence.ts';
 import type { Observation } from './observation.ts';
@@ -25,14 +26,34 @@ export function spellsOf(observations: readonly Observation[], gapMs = QUIET_GAP
   return noise === undefined ? spells : [...spells, [noise, ...moreNoise]];
 }
 
+/** Lines come at random, and not as separate events, if they are this many. A longer gap has about this chance. */
+const RANDOM = { lines: 20, chance: 0.05 };
+
+/**
+ * Returns the longest gap that chance leaves before an observation of some weight. It is 0 unless the lines are many, and
+ * most come well within `gapMs` of each other.
+ */
+function chanceGap(observations: readonly Observation[], gapMs: number): (weight: number) => number {
+  const count = observations.length < MIN_RECORDS_FOR_RATE ? 0 : lineCount(observations);
+  if (count < RANDOM.lines) return () => 0;
+  const stepMs = median(
+    observations.slice(1).map(({ timeMs, weight }, i) => (timeMs - (observations[i]?.timeMs ?? 0)) / weight),
+  );
+  // Random pauses are exponential, so their mean is their median over ln 2.
+  const meanMs = 2 * stepMs <= gapMs ? stepMs / Math.LN2 : 0;
+  const pauses = Math.log(count / RANDOM.chance);
+  return (weight) => meanMs * (pauses + SAMPLED_GAP_FACTOR * (weight - 1));
+}
+
 function splitAtGaps(observations: readonly Observation[], gapMs: number): Spell[] {
   const spells: [Observation, ...Observation[]][] = [];
   let previousMs = -Infinity;
   let longestMs = 0;
+  const chanceGapMs = chanceGap(observations, gapMs);
   for (const observation of observations) {
     const sinceMs = observation.timeMs - previousMs;
     const sampledGapMs = Math.min(gapMs * observation.weight, longestMs * SAMPLED_GAP_FACTOR);
-    const continues = sinceMs <= Math.max(gapMs, sampledGapMs);
+    const continues = sinceMs <= Math.max(gapMs, sampledGapMs, chanceGapMs(observation.weight));
     if (continues) spells.at(-1)?.push(observation);
     else spells.push([observation]);
     longestMs = continues ? Math.max(longestMs, sinceMs) : 0;

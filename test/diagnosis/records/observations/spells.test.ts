@@ -34,6 +34,17 @@ describe('spellsOf', () => {
   it('keeps errors at irregular times apart', () =>
     expect(sizesOf(errorsAt(0, 30, 200, 240))).toEqual([1, 1, 1, 1]));
 
+  it('keeps many errors at random times together, unless a gap is too long for chance', () => {
+    // The pauses are the quantiles of an exponential distribution with a mean of 10 s, in mixed order.
+    const pauses = Array.from({ length: 60 }, (_, i) => -10 * Math.log(1 - (((i * 23) % 60) + 0.5) / 60));
+    let second = 0;
+    const seconds = pauses.map((pause) => (second += pause));
+    const [error] = errorsAt(0);
+    const at = (...times: number[]) => times.map((time) => ({ ...error, timeMs: atSecond(time) }));
+    expect(sizesOf(at(...seconds))).toEqual([60]);
+    expect(sizesOf(at(...seconds, second + 200, second + 201))).toEqual([60, 2]);
+  });
+
   it('allows longer gaps between sampled lines', () => {
     const errors = errorsAt(0, 20, 60);
     expect(sizesOf(errors)).toEqual([2, 1]);
