@@ -396,6 +396,7 @@
       - 'no peer certificate'
       - 'peer did not return a certificate'
       - 'TLS handshake {failed|error|failure|timeout}'
+      - '{TLS|SSL} handshake with <peer> failed'
       - 'SSL handshake failed'
       - 'SSL handshake error'
       - 'SSL handshake failure'

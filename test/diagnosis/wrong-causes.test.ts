@@ -56,6 +56,36 @@ describe('a wrong cause', () => {
     );
   });
 
+  it('is not a failed handshake between nodes that never name each other', async () => {
+    const failing = (stepS: number, peer: string) =>
+      every(stepS, 600.1, 700, `ERROR TLS handshake with ${peer} failed: x509: certificate has expired`);
+    const { findings } = await answerFor({
+      'api.log': log4j(work, failing(2, 'auth-1')),
+      'auth-1.log': log4j(every(2, 0, 1_200, 'INFO issued token #')),
+      'mail.log': log4j(every(3, 0, 1_200, 'INFO sent letter #'), failing(20, 'smtp-9')),
+    });
+    expect(findings[0].title).toContain('between auth-1 and api are rejected');
+  });
+
+  it('is not a running server that refuses connections, if its log is silent', async () => {
+    const titlesWith = async (log: string) =>
+      (
+        await answerFor(
+          {
+            'db-1.log': log4j(log),
+            'api.log': log4j(work, every(1, 600.5, 700, 'ERROR connection refused to db-1:5432')),
+          },
+          { detail: 'full' },
+        )
+      ).findings.map(({ title }) => title);
+    const page = 'INFO wrote page #';
+    const running = expect.stringContaining('was running but refused');
+    expect(await titlesWith(every(1, 0, 1_200, page))).toContainEqual(running);
+    expect(await titlesWith(`${every(1, 0, 605, page)}\n${every(1, 700, 1_200, page)}`)).not.toContainEqual(
+      running,
+    );
+  });
+
   it('is not a server that cuts off one client and keeps running', async () => {
     const { suspects, findings } = await answerFor({
       'nats.log': log4j(

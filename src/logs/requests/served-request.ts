@@ -8,7 +8,7 @@ export type Failure = 'refused' | 'unreachable' | 'timeout' | 'none-healthy' | '
 
 /** These share no word, so that the tests for changes take them for different errors. */
 export const FAILURE_TEXTS: Readonly<Record<Failure, string>> = {
-  refused: 'connection refused',
+  refused: 'connection refused or closed',
   unreachable: 'unreachable',
   timeout: 'timed out',
   'none-healthy': 'no healthy server',

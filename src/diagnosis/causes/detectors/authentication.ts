@@ -40,7 +40,9 @@ const REJECTED: StatedFault = {
   }),
   data: ({ spell, culprit }) => ({
     what: term(spell.every(({ signal }) => signal === 'tls-failure') ? 'tls-handshakes' : 'logins'),
-    others: distinct(spell.flatMap(endsOf)).filter((node) => node !== culprit && hasOwnLog(node)),
+    others: distinct(
+      spell.map(endsOf).flatMap((ends) => (culprit && ends.includes(culprit) ? ends : [])),
+    ).filter((node) => node !== culprit && hasOwnLog(node)),
   }),
 };
 

@@ -184,6 +184,7 @@ function activitySigns(timeline: ClusterTimeline, suspect: Suspect, { lost, only
       records > 1 &&
       toMs - fromMs >= SUSTAINED_MS &&
       shareDuring('exit') === 0 &&
+      shareDuring('silence') < 0.5 &&
       share(losses, ({ kind, subject }) => kind === 'refused' && subject === node) > 0.5,
   };
 }
