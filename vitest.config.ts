@@ -16,6 +16,8 @@ const execArgv = process.versions.v8.startsWith('11.')
       '--max-semi-space-size=64',
     ]
   : [];
+// A project does not take this option from the command line by itself.
+if (process.argv.includes('--execArgv=--no-addons')) execArgv.push('--no-addons');
 
 const SRC = resolve(import.meta.dirname, 'src');
 const DIST = resolve(import.meta.dirname, 'dist');
