@@ -1,5 +1,6 @@
 /** Changes, episodes and steady errors as sanitized rows, before the size limit is applied. */
 
+import { groupBy } from '../../common/collections.ts';
 import { clock } from '../../common/format-numbers.ts';
 import type { Period } from '../../common/interval.ts';
 import { contains, lengthOf } from '../../common/interval.ts';
@@ -11,7 +12,7 @@ import type { Conclusion } from '../causes/ranking/conclusions.ts';
 import { type Change, inTimeOrder, isComplaint, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { isBrokenWork } from '../changes/id-changes.ts';
-import { wholeKind } from '../changes/logged-kinds.ts';
+import { countRecords, wholeKind } from '../changes/logged-kinds.ts';
 import { maskedValue, quoteRecord, quoteWithLogger } from '../changes/record-text.ts';
 import { literalWord } from '../changes/recount.ts';
 import { shorten, shortenFrame } from '../changes/shorten-text.ts';
@@ -23,8 +24,14 @@ import { placeOf } from '../records/nodes/evidence.ts';
 import type { ChangeRow } from './answer-schema.ts';
 import { tellStory } from './explain/ids.ts';
 import { describeChangeNote, memoryName } from './explain/notes.ts';
-import { describeWhole, summarizeEpisode, timeOf } from './explain/observed.ts';
-import { describeOrder, describeReach, describeSelectors, describeUnchanged } from './explain/requests.ts';
+import { describeOtherPeers, describeWhole, summarizeEpisode, timeOf } from './explain/observed.ts';
+import {
+  describeOrder,
+  describeReach,
+  describeSelectors,
+  describeUnchanged,
+  whereOf,
+} from './explain/requests.ts';
 import type { ChangeEntry, EpisodeEntry } from './types.ts';
 
 /** The most change rows that an answer or a report shows. */
@@ -83,6 +90,7 @@ export function changeEntries(
       episode && isOrdered ? describeOrder(change, episode) : describeChangeNote(change),
       ...describePrecursor(precursors[precursor], end),
       (change.spellings ?? 1) > 1 && isProblem(change.sample.level) && `${change.spellings} variants`,
+      describeOtherPeers(change),
       describeWhole(counted, end).slice(', '.length),
     ]
       .filter(Boolean)
@@ -230,6 +238,19 @@ function changeRow(change: Change): ChangeRow {
   };
 }
 
+/** The steady lines, less those that have most of their records in surges. The row of a surge gives the total. */
+export function mostlySteady({ steady, changes }: ChangeList): Change[] {
+  const surges = groupBy(
+    changes.filter(({ change }) => change === 'surge'),
+    ({ family }) => family,
+  );
+  return steady.filter(({ family, nodes, count, whole }) => {
+    const own = family === undefined ? [] : (surges.get(family) ?? []);
+    const shared = own.filter((one) => one.nodes.some((name) => nodes.includes(name)));
+    return 2 * countRecords(shared) <= (whole?.count ?? count);
+  });
+}
+
 /** A steady line begins late after this share of the input and this many of its mean pauses. */
 const [LATE_SHARE, MAX_PAUSES] = [0.1, 4];
 
@@ -251,7 +272,7 @@ export function steadyRow(change: Change, span: Period): string {
     listAndCount(nodes, 1),
     `(${sample.file}:${sample.line}${reason ? `, ${reason}` : ''})`,
   ];
-  return `${head.filter(Boolean).join(' ')}: ${quoteRecord(sample, LINE_CHARS)}${where ? ` [only ${where}]` : ''}`;
+  return `${head.filter(Boolean).join(' ')}: ${quoteRecord(sample, LINE_CHARS)}${where ? ` [${whereOf(where)}]` : ''}`;
 }
 
 /** One line of every kind that is neither a change nor a steady error. Undefined if there are too many. */

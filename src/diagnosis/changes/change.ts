@@ -116,6 +116,8 @@ export interface Change {
   family?: string;
   /** How many of those kinds it counts. */
   spellings?: number;
+  /** Some peers that its other records name, where `sample` names another. */
+  otherPeers?: readonly string[];
   severity: RecordSeverity;
   /** Final id of its template; undefined for requests and whole nodes, which span templates. */
   templateId: number | undefined;

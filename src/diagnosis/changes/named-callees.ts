@@ -4,6 +4,7 @@ import { counted } from '../../common/plural.ts';
 import { MAX_QUOTE_CHARS } from '../../common/safety/quote-line.ts';
 import type { Difference } from '../../requests/difference.ts';
 import type { SystemMap } from '../../system/map.ts';
+import { peersIn } from '../summary/expected-peers.ts';
 import type { Change } from './change.ts';
 import { isErrorBurst } from './change.ts';
 import { quoteBriefly } from './record-text.ts';
@@ -41,6 +42,13 @@ export function namedCalleeRows(changes: readonly Change[], map: SystemMap): Dif
     const writer = map.serviceOf(node);
     // Trouble between peers is a loss of contact, and a server names the clients that call it.
     if (!name || map.serviceOf(name) === writer || map.callersOf(writer).includes(map.serviceOf(name)))
+      return [];
+    // Its count is that of several callees.
+    if (
+      unreached &&
+      change.otherPeers?.some((peer) => map.serviceOf(map.nameOf(peer)) !== map.serviceOf(name)) &&
+      peersIn(text).includes(unreached)
+    )
       return [];
     return {
       measure: 'errors',

@@ -4,9 +4,11 @@ import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { perMinute } from '../../common/format-numbers.ts';
 import type { Period } from '../../common/interval.ts';
-import { lengthOf, overlap, spanOf } from '../../common/interval.ts';
+import { contains, lengthOf, overlap, spanOf } from '../../common/interval.ts';
 import { SAME_MOMENT_MS } from '../read/time-scales.ts';
-import type { Change, ChangeInput } from './change.ts';
+import { evenly } from '../records/table/choose-rows.ts';
+import { peersIn } from '../summary/expected-peers.ts';
+import { type Change, type ChangeInput, isComplaint } from './change.ts';
 import type { LoggedKind, NodeBucket } from './logged-kinds.ts';
 import { countRecords, lastTimeOf, nodeBuckets } from './logged-kinds.ts';
 
@@ -53,6 +55,7 @@ export function recounter(
       endMs: lastTimeOf(split.inside),
       count,
       spellings: distinct(split.inside.map(({ series }) => series.kind)).length,
+      ...otherPeersOf(change, split.inside, scan),
       ...(total > count && {
         whole: { startMs: (buckets[0] ?? first).startMs, endMs: lastTimeOf(buckets), count: total },
       }),
@@ -63,6 +66,26 @@ export function recounter(
     const mayGo = isOld && !isTold && (change.severity === 'plain' || steady.has(family));
     return mayGo && goesOnAsBefore(split, change.severity === 'plain') ? undefined : counted;
   };
+}
+
+/** The records of a change that are read for the peers that they name. */
+const PEER_SAMPLES = 24;
+
+/** Complaints about several peers are one line, whose count must not pass for that of the quoted peer. */
+function otherPeersOf(
+  change: Change,
+  buckets: readonly NodeBucket[],
+  scan: ChangeInput['scan'],
+): Pick<Change, 'otherPeers'> {
+  const quoted = isComplaint(change) && !change.untested ? peersIn(change.sample.message) : [];
+  if (quoted.length === 0) return {};
+  const period = spanOf(buckets);
+  const records = distinct(buckets.map(({ series }) => series)).flatMap(({ samples, last }) =>
+    [...samples.records, last].filter(({ atMs }) => contains(period, atMs)),
+  );
+  const named = evenly(records, PEER_SAMPLES).flatMap((record) => peersIn(scan.recordOf(record).message));
+  const otherPeers = distinct(named).filter((peer) => !quoted.includes(peer));
+  return otherPeers.length > 0 ? { otherPeers } : {};
 }
 
 /** Splits buckets at a period, which is widened to whole buckets so that its count is exact. */

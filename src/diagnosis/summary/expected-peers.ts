@@ -3,7 +3,7 @@
 const ADDRESS = /(?<![\w.-])(\d{1,3}(?:\.\d{1,3}){3}|[a-z][\w.-]{0,100}(?=:\d{2,5}\b))(?::(\d{2,5}))?/gi;
 /** A numbered name after a word that introduces a peer. */
 const NAMED =
-  /\b(?:to|from|reach|peer|host|node|server|broker|replica|upstream)[ =:"']{1,4}([a-z][a-z_.-]{0,60}\d{1,3})(?![\w:])/gi;
+  /\b(?:to|from|reach|peer|host|node|server|broker|replica|upstream)[ =:"']{1,4}([a-z][a-z_.-]{0,60}\d{1,3})(?!\w|:\d)/gi;
 const URL_HOST = /:\/\/([a-z][\w.-]{0,100})(?![\w.:-])/gi;
 const SOURCE_FILE = /\.(?:go|java|py|js|ts|rs|rb|cc?|cpp|kt|scala|cs|erl|ex)$/;
 /** From here on a port is chosen anew for each connection. */

@@ -9,7 +9,7 @@ import { maskedValue, quoteBriefly } from '../../changes/record-text.ts';
 import { shorten } from '../../changes/shorten-text.ts';
 import type { Episode } from '../../episodes/episode.ts';
 import { describeIdChange } from './ids.ts';
-import { describeSelectors, describeShare } from './requests.ts';
+import { describeSelectors, describeShare, whereOf } from './requests.ts';
 
 const NAME_CHARS = 50;
 const EVENTS: Readonly<Record<NodeEvent, string>> = {
@@ -40,7 +40,7 @@ export function describeObserved(change: Change, chars: number, end: string | un
 function describeAction(one: Change, chars: number, end: string | undefined): string {
   // A selector on the entry point alone is left out, because the reach of the fault already names it.
   const where = one.selectors?.some(({ name }) => name !== 'entry') && describeSelectors(one).at(-1);
-  return describeEvent(one, chars, end) + (where ? `, only ${where}` : '');
+  return describeEvent(one, chars, end) + (where ? `, ${whereOf(where)}` : '');
 }
 
 function describeEvent(one: Change, chars: number, end: string | undefined): string {
@@ -73,8 +73,16 @@ function describeCount(change: Change, end: string | undefined): string {
   const { count, spellings = 1, sample } = change;
   const whole = describeWhole(change, end);
   const variants = spellings > 1 && isProblem(sample.level) ? ` in ${spellings} variants` : '';
-  const own = count > 1 ? `${count} times${variants}` : 'once';
+  const peers = describeOtherPeers(change);
+  const own = count > 1 ? `${count} times${variants}${peers && `, ${peers}`}` : 'once';
   return count > 1 || whole ? ` (${own}${whole ? `; ${change.whole?.count} in all${whole}` : ''})` : '';
+}
+
+/** `also for db-3 and others`. The peers come from a sample, so they are not counted. */
+export function describeOtherPeers({ otherPeers: [first, ...more] = [] }: Change): string {
+  return first === undefined
+    ? ''
+    : `also for ${truncateText(first, NAME_CHARS)}${more.length > 0 ? ' and others' : ''}`;
 }
 
 /** `, first at 10:30:00, last at 10:56:24`, as far as such lines stand outside a change. */

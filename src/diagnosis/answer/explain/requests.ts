@@ -49,6 +49,11 @@ export function describeSelectors({
   );
 }
 
+/** One of `describeSelectors` with its adverb: `only`, if nothing else has the fault. */
+export function whereOf(selected: string): string {
+  return `${selected.endsWith(' against 0%') ? 'only' : 'mainly'} ${selected}`;
+}
+
 /** `8 of 48, 0% otherwise`, and the other operations that it covers. */
 export function describeShare({ count, requests, share, untested, selectors = [] }: Change): string {
   const { fault, operations = [] } = requests ?? {};

@@ -136,9 +136,12 @@ function describeSuspect(
   return `First suspect: ${reason.startsWith(`${name} `) ? '' : `${name}: `}${reason}.`;
 }
 
+/** An address is a name, although it has numbers. */
+const IPV4 = /\b\d{1,3}(?:\.\d{1,3}){3}(?::\d{1,5})?/g;
+
 /** Whether a text has most words of a reason, or all but one of its figures if it has a time and counts. */
 export function isTold(reason: string, text: string): boolean {
-  const [known, figures] = [new Set(text.match(NUMBER)), reason.match(NUMBER) ?? []];
+  const [known, figures] = [new Set(text.match(NUMBER)), reason.replace(IPV4, '').match(NUMBER) ?? []];
   const hasFigures = figures.length >= MIN_FIGURES && figures.filter((one) => !known.has(one)).length <= 1;
   return hasFigures || toldShare(reason, `${text} new`) >= TOLD_SHARE;
 }

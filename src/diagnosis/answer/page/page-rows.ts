@@ -15,6 +15,7 @@ import { placeOf } from '../../records/nodes/evidence.ts';
 import type { ChangeRow, NodeSummary } from '../answer-schema.ts';
 import { commonDay, describeInput, describeNodes } from '../explain/fragments.ts';
 import { fieldName, timeOf } from '../explain/observed.ts';
+import { whereOf } from '../explain/requests.ts';
 import { isTold, toldShare } from '../explain/verdict.ts';
 import { describeComparison } from '../explain/verification.ts';
 import type { Analysis, ChangeEntry, Evidence, Finding } from '../types.ts';
@@ -101,7 +102,7 @@ export function sectionTitles(analysis: Analysis): Record<Section, string> {
     agents: 'Agents',
     before: `Just before${time}`,
     since: time === '' ? 'Changes' : 'New since',
-    others: episodes.length > 1 || analysis.verification ? 'Other episodes' : 'At other times',
+    others: episodes.length > 1 || analysis.verification ? 'Other episodes' : 'Also found',
     findings: 'Findings',
     steady: 'Always there',
     other: 'Other lines',
@@ -303,7 +304,8 @@ function changeRows(analysis: Analysis, isBrief: boolean): Row[] {
     const section = precursor !== undefined || isEarly ? 'before' : isSince ? 'since' : 'others';
     const isQuoted = isBrief && i < KEY_ROWS && verdict.includes(entry.body.replace(PACKAGE, ''));
     // The verdict and the suspect have all its facts.
-    if (isQuoted && !row.frame && row.field && suspect && placeText(suspect) === placeText(row)) return [];
+    const isBare = !row.frame && row.field !== undefined && row.total === undefined;
+    if (isQuoted && isBare && suspect && placeText(suspect) === placeText(row)) return [];
     const quote = isQuoted ? startOf(entry.body, REMINDER_CHARS) : isBrief ? entry.brief : row.text;
     const text = describeRow(analysis, { ...row, text: quote }, section);
     return { section, text, rank, order: LATE + order, noun: 'change', entry };
@@ -328,7 +330,7 @@ function describeRow(analysis: Analysis, row: ChangeRow, section: Section): stri
     section === 'before' && times.length > 1 && `until ${times[1]}`,
     field &&
       `${fieldName(field)} ${[row.before, row.during, row.after].filter((value) => value !== undefined).join(' -> ')}`,
-    row.only_where && `only ${row.only_where.at(-1)}`,
+    row.only_where && whereOf(row.only_where.at(-1) ?? ''),
     row.note,
     story && `story: ${story.join(' | ')}`,
   ].filter(Boolean);
