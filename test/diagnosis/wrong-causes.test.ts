@@ -86,6 +86,15 @@ describe('a wrong cause', () => {
     );
   });
 
+  it('is not more load, if only the errors make more lines', async () => {
+    const served = (n: number) => `INFO served order ${n} took=${n > 300 ? 3_000 : 20 + (n % 7)}ms`;
+    const titleWith = async (line: string) =>
+      (await answerFor({ 'api.log': log4j(every(3, 0.5, 1_200, served), every(1, 900.6, 1_200, line)) }))
+        .findings[0].title;
+    expect(await titleWith('ERROR ledger rejects posting #')).toMatch(/became slow$/);
+    expect(await titleWith('INFO accepted posting #')).toContain('under 4 times the normal load');
+  });
+
   it('is not a server that cuts off one client and keeps running', async () => {
     const { suspects, findings } = await answerFor({
       'nats.log': log4j(

@@ -124,6 +124,7 @@ function name(timeline: ClusterTimeline, group: Rows, family: Family, own: Rows)
     return quoted ?? citeAll(row.observations ?? [], weight);
   });
   const load = loadFactor(timeline, nodes[0] ?? writers[0], period) ?? 1;
+  const work = loadFactor(timeline, nodes[0] ?? writers[0], period, 'work') ?? 1;
   const storm = totalOf(group, 'retries', 'overload');
   const rate = perSecond(family === 'load' ? storm : count, period);
   const features = featuresOf(timeline, {
@@ -147,6 +148,7 @@ function name(timeline: ClusterTimeline, group: Rows, family: Family, own: Rows)
     status: requests?.status,
     rate: Math.round(rate),
     load: load >= LOAD.high && Math.round(load),
+    work: work >= LOAD.high && Math.round(work),
     unknownCallee: isOfWriter && (kind === 'failed-calls' || kind === 'timeouts'),
     noLog: !culprits.some(hasOwnLog),
     healthy: timeline.nodes.filter(

@@ -44,22 +44,28 @@ export function intervalOf(system: Surroundings, { startMs, endMs }: Period): In
   return { startMs, endMs: endOf(system, [{ timeMs: endMs }], TIMEOUT_MS) };
 }
 
-/** The rate of a node's records in a period, relative to the time just before it; undefined if it logged too little. */
+/**
+ * The rate of a node's records in a period, relative to the time just before it; undefined if it logged too little.
+ * `work` leaves out warnings and errors, which a fault adds without any more demand.
+ */
 export function loadFactor(
   { activity, incarnations }: Surroundings,
   node: Node,
   period: Period,
+  counted: 'records' | 'work' = 'records',
 ): number | undefined {
   const own = activity.get(node);
   if (own === undefined || lengthOf(period) <= 0) return undefined;
+  const count = (startMs: number, endMs: number): number =>
+    Math.max(0, own.count(startMs, endMs) - (counted === 'work' ? own.problems(startMs, endMs) : 0));
   // A process logs more than usual while it starts.
   const fromMs = Math.max(
     period.startMs - lengthOf(period),
     incarnations.get(node)?.[0]?.startupEndMs ?? own.firstMs,
   );
-  const before = fromMs < period.startMs ? own.count(fromMs, period.startMs) : 0;
+  const before = fromMs < period.startMs ? count(fromMs, period.startMs) : 0;
   if (before < MIN_RECORDS_FOR_RATE) return undefined;
-  return own.count(period.startMs, period.endMs) / lengthOf(period) / (before / (period.startMs - fromMs));
+  return count(period.startMs, period.endMs) / lengthOf(period) / (before / (period.startMs - fromMs));
 }
 
 /** A count as a rate. A short burst counts as spread over the shortest outage. */
