@@ -16,7 +16,7 @@ const execArgv = process.versions.v8.startsWith('11.')
       '--max-semi-space-size=64',
     ]
   : [];
-// A project does not take this option from the command line by itself.
+// Vitest does not pass this flag on to projects, and the test of the SQLite fallback needs it.
 if (process.argv.includes('--execArgv=--no-addons')) execArgv.push('--no-addons');
 
 const SRC = resolve(import.meta.dirname, 'src');

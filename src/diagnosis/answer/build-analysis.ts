@@ -16,7 +16,7 @@ import { LONG_TIMEOUT_MS } from '../read/time-scales.ts';
 import type { BuiltEvidence } from '../records/nodes/build-evidence.ts';
 import { emptyLogs } from '../records/nodes/log-coverage.ts';
 import type { LogInput } from '../records/read-logs.ts';
-import { changeEntries, episodeEntry, mostlySteady, otherLines, steadyRow } from './change-rows.ts';
+import { changeEntries, episodeEntry, otherLines, steadyOutsideSurges, steadyRow } from './change-rows.ts';
 import { describeDumps, dumpRows } from './dump-rows.ts';
 import { agentSteps, describeAgents } from './explain/agents.ts';
 import { alternativesOf } from './explain/alternatives.ts';
@@ -106,7 +106,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const episodes = listedEpisodes(diagnosis, request.symptom);
 
   const [onsetMs] = diagnosis.onset?.timesMs ?? [];
-  const steady = steadyByImportance(mostlySteady(changeList), symptom);
+  const steady = steadyByImportance(steadyOutsideSurges(changeList), symptom);
   const snapshots = findSnapshots(pass, request.paths);
   const agents = input.signals.agents(input.range);
   const toAgents = agentSteps(agents, request.paths);

@@ -30,7 +30,7 @@ import {
   describeReach,
   describeSelectors,
   describeUnchanged,
-  whereOf,
+  onlyOrMainly,
 } from './explain/requests.ts';
 import type { ChangeEntry, EpisodeEntry } from './types.ts';
 
@@ -238,8 +238,8 @@ function changeRow(change: Change): ChangeRow {
   };
 }
 
-/** The steady lines, less those that have most of their records in surges. The row of a surge gives the total. */
-export function mostlySteady({ steady, changes }: ChangeList): Change[] {
+/** The steady lines that have at least half of their records outside surges. A surge's row covers the others. */
+export function steadyOutsideSurges({ steady, changes }: ChangeList): Change[] {
   const surges = groupBy(
     changes.filter(({ change }) => change === 'surge'),
     ({ family }) => family,
@@ -272,7 +272,7 @@ export function steadyRow(change: Change, span: Period): string {
     listAndCount(nodes, 1),
     `(${sample.file}:${sample.line}${reason ? `, ${reason}` : ''})`,
   ];
-  return `${head.filter(Boolean).join(' ')}: ${quoteRecord(sample, LINE_CHARS)}${where ? ` [${whereOf(where)}]` : ''}`;
+  return `${head.filter(Boolean).join(' ')}: ${quoteRecord(sample, LINE_CHARS)}${where ? ` [${onlyOrMainly(where)}]` : ''}`;
 }
 
 /** One line of every kind that is neither a change nor a steady error. Undefined if there are too many. */

@@ -116,7 +116,7 @@ export interface Change {
   family?: string;
   /** How many of those kinds it counts. */
   spellings?: number;
-  /** Some peers that its other records name, where `sample` names another. */
+  /** Peers that its records name and `sample` does not. They come from a sample, so there may be more. */
   otherPeers?: readonly string[];
   severity: RecordSeverity;
   /** Final id of its template; undefined for requests and whole nodes, which span templates. */

@@ -4,7 +4,7 @@ import { counted } from '../../common/plural.ts';
 import { MAX_QUOTE_CHARS } from '../../common/safety/quote-line.ts';
 import type { Difference } from '../../requests/difference.ts';
 import type { SystemMap } from '../../system/map.ts';
-import { peersIn } from '../summary/expected-peers.ts';
+import { peersIn } from '../summary/named-peers.ts';
 import type { Change } from './change.ts';
 import { isErrorBurst } from './change.ts';
 import { quoteBriefly } from './record-text.ts';
@@ -43,7 +43,7 @@ export function namedCalleeRows(changes: readonly Change[], map: SystemMap): Dif
     // Trouble between peers is a loss of contact, and a server names the clients that call it.
     if (!name || map.serviceOf(name) === writer || map.callersOf(writer).includes(map.serviceOf(name)))
       return [];
-    // Its count is that of several callees.
+    // The lines name several services, so their count is no evidence against the quoted one.
     if (
       unreached &&
       change.otherPeers?.some((peer) => map.serviceOf(map.nameOf(peer)) !== map.serviceOf(name)) &&

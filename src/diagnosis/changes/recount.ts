@@ -7,7 +7,7 @@ import type { Period } from '../../common/interval.ts';
 import { contains, lengthOf, overlap, spanOf } from '../../common/interval.ts';
 import { SAME_MOMENT_MS } from '../read/time-scales.ts';
 import { evenly } from '../records/table/choose-rows.ts';
-import { peersIn } from '../summary/expected-peers.ts';
+import { peersIn } from '../summary/named-peers.ts';
 import { type Change, type ChangeInput, isComplaint } from './change.ts';
 import type { LoggedKind, NodeBucket } from './logged-kinds.ts';
 import { countRecords, lastTimeOf, nodeBuckets } from './logged-kinds.ts';
@@ -71,7 +71,7 @@ export function recounter(
 /** The records of a change that are read for the peers that they name. */
 const PEER_SAMPLES = 24;
 
-/** Complaints about several peers are one line, whose count must not pass for that of the quoted peer. */
+/** Errors that differ only in their peer are counted together. Finds the peers other than the quoted one. */
 function otherPeersOf(
   change: Change,
   buckets: readonly NodeBucket[],

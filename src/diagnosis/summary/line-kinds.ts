@@ -9,7 +9,7 @@ import { shapeOf } from '../../logs/templates/shape.ts';
 import type { Template } from '../../logs/templates/template-miner.ts';
 import { continuationLines } from '../read/stack-traces.ts';
 import { codesInRecord, codesInText } from './error-codes.ts';
-import { peersAmong } from './expected-peers.ts';
+import { peersAmong } from './named-peers.ts';
 
 /**
  * Records that a reader would call the same line: they have one level, one wording and one error. A kind is finer than

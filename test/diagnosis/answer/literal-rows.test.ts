@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeSelectors, whereOf } from '../../../src/diagnosis/answer/explain/requests.ts';
+import { describeSelectors, onlyOrMainly } from '../../../src/diagnosis/answer/explain/requests.ts';
 import { isTold } from '../../../src/diagnosis/answer/explain/verdict.ts';
 import { every, log4j } from '../../synthetic/write-log.ts';
 import { answerFor, pageFor } from '../changes/answer-for.ts';
@@ -64,7 +64,9 @@ it.each([
     inside: { bad: 50, all: 100 },
     outside: { bad, all: 100_000 },
   };
-  expect(whereOf(describeSelectors({ selectors: [selector] })[0])).toMatch(new RegExp(`^${word} region=eu`));
+  expect(onlyOrMainly(describeSelectors({ selectors: [selector] })[0])).toMatch(
+    new RegExp(`^${word} region=eu`),
+  );
 });
 
 it('does not take a reason for told because the verdict has a similar address', () => {

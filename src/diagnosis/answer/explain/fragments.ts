@@ -2,7 +2,7 @@ import { counted } from '../../../common/plural.ts';
 import { andMore } from '../../../common/shorten.ts';
 import type { ChangeRow, NodeSummary } from '../answer-schema.ts';
 import type { Analysis, Finding } from '../types.ts';
-import { whereOf } from './requests.ts';
+import { onlyOrMainly } from './requests.ts';
 
 /** The values of `ending` that do not read as English after "ends". */
 const ENDINGS: Partial<Record<NonNullable<NodeSummary['ending']>, string>> = {
@@ -16,7 +16,7 @@ export function describeChange(row: ChangeRow): string {
   const { text, exception, frame, field, before, during, after, note, finding } = row;
   const details = [
     field && `${field}: ${[before, during, after].filter((value) => value !== undefined).join(' → ')}`,
-    row.only_where && whereOf(row.only_where.join('; ')),
+    row.only_where && onlyOrMainly(row.only_where.join('; ')),
     row.values?.join(' '),
     exception && `wrapped in ${exception}`,
     frame && `at ${frame}`,

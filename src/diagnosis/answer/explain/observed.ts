@@ -9,7 +9,7 @@ import { maskedValue, quoteBriefly } from '../../changes/record-text.ts';
 import { shorten } from '../../changes/shorten-text.ts';
 import type { Episode } from '../../episodes/episode.ts';
 import { describeIdChange } from './ids.ts';
-import { describeSelectors, describeShare, whereOf } from './requests.ts';
+import { describeSelectors, describeShare, onlyOrMainly } from './requests.ts';
 
 const NAME_CHARS = 50;
 const EVENTS: Readonly<Record<NodeEvent, string>> = {
@@ -40,7 +40,7 @@ export function describeObserved(change: Change, chars: number, end: string | un
 function describeAction(one: Change, chars: number, end: string | undefined): string {
   // A selector on the entry point alone is left out, because the reach of the fault already names it.
   const where = one.selectors?.some(({ name }) => name !== 'entry') && describeSelectors(one).at(-1);
-  return describeEvent(one, chars, end) + (where ? `, ${whereOf(where)}` : '');
+  return describeEvent(one, chars, end) + (where ? `, ${onlyOrMainly(where)}` : '');
 }
 
 function describeEvent(one: Change, chars: number, end: string | undefined): string {

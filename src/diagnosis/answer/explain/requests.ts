@@ -49,8 +49,8 @@ export function describeSelectors({
   );
 }
 
-/** One of `describeSelectors` with its adverb: `only`, if nothing else has the fault. */
-export function whereOf(selected: string): string {
+/** Puts `only` before a text of `describeSelectors` if no other request has the fault, and otherwise `mainly`. */
+export function onlyOrMainly(selected: string): string {
   return `${selected.endsWith(' against 0%') ? 'only' : 'mainly'} ${selected}`;
 }
 

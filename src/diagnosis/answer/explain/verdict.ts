@@ -12,6 +12,7 @@ import { shorten } from '../../changes/shorten-text.ts';
 import { keyLinesOf, unlike } from '../../episodes/choose-lines.ts';
 import { type Episode, standsOut } from '../../episodes/episode.ts';
 import { tellingWords } from '../../episodes/symptom.ts';
+import { peersIn } from '../../summary/named-peers.ts';
 import type { ServiceRow } from '../answer-schema.ts';
 import type { Analysis, Finding } from '../types.ts';
 import { CONFIDENT } from './findings.ts';
@@ -136,12 +137,11 @@ function describeSuspect(
   return `First suspect: ${reason.startsWith(`${name} `) ? '' : `${name}: `}${reason}.`;
 }
 
-/** An address is a name, although it has numbers. */
-const IPV4 = /\b\d{1,3}(?:\.\d{1,3}){3}(?::\d{1,5})?/g;
-
 /** Whether a text has most words of a reason, or all but one of its figures if it has a time and counts. */
 export function isTold(reason: string, text: string): boolean {
-  const [known, figures] = [new Set(text.match(NUMBER)), reason.replace(IPV4, '').match(NUMBER) ?? []];
+  // The numbers in the name or address of a peer are no figures.
+  const rest = peersIn(reason).reduce((left, peer) => left.replace(peer, ''), reason);
+  const [known, figures] = [new Set(text.match(NUMBER)), rest.match(NUMBER) ?? []];
   const hasFigures = figures.length >= MIN_FIGURES && figures.filter((one) => !known.has(one)).length <= 1;
   return hasFigures || toldShare(reason, `${text} new`) >= TOLD_SHARE;
 }

@@ -15,7 +15,7 @@ import { placeOf } from '../../records/nodes/evidence.ts';
 import type { ChangeRow, NodeSummary } from '../answer-schema.ts';
 import { commonDay, describeInput, describeNodes } from '../explain/fragments.ts';
 import { fieldName, timeOf } from '../explain/observed.ts';
-import { whereOf } from '../explain/requests.ts';
+import { onlyOrMainly } from '../explain/requests.ts';
 import { isTold, toldShare } from '../explain/verdict.ts';
 import { describeComparison } from '../explain/verification.ts';
 import type { Analysis, ChangeEntry, Evidence, Finding } from '../types.ts';
@@ -330,7 +330,7 @@ function describeRow(analysis: Analysis, row: ChangeRow, section: Section): stri
     section === 'before' && times.length > 1 && `until ${times[1]}`,
     field &&
       `${fieldName(field)} ${[row.before, row.during, row.after].filter((value) => value !== undefined).join(' -> ')}`,
-    row.only_where && whereOf(row.only_where.at(-1) ?? ''),
+    row.only_where && onlyOrMainly(row.only_where.at(-1) ?? ''),
     row.note,
     story && `story: ${story.join(' | ')}`,
   ].filter(Boolean);

@@ -15,7 +15,7 @@ import type { TemplateMiner } from '../../../logs/templates/template-miner.ts';
 import type { Excerpt } from '../../read/excerpt.ts';
 import { SETTLE_MS } from '../../read/time-scales.ts';
 import { codesInText } from '../../summary/error-codes.ts';
-import { peersAmong, peersIn } from '../../summary/expected-peers.ts';
+import { peersAmong, peersIn } from '../../summary/named-peers.ts';
 import { type Change, isComplaint, OUTAGE_ERRORS } from '../change.ts';
 import { type LoggedKind, wholeKind } from '../logged-kinds.ts';
 import { parseSample, quoteWithLogger } from '../record-text.ts';

@@ -26,12 +26,12 @@ export function spellsOf(observations: readonly Observation[], gapMs = QUIET_GAP
   return noise === undefined ? spells : [...spells, [noise, ...moreNoise]];
 }
 
-/** Lines come at random, and not as separate events, if they are this many. A longer gap has about this chance. */
+/** From `lines` on, lines are taken as random arrivals. A gap ends their spell if it is less likely than `chance`. */
 const RANDOM = { lines: 20, chance: 0.05 };
 
 /**
- * Returns the longest gap that chance leaves before an observation of some weight. It is 0 unless the lines are many, and
- * most come well within `gapMs` of each other.
+ * Returns the longest gap to expect among random arrivals, before an observation that stands for `weight` lines. It is 0
+ * if the lines are few, or their median gap is more than half of `gapMs`.
  */
 function chanceGap(observations: readonly Observation[], gapMs: number): (weight: number) => number {
   const count = observations.length < MIN_RECORDS_FOR_RATE ? 0 : lineCount(observations);

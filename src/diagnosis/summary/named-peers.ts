@@ -1,4 +1,4 @@
-/** The peers that expected lines name. A line about such a peer is another kind than the same words about others. */
+/** The peers that a line names, which tell apart lines that otherwise have the same words. */
 
 const ADDRESS = /(?<![\w.-])(\d{1,3}(?:\.\d{1,3}){3}|[a-z][\w.-]{0,100}(?=:\d{2,5}\b))(?::(\d{2,5}))?/gi;
 /** A numbered name after a word that introduces a peer. */
