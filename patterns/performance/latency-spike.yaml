@@ -69,7 +69,7 @@ findings:
       stopped: -0.15
       unreachable: -0.15
     title:
-      - <slowdown?><node> became slow under <work> times the normal load
+      - <slowdown?><node> became slow under <load> times the normal load
       - <slowdown?><node> became slow, along with <affected>
       - <slowdown?><node> became slow
       - <heldWorkers?>requests tie up the workers of <node> for too long
@@ -84,7 +84,7 @@ findings:
       - '<!slowdown?><!slowOperations?><timeouts?>A paused or partitioned server looks the same to its callers.'
     advice:
       lasting:
-        - find why the load rose to <work> times normal at <time> (users, a batch job, a crawler, retries); shed it or add instances
+        - find why the load rose to <load> times normal at <time> (users, a batch job, a crawler, retries); shed it or add instances
         - <heldWorkers?>find what requests on <node> wait for (slow log, a worker's stack, database locks); more workers or a longer timeout will not fix it
         - <several?>find what <node> all wait for from <time> on (a database, a cache, another service), and add its log
     against:

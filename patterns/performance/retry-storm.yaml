@@ -65,7 +65,7 @@ findings:
     score: { base: 0.45, rate: 0.1 }
     title: <node> retries without backoff
     summary:
-      - <during>, <node> logged <rate> failed calls per second and <load> times as many lines as normal, which suggests that it retries the same requests.
+      - <during>, <node> logged <rate> failed calls per second and <lineRise> times as many lines as normal, which suggests that it retries the same requests.
 verify:
   - attempts per request are back near one, and stay there when a dependency failure is injected
   - 'a higher error rate at the edge, since fewer retries expose brief faults to users'

@@ -151,7 +151,7 @@ function hotKeys(timeline: ClusterTimeline): Candidate[] {
 function hotNodes(timeline: ClusterTimeline): Candidate[] {
   return factsOf(timeline, 'latency-shift').flatMap((fact) => {
     const { node, startMs, endMs, usualMs, shiftedMs, count } = fact;
-    const factor = loadFactor(timeline, node, fact, 'work') ?? 0;
+    const factor = loadFactor(timeline, node, fact) ?? 0;
     if (lengthOf(fact) < SUSTAINED_MS || factor < LOAD.high) return [];
     const peers = timeline.nodes.filter((one) => arePeers(one, node));
     const isNormal = (peer: Node): boolean => {

@@ -11,7 +11,7 @@ import { PEER_SUSPECTED, TIMED_OUT } from '../../records/observations/signal-gro
 import { lineCount } from '../../records/observations/spells.ts';
 import { describeSighting, MIN_SLOWDOWN, NOTICEABLE_MS } from '../../records/requests/sighting.ts';
 import { dependsOn } from '../timeline/dependencies.ts';
-import { groupConcurrent, intervalOf, loadFactor, perSecond } from '../timeline/periods.ts';
+import { groupConcurrent, intervalOf, lineFactor, loadFactor, perSecond } from '../timeline/periods.ts';
 import { isStore, NOT_CONNECTED } from '../timeline/rows/line-rows.ts';
 import type { LogRow } from '../timeline/rows/rows.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -124,7 +124,8 @@ function name(timeline: ClusterTimeline, group: Rows, family: Family, own: Rows)
     return quoted ?? citeAll(row.observations ?? [], weight);
   });
   const load = loadFactor(timeline, nodes[0] ?? writers[0], period) ?? 1;
-  const work = loadFactor(timeline, nodes[0] ?? writers[0], period, 'work') ?? 1;
+  // Retries and rejections are logged as errors, so a storm shows only in all lines.
+  const lineRise = lineFactor(timeline, nodes[0] ?? writers[0], period) ?? 1;
   const storm = totalOf(group, 'retries', 'overload');
   const rate = perSecond(family === 'load' ? storm : count, period);
   const features = featuresOf(timeline, {
@@ -134,7 +135,7 @@ function name(timeline: ClusterTimeline, group: Rows, family: Family, own: Rows)
     culprits,
     affected,
     period,
-    load,
+    lineRise,
     rate,
     family,
   });
@@ -148,7 +149,7 @@ function name(timeline: ClusterTimeline, group: Rows, family: Family, own: Rows)
     status: requests?.status,
     rate: Math.round(rate),
     load: load >= LOAD.high && Math.round(load),
-    work: work >= LOAD.high && Math.round(work),
+    lineRise: Math.round(lineRise),
     unknownCallee: isOfWriter && (kind === 'failed-calls' || kind === 'timeouts'),
     noLog: !culprits.some(hasOwnLog),
     healthy: timeline.nodes.filter(
@@ -164,7 +165,7 @@ function name(timeline: ClusterTimeline, group: Rows, family: Family, own: Rows)
   });
   const isStorm = (lines: number): boolean => lines >= MIN_STORM.lines && rate >= MIN_STORM.perSecond;
   // A server logs a failure for each request that it gets, so there the repeats are those of its clients.
-  if (data.unknownCallee && isStorm(count) && load >= LOAD.storm && !timeline.serving.has(writers[0]))
+  if (data.unknownCallee && isStorm(count) && lineRise >= LOAD.storm && !timeline.serving.has(writers[0]))
     return [{ ...as('no-backoff'), pattern: 'retry-storm' }];
   switch (family) {
     case 'rejected': {
@@ -214,15 +215,15 @@ interface Named extends Record<'group' | 'rows', Rows>, Record<'culprits' | 'aff
   readonly lead: LogRow;
   readonly family: Family;
   readonly period: Period;
-  /** The culprit's rate of records relative to its normal, and the lines per second. */
-  readonly load: number;
+  /** The culprit's rate of lines relative to its normal, and the lines per second. */
+  readonly lineRise: number;
   readonly rate: number;
 }
 
 /** The features of all findings. Each pattern's YAML weighs some of them. */
 function featuresOf(
   timeline: ClusterTimeline,
-  { group, rows, lead, family, culprits, affected, period, load, rate }: Named,
+  { group, rows, lead, family, culprits, affected, period, lineRise, rate }: Named,
 ) {
   const { observations, dependencies, activity, downtime } = timeline;
   const { startMs, endMs } = period;
@@ -251,7 +252,7 @@ function featuresOf(
     rejections: ramp(totalOf(group, 'overload'), 10, 100),
     retries: totalOf(group, 'retries') > 0,
     rate: ramp(rate, MIN_STORM.perSecond / 2, 50),
-    loadRose: load >= LOAD.high,
+    loadRose: lineRise >= LOAD.high,
     severalCallers: rows.some(({ writers }) => writers.length > 1),
     callersWait: affected.some((node) => culprits.some((one) => dependsOn(dependencies, node, one))),
     propagates: affected.length > culprits.length,

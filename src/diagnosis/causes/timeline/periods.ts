@@ -5,6 +5,7 @@ import type { Node } from '../../../system/node.ts';
 import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
 import { isInMaintenance } from '../../lifecycle/maintenance.ts';
 import { MIN_OUTAGE_MS, TIMEOUT_MS } from '../../read/time-scales.ts';
+import type { NodeActivity } from '../../records/nodes/evidence.ts';
 import { endOf } from '../../records/observations/spells.ts';
 import type { Dependencies } from './dependencies.ts';
 
@@ -44,28 +45,34 @@ export function intervalOf(system: Surroundings, { startMs, endMs }: Period): In
   return { startMs, endMs: endOf(system, [{ timeMs: endMs }], TIMEOUT_MS) };
 }
 
-/**
- * The rate of a node's records in a period, relative to the time just before it; undefined if it logged too little.
- * `work` leaves out warnings and errors, which a fault adds without any more demand.
- */
-export function loadFactor(
+/** A node's load in a period, relative to the time before. Warnings and errors are left out: a fault adds those. */
+export function loadFactor(system: Surroundings, node: Node, period: Period): number | undefined {
+  return rateFactor(system, node, period, (own, from, to) => own.count(from, to) - own.problems(from, to));
+}
+
+/** The rate of all of a node's lines in a period, relative to the time before. */
+export function lineFactor(system: Surroundings, node: Node, period: Period): number | undefined {
+  return rateFactor(system, node, period, (own, from, to) => own.count(from, to));
+}
+
+/** Undefined if the node logged too little just before the period. */
+function rateFactor(
   { activity, incarnations }: Surroundings,
   node: Node,
   period: Period,
-  counted: 'records' | 'work' = 'records',
+  count: (own: NodeActivity, fromMs: number, toMs: number) => number,
 ): number | undefined {
   const own = activity.get(node);
   if (own === undefined || lengthOf(period) <= 0) return undefined;
-  const count = (startMs: number, endMs: number): number =>
-    Math.max(0, own.count(startMs, endMs) - (counted === 'work' ? own.problems(startMs, endMs) : 0));
   // A process logs more than usual while it starts.
   const fromMs = Math.max(
     period.startMs - lengthOf(period),
     incarnations.get(node)?.[0]?.startupEndMs ?? own.firstMs,
   );
-  const before = fromMs < period.startMs ? count(fromMs, period.startMs) : 0;
+  const before = fromMs < period.startMs ? count(own, fromMs, period.startMs) : 0;
   if (before < MIN_RECORDS_FOR_RATE) return undefined;
-  return count(period.startMs, period.endMs) / lengthOf(period) / (before / (period.startMs - fromMs));
+  const during = Math.max(0, count(own, period.startMs, period.endMs));
+  return during / lengthOf(period) / (before / (period.startMs - fromMs));
 }
 
 /** A count as a rate. A short burst counts as spread over the shortest outage. */
