@@ -86,6 +86,21 @@ describe('a wrong cause', () => {
     );
   });
 
+  it('is not a pause, if the node logs at its usual pace while calls to it time out', async () => {
+    const patternsUntil = async (endS: number) =>
+      (
+        await answerFor(
+          {
+            'db-1.log': log4j(every(20, 0, 1_200, 'INFO wrote page #')),
+            'api.log': log4j(work, every(2, 608, endS, 'ERROR request to db-1:5432 failed: read timed out')),
+          },
+          { detail: 'full' },
+        )
+      ).findings.map(({ pattern }) => pattern);
+    expect(await patternsUntil(617)).toContain('process-pause');
+    expect(await patternsUntil(720)).not.toContain('process-pause');
+  });
+
   it('is not more load, if only the errors make more lines', async () => {
     const served = (n: number) => `INFO served order ${n} took=${n > 300 ? 3_000 : 20 + (n % 7)}ms`;
     const titleWith = async (line: string) =>

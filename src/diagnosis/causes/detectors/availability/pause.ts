@@ -1,7 +1,7 @@
 import { distinct } from '../../../../common/collections.ts';
 import type { Interval } from '../../../../common/interval.ts';
 import { reportedMs, showsLostTime } from '../../../lifecycle/downtime.ts';
-import { AFTERMATH_MS, MIN_OUTAGE_MS, TIMEOUT_MS } from '../../../read/time-scales.ts';
+import { AFTERMATH_MS, MIN_OUTAGE_MS, REACTION_MS, TIMEOUT_MS } from '../../../read/time-scales.ts';
 import type { Observation } from '../../../records/observations/observation.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import {
@@ -48,7 +48,8 @@ function explanationsOf(timeline: ClusterTimeline, silence: ObservedGap): Candid
     features: { ...own, ...others },
   });
   // Without downtime the reports are the only evidence, and `partitionCandidates` explains those.
-  if (downtime === undefined) return [pause];
+  if (downtime === undefined)
+    return own.lostTime || own.replaced || !logsWhileUnreachable(silence) ? [pause] : [];
   const { lostTime, backlog, lostOthersFirst, stillUnreachable } = own;
   const { refused, connectTimeouts, noRoute, timeouts } = others;
   const crash = propose({
@@ -77,6 +78,15 @@ function explanationsOf(timeline: ClusterTimeline, silence: ObservedGap): Candid
     },
   });
   return [pause, crash, partition];
+}
+
+/** Whether others also fail to reach a node before its line that begins a gap, or after the one that ends it. */
+function logsWhileUnreachable({ startMs, endMs = Infinity, inbound }: ObservedGap): boolean {
+  const reachMs = endMs - startMs + REACTION_MS;
+  const isReported = (fromMs: number, toMs: number): boolean => between(inbound, fromMs, toMs, 1).length > 0;
+  return (
+    isReported(startMs - reachMs, startMs - TIMEOUT_MS) || isReported(endMs + TIMEOUT_MS, endMs + reachMs)
+  );
 }
 
 function candidateOf(timeline: ClusterTimeline, silence: ObservedGap, claim: Claim): Candidate {
