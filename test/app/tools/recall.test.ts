@@ -171,7 +171,7 @@ describe('expected lines', () => {
     await data('memory_create', { content: 'Harmless.', expected: [COLOR(1), status(404)(1)] });
     const answer = await analyze({ errors: [COLOR, status(404), status(503)] });
     expect(answer.verdict).toContain('status=503');
-    expect(answer.verdict).not.toMatch(/IMG-77|404/);
+    expect(answer.verdict).not.toMatch(/IMG-77|status=404/);
     expect(answer.steady).toHaveLength(2);
   });
 
