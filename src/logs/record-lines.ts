@@ -1,5 +1,5 @@
 import { HASH, skipSpaces } from '../common/chars.ts';
-import { SecretPairs } from '../common/safety/secrets/secret-names.ts';
+import { isValueLine, maskAboveName, SecretPairs } from '../common/safety/secrets/secret-names.ts';
 import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
 import { MAX_PROBED_BYTES } from './file-context.ts';
@@ -37,6 +37,8 @@ export class RecordLines {
   #head: string[] | undefined = [];
   #rows: RowJoiner | undefined;
   readonly #pairs = new SecretPairs();
+  /** The value of a pair, held until the next line shows whether it is a secret. */
+  #value: { text: string; line: number } | undefined;
   /** Whether the text was pasted with the code block around it. */
   #isFenced = false;
 
@@ -61,6 +63,7 @@ export class RecordLines {
   end(): void {
     this.#releaseHead();
     this.#rows?.end();
+    this.releaseValue();
     for (const { text, line, columns } of reverseRecords(this.#kept ?? [])) {
       this.#context.columns = columns;
       if (!this.#onText(text, line)) return;
@@ -114,8 +117,22 @@ export class RecordLines {
   #emit(written: string, line: number): boolean {
     const { columns } = this.#context;
     const text = columns === undefined ? this.#pairs.mask(written) : maskSecretCells(written, columns);
+    if (!this.releaseValue(written)) return false;
+    if (columns !== undefined || !isValueLine(text)) return this.#deliver(text, line);
+    this.#value = { text, line };
+    return true;
+  }
+
+  /** Passes on the line that is held, if any. */
+  releaseValue(next = ''): boolean {
+    const value = this.#value;
+    this.#value = undefined;
+    return value === undefined || this.#deliver(maskAboveName(value.text, next), value.line);
+  }
+
+  #deliver(text: string, line: number): boolean {
     if (this.#kept === undefined) return this.#onText(text, line);
-    this.#kept.push({ text, line, columns });
+    this.#kept.push({ text, line, columns: this.#context.columns });
     return true;
   }
 }

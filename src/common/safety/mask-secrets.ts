@@ -2,6 +2,7 @@ import { decodeBase64Text } from '../base64.ts';
 import { isObject } from '../json.ts';
 import { findCardNumbers, isCardField } from './secrets/cards.ts';
 import { findClientPasswords, findStatementSecrets } from './secrets/commands.ts';
+import { findCuedValues } from './secrets/cued-values.ts';
 import { findHttpSecrets, findUserInfo } from './secrets/http.ts';
 import { findSecretData, holdsSecretData } from './secrets/kubernetes.ts';
 import { findNamedValues, isSecretField, isSecretName } from './secrets/named-values.ts';
@@ -16,6 +17,8 @@ import {
   TYPE_WRAPPER,
 } from './secrets/neighbors.ts';
 import { matchSpans, REDACTED, redactSpans, type Span } from './secrets/redaction.ts';
+import { findBlockSecrets } from './secrets/secret-names.ts';
+import { findRowSecrets } from './secrets/sql-rows.ts';
 import { findPrivateKeys, findVendorTokens } from './secrets/tokens.ts';
 
 export { isSecretField, isSecretName };
@@ -26,6 +29,9 @@ const FINDERS: readonly ((text: string) => Span[])[] = [
   findVendorTokens,
   findHttpSecrets,
   findNamedValues,
+  findCuedValues,
+  findBlockSecrets,
+  findRowSecrets,
   findClientPasswords,
   findStatementSecrets,
   findListedSecrets,

@@ -40,15 +40,18 @@ export class BlockParser {
   /** Takes the line in `[start, stop)`. */
   push(bytes: Buffer, start: number, stop: number, line: number, encoding: KnownEncoding): void {
     this.#lines.push(this.decoder.decode(bytes, start, stop, line, encoding), line);
+    // The caller inspects the joiner after each line.
+    this.#lines.releaseValue();
   }
 
   /** Takes the lines in `[start, end)` and emits their last record too. */
   parse(bytes: Buffer, start: number, end: number, firstLine: number, encoding: KnownEncoding): void {
     for (let at = start, line = firstLine; at < end; line++) {
       const stop = lineEnd(bytes, at, end);
-      this.push(bytes, at, stop, line, encoding);
+      this.#lines.push(this.decoder.decode(bytes, at, stop, line, encoding), line);
       at = stop + 1;
     }
+    this.#lines.releaseValue();
     this.joiner.end();
   }
 

@@ -16,6 +16,10 @@ const MESSAGES = [
   'ERROR unlock failed password=73915284 attempt=1',
   'ERROR bad pod:\n  env:\n  - name: DB_PASSWORD\n    value: swordfishf\n  - name: DB_HOST\n    value: visible-host',
   'ERROR bad span:\n  {\n    "key": "api.token",\n    "value": {\n      "stringValue": "swordfishg"\n    }\n  }',
+  'ERROR bad config:\n  password: |\n    swordfishh\n    swordfishi\n  host: visible-after-block',
+  'ERROR bad env:\n  - value: swordfishj\n    name: DB_PASSWORD\n  - value: visible-above-name\n    name: DB_HOST',
+  'ERROR charge failed STRIPE_KEY=swordfishZq7vKp2mXw9Lr4TnB8',
+  "ERROR statement: INSERT INTO users (name, password) VALUES ('bob', 'swordfishk')",
 ];
 const LOG = [...Array.from({ length: 30 }, (_, i) => `INFO handled request ${i}`), ...MESSAGES]
   .map((message, i) => `2026-11-03T13:00:${i + 10}.000Z ${message}\n`)
@@ -37,6 +41,7 @@ describe('secrets in a log', () => {
     'query app.log --group-by template',
     'query app.log --group-by field:password',
     'query app.log --fields password,DB_PASS',
+    'query app.log --group-by field:STRIPE_KEY',
     'query app.log --stats password',
     'query app.log --text swordfish --json',
     'templates app.log',
@@ -54,6 +59,14 @@ describe('secrets in a log', () => {
     );
     expect(report).toContain('[REDACTED]');
     expect(report).not.toMatch(SECRETS);
+  });
+
+  it('are masked in a block that starts above the lines shown, and above their name', async () => {
+    const line = LOG.split('\n').indexOf('    swordfishi') + 1;
+    const { text } = await run(...`query app.log --around app.log:${line} --before 0 --after 9`.split(' '));
+    expect(text).not.toMatch(SECRETS);
+    expect(text).toContain('host: visible-after-block');
+    expect(text).toContain('value: visible-above-name');
   });
 
   it('are masked in a pair that spans lines, and the pair beside it is not', async () => {

@@ -1,7 +1,7 @@
 // Every value of a Kubernetes Secret is secret, whatever its name. kubectl prints `data` before `kind`, so in a stream
 // of lines or a truncated text the kind may be unknown. Values in base64 are then masked.
 import { decodeBase64Text, isBase64 } from '../../base64.ts';
-import { type Span, textAt } from './redaction.ts';
+import { findInLines, type Span, textAt } from './redaction.ts';
 import { isPlaceholder, readValue } from './values.ts';
 
 /** Whether a member of an object of this `kind` holds the values of a Secret. The items of a list have no kind. */
@@ -44,9 +44,7 @@ export class ManifestLines {
     if (!isOwn && (this.#member === 'data' || this.#member === 'stringData') && line[0] === ' ') {
       this.#inner ??= indent.length;
       const value = restOf(line, indent.length > this.#inner ? line.search(/\S/) : head.length);
-      return !/^[|>][+-]?$/.test(value.text) && isSecretData(this.#kind, this.#member, value.text)
-        ? value
-        : undefined;
+      return isSecretData(this.#kind, this.#member, value.text) ? value : undefined;
     }
     const isNextItem = indent.includes('-');
     const isOtherText = name === undefined && !/^ *(?:[}\]],|#)/.test(line);
@@ -85,16 +83,8 @@ const KIND_AFTER = /[\\"'\s]{0,80}[}\]][\\"',\s]{1,80}kind\\{0,7}["']?: ?\\{0,7}
 /** Finds the values of the Secrets in a text. */
 export function findSecretData(text: string): Span[] {
   if (!/[dD]ata\\{0,7}["']?:/.test(text) || !/apiVersion|[sS]ecret|Opaque/.test(text)) return [];
-  const spans = findInlineData(text);
   const manifest = new ManifestLines();
-  const separator = text.includes('\n') ? '\n' : '\\n';
-  let offset = 0;
-  for (const line of text.split(separator)) {
-    const span = manifest.find(line);
-    if (span) spans.push({ start: offset + span.start, end: offset + span.end });
-    offset += line.length + separator.length;
-  }
-  return spans;
+  return [...findInlineData(text), ...findInLines(text, (line) => manifest.find(line))];
 }
 
 function findInlineData(text: string): Span[] {

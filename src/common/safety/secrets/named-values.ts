@@ -1,6 +1,7 @@
 import { isCardField } from './cards.ts';
+import { isCuedField } from './cued-values.ts';
 import { type Span, textAt } from './redaction.ts';
-import { ENCODING, KEY_QUALIFIERS, PASSWORD_WORDS } from './secret-names.ts';
+import { ENCODING, KEY_QUALIFIERS, OTLP_HEADERS, PASSWORD_WORDS } from './secret-names.ts';
 import {
   endOfSecret,
   isNumber,
@@ -11,6 +12,7 @@ import {
   readArgument,
   readValue,
   type Value,
+  withMoreWords,
 } from './values.ts';
 
 /** The endings of secret names. `pass`, `pw` and `auth` have other meanings too: see {@link classifyName}. */
@@ -18,7 +20,7 @@ const NAMES = [
   `${PASSWORD_WORDS}(?:[_-]?(?:confirmation|hash)|\\d)?`,
   `(?:${KEY_QUALIFIERS}|shared[_-]?access)[_.-]?key(?:[_-]?base)?`,
   'secret|token|credentials?|erlang[_-]?cookie|client-key-data|dockerconfigjson|tls\\.key|cvv2?',
-  'pass|pwd?|auth',
+  `${OTLP_HEADERS}|pass|pwd?|auth`,
 ].join('|');
 const NAME = new RegExp(`(${NAMES})${ENCODING}(?![a-z])`, 'gi');
 const NAME_AT_END = new RegExp(`(${NAMES})${ENCODING}$`, 'i');
@@ -32,6 +34,8 @@ const STAGE =
   /(?:first|second|third|last|next|final|single|multi|current|gc|mark|sweep|merge|compaction|scan|tests?|checks?|num|fastcgi|uwsgi|grpc)[ _.-]?$/i;
 /** Words that distinguish a credential from a fencing, ring or paging token. */
 const CREDENTIAL_TOKEN = /(?:(?:access|api|auth|refresh|bearer|secret|security|csrf|otp|reset)[_.-]?|--)$/i;
+/** The start of an indented line, also where lines were joined with ` | `. */
+const SETTING_START = /(?:(?:^|\n|\\n) {2,40}| \| )[\w.-]{0,40}$/;
 const TEST_COUNT = /\b(?:fail|skip|total|error)[a-z]{0,4}[=:] ?\d/i;
 
 const ASSIGNMENT = /(?:\\{0,7}["']|""|%5[dD])?\]?(?:[ \t]{4,40}|\s{0,3})(?:=>|:=|=|:[ \t]{4,40}|:)\s{0,3}/y;
@@ -90,7 +94,10 @@ export function isSecretName(key: string): boolean {
 /** Whether a value is a secret because of its key. */
 export function isSecretField(key: string, value: string | number): boolean {
   const kind = classifyKey(key);
-  return kind === undefined ? isCardField(key, String(value)) : isSecretValue(kind, key, String(value));
+  const text = String(value);
+  return kind === undefined
+    ? isCardField(key, text) || isCuedField(key, text)
+    : isSecretValue(kind, key, text);
 }
 
 function isSecretValue(kind: Kind, name: string, value: string): boolean {
@@ -149,7 +156,7 @@ type Reader = (text: string, name: Name) => Value | undefined;
 const READERS: readonly Reader[] = [readAssigned, readPaired, readElement, readEncoded, readAfterSpace];
 
 /** `password=x`, `"password": "x"` */
-function readAssigned(text: string, { kind, before, end }: Name): Value | undefined {
+function readAssigned(text: string, { text: name, kind, before, end }: Name): Value | undefined {
   const gap = textAt(ASSIGNMENT, text, end) || textAt(TUPLE, text, end);
   if (gap === '') return undefined;
   const value = readValue(text, end + gap.length);
@@ -163,6 +170,11 @@ function readAssigned(text: string, { kind, before, end }: Name): Value | undefi
     return undefined;
   // The value is empty and another field follows: `password= user=bob`.
   if (gap === '= ' && /^[a-z_]{1,30}=[^=]/.test(value.text)) return undefined;
+  if (/headers$/i.test(name)) return value.text.includes('=') ? readArgument(text, value.start) : undefined;
+  // A passphrase has spaces, and so may any password that is written as a line of a configuration file.
+  const isSetting = /^pass/i.test(name) && (gap === ' = ' || SETTING_START.test(before));
+  const phrase = isSetting || /phrase$/i.test(name) ? withMoreWords(text, value) : value;
+  if (phrase.end > value.end) return phrase;
   if (!/:\s/.test(gap) || looksSecret(value.text)) return value;
   // Prose continues ("invalid password: access denied"); a value ends its clause or precedes the next key.
   return /^\s{0,3}(?:$|[,;}\])\n]|\\n|\| )|^ \w{1,20}[:=]/.test(text.slice(value.end, value.end + 24))

@@ -70,11 +70,12 @@ export function findListedSecrets(text: string): Span[] {
   return spans;
 }
 
-const VALUE_ABOVE_NAME = /- value: (?=([^\n]{1,500})\n {1,80}(?:name|key): ["']?([\w./-]{1,200}))/g;
+const VALUE_ABOVE_NAME =
+  /- value: (?=([^\n\\]{1,500})(?:\n|\\{1,2}n) {1,80}(?:name|key): ["']?([\w./-]{1,200}))/g;
 
 /** Finds the values of YAML pairs that have the name last. */
 export function findValuesAboveNames(text: string): Span[] {
-  if (!text.includes('\n')) return [];
+  if (!text.includes('- value: ')) return [];
   return [...text.matchAll(VALUE_ABOVE_NAME)].flatMap(({ 0: key, 1: value = '', 2: name = '', index }) =>
     isSecretField(name, value) ? { start: index + key.length, end: index + key.length + value.length } : [],
   );

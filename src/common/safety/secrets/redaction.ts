@@ -23,6 +23,19 @@ export function matchSpans(
   return spans;
 }
 
+/** The spans that `find` returns for the lines of a text, in order. Without line breaks, escaped ones count. */
+export function findInLines(text: string, find: (line: string) => Span | undefined): Span[] {
+  const spans: Span[] = [];
+  const separator = ['\n', '\\\\n'].find((form) => text.includes(form)) ?? '\\n';
+  let offset = 0;
+  for (const line of text.split(separator)) {
+    const span = find(line);
+    if (span) spans.push({ start: offset + span.start, end: offset + span.end });
+    offset += line.length + separator.length;
+  }
+  return spans;
+}
+
 /** The match of a sticky expression at an index, or an empty string. */
 export function textAt(pattern: RegExp, text: string, index: number): string {
   pattern.lastIndex = index;

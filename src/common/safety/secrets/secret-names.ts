@@ -1,12 +1,15 @@
 // Answers are masked line by line. If a secret's name is on another line than its value, or is removed by
 // parsing, only the parser still sees both.
+import { isCuedField } from './cued-values.ts';
 import { ManifestLines } from './kubernetes.ts';
-import { redactSpans, type Span } from './redaction.ts';
+import { findInLines, redactSpans, type Span } from './redaction.ts';
 import { looksSecret } from './values.ts';
 
 /** Words for a password, and the words before `key` that make it a secret. Masking of answers uses them too. */
 export const PASSWORD_WORDS = 'pass(?:word|wd|phrase|code)';
 export const KEY_QUALIFIERS = 'api|access|secret|private|account|encryption|signing|auth|master|session|hmac';
+/** The headers of an OpenTelemetry exporter carry its credentials, under names that each vendor chooses. */
+export const OTLP_HEADERS = 'otlp[_.](?:[a-z]{4,7}[_.])?headers';
 /** What may follow a secret's name to say how its value is encoded. */
 export const ENCODING = '(?:[_.-]?(?:b64|base64|encoded))?';
 
@@ -23,7 +26,9 @@ const MAX_NAME_CHARS = 200;
 
 /** The two lines of a pair in indented YAML or JSON: `- name: DB_PASSWORD`, then `value: x`. */
 const NAME_LINE = /^[ \t-]{1,80}"?(?:name|key)"?: ?["']?([\w.-]{1,200})["']?,?$/;
-const VALUE_LINE = /^[ \t]{1,80}"?(?:value|stringValue)"?: ?/;
+const VALUE_LINE = /^[ \t-]{1,80}"?(?:value|stringValue)"?: ?/;
+/** The header of a block scalar in YAML. Its lines are those that are indented further than its name. */
+const BLOCK_HEADER = /(?<![\w.-])([\w.-]{1,200})["']?: [|>][+\d-]{0,2}$/;
 /** An item of a list on a line of its own: in YAML, in indented JSON or from redis-cli. */
 const ITEM_LINE = /^( {0,80}(?:- ["']?|\d{1,9}\) "| "))([^\s"']{1,4096})["']?,?$/;
 
@@ -32,30 +37,89 @@ export function isSecretName(name: string): boolean {
   return SECRET_NAME.test(name.slice(-MAX_NAME_CHARS));
 }
 
+/** Follows the block scalars of YAML, line by line. */
+class BlockLines {
+  /** The column of the name whose block is secret; Infinity outside such a block. */
+  #column = Infinity;
+
+  /**
+   * Takes each line in order, and returns the part that is in a secret's block.
+   * @param pairName the name on the line before, to which a `value` belongs
+   */
+  find(line: string, pairName = ''): Span | undefined {
+    if (this.#column < Infinity) {
+      const start = line.search(/\S/);
+      if (start < 0) return undefined;
+      if (start > this.#column) return { start, end: line.length };
+      this.#column = Infinity;
+    }
+    const name = /[|>]/.test(line.slice(-3)) ? BLOCK_HEADER.exec(line)?.[1] : undefined;
+    if (name !== undefined && isSecretName(name === 'value' ? pairName : name))
+      this.#column = line.search(/[^ -]/);
+    return undefined;
+  }
+}
+
+/** Finds the lines of secret block scalars in a text, whose line breaks may be escaped. */
+export function findBlockSecrets(text: string): Span[] {
+  if (!/: [|>]/.test(text)) return [];
+  const blocks = new BlockLines();
+  let name: string | undefined;
+  return findInLines(text, (line) => {
+    const span = blocks.find(line, name);
+    name = NAME_LINE.exec(line)?.[1];
+    return span;
+  });
+}
+
+/** Whether a line is the value of a pair, whose name may be on the next line. */
+export function isValueLine(text: string): boolean {
+  return (text[0] === ' ' || text[0] === '-') && VALUE_LINE.test(text);
+}
+
+/** Masks a value line if the next line is in the same pair and names a secret. */
+export function maskAboveName(text: string, next: string): string {
+  const isSamePair = next.search(/\S/) === text.search(/[^\s-]/) && !next.includes('- ');
+  return isSamePair ? maskPairValue(NAME_LINE.exec(next)?.[1], text) : text;
+}
+
+function maskPairValue(name: string | undefined, text: string): string {
+  const key = VALUE_LINE.exec(text)?.[0];
+  if (name === undefined || key === undefined) return text;
+  const value = text.slice(key.length).trim();
+  const isSecret = isSecretName(name) || isCuedField(name, value.replace(/^["']|["'],?$/g, ''));
+  if (!isSecret || /^(?:$|\{$|[|>])/.test(value)) return text;
+  return `${key}"[REDACTED]"${value.endsWith(',') ? ',' : ''}`;
+}
+
 /**
  * Masks the values of name/value pairs that are printed over several lines, as Kubernetes and OTLP have them, of
- * neighbors in such a list, and of Kubernetes Secrets.
+ * neighbors in such a list, of block scalars and of Kubernetes Secrets.
  */
 export class SecretPairs {
   readonly #manifest = new ManifestLines();
-  #isPending = false;
+  readonly #blocks = new BlockLines();
+  /** The name of the pair whose value may come next. */
+  #name: string | undefined;
   #followsName = false;
 
   /** Takes each line in order and returns it, with the value masked if the line before named a secret. */
   mask(text: string): string {
-    const secret = this.#manifest.find(text) ?? this.#findItem(text);
+    const name = this.#name;
+    this.#name = undefined;
+    const inBlock = this.#blocks.find(text, name);
+    const secret = this.#manifest.find(text) ?? inBlock ?? this.#findItem(text);
     if (secret !== undefined) return redactSpans(text, [secret]);
-    if (this.#isPending) {
-      this.#isPending = false;
-      const key = VALUE_LINE.exec(text)?.[0];
-      if (key !== undefined) return this.#maskValue(key, text);
-    }
     const first = text[0];
-    if (first === ' ' || first === '-' || first === '\t') {
-      const name = NAME_LINE.exec(text)?.[1];
-      this.#isPending = name !== undefined && isSecretName(name);
+    if (first !== ' ' && first !== '-' && first !== '\t') return text;
+    // A dash starts the next pair.
+    if (name === undefined || !VALUE_LINE.test(text) || /^\s{0,80}-/.test(text)) {
+      this.#name = NAME_LINE.exec(text)?.[1];
+      return text;
     }
-    return text;
+    // OTLP wraps the value in an object, whose only member is on the next line.
+    if (/: ?\{?$/.test(text)) this.#name = name;
+    return maskPairValue(name, text);
   }
 
   #findItem(text: string): Span | undefined {
@@ -69,13 +133,5 @@ export class SecretPairs {
       return { start: lead.length, end: lead.length + item.length };
     this.#followsName = !item.includes('=') && isSecretName(item);
     return undefined;
-  }
-
-  #maskValue(key: string, text: string): string {
-    const value = text.slice(key.length).trim();
-    // OTLP wraps the value in an object, whose only member is on the next line.
-    this.#isPending = value === '' || value === '{';
-    if (this.#isPending || /^[|>]/.test(value)) return text;
-    return `${key}"[REDACTED]"${value.endsWith(',') ? ',' : ''}`;
   }
 }

@@ -20,7 +20,7 @@ const END_OF_SECRET =
   /[\s"']|\\[nrtu"'\\]|<\/|[,;&](?:[\w.%[\]-]{1,60}(?: [A-Z][A-Za-z]{1,9})?[=:]|[\s"'\\&([{<]|$)|&[a-z]{2,4};/y;
 
 const PLACEHOLDER =
-  /^(?:\*+|x{3,}|null|nil|none|undefined|true|false|yes|no|empty|hidden|masked|redacted|%[a-z]|\.{2,}|…|\?|<\*>|\[REDACTED\]|\[[A-Z]{0,8}…)$/i;
+  /^(?:\*+|x{3,}|null|nil|none|undefined|true|false|yes|no|empty|hidden|masked|redacted|%[a-z]|\.{2,}|…|\?|[|>][+-]?|<\*>|\[REDACTED\]|\[[A-Z]{0,8}…)$/i;
 const STATUS =
   /^(?:ok|on|off|n\/a|(?:dis|en)abled|expired|(?:in)?valid|missing|required|revoked|failed|failure|success|denied|rejected|accepted|unset|done|completed?)[.!]?$/i;
 const NUMBER = /^(?:-?\d{1,40}|0x[\da-f]{1,16})$/i;
@@ -83,7 +83,18 @@ export function endOfSecret(text: string, value: Value): number {
   return end;
 }
 
-/** Whether a value is empty, a mask or a placeholder. */
+/** Further words up to the end of the line, a separator or the next field. */
+const MORE_WORDS = /(?: [^\s"'\\,;:=()[\]{}|]{1,64}(?! ?=)){1,24}(?=$|[\r\n",;]|\\[n"]| \|| [\w.]{1,60} ?=)/y;
+
+/** Extends an unquoted value over the words after it, unless they read as a sentence. */
+export function withMoreWords(text: string, value: Value): Value {
+  const more = textAt(MORE_WORDS, text, value.end);
+  const words = `${value.text}${more}`.split(' ');
+  const isSentence = value.text === '' || words.some((word) => PROSE.test(word) || isStatus(word));
+  return isSentence ? value : unquoted(value.start, words.join(' '));
+}
+
+/** Whether a value is empty, a mask, a placeholder or the header of a YAML block. */
 export function isPlaceholder(value: string): boolean {
   return value === '' || PLACEHOLDER.test(value);
 }

@@ -1,0 +1,90 @@
+// Words such as `key` and `session`, and `password` in a sentence, mostly precede something harmless. After such a cue
+// the form of the value decides.
+import type { Span } from './redaction.ts';
+import { isNumber, readArgument, readValue } from './values.ts';
+
+const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
+/** A path, a URL, an address, a variable, a format, a call or another field. */
+const REFERENCE = /^[/~.$%<[({-]|:\/\/|@[\w-]{1,63}\.|^[\w.-]{1,60}(?:=[^=]|\(|:\d{1,9}$)/;
+
+/** Letters with digits or symbols, except the name of an algorithm. */
+function looksChosen(value: string): boolean {
+  if (value.length < 6 || REFERENCE.test(value) || /^(?:scram|sha|md5|argon|pbkdf|base64)/i.test(value))
+    return false;
+  return /[a-z].{0,3}[a-z]/i.test(value) && /[\d!@#$%^&*+]/.test(value.replace(/!$/, ''));
+}
+
+/** Random characters of both cases. Names consist mostly of words, and ids and hashes have one case. */
+function looksGenerated(value: string): boolean {
+  if (value.length < 12 || REFERENCE.test(value) || UUID.test(value)) return false;
+  const rest = value.replace(/[A-Z]?[a-z]{4,}|[A-Z]{6,}|\d{4,}|[_./:-]/g, '');
+  return rest.length * 2 > value.length && /[a-z]/.test(rest) && /[A-Z]/.test(rest) && /[^a-z]/i.test(value);
+}
+
+/** Random characters of any case, so a hash too. */
+function looksOpaque(value: string): boolean {
+  const run = /[a-z\d]{16,}/i.exec(value)?.[0] ?? '';
+  return looksGenerated(value) || (/\d\D{1,9}\d/.test(run) && !isNumber(value) && !REFERENCE.test(value));
+}
+
+/** Keys that address data, and tokens that mark a position. */
+const DATA_KEY =
+  /(?:cache|partition|idempoten|dedup|rout|shard|row|primary|foreign|sort|range|hash|object|s3|lock|message|record|group|pub|host|page|next|continuation|fencing|lease)[a-z]{0,6}[ _.-]?$/i;
+const NOUN = String.raw`\b(?:password|token|secret|credentials?|(?:api|access|private|master|signing|encryption|unseal|recovery) key)`;
+/** From a name to its value, which may be on the next line of a YAML pair. */
+const ASSIGNED = String.raw`(?:\\{0,7}["']|(?:\n|\\n) {1,40}value)? ?[=:] {0,40}`;
+
+/** Each cue ends where the value starts. */
+const CUES: readonly (readonly [cue: RegExp, isSecret: (value: string) => boolean])[] = [
+  // `with password x`, `invalid api key: x`
+  [
+    /\b(?:pass(?:word|phrase)|(?:api|secret|license)[ _-]?key)(?: is| was| set to| provided)?:? /gi,
+    looksChosen,
+  ],
+  // `token x`
+  [new RegExp(`${NOUN}(?: is)? `, 'gi'), looksGenerated],
+  // `password for root: x`, `Unseal Key 1: x`
+  [new RegExp(`${NOUN}(?: [^\\s:=]{1,40}){0,6}: `, 'gi'), looksGenerated],
+  // `stripeKey: x`, `session_id=x`
+  [new RegExp(`(?:(?<=[a-z][_.-]?)key|salt|session(?:[_. -]?id)?|\\bsid)${ASSIGNED}`, 'gi'), looksGenerated],
+  // `STRIPE_KEY=x`, `DB_PASSWORD_PROD=x`
+  [
+    new RegExp(
+      `(?:_KEY|SALT|(?:PASSWORD|SECRET|TOKEN|_KEY)_(?![A-Z_]{0,20}(?:ID|NAME|HASH|SHA))[A-Z\\d_]{1,20})${ASSIGNED}`,
+      'g',
+    ),
+    looksOpaque,
+  ],
+  // A key in a URL, and the session cookies of web frameworks.
+  [new RegExp(`(?:[?&]key|[jJ]SESSIONID|sessionid|SESSID|\\.sid|_session)${ASSIGNED}`, 'g'), looksOpaque],
+];
+const CUE_HINT = /key|pass|token|secret|credential|sess|sid|salt/i;
+const PREFIX_CHARS = 24;
+
+/** Finds the values that look like a credential and follow a word that may name one. */
+export function findCuedValues(text: string): Span[] {
+  if (!CUE_HINT.test(text)) return [];
+  const spans: Span[] = [];
+  for (const [cue, isSecret] of CUES) {
+    cue.lastIndex = 0;
+    for (let match = cue.exec(text); match !== null; match = cue.exec(text)) {
+      const before = text.slice(Math.max(0, match.index - PREFIX_CHARS), match.index);
+      if (/^_?(?:key|token)/i.test(match[0]) && DATA_KEY.test(before)) continue;
+      // A password in a sentence may contain any punctuation, while a field ends at a separator.
+      const isSentence = /^pass/i.test(match[0]);
+      const value = (isSentence ? readArgument : readValue)(text, cue.lastIndex);
+      const word = value.isQuoted ? value.text : value.text.replace(/[.,:;)\]]$/, '');
+      if (!/\s|\[REDAC/.test(word) && isSecret(word))
+        spans.push({ start: value.start, end: value.start + word.length });
+      // Skipping long values keeps the search linear; a short one may be the next cue.
+      cue.lastIndex = Math.max(cue.lastIndex, value.isQuoted ? 0 : value.end - PREFIX_CHARS);
+    }
+  }
+  return spans;
+}
+
+/** Whether a field's name is a cue and its value looks like a credential. */
+export function isCuedField(name: string, value: string): boolean {
+  if (value.length < 12 || !CUE_HINT.test(name)) return false;
+  return findCuedValues(`${name}=${value}`).some(({ start }) => start === name.length + 1);
+}

@@ -1,0 +1,39 @@
+import { isSecretField } from './named-values.ts';
+import { type Span, textAt } from './redaction.ts';
+import { readValue } from './values.ts';
+
+/** The columns of an `INSERT`, or of a key in an error of PostgreSQL: `Key (token)=(x)`. */
+const COLUMNS = /\(([\w\s,"`\\[\]]{1,2000})\)(?:\s{0,40}VALUES\s{0,40}|=)(?=\()/gi;
+const NEXT_ROW = /\s{0,40},\s{0,40}(?=\()/y;
+
+/** Finds the values of secret columns in rows that follow a list of columns. */
+export function findRowSecrets(text: string): Span[] {
+  if (!/values|\)=\(/i.test(text)) return [];
+  const spans: Span[] = [];
+  COLUMNS.lastIndex = 0;
+  for (let match = COLUMNS.exec(text); match !== null; match = COLUMNS.exec(text)) {
+    const names = (match[1] ?? '').split(',').map((name) => name.replace(/\W/g, ''));
+    // In a statement, what is unquoted is a parameter or a function.
+    const isStatement = !match[0].endsWith('=');
+    let [at, depth, column] = [COLUMNS.lastIndex, 0, 0];
+    do {
+      const char = text.charAt(at);
+      const value = readValue(text, at);
+      if ((value.isQuoted || !isStatement) && isSecretField(names[column] ?? '', value.text))
+        spans.push(value);
+      at = value.isQuoted
+        ? value.end + textAt(/\\{0,7}["']/y, text, value.end).length
+        : Math.max(value.end, at + 1);
+      if (char === ',' && depth === 1) column++;
+      else if (char === '(') depth++;
+      else if (char === ')' && --depth === 0) {
+        const gap = textAt(NEXT_ROW, text, at);
+        if (gap === '') break;
+        at += gap.length;
+        column = 0;
+      }
+    } while (at < text.length);
+    COLUMNS.lastIndex = at;
+  }
+  return spans;
+}
