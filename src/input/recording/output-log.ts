@@ -42,7 +42,11 @@ export class OutputLog {
       write: (chunk) => {
         const lines = decoder.write(chunk).split('\n');
         lines[0] = partial + lines[0];
-        partial = (lines.at(-1) ?? '').length > MAX_LINE_CHARS ? '' : (lines.pop() ?? '');
+        const last = lines.pop() ?? '';
+        // Text before a carriage return is saved now, unless that may be the first half of CRLF.
+        const end = last.length > MAX_LINE_CHARS ? last.length : last.lastIndexOf('\r', last.length - 2);
+        if (end > 0) lines.push(last.slice(0, end));
+        partial = last.slice(Math.max(0, end));
         this.#save(lines);
       },
       end: () => this.#save([partial + decoder.end()].filter((line) => line !== '')),
@@ -53,26 +57,34 @@ export class OutputLog {
     const stamp = formatNanos(toNanos(Date.now()));
     const texts = new Map<string, string>();
     for (const written of lines) {
-      const plain = stripVTControlCharacters(written).trimEnd();
-      // A terminal shows only what follows the last carriage return.
-      const line = plain.slice(plain.lastIndexOf('\r') + 1);
-      if (line.startsWith(ATTACHING))
-        for (const name of line.slice(ATTACHING.length).split(', ')) this.#addService(name);
-      const [prefix = '', service = ''] = COMPOSE_LINE.exec(line) ?? [];
-      // Tables have bars too, so the name must be known or be numbered like a container's.
-      if (service !== '' && (this.#isCompose || /[a-z][-_]\d{1,3}$/.test(service))) this.#addService(service);
-      const isService = service !== '' && this.#services.has(service);
-      const name = isService ? service : this.#name;
-      const text = isService && prefix !== service ? line.slice(prefix.length) : line;
-      texts.set(name, `${texts.get(name) ?? ''}${stamp} ${text}\n`);
+      // Only the first part of a container's line has its name.
+      let name = this.#name;
+      for (const line of redrawnParts(written)) {
+        if (line.startsWith(ATTACHING))
+          for (const name of line.slice(ATTACHING.length).split(', ')) this.#addService(name);
+        const [prefix = '', service = ''] = COMPOSE_LINE.exec(line) ?? [];
+        // Tables have bars too, so the name must be known or be numbered like a container's.
+        if (service !== '' && (this.#isCompose || /[a-z][-_]\d{1,3}$/.test(service)))
+          this.#addService(service);
+        const isService = service !== '' && this.#services.has(service);
+        if (isService) name = service;
+        const text = isService && prefix !== service ? line.slice(prefix.length) : line;
+        texts.set(name, `${texts.get(name) ?? ''}${stamp} ${text}\n`);
+        this.lines++;
+      }
     }
     for (const [name, text] of texts) this.#folder.append(`${name}.log`, text);
-    this.lines += lines.length;
   }
 
   #addService(name: string): void {
     if (this.#services.size < MAX_SERVICES) this.#services.add(name);
   }
+}
+
+/** The texts between the carriage returns of a line, which a terminal draws over each other. An empty line has one. */
+function redrawnParts(line: string): string[] {
+  const parts = line.split('\r').flatMap((part) => stripVTControlCharacters(part).trimEnd() || []);
+  return parts.length > 0 ? parts : [''];
 }
 
 /** `server` for `node src/server.js`, and `e2e` for `npm run e2e`. */

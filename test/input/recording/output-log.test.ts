@@ -17,10 +17,22 @@ function save(command: string, text: string): Record<string, string> {
   return Object.fromEntries(readdirSync(out).map((name) => [name, read(name)]));
 }
 
-it('gives each line a time, and drops colors and redrawn text', () => {
+it('gives each line a time, drops colors, and keeps redrawn text', () => {
   expect(save('node src/server.js', '\x1b[31mcafé\x1b[0m\r\n10%\r99%\n  last')).toEqual({
-    'server.log': 'T café\nT 99%\nT   last\n',
+    'server.log': 'T café\nT 10%\nT 99%\nT   last\n',
   });
+});
+
+it('keeps empty lines, and adds none for carriage returns', () => {
+  expect(save('app', 'a\r\n\r\n\n\rb\rc\r')).toEqual({ 'app.log': 'T a\nT \nT \nT b\nT c\n' });
+});
+
+it('saves redrawn text before its line ends, in the log of its container', () => {
+  const out = temporaryFolder();
+  const folder = new RecordingFolder(out, () => {});
+  new OutputLog(folder, ['app']).stream().write(Buffer.from('api-1  | disk full\r10%\r20%'));
+  folder.close();
+  expect(readFileSync(join(out, 'api-1.log'), 'utf8')).toMatch(/^\S+ disk full\n\S+ 10%\n$/);
 });
 
 it('splits the output of Compose by container', () => {
