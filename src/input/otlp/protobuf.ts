@@ -18,6 +18,11 @@ interface Field {
   scalar: Scalar | undefined;
 }
 
+/** How many more messages and items of lists may be decoded. It is negative if there were too many. */
+interface Budget {
+  objects: number;
+}
+
 /** Moves past some bytes, and returns where they start. @throws RangeError if there are fewer */
 const pass = (reader: Reader, length: number): number => reader.skip(length).pos - length;
 const readBytes = (reader: Reader, bytes: Buffer, encoding: BufferEncoding): string =>
@@ -61,10 +66,14 @@ const ITEM_DEPTH = 3;
  * Decodes an export request. Unknown fields are skipped.
  * @returns with `damage`, `request` has the spans, records or metrics before the damaged one
  */
-export function decodeExport(bytes: Buffer, signal: Signal): { request: JsonObject; damage?: string } {
+export function decodeExport(
+  bytes: Buffer,
+  signal: Signal,
+  budget: Budget = { objects: Infinity },
+): { request: JsonObject; damage?: string } {
   const request: JsonObject = {};
   try {
-    readMessage(protobuf.Reader.create(bytes), bytes, bytes.length, `export ${signal}`, request, 0);
+    readMessage(protobuf.Reader.create(bytes), bytes, bytes.length, `export ${signal}`, request, 0, budget);
     return { request };
   } catch (error) {
     return { request, damage: error instanceof RangeError ? 'it ends inside a field' : errorMessage(error) };
@@ -78,6 +87,7 @@ function readMessage(
   type: string,
   into: JsonObject,
   depth: number,
+  budget: Budget,
 ): void {
   if (depth > MAX_DEPTH) throw new Error(`values are nested more than ${MAX_DEPTH} deep`);
   const fields = FIELDS.get(type) ?? [];
@@ -87,24 +97,26 @@ function readMessage(
     const field = fields[tag >>> 3];
     if (tag < 8) throw new Error('a field has the number 0');
     if (field === undefined) reader.skipType(wireType);
-    else if (wireType === field.scalar?.[0]) store(into, field, field.scalar[1](reader, bytes));
+    else if (wireType === field.scalar?.[0]) store(into, field, field.scalar[1](reader, bytes), budget);
     else if (wireType !== SIZED || (field.scalar && !field.isRepeated))
       throw new Error(`"${field.name}" has the wrong type`);
     else {
       const fieldEnd = reader.uint32() + reader.pos;
-      if (field.scalar) while (reader.pos < fieldEnd) store(into, field, field.scalar[1](reader, bytes));
+      if (field.scalar)
+        while (reader.pos < fieldEnd) store(into, field, field.scalar[1](reader, bytes), budget);
       else {
         const inner: JsonObject = {};
-        if (depth + 1 < ITEM_DEPTH) store(into, field, inner);
-        readMessage(reader, bytes, fieldEnd, field.type, inner, depth + 1);
-        if (depth + 1 >= ITEM_DEPTH) store(into, field, inner);
+        if (depth + 1 < ITEM_DEPTH) store(into, field, inner, budget);
+        readMessage(reader, bytes, fieldEnd, field.type, inner, depth + 1, budget);
+        if (depth + 1 >= ITEM_DEPTH) store(into, field, inner, budget);
       }
     }
   }
   if (reader.pos > end) throw new Error('a field is longer than its message');
 }
 
-function store(into: JsonObject, { name, isRepeated }: Field, value: unknown): void {
+function store(into: JsonObject, { name, isRepeated, scalar }: Field, value: unknown, budget: Budget): void {
+  if ((isRepeated || !scalar) && --budget.objects < 0) throw new Error('it has too many objects');
   const list = isRepeated ? into[name] : undefined;
   if (Array.isArray(list)) list.push(value);
   else into[name] = isRepeated ? [value] : value;

@@ -11,6 +11,10 @@ import { LISTS, SIGNALS, type Signal } from '../otlp/schema.ts';
 export const MAX_BODY_BYTES: number = 16 * MIB;
 /** The longest line of JSON that the readers take. */
 const MAX_LINE_BYTES = 64 * MIB;
+/** The limit on the objects of an export. An empty one takes two bytes in a body, and about a hundred in memory. */
+export const MAX_OBJECTS = 1_000_000;
+const TOO_MANY = `${MAX_OBJECTS.toLocaleString('en-US')} objects`;
+const [QUOTE, BACKSLASH, BRACE, BRACKET] = Buffer.from('"\\{[');
 
 /** A request that is refused with an HTTP status. */
 export class Refusal extends Error {
@@ -22,10 +26,10 @@ export class Refusal extends Error {
   }
 }
 
-export function tooLarge(what: string, limitBytes: number = MAX_BODY_BYTES): Refusal {
+export function tooLarge(what: string, limit = `${MAX_BODY_BYTES / MIB} MiB`): Refusal {
   return new Refusal(
     413,
-    `${what} exceeds the limit of ${limitBytes / MIB} MiB. Send smaller batches (OTEL_BSP_MAX_EXPORT_BATCH_SIZE, OTEL_BLRP_MAX_EXPORT_BATCH_SIZE).`,
+    `${what} exceeds the limit of ${limit}. Send smaller batches (OTEL_BSP_MAX_EXPORT_BATCH_SIZE, OTEL_BLRP_MAX_EXPORT_BATCH_SIZE).`,
   );
 }
 
@@ -45,12 +49,16 @@ export function readExport(
       `the body is not an export of ${signal} in OTLP ${isJson ? 'JSON' : 'protobuf'} (${why}). Check the sender's path, Content-Type and Content-Encoding.`,
     );
   if (!isJson) {
-    const { request, damage } = decodeExport(bytes, signal);
+    const budget = { objects: MAX_OBJECTS };
+    const { request, damage } = decodeExport(bytes, signal, budget);
+    if (budget.objects < 0) throw tooLarge('the export', TOO_MANY);
     if (damage !== undefined) throw damaged(damage);
     const line = JSON.stringify(request);
-    if (Buffer.byteLength(line) > MAX_LINE_BYTES) throw tooLarge('the export as JSON', MAX_LINE_BYTES);
+    if (Buffer.byteLength(line) > MAX_LINE_BYTES)
+      throw tooLarge('the export as JSON', `${MAX_LINE_BYTES / MIB} MiB`);
     return { line, items: countItems(request, LISTS[signal]) };
   }
+  if (hasTooManyObjects(bytes)) throw tooLarge('the export', TOO_MANY);
   const text = bytes.toString().trim();
   try {
     const request: unknown = JSON.parse(text);
@@ -63,6 +71,19 @@ export function readExport(
     // The parser's message quotes the body.
     throw damaged(error instanceof SyntaxError ? 'invalid JSON' : errorMessage(error));
   }
+}
+
+/** Counts the objects and lists of JSON without building them. */
+function hasTooManyObjects(json: Buffer): boolean {
+  if (json.length <= MAX_OBJECTS) return false;
+  let objects = 0;
+  let isInString = false;
+  for (let i = 0; i < json.length && objects <= MAX_OBJECTS; i++) {
+    if (json[i] === BACKSLASH) i++;
+    else if (json[i] === QUOTE) isInString = !isInString;
+    else if (!isInString && (json[i] === BRACE || json[i] === BRACKET)) objects++;
+  }
+  return objects > MAX_OBJECTS;
 }
 
 function unzip(body: Buffer): Buffer {

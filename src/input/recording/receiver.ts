@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { finished } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorCode, errorMessage, errorReason } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
@@ -12,8 +13,13 @@ const JSON_TYPE = 'application/json';
 const PROTOBUF_TYPE = 'application/x-protobuf';
 const EXTRA_HEADERS: Readonly<Record<number, object>> = {
   405: { allow: 'POST' },
+  429: { 'retry-after': '1' },
   503: { 'retry-after': '5' },
 };
+/** The limit on all bodies that are arriving at one time. */
+const MAX_HELD_BYTES = 4 * MAX_BODY_BYTES;
+/** The statuses of requests that are not exports, so that refusing them loses nothing. */
+const NOT_AN_EXPORT = new Set([403, 404, 405]);
 /** Longer than the interval at which spans and logs are exported. */
 const QUIET_MS = 500;
 const MAX_WAIT_MS = 3_000;
@@ -24,10 +30,13 @@ export class Receiver {
   /** The spans, log records and metrics that were written. */
   readonly counts: Record<Signal, number> = { traces: 0, logs: 0, metrics: 0 };
   refused = 0;
+  /** Whether an export was refused. A retry cannot be told from a new export, so it does not undo this. */
+  hasLostExports = false;
   readonly #server: Server;
   readonly #folder: RecordingFolder;
   readonly #onProblem: (problem: string) => void;
   #pending = 0;
+  #heldBytes = 0;
   #lastMs = 0;
 
   constructor(folder: RecordingFolder, onProblem: (problem: string) => void) {
@@ -79,12 +88,14 @@ export class Receiver {
     const isJson = type !== PROTOBUF_TYPE;
     const send = (status: number, body: string | Uint8Array): void => {
       const headers = { 'content-type': isJson ? JSON_TYPE : PROTOBUF_TYPE, ...EXTRA_HEADERS[status] };
-      response.writeHead(status, { ...headers, 'content-length': Buffer.byteLength(body) }).end(body);
+      response.writeHead(status, { ...headers, 'content-length': Buffer.byteLength(body) }).write(body);
+      // The rest of a refused body is discarded first, so that the sender gets the answer and not a reset.
+      finished(request.resume(), () => response.end());
     };
     this.#pending++;
     try {
       const { signal, isGzip } = checkRequest(request, type);
-      const { line, items } = readExport(await readBody(request), signal, { isJson, isGzip });
+      const { line, items } = readExport(await this.#readBody(request), signal, { isJson, isGzip });
       const problem = items === 0 ? undefined : this.#folder.append(`${signal}.jsonl`, `${line}\n`);
       if (problem !== undefined) throw new Refusal(503, problem);
       this.counts[signal] += items;
@@ -93,12 +104,38 @@ export class Receiver {
       const status = error instanceof Refusal ? error.status : 500;
       const message = errorMessage(error);
       this.refused++;
+      this.hasLostExports ||= !NOT_AN_EXPORT.has(status);
       // The folder reports its own problems.
       if (status !== 503) this.#onProblem(`refused a request (${status}): ${message}`);
       send(status, isJson ? JSON.stringify({ message }) : encodeStatus(message));
     } finally {
       this.#pending--;
       this.#lastMs = performance.now();
+    }
+  }
+
+  async #readBody(request: IncomingMessage): Promise<Buffer> {
+    if (Number(request.headers['content-length']) > MAX_BODY_BYTES) throw tooLarge('the body');
+    const chunks: Buffer[] = [];
+    let bytes = 0;
+    try {
+      for await (const chunk of request.iterator({ destroyOnReturn: false })) {
+        bytes += chunk.length;
+        this.#heldBytes += chunk.length;
+        if (bytes > MAX_BODY_BYTES) throw tooLarge('the body');
+        if (this.#heldBytes > MAX_HELD_BYTES)
+          throw new Refusal(429, 'too much is arriving at once. Retry, or send smaller batches.');
+        chunks.push(chunk);
+      }
+      return Buffer.concat(chunks);
+    } catch (error) {
+      if (error instanceof Refusal) throw error;
+      throw new Refusal(
+        400,
+        'the connection ended inside the body. Let the sender shut down its SDK before it exits.',
+      );
+    } finally {
+      this.#heldBytes -= bytes;
     }
   }
 }
@@ -120,23 +157,4 @@ function checkRequest(
   if (encoding !== 'gzip' && encoding !== 'identity')
     throw new Refusal(415, 'unsupported Content-Encoding. Send the body with gzip, or uncompressed.');
   return { signal, isGzip: encoding === 'gzip' };
-}
-
-/** The rest of a body that is too large is discarded, so that the sender gets the answer and not a reset. */
-async function readBody(request: IncomingMessage): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  try {
-    for await (const chunk of request) {
-      bytes += chunk.length;
-      if (bytes <= MAX_BODY_BYTES) chunks.push(chunk);
-    }
-  } catch {
-    throw new Refusal(
-      400,
-      'the connection ended inside the body. Let the sender shut down its SDK before it exits.',
-    );
-  }
-  if (bytes > MAX_BODY_BYTES) throw tooLarge('the body');
-  return Buffer.concat(chunks);
 }

@@ -1,13 +1,15 @@
+import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { request } from 'node:http';
 import { connect } from 'node:http2';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { MAX_BODY_BYTES } from '../../../src/input/recording/export-body.ts';
+import { MAX_BODY_BYTES, MAX_OBJECTS } from '../../../src/input/recording/export-body.ts';
 import { RecordingFolder } from '../../../src/input/recording/folder.ts';
 import { Receiver } from '../../../src/input/recording/receiver.ts';
 import { temporaryFolder } from '../files/temporary-folder.ts';
-import { exportOf, log, span } from '../otlp/messages.ts';
+import { exportOf, field, log, span } from '../otlp/messages.ts';
 
 const JSON_TYPE = { 'content-type': 'application/json; charset=utf-8' };
 const PROTOBUF = { 'content-type': 'application/x-protobuf' };
@@ -55,6 +57,8 @@ describe('the receiver', () => {
   });
 
   const LARGE = Buffer.alloc(MAX_BODY_BYTES + 1);
+  const EMPTY_SPANS = field(1, field(2, Buffer.alloc(2 * MAX_OBJECTS, field(2))));
+  const EMPTY_JSON = `{"resourceSpans":[{"scopeSpans":[{"spans":[${'{},'.repeat(MAX_OBJECTS)}{}]}]}]}`;
   it.each<[string, number, Record<string, string>, Buffer | string, string?, string?]>([
     ['ends inside a field', 400, PROTOBUF, SPANS.subarray(0, -3)],
     ['wrong type', 400, PROTOBUF, exportOf([log('up')])],
@@ -67,15 +71,51 @@ describe('the receiver', () => {
     ['Use POST', 405, PROTOBUF, SPANS, '/v1/traces', 'PUT'],
     ['the body exceeds the limit of 16 MiB', 413, PROTOBUF, LARGE],
     ['unpacked body exceeds', 413, GZIP, gzipSync(LARGE)],
+    ['1,000,000 objects', 413, GZIP, gzipSync(EMPTY_SPANS)],
+    ['limit of 1,000,000 objects', 413, JSON_TYPE, EMPTY_JSON],
     ['Content-Type', 415, { 'content-type': 'text/plain' }, '{}'],
     ['Content-Encoding', 415, { ...PROTOBUF, 'content-encoding': 'br' }, SPANS],
   ])('says "%s" with status %i, and goes on', async (message, status, ...request) => {
-    const { out, problems, post } = await start();
+    const { out, problems, receiver, post } = await start();
     const answer = await post(...request);
+    expect(receiver.hasLostExports).toBe(![403, 404, 405].includes(status));
     expect([answer.status, await answer.text()]).toEqual([status, expect.stringContaining(message)]);
     expect(answer.headers.has('access-control-allow-origin')).toBe(false);
     expect([problems, readdirSync(out)]).toEqual([[expect.stringContaining(message)], []]);
     expect((await post(PROTOBUF, SPANS)).status).toBe(200);
+  });
+
+  it('does not count the braces in a string as objects', async () => {
+    const { post } = await start();
+    const body = JSON.stringify({ note: `"${'{'.repeat(2 * MAX_OBJECTS)}` });
+    expect((await post(JSON_TYPE, body)).status).toBe(200);
+  });
+
+  /** Sends the start of a body, and waits for the status. */
+  async function statusOfUnfinished(endpoint: string, start: Buffer, headers = {}): Promise<number> {
+    const sender = request(`${endpoint}/v1/traces`, { method: 'POST', headers: { ...PROTOBUF, ...headers } });
+    sender.write(start);
+    const [response] = await once(sender, 'response');
+    sender.on('error', () => {});
+    return response.statusCode;
+  }
+
+  it('refuses a body that is too large before it ends', async () => {
+    const { endpoint } = await start();
+    expect(await statusOfUnfinished(endpoint, SPANS, { 'content-length': LARGE.length })).toBe(413);
+    expect(await statusOfUnfinished(endpoint, LARGE)).toBe(413);
+  });
+
+  it('asks for a retry when too much arrives at once', async () => {
+    const { endpoint } = await start();
+    const senders = Array.from({ length: 5 }, () => statusOfUnfinished(endpoint, LARGE.subarray(1)));
+    expect(await Promise.race(senders)).toBe(429);
+  });
+
+  it('frees the room of a body that has ended', async () => {
+    const { post } = await start();
+    const body = '{}'.padEnd(MAX_BODY_BYTES);
+    for (let i = 0; i < 5; i++) expect((await post(JSON_TYPE, body)).status).toBe(200);
   });
 
   it('asks for a retry when it cannot write', async () => {
