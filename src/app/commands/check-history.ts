@@ -11,7 +11,7 @@ export const command = defineCommand({
   operands: { path: 'FILE' },
   options: {
     ...toolOptions(checkHistoryTool, { except: ['path', 'history'] }),
-    'fail-on-invalid': { type: 'boolean', help: 'Exit with status 1 if the history is invalid' },
+    'fail-on-invalid': { type: 'boolean', help: 'Exit with status 1 unless the history is valid' },
     json: JSON_OPTION,
   },
   async run(input, terminal) {
@@ -20,6 +20,6 @@ export const command = defineCommand({
       throw new UserError('expected exactly one history file. Usage: dsdebug check-history FILE');
     const answer = await runTool(checkHistoryTool, { path }, input, terminal);
     if (answer === undefined) return 2;
-    return answer.verdict === 'invalid' && input.flag('fail-on-invalid') ? 1 : 0;
+    return answer.verdict !== 'valid' && input.flag('fail-on-invalid') ? 1 : 0;
   },
 });

@@ -13,7 +13,7 @@ export const command = defineCommand({
     ...toolOptions(compareStateTool, { except: ['paths'] }),
     'fail-on-diverged': {
       type: 'boolean',
-      help: 'Exit with status 1 if the nodes have diverged; lag alone does not count',
+      help: 'Exit with status 1 if the nodes have diverged or not all was compared; lag alone does not count',
     },
     json: JSON_OPTION,
   },
@@ -27,6 +27,7 @@ export const command = defineCommand({
       args.ignore = input.all('ignore').flatMap((list) => list.split(/,(?![^[\]]{0,500}\])/));
     const answer = await runTool(compareStateTool, args, input, terminal);
     if (answer === undefined) return 2;
-    return answer.verdict === 'diverged' && input.flag('fail-on-diverged') ? 1 : 0;
+    const isPartial = answer.partial === true || answer.summary.includes('not compared (see warnings)');
+    return (answer.verdict === 'diverged' || isPartial) && input.flag('fail-on-diverged') ? 1 : 0;
   },
 });

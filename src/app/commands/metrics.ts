@@ -26,6 +26,7 @@ export const command = defineCommand({
       args.series = input.all('series').flatMap((name) => (name.includes('{') ? name : name.split(',')));
     const answer = await runTool(analyzeMetricsTool, args, input, terminal);
     if (answer === undefined) return 2;
+    if (isGate && answer.verdict.startsWith('Partial result')) return 1;
     // Rules that fail come first, so one is listed however short the answer is.
     return !isGate || answer.thresholds?.[0]?.holds === true ? 0 : 1;
   },

@@ -116,6 +116,13 @@ describe('dsdebug check-history', () => {
     expect(broken.status).toBe(1);
     expect(JSON.parse(broken.stdout)).toMatchObject({ verdict: 'invalid', model: 'register' });
   });
+
+  it('fails the gate if the verdict is unknown', async () => {
+    const add = (type: string) => JSON.stringify({ process: 0, type, f: 'add', value: 1 });
+    const path = join(temporaryFolder({ 'h.jsonl': `${add('invoke')}\n${add('ok')}` }), 'h.jsonl');
+    const { status, stdout } = await run('check-history', path, '--model', 'set', '--fail-on-invalid');
+    expect([status, stdout]).toEqual([1, expect.stringContaining('unknown')]);
+  });
 });
 
 describe('dsdebug templates', () => {

@@ -63,6 +63,12 @@ describe('dsdebug compare-state', () => {
     expect(await run(args)).toMatchObject({ status, stdout: expect.stringMatching(output) });
   });
 
+  it('fails the gate if a snapshot could not be compared', async () => {
+    const cwd = writeFiles({ 'a.json': '{"n":1}', 'b.json': '{"n":1}', 'c.json': '' });
+    expect((await runCommand(['compare-state', '.', '--fail-on-diverged'], { cwd })).status).toBe(1);
+    expect((await runCommand(['compare-state', '.'], { cwd })).status).toBe(0);
+  });
+
   it('reads one snapshot from standard input', async () => {
     expect((await run(['n3.yaml', '-'], FILES['n3.yaml'])).stdout).toMatch(/^\*\*equal/);
   });
