@@ -120,7 +120,7 @@ const files: SourceFile[] = readdirSync(source, { recursive: true, encoding: 'ut
 
 function findImports(text: string): string[] {
   const found: string[] = [];
-  for (const match of text.matchAll(/^(?:import|export|\})[^;'"]*?['"]([^'"]+)['"];?$/gm))
+  for (const match of text.matchAll(/^(?:import|(?:import|export|\})[^;'"]*? from) ['"]([^'"]+)['"];?$/gm))
     found.push(match[1] ?? '');
   for (const match of text.matchAll(/\bimport\(\s*['"]([^'"]+)['"]/g)) found.push(match[1] ?? '');
   return found;

@@ -9,6 +9,7 @@ import type { Capture } from '../input/files/capture-manifest.ts';
 import { type Collected, collectPaths, commonFolder } from '../input/files/collect-paths.ts';
 import { readNodePaths } from '../input/files/node-paths.ts';
 import { InputOpener, streamName, type TextFile } from '../input/files/open-inputs.ts';
+import { isRecordingMetadata, readRecordings } from '../input/files/recording-manifest.ts';
 import { compareRotations, type Rotation, readRotation } from '../input/files/rotation.ts';
 import { isState } from '../input/objects/sections.ts';
 import type { LogFile } from './event.ts';
@@ -65,6 +66,10 @@ export interface FoundFiles {
   others: OtherFile[];
   /** The captures that the files belong to. `warnings` says what they lack. */
   captures: Capture[];
+  /** What the captures and recordings lack, as clauses. Any makes a result partial. */
+  gaps: string[];
+  /** The recorded commands that failed or were killed, as clauses. */
+  failures: string[];
   warnings: string[];
   /** The number of possible logs that were left out: unreadable, not allowed, or beyond the limit. */
   unread: number;
@@ -95,7 +100,7 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   for (const [path, name] of streams) await opener.addStream(path, name);
   collected.leftOut += opener.texts.splice(maxFiles).length;
 
-  const inputs = dropCaptureMetadata(opener.texts, problems);
+  const inputs = dropMetadata(opener.texts, problems);
   const others = new Map<TextFile, OtherKind>();
   const attached = new Set(inputs.filter(({ named, path }) => !named && SESSION_ATTACHMENT.test(path)));
   for (const { path } of attached)
@@ -126,12 +131,16 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   const origins = rooted.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
   const root = origins.length > 0 ? commonFolder(origins) : baseFolder;
   const nameOf = (path: string): string => streamedName(path, streams) ?? nameUnder(root, path);
-  const { captures, warnings } = await readCaptures(origins, mayRead);
+  const { captures, gaps, warnings } = await readCaptures(origins, mayRead);
+  const recordings = readRecordings(opener.texts, origins, mayRead);
+  const recordingGaps = recordings.flatMap(({ gap }) => gap ?? []);
   const files = inReadingOrder(texts, nameOf, states);
   const repeats = purpose === 'metrics' ? [] : await countExportedOnce(files, options);
   return {
     root,
     captures,
+    gaps: [...gaps, ...recordingGaps],
+    failures: recordings.flatMap(({ failure }) => failure ?? []),
     files,
     others: Array.from(others, ([{ path, content, bytes, modifiedMs }, kind]) => {
       const name = nameOf(path);
@@ -142,6 +151,7 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
     isLate: opener.isLate,
     warnings: [
       ...warnings,
+      ...recordingGaps.map((gap) => `Incomplete input: ${gap}.`),
       ...collected.empty,
       ...leftOutWarning(collected, maxFiles),
       ...problems.lines(nameOf),
@@ -162,8 +172,10 @@ async function countExportedOnce(files: readonly LogFile[], options: FindOptions
   return (await import('./exported-records.ts')).markExported(exports, plain, options);
 }
 
-function dropCaptureMetadata(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {
+function dropMetadata(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {
   return texts.filter(({ path, origin, named }) => {
+    // Also if it is named, as by a shell that expands `run/*`.
+    if (isRecordingMetadata(path)) return false;
     if (named || !isCaptureMetadata(path)) return true;
     if (path !== origin)
       problems.add(
@@ -177,12 +189,13 @@ function dropCaptureMetadata(texts: readonly TextFile[], problems: GroupedWarnin
 async function readCaptures(
   paths: readonly string[],
   mayRead: FindOptions['mayRead'],
-): Promise<Pick<FoundFiles, 'captures' | 'warnings'>> {
+): Promise<Pick<FoundFiles, 'captures' | 'gaps' | 'warnings'>> {
   const folders = findCaptureFolders(paths);
-  if (folders.length === 0) return { captures: [], warnings: [] };
-  const { captureWarnings, readManifest } = await import('../input/files/capture-manifest.ts');
+  if (folders.length === 0) return { captures: [], gaps: [], warnings: [] };
+  const { captureWarnings, describeGaps, readManifest } = await import('../input/files/capture-manifest.ts');
   const captures = folders.map((folder) => ({ folder, manifest: readManifest(folder, mayRead) }));
-  return { captures, warnings: captures.flatMap(captureWarnings) };
+  const gaps = captures.flatMap((capture) => describeGaps(capture) ?? []);
+  return { captures, gaps, warnings: captures.flatMap(captureWarnings) };
 }
 
 /** The paths that stand for pipes and pasted text, each with its name. */

@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
@@ -26,6 +26,8 @@ async function start(...command: string[]) {
   const ended = once(child, 'close').then(([status]) => ({ status, stderr }));
   return { cwd, child, ended, first: String(await once(child.stdout, 'data')) };
 }
+
+const manifestIn = (cwd: string) => JSON.parse(readFileSync(join(cwd, 'run/dsdebug-recording.json'), 'utf8'));
 
 function isRunning(pid: string): boolean {
   try {
@@ -81,6 +83,7 @@ describe('dsdebug record', () => {
       });
       child.kill(signal);
       expect((await ended).status).toBe(signal === 'SIGINT' ? 0 : null);
+      expect(manifestIn(cwd).complete).toBe(signal === 'SIGINT');
       expect((await runCommand(['trace', 'run'], { cwd })).stdout).toContain('2 spans');
     },
   );
@@ -89,13 +92,14 @@ describe('dsdebug record', () => {
     ['SIGINT', 130],
     ['SIGTERM', 143],
   ] as const)('passes %s to the command', async (signal, status) => {
-    const { child, ended } = await start(
+    const { cwd, child, ended } = await start(
       process.execPath,
       '-e',
       'console.log("up"); setInterval(() => {}, 1e6)',
     );
     child.kill(signal);
     expect((await ended).status).toBe(status);
+    expect(manifestIn(cwd)).toMatchObject({ exit_status: status, signal, complete: true });
   });
 
   it.runIf(isLinux).each([
@@ -131,6 +135,48 @@ describe('dsdebug record', () => {
     const { status, stderr } = spawnSync('sh', args, { cwd, encoding: 'utf8' });
     expect([status, stderr]).toEqual([2, expect.stringContaining('cannot write seq.log')]);
     expect(readFileSync(join(cwd, 'run/seq.log'), 'utf8')).toMatch(/^$|\n$/);
+    expect(manifestIn(cwd)).toMatchObject({ exit_status: 0, complete: false });
+  });
+
+  it('writes a manifest, without the secrets of the command', () => {
+    const cwd = temporaryFolder();
+    spawnCommand([...RECORD, '--', 'echo', 'postgres://app:Zq7vKp2mXw9Lr4Tn@db/shop'], { cwd });
+    const time = expect.stringMatching(/^\d{4}-.*Z$/);
+    expect(manifestIn(cwd)).toEqual({
+      format: 1,
+      command: ['echo', 'postgres://app:[REDACTED]@db/shop'],
+      started_at: time,
+      ended_at: time,
+      exit_status: 0,
+      complete: true,
+    });
+  });
+
+  it.each([
+    ['a new folder', false, ''],
+    ['only its own files in an existing folder', true, '?? run/notes.md\n'],
+  ])('hides %s from git', (_, exists, untracked) => {
+    const cwd = temporaryFolder();
+    if (exists) mkdirSync(join(cwd, 'run'));
+    spawnSync('git', ['init'], { cwd });
+    spawnCommand([...RECORD, '--', 'echo', 'up'], { cwd });
+    writeFileSync(join(cwd, 'run/notes.md'), '');
+    expect(spawnSync('git', ['status', '-s', '-uall'], { cwd, encoding: 'utf8' }).stdout).toBe(untracked);
+  });
+
+  it('leaves the folder empty if the command cannot start', () => {
+    const cwd = temporaryFolder();
+    spawnCommand([...RECORD, '--', './missing'], { cwd });
+    expect(readdirSync(join(cwd, 'run'))).toEqual([]);
+  });
+
+  it('goes on, and keeps the exit status, when its output is closed', async () => {
+    const { cwd, child, ended } = await start('sh', '-c', 'echo up; read _; seq 50000; seq 3 >&2; exit 7');
+    child.stdout.destroy();
+    child.stderr.destroy();
+    child.stdin.end('\n');
+    expect((await ended).status).toBe(7);
+    expect(readFileSync(join(cwd, 'run/output.log'), 'utf8')).toContain(' 50000\n');
   });
 
   it.each([

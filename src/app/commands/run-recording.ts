@@ -7,7 +7,7 @@ import { counted } from '../../common/plural.ts';
 import { shellQuote } from '../../common/safety/command-line.ts';
 import { RecordingFolder } from '../../input/recording/folder.ts';
 import { OutputLog } from '../../input/recording/output-log.ts';
-import { type ProcessTree, startTree } from '../../input/recording/process-tree.ts';
+import { type Ending, type ProcessTree, startTree } from '../../input/recording/process-tree.ts';
 import { Receiver } from '../../input/recording/receiver.ts';
 import { exporterVariables, exporterWarnings } from '../../input/recording/variables.ts';
 import type { Terminal } from './define-command.ts';
@@ -54,7 +54,10 @@ export async function record({ out, host, port, command }: Settings, terminal: T
     tree?.signal(++signals > FORWARDED_SIGNALS ? 'SIGKILL' : signal);
     interrupt();
   };
-  let exitStatus = 0;
+  // The program's handler exits when the output is closed (`| head`), but a recording goes on without showing it.
+  for (const stream of [process.stdout, process.stderr])
+    stream.removeAllListeners('error').on('error', () => {});
+  let ending: Ending = {};
   try {
     const endpoint = await receiver.listen(host, port);
     for (const signal of SIGNALS) process.on(signal, onSignal);
@@ -63,6 +66,7 @@ export async function record({ out, host, port, command }: Settings, terminal: T
     const variables = exporterVariables(endpoint, process.env);
     status.start();
     if (command.length === 0) {
+      folder.begin(command);
       say('set these variables for your programs, and press Ctrl-C when they are done:');
       terminal.out(
         Object.entries(variables)
@@ -74,11 +78,13 @@ export async function record({ out, host, port, command }: Settings, terminal: T
     } else {
       // Python holds back its output in a pipe, so its lines would get late times.
       tree = await startTree(command, { PYTHONUNBUFFERED: '1', ...process.env, ...variables });
+      // Not earlier, so that a command that cannot start leaves the folder empty for another try.
+      folder.begin(command);
       const copies = [
         copy(tree.stdout, process.stdout, output, status),
         copy(tree.stderr, process.stderr, output, status),
       ];
-      exitStatus = await tree.exited;
+      ending = await tree.exited;
       await receiver.settle();
       if (await tree.stop()) say('stopped the processes that the command left running');
       await Promise.all(copies.map((finish) => finish()));
@@ -89,13 +95,15 @@ export async function record({ out, host, port, command }: Settings, terminal: T
     await receiver.close();
     folder.close();
   }
+  folder.finish({ ...ending, complete: !folder.isIncomplete && !receiver.hasLostExports });
   say(`recorded ${describeCounts(receiver, output)}`);
   if (Object.values(receiver.counts).every((count) => count === 0))
     say('no OTLP arrived. For spans, a program needs an OpenTelemetry SDK with the OTLP exporter for HTTP.');
   if (folder.isIncomplete) say('the recording is incomplete, because some of it could not be written');
+  else if (receiver.hasLostExports) say('the recording is incomplete, because exports were refused');
   if (!folder.isEmpty)
     terminal.err(`Next: dsdebug analyze ${shellQuote(out.startsWith('-') ? `./${out}` : out)}\n`);
-  return exitStatus === 0 && folder.isIncomplete ? 2 : exitStatus;
+  return ending.exit_status || (folder.isIncomplete ? 2 : 0);
 }
 
 /** Shows and saves a stream of the command. @returns a function that waits for its end */
@@ -109,9 +117,9 @@ function copy(
   from.on('data', (chunk: Buffer) => {
     log.write(chunk);
     if (to.isTTY) status.yieldTo(chunk);
-    if (to.write(chunk)) return;
     from.pause();
-    to.once('drain', () => from.resume());
+    // Unlike 'drain', the callback also follows a write that failed.
+    to.write(chunk, () => from.resume());
   });
   const ended = finished(from).then(
     () => true,

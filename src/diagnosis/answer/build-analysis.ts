@@ -217,6 +217,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     otherLines: otherLines(changeList),
     interrupted: distinct(changes.flatMap(({ event, nodes }) => (event ? nodes : []))),
     ...(shortfall.reason !== undefined && { unread: shortfall.reason }),
+    ...(shortfall.failure !== undefined && { hasFailedCommand: true }),
     ...(peers.length > 0 && { peers }),
     ...(services.length > 0 && { services }),
     ...(agents && { agents: agents.agents }),

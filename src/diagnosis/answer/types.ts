@@ -75,4 +75,6 @@ export interface Analysis
   place?: IncidentPlace;
   /** Why the result is partial. The verdict starts with it. */
   unread?: string;
+  /** Whether a recorded command failed or was killed. The verdict says so. */
+  hasFailedCommand?: boolean;
 }

@@ -64,7 +64,7 @@ export interface LogInput extends Reading {
   /** The dumps, less those that are stamped with a time outside `range`. */
   dumped: LoadedDumps;
   /** The files that were left out before reading. */
-  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'others' | 'captures'>;
+  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'others' | 'captures' | 'gaps' | 'failures'>;
   warnings: string[];
   omissions: Omission[];
 }

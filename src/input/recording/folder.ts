@@ -1,7 +1,20 @@
-import { closeSync, ftruncateSync, mkdirSync, openSync, readdirSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  ftruncateSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { errorCode, errorReason } from '../../common/problems.ts';
+import { maskArguments, maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { UserError } from '../../common/user-error.ts';
+import { GIT_IGNORE, RECORDING_MANIFEST, type RecordingManifest } from '../files/recording-manifest.ts';
+
+/** What git ignores in a folder that the user made, and may later use for other files. */
+const OWN_FILES = `/${GIT_IGNORE}\n/${RECORDING_MANIFEST}\n/*.log\n/*.jsonl\n`;
 
 /**
  * The files of a recording. Lines go straight to the operating system, so all that was appended survives if this
@@ -13,6 +26,8 @@ export class RecordingFolder {
   readonly #path: string;
   readonly #onProblem: (problem: string) => void;
   readonly #files = new Map<string, { fd: number; bytes: number }>();
+  readonly #isNew: boolean;
+  #manifest: RecordingManifest | undefined;
 
   /** Creates the folder if it is missing. @throws UserError if it cannot be used or is not empty */
   constructor(path: string, onProblem: (problem: string) => void) {
@@ -20,7 +35,7 @@ export class RecordingFolder {
     this.#onProblem = onProblem;
     let names: string[];
     try {
-      mkdirSync(path, { recursive: true, mode: 0o700 });
+      this.#isNew = mkdirSync(path, { recursive: true, mode: 0o700 }) !== undefined;
       names = readdirSync(path);
     } catch (error) {
       const reason = errorCode(error) === 'EEXIST' ? 'it is a file' : errorReason(error);
@@ -34,6 +49,24 @@ export class RecordingFolder {
 
   get isEmpty(): boolean {
     return [...this.#files.values()].every(({ bytes }) => bytes === 0);
+  }
+
+  /** Hides the folder from git, and marks the recording as incomplete until `finish`. */
+  begin(command: readonly string[]): void {
+    this.#manifest = {
+      format: 1,
+      command: maskArguments(command).map((word) => maskSecrets(word)),
+      started_at: new Date().toISOString(),
+      complete: false,
+    };
+    this.#write(GIT_IGNORE, this.#isNew ? '*\n' : OWN_FILES);
+    this.#write(RECORDING_MANIFEST, `${JSON.stringify(this.#manifest, null, 2)}\n`);
+  }
+
+  /** Says how the run ended. A write that is cut short leaves invalid JSON, which also counts as incomplete. */
+  finish(end: Pick<RecordingManifest, 'exit_status' | 'signal' | 'complete'>): void {
+    const manifest = { ...this.#manifest, ended_at: new Date().toISOString(), ...end };
+    this.#write(RECORDING_MANIFEST, `${JSON.stringify(manifest, null, 2)}\n`);
   }
 
   /** Appends complete lines to a file, all or none. @returns the problem if they were not written */
@@ -53,16 +86,28 @@ export class RecordingFolder {
       } catch {
         // The next write starts at the same position, and readers skip a partial last line.
       }
-      const problem = `cannot write ${name}: ${errorReason(error)}`;
-      this.isIncomplete = true;
-      this.#onProblem(
-        `${problem}. The recording is incomplete: free some space, or pass another folder as --out.`,
-      );
-      return problem;
+      return this.#fail(name, error);
     }
   }
 
   close(): void {
     for (const { fd } of this.#files.values()) closeSync(fd);
+  }
+
+  #write(name: string, text: string): void {
+    try {
+      writeFileSync(join(this.#path, name), text, { mode: 0o600 });
+    } catch (error) {
+      this.#fail(name, error);
+    }
+  }
+
+  #fail(name: string, error: unknown): string {
+    const problem = `cannot write ${name}: ${errorReason(error)}`;
+    this.isIncomplete = true;
+    this.#onProblem(
+      `${problem}. The recording is incomplete: free some space, or pass another folder as --out.`,
+    );
+    return problem;
   }
 }

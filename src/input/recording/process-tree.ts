@@ -7,6 +7,7 @@ import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorCode, errorReason } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
+import type { RecordingManifest } from '../files/recording-manifest.ts';
 
 /** Descendants inherit this variable, which identifies those that leave the process group. */
 const MARK = 'DSDEBUG_RECORDING';
@@ -16,12 +17,14 @@ const POLL_MS = 25;
 const WATCHER = `read _; kill -TERM -$1 && sleep ${GRACE_SECONDS} && kill -KILL -$1`;
 const HAS_GROUPS = process.platform !== 'win32';
 
+/** How a command ended. */
+export type Ending = Pick<RecordingManifest, 'exit_status' | 'signal'>;
+
 /** A command and all processes that it starts. */
 export interface ProcessTree {
   stdout: Readable;
   stderr: Readable;
-  /** The exit status as a shell reports it: 128 plus its number for a signal. */
-  exited: Promise<number>;
+  exited: Promise<Ending>;
   /** Signals the command's process group, as a terminal does. */
   signal(signal: NodeJS.Signals): void;
   /** Ends what is still running, by force after a few seconds. @returns whether anything was */
@@ -66,7 +69,11 @@ export async function startTree(
     stdout,
     stderr,
     exited: new Promise((resolve) =>
-      child.once('exit', (code, signal) => resolve(code ?? 128 + (signal ? constants.signals[signal] : 0))),
+      child.once('exit', (code, signal) =>
+        resolve(
+          signal ? { exit_status: 128 + constants.signals[signal], signal } : { exit_status: code ?? 0 },
+        ),
+      ),
     ),
     signal: (signal) => void send(group, signal),
     async stop() {

@@ -82,7 +82,8 @@ export async function readMetrics(
 
 /** Like `readMetrics`, for files that were found already. Call graphs alone give no series and no error. */
 export async function readMetricsFiles(
-  found: Pick<FoundFiles, 'root' | 'files' | 'warnings'> & Partial<Pick<FoundFiles, 'isLate' | 'unread'>>,
+  found: Pick<FoundFiles, 'root' | 'files' | 'warnings'> &
+    Partial<Pick<FoundFiles, 'isLate' | 'unread' | 'gaps'>>,
   {
     select,
     keep,
@@ -109,7 +110,7 @@ export async function readMetricsFiles(
     },
     warn: oncePerFile((problem, file) => problems.addSkipped(problem, file)),
     graphs: [],
-    isPartial: found.isLate === true || (found.unread ?? 0) > 0,
+    isPartial: found.isLate === true || (found.unread ?? 0) > 0 || (found.gaps ?? []).length > 0,
   };
   await readFiles(
     findOrigins(found.files).flatMap((origin) =>

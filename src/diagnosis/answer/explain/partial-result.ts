@@ -2,7 +2,8 @@ import { sumBy } from '../../../common/counting.ts';
 import { percent } from '../../../common/format-numbers.ts';
 import type { Omission } from '../../../common/omission.ts';
 import { counted, plural } from '../../../common/plural.ts';
-import { describeGaps, describeReduction } from '../../../input/files/capture-manifest.ts';
+import { listAndCount } from '../../../common/shorten.ts';
+import { describeReduction } from '../../../input/files/capture-manifest.ts';
 import type { FileReport } from '../../../logs/event.ts';
 import { DEFAULT_MAX_FILES, type FoundFiles } from '../../../logs/find-files.ts';
 import { PARTIAL_CONFIDENCE } from '../../causes/ranking/conclusions.ts';
@@ -10,12 +11,12 @@ import type { LogScan } from '../../records/pass/log-scan.ts';
 import { MAX_STREAMS } from '../../records/pass/stream-scan.ts';
 import { MAX_KINDS } from '../../summary/line-kinds.ts';
 
-/** The number of captures whose gaps the verdict names. The others are in the warnings. */
-const CAPTURES_NAMED = 2;
+/** The number of captures and recordings whose gaps the verdict names. The others are in the warnings. */
+const GAPS_NAMED = 2;
 
 /** How much of the input was read. */
 interface Coverage {
-  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'captures'>;
+  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'captures' | 'gaps' | 'failures'>;
   pass: {
     scan: LogScan;
     reports: readonly Pick<FileReport, 'isIncomplete' | 'misread' | 'bytes'>[];
@@ -34,6 +35,8 @@ export interface Shortfall {
   reason: string | undefined;
   /** How a source reduced the input, for the verdict. Undefined if none did. */
   reduction: string | undefined;
+  /** A sentence about the recorded commands that failed. It rules out an all-clear. */
+  failure: string | undefined;
   /** Whether a file was not understood, however small. */
   hasMisread: boolean;
   /** Whether the time budget is a reason. */
@@ -49,6 +52,7 @@ export interface Shortfall {
 export function findShortfall(input: Coverage, skipped: ReadonlySet<string>): Shortfall {
   const isOutOfTime = input.omissions.length > 0 || skipped.size > 0;
   const sampling = input.signals?.spans.sampling ?? 1;
+  const { failures } = input.found;
   const reasons = [
     ...describeMisread(input),
     ...(isOutOfTime ? [describeBudget(input)] : []),
@@ -66,6 +70,7 @@ export function findShortfall(input: Coverage, skipped: ReadonlySet<string>): Sh
   return {
     reason: reasons.length > 0 ? reasons.join('; ') : undefined,
     reduction: input.found.captures.map(describeReduction).find((text) => text !== undefined),
+    failure: failures.length > 0 ? `The ${listAndCount(failures, 1)}.` : undefined,
     isOutOfTime,
     hasMisread: input.pass.reports.some(({ misread }) => misread),
     omissions: skipped.size > 0 ? [omission] : [],
@@ -105,7 +110,7 @@ function describeShare(share: number): string {
 
 function describeLimits({ pass: { scan, reports }, found }: Coverage, isOutOfTime: boolean): string[] {
   const number = (count: number): string => count.toLocaleString('en-US');
-  const reasons = found.captures.flatMap((capture) => describeGaps(capture) ?? []).slice(0, CAPTURES_NAMED);
+  const reasons = found.gaps.slice(0, GAPS_NAMED);
   if (found.leftOut > 0) reasons.push(`only ${number(DEFAULT_MAX_FILES)} files are read (see warnings)`);
   const files = found.unread - found.leftOut + reports.filter(({ isIncomplete }) => isIncomplete).length;
   if (files > 0 && !isOutOfTime)

@@ -49,7 +49,7 @@ export interface VerdictInput extends Pick<Analysis, 'objects' | 'objects_fine' 
   readonly figures?: string | undefined;
   /** Whether spans show how all nodes with errors are doing. */
   readonly isTraced?: boolean;
-  readonly shortfall: Pick<Shortfall, 'reason' | 'reduction' | 'hasMisread'>;
+  readonly shortfall: Pick<Shortfall, 'reason' | 'reduction' | 'failure' | 'hasMisread'>;
   /** A sentence about input that needs another tool. It rules out an all-clear. */
   readonly referral: string | undefined;
   /** A sentence about the agents in the input. A fault of theirs rules out an all-clear. */
@@ -92,9 +92,12 @@ export function writeVerdict(input: VerdictInput): string {
       episodes[0] && !input.dumps?.isOpen ? { extra: input.dumps?.text } : input.dumps?.text,
     ];
   };
+  const isCalm = !isNamed && episodes.length === 0;
   const verdict = sentences(
     shortfall.reason && `Partial result: ${shortfall.reason}.`,
+    isCalm && shortfall.failure,
     fit(partsOf),
+    !isCalm && shortfall.failure,
     !isNamed && referral,
     !isNamed && episodes.length > 0 && input.agents?.hasFault && input.agents.text,
     describeExpected(input.expected ?? []),
@@ -267,6 +270,7 @@ function describeCalm(input: VerdictInput, chars: number): Part[] {
     // Events alone do not show that anything is fine.
     (input.objects_fine !== undefined || summary.events > 0 || !summary.objects) &&
     !shortfall.reason &&
+    !shortfall.failure &&
     !shortfall.hasMisread &&
     !referral;
   const read = describeInput(summary, summary.nodes.length);

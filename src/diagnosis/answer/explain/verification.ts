@@ -30,9 +30,10 @@ export function withVerification(
 ): Analysis {
   const { signs, better, novel } = verification;
   const [sign] = signs;
-  // The fault may be in what was not read.
-  const isUnread = analysis.unread !== undefined && verification.outcome === 'gone';
-  const outcome = isUnread ? 'not exercised' : verification.outcome;
+  // The fault may be in what was not read, or in what a failed command did not reach.
+  const isCut = analysis.unread !== undefined || analysis.hasFailedCommand === true;
+  const isUnproven = isCut && verification.outcome === 'gone';
+  const outcome = isUnproven ? 'not exercised' : verification.outcome;
   const worse = [
     ...verification.worse,
     ...novel
@@ -57,8 +58,8 @@ export function withVerification(
   );
   const figures =
     rows[0] && sign ? describeComparison(rows[0]) : 'the earlier run shows no incident to look for';
-  const needed = isUnread
-    ? 'The whole input would tell.'
+  const needed = isUnproven
+    ? `${analysis.unread === undefined ? 'A run that succeeds' : 'The whole input'} would tell.`
     : outcome === 'not exercised' && sign?.needed && `It would take ${sign.needed} to tell.`;
   const partial = analysis.unread === undefined ? '' : `Partial result: ${analysis.unread}. `;
   const isClean = outcome === 'gone' && worse.length === 0;
