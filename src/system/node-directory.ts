@@ -200,10 +200,10 @@ export class NodeDirectory {
   }
 
   /** The node with a host name. If there is none, a node without logs is added. */
-  addHost(name: string): Node {
+  addHost(name: string, isComponent = false): Node {
     this.checkOpen();
     const host = name.includes('#') ? name.replace('#', ':') : hostOf(name);
-    const known = this.byAlias.get(host) ?? this.firstLabel(host) ?? this.atPairedAddress(host);
+    const known = this.byAlias.get(host) ?? this.firstLabel(host) ?? this.atPairedAddress(host, isComponent);
     if (known) return known;
     const unlogged: Node = { name: host, streams: [], hosts: new Set(), ports: new Set(), cluster: host };
     this.nodes.push(unlogged);
@@ -212,9 +212,11 @@ export class NodeDirectory {
   }
 
   /** The node at the address that is paired with a name. A node known only by that address takes the name. */
-  private atPairedAddress(name: string): Node | undefined {
+  private atPairedAddress(name: string, isComponent: boolean): Node | undefined {
     const address = this.addresses.get(name);
     if (address === undefined) return undefined;
+    // An address in the map leads to a component, so following it from a component could go in a circle.
+    if (isComponent && !this.byHost.has(address) && this.map.ownerOf(address)) return undefined;
     const node = this.addAddress(address);
     if (node.streams.length === 0 && node.hosts.has(node.name)) node.name = name;
     this.setAlias(name, node);
@@ -242,7 +244,7 @@ export class NodeDirectory {
   /** The node of a component in the map. One without logs is added, in the cluster of its service. */
   #ofComponent(name: string): Node {
     const isNew = !this.byAlias.has(name.toLowerCase());
-    const node = this.byAlias.get(name.toLowerCase()) ?? this.addHost(name);
+    const node = this.byAlias.get(name.toLowerCase()) ?? this.addHost(name, true);
     if (isNew && !hasOwnLog(node)) node.cluster = baseName(this.map.serviceOf(name));
     return node;
   }

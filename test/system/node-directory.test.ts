@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { SystemMap } from '../../src/system/map.ts';
 import { NodeDirectory } from '../../src/system/node-directory.ts';
 import { buildLogs, nodeNamed } from '../synthetic/diagnose-logs.ts';
 import { log4j } from '../synthetic/write-log.ts';
@@ -111,4 +112,18 @@ it('accepts no aliases or hosts once it is frozen', () => {
   own.freeze();
   expect(() => own.addAlias(node, 'primary')).toThrow(/frozen/);
   expect(() => own.addHost('db2')).toThrow(/frozen/);
+});
+
+it.each([
+  ['its own', '10.4.0.21', '10.4.0.22'],
+  ["another's", '10.4.0.22', '10.4.0.21'],
+])('names an address after the map if lines pair a component with %s address', (_, first, second) => {
+  const map = new SystemMap();
+  map.addAddress('10.4.0.21', 'node-1');
+  map.addAddress('10.4.0.22', 'node-2');
+  const paired = new NodeDirectory(map);
+  paired.addPair('node-1', first);
+  paired.addPair('node-2', second);
+  expect(paired.addAddress('10.4.0.21').name).toBe('node-1');
+  expect(paired.addHost('node-1').name).toBe('node-1');
 });
