@@ -5,6 +5,7 @@ import { firstOfEach, memoizeWeakly } from '../../common/collections.ts';
 import type { ApiObject, Place } from '../../input/objects/api-object.ts';
 import { quote } from '../../input/objects/quote.ts';
 import { type Cluster, WORKLOADS } from './cluster.ts';
+import { inClusterOf } from './cluster-folders.ts';
 import { containersOf, isRetired } from './pods.ts';
 
 /** A host in the environment of a pod, or of a workload without pods. */
@@ -59,7 +60,8 @@ export const callsOf = memoizeWeakly((cluster: Cluster): Call[] => {
           : port !== undefined || (HOST_VARIABLE.test(variable) && part === written);
         if (written === undefined || !isHost || OWN_HOST.test(written)) return [];
         const host = written.toLowerCase();
-        const [, name, namespace, suffix] = SERVICE_NAME.exec(host) ?? [];
+        const [, name, stated, suffix] = SERVICE_NAME.exec(host) ?? [];
+        const namespace = stated && inClusterOf(caller, stated);
         const isInside =
           name !== undefined &&
           (namespace === undefined || suffix !== undefined || namespaces.has(namespace));

@@ -14,6 +14,7 @@ import {
 import { COMPOSE_SERVICE } from '../../input/objects/docker.ts';
 import { isNamespaced } from '../../input/objects/kinds.ts';
 import { workloadOf } from '../names.ts';
+import { ClusterFolders } from './cluster-folders.ts';
 import { objectsFromEvents } from './from-events.ts';
 import { type Clock, clockOf } from './snapshot-time.ts';
 
@@ -46,28 +47,38 @@ export class Cluster {
   /** @param logsEndMs when the logs beside the state end */
   constructor(snapshot: Snapshot, logsEndMs?: number) {
     const namespaceOf = namespaceFinder(snapshot);
-    const placed = snapshot.objects.map((one) => withPlace(one, namespaceOf, snapshot));
+    const printed = snapshot.objects.map((one) => withPlace(one, namespaceOf, snapshot));
+    const folders = new ClusterFolders([...groupBy(printed, identityOf).values()]);
+    const placed = printed.map((one) => folders.qualify(one));
     this.intended = placed.filter(({ form }) => form === 'manifest');
     this.#intended = new Map(this.intended.map((one) => [identityOf(one), one]));
     const observed = groupBy(
       placed.filter(({ form }) => form !== 'manifest'),
       identityOf,
     );
-    const objects = new Map([...observed].map(([key, same]) => [key, merge(same)]));
+    const objects = new Map([...observed].flatMap(([key, same]) => mergeByUid(key, same)));
     this.clock = clockOf([...objects.values()], snapshot, logsEndMs);
     const events = snapshot.events
       .map((event) => ({
         ...event,
-        namespace: event.namespace ?? namespaceOf(event.place.file),
+        name: folders.name(event.kind, event.name, event.place.file),
+        namespace: folders.namespace(
+          event.kind,
+          event.namespace ?? namespaceOf(event.place.file),
+          event.place.file,
+        ),
         firstMs: this.#timeAt(event.first),
         lastMs: this.#timeAt(event.last),
       }))
       .sort((a, b) => (a.lastMs ?? 0) - (b.lastMs ?? 0));
     this.#events = groupBy(events, ({ kind, namespace, name }) => keyOf(kind, namespace, name));
-    const namespaces = new Set(placed.map(({ metadata }) => metadata.namespace));
+    const namespaces = new Set(printed.map(({ metadata }) => metadata.namespace));
     this.#listed = new Set(
       snapshot.listings.map((one) =>
-        keyOf(one.kind, listedNamespace(one, namespaces) ?? namespaceOf(one.file)),
+        keyOf(
+          one.kind,
+          folders.namespace(one.kind, listedNamespace(one, namespaces) ?? namespaceOf(one.file), one.file),
+        ),
       ),
     );
     const unknown = [...this.#events].filter(
@@ -77,8 +88,8 @@ export class Cluster {
     this.#objects = objects;
     this.#byKind = groupBy(objects.values(), ({ kind }) => kind);
     this.#podsOf = groupBy(this.pods, this.ownerOf);
-    const named = new Set([...objects.values(), ...this.#podsOf.keys()]);
-    this.#namesakes = tally([...named].map(({ kind, metadata }) => `${kind}/${metadata.name}`));
+    const named = new Map([...objects.values(), ...this.#podsOf.keys()].map((one) => [identityOf(one), one]));
+    this.#namesakes = tally([...named.values()].map(({ kind, metadata }) => `${kind}/${metadata.name}`));
     for (const pod of this.all('Pod'))
       for (const [key, value] of Object.entries(this.labelsOf(pod) ?? {}))
         append(this.#podsByLabel, keyOf('Pod', pod.metadata.namespace, `${key}=${value}`), pod);
@@ -234,6 +245,14 @@ export function matches(
 function identityOf({ kind, metadata, spec, passages }: ApiObject): string {
   const host = kind === 'Unit' ? `@${spec?.nodeName ?? passages[0]?.file}` : '';
   return keyOf(kind, metadata.namespace, metadata.name + host);
+}
+
+/** One object for each uid. The newest has the plain key, and takes the printings without a uid. */
+function mergeByUid(key: string, same: ApiObject[]): [string, ApiObject][] {
+  const identified = same.filter(({ metadata }) => metadata.uid);
+  const newest = maxBy(identified, ({ metadata }) => timeOf(metadata.creationTimestamp) ?? 0)?.metadata.uid;
+  const byUid = groupBy(same, ({ metadata }) => metadata.uid || newest);
+  return [...byUid].map(([uid, own]) => [uid === newest ? key : `${key}/${uid}`, merge(own)]);
 }
 
 /** One object from several printings. Each field comes from the most complete form that has it, and from its latest version. */

@@ -76,7 +76,8 @@ export function findFaults(scene: Scene, matters: (problem: Problem) => boolean)
   // applications, and a reason that many share before others.
   const callsBroken = (one: Pick<Fault, 'members'>): number =>
     Number(servicesOf(one).some((name) => scene.map.calleesOf(name).some((callee) => broken.has(callee))));
-  const isApplication = ({ object }: Problem): number => Number(object.metadata.namespace !== 'kube-system');
+  const isApplication = ({ object }: Problem): number =>
+    Number(object.metadata.namespace?.split('.')[0] !== 'kube-system');
   const ordered = folded
     .map((one) => ({
       one,
