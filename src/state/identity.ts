@@ -3,7 +3,7 @@
 import { isCalendarTime, type KnownField, knownFields, roleOf } from './fields.ts';
 import type { Relaxation } from './normalize.ts';
 import { COMPRESSED } from './read/formats.ts';
-import { isFields, isMapping, isScalar, memberOf, type Scalar, type Value } from './value.ts';
+import { isFields, isMapping, isScalar, memberOf, namesOf, type Scalar, type Value } from './value.ts';
 import { findVersion } from './version.ts';
 
 export interface Snapshot {
@@ -73,20 +73,23 @@ function namesOwnNode(
     values[i] === undefined ? [] : { ...snapshot, i, name: String(values[i]) },
   );
   const distinct = new Set(named.map(({ name }) => name)).size;
-  const isCertain = role === 'node' || roleOf(wrapper) === 'node';
-  if (distinct === 1) return isCertain;
+  const isNode = role === 'node' || roleOf(wrapper) === 'node';
+  // The node of a job is where it runs. Only a path or a clock can show that it is the snapshot's own.
+  const isCertain =
+    isNode && (SELF.test(wrapper || field) || !named.some(({ tree }) => isRecord(tree, path)));
+  if (distinct === 1 && (isCertain || named.length > 1)) return isCertain;
   const isNameOf = (name: string, i: number): boolean =>
     [name, /^[a-z][\w-]*(?=[.:])/i.exec(name)?.[0] ?? name].some(
       (form) => isInPath(form, snapshots[i]?.file ?? '') || known.some((names) => String(names[i]) === form),
     );
   const isDistinct = distinct === named.length;
-  if (named.every(({ name, i }) => isNameOf(name, i))) return isCertain || isDistinct;
+  if (named.every(({ name, i }) => isNameOf(name, i))) return isNode || (isDistinct && distinct > 1);
   // Ids may be numbered from 0 and files from 1, so only a name can point to another node.
   const namesPeer = named.some(
     ({ name, i }) =>
       /\D/.test(name) && !isNameOf(name, i) && snapshots.some((_, other) => isNameOf(name, other)),
   );
-  if (!isDistinct || namesPeer) return false;
+  if (!isDistinct || distinct === 1 || namesPeer) return false;
   // A host beside a port is an address to connect to.
   if (isCertain)
     return (
@@ -100,6 +103,21 @@ function namesOwnNode(
     return reading?.kind === 'vector' && reading.counts.has(name);
   });
   return inClock.length >= (/.id$/i.test(field) ? 1 : named.length);
+}
+
+const SELF = /^(?:my|self|local|this)/i;
+const RECORD_ID =
+  /^(?:_?id|uuid|key|name|(?:job|task|run|lease|lock|session|shard|partition)[_-]?(?:id|name)?)$/i;
+
+/** Whether a snapshot is one record, such as a job: it has an id of its own, or a plain `node` beside flat data. */
+function isRecord(tree: Value, [field = '']: readonly string[]): boolean {
+  const names = isMapping(tree) ? [...namesOf(tree)] : [];
+  const isPlain = (name: string): boolean => isScalar(memberOf(tree, name) ?? null);
+  const isData = (name: string): boolean => !['node', 'host', 'taken', 'time'].includes(roleOf(name) ?? '');
+  return (
+    names.some((name) => RECORD_ID.test(name) && isPlain(name)) ||
+    (/^node_?(?:name)?$/i.test(field) && names.every(isPlain) && names.some(isData))
+  );
 }
 
 function isInPath(name: string, file: string): boolean {
@@ -140,14 +158,11 @@ function chooseNames(
 
 /**
  * Finds the columns of a list of rows that only name the node or the time of the snapshot. Such a column has a usual
- * name and one value throughout, in every file. One that may also be data, such as `host`, must have a value that is in
- * the file's path.
+ * name and one value throughout, in every file. The name of a node may also be data, so it must be in the file's path.
  */
 export class SnapshotColumns {
   /** Columns with such a name that proved to be data. */
   readonly #data = new Set<string>();
-  /** For each column that was taken to name the node on no other evidence, the file that has each value. */
-  readonly #files = new Map<string, Map<Scalar, string>>();
 
   /** The columns of one file, with their values. */
   find(rows: Value, file: string): Map<string, Scalar> {
@@ -158,9 +173,7 @@ export class SnapshotColumns {
       const isConstant = isScalar(value) && rows.every((row) => memberOf(row, name) === value);
       const describes =
         isConstant &&
-        (role === 'taken' ||
-          ((role === 'node' || role === 'host') && isInPath(String(value), file)) ||
-          (role === 'node' && rows.length > 1 && this.#claim(name, value, file)));
+        (role === 'taken' || ((role === 'node' || role === 'host') && isInPath(String(value), file)));
       if (describes) columns.set(name, value);
       else this.#data.add(name);
     }
@@ -170,13 +183,5 @@ export class SnapshotColumns {
   /** Whether a column that was removed from a snapshot is data after all. The files must then be read again. */
   tookData(snapshots: readonly Snapshot[]): boolean {
     return snapshots.some(({ columns }) => [...columns.keys()].some((name) => this.#data.has(name)));
-  }
-
-  /** Whether no other file has this value in the column. */
-  #claim(column: string, value: Scalar, file: string): boolean {
-    const files = this.#files.get(column) ?? new Map<Scalar, string>();
-    this.#files.set(column, files);
-    if (!files.has(value)) files.set(value, file);
-    return files.get(value) === file;
   }
 }

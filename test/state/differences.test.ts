@@ -192,6 +192,11 @@ describe('fields that are not data', () => {
     [{ leader: 'a' }, { leader: 'b' }, 'leader'],
     [{ owner: 'a' }, { owner: 'b' }, 'owner'],
     [{ task: { node: 'a' } }, { task: { node: 'b' } }, 'task.node'],
+    [{ id: 'job-7', node: 'worker-1' }, { id: 'job-7', node: 'worker-2' }, 'node'],
+    [{ job_id: 7, node_id: 'w1', tags: [] }, { job_id: 7, node_id: 'w2', tags: [] }, 'node_id'],
+    [{ id: 'job-7', status: { node: 'w1' } }, { id: 'job-7', status: { node: 'w2' } }, 'status.node'],
+    [{ id: 'job-7', node: 'worker-1' }, { id: 'job-7' }, 'node'],
+    [{ node: 'worker-1', state: 'running' }, { node: 'worker-2', state: 'running' }, 'node'],
     [{ name: 'Alice' }, { name: 'Bob' }, 'name'],
     [{ time: 5 }, { time: 6 }, 'time'],
     [{ replicas: 2 }, { replicas: 3 }, 'replicas'],
@@ -202,23 +207,36 @@ describe('fields that are not data', () => {
     expect(answer.ignored).toBeUndefined();
   });
 
+  it.each([
+    [{ id: 'doc', node: 'a' }, { id: 'doc', node: 'b' }, 'node'],
+    [{ id: 'doc', my_node: 'n1' }, { id: 'doc', my_node: 'n2' }, 'my_node'],
+    [{ node: 'n1', jobs: { x: 1 } }, { node: 'n2', jobs: { x: 1 } }, 'node'],
+  ])('ignores the own node in %j', async (a, b, path) => {
+    expect(await compare([a, b])).toMatchObject({ verdict: 'equal', ignored: [path] });
+  });
+
+  it('compares a column of nodes that the paths do not name', async () => {
+    const answer = await compareFiles({ 'a.csv': 'id,node\n1,w1\n2,w1\n', 'b.csv': 'id,node\n1,w2\n2,w2\n' });
+    expect(paths(answer)).toEqual(['[id=1].node', '[id=2].node']);
+  });
+
   it('ignores an id that is in the name of the file', async () => {
     const answer = await compareFiles({ 'n1.json': { id: 1 }, 'n2.json': { id: 2 } });
     expect(answer).toMatchObject({ verdict: 'equal', nodes: ['n1', 'n2'], ignored: ['id'] });
   });
 
   it('ignores a column that names the node, unless any file shows that it is data', async () => {
-    const files = { 'a.csv': 'id,node\n1,n1\n2,n1\n', 'b.csv': 'id,node\n1,n2\n2,n2\n' };
+    const files = { 'n1.csv': 'id,node\n1,n1\n2,n1\n', 'n2.csv': 'id,node\n1,n2\n2,n2\n' };
     expect(await compareFiles(files)).toMatchObject({
       verdict: 'equal',
       nodes: ['n1', 'n2'],
       ignored: ['[*].node'],
     });
-    for (const third of ['id,node\n1,n1\n2,n2\n', files['a.csv']]) {
-      const answer = await compareFiles({ ...files, 'c.csv': third });
+    for (const third of ['id,node\n1,n1\n2,n2\n', files['n1.csv']]) {
+      const answer = await compareFiles({ ...files, 'n3.csv': third });
       expect(paths(answer)).toEqual(['[id=1].node', '[id=2].node']);
       expect(answer.differences[0].values).toMatchObject([
-        { nodes: ['a', 'c'], value: 'n1' },
+        { nodes: ['n1', 'n3'], value: 'n1' },
         { value: 'n2' },
       ]);
     }
