@@ -4,6 +4,7 @@ import { UserError } from '../common/user-error.ts';
 import { changeMemory, explainFault } from './connection.ts';
 import { indexText } from './content.ts';
 import { describeFault, deserialize, type MemoryWithHistory, serialize } from './serialize.ts';
+import type { Database } from './store/database.ts';
 import { storeFault, unlessDamaged } from './store/driver.ts';
 import { storeLocation } from './store/location.ts';
 import {
@@ -14,13 +15,14 @@ import {
   fullHistory,
   insertRow,
   mergeHistory,
+  missingFrom,
   recentHistory,
   rowNumbers,
   updateRow,
 } from './store/memories.ts';
 import { openForExport, type Store } from './store/open.ts';
 import { indexMemory } from './store/search-index.ts';
-import { forgetFiles, isSharedByOthers, sharingOf } from './store/shared-files.ts';
+import { forgetFiles, hasTombstone, isSharedByOthers, sharingOf } from './store/shared-files.ts';
 
 const WRITE_BUFFER_CHARS = 256 * 1024;
 
@@ -28,6 +30,8 @@ export interface ExportResult {
   count: number;
   /** What is wrong with the database and what was lost; absent where the export is complete. */
   damage?: string;
+  /** What replacing the earlier file would lose, and what to do; absent if nothing. */
+  loss?: string | undefined;
 }
 
 type Source = Awaited<ReturnType<typeof openForExport>>;
@@ -37,8 +41,9 @@ type Write = (text: string) => void | Promise<void>;
  * Writes each of the user's own memories with its history as a JSON line, oldest first, as of one point in time. Never
  * creates, migrates, repairs or sets aside the database: of a damaged one it writes what can be read. Throws a
  * `UserError` where the database is missing or cannot be opened; errors of `write` pass through.
+ * @param replaced the lines of the file that the export is to replace
  */
-export async function exportMemories(write: Write): Promise<ExportResult> {
+export async function exportMemories(write: Write, replaced?: AsyncIterable<string>): Promise<ExportResult> {
   const location = await storeLocation();
   if (!existsSync(location.path)) {
     throw new UserError(
@@ -48,7 +53,8 @@ export async function exportMemories(write: Write): Promise<ExportResult> {
   let source: Source | undefined;
   try {
     source = await openForExport(location);
-    return await writeLines(source, write);
+    const result = await writeLines(source, write);
+    return replaced && !result.damage ? { ...result, loss: await findLoss(source.db, replaced) } : result;
   } catch (error) {
     const fault = storeFault(error);
     const isWriteError = source !== undefined && error instanceof Error && 'syscall' in error;
@@ -94,6 +100,33 @@ async function writeLines(
     damage.push(`${countedOf(lostMemories, seqs.length, 'memory')} could not be read`);
   if (lostHistories > 0) damage.push(`the history of ${counted(lostHistories, 'memory')} could not be read`);
   return damage.length === 0 ? { count } : { count, damage: damage.join('; ') };
+}
+
+async function findLoss(db: Database, lines: AsyncIterable<string>): Promise<string | undefined> {
+  let lost = 0;
+  for await (const line of lines) {
+    if (line.trim() === '') continue;
+    let earlier: MemoryWithHistory;
+    try {
+      earlier = deserialize(JSON.parse(line));
+    } catch (error) {
+      return `a line that is not an exported memory (${describeFault(error)}). Remove the file`;
+    }
+    if (!isAccountedFor(db, earlier)) lost += 1;
+  }
+  if (lost === 0) return undefined;
+  return `${counted(lost, 'memory')} that this database lacks, or has without some changes. Merge it with dsdebug memory import`;
+}
+
+/** Whether a memory of an earlier export is exported again with all its changes, or was deleted here. */
+function isAccountedFor(db: Database, { record: { id, updated_ms }, history }: MemoryWithHistory): boolean {
+  const known = findMemory(db, id);
+  const changes = fullHistory(db, id);
+  if (known === undefined)
+    return changes.some(({ action }) => action === 'deleted') || !!unlessDamaged(() => hasTombstone(db, id));
+  if (unlessDamaged(() => isSharedByOthers(db, id)) || missingFrom(changes, history).length > 0) return false;
+  // The fields of a shared memory are those of its file, which has no time of change.
+  return known.updated_ms >= updated_ms || unlessDamaged(() => sharingOf(db, id)) === 'shared';
 }
 
 const IMPORT_BATCH = 200;
@@ -170,8 +203,12 @@ function storeOne(
   const wasDeleted = known === undefined && recentHistory(store.db, record.id, 1).length > 0;
   const newEntries = mergeHistory(store.db, record.id, history);
   // The fields of a shared memory are those of its file.
-  if (sharingOf(store.db, record.id) === 'shared' || (known && known.updated_ms >= record.updated_ms))
+  if (sharingOf(store.db, record.id) === 'shared' || (known && known.updated_ms >= record.updated_ms)) {
+    // A history has only former values, so text that was written elsewhere would otherwise be lost.
+    if (newEntries > 0 && known && known.content !== record.content)
+      addHistory(store.db, record.id, nowMs, 'updated', { was: { content: record.content } });
     return newEntries > 0 ? 'updated' : 'unchanged';
+  }
   forgetFiles(store.db, record.id);
   let seq = known?.seq;
   if (seq === undefined) seq = insertRow(store.db, record);

@@ -15,7 +15,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { textLines } from '../../src/app/commands/memory-backup.ts';
 import { importMemories } from '../../src/memory/backup.ts';
 import { createMemory } from '../../src/memory/write.ts';
-import { BACKUP, COUNT, damageTable, exportFile, filesIn, setUp } from '../app/commands/stored-memories.ts';
+import { COUNT, damageTable, exportFile, filesIn, setUp } from '../app/commands/stored-memories.ts';
 import { CLI } from '../e2e/built-program.ts';
 
 const hasPrlimit = spawnSync('prlimit', ['--version']).status === 0;
@@ -96,6 +96,7 @@ describe('recovering a damaged database', () => {
     ['the end', (path) => truncateSync(path, statSync(path).size - 20_000), /malformed/],
   ])('says that the export is partial when %s is lost', async (_name, damage, loss) => {
     const { folder, path, backup } = await setUp();
+    const earlier = readFileSync(backup, 'utf8');
     damage(path);
     const live = memory(path, ['export']);
     expect(live.status).toBe(2);
@@ -107,7 +108,7 @@ describe('recovering a damaged database', () => {
     renameSync(path, setAside);
     const saved = join(folder, 'saved.jsonl');
     expect((await exportFile(setAside, backup)).status).toBe(2);
-    expect(readFileSync(backup, 'utf8')).toBe(BACKUP);
+    expect(readFileSync(backup, 'utf8')).toBe(earlier);
     expect(memory(setAside, ['export'])).toMatchObject({ status: 0, stdout: live.stdout });
     expect(await exportFile(setAside, saved)).toMatchObject({
       status: 0,

@@ -69,8 +69,8 @@ async function writeExport(path: string, name: string, database: string): Promis
   }
   if (file !== undefined) {
     return replaceFile(file, async (fd) => {
-      const result = await exportMemories((text) => writeAll(fd, text));
-      await refuseLoss(result, file, database);
+      const result = await exportMemories((text) => writeAll(fd, text), target && textLines(file));
+      refuseLoss(result, file, database);
       return result;
     });
   }
@@ -85,25 +85,19 @@ async function writeExport(path: string, name: string, database: string): Promis
   }
 }
 
-/**
- * Throws if the export must not replace `file`: it is partial, or the earlier backup holds memories that were lost.
- */
-async function refuseLoss({ count, damage }: ExportResult, file: string, database: string): Promise<void> {
+/** Throws if the export must not replace `file`: it is partial, or the file holds something that it lacks. */
+function refuseLoss({ damage, loss }: ExportResult, file: string, database: string): void {
   const exists = existsSync(file);
   if (damage !== undefined && (exists || !isSetAside(database))) {
     throw new UserError(
       `The memory at ${database} is damaged (${damage}); ${file} was ${exists ? 'left unchanged' : 'not written'}. ${salvageAdvice(database)}`,
     );
   }
-  if (!exists) return;
+  if (loss === undefined) return;
   const [setAside] = filesSetAside(database);
-  if (count > 0 && setAside === undefined) return;
-  let lines = 0;
-  for await (const line of textLines(file)) if (line.trim() !== '') lines += 1;
-  if (count >= lines) return;
-  const cause = setAside === undefined ? '' : `, after a damaged file was set aside as ${setAside}`;
+  const cause = setAside === undefined ? '' : ` A damaged database was set aside as ${setAside}.`;
   throw new UserError(
-    `${file} has ${counted(lines, 'line')} but the memory at ${database} contains only ${counted(count, 'memory')}${cause}; the file was left unchanged. Restore it with dsdebug memory import, or export to another file.`,
+    `${file} was left unchanged, because it has ${loss}, or export to another file.${cause}`,
   );
 }
 

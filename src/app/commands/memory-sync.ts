@@ -65,5 +65,7 @@ function describeConflict({ action, id, conflicts }: SyncAnswer['changes'][numbe
     action === 'deleted'
       ? 'Their version is in git; restore the file to keep it.'
       : 'The file keeps their values, and its content has yours as "Conflicting edit"; a fingerprint or baseline must be linked again. Choose with dsdebug memory update.';
-  return [`Conflict: somebody else also changed ${conflicts.join(', ')} of ${id}. ${advice}`];
+  return [
+    `Conflict: somebody else also changed ${id}, against your change of ${conflicts.join(', ')}. ${advice}`,
+  ];
 }

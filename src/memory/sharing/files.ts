@@ -4,15 +4,16 @@
  */
 
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { isAbsolute, sep, win32 } from 'node:path';
+import { sep } from 'node:path';
 import { append } from '../../common/collections.ts';
 import { isObject } from '../../common/json.ts';
 import { MIB } from '../../common/quantity.ts';
 import { mapStrings } from '../../common/safety/safe-output.ts';
 import { deserialize, serialize } from '../serialize.ts';
 import type { HistoryEntry } from '../store/memories.ts';
-import type { NewRecord } from '../store/record.ts';
+import { CLAIM, isRefuted, type NewRecord } from '../store/record.ts';
+import { pathShortener } from '../store/shorten-paths.ts';
+import { digest } from './checkout.ts';
 
 const MAX_FILES = 100_000;
 const MAX_FILE_BYTES = 4 * MIB;
@@ -66,11 +67,17 @@ export function parseSharedFile(text: string, id: string): NewRecord | undefined
   const data: unknown = JSON.parse(text);
   if (!isObject(data) || data.id !== id) throw new Error(`expected a JSON object with the id ${id}`);
   if (data.deleted === true) return undefined;
-  const { content, fingerprint, baseline, ...lists } = data;
+  const { refuted_text: judged, ...fields } = data;
+  if (judged !== undefined && isRefuted(data) && judged !== claimDigest(data)) {
+    throw new Error(
+      'it has a conflict: its text changed while somebody refuted it. Correct "status" and "outcome", and remove "refuted_text"',
+    );
+  }
+  const { content, fingerprint, baseline, ...lists } = fields;
   if (JSON.stringify(lists).length > MAX_LIST_CHARS)
     throw new Error(`its lists have more than ${MAX_LIST_CHARS} characters`);
   const { record } = deserialize({
-    ...data,
+    ...fields,
     content: Array.isArray(content) ? content.join('\n') : content,
     updated_at: data.created_at,
   });
@@ -93,9 +100,15 @@ export function formatSharedFile(
   if (data.superseded_by !== undefined && isPrivate(data.superseded_by)) data.superseded_by = undefined;
   if (!record.is_json && record.content.includes('\n')) data.content = record.content.split('\n');
   const fields = Object.entries(mapStrings(data, shorten, shorten));
+  // Git merges a refutation and a new text without a conflict, because they are on different lines.
+  if (isRefuted(data)) fields.push(['refuted_text', claimDigest(Object.fromEntries(fields))]);
   return formatJson(
     Object.fromEntries(fields.filter(([, value]) => !Array.isArray(value) || value.length > 0)),
   );
+}
+
+function claimDigest(file: Record<string, unknown>): string {
+  return digest(JSON.stringify(CLAIM.map((name) => file[name])));
 }
 
 /** A deleted memory keeps its file. Git would take a removed file and a similar new one for a rename. */
@@ -106,42 +119,6 @@ export function formatTombstone(id: string): string {
 /** A blank line separates the fields, because git does not merge changes to adjacent lines. */
 function formatJson(data: object): string {
   return `${JSON.stringify(data, null, 2).replaceAll(',\n  "', ',\n\n  "')}\n`;
-}
-
-/** A word that starts like an absolute path. */
-const PATH = /(?<![\w.~/\\-])(?:[A-Za-z]:)?[/\\][^\s"'`:,;()<>]*/g;
-
-/**
- * Rewrites the paths of this machine: relative inside the project, the name alone for other files that the memory
- * cites, and `~` for the home folder. Other paths may be those of the system under study, and stay.
- */
-function pathShortener({ evidence, links, baseline }: NewRecord, root: string): (text: string) => string {
-  const modules = links.flatMap(({ kind, target }) => (kind === 'module' ? [target] : []));
-  const cited = new Set([...modules, ...[...evidence, ...(baseline?.lines ?? [])].map(({ file }) => file)]);
-  const outside = [...cited].filter((path) => isAbsolute(path) && !path.startsWith(root + sep));
-  const replacements: (readonly [string, string])[] = [
-    [root + sep, ''],
-    ...outside.map((path) => [path, win32.basename(path)] as const),
-    [root, '.'],
-    [homedir(), '~'],
-  ];
-  return (text) => {
-    let result = '';
-    let done = 0;
-    for (const { index } of text.matchAll(PATH)) {
-      const found = replacements.find(([path]) => hasPathAt(text, index, path));
-      if (found === undefined || index < done) continue;
-      result += text.slice(done, index) + found[1];
-      done = index + found[0].length;
-    }
-    return result + text.slice(done);
-  };
-}
-
-/** `/home/al` is not at the start of `/home/alice`. */
-function hasPathAt(text: string, index: number, path: string): boolean {
-  const isWhole = path.endsWith(sep) || !/[\w-]/.test(text.charAt(index + path.length));
-  return path.length > 1 && isWhole && text.startsWith(path, index);
 }
 
 export function hasText(path: string | undefined, text: string): boolean {

@@ -4,12 +4,12 @@ import { isDeepStrictEqual } from 'node:util';
 import { firstOfEach } from '../../common/collections.ts';
 import { isObject, membersOf, parseJson } from '../../common/json.ts';
 import type { HistoryEntry } from '../store/memories.ts';
-import type { NewRecord } from '../store/record.ts';
+import { CLAIM, isRefuted, JUDGMENT, type NewRecord } from '../store/record.ts';
 import { BASES } from '../store/shared-files.ts';
 
 export interface Merged {
   record: NewRecord;
-  /** The fields that both sides changed. They have the file's value, and the content has the user's. */
+  /** The edited fields that conflict with the other side's changes. They have the file's value, and the content has the user's. */
   conflicts: string[];
 }
 
@@ -32,14 +32,24 @@ export function mergeEdits(
   const theirs = membersOf(JSON.parse(JSON.stringify(file)));
   const merged: Record<string, unknown> = {};
   const conflicts: string[] = [];
+  const isChanged = (name: string): boolean =>
+    name in membersOf(bases) &&
+    ![membersOf(bases)[name], ...(name in edited ? [edited[name]] : [])].some((value) =>
+      isSame(name, value, theirs[name] ?? null),
+    );
+  // A refutation holds only for the claim that it was about, whichever side made it.
+  const disputed = [
+    ...(isRefuted(edited) && CLAIM.some(isChanged) ? JUDGMENT : []),
+    ...(isRefuted(theirs) && JUDGMENT.some(isChanged) ? CLAIM : []),
+  ];
   for (const [name, ours] of Object.entries(edited)) {
     const other = theirs[name] ?? null;
     const known = name in membersOf(bases) ? [membersOf(bases)[name]] : formerValues(history(), name);
-    const isSeen = (base: unknown): boolean =>
-      isDeepStrictEqual(base, other) || (name === 'content' && withoutConflicts(String(base)) === other);
+    const seen = disputed.includes(name) ? [ours] : [ours, ...known];
     if (Array.isArray(ours) && Array.isArray(other))
       merged[name] = mergeLists(APPENDED.has(name) ? [] : known.flat(), ours, other);
-    else if (name === 'is_json' || [ours, ...known].some(isSeen)) merged[name] = ours ?? undefined;
+    else if (name === 'is_json' || seen.some((value) => isSame(name, value, other)))
+      merged[name] = ours ?? undefined;
     else conflicts.push(name);
   }
   if (conflicts.includes('content')) merged.is_json = file.is_json;
@@ -47,6 +57,11 @@ export function mergeEdits(
   for (const name of conflicts)
     if (!LEARNED.has(name)) record.content = withConflict(record, name, edited[name]);
   return { record, conflicts };
+}
+
+/** Whether a value that the user saw or wrote is the file's. */
+function isSame(name: string, value: unknown, other: unknown): boolean {
+  return isDeepStrictEqual(value, other) || (name === 'content' && withoutConflicts(String(value)) === other);
 }
 
 function formerValues(history: readonly HistoryEntry[], name: string): unknown[] {

@@ -208,13 +208,12 @@ export function fullHistory(db: Database, memoryId: string): HistoryRow[] {
   return recentHistory(db, memoryId, NO_LIMIT).reverse();
 }
 
-/**
- * Adds the entries that the history of a memory lacks, in time order; returns how many. Entries are matched by time and
- * action, not by details, which masking may have changed.
- */
-export function mergeHistory(db: Database, memoryId: string, entries: readonly HistoryEntry[]): number {
+/** The entries that a history lacks. They are matched by time and action, not by details, which masking may have changed. */
+export function missingFrom(
+  known: readonly HistoryEntry[],
+  entries: readonly HistoryEntry[],
+): HistoryEntry[] {
   const keyOf = ({ at_ms, action }: HistoryEntry): string => `${at_ms} ${action}`;
-  const known = fullHistory(db, memoryId);
   const unmatched = tally(known.map(keyOf));
   const missing: HistoryEntry[] = [];
   for (const entry of entries) {
@@ -222,6 +221,13 @@ export function mergeHistory(db: Database, memoryId: string, entries: readonly H
     if (left === 0) missing.push(entry);
     else unmatched.set(keyOf(entry), left - 1);
   }
+  return missing;
+}
+
+/** Adds the entries that the history of a memory lacks, in time order; returns how many. */
+export function mergeHistory(db: Database, memoryId: string, entries: readonly HistoryEntry[]): number {
+  const known = fullHistory(db, memoryId);
+  const missing = missingFrom(known, entries);
   if (missing.length === 0) return 0;
   const merged = known.length === 0 ? missing : [...known, ...missing].sort((a, b) => a.at_ms - b.at_ms);
   db.run('DELETE FROM history WHERE memory_id = ?', memoryId);

@@ -10,6 +10,14 @@ export type Status = (typeof STATUSES)[number];
 export const OUTCOMES = ['resolved', 'unresolved', 'mitigated', 'wrong-lead'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
+/** The fields that say what a memory claims, and those that judge the claim. */
+export const CLAIM = ['title', 'content'];
+export const JUDGMENT = ['status', 'outcome'];
+
+export function isRefuted({ status, outcome }: Record<string, unknown>): boolean {
+  return status === 'refuted' || outcome === 'wrong-lead';
+}
+
 const LINK_KINDS = ['pattern', 'memory', 'analysis', 'module', 'url'] as const;
 
 const link = z.object({ rel: z.string(), kind: z.enum(LINK_KINDS), target: z.string() });

@@ -6,7 +6,8 @@
 
 import { z } from 'zod';
 import type { Database } from './database.ts';
-import type { MemoryRecord } from './record.ts';
+import { CLAIM, JUDGMENT, type MemoryRecord } from './record.ts';
+import { pathShortener } from './shorten-paths.ts';
 
 /** Whether an entry makes its memory visible in the current call. */
 export const IS_VISIBLE = `is_loaded AND state IN ('present', 'elsewhere')
@@ -114,6 +115,11 @@ export function isSharedByOthers(db: Database, id: string): boolean {
   return sharingOf(db, id) === 'shared' && db.value(sql, id) === undefined;
 }
 
+/** Whether a repository says that a memory was deleted. Throws for format 1. */
+export function hasTombstone(db: Database, id: string): boolean {
+  return db.value(`SELECT 1 FROM shared_files WHERE id = ? AND state = 'tombstone'`, id) !== undefined;
+}
+
 /** Keeps a memory from being loaded again, and makes the next sync replace its file by a tombstone. */
 export function markDeleted(db: Database, id: string): void {
   db.run(
@@ -154,13 +160,18 @@ export const BASES = 'bases';
 /** Adds the fields that changed to the edits of the current project. Other checkouts load their own version again. */
 export function recordEdits(db: Database, before: MemoryRecord, after: MemoryRecord): void {
   const was = new Map(Object.entries(before));
+  const root = db.value(`SELECT root FROM shared_files WHERE id = ? AND ${IS_VISIBLE}`, after.id);
+  const shorten = pathShortener(before, String(root));
+  // A base is compared with the file, which has shorter paths than its author's row.
+  const baseOf = (name: string): string =>
+    JSON.stringify(CLAIM.includes(name) ? shorten(String(was.get(name))) : (was.get(name) ?? null));
   for (const [name, value] of Object.entries(after)) {
     if (NOT_IN_FILE.has(name) || JSON.stringify(was.get(name)) === JSON.stringify(value)) continue;
     db.run(`UPDATE shared_files SET is_loaded = (${IS_VISIBLE}) WHERE id = ?`, after.id);
     // A further edit keeps its base, unless the row has since taken a value from the file.
     db.run(
       `UPDATE shared_files SET version = '', stamp = '', edits = json_set(coalesce(edits, '{}'), @field, json(@value), @base,
-         json(iif(edits -> @field = json(@was) OR json_type(edits, @field) = 'array', coalesce(edits -> @base, @was), @was)))
+         json(iif(edits -> @field = json(@was) OR json_type(edits, @field) = 'array', coalesce(edits -> @base, @from), @from)))
        WHERE id = @id AND is_loaded`,
       {
         id: after.id,
@@ -168,8 +179,16 @@ export function recordEdits(db: Database, before: MemoryRecord, after: MemoryRec
         base: `$.${BASES}.${name}`,
         value: JSON.stringify(value ?? null),
         was: JSON.stringify(was.get(name) ?? null),
+        from: baseOf(name),
       },
     );
+    // A judgment rests on the claim that the user saw, and a new claim on the judgment, so those get a base too.
+    for (const seen of CLAIM.includes(name) ? JUDGMENT : JUDGMENT.includes(name) ? CLAIM : [])
+      db.run(
+        `UPDATE shared_files SET edits = json_set(edits, @base, json(@from))
+         WHERE id = @id AND is_loaded AND json_type(edits, @field) IS NULL`,
+        { id: after.id, field: `$.${seen}`, base: `$.${BASES}.${seen}`, from: baseOf(seen) },
+      );
   }
 }
 

@@ -52,7 +52,7 @@ describe('memory export', () => {
       (path) => damageTable(path, 'memories'),
       /is damaged.*To recover the readable memories/,
     ],
-    ['without memories', (path) => runSql(path, 'DELETE FROM memories'), /only 0 memories/],
+    ['without memories', (path) => runSql(path, 'DELETE FROM memories'), /that this database lacks/],
   ])('changes no file when the database is %s', async (_name, damage, message) => {
     const { folder, path, backup } = await setUp();
     damage(path);

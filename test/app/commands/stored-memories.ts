@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { exportMemories } from '../../../src/memory/backup.ts';
 import { closeMemory } from '../../../src/memory/connection.ts';
 import { createMemory } from '../../../src/memory/write.ts';
 import { connect } from '../../memory/store/connect.ts';
@@ -7,21 +8,24 @@ import { temporaryMemory } from '../../memory/temporary-memory.ts';
 import { runCommand } from '../run-command.ts';
 
 export const COUNT = 40;
-export const BACKUP = '{"id":"mem-0123456789ab"}\n'.repeat(COUNT);
 
 let template: Buffer | undefined;
+let earlier = '';
 
-/** A closed memory of COUNT entries, and an earlier backup beside it. The database is built once and then copied. */
+/** A closed memory of COUNT entries, and a backup of the first beside it. The database is built once and then copied. */
 export async function setUp() {
   const { folder, path } = temporaryMemory();
   if (template === undefined) {
     for (let i = 0; i < COUNT; i += 1)
       await createMemory({ content: `Quorum ${i}. ${'long text '.repeat(150)}` });
+    await exportMemories((text) => {
+      earlier ||= text.slice(0, text.indexOf('\n') + 1);
+    });
     await closeMemory();
     template = readFileSync(path);
   } else writeFileSync(path, template, { mode: 0o600 });
   const backup = join(folder, 'backup.jsonl');
-  writeFileSync(backup, BACKUP);
+  writeFileSync(backup, earlier);
   return { folder, path, backup };
 }
 

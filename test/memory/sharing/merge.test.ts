@@ -101,3 +101,62 @@ it('a deletion and an edit are both reported', async () => {
   await bob.sync(id);
   expect(bob.read(id)).toContain('Not synced');
 });
+
+describe('a refutation', () => {
+  const CAUSE = ['--content', 'An expired certificate'];
+
+  it.each([
+    ['--outcome', 'wrong-lead'],
+    ['--status', 'refuted'],
+  ])('by %s is not applied to their new text until it is repeated', async (...refute) => {
+    const { bob, id, file } = await crossed(refute, CAUSE);
+    expect((await bob.json('sync')).changes[0].conflicts).toContain('status');
+    expect(file().status).toBe('hypothesis');
+    await bob.run('update', id, ...refute);
+    expect((await bob.run('sync')).stdout).not.toContain('Conflict');
+    expect(file().status).toBe('refuted');
+  });
+
+  it('of theirs is not applied to our new text', async () => {
+    const { bob, file } = await crossed(CAUSE, ['--outcome', 'wrong-lead']);
+    expect((await bob.json('sync')).changes[0].conflicts).toContain('content');
+    expect(file()).toMatchObject({ title: 'Ledger stalls', status: 'refuted' });
+    expect(file().content).toContain('Conflicting edit of content: An expired certificate');
+  });
+
+  it('is a conflict after git merged it with a new text', async () => {
+    const { alice, bob, id } = await teamWithMemory();
+    await alice.run('update', id, ...CAUSE);
+    await bob.run('update', id, '--outcome', 'wrong-lead');
+    await alice.exchange();
+    await bob.exchange();
+    expect((await bob.run('sync')).stderr).toContain('its text changed while somebody refuted it');
+  });
+
+  it.each([
+    [
+      ['--outcome', 'wrong-lead'],
+      ['--tags', 'tls'],
+    ],
+    [
+      ['--tags', 'tls'],
+      ['--outcome', 'wrong-lead'],
+    ],
+  ])('merges %j with %j', async (ours, theirs) => {
+    const { bob, file } = await crossed(ours, theirs);
+    expect((await bob.run('sync')).stdout).not.toContain('Conflict');
+    expect(file()).toMatchObject({ status: 'refuted', tags: ['tls'] });
+  });
+
+  it('of a text whose paths the file shortens is no conflict, nor is a later edit', async () => {
+    const { alice } = await teamWithMemory();
+    const id = await alice.create(`See ${join(alice.root, 'app.log')}`);
+    await alice.sync();
+    for (const edit of [['--outcome', 'wrong-lead'], CAUSE]) {
+      await alice.run('update', id, ...edit);
+      expect((await alice.json('sync')).changes).toEqual([
+        expect.not.objectContaining({ conflicts: expect.anything() }),
+      ]);
+    }
+  });
+});
