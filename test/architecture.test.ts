@@ -12,7 +12,7 @@ const LAYERS = {
     ['cli.ts', 'index.ts'],
     ['app'],
     ['sql'],
-    ['diagnosis', 'memory'],
+    ['old-diagnosis', 'memory'],
     ['traces', 'metrics', 'state', 'histories'],
     ['requests'],
     ['system'],
@@ -22,7 +22,7 @@ const LAYERS = {
     ['common'],
   ],
   app: [['commands', 'library'], ['server.ts'], ['service'], ['tools', 'resources', 'prompts']],
-  diagnosis: [
+  'old-diagnosis': [
     ['restore-analysis.ts'],
     ['rebuild-analysis.ts'],
     ['analyze-once.ts'],
@@ -39,7 +39,7 @@ const LAYERS = {
     ['read'],
     ['arguments.ts'],
   ],
-  'diagnosis/causes': [['diagnose-in-time.ts'], ['ranking'], ['detectors'], ['timeline']],
+  'old-diagnosis/causes': [['diagnose-in-time.ts'], ['ranking'], ['detectors'], ['timeline']],
   sql: [
     ['query-sql.ts'],
     ['render.ts'],
@@ -166,7 +166,7 @@ describe('layers', () => {
     const importers = files.filter((file) =>
       file.imports.some((name) => detectors.includes(resolveImport(file, name) ?? '')),
     );
-    expect(importers.map(({ name }) => name)).toEqual(['diagnosis/causes/detectors/registry.ts']);
+    expect(importers.map(({ name }) => name)).toEqual(['old-diagnosis/causes/detectors/registry.ts']);
   });
 });
 

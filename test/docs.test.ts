@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { TOOLS } from '../src/app/tools/index.ts';
 import { parseInput } from '../src/app/tools/parse-input.ts';
 import { CATEGORIES } from '../src/catalog/patterns/categories.ts';
-import { DETECTORS } from '../src/diagnosis/causes/detectors/registry.ts';
+import { DETECTORS } from '../src/old-diagnosis/causes/detectors/registry.ts';
 import { fencedBlocks, prose } from './fenced-blocks.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));

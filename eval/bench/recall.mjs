@@ -12,7 +12,7 @@ const { values } = parseArgs({ options: { entries: { type: 'string', default: '1
 const folder = mkdtempSync(join(tmpdir(), 'dsdebug-bench-'));
 process.env.DSDEBUG_DB = join(folder, 'memory.db');
 const built = (path) => import(new URL(`../../dist/${path}.js`, import.meta.url));
-const { analyzeLogs } = await built('diagnosis/analyze-logs');
+const { analyzeLogs } = await built('old-diagnosis/analyze-logs');
 const { recallMemories, recallNormals } = await built('memory/recall');
 const { createMemory } = await built('memory/write');
 

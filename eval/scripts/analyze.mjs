@@ -39,7 +39,7 @@ async function work({ jobs, leaveOut }) {
   const { tuneEngine } = await import('../../dist/app/commands/tune-engine.js');
   tuneEngine();
   const { loadCatalog } = await import('../../dist/catalog/patterns/load-catalog.js');
-  const { analyzeLogs } = await import('../../dist/diagnosis/analyze-logs.js');
+  const { analyzeLogs } = await import('../../dist/old-diagnosis/analyze-logs.js');
   removeSignatures(loadCatalog(), leaveOut);
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-'));
   const answers = [];

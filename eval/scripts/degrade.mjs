@@ -3,7 +3,7 @@
 // Run after a build: node eval/scripts/degrade.mjs MODE OUT [FOLDER...]
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { analyzeLogs } from '../../dist/diagnosis/analyze-logs.js';
+import { analyzeLogs } from '../../dist/old-diagnosis/analyze-logs.js';
 import { labelledIncidents } from './labelled-incidents.mjs';
 import { joinLines, readTimedLines, shiftTimes, ZONE } from './timestamps.mjs';
 

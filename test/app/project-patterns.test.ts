@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { loadProjectPatterns } from '../../src/catalog/project/load-patterns.ts';
-import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
+import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
 import { runCommand } from './run-command.ts';
 import { startServer } from './start-server.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { warmUp } from '../../src/app/service/warm-up.ts';
-import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
+import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { within } from './surroundings.ts';
 

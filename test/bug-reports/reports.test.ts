@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { answerIn } from '../diagnosis/changes/answer-for.ts';
+import { answerIn } from '../old-diagnosis/changes/answer-for.ts';
 
 // Small logs written in the shape of the public bug report that each truth.json names. The labels are model-labelled.
 const FOLDER = fileURLToPath(new URL('.', import.meta.url));

@@ -84,7 +84,7 @@ async function index(cache: string, threads: string, flags: string[] = []) {
     script,
     `const { findFiles } = ${load('logs/find-files')}, { inferDateOrders } = ${load('logs/times/date-orders')};
     const { indexFiles } = ${load('logs/indexing/index-files')}, { userCache } = ${load('common/cache/cache')};
-    const { standardVocabulary } = ${load('diagnosis/records/pass/shape-catalog')};
+    const { standardVocabulary } = ${load('old-diagnosis/records/pass/shape-catalog')};
     const files = await inferDateOrders((await findFiles(['.'], { baseFolder: process.argv[2] })).files, undefined, {});
     const { byName, ...work } = await indexFiles(files, { cache: userCache(), kept: () => standardVocabulary().kept });
     const blocks = [...byName.values()].map((index) => index.blocks.map((block) => [block, index.table(block)]));

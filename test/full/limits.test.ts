@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, expect, it } from 'vitest';
-import { LIMITS } from '../../src/diagnosis/read/limits.ts';
-import { answerIn } from '../diagnosis/changes/answer-for.ts';
+import { LIMITS } from '../../src/old-diagnosis/read/limits.ts';
+import { answerIn } from '../old-diagnosis/changes/answer-for.ts';
 
 const SUBSET = fileURLToPath(new URL('../../eval/recordings/subset.tar.gz', import.meta.url));
 /** The largest recordings in the tree have about 2,000 lines, so only far smaller limits apply to them. */

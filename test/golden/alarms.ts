@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
+import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
 
 export interface Alarm {
   pattern: string;

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
-import type { Analysis } from '../../src/diagnosis/answer/types.ts';
+import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
+import type { Analysis } from '../../src/old-diagnosis/answer/types.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { REQUEST } from '../synthetic/diagnose-logs.ts';
 

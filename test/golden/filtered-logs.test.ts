@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
-import { analyzeFiles } from '../diagnosis/analyze-files.ts';
+import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
+import { analyzeFiles } from '../old-diagnosis/analyze-files.ts';
 
 const PROBLEM_LEVEL = /"level":"(?:warn|error|fatal)"/;
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
+import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
 
 const folder = fileURLToPath(new URL('.', import.meta.url));
 const expectation = z.strictObject({

@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
-import { analyzeFiles } from '../diagnosis/analyze-files.ts';
+import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
 import { runQuery } from '../logs/query/run-query.ts';
+import { analyzeFiles } from '../old-diagnosis/analyze-files.ts';
 import { REQUEST } from '../synthetic/diagnose-logs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'status-'));

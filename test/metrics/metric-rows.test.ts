@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answerFor } from '../diagnosis/changes/answer-for.ts';
+import { answerFor } from '../old-diagnosis/changes/answer-for.ts';
 import { call, START_MS, serve, spansOf } from '../requests/table/build-spans.ts';
 
 const POINTS = 48;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answerFor } from '../diagnosis/changes/answer-for.ts';
+import { answerFor } from '../old-diagnosis/changes/answer-for.ts';
 import { generate, SCENARIO_NAMES, type ScenarioName } from './telemetry/generate.ts';
 
 /** `SEEDS=2,3,4` measures other seeds. */

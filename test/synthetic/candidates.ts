@@ -1,10 +1,15 @@
 import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
-import { buildFindings } from '../../src/diagnosis/answer/explain/findings.ts';
-import type { Finding } from '../../src/diagnosis/answer/types.ts';
-import { type Candidate, cite } from '../../src/diagnosis/causes/detectors/detector.ts';
-import { conclude, type Scope } from '../../src/diagnosis/causes/ranking/conclusions.ts';
-import { detect, type Ranking, type RankingContext, rank } from '../../src/diagnosis/causes/ranking/rank.ts';
-import type { Observation } from '../../src/diagnosis/records/observations/observation.ts';
+import { buildFindings } from '../../src/old-diagnosis/answer/explain/findings.ts';
+import type { Finding } from '../../src/old-diagnosis/answer/types.ts';
+import { type Candidate, cite } from '../../src/old-diagnosis/causes/detectors/detector.ts';
+import { conclude, type Scope } from '../../src/old-diagnosis/causes/ranking/conclusions.ts';
+import {
+  detect,
+  type Ranking,
+  type RankingContext,
+  rank,
+} from '../../src/old-diagnosis/causes/ranking/rank.ts';
+import type { Observation } from '../../src/old-diagnosis/records/observations/observation.ts';
 import type { Node } from '../../src/system/node.ts';
 import { deepFreeze } from './deep-freeze.ts';
 import { observed, timelineWith } from './observations.ts';

@@ -1,25 +1,25 @@
 import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
 import { SignalMatcher } from '../../src/catalog/signals/signal-matcher.ts';
-import { buildFindings } from '../../src/diagnosis/answer/explain/findings.ts';
-import type { Finding } from '../../src/diagnosis/answer/types.ts';
-import { DETECTORS } from '../../src/diagnosis/causes/detectors/registry.ts';
-import { conclude } from '../../src/diagnosis/causes/ranking/conclusions.ts';
-import { detect, rank } from '../../src/diagnosis/causes/ranking/rank.ts';
-import type { Scored } from '../../src/diagnosis/causes/ranking/score.ts';
-import { buildTimeline, type ClusterTimeline } from '../../src/diagnosis/causes/timeline/timeline.ts';
-import { findChanges } from '../../src/diagnosis/changes/find-changes.ts';
-import { lifecycleOf } from '../../src/diagnosis/lifecycle/lifecycle.ts';
-import { type BuiltEvidence, buildEvidence } from '../../src/diagnosis/records/nodes/build-evidence.ts';
-import type { ClusterEvidence } from '../../src/diagnosis/records/nodes/evidence.ts';
-import { LogScan } from '../../src/diagnosis/records/pass/log-scan.ts';
+import type { LogEvent } from '../../src/logs/event.ts';
+import { eventsOfText } from '../../src/logs/read-events.ts';
+import { buildFindings } from '../../src/old-diagnosis/answer/explain/findings.ts';
+import type { Finding } from '../../src/old-diagnosis/answer/types.ts';
+import { DETECTORS } from '../../src/old-diagnosis/causes/detectors/registry.ts';
+import { conclude } from '../../src/old-diagnosis/causes/ranking/conclusions.ts';
+import { detect, rank } from '../../src/old-diagnosis/causes/ranking/rank.ts';
+import type { Scored } from '../../src/old-diagnosis/causes/ranking/score.ts';
+import { buildTimeline, type ClusterTimeline } from '../../src/old-diagnosis/causes/timeline/timeline.ts';
+import { findChanges } from '../../src/old-diagnosis/changes/find-changes.ts';
+import { lifecycleOf } from '../../src/old-diagnosis/lifecycle/lifecycle.ts';
+import { type BuiltEvidence, buildEvidence } from '../../src/old-diagnosis/records/nodes/build-evidence.ts';
+import type { ClusterEvidence } from '../../src/old-diagnosis/records/nodes/evidence.ts';
+import { LogScan } from '../../src/old-diagnosis/records/pass/log-scan.ts';
 import {
   prepareVocabulary,
   type ScanVocabulary,
   ShapeCatalog,
-} from '../../src/diagnosis/records/pass/shape-catalog.ts';
-import { workOf } from '../../src/diagnosis/work/work.ts';
-import type { LogEvent } from '../../src/logs/event.ts';
-import { eventsOfText } from '../../src/logs/read-events.ts';
+} from '../../src/old-diagnosis/records/pass/shape-catalog.ts';
+import { workOf } from '../../src/old-diagnosis/work/work.ts';
 import { mapNodes } from '../../src/system/instances.ts';
 import { SystemMap } from '../../src/system/map.ts';
 import type { Node } from '../../src/system/node.ts';

@@ -1,9 +1,9 @@
 import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
-import { buildTimeline, type ClusterTimeline } from '../../src/diagnosis/causes/timeline/timeline.ts';
-import { lifecycleOf } from '../../src/diagnosis/lifecycle/lifecycle.ts';
-import type { Observation } from '../../src/diagnosis/records/observations/observation.ts';
-import { StreamStats } from '../../src/diagnosis/records/pass/stream-stats.ts';
-import { workOf } from '../../src/diagnosis/work/work.ts';
+import { buildTimeline, type ClusterTimeline } from '../../src/old-diagnosis/causes/timeline/timeline.ts';
+import { lifecycleOf } from '../../src/old-diagnosis/lifecycle/lifecycle.ts';
+import type { Observation } from '../../src/old-diagnosis/records/observations/observation.ts';
+import { StreamStats } from '../../src/old-diagnosis/records/pass/stream-stats.ts';
+import { workOf } from '../../src/old-diagnosis/work/work.ts';
 import { SystemMap } from '../../src/system/map.ts';
 import type { Node } from '../../src/system/node.ts';
 import { NodeDirectory } from '../../src/system/node-directory.ts';

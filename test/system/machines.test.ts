@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { groupBy } from '../../src/common/collections.ts';
-import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
-import { analyze, as, MACHINE, rootCauses } from '../diagnosis/records/machine-logs.ts';
+import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { analyze, as, MACHINE, rootCauses } from '../old-diagnosis/records/machine-logs.ts';
 import { evidenceOf, type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
 import { every, log4j, syslog } from '../synthetic/write-log.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { selectNodes } from '../../src/diagnosis/answer/select-nodes.ts';
+import { selectNodes } from '../../src/old-diagnosis/answer/select-nodes.ts';
 import { newIdentityHints, readIdentityHints } from '../../src/system/identity-hints.ts';
 import { resolveNodes } from '../../src/system/resolve-nodes.ts';
 import { sitesOf } from '../../src/system/sites.ts';

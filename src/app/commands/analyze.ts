@@ -1,7 +1,7 @@
 import { SEVERITIES } from '../../catalog/patterns/categories.ts';
 import { unknownValue } from '../../common/nearest-name.ts';
 import { UserError } from '../../common/user-error.ts';
-import { createAnalysisStore } from '../../diagnosis/answer/analysis-store.ts';
+import { createAnalysisStore } from '../../old-diagnosis/answer/analysis-store.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
 import { defineCommand } from './define-command.ts';
 import { runTool } from './run-tool.ts';

@@ -3,7 +3,7 @@ import { flagsOf } from '../../common/flags.ts';
 import { commandLine } from '../../common/safety/command-line.ts';
 import { PLAIN_STYLE, type SuggestedCall } from '../../common/safety/markup.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
-import { createAnalysisStore } from '../../diagnosis/answer/analysis-store.ts';
+import { createAnalysisStore } from '../../old-diagnosis/answer/analysis-store.ts';
 import { callTool } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
 import { recallNormals } from '../tools/recall.ts';

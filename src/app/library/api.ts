@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { z } from 'zod';
 import { UserError } from '../../common/user-error.ts';
-import { createAnalysisStore } from '../../diagnosis/answer/analysis-store.ts';
 import { parseSources } from '../../input/sources/config.ts';
 import { storeLocation } from '../../memory/store/location.ts';
+import { createAnalysisStore } from '../../old-diagnosis/answer/analysis-store.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
 import { analyzeMetricsTool } from '../tools/analyze-metrics.ts';
 import { callTool } from '../tools/call-tool.ts';

@@ -9,11 +9,11 @@ import { codeBlock } from '../../common/safety/markup.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
 import { MAX_ANSWER_BYTES } from '../../common/size/fit-to-size.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { AnalysisStore } from '../../diagnosis/answer/analysis-store.ts';
-import { findAnalysis } from '../../diagnosis/restore-analysis.ts';
 import { answerGet } from '../../memory/answers.ts';
 import { getMemories, listTitles } from '../../memory/get.ts';
 import { renderGet } from '../../memory/render.ts';
+import type { AnalysisStore } from '../../old-diagnosis/answer/analysis-store.ts';
+import { findAnalysis } from '../../old-diagnosis/restore-analysis.ts';
 
 /** The server state that resources can read, and the limits for rebuilding an analysis. */
 export interface ResourceContext extends RunContext {
@@ -146,7 +146,7 @@ const analyses: ResourceProvider = {
   async read(id, context) {
     const kept = await findAnalysis(id, context);
     if (kept === undefined) return undefined;
-    const { fitPage, renderPage } = await import('../../diagnosis/answer/page/page.ts');
+    const { fitPage, renderPage } = await import('../../old-diagnosis/answer/page/page.ts');
     const { analysis, call } = kept;
     return codeBlock(
       renderPage(fitPage(analysis, { detail: 'full', maxBytes: MAX_ANSWER_BYTES, call })),

@@ -9,7 +9,7 @@ import {
 } from '../../common/safety/allowed-paths.ts';
 import { readOutput } from '../../common/safety/output-file.ts';
 import { UserError } from '../../common/user-error.ts';
-import { createAnalysisStore } from '../../diagnosis/answer/analysis-store.ts';
+import { createAnalysisStore } from '../../old-diagnosis/answer/analysis-store.ts';
 import type { listResources } from '../resources/index.ts';
 import { callTool, type ToolOutcome, withFolderErrors } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';

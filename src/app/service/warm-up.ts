@@ -11,9 +11,9 @@ const EXAMPLES = ['etcd-leader-cut-off/logs', 'patroni-leader-cut-off/logs', 'ra
  */
 export async function warmUp(signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
-  const { analyzeLogs } = await import('../../diagnosis/analyze-logs.ts');
+  const { analyzeLogs } = await import('../../old-diagnosis/analyze-logs.ts');
   signal.throwIfAborted();
-  const { fitPage, PAGE_BYTES } = await import('../../diagnosis/answer/page/page.ts');
+  const { fitPage, PAGE_BYTES } = await import('../../old-diagnosis/answer/page/page.ts');
   const context = { baseFolder: fileURLToPath(packageFile('sessions')), roots: [], signal };
   for (const path of EXAMPLES) {
     const { analysis } = await analyzeLogs({ paths: [path], max_findings: 10 }, context);

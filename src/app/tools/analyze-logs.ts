@@ -1,9 +1,9 @@
 import { withoutDefaults } from '../../common/arguments.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
-import { analyzeLogsToolOutput } from '../../diagnosis/answer/answer-schema.ts';
-import { DEFAULT_BYTES } from '../../diagnosis/answer/size/size-caps.ts';
-import { type AnalyzeArguments, analyzeLogsInput } from '../../diagnosis/arguments.ts';
+import { analyzeLogsToolOutput } from '../../old-diagnosis/answer/answer-schema.ts';
+import { DEFAULT_BYTES } from '../../old-diagnosis/answer/size/size-caps.ts';
+import { type AnalyzeArguments, analyzeLogsInput } from '../../old-diagnosis/arguments.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 import { recallRows } from './recall.ts';
 
@@ -21,10 +21,10 @@ export const analyzeLogsTool = defineTool({
   // With report_path it writes a file; it overwrites nothing but its own earlier report.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { analyzeOnce } = await import('../../diagnosis/analyze-once.ts');
-    const { fitSize } = await import('../../diagnosis/answer/size/fit-size.ts');
+    const { analyzeOnce } = await import('../../old-diagnosis/analyze-once.ts');
+    const { fitSize } = await import('../../old-diagnosis/answer/size/fit-size.ts');
     const { fitPage, PAGE_BYTES, pageAnswer, renderPage } = await import(
-      '../../diagnosis/answer/page/page.ts'
+      '../../old-diagnosis/answer/page/page.ts'
     );
     const { checkTimezone, parseRequestedRange } = await import('../../logs/times/parse-time.ts');
     const { checkOutputPath } = await import('../../common/safety/output-file.ts');
@@ -49,7 +49,7 @@ export const analyzeLogsTool = defineTool({
     );
     const { analysis, call, recognition } = kept;
     if (report !== undefined) {
-      const { writeReport } = await import('../../diagnosis/answer/report/write-report.ts');
+      const { writeReport } = await import('../../old-diagnosis/answer/report/write-report.ts');
       await writeReport(report, kept, context);
     }
     const limit = max_bytes ?? DEFAULT_BYTES[detail];

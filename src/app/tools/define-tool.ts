@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
-import type { AnalysisContext } from '../../diagnosis/answer/analysis-store.ts';
 import type { SourceConfig } from '../../input/sources/source.ts';
+import type { AnalysisContext } from '../../old-diagnosis/answer/analysis-store.ts';
 
 /** What a tool may use: the run's limits, and the analyses that later calls refer to. */
 export interface ToolContext extends AnalysisContext {

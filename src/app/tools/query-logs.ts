@@ -33,9 +33,9 @@ export const queryLogsTool = defineTool({
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
     const { queryLogs } = await import('../../logs/query/query-logs.ts');
-    const { openLogSource } = await import('../../diagnosis/answer/reuse/open-log-source.ts');
-    const { restoreAnalysis } = await import('../../diagnosis/restore-analysis.ts');
-    const { withCurrentFiles } = await import('../../diagnosis/answer/reuse/current-files.ts');
+    const { openLogSource } = await import('../../old-diagnosis/answer/reuse/open-log-source.ts');
+    const { restoreAnalysis } = await import('../../old-diagnosis/restore-analysis.ts');
+    const { withCurrentFiles } = await import('../../old-diagnosis/answer/reuse/current-files.ts');
     const { renderRecords } = await import('../../logs/query/render.ts');
     const { checkTimezone } = await import('../../logs/times/parse-time.ts');
     const { parseGrouping } = await import('../../logs/query/record-groups.ts');

@@ -4,11 +4,11 @@ import type { RecalledMemory } from '../../common/answer-fields.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { leadingRows } from '../../common/size/choose-rows.ts';
 import { ignoreUserError, UserError } from '../../common/user-error.ts';
-import type { AnalysisContext } from '../../diagnosis/answer/analysis-store.ts';
 import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
 import type { UpdateArguments } from '../../memory/arguments.ts';
 import type { RecallQuery } from '../../memory/recall.ts';
 import type { Learned } from '../../memory/write.ts';
+import type { AnalysisContext } from '../../old-diagnosis/answer/analysis-store.ts';
 
 /** The part of an answer that memories may take. */
 export const MEMORY_SHARE = 0.15;
@@ -59,7 +59,7 @@ async function learnFromAnalysis(
       '"baseline" needs the analysis of a healthy run. Call analyze_logs on its logs, and add the analysis_id to "links".',
     );
   if (id === undefined) return { warnings: [] };
-  const { findAnalysis, restoreAnalysis } = await import('../../diagnosis/restore-analysis.ts');
+  const { findAnalysis, restoreAnalysis } = await import('../../old-diagnosis/restore-analysis.ts');
   const kept = baseline
     ? await restoreAnalysis(id, context)
     : await findAnalysis(id, context).catch(ignoreUserError);

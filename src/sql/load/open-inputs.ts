@@ -1,13 +1,13 @@
 import type { RunContext } from '../../common/run-context.ts';
 import { ignoreUserError, UserError } from '../../common/user-error.ts';
-import type { StoredAnalysis } from '../../diagnosis/answer/analysis-store.ts';
-import { withCurrentFiles } from '../../diagnosis/answer/reuse/current-files.ts';
-import { nameNodes } from '../../diagnosis/answer/reuse/node-names.ts';
-import { sourceFromAnalysis } from '../../diagnosis/answer/reuse/open-log-source.ts';
-import { findTelemetry } from '../../diagnosis/read/other-telemetry.ts';
 import { inferDateOrders } from '../../logs/times/date-orders.ts';
 import { inferTimeZones } from '../../logs/times/time-zones.ts';
 import { inferYears } from '../../logs/times/years.ts';
+import type { StoredAnalysis } from '../../old-diagnosis/answer/analysis-store.ts';
+import { withCurrentFiles } from '../../old-diagnosis/answer/reuse/current-files.ts';
+import { nameNodes } from '../../old-diagnosis/answer/reuse/node-names.ts';
+import { sourceFromAnalysis } from '../../old-diagnosis/answer/reuse/open-log-source.ts';
+import { findTelemetry } from '../../old-diagnosis/read/other-telemetry.ts';
 import type { Inputs } from './fill-tables.ts';
 
 export const PARTIAL = 'Partial: some input was not read (see "warnings").';

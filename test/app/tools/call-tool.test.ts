@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { callTool } from '../../../src/app/tools/call-tool.ts';
 import { defineTool, type ToolResult, toolResult } from '../../../src/app/tools/define-tool.ts';
 import { UserError } from '../../../src/common/user-error.ts';
-import { createAnalysisStore } from '../../../src/diagnosis/answer/analysis-store.ts';
+import { createAnalysisStore } from '../../../src/old-diagnosis/answer/analysis-store.ts';
 
 const context = { baseFolder: '/', analyses: createAnalysisStore() };
 

@@ -1,11 +1,11 @@
 // Compiled by `npm run test:full`, not run. Each misspelled name follows its correct twin and must not compile.
-import type { Candidate, Claim } from '../../../src/diagnosis/causes/detectors/detector.ts';
-import type { StatedFault } from '../../../src/diagnosis/causes/detectors/stated-fault.ts';
+import type { Candidate, Claim } from '../../../src/old-diagnosis/causes/detectors/detector.ts';
+import type { StatedFault } from '../../../src/old-diagnosis/causes/detectors/stated-fault.ts';
 import type {
   Observation,
   ObservationIndex,
-} from '../../../src/diagnosis/records/observations/observation.ts';
-import { UNREACHABLE } from '../../../src/diagnosis/records/observations/signal-groups.ts';
+} from '../../../src/old-diagnosis/records/observations/observation.ts';
+import { UNREACHABLE } from '../../../src/old-diagnosis/records/observations/signal-groups.ts';
 
 declare const candidate: Candidate;
 declare const observation: Observation;

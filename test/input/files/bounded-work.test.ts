@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { GroupedWarnings } from '../../../src/common/problems.ts';
-import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
 import { collectPaths } from '../../../src/input/files/collect-paths.ts';
 import { bufferContent, fileContent, readPart } from '../../../src/input/files/content.ts';
 import { readBytes } from '../../../src/input/files/read-bytes.ts';
 import { rememberEnds } from '../../../src/input/files/remembered-ends.ts';
 import { findFiles } from '../../../src/logs/find-files.ts';
 import { fileHead } from '../../../src/logs/formats/probe/file-ends.ts';
+import { analyzeLogs } from '../../../src/old-diagnosis/analyze-logs.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 const MIB = 2 ** 20;

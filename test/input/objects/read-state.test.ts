@@ -2,7 +2,7 @@ import { dump } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
 import { isState } from '../../../src/input/objects/sections.ts';
 import { runCommand } from '../../app/run-command.ts';
-import { analyzeFiles } from '../../diagnosis/analyze-files.ts';
+import { analyzeFiles } from '../../old-diagnosis/analyze-files.ts';
 import { ago, CRASHING, listOf, logOf, object, pod } from '../../system/objects/build-objects.ts';
 import { temporaryFolder } from '../files/temporary-folder.ts';
 

@@ -2,7 +2,6 @@ import { utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { MemoryCache } from '../../../src/common/cache/memory-cache.ts';
-import { standardVocabulary } from '../../../src/diagnosis/records/pass/shape-catalog.ts';
 import type { LogEvent, LogFile } from '../../../src/logs/event.ts';
 import { findFiles } from '../../../src/logs/find-files.ts';
 import type { FileIndex } from '../../../src/logs/indexing/file-index.ts';
@@ -11,6 +10,7 @@ import { type ReadRecordsOptions, readRecords } from '../../../src/logs/indexing
 import { LazyEvent } from '../../../src/logs/lazy-event.ts';
 import { shapeOfRecord } from '../../../src/logs/templates/record-shape.ts';
 import { inferDateOrders } from '../../../src/logs/times/date-orders.ts';
+import { standardVocabulary } from '../../../src/old-diagnosis/records/pass/shape-catalog.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 /** The nominal end of a file's first block. */

@@ -4,8 +4,6 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 import { iso } from '../../../src/common/iso.ts';
-import type { StoredAnalysis } from '../../../src/diagnosis/answer/analysis-store.ts';
-import { sourceOf } from '../../../src/diagnosis/read/record-source.ts';
 import type { LogFile } from '../../../src/logs/event.ts';
 import { findFiles } from '../../../src/logs/find-files.ts';
 import { FORMATS } from '../../../src/logs/formats/registry.ts';
@@ -16,6 +14,8 @@ import type { QueryAnswer } from '../../../src/logs/query/answer-schema.ts';
 import type { QueryArguments } from '../../../src/logs/query/arguments.ts';
 import { QueryRecord } from '../../../src/logs/query/record-fields.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
+import type { StoredAnalysis } from '../../../src/old-diagnosis/answer/analysis-store.ts';
+import { sourceOf } from '../../../src/old-diagnosis/read/record-source.ts';
 import { LOGS, PLAIN_LOG, RECORDS, START_MS, STEP_MS, traceAt } from './generated-logs.ts';
 import { runQuery } from './run-query.ts';
 

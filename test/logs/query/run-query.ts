@@ -1,6 +1,6 @@
-import { openLogSource } from '../../../src/diagnosis/answer/reuse/open-log-source.ts';
 import { queryLogsInput } from '../../../src/logs/query/arguments.ts';
 import { queryLogs } from '../../../src/logs/query/query-logs.ts';
+import { openLogSource } from '../../../src/old-diagnosis/answer/reuse/open-log-source.ts';
 
 /** Queries the logs in `from`, else in `paths`. The arguments are not checked, so a test may go below their limits. */
 export async function runQuery({ from, ...given }, context) {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { iso } from '../../../src/common/iso.ts';
 import { once } from '../../../src/common/once.ts';
-import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
 import { parseRequestedRange } from '../../../src/logs/times/parse-time.ts';
 import { StrayTimes } from '../../../src/logs/times/stray-times.ts';
+import { analyzeLogs } from '../../../src/old-diagnosis/analyze-logs.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 const START_MS = Date.UTC(2024, 1, 5, 10);

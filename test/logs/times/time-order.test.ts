@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
 import type { LogEvent } from '../../../src/logs/event.ts';
 import { TimeOrder } from '../../../src/logs/times/time-order.ts';
+import { analyzeLogs } from '../../../src/old-diagnosis/analyze-logs.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 const NOW_MS = Date.parse('2026-11-02T12:00:00Z');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answerFor } from '../../diagnosis/changes/answer-for.ts';
+import { answerFor } from '../../old-diagnosis/changes/answer-for.ts';
 import { answerOf } from '../../traces/fixtures.ts';
 import { call, KIND, linesOf, query, serve, span, spansOf } from './build-spans.ts';
 

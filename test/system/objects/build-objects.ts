@@ -1,4 +1,4 @@
-import { analyzeFiles } from '../../diagnosis/analyze-files.ts';
+import { analyzeFiles } from '../../old-diagnosis/analyze-files.ts';
 
 const NOW_MS = Date.parse('2026-11-20T12:00:00Z');
 

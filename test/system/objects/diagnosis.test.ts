@@ -3,9 +3,9 @@
 import { dump } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
 import { runCommand } from '../../app/run-command.ts';
-import { analyzeFiles } from '../../diagnosis/analyze-files.ts';
-import { answerFor } from '../../diagnosis/changes/answer-for.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { analyzeFiles } from '../../old-diagnosis/analyze-files.ts';
+import { answerFor } from '../../old-diagnosis/changes/answer-for.ts';
 import {
   ago,
   analyzeState,

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { findLogs, findTelemetry } from '../../../src/diagnosis/read/other-telemetry.ts';
 import { findFiles } from '../../../src/logs/find-files.ts';
+import { findLogs, findTelemetry } from '../../../src/old-diagnosis/read/other-telemetry.ts';
 import { AttributeTable } from '../../../src/requests/attributes.ts';
 import { loadTraces } from '../../../src/traces/load-traces.ts';
 import { SpanStore } from '../../../src/traces/span-store.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
-import { analyzeFiles } from '../../../diagnosis/analyze-files.ts';
 import { temporaryFolder } from '../../../input/files/temporary-folder.ts';
+import { analyzeFiles } from '../../../old-diagnosis/analyze-files.ts';
 import { runQuery } from '../../query/run-query.ts';
 import { expectSamples } from '../expect-samples.ts';
 import { readFile } from '../read-file.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { exceptionLine } from '../../../../src/diagnosis/read/stack-traces.ts';
 import type { LogEvent } from '../../../../src/logs/event.ts';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
 import { errorLine } from '../../../../src/logs/stack-trace.ts';
+import { exceptionLine } from '../../../../src/old-diagnosis/read/stack-traces.ts';
 import { at, compareReadings, logOf } from '../../indexing/compare-readings.ts';
 
 const TITLE = 'Traceback (most recent call last):';
