@@ -42,6 +42,8 @@ export class GroupedWarnings {
 
   /** How many paths that may hold logs were not read. */
   unread = 0;
+  /** The first reason that was noted for each path, with or without a warning. */
+  readonly reasons = new Map<string, string>();
 
   /** Notes that a path could not be read. */
   add(problem: string, path: string): void {
@@ -49,8 +51,17 @@ export class GroupedWarnings {
     this.addSkipped(problem, path);
   }
 
-  /** Notes that a path was skipped because it holds nothing useful. */
-  addSkipped(problem: string, path: string): void {
+  /** Notes why a path was skipped, where that deserves no warning. */
+  addQuietly(reason: string, path: string): void {
+    if (!this.reasons.has(path)) this.reasons.set(path, reason);
+  }
+
+  /**
+   * Notes that a path was skipped because it holds nothing useful.
+   * @param reason the problem as a short phrase about this one path
+   */
+  addSkipped(problem: string, path: string, reason: string = problem): void {
+    this.addQuietly(reason, path);
     const group = this.#groups.get(problem);
     if (group === undefined) this.#groups.set(problem, { count: 1, paths: [path] });
     else if (++group.count <= PATHS_SHOWN) group.paths.push(path);

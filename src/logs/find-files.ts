@@ -6,14 +6,16 @@ import { listFirst } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
 import { findCaptureFolders, isCaptureMetadata } from '../input/files/capture-layout.ts';
 import type { Capture } from '../input/files/capture-manifest.ts';
-import { type Collected, collectPaths, commonFolder } from '../input/files/collect-paths.ts';
+import { BEYOND_LIMIT, type Collected, collectPaths, commonFolder } from '../input/files/collect-paths.ts';
 import { readNodePaths } from '../input/files/node-paths.ts';
 import { InputOpener, streamName, type TextFile } from '../input/files/open-inputs.ts';
 import { isRecordingMetadata, readRecordings } from '../input/files/recording-manifest.ts';
 import { compareRotations, type Rotation, readRotation } from '../input/files/rotation.ts';
 import { isState } from '../input/objects/sections.ts';
+import { findCopies } from './copies.ts';
 import type { LogFile } from './event.ts';
-import { END_BYTES, fileHead, filePart } from './formats/probe/file-ends.ts';
+import { fileHead } from './formats/probe/file-ends.ts';
+import { isNonLog } from './non-logs.ts';
 import type { readEvents } from './read-events.ts';
 
 export const DEFAULT_MAX_FILES = 20_000;
@@ -34,6 +36,8 @@ export interface FindOptions {
   maxFiles?: number;
   /** `metrics` returns every text file, since scrapes look like copies of each other. */
   purpose?: 'metrics';
+  /** Whether paths that hold only skipped or empty files give a result instead of an error. */
+  mayBeEmpty?: boolean;
   /** The kind of a file that belongs in `others`. There may then be no log. */
   setApart?: (file: TextFile) => Promise<OtherKind | undefined>;
   /** Reads OTLP logs when they are compared with other logs, for a caller that holds the records for later. */
@@ -57,13 +61,28 @@ export interface OtherFile {
   isMixed?: boolean;
 }
 
+/** A file under the paths that is not read, or a folder that is not entered. */
+export interface SkippedFile {
+  /** Relative to the root; absolute if it is not under it. */
+  name: string;
+  path: string;
+  /** A short phrase, such as `binary, not text` or `duplicate of app.log`. */
+  reason: string;
+  /** Absent if it was not opened. */
+  bytes?: number;
+  /** Set if it is text that may be read. */
+  file?: LogFile;
+}
+
 export interface FoundFiles {
-  /** The deepest folder that all files are under. */
+  /** The deepest folder that all `files` and `others` are under; without any, that of the skipped files. */
   root: string;
   /** Sorted by path, rotated files oldest first. Includes empty files, and those that hold state. */
   files: LogFile[];
   /** The files that were set apart. */
   others: OtherFile[];
+  /** Everything else under the paths, sorted by path. */
+  skipped: SkippedFile[];
   /** The captures that the files belong to. `warnings` says what they lack. */
   captures: Capture[];
   /** What the captures and recordings lack, as clauses. Any makes a result partial. */
@@ -98,13 +117,20 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   for (const candidate of [...collected.candidates.values()].sort((a, b) => (a.path < b.path ? -1 : 1)))
     await opener.addFile(candidate);
   for (const [path, name] of streams) await opener.addStream(path, name);
-  collected.leftOut += opener.texts.splice(maxFiles).length;
+  for (const { path } of opener.texts.splice(maxFiles)) {
+    collected.leftOut++;
+    problems.addQuietly(BEYOND_LIMIT, path);
+  }
 
   const inputs = dropMetadata(opener.texts, problems);
   const others = new Map<TextFile, OtherKind>();
   const attached = new Set(inputs.filter(({ named, path }) => !named && SESSION_ATTACHMENT.test(path)));
   for (const { path } of attached)
-    problems.addSkipped("attached to an agent's transcript, skipped unless passed explicitly", path);
+    problems.addSkipped(
+      "attached to an agent's transcript, skipped unless passed explicitly",
+      path,
+      "attached to an agent's transcript",
+    );
   const states = new Set<TextFile>();
   for (const file of inputs) {
     signal?.throwIfAborted();
@@ -117,20 +143,23 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
     if (kind !== undefined) others.set(file, kind);
   }
   const rest = inputs.filter((file) => !others.has(file) && !attached.has(file) && !states.has(file));
-  const logs =
-    purpose === 'metrics'
-      ? rest
-      : dropCopies(dropNonLogs(rest, problems, signal), signal, (path) =>
-          problems.addSkipped('duplicate of another file or of its beginning, skipped', path),
-        );
-  const texts = [...logs, ...states];
-  if (others.size === 0 && !texts.some((file) => file.bytes > 0))
+  const logs = purpose === 'metrics' ? rest : dropNonLogs(rest, problems, signal);
+  const copies = await findCopies(purpose === 'metrics' ? [] : logs, signal);
+  for (const { path } of logs.filter((file) => copies.has(file)))
+    problems.addSkipped('duplicate of another file or of its beginning, skipped', path);
+  const texts = [...logs.filter((file) => !copies.has(file)), ...states];
+  const hasContent = others.size > 0 || texts.some((file) => file.bytes > 0);
+  if (!hasContent && !(options.mayBeEmpty && texts.length + problems.reasons.size > 0))
     throw nothingToRead(paths, texts, collected, problems, purpose === 'metrics' ? 'metrics' : 'logs');
 
   const rooted = [...texts, ...others.keys()];
   const origins = rooted.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
-  const root = origins.length > 0 ? commonFolder(origins) : baseFolder;
+  const located = rooted.length > 0 ? origins : skippedOnDisk(problems, opener.texts, streams);
+  const root = located.length > 0 ? commonFolder(located) : baseFolder;
   const nameOf = (path: string): string => streamedName(path, streams) ?? nameUnder(root, path);
+  const reasons = new Map([...problems.reasons, ...duplicateReasons(copies, collected, nameOf)]);
+  // A file that was read in part has a problem too.
+  for (const { path } of rooted) reasons.delete(path);
   const { captures, gaps, warnings } = await readCaptures(origins, mayRead);
   const recordings = readRecordings(opener.texts, origins, mayRead);
   const recordingGaps = recordings.flatMap(({ gap }) => gap ?? []);
@@ -142,10 +171,11 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
     gaps: [...gaps, ...recordingGaps],
     failures: recordings.flatMap(({ failure }) => failure ?? []),
     files,
-    others: Array.from(others, ([{ path, content, bytes, modifiedMs }, kind]) => {
-      const name = nameOf(path);
-      return { kind, name, path, file: { path, content, bytes, modifiedMs, name } };
+    others: Array.from(others, ([text, kind]) => {
+      const name = nameOf(text.path);
+      return { kind, name, path: text.path, file: asLogFile(text, name) };
     }),
+    skipped: listSkipped(reasons, opener, nameOf),
     unread: problems.unread + collected.leftOut,
     leftOut: collected.leftOut,
     isLate: opener.isLate,
@@ -158,6 +188,53 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
       ...repeats,
     ],
   };
+}
+
+function asLogFile({ path, content, bytes, modifiedMs }: TextFile, name: string): LogFile {
+  return { path, content, bytes, modifiedMs, name };
+}
+
+/** The skipped paths without those of streams. A text in an archive is represented by the archive. */
+function skippedOnDisk(
+  problems: GroupedWarnings,
+  texts: readonly TextFile[],
+  streams: ReadonlyMap<string, string>,
+): string[] {
+  const origins = new Map(texts.map(({ path, origin }) => [path, origin]));
+  const paths = Array.from(problems.reasons.keys(), (path) => origins.get(path) ?? path);
+  return paths.filter((path) => streamedName(path, streams) === undefined);
+}
+
+/** Names the original of each copy, and of each further link to a file. */
+function* duplicateReasons(
+  copies: ReadonlyMap<TextFile, TextFile>,
+  { aliases, candidates }: Collected,
+  nameOf: (path: string) => string,
+): Generator<[path: string, reason: string]> {
+  for (const [{ path, bytes }, original] of copies)
+    yield [path, `duplicate of ${bytes < original.bytes ? 'the beginning of ' : ''}${nameOf(original.path)}`];
+  for (const [path, realPath] of aliases) {
+    const kept = candidates.get(realPath)?.path ?? realPath;
+    if (kept !== path) yield [path, `the same file as ${nameOf(kept)}`];
+  }
+}
+
+function listSkipped(
+  reasons: ReadonlyMap<string, string>,
+  { texts, sizes }: InputOpener,
+  nameOf: (path: string) => string,
+): SkippedFile[] {
+  const textAt = new Map(texts.map((text) => [text.path, text]));
+  return Array.from(reasons, ([path, reason]) => {
+    const [name, bytes, text] = [nameOf(path), sizes.get(path), textAt.get(path)];
+    return {
+      name,
+      path,
+      reason,
+      ...(bytes !== undefined && { bytes }),
+      ...(text && { file: asLogFile(text, name) }),
+    };
+  }).sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
 const OTLP_START = /^\s{0,16}\{\s{0,16}"resource_?(logs|spans|metrics)"/i;
@@ -175,8 +252,12 @@ async function countExportedOnce(files: readonly LogFile[], options: FindOptions
 function dropMetadata(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {
   return texts.filter(({ path, origin, named }) => {
     // Also if it is named, as by a shell that expands `run/*`.
-    if (isRecordingMetadata(path)) return false;
+    if (isRecordingMetadata(path)) {
+      problems.addQuietly('metadata of a recording or its folder', path);
+      return false;
+    }
     if (named || !isCaptureMetadata(path)) return true;
+    problems.addQuietly('metadata of a capture', path);
     if (path !== origin)
       problems.add(
         'not read from an archive, so the capture may be incomplete or reduced; unpack it first',
@@ -225,6 +306,7 @@ function dropNonLogs(
       problems.addSkipped(
         'not a log (configuration, notes, code or metrics), skipped unless passed explicitly',
         file.path,
+        'not a log',
       );
     return !isOther;
   });
@@ -256,16 +338,11 @@ function inReadingOrder(
   const names = new Set(texts.map(unpacked.nameOf));
   const stated = readNodePaths([...names], unpacked.root);
   const ranked: { file: LogFile; rotation: Rotation }[] = texts.map((text) => {
-    const { path, content, bytes, modifiedMs } = text;
     const rotation = readRotation(unpacked.nameOf(text), (name) => names.has(name), unpacked.root);
     rotation.source = stated.get(unpacked.nameOf(text)) ?? rotation.source;
     return {
       file: {
-        path,
-        content,
-        bytes,
-        modifiedMs,
-        name: nameOf(path),
+        ...asLogFile(text, nameOf(text.path)),
         source: rotation.source,
         ...(states.has(text) && { state: {} }),
       },
@@ -318,71 +395,4 @@ function nothingToRead(
     reasons.push('Pass CSV or TSV, Prometheus text or JSON, or OTLP metrics JSON with data in it.');
   const shown = listFirst(paths, REASONS_SHOWN);
   return new UserError(`Nothing to read in ${shown}. ${reasons.join(' ')}`);
-}
-
-/** Configuration, notes, code and keys, by extension or by their folder in a support bundle. */
-const NON_LOG_NAME =
-  /\.(?:conf|cfg|cnf|config|ini|toml|ya?ml|properties|env|hcl|tf|service|md|rst|html?|css|[cm]?js|ts|py|rb|go|rs|java|sh|sql|pem|crt|key|prom)$|(?:^|\/)(?:etc|proc|sys)\/|(?:^|\/)(?:README|LICENSE|Dockerfile|Makefile)[^/]{0,20}$/i;
-/** The text format of Prometheus. */
-const METRICS = /^# (?:HELP|TYPE) \w/;
-const CLOCK = /\d\d:\d\d:\d\d|(?<![\w.])1\d{9}/;
-/** A file is a log if this share of its first lines has a time, whatever its name: `etcd.service`, `mail.example.sh`. */
-const TIMED_SHARE = 0.25;
-
-/**
- * Whether a text file is not a log. Configuration and notes mention failures that never happened.
- * @param name its path below the folder that holds all files
- */
-function isNonLog(file: Pick<LogFile, 'path' | 'bytes' | 'content'>, name: string): boolean {
-  if (/\.log$/.test(name)) return false;
-  const head = fileHead(file);
-
-  if (!NON_LOG_NAME.test(name)) return METRICS.test(head);
-  const lines = head.split('\n').filter((line) => line.trim() !== '');
-  return lines.filter((line) => CLOCK.test(line)).length < lines.length * TIMED_SHARE;
-}
-
-/** Shorter files may be equal by chance. */
-const MIN_BYTES = 256;
-/** Shorter prefixes may be equal by chance, when two nodes start within a second. */
-const MIN_PREFIX_BYTES = 2_048;
-/** Thousands of logs may start with the same banner, so each is compared only with those nearest in size. */
-const MAX_COMPARED = 8;
-
-type Sized = Pick<LogFile, 'path' | 'bytes' | 'content'>;
-
-/**
- * Drops files that equal another file or a prefix of it: logs that were collected twice, possibly while growing. Among
- * equal files the shortest path is kept. Comparing both ends is enough, since timestamps make different logs differ
- * there.
- */
-function dropCopies<File extends Sized>(
-  files: readonly File[],
-  signal: AbortSignal | undefined,
-  onCopy: (path: string) => void,
-): File[] {
-  const copies = new Set<File>();
-  const byBeginning = new Map<string, File[]>();
-  for (const file of files.toSorted((a, b) => b.bytes - a.bytes || a.path.length - b.path.length)) {
-    if (file.bytes < MIN_BYTES) break;
-    signal?.throwIfAborted();
-    const beginning = filePart(file, 0, MIN_BYTES);
-    if (beginning.length < MIN_BYTES) continue;
-    const kept = byBeginning.get(beginning) ?? [];
-    if (kept.slice(-MAX_COMPARED).some((other) => isCopy(file, other))) copies.add(file);
-    else kept.push(file);
-    byBeginning.set(beginning, kept);
-  }
-  return files.filter((file) => {
-    if (copies.has(file)) onCopy(file.path);
-    return !copies.has(file);
-  });
-}
-
-function isCopy(file: Sized, other: Sized): boolean {
-  if (file.bytes !== other.bytes && file.bytes < MIN_PREFIX_BYTES) return false;
-  const length = Math.min(END_BYTES, file.bytes);
-  return [file.bytes - length, 0].every(
-    (from) => filePart(file, from, length) === filePart(other, from, length),
-  );
 }

@@ -311,3 +311,57 @@ describe('findFiles', () => {
     expect(await namesFound(folder, ['.'])).toEqual(['a.log']);
   });
 });
+
+describe('the skipped files', () => {
+  const logOf = (middle: string): string =>
+    Array.from({ length: 3000 }, (_, i) => `10:00:00 ${i === 1500 ? middle : 'okay'} entry ${i}\n`).join('');
+  const reasonsIn = async (folder: string): Promise<Record<string, string>> => {
+    const { skipped } = await findFiles(['.'], { baseFolder: folder });
+    return Object.fromEntries(skipped.map(({ name, reason }) => [name, reason]));
+  };
+
+  it('are all listed with a reason', async () => {
+    const folder = temporaryFolder({
+      'a.log': logOf('okay'),
+      'a-copy.log': logOf('okay'),
+      'a-early.log': logOf('okay').slice(0, 50_000),
+      'app.yaml': 'port: 80\n',
+      'dsdebug-recording.json': '{"format":1,"complete":true}',
+      'logo.png': '\0\x01\x02\0\x03\0\0\x04\x05',
+      'node_modules/x/b.log': 'b',
+    });
+    symlinkSync('missing', join(folder, 'broken.log'));
+    symlinkSync('a.log', join(folder, 'current.log'));
+    expect(await reasonsIn(folder)).toEqual({
+      'a-copy.log': 'duplicate of a.log',
+      'a-early.log': 'duplicate of the beginning of a.log',
+      'app.yaml': 'not a log',
+      'broken.log': 'broken symbolic link',
+      'current.log': 'the same file as a.log',
+      'dsdebug-recording.json': 'metadata of a recording or its folder',
+      'logo.png': 'binary, not text',
+      node_modules: 'folder of tools or packages',
+    });
+  });
+
+  it('do not include a file that differs from another only in the middle', async () => {
+    expect(await reasonsIn(temporaryFolder({ 'a.log': logOf('okay'), 'b.log': logOf('fail') }))).toEqual({});
+  });
+
+  it('are the whole result if that may be empty, and can be read if they are text', async () => {
+    const folder = temporaryFolder({
+      'conf/app.yaml': 'port: 80\n',
+      'conf/logo.png': '\0\x01\x02\0\x03\0\0\x04\x05',
+    });
+    expect(await findFiles(['.'], { baseFolder: folder, mayBeEmpty: true })).toMatchObject({
+      root: join(folder, 'conf'),
+      files: [],
+      skipped: [
+        { name: 'app.yaml', bytes: 9, file: { name: 'app.yaml' } },
+        expect.not.objectContaining({ file: expect.anything() }),
+      ],
+    });
+    expect(await errorOf(folder, ['.'])).toContain('Nothing to read');
+    expect(await errorOf(folder, ['*.log'], { mayBeEmpty: true })).toContain('No file matches');
+  });
+});

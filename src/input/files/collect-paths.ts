@@ -44,12 +44,15 @@ export function isInPart(name: string, { inner, pattern }: ArchivePart): boolean
 export interface Collected {
   /** By real path, so that a file reached in two ways appears once. */
   candidates: Map<string, Candidate>;
+  /** The other paths that lead to a candidate, each with its real path. */
+  aliases: Map<string, string>;
   /** The number of files found beyond the limit. Counting stops at `MAX_LEFT_OUT`. */
   leftOut: number;
   /** A message for each path that led to no file. */
   empty: string[];
 }
 
+export const BEYOND_LIMIT = 'beyond the limit on files';
 const MAX_PATH_CHARS = 4096;
 /** Files counted beyond the limit before the walk gives up. */
 const MAX_LEFT_OUT = 200_000;
@@ -59,7 +62,7 @@ const MAX_LEFT_OUT = 200_000;
  * @throws UserError for a path that is missing or outside the allowed folders
  */
 export async function collectPaths(paths: readonly string[], options: CollectOptions): Promise<Collected> {
-  const collected: Collected = { candidates: new Map(), leftOut: 0, empty: [] };
+  const collected: Collected = { candidates: new Map(), aliases: new Map(), leftOut: 0, empty: [] };
   for (const given of paths) {
     let found = 0;
     for await (const candidate of expandPath(given, options)) {
@@ -81,12 +84,16 @@ function addCandidate(collected: Collected, candidate: Candidate, options: Colle
   const known = collected.candidates.get(realPath);
   if (known === undefined) {
     if (collected.candidates.size < options.maxFiles) collected.candidates.set(realPath, candidate);
-    else collected.leftOut++;
+    else {
+      collected.leftOut++;
+      options.problems.addQuietly(BEYOND_LIMIT, path);
+    }
     return;
   }
   const better = known.linked === linked ? path < known.path : !linked;
   const named = known.named || candidate.named;
   const { parts: _, ...kept } = better ? candidate : known;
+  if (path !== known.path) collected.aliases.set(better ? known.path : path, realPath);
   const parts = known.parts && candidate.parts && [...known.parts, ...candidate.parts];
   collected.candidates.set(realPath, { ...kept, named, ...(parts && { parts }) });
 }
@@ -126,7 +133,14 @@ async function* filesAt(
   const stats = await stat(realPath);
   if (stats.isDirectory()) {
     const onProblem = (problem: string, at: string): void => problems.add(problem, at);
-    const walk = walkFolder(path, realPath, { ...(pattern && { pattern }), mayRead, signal, onProblem });
+    const onIgnored = (reason: string, at: string): void => problems.addQuietly(reason, at);
+    const walk = walkFolder(path, realPath, {
+      ...(pattern && { pattern }),
+      mayRead,
+      signal,
+      onProblem,
+      onIgnored,
+    });
     for await (const file of walk) yield { ...file, named: false };
   } else if (stats.isFile()) {
     const inner = relative(outer, path).replaceAll(sep, '/');

@@ -47,6 +47,8 @@ export function streamName(path: string): string | undefined {
 /** Finds the texts in files, pipes and pastes, unpacking archives. What cannot be read is noted in `problems`. */
 export class InputOpener {
   readonly texts: TextFile[] = [];
+  /** The size of everything that was opened, text or not, by path. */
+  readonly sizes = new Map<string, number>();
   /** Whether the deadline left a file unopened or an archive partly unpacked. */
   isLate = false;
   readonly #options: InputOptions;
@@ -92,6 +94,7 @@ export class InputOpener {
       return;
     }
     const { bytes, modifiedMs, packed, refused, shouldWarn } = inspection;
+    this.sizes.set(input.path, bytes);
     if (packed !== undefined) await this.#addArchive(input, inspection, parts);
     else if (parts?.[0] !== undefined)
       throw new UserError(
@@ -99,6 +102,7 @@ export class InputOpener {
       );
     else if (refused === undefined) this.texts.push({ ...input, bytes, modifiedMs });
     else if (input.named || shouldWarn) problems.add(refused, input.path);
+    else problems.addQuietly(refused, input.path);
   }
 
   async #addArchive(archive: Input, inspection: Inspection, parts?: readonly ArchivePart[]): Promise<void> {
@@ -121,6 +125,7 @@ export class InputOpener {
     const faults = unpacked.problems.filter(({ name }) => holdsWanted(name));
     for (const { name, problem } of faults) problems.add(problem.replace(/^is /, ''), pathOf(name));
     if (faults.length === 0) for (const part of parts ?? []) checkPart(part, archive.path, unpacked);
+    if (unpacked.members.length === 0) problems.addQuietly('archive without files', archive.path);
     for (const { name, content } of unpacked.members) {
       const named = name === '' ? archive.named : parts?.some(({ inner }) => inner === name) === true;
       if (isWanted(name)) await this.#add({ ...archive, path: pathOf(name), content, named });

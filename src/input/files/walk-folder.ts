@@ -26,11 +26,13 @@ export interface WalkOptions {
   signal?: AbortSignal | undefined;
   /** Called for each entry that cannot be followed. */
   onProblem: (problem: string, path: string) => void;
+  /** Called for each selected entry that cannot hold logs. */
+  onIgnored?: (reason: string, path: string) => void;
 }
 
-interface Entry extends WalkedFile {
-  kind: 'file' | 'folder';
-}
+type Entry = (WalkedFile & { kind: 'file' | 'folder' }) | { kind: 'ignored'; path: string; reason: string };
+
+const NOT_REGULAR = 'not a regular file';
 
 interface PendingFolder extends WalkedFile {
   /** The states of the glob matcher; undefined if everything below is selected. */
@@ -62,6 +64,7 @@ export async function* walkFolder(
       const found = await resolveEntry(entry, folder, options);
       if (found?.kind === 'file' && matched) yield found;
       else if (found?.kind === 'folder') open.push({ ...found, states: matched ? undefined : states });
+      else if (found?.kind === 'ignored' && matched) options.onIgnored?.(found.reason, found.path);
     }
   }
 }
@@ -85,10 +88,9 @@ async function resolveEntry(
   const { linked } = folder;
   const realPath = join(folder.realPath, entry.name);
   if (entry.isFile()) return { kind: 'file', path, realPath, linked };
-  if (entry.isDirectory() && !isIgnoredFolder(entry.name)) {
-    return { kind: 'folder', path, realPath, linked };
-  }
-  return undefined;
+  if (!entry.isDirectory()) return { kind: 'ignored', path, reason: NOT_REGULAR };
+  if (isIgnoredFolder(entry.name)) return { kind: 'ignored', path, reason: 'folder of tools or packages' };
+  return { kind: 'folder', path, realPath, linked };
 }
 
 async function resolveLink(path: string, options: WalkOptions): Promise<Entry | undefined> {
@@ -100,7 +102,8 @@ async function resolveLink(path: string, options: WalkOptions): Promise<Entry | 
     }
     const stats = await stat(realPath);
     if (stats.isFile()) return { kind: 'file', path, realPath, linked: true };
-    return stats.isDirectory() ? { kind: 'folder', path, realPath, linked: true } : undefined;
+    if (stats.isDirectory()) return { kind: 'folder', path, realPath, linked: true };
+    return { kind: 'ignored', path, reason: NOT_REGULAR };
   } catch {
     options.onProblem('broken symbolic link', path);
     return undefined;
