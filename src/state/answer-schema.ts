@@ -28,6 +28,7 @@ export const compareStateOutput = z.object({
   /** `unknown` if a limit cut the comparison short before it found a difference. */
   verdict: z.enum(['equal', 'lagging', 'diverged', 'unknown']),
   summary: string,
+  /** Set if a limit was reached or a snapshot could not be used. */
   partial: optionalBoolean,
   root: string,
   nodes: texts,

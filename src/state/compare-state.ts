@@ -81,7 +81,7 @@ export async function compareState(request: StateArguments, context: RunContext)
   const answer: StateAnswer = {
     verdict,
     summary: `${summary}.`,
-    ...(limit !== undefined && { partial: true }),
+    ...((limit !== undefined || unusable > 0) && { partial: true }),
     root: found.root,
     nodes,
     ...(files.some((file, i) => !file.startsWith(`${nodes[i]}.`) && file !== nodes[i]) && { files }),

@@ -27,7 +27,6 @@ export const command = defineCommand({
       args.ignore = input.all('ignore').flatMap((list) => list.split(/,(?![^[\]]{0,500}\])/));
     const answer = await runTool(compareStateTool, args, input, terminal);
     if (answer === undefined) return 2;
-    const isPartial = answer.partial === true || answer.summary.includes('not compared (see warnings)');
-    return (answer.verdict === 'diverged' || isPartial) && input.flag('fail-on-diverged') ? 1 : 0;
+    return (answer.verdict === 'diverged' || answer.partial) && input.flag('fail-on-diverged') ? 1 : 0;
   },
 });

@@ -66,7 +66,8 @@ describe('dsdebug compare-state', () => {
   it('fails the gate if a snapshot could not be compared', async () => {
     const cwd = writeFiles({ 'a.json': '{"n":1}', 'b.json': '{"n":1}', 'c.json': '' });
     expect((await runCommand(['compare-state', '.', '--fail-on-diverged'], { cwd })).status).toBe(1);
-    expect((await runCommand(['compare-state', '.'], { cwd })).status).toBe(0);
+    const { status, stdout } = await runCommand(['compare-state', '.', '--json'], { cwd });
+    expect([status, JSON.parse(stdout).partial]).toEqual([0, true]);
   });
 
   it('reads one snapshot from standard input', async () => {
