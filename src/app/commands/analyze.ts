@@ -16,7 +16,7 @@ export const command = defineCommand({
     'fail-on': {
       type: 'string',
       value: 'SEVERITY',
-      help: 'Exit with status 1 if a finding is at least this severe: critical, high, medium, low or info, or if the result is partial. With --before, if it is new or the fault is not gone',
+      help: 'Exit with status 1 if a finding is at least this severe: critical, high, medium, low or info, the result is partial or a recorded command failed. With --before, if it is new or the fault is not gone',
     },
     json: JSON_OPTION,
   },
@@ -26,8 +26,9 @@ export const command = defineCommand({
     const answer = await runTool(analyzeLogsTool, { paths: logPaths(input) }, input, terminal, { analyses });
     if (answer === undefined) return 2;
     // The status does not depend on which findings fit into the answer.
-    const { findings = [], verification, novel, unread } = analyses.get(answer.analysis_id)?.analysis ?? {};
-    if (failOn >= 0 && unread !== undefined) return 1;
+    const { analysis } = analyses.get(answer.analysis_id) ?? {};
+    const { findings = [], verification, novel, unread, hasFailedCommand } = analysis ?? {};
+    if (failOn >= 0 && (unread !== undefined || hasFailedCommand)) return 1;
     if (failOn >= 0 && verification && verification.outcome !== 'gone') return 1;
     const severities = novel ?? findings.map(({ severity }) => severity);
     return severities.some((severity) => SEVERITIES.indexOf(severity) <= failOn) ? 1 : 0;

@@ -23,7 +23,7 @@ export function programHelp(commands: readonly CommandSpec[]): string {
     columns(commands.map((command) => [command.name, command.summary])),
     '',
     'Run dsdebug COMMAND --help for its options, or dsdebug --version for the version.',
-    'Exit status: 0 success, 1 --fail-on or --fail-on-invalid was triggered, 2 invalid arguments or input.',
+    'Exit status: 0 success, 1 a --fail-on flag was triggered, 2 invalid arguments or input.',
     '',
   ].join('\n');
 }

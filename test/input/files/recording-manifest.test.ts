@@ -55,9 +55,11 @@ describe('the manifest of a recording', () => {
     ['was killed by SIGKILL', { exit_status: 137, signal: 'SIGKILL' }],
   ])('says that the command %s', async (ending, fields) => {
     const cwd = runs({ ...END, ...fields });
-    expect((await analyze(cwd, 'run')).verdict).toMatch(
-      new RegExp(`^The command recorded in run ${ending}. No incident`),
-    );
+    expect(await analyze(cwd, 'run')).toMatchObject({
+      status: 1,
+      verdict: expect.stringMatching(`^The command recorded in run ${ending}. No incident`),
+    });
+    expect((await runCommand(['analyze', 'run'], { cwd })).status).toBe(0);
     expect(await analyze(cwd, 'run', '--before=before')).toMatchObject({
       status: 1,
       verdict: expect.stringMatching(`^Not exercised: .*${ending}`),
