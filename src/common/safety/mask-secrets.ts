@@ -31,7 +31,7 @@ const FINDERS: readonly ((text: string) => Span[])[] = [
   findNamedValues,
   findCuedValues,
   findBlockSecrets,
-  findRowSecrets,
+  (text) => findRowSecrets(text, isSecretField),
   findClientPasswords,
   findStatementSecrets,
   findListedSecrets,

@@ -70,12 +70,13 @@ export function findListedSecrets(text: string): Span[] {
   return spans;
 }
 
+/** A value up to the end of its line, and a name on the next. The line break may be escaped. */
 const VALUE_ABOVE_NAME =
-  /- value: (?=([^\n\\]{1,500})(?:\n|\\{1,2}n) {1,80}(?:name|key): ["']?([\w./-]{1,200}))/g;
+  /(?<!\S)value: (?=((?:[^\n\\]|\\{1,7}[^\n\\nr]){1,500})(?:\\{1,4}r)?(?:\n|\\{1,4}n) {1,80}(?:name|key): \\{0,7}["']?([\w./-]{1,200}))/g;
 
 /** Finds the values of YAML pairs that have the name last. */
 export function findValuesAboveNames(text: string): Span[] {
-  if (!text.includes('- value: ')) return [];
+  if (!text.includes('value: ')) return [];
   return [...text.matchAll(VALUE_ABOVE_NAME)].flatMap(({ 0: key, 1: value = '', 2: name = '', index }) =>
     isSecretField(name, value) ? { start: index + key.length, end: index + key.length + value.length } : [],
   );

@@ -26,7 +26,7 @@ export function matchSpans(
 /** The spans that `find` returns for the lines of a text, in order. Without line breaks, escaped ones count. */
 export function findInLines(text: string, find: (line: string) => Span | undefined): Span[] {
   const spans: Span[] = [];
-  const separator = ['\n', '\\\\n'].find((form) => text.includes(form)) ?? '\\n';
+  const separator = ['\n', '\\\\r\\\\n', '\\r\\n', '\\\\n'].find((form) => text.includes(form)) ?? '\\n';
   let offset = 0;
   for (const line of text.split(separator)) {
     const span = find(line);

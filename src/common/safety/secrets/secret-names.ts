@@ -1,9 +1,11 @@
 // Answers are masked line by line. If a secret's name is on another line than its value, or is removed by
 // parsing, only the parser still sees both.
+import { unwrapLine } from './collected-line.ts';
 import { isCuedField } from './cued-values.ts';
 import { ManifestLines } from './kubernetes.ts';
 import { findInLines, redactSpans, type Span } from './redaction.ts';
-import { looksSecret } from './values.ts';
+import { StatementLines } from './sql-rows.ts';
+import { isPlaceholder, looksSecret } from './values.ts';
 
 /** Words for a password, and the words before `key` that make it a secret. Masking of answers uses them too. */
 export const PASSWORD_WORDS = 'pass(?:word|wd|phrase|code)';
@@ -31,6 +33,9 @@ const VALUE_LINE = /^[ \t-]{1,80}"?(?:value|stringValue)"?: ?/;
 const BLOCK_HEADER = /(?<![\w.-])([\w.-]{1,200})["']?: [|>][+\d-]{0,2}$/;
 /** An item of a list on a line of its own: in YAML, in indented JSON or from redis-cli. */
 const ITEM_LINE = /^( {0,80}(?:- ["']?|\d{1,9}\) "| "))([^\s"']{1,4096})["']?,?$/;
+
+/** The number of containers or processes whose lines are followed at a time. */
+const MAX_WRITERS = 1000;
 
 /** Whether a column, field or variable of this name holds a secret. */
 export function isSecretName(name: string): boolean {
@@ -73,14 +78,17 @@ export function findBlockSecrets(text: string): Span[] {
 }
 
 /** Whether a line is the value of a pair, whose name may be on the next line. */
-export function isValueLine(text: string): boolean {
-  return (text[0] === ' ' || text[0] === '-') && VALUE_LINE.test(text);
+export function isValueLine(line: string): boolean {
+  return line.includes('alue') && VALUE_LINE.test(unwrapLine(line).text);
 }
 
 /** Masks a value line if the next line is in the same pair and names a secret. */
-export function maskAboveName(text: string, next: string): string {
+export function maskAboveName(line: string, nextLine: string): string {
+  const { text, withText } = unwrapLine(line);
+  const next = unwrapLine(nextLine).text;
   const isSamePair = next.search(/\S/) === text.search(/[^\s-]/) && !next.includes('- ');
-  return isSamePair ? maskPairValue(NAME_LINE.exec(next)?.[1], text) : text;
+  const masked = isSamePair ? maskPairValue(NAME_LINE.exec(next)?.[1], text) : text;
+  return masked === text ? line : withText(masked);
 }
 
 function maskPairValue(name: string | undefined, text: string): string {
@@ -92,11 +100,34 @@ function maskPairValue(name: string | undefined, text: string): string {
   return `${key}"[REDACTED]"${value.endsWith(',') ? ',' : ''}`;
 }
 
+/** Masks the secrets that span the lines of a log, in which those of several containers may alternate. */
+export class SecretPairs {
+  readonly #writers = new Map<string, WriterLines>();
+
+  /** Takes each line in order and returns it, masked if an earlier line of its container named a secret. */
+  mask(line: string): string {
+    const { writer, text, withText } = unwrapLine(line);
+    let lines = this.#writers.get(writer);
+    if (lines === undefined) {
+      if (this.#writers.size >= MAX_WRITERS) this.#writers.clear();
+      lines = new WriterLines();
+      this.#writers.set(writer, lines);
+    }
+    const masked = lines.mask(text);
+    return masked === text ? line : withText(masked);
+  }
+}
+
+function isSecretCell(column: string, value: string): boolean {
+  return isSecretName(column) && !isPlaceholder(value);
+}
+
 /**
  * Masks the values of name/value pairs that are printed over several lines, as Kubernetes and OTLP have them, of
- * neighbors in such a list, of block scalars and of Kubernetes Secrets.
+ * neighbors in such a list, of block scalars, of Kubernetes Secrets and in the rows of an `INSERT`.
  */
-export class SecretPairs {
+class WriterLines {
+  readonly #statement = new StatementLines();
   readonly #manifest = new ManifestLines();
   readonly #blocks = new BlockLines();
   /** The name of the pair whose value may come next. */
@@ -108,8 +139,10 @@ export class SecretPairs {
     const name = this.#name;
     this.#name = undefined;
     const inBlock = this.#blocks.find(text, name);
+    const cells = this.#statement.find(text, isSecretCell);
     const secret = this.#manifest.find(text) ?? inBlock ?? this.#findItem(text);
     if (secret !== undefined) return redactSpans(text, [secret]);
+    if (cells.length > 0) return redactSpans(text, cells);
     const first = text[0];
     if (first !== ' ' && first !== '-' && first !== '\t') return text;
     // A dash starts the next pair.

@@ -1,4 +1,3 @@
-import { isSecretField } from './named-values.ts';
 import { type Span, textAt } from './redaction.ts';
 import { readValue } from './values.ts';
 
@@ -6,8 +5,10 @@ import { readValue } from './values.ts';
 const COLUMNS = /\(([\w\s,"`\\[\]]{1,2000})\)(?:\s{0,40}VALUES\s{0,40}|=)(?=\()/gi;
 const NEXT_ROW = /\s{0,40},\s{0,40}(?=\()/y;
 
+type CellTest = (column: string, value: string) => boolean;
+
 /** Finds the values of secret columns in rows that follow a list of columns. */
-export function findRowSecrets(text: string): Span[] {
+export function findRowSecrets(text: string, isSecret: CellTest): Span[] {
   if (!/values|\)=\(/i.test(text)) return [];
   const spans: Span[] = [];
   COLUMNS.lastIndex = 0;
@@ -19,8 +20,7 @@ export function findRowSecrets(text: string): Span[] {
     do {
       const char = text.charAt(at);
       const value = readValue(text, at);
-      if ((value.isQuoted || !isStatement) && isSecretField(names[column] ?? '', value.text))
-        spans.push(value);
+      if ((value.isQuoted || !isStatement) && isSecret(names[column] ?? '', value.text)) spans.push(value);
       at = value.isQuoted
         ? value.end + textAt(/\\{0,7}["']/y, text, value.end).length
         : Math.max(value.end, at + 1);
@@ -36,4 +36,29 @@ export function findRowSecrets(text: string): Span[] {
     COLUMNS.lastIndex = at;
   }
   return spans;
+}
+
+const CONTINUES_STATEMENT = /^(?:[\s(),]|values\b)/i;
+const MAX_STATEMENT_CHARS = 4000;
+
+/** Follows an `INSERT` that spans lines. */
+export class StatementLines {
+  /** The statement so far, without its finished rows; empty outside one. */
+  #head = '';
+
+  /** Takes each line in order, and returns the secrets in it that only the lines before reveal. */
+  find(line: string, isSecret: CellTest): Span[] {
+    const head = this.#head !== '' && CONTINUES_STATEMENT.test(line) ? this.#head : '';
+    this.#head = '';
+    if (head === '' && !/insert into/i.test(line)) return [];
+    const text = head + line;
+    const rowsStart = text.search(/(?<=\bvalues)\s{0,40}\(/i);
+    const endsRow = line.endsWith('),') && text.split('(').length === text.split(')').length;
+    const kept = rowsStart >= 0 && endsRow ? text.slice(0, rowsStart) : text;
+    if (kept.length < MAX_STATEMENT_CHARS && !line.endsWith(';')) this.#head = `${kept}\n`;
+    if (head === '') return [];
+    return findRowSecrets(text, isSecret)
+      .filter(({ start }) => start >= head.length)
+      .map(({ start, end }) => ({ start: start - head.length, end: end - head.length }));
+  }
 }
