@@ -119,8 +119,6 @@ export interface LogFile {
   timezone?: string;
   /** How far the file's clock is ahead of the other logs. It is subtracted from every timestamp. */
   clockAheadMs?: number;
-  /** The records that take the time of their neighbor. */
-  strayTimes?: readonly StrayTime[];
   /** How its numeric dates are read; set once, so that every pass reads them alike. */
   dates?: FileDates;
 }

@@ -112,11 +112,9 @@ function skipDuplicates(onEvent: EventReceiver, { isDoubled }: LogFile): EventRe
   };
 }
 
-function correctClock(onEvent: EventReceiver, { clockAheadMs = 0, strayTimes = [] }: LogFile): EventReceiver {
-  if (clockAheadMs === 0 && strayTimes.length === 0) return onEvent;
+function correctClock(onEvent: EventReceiver, { clockAheadMs = 0 }: LogFile): EventReceiver {
+  if (clockAheadMs === 0) return onEvent;
   return (event) => {
-    for (const { line, timeMs, neighborMs } of strayTimes)
-      if (event.line === line && event.timeMs === timeMs) event.timeMs = neighborMs;
     if (event.timeMs !== undefined) event.timeMs -= clockAheadMs;
     return onEvent(event);
   };
@@ -206,7 +204,7 @@ function timeWarnings(
     warnings.push(
       inferredZone === undefined
         ? `${name}: timestamps have no time zone and were read as ${DEFAULT_ZONE}; set "timezone" if they are local time.`
-        : `${name}: timestamps have no time zone and were read as ${inferredZone}, which aligns them with the other logs; set "timezone" if that is wrong.`,
+        : `${name}: timestamps have no time zone and were read as ${inferredZone}, which aligns them with the other logs or the file's modification time; set "timezone" if that is wrong.`,
     );
   if (sawYearless)
     warnings.push(

@@ -184,7 +184,7 @@ export function withoutStrays(times: readonly number[], latestMs: number): numbe
 export function strayWarnings(
   name: string,
   strays: readonly StrayTime[] = [],
-  outcome: string = 'takes the time of its neighbor',
+  outcome: string = 'keeps it',
 ): string[] {
   const [first] = strays;
   if (first === undefined) return [];

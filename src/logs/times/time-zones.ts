@@ -2,7 +2,7 @@ import { groupBy } from '../../common/collections.ts';
 import type { LogFile } from '../event.ts';
 import { latestTimeMs } from '../file-context.ts';
 import type { FormatContext } from '../formats/format.ts';
-import { END_BYTES, fileHead, fileTail } from '../formats/probe/file-ends.ts';
+import { END_BYTES, fileHead, fileTail, tryReading } from '../formats/probe/file-ends.ts';
 import { adoptYear, detectMargin, inferYear, recordTimes } from '../formats/probe/tail.ts';
 import { readLine } from '../formats/registry.ts';
 import { DAY_MS } from './calendar.ts';
@@ -24,15 +24,16 @@ interface Span {
   firstMs: number;
   lastMs: number;
   zoneless: boolean;
-  /** The UTC offset in minutes of envelopes that have no zone, if the records inside them reveal it. */
-  envelopeOffset?: number;
+  /** The UTC offset in minutes of times without a zone, if the records in envelopes or the last write reveal it. */
+  ownOffset?: number;
 }
 
 /**
  * Sets `timezone` on logs whose timestamps have no zone and are evidently not in the zone of the others. Read as UTC,
  * such a log starts and ends a zone offset away from them, or ends that far away to within seconds, or has envelopes
  * that differ by that offset from the records inside them. Envelopes that state their zone also reveal that of the
- * program's own times, which then holds for all files of that log. Other files are returned unchanged.
+ * program's own times, which then holds for all files of that log. So does a file's modification time, for a log that
+ * ends a zone offset away from it. Other files are returned unchanged.
  */
 export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
   if (files.length > MAX_FILES) return [...files];
@@ -40,10 +41,11 @@ export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
   const reference = referenceSpans(spans, overlaps);
   const atEnd = offsetsFromEnds(spans);
   const revealed = offsetsFromEnvelopes(files, spans);
+  for (const { file, ownOffset } of spans)
+    if (ownOffset !== undefined) revealed.set(file.source ?? file.name, ownOffset);
   return files.map((file) => {
     const span = spans.find((each) => each.file === file);
-    if (span?.envelopeOffset !== undefined) return { ...file, timezone: fixedZone(span.envelopeOffset) };
-    const own = revealed.get(file.source ?? file.name);
+    const own = span?.ownOffset ?? revealed.get(file.source ?? file.name);
     if (own !== undefined) return { ...file, timezone: fixedZone(own) };
     if (span === undefined || !span.zoneless) return file;
     const minutes = offsetFromReference(span, reference, spans) ?? atEnd.get(span);
@@ -94,9 +96,25 @@ function readSpan(file: LogFile): Span | undefined {
   if (firstMs === undefined || context.time.sawDateless) return undefined;
   const span = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };
   const [envelopeOffset, ...others] = context.envelopesAhead ?? [];
-  if (!span.zoneless || envelopeOffset === undefined || others.length > 0) return span;
-  const aheadMs = envelopeOffset * 60_000;
-  return { file, firstMs: firstMs - aheadMs, lastMs: span.lastMs - aheadMs, zoneless: false, envelopeOffset };
+  if (!span.zoneless || others.length > 0) return span;
+  const ownOffset = envelopeOffset ?? offsetFromLastWrite(span);
+  if (ownOffset === undefined) return span;
+  const aheadMs = ownOffset * 60_000;
+  return { file, firstMs: firstMs - aheadMs, lastMs: span.lastMs - aheadMs, zoneless: false, ownOffset };
+}
+
+/**
+ * The zone offset by which a log's last record differs from the file's modification time. A copy or a checkout is newer
+ * than its content, which looks like a zone west of UTC. So the offset counts only if it is this machine's, or if the
+ * log is ahead by it to within seconds.
+ */
+function offsetFromLastWrite({ file, lastMs }: Span): number | undefined {
+  const aheadMs = lastMs - file.modifiedMs;
+  const isLocal = roundToZoneOffset(aheadMs, NEAR_MS) === -new Date(file.modifiedMs).getTimezoneOffset();
+  const minutes = roundToZoneOffset(aheadMs, isLocal ? NEAR_MS : SAME_END_MS);
+  if (!minutes || (minutes < 0 && !isLocal)) return undefined;
+  // Only a file on disk has a version. A zip archive stores times without their zone, and a pipe has none.
+  return tryReading(file, ({ version }) => version) === undefined ? undefined : minutes;
 }
 
 /** The logs that others are compared with: those with an explicit zone, else the largest concurrent group. */

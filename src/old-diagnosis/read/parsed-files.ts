@@ -31,15 +31,13 @@ export class ParsedFiles {
     if (index !== undefined || !this.fits([file])) return readRecords(file, index, onEvent, options);
     const {
       clockAheadMs,
-      strayTimes,
       isDoubled: _doubled,
       repeatedLines: _repeated,
       exported: _exported,
       ...asWritten
     } = file;
     const correct = withCorrections(file, onEvent);
-    const deliver = (event: LogEvent): boolean =>
-      correct(clockAheadMs || strayTimes ? { ...event } : event) !== false;
+    const deliver = (event: LogEvent): boolean => correct(clockAheadMs ? { ...event } : event) !== false;
     const held = this.#held.get(keyOf(file));
     if (held === undefined) return this.#parse(asWritten, deliver, options);
     for (let at = 0; at < held.events.length; at += TURN_RECORDS) {

@@ -29,7 +29,7 @@ export interface ScanContext extends RunContext, Pick<ReadRecordsOptions, 'pace'
 export type RecordSink = (file: string, source: string, event: LogEvent) => void;
 
 /** How a file deviates from one log in time order. */
-type Layout = Pick<LogFile, 'joins' | 'newestFirst' | 'isDoubled' | 'needsSorting' | 'strayTimes'>;
+type Layout = Pick<LogFile, 'joins' | 'newestFirst' | 'isDoubled' | 'needsSorting'>;
 
 /** The result of reading one file. */
 export interface FilePass {
@@ -112,17 +112,17 @@ export async function scanFile(
   if (!isPartial) replay?.end();
   fileTiming.isUnordered =
     !isSorted && file.joins === undefined && (order.isUnordered || order.isNewestFirst);
-  const layout = hasKnownLayout ? undefined : detectLayout(order, joined, doubled, report);
-  // A stray time looks like the start of another log, so the layout is taken from a reading without it.
-  const strayTimes = hasKnownLayout || file.strayTimes !== undefined ? [] : order.findStrays();
-  const detectedLayout = strayTimes.length > 0 ? { strayTimes } : layout;
+  const strays = file.joins === undefined ? order.findStrays() : [];
+  // A stray time looks like the start of another log.
+  const joins = strays.length > 0 ? [] : joined.lines();
+  const detectedLayout = hasKnownLayout ? undefined : detectLayout(order, joins, doubled, report);
   const orderWarnings =
     file.joins === undefined
       ? order.warnings(file.name, isSorted)
       : [concatenationWarning(file.name, file.joins)];
   const warnings = [
     ...report.warnings,
-    ...strayWarnings(file.name, file.strayTimes),
+    ...strayWarnings(file.name, strays),
     ...orderWarnings,
     ...duplicateWarnings(file),
   ];
@@ -136,12 +136,11 @@ function shifted(span: Period | undefined, byMs: number): Period | undefined {
 
 function detectLayout(
   { isNewestFirst, isUnordered }: TimeOrder,
-  joined: ConcatenationDetector,
+  joins: readonly number[],
   { isDoubled }: DuplicateDetector,
   report: FileReport,
 ): Layout | undefined {
   if (isNewestFirst && report.bytes <= MAX_REVERSED_BYTES) return { newestFirst: true, isDoubled };
-  const joins = joined.lines();
   if (joins.length > 0) return { joins, isDoubled };
   if (isUnordered && canSort(report)) return { needsSorting: true, isDoubled };
   return isDoubled ? { isDoubled } : undefined;

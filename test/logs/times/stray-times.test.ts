@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { iso } from '../../../src/common/iso.ts';
-import { once } from '../../../src/common/once.ts';
 import { parseRequestedRange } from '../../../src/logs/times/parse-time.ts';
 import { StrayTimes } from '../../../src/logs/times/stray-times.ts';
 import { analyzeLogs } from '../../../src/old-diagnosis/analyze-logs.ts';
@@ -37,7 +36,7 @@ describe.each([
   ['rotated', {}],
 ])('one stray timestamp in a %s log, %j', (layout, context) => {
   const remote = [0, 1, 80, COUNT - 2, COUNT - 1].flatMap((at) =>
-    [-START_MS, -YEAR_MS, YEAR_MS, 60 * YEAR_MS].map((shiftMs) => [at, shiftMs]),
+    [-10 * YEAR_MS, -YEAR_MS, YEAR_MS, 60 * YEAR_MS].map((shiftMs) => [at, shiftMs]),
   );
   const near = [
     [0, HOUR_MS],
@@ -49,23 +48,18 @@ describe.each([
     [COUNT - 1, 720 * HOUR_MS],
     [0, -72 * HOUR_MS],
   ];
-  const analyzeClean = once(() => analyze(LAYOUTS[layout](lines('entry')), context));
 
-  it.each([...remote, ...near])(
-    'moves neither period nor verdict: record %d by %d ms',
-    async (at, shiftMs) => {
-      const clean = await analyzeClean();
-      const db = lines('entry', (i) => (i === at ? shiftMs : 0));
-      const { verdict, summary, warnings } = await analyze(LAYOUTS[layout](db), context);
-      expect(verdict).toBe(clean.verdict);
-      expect(summary).toMatchObject({
-        start: clean.summary.start,
-        end: clean.summary.end,
-        events: 2 * COUNT,
-      });
-      expect(warnings.join()).toContain('stray timestamp');
-    },
-  );
+  it.each([...remote, ...near])('is reported and kept: record %d by %d ms', async (at, shiftMs) => {
+    const shiftOf = (i) => (i === at ? shiftMs : 0);
+    const { summary, warnings } = await analyze(LAYOUTS[layout](lines('entry', shiftOf)), context);
+    const statedMs = START_MS + at * 1_000 + shiftMs;
+    expect(summary).toMatchObject({
+      start: iso(Math.min(START_MS, statedMs)),
+      end: iso(Math.max(START_MS + (COUNT - 1) * 1_000, statedMs)),
+      events: 2 * COUNT,
+    });
+    expect(warnings.join()).toContain('stray timestamp');
+  });
 });
 
 describe('a clock step', () => {

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { findFiles } from '../../../src/logs/find-files.ts';
 import { readEvents } from '../../../src/logs/read-events.ts';
 import { inferTimeZones } from '../../../src/logs/times/time-zones.ts';
@@ -55,6 +55,21 @@ describe('time zones of logs without one', () => {
       'UTC+02:00',
     ]);
     expect(await zonesOf('west', { a: lines(-210), b: lines(0, 'Z') })).toEqual(['UTC-03:30', undefined]);
+  });
+
+  it('are inferred from the last write, if the log is ahead of it or in the zone of this machine', async () => {
+    expect(await zonesOf('ahead', { a: lines(540), b: lines(0) }, { a: 2, b: 2 })).toEqual([
+      'UTC+09:00',
+      undefined,
+    ]);
+    vi.stubEnv('TZ', 'America/New_York');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    expect(await zonesOf('local', { a: lines(-300) }, { a: 2.5 })).toEqual(['UTC-05:00']);
+  });
+
+  it('are not inferred from the time of a copy', async () => {
+    expect(await zonesOf('copied', { a: lines(0) }, { a: 152 })).toEqual([undefined]);
+    expect(await zonesOf('inexact', { a: lines(510) }, { a: 2.5 })).toEqual([undefined]);
   });
 
   it('are inferred from the end alone if logs are longer than their zones are apart', async () => {

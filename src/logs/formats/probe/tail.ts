@@ -111,14 +111,20 @@ const YEAR_MS = 365.25 * DAY_MS;
 /** The lines sampled at each end. */
 const YEAR_SAMPLE_LINES = 16;
 const LAYOUT_CHARS = 12;
+/** The first line of `journalctl`, which gives the date of the journal's last entry. */
+const JOURNAL_END = /^-- (?:Logs begin|Journal begins) at [^,\n]{1,60}, ends? at \S{1,12} (\d{4}-\d\d-\d\d) /;
 const YEAR = /\b20\d\d[-/:. ]/;
 
 /**
  * Places timestamps without a year near the dated records at the ends of the same log, if the file was modified much
- * later, as a copy is. A date at another time of the year than the records without one is a stray.
+ * later, as a copy is. A date at another time of the year than the records without one is a stray. They are never after
+ * the end that a journal's first line states.
  */
 export function adoptYear(head: string, tail: string, context: FormatContext): void {
   const { time } = context;
+  // The last day ends at most two days after its start in UTC, in any zone.
+  const statedMs = Date.parse(JOURNAL_END.exec(head)?.[1] ?? '') + 2 * DAY_MS;
+  if (statedMs < time.latestMs) time.setLatest(statedMs, false);
   const dated: number[] = [];
   const yearless: number[] = [];
   let hasDates = true;

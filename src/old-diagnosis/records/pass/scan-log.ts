@@ -107,12 +107,8 @@ async function survey(
     );
     return { scan, reads };
   };
-  let first = await look(pieces);
-  let arranged = withLayouts(first.reads);
-  if (arranged !== undefined && first.reads.some(({ detectedLayout }) => detectedLayout?.strayTimes)) {
-    first = await look(arranged);
-    arranged = withLayouts(first.reads) ?? arranged;
-  }
+  const first = await look(pieces);
+  const arranged = withLayouts(first.reads);
   const { scan } = arranged === undefined || first.scan.streams.size === 0 ? first : await look(arranged);
   return { files: pieces.map((file, i) => arranged?.[i] ?? file), roles: scan.programRoles() };
 }
