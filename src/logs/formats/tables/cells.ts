@@ -43,6 +43,20 @@ function plainCell(row: string, start: number, first: number, separator: string)
   return { start, end, value: row.slice(first, end).trimEnd(), padding: first - start, quoting: 'none' };
 }
 
+const GROUPED = /^-?[1-9]\d{0,2}(?:,\d{3}){1,5}(?:\.\d{1,15})?$/;
+const DECIMAL_COMMA = /^-?(?:\d{1,15}|[1-9]\d{0,2}(?:\.\d{3}){1,5}),\d{1,15}$/;
+const SPACED = /^-?[1-9]\d{0,2}(?:\s\d{3}){1,5}(?:,\d{1,15})?$/;
+
+/**
+ * Respells a number as a spreadsheet saves it: `1,200.5` is `1200.5`. Spreadsheets separate cells by semicolons where
+ * the comma is the decimal mark, so there it is `1.200,5` or `1 200,5`. Any other text is returned as it is.
+ */
+export function plainNumber(value: string, separator: string): string {
+  if (separator === ';' && (DECIMAL_COMMA.test(value) || SPACED.test(value)))
+    return value.replace(/[.\s]/g, '').replace(',', '.');
+  return GROUPED.test(value) ? value.replaceAll(',', '') : value;
+}
+
 /** Whether the first line of a row ends inside a quoted cell. */
 export function opensCell(line: string, separator: string): boolean {
   return line.includes('"') && splitCells(line, separator).at(-1)?.quoting === 'open';

@@ -42,7 +42,15 @@ export function findHeader(lines: readonly string[], fileName: string): TableHea
     candidates.find((each) => (isTableFile || hasPlainNames(each)) && fitsRows(each, lines.slice(each.line)));
   if (header !== undefined)
     return holdsRecords(lines.slice(0, header.line - 1)) ? undefined : withContent(header, lines);
-  return isTableFile ? candidates.find(({ line }) => line === 1) : undefined;
+  const first = isTableFile ? candidates.find(({ line }) => line === 1) : undefined;
+  return first && (withUnnamedMessage(first, lines) ?? first);
+}
+
+/** The header with one more column, if the rows end in a message that it does not name. */
+function withUnnamedMessage(header: TableHeader, lines: readonly string[]): TableHeader | undefined {
+  const { names, separator, line } = header;
+  const wider = withContent(createHeader([...names, ''], separator, line), lines);
+  return wider.kind === 'export' && wider.message === names.length ? wider : undefined;
 }
 
 /** Describes the columns again, with the rows below the header. */

@@ -1,4 +1,4 @@
-import { type Cell, continueCell, splitCells } from './cells.ts';
+import { type Cell, continueCell, plainNumber, splitCells } from './cells.ts';
 import type { TableHeader } from './columns.ts';
 
 /**
@@ -67,6 +67,7 @@ export function cellsOfRow(row: string, { kind, names, message, separator }: Tab
   const cells = splitCells(row, kind === 'w3c' && row.includes('\t') ? '\t' : separator);
   while (cells.length > names.length && cells.at(-1)?.value === '') cells.pop();
   const surplus = cells.length - names.length;
+  for (const [i, cell] of cells.entries()) if (i !== message) cell.value = plainNumber(cell.value, separator);
   const [first, last] = [cells[message], cells[message + surplus]];
   if (surplus <= 0 || first?.quoting !== 'none' || last === undefined) return cells;
   const value = row.slice(first.start + first.padding, last.end).trimEnd();
