@@ -2,6 +2,7 @@ import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
 import type { FormatContext } from './formats/format.ts';
 import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
+import { detectJsonLayout } from './formats/probe/json-layout.ts';
 import { adoptYear, detectMargin, inferYear } from './formats/probe/tail.ts';
 import { readLine } from './formats/registry.ts';
 import { DAY_MS } from './times/calendar.ts';
@@ -41,6 +42,7 @@ export function createFileContext(
   const tail = fileTail(file);
   const context = createContext(tail, timezone, lastWriteMs(file, nowMs), file.dates);
   adoptYear(head, tail, context);
+  context.json = detectJsonLayout(head, tail);
   return context;
 }
 

@@ -4,6 +4,9 @@ import { fileHead } from './formats/probe/file-ends.ts';
 /** Configuration, notes, code and keys, by extension or by their folder in a support bundle. */
 const NON_LOG_NAME =
   /\.(?:conf|cfg|cnf|config|ini|toml|ya?ml|properties|env|hcl|tf|service|md|rst|html?|css|[cm]?js|ts|py|rb|go|rs|java|sh|sql|pem|crt|key|prom)$|(?:^|\/)(?:etc|proc|sys)\/|(?:^|\/)(?:README|LICENSE|Dockerfile|Makefile)[^/]{0,20}$/i;
+/** Settings and manifests in JSON: `package.json`, `tsconfig.base.json`, `appsettings.json`, `.eslintrc.json`. */
+const SETTINGS_NAME =
+  /(?:(?:^|\/)(?:package|composer|\.[\w-]{1,40})|config|settings|manifest|schema|-lock)(?:\.[\w-]{1,40})?\.json[c5]?$/i;
 /** The text format of Prometheus. */
 const METRICS = /^# (?:HELP|TYPE) \w/;
 const CLOCK = /\d\d:\d\d:\d\d|(?<![\w.])1\d{9}/;
@@ -17,8 +20,7 @@ const TIMED_SHARE = 0.25;
 export function isNonLog(file: Located, name: string): boolean {
   if (/\.log$/.test(name)) return false;
   const head = fileHead(file);
-
-  if (!NON_LOG_NAME.test(name)) return METRICS.test(head);
+  if (!NON_LOG_NAME.test(name) && !SETTINGS_NAME.test(name)) return METRICS.test(head);
   const lines = head.split('\n').filter((line) => line.trim() !== '');
   return lines.filter((line) => CLOCK.test(line)).length < lines.length * TIMED_SHARE;
 }

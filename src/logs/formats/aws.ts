@@ -1,5 +1,5 @@
 import { epochTextToMs } from '../times/epoch.ts';
-import { MAX_PREFIX_CHARS, rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
+import { isStepWordAt, MAX_PREFIX_CHARS, rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 
 /** The stream name. One letter before a slash (`I/O`, `W/Tag`) does not start one. */
@@ -7,8 +7,13 @@ const STREAM = /^ (?!.\/)([\w./@$[\]-]{2,160}) (?=[{[\dA-Z])/;
 
 function readLogStream(text: string, end: number, context: FormatContext): ReadResult {
   const match = STREAM.exec(text.slice(end, end + MAX_PREFIX_CHARS));
-  if (!match) return undefined;
-  const event = unwrap(text.slice(end + match[0].length), 'aws-tail', { node: match[1] }, context);
+  if (!match || isStepWordAt(text, end + 1)) return undefined;
+  const event = unwrap(
+    text.slice(end + match[0].length),
+    'aws-tail',
+    { node: match[1], isStream: true },
+    context,
+  );
   context.time.readAt(text, 0);
   return event.timeMs === undefined ? rejectEnvelope(context) : event;
 }

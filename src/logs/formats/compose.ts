@@ -10,7 +10,7 @@ import {
   skipSpaces,
   UNDERSCORE,
 } from '../../common/chars.ts';
-import { unwrap } from './envelopes/unwrap.ts';
+import { isStepWordAt, unwrap } from './envelopes/unwrap.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult, WORD_LEAD } from './format.ts';
 
 const MAX_NAME = 128;
@@ -23,7 +23,7 @@ function readCompose(text: string, context: FormatContext): ReadResult {
     const c = codeAt(text, at);
     if (!isLetter(c) && !isDigit(c) && c !== MINUS && c !== UNDERSCORE && c !== DOT && c !== AT) break;
   }
-  if (at < 2 || codeAt(text, at) !== SPACE) return undefined;
+  if (at < 2 || codeAt(text, at) !== SPACE || isStepWordAt(text, 0)) return undefined;
   if (text.startsWith(EXITED, at)) return readExit(text, at);
   const bar = skipSpaces(text, at);
   if (codeAt(text, bar) !== PIPE || (codeAt(text, bar + 1) !== SPACE && bar + 1 < text.length))

@@ -22,6 +22,8 @@ export interface FormatContext {
   columns?: TableHeader | undefined;
   /** The file is a single line of JSON. Record numbers are then used as line numbers. */
   isDocument?: boolean;
+  /** Set if the file holds nothing but JSON: one object, or several in a list or in a row. */
+  json?: 'document' | 'sequence' | undefined;
   /** The lines arrive from the last to the first, except those of a pretty-printed object. */
   isReversed?: boolean;
   /** The further lines of the last row's message, without the quotes and cells around them. */
@@ -72,6 +74,8 @@ export interface EventParts {
   timeMs?: number | undefined;
   level?: Level | undefined;
   node?: string | undefined;
+  /** Whether `node` is only the id of a log stream, which yields to any name that the record gives. */
+  isStream?: boolean;
   resource?: Resource | undefined;
   component?: string | undefined;
   pid?: number | undefined;

@@ -23,7 +23,7 @@ import {
 } from '../../common/chars.ts';
 import type { LogEvent } from '../event.ts';
 import { isPriorityAt, readHostAndTag, readTag } from './envelopes/syslog-header.ts';
-import { unwrap } from './envelopes/unwrap.ts';
+import { isStepWordAt, unwrap } from './envelopes/unwrap.ts';
 import type { EventParts, FormatContext, LogFormat, ReadResult } from './format.ts';
 import { lettersEnd, levelBetween, levelOfSeverity } from './text/levels.ts';
 
@@ -87,7 +87,7 @@ function skipStructuredData(text: string, pos: number): number {
 function readSyslog(text: string, pos: number, context: FormatContext): ReadResult {
   // After a weekday, only BusyBox's priority shows that the line is syslog.
   const hasWeekday = !isDigit(codeAt(text, skipSpaces(text, text.indexOf(' '))));
-  if (hasWeekday && !isPriorityAt(text, pos + 1)) return undefined;
+  if ((hasWeekday && !isPriorityAt(text, pos + 1)) || isStepWordAt(text, pos + 1)) return undefined;
   if (levelBetween(text, pos + 1, lettersEnd(text, pos + 1)) !== undefined) return undefined;
   // Syslog never puts a tab after the host. These are a program's own columns.
   if (codeAt(text, tokenEnd(text, pos + 1)) === TAB) return undefined;
@@ -105,7 +105,7 @@ function readIsoSyslog(text: string, pos: number, context: FormatContext): ReadR
   const tagStart = hostEnd + 1;
   const spaced = text.indexOf(' ', tagStart) < tag.nameEnd && text.indexOf(' ', tagStart) >= 0;
   const isLevel = levelBetween(text, tagStart, lettersEnd(text, tagStart)) !== undefined;
-  if (spaced || isLevel || !isHost(text, pos + 1, hostEnd)) return undefined;
+  if (spaced || isLevel || !isHost(text, pos + 1, hostEnd) || isStepWordAt(text, pos + 1)) return undefined;
   // Without a colon, `read item[3] twice` looks alike, unless it has rsyslog's numeric zone or a typical host name.
   const hasColon = codeAt(text, tag.end - 2) !== CLOSE_BRACKET || tag.end >= text.length;
   if (!hasColon && !/^[+-]| [A-Za-z]{0,63}[\d.-]/.test(text.slice(pos - '+00:00'.length, hostEnd)))

@@ -12,7 +12,8 @@ import { type TimestampOptions, TimestampParser } from '../times/timestamp-parse
 const LINE_FEED = 10;
 
 /** What a parser must know of a file to start in the middle of it. Plain data, so that it can cross a thread. */
-export interface ParserSettings extends Pick<FormatContext, 'writtenMs' | 'isLabelled' | 'namesService'> {
+export interface ParserSettings
+  extends Pick<FormatContext, 'writtenMs' | 'json' | 'isLabelled' | 'namesService'> {
   time: TimestampOptions;
 }
 
@@ -77,8 +78,12 @@ export function parserSettings(
   head: Buffer,
   timezone: string = file.timezone ?? DEFAULT_ZONE,
 ): { settings: ParserSettings; firstMs: number | undefined } | undefined {
-  const { margin, time, writtenMs } = createFileContext(file, timezone);
-  const known = { writtenMs, time: { timezone, latestMs: time.latestMs, dateOrders: file.dates } };
+  const { margin, time, writtenMs, json } = createFileContext(file, timezone);
+  const known = {
+    writtenMs,
+    ...(json && { json }),
+    time: { timezone, latestMs: time.latestMs, dateOrders: file.dates },
+  };
   let firstMs: number | undefined;
   const parser = new BlockParser(known, ({ timeMs }) => {
     firstMs ??= timeMs;

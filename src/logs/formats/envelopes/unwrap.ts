@@ -34,7 +34,7 @@ const ZERO_FRACTION = /:\d\d[.,]000/;
 /**
  * Parses the record inside an envelope (a container runtime's line, syslog, an export).
  * The record's own time (in the envelope's zone) and level win, and the envelope fills in what is missing.
- * The envelope's node wins, since it names the machine.
+ * The envelope's node wins, since it names the machine, unless it is only the id of a stream.
  */
 export function unwrap(inner: string, format: string, outer: EventParts, context: FormatContext): LogEvent {
   const text = trimEnd(stripEscapes(inner));
@@ -74,11 +74,13 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
   context.isTimedByEnvelope = record.timeMs === undefined;
   record.timeMs ??= outer.timeMs;
   record.level ??= outer.level;
-  record.node = outer.node ?? record.node;
+  if (outer.isStream !== true || record.node === undefined) {
+    record.node = outer.node ?? record.node;
+    record.resource = outer.resource ?? record.resource;
+  }
   record.component ??= outer.component;
   record.program = program ?? record.program;
   record.pid ??= outer.pid;
-  record.resource = outer.resource ?? record.resource;
   if (outer.fields !== undefined)
     record.envelope = record.envelope ? { ...outer.fields, ...record.envelope } : outer.fields;
   return record;
@@ -219,6 +221,14 @@ function journalTag(fields: EventParts['fields']): unknown {
   return isVague && typeof unit === 'string' && unit.endsWith('.service')
     ? unit.slice(0, -'.service'.length)
     : tag;
+}
+
+const STEP_WORD = /(?:START|BEGIN|END|STOP|DONE|REPORT) /y;
+
+/** Whether the word at `pos` marks a step of some work, and so is no name of a host: `START RequestId: 8f5`. */
+export function isStepWordAt(text: string, pos: number): boolean {
+  STEP_WORD.lastIndex = pos;
+  return STEP_WORD.test(text);
 }
 
 /** No line prefix is longer than this. */

@@ -3,7 +3,7 @@ import { locateElements } from '../../../input/json/text.ts';
 import type { LogEvent } from '../../event.ts';
 import type { FormatContext } from '../format.ts';
 import { stripEscapes } from '../text/escapes.ts';
-import { listsInArray, listsInObject, type RecordList } from './lists.ts';
+import { listsInArray, listsInDocument, listsInObject, type RecordList } from './lists.ts';
 import type { Members } from './members.ts';
 import { listsOfOtlp } from './otlp.ts';
 
@@ -22,9 +22,12 @@ export function entriesOfObject(
   text: string,
   context: FormatContext,
 ): DocumentEntry[] | undefined {
+  // An indented object is a part of the document.
+  const fillsFile = (context.json === 'document' || context.isDocument === true) && text.startsWith('{');
   const lists =
     (members.time === undefined ? listsOfOtlp(object, context) : undefined) ??
-    listsInObject(object, members, context);
+    listsInObject(object, members, context) ??
+    (fillsFile ? listsInDocument(object, members, context) : undefined);
   return lists && locate(lists, object, text);
 }
 

@@ -30,7 +30,8 @@ export function declaredInstance(members: Members, object: JsonObject): Instance
       resource: { service: service ?? containerName, host: textOf(machine), isDeclared: true },
     };
   }
-  const named = better(host, node);
+  // A stream is replaced with every restart, so it names a writer only if nothing else does.
+  const named = better(host, isStream(node) && (host ?? service ?? containerName) ? undefined : node);
   const place = shortName(named);
   if (isMachineLog && containerName === undefined)
     return { node: place ?? serviceName(members), resource: undefined };
@@ -75,7 +76,13 @@ const SHORT_ID_CHARS = 12;
 
 /** Whether a name says nothing about the program: it is an id, or the name of a log stream or a role's instance. */
 function isOpaque(found: Member | undefined): boolean {
-  return found !== undefined && (/stream|roleinstance/.test(found.name) || ID.test(String(found.value)));
+  if (found === undefined) return false;
+  return isStream(found) || found.name.includes('roleinstance') || ID.test(String(found.value));
+}
+
+/** Whether a member is the id of a log stream. */
+export function isStream(found: Member | undefined): boolean {
+  return found?.name.includes('stream') === true;
 }
 
 /** Shortens a long id: to its start as Docker does, or to its end if it is longer, since those share a prefix. */

@@ -1,4 +1,5 @@
 // Finds the records in a JSON document by their shape, whatever the names around them.
+import { maxBy } from '../../../common/collections.ts';
 import { asString, elementsOf, isObject, type JsonObject, membersOf } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
 import type { FormatContext } from '../format.ts';
@@ -33,12 +34,42 @@ export function listsInObject(
   return lists.some(({ elements }) => elements.length >= minimum) ? lists : undefined;
 }
 
+/** The records of an object that fills its file and has no list that looks like a log. */
+export function listsInDocument(
+  object: JsonObject,
+  members: Members,
+  context: FormatContext,
+): RecordList[] | undefined {
+  if (members.time !== undefined && hasOwnLevel(members)) return undefined;
+  const longest = longestList(object, {}, 0, context);
+  const minimum = (members.time ?? members.level ?? members.message) === undefined ? 1 : MIN_INSIDE_RECORD;
+  return longest !== undefined && longest.elements.length >= minimum ? [longest] : undefined;
+}
+
+/** The longest list of objects that is in no other list. */
+function longestList(
+  object: JsonObject,
+  above: JsonObject,
+  depth: number,
+  context: FormatContext,
+): RecordList | undefined {
+  const shared = { ...above, ...labelsOf(object, depth) };
+  const lists = Object.values(object).flatMap((value) => {
+    if (!holdsArray(value, depth)) return [];
+    if (isObject(value)) return longestList(value, shared, depth + 1, context) ?? [];
+    return isListOfObjects(value) ? listOf(value, shared, [], context) : [];
+  });
+  return maxBy(lists, ({ elements }) => elements.length);
+}
+
+function isListOfObjects(value: unknown): value is JsonObject[] {
+  return Array.isArray(value) && value.length > 0 && value.every(isObject);
+}
+
 /** The lists of records in an array, which may be the array itself. */
 export function listsInArray(array: readonly unknown[], context: FormatContext): RecordList[] {
   const lists = searchArray(array, undefined, [], 0, context);
-  return lists.length === 0 && array.length > 0 && array.every(isObject)
-    ? [listOf(array, undefined, [], context)]
-    : lists;
+  return lists.length === 0 && isListOfObjects(array) ? [listOf(array, undefined, [], context)] : lists;
 }
 
 function search(object: JsonObject, above: JsonObject, depth: number, context: FormatContext): RecordList[] {

@@ -72,6 +72,18 @@ function timeByContent(object: JsonObject): Member | undefined {
   return key === undefined ? undefined : { key, value: object[key], rank: CONTENT_RANK, name: key };
 }
 
+/**
+ * The time of the first object directly inside a record that has one: `{"task": {"finishedAt": ...}}`. The subject of a
+ * record comes before its details, in which a count of nanoseconds may look like a time.
+ */
+export function nestedTime(object: JsonObject): Member | undefined {
+  for (const value of Object.values(object)) {
+    const time = isObject(value) ? timeByContent(value) : undefined;
+    if (time !== undefined) return time;
+  }
+  return undefined;
+}
+
 /** Loggers write the level before the message. A level word after it is a value that the message is about. */
 function levelByContent(object: JsonObject, message: Member | undefined): Member | undefined {
   for (const key in object) {

@@ -4,9 +4,9 @@ import type { Level, LogEvent } from '../../event.ts';
 import { epochTextToMs, epochToMs } from '../../times/epoch.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
 import { levelOfMessage, levelOfNumber, levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
-import { proseIn, requestIn } from './content.ts';
-import { declaredInstance, ownInstance } from './instance.ts';
-import { CONTENT_RANK, findMembers, type Member, type Members, textOf } from './members.ts';
+import { countWords, proseIn, requestIn } from './content.ts';
+import { declaredInstance, isStream, ownInstance } from './instance.ts';
+import { CONTENT_RANK, findMembers, type Member, type Members, nestedTime, textOf } from './members.ts';
 
 /** Builds a record from the members of an object. `text` is the message if no member holds one. */
 export function recordOfMembers(
@@ -17,8 +17,10 @@ export function recordOfMembers(
 ): LogEvent {
   const message = findMessage(members, object, text);
   const { node, resource } = ownInstance(members, object, context);
+  // Among text, such an object is more likely something that a program printed, with the dates of its data.
+  const time = members.time ?? (context.json && nestedTime(object));
   return createEvent(detectDialect(members, object), message, {
-    timeMs: findTime(members.time, object, context),
+    timeMs: findTime(time, object, context),
     level: levelOfMembers(members, object) ?? levelOfMessage(message),
     node: node ?? (members.component?.value === 'raft' ? raftMember(message) : undefined),
     resource,
@@ -39,6 +41,7 @@ export function partsOfEnvelope(
     timeMs: findTime(members.time, object, context),
     level: levelOfMembers(members, object),
     node,
+    isStream: isStream(members.node) && node === textOf(members.node),
     resource,
     component: textOf(members.component),
     pid: parsePid(members.pid?.value),
@@ -51,9 +54,19 @@ export function parsePid(value: unknown): number | undefined {
   return typeof pid === 'number' && Number.isInteger(pid) ? pid : undefined;
 }
 
+/** Keys that hold a message in a log, but a type or a value in other data. */
+const VAGUE_MESSAGE_KEY = /^(?:event|reason|description|content|summary)$/;
+
+/** Whether what could be the message is only a word in an object that no logger wrote: `{"event": "TaskEnd", ...}`. */
+function isLabel({ message, level, time }: Members): boolean {
+  if (message === undefined || level !== undefined || (time !== undefined && time.rank < CONTENT_RANK))
+    return false;
+  return VAGUE_MESSAGE_KEY.test(message.name) && countWords(message.value) === 0;
+}
+
 function findMessage(members: Members, object: JsonObject, text: string): string {
   const value = members.message?.value;
-  if (typeof value === 'string') return value;
+  if (typeof value === 'string') return isLabel(members) ? text : value;
   const { message, msg, body, event, error } = object;
   for (const nested of [message, msg, body, event, error])
     if (isObject(nested)) {

@@ -55,7 +55,7 @@ export function extendBlock(block: JsonBlock, text: string, raw: string): boolea
 
 /**
  * Passes on the records of a block, each placed at the line of its message, which is the line that gets quoted.
- * @returns `invalid` if the block is not JSON, and `data` if it has neither records nor a time or a level
+ * @returns `invalid` if the block is not JSON, and `data` if it is among text and has no records, time or level
  */
 export function readBlock(
   block: JsonBlock,
@@ -85,7 +85,8 @@ export function readBlock(
   for (const entry of context.isReversed ? entries.reverse() : entries) {
     context.continues = context.isBare = false;
     const record = entry.read();
-    if (listed === undefined && record.timeMs === undefined && record.level === undefined) return 'data';
+    const isData = listed === undefined && record.timeMs === undefined && record.level === undefined;
+    if (isData && context.json === undefined) return 'data';
     const lines = entry.text.split('\n');
     const at = lineOfMessage(lines, record.message);
     record.envelope ??= {};

@@ -59,7 +59,8 @@ export function hasContinuationRules(format: string): boolean {
  * trace is announced, which Python does after a blank line.
  */
 export function endsBeforeTrace(record: LogEvent, text: string): boolean {
-  if (record.format === 'unknown' && record.level === undefined) return true;
+  // An indented trace is the output of another program, unless a record with a level reports it.
+  if (record.level === undefined && (record.format === 'unknown' || isSpace(codeAt(text, 0)))) return true;
   if (record.format === 'crash' && !startsPythonTrace(text) && repeatsCrash(record, text)) return true;
   const { raw, rest } = record.own ?? record;
   const last = rest?.at(-1) ?? '';

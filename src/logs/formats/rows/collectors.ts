@@ -7,6 +7,9 @@ import type { FormatRow } from './row.ts';
 const PAPERTRAIL =
   /\d{0,24}(?<=^\d{5,24})\t(?<time>\d{4}-\d\d-\d\dT[^\t]{8,24})\t[^\t]{1,40}\t\d{1,20}\t(?<node>[^\t]{1,120})\t[\d.:a-f]{0,40}\t\w{0,20}\t(?<level>\w{0,20})\t(?<component>[^\t]{0,120})\t/y;
 
+/** A step's number, before the seconds since it started or before its outcome. */
+const BUILD_STEP = / ?#\d{1,4} (?:\d{1,5}\.\d{1,3}(?: |$)|(?=(?:ERROR|WARN|DONE|CACHED|CANCELED)\b))/y;
+
 /** The prefixes that log collectors and process launchers put before the lines of other programs. */
 export const COLLECTOR_ROWS: readonly FormatRow[] = [
   // Kubernetes container runtimes. `envelopes/partial-lines.ts` joins `P` lines beforehand.
@@ -37,6 +40,30 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
         level: 'error',
         node: 'api-0',
         message: 'boom',
+      },
+    ],
+  },
+  // The output of a step in `docker build --progress=plain`.
+  {
+    name: 'buildkit',
+    lead: /^#\d/,
+    pattern: BUILD_STEP,
+    rest: 'line',
+    samples: [{ text: '#10 1.515 ERROR: boom', level: 'error', message: 'ERROR: boom' }],
+  },
+  // The same in a CI log, which stamps each line.
+  {
+    name: 'buildkit-stamped',
+    after: 'time',
+    lead: /^ #/,
+    pattern: BUILD_STEP,
+    rest: 'line',
+    family: 'buildkit',
+    samples: [
+      {
+        text: '2024-01-15T10:30:45.123Z #10 1.515 linking',
+        time: '2024-01-15T10:30:45.123Z',
+        message: 'linking',
       },
     ],
   },

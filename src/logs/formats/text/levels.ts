@@ -228,7 +228,8 @@ function isSetApart(text: string, start: number, end: number, word: number): boo
   if (start > 0 && !isSpace(before) && before !== PIPE)
     return (
       isUppercase &&
-      word === 0 &&
+      // A logger's name may have spaces: `My App:ERROR: `.
+      (word === 0 || (before === COLON && isSpace(codeAt(text, end + 1)))) &&
       end - start > 3 &&
       DELIMITERS.has(text.charAt(start - 1) + text.charAt(end))
     );

@@ -1,5 +1,7 @@
 // CPython's tracebacks (Lib/traceback.py): the frames come first and the error last.
 
+import { skipSpaces } from '../../../common/chars.ts';
+
 export const PYTHON_TITLE = 'Traceback (most recent call last):';
 export const PYTHON_GROUP_TITLE = `  + Exception Group ${PYTHON_TITLE}`;
 /** The prefix of the lines in an exception group. */
@@ -8,8 +10,9 @@ const FRAME = /^ {2,6}File "/;
 const ERROR = /^[A-Za-z_][\w.<>]{0,200}(?::|$)/;
 const LINK = /^(?:During handling of the above exception|The above exception was the direct cause)/;
 
+/** Build tools indent the traceback of a program that they ran. */
 export function startsPythonTrace(line = ''): boolean {
-  return line.startsWith(PYTHON_TITLE) || line === PYTHON_GROUP_TITLE;
+  return line.startsWith(PYTHON_TITLE, skipSpaces(line, 0)) || line === PYTHON_GROUP_TITLE;
 }
 
 /** Whether a line announces a chained traceback. */
@@ -26,8 +29,9 @@ export function isPythonError(line: string): boolean {
 export function pythonErrorOffset(lines: readonly string[]): number {
   let found = -1;
   let followsFrame = false;
+  const indent = lines[0]?.trimStart() === PYTHON_TITLE ? skipSpaces(lines[0], 0) : 0;
   for (const [at, indented] of lines.entries()) {
-    const line = indented.replace(MARGIN, '');
+    const line = indented.slice(Math.min(indent, skipSpaces(indented, 0))).replace(MARGIN, '');
     if (FRAME.test(line)) followsFrame = true;
     else if (followsFrame && ERROR.test(line)) [found, followsFrame] = [at, false];
   }
