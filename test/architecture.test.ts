@@ -13,6 +13,8 @@ const LAYERS = {
     ['app'],
     ['sql'],
     ['old-diagnosis', 'memory'],
+    ['analyses'],
+    ['table'],
     ['traces', 'metrics', 'state', 'histories'],
     ['requests'],
     ['system'],
@@ -159,6 +161,17 @@ describe.each(Object.entries(LAYERS))('the parts of %s', (folder, rows) => {
 });
 
 describe('layers', () => {
+  it('keep the old diagnosis and its index out of the code that replaces them', () => {
+    const wrong = files.filter(
+      (file) =>
+        /^(table|analyses|sql)\//.test(file.name) &&
+        file.imports.some((name) =>
+          /^(old-diagnosis|logs\/indexing)\//.test(resolveImport(file, name) ?? ''),
+        ),
+    );
+    expect(wrong.map((file) => file.name)).toEqual([]);
+  });
+
   it('keep detectors independent: only the registry imports one', () => {
     const detectors = files
       .filter(({ text }) => /^export const \w+: Detector\b/m.test(text))

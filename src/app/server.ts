@@ -24,7 +24,7 @@ import { sanitizeLine } from '../common/safety/safe-output.ts';
 import { UserError } from '../common/user-error.ts';
 import { type CallControl, createService, type Service } from './service/service.ts';
 import type { ToolSpec } from './tools/define-tool.ts';
-import { INSTRUCTIONS, TOOLS } from './tools/index.ts';
+import { serverInstructions, TOOLS } from './tools/index.ts';
 import { toJsonSchema, toOutputSchema } from './tools/json-schema.ts';
 import { log } from './tools/logger.ts';
 
@@ -53,7 +53,7 @@ export function buildServer(options: ServerOptions): Server {
     { name: 'dsdebug', title: 'Distributed systems debugging', version: options.version },
     {
       capabilities: { tools: {}, resources: {}, prompts: {}, completions: {} },
-      instructions: INSTRUCTIONS,
+      instructions: serverInstructions(options.allowed.folders.map(({ path }) => path)),
     },
   );
   server.onerror = (error) => void log('debug', 'protocol', { error: error.message });

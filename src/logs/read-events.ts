@@ -69,9 +69,7 @@ export async function readEvents(
       ...lines.warnings,
       ...(state ?? texts).warnings,
       ...oversizedWarnings(file.name, joiner.oversized),
-      ...(context.isDocument
-        ? [`${file.name}: is a single line of JSON; line numbers refer to the records in it.`]
-        : []),
+      ...documentWarnings(file.name, context),
       ...timestampWarnings(file, dates, context, options),
     ],
   };
@@ -121,7 +119,7 @@ function correctClock(onEvent: EventReceiver, { clockAheadMs = 0 }: LogFile): Ev
 }
 
 /** Whether a file is one long line of JSON, as search results of log stores often are. */
-async function isDocument(
+export async function isDocument(
   file: LogFile,
   head: string,
   { signal, deadlineMs }: ReadLinesOptions,
@@ -131,6 +129,10 @@ async function isDocument(
   const count = (text: string): false | undefined => (text.trim() !== '' && ++lines > 1 ? false : undefined);
   const { bytes } = await readLines(file, count, { maxLineBytes: 64, deadlineMs, ...(signal && { signal }) });
   return lines === 1 && bytes > END_BYTES;
+}
+
+export function documentWarnings(name: string, { isDocument }: FormatContext): string[] {
+  return isDocument ? [`${name}: is a single line of JSON; line numbers refer to the records in it.`] : [];
 }
 
 /** Like `readEvents`, for text in memory. */

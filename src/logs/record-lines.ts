@@ -29,6 +29,8 @@ export const FENCE = /^```[\w-]{0,20}\s*$/;
  */
 export class RecordLines {
   readonly warnings: string[] = [];
+  /** The header that was found at the start of the file. */
+  header: TableHeader | undefined;
   readonly #context: FormatContext;
   readonly #onText: TextReceiver;
   readonly #name: string;
@@ -64,10 +66,33 @@ export class RecordLines {
     this.#releaseHead();
     this.#rows?.end();
     this.releaseValue();
-    for (const { text, line, columns } of reverseRecords(this.#kept ?? [])) {
+    const last = this.#context.columns;
+    for (const { text, line, columns } of reverseRecords(this.#kept?.splice(0) ?? [])) {
       this.#context.columns = columns;
       if (!this.#onText(text, line)) return;
     }
+    this.#context.columns = last;
+  }
+
+  /** Whether a line is held back until more have come. Those that are kept for reversing do not count. */
+  get isHolding(): boolean {
+    return this.#head !== undefined || this.#value !== undefined || this.#rows?.isOpen === true;
+  }
+
+  /** Whether the next line must be pushed, since it may complete a held one or be masked because of an earlier one. */
+  get needsNextLine(): boolean {
+    return this.isHolding || this.#pairs.isOpen;
+  }
+
+  /** A reader for a later part of the same file. `context` has the columns that are in force there. */
+  resume(context: FormatContext, onText: TextReceiver): RecordLines {
+    const resumed = new RecordLines(context, onText, this.#kept !== undefined, this.#name);
+    const { columns } = context;
+    resumed.#head = undefined;
+    resumed.#isFenced = this.#isFenced;
+    if (columns !== undefined && this.#rows !== undefined)
+      resumed.#rows = tableRows(columns, (row, line) => resumed.#emit(row, line));
+    return resumed;
   }
 
   #releaseHead(): boolean {
@@ -80,6 +105,7 @@ export class RecordLines {
       head.map((text) => this.#withoutMargin(text)),
       name,
     );
+    this.header = header;
     if (header?.kind === 'unknown') this.warnings.push(unknownTableWarning(name, header));
     for (const [index, text] of head.entries()) {
       const line = index + 1;

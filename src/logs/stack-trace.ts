@@ -25,6 +25,11 @@ const LIBRARY_FRAME =
 const TRACE_FIELD = /stack|trace(?:back)?$|^exc|exception|^err(?:or)?$|throwable/i;
 const MAX_LINE_CHARS = 1_000;
 
+/** Whether a member of this name may hold a stack trace. */
+export function isTraceKey(key: string): boolean {
+  return TRACE_FIELD.test(key);
+}
+
 /** Whether a line is a frame of a stack trace. */
 export function isFrame(line: string): boolean {
   return FRAME.test(line);

@@ -8,6 +8,7 @@ import { surveyRequests } from '../requests/survey.ts';
 import { processesOf } from '../system/dumps/processes.ts';
 import { queriedFiles } from '../system/objects/load-system.ts';
 import { firstReadyTimes } from '../system/objects/pods.ts';
+import { otherFileWarnings } from '../table/other-telemetry.ts';
 import type { StoredAnalysis } from './answer/analysis-store.ts';
 import { buildAnalysis, listedEpisodes, soleWriters } from './answer/build-analysis.ts';
 import { buildChartData, type ChartData } from './answer/chart-data.ts';
@@ -15,7 +16,6 @@ import { readExitErrors } from './answer/exit-errors.ts';
 import { findShortfall } from './answer/explain/partial-result.ts';
 import { withVerification } from './answer/explain/verification.ts';
 import { recognitionOf } from './answer/recognition.ts';
-import { namesIn } from './answer/reuse/node-names.ts';
 import type { Analysis } from './answer/types.ts';
 import type { AnalyzeRequest } from './arguments.ts';
 import { buildTimelines, detectCandidates, detectInBaseline } from './causes/diagnose-in-time.ts';
@@ -37,7 +37,6 @@ import { findEpisodes } from './episodes/find-episodes.ts';
 import { justBefore, onsetOf } from './episodes/just-before.ts';
 import { readSymptom, type Symptom } from './episodes/symptom.ts';
 import { lifecyclesOf } from './lifecycle/lifecycle.ts';
-import { otherFileWarnings } from './read/other-telemetry.ts';
 import { TimeBudget, withBudgetShare } from './read/time-budget.ts';
 import { type LogInput, readLogs, type ScannedLogs } from './records/read-logs.ts';
 import { readCrashErrors } from './records/table/crash-errors.ts';
@@ -302,13 +301,11 @@ export async function explainRanking(
 
 function toStored({ analysis_id: id, root, findings }: Analysis, input: LogInput): StoredAnalysis {
   const { timezone } = input.request;
-  const { directory } = input.built;
   return {
     id,
     root,
     files: queriedFiles(input.pass.files, input.system),
     ...(timezone !== undefined && { timezone }),
-    ...namesIn(directory),
     findings,
     ...(input.files.length + input.system.aside.length === 0 && {
       warnings: otherFileWarnings(input.found.others),

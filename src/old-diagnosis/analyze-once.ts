@@ -1,12 +1,12 @@
+import { saveCall } from '../analyses/saved-call.ts';
 import { loadProjectPatterns } from '../catalog/project/load-patterns.ts';
 import { absolutePattern } from '../input/files/collect-paths.ts';
 import { streamName } from '../input/files/open-inputs.ts';
+import { type FileVersions, fileVersions, stampTails } from '../logs/file-versions.ts';
 import type { RequestedRange, TimeRange } from '../logs/times/parse-time.ts';
 import { absoluteArguments } from '../logs/times/time-range.ts';
 import { type AnalysisRun, analyzeLogs } from './analyze-logs.ts';
 import type { AnalysisContext, KeptAnalysis } from './answer/analysis-store.ts';
-import { type FileVersions, fileVersions, stampInputs } from './answer/reuse/file-versions.ts';
-import { type SavedCall, saveCall } from './answer/reuse/saved-call.ts';
 import type { AnalyzeRequest } from './arguments.ts';
 
 /**
@@ -43,7 +43,7 @@ export async function analyzeOnce(
   kept = { ...kept, call: request.isRelative === true ? { ...call, ...absoluteArguments(range) } : call };
   if (logs !== undefined) {
     const saved = await savedRequest(request, range, context.baseFolder);
-    kept.inputs ??= stampInputs(saved, logs, kept.files);
+    kept.inputs ??= { paths: saved.paths, dateOrder: saved.date_order, stamps: stampTails(logs, kept.files) };
     saveCall(kept.id, {
       request: saved,
       hadNodes: request.nodes !== undefined,
@@ -55,6 +55,9 @@ export async function analyzeOnce(
   context.analyses.put(kept);
   return kept;
 }
+
+/** The arguments in a saved call. */
+export type SavedRequest = Omit<AnalyzeRequest, 'nodes' | 'since' | 'until'>;
 
 /** What the store keeps of a run. */
 export function keep(run: AnalysisRun, call: Record<string, unknown>): KeptAnalysis {
@@ -81,7 +84,7 @@ async function savedRequest(
   request: AnalyzeRequest & RequestedRange,
   { sinceMs, untilMs }: TimeRange,
   baseFolder: string,
-): Promise<SavedCall['request']> {
+): Promise<SavedRequest> {
   const { nodes, symptom, since, until, sinceTimeOfDay, untilTimeOfDay, isRelative, ...saved } = request;
   const { paths, baseline_paths, before_paths } = request;
   const absolute = (given: readonly string[]): Promise<string[]> =>

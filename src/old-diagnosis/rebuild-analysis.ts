@@ -1,12 +1,12 @@
+import type { SavedCall } from '../analyses/saved-call.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { ignoreUserError, UserError } from '../common/user-error.ts';
+import { fileVersions, stampTails } from '../logs/file-versions.ts';
 import { absoluteArguments } from '../logs/times/time-range.ts';
 import { analyzeLogs } from './analyze-logs.ts';
-import { keep } from './analyze-once.ts';
+import { keep, type SavedRequest } from './analyze-once.ts';
 import type { AnalysisContext, KeptAnalysis } from './answer/analysis-store.ts';
-import { STALE } from './answer/reuse/current-files.ts';
-import { fileVersions, stampInputs } from './answer/reuse/file-versions.ts';
-import type { SavedCall } from './answer/reuse/saved-call.ts';
+import { analyzeLogsInput } from './arguments.ts';
 
 const CHANGED =
   'The files have changed since this analysis ran. It was rebuilt from their current content, so its findings, node names and line numbers may differ.';
@@ -15,9 +15,8 @@ const NO_EARLIER_RUN = 'This analysis was rebuilt without the earlier run, which
 const ALL_NODES = 'This analysis was rebuilt for all nodes, because the cache stores no node names.';
 const NO_SYMPTOM =
   'This analysis was rebuilt without its symptom, which the cache does not store, so its findings may be in another order.';
-const UNNAMED = 'The analysis could not be rebuilt in time, so node names may differ.';
 const PARTIAL =
-  'The time budget ended while this analysis was rebuilt, so its findings are incomplete and nodes are named after their files or streams. Repeat the call to try again.';
+  'The time budget ended while this analysis was rebuilt, so its findings are incomplete. Repeat the call to try again.';
 
 /**
  * Runs a saved call again under its id, within the allowed folders and the budget of `context`. The store keeps the
@@ -41,7 +40,7 @@ export async function rebuildAnalysis(
 }
 
 async function runAgain(id: string, saved: SavedCall, context: AnalysisContext): Promise<KeptAnalysis> {
-  const { baseline_paths, before_paths, ...own } = saved.request;
+  const { baseline_paths, before_paths, ...own } = requestOf(saved);
   const logs = await fileVersions(saved.request.paths, context);
   const version = logs?.stable;
   const baselineVersion = await readableVersion(baseline_paths ?? [], context);
@@ -62,13 +61,29 @@ async function runAgain(id: string, saved: SavedCall, context: AnalysisContext):
   const kept = {
     ...keep(run, toolArguments(request)),
     warnings,
-    notices: [...(version === saved.version ? [] : [STALE]), ...(run.isOutOfTime ? [UNNAMED] : [])],
-    inputs: logs && stampInputs(request, logs, run.stored.files),
+    inputs: logs && {
+      paths: request.paths,
+      dateOrder: request.date_order,
+      stamps: stampTails(logs, run.stored.files),
+    },
   };
   if (warnings.length > 0) kept.analysis.warnings = [...warnings, ...(kept.analysis.warnings ?? [])];
-  // A partial rebuild drops its name lookups, because they lack the nodes whose logs were not reached.
-  const { resolveNode, nodesNamed, ...withoutNames } = kept;
-  return run.isOutOfTime ? withoutNames : kept;
+  return kept;
+}
+
+/** The arguments of a saved call, with defaults for those that are missing. */
+function requestOf(saved: SavedCall): SavedRequest {
+  const { sinceMs, untilMs, ...named } = saved.request;
+  const parsed = analyzeLogsInput.safeParse(named);
+  if (!parsed.success)
+    throw new UserError('a later release saved it with an argument that this one does not know');
+  const { detail, format, max_bytes, ...deciding } = parsed.data;
+  return {
+    ...deciding,
+    paths: saved.request.paths,
+    ...(typeof sinceMs === 'number' && { sinceMs }),
+    ...(typeof untilMs === 'number' && { untilMs }),
+  };
 }
 
 /** The `stable` version of the files under some paths. Undefined if there is no file that may be read. */
@@ -77,7 +92,7 @@ async function readableVersion(paths: readonly string[], context: RunContext): P
   return versions?.stamps.size === 0 ? undefined : versions?.stable;
 }
 
-function toolArguments(request: SavedCall['request']): Record<string, unknown> {
+function toolArguments(request: SavedRequest): Record<string, unknown> {
   const { paths, sinceMs, untilMs, ...others } = request;
   return { paths, ...absoluteArguments(request), ...others };
 }

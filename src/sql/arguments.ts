@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { maxBytesParam } from '../common/arguments.ts';
 import { flag } from '../common/flags.ts';
-import { queryLogsInput } from '../logs/query/arguments.ts';
+import { queryLogsInput } from '../table/query/arguments.ts';
 
 const { analysis_id, paths, since, until, nodes, timezone } = queryLogsInput.shape;
 

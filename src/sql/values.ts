@@ -1,7 +1,7 @@
 /** Which texts are numbers in SQL. */
 
 import type { Quantity } from '../common/quantity.ts';
-import { toQuantity } from '../logs/query/field-conditions.ts';
+import { toQuantity } from '../table/query/field-conditions.ts';
 
 /** The attributes whose text values are read as numbers, with their units. */
 export type Measures = Readonly<Record<string, Quantity['unit']>>;

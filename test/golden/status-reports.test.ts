@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
-import { runQuery } from '../logs/query/run-query.ts';
 import { analyzeFiles } from '../old-diagnosis/analyze-files.ts';
 import { REQUEST } from '../synthetic/diagnose-logs.ts';
+import { runQuery } from '../table/query/run-query.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'status-'));
 for (const system of ['kubernetes-managed', 'docker-host'])
@@ -121,13 +121,7 @@ it.each([
 });
 
 it('finds any line of a status by its text', async () => {
-  const request = {
-    from: { paths: ['describe-pods.txt'] },
-    text: 'QoS Class',
-    limit: 50,
-    maxBytes: 16_384,
-    call: {},
-  };
+  const request = { paths: ['describe-pods.txt'], text: 'QoS Class' };
   expect((await runQuery(request, { baseFolder: logsOf('killed') })).total).toBe(6);
 });
 

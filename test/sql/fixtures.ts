@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { createAnalysisStore } from '../../src/old-diagnosis/answer/analysis-store.ts';
+import { createAnalysisStore } from '../../src/analyses/analysis-store.ts';
 import { querySqlInput } from '../../src/sql/arguments.ts';
 import { querySql, type SqlContext } from '../../src/sql/query-sql.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';

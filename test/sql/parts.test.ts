@@ -1,13 +1,12 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { IndexedText } from '../../src/logs/indexing/indexed-text.ts';
 import { partsFor } from '../../src/sql/load/parts.ts';
+import { RecordPipeline } from '../../src/table/scan/record-pipeline.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { ask, at, jsonLines, otlpExport, rowsOf, threeSignals } from './fixtures.ts';
 
 const SECRET = 'hunterXqv';
-const INDEXED = { indexing: { minBytes: 0, threads: 0 } };
 const BY_LEVEL = 'SELECT node, level, count(*) FROM logs GROUP BY 1, 2';
 
 /** Whether a query reads the files. */
@@ -59,16 +58,16 @@ describe('the text of logs', () => {
     expect(partsFor(sql)).not.toContain('log text');
   });
 
-  it('is parsed once for each shape, unless the query reads it', async () => {
+  it('is not read again, unless the query reads it', async () => {
     const records = Array.from({ length: 2000 }, (_, i) => ({ time: at(i), msg: `job ${i} done` }));
     const folder = temporaryFolder({ 'a.log': jsonLines(records) });
-    const parse = vi.spyOn(IndexedText.prototype, 'parseAll');
+    const parse = vi.spyOn(RecordPipeline.prototype, 'parseAgain');
     onTestFinished(() => parse.mockRestore());
     const sql = 'SELECT template, count(*), max(line), max(time) FROM logs GROUP BY 1';
-    expect(await rowsOf(folder, sql, {}, INDEXED)).toEqual([['job <*> done', 2000, 2000, at(1999)]]);
-    expect(parse.mock.calls.length).toBeLessThan(50);
-    expect(await rowsOf(folder, 'SELECT count(DISTINCT message) FROM logs', {}, INDEXED)).toEqual([[2000]]);
-    expect(parse.mock.calls.length).toBeGreaterThan(2000);
+    expect(await rowsOf(folder, sql)).toEqual([['job <*> done', 2000, 2000, at(1999)]]);
+    expect(parse.mock.calls.length).toBe(0);
+    expect(await rowsOf(folder, 'SELECT count(DISTINCT message) FROM logs')).toEqual([[2000]]);
+    expect(parse.mock.calls.length).toBe(2000);
   });
 });
 
@@ -107,10 +106,7 @@ describe('a load', () => {
   });
 });
 
-describe.each([
-  ['parsed', {}],
-  ['indexed', INDEXED],
-])('the answer on %s logs', (_, context) => {
+describe('the answer', () => {
   /** Secrets, a stack trace, a copy of a span, a damaged file, and attributes that differ between the tables. */
   function awkwardInput(): string {
     const folder = threeSignals();
@@ -139,13 +135,13 @@ describe.each([
     ['SELECT count(*) FROM logs NATURAL JOIN logs', {}],
   ])('to %s with %j is the same after everything was loaded', async (sql, args) => {
     const folder = await settled(awkwardInput());
-    const first = await ask(folder, sql, args, context);
-    await ask(folder, undefined, args, context);
-    expect(await ask(folder, sql, args, context)).toEqual(first);
+    const first = await ask(folder, sql, args);
+    await ask(folder, undefined, args);
+    expect(await ask(folder, sql, args)).toEqual(first);
   });
 
   it('has masked templates without the text', async () => {
-    const sql = `SELECT max(instr(template, '${SECRET}')), max(instr(template, 'REDACTED')) > 0 FROM logs`;
-    expect(await rowsOf(awkwardInput(), sql, {}, context)).toEqual([[0, 1]]);
+    const sql = `SELECT max(instr(template, '${SECRET}')), max(instr(template, 'password=<*>')) > 0 FROM logs`;
+    expect(await rowsOf(awkwardInput(), sql)).toEqual([[0, 1]]);
   });
 });

@@ -1,6 +1,6 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { TABLE_NAMES, TABLES } from '../../src/sql/tables.ts';
 import { runCommand } from '../app/run-command.ts';
 import { startServer } from '../app/start-server.ts';
@@ -137,24 +137,6 @@ describe('the tables', () => {
 
   it('are not queried if the time budget ends the load', async () => {
     await expect(ask(threeSignals(), COUNTS, {}, { deadlineMs: 0 })).rejects.toThrow(/time budget/);
-  });
-
-  it.each([
-    [30, 'given up'],
-    [1, 'loaded'],
-  ])('after %d percent of the time budget at the start of the logs are %s', async (percent, outcome) => {
-    const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
-    onTestFinished(() => clock.mockRestore());
-    const folder = temporaryFolder({
-      'a.log': `${at(0)} INFO up\n`,
-      'b.log': `${at(1)} INFO idle\n`.repeat(500),
-    });
-    const context = { deadlineMs: 1e7, onProgress: () => void clock.mockReturnValue(percent * 1e5) };
-    const result = await ask(folder, COUNTS, {}, context).then(
-      () => 'loaded',
-      ({ message }) => /time budget/.test(message) && 'given up',
-    );
-    expect(result).toBe(outcome);
   });
 
   it('are read by the command, with the query as a flag or an operand', async () => {

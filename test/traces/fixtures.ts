@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createAnalysisStore } from '../../src/analyses/analysis-store.ts';
 import { callTool } from '../../src/app/tools/call-tool.ts';
 import { reconstructTraceTool } from '../../src/app/tools/reconstruct-trace.ts';
-import { createAnalysisStore } from '../../src/old-diagnosis/answer/analysis-store.ts';
 import type { TraceAnswer } from '../../src/traces/answer.ts';
 import { reconstructTraceInput } from '../../src/traces/arguments.ts';
 import {

@@ -1,7 +1,8 @@
+import { createAnalysisStore } from '../../analyses/analysis-store.ts';
 import { SEVERITIES } from '../../catalog/patterns/categories.ts';
 import { unknownValue } from '../../common/nearest-name.ts';
 import { UserError } from '../../common/user-error.ts';
-import { createAnalysisStore } from '../../old-diagnosis/answer/analysis-store.ts';
+import type { KeptAnalysis } from '../../old-diagnosis/answer/analysis-store.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
 import { defineCommand } from './define-command.ts';
 import { runTool } from './run-tool.ts';
@@ -22,7 +23,7 @@ export const command = defineCommand({
   },
   async run(input, terminal) {
     const failOn = severityRank(input.text('fail-on'));
-    const analyses = createAnalysisStore();
+    const analyses = createAnalysisStore<KeptAnalysis>();
     const answer = await runTool(analyzeLogsTool, { paths: logPaths(input) }, input, terminal, { analyses });
     if (answer === undefined) return 2;
     // The status does not depend on which findings fit into the answer.

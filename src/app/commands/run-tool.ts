@@ -1,9 +1,10 @@
 import type { z } from 'zod';
+import { createAnalysisStore } from '../../analyses/analysis-store.ts';
 import { flagsOf } from '../../common/flags.ts';
 import { commandLine } from '../../common/safety/command-line.ts';
 import { PLAIN_STYLE, type SuggestedCall } from '../../common/safety/markup.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
-import { createAnalysisStore } from '../../old-diagnosis/answer/analysis-store.ts';
+import type { KeptAnalysis } from '../../old-diagnosis/answer/analysis-store.ts';
 import { callTool } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
 import { recallNormals } from '../tools/recall.ts';
@@ -29,7 +30,7 @@ export async function runTool<Input extends z.ZodObject, Output extends z.ZodObj
   const { TOOLS } = await import('../tools/index.ts');
   const progress = await startProgress(terminal);
   const context = {
-    analyses: createAnalysisStore(),
+    analyses: createAnalysisStore<KeptAnalysis>(),
     recallNormals,
     baseFolder: process.cwd(),
     onProgress: progress.update,

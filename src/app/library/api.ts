@@ -1,9 +1,12 @@
 import { resolve } from 'node:path';
 import { z } from 'zod';
+import { createAnalysisStore } from '../../analyses/analysis-store.ts';
 import { UserError } from '../../common/user-error.ts';
 import { parseSources } from '../../input/sources/config.ts';
 import { storeLocation } from '../../memory/store/location.ts';
-import { createAnalysisStore } from '../../old-diagnosis/answer/analysis-store.ts';
+import type { KeptAnalysis } from '../../old-diagnosis/answer/analysis-store.ts';
+import { KeptTables } from '../../table/kept-tables.ts';
+import type { TableLoad } from '../../table/load-table.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
 import { analyzeMetricsTool } from '../tools/analyze-metrics.ts';
 import { callTool } from '../tools/call-tool.ts';
@@ -157,7 +160,8 @@ export async function openMemory(options?: OpenMemoryOptions): Promise<Memory> {
 }
 
 /** Shared by all calls, so that an `analysis_id` works in later ones. */
-const analyses = createAnalysisStore();
+const analyses = createAnalysisStore<KeptAnalysis>();
+const tables = new KeptTables<TableLoad>();
 
 const callOptions = z.strictObject({
   baseFolder: z.string().min(1).optional(),
@@ -195,6 +199,7 @@ async function invoke<Input extends z.ZodObject, Output extends z.ZodObject>(
   signal?.throwIfAborted();
   const outcome = await callTool(tool, args, {
     analyses,
+    tables,
     sources,
     baseFolder: resolve(baseFolder),
     // Every file is allowed. Setting the check at all refuses standard input and pipes, which belong to the caller.

@@ -12,12 +12,12 @@ import { UserError } from '../../common/user-error.ts';
 import { answerGet } from '../../memory/answers.ts';
 import { getMemories, listTitles } from '../../memory/get.ts';
 import { renderGet } from '../../memory/render.ts';
-import type { AnalysisStore } from '../../old-diagnosis/answer/analysis-store.ts';
+import type { AnalysisContext } from '../../old-diagnosis/answer/analysis-store.ts';
 import { findAnalysis } from '../../old-diagnosis/restore-analysis.ts';
 
 /** The server state that resources can read, and the limits for rebuilding an analysis. */
 export interface ResourceContext extends RunContext {
-  analyses: AnalysisStore;
+  analyses: AnalysisContext['analyses'];
 }
 
 /** An entry of `resources/list`. */

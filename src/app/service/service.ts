@@ -1,4 +1,5 @@
 import { pathToFileURL } from 'node:url';
+import { createAnalysisStore } from '../../analyses/analysis-store.ts';
 import { nearestName } from '../../common/nearest-name.ts';
 import { inProject } from '../../common/project-folders.ts';
 import {
@@ -9,7 +10,9 @@ import {
 } from '../../common/safety/allowed-paths.ts';
 import { readOutput } from '../../common/safety/output-file.ts';
 import { UserError } from '../../common/user-error.ts';
-import { createAnalysisStore } from '../../old-diagnosis/answer/analysis-store.ts';
+import type { KeptAnalysis } from '../../old-diagnosis/answer/analysis-store.ts';
+import { KeptTables } from '../../table/kept-tables.ts';
+import type { TableLoad } from '../../table/load-table.ts';
 import type { listResources } from '../resources/index.ts';
 import { callTool, type ToolOutcome, withFolderErrors } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
@@ -52,7 +55,12 @@ export function createService(
   allowed: AllowedFolders,
   sources: NonNullable<ToolContext['sources']> = [],
 ): Service {
-  const state = { analyses: createAnalysisStore(), recallNormals };
+  const state = {
+    analyses: createAnalysisStore<KeptAnalysis>(),
+    tables: new KeptTables<TableLoad>(),
+    recallNormals,
+    isForModel: true,
+  };
   const mayRead = isAllowed(allowedPaths(allowed));
   /** The paths of the files that this server wrote, by URI. No other file can be read as a resource. */
   const written = new Map<string, string>();

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { errorMessage } from '../../common/problems.ts';
 import { sanitizeLine } from '../../common/safety/safe-output.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
-import { entrySearch, type TextSearch } from '../../logs/query/filters.ts';
+import { entrySearch, type TextSearch } from '../../logs/text-search.ts';
 import { CATEGORIES } from '../patterns/categories.ts';
 import { readYaml } from '../patterns/read-yaml.ts';
 import { patternName } from '../patterns/signal-schema.ts';

@@ -1,5 +1,6 @@
 import { decodeBase64Text } from '../base64.ts';
 import { isObject } from '../json.ts';
+import { cleanText } from './clean-text.ts';
 import { findCardNumbers, isCardField } from './secrets/cards.ts';
 import { findClientPasswords, findStatementSecrets } from './secrets/commands.ts';
 import { findCuedValues } from './secrets/cued-values.ts';
@@ -197,4 +198,11 @@ export function maskRewritten(text: string, original: string): string {
     text,
     secrets.sort((a, b) => b.length - a.length),
   );
+}
+
+/** Whether masking a line hides more of `part` than masking that part alone does. */
+export function isMaskedByContext(part: string, line: string): boolean {
+  if (!line.includes(part)) return false;
+  const masked = maskSecrets(cleanText(line));
+  return masked !== line && !masked.includes(maskSecrets(cleanText(part)));
 }

@@ -3,6 +3,7 @@
 import { isObject, type JsonObject, membersOf } from '../../common/json.ts';
 import { parseQuantity, type Quantity } from '../../common/quantity.ts';
 import type { LogEvent } from '../event.ts';
+import { findMembers } from '../formats/json/members.ts';
 import { parseJsonLine } from '../formats/json/parse.ts';
 import { getField, LazyEvent } from '../lazy-event.ts';
 import { findLayout } from '../requests/access-logs.ts';
@@ -175,6 +176,13 @@ export function ownLine(event: LogEvent): string {
 export function isJsonRecord(event: LogEvent): boolean {
   if (event.fields === undefined || event.own?.lacksFields === true) return false;
   return /json$|^(?:pino|bunyan|gelf)$|^otlp/.test(event.format) || ownLine(event).startsWith('{');
+}
+
+/** Whether a structured record has no message, so that the parser gave its whole text for one. */
+export function hasNoMessage(event: LogEvent): boolean {
+  const { fields, message } = event;
+  if (fields === undefined || !(message.startsWith('{') || message === ownLine(event))) return false;
+  return findMembers(fields).message === undefined;
 }
 
 const LONG_INTEGER = /"([^"]{1,100})": ?(-?\d{16,40})/g;

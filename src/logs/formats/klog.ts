@@ -15,12 +15,7 @@ function readKlog(text: string, context: FormatContext): ReadResult {
   const dateEnd = digitsEnd(text, 1);
   if (level === undefined || codeAt(text, dateEnd) !== SPACE) return undefined;
   const digits = dateEnd - 1;
-  if (digits === 4) {
-    const date = `${text.slice(1, 3)}-${text.slice(3, 5)}${text.slice(5, 32)}`;
-    if (!context.time.readAt(date, 0)) return undefined;
-    return readSource(text, context.time.end, level, context);
-  }
-  if ((digits !== 6 && digits !== 8) || !context.time.readAt(text, 1)) return undefined;
+  if ((digits !== 4 && digits !== 6 && digits !== 8) || !context.time.readAt(text, 1)) return undefined;
   return readSource(text, context.time.end, level, context);
 }
 

@@ -22,11 +22,21 @@ export async function resolveRange(
   context: RunContext,
   others: readonly Period[] = [],
 ): Promise<{ range: TimeRange; warnings: string[] }> {
+  const needsDate = (requested.sinceTimeOfDay ?? requested.untilTimeOfDay) !== undefined;
+  const spans = needsDate ? await readTimeSpans(files, timezone, context) : [];
+  return rangeWithin(requested, [...spans, ...others], timezone);
+}
+
+/** Like `resolveRange`, given the time span of each log. */
+export function rangeWithin(
+  requested: RequestedRange,
+  spans: readonly Period[],
+  timezone: string | undefined,
+): { range: TimeRange; warnings: string[] } {
   const { sinceTimeOfDay: since, untilTimeOfDay: until, sinceMs, untilMs } = requested;
   const fixed = { ...(sinceMs !== undefined && { sinceMs }), ...(untilMs !== undefined && { untilMs }) };
   const first = since ?? until;
   if (first === undefined) return { range: fixed, warnings: [] };
-  const spans = [...(await readTimeSpans(files, timezone, context)), ...others];
   if (spans.length === 0) {
     throw new UserError(
       `"${first.text}" is a time of day, but these logs have no timestamp to take the date from; omit "since" and "until"`,

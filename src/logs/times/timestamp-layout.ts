@@ -91,12 +91,14 @@ export class TimestampLayout {
 
   /** Uses the full parser for another hour, day or zone. Its flags are kept: an envelope may supply what is missing. */
   #reparse(bytes: Buffer, at: number, time: TimestampParser): number {
-    const text = bytes.toString('latin1', at, at + this.#length + LOOKAHEAD_CHARS);
+    // The byte before a timestamp may decide how it is parsed, too.
+    const before = Math.min(1, at);
+    const text = bytes.toString('latin1', at - before, at + this.#length + LOOKAHEAD_CHARS);
     const { sawZoneless, sawYearless } = time;
-    const isRead = time.readAt(text, 0);
+    const isRead = time.readAt(text, before);
     time.sawZoneless = sawZoneless;
     time.sawYearless = sawYearless;
-    if (!isRead || time.end !== this.#length) return Number.NaN;
+    if (!isRead || time.end !== before + this.#length) return Number.NaN;
     if (!time.local.isInRepeatedHour()) this.#setBase(bytes, at, time.ms);
     return time.ms;
   }

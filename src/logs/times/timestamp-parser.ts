@@ -5,6 +5,7 @@ import {
   DOT,
   fourDigits,
   isDigit,
+  isUpper,
   LETTER_T,
   MINUS,
   SLASH,
@@ -109,6 +110,9 @@ export class TimestampParser {
     }
     const length = end - pos;
     const next = codeAt(text, end);
+    // glog has month and day behind the letter of its level: `E0131 10:11:12`.
+    if (length === 4 && next === SPACE && isUpper(codeAt(text, pos - 1)))
+      return this.#readYearless(text, end + 1, Math.floor(value / 100), value % 100);
     if (length === 4)
       return next === MINUS || next === SLASH || next === DOT
         ? this.#readYearFirst(text, end, value, next)

@@ -1,16 +1,14 @@
 import { distinct } from '../../common/collections.ts';
-import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { takeTurns } from '../../common/take-turns.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { LogFile } from '../../logs/event.ts';
-import type { OtherFile, OtherKind } from '../../logs/find-files.ts';
-import type { LogSource } from '../../logs/query/log-source.ts';
-import { queryIndexes } from '../../logs/query/query-indexes.ts';
-import { scanRecords } from '../../logs/query/read-records.ts';
+import type { OtherKind } from '../../logs/find-files.ts';
 import { readMetricsFiles } from '../../metrics/read/read-metrics.ts';
-import type { SystemMap } from '../../system/map.ts';
+import type { LoadedTable } from '../../table/load-table.ts';
+import { streamsNamed } from '../../table/query/filters.ts';
+import { TableAccess } from '../../table/table-access.ts';
 import { loadTraces } from '../../traces/load-traces.ts';
 import type { Table } from '../tables.ts';
 import type { Measures } from '../values.ts';
@@ -21,9 +19,11 @@ import { ValueMasker } from './value-masker.ts';
 
 /** The files of a query. */
 export interface Inputs {
-  logs: LogSource;
-  others: readonly OtherFile[];
-  map?: SystemMap | undefined;
+  loaded: LoadedTable;
+  timezone: string | undefined;
+  /** What every answer says about them. */
+  notices: readonly string[];
+  warnings: readonly string[];
 }
 
 /** What the reading of one table found. It does not depend on which other tables are loaded. */
@@ -35,8 +35,6 @@ export interface TableReport {
   missingNodes: string[];
 }
 
-/** After this share of the time budget, a load of everything is given up if it would take twice the budget. */
-const TRIAL_SHARE = 0.2;
 /** What the reader of metrics may hold before the scope applies. Beyond that it would thin the series. */
 const METRIC_LIMITS = { series: 200_000, points: 10_000_000 };
 
@@ -47,45 +45,31 @@ const METRIC_LIMITS = { series: 200_000, points: 10_000_000 };
  */
 export async function fillTables(
   writer: TableWriter,
-  { logs, others, map }: Inputs,
+  { loaded, timezone, warnings: inputWarnings }: Inputs,
   context: RunContext,
 ): Promise<Record<Table, TableReport>> {
-  const { root, timezone } = logs;
-  const { sinceMs = -Infinity, untilMs = Infinity, nodes, parts } = writer.scope;
+  const { root, others, map } = loaded.inputs;
+  const { nodes, parts } = writer.scope;
   const late = new UserError(`The input cannot be loaded within the time budget. ${NARROW}`);
   const checkProgress = (): void => {
     writer.checkRoom();
     if (performance.now() > (context.deadlineMs ?? Infinity)) throw late;
   };
   const maskers = { logs: new ValueMasker(), spans: new ValueMasker(), metrics: new ValueMasker() };
-  const logRows = new LogRows(writer, maskers.logs);
-  const hasRange = sinceMs > -Infinity || untilMs < Infinity;
-  const isScoped = hasRange || nodes !== undefined;
-  const indexed = logs.files.filter((file) => !file.newestFirst);
-  const { byName } = await queryIndexes(indexed, logs, context);
-  const totalBytes = sumBy(logs.files, ({ bytes }) => bytes);
-  const startMs = performance.now();
-  const budgetMs = (context.deadlineMs ?? Infinity) - startMs;
-  let doneBytes = 0;
-  const onRead = ({ bytes }: LogFile, share: number): void => {
-    doneBytes += bytes * share;
-    context.onProgress?.(Math.round(doneBytes), totalBytes);
-    const spent = (performance.now() - startMs) / budgetMs;
-    if (!isScoped && spent > TRIAL_SHARE && doneBytes / totalBytes < spent / 2) writer.fail(late);
-  };
-  const window = hasRange ? { startMs: sinceMs, endMs: untilMs } : undefined;
-  const options = {
-    indexes: { byName, onRead },
-    window,
-    readsFields: parts.includes('log text'),
-    warnAboutZone: hasRange && !logs.isAnalyzed,
-  };
-  const scan = await scanRecords(logs, options, context, (record) => logRows.add(record));
-  if (scan.stopped !== undefined) throw late;
+  const access = new TableAccess(loaded, context);
+  const logRows = new LogRows(access, writer, maskers.logs);
+  if (parts.includes('logs')) {
+    const rows: number[] = [];
+    for (let row = 0; row < loaded.table.rows; row++) if (logRows.has(row)) rows.push(row);
+    writer.checkRoom(rows.length);
+    if ((await access.forEach(rows, (row) => logRows.add(row))) < rows.length) throw late;
+  }
   checkProgress();
   const filesOf = (wanted: OtherKind): LogFile[] => [
     ...others.flatMap(({ kind, file }) => (kind === wanted ? file : [])),
-    ...logs.files.filter(({ name }) => scan.skipped.get(name)?.has(wanted)),
+    ...loaded.table.files.flatMap(({ log, report }) =>
+      report?.skipped?.has(wanted) && !others.some(({ path }) => path === log.path) ? log : [],
+    ),
   ];
 
   const store = new SpanRows(writer, maskers.spans);
@@ -107,7 +91,7 @@ export async function fillTables(
       ? undefined
       : await readMetricsFiles(
           { root, files, warnings: [] },
-          { timezone, mayBeMixed: true, limits: METRIC_LIMITS, ...(map && { map }) },
+          { timezone, mayBeMixed: true, limits: METRIC_LIMITS, map },
           context,
         ).catch((error: unknown) => {
           if (!(error instanceof UserError)) throw error;
@@ -131,10 +115,11 @@ export async function fillTables(
   writer.finish(logRows.templates());
   const report = (table: Table, warnings: string[], isPartial = false): TableReport => ({
     measures: maskers[table].measures.measures(),
-    warnings: [...logs.warnings, ...scan.warnings, ...warnings],
-    isPartial: isPartial || scan.incomplete.length > 0,
+    warnings: [...inputWarnings, ...warnings],
+    isPartial,
     missingNodes: (nodes ?? []).filter(
-      (name) => !writer.foundNodes[table].has(name.toLowerCase()) && !logs.nodesNamed?.(name).length,
+      (name) =>
+        !writer.foundNodes[table].has(name.toLowerCase()) && !streamsNamed(loaded, [name]).includes(true),
     ),
   });
   const isDamaged = traces.spanFiles.some(({ isDamaged }) => isDamaged);

@@ -12,8 +12,9 @@ import { loadDriver } from '../../memory/store/load-driver.ts';
 import { guardFile } from '../run/processes.ts';
 import type { Table } from '../tables.ts';
 import { fillTables, type Inputs, type TableReport } from './fill-tables.ts';
-import { PARTIAL } from './open-inputs.ts';
 import { type LoadLimits, type Scope, TableWriter } from './table-writer.ts';
+
+const PARTIAL = 'Partial: some input was not read (see "warnings").';
 
 /** A private temporary file with the tables. */
 export interface Database {
@@ -71,8 +72,8 @@ export async function loadDatabase(
     try {
       const writer = new TableWriter(connection, scope, limits);
       const reports = await fillTables(writer, inputs, context);
-      const { root, notices } = inputs.logs;
-      return { path, root, counts: writer.counts, reports, notices, remove };
+      const { loaded, notices } = inputs;
+      return { path, root: loaded.inputs.root, counts: writer.counts, reports, notices, remove };
     } finally {
       connection.close();
     }

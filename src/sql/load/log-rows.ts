@@ -1,14 +1,20 @@
 import { cleanText } from '../../common/safety/clean-text.ts';
-import { maskFields, maskRewritten, maskSecrets } from '../../common/safety/mask-secrets.ts';
+import {
+  isMaskedByContext,
+  maskFields,
+  maskRewritten,
+  maskSecrets,
+} from '../../common/safety/mask-secrets.ts';
 import { mapStrings } from '../../common/safety/safe-output.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { isJsonRecord } from '../../logs/fields/record-values.ts';
 import { findTraceIds } from '../../logs/fields/trace-ids.ts';
 import { findMembers } from '../../logs/formats/json/members.ts';
-import { isMaskedByContext, type QueryRecord } from '../../logs/query/record-fields.ts';
-import { MessageShapes } from '../../logs/query/shape-memo.ts';
-import { TemplateMiner } from '../../logs/templates/template-miner.ts';
+import { templatesOf } from '../../table/kinds.ts';
+import { streamsNamed } from '../../table/query/filters.ts';
+import type { RowRecord } from '../../table/row-record.ts';
+import type { TableAccess } from '../../table/table-access.ts';
 import { typed } from '../values.ts';
 import type { TableWriter } from './table-writer.ts';
 import type { ValueMasker } from './value-masker.ts';
@@ -16,64 +22,66 @@ import type { ValueMasker } from './value-masker.ts';
 /** A longer record may have been truncated, or be one of a batch. */
 const MAX_PLAIN_CHARS = 4000;
 
-/** Turns log records into rows of `logs`. A record of an index is parsed only for its text or for a new template. */
+/** Turns the rows of the table into those of `logs`. A record is parsed only if its text is loaded. */
 export class LogRows {
+  readonly #access: TableAccess;
   readonly #writer: TableWriter;
   readonly #masker: ValueMasker;
-  readonly #miner = new TemplateMiner();
-  readonly #shapes = new MessageShapes();
-  readonly #idByShape = new Map<number, number>();
+  /** For each stream its masked service, node and file; undefined if its rows are not loaded. */
+  readonly #streams: ((string | undefined)[] | undefined)[];
 
-  constructor(writer: TableWriter, masker: ValueMasker) {
+  constructor(access: TableAccess, writer: TableWriter, masker: ValueMasker) {
+    const { table, nodes, inputs } = access.loaded;
+    const isWanted = writer.scope.nodes && streamsNamed(access.loaded, writer.scope.nodes);
+    // These are in the tables of spans and metrics.
+    const others = new Set(inputs.others.map(({ path }) => path));
+    this.#access = access;
     this.#writer = writer;
     this.#masker = masker;
+    this.#streams = table.streams.map(({ resource, file: { log } }, stream) => {
+      const node = nodes.byStream[stream];
+      if (isWanted?.[stream] === false || others.has(log.path)) return undefined;
+      return [resource?.service ?? node, node, log.name].map((name) => masker.text(name));
+    });
   }
 
-  add(record: QueryRecord): void {
-    const { parts } = this.#writer.scope;
-    const { event, node, file } = record;
-    const { timeMs, resource } = event;
-    if (
-      !parts.includes('logs') ||
-      !this.#writer.hasTime(timeMs) ||
-      !this.#writer.hasNode('logs', node, event.node, resource?.service, resource?.host)
-    )
-      return;
-    const text = parts.includes('log text') ? maskedText(event, this.#masker) : undefined;
-    const traceId = text && findTraceIds(event)?.traceId;
-    this.#writer.add('logs', timeMs, [
-      this.#masker.text(resource?.service ?? node),
-      this.#masker.text(node),
-      event.level,
-      text && event.component && text.safe(event.component),
+  /** Whether a row is in the scope. */
+  has(row: number): boolean {
+    const { table } = this.#access.loaded;
+    return this.#streams[table.stream[row] ?? 0] !== undefined && this.#writer.hasTime(table.timeOf(row));
+  }
+
+  add(row: number): void {
+    const { table } = this.#access.loaded;
+    const [service, node, file] = this.#streams[table.stream[row] ?? 0] ?? [];
+    const { id, level } = table.formOf(row);
+    const timeMs = table.timeOf(row);
+    const record = this.#writer.scope.parts.includes('log text') ? this.#access.record(row) : undefined;
+    const text = record && maskedText(record.event, this.#masker);
+    const traceId = record && findTraceIds(record.event)?.traceId;
+    const component = record?.event.component;
+    this.#writer.add('logs', Number.isNaN(timeMs) ? undefined : timeMs, [
+      service,
+      node,
+      level,
+      component && text?.safe(component),
       text?.message,
-      parts.includes('log templates') ? this.#templateId(event, text) : undefined,
+      id,
       traceId && text?.safe(traceId),
-      this.#masker.text(file),
-      event.line,
-      text && this.#attributes(record, text),
+      file,
+      table.line[row],
+      record && text && this.#attributes(record, text),
     ]);
   }
 
-  /** The text of each id in the column `template`. Call it after the last record. */
-  templates(): [number, string][] {
-    const texts = new Map(this.#miner.templates().map(({ id, text }) => [id, text]));
-    return [...new Set(this.#idByShape.values())].map((id) => [id, texts.get(this.#miner.resolve(id)) ?? '']);
+  /** The text of each id in the column `template`, which is that of a form. */
+  templates(): Iterable<[number, string]> {
+    return this.#writer.scope.parts.includes('log templates')
+      ? templatesOf(this.#access.loaded).entries()
+      : [];
   }
 
-  /** The first message of a shape stands for the others, whether or not their text is loaded. */
-  #templateId(event: LogEvent, text: MaskedText | undefined): number {
-    const shape = this.#shapes.of(event);
-    let id = this.#idByShape.get(shape);
-    if (id === undefined) {
-      const { message, isContinued } = text ?? maskedText(event, this.#masker);
-      id = this.#miner.add(isContinued ? (message.split('\n', 1)[0] ?? '') : message).id;
-      this.#idByShape.set(shape, id);
-    } else this.#miner.count({ id });
-    return id;
-  }
-
-  #attributes(record: QueryRecord, { isPlain, hasSecret }: MaskedText): string {
+  #attributes(record: RowRecord, { isPlain, hasSecret }: MaskedText): string {
     const isVerbatim = isPlain && record.event.envelope === undefined && record.header === undefined;
     const attributes = attributesOf(record);
     for (const key in attributes) this.#masker.measures.add(key, attributes[key]);
@@ -81,7 +89,7 @@ export class LogRows {
   }
 
   /** @param record given if its lines hold a secret, which may be recognizable only there */
-  #mask(attributes: Record<string, unknown>, record: QueryRecord | undefined): Record<string, unknown> {
+  #mask(attributes: Record<string, unknown>, record: RowRecord | undefined): Record<string, unknown> {
     const masked: Record<string, unknown> = Object.create(null);
     for (const [name, value] of Object.entries(attributes)) {
       const key = this.#masker.text(name);
@@ -115,11 +123,11 @@ function maskedText(event: LogEvent, masker: ValueMasker) {
   };
   const isContinued = rest.length > 0 && !isJsonRecord(event);
   const message = safe(isContinued ? [event.message, ...rest].join('\n') : event.message);
-  return { message, safe, isContinued, isPlain, hasSecret };
+  return { message, safe, isPlain, hasSecret };
 }
 
 /** The named values of a record, except those that are columns. */
-function attributesOf(record: QueryRecord): Record<string, unknown> {
+function attributesOf(record: RowRecord): Record<string, unknown> {
   const { fields, message, own, pid } = record.event;
   const { time, level } = fields === undefined ? {} : findMembers(fields);
   const attributes: Record<string, unknown> = Object.create(null);

@@ -1,6 +1,5 @@
 import { formatTime } from '../../common/iso.ts';
 import { UserError } from '../../common/user-error.ts';
-import { matchName } from '../../logs/query/filters.ts';
 import type { TimeRange } from '../../logs/times/parse-time.ts';
 import type { Connection, SqlValue, Statement } from '../../memory/store/driver.ts';
 import { TABLE_NAMES, TABLES, type Table } from '../tables.ts';
@@ -42,7 +41,8 @@ export class TableWriter {
   readonly #connection: Connection;
   readonly #limits: LoadLimits;
   readonly #inserts = new Map<Table, Statement>();
-  readonly #isWanted: ((name: string | undefined) => boolean) | undefined;
+  /** The names in `scope.nodes`, in lower case. */
+  readonly #wanted: ReadonlySet<string | undefined> | undefined;
   #chars = 0;
   #failure: unknown;
 
@@ -50,7 +50,7 @@ export class TableWriter {
     this.#connection = connection;
     this.scope = scope;
     this.#limits = limits;
-    this.#isWanted = scope.nodes && matchName(scope.nodes);
+    this.#wanted = scope.nodes && new Set(scope.nodes.map((name) => name.toLowerCase()));
     connection.exec(
       'PRAGMA page_size = 32768; PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; BEGIN',
     );
@@ -74,8 +74,8 @@ export class TableWriter {
 
   /** Whether one of the names of a row's writer is in the scope. */
   hasNode(table: Table, ...names: (string | undefined)[]): boolean {
-    if (this.#isWanted === undefined) return true;
-    const wanted = names.filter(this.#isWanted);
+    if (this.#wanted === undefined) return true;
+    const wanted = names.filter((name) => this.#wanted?.has(name?.toLowerCase()));
     for (const name of wanted) this.foundNodes[table].add(name?.toLowerCase());
     return wanted.length > 0;
   }
@@ -101,11 +101,6 @@ export class TableWriter {
     }
   }
 
-  /** Ends the load at the next row. */
-  fail(error: UserError): void {
-    this.#failure ??= error;
-  }
-
   /** Throws once a limit is exceeded or a write has failed, even if a reader has turned that error into a warning. */
   checkRoom(waitingRows = 0): void {
     const { logs, spans, metrics } = this.counts;
@@ -117,7 +112,7 @@ export class TableWriter {
     if (this.#failure !== undefined) throw this.#failure;
   }
 
-  /** Commits the rows. The text of a template is final only after the last record, so `logs` is a view that adds it. */
+  /** Commits the rows. Many rows share the text of a template, so `logs` is a view that adds it. */
   finish(templates: Iterable<[id: number, text: string]>): void {
     this.checkRoom();
     this.#connection.exec('CREATE TABLE log_templates (id INTEGER PRIMARY KEY, text TEXT)');

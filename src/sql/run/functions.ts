@@ -8,9 +8,9 @@ import { parseQuantity } from '../../common/quantity.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import { parseBucket } from '../../common/units.ts';
 import { levelOfWord } from '../../logs/formats/text/levels.ts';
-import { toQuantity } from '../../logs/query/field-conditions.ts';
 import { parseTime } from '../../logs/times/parse-time.ts';
 import type { Connection, SqlValue } from '../../memory/store/driver.ts';
+import { toQuantity } from '../../table/query/field-conditions.ts';
 import { type Measures, readValue, typed } from '../values.ts';
 
 const LEVELS: readonly string[] = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];

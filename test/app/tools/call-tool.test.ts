@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
+import { createAnalysisStore } from '../../../src/analyses/analysis-store.ts';
 import { callTool } from '../../../src/app/tools/call-tool.ts';
 import { defineTool, type ToolResult, toolResult } from '../../../src/app/tools/define-tool.ts';
 import { UserError } from '../../../src/common/user-error.ts';
-import { createAnalysisStore } from '../../../src/old-diagnosis/answer/analysis-store.ts';
 
 const context = { baseFolder: '/', analyses: createAnalysisStore() };
 

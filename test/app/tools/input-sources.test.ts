@@ -88,7 +88,7 @@ describe('over MCP', () => {
   async function serve(folder = temporaryFolder()) {
     const server = await startServer(folder);
     const ask = async (tool: string, args: Record<string, unknown>) => {
-      const result = await server.call(tool, args);
+      const result = await server.call(tool, tool === 'query_logs' ? { format: 'records', ...args } : args);
       expect(result.isError, textOf(result)).toBeUndefined();
       return JSON.parse(JSON.stringify(result.structuredContent));
     };

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { QueryAnswer } from '../../../src/logs/query/answer-schema.ts';
+import type { QueryAnswer } from '../../../src/table/query/answer-schema.ts';
 import { runCommand } from '../run-command.ts';
 import { openServer, type RunningServer, textOf } from '../start-server.ts';
 
@@ -171,13 +171,13 @@ describe('query_logs', () => {
     ).toEqual(['api.log:10 10:00:09.000 error db=pg3 (x10, last 10:01:39.000)']);
     const around = { file: 'worker.log', line: 2, before: 0, after: 1 };
     expect((await query({ around, format: 'lines' })).lines).toEqual([
-      '2: 10:00:01.000 error job 7 failed',
+      '2: 2026-11-02 10:00:01.000 ERROR [main] app.Worker - job 7 failed',
       '3: java.lang.IllegalStateException: cannot commit',
     ]);
   });
 
   it('pages through lines within the size limit, in fewer bytes than the log', async () => {
-    const { lines: all = [] } = await query({ format: 'lines', limit: 500 });
+    const { lines: all = [] } = await query({ format: 'lines', limit: 500, max_bytes: 40_000 });
     expect(JSON.stringify(all).length).toBeLessThan([...REQUESTS, ...WORKER].join('\n').length);
     const paged: string[] = [];
     let cursor: string | undefined;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createAnalysisStore } from '../../../src/old-diagnosis/answer/analysis-store.ts';
+import { createAnalysisStore } from '../../../src/analyses/analysis-store.ts';
 // The tools import this on first use, which would count against the first test's time limit.
 import '../../../src/old-diagnosis/analyze-logs.ts';
 import { analyzeLogsTool } from '../../../src/app/tools/analyze-logs.ts';

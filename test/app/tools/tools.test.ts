@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { INSTRUCTIONS, TOOLS } from '../../../src/app/tools/index.ts';
+import { serverInstructions, TOOLS } from '../../../src/app/tools/index.ts';
 import { type JsonSchema, toJsonSchema, toOutputSchema } from '../../../src/app/tools/json-schema.ts';
 
 const bytes = (value: unknown) =>
@@ -140,7 +140,10 @@ describe('the tools', () => {
   });
 
   it('come with instructions of at most 2 KB that name each of them', () => {
-    expect(bytes(INSTRUCTIONS)).toBeLessThanOrEqual(2048);
-    for (const tool of TOOLS) expect(INSTRUCTIONS).toContain(tool.name);
+    const folders = Array.from({ length: 50 }, (_, i) => `/srv/incidents/2026/november/checkout-outage-${i}`);
+    for (const allowed of [[], folders, [`/${'x'.repeat(3000)}`]])
+      expect(bytes(serverInstructions(allowed))).toBeLessThanOrEqual(2048);
+    expect(serverInstructions(folders)).toMatch(/Allowed folders: \S+outage-0, \S+outage-1.* more$/);
+    for (const tool of TOOLS) expect(serverInstructions([])).toContain(tool.name);
   });
 });

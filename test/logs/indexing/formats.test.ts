@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { hasContinuationRules } from '../../../src/logs/formats/records/open-record.ts';
 import { FORMATS } from '../../../src/logs/formats/registry.ts';
+import { withVariants } from '../formats/variants.ts';
 import { compareReadings, logOf } from './compare-readings.ts';
-import { withVariants } from './variants.ts';
 
 const SAMPLES = FORMATS.flatMap(({ name, samples }) => samples.map(({ text }) => ({ name, text })));
 

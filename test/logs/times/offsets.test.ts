@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { iso } from '../../../src/common/iso.ts';
 import { checkTimezone } from '../../../src/logs/times/parse-time.ts';
 import { runCommand } from '../../app/run-command.ts';
-import { runQuery } from '../query/run-query.ts';
+import { runQuery } from '../../table/query/run-query.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'offsets-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

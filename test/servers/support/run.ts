@@ -1,5 +1,6 @@
 // Fetches and analyzes through the tools, as a host does.
 
+import { createAnalysisStore } from '../../../src/analyses/analysis-store.ts';
 import type {
   AnalyzeLogsAnswer,
   FetchTelemetryAnswer,
@@ -9,7 +10,6 @@ import { callTool } from '../../../src/app/tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../../../src/app/tools/define-tool.ts';
 import { TOOLS } from '../../../src/app/tools/index.ts';
 import { parseSources } from '../../../src/input/sources/config.ts';
-import { createAnalysisStore } from '../../../src/old-diagnosis/answer/analysis-store.ts';
 
 /** A tool's answer. Rejects with its error message. */
 export async function runTool<Answer>(name: string, args: object, context: Partial<ToolContext> = {}) {

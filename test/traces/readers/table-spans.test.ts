@@ -1,12 +1,13 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { findFiles } from '../../../src/logs/find-files.ts';
-import { findLogs, findTelemetry } from '../../../src/old-diagnosis/read/other-telemetry.ts';
 import { AttributeTable } from '../../../src/requests/attributes.ts';
+import { findTelemetry } from '../../../src/table/other-telemetry.ts';
 import { loadTraces } from '../../../src/traces/load-traces.ts';
 import { SpanStore } from '../../../src/traces/span-store.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { read } from '../../metrics/read/read.ts';
+import { runQuery } from '../../table/query/run-query.ts';
 import { callTrace } from '../fixtures.ts';
 
 const US = Date.UTC(2026, 0, 1, 10) * 1000;
@@ -129,7 +130,7 @@ ab,2,cart-7f9c8d6b5-x2k4q,Server,${US},5,,,,"{""a"":1}"
     });
     const { others } = await findTelemetry(['.'], { baseFolder });
     expect(others).toMatchObject([{ kind: 'spans', name: 'spans.csv' }]);
-    await expect(findLogs(['spans.csv'], { baseFolder })).rejects.toThrow('Use reconstruct_trace');
+    await expect(runQuery({ paths: ['spans.csv'] }, { baseFolder })).rejects.toThrow('Use reconstruct_trace');
     await expect(read(spans)).rejects.toThrow('holds traces');
   });
 });

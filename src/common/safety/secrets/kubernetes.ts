@@ -33,6 +33,10 @@ export class ManifestLines {
   /** The column of the names under that member. Deeper lines continue a value. */
   #inner: number | undefined;
 
+  get isOpen(): boolean {
+    return this.#column >= 0;
+  }
+
   /** Takes each line in order, and returns the part that is a value of a Secret. */
   find(line: string): Span | undefined {
     // A manifest may begin at the end of a message.

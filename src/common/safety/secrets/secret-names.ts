@@ -47,6 +47,10 @@ class BlockLines {
   /** The column of the name whose block is secret; Infinity outside such a block. */
   #column = Infinity;
 
+  get isOpen(): boolean {
+    return this.#column < Infinity;
+  }
+
   /**
    * Takes each line in order, and returns the part that is in a secret's block.
    * @param pairName the name on the line before, to which a `value` belongs
@@ -102,20 +106,36 @@ function maskPairValue(name: string | undefined, text: string): string {
 
 /** Masks the secrets that span the lines of a log, in which those of several containers may alternate. */
 export class SecretPairs {
+  /** Only those of the containers whose next line may be a secret. */
   readonly #writers = new Map<string, WriterLines>();
+  #idle = new WriterLines();
+
+  /** Whether the lines so far may make a later one a secret. */
+  get isOpen(): boolean {
+    return this.#writers.size > 0;
+  }
 
   /** Takes each line in order and returns it, masked if an earlier line of its container named a secret. */
   mask(line: string): string {
     const { writer, text, withText } = unwrapLine(line);
-    let lines = this.#writers.get(writer);
-    if (lines === undefined) {
-      if (this.#writers.size >= MAX_WRITERS) this.#writers.clear();
-      lines = new WriterLines();
-      this.#writers.set(writer, lines);
-    }
+    const lines = this.#writers.get(writer) ?? this.#idle;
     const masked = lines.mask(text);
+    if (!lines.isOpen) this.#writers.delete(writer);
+    else if (lines === this.#idle) {
+      if (this.#writers.size >= MAX_WRITERS) this.#writers.clear();
+      this.#writers.set(writer, lines);
+      this.#idle = new WriterLines();
+    }
     return masked === text ? line : withText(masked);
   }
+}
+
+/** Whether a line like this one, with any names in it, may be part of a secret that spans lines. */
+export function maySpanSecret(line: string): boolean {
+  const { text } = unwrapLine(line);
+  const lines = new WriterLines();
+  lines.mask(text);
+  return lines.isOpen || isValueLine(line) || ITEM_LINE.test(text) || /: [|>][+\d-]{0,2}$/.test(text);
 }
 
 function isSecretCell(column: string, value: string): boolean {
@@ -133,6 +153,12 @@ class WriterLines {
   /** The name of the pair whose value may come next. */
   #name: string | undefined;
   #followsName = false;
+
+  /** Whether the lines so far may make the next one a secret. */
+  get isOpen(): boolean {
+    const isInPair = this.#name !== undefined || this.#followsName;
+    return isInPair || this.#statement.isOpen || this.#manifest.isOpen || this.#blocks.isOpen;
+  }
 
   /** Takes each line in order and returns it, with the value masked if the line before named a secret. */
   mask(text: string): string {

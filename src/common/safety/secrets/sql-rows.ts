@@ -46,6 +46,10 @@ export class StatementLines {
   /** The statement so far, without its finished rows; empty outside one. */
   #head = '';
 
+  get isOpen(): boolean {
+    return this.#head !== '';
+  }
+
   /** Takes each line in order, and returns the secrets in it that only the lines before reveal. */
   find(line: string, isSecret: CellTest): Span[] {
     const head = this.#head !== '' && CONTINUES_STATEMENT.test(line) ? this.#head : '';

@@ -69,9 +69,12 @@ export const holdsRequestLine = (value: unknown): boolean =>
 export const holdsTarget = (key: string, value: unknown): boolean =>
   typeof value === 'string' && TARGET.test(value) && !/refer|origin$/i.test(key);
 
-/** A size or a duration may be 200 too, so the name must suggest an outcome. */
+/** A size or a duration may be 200 too, so the name of a status must suggest an outcome. */
+export const isStatusName = (key: string): boolean =>
+  /status|code|result|outcome|response$|^[rs]c$/i.test(key);
+
 export const holdsStatus = (key: string, value: unknown): boolean =>
-  /^[1-5]\d\d$/.test(String(value)) && /status|code|result|outcome|response$|^[rs]c$/i.test(key);
+  /^[1-5]\d\d$/.test(String(value)) && isStatusName(key);
 
 /** `GET /orders`, if an object or one directly inside it has an HTTP method and a target. */
 export function requestIn(object: JsonObject, isInner = false): string | undefined {

@@ -1,5 +1,5 @@
 // Lines that look like records, but only add to the record before them.
-import { isObject } from '../../../common/json.ts';
+import { isObject, type JsonObject } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
 import { hasOwnLevel } from '../json/envelopes.ts';
 import { CONTENT_RANK, findMembers } from '../json/members.ts';
@@ -24,7 +24,20 @@ export function postgresDetail(line: LogEvent): string | undefined {
 export function isJsonBody(record: LogEvent, text: string): boolean {
   if (!text.startsWith('{') || record.rest !== undefined || record.format === 'unknown') return false;
   const body = (record.own ?? record).raw.startsWith('{') ? undefined : parseJsonLine(text);
-  if (!isObject(body) || record.format === 'crash') return false;
+  return isObject(body) && record.format !== 'crash' && lacksHeader(body);
+}
+
+/** Whether a record would be a JSON body if it were below a record that is text. */
+export function mayBeJsonBody(event: LogEvent): boolean {
+  const { fields, level, timeMs, message } = event;
+  if (fields === undefined || !(event.own ?? event).raw.startsWith('{')) return false;
+  // Most records end the test here, before their members are searched again.
+  if (level !== undefined && timeMs !== undefined && event.own === undefined && !message.startsWith('{'))
+    return false;
+  return lacksHeader(fields);
+}
+
+function lacksHeader(body: JsonObject): boolean {
   const members = findMembers(body);
   const { time, message } = members;
   return !hasOwnLevel(members) && (time === undefined || (time.rank === CONTENT_RANK && !message));

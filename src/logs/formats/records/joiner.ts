@@ -14,7 +14,7 @@ import { recordOfW3cRow } from '../tables/w3c.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
 import { TraceJoiner } from '../traces/joiner.ts';
-import { isJsonBody, postgresDetail } from './attachments.ts';
+import { isJsonBody, mayBeJsonBody, postgresDetail } from './attachments.ts';
 import {
   extendBlock,
   firstElementLine,
@@ -48,8 +48,11 @@ const MAX_TRACE_DELAY_MS = 1_000;
 export interface RecordJoiner {
   /** Takes the next line; false when the receiver wants no more. */
   push(text: string, line: number): boolean;
-  /** Emits the open record. False if a line with its own header may still belong to it. */
-  endsHere(): boolean;
+  /**
+   * Emits the open record. False if the next line may still belong to it.
+   * @param isNextBare whether that line has no header of its own inside its envelope
+   */
+  endsHere(isNextBare?: boolean): boolean;
   /** Emits a complete record that was parsed elsewhere. */
   add(event: LogEvent): void;
   /** Whether lines are held back, so that the next one cannot be parsed without them. */
@@ -68,10 +71,17 @@ export interface RecordJoiner {
   oversized: readonly number[];
 }
 
-/** Joins lines into records. A line with a known header starts a record, and other lines continue it. */
-export function createRecordJoiner(context: FormatContext, onEvent: EventReceiver): RecordJoiner {
+/**
+ * Joins lines into records. A line with a known header starts a record, and other lines continue it.
+ * @param followsHeader whether to read the lines as if one with a known header had come before them
+ */
+export function createRecordJoiner(
+  context: FormatContext,
+  onEvent: EventReceiver,
+  followsHeader = false,
+): RecordJoiner {
   let current: LogEvent | undefined;
-  let headersKnown = false;
+  let headersKnown = followsHeader;
   /** The open record has no header except its envelope. */
   let isBare = false;
   /** The open record is in an envelope, so its further lines are too. */
@@ -267,10 +277,11 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     return block !== undefined || partials.isOpen;
   }
 
-  function endsHere(): boolean {
+  function endsHere(isNextBare = false): boolean {
     if (isHolding()) return false;
     if (current === undefined) return true;
     if (traces.isOpen || hasContinuationRules(current.format)) return false;
+    if (isNextBare && (current.rest !== undefined || !(isBare || mayBeJsonBody(current)))) return false;
     flush();
     return true;
   }

@@ -23,6 +23,11 @@ export class RowJoiner {
     this.#onRow = onRow;
   }
 
+  /** Whether the last line ended inside a quoted cell. */
+  get isOpen(): boolean {
+    return this.#lines.length > 0;
+  }
+
   /** Takes the next line; false when no more are wanted. */
   push(text: string, line: number): boolean {
     if (this.#lines.length === 0) {

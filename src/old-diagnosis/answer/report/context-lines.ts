@@ -2,14 +2,12 @@
 
 import { groupBy } from '../../../common/collections.ts';
 import type { RunContext } from '../../../common/run-context.ts';
-import { sanitize, sanitizeLine } from '../../../common/safety/safe-output.ts';
+import { quoteEvidence } from '../../../common/safety/quote-line.ts';
+import { sanitize } from '../../../common/safety/safe-output.ts';
 import type { LogFile } from '../../../logs/event.ts';
-import type { RecordRow } from '../../../logs/query/answer-schema.ts';
-import { readAround } from '../../../logs/query/read-around.ts';
+import { readLinesAround } from '../../../logs/lines-around.ts';
 import type { Block, Detail, Inline, Line } from '../../../pages/document.ts';
 import { FAILURE_WORDS } from '../../changes/shorten-text.ts';
-import type { StoredAnalysis } from '../analysis-store.ts';
-import { sourceFromAnalysis } from '../reuse/open-log-source.ts';
 
 const AROUND = 4;
 const MAX_PLACES = 400;
@@ -77,37 +75,36 @@ export class ContextLines {
   }
 
   /** Fills in the details, reading each file once. If time runs out or a file is gone, they have only the quote. */
-  async read(analysis: StoredAnalysis, context: RunContext): Promise<Detail[]> {
+  async read(context: RunContext): Promise<Detail[]> {
     const details = [...this.#places].map(([title, quote]) => ({
       id: quote.id,
       title,
       blocks: [this.block(quote)],
     }));
-    const source = sourceFromAnalysis(analysis);
     for (const [name, wanted] of groupBy(this.#pending, ({ quote }) => quote.file)) {
       const file = this.#files.get(name);
       const windows = wanted.map(({ quote }) => ({ first: quote.line - AROUND, last: quote.line + AROUND }));
       const isInTime = performance.now() < (context.deadlineMs ?? Infinity);
       const found =
-        file && isInTime
-          ? await readAround(source, file, windows, context).catch(() => undefined)
-          : undefined;
+        file && isInTime ? await readLinesAround(file, windows, context).catch(() => undefined) : undefined;
       context.signal?.throwIfAborted();
-      for (const { quote, lines } of wanted) lines.push(...linesAround(quote, found?.rows ?? []));
+      for (const { quote, lines } of wanted) lines.push(...linesAround(quote, found?.texts ?? new Map()));
     }
     return details;
   }
 }
 
-function linesAround(quote: Quote, all: readonly RecordRow[]): Line[] {
-  const rows = all.filter(({ line }) => Math.abs(line - quote.line) <= AROUND);
-  if (!rows.some(({ line }) => line === quote.line))
+function linesAround(quote: Quote, texts: ReadonlyMap<number, string>): Line[] {
+  const rows = [...texts].filter(
+    ([line, text]) => Math.abs(line - quote.line) <= AROUND && text.trim() !== '',
+  );
+  if (!rows.some(([line]) => line === quote.line))
     return [
       { source: String(quote.line), text: markedText(quote), isFocus: true },
       { source: '', text: { faint: 'The lines around it could not be read.' } },
     ];
-  return rows.map(({ line, text: raw = '' }): Line => {
-    const text = sanitizeLine(raw);
+  return rows.map(([line, raw]): Line => {
+    const text = quoteEvidence(raw);
     if (line !== quote.line) return { source: String(line), text: { code: text } };
     // Use the quoted text if shortening the line cut off the matched words.
     const isCut = text.includes('…') && quote.words !== undefined && !text.includes(quote.words);

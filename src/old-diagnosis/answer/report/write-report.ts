@@ -6,9 +6,9 @@ import { writeOutput } from '../../../common/safety/output-file.ts';
 import { sanitize } from '../../../common/safety/safe-output.ts';
 import { absolutePattern } from '../../../input/files/collect-paths.ts';
 import { streamName } from '../../../input/files/open-inputs.ts';
-import { queryLogsInput } from '../../../logs/query/arguments.ts';
 import { renderHtmlPage } from '../../../pages/html.ts';
 import { renderMarkdownPage } from '../../../pages/markdown.ts';
+import { queryLogsInput } from '../../../table/query/arguments.ts';
 import { reconstructTraceInput } from '../../../traces/arguments.ts';
 import type { KeptAnalysis } from '../analysis-store.ts';
 import type { AnalysisAnswer } from '../answer-schema.ts';
@@ -36,7 +36,7 @@ export async function writeReport(path: string, kept: KeptAnalysis, context: Run
   const report = buildPostmortem({ ...safe, ranked, precursors, commandOf }, lines);
   if (extname(path).toLowerCase() !== '.html')
     return writeOutput(path, renderMarkdownPage(report), 'report_path');
-  const details = [...(report.details ?? []), ...(await lines.read(kept, context))];
+  const details = [...(report.details ?? []), ...(await lines.read(context))];
   await writeOutput(path, renderHtmlPage({ ...report, details }, 'incident'), 'report_path');
 }
 

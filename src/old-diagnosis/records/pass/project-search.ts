@@ -5,7 +5,7 @@ import { contains, type Period } from '../../../common/interval.ts';
 import type { LogEvent } from '../../../logs/event.ts';
 import { WordFilter } from '../../../logs/indexing/word-filter.ts';
 import { retain } from '../../../logs/lazy-event.ts';
-import { matchText } from '../../../logs/query/filters.ts';
+import { matchesRecord } from '../../../logs/text-search.ts';
 import { isPlausibleTime } from '../../../logs/times/calendar.ts';
 import { type Excerpt, excerptOf } from '../../read/excerpt.ts';
 import { addTime, type Histogram, newHistogram } from '../../summary/histogram.ts';
@@ -40,14 +40,14 @@ export function projectSearch(
   const anyWords = new WordFilter(patterns.flatMap(({ search }) => search.required));
   const tests = patterns.map((pattern) => ({
     pattern,
-    matches: matchText(pattern.search),
+    words: new WordFilter(pattern.search.required),
     byStream: new Map<string, ProjectLines>(),
   }));
   return (file, stream, event) => {
     const timeMs = event.timeMs !== undefined && isPlausibleTime(event.timeMs) ? event.timeMs : undefined;
     if ((timeMs !== undefined && !contains(bounds, timeMs)) || !anyWords.mayMatch(event)) return;
-    for (const { pattern, matches, byStream } of tests) {
-      if (!matches(event)) continue;
+    for (const { pattern, words, byStream } of tests) {
+      if (!words.mayMatch(event) || !matchesRecord(event, pattern.search.test)) continue;
       let own = byStream.get(stream);
       if (own === undefined) {
         own = { pattern, stream, count: 0, times: newHistogram(MAX_BUCKETS), lines: [] };

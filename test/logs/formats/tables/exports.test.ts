@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
 import { temporaryFolder } from '../../../input/files/temporary-folder.ts';
 import { analyzeFiles } from '../../../old-diagnosis/analyze-files.ts';
-import { runQuery } from '../../query/run-query.ts';
+import { runQuery } from '../../../table/query/run-query.ts';
 import { expectSamples } from '../expect-samples.ts';
 import { readFile } from '../read-file.ts';
 

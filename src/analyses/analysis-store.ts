@@ -1,0 +1,64 @@
+/** The latest analyses of a process, by id. */
+
+import { UserError } from '../common/user-error.ts';
+import type { LogFile } from '../logs/event.ts';
+import type { FileStamp } from '../logs/file-versions.ts';
+import type { DateOrder } from '../logs/times/numeric-date.ts';
+
+/** What an analysis was given, and the state of those files when it began. */
+export interface AnalysisInputs {
+  /** The requested paths, made absolute. */
+  paths: readonly string[];
+  dateOrder: DateOrder | undefined;
+  /** By path. */
+  stamps: ReadonlyMap<string, FileStamp>;
+}
+
+/** What later calls need to read the records of an analysis again. */
+export interface AnalyzedFiles {
+  id: string;
+  /** The folder that file names are relative to. */
+  root: string;
+  files: LogFile[];
+  timezone?: string;
+  /** Absent for pasted text and pipes. */
+  inputs?: AnalysisInputs | undefined;
+}
+
+export interface AnalysisStore<Analysis extends AnalyzedFiles> {
+  put(analysis: Analysis): void;
+  get(id: string): Analysis | undefined;
+  /** Newest first. */
+  list(): Analysis[];
+  /** The rebuilds in progress by id, which parallel calls share. */
+  readonly rebuilds: Map<string, Promise<Analysis>>;
+}
+
+/** Keeps the newest `limit` analyses. */
+export function createAnalysisStore<Analysis extends AnalyzedFiles>(
+  limit: number = 16,
+): AnalysisStore<Analysis> {
+  const byId = new Map<string, Analysis>();
+  return {
+    put(analysis) {
+      byId.delete(analysis.id);
+      byId.set(analysis.id, analysis);
+      for (const id of byId.keys()) {
+        if (byId.size <= limit) break;
+        byId.delete(id);
+      }
+    },
+    list: () => [...byId.values()].reverse(),
+    get: (id) => byId.get(id),
+    rebuilds: new Map(),
+  };
+}
+
+export function unknownAnalysis(id: string, store: Pick<AnalysisStore<AnalyzedFiles>, 'list'>): UserError {
+  const known = store.list().slice(0, 5);
+  return new UserError(
+    `unknown analysis_id "${id.slice(0, 60)}"${known.length === 0 ? '' : `: this session has ${known.map((analysis) => analysis.id).join(', ')}`}. ` +
+      'An analysis of pasted text or piped input is not saved, and others last until they leave the cache. ' +
+      'Call analyze_logs to create one, or pass "paths" instead.',
+  );
+}

@@ -1,0 +1,38 @@
+/** The calls of analyses in the cache, by which an `analysis_id` works in another process. */
+
+import { z } from 'zod';
+import { userCache } from '../common/cache/cache.ts';
+import { dateOrderParam } from '../logs/arguments.ts';
+
+const savedCall = z.object({
+  /** The arguments, with absolute paths and times. One that can hold text from the logs must be left out. */
+  request: z.looseObject({
+    paths: z.array(z.string()),
+    timezone: z.string().optional(),
+    date_order: dateOrderParam,
+  }),
+  /** Whether the request named nodes. The names come from the logs, so they are not saved. */
+  hadNodes: z.boolean(),
+  /** Whether the request had a symptom. It may quote the logs, so it is not saved either. */
+  hadSymptom: z.boolean().optional(),
+  /** `FileVersions.stable` of the logs. */
+  version: z.string(),
+  /** The same for the baseline, if there is one and it can be read again. */
+  baselineVersion: z.string().optional(),
+});
+
+/** What the cache holds of an analysis: enough to run it again, and nothing from inside its logs. */
+export type SavedCall = z.output<typeof savedCall>;
+
+/** The prefix of cache keys. Its number is the version of the `SavedCall` format. */
+const KEY_PREFIX = 'analysis-call/2/';
+
+export function saveCall(id: string, call: SavedCall): void {
+  userCache().write(KEY_PREFIX + id, Buffer.from(JSON.stringify(call)));
+}
+
+/** The saved call of an analysis. Undefined if it is not cached or is invalid. */
+export function loadCall(id: string): SavedCall | undefined {
+  const bytes = userCache().read(KEY_PREFIX + id);
+  return bytes && savedCall.safeParse(JSON.parse(bytes.toString())).data;
+}

@@ -1,0 +1,111 @@
+/** Groups the forms of a table into templates and kinds. The miner runs once for each form, not for each record. */
+
+import { memoizeWeakly } from '../common/collections.ts';
+import { increment } from '../common/counting.ts';
+import { maskSecrets } from '../common/safety/mask-secrets.ts';
+import type { Level } from '../logs/event.ts';
+import { formOf, textOf, WILDCARD } from '../logs/templates/message-form.ts';
+import { TemplateMiner } from '../logs/templates/template-miner.ts';
+import type { LoadedTable } from './load-table.ts';
+import { formatPair } from './record-body.ts';
+import { FEW_VALUES } from './scan/forms.ts';
+import type { Form } from './table.ts';
+
+/** What a reader calls the same line. Its texts are masked, and have `<*>` for their variable parts. */
+export interface Kind {
+  readonly template: string;
+  readonly level: Level | undefined;
+  readonly status: number | undefined;
+  readonly exception: string | undefined;
+  /** The deepest cause, if that is not the exception itself. */
+  readonly cause: string | undefined;
+}
+
+/** The template of the records beyond the limit on forms. */
+export const OTHER_TEMPLATE = '(other)';
+
+/** The template of each form, by its id. A form without rows has none. */
+export const templatesOf: (loaded: LoadedTable) => readonly string[] = memoizeWeakly(
+  ({ table }: LoadedTable) => {
+    const { counts } = table.occurrences('form');
+    const forms = table.forms.filter(({ id }) => counts[id] !== 0);
+    const miner = new TemplateMiner();
+    const minedIds = new Map<Form, number>();
+    for (const form of forms) {
+      if (form.members !== undefined || form.isOverflow) continue;
+      const template = miner.add(form.message);
+      miner.count(template, (counts[form.id] ?? 1) - 1);
+      minedIds.set(form, template.id);
+    }
+    const texts = new Map(miner.templates().map(({ id, text }) => [id, text]));
+    const fewValued = fewValuedMembers(forms, counts);
+    const templates = table.forms.map(() => '');
+    for (const form of forms) {
+      const minedId = minedIds.get(form);
+      if (minedId !== undefined) templates[form.id] = texts.get(miner.resolve(minedId)) ?? '';
+      else
+        templates[form.id] =
+          form.members === undefined ? OTHER_TEMPLATE : memberTemplate(form.members, fewValued);
+    }
+    return templates;
+  },
+);
+
+/** The kind of each form, by its id. Forms of one kind share the object. */
+export const kindsOf: (loaded: LoadedTable) => readonly Kind[] = memoizeWeakly((loaded: LoadedTable) => {
+  const templates = templatesOf(loaded);
+  const byKey = new Map<string, Kind>();
+  return loaded.table.forms.map(({ id, level, status, ...lines }) => {
+    const [exception, cause] = [lines.exception, lines.cause].map((line) => line && errorTemplate(line));
+    const kind = {
+      template: templates[id] ?? '',
+      level,
+      status,
+      exception,
+      cause: cause === exception ? undefined : cause,
+    };
+    const key = JSON.stringify(kind);
+    if (!byKey.has(key)) byKey.set(key, kind);
+    return byKey.get(key) ?? kind;
+  });
+});
+
+/** A kind in one line: `error write failed (status 503) <- TimeoutException: <*>`. */
+export function describeKind({ level, template, status, exception, cause }: Kind): string {
+  const head = [level, template, status && `(status ${status})`].filter(Boolean).join(' ');
+  const errors = [exception, cause].filter((error) => error && !template.includes(error));
+  return [head, ...errors].join(' <- ');
+}
+
+/** The class of an exception stays, although the miner would take its dots for a host name. */
+function errorTemplate(line: string): string {
+  const masked = maskSecrets(line);
+  const [name = ''] = /^[A-Za-z][\w.$]{0,200}(?=:|$)/.exec(masked) ?? [];
+  const { tokens, spaced } = formOf(masked.slice(name.length));
+  return name + textOf(tokens, spaced);
+}
+
+/** The members of records without a message that have a few values, each of which recurs on average. */
+function fewValuedMembers(forms: readonly Form[], counts: Uint32Array): Set<string> {
+  const values = new Map<string, Set<string>>();
+  const rows = new Map<string, number>();
+  for (const { id, members } of forms)
+    for (const [name, value] of members ?? []) {
+      if (value === undefined) continue;
+      values.set(name, (values.get(name) ?? new Set<string>()).add(value));
+      increment(rows, name, counts[id]);
+    }
+  const isFew = (name: string, { size }: Set<string>): boolean =>
+    size < FEW_VALUES && (rows.get(name) ?? 0) >= 2 * size;
+  return new Set([...values].flatMap(([name, own]) => (isFew(name, own) ? name : [])));
+}
+
+/** The few-valued members come first, since they tell the kinds apart and a long template is cut. */
+function memberTemplate(members: NonNullable<Form['members']>, fewValued: ReadonlySet<string>): string {
+  const [fixed, variable]: [string[], string[]] = [[], []];
+  for (const [name, value] of members) {
+    if (value !== undefined && fewValued.has(name)) fixed.push(maskSecrets(formatPair([name, value])));
+    else variable.push(`${name}=${WILDCARD}`);
+  }
+  return [...fixed, ...variable].join(' ');
+}

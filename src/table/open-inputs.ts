@@ -1,0 +1,54 @@
+/** Finds the files for a table, and decides what each is taken as. */
+
+import { resolve } from 'node:path';
+import type { RunContext } from '../common/run-context.ts';
+import type { LogFile } from '../logs/event.ts';
+import type { FoundFiles, OtherFile } from '../logs/find-files.ts';
+import { inferDateOrders } from '../logs/times/date-orders.ts';
+import type { DateOrder } from '../logs/times/numeric-date.ts';
+import { inferTimeZones } from '../logs/times/time-zones.ts';
+import { inferYears } from '../logs/times/years.ts';
+import type { SystemMap } from '../system/map.ts';
+import { loadSystem, queriedFiles } from '../system/objects/load-system.ts';
+import { findTelemetry, holdsText } from './other-telemetry.ts';
+
+/** What a table is made from. Two equal requests give the same table, as long as the files do not change. */
+export interface TableRequest {
+  /** Paths, or for pasted and piped text that cannot be found again, its files. */
+  from: { paths: readonly string[] } | { id: string; root: string; files: readonly LogFile[] };
+  timezone?: string | undefined;
+  dateOrder?: DateOrder | undefined;
+  /** Whether every line of a file of state is a record, and not only its events. */
+  statesAsLines?: boolean;
+  /** Whether the paths may hold only files that are skipped. */
+  mayBeEmpty?: boolean;
+}
+
+/** Every file under the paths is in `files`, `others` or `skipped`. One in `others` may be in `files` too. */
+export interface Inputs
+  extends Pick<
+    FoundFiles,
+    'root' | 'files' | 'others' | 'skipped' | 'warnings' | 'gaps' | 'unread' | 'isLate'
+  > {
+  /** What the objects among the files state about the system. */
+  map: SystemMap;
+}
+
+const NOTHING_ELSE = { others: [], skipped: [], warnings: [], gaps: [], unread: 0, isLate: false };
+
+/** @throws UserError if a path cannot be used */
+export async function openInputs(request: TableRequest, context: RunContext): Promise<Inputs> {
+  const { from, dateOrder, timezone, mayBeEmpty = false } = request;
+  const found =
+    'paths' in from
+      ? await findTelemetry(from.paths, { ...context, mayBeEmpty })
+      : { ...NOTHING_ELSE, root: from.root, files: [...from.files] };
+  const named = new Set('paths' in from ? from.paths.map((path) => resolve(context.baseFolder, path)) : []);
+  // Rows of numbers would drown the logs beside them, unless they are what was asked for.
+  const hasRecords = ({ kind, file }: OtherFile): boolean =>
+    kind === 'spans' ? holdsText(file) : named.has(file.path) || found.files.length === 0;
+  const logs = [...found.files, ...found.others.filter(hasRecords).map(({ file }) => file)];
+  const timed = inferTimeZones(inferYears(await inferDateOrders(logs, dateOrder, context)));
+  const system = await loadSystem(timed, context, timezone);
+  return { ...found, files: queriedFiles(system.logs, system), map: system.map };
+}

@@ -1,0 +1,53 @@
+/** What a query reads, and what its answer says about that before any record. */
+
+import type { LogFile } from '../../logs/event.ts';
+import type { RequestedRange, TimeRange } from '../../logs/times/parse-time.ts';
+import { rangeWithin } from '../../logs/times/time-range.ts';
+import type { LoadedTable } from '../load-table.ts';
+import type { TableRequest } from '../open-inputs.ts';
+
+export interface QuerySource {
+  request: TableRequest;
+  /** Whether an analysis has read these files, and so has warned about them. */
+  isAnalyzed: boolean;
+  /** How the files that are there now differ from those of the analysis. Undefined if they have at most grown. */
+  describeChanges(files: readonly LogFile[]): { notice: string; warning: string } | undefined;
+}
+
+/** The warning that a file's times have no zone. It matters only to a query that selects by time. */
+const NO_ZONE = ': timestamps have no time zone and were read as UTC;';
+
+/** The notices and warnings about the input. The warnings of an analysis are not repeated. */
+export function describeInput(
+  source: QuerySource,
+  loaded: LoadedTable,
+  hasRange: boolean,
+): { notices: string[]; warnings: string[] } {
+  const changes = source.describeChanges(loaded.inputs.files);
+  const isRepeat = source.isAnalyzed && changes === undefined;
+  const warnings = isRepeat
+    ? []
+    : loaded.warnings.filter((warning) => hasRange || !warning.includes(NO_ZONE));
+  const notices = loaded.notices.map((notice) =>
+    isRepeat ? notice.replace('(see "warnings")', '(see the warnings of the analysis)') : notice,
+  );
+  return changes === undefined
+    ? { notices, warnings }
+    : { notices: [...notices, changes.notice], warnings: [changes.warning, ...warnings] };
+}
+
+/**
+ * A range as absolute times. A time of day takes its date from the table.
+ * @throws UserError if it needs a date and the logs have no times, or if the range is empty
+ */
+export function rangeInTable(
+  requested: RequestedRange,
+  { table }: LoadedTable,
+  timezone: string | undefined,
+): { range: TimeRange; warnings: string[] } {
+  const needsDate = (requested.sinceTimeOfDay ?? requested.untilTimeOfDay) !== undefined;
+  const spans = needsDate
+    ? table.files.flatMap(({ firstRow, endRow }) => table.period(firstRow, endRow) ?? [])
+    : [];
+  return rangeWithin(requested, spans, timezone);
+}

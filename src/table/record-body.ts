@@ -1,0 +1,64 @@
+/** The text of a record without its header, which answers show apart. */
+
+import { isMaskedByContext, maskRewritten } from '../common/safety/mask-secrets.ts';
+import { quoteLine } from '../common/safety/quote-line.ts';
+import type { LogEvent } from '../logs/event.ts';
+import { eventAttributes, withoutTraceIds } from '../logs/fields/attributes.ts';
+import {
+  exactNumber,
+  type FieldValue,
+  hasNoMessage,
+  isJsonRecord,
+  ownLine,
+} from '../logs/fields/record-values.ts';
+
+/** The time in an access log line: in brackets after the empty identity columns, in ISO 8601, or as W3C columns. */
+const ACCESS_LOG_TIME =
+  /(?: - -)? ?\[\d[^\]]{8,40}\]| ?\d{4}-\d\d-\d\dT[\d:.]{8,18}Z|^\d{4}-\d\d-\d\d\s[\d:.]{8,18}/;
+const ACCESS_LOG_FORMATS: ReadonlySet<string> = new Set(['access-log', 'aws-alb', 'aws-elb']);
+/** A member this long that the message contains is a copy of it; a shorter one may match by chance. */
+const MIN_COPY_CHARS = 20;
+
+/** The text of a record without its header and trace ids, masked and shortened. */
+export function compactText(event: LogEvent): string {
+  const line = ownLine(event);
+  // What was read as the end of the header may be the key of a secret: `INFO password: ...`.
+  return quoteLine(isMaskedByContext(event.message, line) ? line : maskRewritten(recordBody(event), line));
+}
+
+/** Like `compactText`, but whole and not masked. */
+export function recordBody(event: LogEvent): string {
+  const line = ownLine(event);
+  const { message, format } = event;
+  if (isJsonRecord(event) || format === 'logfmt') return structuredBody(event);
+  // The message of these is the request alone; the client, upstream and status surround it.
+  if (ACCESS_LOG_FORMATS.has(format)) {
+    const hasSyslogHeader = event.own === undefined && event.component !== undefined;
+    return line
+      .slice(hasSyslogHeader ? line.indexOf(': ') + 1 : 0)
+      .replace(ACCESS_LOG_TIME, '')
+      .trim();
+  }
+  let start = line.endsWith(message) ? line.length - message.length : line.indexOf(message);
+  if (start < 0) return event.own?.lacksFields === true ? message : structuredBody(event);
+  // A quoted message keeps its opening marks: `["became leader"] [term=12]`.
+  while (start > 0 && '["'.includes(line.charAt(start - 1))) start--;
+  return withoutTraceIds(line.slice(start));
+}
+
+/** The message, then the members that are not part of the header as `key=value`. */
+function structuredBody(event: LogEvent): string {
+  const text = hasNoMessage(event) ? '' : event.message;
+  const pairs = eventAttributes(event).flatMap(({ name, value }) => {
+    if (typeof value === 'number') return formatPair([name, exactNumber(event, name, value)]);
+    if (typeof value !== 'string') return `${name}=${JSON.stringify(value)}`;
+    return value.length >= MIN_COPY_CHARS && text.includes(value) ? [] : formatPair([name, value]);
+  });
+  return [text, ...pairs].join(' ').trim();
+}
+
+/** Quotes a value that has separators in it, so that masking sees where it ends. */
+export function formatPair([name, value]: [string, FieldValue]): string {
+  const needsQuotes = typeof value === 'string' && /[\s"'\\,;&(){}[\]<>]|^[=:]/.test(value);
+  return `${name}=${needsQuotes ? JSON.stringify(value) : value}`;
+}

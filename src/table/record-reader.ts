@@ -1,0 +1,189 @@
+/** Reads the records of a table again from their files. */
+
+import { partitionPoint } from '../common/binary-search.ts';
+import { NEWLINE } from '../common/chars.ts';
+import { errorReason } from '../common/problems.ts';
+import { MIB } from '../common/quantity.ts';
+import { UserError } from '../common/user-error.ts';
+import { type OpenContent, readPart } from '../input/files/content.ts';
+import { encodingOf, LineDecoder } from '../input/files/line-decoder.ts';
+import type { LogEvent } from '../logs/event.ts';
+import { createEvent, type FormatContext } from '../logs/formats/format.ts';
+import { MAX_LINE_BYTES } from './scan/file-scan.ts';
+import type { Table, TableFile } from './table.ts';
+
+/** Rows that share an offset, and are parsed together. Most blocks are one record. */
+export interface Block {
+  firstRow: number;
+  endRow: number;
+  offset: number;
+  endOffset: number;
+}
+
+/** Rows are often read in order, so this much is read ahead. */
+const WINDOW_BYTES = 64 * 1024;
+/** The text of the blocks with several records that stay parsed. Time order alternates between the blocks of all files. */
+const MAX_PARSED_BYTES = 32 * MIB;
+
+interface OpenText {
+  context: FormatContext;
+  window: Buffer;
+  windowOffset: number;
+}
+
+/** It holds parsed records and buffers, so it should not outlive a call. */
+export class RecordReader {
+  readonly #table: Table;
+  readonly #decoder = new LineDecoder(MAX_LINE_BYTES);
+  readonly #texts = new Map<TableFile, OpenText>();
+  /** By first row, the oldest first. */
+  readonly #parsed = new Map<number, { events: (LogEvent | undefined)[]; bytes: number }>();
+  #parsedBytes = 0;
+  #last: { row: number; event: LogEvent } | undefined;
+
+  constructor(table: Table) {
+    this.#table = table;
+  }
+
+  /**
+   * The record of a row. Its time, level and writer are those in the table, since they may depend on earlier lines.
+   * @throws UserError if its file can no longer be read
+   */
+  event(row: number): LogEvent {
+    if (this.#last?.row === row) return this.#last.event;
+    const table = this.#table;
+    const { level, format } = table.formOf(row);
+    const { node, resource, origin, program } = table.streamOf(row);
+    const block = this.blockOf(row);
+    const event = this.#parse(block)[row - block.firstRow] ?? this.#unparsed(row, format);
+    const timeMs = table.timeOf(row);
+    event.timeMs = Number.isNaN(timeMs) ? undefined : timeMs;
+    Object.assign(event, { level, node, resource, origin, program });
+    this.#last = { row, event };
+    return event;
+  }
+
+  /** The first line of a row's block, which is the whole record if its form `isScanned`. */
+  firstLine(row: number): string {
+    return this.#linesOf(this.#table.fileOf(row), this.blockOf(row), 1)[0] ?? '';
+  }
+
+  /** The record that a line of a row's file would be in that row's place. */
+  parseInstead(row: number, line: string): LogEvent | undefined {
+    const file = this.#table.fileOf(row);
+    const start = { offset: this.#table.offset[row] ?? 0, line: this.#table.line[row] ?? 0 };
+    return file.pipeline.parseAgain([line], start, this.#textOf(file).context, true)[0];
+  }
+
+  blockOf(row: number): Block {
+    const { offset: offsets } = this.#table;
+    const file = this.#table.fileOf(row);
+    const offset = offsets[row] ?? 0;
+    const isShared = (other: number): boolean =>
+      other >= file.firstRow && other < file.endRow && offsets[other] === offset;
+    const firstRow = isShared(row - 1) ? this.rowAt(file, offset - 1) + 1 : row;
+    const endRow = isShared(row + 1) ? this.rowAt(file, offset) + 1 : row + 1;
+    return {
+      firstRow,
+      endRow,
+      offset,
+      endOffset: endRow < file.endRow ? (offsets[endRow] ?? 0) : file.endOffset,
+    };
+  }
+
+  /** The last row of a file whose block starts at or before an offset. It is before the file's first row if there is none. */
+  rowAt({ firstRow, endRow }: TableFile, offset: number): number {
+    const offsets = this.#table.offset;
+    return firstRow + partitionPoint(endRow - firstRow, (i) => (offsets[firstRow + i] ?? 0) <= offset) - 1;
+  }
+
+  /**
+   * Some bytes of a file's text, or fewer at its end.
+   * @throws UserError if the file can no longer be read
+   */
+  bytesAt(file: TableFile, offset: number, length: number): Buffer {
+    let content: OpenContent | undefined;
+    try {
+      content = file.text.open();
+      return readPart(content, offset, length);
+    } catch (error) {
+      throw new UserError(`${file.log.name} can no longer be read: ${errorReason(error)}. Repeat the call.`);
+    } finally {
+      content?.close();
+    }
+  }
+
+  /** The record of each row of a block. */
+  #parse(block: Block): (LogEvent | undefined)[] {
+    const { firstRow, endRow, offset, endOffset } = block;
+    const known = this.#parsed.get(firstRow);
+    if (known !== undefined) return known.events;
+    const lines = this.#table.line;
+    const file = this.#table.fileOf(firstRow);
+    const start = { offset, line: file.pipeline.lineAt(offset, lines[firstRow] ?? 0) };
+    const parsed = file.pipeline.parseAgain(
+      this.#linesOf(file, block),
+      start,
+      this.#textOf(file).context,
+      endRow === firstRow + 1,
+    );
+    // The block may have records without a row, such as copies of exported ones.
+    let next = 0;
+    const events = Array.from(lines.subarray(firstRow, endRow), (line) => {
+      for (let at = next; at < parsed.length; at++) {
+        if (parsed[at]?.line !== line) continue;
+        next = at + 1;
+        return parsed[at];
+      }
+      return undefined;
+    });
+    if (events.length > 1) this.#keep(firstRow, events, endOffset - offset);
+    return events;
+  }
+
+  #keep(firstRow: number, events: (LogEvent | undefined)[], bytes: number): void {
+    this.#parsedBytes += bytes;
+    for (const [row, oldest] of this.#parsed) {
+      if (this.#parsedBytes <= MAX_PARSED_BYTES) break;
+      this.#parsed.delete(row);
+      this.#parsedBytes -= oldest.bytes;
+    }
+    this.#parsed.set(firstRow, { events, bytes });
+  }
+
+  /** Stands in for a record that is no longer there, because its file was rewritten during the call. */
+  #unparsed(row: number, format: string): LogEvent {
+    const raw = this.firstLine(row);
+    return { ...createEvent(format, raw, {}), raw, line: this.#table.line[row] ?? 0 };
+  }
+
+  #linesOf(file: TableFile, { offset, endOffset }: Block, most: number = Infinity): string[] {
+    const text = this.#textOf(file);
+    if (offset < text.windowOffset || endOffset > text.windowOffset + text.window.length) {
+      text.window = this.bytesAt(file, offset, Math.max(WINDOW_BYTES, endOffset - offset));
+      text.windowOffset = offset;
+    }
+    const bytes = text.window.subarray(offset - text.windowOffset, endOffset - text.windowOffset);
+    const encoding = encodingOf(bytes);
+    this.#decoder.hasNul = bytes.includes(0);
+    const lines: string[] = [];
+    for (let start = 0; start < bytes.length && lines.length < most; ) {
+      const feed = bytes.indexOf(NEWLINE, start);
+      const stop = feed < 0 ? bytes.length : feed;
+      lines.push(this.#decoder.decode(bytes, start, stop, 0, encoding));
+      start = stop + 1;
+    }
+    if (offset === 0 && lines[0]?.startsWith('\ufeff')) lines[0] = lines[0].slice(1);
+    return lines;
+  }
+
+  #textOf(file: TableFile): OpenText {
+    let text = this.#texts.get(file);
+    if (text === undefined) {
+      text = { context: file.pipeline.newContext(), window: Buffer.alloc(0), windowOffset: 0 };
+      if (this.#texts.size * WINDOW_BYTES > MAX_PARSED_BYTES) this.#texts.clear();
+      this.#texts.set(file, text);
+    }
+    return text;
+  }
+}

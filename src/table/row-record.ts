@@ -1,0 +1,77 @@
+import { isMaskedByContext, isSecretField } from '../common/safety/mask-secrets.ts';
+import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
+import { REDACTED } from '../common/safety/secrets/redaction.ts';
+import type { LogEvent } from '../logs/event.ts';
+import { type FieldValue, jsonMember, ownLine, RecordValues } from '../logs/fields/record-values.ts';
+import { continueCell, opensCell } from '../logs/formats/tables/cells.ts';
+import type { TableHeader } from '../logs/formats/tables/columns.ts';
+import { cellsOfRow } from '../logs/formats/tables/rows.ts';
+
+/** The record of a row, with its text and its fields. These are parsed on first use. */
+export class RowRecord {
+  readonly event: LogEvent;
+  /** Relative to the root of the answer. */
+  readonly file: string;
+  readonly node: string | undefined;
+  /** Set for a row of a CSV or TSV file. */
+  readonly header: TableHeader | undefined;
+  #values: RecordValues | undefined;
+
+  constructor(event: LogEvent, file: string, node: string | undefined, header?: TableHeader) {
+    this.event = event;
+    this.file = file;
+    this.node = node;
+    this.header = header;
+  }
+
+  /** A field by name, in any case, with dots for nesting (`http.status`). Not masked: use `quote` to show it. */
+  field(name: string): FieldValue | undefined {
+    const member = this.header === undefined ? jsonMember(this.event, name) : undefined;
+    return member ?? this.#read().get(name);
+  }
+
+  fieldNames(): Set<string> {
+    return this.#read().names();
+  }
+
+  /** See `RecordValues.written`. */
+  writtenFields(): Map<string, unknown> {
+    return this.#read().written();
+  }
+
+  /**
+   * A value as an answer may show it. Out of context a secret looks like any other word, so the value is also
+   * masked if its field name marks a secret, or if masking its line removes it (`Cookie: sid=...`).
+   */
+  quote(name: string, value: FieldValue, maxChars: number = MAX_QUOTE_CHARS): FieldValue {
+    if (typeof value === 'boolean') return value;
+    if (name.split('.').some((part) => isSecretField(part, value))) return REDACTED;
+    const line = ownLine(this.event);
+    if (typeof value === 'number') return isMaskedByContext(String(value), line) ? REDACTED : value;
+    // In a JSON line the value may be escaped, and appear literally only in the message.
+    if (isMaskedByContext(value, line.includes(value) ? line : this.event.message)) return REDACTED;
+    return quoteLine(value, maxChars);
+  }
+
+  #read(): RecordValues {
+    const { event, header, node, file } = this;
+    this.#values ??= new RecordValues(event, { node, file }, header && namedCells(event, header));
+    return this.#values;
+  }
+}
+
+/** The non-empty cells of a record by column name. The header row and the title rows above it have none. */
+function namedCells(event: LogEvent, header: TableHeader): Record<string, string> {
+  if (event.line <= header.line) return {};
+  const cells = cellsOfRow(firstRow(event, header), header);
+  return Object.fromEntries(
+    header.names.flatMap((name, i) => (name && cells[i]?.value ? [[name, cells[i].value]] : [])),
+  );
+}
+
+/** The first row of a record. Its further lines may be rows of their own, such as the frames of a stack trace. */
+function firstRow({ raw, rest = [] }: LogEvent, { separator }: TableHeader): string {
+  if (rest.length === 0 || !opensCell(raw, separator)) return raw;
+  const last = rest.findIndex((line) => continueCell(line, separator) !== 'open');
+  return [raw, ...rest.slice(0, last < 0 ? undefined : last + 1)].join('\n');
+}

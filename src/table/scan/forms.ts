@@ -1,0 +1,231 @@
+/** Gives each parsed record its form. */
+
+import { isMaskedByContext, maskFields } from '../../common/safety/mask-secrets.ts';
+import { REDACTED } from '../../common/safety/secrets/redaction.ts';
+import { detach } from '../../common/shorten.ts';
+import type { LogEvent } from '../../logs/event.ts';
+import { errorTexts, eventAttributes } from '../../logs/fields/attributes.ts';
+import { hasNoMessage, isJsonRecord, ownLine } from '../../logs/fields/record-values.ts';
+import { holdsLevel } from '../../logs/formats/json/content.ts';
+import { findLayout } from '../../logs/requests/access-logs.ts';
+import { createRequestReader } from '../../logs/requests/request-reader.ts';
+import { parseTarget } from '../../logs/requests/served-request.ts';
+import { errorLine, parseStackTrace } from '../../logs/stack-trace.ts';
+import { shapeOf } from '../../logs/templates/shape.ts';
+import { Hash, HashMap } from '../hashing.ts';
+import type { Form, Slot, Table } from '../table.ts';
+import { isFailure, type LineScanner } from './line-scanner.ts';
+
+/** A string member with more values than this does not tell kinds of records apart. */
+export const FEW_VALUES = 16;
+const MAX_VALUE_CHARS = 80;
+/** The template miner reads no further. */
+const MAX_MESSAGE_CHARS = 2_000;
+
+/** The slots that hold a line's time, from `first` to `last`. */
+export interface SlotRange {
+  first: number;
+  last: number;
+}
+
+export class Forms {
+  readonly #table: Table;
+  readonly #scanner: LineScanner;
+  readonly #known = new HashMap<Form>();
+  readonly #hash = new Hash();
+  /** The hashes of the lines whose members `learnTextMembers` has seen. */
+  readonly #examined = new HashMap<true>();
+  /** Thousands of forms share a few dozen lists of slots. */
+  readonly #slotLists = new HashMap<Slot[]>();
+  /** By name, the values of the members of records without a message, up to one more than `FEW_VALUES`. */
+  readonly #memberValues = new Map<string, Set<string>>();
+
+  constructor(table: Table, scanner: LineScanner) {
+    this.#table = table;
+    this.#scanner = scanner;
+  }
+
+  /** Whether the limit on forms has been reached. */
+  get isFull(): boolean {
+    return this.#table.forms.length >= this.#table.limits.forms;
+  }
+
+  /**
+   * The form of a record whose line has just been scanned.
+   * @param findTime called for a new form
+   */
+  formOf(event: LogEvent, isScanned: boolean, findTime: () => SlotRange | undefined): Form {
+    const { level, format } = event;
+    const status = [requestStatus(event) ?? 0, this.#scanner.status].find(isFailure);
+    const members = hasNoMessage(event) ? this.#membersOf(event) : undefined;
+    const hash = this.#hash.start(this.#scanner.hash.low, this.#scanner.hash.high);
+    hash.addText(`${level} ${format}`).addInt(status ?? 0);
+    for (const value of members?.values() ?? []) hash.addText(value ?? '');
+    // The line alone does not determine a record that has further lines, or that is part of a document.
+    let failure = isScanned ? undefined : failureOf(event);
+    if (failure !== undefined) {
+      hash.addNumber(members ? 0 : shapeOf(event.message)).addInt(Number(event.rest !== undefined));
+      for (const line of [failure.exception ?? '', failure.cause ?? ''])
+        hash.addText(EXCEPTION_NAME.exec(line)?.[0] ?? '').addNumber(shapeOf(line));
+    }
+    const known = this.#known.get(hash);
+    if (known !== undefined) return known;
+    if (this.isFull) return this.#overflowForm(event, status);
+    failure ??= failureOf(event);
+    const { low, high } = hash;
+    const slots = this.#slotsWithout(findTime());
+    return this.#add(hash.start(low, high), {
+      id: this.#table.forms.length,
+      level,
+      format,
+      status,
+      message: revealsSecret(event) ? REDACTED : shortened(event.message),
+      members,
+      exception: failure.exception && shortened(failure.exception),
+      cause: failure.cause && shortened(failure.cause),
+      slots,
+      isScanned,
+      hasRest: event.rest !== undefined,
+      isPlainJson: isPlainJson(event),
+      isOverflow: false,
+    });
+  }
+
+  /** Whether a member has had few enough values so far to be part of the form of a record without a message. */
+  hasFewValues(name: string): boolean {
+    const values = this.#memberValues.get(name);
+    return values !== undefined && values.size <= FEW_VALUES;
+  }
+
+  /**
+   * Makes the JSON members that a record's message or level came from part of the form, for this line and all later ones.
+   * @returns whether there was a new one, so that the line must be scanned again
+   */
+  learnTextMembers(event: LogEvent): boolean {
+    const scanner = this.#scanner;
+    const { fields, envelope, level, message } = event;
+    if ((fields ?? envelope) === undefined || hasNoMessage(event)) return false;
+    // One look at each line form is enough.
+    if (this.#examined.get(scanner.hash) !== undefined || this.isFull) return false;
+    this.#examined.add(scanner.hash, true);
+    let isChanged = false;
+    for (let slot = 0; slot < scanner.slots; slot++) {
+      const member = scanner.members[slot];
+      if (member?.name === undefined || member.isText || scanner.isNumber[slot] === 1) continue;
+      const text = scanner.textOf(slot);
+      if (!isSourceOf(text, message, event.own?.raw) && !(level !== undefined && holdsLevel(text))) continue;
+      member.isText = isChanged = true;
+    }
+    return isChanged;
+  }
+
+  #membersOf(event: LogEvent): Map<string, string | undefined> {
+    const members = new Map<string, string | undefined>();
+    for (const { name, value } of eventAttributes(event)) {
+      const text = typeof value === 'string' || typeof value === 'boolean' ? String(value) : '';
+      const isCandidate = text !== '' && text.length <= MAX_VALUE_CHARS && Number.isNaN(Number(text));
+      if (isCandidate && !this.#memberValues.has(name)) this.#memberValues.set(name, new Set());
+      if (isCandidate && this.hasFewValues(name)) this.#memberValues.get(name)?.add(text);
+      members.set(name, isCandidate && this.hasFewValues(name) ? text : undefined);
+    }
+    return members;
+  }
+
+  #slotsWithout(time: SlotRange | undefined): Slot[] {
+    const { slots, members, isNumber } = this.#scanner;
+    const hash = this.#hash.start(time?.first ?? -1, time?.last ?? -1);
+    for (let slot = 0; slot < slots; slot++) hash.addInt(members[slot]?.id ?? 0).addInt(isNumber[slot] ?? 0);
+    const known = this.#slotLists.get(hash);
+    if (known !== undefined) return known;
+    const all = Array.from({ length: slots }, (_, index) => ({
+      index,
+      member: members[index]?.name,
+      isNumber: isNumber[index] === 1,
+    }));
+    if (time !== undefined) all.splice(time.first, time.last - time.first + 1);
+    return this.#slotLists.add(hash, all);
+  }
+
+  #overflowForm({ level, format }: LogEvent, status: number | undefined): Form {
+    const hash = this.#hash.start(-1).addText(`${level} ${format} ${status}`);
+    return (
+      this.#known.get(hash) ??
+      this.#add(hash, {
+        id: this.#table.forms.length,
+        level,
+        format,
+        status,
+        message: '',
+        members: undefined,
+        exception: undefined,
+        cause: undefined,
+        slots: [],
+        isScanned: false,
+        hasRest: true,
+        isPlainJson: false,
+        isOverflow: true,
+      })
+    );
+  }
+
+  #add(hash: Hash, form: Form): Form {
+    this.#table.forms.push(form);
+    return this.#known.add(hash, form);
+  }
+}
+
+/** Whether what was read as the end of the header is the key of a secret: `INFO password: ...`. */
+function revealsSecret(event: LogEvent): boolean {
+  return !isJsonRecord(event) && isMaskedByContext(event.message, ownLine(event));
+}
+
+function isPlainJson(event: LogEvent): boolean {
+  return event.own === undefined && event.raw.startsWith('{') && isJsonRecord(event);
+}
+
+/** A shape masks a class name that has a digit, such as `AmazonS3Exception`. */
+const EXCEPTION_NAME = /^[A-Za-z][\w.$]{0,200}(?:Exception|Error)\b/;
+
+/** The exception of a record and its deepest cause: from its stack trace, its error members or its further lines. */
+function failureOf(event: LogEvent): Pick<Form, 'exception' | 'cause'> {
+  const trace = parseStackTrace(event);
+  if (trace !== undefined) return trace;
+  const { fields, message } = event;
+  const errors =
+    errorTexts(event).length === 0 ? [] : errorTexts({ fields: maskFields(fields ?? {}), message });
+  const offset = event.rest === undefined ? undefined : errorLine(event);
+  const line = offset ? (event.own ?? event).rest?.[offset - 1]?.trim() : undefined;
+  return { exception: errors[0] ?? line, cause: errors.at(-1) ?? line };
+}
+
+/** The status in a record's request line or in its columns, where no word may label it for the scanner. */
+export function requestStatus(event: LogEvent): number | undefined {
+  const { message, fields } = event;
+  if (isJsonRecord(event))
+    return parseTarget(message) === undefined ? undefined : findLayout(message)?.(message)?.status;
+  if (fields === undefined && parseTarget(ownLine(event)) === undefined) return undefined;
+  return createRequestReader(event)?.(event)?.status;
+}
+
+/** Whether a JSON string, as it is written, is a record's message or its line, or one of the two parts of `GET /orders`. */
+function isSourceOf(written: string, message: string, line: string | undefined): boolean {
+  if (written === '' || message === '') return false;
+  const text = written.includes('\\') ? unescaped(written) : written;
+  if (text.includes(line ?? message) && (line !== undefined || text.trim() === message.trim())) return true;
+  if (line !== undefined && text.includes(message) && text.includes(' ')) return true;
+  const target = parseTarget(message);
+  return target !== undefined && message.split(' ', 3).length === 2 && message.split(' ').includes(text);
+}
+
+function unescaped(written: string): string {
+  try {
+    return JSON.parse(`"${written}"`);
+  } catch {
+    return written;
+  }
+}
+
+/** A copy, since a slice would keep its whole line or document in memory. */
+function shortened(text: string): string {
+  return detach(text.slice(0, MAX_MESSAGE_CHARS));
+}

@@ -1,0 +1,48 @@
+/** The members of the JSON objects in a log, and how the value of each goes into a form. */
+
+import { isErrorName } from '../../logs/fields/attributes.ts';
+import { isStatusName } from '../../logs/formats/json/content.ts';
+import { roleOfKey } from '../../logs/formats/json/keys.ts';
+import { isTraceKey } from '../../logs/stack-trace.ts';
+import { type Hash, HashMap } from '../hashing.ts';
+
+/** Objects that have ids as their keys would add members without end. Further ones are nameless. */
+const MAX_MEMBERS = 20_000;
+
+export class JsonMember {
+  readonly id: number;
+  /** The keys that lead to it, joined by dots. Undefined for a nameless member, and for the outermost object. */
+  readonly name: string | undefined;
+  readonly parent: JsonMember | undefined;
+  /** Whether its words are part of the form. Set for a message once the parsers have taken it for one. */
+  isText: boolean;
+  /** Whether a small number in it may be a level, and is part of the form. */
+  readonly isLevel: boolean;
+  readonly isStatus: boolean;
+  /** Whether it may name the writer of its record. */
+  readonly isWriter: boolean;
+
+  constructor(id: number, key?: string, parent?: JsonMember) {
+    const name = parent?.name === undefined ? key : `${parent.name}.${key}`;
+    const role = (roleOfKey(name ?? '') ?? roleOfKey(key ?? ''))?.role;
+    this.id = id;
+    this.name = name;
+    this.parent = parent;
+    this.isLevel = role === 'level';
+    this.isText = this.isLevel || isErrorName(name ?? '') || isTraceKey(key ?? '');
+    this.isStatus = isStatusName(key ?? '');
+    this.isWriter = role === 'node' || role === 'service';
+  }
+}
+
+/** Finds members by a hash of their parent and their key. */
+export class JsonMembers {
+  readonly root = new JsonMember(0);
+  readonly known = new HashMap<JsonMember>();
+
+  add(hash: Hash, key: string, parent: JsonMember): JsonMember {
+    if (this.known.size < MAX_MEMBERS)
+      return this.known.add(hash, new JsonMember(this.known.size + 1, key, parent));
+    return new JsonMember(-1, undefined, parent);
+  }
+}

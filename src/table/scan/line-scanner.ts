@@ -1,0 +1,326 @@
+/** The only code that touches every byte. It reduces a line to the hash of its form and the values of its variable words. */
+
+import { Hash, mixHigh, mixLow } from '../hashing.ts';
+import { type JsonMember, JsonMembers } from './json-member.ts';
+
+/** The variable words after this many are hashed into the last slot. */
+export const MAX_SLOTS = 48;
+
+// Imported constants would be looked up for each byte.
+const [ESCAPE, SPACE, QUOTE, DOT, ZERO, COLON, EQUALS] = [27, 32, 34, 46, 48, 58, 61];
+const [OPEN_BRACKET, BACKSLASH, CLOSE_BRACKET, LETTER_U, OPEN_BRACE, CLOSE_BRACE] = [
+  91, 92, 93, 117, 123, 125,
+];
+
+/** Classes of bytes, as bits. A joiner is part of a word only between its letters and digits. */
+const [JOINER, LETTER, DIGIT] = [1, 2, 4];
+const CLASSES = Uint8Array.from({ length: 256 }, (_, code) => {
+  const character = String.fromCharCode(code);
+  if (/\d/.test(character)) return DIGIT;
+  if (/[a-z]/i.test(character) || code > 127) return LETTER;
+  return /[._-]/.test(character) ? JOINER : 0;
+});
+
+/** What a slot adds to the form in place of its text. A number adds the hash of its unit too. */
+const [NUMBER, ID, EMPTY, LIST] = [0x101, 0x102, 0x103, 0x104];
+/** A double holds this many digits exactly. A longer number is an id. */
+const MAX_DIGITS = 15;
+const POWERS_OF_TEN = Float64Array.from({ length: MAX_DIGITS + 1 }, (_, power) => 10 ** power);
+/** The last letters of units: `ms`, `KiB`, `5m`, `2h`. */
+const UNIT_ENDINGS = Uint8Array.from({ length: 256 }, (_, code) =>
+  Number('sBmh'.includes(String.fromCharCode(code))),
+);
+const MAX_UNIT_BYTES = 3;
+/** A short word of a capital and digits is a code, whose letter may be a level: `E0102`, `W1201`. */
+const MAX_CODE_BYTES = 9;
+/** No numeric level has more digits. */
+const MAX_LEVEL = 99_999;
+const STATUS_WORD = /^https?$|(?:status|code)$/i;
+const MAX_STATUS_WORDS = 10_000;
+
+/**
+ * A word with a digit is variable, and so is the value of a JSON member other than the message, the level and the
+ * error. After `scan`, the fields describe the line until the next call.
+ */
+export class LineScanner {
+  readonly hash = new Hash();
+  /** An HTTP status of 400 or more that the line labels as one, or 0. It is the one number that is part of the form. */
+  status = 0;
+  /** The number of slots. The arrays below have an entry for each. */
+  slots = 0;
+  /** A number without its sign and unit, or a 52-bit hash. */
+  readonly values = new Float64Array(MAX_SLOTS);
+  readonly isNumber = new Uint8Array(MAX_SLOTS);
+  readonly starts = new Int32Array(MAX_SLOTS);
+  readonly ends = new Int32Array(MAX_SLOTS);
+  /** The member whose whole value a slot is. */
+  readonly members: (JsonMember | undefined)[] = new Array(MAX_SLOTS).fill(undefined);
+  bytes: Buffer = Buffer.alloc(0);
+  start = 0;
+  end = 0;
+  readonly #json = new JsonMembers();
+  readonly #key = new Hash();
+  /** By the hash of a word, whether a status may follow it. */
+  readonly #statusWords = new Map<number, boolean>();
+
+  /** @param seed tells apart lines that the parsers read differently, because of what came before them */
+  scan(bytes: Buffer, start: number, end: number, seed: number): void {
+    this.bytes = bytes;
+    this.start = start;
+    this.end = end;
+    this.slots = this.status = 0;
+    this.hash.start(seed);
+    for (let at = this.#text(start, false); at < end; ) at = this.#text(this.#object(at), false);
+  }
+
+  /** The text of a slot, as it is written. */
+  textOf(slot: number): string {
+    return this.bytes.toString('utf8', this.starts[slot], this.ends[slot]);
+  }
+
+  /** The line, with some of its slots rewritten. They are given in ascending order. */
+  lineWith(slots: readonly number[], rewrite: (text: string) => string): string {
+    let line = '';
+    let at = this.start;
+    for (const slot of slots) {
+      line += this.bytes.toString('utf8', at, this.starts[slot]) + rewrite(this.textOf(slot));
+      at = this.ends[slot] ?? 0;
+    }
+    return line + this.bytes.toString('utf8', at, this.end);
+  }
+
+  /** Scans words up to the start of a JSON object or, in a JSON string, up to its end. Returns that position. */
+  #text(from: number, isInString: boolean): number {
+    const { bytes, end, hash } = this;
+    const classes = CLASSES;
+    let { low, high } = hash;
+    let lastWord = 0;
+    let lastWordStart = from;
+    let at = from;
+    while (at < end) {
+      let code = bytes[at] ?? 0;
+      let byteClass = classes[code] ?? 0;
+      if (byteClass <= JOINER) {
+        if (isInString ? code === QUOTE : code === OPEN_BRACE && bytes[at + 1] === QUOTE) break;
+        low = mixLow(low, code);
+        at++;
+        if (code === ESCAPE || (isInString && code === BACKSLASH))
+          for (const stop = escapeEnd(bytes, at - 1, end); at < stop; at++) low = mixLow(low, bytes[at] ?? 0);
+        continue;
+      }
+      const start = at;
+      let word = 0;
+      let check = 0;
+      let seen = 0;
+      for (;;) {
+        word = mixLow(word, code);
+        check = ((check << 5) - check + code) | 0;
+        seen |= byteClass;
+        if (++at >= end) break;
+        code = bytes[at] ?? 0;
+        byteClass = classes[code] ?? 0;
+        if (byteClass > JOINER) continue;
+        // A colon between digits joins a time of day, or an address and its port.
+        if (byteClass === 0 && (code !== COLON || classes[bytes[at - 1] ?? 0] !== DIGIT)) break;
+        const next = at + 1 < end ? (classes[bytes[at + 1] ?? 0] ?? 0) : 0;
+        if (byteClass === 0 ? next !== DIGIT : next === 0) break;
+      }
+      // The name in `p99=12` is not a value.
+      if ((seen & DIGIT) === 0 || (code === EQUALS && classes[bytes[start] ?? 0] === LETTER)) {
+        lastWord = word;
+        lastWordStart = start;
+      } else {
+        word = this.#addSlot(start, at, word, check, undefined);
+        check = at - start === 3 ? this.#takeStatus(lastWord, lastWordStart, start) : 0;
+        // A version may stand between the word and the status, as in `HTTP/1.1" 503`, but no other number.
+        if (at - start !== 3 || bytes[start + 1] !== DOT) lastWord = 0;
+      }
+      low = mixLow(low, word);
+      high = mixHigh(high, check ^ low);
+    }
+    hash.start(low, high);
+    return at;
+  }
+
+  /** Scans the JSON object that starts at a position, and returns its end. */
+  #object(from: number): number {
+    const { bytes, end, hash } = this;
+    let parent: JsonMember | undefined = this.#json.root;
+    let at = from + 1;
+    while (at < end) {
+      let code = bytes[at++] ?? 0;
+      if (code !== QUOTE) {
+        hash.low = mixLow(hash.low, code);
+        if (code === CLOSE_BRACE) parent = parent.parent;
+        if (parent === undefined) break;
+        continue;
+      }
+      const keyStart = at;
+      let key = 0;
+      for (code = bytes[at] ?? 0; code !== QUOTE && at < end; code = bytes[++at] ?? 0)
+        key = mixLow(key, code);
+      const keyHash = this.#key.start(key, (parent.id << 8) + at - keyStart);
+      const member: JsonMember =
+        this.#json.known.get(keyHash) ??
+        this.#json.add(keyHash, bytes.toString('utf8', keyStart, at), parent);
+      hash.addInt(member.id);
+      do code = bytes[++at] ?? 0;
+      while ((code === COLON || code === SPACE) && at < end);
+      if (at >= end) break;
+      if (code === QUOTE) at = 1 + (member.isText ? this.#text(at + 1, true) : this.#string(at + 1, member));
+      else if (code === OPEN_BRACKET) at = this.#list(at, member);
+      else if (code === OPEN_BRACE) parent = member;
+      else at = this.#literal(at, member);
+    }
+    return at;
+  }
+
+  /** Makes a JSON string a slot, and returns the position of its closing quote. */
+  #string(start: number, member: JsonMember): number {
+    const { bytes, end } = this;
+    let word = 0;
+    let check = 0;
+    let at = start;
+    for (let code = bytes[at] ?? 0; code !== QUOTE && at < end; code = bytes[++at] ?? 0) {
+      if (code === BACKSLASH) code = bytes[++at] ?? 0;
+      word = mixLow(word, code);
+      check = ((check << 5) - check + code) | 0;
+    }
+    this.#addMember(start, at, word, check, member);
+    return at;
+  }
+
+  /** Makes a JSON number a slot, and returns its end. `true`, `false` and `null` are part of the form. */
+  #literal(from: number, member: JsonMember): number {
+    const { bytes, end } = this;
+    const start = CLASSES[bytes[from] ?? 0] === JOINER ? from + 1 : from;
+    if (CLASSES[bytes[start] ?? 0] !== DIGIT) return from;
+    let word = 0;
+    let check = 0;
+    let at = start;
+    for (let code = bytes[at] ?? 0; CLASSES[code] !== 0 && at < end; code = bytes[++at] ?? 0) {
+      word = mixLow(word, code);
+      check = ((check << 5) - check + code) | 0;
+    }
+    // A signed number is not the value of its member, so its slot has no name.
+    if (start > from) this.hash.addInt(~this.#addSlot(start, at, word, check, undefined));
+    else this.#addMember(start, at, word, check, member);
+    return at;
+  }
+
+  /** Makes a JSON array a slot, and returns its end. */
+  #list(start: number, member: JsonMember): number {
+    const { bytes, end } = this;
+    let word = 0;
+    let check = 0;
+    let depth = 0;
+    let isInString = false;
+    let at = start;
+    do {
+      const code = bytes[at++] ?? 0;
+      word = mixLow(word, code);
+      check = ((check << 5) - check + code) | 0;
+      if (code === QUOTE) isInString = !isInString;
+      else if (code === BACKSLASH) at++;
+      else if (!isInString) depth += code === OPEN_BRACKET ? 1 : code === CLOSE_BRACKET ? -1 : 0;
+    } while (depth > 0 && at < end);
+    this.#addSlot(start, at, word, check, member);
+    // A list of objects may hold records, which an empty one does not.
+    this.hash.addInt(bytes[start + 1] === OPEN_BRACE ? LIST : ID);
+    return at;
+  }
+
+  #addMember(start: number, end: number, word: number, check: number, member: JsonMember): void {
+    const type = this.#addSlot(start, end, word, check, member);
+    this.hash.addInt(type);
+    if (type !== NUMBER || !(member.isStatus || member.isLevel)) return;
+    const value = this.values[this.slots - 1] ?? 0;
+    if (member.isStatus ? isFailure(value) : value <= MAX_LEVEL) this.hash.addInt(value);
+    if (member.isStatus && isFailure(value)) this.status ||= value;
+  }
+
+  /** Adds a slot, and returns what stands for it in the form. `word` and `check` are two hashes of its text. */
+  #addSlot(start: number, end: number, word: number, check: number, member: JsonMember | undefined): number {
+    const { bytes } = this;
+    if (this.slots === MAX_SLOTS) return this.#addToLastSlot(end, word, check);
+    const slot = this.slots++;
+    this.starts[slot] = start;
+    this.ends[slot] = end;
+    this.members[slot] = member;
+    let digits = 0;
+    let dot = -1;
+    let at = start;
+    for (; at < end && at - start <= MAX_DIGITS; at++) {
+      const digit = (bytes[at] ?? 0) - ZERO;
+      if (digit >= 0 && digit <= 9) digits = digits * 10 + digit;
+      else if (digit === DOT - ZERO && dot < 0 && at > start) dot = at;
+      else break;
+    }
+    const hasUnit = end - at <= MAX_UNIT_BYTES && UNIT_ENDINGS[bytes[end - 1] ?? 0] === 1;
+    if (at > start && at - start <= MAX_DIGITS && (at === end || hasUnit)) {
+      this.isNumber[slot] = 1;
+      this.values[slot] = dot < 0 ? digits : digits / (POWERS_OF_TEN[at - dot - 1] ?? 1);
+      let type = NUMBER;
+      for (; at < end; at++) type = mixLow(type, bytes[at] ?? 0);
+      return type;
+    }
+    this.isNumber[slot] = 0;
+    this.values[slot] = idOf(word, check);
+    if (start === end) return EMPTY;
+    return member === undefined && isCode(bytes, start, end) ? ID + ((bytes[start] ?? 0) << 9) : ID;
+  }
+
+  #addToLastSlot(end: number, word: number, check: number): number {
+    const slot = MAX_SLOTS - 1;
+    const { low, high } = this.#key.start(word, check).addNumber(this.values[slot] ?? 0);
+    this.values[slot] = idOf(low, high);
+    this.isNumber[slot] = 0;
+    this.ends[slot] = end;
+    this.members[slot] = undefined;
+    return ID;
+  }
+
+  /** The last slot's number if it is a failure status after a word such as `status`; otherwise 0. */
+  #takeStatus(word: number, wordStart: number, slotStart: number): number {
+    const value = this.values[this.slots - 1] ?? 0;
+    if (word === 0 || !isFailure(value)) return 0;
+    let isLabel = this.#statusWords.get(word);
+    if (isLabel === undefined) {
+      const [text = ''] = this.bytes.toString('latin1', wordStart, slotStart).split(/[^\w.-]/, 1);
+      isLabel = STATUS_WORD.test(text);
+      if (this.#statusWords.size < MAX_STATUS_WORDS) this.#statusWords.set(word, isLabel);
+    }
+    if (!isLabel) return 0;
+    this.status ||= value;
+    return value;
+  }
+}
+
+/** Whether a number is an HTTP status for a client or server error (RFC 9110, 15.5 and 15.6). */
+export function isFailure(status: number): boolean {
+  return status >= 400 && status < 600 && Number.isInteger(status);
+}
+
+function idOf(word: number, check: number): number {
+  return ((check ^ (check >>> 12)) & 0xfffff) * 0x1_0000_0000 + (word >>> 0);
+}
+
+function isCode(bytes: Buffer, start: number, end: number): boolean {
+  const first = bytes[start] ?? 0;
+  if (end - start > MAX_CODE_BYTES || first < 65 || first > 90) return false;
+  for (let at = start + 1; at < end; at++) if (CLASSES[bytes[at] ?? 0] !== DIGIT) return false;
+  return true;
+}
+
+/** The end of a JSON escape or of a color code, whose digits are not the start of the word after it. */
+function escapeEnd(bytes: Buffer, start: number, end: number): number {
+  let at = start + 1;
+  if (bytes[start] === BACKSLASH) {
+    if (bytes[at] !== LETTER_U) return Math.min(end, at + 1);
+    at += 'u001b'.length;
+  }
+  if (bytes[at] !== OPEN_BRACKET) return Math.min(end, at);
+  do at++;
+  while (at < end && (CLASSES[bytes[at] ?? 0] === DIGIT || bytes[at] === 59));
+  return bytes[at] === QUOTE ? at : Math.min(end, at + 1);
+}

@@ -1,0 +1,40 @@
+/** Gives a file's text as UTF-8 that can be read at any offset. */
+
+import { errorMessage } from '../../common/problems.ts';
+import { detectCompression } from '../../input/files/compression.ts';
+import type { Content } from '../../input/files/content.ts';
+import { Utf8Converter } from '../../input/files/encoding.ts';
+import { readText } from '../../input/files/read-bytes.ts';
+import { type Spool, SpoolError } from '../../input/files/spool.ts';
+import type { LogFile } from '../../logs/event.ts';
+
+/**
+ * Whether bytes from the start of a line are UTF-8 with line feeds. A file may switch to UTF-16 at any line, which
+ * shows as NULs.
+ */
+export function isPlain(bytes: Buffer, isFirst: boolean): boolean {
+  if (isFirst ? detectCompression(bytes) !== undefined : !bytes.includes(0)) return !isFirst;
+  const converter = new Utf8Converter(!isFirst);
+  converter.push(bytes);
+  converter.end();
+  return converter.isVerbatim;
+}
+
+/** Decompresses and converts a file into a spool. `problem` says why the text is incomplete, and follows the file's name. */
+export async function spoolText(
+  file: LogFile,
+  spool: Spool,
+  signal: AbortSignal | undefined,
+): Promise<{ text: Content; problem: string | undefined }> {
+  const start = spool.size;
+  const append = (chunk: Buffer): boolean => {
+    spool.append(chunk);
+    return true;
+  };
+  const problem = await readText(file, append, { ...(signal && { signal }) }).catch((error: unknown) => {
+    if (error instanceof SpoolError) return `was only partly unpacked: ${errorMessage(error)}`;
+    spool.truncate(start);
+    throw error;
+  });
+  return { text: spool.contentFrom(start, file.modifiedMs), problem };
+}

@@ -1,0 +1,256 @@
+import {
+  appendFileSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { createAnalysisStore } from '../../src/analyses/analysis-store.ts';
+import { readResource } from '../../src/app/resources/index.ts';
+import { analyzeLogsTool } from '../../src/app/tools/analyze-logs.ts';
+import type { ToolContext } from '../../src/app/tools/define-tool.ts';
+import { matchFailurePatternTool } from '../../src/app/tools/match-failure-pattern.ts';
+import { queryLogsTool } from '../../src/app/tools/query-logs.ts';
+import { userCache } from '../../src/common/cache/cache.ts';
+import { restoreAnalysis } from '../../src/old-diagnosis/restore-analysis.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
+
+const LOG = [
+  '{"time":"2026-01-01T00:00:00Z","level":"info","node":"walrus","msg":"flushed segment"}',
+  '{"time":"2026-01-01T00:00:05Z","level":"error","node":"walrus","msg":"write failed: no space left on device"}',
+  '',
+].join('\n');
+
+let folder: string;
+let cache: string;
+let server: ToolContext;
+
+/** The context of a process that has just started. */
+function restarted(context: Partial<ToolContext> = {}): ToolContext {
+  return { baseFolder: '/', analyses: createAnalysisStore(), ...context };
+}
+
+beforeEach(() => {
+  // The brackets would be a character class in a glob.
+  folder = join(temporaryFolder(), 'case[1]');
+  cache = temporaryFolder();
+  vi.stubEnv('DSDEBUG_CACHE', cache);
+  for (const name of ['logs', 'healthy']) {
+    mkdirSync(join(folder, name), { recursive: true });
+    writeFileSync(join(folder, name, 'a.log'), LOG);
+  }
+  server = restarted({ baseFolder: folder });
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+});
+
+async function analyze(args: object = {}, context = server) {
+  return (await analyzeLogsTool.handler(analyzeLogsTool.input.parse({ paths: ['logs'], ...args }), context))
+    .data;
+}
+
+async function analysisId(args: object = {}, context = server): Promise<string> {
+  return (await analyze(args, context)).analysis_id;
+}
+
+async function query(id: string, context: ToolContext, args: object = {}) {
+  return (await queryLogsTool.handler(queryLogsTool.input.parse({ analysis_id: id, ...args }), context)).data;
+}
+
+async function match(id: string, context: ToolContext) {
+  const tool = matchFailurePatternTool;
+  return (await tool.handler(tool.input.parse({ analysis_id: id }), context)).data;
+}
+
+function cacheText(): string {
+  const paths = readdirSync(cache, { recursive: true, encoding: 'utf8' }).map((name) => join(cache, name));
+  return paths.map((path) => (statSync(path).isFile() ? readFileSync(path, 'latin1') : '')).join('');
+}
+
+describe('an analysis id', () => {
+  it.each(['logs', 'logs/*.log'])('gives the same answers after a restart: %s', async (path) => {
+    const id = await analysisId({ paths: [path], timezone: 'Europe/Berlin' });
+    expect(await query(id, restarted())).toEqual(await query(id, server));
+    expect(await match(id, restarted())).toEqual(await match(id, server));
+    expect(await readResource(`dsdebug://analysis/${id}`, restarted())).toContain(`Analysis ${id}.`);
+  });
+
+  it('cannot be rebuilt if it was saved with an argument that this release lacks', async () => {
+    const request = { paths: [join(folder, 'logs')], not_yet: true };
+    userCache().write(
+      'analysis-call/2/an-1',
+      Buffer.from(JSON.stringify({ request, hadNodes: false, version: '' })),
+    );
+    await expect(restoreAnalysis('an-1', restarted())).rejects.toThrow('a later release');
+  });
+
+  it('works after the store has dropped it', async () => {
+    const small = restarted({ baseFolder: folder, analyses: createAnalysisStore(1) });
+    const id = await analysisId({}, small);
+    await analyze({ paths: ['healthy'] }, small);
+    expect(small.analyses.get(id)).toBeUndefined();
+    expect((await query(id, small)).total).toBe(2);
+    await match(id, small);
+    expect(small.analyses.list().map((kept) => kept.id)).toEqual([id]);
+  });
+
+  it('keeps the time range of a relative call', async () => {
+    const now = vi.spyOn(Date, 'now').mockReturnValue(Date.parse('2026-01-01T01:00:02Z'));
+    const id = await analysisId({ since: '1h' });
+    now.mockRestore();
+    const { analysis, call } = await restoreAnalysis(id, restarted());
+    expect(call.since).toBe('2026-01-01T00:00:02.000Z');
+    expect(analysis.summary.events).toBe(1);
+  });
+
+  it('warns in every answer if the files have changed', async () => {
+    const id = await analysisId();
+    appendFileSync(join(folder, 'logs/a.log'), LOG);
+    const next = restarted();
+    const around = { file: 'a.log', line: 1 };
+    for (const answer of [await query(id, next), await query(id, next, { around }), await match(id, next)])
+      expect(answer.warnings?.[0]).toMatch(/files have changed/i);
+    expect(await readResource(`dsdebug://analysis/${id}`, next)).toContain('files have changed');
+  });
+
+  it('is an error if the logs are gone, and a warning if the baseline is', async () => {
+    const id = await analysisId({ baseline_paths: ['healthy'] });
+    expect((await match(id, restarted())).warnings ?? []).toEqual([]);
+    rmSync(join(folder, 'healthy'), { recursive: true });
+    expect((await match(id, restarted())).warnings).toEqual([
+      expect.stringContaining('without its baseline'),
+    ]);
+    rmSync(join(folder, 'logs'), { recursive: true });
+    await expect(match(id, restarted())).rejects.toThrow(/cannot be rebuilt.*No file matches/);
+    await expect(query(id, restarted())).rejects.toThrow('No file matches');
+  });
+
+  it('obeys the allowed folders of the server that uses it', async () => {
+    const id = await analysisId();
+    await expect(query(id, restarted({ mayRead: () => false }))).rejects.toThrow(
+      /outside the allowed folders/,
+    );
+  });
+
+  it('leaves no log text in the cache, not even the nodes asked for', async () => {
+    const id = await analysisId({ nodes: ['walrus'] });
+    expect(cacheText()).toContain('logs');
+    expect(cacheText()).not.toMatch(/walrus|flushed|no space/);
+    expect((await match(id, restarted())).warnings).toEqual([expect.stringContaining('for all nodes')]);
+  });
+
+  it('leaves no symptom in the cache, and says so when it is rebuilt', async () => {
+    const id = await analysisId({ symptom: 'the narwhal cannot pay' });
+    expect(cacheText()).toContain('logs');
+    expect(cacheText()).not.toContain('narwhal');
+    expect((await match(id, restarted())).warnings).toEqual([expect.stringContaining('without its symptom')]);
+  });
+
+  it('is not saved for pasted text', async () => {
+    const id = await analysisId({ paths: undefined, text: LOG });
+    expect((await query(id, server)).total).toBe(2);
+    expect(cacheText()).toBe('');
+    await expect(query(id, restarted())).rejects.toThrow(/unknown analysis_id.*pasted text.*analyze_logs/);
+  });
+
+  it('that is unknown is an error that lists the known ones', async () => {
+    const id = await analysisId();
+    await expect(query('an-0', server)).rejects.toThrow(`unknown analysis_id "an-0": this session has ${id}`);
+  });
+});
+
+describe('a rebuild', () => {
+  it('is shared by parallel calls', async () => {
+    const id = await analysisId();
+    const next = restarted();
+    const [first, second] = await Promise.all([restoreAnalysis(id, next), restoreAnalysis(id, next)]);
+    expect(second).toBe(first);
+  });
+
+  it('can be canceled without failing a parallel call', async () => {
+    const id = await analysisId();
+    const next = restarted();
+    const abort = new AbortController();
+    const mayRead = (): boolean => {
+      abort.abort();
+      return true;
+    };
+    const calls = [
+      restoreAnalysis(id, { ...next, mayRead, signal: abort.signal }),
+      restoreAnalysis(id, next),
+    ];
+    expect((await Promise.allSettled(calls)).map(({ status }) => status)).toEqual(['rejected', 'fulfilled']);
+  });
+
+  it('is not needed for a query', async () => {
+    const next = restarted();
+    expect((await query(await analysisId(), next)).total).toBe(2);
+    expect(next.analyses.list()).toEqual([]);
+  });
+});
+
+describe('the same analysis again', () => {
+  it('has the same answer and reads nothing, whatever size is asked for', async () => {
+    const first = await analyze();
+    const onProgress = vi.fn();
+    expect(await analyze({}, { ...server, onProgress })).toEqual(first);
+    expect(await analysisId({ detail: 'full', max_bytes: 30_000, report_path: 'r.md' })).toBe(
+      first.analysis_id,
+    );
+    expect(readFileSync(join(folder, 'r.md'), 'utf8')).toContain(first.verdict);
+    expect(onProgress).not.toHaveBeenCalled();
+  });
+
+  it.each([{ check: ['consensus'] }, { nodes: ['walrus'] }, { max_findings: 1 }, { until: '2027-01-01' }])(
+    'is a new one with %j',
+    async (args) => expect(await analysisId(args)).not.toBe(await analysisId()),
+  );
+
+  it.each<[string, (logs: string) => void]>([
+    ['appended to', (logs) => appendFileSync(join(logs, 'a.log'), LOG)],
+    ['added', (logs) => writeFileSync(join(logs, 'c.log'), LOG.replaceAll('walrus', 'seal'))],
+    ['removed', (logs) => rmSync(join(logs, 'b.log'))],
+    [
+      'replaced with the same size and time',
+      (logs) => {
+        writeFileSync(join(logs, 'b.log'), LOG.replaceAll('walrus', 'beluga'));
+        utimesSync(join(logs, 'b.log'), 1.8e9, 1.8e9);
+      },
+    ],
+  ])('is a new one if a file was %s', async (_, change) => {
+    for (const logs of [join(folder, 'logs'), join(folder, 'healthy')]) {
+      writeFileSync(join(logs, 'b.log'), LOG.replaceAll('walrus', 'narwal'));
+      utimesSync(join(logs, 'b.log'), 1.8e9, 1.8e9);
+      const before = await analysisId({ baseline_paths: ['healthy'] });
+      change(logs);
+      expect(await analysisId({ baseline_paths: ['healthy'] })).not.toBe(before);
+    }
+  });
+
+  it('does not take a cache inside the folder for logs', async () => {
+    vi.stubEnv('DSDEBUG_CACHE', join(folder, 'logs', 'cache'));
+    expect(await analysisId()).toBe(await analysisId());
+  });
+
+  it('is a new one if a time is relative', async () => {
+    expect(await analysisId({ since: '00:00' })).not.toBe(await analysisId({ since: '00:00' }));
+  });
+
+  it('is a new one if the first was partial', async () => {
+    const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+    const args = { baseline_paths: ['healthy'] };
+    const partial = await analysisId(args, {
+      ...server,
+      deadlineMs: 1,
+      onProgress: () => now.mockReturnValue(2),
+    });
+    expect(await analysisId(args)).not.toBe(partial);
+  });
+});
