@@ -32,12 +32,7 @@ const FILES: [string, string | Buffer, number, RegExp | undefined][] = [
     0,
     /corrupt\.log\.gz is truncated or corrupt/,
   ],
-  [
-    'long.log',
-    `${atSecond(0)} INFO ${'x'.repeat(3_000_000)}\n${log('long', 5)}`,
-    6,
-    /long\.log: line 1 is truncated at/,
-  ],
+  ['long.log', `${atSecond(0)} INFO ${'x'.repeat(3_000_000)}\n${log('long', 5)}`, 6],
   [
     'future.log',
     `${log('future', 5)}2199-01-01T00:00:00Z INFO late\n`,

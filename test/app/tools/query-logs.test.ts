@@ -59,7 +59,7 @@ afterAll(async () => {
 });
 
 async function query(args: Record<string, unknown>): Promise<Partial<QueryAnswer> & { markdown: string }> {
-  const result = await server.call('query_logs', { paths: ['logs'], ...args });
+  const result = await server.call('query_logs', { paths: ['logs'], format: 'records', ...args });
   expect(result.isError, textOf(result)).not.toBe(true);
   expect(JSON.stringify(result)).not.toContain('hunter');
   return { ...result.structuredContent, markdown: textOf(result) };
@@ -245,7 +245,7 @@ describe('query_logs', () => {
     [{ exclude: ['/(a/'] }, '"exclude" is not a valid RE2 regular expression'],
     [{ around: { file: 'api.log', line: 1 }, where: ['a=1'] }, 'leave out "where"'],
   ])('refuses %j', async (args, reason) => {
-    const result = await server.call('query_logs', { paths: ['logs'], ...args });
+    const result = await server.call('query_logs', { paths: ['logs'], format: 'records', ...args });
     expect(result.isError).toBe(true);
     expect(textOf(result)).toContain(reason);
   });
