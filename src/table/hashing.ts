@@ -17,31 +17,31 @@ export class Hash {
     return this;
   }
 
+  /** The low half is FNV-1a. The rotation in the other lets high bits affect low ones. */
   addInt(value: number): this {
-    this.low = mixLow(this.low, value);
-    this.high = mixHigh(this.high, value);
+    const { high } = this;
+    this.low = Math.imul(this.low ^ value, FNV_PRIME);
+    this.high = Math.imul((((high << 13) | (high >>> 19)) + value + 1) | 0, GOLDEN_RATIO);
     return this;
   }
 
   addNumber(value: number): this {
+    const { high } = this;
     double[0] = value;
-    return this.addInt(halves[0] ?? 0).addInt(halves[1] ?? 0);
+    const first = halves[0] ?? 0;
+    const second = halves[1] ?? 0;
+    this.low = Math.imul(Math.imul(this.low ^ first, FNV_PRIME) ^ second ^ (second >>> 16), FNV_PRIME);
+    this.high = Math.imul(
+      (((high << 13) | (high >>> 19)) + Math.imul(first, 31) + second + 1) | 0,
+      GOLDEN_RATIO,
+    );
+    return this;
   }
 
   addText(text: string): this {
     for (let i = 0; i < text.length; i++) this.addInt(text.charCodeAt(i));
     return this.addInt(text.length);
   }
-}
-
-/** A step of FNV-1a. */
-export function mixLow(hash: number, value: number): number {
-  return Math.imul(hash ^ value, FNV_PRIME);
-}
-
-/** A step of a hash that is independent of `mixLow`. The rotation lets high bits affect low ones. */
-export function mixHigh(hash: number, value: number): number {
-  return Math.imul((((hash << 13) | (hash >>> 19)) + value + 1) | 0, GOLDEN_RATIO);
 }
 
 const CELL = 3;

@@ -20,8 +20,9 @@ export interface Block {
   endOffset: number;
 }
 
-/** Rows are often read in order, so this much is read ahead. */
+/** This much is read ahead after a row that was near the one before it. */
 const WINDOW_BYTES = 64 * 1024;
+const NEAR_BYTES = 4 * 1024;
 /** The text of the blocks with several records that stay parsed. Time order alternates between the blocks of all files. */
 const MAX_PARSED_BYTES = 32 * MIB;
 
@@ -160,7 +161,8 @@ export class RecordReader {
   #linesOf(file: TableFile, { offset, endOffset }: Block, most: number = Infinity): string[] {
     const text = this.#textOf(file);
     if (offset < text.windowOffset || endOffset > text.windowOffset + text.window.length) {
-      text.window = this.bytesAt(file, offset, Math.max(WINDOW_BYTES, endOffset - offset));
+      const isNext = offset >= text.windowOffset && offset <= text.windowOffset + text.window.length + NEAR_BYTES;
+      text.window = this.bytesAt(file, offset, Math.max(isNext ? WINDOW_BYTES : 0, endOffset - offset));
       text.windowOffset = offset;
     }
     const bytes = text.window.subarray(offset - text.windowOffset, endOffset - text.windowOffset);

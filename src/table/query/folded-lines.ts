@@ -3,6 +3,7 @@
 import { sumBy } from '../../common/counting.ts';
 import { formatTime } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
+import { eventAttributes } from '../../logs/fields/attributes.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
 import type { TextSearch } from '../../logs/text-search.ts';
 import { Hash, HashMap } from '../hashing.ts';
@@ -88,11 +89,7 @@ class Folder {
     const { table } = this.#access.loaded;
     const form = table.formOf(row);
     if (this.#isFull && !form.isOverflow && !this.#shapes.has(this.#shapeOf(form))) return false;
-    if (!this.#shownOfForm.has(form))
-      this.#shownOfForm.set(
-        form,
-        this.#access.dependencies(row, ({ event }) => recordBody(event)),
-      );
+    if (!this.#shownOfForm.has(form)) this.#shownOfForm.set(form, this.#shownValues(row));
     const shown = this.#shownOfForm.get(form);
     if (shown === undefined) return this.#foldByText(row);
     const hash = this.#valuesHash.start(form.id, table.stream[row]);
@@ -102,6 +99,17 @@ class Folder {
       hash.addNumber(value);
     }
     return this.#byValues.get(hash) ?? this.#byValues.add(hash, this.#foldByText(row));
+  }
+
+  /** The values of a row's form that its line shows. Undefined if they do not determine the line. */
+  #shownValues(row: number): Dependency[] | undefined {
+    const { isScanned, isPlainJson, slots } = this.#access.loaded.table.formOf(row);
+    if (!isScanned || !isPlainJson) return this.#access.dependencies(row, ({ event }) => recordBody(event));
+    // A member is shown if it is an attribute, and the other slots are words of the message or the error.
+    const names = new Set(eventAttributes(this.#access.reader.event(row)).map(({ name }) => name));
+    return slots.flatMap(({ member }, position) =>
+      member === undefined || names.has(member) ? { position, isCertain: true } : [],
+    );
   }
 
   #foldByText(row: number): Fold | false {

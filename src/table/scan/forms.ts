@@ -1,6 +1,6 @@
 /** Gives each parsed record its form. */
 
-import { isMaskedByContext, maskFields } from '../../common/safety/mask-secrets.ts';
+import { isMaskedByContext, isSecretName, maskFields } from '../../common/safety/mask-secrets.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { detach } from '../../common/shorten.ts';
 import type { LogEvent } from '../../logs/event.ts';
@@ -19,6 +19,7 @@ import { isFailure, type LineScanner } from './line-scanner.ts';
 /** A string member with more values than this does not tell kinds of records apart. */
 export const FEW_VALUES = 16;
 const MAX_VALUE_CHARS = 80;
+const MAX_KEY_CHARS = 80;
 /** The template miner reads no further. */
 const MAX_MESSAGE_CHARS = 2_000;
 
@@ -176,7 +177,13 @@ export class Forms {
 
 /** Whether what was read as the end of the header is the key of a secret: `INFO password: ...`. */
 function revealsSecret(event: LogEvent): boolean {
-  return !isJsonRecord(event) && isMaskedByContext(event.message, ownLine(event));
+  const line = ownLine(event);
+  const header = isJsonRecord(event) ? '' : line.slice(0, Math.max(0, line.indexOf(event.message)));
+  const lastWord = header
+    .slice(-MAX_KEY_CHARS)
+    .split(/[^\w.-]/)
+    .findLast(Boolean);
+  return lastWord !== undefined && isSecretName(lastWord) && isMaskedByContext(event.message, line);
 }
 
 function isPlainJson(event: LogEvent): boolean {

@@ -4,7 +4,7 @@ import { isErrorName } from '../../logs/fields/attributes.ts';
 import { isStatusName } from '../../logs/formats/json/content.ts';
 import { roleOfKey } from '../../logs/formats/json/keys.ts';
 import { isTraceKey } from '../../logs/stack-trace.ts';
-import { type Hash, HashMap } from '../hashing.ts';
+import { Hash, HashMap } from '../hashing.ts';
 
 /** Objects that have ids as their keys would add members without end. Further ones are nameless. */
 const MAX_MEMBERS = 20_000;
@@ -19,30 +19,42 @@ export class JsonMember {
   /** Whether a small number in it may be a level, and is part of the form. */
   readonly isLevel: boolean;
   readonly isStatus: boolean;
+  readonly isTime: boolean;
   /** Whether it may name the writer of its record. */
   readonly isWriter: boolean;
+  readonly keyHash: number;
+  /** The member that followed it last. */
+  next: JsonMember | undefined = undefined;
 
-  constructor(id: number, key?: string, parent?: JsonMember) {
-    const name = parent?.name === undefined ? key : `${parent.name}.${key}`;
+  constructor(id: number, keyHash: number, key?: string, parent?: JsonMember) {
+    const name = parent?.name === undefined || key === undefined ? key : `${parent.name}.${key}`;
     const role = (roleOfKey(name ?? '') ?? roleOfKey(key ?? ''))?.role;
     this.id = id;
+    this.keyHash = keyHash;
     this.name = name;
     this.parent = parent;
     this.isLevel = role === 'level';
     this.isText = this.isLevel || isErrorName(name ?? '') || isTraceKey(key ?? '');
     this.isStatus = isStatusName(key ?? '');
+    this.isTime = role === 'time';
     this.isWriter = role === 'node' || role === 'service';
   }
 }
 
-/** Finds members by a hash of their parent and their key. */
 export class JsonMembers {
-  readonly root = new JsonMember(0);
-  readonly known = new HashMap<JsonMember>();
+  readonly root = new JsonMember(0, 0);
+  readonly #known = new HashMap<JsonMember>();
+  readonly #hash = new Hash();
 
-  add(hash: Hash, key: string, parent: JsonMember): JsonMember {
-    if (this.known.size < MAX_MEMBERS)
-      return this.known.add(hash, new JsonMember(this.known.size + 1, key, parent));
-    return new JsonMember(-1, undefined, parent);
+  /** The member of an object whose key is in `[start, end)`. */
+  find(parent: JsonMember, keyHash: number, bytes: Buffer, start: number, end: number): JsonMember {
+    const hash = this.#hash.start(keyHash, parent.id);
+    const known = this.#known.get(hash);
+    if (known !== undefined) return known;
+    if (this.#known.size >= MAX_MEMBERS) return new JsonMember(-1, keyHash, undefined, parent);
+    return this.#known.add(
+      hash,
+      new JsonMember(this.#known.size + 1, keyHash, bytes.toString('utf8', start, end), parent),
+    );
   }
 }

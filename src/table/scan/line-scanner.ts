@@ -1,12 +1,14 @@
 /** The only code that touches every byte. It reduces a line to the hash of its form and the values of its variable words. */
 
-import { Hash, mixHigh, mixLow } from '../hashing.ts';
+import { Hash } from '../hashing.ts';
 import { type JsonMember, JsonMembers } from './json-member.ts';
 
 /** The variable words after this many are hashed into the last slot. */
 export const MAX_SLOTS = 48;
 
-// Imported constants would be looked up for each byte.
+// The steps of `Hash` are written out in the loops below, where V8 would not inline the calls, and imported constants
+// would be looked up for each byte.
+const [PRIME, GOLDEN_RATIO] = [0x01000193, 0x9e3779b1];
 const [ESCAPE, SPACE, QUOTE, DOT, ZERO, COLON, EQUALS] = [27, 32, 34, 46, 48, 58, 61];
 const [OPEN_BRACKET, BACKSLASH, CLOSE_BRACKET, LETTER_U, OPEN_BRACE, CLOSE_BRACE] = [
   91, 92, 93, 117, 123, 125,
@@ -102,10 +104,11 @@ export class LineScanner {
       let byteClass = classes[code] ?? 0;
       if (byteClass <= JOINER) {
         if (isInString ? code === QUOTE : code === OPEN_BRACE && bytes[at + 1] === QUOTE) break;
-        low = mixLow(low, code);
+        low = Math.imul(low ^ code, PRIME);
         at++;
         if (code === ESCAPE || (isInString && code === BACKSLASH))
-          for (const stop = escapeEnd(bytes, at - 1, end); at < stop; at++) low = mixLow(low, bytes[at] ?? 0);
+          for (const stop = escapeEnd(bytes, at - 1, end); at < stop; at++)
+            low = Math.imul(low ^ (bytes[at] ?? 0), PRIME);
         continue;
       }
       const start = at;
@@ -113,7 +116,7 @@ export class LineScanner {
       let check = 0;
       let seen = 0;
       for (;;) {
-        word = mixLow(word, code);
+        word = Math.imul(word ^ code, PRIME);
         check = ((check << 5) - check + code) | 0;
         seen |= byteClass;
         if (++at >= end) break;
@@ -135,8 +138,8 @@ export class LineScanner {
         // A version may stand between the word and the status, as in `HTTP/1.1" 503`, but no other number.
         if (at - start !== 3 || bytes[start + 1] !== DOT) lastWord = 0;
       }
-      low = mixLow(low, word);
-      high = mixHigh(high, check ^ low);
+      low = Math.imul(low ^ word, PRIME);
+      high = Math.imul((((high << 13) | (high >>> 19)) + (check ^ low)) | 0, GOLDEN_RATIO);
     }
     hash.start(low, high);
     return at;
@@ -146,11 +149,12 @@ export class LineScanner {
   #object(from: number): number {
     const { bytes, end, hash } = this;
     let parent: JsonMember | undefined = this.#json.root;
+    let previous = parent;
     let at = from + 1;
     while (at < end) {
       let code = bytes[at++] ?? 0;
       if (code !== QUOTE) {
-        hash.low = mixLow(hash.low, code);
+        hash.low = Math.imul(hash.low ^ code, PRIME);
         if (code === CLOSE_BRACE) parent = parent.parent;
         if (parent === undefined) break;
         continue;
@@ -158,12 +162,14 @@ export class LineScanner {
       const keyStart = at;
       let key = 0;
       for (code = bytes[at] ?? 0; code !== QUOTE && at < end; code = bytes[++at] ?? 0)
-        key = mixLow(key, code);
-      const keyHash = this.#key.start(key, (parent.id << 8) + at - keyStart);
-      const member: JsonMember =
-        this.#json.known.get(keyHash) ??
-        this.#json.add(keyHash, bytes.toString('utf8', keyStart, at), parent);
-      hash.addInt(member.id);
+        key = Math.imul(key ^ code, PRIME);
+      // Most objects have their keys in the order of the last one that had the previous key.
+      let member: JsonMember | undefined = previous.next;
+      if (member?.keyHash !== key || member.parent !== parent)
+        member = this.#json.find(parent, key, bytes, keyStart, at);
+      previous = previous.next = member;
+      hash.low = Math.imul(hash.low ^ member.id, PRIME);
+      hash.high = (Math.imul(hash.high, 31) + member.id) | 0;
       do code = bytes[++at] ?? 0;
       while ((code === COLON || code === SPACE) && at < end);
       if (at >= end) break;
@@ -183,7 +189,7 @@ export class LineScanner {
     let at = start;
     for (let code = bytes[at] ?? 0; code !== QUOTE && at < end; code = bytes[++at] ?? 0) {
       if (code === BACKSLASH) code = bytes[++at] ?? 0;
-      word = mixLow(word, code);
+      word = Math.imul(word ^ code, PRIME);
       check = ((check << 5) - check + code) | 0;
     }
     this.#addMember(start, at, word, check, member);
@@ -199,7 +205,7 @@ export class LineScanner {
     let check = 0;
     let at = start;
     for (let code = bytes[at] ?? 0; CLASSES[code] !== 0 && at < end; code = bytes[++at] ?? 0) {
-      word = mixLow(word, code);
+      word = Math.imul(word ^ code, PRIME);
       check = ((check << 5) - check + code) | 0;
     }
     // A signed number is not the value of its member, so its slot has no name.
@@ -218,7 +224,7 @@ export class LineScanner {
     let at = start;
     do {
       const code = bytes[at++] ?? 0;
-      word = mixLow(word, code);
+      word = Math.imul(word ^ code, PRIME);
       check = ((check << 5) - check + code) | 0;
       if (code === QUOTE) isInString = !isInString;
       else if (code === BACKSLASH) at++;
@@ -232,7 +238,7 @@ export class LineScanner {
 
   #addMember(start: number, end: number, word: number, check: number, member: JsonMember): void {
     const type = this.#addSlot(start, end, word, check, member);
-    this.hash.addInt(type);
+    this.hash.low = Math.imul(this.hash.low ^ type, PRIME);
     if (type !== NUMBER || !(member.isStatus || member.isLevel)) return;
     const value = this.values[this.slots - 1] ?? 0;
     if (member.isStatus ? isFailure(value) : value <= MAX_LEVEL) this.hash.addInt(value);
@@ -261,13 +267,15 @@ export class LineScanner {
       this.isNumber[slot] = 1;
       this.values[slot] = dot < 0 ? digits : digits / (POWERS_OF_TEN[at - dot - 1] ?? 1);
       let type = NUMBER;
-      for (; at < end; at++) type = mixLow(type, bytes[at] ?? 0);
+      for (; at < end; at++) type = Math.imul(type ^ (bytes[at] ?? 0), PRIME);
       return type;
     }
     this.isNumber[slot] = 0;
     this.values[slot] = idOf(word, check);
     if (start === end) return EMPTY;
-    return member === undefined && isCode(bytes, start, end) ? ID + ((bytes[start] ?? 0) << 9) : ID;
+    return member === undefined && end - start <= MAX_CODE_BYTES && isCode(bytes, start, end)
+      ? ID + ((bytes[start] ?? 0) << 9)
+      : ID;
   }
 
   #addToLastSlot(end: number, word: number, check: number): number {
@@ -307,7 +315,7 @@ function idOf(word: number, check: number): number {
 
 function isCode(bytes: Buffer, start: number, end: number): boolean {
   const first = bytes[start] ?? 0;
-  if (end - start > MAX_CODE_BYTES || first < 65 || first > 90) return false;
+  if (first < 65 || first > 90) return false;
   for (let at = start + 1; at < end; at++) if (CLASSES[bytes[at] ?? 0] !== DIGIT) return false;
   return true;
 }

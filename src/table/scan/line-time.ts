@@ -3,7 +3,7 @@
 import { isDigit, isLetterOrDigit, isUpper } from '../../common/chars.ts';
 import { TimestampLayout } from '../../logs/times/timestamp-layout.ts';
 import type { TimestampParser } from '../../logs/times/timestamp-parser.ts';
-import { Hash, HashMap, mixLow } from '../hashing.ts';
+import { Hash, HashMap } from '../hashing.ts';
 import type { SlotRange } from './forms.ts';
 import type { LineScanner } from './line-scanner.ts';
 
@@ -48,15 +48,13 @@ export class LineTimes {
   find(timeMs: number, parser: TimestampParser): TimePlace[] {
     const { bytes, starts, ends, members, slots, start, end } = this.#scanner;
     const places: TimePlace[] = [];
+    const hasTimeMember = members.some((member, slot) => slot < slots && member?.isTime);
     for (let slot = 0; slot < slots; slot++) {
       const [slotStart, slotEnd] = [starts[slot] ?? 0, ends[slot] ?? 0];
       const isMember = members[slot] !== undefined;
-      if (
-        isMember
-          ? !mayBeTime(bytes, slotStart, slotEnd)
-          : slot >= MAX_HEADER_SLOTS || !this.#leadsToClock(slot)
-      )
-        continue;
+      // Other members count only in an object without a usual name for its time.
+      if (hasTimeMember && members[slot]?.isTime === false) continue;
+      if (isMember ? !mayBeTime(bytes, slotStart, slotEnd) : !this.#leadsToClock(slot)) continue;
       const from = isMember ? slotStart : Math.max(ends[slot - 1] ?? start, slotStart - MAX_NAME_BYTES);
       const text = bytes.toString('latin1', from, Math.min(end, slotStart + MAX_TIME_BYTES));
       // A timestamp starts at a word, or behind the letter of a level.
@@ -98,11 +96,17 @@ export class LineTimes {
     return timeMs;
   }
 
-  /** Whether a slot or one of the next few is long enough for a time of day, which saves most attempts to parse. */
+  /** Whether a slot may start a timestamp: it is early in the line, and it or one of the next few may be a time of day. */
   #leadsToClock(slot: number): boolean {
-    const { starts, ends, slots } = this.#scanner;
-    for (let next = slot; next < Math.min(slots, slot + 4); next++)
-      if ((ends[next] ?? 0) - (starts[next] ?? 0) >= '0:00'.length) return true;
+    const { bytes, starts, ends, slots } = this.#scanner;
+    for (let next = slot; next < Math.min(slots, slot + 4, MAX_HEADER_SLOTS); next++) {
+      const start = starts[next] ?? 0;
+      if (
+        (ends[next] ?? 0) - start >= '0:00'.length &&
+        (isDigit(bytes[start] ?? 0) || isDigit(bytes[start + 1] ?? 0))
+      )
+        return true;
+    }
     return false;
   }
 
@@ -113,10 +117,8 @@ export class LineTimes {
     while (last + 1 < slots && (starts[last + 1] ?? 0) < end) last++;
     const after = end - (ends[last] ?? 0);
     if (after < 0) return undefined;
-    let syntax = 0;
-    for (let at = start; at < end; at++)
-      if (!isDigit(bytes[at] ?? 0)) syntax = mixLow(syntax, bytes[at] ?? 0);
-    const hash = this.#hash.start(syntax);
+    const hash = this.#hash.start(0);
+    for (let at = start; at < end; at++) if (!isDigit(bytes[at] ?? 0)) hash.addInt(bytes[at] ?? 0);
     const layouts = this.#layoutsBySyntax.get(hash) ?? this.#layoutsBySyntax.add(hash, []);
     return { first, last, before: (starts[first] ?? 0) - start, after, layouts };
   }
