@@ -161,7 +161,8 @@ export class RecordReader {
   #linesOf(file: TableFile, { offset, endOffset }: Block, most: number = Infinity): string[] {
     const text = this.#textOf(file);
     if (offset < text.windowOffset || endOffset > text.windowOffset + text.window.length) {
-      const isNext = offset >= text.windowOffset && offset <= text.windowOffset + text.window.length + NEAR_BYTES;
+      const isNext =
+        offset >= text.windowOffset && offset <= text.windowOffset + text.window.length + NEAR_BYTES;
       text.window = this.bytesAt(file, offset, Math.max(isNext ? WINDOW_BYTES : 0, endOffset - offset));
       text.windowOffset = offset;
     }

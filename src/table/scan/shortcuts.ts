@@ -207,7 +207,7 @@ export class Shortcuts {
         scanner
           .textOf(slot)
           .split(/[._-]/)
-          .some((part) => part.length > 2 && levelOfWord(part) === event.level),
+          .some((part) => /^[a-z]{3}/i.test(part) && levelOfWord(part) === event.level),
     );
     const tried = words.filter(
       (slot) =>
