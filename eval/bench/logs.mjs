@@ -118,19 +118,25 @@ async function dsdebugRows(logs, work) {
   for (const { nodes, mib } of dealt) {
     const name = `nodes-${nodes}`;
     await serve(name, (server) => analyze(server, `${mib} MiB in ${nodes} files, JSON`, name));
+    await serve(name, (server) =>
+      query(server, `first query, ${mib} MiB in ${nodes} files`, { paths: [join(logs, name)] }),
+    );
   }
   for (const [name, kind] of Object.entries({ 'app.jsonl': 'JSON', 'mixed.log': 'text' })) {
     await serve(name, async (server) => {
-      const { analysis_id } = await analyze(server, `first analysis, ${kind}`, name);
-      const [since, until] = [middleMs, middleMs + 60_000].map((ms) => new Date(ms).toISOString());
-      await query(server, `query for absent text, ${kind}`, { analysis_id, text: ABSENT_TEXT });
-      await query(server, `query for one minute, ${kind}`, { analysis_id, since, until });
-      await query(server, `query by template, ${kind}`, { analysis_id, group_by: 'template' });
-      await query(server, `query on a field, ${kind}`, { analysis_id, where: ['items>60'] });
+      await analyze(server, `first analysis, ${kind}`, name);
       await analyze(server, `same analysis again, ${kind}`, name);
     });
+    await serve(name, async (server) => {
+      const paths = [join(logs, name)];
+      const [since, until] = [middleMs, middleMs + 60_000].map((ms) => new Date(ms).toISOString());
+      await query(server, `first query, ${kind}`, { paths });
+      await query(server, `query for absent text, ${kind}`, { paths, text: ABSENT_TEXT });
+      await query(server, `query for one minute, ${kind}`, { paths, since, until });
+      await query(server, `query by template, ${kind}`, { paths, group_by: 'template' });
+      await query(server, `query on a field, ${kind}`, { paths, where: ['items>60'] });
+    });
   }
-  await serve('app.jsonl', (server) => analyze(server, 'again in a new server, JSON', 'app.jsonl'));
   return rows;
 }
 

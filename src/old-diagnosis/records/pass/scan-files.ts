@@ -1,4 +1,4 @@
-import { userCache } from '../../../common/cache/cache.ts';
+import { MemoryCache } from '../../../common/cache/memory-cache.ts';
 import { groupBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { percent } from '../../../common/format-numbers.ts';
@@ -165,6 +165,9 @@ function contextStart(
 /** An index would join the lines of a dump to the log's records, so only a very large log with a dump gets one. */
 const MAX_UNINDEXED_BYTES = 64 * 2 ** 20;
 
+/** Lets a call in the same process go on from an index that the time budget cut short. */
+const indexes = new MemoryCache(256 * 2 ** 20);
+
 async function buildIndexes(
   files: readonly LogFile[],
   { timezone }: AnalyzeRequest,
@@ -174,7 +177,7 @@ async function buildIndexes(
 ): Promise<Pass['indexes']> {
   const indexed = files.filter(({ dumpLines, bytes }) => !dumpLines || bytes > MAX_UNINDEXED_BYTES);
   const { byName } = await indexFiles(indexed, {
-    cache: userCache(),
+    cache: indexes,
     kept: () => kept,
     timezone,
     signal,
