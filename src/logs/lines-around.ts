@@ -12,6 +12,7 @@ import type { LogFile } from './event.ts';
 import { createContext } from './file-context.ts';
 import { fileTail } from './formats/probe/file-ends.ts';
 import { RecordLines } from './record-lines.ts';
+import { settingsMask } from './settings-mask.ts';
 
 export interface LineWindow {
   first: number;
@@ -50,10 +51,11 @@ export async function readLinesAround(
   };
   const masking = new RecordLines(context, setMasked, false, file.name);
   const settings = file.state ? new SettingLines() : undefined;
+  const mask = settingsMask(file);
   let skipped = 0;
   const splitter = new LineSplitter((written, count) => {
     const line = count + skipped;
-    const text = settings?.mask(written) ?? written;
+    const text = settings?.mask(written) ?? mask?.(written) ?? written;
     if (overlaps(line, line)) texts.set(line, text);
     masking.push(text, line);
     return line < last + CONTEXT_LINES ? undefined : false;

@@ -7,6 +7,8 @@ const NON_LOG_NAME =
 /** Settings and manifests in JSON: `package.json`, `tsconfig.base.json`, `appsettings.json`, `.eslintrc.json`. */
 const SETTINGS_NAME =
   /(?:(?:^|\/)(?:package|composer|\.[\w-]{1,40})|config|settings|manifest|schema|-lock)(?:\.[\w-]{1,40})?\.json[c5]?$/i;
+/** Hidden files without an extension, and the variants of `.env`: `.npmrc`, `.env.local`. */
+const DOTFILE_NAME = /(?:^|\/)\.(?:[\w-]{1,40}|env\.[\w.-]{1,40})$/;
 /** The text format of Prometheus. */
 const METRICS = /^# (?:HELP|TYPE) \w/;
 const CLOCK = /\d\d:\d\d:\d\d|(?<![\w.])1\d{9}/;
@@ -20,7 +22,8 @@ const TIMED_SHARE = 0.25;
 export function isNonLog(file: Located, name: string): boolean {
   if (/\.log$/.test(name)) return false;
   const head = fileHead(file);
-  if (!NON_LOG_NAME.test(name) && !SETTINGS_NAME.test(name)) return METRICS.test(head);
+  if (![NON_LOG_NAME, SETTINGS_NAME, DOTFILE_NAME].some((pattern) => pattern.test(name)))
+    return METRICS.test(head);
   const lines = head.split('\n').filter((line) => line.trim() !== '');
   return lines.filter((line) => CLOCK.test(line)).length < lines.length * TIMED_SHARE;
 }

@@ -4,6 +4,7 @@ import { elementsOf } from '../json.ts';
 import { isSecretField, maskFields, maskSecrets } from './mask-secrets.ts';
 import { REDACTED } from './secrets/redaction.ts';
 import { isSecretName } from './secrets/secret-names.ts';
+import { isNumber, isPlaceholder, isStatus } from './secrets/values.ts';
 
 /** `STRIPE_KEY`, `DB_PASSWORD_PROD`. In log text such names are often harmless, but among settings they seldom are. */
 const SECRET_SETTING = /(?:^|[_.-])(?:key|salt)$|password|passwd|secret|(?:^|[_.-])token[_.-]/i;
@@ -28,6 +29,26 @@ export function maskSetting(name: string, value: string): string {
 export function maskAssignment(text: string): string {
   const name = ASSIGNED_NAME.exec(text)?.[0];
   return name === undefined ? maskSecrets(text) : `${name}=${maskSetting(name, text.slice(name.length + 1))}`;
+}
+
+/** The start of `NAME=value`, `name: value` or `name value`, also exported, in a list or commented out. */
+const SETTING_START =
+  /^[\s#;-]{0,80}(?:export )?["']?([A-Za-z_][\w.-]{0,200})["']?(?:[ \t]{0,40}([=:])[ \t]{0,40}|[ \t]{1,40})/;
+/** What opens a nested value, or refers to a variable. */
+const NO_LITERAL = /^(?:[[{]$|\$\{?\w{1,200}\}?$)/;
+
+/** Masks a line of a configuration file by the name that it sets. Numbers and switches are left to `maskSecrets`. */
+export function maskSettingLine(text: string): string {
+  const [start, name, operator] = SETTING_START.exec(text) ?? [];
+  // On its own, `key` is the name in a pair or a selector.
+  if (start === undefined || name === undefined || name === 'key') return text;
+  const written = text.slice(start.length).trimEnd();
+  const value = written.replace(/^["']|["']?,?$/g, '');
+  const isHarmless = isPlaceholder(value) || isStatus(value) || isNumber(value) || NO_LITERAL.test(value);
+  const isSentence = operator === undefined && value.includes(' ');
+  if (isHarmless || isSentence || maskSetting(name, value) !== REDACTED) return text;
+  const valueStart = start.length + written.indexOf(value);
+  return text.slice(0, valueStart) + REDACTED + text.slice(valueStart + value.length);
 }
 
 /** Masks each word in the context of the others: `["--password", "x"]`. If a mask spans words, one word is returned. */

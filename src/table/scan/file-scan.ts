@@ -204,7 +204,8 @@ export class FileScan implements LineSource {
   ): void {
     const { context } = this;
     this.file.pipeline.push(this.#decoder.decode(bytes, start, stop, line, encoding), line, offset + start);
-    const state = this.file.log.state || this.file.pipeline.isHolding ? undefined : parserState(context);
+    const state =
+      this.file.pipeline.needsAllLines || this.file.pipeline.isHolding ? undefined : parserState(context);
     if (context.labels?.size !== this.#trial?.labels?.size && context.labels !== undefined)
       this.#trial = undefined;
     if (state === this.#state && context.heading === this.#heading) return;

@@ -9,6 +9,7 @@ import type { FormatContext } from '../../logs/formats/format.ts';
 import { createRecordJoiner, type RecordJoiner } from '../../logs/formats/records/joiner.ts';
 import type { TableHeader } from '../../logs/formats/tables/columns.ts';
 import { RecordLines } from '../../logs/record-lines.ts';
+import { type LineMask, settingsMask } from '../../logs/settings-mask.ts';
 import { StateRecords } from '../../logs/state-records.ts';
 import { TimestampParser } from '../../logs/times/timestamp-parser.ts';
 
@@ -51,6 +52,7 @@ export class RecordPipeline {
   readonly #file: LogFile;
   readonly #options: PipelineOptions;
   readonly #lines: RecordLines;
+  readonly #settingsMask: LineMask | undefined;
   readonly #input: ReturnType<typeof inputOf>;
   /** The offsets of the lines from `#firstLine` on. */
   #offsets: number[] = [];
@@ -71,6 +73,7 @@ export class RecordPipeline {
     this.#options = options;
     this.context = context;
     this.joiner = createRecordJoiner(context, (event) => onRecord(event, this.#offsetOf(event)));
+    this.#settingsMask = settingsMask(file);
     this.#input = inputOf(file, this.joiner, options);
     this.#lines = new RecordLines(
       context,
@@ -85,11 +88,16 @@ export class RecordPipeline {
     return (this.#input.state ?? this.#lines).warnings;
   }
 
+  /** Whether the file holds settings or state, so that each of its lines must be pushed. */
+  get needsAllLines(): boolean {
+    return this.#file.state !== undefined || this.#settingsMask !== undefined;
+  }
+
   /** Takes a line. Lines may be left out after `endsHere`. */
   push(text: string, line: number, offset: number): void {
     if (line !== this.#firstLine + this.#offsets.length) [this.#firstLine, this.#offsets] = [line, []];
     this.#offsets.push(offset);
-    this.#lines.push(this.#input.mask(text), line);
+    this.#lines.push(this.#settingsMask?.(text) ?? this.#input.mask(text), line);
   }
 
   /** Emits the open record, unless the next line may belong to it. */

@@ -29,6 +29,12 @@ const MAX_NAME_CHARS = 200;
 /** The two lines of a pair in indented YAML or JSON: `- name: DB_PASSWORD`, then `value: x`. */
 const NAME_LINE = /^[ \t-]{1,80}"?(?:name|key)"?: ?["']?([\w.-]{1,200})["']?,?$/;
 const VALUE_LINE = /^[ \t-]{1,80}"?(?:value|stringValue)"?: ?/;
+/** The same in XML: `<name>db.password</name>`, then `<value>x</value>`. */
+const NAME_ELEMENT = /^[ \t]{0,80}<(?:name|key)>([\w.-]{1,200})<\/(?:name|key)>\s?$/;
+const VALUE_ELEMENT = /^([ \t]{0,80}<(?:value|string)>)[^<]{1,4096}/;
+const KEY_BEGIN = /-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY(?: BLOCK)?-----\s?$/;
+/** A line of a key's body, at any width and indentation. */
+const KEY_BODY = /^([ \t]{0,80})[A-Za-z\d+/=]{2,4096}\s?$/;
 /** The header of a block scalar in YAML. Its lines are those that are indented further than its name. */
 const BLOCK_HEADER = /(?<![\w.-])([\w.-]{1,200})["']?: [|>][+\d-]{0,2}$/;
 /** An item of a list on a line of its own: in YAML, in indented JSON or from redis-cli. */
@@ -67,6 +73,29 @@ class BlockLines {
       this.#column = line.search(/[^ -]/);
     return undefined;
   }
+}
+
+/** Follows private keys and the pairs of XML, in which a line makes the next one a secret. */
+class AnnouncedLines {
+  /** Matches the next line if it is a secret. Its first group is kept. */
+  #secret: RegExp | undefined;
+
+  get isOpen(): boolean {
+    return this.#secret !== undefined;
+  }
+
+  /** Takes each line in order, and returns the part that is a secret. */
+  find(line: string): Span | undefined {
+    const [match, lead = ''] = this.#secret?.exec(line) ?? [];
+    if (match === undefined || this.#secret !== KEY_BODY) this.#secret = announcedBy(line);
+    return match === undefined ? undefined : { start: lead.length, end: match.length };
+  }
+}
+
+function announcedBy(line: string): RegExp | undefined {
+  if (line.includes('-----BEGIN')) return KEY_BEGIN.test(line) ? KEY_BODY : undefined;
+  const name = NAME_ELEMENT.exec(line)?.[1];
+  return name !== undefined && isSecretName(name) ? VALUE_ELEMENT : undefined;
 }
 
 /** Finds the lines of secret block scalars in a text, whose line breaks may be escaped. */
@@ -144,12 +173,13 @@ function isSecretCell(column: string, value: string): boolean {
 
 /**
  * Masks the values of name/value pairs that are printed over several lines, as Kubernetes and OTLP have them, of
- * neighbors in such a list, of block scalars, of Kubernetes Secrets and in the rows of an `INSERT`.
+ * neighbors in such a list, of block scalars, of private keys, of Kubernetes Secrets and in the rows of an `INSERT`.
  */
 class WriterLines {
   readonly #statement = new StatementLines();
   readonly #manifest = new ManifestLines();
   readonly #blocks = new BlockLines();
+  readonly #announced = new AnnouncedLines();
   /** The name of the pair whose value may come next. */
   #name: string | undefined;
   #followsName = false;
@@ -157,7 +187,8 @@ class WriterLines {
   /** Whether the lines so far may make the next one a secret. */
   get isOpen(): boolean {
     const isInPair = this.#name !== undefined || this.#followsName;
-    return isInPair || this.#statement.isOpen || this.#manifest.isOpen || this.#blocks.isOpen;
+    const isInBlock = this.#blocks.isOpen || this.#announced.isOpen;
+    return isInPair || isInBlock || this.#statement.isOpen || this.#manifest.isOpen;
   }
 
   /** Takes each line in order and returns it, with the value masked if the line before named a secret. */
@@ -165,8 +196,9 @@ class WriterLines {
     const name = this.#name;
     this.#name = undefined;
     const inBlock = this.#blocks.find(text, name);
+    const announced = this.#announced.find(text);
     const cells = this.#statement.find(text, isSecretCell);
-    const secret = this.#manifest.find(text) ?? inBlock ?? this.#findItem(text);
+    const secret = this.#manifest.find(text) ?? inBlock ?? announced ?? this.#findItem(text);
     if (secret !== undefined) return redactSpans(text, [secret]);
     if (cells.length > 0) return redactSpans(text, cells);
     const first = text[0];
