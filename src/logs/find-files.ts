@@ -9,7 +9,11 @@ import type { Capture } from '../input/files/capture-manifest.ts';
 import { BEYOND_LIMIT, type Collected, collectPaths, commonFolder } from '../input/files/collect-paths.ts';
 import { readNodePaths } from '../input/files/node-paths.ts';
 import { InputOpener, streamName, type TextFile } from '../input/files/open-inputs.ts';
-import { isRecordingMetadata, readRecordings } from '../input/files/recording-manifest.ts';
+import {
+  isRecordingMetadata,
+  type RecordingState,
+  readRecordings,
+} from '../input/files/recording-manifest.ts';
 import { compareRotations, type Rotation, readRotation } from '../input/files/rotation.ts';
 import { isState } from '../input/objects/sections.ts';
 import { findCopies } from './copies.ts';
@@ -149,11 +153,14 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
     problems.addSkipped('duplicate of another file or of its beginning, skipped', path);
   const texts = [...logs.filter((file) => !copies.has(file)), ...states];
   const hasContent = others.size > 0 || texts.some((file) => file.bytes > 0);
-  if (!hasContent && !(options.mayBeEmpty && texts.length + problems.reasons.size > 0))
-    throw nothingToRead(paths, texts, collected, problems, purpose === 'metrics' ? 'metrics' : 'logs');
-
   const rooted = [...texts, ...others.keys()];
   const origins = rooted.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
+  const recordings = readRecordings(opener.texts, origins, mayRead);
+  if (!hasContent && !(options.mayBeEmpty && texts.length + problems.reasons.size > 0)) {
+    const wanted = purpose === 'metrics' ? 'metrics' : 'logs';
+    throw nothingToRead(paths, { texts, recordings }, collected, problems, wanted);
+  }
+
   const located = rooted.length > 0 ? origins : skippedOnDisk(problems, opener.texts, streams);
   const root = located.length > 0 ? commonFolder(located) : baseFolder;
   const nameOf = (path: string): string => streamedName(path, streams) ?? nameUnder(root, path);
@@ -161,7 +168,6 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   // A file that was read in part has a problem too.
   for (const { path } of rooted) reasons.delete(path);
   const { captures, gaps, warnings } = await readCaptures(origins, mayRead);
-  const recordings = readRecordings(opener.texts, origins, mayRead);
   const recordingGaps = recordings.flatMap(({ gap }) => gap ?? []);
   const files = inReadingOrder(texts, nameOf, states);
   const repeats = purpose === 'metrics' ? [] : await countExportedOnce(files, options);
@@ -378,7 +384,7 @@ function leftOutWarning({ leftOut }: Collected, maxFiles: number): string[] {
 
 function nothingToRead(
   paths: readonly string[],
-  texts: readonly TextFile[],
+  { texts, recordings }: { texts: readonly TextFile[]; recordings: readonly RecordingState[] },
   collected: Collected,
   problems: GroupedWarnings,
   wanted: string,
@@ -393,6 +399,10 @@ function nothingToRead(
     reasons.push(`Found ${counted(Math.max(1, collected.candidates.size), 'file')}, but no text.`);
   if (wanted === 'metrics')
     reasons.push('Pass CSV or TSV, Prometheus text or JSON, or OTLP metrics JSON with data in it.');
+  for (const { failure, gap } of recordings.slice(0, REASONS_SHOWN)) {
+    if (failure !== undefined) reasons.push(`The ${failure}.`);
+    if (gap !== undefined) reasons.push(`Incomplete input: ${gap}.`);
+  }
   const shown = listFirst(paths, REASONS_SHOWN);
   return new UserError(`Nothing to read in ${shown}. ${reasons.join(' ')}`);
 }

@@ -365,3 +365,15 @@ describe('the skipped files', () => {
     expect(await errorOf(folder, ['*.log'], { mayBeEmpty: true })).toContain('No file matches');
   });
 });
+
+describe('a recording without output', () => {
+  const errorAfter = (exit_status) => {
+    const manifest = { format: 1, ended_at: '2026-03-01T10:00:00Z', complete: true, exit_status };
+    return errorOf(temporaryFolder({ 'run/dsdebug-recording.json': JSON.stringify(manifest) }), ['run']);
+  };
+
+  it('says that its command failed', async () => {
+    expect(await errorAfter(3)).toContain('The command recorded in run failed with exit status 3.');
+    expect(await errorAfter(0)).not.toContain('failed');
+  });
+});
