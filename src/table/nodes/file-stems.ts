@@ -12,7 +12,7 @@ const KIND_OF_LOG =
 const DEFAULT_NAME =
   /^(?:postgres(?:ql)?|mysqld?|mongod|redis|etcd|kafka|zookeeper|cassandra|rabbit(?:mq)?)$/i;
 
-const EXTENSION = /\.(?:log|syslog|txt|out|err|jsonl?|ndjson|ya?ml|gz|zst|bz2|xz)(?=\.|$)/gi;
+const EXTENSION = /\.(?:log|syslog|txt|out|err|jsonl?|ndjson|[ct]sv|ya?ml|gz|zst|bz2|xz)(?=\.|$)/gi;
 const OUTPUT_SUFFIX = /(?:[._-]?(?:stdout|stderr)|[._-]previous)$/i;
 /** Docker names a log after the container's id, whose first twelve characters are the container's host name. */
 const DOCKER_LOG = /^([\da-f]{12})[\da-f]{52}-json$/;

@@ -43,7 +43,11 @@ export function nameNodes(table: Table, map: SystemMap): NodeNames {
   return { byStream, named: (name) => directory.named(name) };
 }
 
-/** Whether a file beside the state of a cluster is the output of some command: it has no times, and no log's name. */
-function isOtherOutput({ path, label, firstMs }: Source, map: SystemMap): boolean {
-  return label === undefined && firstMs === Infinity && !LOG_NAME.test(path) && !map.get(stemOf(path));
+/**
+ * Whether a file beside the state of a cluster is the output of some command: it has no log's name, and no times or
+ * only one record.
+ */
+function isOtherOutput({ path, label, firstMs, rows }: Source, map: SystemMap): boolean {
+  const isSeries = firstMs < Infinity && rows > 1;
+  return label === undefined && !isSeries && !LOG_NAME.test(path) && !map.get(stemOf(path));
 }
