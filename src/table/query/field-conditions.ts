@@ -14,7 +14,8 @@ type Operator = keyof typeof COMPARISONS;
 
 const OPERATOR = /[=!<>~]{1,3}/;
 const SECOND_CONDITION = /(?:,| and | or |&&|\|\|) ?[\w.@-]{1,64} ?(?:[=<>]|!=)/i;
-const SCIENTIFIC = /^-?\d{1,17}(?:\.\d{1,20})?e[+-]\d{1,3}$/i;
+/** Without a sign or a point only short forms count, since `4217e803` is more likely a hash. */
+const SCIENTIFIC = /^-?\d{1,17}(?:\.\d{1,20})?e[+-]\d{1,3}$|^-?\d{1,17}\.\d{1,20}e\d{1,3}$|^-?\de\d{1,2}$/i;
 /** A unit at the end of a field name: `took_ms`, `elapsedSeconds`, `size.bytes`. */
 const NAME_SUFFIX = /[_.-]([a-z]{1,12})$|[a-z]([A-Z][A-Za-z]{1,11})$/;
 const SUFFIX_ALIASES: Readonly<Record<string, string>> = { micros: 'us', nanos: 'ns' };

@@ -182,3 +182,15 @@ describe('recordRow', () => {
     expect(line).toContain(text.slice(0, -1));
   });
 });
+
+describe('a number with an exponent', () => {
+  it.each([
+    ['2e3', true],
+    ['1.5e10', true],
+    ['2e+3', true],
+    ['1e3', false],
+    ['4217e803', false],
+  ])('compares %s by its value, unless it may be a hash', (value, isAbove) => {
+    expect(new FieldCondition('n>1500').test(value)).toBe(isAbove);
+  });
+});
