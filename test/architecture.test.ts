@@ -13,6 +13,7 @@ const LAYERS = {
     ['app'],
     ['sql'],
     ['old-diagnosis', 'memory'],
+    ['diagnosis'],
     ['analyses'],
     ['table'],
     ['traces', 'metrics', 'state', 'histories'],
@@ -39,7 +40,14 @@ const LAYERS = {
     ['records'],
     ['summary'],
     ['read'],
-    ['arguments.ts'],
+  ],
+  diagnosis: [
+    ['diagnose.ts'],
+    ['observe.ts'],
+    ['answer'],
+    ['suspects'],
+    ['changes', 'facts'],
+    ['run', 'arguments.ts'],
   ],
   'old-diagnosis/causes': [['diagnose-in-time.ts'], ['ranking'], ['detectors'], ['timeline']],
   sql: [
@@ -164,7 +172,7 @@ describe('layers', () => {
   it('keep the old diagnosis and its index out of the code that replaces them', () => {
     const wrong = files.filter(
       (file) =>
-        /^(table|analyses|sql)\//.test(file.name) &&
+        /^(table|analyses|sql|diagnosis)\//.test(file.name) &&
         file.imports.some((name) =>
           /^(old-diagnosis|logs\/indexing)\//.test(resolveImport(file, name) ?? ''),
         ),

@@ -1,5 +1,6 @@
 import { saveCall } from '../analyses/saved-call.ts';
 import { loadProjectPatterns } from '../catalog/project/load-patterns.ts';
+import type { AnalyzeRequest } from '../diagnosis/arguments.ts';
 import { absolutePattern } from '../input/files/collect-paths.ts';
 import { streamName } from '../input/files/open-inputs.ts';
 import { type FileVersions, fileVersions, stampTails } from '../logs/file-versions.ts';
@@ -7,7 +8,6 @@ import type { RequestedRange, TimeRange } from '../logs/times/parse-time.ts';
 import { absoluteArguments } from '../logs/times/time-range.ts';
 import { type AnalysisRun, analyzeLogs } from './analyze-logs.ts';
 import type { AnalysisContext, KeptAnalysis } from './answer/analysis-store.ts';
-import type { AnalyzeRequest } from './arguments.ts';
 
 /**
  * Analyzes logs, unless the store has the complete result of the same request on the same files. Either way the id of

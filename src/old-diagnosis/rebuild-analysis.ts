@@ -1,12 +1,12 @@
 import type { SavedCall } from '../analyses/saved-call.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { ignoreUserError, UserError } from '../common/user-error.ts';
+import { analyzeLogsInput } from '../diagnosis/arguments.ts';
 import { fileVersions, stampTails } from '../logs/file-versions.ts';
 import { absoluteArguments } from '../logs/times/time-range.ts';
 import { analyzeLogs } from './analyze-logs.ts';
 import { keep, type SavedRequest } from './analyze-once.ts';
 import type { AnalysisContext, KeptAnalysis } from './answer/analysis-store.ts';
-import { analyzeLogsInput } from './arguments.ts';
 
 const CHANGED =
   'The files have changed since this analysis ran. It was rebuilt from their current content, so its findings, node names and line numbers may differ.';

@@ -28,13 +28,21 @@ export interface TableRequest {
 export interface Inputs
   extends Pick<
     FoundFiles,
-    'root' | 'files' | 'others' | 'skipped' | 'warnings' | 'gaps' | 'unread' | 'isLate'
+    'root' | 'files' | 'others' | 'skipped' | 'warnings' | 'gaps' | 'failures' | 'unread' | 'isLate'
   > {
   /** What the objects among the files state about the system. */
   map: SystemMap;
 }
 
-const NOTHING_ELSE = { others: [], skipped: [], warnings: [], gaps: [], unread: 0, isLate: false };
+const NOTHING_ELSE = {
+  others: [],
+  skipped: [],
+  warnings: [],
+  gaps: [],
+  failures: [],
+  unread: 0,
+  isLate: false,
+};
 
 /** @throws UserError if a path cannot be used */
 export async function openInputs(request: TableRequest, context: RunContext): Promise<Inputs> {

@@ -1,7 +1,7 @@
 /** The text of a record without its header, which answers show apart. */
 
 import { isMaskedByContext, maskRewritten } from '../common/safety/mask-secrets.ts';
-import { quoteLine } from '../common/safety/quote-line.ts';
+import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { eventAttributes, withoutTraceIds } from '../logs/fields/attributes.ts';
 import {
@@ -20,10 +20,13 @@ const ACCESS_LOG_FORMATS: ReadonlySet<string> = new Set(['access-log', 'aws-alb'
 const MIN_COPY_CHARS = 20;
 
 /** The text of a record without its header and trace ids, masked and shortened. */
-export function compactText(event: LogEvent): string {
+export function compactText(event: LogEvent, maxChars: number = MAX_QUOTE_CHARS): string {
   const line = ownLine(event);
   // What was read as the end of the header may be the key of a secret: `INFO password: ...`.
-  return quoteLine(isMaskedByContext(event.message, line) ? line : maskRewritten(recordBody(event), line));
+  return quoteLine(
+    isMaskedByContext(event.message, line) ? line : maskRewritten(recordBody(event), line),
+    maxChars,
+  );
 }
 
 /** Like `compactText`, but whole and not masked. */

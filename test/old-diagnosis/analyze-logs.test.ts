@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { RunContext } from '../../src/common/run-context.ts';
 import { UserError } from '../../src/common/user-error.ts';
+import type { AnalyzeRequest } from '../../src/diagnosis/arguments.ts';
 import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
 import type { Analysis } from '../../src/old-diagnosis/answer/types.ts';
-import type { AnalyzeRequest } from '../../src/old-diagnosis/arguments.ts';
 import { cite } from '../../src/old-diagnosis/causes/detectors/detector.ts';
 import type { Observation } from '../../src/old-diagnosis/records/observations/observation.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';

@@ -4,6 +4,7 @@ import { unknownValue } from '../../common/nearest-name.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { KeptAnalysis } from '../../old-diagnosis/answer/analysis-store.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
+import { nextAnalyzeLogsTool, USES_NEXT } from '../tools/analyze-logs-next.ts';
 import { defineCommand } from './define-command.ts';
 import { runTool } from './run-tool.ts';
 import { JSON_OPTION, logPaths, toolOptions } from './tool-options.ts';
@@ -23,6 +24,11 @@ export const command = defineCommand({
   },
   async run(input, terminal) {
     const failOn = severityRank(input.text('fail-on'));
+    if (USES_NEXT) {
+      const next = await runTool(nextAnalyzeLogsTool, { paths: logPaths(input) }, input, terminal);
+      const { isAllClear } = await import('../../diagnosis/answer/verdict.ts');
+      return next === undefined ? 2 : Number(failOn >= 0 && !isAllClear(next.verdict));
+    }
     const analyses = createAnalysisStore<KeptAnalysis>();
     const answer = await runTool(analyzeLogsTool, { paths: logPaths(input) }, input, terminal, { analyses });
     if (answer === undefined) return 2;

@@ -5,6 +5,7 @@
 import type { z } from 'zod';
 import type { matchFailurePatternOutput } from '../../catalog/matching/answer-schema.ts';
 import type { matchFailurePatternInput } from '../../catalog/matching/arguments.ts';
+import type { analyzeLogsInput } from '../../diagnosis/arguments.ts';
 import type { checkHistoryOutput } from '../../histories/answer-schema.ts';
 import type { checkHistoryInput } from '../../histories/arguments.ts';
 import type { fetchTelemetryOutput } from '../../input/sources/answer-schema.ts';
@@ -14,7 +15,6 @@ import type * as parameters from '../../memory/arguments.ts';
 import type { analyzeMetricsOutput } from '../../metrics/answer-schema.ts';
 import type { analyzeMetricsInput } from '../../metrics/arguments.ts';
 import type { analyzeLogsOutput, analyzeLogsPageOutput } from '../../old-diagnosis/answer/answer-schema.ts';
-import type { analyzeLogsInput } from '../../old-diagnosis/arguments.ts';
 import type { querySqlInput } from '../../sql/arguments.ts';
 import type { compareStateOutput } from '../../state/answer-schema.ts';
 import type { compareStateInput } from '../../state/arguments.ts';

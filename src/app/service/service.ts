@@ -57,6 +57,7 @@ export function createService(
 ): Service {
   const state = {
     analyses: createAnalysisStore<KeptAnalysis>(),
+    diagnoses: createAnalysisStore(),
     tables: new KeptTables<TableLoad>(),
     recallNormals,
     isForModel: true,

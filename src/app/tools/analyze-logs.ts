@@ -1,9 +1,9 @@
 import { withoutDefaults } from '../../common/arguments.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
+import { type AnalyzeArguments, analyzeLogsInput } from '../../diagnosis/arguments.ts';
 import { analyzeLogsToolOutput } from '../../old-diagnosis/answer/answer-schema.ts';
 import { DEFAULT_BYTES } from '../../old-diagnosis/answer/size/size-caps.ts';
-import { type AnalyzeArguments, analyzeLogsInput } from '../../old-diagnosis/arguments.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 import { recallRows } from './recall.ts';
 
@@ -71,7 +71,7 @@ export const analyzeLogsTool = defineTool({
 });
 
 /** The paths to read; pasted text gets one that follow-up calls can name. */
-async function inputPaths({ paths, text }: AnalyzeArguments): Promise<string[]> {
+export async function inputPaths({ paths, text }: AnalyzeArguments): Promise<string[]> {
   if (text === undefined && paths !== undefined) return paths;
   if (text === undefined) {
     throw new UserError(

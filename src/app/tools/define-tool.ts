@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import type { AnalysisStore, AnalyzedFiles } from '../../analyses/analysis-store.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import type { SourceConfig } from '../../input/sources/source.ts';
 import type { AnalysisContext } from '../../old-diagnosis/answer/analysis-store.ts';
@@ -8,6 +9,8 @@ import type { TableContext } from '../../table/load-table.ts';
 export interface ToolContext extends AnalysisContext, TableContext {
   /** Whether a model reads the answer, as over MCP. Some tools then default to a shorter form. */
   isForModel?: boolean;
+  /** The analyses that `src/diagnosis` made. */
+  diagnoses?: AnalysisStore<AnalyzedFiles>;
   /** The sources that the user configured. */
   sources?: readonly SourceConfig[];
 }

@@ -1,6 +1,7 @@
 import { sanitizeLine } from '../../common/safety/safe-output.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { analyzeLogsTool } from './analyze-logs.ts';
+import { nextAnalyzeLogsTool, USES_NEXT } from './analyze-logs-next.ts';
 import { analyzeMetricsTool } from './analyze-metrics.ts';
 import { checkHistoryTool } from './check-history.ts';
 import { compareStateTool } from './compare-state.ts';
@@ -21,7 +22,7 @@ import { reconstructTraceTool } from './reconstruct-trace.ts';
 
 /** All tools, in the order of `tools/list`. */
 export const TOOLS: readonly ToolSpec[] = [
-  analyzeLogsTool,
+  USES_NEXT ? nextAnalyzeLogsTool : analyzeLogsTool,
   queryLogsTool,
   querySqlTool,
   reconstructTraceTool,

@@ -48,7 +48,15 @@ export function readCatalog(folder: string): Catalog {
   return {
     signals,
     patterns,
-    words: words ?? { negators: [], fillers: [], requests: [], telling: [], concepts: {} },
+    words: words ?? {
+      negators: [],
+      fillers: [],
+      requests: [],
+      telling: [],
+      failures: [],
+      work: [],
+      concepts: {},
+    },
     products: products ?? productsFile.parse({}),
     coordination: coordination ?? { events: {}, names: {}, qualifiers: {} },
     ordinary: ordinary ?? [],

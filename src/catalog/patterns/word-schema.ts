@@ -8,6 +8,8 @@ const term = z
     'must be one to five lower-case words, after "not " where the opposite is meant',
   );
 
+const wordStart = z.string().regex(/^[a-z' ]{3,40}$/, 'must be lower-case words');
+
 /** Content of `patterns/words.yaml`. */
 export const wordsFile = z
   .strictObject({
@@ -15,11 +17,19 @@ export const wordsFile = z
     fillers: z.array(term).min(1).describe('Stop words'),
     requests: z.array(term).min(1).describe('One or two words, as written, that begin a change request'),
     telling: z.array(slug).describe('Concepts that are enough to indicate a failure'),
+    failures: z
+      .array(wordStart)
+      .min(1)
+      .describe('The starts of words by which a log line says that something failed'),
+    work: z
+      .array(wordStart)
+      .min(1)
+      .describe('The starts of words for a unit of work, whose failure is never background'),
     concepts: z
       .record(slug, z.array(term).min(1, 'needs at least one word'))
       .describe('Meaning → the words people use for it; a word may have several meanings'),
   })
-  .describe('The vocabulary of symptom descriptions');
+  .describe('The vocabulary of symptom descriptions and of failures in log lines');
 
 /** Content of `patterns/ordinary.yaml`. */
 export const ordinaryFile = z

@@ -1,11 +1,11 @@
 import type { PatternId } from '../../catalog/patterns/names.ts';
 import { overlap } from '../../common/interval.ts';
 import type { RunContext } from '../../common/run-context.ts';
+import type { AnalyzeRequest } from '../../diagnosis/arguments.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { timeOfLine, unhandledErrorOffset } from '../../logs/formats/crash.ts';
 import { errorLine } from '../../logs/stack-trace.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
-import type { AnalyzeRequest } from '../arguments.ts';
 import { type EvidenceLine, WEIGHT } from '../causes/detectors/detector.ts';
 import type { Ranked } from '../causes/ranking/ranked.ts';
 import type { Scored } from '../causes/ranking/score.ts';

@@ -194,7 +194,7 @@ function isPlainJson(event: LogEvent): boolean {
 const EXCEPTION_NAME = /^[A-Za-z][\w.$]{0,200}(?:Exception|Error)\b/;
 
 /** The exception of a record and its deepest cause: from its stack trace, its error members or its further lines. */
-function failureOf(event: LogEvent): Pick<Form, 'exception' | 'cause'> {
+export function failureOf(event: LogEvent): Pick<Form, 'exception' | 'cause'> {
   const trace = parseStackTrace(event);
   if (trace !== undefined) return trace;
   const { fields, message } = event;

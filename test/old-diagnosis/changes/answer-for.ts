@@ -1,3 +1,4 @@
+import type { AnalyzeRequest } from '../../../src/diagnosis/arguments.ts';
 import { analyzeLogs } from '../../../src/old-diagnosis/analyze-logs.ts';
 import type { AnalysisAnswer } from '../../../src/old-diagnosis/answer/answer-schema.ts';
 import {
@@ -7,7 +8,6 @@ import {
   renderPage,
 } from '../../../src/old-diagnosis/answer/page/page.ts';
 import { fitSize } from '../../../src/old-diagnosis/answer/size/fit-size.ts';
-import type { AnalyzeRequest } from '../../../src/old-diagnosis/arguments.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 const DEFAULTS = { max_findings: 10, detail: 'concise', maxBytes: 16_000 } as const;

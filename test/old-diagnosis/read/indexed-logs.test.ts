@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
+import type { AnalyzeRequest } from '../../../src/diagnosis/arguments.ts';
 import { analyzeLogs } from '../../../src/old-diagnosis/analyze-logs.ts';
-import type { AnalyzeRequest } from '../../../src/old-diagnosis/arguments.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { indexFolder } from '../../logs/indexing/compare-readings.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';

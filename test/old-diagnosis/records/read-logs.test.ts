@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { iso } from '../../../src/common/iso.ts';
+import type { AnalyzeRequest } from '../../../src/diagnosis/arguments.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { analyzeLogs } from '../../../src/old-diagnosis/analyze-logs.ts';
 import type { Analysis } from '../../../src/old-diagnosis/answer/types.ts';
-import type { AnalyzeRequest } from '../../../src/old-diagnosis/arguments.ts';
 import { withinTime } from '../../../src/old-diagnosis/read/time-filters.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';

@@ -1,6 +1,6 @@
 import type { Period } from '../../../common/interval.ts';
+import type { AnalyzeRequest } from '../../../diagnosis/arguments.ts';
 import type { LogFile } from '../../../logs/event.ts';
-import type { AnalyzeRequest } from '../../arguments.ts';
 import type { OmittedSink } from '../../read/omitted-records.ts';
 import {
   type FilePass,

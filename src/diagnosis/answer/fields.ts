@@ -1,0 +1,165 @@
+/** A diagnosis as data, for programs. */
+
+import { maxBy } from '../../common/collections.ts';
+import type { Period } from '../../common/interval.ts';
+import { formatTime } from '../../common/iso.ts';
+import type { Omission } from '../../common/omission.ts';
+import { jsonBytes } from '../../common/safety/safe-output.ts';
+import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
+import { byRelevance } from '../changes/relevance.ts';
+import { lastsToEnd, writersOf } from '../run/run.ts';
+import { mergeRows, type Rows } from '../run/time-order.ts';
+import type { ChangeRow, DiagnosisAnswer } from './answer-schema.ts';
+import { countsOf, warningsOf } from './coverage.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import { type Identity, listKinds } from './follow-ups.ts';
+import { amount, RowWriter } from './row-writer.ts';
+import { summaryOf } from './summary.ts';
+import { describeEpisode, verdictOf } from './verdict.ts';
+
+/** No answer has room for more rows of one list, so the others are only counted. */
+const MAX_ROWS = 150;
+const MAX_EPISODES = 10;
+/** Each list's share of the room. One that is not named has 1. */
+const WEIGHTS: Readonly<Record<string, number>> = { changes: 6, facts: 3, objects: 3, suspects: 3 };
+
+/** While the answer is too large, its longest list loses its least important row. */
+export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: number): DiagnosisAnswer {
+  const { setting, changes, interest, cluster, state } = diagnosis;
+  const writer = new RowWriter(setting.run);
+  const ranked = (keep: (change: Change) => boolean): Change[] =>
+    byRelevance(setting, changes.filter(keep), interest);
+  const background = ranked((change) => isBackground(change) && isComplaint(change));
+  const { rows: changeRows, total } = changeRowsOf(diagnosis, writer, ranked);
+  const { formats = [], nodes = [], ...summary } = summaryOf(setting.run);
+  const lists = {
+    suspects: diagnosis.suspects.map(({ component, reasons, suffering }) => ({
+      component,
+      why: reasons.slice(0, 3).map(({ why }) => why),
+      file: reasons[0].file,
+      line: reasons[0].line,
+      suffering: [...suffering],
+    })),
+    objects: [...state.objects],
+    facts: diagnosis.statements.flatMap(({ topic, text, place }) =>
+      topic === 'objects' ? [] : { topic, text, ...place },
+    ),
+    episodes: episodeRows(diagnosis, writer),
+    changes: changeRows,
+    steady: background.slice(0, MAX_ROWS).map((change) => writer.change(change)),
+    peers: [...cluster.peers],
+    timeline: [...cluster.timeline],
+    warnings: warningsOf(diagnosis),
+    formats,
+    nodes,
+  };
+  const known: Record<string, number> = {
+    changes: total,
+    steady: background.length,
+    episodes: diagnosis.episodes.length,
+  };
+  const entries = Object.entries<unknown[]>(lists).map(([name, rows]) => ({
+    name,
+    rows,
+    count: known[name] ?? rows.length,
+  }));
+  for (const { rows } of entries) rows.splice(MAX_ROWS);
+  const head = { verdict: verdictOf(diagnosis, writer), analysis_id: identity.id, root: identity.root };
+  const see = listKinds(changes, identity);
+  const build = (): DiagnosisAnswer => {
+    const { formats: ownFormats, nodes: ownNodes, ...others } = lists;
+    const omissions = entries.flatMap(({ name, rows, count }): Omission | [] =>
+      rows.length < count
+        ? { what: name, count: count - rows.length, ...(name === 'changes' && see && { see }) }
+        : [],
+    );
+    return {
+      ...head,
+      ...others,
+      changes: others.changes.toSorted((a, b) => (a.time ?? '').localeCompare(b.time ?? '')),
+      timeline: others.timeline.toSorted((a, b) => a.time.localeCompare(b.time)),
+      summary: { ...summary, ...countsOf(diagnosis), formats: ownFormats, nodes: ownNodes },
+      omissions,
+    };
+  };
+  while (jsonBytes(build()) > maxBytes) {
+    const longest = maxBy(
+      entries.filter(({ rows }) => rows.length > 0),
+      ({ name, rows }) => jsonBytes(rows) / (WEIGHTS[name] ?? 1),
+    );
+    if (longest === undefined) break;
+    longest.rows.splice(-Math.ceil(longest.rows.length / 10));
+  }
+  return build();
+}
+
+function episodeRows(diagnosis: Diagnosis, writer: RowWriter): NonNullable<DiagnosisAnswer['episodes']> {
+  const { run } = diagnosis.setting;
+  return diagnosis.episodes.slice(0, diagnosis.incident ? MAX_EPISODES : 0).map((episode, i) => {
+    const rows = mergeRows(
+      run.table,
+      episode.changes.map((change) => change.rows),
+    );
+    return {
+      id: `E${i + 1}`,
+      start: formatTime(episode.period?.startMs),
+      end: lastsToEnd(run, rows) ? null : formatTime(episode.period?.endMs),
+      nodes: writersOf(run, rows),
+      summary: describeEpisode(diagnosis, episode, writer),
+    };
+  });
+}
+
+/** The most important first: errors, then warnings, numbers, stops and ordinary lines. */
+function changeRowsOf(
+  { setting: { run }, episodes, incident, shifts, stops }: Diagnosis,
+  writer: RowWriter,
+  ranked: (keep: (change: Change) => boolean) => Change[],
+): { rows: ChangeRow[]; total: number } {
+  const listed = incident ? episodes.slice(0, MAX_EPISODES) : [];
+  const episodeIds = new Map(
+    listed.flatMap(({ changes }, i) => changes.map((change) => [change, `E${i + 1}`] as const)),
+  );
+  const rowOf = (
+    change: ChangeRow['change'],
+    rows: Rows,
+    period: Partial<Period> | undefined,
+    row: number,
+  ): ChangeRow => ({
+    change,
+    time: formatTime(period?.startMs),
+    last: formatTime(period?.endMs),
+    nodes: writersOf(run, rows),
+    count: rows.length,
+    total: run.kindOf(row).rows.length > rows.length ? run.kindOf(row).rows.length : undefined,
+    level: run.table.formOf(row).level,
+    ...run.placeOf(row),
+    text: writer.quote(row),
+  });
+  const ofKind = (change: Change) => (): ChangeRow => ({
+    ...rowOf(change.behavior === 'surge' ? 'surge' : 'new', change.rows, change.period, firstRow(change)),
+    episode: episodeIds.get(change),
+  });
+  const foreground = (keep: (change: Change) => boolean): (() => ChangeRow)[] =>
+    ranked((change) => !isBackground(change) && keep(change)).map(ofKind);
+  const makers = [
+    ...foreground(isError),
+    ...foreground((change) => isComplaint(change) && !isError(change)),
+    ...shifts.map(
+      (shift) => (): ChangeRow => ({
+        ...rowOf('value', shift.rows, shift.period, shift.typicalRow),
+        field: shift.label,
+        before: amount(shift.before, shift),
+        during: amount(shift.during, shift),
+        after: shift.after === undefined ? undefined : amount(shift.after, shift),
+      }),
+    ),
+    ...stops.map(
+      ({ rows, pause, hasResumed }) =>
+        (): ChangeRow =>
+          rowOf('stopped', rows, hasResumed ? pause : { startMs: pause.startMs }, rows.at(-1) ?? 0),
+    ),
+    ...foreground((change) => !isComplaint(change) && change.period !== undefined),
+  ];
+  return { rows: makers.slice(0, MAX_ROWS).map((make) => make()), total: makers.length };
+}

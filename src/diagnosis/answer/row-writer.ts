@@ -1,0 +1,138 @@
+/** The rows of the page that quote records. Each takes its count, times and nodes from one list of records alone. */
+
+import { duration } from '../../common/format-numbers.ts';
+import { listAndCount } from '../../common/shorten.ts';
+import { isProblem } from '../../logs/event.ts';
+import { countWords } from '../../table/word-counts.ts';
+import { type Change, firstRow, isBackground } from '../changes/change.ts';
+import type { Precursor } from '../changes/just-before.ts';
+import type { Shift } from '../changes/shifts.ts';
+import type { Stop } from '../changes/stops.ts';
+import { Clock } from '../run/clock.ts';
+import { type Place, type Run, writersOf } from '../run/run.ts';
+import { periodOf, type Rows } from '../run/time-order.ts';
+import { quoteRecord } from './quote.ts';
+
+const NAMES_SHOWN = 3;
+/** For a line that only says which kind is meant. */
+const SHORT_CHARS = 110;
+
+export class RowWriter {
+  readonly clock: Clock;
+  readonly #run: Run;
+
+  constructor(run: Run) {
+    this.#run = run;
+    this.clock = new Clock(run.period);
+  }
+
+  quote(row: number, maxChars?: number): string {
+    return quoteRecord(this.#run.access.reader.event(row), maxChars);
+  }
+
+  /** `14:02:12-14:02:14 9x error api: write failed  api.log:18` */
+  change(change: Change, maxChars?: number): string {
+    const { rows, log, behavior } = change;
+    const note =
+      rows.length < log.rows.length
+        ? `of ${count(log.rows.length)}`
+        : isBackground(change) && NOTES[behavior];
+    return this.records(rows, maxChars, note || undefined);
+  }
+
+  records(rows: Rows, maxChars?: number, note?: string): string {
+    const row = firstRow({ rows });
+    const period = periodOf(this.#run.table, rows);
+    const { level } = this.#run.table.formOf(row);
+    const head = [
+      period && this.clock.span(period),
+      (rows.length > 1 || note?.startsWith('of')) && `${count(rows.length)}x`,
+      note && `(${note})`,
+      isProblem(level) && level,
+      this.#who(rows),
+    ];
+    return this.#row(head, this.quote(row, maxChars) + this.#variants(rows), row);
+  }
+
+  precursor({ type, rows, notOn }: Precursor, onsetMs: number, maxChars?: number): string {
+    const row = firstRow({ rows });
+    const leadMs = onsetMs - this.#run.table.timeOf(row);
+    const head = [
+      type === 'each' ? `before each of the ${count(rows.length)} first errors` : `-${duration(leadMs)}`,
+      type === 'rare' && rows.length > 1 && `${count(rows.length)}x`,
+      type === 'instance'
+        ? `first line of ${this.names(rows)}`
+        : notOn.length > 0
+          ? this.names(rows)
+          : this.#who(rows),
+      notOn.length > 0 && `(not ${listAndCount(notOn, NAMES_SHOWN)})`,
+    ];
+    return this.#row(head, this.quote(row, maxChars), row);
+  }
+
+  stop({ rows, pause, hasResumed }: Stop): string {
+    const row = rows.at(-1) ?? 0;
+    const when = hasResumed
+      ? `none between ${this.clock.at(pause.startMs)} and ${this.clock.at(pause.endMs)}`
+      : `none after ${this.clock.at(pause.startMs)}`;
+    return this.#row(
+      [`${when}, ${count(rows.length)}x before`, this.#who(rows)],
+      this.quote(row, SHORT_CHARS),
+      row,
+    );
+  }
+
+  shift(shift: Shift): string {
+    const { rows, period, label, before, during, after, typicalRow } = shift;
+    const others = `${amount(before, shift)} before${after === undefined ? '' : `, ${amount(after, shift)} after`}`;
+    const head = [this.clock.span(period), `${count(rows.length)}x`, this.#who(rows)];
+    const text = `median of "${label}" ${amount(during, shift)} (${others}) in: ${this.quote(typicalRow, SHORT_CHARS)}`;
+    return this.#row(head, text, typicalRow);
+  }
+
+  /** The nodes that wrote some rows. Empty if nothing names them. */
+  names(rows: Rows): string {
+    return listAndCount(writersOf(this.#run, rows), NAMES_SHOWN);
+  }
+
+  /** Like `names`, but empty if the cited file says it all. */
+  #who(rows: Rows): string {
+    const names = this.names(rows);
+    return this.#run.placeOf(firstRow({ rows })).file.replace(/\.\w+$/, '') === names ? '' : names;
+  }
+
+  #variants(rows: Rows): string {
+    const words = rows.length > 1 ? countWords(this.#run.access, Array.from(rows)) : [];
+    return words.length === 0
+      ? ''
+      : ` (${words.map(([word, times]) => `${word} ${count(times)}x`).join(', ')})`;
+  }
+
+  #row(head: readonly (string | false | undefined)[], text: string, row: number): string {
+    const start = head.filter(Boolean).join(' ');
+    return cite(start === '' ? text : `${start}: ${text}`, this.#run.placeOf(row));
+  }
+}
+
+const NOTES: Partial<Record<Change['behavior'], string>> = {
+  usual: 'also in the baseline',
+  'start-up': 'start-up',
+  teardown: 'teardown',
+  'planned restart': 'planned restart',
+};
+
+/** A row with the line that it rests on. */
+export function cite(text: string, place: Place | undefined): string {
+  return place === undefined ? text : `${text}  ${place.file}:${place.line}`;
+}
+
+export function count(number: number): string {
+  return number.toLocaleString('en-US');
+}
+
+/** A value of a shifted number, with its unit. */
+export function amount(value: number, { unit }: Pick<Shift, 'unit'>): string {
+  return unit === 'ms'
+    ? duration(value)
+    : `${Number(value.toPrecision(value >= 1_000 ? 12 : 3))}${unit ? ` ${unit}` : ''}`;
+}

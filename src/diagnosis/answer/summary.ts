@@ -1,0 +1,54 @@
+/** The counts of what was read, by format and by node. */
+
+import { groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
+import type { Period } from '../../common/interval.ts';
+import { formatTime } from '../../common/iso.ts';
+import type { NodeLog, Run } from '../run/run.ts';
+import type { Summary } from './answer-schema.ts';
+
+const MAX_FILES_OF_NODE = 3;
+
+export function summaryOf(run: Run): Summary {
+  const reports = run.table.files.flatMap(({ report }) => report ?? []);
+  const formats = groupBy(
+    reports.flatMap((report) => [...report.formats]),
+    ([format]) => format,
+  );
+  return {
+    files: run.table.files.length,
+    lines: sumBy(reports, ({ lines }) => lines),
+    bytes: sumBy(reports, ({ bytes }) => bytes),
+    events: run.rows.length,
+    unparsed_lines: sumBy(reports, ({ unparsed }) => unparsed),
+    ...timesOf(run.period),
+    formats: Array.from(formats, ([format, own]) => ({
+      format,
+      files: own.length,
+      lines: sumBy(own, ([, lines]) => lines),
+    })),
+    nodes: run.nodes
+      .flatMap((node) => nodeRow(run, node) ?? [])
+      .sort((a, b) => b.errors - a.errors || b.warnings - a.warnings),
+  };
+}
+
+function nodeRow(
+  { table }: Run,
+  { name, rows, period }: NodeLog,
+): NonNullable<Summary['nodes']>[number] | undefined {
+  if (name === undefined) return undefined;
+  const files = new Set<string>();
+  let [errors, warnings] = [0, 0];
+  for (const row of rows) {
+    const { level } = table.formOf(row);
+    if (level === 'warn') warnings++;
+    else if (level === 'error' || level === 'fatal') errors++;
+    if (files.size < MAX_FILES_OF_NODE) files.add(table.fileOf(row).log.name);
+  }
+  return { node: name, files: [...files], lines: rows.length, errors, warnings, ...timesOf(period) };
+}
+
+function timesOf(period: Period | undefined): Pick<Summary, 'start' | 'end'> {
+  return { start: formatTime(period?.startMs), end: formatTime(period?.endMs) };
+}

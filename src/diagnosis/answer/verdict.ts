@@ -1,0 +1,102 @@
+/** The one or two sentences that open an answer: what fails, where, since when and how much. */
+
+import { sumBy } from '../../common/counting.ts';
+import { counted } from '../../common/plural.ts';
+import { listAndCount } from '../../common/shorten.ts';
+import { type Change, firstRow, isComplaint, isError } from '../changes/change.ts';
+import type { Episode } from '../changes/episodes.ts';
+import type { Incident } from '../changes/incident.ts';
+import { lastsToEnd } from '../run/run.ts';
+import { describeAmount, gapsOf } from './coverage.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import { clip } from './quote.ts';
+import { count, type RowWriter } from './row-writer.ts';
+
+/** The page has the whole quote a few rows further down. */
+const QUOTE_CHARS = { alone: 150, second: 100 };
+const GAPS_NAMED = 2;
+
+export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
+  const { incident, suspects, setting } = diagnosis;
+  const gaps = gapsOf(diagnosis);
+  const { failures } = setting.run.loaded.inputs;
+  const sentences = [
+    gaps.length > 0 && `Partial result: ${gaps.slice(0, GAPS_NAMED).join('; ')}`,
+    failures.length > 0 && `The ${listAndCount(failures, 1)}`,
+    ...(incident
+      ? describeIncident(diagnosis, incident, writer)
+      : [describeCalm(diagnosis, gaps.length + failures.length > 0)]),
+  ].filter((sentence) => sentence !== false);
+  const suspect = suspects[0]?.component;
+  const isTold = suspect === undefined || sentences.some((sentence) => sentence.startsWith(`${suspect} `));
+  return [...sentences, ...(isTold ? [] : [`First suspect: ${suspect}`])]
+    .map((sentence) => `${sentence}.`)
+    .join(' ');
+}
+
+/** Whether a verdict says that all is well. */
+export function isAllClear(verdict: string): boolean {
+  return /^No (?:failure|incident)/.test(verdict);
+}
+
+function describeIncident(diagnosis: Diagnosis, { failure, episode }: Incident, writer: RowWriter): string[] {
+  const fact = failure?.failure?.sentence;
+  if (episode === undefined) return [fact ?? ''];
+  if (fact === undefined) return [describeEpisode(diagnosis, episode, writer)];
+  return [fact, describeLead(diagnosis, episode.lead, writer, QUOTE_CHARS.second)];
+}
+
+/** `api logged "write failed" 9 times from 14:02:12 to 14:02:14, followed by 3 other kinds of error` */
+export function describeEpisode(diagnosis: Diagnosis, { lead, changes }: Episode, writer: RowWriter): string {
+  const later = changes.slice(changes.indexOf(lead) + 1);
+  const errors = later.filter(isError).length;
+  const others =
+    errors > 0
+      ? `${counted(errors, 'other kind')} of error`
+      : `${counted(later.length, 'other kind')} of warning`;
+  return (
+    describeLead(diagnosis, lead, writer, QUOTE_CHARS.alone) +
+    (later.length > 0 ? `, followed by ${others}` : '')
+  );
+}
+
+function describeLead(diagnosis: Diagnosis, lead: Change, writer: RowWriter, maxChars: number): string {
+  const { rows, log } = lead;
+  const names = writer.names(rows);
+  const quote = clip(writer.quote(firstRow(lead), maxChars), maxChars);
+  const times = rows.length > 1 ? ` ${count(rows.length)} times` : '';
+  const total =
+    rows.length < log.rows.length ? ` (${count(log.rows.length - rows.length)} at other times)` : '';
+  return `${names ? `${names} logged` : 'The log has'} "${quote}"${times}${describeTime(diagnosis, lead, writer)}${total}`;
+}
+
+function describeTime({ setting }: Diagnosis, { period, rows }: Change, { clock }: RowWriter): string {
+  if (period === undefined) return '';
+  return lastsToEnd(setting.run, rows)
+    ? ` from ${clock.at(period.startMs)} until the end of the logs`
+    : ` ${clock.during(period)}`;
+}
+
+/** @param isDoubtful whether the verdict has already said something that rules out an all-clear */
+function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean): string {
+  const complaints = diagnosis.changes.filter(isComplaint);
+  const amount = describeAmount(diagnosis);
+  if (isDoubtful) return `Nothing else stands out in the ${amount} that were read`;
+  if (complaints.length === 0) return `No failure found in ${amount}: no errors or warnings`;
+  const errors = complaints.filter(isError);
+  if (errors.length === 0)
+    return `No failure found in ${amount}: no errors, and ${counted(
+      sumBy(complaints, ({ log }) => log.rows.length),
+      'warning',
+    )}`;
+  const reasons = new Set(errors.map(({ behavior }) => HARMLESS[behavior] ?? `at ${behavior}`));
+  const records = sumBy(errors, ({ log }) => log.rows.length);
+  return `No incident in ${amount}: the ${records === 1 ? 'one error occurs' : `${count(records)} errors occur`} ${[...reasons].join(' or ')}`;
+}
+
+const HARMLESS: Partial<Record<Change['behavior'], string>> = {
+  steady: 'throughout',
+  usual: 'in the baseline too',
+  early: 'where the logs begin',
+  'planned restart': 'during a planned restart',
+};

@@ -1,0 +1,42 @@
+/** All of a short input as rows, in order, with its repeats folded. */
+
+import { groupBy } from '../../common/collections.ts';
+import { MAX_QUOTE_CHARS } from '../../common/safety/quote-line.ts';
+import { compactText } from '../../table/record-body.ts';
+import { byStart } from '../changes/change.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import type { PageRow } from './page-rows.ts';
+import { furtherLines } from './quote.ts';
+import type { RowWriter } from './row-writer.ts';
+
+/** More rows than this fit on no page of the usual size, and more records than this are no paste. */
+const MAX_ROWS = 80;
+export const MAX_PASTE_RECORDS = 300;
+
+/** The ways to show the whole input, the fullest first: with only equal lines folded, and with a row for each kind. */
+export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRow[][] {
+  const { setting, changes } = diagnosis;
+  // With a time in question, some kinds are not among the changes.
+  if (changes.length !== setting.run.kinds.length || changes.length > MAX_ROWS || changes.length === 0)
+    return [];
+  const byKind = changes
+    .toSorted(byStart)
+    .map((change) => (maxChars: number) => writer.change(change, maxChars));
+  const views =
+    setting.run.rows.length <= MAX_PASTE_RECORDS ? [distinctLines(diagnosis, writer), byKind] : [byKind];
+  return views
+    .filter(({ length }) => length <= MAX_ROWS)
+    .map((texts) => texts.map((text, order) => ({ section: 'all', order, isEssential: true, text })));
+}
+
+function distinctLines({ setting: { run } }: Diagnosis, writer: RowWriter): PageRow['text'][] {
+  const equal = groupBy(run.rows, (row) => {
+    const event = run.access.reader.event(row);
+    return [event.level, compactText(event), ...furtherLines(event)].join('\n');
+  });
+  return [...equal.values()].map((rows) => () => {
+    const row = writer.records(Int32Array.from(rows), MAX_QUOTE_CHARS);
+    const further = furtherLines(run.access.reader.event(rows[0] ?? 0)).filter((line) => !row.includes(line));
+    return [row, ...further].join(' | ');
+  });
+}

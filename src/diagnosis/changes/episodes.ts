@@ -1,0 +1,98 @@
+/** Groups the complaints that begin together, and finds the one that leads each group. */
+
+import { sumBy } from '../../common/counting.ts';
+import { type Period, spanOf } from '../../common/interval.ts';
+import type { KindLog } from '../run/run.ts';
+import { periodOf } from '../run/time-order.ts';
+import type { Axis } from './axis.ts';
+import type { Setting } from './behavior.ts';
+import { byStart, type Change, isBackground, isComplaint, isError } from './change.ts';
+
+export interface Episode {
+  /** In the order of their first records. */
+  readonly changes: readonly Change[];
+  /** The first of them that is about as grave as any. */
+  readonly lead: Change;
+  /** From the onset to the last record. Undefined if the records have no time. */
+  readonly period: Period | undefined;
+  readonly weight: number;
+}
+
+/** Complaints that are at most this many buckets apart belong together. */
+const NEAR = 3;
+/** The onset is in the first moment in which this share begins of what begins in the heaviest moment. */
+const ONSET_SHARE = 1 / 3;
+/** The best fit with the symptom multiplies the weight of an episode by one more than this. */
+const SYMPTOM_WEIGHT = 1;
+
+/** The episodes of a run, the most relevant first. */
+export function findEpisodes(
+  setting: Setting,
+  changes: readonly Change[],
+  fit: (log: KindLog) => number,
+): Episode[] {
+  const complaints = changes.filter((change) => isComplaint(change) && !isBackground(change)).sort(byStart);
+  const relevance = ({ changes: own, weight }: Episode): number =>
+    weight * (1 + SYMPTOM_WEIGHT * own.reduce((best, { log }) => Math.max(best, fit(log)), 0));
+  return groupByStart(setting, complaints)
+    .flatMap((group) => episodeOf(setting.axis, group) ?? [])
+    .map((episode) => ({ episode, hasError: episode.changes.some(isError), score: relevance(episode) }))
+    .sort((a, b) => Number(b.hasError) - Number(a.hasError) || b.score - a.score)
+    .map(({ episode }) => episode);
+}
+
+/** Grave and frequent lines weigh more. The power keeps many slight complaints from outvoting one grave one. */
+export function weightOf({ log, rows }: Change): number {
+  return log.gravity ** 2 * Math.min(3, 1 + Math.log10(rows.length));
+}
+
+/** A change joins a group if it begins before the first bursts of that group's changes are over. */
+function groupByStart({ run, axis }: Setting, changes: readonly Change[]): Change[][] {
+  const groups: Change[][] = [];
+  const [failing, untimed]: [Change[], Change[]] = [[], []];
+  let reach = -Infinity;
+  for (const change of changes) {
+    const buckets = axis.cellsOf(change.rows).map(({ bucket }) => bucket);
+    if (change.behavior === 'failing') failing.push(change);
+    else if (buckets[0] === undefined || periodOf(run.table, change.rows) === undefined) untimed.push(change);
+    else {
+      if (buckets[0] > reach + NEAR) groups.push([]);
+      groups.at(-1)?.push(change);
+      reach = Math.max(reach, buckets.find((bucket, i) => (buckets[i + 1] ?? Infinity) > bucket + NEAR) ?? 0);
+    }
+  }
+  return [...groups, failing, untimed];
+}
+
+function episodeOf(axis: Axis, changes: readonly Change[]): Episode | undefined {
+  const onsetMs = onsetOf(axis, changes);
+  const since = changes.filter(({ period }) => period === undefined || period.startMs >= onsetMs);
+  // An error before the onset still leads: what follows it is more likely its effect than the reverse.
+  const lead = changes.find(isError) ?? since[0];
+  if (lead === undefined) return undefined;
+  const periods = [lead, ...since].flatMap(({ period }) => period ?? []);
+  const period = periods.length > 0 ? spanOf(periods) : undefined;
+  return { changes, lead, period, weight: sumBy(changes, weightOf) };
+}
+
+/** A vote of first appearances, each weighted by its change. A moment is a bucket and the two after it. */
+function onsetOf(axis: Axis, changes: readonly Change[]): number {
+  const starts = changes.flatMap((change) =>
+    change.period
+      ? {
+          startMs: change.period.startMs,
+          bucket: axis.bucketAt(change.period.startMs),
+          weight: weightOf(change),
+        }
+      : [],
+  );
+  const begun: number[] = [];
+  for (const { bucket, weight } of starts) begun[bucket] = (begun[bucket] ?? 0) + weight;
+  const moments = Array.from(begun, (weight, i) =>
+    weight ? weight + (begun[i + 1] ?? 0) + (begun[i + 2] ?? 0) : 0,
+  );
+  const from = moments.findIndex((weight) => weight >= ONSET_SHARE * Math.max(...moments));
+  const inMoment = starts.filter(({ bucket }) => bucket >= from && bucket <= from + 2);
+  const heaviest = inMoment.reduce((most, { weight }) => Math.max(most, weight), 0);
+  return inMoment.find(({ weight }) => weight >= ONSET_SHARE * heaviest)?.startMs ?? -Infinity;
+}

@@ -1,0 +1,143 @@
+/** Numbers in regular lines that are several times larger or smaller for a time. */
+
+import { groupBy, maxBy } from '../../common/collections.ts';
+import { sum } from '../../common/counting.ts';
+import type { Period } from '../../common/interval.ts';
+import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
+import { median } from '../../common/statistics/quantile.ts';
+import type { KindLog, Run } from '../run/run.ts';
+import { countBefore, mergeRows, periodOf, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
+import { BUCKETS } from './axis.ts';
+import type { Setting } from './behavior.ts';
+import { type LabeledNumber, labeledNumbers } from './numbers.ts';
+
+export interface Shift extends Pick<LabeledNumber, 'label' | 'unit'> {
+  readonly log: KindLog;
+  /** The records of the period that have the number. */
+  readonly rows: Rows;
+  readonly period: Period;
+  /** The medians of all such records before, in and after the period. */
+  readonly before: number;
+  readonly during: number;
+  readonly after: number | undefined;
+  /** A record of the period with the median. */
+  readonly typicalRow: number;
+}
+
+/** One number in all forms of a kind that have it. */
+interface Series extends Pick<LabeledNumber, 'label' | 'unit'> {
+  readonly rows: Rows;
+  numberAt(row: number): number;
+}
+
+const MIN_RECORDS = 12;
+/** Each side of a shift has at least this many records. */
+const MIN_SIDE = 4;
+/** Only the most frequent forms are examined, and the test reads evenly chosen records. The medians are of all. */
+const MAX_FORMS = 2_000;
+const TESTED_RECORDS = 400;
+const MIN_Z = 6;
+/** The variance of the logarithms that is assumed of a number that has not varied so far. */
+const MIN_VARIANCE = 0.05;
+/** A number that grows in this share of its steps is a counter or an id. */
+const COUNTER_SHARE = 0.8;
+
+/** The largest shift of each kind, the largest first. */
+export function findShifts(setting: Setting): Shift[] {
+  const { run } = setting;
+  const forms = run.rowsByForm
+    .filter((rows) => rows.length > 0 && run.kindOf(rows[0] ?? 0).rows.length >= MIN_RECORDS)
+    .sort((a, b) => b.length - a.length)
+    .slice(0, MAX_FORMS);
+  return [...groupBy(forms, (rows) => run.kindOf(rows[0] ?? 0))]
+    .flatMap(([log, own]) => {
+      const shifts = seriesOf(run, log, own).flatMap((series) => shiftOf(setting, log, series) ?? []);
+      return maxBy(shifts, sizeOf) ?? [];
+    })
+    .sort((a, b) => sizeOf(b) - sizeOf(a));
+}
+
+/** A rise counts twice as much as a fall. */
+function sizeOf({ before, during }: Shift): number {
+  const ratio = Math.log((during + 1) / (before + 1));
+  return ratio > 0 ? ratio : -ratio / 2;
+}
+
+function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): Series[] {
+  const { table } = run;
+  const numbers = forms.flatMap((rows) =>
+    labeledNumbers(run, rows[0] ?? 0).map((number) => ({ ...number, rows })),
+  );
+  const isWhole = (lists: readonly Rows[]): boolean =>
+    sum(lists.map(({ length }) => length)) === log.rows.length;
+  return [...groupBy(numbers, ({ label, unit }) => `${label} ${unit}`).values()].flatMap((own) => {
+    const byForm = new Map(own.map((number) => [table.form[number.rows[0] ?? 0], number]));
+    const lists = own.map(({ rows }) => rows);
+    const rows = timedRows(table, isWhole(lists) ? log.rows : mergeRows(table, lists));
+    const numberAt = (row: number): number => {
+      const { position = 0, factor = 1 } = byForm.get(table.form[row]) ?? {};
+      return table.valueAt(row, position) * factor;
+    };
+    return own[0] && rows.length >= MIN_RECORDS
+      ? { label: own[0].label, unit: own[0].unit, rows, numberAt }
+      : [];
+  });
+}
+
+function shiftOf(setting: Setting, log: KindLog, series: Series): Shift | undefined {
+  const { table } = setting.run;
+  const interval = oddInterval(setting, series);
+  if (interval === undefined) return undefined;
+  const cells = setting.axis.cellsOf(series.rows);
+  const [from, to] = [interval.from, interval.to].map(
+    (edge) => cells.find(({ bucket }) => bucket >= edge)?.first,
+  );
+  const period = periodOf(table, series.rows.subarray(from, to));
+  if (period === undefined) return undefined;
+  const rows = rowsWithin(table, series.rows, period);
+  const start = countBefore(table, series.rows, period.startMs);
+  const [earlier, later] = [series.rows.subarray(0, start), series.rows.subarray(start + rows.length)];
+  if (earlier.length < MIN_SIDE || rows.length < MIN_SIDE) return undefined;
+  const medianOf = (own: Rows): number => median(Float64Array.from(own, series.numberAt));
+  const [before, during] = [medianOf(earlier), medianOf(rows)];
+  if (Math.abs(Math.log((during + 1) / (before + 1))) < Math.log(MIN_FACTOR)) return undefined;
+  const typicalRow = maxBy(rows, (row) => -Math.abs(series.numberAt(row) - during)) ?? 0;
+  const after = later.length > 0 ? medianOf(later) : undefined;
+  return { log, label: series.label, unit: series.unit, rows, period, before, during, after, typicalRow };
+}
+
+/** The buckets in which the mean logarithm of a number is farthest from that in the others, if chance cannot explain it. */
+function oddInterval(
+  { run, axis }: Setting,
+  { rows, numberAt }: Series,
+): { from: number; to: number } | undefined {
+  const [sums, counts] = [new Array<number>(BUCKETS).fill(0), new Array<number>(BUCKETS).fill(0)];
+  const previous = new Map<number | undefined, number>();
+  let [squares, rises] = [0, 0];
+  for (let i = 0; i < rows.length; i += Math.ceil(rows.length / TESTED_RECORDS)) {
+    const row = rows[i] ?? 0;
+    const size = Math.log1p(Math.abs(numberAt(row)));
+    const bucket = axis.bucketAt(run.table.timeOf(row));
+    sums[bucket] = (sums[bucket] ?? 0) + size;
+    counts[bucket] = (counts[bucket] ?? 0) + 1;
+    squares += size * size;
+    if (size > (previous.get(run.table.stream[row]) ?? -1)) rises++;
+    previous.set(run.table.stream[row], size);
+  }
+  const all = sum(counts);
+  const mean = sum(sums) / all;
+  if (rises > COUNTER_SHARE * all) return undefined;
+  // `gain` is the part of the sum of squares that the interval explains.
+  let best = { gain: 0, from: 0, to: 0 };
+  for (let from = counts.findIndex(Boolean) + 1; from < BUCKETS; from++) {
+    let [inside, count] = [0, 0];
+    for (let to = from; to < BUCKETS && counts[from] !== 0; to++) {
+      inside += sums[to] ?? 0;
+      count += counts[to] ?? 0;
+      const gain = ((inside - count * mean) ** 2 * all) / (count * (all - count));
+      if (gain > best.gain) best = { gain, from, to: to + 1 };
+    }
+  }
+  const variance = Math.max(MIN_VARIANCE, (squares - all * mean * mean - best.gain) / all);
+  return best.gain / variance > MIN_Z ** 2 ? best : undefined;
+}

@@ -1,0 +1,49 @@
+/** Compares the words of kinds with each other and with a symptom. */
+
+import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
+import { memoizeWeakly } from '../../common/collections.ts';
+import { increment, sumBy } from '../../common/counting.ts';
+import type { KindLog } from '../run/run.ts';
+
+const STEM_CHARS = 7;
+
+/** The stems of the words without digits. `camelCase` counts as two words. */
+export function stemsIn(text: string): Set<string> {
+  const words = text
+    .split(/\W+/)
+    .flatMap((word) => (/\d/.test(word) ? [] : (word.match(/[A-Z]?[a-z]{3,}|[A-Z]{3,}(?![a-z])/g) ?? [])));
+  return new Set(
+    words.map((word) =>
+      word
+        .toLowerCase()
+        .replace(/(?:ing|ed|es|s|e)$/, '')
+        .slice(0, STEM_CHARS),
+    ),
+  );
+}
+
+export const stemsOf: (log: KindLog) => ReadonlySet<string> = memoizeWeakly(({ kind }: KindLog) =>
+  stemsIn([kind.template, kind.exception, kind.cause].join(' ')),
+);
+
+/** The cosine of two kinds' sets of stems: 1 if they have the same words. */
+export function likeness(a: KindLog, b: KindLog): number {
+  const [ours, theirs] = [stemsOf(a), stemsOf(b)];
+  return sumBy(ours, (stem) => Number(theirs.has(stem))) / (Math.sqrt(ours.size * theirs.size) || 1);
+}
+
+/** How well a kind fits a symptom, from 0 to 1. A shared word counts less the more kinds have it. */
+export function symptomFit(symptom: string, kinds: readonly KindLog[]): (log: KindLog) => number {
+  const { fillers, negators } = loadCatalog().words;
+  const ignored = stemsIn([...fillers, ...negators].join(' '));
+  const asked = [...stemsIn(symptom)].filter((stem) => !ignored.has(stem));
+  if (asked.length === 0) return () => 0;
+  const uses = new Map<string, number>();
+  for (const log of kinds) for (const stem of asked) if (stemsOf(log).has(stem)) increment(uses, stem);
+  const rarity = (count: number): number => 1 - Math.log(count) / Math.log(kinds.length + 1);
+  return (log) =>
+    Math.min(
+      1,
+      sumBy(uses, ([stem, count]) => (stemsOf(log).has(stem) ? rarity(count) / 2 : 0)),
+    );
+}

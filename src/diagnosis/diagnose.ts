@@ -1,0 +1,99 @@
+/** From the arguments of `analyze_logs` to its answer. */
+
+import { randomBytes } from 'node:crypto';
+import type { QueryContext } from '../analyses/queried-table.ts';
+import { saveCall } from '../analyses/saved-call.ts';
+import { DEFAULT_MAX_BYTES } from '../common/arguments.ts';
+import { UserError } from '../common/user-error.ts';
+import { absolutePattern } from '../input/files/collect-paths.ts';
+import { pipeName } from '../input/files/streams.ts';
+import { type FileVersions, fileVersions, stampTails } from '../logs/file-versions.ts';
+import { checkTimezone, parseRequestedRange } from '../logs/times/parse-time.ts';
+import { type LoadedTable, withTable } from '../table/load-table.ts';
+import type { Inputs, TableRequest } from '../table/open-inputs.ts';
+import { rangeInTable } from '../table/query/query-source.ts';
+import type { DiagnosisAnswer } from './answer/answer-schema.ts';
+import { buildFields } from './answer/fields.ts';
+import type { Identity } from './answer/follow-ups.ts';
+import { buildPage, type Page, pageAnswer } from './answer/page.ts';
+import type { AnalyzeArguments } from './arguments.ts';
+import { Baseline } from './changes/baseline.ts';
+import { observe } from './observe.ts';
+import { openRun } from './run/run.ts';
+
+const FIELDS_BYTES = 8_000;
+
+/**
+ * @param paths those of the arguments, or the path of pasted text
+ * @throws UserError if a path or a time cannot be used. A problem with one of several files is a warning.
+ */
+export async function diagnose(
+  paths: readonly string[],
+  args: AnalyzeArguments,
+  context: QueryContext,
+): Promise<{ answer: DiagnosisAnswer; page: Page }> {
+  const timezone = checkTimezone(args.timezone);
+  const requested = parseRequestedRange(args.since, args.until, timezone);
+  const request = { from: { paths }, timezone, dateOrder: args.date_order };
+  const healthy =
+    args.baseline_paths &&
+    (await readBaseline({ ...request, from: { paths: args.baseline_paths } }, context));
+  // Taken before reading, so that a write during the analysis counts as a change.
+  const versions = await fileVersions(paths, context);
+  return withTable(request, context, async (loaded) => {
+    const { sinceMs = -Infinity, untilMs = Infinity } = rangeInTable(requested, loaded, timezone).range;
+    const question = {
+      symptom: args.symptom?.trim() ?? '',
+      period: { startMs: sinceMs, endMs: untilMs },
+      timezone,
+      baseline: healthy?.inputs,
+    };
+    const diagnosis = await observe(await openRun(loaded, context), question, healthy?.baseline);
+    const identity = await register(request, loaded, versions, context);
+    const maxBytes = args.max_bytes ?? (args.detail === 'full' ? DEFAULT_MAX_BYTES : undefined);
+    const page = buildPage(diagnosis, identity, maxBytes);
+    const answer =
+      args.format === 'text'
+        ? pageAnswer(page, identity)
+        : buildFields(diagnosis, identity, maxBytes ?? FIELDS_BYTES);
+    return { answer, page };
+  });
+}
+
+async function readBaseline(
+  request: TableRequest,
+  context: QueryContext,
+): Promise<{ baseline: Baseline; inputs: Inputs }> {
+  try {
+    return await withTable(request, context, async (loaded) => ({
+      baseline: new Baseline(await openRun(loaded, context)),
+      inputs: loaded.inputs,
+    }));
+  } catch (error) {
+    throw error instanceof UserError ? new UserError(`"baseline_paths": ${error.message}`) : error;
+  }
+}
+
+/** Gives the analysis an id by which later calls read the same files: in this process, and for files on disk in any. */
+async function register(
+  { from, timezone, dateOrder }: TableRequest & { from: { paths: readonly string[] } },
+  { inputs: { root, files } }: LoadedTable,
+  versions: FileVersions | undefined,
+  context: QueryContext,
+): Promise<Identity> {
+  if (from.paths.some((path) => pipeName(path) !== undefined)) return { id: undefined, root };
+  const id = `an-${randomBytes(4).toString('hex')}`;
+  const analyzed = { id, root, files, ...(timezone !== undefined && { timezone }) };
+  if (versions === undefined) {
+    context.diagnoses?.put(analyzed);
+    return { id, root };
+  }
+  const paths = await Promise.all(from.paths.map((path) => absolutePattern(path, context.baseFolder)));
+  context.diagnoses?.put({ ...analyzed, inputs: { paths, dateOrder, stamps: stampTails(versions, files) } });
+  saveCall(id, {
+    request: { paths, timezone, date_order: dateOrder },
+    hadNodes: false,
+    version: versions.stable,
+  });
+  return { id, root };
+}

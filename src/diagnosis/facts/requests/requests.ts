@@ -1,0 +1,7 @@
+import type { Question } from '../../run/question.ts';
+import type { Run } from '../../run/run.ts';
+import type { Observations } from '../../run/statement.ts';
+
+export async function observeRequests(_run: Run, _question: Question): Promise<Observations> {
+  return { statements: [] };
+}

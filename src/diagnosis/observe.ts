@@ -1,0 +1,76 @@
+/** Takes a run through the stages of a diagnosis. Each is a function of the table and of earlier results. */
+
+import { overlap, type Period } from '../common/interval.ts';
+import { takeTurns } from '../common/take-turns.ts';
+import type { Diagnosis } from './answer/diagnosis.ts';
+import { Axis } from './changes/axis.ts';
+import type { Baseline } from './changes/baseline.ts';
+import { changeOf, type Setting } from './changes/behavior.ts';
+import { findEpisodes } from './changes/episodes.ts';
+import { findIncident } from './changes/incident.ts';
+import { findPrecursors, lineBeforeEach } from './changes/just-before.ts';
+import { findShifts } from './changes/shifts.ts';
+import { findStops } from './changes/stops.ts';
+import { symptomFit } from './changes/wording.ts';
+import { observeCluster } from './facts/cluster/cluster.ts';
+import { observeMetrics } from './facts/metrics/metrics.ts';
+import { observeRequests } from './facts/requests/requests.ts';
+import { observeState } from './facts/state/state.ts';
+import { observeWork } from './facts/work/work.ts';
+import type { Question } from './run/question.ts';
+import type { Run } from './run/run.ts';
+import { errorOrigin } from './suspects/error-origin.ts';
+import { findSuspects } from './suspects/suspects.ts';
+
+/** @throws the reason of the signal when aborted */
+export async function observe(
+  run: Run,
+  question: Question,
+  baseline: Baseline | undefined,
+): Promise<Diagnosis> {
+  const isAsked = ({ period }: { period: Period | undefined }): boolean =>
+    period === undefined || overlap(period, question.period);
+  const cluster = await observeCluster(run);
+  const state = await observeState(run, question);
+  const sources = [
+    state,
+    await observeRequests(run, question),
+    cluster,
+    await observeWork(run),
+    await observeMetrics(run, question),
+  ];
+  const statements = sources.flatMap((source) => source.statements).filter(isAsked);
+  await takeTurns();
+  run.context.signal?.throwIfAborted();
+
+  const setting: Setting = { run, axis: new Axis(run.table, run.rows), baseline, phaseOf: cluster.phaseOf };
+  const fit = symptomFit(question.symptom, run.kinds);
+  const changes = run.kinds.map((log) => changeOf(setting, log)).filter(isAsked);
+  const episodes = findEpisodes(setting, changes, fit);
+  const incident = findIncident(setting, statements, episodes);
+  const { episode, period } = incident ?? {};
+  const precursors = [
+    ...((episode && [lineBeforeEach(run, episode.lead) ?? []].flat()) ?? []),
+    ...(period ? findPrecursors(setting, changes, period.startMs) : []),
+  ];
+  const differences = [
+    ...sources.flatMap((source) => source.differences ?? []),
+    ...((episode && [errorOrigin(run, episode) ?? []].flat()) ?? []),
+  ];
+  return {
+    setting,
+    question,
+    interest: { lead: episode?.lead, onsetMs: period?.startMs ?? episodes[0]?.period?.startMs, fit },
+    incident,
+    suspects: incident ? findSuspects(run, differences, period) : [],
+    statements,
+    changes,
+    stops: findStops(setting).filter(({ pause }) => isAsked({ period: pause })),
+    shifts: findShifts(setting).filter(isAsked),
+    episodes,
+    precursors,
+    sources,
+    cluster,
+    state,
+  };
+}

@@ -1,0 +1,13 @@
+import type { Period } from '../../common/interval.ts';
+import type { Inputs } from '../../table/open-inputs.ts';
+
+/** What the caller asked about. */
+export interface Question {
+  /** Empty if there is none. It may order rows, and must decide nothing else. */
+  readonly symptom: string;
+  /** The time in question. All records are read regardless, since those around it show what is normal. */
+  readonly period: Period;
+  readonly timezone: string | undefined;
+  /** The files of a healthy run. */
+  readonly baseline: Inputs | undefined;
+}

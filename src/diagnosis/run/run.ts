@@ -1,0 +1,140 @@
+/** The table as the stages of a diagnosis read it: its rows by kind and by node, each in time order. */
+
+import { distinct } from '../../common/collections.ts';
+import type { Period } from '../../common/interval.ts';
+import type { RunContext } from '../../common/run-context.ts';
+import { type Kind, kindsOf } from '../../table/kinds.ts';
+import type { LoadedTable } from '../../table/load-table.ts';
+import type { Table } from '../../table/table.ts';
+import { TableAccess } from '../../table/table-access.ts';
+import { FormSignals } from './form-signals.ts';
+import { gravityOf } from './gravity.ts';
+import { inTimeOrder, periodOf, type Rows, splitRows } from './time-order.ts';
+
+/** A kind with all its records. */
+export interface KindLog {
+  readonly kind: Kind;
+  readonly rows: Rows;
+  /** See `gravityOf`. */
+  readonly gravity: number;
+}
+
+/** A node with all its records. */
+export interface NodeLog {
+  /** Undefined if nothing names the writer, as in most pasted text. It is then never named in an answer. */
+  readonly name: string | undefined;
+  readonly rows: Rows;
+  readonly period: Period | undefined;
+}
+
+export interface Place {
+  readonly file: string;
+  readonly line: number;
+}
+
+export interface Run {
+  readonly loaded: LoadedTable;
+  readonly table: Table;
+  readonly access: TableAccess;
+  readonly context: RunContext;
+  readonly rows: Rows;
+  /** By the id of the form. */
+  readonly rowsByForm: readonly Rows[];
+  readonly kinds: readonly KindLog[];
+  readonly nodes: readonly NodeLog[];
+  readonly signals: FormSignals;
+  /** Undefined if no record has a time. */
+  readonly period: Period | undefined;
+  /** Whether every file was read to its end. Otherwise nothing can be said about how the logs end. */
+  readonly isWhole: boolean;
+  kindOf(row: number): KindLog;
+  nodeOf(row: number): NodeLog;
+  placeOf(row: number): Place;
+}
+
+/** @throws the reason of the signal when aborted */
+export async function openRun(loaded: LoadedTable, context: RunContext): Promise<Run> {
+  const { table } = loaded;
+  const access = new TableAccess(loaded, context);
+  const rows = inTimeOrder(
+    table,
+    new Int32Array(table.rows).map((_, row) => row),
+  );
+  const formIds = Int32Array.from(table.forms.keys());
+  const rowsByForm = splitRows(rows, table.form, formIds, formIds.length);
+  const signals = new FormSignals(access, rowsByForm);
+  // In the order of the files, so that each part of them is read once.
+  const firstRows = rowsByForm.flatMap((own) => own[0] ?? []).sort((a, b) => a - b);
+  await access.forEach(firstRows, (row) => signals.learn(row));
+
+  const kinds = groupRows(rows, table.form, kindsOf(loaded), (kind, own) => ({
+    kind,
+    rows: own,
+    gravity: gravityOf(kind, signals.of(own[0] ?? 0)),
+  }));
+  const nodes = groupRows(rows, table.stream, loaded.nodes.byStream, (name, own) => ({
+    name,
+    rows: own,
+    period: periodOf(table, own),
+  }));
+  return {
+    loaded,
+    table,
+    access,
+    context,
+    rows,
+    rowsByForm,
+    kinds: kinds.groups,
+    nodes: nodes.groups,
+    signals,
+    period: periodOf(table, rows),
+    isWhole: loaded.unread.length === 0,
+    kindOf: kinds.groupOf,
+    nodeOf: nodes.groupOf,
+    placeOf: (row) => ({ file: table.fileOf(row).log.name, line: table.line[row] ?? 0 }),
+  };
+}
+
+/**
+ * Groups rows by what a column's value stands for. A key without rows has no group.
+ * @param keys the key of each value of the column
+ */
+function groupRows<Key, Group>(
+  rows: Rows,
+  column: Uint32Array,
+  keys: readonly Key[],
+  describe: (key: Key, rows: Rows) => Group,
+): { groups: Group[]; groupOf: (row: number) => Group } {
+  const unique = distinct(keys);
+  const indexOf = new Map(unique.map((key, index) => [key, index]));
+  const indexes = Int32Array.from(keys, (key) => indexOf.get(key) ?? 0);
+  const lists = splitRows(rows, column, indexes, unique.length);
+  const all = unique.map((key, index) => (lists[index]?.length ? describe(key, lists[index]) : undefined));
+  const groupOf = (row: number): Group => {
+    const group = all[indexes[column[row] ?? -1] ?? -1];
+    if (group === undefined) throw new RangeError('the table has no such row');
+    return group;
+  };
+  return { groups: all.filter((group) => group !== undefined), groupOf };
+}
+
+/** The names of the nodes that wrote some rows, in the order of their first rows. */
+export function writersOf(run: Run, rows: Iterable<number>): string[] {
+  const streams = new Set<number>();
+  for (const row of rows) streams.add(run.table.stream[row] ?? 0);
+  return distinct([...streams].flatMap((stream) => run.loaded.nodes.byStream[stream] ?? []));
+}
+
+/** A series of records is over once it has been absent for this many times its mean wait. */
+const WAITS_UNTIL_OVER = 3;
+
+/** Whether some records go on until the end of the logs. Never true of logs that were not read to their end. */
+export function lastsToEnd({ table, period: input, isWhole }: Run, rows: Rows): boolean {
+  const period = periodOf(table, rows);
+  if (!isWhole || period === undefined || input === undefined || rows.length < 3) return false;
+  const lengthMs = period.endMs - period.startMs;
+  return (
+    lengthMs > 0 &&
+    input.endMs - period.endMs <= Math.min(lengthMs / 4, (WAITS_UNTIL_OVER * lengthMs) / (rows.length - 1))
+  );
+}

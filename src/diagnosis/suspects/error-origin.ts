@@ -1,0 +1,31 @@
+/** The node on which the errors of an episode begin, as a suspect. */
+
+import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
+import { soleItem } from '../../common/collections.ts';
+import { counted } from '../../common/plural.ts';
+import type { Difference } from '../../requests/difference.ts';
+import { firstRow, isError } from '../changes/change.ts';
+import type { Episode } from '../changes/episodes.ts';
+import { type Run, writersOf } from '../run/run.ts';
+
+/** Less than a node that stopped or was lost, since the first to complain may only be the first to notice. */
+const HARM = 0.2;
+
+/** Undefined if the first error is about a peer, since its writer then only reports it, or if several nodes log it. */
+export function errorOrigin(run: Run, { lead, period }: Episode): Difference | undefined {
+  const row = firstRow(lead);
+  const node = soleItem(writersOf(run, lead.rows));
+  const { signals } = loadCatalog();
+  const isReport = run.signals.of(row).some((signal) => signals.get(signal)?.about === 'peer');
+  if (node === undefined || isReport || !isError(lead)) return undefined;
+  return {
+    measure: 'errors',
+    component: node,
+    service: run.loaded.inputs.map.serviceOf(node),
+    harm: HARM,
+    scope: 'inclusive',
+    period,
+    why: `the errors begin here (${counted(lead.rows.length, 'record')} of the first kind)`,
+    ...run.placeOf(row),
+  };
+}
