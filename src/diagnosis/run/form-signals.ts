@@ -6,6 +6,7 @@ import type { SignalMatch } from '../../catalog/signals/signal.ts';
 import { SignalMatcher } from '../../catalog/signals/signal-matcher.ts';
 import { append } from '../../common/collections.ts';
 import { once } from '../../common/once.ts';
+import type { LogEvent } from '../../logs/event.ts';
 import type { TableAccess } from '../../table/table-access.ts';
 import { mergeRows, type Rows } from './time-order.ts';
 
@@ -49,6 +50,10 @@ export class FormSignals {
 
   /** The signals of this very record, with what their phrases capture. It parses the record, which takes some 50 µs. */
   matchesOf(row: number): SignalMatch[] {
-    return matcher().match(this.#access.reader.event(row));
+    return this.matchesIn(this.#access.reader.event(row));
+  }
+
+  matchesIn(event: LogEvent): SignalMatch[] {
+    return matcher().match(event);
   }
 }

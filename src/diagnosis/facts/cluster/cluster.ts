@@ -1,5 +1,8 @@
 import type { Run } from '../../run/run.ts';
 import type { Observations, Phase } from '../../run/statement.ts';
+import { findLives } from './lives.ts';
+import { PeerFinder } from './peer-finder.ts';
+import { findPhases } from './phases.ts';
 
 export interface ClusterFacts extends Observations {
   phaseOf(row: number): Phase | undefined;
@@ -14,6 +17,7 @@ export interface ClusterFacts extends Observations {
   readonly timeline: readonly { time: string; node: string; event: string; file: string; line: number }[];
 }
 
-export async function observeCluster(_run: Run): Promise<ClusterFacts> {
-  return { statements: [], phaseOf: () => undefined, peers: [], timeline: [] };
+export async function observeCluster(run: Run): Promise<ClusterFacts> {
+  const { phaseOf } = findPhases(run, await findLives(run, new PeerFinder(run)));
+  return { statements: [], phaseOf, peers: [], timeline: [] };
 }

@@ -1,0 +1,77 @@
+/** Collects what each node says about its connection to each peer. */
+
+import type { Signal } from '../../../catalog/patterns/names.ts';
+import { memoize } from '../../../common/collections.ts';
+import type { NodeLog, Run } from '../../run/run.ts';
+import { inTimeOrder, type Rows } from '../../run/time-order.ts';
+import type { Mentions, PeerFinder } from './peer-finder.ts';
+import { readSignalRows } from './signal-rows.ts';
+
+/** How a connection failed. Of several signals of a record, the first in this list counts. */
+const PROBLEMS = [
+  ['dns-failure', 'dns'],
+  ['tls-failure', 'tls'],
+  ['certificate-rejected', 'tls'],
+  ['no-route', 'no route'],
+  ['connection-refused', 'refused'],
+  ['connect-unanswered', 'connect timeout'],
+  ['read-unanswered', 'read timeout'],
+  ['connection-timeout', 'timeout'],
+  ['connection-reset', 'reset'],
+  ['peer-unreachable', 'unreachable'],
+  ['member-suspected', 'unreachable'],
+] as const satisfies readonly (readonly [Signal, string])[];
+
+export type Problem = (typeof PROBLEMS)[number][1];
+
+export const LOSS_SIGNALS: readonly Signal[] = PROBLEMS.map(([signal]) => signal);
+const RETURN_SIGNALS: readonly Signal[] = ['peer-reachable', 'connection-established', 'member-joined'];
+
+/** What one node logged about one peer. */
+export interface Link {
+  readonly from: NodeLog;
+  /** A node, or a server without a log as the input spells it. */
+  readonly to: string;
+  readonly complaints: Rows;
+  /** The records that say that the peer is reachable. */
+  readonly returns: Rows;
+}
+
+export function problemOf(run: Run, row: number): Problem | undefined {
+  const signals = run.signals.of(row);
+  return PROBLEMS.find(([signal]) => signals.includes(signal))?.[1];
+}
+
+/** The links with a complaint. `isComplete` is false if there were too many different complaints to read them all. */
+export async function findLinks(
+  run: Run,
+  peers: PeerFinder,
+): Promise<{ links: Link[]; isComplete: boolean }> {
+  const byWriter = memoize((node: NodeLog) => ({
+    peerOf: memoize((mentions: Mentions) => peers.peerOf(mentions, node.name)),
+    rows: new Map<string, { complaints: number[]; returns: number[] }>(),
+  }));
+  const read = peers.mentionsIn.bind(peers);
+  const isComplete = await readSignalRows(run, LOSS_SIGNALS, read, (row, mentions) => {
+    const { peerOf, rows } = byWriter(run.nodeOf(row));
+    const to = peerOf(mentions);
+    if (to === undefined) return;
+    if (!rows.has(to)) rows.set(to, { complaints: [], returns: [] });
+    rows.get(to)?.complaints.push(row);
+  });
+  if (run.nodes.some((node) => byWriter(node).rows.size > 0))
+    await readSignalRows(run, RETURN_SIGNALS, read, (row, mentions) => {
+      const { peerOf, rows } = byWriter(run.nodeOf(row));
+      if (problemOf(run, row) === undefined) rows.get(peerOf(mentions) ?? '')?.returns.push(row);
+    });
+  const sorted = (rows: number[]): Rows => inTimeOrder(run.table, Int32Array.from(rows));
+  const links = run.nodes.flatMap((from) =>
+    [...byWriter(from).rows].map(([to, { complaints, returns }]) => ({
+      from,
+      to,
+      complaints: sorted(complaints),
+      returns: sorted(returns),
+    })),
+  );
+  return { links, isComplete };
+}

@@ -1,0 +1,116 @@
+/** Cuts the log of each node into the lives of its processes, and says how each ended. */
+
+import type { Signal } from '../../../catalog/patterns/names.ts';
+import type { Period } from '../../../common/interval.ts';
+import { ERROR } from '../../run/gravity.ts';
+import type { NodeLog, Run } from '../../run/run.ts';
+import { periodOf, type Rows, rowsWithin, timedRows } from '../../run/time-order.ts';
+import type { PeerFinder } from './peer-finder.ts';
+import { hasSignal, isLogged } from './signal-rows.ts';
+import { findStarts } from './starts.ts';
+
+/** The records of one process, from its start to the next. */
+export interface Life {
+  readonly node: NodeLog;
+  readonly rows: Rows;
+  readonly period: Period;
+  /** Undefined if the log begins after it. `upMs` is when it last said that it starts or is ready. */
+  readonly start: { readonly row: number; readonly upMs: number } | undefined;
+  /** Undefined if its last records show no end. */
+  readonly end: End | undefined;
+  readonly next: Life | undefined;
+}
+
+export interface End {
+  /** `stop`: an orderly shutdown. `exit`: a fatal error. */
+  readonly how: 'stop' | 'exit';
+  readonly row: number;
+  readonly timeMs: number;
+}
+
+/** A supervisor's log has these about its children, so they end a life only in its very last records. */
+export const EXIT_SIGNALS: readonly Signal[] = [
+  'panic',
+  'startup-failed',
+  'process-exited',
+  'process-killed',
+  'oom-killed',
+];
+
+/** How long a process goes on logging after it was told to stop, and after a fatal error. */
+const LAST_WORDS = { stopMs: 30_000, exitMs: 3_000 };
+/** A process that logs more ordinary records than this after an error has survived it. */
+const MAX_ROWS_AFTER_EXIT = 10;
+const MAX_STOP_LINES = 20;
+
+/** The lives of all nodes that have a log, node by node and in time order. */
+export async function findLives(run: Run, peers: PeerFinder): Promise<Life[]> {
+  const lives: Life[] = [];
+  await run.access.forEach({ first: 0, end: run.nodes.length }, (index) => {
+    const node = run.nodes[index];
+    if (node !== undefined) lives.push(...livesOf(run, node, peers));
+  });
+  return lives;
+}
+
+function livesOf(run: Run, node: NodeLog, peers: PeerFinder): Life[] {
+  const { table } = run;
+  const all = timedRows(table, node.rows).filter((row) => isLogged(run, row));
+  const starts = findStarts(run, all);
+  const lives: Life[] = [];
+  let until = all.length;
+  for (const start of (starts[0]?.first === 0 ? starts : [undefined, ...starts]).toReversed()) {
+    const rows = all.subarray(start?.first ?? 0, until);
+    const period = periodOf(table, rows);
+    until = start?.first ?? 0;
+    if (period === undefined) continue;
+    lives.push({
+      node,
+      rows,
+      period,
+      start: start && { row: all[start.sign] ?? 0, upMs: table.timeOf(all[start.up] ?? 0) },
+      end: endOf(run, rows, period, peers),
+      next: lives.at(-1),
+    });
+  }
+  return lives.reverse();
+}
+
+/** Whichever comes first counts: errors during a shutdown are common, and so is a shutdown after a fatal error. */
+function endOf(run: Run, rows: Rows, { endMs }: Period, peers: PeerFinder): End | undefined {
+  const { table } = run;
+  const recent = rowsWithin(table, rows, { startMs: endMs - LAST_WORDS.stopMs, endMs });
+  const last = recent.subarray(recent.findLastIndex((row) => isReady(run, row)) + 1);
+  const stop = last
+    .filter((row) => hasSignal(run, row, ['process-stopping']))
+    .subarray(-MAX_STOP_LINES)
+    .find((row) => !namesOtherNode(run, row, peers));
+  const stopAt = stop === undefined ? last.length : last.indexOf(stop);
+  const beforeMs = (stop === undefined ? endMs : table.timeOf(stop)) - LAST_WORDS.exitMs;
+  const exit = last
+    .subarray(Math.max(0, stopAt - MAX_ROWS_AFTER_EXIT), stopAt + 1)
+    .find((row) => table.timeOf(row) >= beforeMs && isFatal(run, row));
+  const row = exit ?? stop;
+  return row === undefined
+    ? undefined
+    : { how: row === exit ? 'exit' : 'stop', row, timeMs: table.timeOf(row) };
+}
+
+function isReady(run: Run, row: number): boolean {
+  return (
+    hasSignal(run, row, ['process-ready']) && !hasSignal(run, row, ['process-stopping', ...EXIT_SIGNALS])
+  );
+}
+
+function isFatal(run: Run, row: number): boolean {
+  const { kind, gravity } = run.kindOf(row);
+  if (hasSignal(run, row, ['process-stopping']) && gravity < ERROR) return false;
+  return hasSignal(run, row, EXIT_SIGNALS) && kind.level !== 'info' && kind.level !== 'debug';
+}
+
+/** `remote node "pool-2" is shutting down` is no shutdown of its writer. */
+function namesOtherNode(run: Run, row: number, peers: PeerFinder): boolean {
+  const { leading } = peers.mentionsIn(run.access.reader.event(row), run.signals.matchesOf(row));
+  const writer = run.nodeOf(row).name;
+  return leading.some((name) => (peers.nodeNamed(name) ?? writer) !== writer);
+}

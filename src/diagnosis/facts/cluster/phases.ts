@@ -1,0 +1,202 @@
+/** Finds the times in which complaints are to be expected: start-up, teardown and planned restarts. */
+
+import type { Signal } from '../../../catalog/patterns/names.ts';
+import { append, groupBy } from '../../../common/collections.ts';
+import { lengthOf, type Period, unionOf } from '../../../common/interval.ts';
+import { ERROR } from '../../run/gravity.ts';
+import type { NodeLog, Run } from '../../run/run.ts';
+import type { Phase } from '../../run/statement.ts';
+import { countBefore, rowsWithin, timedRows } from '../../run/time-order.ts';
+import { LOSS_SIGNALS } from './complaints.ts';
+import type { Life } from './lives.ts';
+import { hasSignal } from './signal-rows.ts';
+
+interface Stretch extends Period {
+  readonly phase: Phase;
+  /** Set if it holds for the records of one node alone. */
+  readonly node?: NodeLog;
+  /** Set for the time just after a start, in which only warnings and errors about peers are expected. */
+  readonly isSettling?: boolean;
+}
+
+export interface Phases {
+  phaseOf(row: number): Phase | undefined;
+  /** The lives whose end was part of a teardown or of a planned restart. */
+  readonly planned: ReadonlySet<Life>;
+}
+
+/** How long peers take to find a node that is up, and to choose a leader. */
+const SETTLE_MS = { start: 5_000, restart: 10_000, transfer: 15_000 };
+/** The nodes of one cluster start or stop at most this long after each other. */
+const STEP_MS = { start: 20_000, stop: 10_000 };
+/** Callers that fail for longer than this have an outage, even if the stop was orderly. */
+const MAX_PLANNED_DOWN_MS = 30_000;
+/** A stop this soon after a new error may be its result. */
+const CAUSE_MS = 5_000;
+/** A node that is stopped this often, each time within `MAX_LOOP_LIFE_MS` of its start, is in a loop. */
+const MIN_LOOP = 3;
+const MAX_LOOP_LIFE_MS = 120_000;
+/** More lines about a transfer of leadership are routine. */
+const MAX_TRANSFER_LINES = 50;
+
+/** No start or stop explains these. */
+const NEVER_EXPECTED: readonly Signal[] = [
+  'no-space',
+  'disk-error',
+  'out-of-memory',
+  'oom-killed',
+  'data-corruption',
+];
+const FORMING: readonly Signal[] = [...LOSS_SIGNALS, 'leader-lost', 'election-started', 'quorum-lost'];
+
+export function findPhases(run: Run, lives: readonly Life[]): Phases {
+  const byNode = [...groupBy(lives, ({ node }) => node).values()];
+  const startUp = startUpOf(run, byNode);
+  const restarts = plannedRestarts(run, byNode);
+  const around = restarts.map(({ period, end, next }): Stretch => {
+    const endMs = (next?.start?.upMs ?? period.endMs) + SETTLE_MS.restart;
+    return { phase: 'planned restart', startMs: end?.timeMs ?? period.endMs, endMs };
+  });
+  const { stretches: teardown, stopped } = teardownOf(run, lives);
+  const lookUp = lookUpIn(run, [...startUp, ...teardown, ...around, ...transfers(run)]);
+  const fatal = new Set(
+    lives.flatMap((life) => (life.end?.how === 'exit' && !stopped.includes(life) ? life.end.row : [])),
+  );
+  return {
+    phaseOf(row) {
+      const phase = lookUp(row);
+      return phase === undefined || fatal.has(row) || hasSignal(run, row, NEVER_EXPECTED) ? undefined : phase;
+    },
+    planned: new Set([...restarts, ...stopped]),
+  };
+}
+
+/** Takes logarithmic time, however many stretches there are. */
+function lookUpIn(run: Run, stretches: readonly Stretch[]): (row: number) => Phase | undefined {
+  const tests = new Map<NodeLog | undefined, [Stretch, (timeMs: number) => boolean][]>();
+  for (const [node, own] of groupBy(stretches, (stretch) => stretch.node))
+    for (const same of groupBy(own, ({ phase, isSettling }) => `${phase} ${isSettling}`).values())
+      if (same[0]) append(tests, node, [same[0], unionOf(same)]);
+  const isInAny = unionOf(stretches);
+  const shared = tests.get(undefined) ?? [];
+  return (row) => {
+    const timeMs = run.table.timeOf(row);
+    if (!isInAny(timeMs)) return undefined;
+    const applies = ([{ isSettling }, contains]: (typeof shared)[number]): boolean =>
+      contains(timeMs) && (!isSettling || run.kindOf(row).gravity < ERROR || hasSignal(run, row, FORMING));
+    return (shared.find(applies) ?? tests.get(run.nodeOf(row))?.find(applies))?.[0].phase;
+  };
+}
+
+/** Each node's first start, and for all nodes the time until the last of those that start together is up. */
+function startUpOf(run: Run, byNode: readonly (readonly Life[])[]): Stretch[] {
+  const input = run.period;
+  if (input === undefined) return [];
+  const started = byNode
+    .flatMap(([life]) => (life?.start && cameUp(run, life) ? { life, upMs: life.start.upMs } : []))
+    .sort((a, b) => a.life.period.startMs - b.life.period.startMs);
+  const stretchesTo = (startMs: number, upMs: number): Stretch[] => [
+    { phase: 'start-up', startMs, endMs: upMs },
+    { phase: 'start-up', startMs, endMs: upMs + SETTLE_MS.start, isSettling: true },
+  ];
+  let allUpMs: number | undefined;
+  for (const { life, upMs } of started) {
+    const isInStep = life.period.startMs <= (allUpMs ?? input.startMs) + STEP_MS.start;
+    // Workers that are started one after the other throughout a job form no cluster.
+    if (isInStep && upMs - input.startMs <= lengthOf(input) / 3) allUpMs = Math.max(upMs, allUpMs ?? upMs);
+  }
+  return [
+    ...(allUpMs === undefined ? [] : stretchesTo(input.startMs, allUpMs)),
+    ...started.flatMap(({ life: { node, period }, upMs }) =>
+      stretchesTo(period.startMs, upMs).map((stretch) => ({ ...stretch, node })),
+    ),
+  ];
+}
+
+/** Whether a process got past its start: it logged later on, or it was ready and the other logs go on. */
+function cameUp(run: Run, { start, end, next, period, rows }: Life): boolean {
+  if (start === undefined) return false;
+  const settledMs = start.upMs + SETTLE_MS.start;
+  if (period.endMs > settledMs) return true;
+  const last = rows.at(-1) ?? 0;
+  if (end?.how === 'exit' || run.kindOf(last).gravity >= ERROR) return false;
+  return next !== undefined || (run.period?.endMs ?? 0) > settledMs;
+}
+
+/** The lives that ended on purpose, and whose successor came up. */
+function plannedRestarts(run: Run, byNode: readonly (readonly Life[])[]): Life[] {
+  const losses = run.signals.rowsWith(...LOSS_SIGNALS);
+  const isBrief = ({ period, next }: Life): boolean => {
+    const overdue = { startMs: period.endMs + MAX_PLANNED_DOWN_MS, endMs: next?.period.startMs ?? 0 };
+    return lengthOf(overdue) <= 0 || rowsWithin(run.table, losses, overdue).length === 0;
+  };
+  const orderly = byNode.flatMap((own) => {
+    const stopped = own.filter((life) => life.next && life.end?.how === 'stop');
+    const short = stopped.filter(({ period }) => lengthOf(period) <= MAX_LOOP_LIFE_MS);
+    return short.length >= MIN_LOOP ? [] : stopped;
+  });
+  return [
+    ...orderly.filter((life) => !followsError(run, life) && life.next && !failsToStart(life.next)),
+    ...rollingRestart(run, byNode),
+  ].filter(isBrief);
+}
+
+export function failsToStart({ start, end }: Life): boolean {
+  return start !== undefined && end?.how === 'exit' && end.timeMs <= start.upMs + SETTLE_MS.start;
+}
+
+/** Some software logs nothing when it is stopped. Its restarts were planned if several nodes took turns, once each. */
+function rollingRestart(run: Run, byNode: readonly (readonly Life[])[]): Life[] {
+  const silent = new Set(Array.from(run.signals.rowsWith('stops-unannounced'), (row) => run.nodeOf(row)));
+  const restarted = byNode.flatMap(([life, ...later]) =>
+    life && later.length === 1 && life.end === undefined && silent.has(life.node) ? life : [],
+  );
+  const times = restarted.map(({ next }) => next?.period.startMs ?? 0).sort((a, b) => a - b);
+  const tookTurns = times.every((timeMs, i) => timeMs - (times[i - 1] ?? -Infinity) >= SETTLE_MS.start);
+  return restarted.length > 1 && tookTurns ? restarted : [];
+}
+
+/** Whether a process logged an error just before its stop that nobody had logged until shortly before. */
+function followsError(run: Run, { rows, end }: Life, untilMs = Infinity): boolean {
+  const { table } = run;
+  if (end === undefined) return false;
+  const before = rowsWithin(table, rows, { startMs: end.timeMs - CAUSE_MS, endMs: end.timeMs });
+  return before.subarray(0, before.indexOf(end.row)).some((row) => {
+    const log = run.kindOf(row);
+    if (log.gravity < ERROR || table.timeOf(row) >= untilMs || hasSignal(run, row, LOSS_SIGNALS))
+      return false;
+    return countBefore(table, log.rows, end.timeMs - MAX_PLANNED_DOWN_MS) === 0;
+  });
+}
+
+/** Each node's last orderly stop, and for all nodes the time from the first of the stops with which the logs end. */
+function teardownOf(run: Run, lives: readonly Life[]): { stretches: Stretch[]; stopped: Life[] } {
+  const endMs = run.period?.endMs ?? 0;
+  const stops = lives
+    .flatMap((life) => (life.end?.how === 'stop' && !life.next ? { life, timeMs: life.end.timeMs } : []))
+    .sort((a, b) => b.timeMs - a.timeMs);
+  let firstMs = Infinity;
+  for (const { life, timeMs } of run.isWhole ? stops : [])
+    if (life.period.endMs >= Math.min(firstMs, endMs) - STEP_MS.stop) firstMs = timeMs;
+  const orderly = stops.filter(
+    ({ life, timeMs }) => !followsError(run, life, timeMs > firstMs ? firstMs : Infinity),
+  );
+  const isOrderly = orderly.some(({ timeMs }) => timeMs === firstMs);
+  const own = orderly.map(
+    ({ life: { node }, timeMs }): Stretch => ({ phase: 'teardown', startMs: timeMs, endMs, node }),
+  );
+  return {
+    stretches: isOrderly ? [{ phase: 'teardown', startMs: firstMs, endMs }] : own,
+    stopped: orderly.map(({ life }) => life),
+  };
+}
+
+/** A leader that hands over on purpose causes the same complaints as one that is restarted. */
+function transfers(run: Run): Stretch[] {
+  const rows = timedRows(run.table, run.signals.rowsWith('leadership-transferred'));
+  if (rows.length > MAX_TRANSFER_LINES) return [];
+  return Array.from(rows)
+    .filter((row) => run.kindOf(row).gravity < ERROR && !hasSignal(run, row, ['process-stopping']))
+    .map((row) => run.table.timeOf(row))
+    .map((startMs) => ({ phase: 'planned restart', startMs, endMs: startMs + SETTLE_MS.transfer }));
+}

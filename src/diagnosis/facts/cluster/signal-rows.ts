@@ -1,0 +1,73 @@
+/** Reads the rows that state some signals, and parses as few of them as it can. */
+
+import type { Signal } from '../../../catalog/patterns/names.ts';
+import type { SignalMatch } from '../../../catalog/signals/signal.ts';
+import type { LogEvent } from '../../../logs/event.ts';
+import { Hash, HashMap } from '../../../table/hashing.ts';
+import type { Run } from '../../run/run.ts';
+import { type Rows, timedRows } from '../../run/time-order.ts';
+
+/** Takes from a record what the caller needs. The result is plain data that does not depend on the time. */
+type Read<Reading> = (event: LogEvent, matches: SignalMatch[]) => Reading;
+
+/** Finding the values that a reading depends on takes a parse for each, which pays only for a form with more rows. */
+const MIN_ROWS_FOR_PLAN = 40;
+/** About half a second. */
+const MAX_PARSES = 5_000;
+
+/** Whether a row is from a log. The events of cluster objects are about many processes, and are told with the objects. */
+export function isLogged({ table }: Run, row: number): boolean {
+  return table.fileOf(row).log.state === undefined;
+}
+
+/** Whether the form of a row states any of the signals. */
+export function hasSignal(run: Run, row: number, signals: readonly Signal[]): boolean {
+  return run.signals.of(row).some((signal) => signals.includes(signal));
+}
+
+/**
+ * Visits the rows that have a time and state any of the signals, form by form. Rows that agree in the values that
+ * matter share one reading.
+ * @returns whether all were visited
+ */
+export async function readSignalRows<Reading extends object>(
+  run: Run,
+  signals: readonly Signal[],
+  read: Read<Reading>,
+  visit: (row: number, reading: Reading) => void,
+): Promise<boolean> {
+  const { table, access } = run;
+  const readEvent = (event: LogEvent): Reading =>
+    read(
+      event,
+      run.signals.matchesIn(event).filter(({ signal }) => signals.includes(signal)),
+    );
+  const known = new HashMap<Reading>();
+  const hash = new Hash();
+  // The rare forms come first, so that a flood of one line cannot use up the parses.
+  const forms = run.signals.formsWith(...signals).map((rows) => timedRows(table, rows));
+  const plans = new Map<number, number[] | undefined>();
+  let [parses, isComplete] = [0, true];
+  const plan = (rows: Rows): number[] | undefined => {
+    const row = rows[0] ?? 0;
+    if (rows.length < MIN_ROWS_FOR_PLAN || parses >= MAX_PARSES) return undefined;
+    parses += table.formOf(row).slots.length;
+    const found = access.dependencies(row, ({ event }) => JSON.stringify(readEvent(event)));
+    return found?.map(({ position }) => position);
+  };
+  const rows = forms.sort((a, b) => a.length - b.length).flatMap((own) => Array.from(own));
+  const visited = await access.forEach(rows, (row) => {
+    if (!isLogged(run, row)) return;
+    const form = table.form[row] ?? 0;
+    if (!plans.has(form)) plans.set(form, plan(run.rowsByForm[form] ?? new Int32Array()));
+    const positions = plans.get(form);
+    hash.start(form, positions ? 0 : row + 1);
+    for (const position of positions ?? []) hash.addNumber(table.valueAt(row, position));
+    const reading =
+      known.get(hash) ??
+      (parses++ < MAX_PARSES ? known.add(hash, readEvent(access.reader.event(row))) : undefined);
+    if (reading === undefined) isComplete = false;
+    else visit(row, reading);
+  });
+  return isComplete && visited === rows.length;
+}

@@ -1,0 +1,207 @@
+/** Finds where a process starts in the log of a node. */
+
+import type { Signal } from '../../../catalog/patterns/names.ts';
+import { START_SIGNALS } from '../../../catalog/signals/signal.ts';
+import { partitionPoint } from '../../../common/binary-search.ts';
+import { tally } from '../../../common/collections.ts';
+import type { Run } from '../../run/run.ts';
+import type { Rows } from '../../run/time-order.ts';
+import { hasSignal } from './signal-rows.ts';
+
+/** Positions in the rows of a node. */
+export interface Start {
+  /** The first record of the process. */
+  readonly first: number;
+  /** The record that shows the start. */
+  readonly sign: number;
+  /** The last record that says that it starts or is ready. */
+  readonly up: number;
+}
+
+/** The positions of start lines that follow each other closely. */
+type Burst = [number, ...number[]];
+
+/** The signals with which a process ends, on purpose or not. */
+export const END_SIGNALS: readonly Signal[] = ['process-stopping', 'panic', 'startup-failed'];
+
+/** The lines of one start are at most this far apart, and a start takes at most `MAX_START_MS`. */
+const BURST_GAP_MS = 15_000;
+const MAX_START_MS = 60_000;
+/** A start line that is repeated within this time comes from another worker of the same start. */
+const WORKERS_MS = 1_000;
+/** A process logs at most this many records, and for this long, before its banner. */
+const PREAMBLE = { rows: 200, ms: 5_000 };
+/** A start line that is more frequent is routine, unless something else shows the restart. */
+const MAX_RARE = 3;
+/** A start that is routine is believed after a silence of this length. */
+const MIN_DOWN_MS = 2_000;
+/** A process in a container gets the same low id at each start. */
+const MIN_UNIQUE_PID = 100;
+const MAX_BURSTS = 500;
+const PID_SAMPLES = 12;
+
+/** @param rows those of one node that have a time */
+export function findStarts(run: Run, rows: Rows): Start[] {
+  return new StartFinder(run, rows).find();
+}
+
+class StartFinder {
+  readonly #run: Run;
+  readonly #rows: Rows;
+  /** The positions of the lines that may show a start or an end. */
+  readonly #marks: number[] = [];
+
+  constructor(run: Run, rows: Rows) {
+    this.#run = run;
+    this.#rows = rows;
+    const signals = [...START_SIGNALS, ...END_SIGNALS];
+    for (let at = 0; at < rows.length; at++) if (this.#has(at, signals)) this.#marks.push(at);
+  }
+
+  find(): Start[] {
+    const bursts = this.#bursts().slice(0, MAX_BURSTS);
+    const counts = tally(bursts.map(([at]) => this.#kind(at)));
+    const starts: Start[] = [];
+    let model: number | undefined;
+    for (const burst of bursts) {
+      const [sign, up = sign] = [burst[0], burst.at(-1)];
+      const previous = starts.at(-1);
+      if (previous === undefined && this.#opensLog(sign)) starts.push({ first: 0, sign, up });
+      else {
+        const first = this.#firstRecord(sign, previous?.up ?? 0);
+        const isRare = (counts.get(this.#kind(sign)) ?? 0) <= MAX_RARE;
+        if (!this.#isRestart(burst, first, model, isRare)) continue;
+        starts.push({ first, sign, up });
+      }
+      model ??= sign;
+    }
+    if (starts.some(({ first }) => first > 0)) return starts;
+    const unannounced = this.#reopenings();
+    return [...starts, ...(unannounced.length > 0 ? unannounced : this.#pidChanges())];
+  }
+
+  #bursts(): Burst[] {
+    const bursts: Burst[] = [];
+    let open: Burst | undefined;
+    for (const at of this.#marks) {
+      if (this.#has(at, END_SIGNALS)) open = undefined;
+      else if (open && this.#continues(open, at)) open.push(at);
+      else {
+        open = [at];
+        bursts.push(open);
+      }
+    }
+    return bursts;
+  }
+
+  #continues(burst: Burst, at: number): boolean {
+    const [first, last = first] = [burst[0], burst.at(-1)];
+    const sinceMs = this.#time(at) - this.#time(first);
+    if (sinceMs > MAX_START_MS || this.#time(at) - this.#time(last) > BURST_GAP_MS) return false;
+    return sinceMs <= WORKERS_MS || !this.#isSameLine(at, first);
+  }
+
+  #opensLog(sign: number): boolean {
+    const sinceMs = this.#time(sign) - this.#time(0);
+    return sinceMs <= PREAMBLE.ms || (sign <= PREAMBLE.rows / 10 && sinceMs <= BURST_GAP_MS);
+  }
+
+  /** Before its banner, a process begins after the last line of a shutdown, with the longest wait. */
+  #firstRecord(sign: number, floor: number): number {
+    let first = sign;
+    for (let at = sign; at > Math.max(floor, sign - PREAMBLE.rows); at--) {
+      if (this.#time(sign) - this.#time(at) > PREAMBLE.ms || this.#has(at, END_SIGNALS)) break;
+      if (this.#waitBefore(at) > Math.max(WORKERS_MS / 2, 2 * this.#waitBefore(first))) first = at;
+    }
+    return first;
+  }
+
+  /**
+   * Components and child processes log that they start, too. A restart repeats the line of an earlier start, follows an
+   * end, or has a new process id.
+   * @param model the line of an earlier start
+   */
+  #isRestart(burst: Burst, first: number, model: number | undefined, isRare: boolean): boolean {
+    const [sign] = burst;
+    const [oldPid, pid] = [this.#pid(model ?? first - 1), this.#pid(sign)];
+    if (pid !== undefined && pid === oldPid && pid >= MIN_UNIQUE_PID) return false;
+    const hasNewPid = pid !== undefined && oldPid !== undefined && pid !== oldPid;
+    const wasDown = this.#waitBefore(first) >= MIN_DOWN_MS;
+    if (model === undefined) {
+      const hasBanner = burst.some((at) => this.#has(at, ['process-started']));
+      const isReady = burst.some((at) => this.#has(at, ['process-ready']));
+      return this.#followsEnd(first) || (hasNewPid && hasBanner) || (wasDown && hasBanner && isReady);
+    }
+    if (burst.some((at) => this.#isSameLine(at, model)))
+      return isRare || wasDown || hasNewPid || this.#followsEnd(first);
+    return wasDown && this.#followsEnd(first) && this.#has(sign, ['process-started']);
+  }
+
+  #followsEnd(first: number): boolean {
+    const before = partitionPoint(this.#marks.length, (i) => (this.#marks[i] ?? 0) < first);
+    const mark = this.#marks[before - 1];
+    if (mark === undefined || !this.#has(mark, END_SIGNALS)) return false;
+    return this.#time(first - 1) - this.#time(mark) <= BURST_GAP_MS;
+  }
+
+  /** For software whose banner the catalog lacks: the first line of the log comes again after an end and a silence. */
+  #reopenings(): Start[] {
+    const { rows } = this.#kind(0);
+    if (this.#marks.length === 0 || rows.length > (MAX_RARE + 1) * this.#run.nodes.length) return [];
+    const starts: Start[] = [];
+    for (let sign = 1; sign < this.#rows.length; sign++) {
+      if (this.#kind(sign) !== this.#kind(0)) continue;
+      const first = this.#firstRecord(sign, starts.at(-1)?.up ?? 0);
+      if (this.#waitBefore(first) >= WORKERS_MS && this.#followsEnd(first))
+        starts.push({ first, sign, up: sign });
+    }
+    return starts;
+  }
+
+  /** Where one process id gives way to another for good. A log in which several take turns has none. */
+  #pidChanges(): Start[] {
+    const last = this.#rows.length - 1;
+    if (last < 2 * PID_SAMPLES || this.#pid(0) === this.#pid(last)) return [];
+    const samples = Array.from({ length: PID_SAMPLES }, (_, i) => Math.round((i * last) / (PID_SAMPLES - 1)));
+    const pids = samples.map((at) => this.#pid(at));
+    const changes = samples.flatMap((_, i) => (i > 0 && pids[i] !== pids[i - 1] ? i : []));
+    if (pids.includes(undefined) || changes.length >= MAX_RARE || new Set(pids).size <= changes.length)
+      return [];
+    return changes.flatMap((i) => {
+      const [from = 0, to = 0] = [samples[i - 1], samples[i]];
+      const first = from + partitionPoint(to - from, (step) => this.#pid(from + step) === pids[i - 1]);
+      const isClean = samples.every(
+        (_, step) => this.#pid(first - 1 - step) === pids[i - 1] && this.#pid(first + step) === pids[i],
+      );
+      return isClean ? { first, sign: first, up: first } : [];
+    });
+  }
+
+  /** A banner may differ in its version or its process id. A server may listen on several ports. */
+  #isSameLine(a: number, b: number): boolean {
+    if (this.#kind(a) !== this.#kind(b)) return false;
+    const [one, other] = [a, b].map((at) => this.#run.access.reader.event(this.#rows[at] ?? 0).message);
+    return this.#has(a, ['process-started']) || one === other;
+  }
+
+  #has(at: number, signals: readonly Signal[]): boolean {
+    return hasSignal(this.#run, this.#rows[at] ?? 0, signals);
+  }
+
+  #kind(at: number): ReturnType<Run['kindOf']> {
+    return this.#run.kindOf(this.#rows[at] ?? 0);
+  }
+
+  #time(at: number): number {
+    return this.#run.table.timeOf(this.#rows[at] ?? 0);
+  }
+
+  #waitBefore(at: number): number {
+    return this.#time(at) - this.#time(Math.max(0, at - 1));
+  }
+
+  #pid(at: number): number | undefined {
+    const row = this.#rows[at];
+    return row === undefined ? undefined : this.#run.access.reader.event(row).pid;
+  }
+}
