@@ -1,10 +1,13 @@
 /** What an analysis read, and what it lacks. */
 
+import { distinct } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
+import { isAboutZone } from '../../table/query/query-source.ts';
 import type { Observations } from '../run/statement.ts';
+import type { Rows } from '../run/time-order.ts';
 import type { Diagnosis } from './diagnosis.ts';
 
 /** Files that were not understood can change the result from this share of the bytes of all logs. Less is a warning. */
@@ -50,14 +53,40 @@ export function describeAmount(diagnosis: Diagnosis): string {
 
 /** `Read 7,385 records, 2026-11-03 14:00:00 to 14:06:30 UTC: api.log, db-1.log` */
 export function describeReading(diagnosis: Diagnosis): string {
-  const { period, table, loaded } = diagnosis.setting.run;
-  const names = [
-    ...new Set([...table.files.map(({ log }) => log.name), ...loaded.inputs.others.map(({ name }) => name)]),
-  ];
+  const { period, table, loaded, clock } = diagnosis.setting.run;
+  const names = distinct(
+    table.files.map(({ log }) => log.name),
+    loaded.inputs.others.map(({ name }) => name),
+  );
   const files = names.join(', ').length <= MAX_NAMES_CHARS ? names.join(', ') : counted(names.length, 'file');
   if (period === undefined) return `Read ${describeAmount(diagnosis)}: ${files}`;
   const [start = '', end = ''] = [period.startMs, period.endMs].map((ms) =>
     iso(ms).slice(0, 19).replace('T', ' '),
   );
-  return `Read ${describeAmount(diagnosis)}, ${start} to ${end.replace(start.slice(0, 11), '')} UTC: ${files}`;
+  const isOneDay = start.slice(0, 10) === end.slice(0, 10);
+  const zone = loaded.warnings.some(isAboutZone) ? 'UTC (assumed)' : 'UTC';
+  const times = isOneDay
+    ? `${start} to ${end.slice(11)} ${zone}`
+    : `${start} to ${end} ${zone} (times without a date are on ${clock.day})`;
+  return `Read ${describeAmount(diagnosis)}, ${times}: ${files}`;
+}
+
+/** The warnings that the page has not said in fewer words. */
+export function notesOf(diagnosis: Diagnosis): string[] {
+  return warningsOf(diagnosis).filter((warning) => !isAboutZone(warning));
+}
+
+/** Why the absence of errors says little, as a clause. Undefined for ordinary logs. */
+export function blindSpotOf({ setting: { run }, sources }: Diagnosis): string | undefined {
+  const half = run.rows.length / 2;
+  if (sources.some(({ counts = {} }) => (counts.spans ?? 0) + (counts.series ?? 0) > half)) return undefined;
+  if (!run.isTimed) return 'most records have no time, so no change can be seen in them';
+  const isData = (rows: Rows): boolean => {
+    const { members, level, status } = run.table.formOf(rows[0] ?? 0);
+    return members !== undefined && level === undefined && status === undefined;
+  };
+  const data = sumBy(run.rowsByForm, (rows) => (rows.length > 0 && isData(rows) ? rows.length : 0));
+  return data > half
+    ? 'most records have neither a level nor a message, so a failure may not show as one'
+    : undefined;
 }

@@ -1,12 +1,16 @@
 /** Every row that a page may have, in the order in which they get room. A row is only worded when its turn comes. */
 
 import { groupBy } from '../../common/collections.ts';
+import { overlap, type Period } from '../../common/interval.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { Suspect } from '../../requests/suspects.ts';
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
+import type { Precursor } from '../changes/just-before.ts';
 import { byRelevance } from '../changes/relevance.ts';
+import type { Run } from '../run/run.ts';
 import { type Statement, TOPICS, type Topic } from '../run/statement.ts';
-import { warningsOf } from './coverage.ts';
+
+import { notesOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { cite, type RowWriter } from './row-writer.ts';
 
@@ -42,8 +46,7 @@ const FIRST = {
   objects: 4,
   precursors: 3,
   warnings: 5,
-  shifts: 2,
-  stops: 1,
+  measures: 2,
   ordinary: 2,
   background: 2,
   notes: 2,
@@ -65,7 +68,7 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
   const statements = byTopic.flatMap(([topic, own]) =>
     own.map((statement, order) => statementRow(topic, statement, order)),
   );
-  const notes = warningsOf(diagnosis).map(
+  const notes = notesOf(diagnosis).map(
     (warning, order): PageRow => ({
       section: 'notes',
       order,
@@ -104,58 +107,69 @@ export function recordRows(
   diagnosis: Diagnosis,
   writer: RowWriter,
 ): { first: PageRow[]; further: PageRow[] } {
-  const { setting, changes, interest, incident, precursors, stops, shifts } = diagnosis;
+  const { setting, changes, interest, incident, question } = diagnosis;
   const { run } = setting;
-  const timeOf = (row: number): number =>
-    run.table.timeOf(row) || Number.MAX_SAFE_INTEGER - run.rows.length + row;
   const rowsOf = (keep: (change: Change) => boolean): PageRow[] =>
     byRelevance(setting, changes.filter(keep), interest).map((change) => ({
       section: isBackground(change) ? 'background' : isComplaint(change) ? 'complaints' : 'other',
-      order: timeOf(firstRow(change)),
+      order: orderOf(run, firstRow(change)),
       isEssential: isError(change),
       noun: isError(change) ? 'error' : isComplaint(change) ? 'warning' : undefined,
       change,
       text: (maxChars) => writer.change(change, maxChars),
     }));
-  const optional = (section: Section, row: number, text: PageRow['text']): PageRow => ({
-    section,
-    order: timeOf(row),
-    isEssential: false,
-    text,
-  });
-  const before = precursors.map((precursor) =>
-    optional('before', firstRow(precursor), (maxChars) =>
-      writer.precursor(precursor, incident?.period?.startMs ?? 0, maxChars),
-    ),
-  );
-  const told = new Set(
-    precursors.slice(0, FIRST.precursors).map((precursor) => run.kindOf(firstRow(precursor))),
-  );
-  const isWorthTelling = (change: Change): boolean =>
-    !told.has(change.log) &&
-    (isBackground(change)
-      ? interest.fit(change.log) > 0
-      : incident !== undefined || diagnosis.question.symptom !== '');
-  const sorts: [PageRow[], number][] = [
-    [before.slice(0, FIRST.precursors), FIRST.precursors],
-    [rowsOf((change) => isComplaint(change) && !isError(change) && !isBackground(change)), FIRST.warnings],
-    [
-      shifts
-        .map((shift) => optional('other', firstRow(shift), () => writer.shift(shift)))
-        .slice(0, FIRST.shifts),
-      FIRST.shifts,
-    ],
-    [
-      stops
-        .map((stop) => optional('other', stop.rows.at(-1) ?? 0, () => writer.stop(stop)))
-        .slice(0, FIRST.stops),
-      FIRST.stops,
-    ],
-    [rowsOf((change) => !isComplaint(change) && isWorthTelling(change)), FIRST.ordinary],
-    [rowsOf((change) => isComplaint(change) && !isError(change) && isBackground(change)), FIRST.background],
-  ];
-  return {
-    first: [...rowsOf(isError), ...sorts.flatMap(([rows, first]) => rows.slice(0, first))],
-    further: sorts.flatMap(([rows, first]) => rows.slice(first)),
+  const precursors = diagnosis.precursors.slice(0, FIRST.precursors);
+  const told = new Set(precursors.map((precursor) => run.kindOf(firstRow(precursor))));
+
+  const isWorthTelling = ({ behavior, log }: Change): boolean => {
+    if (told.has(log)) return false;
+    const isChange = behavior === 'new' || behavior === 'surge' || (behavior === 'untimed' && !run.isTimed);
+    return (
+      interest.fit(log) > 0 ||
+      (isChange && (incident !== undefined || question.symptom !== '' || !run.isTimed))
+    );
   };
+  const isWarning = (change: Change): boolean => isComplaint(change) && !isError(change);
+  const sorts = [
+    precursorRows(diagnosis, precursors, writer),
+    rowsOf((change) => isWarning(change) && !isBackground(change)),
+    rowsOf((change) => !isComplaint(change) && isWorthTelling(change)),
+    measureRows(diagnosis, writer),
+    rowsOf((change) => isWarning(change) && isBackground(change)),
+  ];
+  const firstCounts = [FIRST.precursors, FIRST.warnings, FIRST.ordinary, FIRST.measures, FIRST.background];
+  return {
+    first: [...rowsOf(isError), ...sorts.flatMap((rows, i) => rows.slice(0, firstCounts[i]))],
+    further: sorts.flatMap((rows, i) => rows.slice(firstCounts[i])),
+  };
+}
+
+export function precursorRows(
+  { setting, incident }: Diagnosis,
+  precursors: readonly Precursor[],
+  writer: RowWriter,
+): PageRow[] {
+  return precursors.map((precursor) => ({
+    section: 'before',
+    order: orderOf(setting.run, firstRow(precursor)),
+    isEssential: false,
+    text: (maxChars) => writer.precursor(precursor, incident?.period?.startMs ?? 0, maxChars),
+  }));
+}
+
+/** The numbers that shift and the lines that stop. With an incident, only those of its time. */
+export function measureRows({ setting, incident, shifts, stops }: Diagnosis, writer: RowWriter): PageRow[] {
+  const rowIn = (period: Period, text: () => string): PageRow | [] =>
+    incident?.period === undefined || overlap(period, incident.period, setting.axis.widthMs)
+      ? { section: 'other', order: period.startMs, isEssential: false, text }
+      : [];
+  return [
+    ...shifts.flatMap((shift) => rowIn(shift.period, () => writer.shift(shift))).slice(0, FIRST.measures),
+    ...stops.flatMap((stop) => rowIn(stop.pause, () => writer.stop(stop))).slice(0, 1),
+  ];
+}
+
+/** By time. Records without one come last, in the order of their files. */
+function orderOf({ table }: Run, row: number): number {
+  return table.timeOf(row) || Number.MAX_SAFE_INTEGER - table.rows + row;
 }

@@ -9,9 +9,17 @@ import { jsonBytes, sanitizeLine } from '../../common/safety/safe-output.ts';
 import { describeReading } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { aroundIncident, type Identity, listKinds } from './follow-ups.ts';
-import { factRows, type PageRow, recordRows, SECTIONS, type Section } from './page-rows.ts';
+import {
+  factRows,
+  measureRows,
+  type PageRow,
+  precursorRows,
+  recordRows,
+  SECTIONS,
+  type Section,
+} from './page-rows.ts';
 import { RowWriter } from './row-writer.ts';
-import { verdictOf } from './verdict.ts';
+import { isAllClear, verdictOf } from './verdict.ts';
 import { MAX_PASTE_RECORDS, wholeInputViews } from './whole-input.ts';
 
 /** A page that is ready to print. All its text is sanitized. */
@@ -23,7 +31,7 @@ export interface Page {
 }
 
 /** The sizes of the answer that holds a page. Only errors and the first facts take it beyond `usual`. */
-export const PAGE_BYTES = { calm: 1_000, usual: 2_700, max: 4_000 } as const;
+export const PAGE_BYTES = { calm: 1_000, usual: 3_000, max: 4_000 } as const;
 /** Quotes are this long at first. The room that is left goes to longer ones. */
 const QUOTE_CHARS = 180;
 /** After this many rows that did not fit, no smaller one is looked for. */
@@ -37,7 +45,7 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
   const { run } = diagnosis.setting;
   const writer = new RowWriter(run);
   const verdict = sanitizeLine(verdictOf(diagnosis, writer));
-  const isCalm = diagnosis.incident === undefined && diagnosis.question.symptom === '';
+  const isCalm = isAllClear(verdict) && diagnosis.question.symptom === '';
   const limit = maxBytes ?? PAGE_BYTES.max;
   const usual = maxBytes ?? (isCalm ? PAGE_BYTES.calm : PAGE_BYTES.usual);
   const facts = factRows(diagnosis);
@@ -49,21 +57,22 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
   });
   const sizeOf = (page: Page): number => jsonBytes(pageAnswer(page, identity));
 
+  // In a list of all lines, a rare one needs no second row unless more is known of it.
+  const telling = diagnosis.precursors
+    .filter(({ type, notOn }) => type === 'each' || notOn.length > 0)
+    .slice(0, 1);
+  const next = aroundIncident(diagnosis, identity);
+  const isPaste = run.rows.length <= MAX_PASTE_RECORDS;
   for (const whole of wholeInputViews(diagnosis, writer)) {
-    const rows = [...facts.first, ...whole, ...facts.further];
-    const room = run.rows.length <= MAX_PASTE_RECORDS ? limit : usual;
-    const chosen = choose(
-      rows,
-      (some) => sizeOf(layOut(rows, some)),
-      { usual: room, limit: room },
-      MAX_QUOTE_CHARS,
-    );
-    if (whole.every((row) => chosen.has(row)) && run.rows.length <= MAX_PASTE_RECORDS)
-      return layOut(rows, chosen);
+    const extras = [...precursorRows(diagnosis, telling, writer), ...measureRows(diagnosis, writer)];
+    const rows = [...facts.first, ...whole, ...extras, ...facts.further];
+    const room = isPaste ? limit : usual;
+    const build = (chosen: Chosen): Page => layOut(rows, chosen, isPaste ? undefined : next);
+    const chosen = choose(rows, (some) => sizeOf(build(some)), { usual: room, limit: room }, MAX_QUOTE_CHARS);
+    if (whole.every((row) => chosen.has(row))) return build(chosen);
   }
   const records = recordRows(diagnosis, writer);
   const rows = [...facts.first, ...records.first, ...facts.further, ...records.further];
-  const next = aroundIncident(diagnosis, identity);
   const room = { usual, limit: isCalm ? Math.min(limit, 2 * usual) : limit };
   return layOut(
     rows,
@@ -124,11 +133,10 @@ function leftOut(rows: readonly PageRow[], chosen: Chosen, identity: Identity): 
     omitted.flatMap(({ change }) => change ?? []),
     identity,
   );
+  if (omitted.length === 0) return [];
+  const advice = [(others.length > 0 || !call) && 'Raise "max_bytes".', call && 'To list the kinds:'];
   return [
-    ...(others.length > 0 ? [{ text: `Left out: ${others.join(', ')}. Raise "max_bytes".` }] : []),
-    ...(kinds.length > 0
-      ? [{ text: `Left out: ${kinds.join(', ')}${call ? '. To list them:' : '. Raise "max_bytes".'}`, call }]
-      : []),
+    { text: [`Left out: ${[...kinds, ...others].join(', ')}.`, ...advice].filter(Boolean).join(' '), call },
   ];
 }
 

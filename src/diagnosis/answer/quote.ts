@@ -11,28 +11,75 @@ import { isWordedAsFailure } from '../run/gravity.ts';
 
 /** How much of a line is searched for its error. */
 const MAX_READ_CHARS = 2_000;
-const MAX_FRAME_CHARS = 70;
 /** Less room than this is not worth a further line of the record. */
 const MIN_REST_CHARS = 40;
+/** The shares of `maxChars` in a record with an exception, which tells more than its message. */
+const SHARES = { message: 0.6, wrapper: 0.35, cause: 0.9 };
 
-/**
- * `message <- exception <- deepest cause at frame`, or `message | further lines`.
- * @param maxChars for the message. The exception and the cause each have as many.
- */
+/** `message <- exception <- deepest cause at Store.java:88`, or `message | further lines`. */
 export function quoteRecord(event: LogEvent, maxChars: number = MAX_QUOTE_CHARS): string {
-  const message = clip(compactText(event, MAX_READ_CHARS), maxChars);
-  const { exception, cause } = failureOf(event);
-  const parts = [message];
-  for (const error of [cause, exception]) {
-    const text = error && clip(quoteLine(error, MAX_READ_CHARS), error === cause ? maxChars : maxChars / 2);
-    if (text && !parts.some((part) => includesText(part, text))) parts.splice(1, 0, text);
+  const body = compactText(event, MAX_READ_CHARS);
+  const failure = failureOf(event);
+  const [exception = '', cause = ''] = [failure.exception, failure.cause].map(
+    (line) => line && withoutPackages(quoteLine(line, MAX_READ_CHARS)),
+  );
+  const frame = sourceOf(parseStackTrace(event)?.frame);
+  const message = clip(body, maxChars);
+  if (cause === '' || includesText(withoutPackages(message), cause)) {
+    const room = maxChars - message.length;
+    const rest = cause === '' && room >= MIN_REST_CHARS ? furtherLines(event).join(' | ') : '';
+    return message + (rest && ` | ${clip(rest, room)}`) + frame;
   }
-  const frame = parseStackTrace(event)?.frame;
-  if (frame !== undefined)
-    return `${parts.join(' <- ')} at ${clip(quoteLine(frame).replace(/^\s*(?:at|File) /, ''), MAX_FRAME_CHARS)}`;
-  const room = maxChars - message.length;
-  const rest = parts.length === 1 && room >= MIN_REST_CHARS ? furtherLines(event).join(' | ') : '';
-  return parts.join(' <- ') + (rest && ` | ${clip(rest, room)}`);
+  const head = clip(
+    withoutPairOf(body, exception),
+    Math.max(SHARES.message * maxChars, maxChars - cause.length),
+  );
+  const wrapper =
+    exception === cause ? [] : [unlessSaid(ownPart(exception, cause), head, SHARES.wrapper * maxChars)];
+  return (
+    [head, ...wrapper, unlessSaid(cause, head, SHARES.cause * maxChars)].filter(Boolean).join(' <- ') + frame
+  );
+}
+
+const QUOTED_PAIR = / [\w.@-]{1,60}="(?:[^"\\]|\\.){0,2000}(?:"|…?$)/g;
+/** This much of an error identifies it. */
+const ERROR_START_CHARS = 30;
+
+/** The text of a structured record without the member that holds its error, which is quoted apart. */
+function withoutPairOf(body: string, error: string): string {
+  const start = error.slice(0, ERROR_START_CHARS);
+  return body.replace(QUOTED_PAIR, (pair) => (includesText(withoutPackages(pair), start) ? '' : pair));
+}
+
+const WRAPPED = /: [\w$]{1,100}(?:Exception|Error)\b/;
+
+/** A wrapping exception without the exceptions that it repeats. */
+function ownPart(exception: string, cause: string): string {
+  const ends = [exception.search(WRAPPED), exception.indexOf(cause.slice(0, ERROR_START_CHARS))].filter(
+    (at) => at > 0,
+  );
+  return exception.slice(0, Math.min(exception.length, ...ends)).trimEnd();
+}
+
+/** Only the class of an exception if the message has its text. */
+function unlessSaid(error: string, message: string, maxChars: number): string {
+  const [, name, text = ''] = /^([\w$]{1,100}): (.+)/.exec(error) ?? [];
+  return name !== undefined && includesText(message, text) ? name : clip(error, maxChars);
+}
+
+const PACKAGE = /\b(?:[a-z][a-z\d_]{0,40}\.){2,12}(?=[A-Z][a-z]|[A-Z]{2,8}[a-z])/g;
+
+/** `TimeoutException` for `org.apache.kafka.common.errors.TimeoutException`. */
+function withoutPackages(text: string): string {
+  return text.replace(PACKAGE, '');
+}
+
+const FILE_AND_LINE = /([\w$-]{1,80}\.[a-z]{1,6})(?::|", line |:line )(\d{1,7})/;
+
+/** ` at Store.java:88` for a frame, or nothing. */
+function sourceOf(frame: string | undefined): string {
+  const [, file, line] = FILE_AND_LINE.exec(quoteLine(frame ?? '')) ?? [];
+  return file === undefined ? '' : ` at ${file}:${line}`;
 }
 
 const MAX_FURTHER_LINES = 40;
@@ -54,13 +101,13 @@ const LONG_ID = /\b([\da-f]{8})(?:-[\da-f-]{27}|[\da-f]{12,120})\b/g;
 const LONG_WORD = /[^\s"'(),=[\]{}]{45,}/g;
 
 /**
- * Shortens ids first, then long words. If that is not enough, it keeps the beginning, and the later stretch that has the
+ * Shortens ids first, then the names of classes and long words. If that is not enough, it keeps the beginning, and the later stretch that has the
  * most failure words and words not yet said. An error text usually ends with its reason.
  */
-export function clip(text: string, maxChars: number): string {
+function clip(text: string, maxChars: number): string {
   const plain = text.replace(/\s+/g, ' ').replace(LONG_ID, '$1…');
   if (plain.length <= maxChars) return plain;
-  const lean = plain.replace(LONG_WORD, (word) => `${word.slice(0, 12)}…${word.slice(-28)}`);
+  const lean = withoutPackages(plain).replace(LONG_WORD, (word) => `${word.slice(0, 12)}…${word.slice(-28)}`);
   if (lean.length <= maxChars) return lean;
   const space = lean.lastIndexOf(' ', maxChars / 2);
   const head = lean.slice(0, space > maxChars / 4 ? space : Math.floor(maxChars / 2));

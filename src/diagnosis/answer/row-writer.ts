@@ -8,12 +8,13 @@ import { type Change, firstRow, isBackground } from '../changes/change.ts';
 import type { Precursor } from '../changes/just-before.ts';
 import type { Shift } from '../changes/shifts.ts';
 import type { Stop } from '../changes/stops.ts';
-import { Clock } from '../run/clock.ts';
+import type { Clock } from '../run/clock.ts';
 import { type Place, type Run, writersOf } from '../run/run.ts';
 import { periodOf, type Rows } from '../run/time-order.ts';
 import { quoteRecord } from './quote.ts';
 
 const NAMES_SHOWN = 3;
+const MAX_NAMES_CHARS = 60;
 /** For a line that only says which kind is meant. */
 const SHORT_CHARS = 110;
 
@@ -23,7 +24,7 @@ export class RowWriter {
 
   constructor(run: Run) {
     this.#run = run;
-    this.clock = new Clock(run.period);
+    this.clock = run.clock;
   }
 
   quote(row: number, maxChars?: number): string {
@@ -65,7 +66,7 @@ export class RowWriter {
         : notOn.length > 0
           ? this.names(rows)
           : this.#who(rows),
-      notOn.length > 0 && `(not ${listAndCount(notOn, NAMES_SHOWN)})`,
+      notOn.length > 0 && `(not ${listNodes(notOn)})`,
     ];
     return this.#row(head, this.quote(row, maxChars), row);
   }
@@ -92,13 +93,13 @@ export class RowWriter {
 
   /** The nodes that wrote some rows. Empty if nothing names them. */
   names(rows: Rows): string {
-    return listAndCount(writersOf(this.#run, rows), NAMES_SHOWN);
+    return listNodes(writersOf(this.#run, rows));
   }
 
   /** Like `names`, but empty if the cited file says it all. */
   #who(rows: Rows): string {
     const names = this.names(rows);
-    return this.#run.placeOf(firstRow({ rows })).file.replace(/\.\w+$/, '') === names ? '' : names;
+    return this.#run.placeOf(firstRow({ rows })).file.startsWith(`${names}.`) ? '' : names;
   }
 
   #variants(rows: Rows): string {
@@ -120,6 +121,12 @@ const NOTES: Partial<Record<Change['behavior'], string>> = {
   teardown: 'teardown',
   'planned restart': 'planned restart',
 };
+
+/** Several long names are only counted. */
+function listNodes(names: readonly string[]): string {
+  const list = listAndCount(names, NAMES_SHOWN);
+  return names.length > 1 && list.length > MAX_NAMES_CHARS ? `${names.length} nodes` : list;
+}
 
 /** A row with the line that it rests on. */
 export function cite(text: string, place: Place | undefined): string {

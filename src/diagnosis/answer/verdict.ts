@@ -1,19 +1,20 @@
 /** The one or two sentences that open an answer: what fails, where, since when and how much. */
 
+import { distinct } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
-import { type Change, firstRow, isComplaint, isError } from '../changes/change.ts';
+import { byStart, type Change, firstRow, isComplaint, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
 import type { Incident } from '../changes/incident.ts';
 import { lastsToEnd } from '../run/run.ts';
-import { describeAmount, gapsOf } from './coverage.ts';
+import { blindSpotOf, describeAmount, gapsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
-import { clip } from './quote.ts';
+
 import { count, type RowWriter } from './row-writer.ts';
 
 /** The page has the whole quote a few rows further down. */
-const QUOTE_CHARS = { alone: 150, second: 100 };
+const QUOTE_CHARS = { alone: 120, second: 90 };
 const GAPS_NAMED = 2;
 
 export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
@@ -25,7 +26,7 @@ export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
     failures.length > 0 && `The ${listAndCount(failures, 1)}`,
     ...(incident
       ? describeIncident(diagnosis, incident, writer)
-      : [describeCalm(diagnosis, gaps.length + failures.length > 0)]),
+      : [describeCalm(diagnosis, gaps.length + failures.length > 0, writer)]),
   ].filter((sentence) => sentence !== false);
   const suspect = suspects[0]?.component;
   const isTold = suspect === undefined || sentences.some((sentence) => sentence.startsWith(`${suspect} `));
@@ -63,7 +64,7 @@ export function describeEpisode(diagnosis: Diagnosis, { lead, changes }: Episode
 function describeLead(diagnosis: Diagnosis, lead: Change, writer: RowWriter, maxChars: number): string {
   const { rows, log } = lead;
   const names = writer.names(rows);
-  const quote = clip(writer.quote(firstRow(lead), maxChars), maxChars);
+  const quote = writer.quote(firstRow(lead), maxChars);
   const times = rows.length > 1 ? ` ${count(rows.length)} times` : '';
   const total =
     rows.length < log.rows.length ? ` (${count(log.rows.length - rows.length)} at other times)` : '';
@@ -78,24 +79,35 @@ function describeTime({ setting }: Diagnosis, { period, rows }: Change, { clock 
 }
 
 /** @param isDoubtful whether the verdict has already said something that rules out an all-clear */
-function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean): string {
-  const complaints = diagnosis.changes.filter(isComplaint);
+function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, { clock }: RowWriter): string {
   const amount = describeAmount(diagnosis);
-  if (isDoubtful) return `Nothing else stands out in the ${amount} that were read`;
+  if (isDoubtful) return `Nothing stands out in the ${amount} that could be read`;
+  const blindSpot = blindSpotOf(diagnosis);
+  if (blindSpot !== undefined) return `Undecided: no error stands out in ${amount}, but ${blindSpot}`;
+  const complaints = diagnosis.changes.filter(isComplaint);
   if (complaints.length === 0) return `No failure found in ${amount}: no errors or warnings`;
   const errors = complaints.filter(isError);
-  if (errors.length === 0)
-    return `No failure found in ${amount}: no errors, and ${counted(
-      sumBy(complaints, ({ log }) => log.rows.length),
-      'warning',
-    )}`;
-  const reasons = new Set(errors.map(({ behavior }) => HARMLESS[behavior] ?? `at ${behavior}`));
+  const fresh = complaints.filter(({ behavior }) => behavior === 'new' || behavior === 'surge').sort(byStart);
   const records = sumBy(errors, ({ log }) => log.rows.length);
-  return `No incident in ${amount}: the ${records === 1 ? 'one error occurs' : `${count(records)} errors occur`} ${[...reasons].join(' or ')}`;
+  const reasons = distinct(errors.map(({ behavior }) => HARMLESS[behavior] ?? `at ${behavior}`)).join(' or ');
+  const ofErrors =
+    records === 0
+      ? 'no errors'
+      : `the ${records === 1 ? 'one error occurs' : `${count(records)} errors occur`} ${reasons}`;
+  const startMs = fresh[0]?.period?.startMs;
+  const ofWarnings =
+    startMs === undefined
+      ? 'no new warnings'
+      : `${counted(
+          sumBy(fresh, ({ rows }) => rows.length),
+          'minor warning',
+        )}, the first at ${clock.at(startMs)}`;
+  return `${records + fresh.length === 0 ? 'No failure found' : 'No incident'} in ${amount}: ${ofErrors}; ${ofWarnings}`;
 }
 
 const HARMLESS: Partial<Record<Change['behavior'], string>> = {
   steady: 'throughout',
+  failing: 'throughout',
   usual: 'in the baseline too',
   early: 'where the logs begin',
   'planned restart': 'during a planned restart',

@@ -12,7 +12,8 @@ const LONGEST_IDLE = 0.15;
 const POINTS = 2_000;
 /** Among fewer steps in time, none can be called idle. */
 const MIN_STEPS = 10;
-const CAPPING_ROUNDS = 8;
+/** Enough to bring decades down to seconds. */
+const CAPPING_ROUNDS = 30;
 
 /** The rows of a list that lie in one bucket. */
 export interface Cell {

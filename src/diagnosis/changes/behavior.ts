@@ -1,9 +1,11 @@
 /** Decides how each kind behaves, by comparing it with its own past and with the baseline. */
 
 import { maxBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
+import { spanOf } from '../../common/interval.ts';
 import { findShifts, MIN_FACTOR } from '../../common/statistics/change-test.ts';
-import { COMPLAINT, isFailedWork } from '../run/gravity.ts';
-import type { KindLog, NodeLog, Run } from '../run/run.ts';
+import { COMPLAINT } from '../run/gravity.ts';
+import { type KindLog, nodesOf, type Run } from '../run/run.ts';
 import type { Phase } from '../run/statement.ts';
 import { periodOf, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
 import { type Axis, BUCKETS, type Cell } from './axis.ts';
@@ -31,8 +33,11 @@ const ABSENCE = 1 / 6;
 /** A wait is unusual if it is this many times the longest between two records of the kind. */
 const UNUSUAL_WAIT = 1.5;
 /** Fewer records than this show no normal that a complaint could belong to. */
-const MIN_HISTORY = 50;
+export const MIN_HISTORY = 50;
 const MIN_SURGE = 8;
+/** A log that covers fewer buckets has no past to compare with. */
+const MIN_WINDOW = 6;
+const MOSTLY = 0.9;
 
 export function changeOf(setting: Setting, log: KindLog): Change {
   const [behavior, rows = log.rows] = behaviorOf(setting, log);
@@ -54,49 +59,46 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
   if (log.gravity >= COMPLAINT && run.rows.length < MIN_HISTORY) return ['new'];
 
   const window = windowOf(setting, rows);
+  if (window.length < MIN_WINDOW) return [log.gravity >= COMPLAINT ? 'new' : 'early'];
   const warmEnd = window.from + Math.ceil(WARM_UP * window.length);
+  const later = cells.findIndex(({ bucket }) => bucket >= warmEnd);
+  if (later < 0) return ['early'];
+  if (later > 0 && comesBack(cells.slice(later - 1), window))
+    return ['surge', timedRows(run.table, rows).subarray(cells[later]?.first)];
   const spans = spansInput(cells, window);
-  if (!spans && first.bucket >= warmEnd) return [expected > 0 ? 'surge' : 'new'];
+  if (!spans && later === 0) return [expected > 0 ? 'surge' : 'new'];
   const surge = findSurge(setting, rows, cells, window);
   if (surge !== undefined) return ['surge', surge];
   if (expected > 0) return ['surge'];
-  if (spans) return [isFailedWork(log.kind, run.signals.of(rows[0] ?? 0)) ? 'failing' : 'steady'];
-  if (last.bucket < warmEnd) return ['early'];
-  const later = cells.findIndex(({ bucket }) => bucket >= warmEnd);
-  const absence = (cells[later]?.bucket ?? 0) - (cells[later - 1]?.bucket ?? 0);
-  if (absence >= ABSENCE * window.length)
-    return ['surge', timedRows(run.table, rows).subarray(cells[later]?.first)];
+  if (spans) return [log.isFailedWork ? 'failing' : 'steady'];
   return [log.gravity >= COMPLAINT ? 'new' : 'early'];
 }
 
 function windowOf({ run, axis }: Setting, rows: Rows): Window {
-  const writers = new Set<NodeLog>();
-  for (let i = 0; i < rows.length && writers.size < run.nodes.length; i++)
-    writers.add(run.nodeOf(rows[i] ?? 0));
-  let [from, to] = [BUCKETS, 0];
-  for (const { period } of writers) {
-    if (period === undefined) continue;
-    from = Math.min(from, axis.bucketAt(period.startMs));
-    to = Math.max(to, axis.bucketAt(period.endMs) + 1);
-  }
-  // A log that has nothing but this kind, such as a file of errors, says nothing about the time around it.
-  const others = [...writers].reduce((count, node) => count + node.rows.length, -rows.length);
-  return others < rows.length / 10 || to - from < BUCKETS / 2
-    ? { from: 0, length: BUCKETS }
-    : { from, length: to - from };
+  const writers = nodesOf(run, rows);
+  // A log that has little but this kind, such as a file of errors, begins and ends with it.
+  if (sumBy(writers, (node) => node.rows.length) * MOSTLY < rows.length) return { from: 0, length: BUCKETS };
+  const { startMs, endMs } = spanOf(writers.flatMap(({ period }) => period ?? []));
+  const from = axis.bucketAt(startMs);
+  return { from, length: axis.bucketAt(endMs) + 1 - from };
 }
 
-/** Whether a kind is spread over half of the window or more, and waits no longer at its ends than in between. */
+function waitsBetween(cells: readonly Cell[]): number[] {
+  return cells.slice(1).map(({ bucket }, i) => bucket - (cells[i]?.bucket ?? 0));
+}
+
+/** Whether the first wait is long, and far longer than the later ones. */
+function comesBack(cells: readonly Cell[], { length }: Window): boolean {
+  const [first = 0, ...others] = waitsBetween(cells);
+  return first >= ABSENCE * length && others.every((wait) => MIN_FACTOR * wait <= first);
+}
+
+/** Whether a kind is spread over half of the input or more, and waits no longer at the ends of its logs than in between. */
 function spansInput(cells: readonly Cell[], { from, length }: Window): boolean {
-  const buckets = cells.map(({ bucket }) => bucket);
-  const [first = 0, last = 0] = [buckets[0], buckets.at(-1)];
-  if (buckets.length < 3 || last - first < length / 2) return false;
-  const waits = buckets.slice(1).map((bucket, i) => bucket - (buckets[i] ?? 0));
-  const longest = Math.max(...waits);
-  const usual = Math.max(WARM_UP * length, UNUSUAL_WAIT * longest);
-  // One long wait among short ones lies between two bursts.
-  const isTwoBursts = longest >= ABSENCE * length && waits.filter((wait) => 3 * wait > longest).length === 1;
-  return !isTwoBursts && first - from <= usual && from + length - 1 - last <= usual;
+  const [first = 0, last = 0] = [cells[0]?.bucket, cells.at(-1)?.bucket];
+  if (cells.length < 3 || last - first < BUCKETS / 2) return false;
+  const usual = Math.max(WARM_UP * length, UNUSUAL_WAIT * Math.max(...waitsBetween(cells)));
+  return first - from <= usual && from + length - 1 - last <= usual;
 }
 
 /** The records of the strongest rise after the warm-up. */

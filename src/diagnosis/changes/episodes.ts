@@ -3,7 +3,7 @@
 import { sumBy } from '../../common/counting.ts';
 import { type Period, spanOf } from '../../common/interval.ts';
 import type { KindLog } from '../run/run.ts';
-import { periodOf } from '../run/time-order.ts';
+
 import type { Axis } from './axis.ts';
 import type { Setting } from './behavior.ts';
 import { byStart, type Change, isBackground, isComplaint, isError } from './change.ts';
@@ -22,6 +22,8 @@ export interface Episode {
 const NEAR = 3;
 /** The onset is in the first moment in which this share begins of what begins in the heaviest moment. */
 const ONSET_SHARE = 1 / 3;
+/** The wording of a warning adds this much to its gravity. */
+const ABOUT_AS_GRAVE = 0.5;
 /** The best fit with the symptom multiplies the weight of an episode by one more than this. */
 const SYMPTOM_WEIGHT = 1;
 
@@ -42,19 +44,19 @@ export function findEpisodes(
 }
 
 /** Grave and frequent lines weigh more. The power keeps many slight complaints from outvoting one grave one. */
-export function weightOf({ log, rows }: Change): number {
+function weightOf({ log, rows }: Change): number {
   return log.gravity ** 2 * Math.min(3, 1 + Math.log10(rows.length));
 }
 
 /** A change joins a group if it begins before the first bursts of that group's changes are over. */
-function groupByStart({ run, axis }: Setting, changes: readonly Change[]): Change[][] {
+function groupByStart({ axis }: Setting, changes: readonly Change[]): Change[][] {
   const groups: Change[][] = [];
   const [failing, untimed]: [Change[], Change[]] = [[], []];
   let reach = -Infinity;
   for (const change of changes) {
     const buckets = axis.cellsOf(change.rows).map(({ bucket }) => bucket);
     if (change.behavior === 'failing') failing.push(change);
-    else if (buckets[0] === undefined || periodOf(run.table, change.rows) === undefined) untimed.push(change);
+    else if (buckets[0] === undefined) untimed.push(change);
     else {
       if (buckets[0] > reach + NEAR) groups.push([]);
       groups.at(-1)?.push(change);
@@ -68,7 +70,8 @@ function episodeOf(axis: Axis, changes: readonly Change[]): Episode | undefined 
   const onsetMs = onsetOf(axis, changes);
   const since = changes.filter(({ period }) => period === undefined || period.startMs >= onsetMs);
   // An error before the onset still leads: what follows it is more likely its effect than the reverse.
-  const lead = changes.find(isError) ?? since[0];
+  const gravest = since.reduce((most, { log }) => Math.max(most, log.gravity), 0);
+  const lead = changes.find(isError) ?? since.find(({ log }) => log.gravity >= gravest - ABOUT_AS_GRAVE);
   if (lead === undefined) return undefined;
   const periods = [lead, ...since].flatMap(({ period }) => period ?? []);
   const period = periods.length > 0 ? spanOf(periods) : undefined;

@@ -3,9 +3,13 @@
 import { maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { overlap, type Period, spanOf } from '../../common/interval.ts';
+import { limitFor } from '../../common/statistics/change-test.ts';
+import { WARNING } from '../run/gravity.ts';
+import { nodesOf } from '../run/run.ts';
 import type { Statement } from '../run/statement.ts';
-import type { Setting } from './behavior.ts';
-import { isError } from './change.ts';
+import { BUCKETS } from './axis.ts';
+import { MIN_HISTORY, type Setting } from './behavior.ts';
+import { type Change, isError } from './change.ts';
 import type { Episode } from './episodes.ts';
 
 /** It has a failure, an episode, or both. */
@@ -17,14 +21,14 @@ export interface Incident {
   readonly period: Period | undefined;
 }
 
-/** Without an error, so many records of warnings make an incident. */
-const MIN_WARNINGS = 5;
+/** Failed work that spans the input is an incident from this share of its nodes' records. Any service has a little. */
+const MIN_FAILING_SHARE = 0.02;
 /** A fact and an episode are of one time if they are at most this many buckets apart. */
 const NEAR = 2;
 
 /** @param episodes the most relevant first */
 export function findIncident(
-  { axis }: Setting,
+  setting: Setting,
   statements: readonly Statement[],
   episodes: readonly Episode[],
 ): Incident | undefined {
@@ -35,8 +39,8 @@ export function findIncident(
   const isConcurrent = ({ period }: Episode): boolean =>
     period !== undefined &&
     failure?.period !== undefined &&
-    overlap(period, failure.period, NEAR * axis.widthMs);
-  const serious = episodes.filter(isSerious);
+    overlap(period, failure.period, NEAR * setting.axis.widthMs);
+  const serious = episodes.filter(({ changes }) => changes.some((change) => isSerious(setting, change)));
   const concurrent = serious.find(isConcurrent);
   const episode = concurrent ?? serious[0];
   if (failure === undefined && episode === undefined) return undefined;
@@ -46,6 +50,24 @@ export function findIncident(
   return { failure, episode, period: periods.length > 0 ? spanOf(periods) : undefined };
 }
 
-function isSerious({ changes }: Episode): boolean {
-  return changes.some(isError) || sumBy(changes, ({ rows }) => rows.length) >= MIN_WARNINGS;
+/** Whether a complaint that is not background makes an incident by itself. */
+function isSerious(setting: Setting, change: Change): boolean {
+  const { run } = setting;
+  const { behavior, log, rows, period } = change;
+  if (behavior === 'failing')
+    return rows.length >= MIN_FAILING_SHARE * sumBy(nodesOf(run, rows), (node) => node.rows.length);
+  if (isError(change) || log.isFailedWork) return true;
+  if (log.gravity < WARNING) return false;
+  // Without times or a past, a warning cannot be shown to be ordinary.
+  if (!run.isTimed || run.rows.length < MIN_HISTORY) return true;
+  return log.isKnownFault || (period !== undefined && isBurst(setting, change));
+}
+
+/** Whether records lie closer together than those of any of the kinds would if they were spread by chance. */
+function isBurst({ run, axis }: Setting, { rows }: Change): boolean {
+  const cells = axis.cellsOf(rows);
+  const share = ((cells.at(-1)?.bucket ?? 0) - (cells[0]?.bucket ?? 0) + 1) / BUCKETS;
+  // Each node may log a line once for the same harmless reason.
+  const repeats = rows.length - nodesOf(run, rows).length;
+  return repeats * -Math.log(share) > limitFor(run.kinds.length);
 }

@@ -34,6 +34,9 @@ export function labeledNumbers({ table, access, loaded: { scanner } }: Run, row:
     if (label === undefined || found.has(label) || isSecretName(label)) continue;
     const [written = ''] = /^1 ?[a-zµ]*/i.exec(marked.slice(at + 1, at + UNIT_CHARS)) ?? [];
     const one = parseQuantity(written);
+    // After a mere word, a number without a unit is mostly a name: `task 120`.
+    if (member === undefined && !one?.unit && !/[=:] ?["']?$/.test(marked.slice(Math.max(0, at - 3), at)))
+      continue;
     found.set(label, { label, position, factor: one?.value ?? 1, unit: one?.unit });
   }
   return [...found.values()];

@@ -1,28 +1,32 @@
-/** Times as a page words them: to the second, in UTC, and with a date only where the day is not that of the run's end. */
+/** Times as a page words them: to the second, in UTC, and with a date unless they are on the main day of the run. */
 
 import { clock } from '../../common/format-numbers.ts';
 import type { Period } from '../../common/interval.ts';
 import { iso } from '../../common/iso.ts';
 
 export class Clock {
-  readonly #day: string | undefined;
+  /** The date of the times that have none. */
+  readonly day: string | undefined;
 
-  /** @param input the period of all that was read */
+  /** @param input a period that ends on the main day */
   constructor(input: Period | undefined) {
-    this.#day = input && iso(input.endMs).slice(0, 10);
+    this.day = input && iso(input.endMs).slice(0, 10);
   }
 
   /** `14:02:10`, or `11-02 23:59:58`. */
   at(timeMs: number): string {
     const day = iso(timeMs).slice(0, 10);
-    if (day === this.#day) return clock(timeMs);
-    return `${day.slice(0, 4) === this.#day?.slice(0, 4) ? day.slice(5) : day} ${clock(timeMs)}`;
+    if (day === this.day) return clock(timeMs);
+    return `${day.slice(0, 4) === this.day?.slice(0, 4) ? day.slice(5) : day} ${clock(timeMs)}`;
   }
 
   /** `14:02:10-14:02:41`, or one time if both are in the same second. */
   span({ startMs, endMs }: Period): string {
     const [start, end] = [this.at(startMs), this.at(endMs)];
-    return start === end ? start : `${start}${start.includes(' ') ? ' to ' : '-'}${end}`;
+    if (start === end) return start;
+    return iso(startMs).slice(0, 10) === iso(endMs).slice(0, 10)
+      ? `${start}-${clock(endMs)}`
+      : `${start} to ${end}`;
   }
 
   /** For a sentence: `from 14:02:10 to 14:02:41`, or `at 14:02:10`. */

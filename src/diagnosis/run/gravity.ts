@@ -8,6 +8,8 @@ import type { Kind } from '../../table/kinds.ts';
 
 /** The gravity from which a line is a complaint: a warning, or an ordinary line that is worded as a failure. */
 export const COMPLAINT = 1;
+/** The gravity of a plain warning, and of a failure in a line without a level. */
+export const WARNING = 1.5;
 /** The gravity from which a line is an error. */
 export const ERROR = 2.5;
 
@@ -15,7 +17,7 @@ const BY_LEVEL: Record<Level, number> = {
   trace: -0.5,
   debug: -0.5,
   info: 0,
-  warn: 1.5,
+  warn: WARNING,
   error: ERROR,
   fatal: 3,
 };
@@ -34,28 +36,40 @@ export function isWordedAsFailure(text: string): boolean {
   return failureWording().test(text) || EXCEPTION_CLASS.test(text);
 }
 
-/**
- * 0 for an ordinary line, and up to 4.5 for a fatal one with an exception. It adds up the level or the HTTP status, the
- * wording, and whether there is an exception. The wording counts most where there is no level.
- */
-export function gravityOf({ level, status, template, exception }: Kind, signals: readonly Signal[]): number {
-  const ofStatus = status === undefined ? -Infinity : status >= 500 ? BY_LEVEL.error : COMPLAINT;
-  const base = Math.max(level === undefined ? 0 : BY_LEVEL[level], ofStatus);
-  const isWorded =
-    isWordedAsFailure(template) ||
-    signals.some((signal) => loadCatalog().signals.get(signal)?.tone === 'bad');
-  const wording = base > 0 ? 0.5 : level === undefined ? 1.5 : 1;
-  return base + (isWorded ? wording : 0) + (exception === undefined ? 0 : 1);
+/** What the text of a kind says, whatever its times and counts. */
+export interface Severity {
+  /** 0 for an ordinary line, and up to 4.5 for a fatal one with an exception. */
+  readonly gravity: number;
+  /** Whether it states a fault that the catalog knows. */
+  readonly isKnownFault: boolean;
+  /** Whether it says that a request, a job or a test failed, or that something keeps restarting. */
+  readonly isFailedWork: boolean;
 }
 
 const workWording = once(() => new RegExp(`\\b(?:${loadCatalog().words.work.join('|')})`, 'i'));
+const BAD_OUTCOME = /(?<![\w/.-]|\b(?:0|no) )(?:failed|timed out|crashed|restarting)\b(?!=|: ?0\b)/i;
 const FAILED_WORK: readonly Signal[] = ['request-failed', 'write-failed', 'retries-exhausted'];
 const RESTART: readonly Signal[] = ['crash-loop-noted', 'startup-failed', 'panic', 'oom-killed'];
 
-/** Whether a kind says that a request, a job or a test failed, or that something restarts. */
-export function isFailedWork(kind: Kind, signals: readonly Signal[]): boolean {
-  const { template, status = 0 } = kind;
-  if (status >= 500 || signals.some((signal) => RESTART.includes(signal))) return true;
-  if (workWording().test(template) && /\b(?:fail|restart)/i.test(template)) return true;
-  return gravityOf(kind, signals) >= ERROR && signals.some((signal) => FAILED_WORK.includes(signal));
+/**
+ * Gravity adds up the level or the HTTP status, the wording, and whether there is an exception. The wording counts most
+ * where there is no level.
+ * @param text the message of one of its records. The template would not tell `0 failed` from `3 failed`.
+ */
+export function severityOf(
+  { level, status, exception }: Kind,
+  text: string,
+  signals: readonly Signal[],
+): Severity {
+  const ofStatus = status === undefined ? -Infinity : status >= 500 ? ERROR : COMPLAINT;
+  const base = Math.max(level === undefined ? 0 : BY_LEVEL[level], ofStatus);
+  const isKnownFault = signals.some((signal) => loadCatalog().signals.get(signal)?.tone === 'bad');
+  const isFailedWork =
+    ofStatus === ERROR ||
+    (BAD_OUTCOME.test(text) && workWording().test(text)) ||
+    signals.some((signal) => RESTART.includes(signal) || (base >= ERROR && FAILED_WORK.includes(signal)));
+  const isWorded = isKnownFault || (isFailedWork && status === undefined) || isWordedAsFailure(text);
+  const wording = base > 0 ? 0.5 : level === undefined ? WARNING : COMPLAINT;
+  const gravity = base + (isWorded ? wording : 0) + (exception === undefined ? 0 : 1);
+  return { gravity, isKnownFault, isFailedWork };
 }

@@ -7,16 +7,15 @@ import { type Kind, kindsOf } from '../../table/kinds.ts';
 import type { LoadedTable } from '../../table/load-table.ts';
 import type { Table } from '../../table/table.ts';
 import { TableAccess } from '../../table/table-access.ts';
+import { Clock } from './clock.ts';
 import { FormSignals } from './form-signals.ts';
-import { gravityOf } from './gravity.ts';
-import { inTimeOrder, periodOf, type Rows, splitRows } from './time-order.ts';
+import { type Severity, severityOf } from './gravity.ts';
+import { inTimeOrder, periodOf, type Rows, splitRows, timedRows } from './time-order.ts';
 
 /** A kind with all its records. */
-export interface KindLog {
+export interface KindLog extends Severity {
   readonly kind: Kind;
   readonly rows: Rows;
-  /** See `gravityOf`. */
-  readonly gravity: number;
 }
 
 /** A node with all its records. */
@@ -45,6 +44,9 @@ export interface Run {
   readonly signals: FormSignals;
   /** Undefined if no record has a time. */
   readonly period: Period | undefined;
+  /** Whether most records have a time. */
+  readonly isTimed: boolean;
+  readonly clock: Clock;
   /** Whether every file was read to its end. Otherwise nothing can be said about how the logs end. */
   readonly isWhole: boolean;
   kindOf(row: number): KindLog;
@@ -67,16 +69,17 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
   const firstRows = rowsByForm.flatMap((own) => own[0] ?? []).sort((a, b) => a - b);
   await access.forEach(firstRows, (row) => signals.learn(row));
 
-  const kinds = groupRows(rows, table.form, kindsOf(loaded), (kind, own) => ({
-    kind,
-    rows: own,
-    gravity: gravityOf(kind, signals.of(own[0] ?? 0)),
-  }));
+  const kinds = groupRows(rows, table.form, kindsOf(loaded), (kind, own) => {
+    const [first = 0] = own;
+    const { message, members } = table.formOf(first);
+    return { kind, rows: own, ...severityOf(kind, members ? kind.template : message, signals.of(first)) };
+  });
   const nodes = groupRows(rows, table.stream, loaded.nodes.byStream, (name, own) => ({
     name,
     rows: own,
     period: periodOf(table, own),
   }));
+  const timed = timedRows(table, rows).length;
   return {
     loaded,
     table,
@@ -88,6 +91,8 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
     nodes: nodes.groups,
     signals,
     period: periodOf(table, rows),
+    isTimed: 2 * timed >= rows.length,
+    clock: new Clock(periodOf(table, rows.subarray(0, Math.ceil(timed / 2)))),
     isWhole: loaded.unread.length === 0,
     kindOf: kinds.groupOf,
     nodeOf: nodes.groupOf,
@@ -116,6 +121,13 @@ function groupRows<Key, Group>(
     return group;
   };
   return { groups: all.filter((group) => group !== undefined), groupOf };
+}
+
+/** The nodes that wrote some rows. */
+export function nodesOf(run: Run, rows: Rows): NodeLog[] {
+  const nodes = new Set<NodeLog>();
+  for (let i = 0; i < rows.length && nodes.size < run.nodes.length; i++) nodes.add(run.nodeOf(rows[i] ?? 0));
+  return [...nodes];
 }
 
 /** The names of the nodes that wrote some rows, in the order of their first rows. */

@@ -71,7 +71,9 @@ class Labels {
     const hasMetadata = sources.some(isDeclared);
     if ((hasMetadata || isPod(label)) && !isUnique) return this.#isOneInstance(label);
     if (!isUnique) return false;
-    if (pathName === undefined || isGeneric(pathName)) return true;
+    // A file of state is named after the command that printed it.
+    if (pathName === undefined || isGeneric(pathName) || sources.some(({ stream }) => stream.file.log.state))
+      return true;
     // An export such as `query-results.csv` is named after neither the instance nor its service.
     return (
       hasMetadata &&

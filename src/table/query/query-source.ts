@@ -14,8 +14,10 @@ export interface QuerySource {
   describeChanges(files: readonly LogFile[]): { notice: string; warning: string } | undefined;
 }
 
-/** The warning that a file's times have no zone. It matters only to a query that selects by time. */
-const NO_ZONE = ': timestamps have no time zone and were read as UTC;';
+/** Whether a warning says that a file's times have no zone. That matters only to a query that selects by time. */
+export function isAboutZone(warning: string): boolean {
+  return warning.includes(': timestamps have no time zone and were read as UTC;');
+}
 
 /** The notices and warnings about the input. The warnings of an analysis are not repeated. */
 export function describeInput(
@@ -25,9 +27,7 @@ export function describeInput(
 ): { notices: string[]; warnings: string[] } {
   const changes = source.describeChanges(loaded.inputs.files);
   const isRepeat = source.isAnalyzed && changes === undefined;
-  const warnings = isRepeat
-    ? []
-    : loaded.warnings.filter((warning) => hasRange || !warning.includes(NO_ZONE));
+  const warnings = isRepeat ? [] : loaded.warnings.filter((warning) => hasRange || !isAboutZone(warning));
   const notices = loaded.notices.map((notice) =>
     isRepeat ? notice.replace('(see "warnings")', '(see the warnings of the analysis)') : notice,
   );

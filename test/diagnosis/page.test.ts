@@ -1,0 +1,322 @@
+import { describe, expect, it } from 'vitest';
+import { callTool } from '../../src/app/tools/call-tool.ts';
+import { queryLogsTool } from '../../src/app/tools/query-logs.ts';
+import { TABLE_LIMITS } from '../../src/table/table.ts';
+import { diagnoseFiles, logOf, timeAt } from './diagnose-files.ts';
+
+const ANIMALS =
+  'ant bee cat dog eel fox gnu hen ibis jay koi lark mole newt owl pig quail ram seal toad'.split(' ');
+const VERBS = 'loaded stored sorted packed merged scanned signed mailed billed tagged'.split(' ');
+/** A word without digits for each number, since a word with digits would not tell two kinds apart. */
+const wordOf = (number) => ANIMALS[number % 20] + VERBS[Math.floor(number / 20) % 10];
+/** Routine of more kinds than a page could list. */
+const routine = (second) =>
+  `INFO ${wordOf(second % 90)} ${wordOf((second % 90) + 100)} ${wordOf(199 - (second % 90))}x`;
+const apiWith = (linesAt) => ({
+  'api.log': logOf(900, (second) => [routine(second), linesAt(second)].flat()),
+});
+const between = (second, from, to) => second >= from && second <= to;
+const sectionOf = (page, title) =>
+  page.split(`\n${title}\n`)[1]?.split(/\n(?=[A-Z][a-z]+[ a-z]*(?:\n| \d|:))/)[0] ?? '';
+
+async function follow(page, context, start) {
+  const line = page.split('\n').find((text) => text.startsWith(start));
+  const outcome = await callTool(queryLogsTool, JSON.parse(line.slice(line.indexOf('{'))), context);
+  return outcome.answer.text;
+}
+
+describe('the verdict', () => {
+  it('says what fails, where, when and how often', async () => {
+    const { verdict, suspects } = await diagnoseFiles(
+      apiWith((second) => between(second, 600, 608) && 'ERROR ledger is sealed'),
+    );
+    expect(verdict).toBe('api logged "ledger is sealed" 9 times from 08:10:00 to 08:10:08.');
+    expect(suspects).toMatchObject([{ component: 'api' }]);
+  });
+
+  it('leads with the first error, and not with the more frequent one that follows', async () => {
+    const { verdict } = await diagnoseFiles(
+      apiWith((second) => [
+        second === 600 && 'ERROR reply is not valid JSON',
+        between(second, 605, 650) && 'ERROR call gave up',
+      ]),
+    );
+    expect(verdict).toMatch(
+      /^api logged "reply is not valid JSON" at 08:10:00, followed by 1 other kind of error/,
+    );
+  });
+
+  it('says "until the end of the logs" only of logs that were read to their end', async () => {
+    const files = apiWith((second) => second >= 300 && 'ERROR ledger is sealed');
+    expect((await diagnoseFiles(files)).verdict).toContain('from 08:05:00 until the end of the logs');
+    const { verdict } = await diagnoseFiles(
+      { ...files, 'db.log': logOf(900, routine) },
+      {},
+      { tableLimits: { ...TABLE_LIMITS, rows: 1000 } },
+    );
+    expect(verdict).toMatch(/^Partial result: .*ledger is sealed/);
+    expect(verdict).not.toContain('until the end');
+  });
+
+  it('gives a healthy run a short all-clear that names its files', async () => {
+    const { page, suspects, episodes } = await diagnoseFiles(
+      apiWith((second) => second % 30 === 0 && 'WARN page size is deprecated'),
+    );
+    expect(page).toMatch(/^No failure found in 930 records: no errors; no new warnings\./);
+    expect(page).toContain('08:00:00 to 08:14:59 UTC: api.log');
+    expect(page.length).toBeLessThan(600);
+    expect([suspects, episodes]).toEqual([undefined, undefined]);
+  });
+
+  it('gives no all-clear for records without times', async () => {
+    const { verdict } = await diagnoseFiles({ 'api.log': 'INFO handled a call\n'.repeat(200) });
+    expect(verdict).toMatch(/^Undecided: .* most records have no time/);
+  });
+
+  it('takes a lone warning for no incident, and a burst of them for one', async () => {
+    const warnings = (to) =>
+      diagnoseFiles(apiWith((second) => between(second, 600, to) && 'WARN cache is cold'));
+    expect((await warnings(600)).verdict).toMatch(/^No incident .* 1 minor warning, the first at 08:10:00/);
+    expect((await warnings(620)).verdict).toMatch(/^api logged "cache is cold" 21 times/);
+  });
+
+  it('names no node for pasted text', async () => {
+    const { verdict, suspects } = await diagnoseFiles(
+      {},
+      { text: `${timeAt(0)} INFO ready\n${timeAt(5)} ERROR ledger is sealed` },
+    );
+    expect([verdict, suspects]).toEqual(['The log has "ledger is sealed" at 08:00:05.', undefined]);
+  });
+});
+
+describe('a kind that spans the input', () => {
+  it.each([
+    ['a failed job', 'WARN job export failed'],
+    ['a job that restarts', 'INFO Job export switched from RUNNING to RESTARTING'],
+  ])('is an incident if it is %s', async (_, line) => {
+    const { verdict, page } = await diagnoseFiles(apiWith((second) => second % 20 === 0 && line));
+    expect(verdict).toMatch(/^api logged ".*export.*" 45 times from 08:00:00/);
+    expect(page).not.toContain('Background');
+  });
+
+  it.each(['ERROR avatar has no thumbnail', 'INFO job export done, 0 failed'])(
+    'is none if it is "%s"',
+    async (line) => {
+      expect((await diagnoseFiles(apiWith((second) => second % 20 === 0 && line))).verdict).toMatch(
+        /^No (incident|failure)/,
+      );
+    },
+  );
+
+  it('is not one that begins late in a log beside a longer one', async () => {
+    const { changes } = await diagnoseFiles({
+      ...apiWith((second) => second >= 350 && second % 20 === 0 && 'ERROR mail relay is closed'),
+      'db.log': `${timeAt(-86_400)} INFO checkpoint\n${timeAt(900)} INFO checkpoint\n`,
+    });
+    expect(changes).toContainEqual(expect.objectContaining({ change: 'new', time: timeAt(360), count: 27 }));
+  });
+
+  it('is new if the baseline lacks it, and background if the baseline has it', async () => {
+    const files = apiWith((second) => second % 20 === 0 && 'ERROR avatar has no thumbnail');
+    const against = async (healthy) =>
+      (
+        await diagnoseFiles(
+          { 'now/api.log': files['api.log'], 'then/api.log': healthy['api.log'] },
+          { paths: ['now'], baseline_paths: ['then'] },
+        )
+      ).verdict;
+    expect(await against(apiWith(() => false))).toMatch(/^api logged "avatar has no thumbnail"/);
+    expect(await against(files)).toMatch(/^No incident .* in the baseline too/);
+  });
+});
+
+describe('errors', () => {
+  it('are quoted with their exception, deepest cause and frame', async () => {
+    const trace = [
+      'ERROR write failed',
+      'com.acme.store.StoreException: cannot commit',
+      '\tat com.acme.store.Store.commit(Store.java:12)',
+      'Caused by: java.util.concurrent.TimeoutException: no reply in 5 s',
+      '\tat com.acme.store.Link.await(Link.java:88)',
+    ].join('\n');
+    const { page } = await diagnoseFiles(apiWith((second) => second === 600 && trace));
+    expect(page).toContain(
+      'write failed <- StoreException: cannot commit <- TimeoutException: no reply in 5 s at Link.java:88',
+    );
+  });
+
+  it('keep the error text at the end of a long record, and lose their secrets', async () => {
+    const padding = Object.fromEntries(Array.from({ length: 30 }, (_, i) => [wordOf(i), wordOf(i + 50)]));
+    const record = {
+      time: timeAt(5),
+      level: 'error',
+      msg: 'sync stopped',
+      password: 'hunter2hunter2',
+      ...padding,
+      error: 'volume is read-only',
+    };
+    const { page } = await diagnoseFiles({ 'api.log': `${JSON.stringify(record)}\n` });
+    expect(page).toMatch(/sync stopped.*volume is read-only/);
+    expect(page).not.toContain('hunter2');
+  });
+
+  it('get room before any number of warnings', async () => {
+    const lineAt = (second) => {
+      const words = [0, 1, 2].map((i) => `${wordOf((second * 3 + i) % 200)}s`).join(' ');
+      return (
+        between(second, 600, 660) &&
+        (second % 6 === 0 ? `ERROR ${words}` : [`WARN ${words}`, `WARN ${words}`])
+      );
+    };
+    const { page } = await diagnoseFiles(apiWith(lineAt));
+    expect(page.match(/^\S+ error: /gm)).toHaveLength(11);
+    expect(page).toMatch(/Left out: \d+ kinds of warning/);
+  });
+
+  it('that do not fit are counted, with a call that lists them', async () => {
+    const lineAt = (second) =>
+      between(second, 600, 665) &&
+      `ERROR ${[0, 1, 2].map((i) => `${wordOf((second * 3 + i) % 200)}s`).join(' ')}`;
+    const answer = await diagnoseFiles(apiWith(lineAt), { format: 'text', max_bytes: 2000 });
+    const { context, ...sent } = answer;
+    const [, omitted] = /Left out: (\d+) kinds of error/.exec(answer.page);
+    expect(answer.page.match(/^\S+ error: /gm).length + Number(omitted)).toBe(66);
+    expect(JSON.stringify(sent).length).toBeLessThanOrEqual(2000);
+    expect(await follow(answer.page, context, 'Left out')).toContain('66');
+  });
+
+  it('are counted by a word that has few values', async () => {
+    const { page } = await diagnoseFiles(
+      apiWith((second) => between(second, 600, 608) && `ERROR no ack from shard${second % 3 ? 1 : 2}`),
+    );
+    expect(page).toContain('(shard1 6x, shard2 3x)');
+  });
+});
+
+describe('a paste', () => {
+  it('is shown whole and in order, with only equal lines folded', async () => {
+    const lines = [
+      'INFO using lo:127.0.0.1',
+      'INFO using eth0:10.3.0.21',
+      'INFO using lo:127.0.0.1',
+      'WARN gave up',
+    ];
+    const { page } = await diagnoseFiles(
+      {},
+      { text: lines.map((line, i) => `${timeAt(i)} ${line}`).join('\n') },
+    );
+    expect(page).toContain(
+      [
+        '08:00:00-08:00:02 2x: using lo:127.0.0.1  pasted:1',
+        '08:00:01: using eth0:10.3.0.21  pasted:2',
+        '08:00:03 warn: gave up  pasted:4',
+      ].join('\n'),
+    );
+  });
+});
+
+describe('just before', () => {
+  const failing = (second) => between(second, 600, 620) && 'ERROR ledger is sealed';
+
+  it('has a rare line, and the replicas that did not log it', async () => {
+    const { page } = await diagnoseFiles({
+      'api-1.log': logOf(900, (second) => [
+        routine(second),
+        second === 596 && 'INFO rules reloaded revision=42',
+        failing(second),
+      ]),
+      'api-2.log': logOf(900, routine),
+    });
+    expect(sectionOf(page, 'Just before')).toBe(
+      '-4 s api-1 (not api-2): rules reloaded revision=42  api-1.log:598',
+    );
+  });
+
+  it('has a new instance', async () => {
+    const { page } = await diagnoseFiles({
+      ...apiWith(failing),
+      'importer.log': logOf(900, (second) => second >= 590 && 'INFO copied a table'),
+    });
+    expect(sectionOf(page, 'Just before')).toContain('-10 s first line of importer: copied a table');
+  });
+
+  it('has the line that precedes each failure, but not one that also precedes successes', async () => {
+    const withCalls = (period) =>
+      diagnoseFiles(
+        apiWith((second) => {
+          const fails = between(second, 600, 630) && second % 10 === 0;
+          return [
+            (fails || second % period === 1) && 'INFO connecting to queue7',
+            fails && 'ERROR call gave up',
+          ];
+        }),
+      );
+    expect(sectionOf((await withCalls(1000)).page, 'Just before')).toContain(
+      'before each of the 4 first errors: connecting to queue7',
+    );
+    expect((await withCalls(10)).page).not.toContain('before each');
+  });
+
+  it('is absent if only routine came before', async () => {
+    expect((await diagnoseFiles(apiWith(failing))).page).not.toContain('Just before');
+  });
+});
+
+describe('other changes', () => {
+  it('include a number that shifts, whatever its unit, but no counter', async () => {
+    const { changes } = await diagnoseFiles(
+      apiWith(
+        (second) => `INFO flush seq=${second ** 2} took ${between(second, 600, 689) ? '2.5s' : '20ms'}`,
+      ),
+    );
+    expect(changes.filter(({ change }) => change === 'value')).toMatchObject([
+      {
+        field: 'took',
+        before: '20 ms',
+        during: '2.5 s',
+        after: '20 ms',
+        count: 90,
+        time: timeAt(600),
+        last: timeAt(689),
+      },
+    ]);
+  });
+
+  it('include a regular line that stops while its node goes on', async () => {
+    const { changes } = await diagnoseFiles(
+      apiWith((second) => second % 5 === 0 && !between(second, 401, 699) && 'INFO lease renewed'),
+    );
+    expect(changes).toContainEqual(
+      expect.objectContaining({ change: 'stopped', time: timeAt(400), last: timeAt(700), count: 81 }),
+    );
+  });
+});
+
+describe('the question', () => {
+  const twoFaults = apiWith((second) => [
+    between(second, 300, 320) && 'ERROR ledger is sealed',
+    between(second, 700, 715) && 'ERROR thumbnail renderer is gone',
+  ]);
+
+  it('orders the episodes by the symptom, and hides none', async () => {
+    expect((await diagnoseFiles(twoFaults)).verdict).toContain('ledger');
+    const { verdict, page } = await diagnoseFiles(twoFaults, { symptom: 'Thumbnails are missing' });
+    expect(verdict).toContain('thumbnail');
+    expect(page).toContain('ledger is sealed');
+  });
+
+  it('keeps to the time in question', async () => {
+    const { verdict, page } = await diagnoseFiles(twoFaults, { since: timeAt(600) });
+    expect(verdict).toContain('thumbnail');
+    expect(page).not.toContain('ledger');
+  });
+});
+
+describe('the next call', () => {
+  it('works as printed', async () => {
+    const { page, context } = await diagnoseFiles(
+      apiWith((second) => second === 600 && 'ERROR ledger is sealed'),
+    );
+    expect(await follow(page, context, 'Next')).toContain('ledger is sealed');
+  });
+});
