@@ -22,6 +22,8 @@ import { observe } from './observe.ts';
 import { openRun } from './run/run.ts';
 
 const FIELDS_BYTES = 8_000;
+/** The arguments that are about findings, which this diagnosis does not name yet. */
+const NOT_YET = ['check', 'nodes', 'before_paths', 'report_path'] as const;
 
 /**
  * @param paths those of the arguments, or the path of pasted text
@@ -32,6 +34,8 @@ export async function diagnose(
   args: AnalyzeArguments,
   context: QueryContext,
 ): Promise<{ answer: DiagnosisAnswer; page: Page }> {
+  const unsupported = NOT_YET.find((name) => args[name] !== undefined);
+  if (unsupported !== undefined) throw new UserError(`"${unsupported}" is not available with DSDEBUG_NEXT=1`);
   const timezone = checkTimezone(args.timezone);
   const requested = parseRequestedRange(args.since, args.until, timezone);
   const request = { from: { paths }, timezone, dateOrder: args.date_order };

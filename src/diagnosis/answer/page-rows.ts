@@ -48,7 +48,7 @@ const FIRST = {
   warnings: 5,
   measures: 2,
   ordinary: 2,
-  background: 2,
+  background: 1,
   notes: 2,
 };
 const MAX_REASONS = 2;
@@ -132,7 +132,10 @@ export function recordRows(
   const isWarning = (change: Change): boolean => isComplaint(change) && !isError(change);
   const sorts = [
     precursorRows(diagnosis, precursors, writer),
-    rowsOf((change) => isWarning(change) && !isBackground(change)),
+    rowsOf((change) => isWarning(change) && !isBackground(change)).map((row, i) => ({
+      ...row,
+      isEssential: incident !== undefined && i < FIRST.warnings,
+    })),
     rowsOf((change) => !isComplaint(change) && isWorthTelling(change)),
     measureRows(diagnosis, writer),
     rowsOf((change) => isWarning(change) && isBackground(change)),

@@ -25,15 +25,15 @@ export function quoteRecord(event: LogEvent, maxChars: number = MAX_QUOTE_CHARS)
   );
   const frame = sourceOf(parseStackTrace(event)?.frame);
   const message = clip(body, maxChars);
-  if (cause === '' || includesText(withoutPackages(message), cause)) {
+  if (cause === '' || includesText(message, cause)) {
     const room = maxChars - message.length;
     const rest = cause === '' && room >= MIN_REST_CHARS ? furtherLines(event).join(' | ') : '';
     return message + (rest && ` | ${clip(rest, room)}`) + frame;
   }
-  const head = clip(
-    withoutPairOf(body, exception),
-    Math.max(SHARES.message * maxChars, maxChars - cause.length),
-  );
+  const room = Math.max(SHARES.message * maxChars, maxChars - cause.length);
+  const pairs = withoutPairOf(body, exception);
+  // The other members of a structured record are the first to go.
+  const head = clip(pairs.length > room && pairs.startsWith(event.message) ? event.message : pairs, room);
   const wrapper =
     exception === cause ? [] : [unlessSaid(ownPart(exception, cause), head, SHARES.wrapper * maxChars)];
   return (
@@ -76,6 +76,11 @@ function withoutPackages(text: string): string {
 
 const FILE_AND_LINE = /([\w$-]{1,80}\.[a-z]{1,6})(?::|", line |:line )(\d{1,7})/;
 
+/** A quote without the frame that it may end with. */
+export function withoutSource(quote: string): string {
+  return quote.replace(/ at [\w$-]{1,80}\.[a-z]{1,6}:\d{1,7}$/, '');
+}
+
 /** ` at Store.java:88` for a frame, or nothing. */
 function sourceOf(frame: string | undefined): string {
   const [, file, line] = FILE_AND_LINE.exec(quoteLine(frame ?? '')) ?? [];
@@ -101,13 +106,13 @@ const LONG_ID = /\b([\da-f]{8})(?:-[\da-f-]{27}|[\da-f]{12,120})\b/g;
 const LONG_WORD = /[^\s"'(),=[\]{}]{45,}/g;
 
 /**
- * Shortens ids first, then the names of classes and long words. If that is not enough, it keeps the beginning, and the later stretch that has the
+ * Shortens ids and the names of classes, and if need be long words. If that is not enough, it keeps the beginning, and the later stretch that has the
  * most failure words and words not yet said. An error text usually ends with its reason.
  */
 function clip(text: string, maxChars: number): string {
-  const plain = text.replace(/\s+/g, ' ').replace(LONG_ID, '$1…');
+  const plain = withoutPackages(text).replace(/\s+/g, ' ').replace(LONG_ID, '$1…');
   if (plain.length <= maxChars) return plain;
-  const lean = withoutPackages(plain).replace(LONG_WORD, (word) => `${word.slice(0, 12)}…${word.slice(-28)}`);
+  const lean = plain.replace(LONG_WORD, (word) => `${word.slice(0, 12)}…${word.slice(-28)}`);
   if (lean.length <= maxChars) return lean;
   const space = lean.lastIndexOf(' ', maxChars / 2);
   const head = lean.slice(0, space > maxChars / 4 ? space : Math.floor(maxChars / 2));

@@ -11,6 +11,7 @@ import { lastsToEnd } from '../run/run.ts';
 import { blindSpotOf, describeAmount, gapsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
 
+import { withoutSource } from './quote.ts';
 import { count, type RowWriter } from './row-writer.ts';
 
 /** The page has the whole quote a few rows further down. */
@@ -64,7 +65,7 @@ export function describeEpisode(diagnosis: Diagnosis, { lead, changes }: Episode
 function describeLead(diagnosis: Diagnosis, lead: Change, writer: RowWriter, maxChars: number): string {
   const { rows, log } = lead;
   const names = writer.names(rows);
-  const quote = writer.quote(firstRow(lead), maxChars);
+  const quote = withoutSource(writer.quote(firstRow(lead), maxChars));
   const times = rows.length > 1 ? ` ${count(rows.length)} times` : '';
   const total =
     rows.length < log.rows.length ? ` (${count(log.rows.length - rows.length)} at other times)` : '';

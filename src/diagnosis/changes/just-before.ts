@@ -1,5 +1,6 @@
 /** What happened shortly before an onset that is not routine: rare lines, new instances, and the line before each failure. */
 
+import { firstOfEach } from '../../common/collections.ts';
 import { baseName } from '../../system/names.ts';
 import { COMPLAINT } from '../run/gravity.ts';
 import { type NodeLog, type Run, writersOf } from '../run/run.ts';
@@ -19,6 +20,7 @@ export interface Precursor {
 const REACH = { buckets: 5, minMs: 10_000 };
 /** What each node logs more often than this is no rare line. */
 const MAX_REPEATS = 3;
+const MAX_LINES_OF_EVENT = 2;
 /** Before this share of the records, nothing can be called rare. */
 const MIN_HISTORY = 0.1;
 
@@ -50,7 +52,12 @@ export function findPrecursors(setting: Setting, changes: readonly Change[], ons
   const arrivals = instances.map(
     ({ rows }): Precursor => ({ type: 'instance', rows: rows.subarray(0, 1), notOn: [] }),
   );
-  return [...arrivals, ...rare].sort((a, b) => table.timeOf(firstRow(b)) - table.timeOf(firstRow(a)));
+  const timeOf = (precursor: Precursor): number => table.timeOf(firstRow(precursor));
+  // The lines of one node in one second tell one event, which the first of them name.
+  const eventOf = (precursor: Precursor): string =>
+    `${table.stream[firstRow(precursor)]} ${Math.floor(timeOf(precursor) / 1_000)}`;
+  const all = [...arrivals, ...rare].sort((a, b) => timeOf(a) - timeOf(b) || firstRow(a) - firstRow(b));
+  return firstOfEach(all, eventOf, MAX_LINES_OF_EVENT).reverse();
 }
 
 function silentReplicas(run: Run, writers: readonly string[], rows: Rows, timeMs: number): string[] {

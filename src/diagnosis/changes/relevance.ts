@@ -22,7 +22,15 @@ const NOVELTY: Partial<Record<Behavior, number>> = {
   early: 0.5,
   usual: -2,
 };
-const WORTH = { nearOnset: 2, symptom: 2.5, wordless: -3, sameWords: -6, sameMoment: -0.4, crowd: -2 };
+const WORTH = {
+  knownFault: 1,
+  nearOnset: 2,
+  symptom: 2.5,
+  wordless: -3,
+  sameWords: -6,
+  sameMoment: -0.4,
+  crowd: -2,
+};
 /** No page has room for more. The others keep the order of their scores. */
 const MAX_VARIED = 40;
 const MAX_COMPARED = 300;
@@ -60,6 +68,7 @@ function scoreOf({ axis }: Setting, change: Change, { lead, onsetMs, fit }: Inte
   const frequency = Math.min(1, Math.log10(rows.length) / 2);
   return (
     log.gravity +
+    (log.isKnownFault ? WORTH.knownFault : 0) +
     (NOVELTY[behavior] ?? 0) +
     WORTH.symptom * fit(log) +
     (isBackground(change) ? 0 : WORTH.nearOnset / (1 + buckets / 2)) +
