@@ -34,7 +34,7 @@ export async function observe(
   const state = await observeState(run, question);
   const sources = [
     state,
-    await observeRequests(run, question),
+    await observeRequests(run, question, cluster.phaseOf),
     cluster,
     await observeWork(run),
     await observeMetrics(run, question),

@@ -1,0 +1,103 @@
+/** Requests that failed, were rejected or were slow, with their counts and how much they hurt. */
+
+import type { Period } from '../../../common/interval.ts';
+import { type Selector, type Share, shareOf } from '../../../requests/split.ts';
+import type { Place } from '../../run/run.ts';
+import type { Lead } from './leads.ts';
+
+export interface Counts {
+  /** From the first to the last bad request. Without an onset, from the first to the last of all. */
+  readonly period: Period;
+  /** Without an onset, all requests of the run. */
+  readonly during: Share;
+  /** Undefined without an onset. */
+  readonly before: Share | undefined;
+  readonly after: Share | undefined;
+  /** The part of `during` that an attribute sets apart, and the rest. */
+  readonly apart: Selector | undefined;
+}
+
+export interface RequestFault extends Counts {
+  readonly problem: Lead['problem'];
+  /** The service or node that logged or traced the requests. Empty if nothing names it. Not masked. */
+  readonly writer: string;
+  /** Set if they are its calls to another service. */
+  readonly called: string | undefined;
+  /** The routes or operations that are counted, the worst first. An empty name stands for unknown routes. */
+  readonly routes: readonly string[];
+  /** The statuses or the texts of the bad requests, the most frequent first. Not masked. */
+  readonly errors: readonly string[];
+  /** For slow requests: the usual duration and their median one, in milliseconds. */
+  readonly times: { readonly before: number; readonly during: number } | undefined;
+  /** Whether the counts come from a sample. */
+  readonly isEstimate: boolean;
+  readonly place: Place;
+}
+
+/** Requests in time order, whatever holds them. */
+export interface Population<Item> {
+  readonly items: Iterable<Item>;
+  timeOf(item: Item): number;
+  weightOf(item: Item): number;
+  isBad(item: Item): boolean;
+  valueOf(item: Item, attribute: string): string | undefined;
+}
+
+export function countRequests<Item>(
+  population: Population<Item>,
+  onset: Period | undefined,
+  selector: Selector | undefined,
+): Counts {
+  const none = (): { bad: number; all: number } => ({ bad: 0, all: 0 });
+  const [before, during, after, inside, outside] = [none(), none(), none(), none(), none()];
+  const period = { startMs: Infinity, endMs: -Infinity };
+  for (const item of population.items) {
+    const [timeMs, weight, isBad] = [
+      population.timeOf(item),
+      population.weightOf(item),
+      population.isBad(item),
+    ];
+    const add = (share: { bad: number; all: number }): void => {
+      share.all += weight;
+      if (isBad) share.bad += weight;
+    };
+    const part = onset && timeMs < onset.startMs ? before : onset && timeMs > onset.endMs ? after : during;
+    add(part);
+    if (part !== during) continue;
+    if (selector) add(selects(selector, population.valueOf(item, selector.name)) ? inside : outside);
+    if (isBad || !onset) [period.startMs, period.endMs] = [Math.min(period.startMs, timeMs), timeMs];
+  }
+  const isApart = selector && outside.all > 0 && inside.bad > 0 && shareOf(inside) > shareOf(outside);
+  return {
+    period,
+    during,
+    before: onset && before,
+    after: onset && after,
+    apart: isApart ? { ...selector, inside, outside } : undefined,
+  };
+}
+
+function selects({ values, range }: Selector, value: string | undefined): boolean {
+  if (value === undefined) return false;
+  return range ? Number(value) >= range.from && Number(value) <= range.to : values.includes(value);
+}
+
+/** A fault is a failure from this many bad requests. */
+const MIN_BAD = { failed: 3, rejected: 10, slow: 10 };
+/** Rejections are a failure only from this share, of all requests or of those that an attribute sets apart. */
+const MIN_REJECTED_SHARE = 0.25;
+/** The smallest delay that is a failure, and one that users notice. */
+const [MIN_DELAY_MS, NOTICEABLE_MS] = [100, 1_000];
+/** The harm if hardly any request is bad, and if all are. Slowness stays below any errors unless users notice it. */
+const HARM = { failed: [0.4, 0.9], rejected: [0.3, 0.7], slow: [0.2, 0.6] } as const;
+
+/** From 0 to 1, as in `Failure`. 0 if the fault is too small to be one. */
+export function harmOf({ problem, during, apart, times }: RequestFault): number {
+  const [least, most] = HARM[problem];
+  const harm = least + (most - least) * shareOf(during);
+  if (during.bad < MIN_BAD[problem]) return 0;
+  if (problem === 'rejected') return shareOf(apart?.inside ?? during) >= MIN_REJECTED_SHARE ? harm : 0;
+  if (times === undefined) return harm;
+  const delayMs = times.during - times.before;
+  return delayMs >= MIN_DELAY_MS ? harm * Math.sqrt(delayMs / (delayMs + NOTICEABLE_MS)) : 0;
+}

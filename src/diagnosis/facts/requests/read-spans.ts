@@ -1,0 +1,87 @@
+/** Reads the spans among the inputs of a run and of its baseline. A file that cannot be used is a warning. */
+
+import { memoize } from '../../../common/collections.ts';
+import { counted } from '../../../common/plural.ts';
+import { listAndCount } from '../../../common/shorten.ts';
+import { AttributeTable } from '../../../requests/attributes.ts';
+import { OperationTable } from '../../../requests/operations.ts';
+import type { Trace } from '../../../requests/request.ts';
+import type { Inputs } from '../../../table/open-inputs.ts';
+import { ExampleWeights } from '../../../traces/example-weights.ts';
+import { loadTraces } from '../../../traces/load-traces.ts';
+import { mapSpans } from '../../../traces/map-spans.ts';
+import { traceOf } from '../../../traces/span-requests.ts';
+import { SpanStore } from '../../../traces/span-store.ts';
+import { buildTree } from '../../../traces/tree.ts';
+import type { Question } from '../../run/question.ts';
+import type { Run } from '../../run/run.ts';
+
+export interface Spans {
+  /** Those of the run itself. */
+  readonly store: SpanStore;
+  /** Those of both runs, without conversations of agents. */
+  readonly traces: readonly Trace[];
+  readonly gaps: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+/** The most spans kept of a run. Beyond it, whole traces are sampled. */
+const MAX_SPANS = 400_000;
+const NAMES_SHOWN = 3;
+
+/** Adds the services and calls of the spans to the run's map. Doing so again changes nothing. */
+export async function readSpans(
+  { loaded: { inputs }, context }: Run,
+  { baseline, timezone, period }: Question,
+): Promise<Spans> {
+  const attributes = new AttributeTable();
+  const [gaps, warnings]: [string[], string[]] = [[], []];
+  const read = async ({ root, others }: Inputs): Promise<SpanStore> => {
+    const store = new SpanStore(undefined, MAX_SPANS, attributes);
+    const files = others.flatMap(({ kind, file }) => (kind === 'spans' ? file : []));
+    if (files.length === 0) return store;
+    const loaded = await loadTraces({ root, files, warnings: [] }, context, {
+      store,
+      onlySpans: true,
+      timezone,
+    });
+    warnings.push(...loaded.warnings);
+    mapSpans(store, inputs.map);
+    const damaged = files.length - loaded.spanFiles.filter(({ isDamaged }) => !isDamaged).length;
+    if (loaded.unread.length > 0)
+      gaps.push(
+        `the time budget ran out before the spans of ${listAndCount(loaded.unread, NAMES_SHOWN, ({ name }) => name)} were read`,
+      );
+    else if (damaged > 0)
+      gaps.push(`the spans of ${counted(damaged, 'file')} were not read in full (see warnings)`);
+    return store;
+  };
+  const store = await read(inputs);
+  if (store.sampling > 1) gaps.push(`1 in ${store.sampling} traces was tested, and only those are counted`);
+  const stores = baseline && store.added > 0 ? [store, await read(baseline)] : [store];
+  const operations = new OperationTable();
+  const traces = stores.flatMap((own) => {
+    // The other run may have added addresses since these spans were mapped.
+    own.namePeer = memoize((peer: string) => inputs.map.nameOf(peer));
+    return tracesOf(own, operations, own !== store, own === store ? period.endMs : Infinity);
+  });
+  return { store, traces, gaps, warnings };
+}
+
+/** The traces that begin no later than `untilMs`. */
+function tracesOf(
+  store: SpanStore,
+  operations: OperationTable,
+  isBaseline: boolean,
+  untilMs: number,
+): Trace[] {
+  const weights = new ExampleWeights();
+  const traces = store.traceNumbers().flatMap((number) => {
+    const spans = store.getSpans(number);
+    if (spans[0]?.step?.isConversation) return [];
+    const trace = traceOf(buildTree(spans), operations, isBaseline, weights);
+    return (trace.requests[0]?.timeMs ?? Number.NaN) <= untilMs ? trace : [];
+  });
+  weights.finish();
+  return traces;
+}
