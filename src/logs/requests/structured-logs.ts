@@ -9,11 +9,14 @@ import {
   failureFromStatus,
   firstServer,
   parseTarget,
-  type RequestReader,
+  type ServedRequest,
 } from './served-request.ts';
 
 /** The keys that lead to a field of a record, outermost first. */
 type FieldPath = readonly string[];
+
+type Fielded = Pick<LogEvent, 'fields' | 'message'>;
+type FieldReader = (event: Fielded) => ServedRequest | undefined;
 
 const MAX_DEPTH = 3;
 
@@ -81,7 +84,7 @@ const UNITS_MS = {
 const BARE_MS = { responseflags: 1, downstreamstatus: 1e-6, bytesread: 1_000, controller: 1 };
 
 /** Creates a reader for structured records with these fields; undefined if they do not describe a request. */
-export function createFieldReader(fields: Record<string, unknown>): RequestReader | undefined {
+export function createFieldReader(fields: Record<string, unknown>): FieldReader | undefined {
   const paths = indexFields(fields);
   const readDurationMs = createDurationReader(paths, fields);
   return paths.has('grpccode')
@@ -89,7 +92,7 @@ export function createFieldReader(fields: Record<string, unknown>): RequestReade
     : createHttpReader(paths, fields, readDurationMs);
 }
 
-type DurationReader = ((event: LogEvent) => number | undefined) | undefined;
+type DurationReader = ((event: Fielded) => number | undefined) | undefined;
 
 function createDurationReader(paths: FieldPaths, fields: Record<string, unknown>): DurationReader {
   const first = (name: string): string => fieldText({ fields }, paths.get(name)) ?? '';
@@ -121,7 +124,7 @@ function createHttpReader(
   paths: FieldPaths,
   fields: Record<string, unknown>,
   readDurationMs: DurationReader,
-): RequestReader | undefined {
+): FieldReader | undefined {
   const fieldFor = (of: keyof typeof NAMES): FieldPath | undefined => findField(paths, of);
   const holding = (test: (key: string, value: unknown) => boolean): FieldPath | undefined =>
     [...paths.values()].find((each) => test(each.at(-1) ?? '', fieldText({ fields }, each)));
@@ -187,7 +190,7 @@ const GRPC_STATUS = new Map(
 /**
  * Reads the server and client interceptors of go-grpc-middleware. Streams get no duration, since theirs is not latency.
  */
-function createGrpcReader(paths: FieldPaths, readDurationMs: DurationReader): RequestReader {
+function createGrpcReader(paths: FieldPaths, readDurationMs: DurationReader): FieldReader {
   const [code, service, method, type] = names('grpccode grpcservice grpcmethod grpcmethodtype').map((name) =>
     paths.get(name),
   );

@@ -1,6 +1,5 @@
 /** Reads the requests that the rows of one form log. A record is parsed only if its values have not been seen. */
 
-import type { LogEvent } from '../../../logs/event.ts';
 import { findLayout } from '../../../logs/requests/access-logs.ts';
 import { createRequestReader } from '../../../logs/requests/request-reader.ts';
 import { withoutIds } from '../../../logs/requests/routes.ts';
@@ -121,7 +120,7 @@ function readerFor(first: RowRecord): Read | undefined {
   const ofEvent = createRequestReader(first.event);
   if (ofEvent !== undefined) return ({ event }) => ofEvent(event);
   const ofPairs = first.event.message.includes('status=') ? createFieldReader(pairsOf(first)) : undefined;
-  return ofPairs && ((record) => ofPairs(withFields(record)));
+  return ofPairs && ((record) => ofPairs({ message: record.event.message, fields: pairsOf(record) }));
 }
 
 /** The `key=value` pairs of a message. Its method and path may stand before them: `GET /orders status=200`. */
@@ -160,9 +159,4 @@ function planFor(access: TableAccess, row: number, read: Read): Plan | undefined
     untargeted: untargeted.map((dependency) => dependency.position),
     duration,
   };
-}
-
-function withFields(record: RowRecord): LogEvent {
-  const { raw, message, line, format } = record.event;
-  return { raw, message, line, format, fields: pairsOf(record) };
 }
