@@ -19,6 +19,7 @@ import { observeState } from './facts/state/state.ts';
 import { observeWork } from './facts/work/work.ts';
 import type { Question } from './run/question.ts';
 import type { Run } from './run/run.ts';
+import type { Phase } from './run/statement.ts';
 import { errorOrigin } from './suspects/error-origin.ts';
 import { findSuspects } from './suspects/suspects.ts';
 
@@ -32,18 +33,21 @@ export async function observe(
     period === undefined || overlap(period, question.period);
   const cluster = await observeCluster(run);
   const state = await observeState(run, question);
+  const phaseOf = (row: number): Phase | undefined =>
+    state.isBeforeReady(row) ? 'start-up' : cluster.phaseOf(row);
+  const requests = await observeRequests(run, question, phaseOf);
   const sources = [
     state,
-    await observeRequests(run, question, cluster.phaseOf),
+    requests,
     cluster,
     await observeWork(run),
-    await observeMetrics(run, question),
+    await observeMetrics(run, question, requests.traced),
   ];
   const statements = sources.flatMap((source) => source.statements).filter(isAsked);
   await takeTurns();
   run.context.signal?.throwIfAborted();
 
-  const setting: Setting = { run, axis: new Axis(run.table, run.rows), baseline, phaseOf: cluster.phaseOf };
+  const setting: Setting = { run, axis: new Axis(run.table, run.rows), baseline, phaseOf };
   const fit = symptomFit(question.symptom, run.kinds);
   const changes = run.kinds.map((log) => changeOf(setting, log)).filter(isAsked);
   const episodes = findEpisodes(setting, changes, fit);

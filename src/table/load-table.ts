@@ -35,6 +35,8 @@ export interface LoadedTable {
   notices: string[];
   /** What the reading of the files found. */
   warnings: string[];
+  /** Those of `warnings` that are about the records of one file, before they are grouped. */
+  fileWarnings: { name: string; warnings: string[] }[];
 }
 
 const NAMES_SHOWN = 3;
@@ -134,6 +136,7 @@ function describe(inputs: Inputs, scan: TableScan): LoadedTable {
     unread,
     notices: notices.flatMap((notice) => (notice ? `Partial: ${notice}.` : [])),
     warnings: [...inputs.warnings, ...groupWarnings(byFile)],
+    fileWarnings: byFile,
   };
 }
 

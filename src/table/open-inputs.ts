@@ -9,7 +9,7 @@ import type { DateOrder } from '../logs/times/numeric-date.ts';
 import { inferTimeZones } from '../logs/times/time-zones.ts';
 import { inferYears } from '../logs/times/years.ts';
 import type { SystemMap } from '../system/map.ts';
-import { loadSystem, queriedFiles } from '../system/objects/load-system.ts';
+import { type LoadedSystem, loadSystem, queriedFiles } from '../system/objects/load-system.ts';
 import { findTelemetry, holdsText } from './other-telemetry.ts';
 
 /** What a table is made from. Two equal requests give the same table, as long as the files do not change. */
@@ -32,6 +32,8 @@ export interface Inputs
   > {
   /** What the objects among the files state about the system. */
   map: SystemMap;
+  /** The objects themselves, and which of `files` are logs. */
+  system: LoadedSystem;
 }
 
 const NOTHING_ELSE = {
@@ -58,5 +60,5 @@ export async function openInputs(request: TableRequest, context: RunContext): Pr
   const logs = [...found.files, ...found.others.filter(hasRecords).map(({ file }) => file)];
   const timed = inferTimeZones(inferYears(await inferDateOrders(logs, dateOrder, context)));
   const system = await loadSystem(timed, context, timezone);
-  return { ...found, files: queriedFiles(system.logs, system), map: system.map };
+  return { ...found, files: queriedFiles(system.logs, system), map: system.map, system };
 }

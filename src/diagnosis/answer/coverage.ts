@@ -5,6 +5,7 @@ import { sumBy } from '../../common/counting.ts';
 import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
+import { groupWarnings } from '../../logs/group-warnings.ts';
 import { isAboutZone } from '../../table/query/query-source.ts';
 import type { Observations } from '../run/statement.ts';
 import type { Rows } from '../run/time-order.ts';
@@ -17,7 +18,9 @@ const MAX_NAMES_CHARS = 120;
 
 /** Why the result is partial, as clauses. Empty if it is complete. */
 export function gapsOf({ setting: { run }, sources }: Diagnosis): string[] {
-  const reports = run.table.files.flatMap(({ report }) => report ?? []);
+  const reports = run.table.files.flatMap(({ log, report }) =>
+    run.aside.files.has(log.name) ? [] : (report ?? []),
+  );
   const misread = reports.filter((report) => report.misread);
   const bytesOf = (own: typeof reports): number => sumBy(own, ({ bytes }) => bytes);
   const names = misread.map((report) => `${report.misread?.file} (${report.misread?.reason})`);
@@ -30,7 +33,9 @@ export function gapsOf({ setting: { run }, sources }: Diagnosis): string[] {
 }
 
 export function warningsOf({ setting: { run }, sources }: Diagnosis): string[] {
-  return [...run.loaded.warnings, ...sources.flatMap(({ warnings = [] }) => warnings)];
+  const { inputs, fileWarnings } = run.loaded;
+  const ofLogs = groupWarnings(fileWarnings.filter(({ name }) => !run.aside.files.has(name)));
+  return [...inputs.warnings, ...ofLogs, ...sources.flatMap(({ warnings = [] }) => warnings)];
 }
 
 /** The numbers of spans, series, objects and dumps that were read. */

@@ -10,6 +10,7 @@ import { TableAccess } from '../../table/table-access.ts';
 import { Clock } from './clock.ts';
 import { FormSignals } from './form-signals.ts';
 import { type Severity, severityOf } from './gravity.ts';
+import { type Aside, setAside } from './set-aside.ts';
 import { inTimeOrder, periodOf, type Rows, splitRows, timedRows } from './time-order.ts';
 
 /** A kind with all its records. */
@@ -36,7 +37,9 @@ export interface Run {
   readonly table: Table;
   readonly access: TableAccess;
   readonly context: RunContext;
+  /** The records of logs. The table also has the lines of dumps, objects and metrics, which are left out. */
   readonly rows: Rows;
+  readonly aside: Aside;
   /** By the id of the form. */
   readonly rowsByForm: readonly Rows[];
   readonly kinds: readonly KindLog[];
@@ -58,10 +61,8 @@ export interface Run {
 export async function openRun(loaded: LoadedTable, context: RunContext): Promise<Run> {
   const { table } = loaded;
   const access = new TableAccess(loaded, context);
-  const rows = inTimeOrder(
-    table,
-    new Int32Array(table.rows).map((_, row) => row),
-  );
+  const { rows: logged, aside } = await setAside(loaded, context);
+  const rows = inTimeOrder(table, logged);
   const formIds = Int32Array.from(table.forms.keys());
   const rowsByForm = splitRows(rows, table.form, formIds, formIds.length);
   const signals = new FormSignals(access, rowsByForm);
@@ -86,6 +87,7 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
     access,
     context,
     rows,
+    aside,
     rowsByForm,
     kinds: kinds.groups,
     nodes: nodes.groups,

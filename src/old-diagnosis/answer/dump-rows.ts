@@ -1,9 +1,6 @@
 /** The rows of an answer that are about dumps: the threads of each process by state, and the groups that wait. */
 
-import { groupBy, tally } from '../../common/collections.ts';
-import { counted } from '../../common/plural.ts';
-import type { Dump } from '../../system/dumps/dump.ts';
-import { describeGroup, MIN_QUEUE, waitingGroups } from '../../system/dumps/hangs.ts';
+import { countStates, describeGroup, MIN_QUEUE, waitingGroups } from '../../system/dumps/hangs.ts';
 import type { DumpedProcess } from '../../system/dumps/processes.ts';
 import type { Analysis } from './types.ts';
 
@@ -40,17 +37,4 @@ export function describeDumps(
   );
   const text = large ? `${countStates(dumps)}; ${large}.` : `No hang shows in ${countStates(dumps)}.`;
   return { text, isOpen: large !== undefined };
-}
-
-/** `42 threads (40 idle, 2 running)`. */
-function countStates(dumps: readonly Dump[]): string {
-  return [...groupBy(dumps, ({ noun }) => noun)]
-    .map(([noun, own]) => {
-      const states = own.flatMap(({ threads }) => threads.map(({ state }) => state));
-      const counts = [...tally(states)]
-        .sort((a, b) => b[1] - a[1])
-        .map(([state, count]) => `${count} ${state}`);
-      return `${counted(states.length, noun)} (${counts.join(', ')})`;
-    })
-    .join(', ');
 }

@@ -8,12 +8,10 @@ import { listAndCount, truncateText } from '../../common/shorten.ts';
 import type { IncidentPlace } from '../../logs/templates/fingerprint.ts';
 import type { Difference } from '../../requests/difference.ts';
 import { ALARMING, rankSuspects, type Suspect } from '../../requests/suspects.ts';
-import { PROCESS } from '../../system/dumps/processes.ts';
 import type { SystemMap } from '../../system/map.ts';
 import { workloadOf } from '../../system/names.ts';
 import { componentName, hasOwnLog } from '../../system/node.ts';
-import { WORKLOADS } from '../../system/objects/cluster.ts';
-import type { Fault } from '../../system/objects/find-problems.ts';
+import { suspectName } from '../../system/objects/fault-names.ts';
 import type { Conclusion } from '../causes/ranking/conclusions.ts';
 import { isSerious } from '../causes/ranking/conclusions.ts';
 import type { StateDiagnosis } from '../causes/ranking/faults.ts';
@@ -182,7 +180,7 @@ function findingRow(
       .filter(hasOwnLog)
       .map(({ name }) => name),
   ];
-  const component = fault ? componentOf(fault) : listAndCount(culprits.map(componentName), NAMES_SHOWN);
+  const component = fault ? suspectName(fault) : listAndCount(culprits.map(componentName), NAMES_SHOWN);
   const isUnexplained = !fault && pattern.id === 'program-error';
   const harm = ranked.isConfirmed ? 1 : isUnexplained ? HARM.unexplained : HARM.unconfirmed + confidence / 2;
   return {
@@ -216,31 +214,6 @@ function silentRows(episode: Episode | undefined, map: SystemMap): Difference[] 
       line,
     },
   ];
-}
-
-/** The kinds that are a component themselves. Any other object comes with its user. */
-const COMPONENTS = new Set([
-  'Pod',
-  'Container',
-  'Node',
-  'Job',
-  'Workload',
-  'Compose service',
-  PROCESS,
-  ...WORKLOADS,
-]);
-
-function componentOf({
-  object: {
-    kind,
-    metadata: { name },
-  },
-  culprits,
-}: Fault): string {
-  const users = listAndCount(culprits, NAMES_SHOWN);
-  if (COMPONENTS.has(kind)) return users;
-  if (kind === 'Unit') return users === name ? name : `${name} on ${users}`;
-  return users === name ? `${kind} ${name}` : `${kind} ${name} of ${users}`;
 }
 
 export function suspectRow(

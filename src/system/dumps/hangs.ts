@@ -1,6 +1,6 @@
 /** Folds the threads of a dump, and finds who waits for whom: cycles, and queues behind a lock. */
 
-import { distinct, groupBy, maxBy } from '../../common/collections.ts';
+import { distinct, groupBy, maxBy, tally } from '../../common/collections.ts';
 import { duration } from '../../common/format-numbers.ts';
 import { counted, plural } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
@@ -38,6 +38,19 @@ export function waitingGroups({ threads }: Dump): Group[] {
 export function describeGroup(group: Group, dump: Dump): string {
   const [holder] = group[0].holders ?? [];
   return `${counted(group.length, dump.noun)} ${describeWait(group)}${holder ? `, behind ${brief(holder.name, SITE_CHARS)}` : ''}`;
+}
+
+/** `42 threads (40 idle, 2 running)`. */
+export function countStates(dumps: readonly Dump[]): string {
+  return [...groupBy(dumps, ({ noun }) => noun)]
+    .map(([noun, own]) => {
+      const states = own.flatMap(({ threads }) => threads.map(({ state }) => state));
+      const counts = [...tally(states)]
+        .sort((a, b) => b[1] - a[1])
+        .map(([state, count]) => `${count} ${state}`);
+      return `${counted(states.length, noun)} (${counts.join(', ')})`;
+    })
+    .join(', ');
 }
 
 /** A cycle, or else the longest queue that is too long or too old to be ordinary contention. */

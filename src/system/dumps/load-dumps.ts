@@ -88,7 +88,8 @@ async function mayHoldDump(file: LogFile, options: Parameters<typeof readText>[2
   return isFound;
 }
 
-function hasMarker(bytes: Buffer): boolean {
+/** Whether some bytes have a text that only a dump is likely to have. */
+export function hasMarker(bytes: Buffer): boolean {
   return MARKERS.some(([text, around]) => {
     for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text, at + 1))
       if (!around || around.test(bytes.toString('latin1', Math.max(0, at - LEAD_BYTES), at + MARKER_BYTES)))

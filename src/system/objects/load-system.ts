@@ -10,6 +10,7 @@ import { findFiles } from '../../logs/find-files.ts';
 import { fileHead } from '../../logs/formats/probe/file-ends.ts';
 import { isFrame } from '../../logs/stack-trace.ts';
 import { readTimeSpans } from '../../logs/times/time-spans.ts';
+import { hasMarker } from '../dumps/load-dumps.ts';
 import { SystemMap } from '../map.ts';
 import type { Cluster } from './cluster.ts';
 
@@ -139,6 +140,7 @@ function isOtherOutput(file: LogFile, map: SystemMap): boolean {
   // kubectl's answer if it has no log to give.
   if (/^Error from server.{0,1000}\s{0,4}$/.test(head)) return true;
   if (LOG_NAME.test(file.name.slice(file.name.lastIndexOf('/') + 1)) || map.get(ownerOf(file))) return false;
+  if (hasMarker(Buffer.from(head))) return false;
   return BUNDLE_NOTES.test(file.name) || !(CLOCK.test(head) || head.split('\n').some(isFrame));
 }
 

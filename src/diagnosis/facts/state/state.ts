@@ -1,11 +1,40 @@
+/** What the snapshots among the inputs show: the objects of a cluster, and dumps of threads. */
+
+import type { Cluster } from '../../../system/objects/cluster.ts';
+import { firstReadyTimes } from '../../../system/objects/pods.ts';
 import type { Question } from '../../run/question.ts';
 import type { Run } from '../../run/run.ts';
 import type { Observations } from '../../run/statement.ts';
+import type { ObjectRow } from './objects.ts';
 
 export interface StateFacts extends Observations {
-  readonly objects: readonly { object: string; problem: string; file: string; line: number }[];
+  /** What is not in its desired state, the deepest first. */
+  readonly objects: readonly ObjectRow[];
+  /** Whether a row was logged by a pod before it first became ready, which it still is. */
+  isBeforeReady(row: number): boolean;
 }
 
-export async function observeState(_run: Run, _question: Question): Promise<StateFacts> {
-  return { statements: [], objects: [] };
+/** The checks are loaded only if there is something to check. */
+export async function observeState(run: Run, question: Question): Promise<StateFacts> {
+  const { system } = run.loaded.inputs;
+  const { dumps } = run.aside;
+  const { cluster } = system;
+  const ofDumps = dumps.dumps.length > 0 ? (await import('./dumps.ts')).observeDumps(run) : undefined;
+  const ofObjects = cluster && (await import('./objects.ts')).observeObjects(run, cluster, question);
+  const sources = [ofDumps ?? [], ofObjects ?? []].flat();
+  return {
+    statements: sources.flatMap(({ statements }) => statements),
+    differences: sources.flatMap(({ differences = [] }) => differences),
+    objects: ofObjects?.objects ?? [],
+    isBeforeReady: cluster ? beforeReady(run, cluster) : () => false,
+    gaps: [...system.gaps, ...dumps.gaps],
+    warnings: [...system.warnings, ...dumps.warnings],
+    counts: Object.assign({}, ...sources.map(({ counts }) => counts)),
+  };
+}
+
+function beforeReady({ table, loaded }: Run, cluster: Cluster): (row: number) => boolean {
+  const readyMsOf = firstReadyTimes(cluster, loaded.inputs.map);
+  const byStream = loaded.nodes.byStream.map((name) => (name === undefined ? undefined : readyMsOf(name)));
+  return (row) => table.timeOf(row) <= (byStream[table.stream[row] ?? 0] ?? -Infinity);
 }

@@ -6,6 +6,7 @@ import { type ApiObject, emptySnapshot } from '../../../input/objects/api-object
 import type { DumpedProcess } from '../../../system/dumps/processes.ts';
 import type { SystemMap } from '../../../system/map.ts';
 import { Cluster } from '../../../system/objects/cluster.ts';
+import { mentions, namesOf } from '../../../system/objects/fault-names.ts';
 import { type Fault, findFaults } from '../../../system/objects/find-problems.ts';
 import { type LoggedError, type Problem, RECENT_MS } from '../../../system/objects/problem.ts';
 import { type Rollout, rolloutsOf } from '../../../system/objects/rollouts.ts';
@@ -89,24 +90,4 @@ export function diagnoseState(
 function loggedError({ sample, nodes: [node = ''] }: Change): LoggedError {
   const { file, line, text, timeMs } = sample.quote;
   return { file, line, text, timeMs, node, error: quoteRecord(sample, Infinity) };
-}
-
-/** The names and addresses by which a line refers to a problem. A caller's own name does not refer to its setting. */
-export function namesOf({ names = [], culprits, depth, object }: Problem, map: SystemMap): string[] {
-  if (depth === 'address' || object.kind === 'Unit') return [...names];
-  const components = distinct(
-    culprits,
-    culprits.map((name) => map.serviceOf(name)),
-  );
-  return [...names, ...components, ...components.flatMap((name) => map.addressesOf(name))];
-}
-
-/** Whether a text in lower case has a name as a whole word. */
-export function mentions(text: string, name: string): boolean {
-  const wanted = name.toLowerCase();
-  for (let at = wanted === '' ? -1 : text.indexOf(wanted); at >= 0; at = text.indexOf(wanted, at + 1)) {
-    const isStart = wanted.startsWith(':') || !/[\w-]/.test(text[at - 1] ?? '');
-    if (isStart && !/[\w-]/.test(text[at + wanted.length] ?? '')) return true;
-  }
-  return false;
 }

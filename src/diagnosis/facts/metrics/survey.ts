@@ -1,0 +1,85 @@
+/** Reads the series of a run and of its baseline, and runs the detectors of `analyze_metrics` on them. */
+
+import { contains, type Period, spanOf } from '../../../common/interval.ts';
+import { counted } from '../../../common/plural.ts';
+import { MAX_ANSWER_BYTES } from '../../../common/size/fit-to-size.ts';
+import { UserError } from '../../../common/user-error.ts';
+import type { LogFile } from '../../../logs/event.ts';
+import { analyzeSeries } from '../../../metrics/analyze-metrics.ts';
+import type { Anomaly } from '../../../metrics/detect/anomalies.ts';
+import { type Metrics, readMetricsFiles } from '../../../metrics/read/read-metrics.ts';
+import type { Difference } from '../../../requests/difference.ts';
+import type { Question } from '../../run/question.ts';
+import type { Run } from '../../run/run.ts';
+import type { Observations } from '../../run/statement.ts';
+import { findHogs } from './hogs.ts';
+
+export interface MetricSurvey {
+  /** Those that noise cannot explain, the most important first. */
+  readonly anomalies: readonly Anomaly[];
+  /** The rows of the anomalies, of smaller changes, and of replicas that differ from their peers. */
+  readonly table: readonly Difference[];
+  /** See `findHogs`. */
+  readonly hogs: ReadonlySet<Anomaly>;
+  /** What the series with dates cover. */
+  readonly period: Period | undefined;
+}
+
+type Surveyed = Pick<Observations, 'gaps' | 'warnings' | 'counts'> & { survey?: MetricSurvey };
+
+/** A file that cannot be used is a warning. There is no survey if no series has a point in the time in question. */
+export async function surveyMetrics(
+  { loaded: { inputs }, context }: Run,
+  { period: asked, timezone }: Question,
+  files: LogFile[],
+  baselineFiles: LogFile[],
+): Promise<Surveyed> {
+  const [gaps, warnings]: [string[], string[]] = [[], []];
+  const read = async (own: LogFile[], what: string): Promise<Metrics | undefined> => {
+    if (own.length === 0) return undefined;
+    try {
+      const options = { timezone, mayBeMixed: true, map: inputs.map };
+      const metrics = await readMetricsFiles(
+        { root: inputs.root, files: own, warnings: [] },
+        options,
+        context,
+      );
+      warnings.push(...metrics.warnings);
+      if (metrics.isPartial) gaps.push(`some ${what} were not read (see warnings)`);
+      return metrics;
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      warnings.push(error.message);
+      gaps.push(`the ${what} could not be read (see warnings)`);
+      return undefined;
+    }
+  };
+  const metrics = await read(files, 'metrics');
+  if (metrics === undefined || metrics.series.length === 0) return { gaps, warnings };
+  const counts = { series: metrics.series.length };
+  const dated = metrics.series.filter(({ clock, times }) => clock === 'epoch' && times.length > 0);
+  if (dated.length > 0 && !dated.some(({ times }) => times.some((timeMs) => contains(asked, timeMs))))
+    return { gaps, warnings: [...warnings, 'No metric has a point between "since" and "until".'], counts };
+
+  const window = {
+    sinceMs: dated.length > 0 && Number.isFinite(asked.startMs) ? asked.startMs : undefined,
+    untilMs: dated.length > 0 && Number.isFinite(asked.endMs) ? asked.endMs : undefined,
+  };
+  const { evidence, table } = await analyzeSeries(
+    metrics,
+    await read(baselineFiles, 'metrics of the baseline'),
+    { paths: [], limit: 1, max_bytes: MAX_ANSWER_BYTES, ...window },
+    context,
+  );
+  const untested = metrics.series.length - evidence.subjects.length;
+  if (untested > 0) gaps.push(`the time budget left ${counted(untested, 'series', 'series')} untested`);
+  const periods = dated.map(({ times }) => ({ startMs: times[0] ?? 0, endMs: times.at(-1) ?? 0 }));
+  const period = periods.length > 0 ? spanOf(periods) : undefined;
+  const { anomalies, subjects } = evidence;
+  return {
+    survey: { anomalies, table, hogs: findHogs(anomalies, subjects), period },
+    gaps,
+    warnings,
+    counts,
+  };
+}

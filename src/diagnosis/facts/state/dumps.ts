@@ -1,0 +1,83 @@
+/** Words what the dumps of each process show: its hang, its threads by state, and the groups that wait. */
+
+import { soleItem } from '../../../common/collections.ts';
+import type { Difference } from '../../../requests/difference.ts';
+import { countStates, describeGroup, waitingGroups } from '../../../system/dumps/hangs.ts';
+import { type DumpedProcess, processesOf } from '../../../system/dumps/processes.ts';
+import { isFirm } from '../../../system/objects/find-problems.ts';
+import { type Place, type Run, writersOf } from '../../run/run.ts';
+import type { Observations, Statement } from '../../run/statement.ts';
+
+/**
+ * By the certainty of a hang. A deadlock is deeper than the probes that fail because of it, and a queue may have its
+ * cause elsewhere.
+ */
+const HARM = { stated: 1, likely: 0.7, weak: 0.15, leftover: 0.15 };
+/** Of each process. */
+const MAX_GROUPS = 4;
+
+export function observeDumps(run: Run): Observations {
+  const { dumps } = run.aside.dumps;
+  const processes = processesOf(dumps, (file) => soleWriter(run, file));
+  return {
+    statements: [
+      ...processes.flatMap(hangStatement),
+      ...processes.map(statesStatement),
+      ...processes.flatMap(groupStatements),
+    ],
+    differences: processes.flatMap((process) => differenceOf(run, process)),
+    counts: { dumps: dumps.length },
+  };
+}
+
+/** The only node that logs to a file. */
+function soleWriter(run: Run, name: string): string | undefined {
+  const file = run.table.files.find(({ log }) => log.name === name);
+  if (file === undefined || run.aside.files.has(name)) return undefined;
+  const rows = run.rows.filter((row) => row >= file.firstRow && row < file.endRow);
+  return soleItem(writersOf(run, rows));
+}
+
+function statementOf({ name }: DumpedProcess, text: string, { file, line }: Place): Statement {
+  return { topic: 'dumps', text, place: { file, line }, period: undefined, nodes: [name] };
+}
+
+function hangStatement(process: DumpedProcess): Statement | [] {
+  const { name, fault } = process;
+  if (fault === undefined) return [];
+  const sentence = `${name} ${fault.text}`;
+  const failure = isFirm(fault) ? { sentence, harm: HARM[fault.certainty] } : undefined;
+  return { ...statementOf(process, sentence, fault.evidence[0]), failure };
+}
+
+function statesStatement(process: DumpedProcess): Statement {
+  const { name, dump, dumpCount } = process;
+  const among = dumpCount > 1 ? `, in one of ${dumpCount} dumps` : '';
+  return statementOf(process, `${name}: ${countStates([dump])}${among}`, dump.place);
+}
+
+/** The group that a hang already cites is not repeated. */
+function groupStatements(process: DumpedProcess): Statement[] {
+  const { name, dump, fault } = process;
+  const cited = new Set(fault?.evidence.map(({ line }) => line));
+  return waitingGroups(dump)
+    .filter((group) => !group.some(({ place }) => cited.has(place.line)))
+    .slice(0, MAX_GROUPS)
+    .map((group) => statementOf(process, `${name}: ${describeGroup(group, dump)}`, group[0].place));
+}
+
+function differenceOf(run: Run, { name, fault }: DumpedProcess): Difference | [] {
+  if (fault === undefined) return [];
+  const [{ file, line }] = fault.evidence;
+  return {
+    measure: 'state',
+    component: name,
+    service: run.loaded.inputs.map.serviceOf(name),
+    harm: HARM[fault.certainty],
+    scope: 'own',
+    period: undefined,
+    why: `${name} ${fault.text}`,
+    file,
+    line,
+  };
+}

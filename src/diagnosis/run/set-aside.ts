@@ -1,0 +1,53 @@
+/** Separates the records of logs from the rows that only queries read: the lines of dumps, objects and metrics. */
+
+import type { RunContext } from '../../common/run-context.ts';
+import type { LogFile } from '../../logs/event.ts';
+import { type LoadedDumps, loadDumps } from '../../system/dumps/load-dumps.ts';
+import type { LoadedTable } from '../../table/load-table.ts';
+import type { Table } from '../../table/table.ts';
+
+/** What the table holds besides logs. */
+export interface Aside {
+  readonly dumps: LoadedDumps;
+  /** The names of the files that hold no log. */
+  readonly files: ReadonlySet<string>;
+}
+
+/** A table that is kept between calls is searched for dumps once. */
+const searched = new WeakMap<LoadedTable, LoadedDumps>();
+
+/** @returns the rows of logs, in the order of the table */
+export async function setAside(
+  loaded: LoadedTable,
+  context: RunContext,
+): Promise<{ rows: Int32Array; aside: Aside }> {
+  const { table, inputs } = loaded;
+  const metrics = new Set(
+    inputs.others.flatMap(({ kind, name, isMixed }) => (kind === 'metrics' && !isMixed ? name : [])),
+  );
+  const written = inputs.system.logs.filter(({ name }) => !metrics.has(name));
+  const dumps = searched.get(loaded) ?? (await loadDumps(written, context));
+  if (dumps.warnings.length + dumps.gaps.length === 0) searched.set(loaded, dumps);
+  const logs = new Map(dumps.logs.map((log) => [log.path, log]));
+  const rows = new Int32Array(table.rows);
+  let count = 0;
+  for (const { log, firstRow, endRow } of table.files) {
+    const own = logs.get(log.path);
+    if (own === undefined) continue;
+    const isMixed = own.state !== undefined || own.dumpLines !== undefined;
+    for (let row = firstRow; row < endRow; row++)
+      if (!isMixed || isOfLog(table, row, own)) rows[count++] = row;
+  }
+  const files = new Set(table.files.flatMap(({ log }) => (logs.has(log.path) ? [] : log.name)));
+  return { rows: rows.subarray(0, count), aside: { dumps, files } };
+}
+
+/** For a file that holds objects or dumps beside its log. */
+function isOfLog(table: Table, row: number, { state, dumpLines }: LogFile): boolean {
+  const { format, level, hasRest } = table.formOf(row);
+  if (state !== undefined) return format !== 'kubernetes-event';
+  const line = table.line[row] ?? 0;
+  // The date above a dump is parsed as a record, with the dump as its further lines.
+  const isHeading = level === undefined && hasRest && dumpLines?.has(line + 1);
+  return !isHeading && !dumpLines?.has(line);
+}

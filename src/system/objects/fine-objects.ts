@@ -1,0 +1,50 @@
+/** Counts the objects that were checked and have no fault. */
+
+import { groupBy } from '../../common/collections.ts';
+import { counted } from '../../common/plural.ts';
+import type { ApiObject } from '../../input/objects/api-object.ts';
+import { type Cluster, WORKLOADS } from './cluster.ts';
+import type { Fault } from './find-problems.ts';
+import { isDown, isRetired, replicasOf } from './pods.ts';
+
+/** The noun under which each kind that has a check is counted. */
+const NOUNS: Readonly<Record<string, string>> = {
+  Pod: 'pod',
+  Container: 'container',
+  ...Object.fromEntries(WORKLOADS.map((kind) => [kind, 'workload'])),
+  Service: 'Service',
+  PersistentVolumeClaim: 'claim',
+  Node: 'node',
+  Unit: 'unit',
+};
+
+/** `10 of 11 pods, 12 Services, 4 nodes`. Events show only some objects, and not that these are fine. */
+export function describeFine(cluster: Cluster, faults: readonly Fault[]): string {
+  const broken = new Set(faults.flatMap(({ members }) => members.map(({ object }) => object)));
+  const observed = cluster.all(...Object.keys(NOUNS)).filter(({ form }) => form !== 'events');
+  const idle = new Set(
+    cluster.pods.filter(
+      (pod) => pod.form !== 'events' && !broken.has(pod) && (isRetired(pod) || isDown(pod)),
+    ),
+  );
+  const isFine = (one: ApiObject): boolean => {
+    const { wanted = 0, ready = 0 } = replicasOf(one) ?? {};
+    return (
+      !broken.has(one) &&
+      ready >= wanted &&
+      !cluster.podsOf(one).some((pod) => broken.has(pod) && isDown(pod))
+    );
+  };
+  const counts = [
+    ...groupBy(
+      observed.filter((one) => !idle.has(one)),
+      ({ kind }) => NOUNS[kind] ?? kind,
+    ),
+  ].flatMap(([noun, all]) => {
+    const fine = all.filter(isFine).length;
+    return fine === 0 ? [] : `${fine < all.length ? `${fine} of ` : ''}${counted(all.length, noun)}`;
+  });
+  const aside =
+    counts.length > 0 && idle.size > 0 ? ` (${idle.size} ended or just starting, not counted)` : '';
+  return counts.join(', ') + aside;
+}
