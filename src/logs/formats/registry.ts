@@ -36,6 +36,7 @@ import { logfmtFormat } from './logfmt.ts';
 import { mcpFormat } from './mcp.ts';
 import { minioFormat } from './minio.ts';
 import { mysqlSlowFormat } from './mysql-slow.ts';
+import { ncclFormat } from './nccl.ts';
 import { postgresCsvFormat, postgresFormat } from './postgres.ts';
 import { progressBarFormat } from './progress-bar.ts';
 import { redisFormat } from './redis.ts';
@@ -79,6 +80,7 @@ export const FORMATS: readonly LogFormat[] = [
   cefFormat,
   minioFormat,
   librdkafkaFormat,
+  ncclFormat,
   fluentdFormat,
   postgresCsvFormat,
   tidbFormat,
