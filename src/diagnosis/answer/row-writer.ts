@@ -3,6 +3,7 @@
 import { duration } from '../../common/format-numbers.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { isProblem } from '../../logs/event.ts';
+import { parseStackTrace } from '../../logs/stack-trace.ts';
 import { countWords } from '../../table/word-counts.ts';
 import { type Change, firstRow, isBackground } from '../changes/change.ts';
 import type { Precursor } from '../changes/just-before.ts';
@@ -11,7 +12,7 @@ import type { Stop } from '../changes/stops.ts';
 import type { Clock } from '../run/clock.ts';
 import { type Place, type Run, writersOf } from '../run/run.ts';
 import { periodOf, type Rows } from '../run/time-order.ts';
-import { quoteRecord } from './quote.ts';
+import { furtherLines, quoteRecord } from './quote.ts';
 
 const NAMES_SHOWN = 3;
 const MAX_NAMES_CHARS = 60;
@@ -38,10 +39,23 @@ export class RowWriter {
       rows.length < log.rows.length
         ? `of ${count(log.rows.length)}`
         : isBackground(change) && NOTES[behavior];
-    return this.records(rows, maxChars, note || undefined);
+    return this.#records(
+      rows,
+      this.quote(firstRow(change), maxChars) + this.#variants(rows),
+      note || undefined,
+    );
   }
 
-  records(rows: Rows, maxChars?: number, note?: string): string {
+  /** Records with the same text, and all its lines but the frames of a stack trace. */
+  equalRecords(rows: Rows): string {
+    const row = firstRow({ rows });
+    const quote = this.quote(row);
+    const event = this.#run.access.reader.event(row);
+    const further = parseStackTrace(event) ? [] : furtherLines(event).filter((line) => !quote.includes(line));
+    return this.#records(rows, [quote, ...further].join(' | '));
+  }
+
+  #records(rows: Rows, text: string, note?: string): string {
     const row = firstRow({ rows });
     const period = periodOf(this.#run.table, rows);
     const { level } = this.#run.table.formOf(row);
@@ -52,7 +66,7 @@ export class RowWriter {
       isProblem(level) && level,
       this.#who(rows),
     ];
-    return this.#row(head, this.quote(row, maxChars) + this.#variants(rows), row);
+    return this.#row(head, text, row);
   }
 
   precursor({ type, rows, notOn }: Precursor, onsetMs: number, maxChars?: number): string {

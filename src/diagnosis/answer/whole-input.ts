@@ -1,7 +1,7 @@
 /** All of a short input as rows, in order, with its repeats folded. */
 
 import { groupBy } from '../../common/collections.ts';
-import { MAX_QUOTE_CHARS } from '../../common/safety/quote-line.ts';
+
 import { compactText } from '../../table/record-body.ts';
 import { byStart } from '../changes/change.ts';
 import type { Diagnosis } from './diagnosis.ts';
@@ -34,9 +34,5 @@ function distinctLines({ setting: { run } }: Diagnosis, writer: RowWriter): Page
     const event = run.access.reader.event(row);
     return [event.level, compactText(event), ...furtherLines(event)].join('\n');
   });
-  return [...equal.values()].map((rows) => () => {
-    const row = writer.records(Int32Array.from(rows), MAX_QUOTE_CHARS);
-    const further = furtherLines(run.access.reader.event(rows[0] ?? 0)).filter((line) => !row.includes(line));
-    return [row, ...further].join(' | ');
-  });
+  return [...equal.values()].map((rows) => () => writer.equalRecords(Int32Array.from(rows)));
 }

@@ -3,6 +3,8 @@
 import { distinct } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
 import type { RunContext } from '../../common/run-context.ts';
+import { isProblem } from '../../logs/event.ts';
+import { errorLine } from '../../logs/stack-trace.ts';
 import { type Kind, kindsOf } from '../../table/kinds.ts';
 import type { LoadedTable } from '../../table/load-table.ts';
 import type { Table } from '../../table/table.ts';
@@ -73,7 +75,13 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
   const kinds = groupRows(rows, table.form, kindsOf(loaded), (kind, own) => {
     const [first = 0] = own;
     const { message, members } = table.formOf(first);
-    return { kind, rows: own, ...severityOf(kind, members ? kind.template : message, signals.of(first)) };
+    // The output of a crash has no header, so it is part of the record before it, whatever that one's level.
+    const endsInError =
+      kind.exception !== undefined &&
+      !isProblem(kind.level) &&
+      Boolean(errorLine(access.reader.event(first)));
+    const judged: Kind = endsInError ? { ...kind, level: 'error' } : kind;
+    return { kind, rows: own, ...severityOf(judged, members ? kind.template : message, signals.of(first)) };
   });
   const nodes = groupRows(rows, table.stream, loaded.nodes.byStream, (name, own) => ({
     name,
