@@ -92,6 +92,7 @@ describe('the verdict', () => {
 describe('a kind that spans the input', () => {
   it.each([
     ['a failed job', 'WARN job export failed'],
+    ['an error about something that failed', 'ERROR payment export failed'],
     ['a job that restarts', 'INFO Job export switched from RUNNING to RESTARTING'],
   ])('is an incident if it is %s', async (_, line) => {
     const { verdict, page } = await diagnoseFiles(apiWith((second) => second % 20 === 0 && line));
@@ -252,7 +253,7 @@ describe('just before', () => {
         }),
       );
     expect(sectionOf((await withCalls(1000)).page, 'Just before')).toContain(
-      'before each of the 4 first errors: connecting to queue7',
+      'before each of the 4 failures: connecting to queue7',
     );
     expect((await withCalls(10)).page).not.toContain('before each');
   });

@@ -73,7 +73,7 @@ export class RowWriter {
     const row = firstRow({ rows });
     const leadMs = onsetMs - this.#run.table.timeOf(row);
     const head = [
-      type === 'each' ? `before each of the ${count(rows.length)} first errors` : `-${duration(leadMs)}`,
+      type === 'each' ? `before each of the ${count(rows.length)} failures` : `-${duration(leadMs)}`,
       type === 'rare' && rows.length > 1 && `${count(rows.length)}x`,
       type === 'instance'
         ? `first line of ${this.names(rows)}`

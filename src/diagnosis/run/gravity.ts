@@ -42,12 +42,14 @@ export interface Severity {
   readonly gravity: number;
   /** Whether it states a fault that the catalog knows. */
   readonly isKnownFault: boolean;
-  /** Whether it says that a request, a job or a test failed, or that something keeps restarting. */
+  /** Whether it is an error about something that failed, says so of a request, a job or a test, or says that something keeps restarting. */
   readonly isFailedWork: boolean;
 }
 
 const workWording = once(() => new RegExp(`\\b(?:${loadCatalog().words.work.join('|')})`, 'i'));
-const BAD_OUTCOME = /(?<![\w/.-]|\b(?:0|no) )(?:failed|timed out|crashed|restarting)\b(?!=|: ?0\b)/i;
+/** Not a count of zero, and not a state that was left. */
+const BAD_OUTCOME =
+  /(?<![\w/.-]|\b(?:0|no|from|from state) )(?:failed|timed out|crashed|restarting)\b(?!=|: ?0\b)/i;
 const FAILED_WORK: readonly Signal[] = ['request-failed', 'write-failed', 'retries-exhausted'];
 const RESTART: readonly Signal[] = ['crash-loop-noted', 'startup-failed', 'panic', 'oom-killed'];
 
@@ -66,7 +68,7 @@ export function severityOf(
   const isKnownFault = signals.some((signal) => loadCatalog().signals.get(signal)?.tone === 'bad');
   const isFailedWork =
     ofStatus === ERROR ||
-    (BAD_OUTCOME.test(text) && workWording().test(text)) ||
+    (BAD_OUTCOME.test(text) && (base >= ERROR || workWording().test(text))) ||
     signals.some((signal) => RESTART.includes(signal) || (base >= ERROR && FAILED_WORK.includes(signal)));
   const isWorded = isKnownFault || (isFailedWork && status === undefined) || isWordedAsFailure(text);
   const wording = base > 0 ? 0.5 : level === undefined ? WARNING : COMPLAINT;

@@ -2,7 +2,7 @@
 
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { soleItem } from '../../common/collections.ts';
-import { counted } from '../../common/plural.ts';
+
 import type { Difference } from '../../requests/difference.ts';
 import { firstRow, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
@@ -25,7 +25,7 @@ export function errorOrigin(run: Run, { lead, period }: Episode): Difference | u
     harm: HARM,
     scope: 'inclusive',
     period,
-    why: `the errors begin here (${counted(lead.rows.length, 'record')} of the first kind)`,
+    why: 'the errors begin here',
     ...run.placeOf(row),
   };
 }
