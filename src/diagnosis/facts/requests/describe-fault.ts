@@ -22,9 +22,12 @@ const VERBS = {
  * 63)`. The row adds how, for whom, and what followed.
  */
 export function describeFault(fault: RequestFault, clock: Clock): { sentence: string; row: string } {
-  const { problem, routes, period, during, before, after, apart, times, isEstimate } = fault;
-  const verb = VERBS[problem][routes.length === 1 && routes[0] !== '' ? 0 : 1];
-  const head = `${subjectOf(fault)} ${verb} ${isEstimate ? 'about ' : ''}${ratio(during)} times ${clock.during(period)}`;
+  const { problem, routes, period, during, before, after, apart, times, limitMs, isEstimate } = fault;
+  const verb =
+    limitMs === undefined
+      ? VERBS[problem][routes.length === 1 && routes[0] !== '' ? 0 : 1]
+      : `took over ${limitMs} ms in`;
+  const head = `${subjectOf(fault)} ${verb} ${isEstimate ? 'about ' : ''}${ratio(during)} ${limitMs === undefined ? 'times' : 'cases'} ${clock.during(period)}`;
   const aside = (...parts: (string | false | undefined)[]): string => {
     const told = parts.filter(Boolean).join('; ');
     return told && ` (${told})`;

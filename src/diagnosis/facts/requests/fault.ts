@@ -1,12 +1,13 @@
 /** Requests that failed, were rejected or were slow, with their counts and how much they hurt. */
 
+import { firstOfEach } from '../../../common/collections.ts';
 import type { Period } from '../../../common/interval.ts';
 import { type Selector, type Share, shareOf } from '../../../requests/split.ts';
 import type { Place } from '../../run/run.ts';
 import type { Lead } from './leads.ts';
 
 export interface Counts {
-  /** From the first to the last bad request. Without an onset, from the first to the last of all. */
+  /** From the first to the last bad request, or to the last of all if no recovery shows. Without an onset, all requests. */
   readonly period: Period;
   /** Without an onset, all requests of the run. */
   readonly during: Share;
@@ -29,6 +30,8 @@ export interface RequestFault extends Counts {
   readonly errors: readonly string[];
   /** For slow requests: the usual duration and their median one, in milliseconds. */
   readonly times: { readonly before: number; readonly during: number } | undefined;
+  /** Set if the slow requests are exactly those that took longer than this. */
+  readonly limitMs?: number | undefined;
   /** Whether the counts come from a sample. */
   readonly isEstimate: boolean;
   readonly place: Place;
@@ -43,7 +46,23 @@ export interface Population<Item> {
   valueOf(item: Item, attribute: string): string | undefined;
 }
 
+/** A fault is over only if this many more bad requests were to be expected after it, and most of them did not come. */
+const MISSED_AT_RECOVERY = 3;
+
 export function countRequests<Item>(
+  population: Population<Item>,
+  onset: Period | undefined,
+  selector: Selector | undefined,
+): Counts {
+  const counts = countIn(population, onset, selector);
+  const { during, after } = counts;
+  if (onset === undefined || after === undefined || after.all === 0) return counts;
+  const expected = after.all * shareOf(during);
+  const isOver = expected >= MISSED_AT_RECOVERY && 2 * after.bad < expected;
+  return isOver ? counts : countIn(population, { ...onset, endMs: Infinity }, selector);
+}
+
+function countIn<Item>(
   population: Population<Item>,
   onset: Period | undefined,
   selector: Selector | undefined,
@@ -65,7 +84,8 @@ export function countRequests<Item>(
     add(part);
     if (part !== during) continue;
     if (selector) add(selects(selector, population.valueOf(item, selector.name)) ? inside : outside);
-    if (isBad || !onset) [period.startMs, period.endMs] = [Math.min(period.startMs, timeMs), timeMs];
+    if (isBad || onset === undefined) period.startMs = Math.min(period.startMs, timeMs);
+    if (isBad || (onset?.endMs ?? Infinity) === Infinity) period.endMs = timeMs;
   }
   const isApart = selector && outside.all > 0 && inside.bad > 0 && shareOf(inside) > shareOf(outside);
   return {
@@ -91,13 +111,27 @@ const [MIN_DELAY_MS, NOTICEABLE_MS] = [100, 1_000];
 /** The harm if hardly any request is bad, and if all are. Slowness stays below any errors unless users notice it. */
 const HARM = { failed: [0.4, 0.9], rejected: [0.3, 0.7], slow: [0.2, 0.6] } as const;
 
+/** What has no onset may be how the system works, unless it sets some requests apart. It keeps this much of its harm. */
+const STEADY = 0.6;
+
 /** From 0 to 1, as in `Failure`. 0 if the fault is too small to be one. */
-export function harmOf({ problem, during, apart, times }: RequestFault): number {
+export function harmOf({ problem, before, during, apart, times }: RequestFault): number {
   const [least, most] = HARM[problem];
-  const harm = least + (most - least) * shareOf(during);
+  // Two good requests are added, so that a few bad ones weigh less than many.
+  const share = during.bad / (during.all + 2);
+  const harm = (least + (most - least) * share) * (before?.all || apart ? 1 : STEADY);
   if (during.bad < MIN_BAD[problem]) return 0;
   if (problem === 'rejected') return shareOf(apart?.inside ?? during) >= MIN_REJECTED_SHARE ? harm : 0;
   if (times === undefined) return harm;
   const delayMs = times.during - times.before;
   return delayMs >= MIN_DELAY_MS ? harm * Math.sqrt(delayMs / (delayMs + NOTICEABLE_MS)) : 0;
+}
+
+/** Keeps the largest of the faults of one operation. Its counts of other times show that there were more. */
+export function withoutRepeats<Fault extends RequestFault>(faults: readonly Fault[]): Fault[] {
+  return firstOfEach(
+    faults.toSorted((a, b) => b.during.bad - a.during.bad),
+    ({ problem, writer, called, routes, errors }) =>
+      [problem, writer, called, routes[0], errors[0]].join('\n'),
+  );
 }

@@ -29,7 +29,8 @@ interface Plan {
 /** Finding a plan takes three parses for each value of a line, which pays only for a form with more rows than this. */
 const MIN_PLANNED_ROWS = 32;
 /** Every layout of a request has one of these words. The test saves parsing a record of most other forms. */
-const REQUEST_WORDS = /GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS|HTTP|[sS]tatus|grpc|Completed|Sent|Chunked|<--/;
+const REQUEST_WORDS =
+  /GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS|HTTP|[sS]tatus(?:_?[cC]ode)?(?:=|\\?")|grpc|(?:Completed|Sent|Chunked|<--) \d/;
 
 export class FormReader {
   /** Equal for forms that one logger wrote in the same layout. */

@@ -6,7 +6,7 @@ import { MIN_FACTOR } from '../../../common/statistics/change-test.ts';
 import { logLikelihoodRatio } from '../../../common/statistics/significance.ts';
 import type { BadRequests } from '../../../requests/bad-requests.ts';
 import { contextOf, valueInContext } from '../../../requests/context.ts';
-import { inOrder, type Request } from '../../../requests/request.ts';
+import { entryOf, inOrder, type Request } from '../../../requests/request.ts';
 import { FACTORS, MIN_BAD } from '../../../requests/series.ts';
 import { type Selector, splitByAttributes } from '../../../requests/split.ts';
 import type { RequestSurvey } from '../../../requests/survey.ts';
@@ -77,10 +77,13 @@ function exceeds(requests: readonly Request[], isBad: (request: Request) => bool
   return shareOf(requests.filter(isOfRun)) >= Math.max(limit, MIN_FACTOR * usual);
 }
 
-/** The failures that arise in the operations of one service, and are too many to be its normal. */
+/** The failures that arise in the operations of one service, reach its users, and are too many to be its normal. */
 function steadyFailures(operations: Operations, told: ReadonlySet<Request>): Lead[] {
   const isBad = (request: Request): boolean =>
-    request.outcome === 'failed' && request.error !== undefined && !told.has(request);
+    request.outcome === 'failed' &&
+    request.error !== undefined &&
+    entryOf(request).outcome !== 'ok' &&
+    !told.has(request);
   const lead = steadyLead(
     'failed',
     operations.filter((own) => exceeds(own, isBad, STEADY_SHARE)),
@@ -133,8 +136,9 @@ function steadyLead(
  */
 function onsetOf(items: readonly Request[], bad: readonly Request[]): Period | undefined {
   const period = { startMs: bad[0]?.timeMs ?? 0, endMs: bad.at(-1)?.timeMs ?? 0 };
-  const inside = countOf(items.filter(({ timeMs }) => contains(period, timeMs)));
-  const outside = countOf(items) - inside;
-  const isClear = logLikelihoodRatio(countOf(bad), inside, 0, outside) >= MIN_EVIDENCE;
+  const inside = items.filter(({ timeMs }) => contains(period, timeMs));
+  // A request of a sample is one piece of evidence, however many it stands for.
+  const isClear =
+    logLikelihoodRatio(countOf(bad), countOf(inside), 0, items.length - inside.length) >= MIN_EVIDENCE;
   return bad.length > 0 && isClear ? period : undefined;
 }

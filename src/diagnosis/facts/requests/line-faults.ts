@@ -1,6 +1,6 @@
 /** The faults that request lines show, counted over all of them, and the components that they count against. */
 
-import { distinct, soleItem, tally } from '../../../common/collections.ts';
+import { distinct, soleItem } from '../../../common/collections.ts';
 import { highestFirst, increment } from '../../../common/counting.ts';
 import type { Period } from '../../../common/interval.ts';
 import { median } from '../../../common/statistics/quantile.ts';
@@ -39,8 +39,9 @@ export function countLines(
   const rowsOf = (operation: Operation): Rows => lines.byOperation.get(operation)?.rows ?? new Int32Array();
   // Rejections with other statuses, such as the usual 404s, are no part of the fault.
   const statuses = new Set(lead.bad.map(({ status }) => status));
+  const limitOf = (operation: Operation): number => Math.round(slowFrom(usual(operation).ownMs, factor));
   const badOf = (operation: Operation): Rows => {
-    const limitMs = slowFrom(usual(operation).ownMs, factor);
+    const limitMs = limitOf(operation);
     return rowsOf(operation).filter((row) => {
       const { outcome, status = 0 } = lines.kindOf(row);
       if (problem === 'slow') return outcome !== 'failed' && lines.durationOf(row) > limitMs;
@@ -87,6 +88,7 @@ export function countLines(
     routes: ranked.map(({ name }) => name),
     errors: highestFirst(errors).map(([status]) => `status ${status}`),
     times: problem === 'slow' ? { before: usual(worst).ownMs, during: slowMs() } : undefined,
+    limitMs: problem === 'slow' ? soleItem(distinct(operations.map(limitOf))) : undefined,
     isEstimate: false,
     place: run.placeOf(rows[0]),
   };
@@ -113,8 +115,8 @@ function answererOf(
   rows: Rows,
 ): Pick<LineFault, 'component' | 'service'> {
   const { map } = run.loaded.inputs;
-  const upstreams = [...tally(Array.from(rows, (row) => lines.kindOf(row).upstream)).keys()].flatMap(
-    (upstream) => (upstream === undefined ? [] : map.nameOf(upstream)),
+  const upstreams = distinct(Array.from(rows, (row) => lines.kindOf(row).upstream)).flatMap((upstream) =>
+    upstream === undefined ? [] : map.nameOf(upstream),
   );
   const behind = called ?? soleItem(distinct(upstreams.map((name) => serviceOfNode(run, name))));
   const service = behind ?? serviceOfNode(run, writer);

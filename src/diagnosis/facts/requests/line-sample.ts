@@ -4,18 +4,18 @@ import { append, memoize } from '../../../common/collections.ts';
 import { once } from '../../../common/once.ts';
 import { median } from '../../../common/statistics/quantile.ts';
 import { eventAttributes } from '../../../logs/fields/attributes.ts';
-import { type Attribute, AttributeTable, roleOf } from '../../../requests/attributes.ts';
-import type { Operation, Request, Trace } from '../../../requests/request.ts';
+import { type Attribute, type AttributeRole, AttributeTable, roleOf } from '../../../requests/attributes.ts';
+import type { Request, Trace } from '../../../requests/request.ts';
 import { FACTORS, OPENING, slowFrom } from '../../../requests/series.ts';
 import type { Run } from '../../run/run.ts';
 import type { Rows } from '../../run/time-order.ts';
-import type { RequestLines } from './request-lines.ts';
+import type { LineKind, RequestLines } from './request-lines.ts';
 
 /** The names of the attributes for the node that logged a request, and for the server that it was sent to. */
 export const [NODE, UPSTREAM] = ['instance', 'upstream'];
 
 /** About this many requests are tested, and at least `MIN_KEPT` of each class. */
-const MAX_TESTED = 6_000;
+const MAX_TESTED = 4_000;
 const MIN_KEPT = 30;
 const MAX_ATTRIBUTES = 24;
 /** This many durations give the usual one. */
@@ -30,10 +30,13 @@ export function sampleLines(run: Run, lines: RequestLines): Trace[] {
     classify(lines, rows).map((own) => ({ operation, rows: own })),
   );
   const level = Math.max(MIN_KEPT, fairLevel(classes.map(({ rows }) => rows.length)));
-  const describe = requestMaker(run, lines);
+  const describe = requestMaker(run, ['request', 'version']);
   return classes.flatMap(({ operation, rows }) => {
     const kept = evenly(rows, level);
-    return kept.map((row) => describe(operation, row, rows.length / kept.length));
+    const weight = rows.length / kept.length;
+    return kept.map((row) =>
+      describe(row, { ...lines.kindOf(row), operation, durationMs: lines.durationOf(row), weight }),
+    );
   });
 }
 
@@ -80,10 +83,18 @@ function classify({ kindOf, durationOf }: RequestLines, rows: Rows): number[][] 
   return [...classes.values()];
 }
 
-function requestMaker(
+/** What is known about the request of a row without parsing it. */
+interface Outline
+  extends Pick<Request, 'operation' | 'outcome' | 'durationMs'>,
+    Pick<LineKind, 'status' | 'node' | 'upstream'> {
+  readonly weight: number;
+}
+
+/** @param roles those of the fields that become attributes */
+export function requestMaker(
   run: Run,
-  lines: RequestLines,
-): (operation: Operation, row: number, weight: number) => Trace {
+  roles: readonly AttributeRole[],
+): (row: number, outline: Outline) => Trace {
   const table = new AttributeTable();
   const instancesOf = (name: string) =>
     memoize((value: string | undefined): Attribute[] =>
@@ -91,23 +102,28 @@ function requestMaker(
     );
   const [nodes, upstreams] = [instancesOf(NODE), instancesOf(UPSTREAM)];
   const isAttribute = memoize(
-    (name: string) => ['request', 'version'].includes(roleOf(name) ?? '') && !NOT_ATTRIBUTES.test(name),
+    (name: string) => roles.some((role) => role === roleOf(name)) && !NOT_ATTRIBUTES.test(name),
   );
-  const fieldsOf = (row: number, upstream: string | undefined): Attribute[] =>
-    eventAttributes(run.access.reader.event(row))
+  const fieldsOf = (row: number, upstream: string | undefined): Attribute[] => {
+    const record = run.access.record(row);
+    const { event } = record;
+    const fields = event.fields
+      ? eventAttributes(event)
+      : Array.from(record.writtenFields(), ([name, value]) => ({ name, value }));
+    return fields
       .filter(({ name, value }) => isAttribute(name) && value !== upstream)
       .slice(0, MAX_ATTRIBUTES)
       .flatMap(({ name, value }) => table.intern(name, value) ?? []);
-  return (operation, row, weight) => {
-    const { outcome, status = 0, node, upstream } = lines.kindOf(row);
+  };
+  return (row, { operation, outcome, status = 0, durationMs, node, upstream, weight }) => {
     const attributes = once(() => [...upstreams(upstream), ...fieldsOf(row, upstream)]);
     const requests: Request[] = [];
     const trace = { id: undefined, requests, isBaseline: false };
     requests.push({
       operation,
       timeMs: run.table.timeOf(row),
-      durationMs: lines.durationOf(row),
-      ownMs: lines.durationOf(row),
+      durationMs,
+      ownMs: durationMs,
       outcome,
       error: outcome === 'ok' ? undefined : `status ${status}`,
       status,

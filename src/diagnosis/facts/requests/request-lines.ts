@@ -36,7 +36,7 @@ export interface RequestLines {
 }
 
 /** Where ids make most paths distinct, this many are parsed. The requests of such a service are then counted as one. */
-const MAX_TARGETS = 10_000;
+const MAX_TARGETS = 5_000;
 /** nginx's status for a request whose client disconnected. */
 const CLIENT_CLOSED = 499;
 
@@ -125,7 +125,12 @@ function nameOperations(
   );
   for (const [service, ofService] of groupBy(kinds, ({ node }) => serviceOf(node))) {
     const writer = soleItem(distinct(ofService.map(({ node }) => node))) ?? service;
-    for (const [called, own] of groupBy(ofService, (kind) => serviceCalled(kind.service))) {
+    // A sidecar names the service beside it.
+    const calledBy = (kind: LineKind): string | undefined => {
+      const called = serviceCalled(kind.service);
+      return called === service ? undefined : called;
+    };
+    for (const [called, own] of groupBy(ofService, calledBy)) {
       const routes = own.some(({ isTargetUnread }) => isTargetUnread) ? undefined : new Routes();
       // A rejected request creates no route, but belongs to one that any other request has.
       for (const kind of own) routes?.routeOf(kind);

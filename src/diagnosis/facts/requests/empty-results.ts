@@ -1,0 +1,54 @@
+/** Work that succeeds with next to nothing, going by lines that report a number of results. No status shows that. */
+
+import { isSizeName } from '../../../requests/attributes.ts';
+import { OperationTable } from '../../../requests/operations.ts';
+import type { Trace } from '../../../requests/request.ts';
+import { surveyRequests } from '../../../requests/survey.ts';
+import { faultRows } from '../../../requests/table/fault-rows.ts';
+import type { KindLog, Run } from '../../run/run.ts';
+import { timedRows } from '../../run/time-order.ts';
+import { type Found, NOTHING, type Setting, statementsOfRows } from './found.ts';
+import { requestMaker } from './line-sample.ts';
+import { serviceOfNode } from './request-lines.ts';
+
+/** Each line is parsed, so the most frequent kinds are left out if there are more. */
+const MAX_LINES = 4_000;
+/** Fewer lines cannot show a change. */
+const MIN_LINES = 20;
+const KEY = /(?<![\w.])[\w.]{1,40}(?==)/g;
+/** The number of bytes is low for many good reasons. */
+const BYTES = /bytes|size|length/i;
+const SUCCESS = { outcome: 'ok', status: 0, upstream: undefined, durationMs: Number.NaN } as const;
+
+export function observeEmptyResults({ run, hasTime }: Setting): Found {
+  const kinds = run.kinds.filter(
+    (log) => log.rows.length >= MIN_LINES && log.gravity <= 0 && countsResults(run, log),
+  );
+  const operations = new OperationTable();
+  const describe = requestMaker(run, ['request', 'size']);
+  const traces: Trace[] = [];
+  for (const { rows, kind } of kinds.sort((a, b) => a.rows.length - b.rows.length)) {
+    if (traces.length + rows.length > MAX_LINES) break;
+    for (const row of timedRows(run.table, rows)) {
+      const node = run.nodeOf(row).name;
+      const operation = operations.intern(serviceOfNode(run, node ?? ''), kind.template);
+      traces.push(describe(row, { ...SUCCESS, operation, node, weight: 1 }));
+    }
+  }
+  if (traces.length === 0) return NOTHING;
+  const survey = surveyRequests(traces, hasTime);
+  const rows = faultRows(survey).filter(
+    ({ fault }) => fault?.hasHistory && !BYTES.test(fault.amount?.name ?? ''),
+  );
+  return {
+    faults: [],
+    statements: statementsOfRows(rows, survey.span.endMs),
+    differences: rows.filter(({ component }) => component !== ''),
+  };
+}
+
+function countsResults({ table }: Run, { rows }: KindLog): boolean {
+  const { slots, message } = table.formOf(rows[0] ?? 0);
+  const names = [...slots.flatMap(({ member }) => member ?? []), ...(message.match(KEY) ?? [])];
+  return names.some((name) => isSizeName(name) && !BYTES.test(name));
+}
