@@ -169,6 +169,7 @@
   unless:
     - '] init - starting'
     - 'Starting up server gossip'
+    - 'starting llama server'
     - 'Starting kubelet {main sync loop|Volume Manager}'
     - 'Starting {service account|daemon sets|node|service config} controller'
     - '{GroupCoordinator|TransactionCoordinator|ShareCoordinator} ... Starting up'

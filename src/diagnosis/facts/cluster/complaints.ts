@@ -5,7 +5,7 @@ import { memoize } from '../../../common/collections.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
 import { inTimeOrder, type Rows } from '../../run/time-order.ts';
 import type { Mentions, PeerFinder } from './peer-finder.ts';
-import { readSignalRows } from './signal-rows.ts';
+import { hasSignal, readSignalRows } from './signal-rows.ts';
 
 /** How a connection failed. Of several signals of a record, the first in this list counts. */
 const PROBLEMS = [
@@ -27,6 +27,8 @@ export type Problem = (typeof PROBLEMS)[number][1];
 export const LOSS_SIGNALS: readonly Signal[] = PROBLEMS.map(([signal]) => signal);
 const RETURN_SIGNALS: readonly Signal[] = ['peer-reachable', 'connection-established', 'member-joined'];
 
+const ANSWERED = /(?:answered|returned|responded)(?: with)? 5\d\d/;
+
 /** What one node logged about one peer. */
 export interface Link {
   readonly from: NodeLog;
@@ -42,6 +44,11 @@ export function problemOf(run: Run, row: number): Problem | undefined {
   return PROBLEMS.find(([signal]) => signals.includes(signal))?.[1];
 }
 
+/** `orders answered 500: certificate has expired` is about a connection of the peer, which itself was reached. */
+function isPassedOn(run: Run, row: number): boolean {
+  return hasSignal(run, row, ['upstream-failed']) && ANSWERED.test(run.table.formOf(row).message);
+}
+
 /** The links with a complaint. `isComplete` is false if there were too many different complaints to read them all. */
 export async function findLinks(
   run: Run,
@@ -55,7 +62,7 @@ export async function findLinks(
   const isComplete = await readSignalRows(run, LOSS_SIGNALS, read, (row, mentions) => {
     const { peerOf, rows } = byWriter(run.nodeOf(row));
     const to = peerOf(mentions);
-    if (to === undefined) return;
+    if (to === undefined || hasSignal(run, row, ['auth-failure']) || isPassedOn(run, row)) return;
     if (!rows.has(to)) rows.set(to, { complaints: [], returns: [] });
     rows.get(to)?.complaints.push(row);
   });

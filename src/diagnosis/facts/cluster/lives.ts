@@ -43,6 +43,15 @@ const LAST_WORDS = { stopMs: 30_000, exitMs: 3_000 };
 const MAX_ROWS_AFTER_EXIT = 10;
 const MAX_STOP_LINES = 20;
 
+/** A process that exits this soon after its last line of start-up never worked. */
+const FAILED_START_MS = 5_000;
+/** A node that restarts this often is in a loop. */
+export const MIN_LOOP = 3;
+
+export function failsToStart({ start, end }: Life): boolean {
+  return start !== undefined && end?.how === 'exit' && end.timeMs <= start.upMs + FAILED_START_MS;
+}
+
 /** The lives of all nodes that have a log, node by node and in time order. */
 export async function findLives(run: Run, peers: PeerFinder): Promise<Life[]> {
   const lives: Life[] = [];
@@ -89,7 +98,7 @@ function endOf(run: Run, rows: Rows, { endMs }: Period, peers: PeerFinder): End 
   const beforeMs = (stop === undefined ? endMs : table.timeOf(stop)) - LAST_WORDS.exitMs;
   const exit = last
     .subarray(Math.max(0, stopAt - MAX_ROWS_AFTER_EXIT), stopAt + 1)
-    .find((row) => table.timeOf(row) >= beforeMs && isFatal(run, row));
+    .find((row) => table.timeOf(row) >= beforeMs && isFatal(run, row) && !namesOtherNode(run, row, peers));
   const row = exit ?? stop;
   return row === undefined
     ? undefined

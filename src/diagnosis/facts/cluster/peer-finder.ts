@@ -18,7 +18,7 @@ export interface Mentions {
   readonly names: readonly string[];
   /** The names that precede the first phrase. */
   readonly leading: readonly string[];
-  /** The host that a client library names. */
+  /** The host that a failed lookup or a client library names. */
   readonly host: string | undefined;
 }
 
@@ -69,7 +69,10 @@ export class PeerFinder {
       ),
       names: words.map(([word]) => word),
       leading: words.filter(({ index }) => index < phraseAt).map(([word]) => word),
-      host: hostInMessage(text) ?? hostInField(text),
+      host:
+        matches.find(({ signal }) => signal === 'dns-failure')?.attrs.peer ??
+        hostInMessage(text) ??
+        hostInField(text),
     };
   }
 
@@ -82,10 +85,11 @@ export class PeerFinder {
       distinct(spellings.flatMap((spelling) => this.nodeNamed(spelling) ?? [])).filter(
         (node) => node !== writer,
       );
+    const isCaptured = (address: string): boolean => mentions.captured.includes(hostOf(address));
     const leading = others(mentions.leading);
     const peer =
       others(mentions.captured)[0] ??
-      this.#server(mentions.captured, writer) ??
+      this.#server([...mentions.captured, ...mentions.addresses.filter(isCaptured)], writer) ??
       soleItem(others(mentions.addresses)) ??
       soleItem(others(mentions.names)) ??
       this.#server(mentions.addresses, writer) ??

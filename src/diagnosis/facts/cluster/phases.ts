@@ -8,7 +8,7 @@ import type { NodeLog, Run } from '../../run/run.ts';
 import type { Phase } from '../../run/statement.ts';
 import { countBefore, rowsWithin, timedRows } from '../../run/time-order.ts';
 import { LOSS_SIGNALS } from './complaints.ts';
-import type { Life } from './lives.ts';
+import { failsToStart, type Life, MIN_LOOP } from './lives.ts';
 import { hasSignal } from './signal-rows.ts';
 
 interface Stretch extends Period {
@@ -21,7 +21,9 @@ interface Stretch extends Period {
 
 export interface Phases {
   phaseOf(row: number): Phase | undefined;
-  /** The lives whose end was part of a teardown or of a planned restart. */
+  /** The lives that ended in a planned restart. */
+  readonly restarts: readonly Life[];
+  /** Those, and the lives whose end was part of a start-up or a teardown. */
   readonly planned: ReadonlySet<Life>;
 }
 
@@ -29,12 +31,12 @@ export interface Phases {
 const SETTLE_MS = { start: 5_000, restart: 10_000, transfer: 15_000 };
 /** The nodes of one cluster start or stop at most this long after each other. */
 const STEP_MS = { start: 20_000, stop: 10_000 };
+const MAX_SET_UP_MS = 15_000;
 /** Callers that fail for longer than this have an outage, even if the stop was orderly. */
 const MAX_PLANNED_DOWN_MS = 30_000;
 /** A stop this soon after a new error may be its result. */
 const CAUSE_MS = 5_000;
-/** A node that is stopped this often, each time within `MAX_LOOP_LIFE_MS` of its start, is in a loop. */
-const MIN_LOOP = 3;
+/** A node that is stopped again and again this soon after its start is in a loop. */
 const MAX_LOOP_LIFE_MS = 120_000;
 /** More lines about a transfer of leadership are routine. */
 const MAX_TRANSFER_LINES = 50;
@@ -51,8 +53,10 @@ const FORMING: readonly Signal[] = [...LOSS_SIGNALS, 'leader-lost', 'election-st
 
 export function findPhases(run: Run, lives: readonly Life[]): Phases {
   const byNode = [...groupBy(lives, ({ node }) => node).values()];
-  const startUp = startUpOf(run, byNode);
-  const restarts = plannedRestarts(run, byNode);
+  const setUps = new Set(byNode.flatMap(([life]) => (life && isSetUp(run, life) ? life : [])));
+  const serving = byNode.map((own) => own.filter((life) => !setUps.has(life)));
+  const startUp = startUpOf(run, serving);
+  const restarts = plannedRestarts(run, serving);
   const around = restarts.map(({ period, end, next }): Stretch => {
     const endMs = (next?.start?.upMs ?? period.endMs) + SETTLE_MS.restart;
     return { phase: 'planned restart', startMs: end?.timeMs ?? period.endMs, endMs };
@@ -67,7 +71,8 @@ export function findPhases(run: Run, lives: readonly Life[]): Phases {
       const phase = lookUp(row);
       return phase === undefined || fatal.has(row) || hasSignal(run, row, NEVER_EXPECTED) ? undefined : phase;
     },
-    planned: new Set([...restarts, ...stopped]),
+    restarts,
+    planned: new Set([...setUps, ...restarts, ...stopped]),
   };
 }
 
@@ -86,6 +91,14 @@ function lookUpIn(run: Run, stretches: readonly Stretch[]): (row: number) => Pha
       contains(timeMs) && (!isSettling || run.kindOf(row).gravity < ERROR || hasSignal(run, row, FORMING));
     return (shared.find(applies) ?? tests.get(run.nodeOf(row))?.find(applies))?.[0].phase;
   };
+}
+
+/** Whether a first life only prepared the second, as when a database is initialized and then started for good. */
+function isSetUp(run: Run, { period, end, next }: Life): boolean {
+  if (next === undefined || end?.how === 'exit' || !cameUp(run, next)) return false;
+  const setUpMs = next.period.startMs - period.startMs;
+  const leftMs = (next.next?.period.startMs ?? run.period?.endMs ?? 0) - next.period.startMs;
+  return setUpMs <= MAX_SET_UP_MS && leftMs >= 3 * setUpMs;
 }
 
 /** Each node's first start, and for all nodes the time until the last of those that start together is up. */
@@ -107,8 +120,8 @@ function startUpOf(run: Run, byNode: readonly (readonly Life[])[]): Stretch[] {
   }
   return [
     ...(allUpMs === undefined ? [] : stretchesTo(input.startMs, allUpMs)),
-    ...started.flatMap(({ life: { node, period }, upMs }) =>
-      stretchesTo(period.startMs, upMs).map((stretch) => ({ ...stretch, node })),
+    ...started.flatMap(({ life: { node }, upMs }) =>
+      stretchesTo(node.period?.startMs ?? upMs, upMs).map((stretch) => ({ ...stretch, node })),
     ),
   ];
 }
@@ -139,10 +152,6 @@ function plannedRestarts(run: Run, byNode: readonly (readonly Life[])[]): Life[]
     ...orderly.filter((life) => !followsError(run, life) && life.next && !failsToStart(life.next)),
     ...rollingRestart(run, byNode),
   ].filter(isBrief);
-}
-
-export function failsToStart({ start, end }: Life): boolean {
-  return start !== undefined && end?.how === 'exit' && end.timeMs <= start.upMs + SETTLE_MS.start;
 }
 
 /** Some software logs nothing when it is stopped. Its restarts were planned if several nodes took turns, once each. */

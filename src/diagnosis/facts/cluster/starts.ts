@@ -130,7 +130,8 @@ class StartFinder {
     if (model === undefined) {
       const hasBanner = burst.some((at) => this.#has(at, ['process-started']));
       const isReady = burst.some((at) => this.#has(at, ['process-ready']));
-      return this.#followsEnd(first) || (hasNewPid && hasBanner) || (wasDown && hasBanner && isReady);
+      const isOneProcess = this.#pid(first - 2) === oldPid && this.#pid(sign + 1) === pid;
+      return this.#followsEnd(first) || (hasBanner && ((hasNewPid && isOneProcess) || (wasDown && isReady)));
     }
     if (burst.some((at) => this.#isSameLine(at, model)))
       return isRare || wasDown || hasNewPid || this.#followsEnd(first);

@@ -1,0 +1,142 @@
+/** Finds the times in which a node was down or silent, and that nobody planned. */
+
+import { groupBy, tally } from '../../../common/collections.ts';
+import { lengthOf, overlap, type Period } from '../../../common/interval.ts';
+import type { NodeLog, Run } from '../../run/run.ts';
+import { rowsWithin } from '../../run/time-order.ts';
+import { EXIT_SIGNALS, failsToStart, type Life, MIN_LOOP } from './lives.ts';
+import type { Loss } from './losses.ts';
+import type { Phases } from './phases.ts';
+import { hasSignal } from './signal-rows.ts';
+import { findSilences, rarityOf, type Silence } from './silences.ts';
+
+interface Common {
+  readonly node: NodeLog;
+  readonly period: Period;
+  /** The record that shows it best. */
+  readonly row: number;
+  /** What its peers said about it at that time. */
+  readonly loss: Loss | undefined;
+}
+
+export type Downtime = Common &
+  (
+    | { readonly type: 'end'; readonly life: Life }
+    /** Each of `lives` was followed by another. */
+    | { readonly type: 'loop'; readonly lives: readonly Life[] }
+    /** It logs exits, and no starts that the catalog knows, while it refuses connections. */
+    | { readonly type: 'exits'; readonly count: number }
+    | { readonly type: 'silence'; readonly silence: Silence }
+  );
+
+/** Peers complain this much earlier, by their clocks, or later. */
+const SLACK_MS = 5_000;
+/** A log that ends closer to the end of the input may just have been copied earlier. */
+const MIN_ABSENCE_MS = 8_000;
+
+/** A silence that no peer noticed is told if it is this many times the usual wait. */
+const MIN_RARITY = 10;
+/** Where more logs of a service than this end early, its nodes are workers that come and go. */
+const MAX_EARLY_ENDS = 3;
+
+export function findDowntimes(
+  run: Run,
+  lives: readonly Life[],
+  losses: readonly Loss[],
+  phases: Phases,
+): Downtime[] {
+  const lossesOf = groupBy(losses, ({ peer }): string | undefined => peer);
+  const names = new Set(run.nodes.map(({ name }) => name));
+  const unknown = losses.filter(({ peer }) => !names.has(peer));
+  const serviceOf = ({ name = '' }: NodeLog): string => run.loaded.inputs.map.serviceOf(name);
+  const lastMs = (run.period?.endMs ?? 0) - MIN_ABSENCE_MS;
+  const earlyEnds = tally(run.nodes.filter(({ period }) => period && period.endMs < lastMs).map(serviceOf));
+  return [...groupBy(lives, ({ node }) => node)].flatMap(([node, own]) => {
+    const lost = lossesOf.get(node.name) ?? [];
+    const comeAndGo = (earlyEnds.get(serviceOf(node)) ?? 0) > MAX_EARLY_ENDS;
+    const lossIn: LossIn = (period) => lost.find((loss) => overlap(loss.period, period, SLACK_MS));
+    const silences = own
+      .flatMap((life) => findSilences(run, life, phases))
+      .filter((silence) => lossIn(silence.period) || (rarityOf(silence) >= MIN_RARITY && !comeAndGo))
+      .map((silence): Downtime => {
+        const { row, period } = silence;
+        return { type: 'silence', node, row, period, loss: lossIn(period), silence };
+      });
+    const restarted = own.filter((life) => life.next && !phases.planned.has(life));
+    const loop =
+      restarted.length >= MIN_LOOP
+        ? loopOf(restarted, (period) => lossIn(period) ?? lostAddress(period, true, unknown))
+        : exitsOf(run, node, lost);
+    if (loop !== undefined) return [loop, ...silences];
+    const ends = own
+      .filter((life) => !life.next || !phases.planned.has(life))
+      .flatMap(
+        (life) =>
+          endOf(
+            run,
+            life,
+            (period) => lossIn(period) ?? lostAddress(period, life.next !== undefined, unknown),
+          ) ?? [],
+      );
+    return [...ends, ...silences];
+  });
+}
+
+/**
+ * Callers often know a node only by an address that it never logs. Its loss ends when the node returns, or its refusals
+ * begin when the node ends.
+ */
+function lostAddress(
+  { startMs, endMs }: Period,
+  hasReturned: boolean,
+  losses: readonly Loss[],
+): Loss | undefined {
+  const isNear = (aMs: number, bMs: number): boolean => Math.abs(aMs - bMs) <= SLACK_MS;
+  return losses.find(({ period, problems, returnMs = period.endMs }) =>
+    hasReturned
+      ? period.startMs < endMs && isNear(returnMs, endMs)
+      : problems.includes('refused') && isNear(period.startMs, startMs),
+  );
+}
+
+type LossIn = (period: Period) => Loss | undefined;
+
+function endOf(run: Run, life: Life, lossIn: LossIn): Downtime | undefined {
+  const { node, end, next } = life;
+  const row = end?.row ?? next?.start?.row;
+  const startMs = end?.timeMs ?? life.period.endMs;
+  const endMs = next?.period.startMs ?? run.period?.endMs ?? startMs;
+  if (row === undefined || (next === undefined && !run.isWhole)) return undefined;
+  const loss = lossIn({ startMs, endMs });
+  if (next === undefined) {
+    const isAbsent = endMs - life.period.endMs >= MIN_ABSENCE_MS;
+    // A worker that has done its job stops, and nobody misses it.
+    if (end?.how === 'stop' ? loss === undefined : !isAbsent && !failsToStart(life)) return undefined;
+  }
+  // The last record of a quiet node may be much older than its end.
+  const downMs = end ? startMs : Math.min(endMs, Math.max(startMs, loss?.period.startMs ?? endMs));
+  return { type: 'end', node, row, period: { startMs: downMs, endMs }, loss, life };
+}
+
+function loopOf(lives: readonly Life[], lossIn: LossIn): Downtime | undefined {
+  const [first, last] = [lives[0], lives.at(-1)?.next];
+  const row = lives.findLast(({ end }) => end)?.end?.row ?? first?.next?.start?.row;
+  if (first?.next === undefined || last === undefined || row === undefined) return undefined;
+  const period = { startMs: first.end?.timeMs ?? first.next.period.startMs, endMs: last.period.startMs };
+  return { type: 'loop', node: first.node, row, period, loss: lossIn(period), lives };
+}
+
+function exitsOf(run: Run, node: NodeLog, losses: readonly Loss[]): Downtime | undefined {
+  const loss = losses.find(({ problems }) => problems.includes('refused'));
+  if (loss === undefined) return undefined;
+  const during = rowsWithin(run.table, node.rows, {
+    ...loss.period,
+    startMs: loss.period.startMs - SLACK_MS,
+  });
+  const exits = during.filter((row) => hasSignal(run, row, EXIT_SIGNALS));
+  const same = exits.filter((row) => run.kindOf(row) === run.kindOf(exits.at(-1) ?? 0));
+  const [row = 0, last = 0] = [same[0], same.at(-1)];
+  const period = { startMs: run.table.timeOf(row), endMs: run.table.timeOf(last) };
+  const isLoop = same.length >= MIN_LOOP && lengthOf(period) >= SLACK_MS;
+  return isLoop ? { type: 'exits', node, row, period, loss, count: same.length } : undefined;
+}

@@ -1,0 +1,117 @@
+/** Finds who led when, from what the nodes say about themselves and about each other. */
+
+import type { Signal } from '../../../catalog/patterns/names.ts';
+import type { SignalMatch } from '../../../catalog/signals/signal.ts';
+import { groupBy } from '../../../common/collections.ts';
+import type { LogEvent } from '../../../logs/event.ts';
+import type { Run } from '../../run/run.ts';
+import type { Downtime } from './downtimes.ts';
+import type { Life } from './lives.ts';
+import type { PeerFinder } from './peer-finder.ts';
+import { hasSignal, readSignalRows } from './signal-rows.ts';
+
+/** The time in which one node led. */
+export interface Reign {
+  readonly leader: string;
+  readonly term: number | undefined;
+  /** The first record that shows it. */
+  readonly row: number;
+  /** Undefined if it only shows when the leader is replaced. */
+  readonly startMs: number | undefined;
+  /** When the leader said that it no longer leads, or shut down. */
+  endMs: number | undefined;
+  /** When it last said that it leads. */
+  claimMs: number | undefined;
+}
+
+interface Claim {
+  /** `led`: the node is being replaced. */
+  readonly says: 'leads' | 'led' | 'resigns';
+  readonly node: string;
+  readonly isOwn: boolean;
+  readonly term: number | undefined;
+  readonly row: number;
+  readonly timeMs: number;
+}
+
+const RESIGNATIONS: readonly Signal[] = ['leader-stepped-down', 'role-replica', 'leader-lost'];
+const SIGNALS: readonly Signal[] = ['role-primary', 'leader-elected', 'leader-replaced', ...RESIGNATIONS];
+/** Leaders that follow each other faster than this lead different things, such as partitions or queues. */
+const MIN_REIGN_MS = 1_000;
+
+/** The reigns of each service that has one leader at a time, in time order. */
+export async function findReigns(
+  run: Run,
+  lives: readonly Life[],
+  downtimes: readonly Downtime[],
+  peers: PeerFinder,
+): Promise<Reign[][]> {
+  const claims: Claim[] = [];
+  const read = (event: LogEvent, matches: SignalMatch[]) => ({
+    term: matches.find(({ attrs }) => attrs.term !== undefined)?.attrs.term,
+    named: matches.find(({ signal }) => signal.startsWith('leader-') && !RESIGNATIONS.includes(signal))?.attrs
+      .peer,
+    mentions: peers.mentionsIn(event, []),
+  });
+  if (run.signals.formsWith('role-primary', 'leader-elected').length === 0) return [];
+  const isComplete = await readSignalRows(run, SIGNALS, read, (row, { term, named, mentions }) => {
+    const writer = run.nodeOf(row).name;
+    const add = (says: Claim['says'], node: string | undefined): void => {
+      if (node !== undefined)
+        claims.push({ says, node, isOwn: node === writer, term, row, timeMs: run.table.timeOf(row) });
+    };
+    if (hasSignal(run, row, ['role-primary'])) add('leads', writer);
+    else if (named !== undefined)
+      add(hasSignal(run, row, ['leader-replaced']) ? 'led' : 'leads', peers.nodeNamed(named));
+    else if (hasSignal(run, row, RESIGNATIONS) && mentions.names.every((name) => name === writer))
+      add('resigns', writer);
+  });
+  const ends = [
+    ...lives.flatMap(({ node, end }) => (end ? { node, ...end } : [])),
+    ...downtimes.flatMap(({ type, node, row, period }) =>
+      type === 'end' ? { node, row, timeMs: period.startMs } : [],
+    ),
+  ];
+  for (const { node, row, timeMs } of ends)
+    if (node.name !== undefined)
+      claims.push({ says: 'resigns', node: node.name, isOwn: false, term: undefined, row, timeMs });
+  claims.sort((a, b) => a.timeMs - b.timeMs || a.row - b.row);
+  const byService = groupBy(isComplete ? claims : [], ({ node }) => run.loaded.inputs.map.serviceOf(node));
+  return [...byService.values()].map(reignsOf).filter(isOneGroup);
+}
+
+function reignsOf(claims: readonly Claim[]): Reign[] {
+  const reigns: Reign[] = [];
+  const latest = new Map<string, Reign>();
+  for (const { says, node, isOwn, term, row, timeMs } of claims) {
+    const [current, own] = [reigns.at(-1), latest.get(node)];
+    if (says === 'resigns') {
+      if (own) own.endMs ??= timeMs;
+      continue;
+    }
+    const isNewTerm = term !== undefined && own?.term !== undefined && term > own.term;
+    const goesOn = own !== undefined && !isNewTerm && own.endMs === undefined && (isOwn || own === current);
+    // A node that was cut off names a leader late.
+    const isStale = !isOwn && (term === undefined ? own !== undefined : term <= (current?.term ?? -1));
+    if (goesOn && isOwn && says === 'leads') own.claimMs = timeMs;
+    if (goesOn || isStale || (says === 'led' && current !== undefined)) continue;
+    const startMs = says === 'leads' ? timeMs : undefined;
+    const reign = {
+      leader: node,
+      term,
+      row,
+      startMs,
+      endMs: undefined,
+      claimMs: isOwn ? startMs : undefined,
+    };
+    reigns.push(reign);
+    latest.set(node, reign);
+  }
+  return reigns;
+}
+
+function isOneGroup(reigns: readonly Reign[]): boolean {
+  const follows = ({ term, startMs = 0 }: Reign, previous: Reign | undefined): boolean =>
+    startMs - (previous?.startMs ?? -Infinity) >= MIN_REIGN_MS && (term ?? Infinity) > (previous?.term ?? -1);
+  return reigns.length > 0 && reigns.every((reign, i) => follows(reign, reigns[i - 1]));
+}

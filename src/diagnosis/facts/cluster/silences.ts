@@ -1,0 +1,88 @@
+/** Finds where a node that used to log regularly logged nothing, while others went on. */
+
+import { lengthOf, type Period } from '../../../common/interval.ts';
+import type { Run } from '../../run/run.ts';
+import { countBefore, rowsWithin } from '../../run/time-order.ts';
+import type { Life } from './lives.ts';
+import type { Phases } from './phases.ts';
+
+export interface Silence {
+  readonly life: Life;
+  /** The last record before it. */
+  readonly row: number;
+  readonly period: Period;
+  /** Whether it lasts until the end of the logs. */
+  readonly isFinal: boolean;
+  /** The longest wait between two records in the time before. */
+  readonly usualMs: number;
+}
+
+/** How many times as long as the usual wait a silence is. */
+export function rarityOf({ period, usualMs }: Silence): number {
+  return lengthOf(period) / usualMs;
+}
+
+const MIN_SILENCE_MS = 8_000;
+/** A silence is this many times as long as any wait before it. */
+const UNUSUAL = 4;
+/** The time before a silence shows a habit if it has this length and this many records. */
+const HABIT = { ms: 15_000, rows: 10 };
+/** The time before a silence is examined for this many times its length. */
+const LOOK_BACK = 3;
+/** A node with more silences works in bursts. */
+const MAX_SILENCES = 3;
+/** A line that a node logged this often is part of its routine, and no farewell. */
+const MIN_ROUTINE = 5;
+const MIN_OTHER_ROWS = 3;
+
+export function findSilences(run: Run, life: Life, phases: Phases): Silence[] {
+  const { table } = run;
+  const { rows, next, end } = life;
+  const isOpen = next === undefined && end === undefined && run.isWhole;
+  const silences: Silence[] = [];
+  for (let at = 0; at < rows.length && silences.length <= MAX_SILENCES; at++) {
+    const row = rows[at] ?? 0;
+    const isFinal = at === rows.length - 1;
+    const startMs = table.timeOf(row);
+    const endMs = isFinal ? (isOpen && run.period?.endMs) || startMs : table.timeOf(rows[at + 1] ?? 0);
+    if (endMs - startMs < MIN_SILENCE_MS || phases.phaseOf(row) !== undefined) continue;
+    const period = { startMs, endMs };
+    const usualMs = usualWait(run, life, at, lengthOf(period));
+    if (usualMs === undefined || !othersWentOn(run, period) || (isFinal && !isRoutine(run, life, row)))
+      continue;
+    silences.push({ life, row, period, isFinal, usualMs });
+  }
+  return silences.length > MAX_SILENCES ? [] : silences;
+}
+
+/** Undefined if the node was not regular before. Its start, in which any process logs a lot, does not count. */
+function usualWait(
+  { table }: Run,
+  { rows, start }: Life,
+  last: number,
+  silenceMs: number,
+): number | undefined {
+  const endMs = table.timeOf(rows[last] ?? 0);
+  const fromMs = Math.max(endMs - LOOK_BACK * silenceMs, start?.upMs ?? -Infinity);
+  const first = Math.max(0, countBefore(table, rows, fromMs) - 1);
+  const habitMs = endMs - table.timeOf(rows[first] ?? 0);
+  if (habitMs < HABIT.ms || last - first < HABIT.rows) return undefined;
+  const limitMs = Math.min(silenceMs, habitMs) / UNUSUAL;
+  let longestMs = 0;
+  for (let at = last; at > first && longestMs <= limitMs; at--)
+    longestMs = Math.max(longestMs, table.timeOf(rows[at] ?? 0) - table.timeOf(rows[at - 1] ?? 0));
+  return longestMs <= limitMs ? longestMs : undefined;
+}
+
+function othersWentOn({ table, rows }: Run, { startMs, endMs }: Period): boolean {
+  const marginMs = (endMs - startMs) / UNUSUAL;
+  return (
+    rowsWithin(table, rows, { startMs: startMs + marginMs, endMs: endMs - marginMs }).length >= MIN_OTHER_ROWS
+  );
+}
+
+function isRoutine(run: Run, { rows }: Life, row: number): boolean {
+  const log = run.kindOf(row);
+  let count = 0;
+  return rows.findLastIndex((other) => run.kindOf(other) === log && ++count >= MIN_ROUTINE) >= 0;
+}
