@@ -207,6 +207,7 @@
       - 'INFO  [shard 0:main] init - starting prometheus API server'
       - 'INFO  [shard 0] init - Scylla version 5.2.0-0.20230119.34ab98e1 shutdown complete.'
       - 'INFO  [main] StorageService.java:1010 - Starting up server gossip'
+      - 'level=INFO source=server.go:405 msg="starting llama server"'
       - 'volume_manager.go:291] "Starting Kubelet Volume Manager"'
       - 'serviceaccounts_controller.go:116] Starting service account controller'
       - 'INFO [GroupCoordinator 2]: Starting up. (kafka.coordinator.group.GroupCoordinator)'

@@ -37,6 +37,8 @@ export interface Link {
   readonly complaints: Rows;
   /** The records that say that the peer is reachable. */
   readonly returns: Rows;
+  /** False if later complaints may not have been read. */
+  readonly isWhole: boolean;
 }
 
 export function problemOf(run: Run, row: number): Problem | undefined {
@@ -78,6 +80,7 @@ export async function findLinks(
       to,
       complaints: sorted(complaints),
       returns: sorted(returns),
+      isWhole: isComplete && run.isWhole,
     })),
   );
   return { links, isComplete };

@@ -53,8 +53,13 @@ export function whoLost(run: Run, loss: Loss, peer: string): string {
   const clock = new Clock(run.period);
   const who = `${listAndCount(reportersOf(loss), NAMES_SHOWN) || 'The process'} lost ${peer}`;
   const [start, how] = [clock.at(period.startMs), describeProblems(loss)];
+  if (!isWhole(loss)) return `${who} at ${start}${how}`;
   if (returnMs !== undefined) return `${who} at ${start}${how} and had it back at ${clock.at(returnMs)}`;
   return `${who} ${lastsToEnd(run, rows) ? `from ${start} until the end of the logs` : clock.during(period)}${how}`;
+}
+
+function isWhole({ spells }: Loss): boolean {
+  return spells.every(({ link }) => link.isWhole);
 }
 
 function harmOf(run: Run, loss: Loss): number | undefined {
@@ -105,8 +110,9 @@ function describeBystanders(run: Run, loss: Loss): string | undefined {
 }
 
 /** For a loss without a known end. A line that is logged once says nothing about how long it lasted. */
-function describeSequel(run: Run, { returnMs, period, rows, problems }: Loss): string | undefined {
-  if (returnMs !== undefined || !run.isWhole || lastsToEnd(run, rows)) return undefined;
+function describeSequel(run: Run, loss: Loss): string | undefined {
+  const { returnMs, period, rows, problems } = loss;
+  if (returnMs !== undefined || !isWhole(loss) || lastsToEnd(run, rows)) return undefined;
   const wasRetried =
     lengthOf(period) >= LASTING.ms / 2 && problems.some((problem) => problem !== 'unreachable');
   const leftMs = (run.period?.endMs ?? 0) - period.endMs;

@@ -50,7 +50,12 @@ export function findLosses(run: Run, links: readonly Link[], phases: Phases): Lo
   const spells = links.flatMap((link) => spellsOf(run, link, phases));
   const byWriter = groupBy(spells, ({ link }) => link.from.name);
   const groups = [...groupBy(spells, ({ link }) => link.to).values()].flatMap(concurrent);
+  const names = new Set(run.nodes.map(({ name }) => name));
+  // A server that has no log, and that is named once or twice, is as likely a client that went away.
+  const isNotable = (own: readonly Spell[]): boolean =>
+    names.has(own[0]?.link.to) || own.length > 1 || (own[0]?.rows.length ?? 0) >= MIN_COMPLAINTS;
   const losses = groups
+    .filter(isNotable)
     .flatMap((own) => lossOf(run, own, byWriter.get(own[0]?.link.to) ?? []) ?? [])
     .sort((a, b) => reportersOf(b).length - reportersOf(a).length || lengthOf(b.period) - lengthOf(a.period));
   // A node that is cut off loses all others. That is told as part of its own loss.

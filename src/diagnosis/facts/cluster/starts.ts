@@ -37,6 +37,8 @@ const MAX_RARE = 3;
 const MIN_DOWN_MS = 2_000;
 /** A process in a container gets the same low id at each start. */
 const MIN_UNIQUE_PID = 100;
+/** This many waits between records show what is usual. */
+const USUAL_WAITS = 20;
 const MAX_BURSTS = 500;
 const PID_SAMPLES = 12;
 
@@ -103,7 +105,8 @@ class StartFinder {
 
   #opensLog(sign: number): boolean {
     const sinceMs = this.#time(sign) - this.#time(0);
-    return sinceMs <= PREAMBLE.ms || (sign <= PREAMBLE.rows / 10 && sinceMs <= BURST_GAP_MS);
+    const isEarly = sinceMs <= PREAMBLE.ms || (sign <= PREAMBLE.rows && sinceMs <= BURST_GAP_MS);
+    return isEarly && !this.#followsEnd(sign);
   }
 
   /** Before its banner, a process begins after the last line of a shutdown, with the longest wait. */
@@ -127,15 +130,23 @@ class StartFinder {
     if (pid !== undefined && pid === oldPid && pid >= MIN_UNIQUE_PID) return false;
     const hasNewPid = pid !== undefined && oldPid !== undefined && pid !== oldPid;
     const wasDown = this.#waitBefore(first) >= MIN_DOWN_MS;
+    const hasBanner = burst.some((at) => this.#has(at, ['process-started']));
     if (model === undefined) {
-      const hasBanner = burst.some((at) => this.#has(at, ['process-started']));
       const isReady = burst.some((at) => this.#has(at, ['process-ready']));
       const isOneProcess = this.#pid(first - 2) === oldPid && this.#pid(sign + 1) === pid;
       return this.#followsEnd(first) || (hasBanner && ((hasNewPid && isOneProcess) || (wasDown && isReady)));
     }
-    if (burst.some((at) => this.#isSameLine(at, model)))
-      return isRare || wasDown || hasNewPid || this.#followsEnd(first);
-    return wasDown && this.#followsEnd(first) && this.#has(sign, ['process-started']);
+    if (!burst.some((at) => this.#isSameLine(at, model)))
+      return wasDown && hasBanner && this.#followsEnd(first);
+    if (hasNewPid || this.#followsEnd(first)) return true;
+    return hasBanner ? isRare || wasDown : wasDown && this.#isUnusualWait(first);
+  }
+
+  #isUnusualWait(first: number): boolean {
+    const earlier = Array.from({ length: Math.min(first, USUAL_WAITS) }, (_, i) =>
+      this.#waitBefore(first - 1 - i),
+    );
+    return this.#waitBefore(first) > 2 * Math.max(...earlier);
   }
 
   #followsEnd(first: number): boolean {

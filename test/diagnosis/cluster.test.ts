@@ -1,0 +1,198 @@
+import { describe, expect, it } from 'vitest';
+import { diagnoseFiles, logOf } from './diagnose-files.ts';
+
+type Lines = Record<number, string | string[]>;
+
+const START = ['INFO server starting', 'INFO server is ready'];
+const STOP = 'INFO received SIGTERM, shutting down';
+const CALM = /^No (?:failure|incident)/;
+
+/** A node that starts, and then logs once a second for five minutes, except from `down[0]` to before `down[1]`. */
+function node(lines: Lines = {}, [from, to]: [number, number] = [0, 0]): string {
+  const all: Lines = { 0: START, ...lines };
+  return logOf(
+    300,
+    (second) => all[second] ?? ((second < from || second >= to) && `INFO applied entry ${second}`),
+  );
+}
+
+/** The same line in each second from `from` to `to`. */
+function during(from: number, to: number, line: string): Lines {
+  return Object.fromEntries(Array.from({ length: to - from + 1 }, (_, i) => [from + i, line]));
+}
+
+const refused = (peer: string) => `ERROR dial tcp ${peer}:7000: connect: connection refused`;
+const noRoute = (peer: string) => `WARN dial tcp ${peer}:7000: connect: no route to host`;
+const leads = (term: number) => `INFO became leader at term ${term}`;
+
+describe('nodes', () => {
+  it('tells a restart without a shutdown, and suspects the node instead of its caller', async () => {
+    const { verdict, suspects, timeline } = await diagnoseFiles({
+      'db.log': node({ 120: START }, [100, 120]),
+      'api.log': node(during(100, 119, refused('db'))),
+    });
+    expect(verdict).toContain('db restarted at 08:02:00 without logging a shutdown');
+    expect(suspects?.map(({ component }) => component)).toEqual(['db']);
+    expect(timeline).toContainEqual(
+      expect.objectContaining({ node: 'db', event: 'started again without a shutdown' }),
+    );
+  });
+
+  it('takes the start of a component for no restart', async () => {
+    const { verdict } = await diagnoseFiles({ 'db.log': node({ 120: 'INFO starting metrics server' }) });
+    expect(verdict).toMatch(CALM);
+  });
+
+  it('finds a restart by the process id alone, unless processes take turns', async () => {
+    const log = (pidAt: (second: number) => number) =>
+      Array.from({ length: 200 }, (_, second) =>
+        JSON.stringify({
+          time: new Date(1.8e12 + second * 1000),
+          level: 'info',
+          pid: pidAt(second),
+          msg: 'tick',
+        }),
+      ).join('\n');
+    const restarted = await diagnoseFiles({ 'db.log': log((second) => (second < 120 ? 4100 : 4200)) });
+    expect(restarted.verdict).toContain('db restarted');
+    const workers = await diagnoseFiles({ 'db.log': log((second) => 4100 + (second % 2)) });
+    expect(workers.verdict).toMatch(CALM);
+  });
+
+  it('calls a loop of restarts an incident although it spans the input', async () => {
+    const cycle = ['INFO server starting', 'INFO loading', 'ERROR panic: bad page'];
+    const { verdict } = await diagnoseFiles({
+      'db.log': logOf(300, (second) => cycle[second % 30] ?? false),
+    });
+    expect(verdict).toMatch(/db restarted 9 times from 08:00:30 to 08:04:30, last after "panic: bad page"/);
+  });
+
+  it('tells the silence of a regular replica, but not a gap of a few seconds', async () => {
+    const silent = await diagnoseFiles({ 'db-1.log': node({}, [101, 160]), 'db-2.log': node() });
+    expect(silent.verdict).toContain('db-1 logged nothing from 08:01:40 to 08:02:40');
+    const brief = await diagnoseFiles({ 'db-1.log': node({}, [101, 105]), 'db-2.log': node() });
+    expect(brief.page).not.toContain('logged nothing');
+  });
+});
+
+describe('phases', () => {
+  it('expects refusals while a cluster starts', async () => {
+    const { verdict, peers } = await diagnoseFiles({
+      'db.log': node({ 0: 'INFO server starting', 8: 'INFO server is ready' }),
+      'api.log': node(during(1, 9, refused('db'))),
+    });
+    expect(verdict).toMatch(CALM);
+    expect(peers).toBeUndefined();
+  });
+
+  it('calls a start that fails an incident', async () => {
+    const { verdict } = await diagnoseFiles({
+      'db.log': node({ 0: 'INFO server starting', 1: 'ERROR panic: bad page' }, [2, 300]),
+      'api.log': node(),
+    });
+    expect(verdict).toContain('db failed to start at 08:00:01');
+  });
+
+  it('expects complaints during a planned restart, but not for minutes', async () => {
+    const restart = (until: number) =>
+      diagnoseFiles({
+        'db.log': node({ 100: STOP, [until]: START }, [101, until]),
+        'api.log': node(during(101, until, refused('db'))),
+      });
+    const brief = await restart(110);
+    expect(brief.verdict).toMatch(CALM);
+    expect(brief.page).toContain('1 restart after an orderly stop: db 08:01:40-08:01:50');
+    expect((await restart(220)).verdict).toContain('db shut down at 08:01:40');
+  });
+
+  it('expects complaints at teardown, but not after one node was stopped early', async () => {
+    const stop = (at: number) =>
+      diagnoseFiles({
+        'db.log': node({ [at]: STOP }, [at + 1, 300]),
+        'api.log': node(during(at + 1, 299, refused('db'))),
+      });
+    expect((await stop(293)).verdict).toMatch(CALM);
+    expect((await stop(200)).verdict).toContain(
+      'api lost it from 08:03:21 until the end of the logs (refused)',
+    );
+  });
+
+  it('takes a stop that follows an error for no teardown', async () => {
+    const { verdict } = await diagnoseFiles({
+      'db.log': node({ 298: 'ERROR the ledger is unbalanced', 299: STOP }),
+    });
+    expect(verdict).toContain('the ledger is unbalanced');
+  });
+});
+
+describe('links', () => {
+  it('tells who lost whom in both directions, and suspects the node that was cut off', async () => {
+    const { page, suspects, peers } = await diagnoseFiles({
+      'db-1.log': node(during(100, 130, noRoute('db-3'))),
+      'db-2.log': node(during(101, 130, noRoute('db-3'))),
+      'db-3.log': node({ ...during(100, 115, noRoute('db-1')), ...during(116, 130, noRoute('db-2')) }),
+    });
+    expect(page).toContain(
+      'db-1, db-2 lost db-3 from 08:01:40 to 08:02:10 (no route); then the complaints stop; db-3 also lost db-1, db-2',
+    );
+    expect(suspects?.[0]?.component).toBe('db-3');
+    expect(peers?.[0]).toMatchObject({ from: 'db-1', to: 'db-3', problem: 'no route', count: 31 });
+  });
+
+  it('tells one direction, and who reported nothing', async () => {
+    const { page } = await diagnoseFiles({
+      'db-1.log': node(during(100, 130, noRoute('db-3'))),
+      'db-2.log': node({ 50: 'INFO compacted' }),
+      'db-3.log': node(),
+    });
+    expect(page).toContain('db-3 logged meanwhile; db-2 reported no loss');
+  });
+
+  it('keeps apart the peers of one form, and names those without a log as they are spelled', async () => {
+    const { peers } = await diagnoseFiles({
+      'api.log': node({ ...during(100, 159, refused('10.0.0.7')), ...during(160, 199, refused('10.0.0.8')) }),
+    });
+    expect(peers?.map(({ to, count }) => [to, count])).toEqual([
+      ['10.0.0.7:7000', 60],
+      ['10.0.0.8:7000', 40],
+    ]);
+  });
+
+  it('leaves out a loss of a few seconds, and an error that a peer passes on', async () => {
+    const { peers } = await diagnoseFiles({
+      'api.log': node(during(100, 102, refused('db'))),
+      'gateway.log': node(during(100, 130, 'ERROR api answered 500: connect ECONNREFUSED db:7000')),
+      'db.log': node(),
+    });
+    expect(peers).toBeUndefined();
+  });
+});
+
+describe('leaders', () => {
+  it('tells who led when, and the time without a leader', async () => {
+    const { page } = await diagnoseFiles({
+      'db-1.log': node({ 2: leads(2), 100: 'INFO became follower at term 2' }),
+      'db-2.log': node({ 110: 'INFO db-2 is starting a new election at term 2', 130: leads(3) }),
+    });
+    expect(page).toContain('db-1 (term 2) from 08:00:02, then db-2 (term 3) from 08:02:10');
+    expect(page).toContain('No leader followed db-1 from 08:01:40 to 08:02:10');
+  });
+
+  it('tells two leaders only if the first goes on claiming it', async () => {
+    const claim = 'INFO I am the leader';
+    const until = (last: number) =>
+      diagnoseFiles({ 'db-1.log': node(during(2, last, claim)), 'db-2.log': node(during(100, 200, claim)) });
+    expect((await until(140)).verdict).toContain(
+      'db-1 and db-2 both claimed to lead from 08:01:40 to 08:02:20',
+    );
+    expect((await until(99)).verdict).toMatch(CALM);
+  });
+
+  it('says nothing about the elections of a cluster that forms', async () => {
+    const { page } = await diagnoseFiles({
+      'db-1.log': node({ 1: leads(2) }),
+      'db-2.log': node({ 3: leads(3) }),
+    });
+    expect(page).not.toContain('Leaders');
+  });
+});
