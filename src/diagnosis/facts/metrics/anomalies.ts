@@ -28,12 +28,14 @@ interface Reading {
 
 /** @param traced the services that have spans */
 export function tellAnomalies(run: Run, survey: MetricSurvey, traced: ReadonlySet<string>): Observations {
-  const readings = readingsOf(survey, traced, new Clock(run.period ?? survey.period));
+  const readings = readingsOf(survey, traced, run.period ? run.clock : new Clock(survey.period));
   const rows = readings.map(({ row }) => row);
   const suspects = rankSuspects(rows, run.loaded.inputs.map, { endMs: survey.period?.endMs ?? Infinity });
   const told = choose(readings, suspects);
   const isAlarming = (suspects[0]?.score ?? 0) >= ALARMING;
-  const failing = isAlarming ? told.find(({ row }) => FAILURES.includes(row.measure)) : undefined;
+  const failing = told.find((reading) =>
+    isAlarming ? FAILURES.includes(reading.row.measure) : isRiseOfErrors(reading),
+  );
   return {
     statements: told.map((reading) => statementOf(reading, reading === failing)),
     // Elapsed times and row numbers cannot be compared with the times of other sources.
@@ -68,9 +70,17 @@ function choose(readings: readonly Reading[], suspects: readonly Suspect[]): Rea
     readings,
   );
   // A replica that differs from its peers all the time has no anomaly, and no period.
-  const notable = ranked.filter(({ row, anomaly }) => row.harm >= MIN_HARM && (anomaly || !row.period));
+  const notable = ranked.filter(
+    (reading) =>
+      isRiseOfErrors(reading) || (reading.row.harm >= MIN_HARM && (reading.anomaly || !reading.row.period)),
+  );
   // The instances and the percentiles of a service tell the same.
   return firstOfEach(notable, ({ row }) => `${row.service}\n${row.measure}`).slice(0, MAX_STATEMENTS);
+}
+
+/** Errors that rise beyond noise for more than one point matter even in a service that few requests reach. */
+function isRiseOfErrors({ row, anomaly }: Reading): boolean {
+  return row.measure === 'errors' && anomaly !== undefined && anomaly.end !== anomaly.start;
 }
 
 /** Spans show better than metrics how their service is doing, and a change of traffic only misleads. */

@@ -42,7 +42,8 @@ export function observeObjects(
   const rolloutOf = ({ culprits }: Fault): Rollout | undefined =>
     rollouts.find(({ services }) => culprits.some((name) => services.includes(map.serviceOf(name))));
   const { nowMs, basis } = cluster.clock;
-  const clock = basis === 'none' ? undefined : new Clock(run.period ?? { startMs: nowMs, endMs: nowMs });
+  const dated = run.period ? run.clock : new Clock({ startMs: nowMs, endMs: nowMs });
+  const clock = basis === 'none' ? undefined : dated;
 
   const ofBroken = distinct(all.flatMap((fault) => rolloutOf(fault) ?? []));
   const ofOthers = rollouts.filter((rollout) => !ofBroken.includes(rollout)).slice(0, MAX_OTHER_ROLLOUTS);
@@ -83,14 +84,16 @@ function placeOf({ evidence: [{ file, line }] }: Fault): Place {
 }
 
 /** @param isDeepest only this fault can be the failure, so that the verdict does not tell one of its effects */
-function faultStatement({ fault, period }: ObjectFault, isDeepest: boolean): Statement {
+function faultStatement({ fault, period, isCited }: ObjectFault, isDeepest: boolean): Statement {
   const text = describeFault(fault);
   const isFailure = isDeepest && isFirm(fault);
+  // An object that the errors name tells more than the requests that fail because of it.
+  const harm = isCited ? HARM.stated : HARM[fault.certainty];
   return {
     ...statementOf(text, placeOf(fault)),
     period,
     nodes: fault.culprits,
-    failure: isFailure ? { sentence: brief(text, SENTENCE_CHARS), harm: HARM[fault.certainty] } : undefined,
+    failure: isFailure ? { sentence: brief(text, SENTENCE_CHARS), harm } : undefined,
   };
 }
 
