@@ -14,6 +14,7 @@ import { findStops } from './changes/stops.ts';
 import { symptomFit } from './changes/wording.ts';
 import { observeCluster } from './facts/cluster/cluster.ts';
 import { observeMetrics } from './facts/metrics/metrics.ts';
+import { readSpans } from './facts/requests/read-spans.ts';
 import { observeRequests } from './facts/requests/requests.ts';
 import { observeState } from './facts/state/state.ts';
 import { observeWork } from './facts/work/work.ts';
@@ -31,11 +32,13 @@ export async function observe(
 ): Promise<Diagnosis> {
   const isAsked = ({ period }: { period: Period | undefined }): boolean =>
     period === undefined || overlap(period, question.period);
+  // First, since the spans add to the map that the other facts read, and that is kept for later calls.
+  const spans = await readSpans(run, question);
   const cluster = await observeCluster(run);
   const state = await observeState(run, question);
   const phaseOf = (row: number): Phase | undefined =>
     state.isBeforeReady(row) ? 'start-up' : cluster.phaseOf(row);
-  const requests = await observeRequests(run, question, phaseOf);
+  const requests = await observeRequests(run, question, spans, phaseOf);
   const sources = [
     state,
     requests,

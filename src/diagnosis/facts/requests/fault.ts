@@ -6,7 +6,7 @@ import { type Selector, type Share, shareOf } from '../../../requests/split.ts';
 import type { Place } from '../../run/run.ts';
 import type { Lead } from './leads.ts';
 
-export interface Counts {
+interface Counts {
   /** From the first to the last bad request, or to the last of all if no recovery shows. Without an onset, all requests. */
   readonly period: Period;
   /** Without an onset, all requests of the run. */
@@ -38,7 +38,7 @@ export interface RequestFault extends Counts {
 }
 
 /** Requests in time order, whatever holds them. */
-export interface Population<Item> {
+interface Population<Item> {
   readonly items: Iterable<Item>;
   timeOf(item: Item): number;
   weightOf(item: Item): number;

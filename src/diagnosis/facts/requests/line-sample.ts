@@ -115,8 +115,14 @@ export function requestMaker(
       .slice(0, MAX_ATTRIBUTES)
       .flatMap(({ name, value }) => table.intern(name, value) ?? []);
   };
+  // A record of a batch is parsed with all others of it, so these are read together, in the order of their files.
+  const batched: { row: number; read: () => unknown }[] = [];
+  const readBatched = (): void => {
+    for (const { read } of batched.splice(0).sort((a, b) => a.row - b.row)) read();
+  };
   return (row, { operation, outcome, status = 0, durationMs, node, upstream, weight }) => {
     const attributes = once(() => [...upstreams(upstream), ...fieldsOf(row, upstream)]);
+    if (!run.table.formOf(row).isScanned) batched.push({ row, read: attributes });
     const requests: Request[] = [];
     const trace = { id: undefined, requests, isBaseline: false };
     requests.push({
@@ -132,6 +138,7 @@ export function requestMaker(
       isUnanswered: false,
       // The record is parsed only if a test needs its fields.
       get attributes() {
+        if (batched.length > 0) readBatched();
         return attributes();
       },
       resource: nodes(node),

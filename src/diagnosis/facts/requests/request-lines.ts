@@ -19,7 +19,7 @@ export interface LineKind extends Exchange {
 }
 
 /** Who logged the requests of an operation. The replicas of a service are pooled. */
-export interface Party {
+interface Party {
   /** A service, or a node if it has no replicas. Empty if nothing names it. */
   readonly writer: string;
   /** Set if they are calls that the writer made or forwarded to a service that it names. */

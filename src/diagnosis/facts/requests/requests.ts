@@ -12,7 +12,7 @@ import type { RequestFault } from './fault.ts';
 import type { Setting } from './found.ts';
 import { observeLines } from './observe-lines.ts';
 import { observeSpans } from './observe-spans.ts';
-import { readSpans } from './read-spans.ts';
+import type { Spans } from './read-spans.ts';
 
 export interface RequestFacts extends Observations {
   readonly faults: readonly RequestFault[];
@@ -28,10 +28,11 @@ const GRACE_MS = 3_000;
 export async function observeRequests(
   run: Run,
   question: Question,
+  spans: Spans,
   phaseOf: (row: number) => Phase | undefined,
 ): Promise<RequestFacts> {
   const { signal, deadlineMs = Infinity } = run.context;
-  const spans = await readSpans(run, question);
+
   const gaps = new Set(spans.gaps);
   const hasTime = (): boolean => {
     signal?.throwIfAborted();

@@ -3,7 +3,7 @@
 import { findTraceIds } from '../../../logs/fields/trace-ids.ts';
 import type { LoggedLine } from '../../../requests/table/steps.ts';
 import { normalizeId } from '../../../traces/span.ts';
-import type { Run } from '../../run/run.ts';
+import type { KindLog, Run } from '../../run/run.ts';
 import { serviceOfNode } from './request-lines.ts';
 
 /** Each is parsed, so the most frequent kinds are left out if there are more. */
@@ -12,13 +12,19 @@ const MAX_LINES = 40_000;
 /** A kind is read in full or not at all, since a line that is missing would count as one that was not logged. */
 export async function tracedLines(run: Run): Promise<LoggedLine[]> {
   const { reader } = run.access;
-  const hasIds = (row: number | undefined): boolean =>
-    row !== undefined && findTraceIds(reader.event(row)) !== undefined;
+  const endsOf = ({ rows }: KindLog): number[] => [rows[0] ?? 0, rows.at(-1) ?? 0];
+  const withIds = new Set<KindLog>();
+  // In the order of the files, so that each part of them is read once.
+  await run.access.forEach(
+    run.kinds.flatMap(endsOf).sort((a, b) => a - b),
+    (row) => {
+      if (findTraceIds(reader.event(row))) withIds.add(run.kindOf(row));
+    },
+  );
   const templates = new Map<string, number>();
   const wanted: number[] = [];
-  for (const { rows, kind } of run.kinds.toSorted((a, b) => a.rows.length - b.rows.length)) {
+  for (const { rows, kind } of [...withIds].sort((a, b) => a.rows.length - b.rows.length)) {
     if (wanted.length + rows.length > MAX_LINES) break;
-    if (!hasIds(rows[0]) && !hasIds(rows.at(-1))) continue;
     for (const row of rows) wanted.push(row);
     if (!templates.has(kind.template)) templates.set(kind.template, templates.size);
   }
