@@ -113,6 +113,7 @@ function describeBystanders(run: Run, loss: Loss): string | undefined {
 function describeSequel(run: Run, loss: Loss): string | undefined {
   const { returnMs, period, rows, problems } = loss;
   if (returnMs !== undefined || !isWhole(loss) || lastsToEnd(run, rows)) return undefined;
+  if (loss.spells.some((spell) => spell.rows.at(-1) !== spell.link.complaints.at(-1))) return 'again later';
   const wasRetried =
     lengthOf(period) >= LASTING.ms / 2 && problems.some((problem) => problem !== 'unreachable');
   const leftMs = (run.period?.endMs ?? 0) - period.endMs;

@@ -55,16 +55,18 @@ export function failsToStart({ start, end }: Life): boolean {
 /** The lives of all nodes that have a log, node by node and in time order. */
 export async function findLives(run: Run, peers: PeerFinder): Promise<Life[]> {
   const lives: Life[] = [];
+  const hasState = run.table.files.some(({ log }) => log.state);
   await run.access.forEach({ first: 0, end: run.nodes.length }, (index) => {
     const node = run.nodes[index];
-    if (node !== undefined) lives.push(...livesOf(run, node, peers));
+    if (node !== undefined) lives.push(...livesOf(run, node, peers, hasState));
   });
   return lives;
 }
 
-function livesOf(run: Run, node: NodeLog, peers: PeerFinder): Life[] {
+function livesOf(run: Run, node: NodeLog, peers: PeerFinder, hasState: boolean): Life[] {
   const { table } = run;
-  const all = timedRows(table, node.rows).filter((row) => isLogged(run, row));
+  const timed = timedRows(table, node.rows);
+  const all = hasState ? timed.filter((row) => isLogged(run, row)) : timed;
   const starts = findStarts(run, all);
   const lives: Life[] = [];
   let until = all.length;

@@ -72,7 +72,8 @@ class StartFinder {
       else {
         const first = this.#firstRecord(sign, previous?.up ?? 0);
         const isRare = (counts.get(this.#kind(sign)) ?? 0) <= MAX_RARE;
-        if (!this.#isRestart(burst, first, model, isRare)) continue;
+        const isUnusual = this.#isUnusualWait(first, previous?.up ?? 0);
+        if (!this.#isRestart(burst, first, model, { isRare, isUnusual })) continue;
         starts.push({ first, sign, up });
       }
       model ??= sign;
@@ -123,9 +124,17 @@ class StartFinder {
    * Components and child processes log that they start, too. A restart repeats the line of an earlier start, follows an
    * end, or has a new process id.
    * @param model the line of an earlier start
+   * @param isUnusual whether the log was silent before it for longer than usual
    */
-  #isRestart(burst: Burst, first: number, model: number | undefined, isRare: boolean): boolean {
+  #isRestart(
+    burst: Burst,
+    first: number,
+    model: number | undefined,
+    { isRare, isUnusual }: { isRare: boolean; isUnusual: boolean },
+  ): boolean {
     const [sign] = burst;
+    // In the log of a machine, one of its programs may start while the others go on.
+    if (!isUnusual && !this.#followsEnd(first) && this.#hasSeveralPrograms(first)) return false;
     const [oldPid, pid] = [this.#pid(model ?? first - 1), this.#pid(sign)];
     if (pid !== undefined && pid === oldPid && pid >= MIN_UNIQUE_PID) return false;
     const hasNewPid = pid !== undefined && oldPid !== undefined && pid !== oldPid;
@@ -139,14 +148,18 @@ class StartFinder {
     if (!burst.some((at) => this.#isSameLine(at, model)))
       return wasDown && hasBanner && this.#followsEnd(first);
     if (hasNewPid || this.#followsEnd(first)) return true;
-    return hasBanner ? isRare || wasDown : wasDown && this.#isUnusualWait(first);
+    return hasBanner ? isRare || wasDown : wasDown && isUnusual;
   }
 
-  #isUnusualWait(first: number): boolean {
-    const earlier = Array.from({ length: Math.min(first, USUAL_WAITS) }, (_, i) =>
-      this.#waitBefore(first - 1 - i),
-    );
-    return this.#waitBefore(first) > 2 * Math.max(...earlier);
+  #isUnusualWait(first: number, floor: number): boolean {
+    const length = Math.min(first - 1 - floor, USUAL_WAITS);
+    const earlier = Array.from({ length }, (_, i) => this.#waitBefore(first - 1 - i));
+    return this.#waitBefore(first) > 2 * Math.max(0, ...earlier);
+  }
+
+  #hasSeveralPrograms(first: number): boolean {
+    const near = this.#rows.subarray(Math.max(0, first - PREAMBLE.rows), first + 1);
+    return new Set(Array.from(near, (row) => this.#run.table.streamOf(row).program)).size > 1;
   }
 
   #followsEnd(first: number): boolean {
