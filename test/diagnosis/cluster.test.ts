@@ -105,6 +105,14 @@ describe('phases', () => {
     expect((await restart(220)).verdict).toContain('db shut down at 08:01:40');
   });
 
+  it('expects no new error of another node once a restarted node is up', async () => {
+    const { verdict } = await diagnoseFiles({
+      'db.log': node({ 100: STOP, 110: START }, [101, 110]),
+      'api.log': node(during(113, 118, 'ERROR unknown record layout')),
+    });
+    expect(verdict).toContain('unknown record layout');
+  });
+
   it('expects complaints at teardown, but not after one node was stopped early', async () => {
     const stop = (at: number) =>
       diagnoseFiles({

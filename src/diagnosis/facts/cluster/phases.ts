@@ -31,6 +31,8 @@ export interface Phases {
 const SETTLE_MS = { start: 5_000, restart: 10_000, transfer: 15_000 };
 /** The nodes of one cluster start or stop at most this long after each other. */
 const STEP_MS = { start: 20_000, stop: 10_000 };
+/** Requests that were sent to a node while it was down fail this long after it is up. */
+const IN_FLIGHT_MS = 1_000;
 const MAX_SET_UP_MS = 15_000;
 /** Callers that fail for longer than this have an outage, even if the stop was orderly. */
 const MAX_PLANNED_DOWN_MS = 30_000;
@@ -57,10 +59,7 @@ export function findPhases(run: Run, lives: readonly Life[]): Phases {
   const serving = byNode.map((own) => own.filter((life) => !setUps.has(life)));
   const startUp = startUpOf(run, serving);
   const restarts = plannedRestarts(run, serving);
-  const around = restarts.map(({ period, end, next }): Stretch => {
-    const endMs = (next?.start?.upMs ?? period.endMs) + SETTLE_MS.restart;
-    return { phase: 'planned restart', startMs: end?.timeMs ?? period.endMs, endMs };
-  });
+  const around = restarts.flatMap(aroundRestart);
   const { stretches: teardown, stopped } = teardownOf(run, lives);
   const lookUp = lookUpIn(run, [...startUp, ...teardown, ...around, ...transfers(run)]);
   const fatal = new Set(
@@ -152,6 +151,18 @@ function plannedRestarts(run: Run, byNode: readonly (readonly Life[])[]): Life[]
     ...orderly.filter((life) => !followsError(run, life) && life.next && !failsToStart(life.next)),
     ...rollingRestart(run, byNode),
   ].filter(isBrief);
+}
+
+/** Once the node is up again, a new error of another node is more likely the result of what was deployed. */
+function aroundRestart({ node, period, end, next }: Life): Stretch[] {
+  const [phase, startMs] = ['planned restart', end?.timeMs ?? period.endMs] as const;
+  const upMs = next?.start?.upMs ?? period.endMs;
+  const endMs = upMs + SETTLE_MS.restart;
+  return [
+    { phase, startMs, endMs: upMs + IN_FLIGHT_MS },
+    { phase, startMs, endMs, isSettling: true },
+    { phase, startMs, endMs, node },
+  ];
 }
 
 /** Some software logs nothing when it is stopped. Its restarts were planned if several nodes took turns, once each. */
