@@ -77,7 +77,7 @@ export function rankSuspects(table: readonly Difference[], topology: Topology, f
 }
 
 /** What is over fades, to one half after about as long as it lasted. */
-export function timeliness({ period }: Difference, { endMs, episode }: Focus): number {
+export function timeliness({ period }: Pick<Difference, 'period'>, { endMs, episode }: Focus): number {
   if (period === undefined || (episode && overlap(period, episode, SLACK_MS))) return 1;
   const lastMs = Math.min(period.endMs ?? endMs, endMs);
   const halfLifeMs = lastMs - period.startMs + RECENT_MS;
