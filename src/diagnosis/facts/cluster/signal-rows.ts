@@ -12,8 +12,8 @@ type Read<Reading> = (event: LogEvent, matches: SignalMatch[]) => Reading;
 
 /** Finding the values that a reading depends on takes a parse for each, which pays only for a form with more rows. */
 const MIN_ROWS_FOR_PLAN = 40;
-/** About a third of a second. */
-const MAX_PARSES = 2_000;
+/** About half a second. */
+const MAX_PARSES = 3_000;
 
 /** Whether a row is from a log. The events of cluster objects are about many processes, and are told with the objects. */
 export function isLogged({ table }: Run, row: number): boolean {
