@@ -29,12 +29,14 @@ events:
   # Passing something on, which others see and which cannot be taken back.
   emit: [sent, sending]
   merge: [crdt, merge, merged, merging]
+  # What does harm if it is done twice for one piece of work.
+  effect: [charged, billed, paid, debited, credited, refunded, shipped, delivered, consumed, fulfilled]
 
 # What a value is, by the last word of its field's name or by the word before it. `id`, `name` and `number` are skipped.
 names:
   # Fields whose value says what happened.
   event: [event, evt, ev, action, act, op, operation, type, kind, status, state, outcome, transition, verb, what, msg, message, reason]
-  task: [task, job, jid, subtask, item, workitem, work, unit, ticket, issue, order, assignment, activity, todo, chunk, batch, build, message, msg]
+  task: [task, job, jid, subtask, item, workitem, work, unit, ticket, issue, order, assignment, activity, todo, chunk, batch, build, message, msg, payment, invoice, shipment, booking]
   # What each claim has of its own, whatever the task.
   lease: [lease, claim, token, receipt, handle, fence, ttl]
   worker: [worker, wid, agent, subagent, consumer, executor, runner, owner, holder, assignee, claimant, claimer, actor, bot, processor, replica, node, host, hostname, pod, instance, server, member, site, by, who]
@@ -44,6 +46,10 @@ names:
   part: [queue, topic, shard, partition, part, piece, slice, segment, range, chunk, split, step, stage, phase, role, subtask, index, copy, workflow, run, dag, pipeline, tenant, namespace, project, class]
   attempt: [attempt, attempts, try, tries, retry, retries, delivery, deliveries, made]
   object: [doc, document, key, object, obj, entity, record, row, plan, file, path, url, table, collection, bucket, shard, partition, range, group, keyspace, volume, cart, counter, register, set, list, board, room, account, download, upload, transfer, goal, workflow, run, stage, phase, milestone, term, epoch]
+  # Objects that a plain number may identify.
+  record: [account, doc, document, entity, cart, sku, product]
+  # Ids of whom or what a record is written for, which many pieces of work share.
+  context: [pid, process, thread, tid, user, customer, tenant, client, cluster, service, container, app, project]
   # In order of preference.
   version: [version, ver, revision, rev, v]
   position: [applied, height, index, idx, lsn, zxid, txid, seq, seqno, sequence, offset, generation, gen, clock, lamport, commit, slot, block]
@@ -62,5 +68,7 @@ qualifiers:
   other: [config, configuration, binary, build, image, git, wal, segment, sst, file, disk, password, cert, token, session, request, message, msg, payload, delta, software, api, client, protocol, schema, expected, old, prev, previous, before, parent, base, remote, peer, their, incoming, min, max, target]
   # The value before an update.
   former: [old, prev, previous, before]
+  # The value after it.
+  latter: [new, after]
   # An amount that rises and falls.
   gauge: [cpu, memory, mem, heap, disk, usage, used, free, load, utilization, utilisation, battery, hit, miss, rate, ratio, loss, error, errors, confidence, score, accuracy, coverage, remaining, left, full, capacity, discount, humidity, budget, context]

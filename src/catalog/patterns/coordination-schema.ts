@@ -21,6 +21,7 @@ const EVENTS = [
   'read',
   'emit',
   'merge',
+  'effect',
 ] as const;
 const NAMES = [
   'event',
@@ -31,6 +32,8 @@ const NAMES = [
   'part',
   'attempt',
   'object',
+  'record',
+  'context',
   'version',
   'position',
   'hash',
@@ -39,7 +42,7 @@ const NAMES = [
   'percent',
   'step',
 ] as const;
-const QUALIFIERS = ['state', 'other', 'former', 'gauge'] as const;
+const QUALIFIERS = ['state', 'other', 'former', 'latter', 'gauge'] as const;
 
 /** Content of `patterns/coordination.yaml`. */
 export const coordinationFile = z

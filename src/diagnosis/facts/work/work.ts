@@ -1,6 +1,104 @@
-import type { Run } from '../../run/run.ts';
-import type { Observations } from '../../run/statement.ts';
+/** The `work` fact: what became of the ids in the logs, and whether replicas agree. */
 
-export async function observeWork(_run: Run): Promise<Observations> {
-  return { statements: [] };
+import { takeTurns } from '../../../common/take-turns.ts';
+import type { Difference } from '../../../requests/difference.ts';
+import type { Run } from '../../run/run.ts';
+import type { Observations, Statement } from '../../run/statement.ts';
+import { findAbsent } from './absences.ts';
+import type { Anomaly, IdAnomaly } from './anomaly.ts';
+import { Counters } from './counters.ts';
+import { Lines } from './lines.ts';
+import { findTwoOwners } from './owners.ts';
+import { findLooping, findRepeated } from './repeats.ts';
+import { findDivergence } from './replicas.ts';
+import { cohortsOf, routineOf } from './routine.ts';
+import { findStopped } from './stops.ts';
+import { type Family, followIds } from './stories.ts';
+import { findLate, findReordered } from './timing.ts';
+import { HARM, statementOf } from './wording.ts';
+
+export interface WorkObservations extends Observations {
+  /** What each of the statements says, as data. */
+  readonly anomalies: readonly Anomaly[];
+}
+
+const MAX_STATEMENTS = 4;
+
+/** @throws the reason of the signal when aborted */
+export async function observeWork(run: Run): Promise<WorkObservations> {
+  const { signal, deadlineMs = Infinity } = run.context;
+  const outOfTime = { statements: [], anomalies: [], gaps: ['the time ran out before ids were followed'] };
+  if (performance.now() > deadlineMs) return outOfTime;
+  const lines = await Lines.read(run);
+  const { families, skipped } = await followIds(lines);
+  const counters = new Counters(lines);
+  const found: IdAnomaly[] = [];
+  for (const family of families) {
+    await takeTurns();
+    signal?.throwIfAborted();
+    // Ids that were followed only in part would seem to stop.
+    if (performance.now() > deadlineMs) return outOfTime;
+    found.push(...checkSteps(lines, family), ...counters.check(family));
+  }
+  const anomalies = [...findDivergence(lines), ...withoutRetellings(found)]
+    .sort(byImportance)
+    .slice(0, MAX_STATEMENTS);
+  const statements = anomalies.map((anomaly) => statementOf(lines, anomaly));
+  return {
+    anomalies,
+    statements,
+    differences: anomalies.flatMap((anomaly, i) => differenceOf(run, anomaly, statements[i]) ?? []),
+    warnings: skipped.map((noun) => `The ${noun} ids were not followed, because too many lines name them.`),
+  };
+}
+
+function checkSteps(lines: Lines, family: Family): IdAnomaly[] {
+  const { run } = lines;
+  const cohorts = cohortsOf(family);
+  const routines = cohorts.flatMap((cohort) => routineOf(cohort) ?? []);
+  return [
+    ...findTwoOwners(lines, family),
+    ...findRepeated(lines, family, routines),
+    ...cohorts.flatMap((cohort) => findAbsent(lines, cohort)),
+    ...routines.flatMap((routine) => [
+      ...findLooping(lines, routine),
+      ...findStopped(run, routine),
+      ...findLate(run, routine),
+      ...findReordered(run, routine),
+    ]),
+  ];
+}
+
+function byImportance(a: Anomaly, b: Anomaly): number {
+  const weightOf = (anomaly: Anomaly): number =>
+    HARM[anomaly.type] + Number(anomaly.type === 'diverged' || anomaly.isFailure);
+  return weightOf(b) - weightOf(a);
+}
+
+/** Leaves out an anomaly whose ids mostly share rows with those of a graver one: a task with two owners is also finished twice. */
+function withoutRetellings(anomalies: IdAnomaly[]): IdAnomaly[] {
+  const told = new Set<number>();
+  return anomalies.sort(byImportance).filter(({ cases }) => {
+    if (cases.filter(({ story }) => story.rows.some((row) => told.has(row))).length * 2 > cases.length)
+      return false;
+    for (const { story } of cases) for (const row of story.rows) told.add(row);
+    return true;
+  });
+}
+
+/** Only a replica that differs from all its peers is plainly at fault. */
+function differenceOf(run: Run, anomaly: Anomaly, statement: Statement | undefined): Difference | undefined {
+  if (anomaly.type !== 'diverged' || anomaly.odd === undefined || statement === undefined) return undefined;
+  const { name } = run.nodeOf(anomaly.odd);
+  if (name === undefined) return undefined;
+  return {
+    measure: 'replica',
+    component: name,
+    service: name,
+    harm: HARM.diverged,
+    scope: 'own',
+    period: statement.period,
+    why: statement.text,
+    ...run.placeOf(anomaly.odd),
+  };
 }

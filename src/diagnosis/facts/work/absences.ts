@@ -1,0 +1,44 @@
+/** A member that stops taking its part in a step that several take for each id, such as a vote. */
+
+import { quoteLine } from '../../../common/safety/quote-line.ts';
+import type { IdAnomaly } from './anomaly.ts';
+import type { Lines } from './lines.ts';
+import { type Cohort, isCrowded, positionsOf } from './routine.ts';
+import { MIN_IDS, rowsAt } from './stories.ts';
+
+export function findAbsent(lines: Lines, { family, stories, path }: Cohort): IdAnomaly[] {
+  const { run } = lines;
+  if (!family.isWork) return [];
+  return path.flatMap((step) => {
+    const rounds = stories.flatMap((story) => {
+      const rows = rowsAt(story, step);
+      return rows.length > 0 ? { story, row: rows[0] ?? 0, rows } : [];
+    });
+    const first = rounds.slice(0, MIN_IDS / 2);
+    if (first.some(({ rows }) => rows.length < 2)) return [];
+    // The members are the nodes or, within one node, its loggers.
+    const isOneNode = new Set(first[0]?.rows.map(run.nodeOf)).size === 1;
+    const actorOf = (row: number): string | undefined =>
+      isOneNode ? lines.layoutOf(row).logger : run.nodeOf(row).name;
+    const rowOf = (actor: string, rows: readonly number[] = []): number | undefined =>
+      rows.find((row) => actorOf(row) === actor);
+    const members = [...new Set(first[0]?.rows.flatMap((row) => actorOf(row) ?? []))].filter((actor) =>
+      first.every(({ rows }) => rowOf(actor, rows) !== undefined),
+    );
+    // Each node may number its own tasks, so equal numbers do not show that nodes share one.
+    if (members.length < 2 || (!isOneNode && first[0]?.story.field.isNumber)) return [];
+    return members.flatMap((actor): IdAnomaly | [] => {
+      // Nothing is known about a member whose log has ended.
+      const endMs = run.nodeOf(rowOf(actor, first[0]?.rows) ?? 0).period?.endMs ?? 0;
+      const watched = rounds.filter(({ row }) => run.table.timeOf(row) < endMs);
+      const positions = positionsOf(watched, ({ story }) => rowOf(actor, story.rows) === undefined);
+      const lastSeen = rowOf(actor, watched[(positions[0] ?? 0) - 1]?.story.rows);
+      if (lastSeen === undefined || !isCrowded(positions, watched.length)) return [];
+      const cases = positions.flatMap((position) => watched[position] ?? []);
+      // A member that came back may have been restarted on purpose.
+      const isFailure = positions.at(-1) === watched.length - 1;
+      const among = rounds.length;
+      return { type: 'absent', family, step, cases, among, actor: quoteLine(actor), lastSeen, isFailure };
+    });
+  });
+}

@@ -1,0 +1,80 @@
+/** What the checks of work find, as data. `wording.ts` turns it into sentences. */
+
+import type { Field } from './fields.ts';
+import type { Step } from './lines.ts';
+import type { Family, Story } from './stories.ts';
+
+/** An id that deviates, and the row that shows it. */
+export interface Case {
+  readonly story: Story;
+  readonly row: number;
+}
+
+/** A case that two rows show together. */
+export interface Pair extends Case {
+  readonly earlier: number;
+}
+
+export interface DoubleClaim extends Pair {
+  /** Not masked. */
+  readonly owners: readonly [string, string];
+}
+
+/** Two values of a counter, such as a version or a percentage. */
+export interface Move extends Pair {
+  readonly field: Field;
+  readonly from: number;
+  readonly to: number;
+}
+
+interface OfIds<Example extends Case> {
+  readonly family: Family;
+  readonly step: Step;
+  /** One for each id, in time order. Never empty. */
+  readonly cases: readonly Example[];
+  /** The number of ids that they were compared with, themselves included. */
+  readonly among: number;
+  /** Whether the work went wrong, and is not merely unusual. */
+  readonly isFailure: boolean;
+}
+
+export type IdAnomaly =
+  /** They never reach `step`. `others` lack it too, but have an ending of their own or may be cut off by the logs. */
+  | (OfIds<Case> & { readonly type: 'stopped'; readonly others: number })
+  /** They have `step` more than once, and the others once. */
+  | (OfIds<Pair> & { readonly type: 'repeated' })
+  /** They go through `step` again and again. The first does so `times` times, and the others at most `usual` times. */
+  | (OfIds<Case> & { readonly type: 'looping'; readonly times: number; readonly usual: number })
+  /** They have `step` from its other usual writers, and nothing from `actor`. `lastSeen` is its row for the id before. */
+  | (OfIds<Case> & { readonly type: 'absent'; readonly actor: string; readonly lastSeen: number })
+  | (OfIds<Pair> & { readonly type: 'late'; readonly limitMs: number; readonly usualMs: number })
+  /** They have `step` before `usuallyFirst`. */
+  | (OfIds<Pair> & { readonly type: 'reordered'; readonly usuallyFirst: Step })
+  | (OfIds<DoubleClaim> & { readonly type: 'two-owners' })
+  /** `rows` has every fall, other than the `restarts` that a new start or a retry explains. */
+  | (OfIds<Move> & {
+      readonly type: 'went-back';
+      readonly counter: 'progress' | 'version';
+      readonly restarts: number;
+      readonly rows: readonly number[];
+    })
+  /** Two different writes produce the same version, or start from the same value. `rows` has each second one. */
+  | (OfIds<Move> & { readonly type: 'same-version'; readonly rows: readonly number[] });
+
+/** Replicas that report different states. */
+export interface Divergence {
+  readonly type: 'diverged';
+  readonly step: Step;
+  /** The hash or the count that differs. */
+  readonly field: Field;
+  /** One report of each replica, which together show it. */
+  readonly reports: readonly number[];
+  /** The reports that differ. */
+  readonly rows: readonly number[];
+  /** The report of the one replica that differs from all others, if these are several. */
+  readonly odd: number | undefined;
+  /** If the reports state a version: at how many they differ, and how many several replicas reported. */
+  readonly versions: { readonly differing: number; readonly compared: number } | undefined;
+}
+
+export type Anomaly = IdAnomaly | Divergence;

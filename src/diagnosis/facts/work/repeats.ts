@@ -1,0 +1,103 @@
+/** Ids that take a step twice which the others take once, and ids that go round in a loop. */
+
+import { append, maxBy, tally } from '../../../common/collections.ts';
+import { increment } from '../../../common/counting.ts';
+import { quantile } from '../../../common/statistics/quantile.ts';
+import type { IdAnomaly, Pair } from './anomaly.ts';
+import { does, type Lines, type Step } from './lines.ts';
+import { earliest, isCrowded, positionsOf, type Routine, USUAL } from './routine.ts';
+import { type Family, MIN_IDS, rowsAt, type Story } from './stories.ts';
+import { means } from './vocabulary.ts';
+
+/** If more of the ids repeat a step, and have from the start, then that is how the system works. */
+const MAX_SCATTERED = 0.2;
+/** Schedulers run a task again now and then, as when its result is lost with a node. */
+const MIN_RERUNS = 3;
+/** Ordinary retries give up after three to five attempts. */
+const MIN_ROUNDS = 8;
+/** A loop has this many times the rounds of any usual id. */
+const LOOP_FACTOR = 4;
+
+/**
+ * Only steps with an effect count, such as `charged`, `completed` or the one that closes a routine. Any retry repeats the
+ * steps before them.
+ */
+export function findRepeated(lines: Lines, family: Family, routines: readonly Routine[]): IdAnomaly[] {
+  if (!family.isWork) return [];
+  const closings = new Set(routines.map(({ closing }) => closing));
+  const having = new Map<Step, Story[]>();
+  for (const story of family.stories)
+    for (const step of new Set(story.steps))
+      if (closings.has(step) || isDoneOnce(step)) append(having, step, story);
+  const found = [...having].flatMap(([step, stories]): IdAnomaly | [] => {
+    if (stories.length < MIN_IDS) return [];
+    const rowLists = stories.map((story) => rowsAt(story, step));
+    const positions = positionsOf(rowLists, ({ length }) => length > 1);
+    const hasOnset = isCrowded(positions, stories.length);
+    if (positions.length > MAX_SCATTERED * stories.length && !hasOnset) return [];
+    const cases = stories.flatMap((story, i): Pair | [] => {
+      const [earlier, row] = rowLists[i] ?? [];
+      if (earlier === undefined || row === undefined) return [];
+      return isSameWork(lines, story, earlier, row) ? { story, earlier, row } : [];
+    });
+    // If most repeats are of other parts or by further subscribers, then so may the rest be.
+    if (cases.length === 0 || cases.length < USUAL * positions.length) return [];
+    const isFailure = hasOnset || does(step, 'effect');
+    if (!isFailure && (cases.length < MIN_RERUNS || !isDoneOnce(step))) return [];
+    return { type: 'repeated', family, step, cases, among: stories.length, isFailure };
+  });
+  // Work that is done again repeats several steps, of which one tells it.
+  const rank = ({ step, cases }: IdAnomaly): number => cases.length * (does(step, 'effect') ? 2 : 1);
+  return [maxBy(found, rank) ?? []].flat();
+}
+
+function isDoneOnce(step: Step): boolean {
+  return !step.isSetback && (does(step, 'effect') || (does(step, 'finish') && !does(step, 'write', 'read')));
+}
+
+/** False for a line that is written twice, for different parts of a task, and for work that was reopened in between. */
+function isSameWork(lines: Lines, story: Story, earlier: number, row: number): boolean {
+  const { table } = lines.run;
+  if (table.timeOf(earlier) === table.timeOf(row) && table.stream[earlier] === table.stream[row])
+    return false;
+  const between = story.steps.slice(story.rows.indexOf(earlier), story.rows.indexOf(row));
+  return !between.some((step) => does(step, 'reset')) && partOf(lines, earlier) === partOf(lines, row);
+}
+
+/** What a row says about the part of a task that it is about. */
+export function partOf(lines: Lines, row: number): string {
+  const { fields, wording } = lines.layoutOf(row);
+  const parts = fields.filter((field) => means(field, 'part', 'task', 'step', 'progress', 'percent'));
+  return `${wording} ${parts.map(({ position }) => lines.run.table.valueAt(row, position))}`;
+}
+
+/** Ids that take a step far more often than the finished ones, and do not finish. A long job that ends is no loop. */
+export function findLooping(lines: Lines, { family, stories, closing }: Routine): IdAnomaly[] {
+  if (!family.isWork) return [];
+  const usualCounts = earliest(stories.filter(({ steps }) => steps.includes(closing))).map(({ steps }) =>
+    tally(steps),
+  );
+  const usual = new Map<Step, number>();
+  const usualOf = (step: Step): number => {
+    const counts = usual.has(step) ? [] : usualCounts.map((own) => own.get(step) ?? 0);
+    if (counts.length > 0) usual.set(step, quantile(counts, 1));
+    return usual.get(step) ?? 0;
+  };
+  const loops = stories.flatMap((story) => {
+    if (story.rows.length < MIN_ROUNDS || story.steps.includes(closing)) return [];
+    const [step = closing, times = 0] = maxBy(tally(story.steps), ([, count]) => count) ?? [];
+    if (times < Math.max(MIN_ROUNDS, LOOP_FACTOR * usualOf(step))) return [];
+    // A step that finished ids lack, or one that counts parts or progress, may be a long job at work.
+    const rows = rowsAt(story, step);
+    const rounds = new Map<string, number>();
+    for (const row of rows) increment(rounds, partOf(lines, row));
+    const isStuck = rounds.size * 2 < times && (usualOf(step) > 0 || step.isSetback);
+    return isStuck && !step.actions.has('negate') ? { story, row: rows[1] ?? 0, step, times } : [];
+  });
+  const [first] = loops;
+  if (first === undefined) return [];
+  const { step, times } = first;
+  const cases = loops.filter((loop) => loop.step === step);
+  const among = family.stories.length;
+  return [{ type: 'looping', family, step, cases, among, times, usual: usualOf(step), isFailure: true }];
+}

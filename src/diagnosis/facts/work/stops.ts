@@ -1,0 +1,81 @@
+/** Ids that never reach the step that ends the others. */
+
+import { append, memoize } from '../../../common/collections.ts';
+import type { Period } from '../../../common/interval.ts';
+import { quantile } from '../../../common/statistics/quantile.ts';
+import type { NodeLog, Run } from '../../run/run.ts';
+import type { IdAnomaly } from './anomaly.ts';
+import { does, type Step } from './lines.ts';
+import { isCrowded, positionsOf, type Routine } from './routine.ts';
+import { firstOf, lastOf, rowsAt, type Story } from './stories.ts';
+
+/** An id has stopped once it has waited this many times as long as nearly all others do at its step. */
+const PATIENCE = 2;
+const NEARLY_ALL = 0.95;
+/** Logs that are collected together still end a moment apart. */
+const MIN_WAIT_MS = 2_000;
+
+export function findStopped(run: Run, routine: Routine): IdAnomaly[] {
+  const { family, stories, closing } = routine;
+  const open = new Set(stories.filter(({ steps }) => !steps.includes(closing)));
+  if (open.size === 0 || !run.isWhole) return [];
+  const waits = waitsOf(run, stories, closing);
+  const patienceAt = memoize((step: Step) =>
+    Math.max(MIN_WAIT_MS, PATIENCE * quantile(waits.get(step) ?? [0], NEARLY_ALL)),
+  );
+  const watchOf = watcher(run, routine);
+  // An id in a queue has not stopped while the ids before it still leave that step.
+  const leftMs = new Map<Step, number>();
+  const stopped = new Set<Story>();
+  for (const story of stories) {
+    const { steps, rows } = story;
+    const last = steps.at(-1) ?? closing;
+    // A step that no finished id passes through is another ending, such as a refusal.
+    if (open.has(story) && waits.has(last) && !last.isSetback) {
+      const { startMs, endMs } = watchOf(story);
+      const sinceMs = Math.max(run.table.timeOf(lastOf(story)), leftMs.get(last) ?? 0);
+      if (run.table.timeOf(firstOf(story)) >= startMs && endMs - sinceMs > patienceAt(last))
+        stopped.add(story);
+    }
+    for (const [i, step] of steps.slice(0, -1).entries())
+      leftMs.set(step, Math.max(leftMs.get(step) ?? 0, run.table.timeOf(rows[i + 1] ?? 0)));
+  }
+  const hasOnset = isCrowded(
+    positionsOf(stories, (story) => stopped.has(story)),
+    stories.length,
+  );
+  const isRare = family.isWork && stopped.size <= (1 - NEARLY_ALL) * stories.length;
+  if (stopped.size === 0 || !(hasOnset || isRare)) return [];
+  const cases = [...stopped].map((story) => ({ story, row: lastOf(story) }));
+  const isAbandoned = (story: Story): boolean => story.steps.some((step) => does(step, 'claim', 'take'));
+  const isFailure =
+    family.isWork && (hasOnset || (does(closing, 'finish') && [...stopped].some(isAbandoned)));
+  const [among, others] = [family.stories.length, open.size - stopped.size];
+  return [{ type: 'stopped', family, step: closing, cases, among, others, isFailure }];
+}
+
+/** By step, how long the finished ids waited for their next one. */
+function waitsOf({ table }: Run, stories: readonly Story[], closing: Step): Map<Step, number[]> {
+  const waits = new Map<Step, number[]>();
+  for (const { rows, steps } of stories)
+    for (const [i, step] of steps.slice(0, Math.max(0, steps.indexOf(closing))).entries())
+      append(waits, step, table.timeOf(rows[i + 1] ?? 0) - table.timeOf(rows[i] ?? 0));
+  return waits;
+}
+
+/**
+ * The time in which the logs would show the closing step of an id. That is the log of its last writer if that one closes
+ * ids, and otherwise the time that the logs of all such nodes cover, since any of them might have got the id.
+ */
+function watcher(run: Run, { stories, closing }: Routine): (story: Story) => Period {
+  const closers = new Set<NodeLog>(stories.flatMap((story) => rowsAt(story, closing).map(run.nodeOf)));
+  const shared = { startMs: -Infinity, endMs: Infinity };
+  for (const { period = shared } of closers) {
+    shared.startMs = Math.max(shared.startMs, period.startMs);
+    shared.endMs = Math.min(shared.endMs, period.endMs);
+  }
+  return (story) => {
+    const writer = run.nodeOf(lastOf(story));
+    return (closers.has(writer) && writer.period) || shared;
+  };
+}

@@ -1,0 +1,61 @@
+/** Ids that finish late, and ids whose steps come in the wrong order. */
+
+import { median, quantile } from '../../../common/statistics/quantile.ts';
+import type { Run } from '../../run/run.ts';
+import type { IdAnomaly, Pair } from './anomaly.ts';
+import type { Step } from './lines.ts';
+import { earliest, isCrowded, positionsOf, type Routine } from './routine.ts';
+import { firstOf, MIN_IDS, rowsAt, type Story } from './stories.ts';
+
+/** An id is late if it takes this many times as long as nearly all of the first ones, and long enough to be noticed. */
+const LATE_FACTOR = 5;
+const MIN_LATE_MS = 2_000;
+const NEARLY_ALL = 0.95;
+/** Two nodes that log the ends of one message may stamp them in either order within this time. */
+const RACE_MS = 1_000;
+
+export function findLate({ table }: Run, { family, stories, closing }: Routine): IdAnomaly[] {
+  const finished = stories.flatMap((story): Pair | [] => {
+    const [row] = rowsAt(story, closing);
+    return row === undefined ? [] : { story, earlier: firstOf(story), row };
+  });
+  if (finished.length < MIN_IDS) return [];
+  const lengthOf = ({ earlier, row }: Pair): number => table.timeOf(row) - table.timeOf(earlier);
+  const usual = earliest(finished).map(lengthOf);
+  const limitMs = 1000 * Math.ceil(Math.max(MIN_LATE_MS, LATE_FACTOR * quantile(usual, NEARLY_ALL)) / 1000);
+  const positions = positionsOf(finished, (pair) => lengthOf(pair) > limitMs);
+  if (!isCrowded(positions, finished.length)) return [];
+  const cases = positions.flatMap((position) => finished[position] ?? []);
+  const [among, usualMs] = [finished.length, median(usual)];
+  return [{ type: 'late', family, step: closing, cases, among, limitMs, usualMs, isFailure: false }];
+}
+
+/**
+ * Compares the neighbors of the usual path. Steps that run side by side change places all the time, so a change of order
+ * counts only if it begins at some point.
+ */
+export function findReordered(run: Run, { family, path }: Routine): IdAnomaly[] {
+  const { table } = run;
+  for (const [i, step] of path.entries()) {
+    const usuallyFirst = path[i - 1];
+    if (usuallyFirst === undefined) continue;
+    // An id whose first two steps changed places begins differently, so all of the family are compared.
+    const pairs = pairsOf(family.stories, usuallyFirst, step);
+    const positions = positionsOf(pairs, ({ earlier, row }) => {
+      const slackMs = run.nodeOf(earlier) === run.nodeOf(row) ? 0 : RACE_MS;
+      return table.timeOf(earlier) - table.timeOf(row) > slackMs;
+    });
+    if (!isCrowded(positions, pairs.length)) continue;
+    const cases = positions.flatMap((position) => pairs[position] ?? []);
+    return [{ type: 'reordered', family, step, usuallyFirst, cases, among: pairs.length, isFailure: false }];
+  }
+  return [];
+}
+
+/** The first rows of two steps, for the ids that have both. */
+function pairsOf(stories: readonly Story[], first: Step, second: Step): Pair[] {
+  return stories.flatMap((story) => {
+    const [earlier, row] = [story.rows[story.steps.indexOf(first)], story.rows[story.steps.indexOf(second)]];
+    return earlier === undefined || row === undefined ? [] : { story, earlier, row };
+  });
+}
