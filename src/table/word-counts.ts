@@ -44,7 +44,7 @@ export function countWords(access: TableAccess, rows: readonly number[]): [word:
     const inMessage = access.reader.event(row).message.split(WORD_BREAK);
     return words
       .slice(0, inMessage.length)
-      .map((word) => (holds(word) && !/^[\d.]*$/.test(word) ? word : undefined));
+      .map((word) => (holds(word) && !NUMBER_OR_TIME.test(word) ? word : undefined));
   });
   for (let at = 0; at < (lines[0]?.length ?? 0); at++) {
     const counts = new Map<string | undefined, number>();
@@ -56,6 +56,7 @@ export function countWords(access: TableAccess, rows: readonly number[]): [word:
   return [];
 }
 
+const NUMBER_OR_TIME = /^(?:[\d.]*|\d\d:\d\d:[\d.]*)$/;
 const WORD_BREAK = /[\s,;="'()[\]]+/;
 
 /** For each form, its ids that have at most `MAX_VALUES` values among the rows. */

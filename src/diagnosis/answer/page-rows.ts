@@ -1,13 +1,15 @@
 /** Every row that a page may have, in the order in which they get room. A row is only worded when its turn comes. */
 
-import { groupBy } from '../../common/collections.ts';
+import { distinct, groupBy } from '../../common/collections.ts';
 import { overlap, type Period } from '../../common/interval.ts';
 import { listAndCount } from '../../common/shorten.ts';
+import type { Difference } from '../../requests/difference.ts';
 import type { Suspect } from '../../requests/suspects.ts';
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import type { Precursor } from '../changes/just-before.ts';
 import { byRelevance } from '../changes/relevance.ts';
-import type { Run } from '../run/run.ts';
+import { WARNING } from '../run/gravity.ts';
+import type { KindLog, Run } from '../run/run.ts';
 import { type Statement, TOPICS, type Topic } from '../run/statement.ts';
 
 import { notesOf } from './coverage.ts';
@@ -51,6 +53,8 @@ const FIRST = {
   background: 1,
   notes: 2,
 };
+/** Where there are times, further ordinary lines are seldom worth their room. */
+const MAX_ORDINARY = 4;
 const MAX_REASONS = 2;
 const NAMES_SHOWN = 3;
 
@@ -94,12 +98,13 @@ function statementRow(topic: Topic, { text, place }: Statement, order: number): 
 
 /** A reason that the page states among its facts is not repeated. */
 function describeSuspect({ component, reasons, suffering }: Suspect, { statements }: Diagnosis): string {
-  const untold = reasons
-    .slice(0, MAX_REASONS)
-    .filter(({ why }) => !statements.some(({ text }) => text.includes(why)));
+  const told = ({ why }: Difference): string => {
+    const topic = statements.find(({ text }) => text.includes(why))?.topic;
+    return topic === undefined ? why : `see ${topic}`;
+  };
   const affected = suffering.length > 0 ? [`affects ${listAndCount(suffering, NAMES_SHOWN)}`] : [];
-  const clauses = [...untold.map(({ why }) => why), ...affected];
-  return cite(clauses.length > 0 ? `${component}: ${clauses.join('; ')}` : component, reasons[0]);
+  const clauses = distinct(reasons.slice(0, MAX_REASONS).map(told), affected);
+  return cite(`${component}: ${clauses.join('; ')}`, reasons[0]);
 }
 
 /** The rows that quote records: all kinds of error first, then some of each other sort, then the rest. */
@@ -134,9 +139,13 @@ export function recordRows(
     precursorRows(diagnosis, precursors, writer),
     rowsOf((change) => isWarning(change) && !isBackground(change)).map((row, i) => ({
       ...row,
-      isEssential: incident !== undefined && i < FIRST.warnings,
+      isEssential:
+        incident !== undefined && i < FIRST.warnings && row.change !== undefined && isTelling(row.change.log),
     })),
-    rowsOf((change) => !isComplaint(change) && isWorthTelling(change)),
+    rowsOf((change) => !isComplaint(change) && isWorthTelling(change)).slice(
+      0,
+      run.isTimed ? MAX_ORDINARY : undefined,
+    ),
     measureRows(diagnosis, writer),
     rowsOf((change) => isWarning(change) && isBackground(change)),
   ];
@@ -145,6 +154,11 @@ export function recordRows(
     first: [...rowsOf(isError), ...sorts.flatMap((rows, i) => rows.slice(0, firstCounts[i]))],
     further: sorts.flatMap((rows, i) => rows.slice(firstCounts[i])),
   };
+}
+
+/** Whether a complaint is more than a rejected request or an ordinary line with a failure word. */
+function isTelling({ gravity, isKnownFault }: KindLog): boolean {
+  return gravity >= WARNING || isKnownFault;
 }
 
 export function precursorRows(

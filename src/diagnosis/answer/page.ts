@@ -30,8 +30,11 @@ export interface Page {
   readonly closing: readonly { readonly text: string; readonly call?: SuggestedCall | undefined }[];
 }
 
-/** The sizes of the answer that holds a page. Only errors and the first facts take it beyond `usual`. */
-export const PAGE_BYTES = { calm: 1_000, usual: 3_000, max: 4_000 } as const;
+/**
+ * The sizes of the answer that holds a page. `calm` is for an all-clear, and `asked` for one despite a symptom. Only errors
+ * and the first facts and warnings take a page beyond its size, up to `max`.
+ */
+const PAGE_BYTES = { calm: 900, asked: 1_800, usual: 2_700, max: 4_000 } as const;
 /** Quotes are this long at first. The room that is left goes to longer ones. */
 const QUOTE_CHARS = 180;
 /** After this many rows that did not fit, no smaller one is looked for. */
@@ -45,9 +48,10 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
   const { run } = diagnosis.setting;
   const writer = new RowWriter(run);
   const verdict = sanitizeLine(verdictOf(diagnosis, writer));
-  const isCalm = isAllClear(verdict) && diagnosis.question.symptom === '';
+  const isCalm = isAllClear(verdict);
   const limit = maxBytes ?? PAGE_BYTES.max;
-  const usual = maxBytes ?? (isCalm ? PAGE_BYTES.calm : PAGE_BYTES.usual);
+  const usual =
+    maxBytes ?? PAGE_BYTES[isCalm ? (diagnosis.question.symptom === '' ? 'calm' : 'asked') : 'usual'];
   const facts = factRows(diagnosis);
   const reading = { text: sanitizeLine(describeReading(diagnosis)) };
   const layOut = (rows: readonly PageRow[], chosen: Chosen, next?: SuggestedCall): Page => ({

@@ -25,7 +25,12 @@ export function quoteRecord(event: LogEvent, maxChars: number = MAX_QUOTE_CHARS)
   );
   const frame = sourceOf(parseStackTrace(event)?.frame);
   const message = clip(body, maxChars);
-  if (cause === '' || includesText(message, cause)) {
+  // Where frames follow the message at once, the message is its own exception.
+  if (
+    cause === '' ||
+    includesText(message, cause) ||
+    cause.startsWith(withoutPackages(event.message).slice(0, MAX_QUOTE_CHARS))
+  ) {
     const room = maxChars - message.length;
     const rest = cause === '' && room >= MIN_REST_CHARS ? furtherLines(event).join(' | ') : '';
     return message + (rest && ` | ${clip(rest, room)}`) + frame;

@@ -113,7 +113,8 @@ export class RowWriter {
   /** Like `names`, but empty if the cited file says it all. */
   #who(rows: Rows): string {
     const names = this.names(rows);
-    return this.#run.placeOf(firstRow({ rows })).file.startsWith(`${names}.`) ? '' : names;
+    if (this.#run.placeOf(firstRow({ rows })).file.startsWith(`${names}.`)) return '';
+    return /^\d+ nodes$/.test(names) ? `on ${names}` : names;
   }
 
   #variants(rows: Rows): string {

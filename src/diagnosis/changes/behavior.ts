@@ -1,10 +1,11 @@
 /** Decides how each kind behaves, by comparing it with its own past and with the baseline. */
 
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { spanOf } from '../../common/interval.ts';
 import { findShifts, MIN_FACTOR } from '../../common/statistics/change-test.ts';
-import { COMPLAINT } from '../run/gravity.ts';
+import { COMPLAINT, ERROR } from '../run/gravity.ts';
 import { type KindLog, nodesOf, type Run } from '../run/run.ts';
 import type { Phase } from '../run/statement.ts';
 import { periodOf, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
@@ -38,6 +39,7 @@ const MIN_SURGE = 8;
 /** A log that covers fewer buckets has no past to compare with. */
 const MIN_WINDOW = 6;
 const MOSTLY = 0.9;
+const PROGRAM_FAULTS: readonly Signal[] = ['program-error', 'unreadable-data', 'panic'];
 
 export function changeOf(setting: Setting, log: KindLog): Change {
   const [behavior, rows = log.rows] = behaviorOf(setting, log);
@@ -52,8 +54,8 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
   const cells = axis.cellsOf(rows);
   const [first, last] = [cells[0], cells.at(-1)];
   if (first === undefined || last === undefined) return [isUsual ? 'usual' : 'untimed'];
-  const outside = rows.findIndex((row) => setting.phaseOf(row) === undefined);
-  if (outside < 0) return [setting.phaseOf(rows[0] ?? 0) ?? 'start-up'];
+  const phase = excusingPhase(setting, log);
+  if (phase !== undefined) return [phase];
   if (isUsual) return ['usual'];
   if (baseline !== undefined && expected === 0) return ['new'];
   if (log.gravity >= COMPLAINT && run.rows.length < MIN_HISTORY) return ['new'];
@@ -72,6 +74,18 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
   if (expected > 0) return ['surge'];
   if (spans) return [log.isFailedWork ? 'failing' : 'steady'];
   return [log.gravity >= COMPLAINT ? 'new' : 'early'];
+}
+
+/**
+ * The phase that the records of a kind are in, if all are in one. A restart may bring a new program, so it excuses an
+ * error only if that is known to be of another sort, such as a lost connection.
+ */
+function excusingPhase({ run, phaseOf }: Setting, { rows, gravity }: KindLog): Phase | undefined {
+  const [first = 0] = rows;
+  if (!rows.every((row) => phaseOf(row) !== undefined)) return undefined;
+  const isOwnFault =
+    gravity >= ERROR && run.signals.of(first).every((signal) => PROGRAM_FAULTS.includes(signal));
+  return phaseOf(first) === 'planned restart' && isOwnFault ? undefined : phaseOf(first);
 }
 
 function windowOf({ run, axis }: Setting, rows: Rows): Window {

@@ -42,7 +42,8 @@ export function findIncident(
     overlap(period, failure.period, NEAR * setting.axis.widthMs);
   const serious = episodes.filter(({ changes }) => changes.some((change) => isSerious(setting, change)));
   const concurrent = serious.find(isConcurrent);
-  const episode = concurrent ?? serious[0];
+  // Warnings of another time add nothing to a failure.
+  const episode = concurrent ?? serious.find(({ lead }) => failure === undefined || isError(lead));
   if (failure === undefined && episode === undefined) return undefined;
   const periods = [failure?.period, (failure?.period ? concurrent : episode)?.period].filter(
     (period) => period !== undefined,

@@ -149,6 +149,7 @@ export function writersOf(run: Run, rows: Iterable<number>): string[] {
 
 /** A series of records is over once it has been absent for this many times its mean wait. */
 const WAITS_UNTIL_OVER = 3;
+const MIN_LASTING_MS = 2_000;
 
 /** Whether some records go on until the end of the logs. Never true of logs that were not read to their end. */
 export function lastsToEnd({ table, period: input, isWhole }: Run, rows: Rows): boolean {
@@ -156,7 +157,7 @@ export function lastsToEnd({ table, period: input, isWhole }: Run, rows: Rows): 
   if (!isWhole || period === undefined || input === undefined || rows.length < 3) return false;
   const lengthMs = period.endMs - period.startMs;
   return (
-    lengthMs > 0 &&
+    lengthMs >= MIN_LASTING_MS &&
     input.endMs - period.endMs <= Math.min(lengthMs / 4, (WAITS_UNTIL_OVER * lengthMs) / (rows.length - 1))
   );
 }

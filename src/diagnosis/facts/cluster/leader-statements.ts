@@ -1,7 +1,6 @@
 /** Words who led when, and the times with no leader or with two. */
 
 import { lengthOf, type Period } from '../../../common/interval.ts';
-import { Clock } from '../../run/clock.ts';
 import type { Run } from '../../run/run.ts';
 import type { Statement } from '../../run/statement.ts';
 import { type Rows, rowsWithin } from '../../run/time-order.ts';
@@ -36,7 +35,7 @@ export function describeReigns(
 }
 
 function describeSuccession(run: Run, reigns: readonly Reign[], { phaseOf }: Phases): Statement {
-  const clock = new Clock(run.period);
+  const clock = run.clock;
   const items = reigns.map(({ leader, term, startMs }) => {
     const since = startMs === undefined ? '' : ` from ${clock.at(startMs)}`;
     return `${leader}${term === undefined ? '' : ` (term ${term})`}${since}`;
@@ -67,7 +66,7 @@ function describeOverlap(
 ): Statement | undefined {
   const period = { startMs, endMs: Math.min(endMs, reign.claimMs ?? -Infinity) };
   if (leader === reign.leader || claimMs === undefined || lengthOf(period) < MIN_MS) return undefined;
-  const text = `${reign.leader} and ${leader} both claimed to lead ${new Clock(run.period).during(period)}`;
+  const text = `${reign.leader} and ${leader} both claimed to lead ${run.clock.during(period)}`;
   const failure = { sentence: text, harm: HARM.two };
   return { topic: 'leaders', text, place: run.placeOf(row), period, nodes: [reign.leader, leader], failure };
 }
@@ -89,7 +88,7 @@ function describeVacancy(
       map.serviceOf(run.nodeOf(search).name ?? '') === map.serviceOf(reign.leader),
   );
   if (row === undefined) return undefined;
-  const clock = new Clock(run.period);
+  const clock = run.clock;
   const until = next ? `to ${clock.at(period.endMs)}` : 'until the end of the logs';
   const text = `No leader followed ${reign.leader} from ${clock.at(period.startMs)} ${until}`;
   return {

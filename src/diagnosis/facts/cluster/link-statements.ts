@@ -4,7 +4,6 @@ import { distinct } from '../../../common/collections.ts';
 
 import { lengthOf } from '../../../common/interval.ts';
 import { listAndCount } from '../../../common/shorten.ts';
-import { Clock } from '../../run/clock.ts';
 import { COMPLAINT } from '../../run/gravity.ts';
 import { lastsToEnd, type NodeLog, type Run } from '../../run/run.ts';
 import type { Statement } from '../../run/statement.ts';
@@ -50,7 +49,7 @@ export function describeLoss(run: Run, loss: Loss): Statement {
 /** `db-1, db-2 lost db-3 at 14:02:10 (no route) and had it back at 14:02:41` */
 export function whoLost(run: Run, loss: Loss, peer: string): string {
   const { period, rows, returnMs } = loss;
-  const clock = new Clock(run.period);
+  const clock = run.clock;
   const who = `${listAndCount(reportersOf(loss), NAMES_SHOWN) || 'The process'} lost ${peer}`;
   const [start, how] = [clock.at(period.startMs), describeProblems(loss)];
   if (!isWhole(loss)) return `${who} at ${start}${how}`;
@@ -90,7 +89,7 @@ function describePeer(run: Run, { name, rows }: NodeLog, loss: Loss): string | u
   if (rowsWithin(table, rows, during).length > 0) return mutual ?? `${name} logged meanwhile`;
   const at = countBefore(table, rows, during.startMs);
   const [startMs, endMs] = [table.timeOf(rows[at - 1] ?? -1), table.timeOf(rows[at] ?? -1)];
-  const clock = new Clock(run.period);
+  const clock = run.clock;
   if (Number.isNaN(startMs) || !run.isWhole) return mutual;
   return `${name} logged nothing ${Number.isNaN(endMs) ? `after ${clock.at(startMs)}` : clock.during({ startMs, endMs })}`;
 }

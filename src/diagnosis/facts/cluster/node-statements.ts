@@ -6,7 +6,7 @@ import { lengthOf } from '../../../common/interval.ts';
 import { counted } from '../../../common/plural.ts';
 import { listAndCount } from '../../../common/shorten.ts';
 import { compactText } from '../../../table/record-body.ts';
-import { Clock } from '../../run/clock.ts';
+import type { Clock } from '../../run/clock.ts';
 import type { Run } from '../../run/run.ts';
 import type { Statement } from '../../run/statement.ts';
 import type { Downtime } from './downtimes.ts';
@@ -22,7 +22,7 @@ const QUOTE_CHARS = 90;
 
 /** Nodes that fall silent in the same seconds share a row. They wait for the same thing. */
 export function describeDowntimes(run: Run, downtimes: readonly Downtime[]): Statement[] {
-  const clock = new Clock(run.period);
+  const clock = run.clock;
   const groups = groupBy(downtimes, (downtime) =>
     downtime.type === 'silence' && !downtime.loss ? clock.span(downtime.period) : downtime,
   );
@@ -69,7 +69,7 @@ function harmOf(run: Run, downtime: Downtime): number | undefined {
 }
 
 function describe(run: Run, downtime: Downtime): string {
-  const clock = new Clock(run.period);
+  const clock = run.clock;
   const { period, row } = downtime;
   const quote = (): string => `"${compactText(run.access.reader.event(row), QUOTE_CHARS)}"`;
   switch (downtime.type) {
@@ -115,7 +115,7 @@ export function describeStability(lives: readonly Life[]): Statement[] {
 
 /** One row for all planned restarts, since they explain complaints that the page calls harmless. */
 export function describePlanned(run: Run, { restarts }: Phases): Statement[] {
-  const clock = new Clock(run.period);
+  const clock = run.clock;
   const sorted = restarts.toSorted((a, b) => (a.next?.period.startMs ?? 0) - (b.next?.period.startMs ?? 0));
   const [first, last] = [sorted[0], sorted.at(-1)];
   if (first?.next === undefined || last?.next === undefined) return [];
