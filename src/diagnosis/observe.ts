@@ -64,12 +64,19 @@ export async function observe(
     ...sources.flatMap((source) => source.differences ?? []),
     ...((episode && [errorOrigin(run, episode) ?? []].flat()) ?? []),
   ];
+  const suspects = incident ? findSuspects(run, differences, period) : [];
+  const suspected = new Set(suspects[0] && run.loaded.nodes.named(suspects[0].service));
   return {
     setting,
     question,
-    interest: { lead: episode?.lead, onsetMs: period?.startMs ?? episodes[0]?.period?.startMs, fit },
+    interest: {
+      lead: episode?.lead,
+      onsetMs: period?.startMs ?? episodes[0]?.period?.startMs,
+      suspected,
+      fit,
+    },
     incident,
-    suspects: incident ? findSuspects(run, differences, period) : [],
+    suspects,
     statements,
     changes,
     stops: findStops(setting).filter(({ pause }) => isAsked({ period: pause })),

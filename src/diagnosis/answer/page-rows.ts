@@ -70,7 +70,7 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
   );
   const byTopic = [...groupBy(diagnosis.statements, ({ topic }) => topic)];
   const statements = byTopic.flatMap(([topic, own]) =>
-    own.map((statement, order) => statementRow(topic, statement, order)),
+    own.map((statement, order) => statementRow(topic, statement, order, diagnosis)),
   );
   const notes = notesOf(diagnosis).map(
     (warning, order): PageRow => ({
@@ -91,8 +91,14 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
   };
 }
 
-function statementRow(topic: Topic, { text, place }: Statement, order: number): PageRow {
-  const isEssential = order < (topic === 'objects' ? FIRST.objects : FIRST.statements);
+function statementRow(
+  topic: Topic,
+  { text, place }: Statement,
+  order: number,
+  { incident }: Diagnosis,
+): PageRow {
+  const isEssential =
+    incident !== undefined && order < (topic === 'objects' ? FIRST.objects : FIRST.statements);
   return { section: topic, order, isEssential, noun: 'fact', text: () => cite(text, place) };
 }
 

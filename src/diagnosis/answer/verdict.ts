@@ -85,6 +85,7 @@ function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, { clock }: RowW
   if (isDoubtful) return `Nothing stands out in the ${amount} that could be read`;
   const blindSpot = blindSpotOf(diagnosis);
   if (blindSpot !== undefined) return `Undecided: no error stands out in ${amount}, but ${blindSpot}`;
+  if (diagnosis.setting.run.rows.length === 0) return `No failure found in ${amount}`;
   const complaints = diagnosis.changes.filter(isComplaint);
   if (complaints.length === 0) return `No failure found in ${amount}: no errors or warnings`;
   const errors = complaints.filter(isError);

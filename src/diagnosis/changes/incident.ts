@@ -4,6 +4,7 @@ import { maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { overlap, type Period, spanOf } from '../../common/interval.ts';
 import { limitFor } from '../../common/statistics/change-test.ts';
+import { timeliness } from '../../requests/suspects.ts';
 import { WARNING } from '../run/gravity.ts';
 import { nodesOf } from '../run/run.ts';
 import type { Statement } from '../run/statement.ts';
@@ -16,13 +17,15 @@ import type { Episode } from './episodes.ts';
 export interface Incident {
   /** The fact with the most harm. */
   readonly failure: Statement | undefined;
-  /** The complaints of the same time, or else the most relevant ones. */
+  /** The complaints of the same time, or without a failure the most relevant ones. */
   readonly episode: Episode | undefined;
   readonly period: Period | undefined;
 }
 
 /** Failed work that spans the input is an incident from this share of its nodes' records. Any service has a little. */
 const MIN_FAILING_SHARE = 0.02;
+/** A failure with less harm gives way to errors of another time. */
+const MIN_LEADING_HARM = 0.4;
 /** A fact and an episode are of one time if they are at most this many buckets apart. */
 const NEAR = 2;
 
@@ -32,23 +35,33 @@ export function findIncident(
   statements: readonly Statement[],
   episodes: readonly Episode[],
 ): Incident | undefined {
-  const failure = maxBy(
-    statements.filter((statement) => statement.failure),
-    (statement) => statement.failure?.harm ?? 0,
-  );
-  const isConcurrent = ({ period }: Episode): boolean =>
-    period !== undefined &&
-    failure?.period !== undefined &&
-    overlap(period, failure.period, NEAR * setting.axis.widthMs);
+  const { run, axis } = setting;
+  const endMs = run.period?.endMs ?? Infinity;
+  // A fault that is long over is less likely the one in question, but still comes before a slight one.
+  const weightOf = (statement: Statement): number =>
+    harmOf(statement) * Math.sqrt(timeliness(statement, { endMs }));
+  const failure = maxBy(statements.filter(harmOf), weightOf);
   const serious = episodes.filter(({ changes }) => changes.some((change) => isSerious(setting, change)));
-  const concurrent = serious.find(isConcurrent);
-  // Warnings of another time add nothing to a failure.
-  const episode = concurrent ?? serious.find(({ lead }) => failure === undefined || isError(lead));
-  if (failure === undefined && episode === undefined) return undefined;
-  const periods = [failure?.period, (failure?.period ? concurrent : episode)?.period].filter(
-    (period) => period !== undefined,
+  const [first] = serious;
+  if (failure === undefined) return first && { failure, episode: first, period: first.period };
+  // A failure without a time is a state, which holds at the end of the logs.
+  const failing = failure.period ?? { startMs: endMs, endMs };
+  const episode = serious.find(
+    ({ period }) => period === undefined || overlap(period, failing, NEAR * axis.widthMs),
   );
+  if (
+    episode === undefined &&
+    first !== undefined &&
+    isError(first.lead) &&
+    harmOf(failure) < MIN_LEADING_HARM
+  )
+    return { failure: undefined, episode: first, period: first.period };
+  const periods = [failure.period, episode?.period].filter((period) => period !== undefined);
   return { failure, episode, period: periods.length > 0 ? spanOf(periods) : undefined };
+}
+
+function harmOf({ failure }: Statement): number {
+  return failure?.harm ?? 0;
 }
 
 /** Whether a complaint that is not background makes an incident by itself. */

@@ -10,6 +10,8 @@ import { likeness, stemsOf } from './wording.ts';
 export interface Interest {
   readonly lead: Change | undefined;
   readonly onsetMs: number | undefined;
+  /** The nodes of the first suspect. */
+  readonly suspected: ReadonlySet<string | undefined>;
   fit(log: KindLog): number;
 }
 
@@ -24,6 +26,7 @@ const NOVELTY: Partial<Record<Behavior, number>> = {
 };
 const WORTH = {
   knownFault: 1,
+  suspect: 1,
   nearOnset: 2,
   symptom: 2.5,
   wordless: -3,
@@ -60,7 +63,11 @@ export function byRelevance(setting: Setting, changes: readonly Change[], intere
   return [...chosen, ...scored.flatMap(({ change }) => (chosen.has(change) ? [] : change))];
 }
 
-function scoreOf({ axis }: Setting, change: Change, { lead, onsetMs, fit }: Interest): number {
+function scoreOf(
+  { run, axis }: Setting,
+  change: Change,
+  { lead, onsetMs, suspected, fit }: Interest,
+): number {
   if (change === lead) return Infinity;
   const { behavior, log, rows, period } = change;
   const buckets =
@@ -70,6 +77,7 @@ function scoreOf({ axis }: Setting, change: Change, { lead, onsetMs, fit }: Inte
     log.gravity +
     (log.isKnownFault ? WORTH.knownFault : 0) +
     (NOVELTY[behavior] ?? 0) +
+    (suspected.has(run.nodeOf(firstRow(change)).name) ? WORTH.suspect : 0) +
     WORTH.symptom * fit(log) +
     (isBackground(change) ? 0 : WORTH.nearOnset / (1 + buckets / 2)) +
     // A complaint tells more if it is frequent, and an ordinary line if it is rare.
