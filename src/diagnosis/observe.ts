@@ -43,7 +43,7 @@ export async function observe(
     state,
     requests,
     cluster,
-    await observeWork(run),
+    await observeWork(run, phaseOf),
     await observeMetrics(run, question, requests.traced),
   ];
   const statements = sources.flatMap((source) => source.statements).filter(isAsked);

@@ -13,7 +13,7 @@ import type { ChangeRow, DiagnosisAnswer } from './answer-schema.ts';
 import { countsOf, warningsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { type Identity, listKinds } from './follow-ups.ts';
-import { amount, RowWriter } from './row-writer.ts';
+import { RowWriter, valueWithUnit } from './row-writer.ts';
 import { summaryOf } from './summary.ts';
 import { describeEpisode, verdictOf } from './verdict.ts';
 
@@ -149,9 +149,9 @@ function changeRowsOf(
       (shift) => (): ChangeRow => ({
         ...rowOf('value', shift.rows, shift.period, shift.typicalRow),
         field: shift.label,
-        before: amount(shift.before, shift),
-        during: amount(shift.during, shift),
-        after: shift.after === undefined ? undefined : amount(shift.after, shift),
+        before: valueWithUnit(shift.before, shift),
+        during: valueWithUnit(shift.during, shift),
+        after: shift.after === undefined ? undefined : valueWithUnit(shift.after, shift),
       }),
     ),
     ...stops.map(

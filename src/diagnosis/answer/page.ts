@@ -31,10 +31,10 @@ export interface Page {
 }
 
 /**
- * The sizes of the answer that holds a page. `calm` is for an all-clear, and `asked` for one despite a symptom. Only errors
- * and the first facts and warnings take a page beyond its size, up to `max`.
+ * The sizes of the answer that holds a page. `calm` is for an all-clear, and `doubtful` for one despite a symptom or new
+ * warnings. Only errors and the first facts and warnings take a page beyond its size, up to `max`.
  */
-const PAGE_BYTES = { calm: 900, asked: 1_800, usual: 2_700, max: 4_000 } as const;
+const PAGE_BYTES = { calm: 900, doubtful: 1_800, usual: 2_700, max: 4_000 } as const;
 /** Quotes are this long at first. The room that is left goes to longer ones. */
 const QUOTE_CHARS = 180;
 /** After this many rows that did not fit, no smaller one is looked for. */
@@ -49,9 +49,10 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
   const writer = new RowWriter(run);
   const verdict = sanitizeLine(verdictOf(diagnosis, writer));
   const isCalm = isAllClear(verdict);
+  const hasDoubt =
+    diagnosis.question.symptom !== '' || diagnosis.episodes.some(({ lead }) => lead.behavior !== 'failing');
   const limit = maxBytes ?? PAGE_BYTES.max;
-  const usual =
-    maxBytes ?? PAGE_BYTES[isCalm ? (diagnosis.question.symptom === '' ? 'calm' : 'asked') : 'usual'];
+  const usual = maxBytes ?? PAGE_BYTES[isCalm ? (hasDoubt ? 'doubtful' : 'calm') : 'usual'];
   const facts = factRows(diagnosis);
   const reading = { text: sanitizeLine(describeReading(diagnosis)) };
   const layOut = (rows: readonly PageRow[], chosen: Chosen, next?: SuggestedCall): Page => ({

@@ -99,9 +99,9 @@ export class RowWriter {
 
   shift(shift: Shift): string {
     const { rows, period, label, before, during, after, typicalRow } = shift;
-    const others = `${amount(before, shift)} before${after === undefined ? '' : `, ${amount(after, shift)} after`}`;
+    const others = `${valueWithUnit(before, shift)} before${after === undefined ? '' : `, ${valueWithUnit(after, shift)} after`}`;
     const head = [this.clock.span(period), `${count(rows.length)}x`, this.#who(rows)];
-    const text = `median of "${label}" ${amount(during, shift)} (${others}) in: ${this.quote(typicalRow, SHORT_CHARS)}`;
+    const text = `median of "${label}" ${valueWithUnit(during, shift)} (${others}) in: ${this.quote(typicalRow, SHORT_CHARS)}`;
     return this.#row(head, text, typicalRow);
   }
 
@@ -153,7 +153,7 @@ export function count(number: number): string {
 }
 
 /** A value of a shifted number, with its unit. */
-export function amount(value: number, { unit }: Pick<Shift, 'unit'>): string {
+export function valueWithUnit(value: number, { unit }: Pick<Shift, 'unit'>): string {
   return unit === 'ms'
     ? duration(value)
     : `${Number(value.toPrecision(value >= 1_000 ? 12 : 3))}${unit ? ` ${unit}` : ''}`;

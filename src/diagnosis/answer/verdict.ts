@@ -7,12 +7,12 @@ import { listAndCount } from '../../common/shorten.ts';
 import { byStart, type Change, firstRow, isComplaint, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
 import type { Incident } from '../changes/incident.ts';
+import { isLastingRise, type Shift } from '../changes/shifts.ts';
 import { lastsToEnd } from '../run/run.ts';
 import { blindSpotOf, describeAmount, gapsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
-
 import { withoutSource } from './quote.ts';
-import { count, type RowWriter } from './row-writer.ts';
+import { count, type RowWriter, valueWithUnit } from './row-writer.ts';
 
 /** The page has the whole quote a few rows further down. */
 const QUOTE_CHARS = { alone: 120, second: 90 };
@@ -80,7 +80,9 @@ function describeTime({ setting }: Diagnosis, { period, rows }: Change, { clock 
 }
 
 /** @param isDoubtful whether the verdict has already said something that rules out an all-clear */
-function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, { clock }: RowWriter): string {
+function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, writer: RowWriter): string {
+  const rise = diagnosis.shifts.find(isLastingRise);
+  if (rise !== undefined) return `No error stands out, but ${describeRise(rise, writer)}`;
   const amount = describeAmount(diagnosis);
   if (isDoubtful) return `Nothing stands out in the ${amount} that could be read`;
   const blindSpot = blindSpotOf(diagnosis);
@@ -103,8 +105,15 @@ function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, { clock }: RowW
       : `${counted(
           sumBy(fresh, ({ rows }) => rows.length),
           'minor warning',
-        )}, the first at ${clock.at(startMs)}`;
+        )}, the first at ${writer.clock.at(startMs)}`;
   return `${records + fresh.length === 0 ? 'No failure found' : 'No incident'} in ${amount}: ${ofErrors}; ${ofWarnings}`;
+}
+
+function describeRise(shift: Shift, writer: RowWriter): string {
+  const { label, rows, period, before, during } = shift;
+  const names = writer.names(rows);
+  const medians = `${valueWithUnit(during, shift)} ${writer.clock.during(period)}, and ${valueWithUnit(before, shift)} before`;
+  return `the median of "${label}"${names && ` on ${names}`} was ${medians}`;
 }
 
 const HARMLESS: Partial<Record<Change['behavior'], string>> = {

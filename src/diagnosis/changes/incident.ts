@@ -1,16 +1,18 @@
 /** Decides whether a run has an incident, and which facts and complaints tell it. */
 
+import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { overlap, type Period, spanOf } from '../../common/interval.ts';
 import { limitFor } from '../../common/statistics/change-test.ts';
 import { timeliness } from '../../requests/suspects.ts';
+import { isAboutPeer } from '../run/form-signals.ts';
 import { WARNING } from '../run/gravity.ts';
 import { nodesOf } from '../run/run.ts';
 import type { Statement } from '../run/statement.ts';
 import { BUCKETS } from './axis.ts';
 import { MIN_HISTORY, type Setting } from './behavior.ts';
-import { type Change, isError } from './change.ts';
+import { type Change, firstRow, isError } from './change.ts';
 import type { Episode } from './episodes.ts';
 
 /** It has a failure, an episode, or both. */
@@ -24,6 +26,8 @@ export interface Incident {
 
 /** Failed work that spans the input is an incident from this share of its nodes' records. Any service has a little. */
 const MIN_FAILING_SHARE = 0.02;
+/** From this many records on, a known fault counts even if each of them alone is slight. */
+const MIN_REPEATS = 5;
 /** A failure with less harm gives way to errors of another time. */
 const MIN_LEADING_HARM = 0.4;
 /** A fact and an episode are of one time if they are at most this many buckets apart. */
@@ -71,10 +75,20 @@ function isSerious(setting: Setting, change: Change): boolean {
   if (behavior === 'failing')
     return rows.length >= MIN_FAILING_SHARE * sumBy(nodesOf(run, rows), (node) => node.rows.length);
   if (isError(change) || log.isFailedWork) return true;
-  if (log.gravity < WARNING) return false;
+  const isRepeated = rows.length >= MIN_REPEATS;
+  if (log.gravity < WARNING) return isRepeated && statesOwnFault(run, change);
   // Without times or a past, a warning cannot be shown to be ordinary.
   if (!run.isTimed || run.rows.length < MIN_HISTORY) return true;
-  return log.isKnownFault || (period !== undefined && isBurst(setting, change));
+  // A few lost connections or rejected requests are part of any system. The facts say whether they were more.
+  const isBlip = log.kind.status !== undefined || run.signals.of(firstRow(change)).some(isAboutPeer);
+  return (log.isKnownFault && (isRepeated || !isBlip)) || (period !== undefined && isBurst(setting, change));
+}
+
+function statesOwnFault(run: Run, change: Change): boolean {
+  return run.signals.of(firstRow(change)).some((signal) => {
+    const entry = loadCatalog().signals.get(signal);
+    return entry?.tone === 'bad' && entry.about === 'self';
+  });
 }
 
 /** Whether records lie closer together than those of any of the kinds would if they were spread by chance. */

@@ -1,5 +1,6 @@
 /** Numbers in regular lines that are several times larger or smaller for a time. */
 
+import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { groupBy, maxBy } from '../../common/collections.ts';
 import { sum } from '../../common/counting.ts';
 import type { Period } from '../../common/interval.ts';
@@ -39,8 +40,8 @@ const TESTED_RECORDS = 400;
 const MIN_Z = 6;
 /** The variance of the logarithms that is assumed of a number that has not varied so far. */
 const MIN_VARIANCE = 0.05;
-/** A number that grows in this share of its steps is a counter or an id. */
-const COUNTER_SHARE = 0.8;
+/** A number that grows this often, and this many times as often as it falls, is a counter or an id unless it is a gauge. */
+const COUNTER = { rises: 8, perFall: 4 };
 
 /** The largest shift of each kind, the largest first. */
 export function findShifts(setting: Setting): Shift[] {
@@ -55,6 +56,17 @@ export function findShifts(setting: Setting): Shift[] {
       return maxBy(shifts, sizeOf) ?? [];
     })
     .sort((a, b) => sizeOf(b) - sizeOf(a));
+}
+
+/** Whether a label names an amount that rises and falls, such as `heapUsedMB`. */
+function isGauge(label: string): boolean {
+  const words = label.split(/[^A-Za-z]|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
+  return words.some((word) => loadCatalog().coordination.qualifiers.gauge?.includes(word));
+}
+
+/** Whether a shift is a rise of a duration or of a gauge that lasts until the last record with the number. */
+export function isLastingRise({ label, unit, before, during, after }: Shift): boolean {
+  return during > before && after === undefined && (unit === 'ms' || isGauge(label));
 }
 
 /** A rise counts twice as much as a fall. */
@@ -109,11 +121,11 @@ function shiftOf(setting: Setting, log: KindLog, series: Series): Shift | undefi
 /** The buckets in which the mean logarithm of a number is farthest from that in the others, if chance cannot explain it. */
 function oddInterval(
   { run, axis }: Setting,
-  { rows, numberAt }: Series,
+  { rows, numberAt, label }: Series,
 ): { from: number; to: number } | undefined {
   const [sums, counts] = [new Array<number>(BUCKETS).fill(0), new Array<number>(BUCKETS).fill(0)];
   const previous = new Map<number | undefined, number>();
-  let [squares, rises] = [0, 0];
+  let [squares, rises, falls] = [0, 0, 0];
   for (let i = 0; i < rows.length; i += Math.ceil(rows.length / TESTED_RECORDS)) {
     const row = rows[i] ?? 0;
     const size = Math.log1p(Math.abs(numberAt(row)));
@@ -121,12 +133,14 @@ function oddInterval(
     sums[bucket] = (sums[bucket] ?? 0) + size;
     counts[bucket] = (counts[bucket] ?? 0) + 1;
     squares += size * size;
-    if (size > (previous.get(run.table.stream[row]) ?? -1)) rises++;
+    const last = previous.get(run.table.stream[row]) ?? size;
+    if (size > last) rises++;
+    else if (size < last) falls++;
     previous.set(run.table.stream[row], size);
   }
   const all = sum(counts);
   const mean = sum(sums) / all;
-  if (rises > COUNTER_SHARE * all) return undefined;
+  if (rises >= Math.max(COUNTER.rises, COUNTER.perFall * falls) && !isGauge(label)) return undefined;
   // `gain` is the part of the sum of squares that the interval explains.
   let best = { gain: 0, from: 0, to: 0 };
   for (let from = counts.findIndex(Boolean) + 1; from < BUCKETS; from++) {

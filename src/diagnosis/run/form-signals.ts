@@ -12,6 +12,11 @@ import { mergeRows, type Rows } from './time-order.ts';
 
 const matcher = once(() => new SignalMatcher(loadCatalog()));
 
+/** Whether the writer of a line with this signal only reports something of another node. */
+export function isAboutPeer(signal: Signal): boolean {
+  return loadCatalog().signals.get(signal)?.about === 'peer';
+}
+
 export class FormSignals {
   readonly #access: TableAccess;
   readonly #rowsByForm: readonly Rows[];

@@ -1,11 +1,10 @@
 /** The node on which the errors of an episode begin, as a suspect. */
 
-import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { soleItem } from '../../common/collections.ts';
-
 import type { Difference } from '../../requests/difference.ts';
 import { firstRow, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
+import { isAboutPeer } from '../run/form-signals.ts';
 import { type Run, writersOf } from '../run/run.ts';
 
 /** Less than a node that stopped or was lost, since the first to complain may only be the first to notice. */
@@ -15,8 +14,7 @@ const HARM = 0.2;
 export function errorOrigin(run: Run, { lead, period }: Episode): Difference | undefined {
   const row = firstRow(lead);
   const node = soleItem(writersOf(run, lead.rows));
-  const { signals } = loadCatalog();
-  const isReport = run.signals.of(row).some((signal) => signals.get(signal)?.about === 'peer');
+  const isReport = run.signals.of(row).some(isAboutPeer);
   if (node === undefined || isReport || !isError(lead)) return undefined;
   return {
     measure: 'errors',

@@ -3,7 +3,7 @@
 import { takeTurns } from '../../../common/take-turns.ts';
 import type { Difference } from '../../../requests/difference.ts';
 import type { Run } from '../../run/run.ts';
-import type { Observations, Statement } from '../../run/statement.ts';
+import type { Observations, Phase, Statement } from '../../run/statement.ts';
 import { findAbsent } from './absences.ts';
 import type { Anomaly, IdAnomaly } from './anomaly.ts';
 import { Counters } from './counters.ts';
@@ -25,7 +25,10 @@ export interface WorkObservations extends Observations {
 const MAX_STATEMENTS = 4;
 
 /** @throws the reason of the signal when aborted */
-export async function observeWork(run: Run): Promise<WorkObservations> {
+export async function observeWork(
+  run: Run,
+  phaseOf: (row: number) => Phase | undefined,
+): Promise<WorkObservations> {
   const { signal, deadlineMs = Infinity } = run.context;
   const outOfTime = { statements: [], anomalies: [], gaps: ['the time ran out before ids were followed'] };
   if (performance.now() > deadlineMs) return outOfTime;
@@ -33,12 +36,18 @@ export async function observeWork(run: Run): Promise<WorkObservations> {
   const { families, skipped } = await followIds(lines);
   const counters = new Counters(lines);
   const found: IdAnomaly[] = [];
+  // Work that is under way when a node stops on purpose is dropped or done again.
+  const isExcused = ({ cases }: IdAnomaly): boolean =>
+    cases.every(({ story }) => phaseOf(story.rows.at(-1) ?? 0) !== undefined);
   for (const family of families) {
     await takeTurns();
     signal?.throwIfAborted();
     // Ids that were followed only in part would seem to stop.
     if (performance.now() > deadlineMs) return outOfTime;
-    found.push(...checkSteps(lines, family), ...counters.check(family));
+    found.push(
+      ...checkSteps(lines, family).filter((anomaly) => !isExcused(anomaly)),
+      ...counters.check(family),
+    );
   }
   const anomalies = [...findDivergence(lines), ...withoutRetellings(found)]
     .sort(byImportance)
