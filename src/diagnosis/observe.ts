@@ -57,13 +57,12 @@ export async function observe(
   const incident = findIncident(setting, statements, episodes);
   const { episode, period } = incident ?? {};
   const precursors = [
-    ...((episode && [lineBeforeEach(run, episode.lead) ?? []].flat()) ?? []),
+    episode && lineBeforeEach(run, episode.lead),
     ...(period ? findPrecursors(setting, changes, period.startMs) : []),
-  ];
-  const differences = [
-    ...sources.flatMap((source) => source.differences ?? []),
-    ...((episode && [errorOrigin(run, episode) ?? []].flat()) ?? []),
-  ];
+  ].filter((precursor) => precursor !== undefined);
+  const ofFacts = sources.flatMap((source) => source.differences ?? []);
+  const origin = episode && errorOrigin(run, episode, ofFacts);
+  const differences = origin ? [...ofFacts, origin] : ofFacts;
   const suspects = incident ? findSuspects(run, differences, period) : [];
   const suspected = new Set(suspects[0] && run.loaded.nodes.named(suspects[0].service));
   return {

@@ -2,12 +2,13 @@
 
 import { distinct, groupBy } from '../../common/collections.ts';
 import { overlap, type Period } from '../../common/interval.ts';
-import { listAndCount } from '../../common/shorten.ts';
+import { listAndCount, truncateText } from '../../common/shorten.ts';
 import type { Difference } from '../../requests/difference.ts';
 import type { Suspect } from '../../requests/suspects.ts';
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import type { Precursor } from '../changes/just-before.ts';
 import { byRelevance } from '../changes/relevance.ts';
+import { isMeasure } from '../changes/shifts.ts';
 import { WARNING } from '../run/gravity.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import { type Statement, TOPICS, type Topic } from '../run/statement.ts';
@@ -56,6 +57,7 @@ const FIRST = {
 /** Where there are times, further ordinary lines are seldom worth their room. */
 const MAX_ORDINARY = 4;
 const MAX_REASONS = 2;
+const MAX_HINT_CHARS = 70;
 const NAMES_SHOWN = 3;
 
 /** The rows before and after those that quote records. */
@@ -102,15 +104,18 @@ function statementRow(
   return { section: topic, order, isEssential, noun: 'fact', text: () => cite(text, place) };
 }
 
-/** A reason that the page states among its facts is not repeated. */
+/** A reason that the page states among its facts is only hinted at. */
 function describeSuspect({ component, reasons, suffering }: Suspect, { statements }: Diagnosis): string {
-  const told = ({ why }: Difference): string => {
-    const topic = statements.find(({ text }) => text.includes(why))?.topic;
-    return topic === undefined ? why : `see ${topic}`;
-  };
+  const told = ({ why }: Difference): string =>
+    statements.some(({ text }) => text.includes(why)) ? startOf(why) : why;
   const affected = suffering.length > 0 ? [`affects ${listAndCount(suffering, NAMES_SHOWN)}`] : [];
   const clauses = distinct(reasons.slice(0, MAX_REASONS).map(told), affected);
   return cite(`${component}: ${clauses.join('; ')}`, reasons[0]);
+}
+
+/** A reason without its times and details. */
+function startOf(why: string): string {
+  return truncateText(why.split(/ (?:at|from|since) [\d-]{0,10} ?\d\d:|; | \(/)[0] ?? why, MAX_HINT_CHARS);
 }
 
 /** The rows that quote records: all kinds of error first, then some of each other sort, then the rest. */
@@ -187,7 +192,10 @@ export function measureRows({ setting, incident, shifts, stops }: Diagnosis, wri
       ? { section: 'other', order: period.startMs, isEssential: false, text }
       : [];
   return [
-    ...shifts.flatMap((shift) => rowIn(shift.period, () => writer.shift(shift))).slice(0, FIRST.measures),
+    ...shifts
+      .filter(isMeasure)
+      .flatMap((shift) => rowIn(shift.period, () => writer.shift(shift)))
+      .slice(0, FIRST.measures),
     ...stops.flatMap((stop) => rowIn(stop.pause, () => writer.stop(stop))).slice(0, 1),
   ];
 }

@@ -45,7 +45,11 @@ function describeIncident(diagnosis: Diagnosis, { failure, episode }: Incident, 
   const fact = failure?.failure?.sentence;
   if (episode === undefined) return [fact ?? ''];
   if (fact === undefined) return [describeEpisode(diagnosis, episode, writer)];
-  return [fact, describeLead(diagnosis, episode.lead, writer, QUOTE_CHARS.second)];
+  const lead = describeLead(diagnosis, episode.lead, writer, QUOTE_CHARS.second);
+  const isEarlier =
+    isError(episode.lead) &&
+    (episode.lead.period?.startMs ?? Infinity) < (failure?.period?.startMs ?? -Infinity);
+  return isEarlier ? [lead, fact] : [fact, lead];
 }
 
 /** `api logged "write failed" 9 times from 14:02:12 to 14:02:14, followed by 3 other kinds of error` */

@@ -66,7 +66,8 @@ function groupByStart({ axis }: Setting, changes: readonly Change[]): Change[][]
   return [...groups, failing, untimed];
 }
 
-function episodeOf(axis: Axis, changes: readonly Change[]): Episode | undefined {
+/** @param changes in the order of their first records */
+export function episodeOf(axis: Axis, changes: readonly Change[]): Episode | undefined {
   const onsetMs = onsetOf(axis, changes);
   const since = changes.filter(({ period }) => period === undefined || period.startMs >= onsetMs);
   // An error before the onset still leads: what follows it is more likely its effect than the reverse.

@@ -32,6 +32,8 @@ const MIN_REPEATS = 5;
 const MIN_LEADING_HARM = 0.4;
 /** A fact and an episode are of one time if they are at most this many buckets apart. */
 const NEAR = 2;
+/** The complaints of a failure may begin this many buckets before it shows in a fact. */
+const BUCKETS_BEFORE = 10;
 
 /** @param episodes the most relevant first */
 export function findIncident(
@@ -62,6 +64,15 @@ export function findIncident(
     return { failure: undefined, episode: first, period: first.period };
   const periods = [failure.period, episode?.period].filter((period) => period !== undefined);
   return { failure, episode, period: periods.length > 0 ? spanOf(periods) : undefined };
+}
+
+/** Whether a complaint is there during a failure, and did not begin long before it. */
+function _accompanies({ run, axis }: Setting, { period }: Change, failure: Statement): boolean {
+  if (period === undefined) return !run.isTimed;
+  // A failure without a time is a state, which holds at the end of the logs.
+  if (failure.period === undefined) return axis.bucketAt(period.endMs) >= BUCKETS - 1 - BUCKETS_BEFORE;
+  const lead = axis.bucketAt(failure.period.startMs) - axis.bucketAt(period.startMs);
+  return lead <= BUCKETS_BEFORE && overlap(period, failure.period, NEAR * axis.widthMs);
 }
 
 function harmOf({ failure }: Statement): number {

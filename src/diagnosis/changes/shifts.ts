@@ -38,6 +38,7 @@ const MIN_SIDE = 4;
 const MAX_FORMS = 2_000;
 const TESTED_RECORDS = 400;
 const MIN_Z = 6;
+const LARGE_FACTOR = 10;
 /** The variance of the logarithms that is assumed of a number that has not varied so far. */
 const MIN_VARIANCE = 0.05;
 /** A number that grows this often, and this many times as often as it falls, is a counter or an id unless it is a gauge. */
@@ -62,6 +63,11 @@ export function findShifts(setting: Setting): Shift[] {
 function isGauge(label: string): boolean {
   const words = label.split(/[^A-Za-z]|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
   return words.some((word) => loadCatalog().coordination.qualifiers.gauge?.includes(word));
+}
+
+/** Whether a shift is of a quantity with a unit, of a gauge, or so large that it matters whatever the number is. */
+export function isMeasure({ label, unit, before, during }: Shift): boolean {
+  return Boolean(unit) || isGauge(label) || during >= LARGE_FACTOR * (before + 1);
 }
 
 /** Whether a shift is a rise of a duration or of a gauge that lasts until the last record with the number. */
