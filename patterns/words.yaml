@@ -9,7 +9,7 @@ requests: [which, would, i d, it d, how long, how many, how does, how is, how ar
 # Concepts that identify a failure on their own; a single word from any other concept is weak evidence.
 telling: [split-brain, deadlock, livelock, poison, stampede, metastable, undead, mixed-versions, crash-loop, oom, disk-full, herd, double-sign, duplicate, reorder, partitioned, flap, leak, two-clusters, no-quorum, zombie, cascade, hot, backoff, expired-cert, causal, byzantine, log-level, request-for, user-interface, documentation, question, build]
 # How a log line says that something did not work. Each entry is the start of a word: `refus` finds `refused` and `refusing`.
-failures: [fail, error, exception, fatal, panic, refus, denied, unable, cannot, "can't", could not, "couldn't", not found, not respond, not avail, not connect, not enough, not reach, disconnect, timeout, timed out, lost, kill, unreachable, unavailable, abort, crash, invalid, exceed, reject, corrupt, broken]
+failures: [fail, error, exception, fatal, panic, refus, denied, unable, cannot, "can't", could not, "couldn't", not found, not respond, not avail, not connect, not enough, not reach, disconnect, timed out, lost, kill, unreachable, unavailable, abort, crash, invalid, exceed, reject, corrupt, broken]
 # Units of work, written in the same way. A line that says that one of them failed is an incident even if it is always there.
 work: [job, task, test, request, build, step, transaction, workflow, pipeline, batch]
 concepts:

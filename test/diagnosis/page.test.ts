@@ -76,7 +76,9 @@ describe('the verdict', () => {
   it('takes a lone warning for no incident, and a burst of them for one', async () => {
     const warnings = (to) =>
       diagnoseFiles(apiWith((second) => between(second, 600, to) && 'WARN cache is cold'));
-    expect((await warnings(600)).verdict).toMatch(/^No incident .* 1 minor warning, the first at 08:10:00/);
+    expect((await warnings(600)).verdict).toMatch(
+      /^No incident .* 1 minor new warning, the first at 08:10:00/,
+    );
     expect((await warnings(620)).verdict).toMatch(/^api logged "cache is cold" 21 times/);
   });
 
@@ -92,11 +94,12 @@ describe('the verdict', () => {
 describe('a kind that spans the input', () => {
   it.each([
     ['a failed job', 'WARN job export failed'],
+    ['a job with the number 0', 'WARN export job 0 failed'],
     ['an error about something that failed', 'ERROR payment export failed'],
     ['a job that restarts', 'INFO Job export switched from RUNNING to RESTARTING'],
   ])('is an incident if it is %s', async (_, line) => {
     const { verdict, page } = await diagnoseFiles(apiWith((second) => second % 20 === 0 && line));
-    expect(verdict).toMatch(/^api logged ".*export.*" 45 times from 08:00:00/);
+    expect(verdict).toMatch(/^api logged (".*export.*" 45 times|45 lines like ".*export.*") from 08:00:00/);
     expect(page).not.toContain('Background');
   });
 
@@ -319,5 +322,59 @@ describe('the next call', () => {
       apiWith((second) => second === 600 && 'ERROR ledger is sealed'),
     );
     expect(await follow(page, context, 'Next')).toContain('ledger is sealed');
+  });
+});
+
+describe('a kind with several wordings', () => {
+  it('names the words that the quoted record lacks', async () => {
+    const lineAt = (second) =>
+      between(second, 600, 619) && `ERROR the store of ${wordOf(second - 600)} was corrupted beyond repair`;
+    const { page, verdict } = await diagnoseFiles(apiWith(lineAt));
+    expect(verdict).toContain('20 lines like "the store of antloaded was');
+    expect(page).toContain('(others have beeloaded, catloaded, dogloaded and 16 more)');
+  });
+});
+
+describe('two scrapes', () => {
+  it('show the step of a gauge, and give no all-clear', async () => {
+    const scrape = (depth, timeMs) => `# TYPE queue_depth gauge\nqueue_depth{job="w"} ${depth} ${timeMs}\n`;
+    const { page } = await diagnoseFiles({
+      'a.prom': scrape(5, 1793696400000),
+      'b.prom': scrape(900, 1793696460000),
+    });
+    expect(page).toMatch(/^Undecided: .*\nMetrics\nqueue_depth.* went from 5 at its first point to 900/);
+  });
+});
+
+describe('a change of leader', () => {
+  const leaders = (stepsDownAt, electedAt) =>
+    diagnoseFiles({
+      'db-1.log': logOf(900, (second) => [
+        routine(second),
+        second === 5 && 'INFO became leader at term 4',
+        second === stepsDownAt && 'INFO became follower at term 4',
+      ]),
+      'db-2.log': logOf(900, (second) => [
+        routine(second),
+        second === electedAt && 'INFO became leader at term 5',
+      ]),
+    });
+
+  it.each([
+    [200, 400, /^No node logged that it leads between db-1 stepping down at 08:03:20 and db-2 at 08:06:40/],
+    [400, 200, /^db-2 led from 08:03:20, but db-1 stepped down only at 08:06:40/],
+    [400, 402, /^No failure/],
+  ])('with a step down at %i s and an election at %i s', async (stepsDownAt, electedAt, expected) => {
+    expect((await leaders(stepsDownAt, electedAt)).verdict).toMatch(expected);
+  });
+});
+
+describe('a reload of settings', () => {
+  it('is no restart', async () => {
+    const reload = ['INFO signal 1 (SIGHUP) received, reconfiguring', 'INFO start worker processes'];
+    const { page } = await diagnoseFiles(
+      apiWith((second) => (second === 0 ? reload[1] : second === 500 && reload)),
+    );
+    expect(page).toMatch(/^No failure/);
   });
 });

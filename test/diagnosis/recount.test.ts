@@ -52,7 +52,7 @@ const filesOf = (records) =>
 
 const clockAt = (second) => timeAt(second).slice(11, 19);
 const ROW =
-  /^([\d:]{8})(?:-([\d:]{8}))?(?: ([\d,]+)x)?(?: \(of ([\d,]+)\))?(?: \([a-z -]+\))?(?: (?:warn|error))?(?: ([\w, -]+))?: .* {2}(\S+)\.log:(\d+)$/;
+  /^([\d:]{8})(?:-([\d:]{8}))?(?: ([\d,]+)x)?(?: \(([\d,]+) in all\))?(?: \([a-z -]+\)| \(\d+ of them [a-z\d: ]+\))?(?: (?:warn|error))?(?: ([\w, -]+))?: .* {2}(\S+)\.log:(\d+)$/;
 const numberIn = (text) => Number(text.replaceAll(',', ''));
 const shapeOf = (text) => text.replace(/\d+/g, '');
 

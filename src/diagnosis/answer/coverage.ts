@@ -84,6 +84,7 @@ export function notesOf(diagnosis: Diagnosis): string[] {
 /** Why the absence of errors says little, as a clause. Undefined for ordinary logs. */
 export function blindSpotOf({ setting: { run }, sources }: Diagnosis): string | undefined {
   const half = run.rows.length / 2;
+  if (half === 0) return sources.find(({ blindSpot }) => blindSpot)?.blindSpot;
   if (sources.some(({ counts = {} }) => (counts.spans ?? 0) + (counts.series ?? 0) > half)) return undefined;
   if (!run.isTimed) return 'most records have no time, so no change can be seen in them';
   const isData = (rows: Rows): boolean => {

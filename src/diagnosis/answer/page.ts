@@ -132,7 +132,7 @@ function leftOut(rows: readonly PageRow[], chosen: Chosen, identity: Identity): 
     return own.length > 0 ? `${counted(own.length, 'kind')} of ${noun} (${counted(records, 'record')})` : [];
   });
   const others = (['fact', 'note'] as const).flatMap((noun) =>
-    counts.has(noun) ? counted(counts.get(noun) ?? 0, noun) : [],
+    counts.has(noun) ? counted(counts.get(noun) ?? 0, noun === 'fact' ? 'minor observation' : noun) : [],
   );
   const call = listKinds(
     omitted.flatMap(({ change }) => change ?? []),
@@ -156,8 +156,8 @@ const TITLES: Record<Section, string> = {
   links: 'Links',
   work: 'Work',
   metrics: 'Metrics',
-  all: 'All lines, repeats folded',
-  complaints: 'Errors and warnings',
+  all: 'All lines (Nx: lines like this one)',
+  complaints: 'Errors and warnings (Nx: lines like this one)',
   before: 'Just before',
   other: 'Other changes',
   background: 'Background',

@@ -35,14 +35,18 @@ export function quoteRecord(event: LogEvent, maxChars: number = MAX_QUOTE_CHARS)
     const rest = cause === '' && room >= MIN_REST_CHARS ? furtherLines(event).join(' | ') : '';
     return message + (rest && ` | ${clip(rest, room)}`) + frame;
   }
-  const room = Math.max(SHARES.message * maxChars, maxChars - cause.length);
+  const isInMessage =
+    cause.includes(': ') && includesText(event.message, cause.slice(cause.indexOf(': ') + 2));
+  const room = isInMessage ? maxChars : Math.max(SHARES.message * maxChars, maxChars - cause.length);
   const pairs = withoutPairOf(body, exception);
   // The other members of a structured record are the first to go.
   const head = clip(pairs.length > room && pairs.startsWith(event.message) ? event.message : pairs, room);
   const wrapper =
     exception === cause ? [] : [unlessSaid(ownPart(exception, cause), head, SHARES.wrapper * maxChars)];
   return (
-    [head, ...wrapper, unlessSaid(cause, head, SHARES.cause * maxChars)].filter(Boolean).join(' <- ') + frame
+    [head, ...wrapper, unlessSaid(cause, isInMessage ? event.message : head, SHARES.cause * maxChars)]
+      .filter(Boolean)
+      .join(' <- ') + frame
   );
 }
 
@@ -74,9 +78,11 @@ function unlessSaid(error: string, message: string, maxChars: number): string {
 
 const PACKAGE = /\b(?:[a-z][a-z\d_]{0,40}\.){2,12}(?=[A-Z][a-z]|[A-Z]{2,8}[a-z])/g;
 
+const NAMESPACE = /\b(?:[A-Z]\w{1,40}\.){1,8}(?=[A-Z]\w{0,80}Exception\b)/g;
+
 /** `TimeoutException` for `org.apache.kafka.common.errors.TimeoutException`. */
 function withoutPackages(text: string): string {
-  return text.replace(PACKAGE, '');
+  return text.replace(PACKAGE, '').replace(NAMESPACE, '');
 }
 
 const FILE_AND_LINE = /([\w$-]{1,80}\.[a-z]{1,6})(?::|", line |:line )(\d{1,7})/;

@@ -1,9 +1,12 @@
 /** The rows of the page that quote records. Each takes its count, times and nodes from one list of records alone. */
 
+import { distinct } from '../../common/collections.ts';
 import { duration } from '../../common/format-numbers.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { isProblem } from '../../logs/event.ts';
 import { parseStackTrace } from '../../logs/stack-trace.ts';
+import type { Form } from '../../table/table.ts';
 import { countWords } from '../../table/word-counts.ts';
 import { type Change, firstRow, isBackground } from '../changes/change.ts';
 import type { Precursor } from '../changes/just-before.ts';
@@ -16,6 +19,7 @@ import { furtherLines, quoteRecord } from './quote.ts';
 
 const NAMES_SHOWN = 3;
 const MAX_NAMES_CHARS = 60;
+const MAX_WORDINGS = 100;
 /** For a line that only says which kind is meant. */
 const SHORT_CHARS = 110;
 
@@ -37,13 +41,21 @@ export class RowWriter {
     const { rows, log, behavior } = change;
     const note =
       rows.length < log.rows.length
-        ? `of ${count(log.rows.length)}`
+        ? `${count(log.rows.length)} in all`
         : isBackground(change) && NOTES[behavior];
     return this.#records(
       rows,
       this.quote(firstRow(change), maxChars) + this.#variants(rows),
       note || undefined,
     );
+  }
+
+  /** Like `change`, but of all records of the kind. */
+  wholeKind(change: Change, maxChars: number): string {
+    const { log, rows, period } = change;
+    if (rows.length === log.rows.length || period === undefined) return this.change(change, maxChars);
+    const note = `${count(rows.length)} of them ${this.clock.during(period)}`;
+    return this.#records(log.rows, this.quote(firstRow(log), maxChars) + this.#variants(log.rows), note);
   }
 
   /** Records with the same text, and all its lines but the frames of a stack trace. */
@@ -61,7 +73,7 @@ export class RowWriter {
     const { level } = this.#run.table.formOf(row);
     const head = [
       period && this.clock.span(period),
-      (rows.length > 1 || note?.startsWith('of')) && `${count(rows.length)}x`,
+      (rows.length > 1 || note?.endsWith(' in all')) && `${count(rows.length)}x`,
       note && `(${note})`,
       isProblem(level) && level,
       this.#who(rows),
@@ -73,7 +85,11 @@ export class RowWriter {
     const row = firstRow({ rows });
     const leadMs = onsetMs - this.#run.table.timeOf(row);
     const head = [
-      type === 'each' ? `before each of the ${count(rows.length)} failures` : `-${duration(leadMs)}`,
+      type === 'each'
+        ? `before each of the ${count(rows.length)} failures`
+        : leadMs < 1
+          ? 'at the onset'
+          : `-${duration(leadMs)}`,
       type === 'rare' && rows.length > 1 && `${count(rows.length)}x`,
       type === 'instance'
         ? `first line of ${this.names(rows)}`
@@ -119,9 +135,21 @@ export class RowWriter {
 
   #variants(rows: Rows): string {
     const words = rows.length > 1 ? countWords(this.#run.access, Array.from(rows)) : [];
-    return words.length === 0
-      ? ''
-      : ` (${words.map(([word, times]) => `${word} ${count(times)}x`).join(', ')})`;
+    if (words.length > 0) return ` (${words.map(([word, times]) => `${word} ${count(times)}x`).join(', ')})`;
+    const others = this.#otherWords(rows);
+    return others.length === 0 ? '' : ` (others have ${listAndCount(others, NAMES_SHOWN)})`;
+  }
+
+  /** For each other wording of a kind, its first word without digits that the quoted record lacks. */
+  #otherWords(rows: Rows): string[] {
+    const { table } = this.#run;
+    const forms = new Set<Form>();
+    for (let i = 0; i < rows.length && forms.size < MAX_WORDINGS; i++) forms.add(table.formOf(rows[i] ?? 0));
+    const [quoted = [], ...others] = [...forms].map(({ message }) =>
+      quoteLine(message).split(/[\s,;="'()[\]…]+/),
+    );
+    const isOther = (word: string): boolean => /^\D{2,40}$/.test(word) && !quoted.includes(word);
+    return distinct(others.flatMap((words) => words.find(isOther) ?? []));
   }
 
   #row(head: readonly (string | false | undefined)[], text: string, row: number): string {

@@ -4,6 +4,7 @@ import { distinct } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
+import { WILDCARD } from '../../logs/templates/message-form.ts';
 import { byStart, type Change, firstRow, isComplaint, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
 import type { Incident } from '../changes/incident.ts';
@@ -70,10 +71,15 @@ function describeLead(diagnosis: Diagnosis, lead: Change, writer: RowWriter, max
   const { rows, log } = lead;
   const names = writer.names(rows);
   const quote = withoutSource(writer.quote(firstRow(lead), maxChars));
-  const times = rows.length > 1 ? ` ${count(rows.length)} times` : '';
+  const isVaried = [log.kind.template, log.kind.exception, log.kind.cause].some((text) =>
+    text?.includes(WILDCARD),
+  );
+  const many = isVaried
+    ? `${count(rows.length)} lines like "${quote}"`
+    : `"${quote}" ${count(rows.length)} times`;
   const total =
     rows.length < log.rows.length ? ` (${count(log.rows.length - rows.length)} at other times)` : '';
-  return `${names ? `${names} logged` : 'The log has'} "${quote}"${times}${describeTime(diagnosis, lead, writer)}${total}`;
+  return `${names ? `${names} logged` : 'The log has'} ${rows.length > 1 ? many : `"${quote}"`}${describeTime(diagnosis, lead, writer)}${total}`;
 }
 
 function describeTime({ setting }: Diagnosis, { period, rows }: Change, { clock }: RowWriter): string {
@@ -108,7 +114,7 @@ function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, writer: RowWrit
       ? 'no new warnings'
       : `${counted(
           sumBy(fresh, ({ rows }) => rows.length),
-          'minor warning',
+          'minor new warning',
         )}, the first at ${writer.clock.at(startMs)}`;
   return `${records + fresh.length === 0 ? 'No failure found' : 'No incident'} in ${amount}: ${ofErrors}; ${ofWarnings}`;
 }

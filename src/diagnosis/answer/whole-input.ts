@@ -3,7 +3,8 @@
 import { groupBy } from '../../common/collections.ts';
 
 import { compactText } from '../../table/record-body.ts';
-import { byStart } from '../changes/change.ts';
+import { byStart, type Change } from '../changes/change.ts';
+import { periodOf } from '../run/time-order.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
 import { furtherLines } from './quote.ts';
@@ -19,9 +20,14 @@ export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRo
   // With a time in question, some kinds are not among the changes.
   if (changes.length !== setting.run.kinds.length || changes.length > MAX_ROWS || changes.length === 0)
     return [];
+  const wholeOf = (change: Change): Change => ({
+    ...change,
+    rows: change.log.rows,
+    period: periodOf(setting.run.table, change.log.rows),
+  });
   const byKind = changes
-    .toSorted(byStart)
-    .map((change) => (maxChars: number) => writer.change(change, maxChars));
+    .toSorted((a, b) => byStart(wholeOf(a), wholeOf(b)))
+    .map((change) => (maxChars: number) => writer.wholeKind(change, maxChars));
   const views =
     setting.run.rows.length <= MAX_PASTE_RECORDS ? [distinctLines(diagnosis, writer), byKind] : [byKind];
   return views

@@ -3,7 +3,7 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import { spanOf } from '../../common/interval.ts';
+import { ALL_TIME, spanOf } from '../../common/interval.ts';
 import { findShifts, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { COMPLAINT, ERROR } from '../run/gravity.ts';
 import { type KindLog, nodesOf, type Run } from '../run/run.ts';
@@ -39,6 +39,8 @@ const MIN_SURGE = 8;
 /** A log that covers fewer buckets has no past to compare with. */
 const MIN_WINDOW = 6;
 const MOSTLY = 0.9;
+/** An error that makes up this share of all records is no background, however it is worded. */
+const FLOOD = 0.25;
 const PROGRAM_FAULTS: readonly Signal[] = ['program-error', 'unreadable-data', 'panic'];
 
 export function changeOf(setting: Setting, log: KindLog): Change {
@@ -67,12 +69,27 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
   if (later < 0) return ['early'];
   if (later > 0 && comesBack(cells.slice(later - 1), window))
     return ['surge', timedRows(run.table, rows).subarray(cells[later]?.first)];
+  // What a complaint does during start-up says nothing about whether it is normal afterward.
+  const afterward = timedRows(run.table, rows).subarray(
+    Math.max(
+      0,
+      rows.findIndex((row) => setting.phaseOf(row) === undefined),
+    ),
+  );
+  if (
+    log.gravity >= COMPLAINT &&
+    afterward.length > 0 &&
+    afterward[0] !== rows[0] &&
+    !spansInput(axis.cellsOf(afterward), window)
+  )
+    return ['surge', rowsWithin(run.table, rows, periodOf(run.table, afterward) ?? ALL_TIME)];
   const spans = spansInput(cells, window);
   if (!spans && later === 0) return [expected > 0 ? 'surge' : 'new'];
   const surge = findSurge(setting, rows, cells, window);
   if (surge !== undefined) return ['surge', surge];
   if (expected > 0) return ['surge'];
-  if (spans) return [log.isFailedWork ? 'failing' : 'steady'];
+  const isFlood = log.gravity >= ERROR && rows.length >= FLOOD * run.rows.length;
+  if (spans) return [log.isFailedWork || isFlood ? 'failing' : 'steady'];
   return [log.gravity >= COMPLAINT ? 'new' : 'early'];
 }
 

@@ -5,7 +5,7 @@ import { type Period, spanOf } from '../../common/interval.ts';
 import type { KindLog } from '../run/run.ts';
 
 import type { Axis } from './axis.ts';
-import type { Setting } from './behavior.ts';
+import { MIN_HISTORY, type Setting } from './behavior.ts';
 import { byStart, type Change, isBackground, isComplaint, isError } from './change.ts';
 
 export interface Episode {
@@ -36,7 +36,9 @@ export function findEpisodes(
   const complaints = changes.filter((change) => isComplaint(change) && !isBackground(change)).sort(byStart);
   const relevance = ({ changes: own, weight }: Episode): number =>
     weight * (1 + SYMPTOM_WEIGHT * own.reduce((best, { log }) => Math.max(best, fit(log)), 0));
-  return groupByStart(setting, complaints)
+  // A short input is an excerpt of one incident.
+  const groups = setting.run.rows.length < MIN_HISTORY ? [complaints] : groupByStart(setting, complaints);
+  return groups
     .flatMap((group) => episodeOf(setting.axis, group) ?? [])
     .map((episode) => ({ episode, hasError: episode.changes.some(isError), score: relevance(episode) }))
     .sort((a, b) => Number(b.hasError) - Number(a.hasError) || b.score - a.score)

@@ -8,12 +8,12 @@ import { limitFor } from '../../common/statistics/change-test.ts';
 import { timeliness } from '../../requests/suspects.ts';
 import { isAboutPeer } from '../run/form-signals.ts';
 import { WARNING } from '../run/gravity.ts';
-import { nodesOf } from '../run/run.ts';
+import { nodesOf, type Run } from '../run/run.ts';
 import type { Statement } from '../run/statement.ts';
 import { BUCKETS } from './axis.ts';
 import { MIN_HISTORY, type Setting } from './behavior.ts';
-import { type Change, firstRow, isError } from './change.ts';
-import type { Episode } from './episodes.ts';
+import { byStart, type Change, firstRow, isError } from './change.ts';
+import { type Episode, episodeOf } from './episodes.ts';
 
 /** It has a failure, an episode, or both. */
 export interface Incident {
@@ -50,11 +50,12 @@ export function findIncident(
   const serious = episodes.filter(({ changes }) => changes.some((change) => isSerious(setting, change)));
   const [first] = serious;
   if (failure === undefined) return first && { failure, episode: first, period: first.period };
-  // A failure without a time is a state, which holds at the end of the logs.
-  const failing = failure.period ?? { startMs: endMs, endMs };
-  const episode = serious.find(
-    ({ period }) => period === undefined || overlap(period, failing, NEAR * axis.widthMs),
-  );
+  const concurrent = episodes
+    .flatMap(({ changes }) => changes)
+    .filter((change) => accompanies(setting, change, failure));
+  const episode = concurrent.some((change) => isSerious(setting, change))
+    ? episodeOf(axis, concurrent.sort(byStart))
+    : undefined;
   if (
     episode === undefined &&
     first !== undefined &&
@@ -67,7 +68,7 @@ export function findIncident(
 }
 
 /** Whether a complaint is there during a failure, and did not begin long before it. */
-function _accompanies({ run, axis }: Setting, { period }: Change, failure: Statement): boolean {
+function accompanies({ run, axis }: Setting, { period }: Change, failure: Statement): boolean {
   if (period === undefined) return !run.isTimed;
   // A failure without a time is a state, which holds at the end of the logs.
   if (failure.period === undefined) return axis.bucketAt(period.endMs) >= BUCKETS - 1 - BUCKETS_BEFORE;

@@ -3,7 +3,7 @@
 import { maxBy } from '../../common/collections.ts';
 import type { KindLog } from '../run/run.ts';
 import type { Setting } from './behavior.ts';
-import { type Behavior, type Change, firstRow, isBackground, isComplaint } from './change.ts';
+import { type Behavior, type Change, firstRow, isBackground, isComplaint, isError } from './change.ts';
 import { likeness, stemsOf } from './wording.ts';
 
 /** What the order depends on besides the changes. */
@@ -80,8 +80,8 @@ function scoreOf(
     (suspected.has(run.nodeOf(firstRow(change)).name) ? WORTH.suspect : 0) +
     WORTH.symptom * fit(log) +
     (isBackground(change) ? 0 : WORTH.nearOnset / (1 + buckets / 2)) +
-    // A complaint tells more if it is frequent, and an ordinary line if it is rare.
-    (isComplaint(change) ? frequency : -frequency / 2) +
+    // A complaint tells more if it is frequent, above all an error, and an ordinary line if it is rare.
+    (isComplaint(change) ? (isError(change) ? 3 : 1) * frequency : -frequency / 2) +
     (stemsOf(log).size < 2 ? WORTH.wordless : 0)
   );
 }

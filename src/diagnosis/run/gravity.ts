@@ -47,6 +47,13 @@ export interface Severity {
 }
 
 const workWording = once(() => new RegExp(`\\b(?:${loadCatalog().words.work.join('|')})`, 'i'));
+/** In `job 0 failed`, the zero is no count. */
+function withoutZeroId(text: string): string {
+  return text.replace(/\b([a-z]{1,20}) 0 /gi, (match, word: string) =>
+    workWording().test(word) ? `${word} ` : match,
+  );
+}
+
 /** Not a count of zero, and not a state that was left. */
 const BAD_OUTCOME =
   /(?<![\w/.-]|\b(?:0|no|from|from state) )(?:failed|timed out|crashed|restarting)\b(?!=|: ?0\b)/i;
@@ -68,7 +75,7 @@ export function severityOf(
   const isKnownFault = signals.some((signal) => loadCatalog().signals.get(signal)?.tone === 'bad');
   const isFailedWork =
     ofStatus === ERROR ||
-    (BAD_OUTCOME.test(text) && (base >= ERROR || workWording().test(text))) ||
+    (BAD_OUTCOME.test(withoutZeroId(text)) && (base >= ERROR || workWording().test(text))) ||
     signals.some((signal) => RESTART.includes(signal) || (base >= ERROR && FAILED_WORK.includes(signal)));
   const isWorded = isKnownFault || (isFailedWork && status === undefined) || isWordedAsFailure(text);
   const wording = base > 0 ? 0.5 : level === undefined ? WARNING : COMPLAINT;

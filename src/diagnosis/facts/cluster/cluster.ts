@@ -48,7 +48,9 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
     .flatMap((reigns, i) =>
       describeReigns(run, reigns, phases, isTroubled && i === 0).slice(0, MAX_STATEMENTS),
     );
-  const isStable = isTroubled && ofNodes.length === 0 && run.isWhole;
+  // The log of a pod shows only its last start, and its object counts the restarts.
+  const isStable =
+    isTroubled && ofNodes.length === 0 && run.isWhole && !run.table.files.some(({ log }) => log.state);
   const toldLosses = ofLinks.flatMap((statement) => {
     const loss = lossOf.get(statement);
     return loss ? { statement, loss } : [];

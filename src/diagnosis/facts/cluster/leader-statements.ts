@@ -7,7 +7,9 @@ import { type Rows, rowsWithin } from '../../run/time-order.ts';
 import type { Phases } from './phases.ts';
 import type { Reign } from './reigns.ts';
 
-const HARM = { two: 0.6, none: 0.6, churn: 0.4 };
+const HARM = { two: 0.6, none: 0.6, churn: 0.4, late: 0.4 };
+/** Longer than an election with its timeouts. */
+const LATE_MS = 15_000;
 /** An election takes less, and so does the news of one. */
 const MIN_MS = 5_000;
 /** This many unplanned elections within `CHURN.ms` are a failure by themselves. */
@@ -26,7 +28,10 @@ export function describeReigns(
   const odd = reigns.flatMap((reign, i) => {
     const next = reigns[i + 1];
     return (
-      (next && describeOverlap(run, reign, next)) ?? describeVacancy(run, reign, next, searches, phases) ?? []
+      (next && describeOverlap(run, reign, next)) ??
+      describeVacancy(run, reign, next, searches, phases) ??
+      (next && describeLateChange(run, reign, next, phases)) ??
+      []
     );
   });
   const isWorthTelling = changes.length > 0 || odd.length > 0 || isTroubled;
@@ -69,6 +74,44 @@ function describeOverlap(
   const text = `${reign.leader} and ${leader} both claimed to lead ${run.clock.during(period)}`;
   const failure = { sentence: text, harm: HARM.two };
   return { topic: 'leaders', text, place: run.placeOf(row), period, nodes: [reign.leader, leader], failure };
+}
+
+/** A leader that steps down long before or long after its successor begins, while it goes on logging. */
+function describeLateChange(
+  run: Run,
+  { leader, endMs }: Reign,
+  next: Reign,
+  { phaseOf }: Phases,
+): Statement | undefined {
+  const { startMs } = next;
+  if (
+    endMs === undefined ||
+    startMs === undefined ||
+    leader === next.leader ||
+    phaseOf(next.row) !== undefined
+  )
+    return undefined;
+  const period = { startMs: Math.min(startMs, endMs), endMs: Math.max(startMs, endMs) };
+  const middle = {
+    startMs: period.startMs + lengthOf(period) / 4,
+    endMs: period.endMs - lengthOf(period) / 4,
+  };
+  const rows = run.nodes.find(({ name }) => name === leader)?.rows;
+  if (lengthOf(period) < LATE_MS || !rows || rowsWithin(run.table, rows, middle).length === 0)
+    return undefined;
+  const text =
+    endMs < startMs
+      ? `No node logged that it leads between ${leader} stepping down at ${run.clock.at(endMs)} and ${next.leader} at ${run.clock.at(startMs)}`
+      : `${next.leader} led from ${run.clock.at(startMs)}, but ${leader} stepped down only at ${run.clock.at(endMs)}`;
+  const failure = { sentence: text, harm: HARM.late };
+  return {
+    topic: 'leaders',
+    text,
+    place: run.placeOf(next.row),
+    period,
+    nodes: [leader, next.leader],
+    failure,
+  };
 }
 
 /** @param searches the records in which a node says that it has no leader. Without them, a successor may just have no log. */

@@ -133,6 +133,7 @@ class StartFinder {
     { isRare, isUnusual }: { isRare: boolean; isUnusual: boolean },
   ): boolean {
     const [sign] = burst;
+    if (this.#followsReload(sign)) return false;
     // In the log of a machine, one of its programs may start while the others go on.
     if (!isUnusual && !this.#followsEnd(first) && this.#hasSeveralPrograms(first)) return false;
     const [oldPid, pid] = [this.#pid(model ?? first - 1), this.#pid(sign)];
@@ -160,6 +161,19 @@ class StartFinder {
   #hasSeveralPrograms(first: number): boolean {
     const near = this.#rows.subarray(Math.max(0, first - PREAMBLE.rows), first + 1);
     return new Set(Array.from(near, (row) => this.#run.table.streamOf(row).program)).size > 1;
+  }
+
+  /** A server that reads its settings again may replace its workers, and goes on itself. */
+  #followsReload(sign: number): boolean {
+    for (
+      let at = sign - 1;
+      at >= Math.max(0, sign - PREAMBLE.rows) && this.#time(sign) - this.#time(at) <= WORKERS_MS;
+      at--
+    ) {
+      if (this.#has(at, END_SIGNALS)) return false;
+      if (this.#has(at, ['config-reloaded'])) return true;
+    }
+    return false;
   }
 
   #followsEnd(first: number): boolean {

@@ -16,6 +16,8 @@ const BESIDE_SPANS = 0.3;
 /** An anomaly with less harm is not told. */
 const MIN_HARM = 0.25;
 const MAX_STATEMENTS = 5;
+/** What an OpenTelemetry SDK counts about itself says nothing about the service. */
+const SDK_METRIC = /^otel[._]sdk[._]/;
 /** Requests and objects say more about a failure than a metric does. */
 const MAX_FAILURE_HARM = 0.5;
 const FAILURES: readonly Difference['measure'][] = ['errors', 'time', 'transit', 'saturation'];
@@ -54,7 +56,7 @@ function readingsOf(
   return table.flatMap((row): Reading | [] => {
     const harm = harmOf(row, traced);
     const anomaly = byRow.get(row);
-    if (harm === 0) return [];
+    if (harm === 0 || SDK_METRIC.test(anomaly?.signal.series.metric ?? '')) return [];
     if (anomaly === undefined) return { row: { ...row, harm }, anomaly };
     const measure = hogs.has(anomaly) ? 'saturation' : row.measure;
     return { row: { ...row, harm, measure, why: describe(anomaly, clock) }, anomaly };

@@ -9,6 +9,8 @@ import type { Question } from '../../run/question.ts';
 import type { Run } from '../../run/run.ts';
 import type { Observations } from '../../run/statement.ts';
 
+import { tellSteps } from './steps.ts';
+
 const METRICS_KEYS = ['"resourceMetrics"', '"resource_metrics"'];
 /** A key may lie across two chunks. */
 const SEAM_BYTES = 20;
@@ -27,7 +29,9 @@ export async function observeMetrics(
   ]);
   const healthy = question.baseline ? await metricFiles(question.baseline, run.context) : [];
   const { survey, ...coverage } = await surveyMetrics(run, question, files, healthy);
-  return { ...coverage, ...(survey ? tellAnomalies(run, survey, traced) : { statements: [] }) };
+  if (survey === undefined) return { ...coverage, statements: [] };
+  const [tested, steps] = [tellAnomalies(run, survey, traced), tellSteps(survey.series)];
+  return { ...coverage, ...tested, ...steps, statements: [...tested.statements, ...steps.statements] };
 }
 
 async function metricFiles({ others }: Inputs, context: RunContext): Promise<LogFile[]> {

@@ -15,6 +15,7 @@ import type { Observations } from '../../run/statement.ts';
 import { findHogs } from './hogs.ts';
 
 export interface MetricSurvey {
+  readonly series: Metrics['series'];
   /** Those that noise cannot explain, the most important first. */
   readonly anomalies: readonly Anomaly[];
   /** The rows of the anomalies, of smaller changes, and of replicas that differ from their peers. */
@@ -77,7 +78,7 @@ export async function surveyMetrics(
   const period = periods.length > 0 ? spanOf(periods) : undefined;
   const { anomalies, subjects } = evidence;
   return {
-    survey: { anomalies, table, hogs: findHogs(anomalies, subjects), period },
+    survey: { series: metrics.series, anomalies, table, hogs: findHogs(anomalies, subjects), period },
     gaps,
     warnings,
     counts,
