@@ -66,7 +66,7 @@ export interface OtherFile {
 }
 
 /** A file under the paths that is not read, or a folder that is not entered. */
-export interface SkippedFile {
+interface SkippedFile {
   /** Relative to the root; absolute if it is not under it. */
   name: string;
   path: string;
@@ -369,7 +369,7 @@ function streamedName(path: string, streams: ReadonlyMap<string, string>): strin
 }
 
 /** A path relative to a root, with forward slashes. One outside the root stays absolute. */
-export function nameUnder(root: string, path: string): string {
+function nameUnder(root: string, path: string): string {
   // Most paths start with the root, and `relative` is slow.
   const name = path.startsWith(root + sep) ? path.slice(root.length + 1) : relative(root, path);
   return name.startsWith('..') ? path : name.replaceAll(sep, '/');

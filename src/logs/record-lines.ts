@@ -1,8 +1,5 @@
 import { HASH, skipSpaces } from '../common/chars.ts';
 import { isValueLine, maskAboveName, SecretPairs } from '../common/safety/secrets/secret-names.ts';
-import { readLines } from '../input/files/read-lines.ts';
-import type { LogFile } from './event.ts';
-import { MAX_PROBED_BYTES } from './file-context.ts';
 import type { FormatContext } from './formats/format.ts';
 import { closesBlock, openingIndent, opensDocument } from './formats/records/json-block.ts';
 import type { TableHeader } from './formats/tables/columns.ts';
@@ -161,20 +158,6 @@ export class RecordLines {
     this.#kept.push({ text, line, columns: this.#context.columns });
     return true;
   }
-}
-
-/** The header of a table, or the first header of a W3C log. Undefined if the start of the file has neither. */
-export async function readTableHeader(file: LogFile): Promise<TableHeader | undefined> {
-  const head: string[] = [];
-  await readLines(
-    file,
-    (text) => {
-      head.push(text);
-      return isHeadComplete(head) ? false : undefined;
-    },
-    { maxBytes: MAX_PROBED_BYTES },
-  );
-  return findHeader(head, file.name) ?? head.flatMap((text, i) => parseW3cHeader(text, i + 1) ?? [])[0];
 }
 
 /** Reverses the lines, but keeps those of a pretty-printed JSON object in order. */

@@ -14,7 +14,7 @@ import type { Stream } from './streams.ts';
  * Returns a function that shortens `service@host` to the host, if no other service runs on it and its name is not a
  * generated one among several services.
  */
-export function instanceNamer(known: readonly Instance[]): (instance: Instance) => string | undefined {
+function instanceNamer(known: readonly Instance[]): (instance: Instance) => string | undefined {
   const qualified = known.filter((instance) => hostInName(instance) !== undefined);
   const services = new Set(qualified.map(({ resource }) => resource?.service));
   const isShort = new Map<string | undefined, boolean>();

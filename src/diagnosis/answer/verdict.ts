@@ -18,6 +18,8 @@ import { count, type RowWriter, valueWithUnit } from './row-writer.ts';
 /** The page has the whole quote a few rows further down. */
 const QUOTE_CHARS = { alone: 120, second: 90 };
 const GAPS_NAMED = 2;
+/** An error comes before a fact unless it begins later by more than this. */
+const SAME_MOMENT_MS = 1_000;
 
 export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
   const { incident, suspects, setting } = diagnosis;
@@ -47,9 +49,11 @@ function describeIncident(diagnosis: Diagnosis, { failure, episode }: Incident, 
   if (episode === undefined) return [fact ?? ''];
   if (fact === undefined) return [describeEpisode(diagnosis, episode, writer)];
   const lead = describeLead(diagnosis, episode.lead, writer, QUOTE_CHARS.second);
+  // A broken object quotes its own error.
   const isEarlier =
+    failure?.topic !== 'objects' &&
     isError(episode.lead) &&
-    (episode.lead.period?.startMs ?? Infinity) < (failure?.period?.startMs ?? -Infinity);
+    (episode.lead.period?.startMs ?? Infinity) < (failure?.period?.startMs ?? -Infinity) + SAME_MOMENT_MS;
   return isEarlier ? [lead, fact] : [fact, lead];
 }
 

@@ -3,7 +3,7 @@
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import { overlap, type Period, spanOf } from '../../common/interval.ts';
+import { lengthOf, overlap, type Period, spanOf } from '../../common/interval.ts';
 import { limitFor } from '../../common/statistics/change-test.ts';
 import { timeliness } from '../../requests/suspects.ts';
 import { isAboutPeer } from '../run/form-signals.ts';
@@ -32,6 +32,7 @@ const MIN_REPEATS = 5;
 const MIN_LEADING_HARM = 0.4;
 /** A fact and an episode are of one time if they are at most this many buckets apart. */
 const NEAR = 2;
+const MIN_SLACK_MS = 30_000;
 /** The complaints of a failure may begin this many buckets before it shows in a fact. */
 const BUCKETS_BEFORE = 10;
 
@@ -67,13 +68,17 @@ export function findIncident(
   return { failure, episode, period: periods.length > 0 ? spanOf(periods) : undefined };
 }
 
-/** Whether a complaint is there during a failure, and did not begin long before it. */
-function accompanies({ run, axis }: Setting, { period }: Change, failure: Statement): boolean {
+/** Whether a complaint is there during a failure. Only a new error may have begun long before it. */
+function accompanies({ run, axis }: Setting, change: Change, failure: Statement): boolean {
+  const { period, behavior } = change;
   if (period === undefined) return !run.isTimed;
   // A failure without a time is a state, which holds at the end of the logs.
   if (failure.period === undefined) return axis.bucketAt(period.endMs) >= BUCKETS - 1 - BUCKETS_BEFORE;
   const lead = axis.bucketAt(failure.period.startMs) - axis.bucketAt(period.startMs);
-  return lead <= BUCKETS_BEFORE && overlap(period, failure.period, NEAR * axis.widthMs);
+  const mayLead = lead <= BUCKETS_BEFORE || (behavior === 'new' && isError(change));
+  // A few old records can make the buckets far longer than the failure.
+  const slackMs = Math.min(NEAR * axis.widthMs, Math.max(MIN_SLACK_MS, lengthOf(failure.period)));
+  return mayLead && overlap(period, failure.period, slackMs);
 }
 
 function harmOf({ failure }: Statement): number {

@@ -70,9 +70,9 @@ export function isMeasure({ label, unit, before, during }: Shift): boolean {
   return Boolean(unit) || isGauge(label) || during >= LARGE_FACTOR * (before + 1);
 }
 
-/** Whether a shift is a rise of a duration or of a gauge that lasts until the last record with the number. */
-export function isLastingRise({ label, unit, before, during, after }: Shift): boolean {
-  return during > before && after === undefined && (unit === 'ms' || isGauge(label));
+/** Whether a shift is a rise of a duration that lasts until the last record with the number. */
+export function isLastingRise({ unit, before, during, after }: Shift): boolean {
+  return during > before && after === undefined && unit === 'ms';
 }
 
 /** A rise counts twice as much as a fall. */

@@ -34,7 +34,7 @@ export interface Statement {
   readonly failure?: Failure | undefined;
 }
 
-export interface Failure {
+interface Failure {
   /** For the verdict, as a person would say it, without a full stop: what fails, where, since when and how much. */
   readonly sentence: string;
   /**

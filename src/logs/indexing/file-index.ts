@@ -46,7 +46,7 @@ export interface IndexEnvironment {
   kept: () => KeptTokens;
 }
 
-export const FINGERPRINT_BYTES = 4_096;
+const FINGERPRINT_BYTES = 4_096;
 const CHANGED = 'it changed while it was being read';
 
 /** Identifies the end of some bytes without revealing them. */

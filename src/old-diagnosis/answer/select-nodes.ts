@@ -27,7 +27,7 @@ export function selectNodes(
 }
 
 /** The names of the nodes that a name refers to. Empty if it is unknown. */
-export function nodesNamed(given: string, directory: FrozenDirectory): string[] {
+function nodesNamed(given: string, directory: FrozenDirectory): string[] {
   const trimmed = given.trim();
   const lower = trimmed.toLowerCase();
   const exact = directory.nodes.filter(

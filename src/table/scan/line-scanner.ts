@@ -4,7 +4,7 @@ import { Hash } from '../hashing.ts';
 import { type JsonMember, JsonMembers } from './json-member.ts';
 
 /** The variable words after this many are hashed into the last slot. */
-export const MAX_SLOTS = 48;
+const MAX_SLOTS = 48;
 
 // The steps of `Hash` are written out in the loops below, where V8 would not inline the calls, and imported constants
 // would be looked up for each byte.

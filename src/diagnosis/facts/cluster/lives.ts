@@ -21,7 +21,7 @@ export interface Life {
   readonly next: Life | undefined;
 }
 
-export interface End {
+interface End {
   /** `stop`: an orderly shutdown. `exit`: a fatal error. */
   readonly how: 'stop' | 'exit';
   readonly row: number;

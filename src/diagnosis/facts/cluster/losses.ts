@@ -9,7 +9,7 @@ import type { Phases } from './phases.ts';
 import { hasSignal } from './signal-rows.ts';
 
 /** Complaints of one node about one peer that follow each other closely. */
-export interface Spell {
+interface Spell {
   readonly link: Link;
   readonly rows: Rows;
   readonly period: Period;

@@ -22,7 +22,7 @@ export interface Start {
 type Burst = [number, ...number[]];
 
 /** The signals with which a process ends, on purpose or not. */
-export const END_SIGNALS: readonly Signal[] = ['process-stopping', 'panic', 'startup-failed'];
+const END_SIGNALS: readonly Signal[] = ['process-stopping', 'panic', 'startup-failed'];
 
 /** The lines of one start are at most this far apart, and a start takes at most `MAX_START_MS`. */
 const BURST_GAP_MS = 15_000;

@@ -1,5 +1,4 @@
 import type { Catalog } from '../../../catalog/patterns/catalog.ts';
-import type { LogEvent, LogFile } from '../../../logs/event.ts';
 import { assignCalledServers } from '../../../system/called-servers.ts';
 import { mergeByServer, refineClusters } from '../../../system/clusters.ts';
 import type { SystemMap } from '../../../system/map.ts';
@@ -7,11 +6,10 @@ import { instancesCalled, serviceCalled } from '../../../system/names.ts';
 import { hasOwnLog, type Node } from '../../../system/node.ts';
 import type { FrozenDirectory, NodeDirectory } from '../../../system/node-directory.ts';
 import { assignKinds, type KindSigns } from '../../../system/node-kinds.ts';
-import { serverBySignature, serverNamed } from '../../../system/products.ts';
+import { serverBySignature } from '../../../system/products.ts';
 import { resolveNodes } from '../../../system/resolve-nodes.ts';
 import type { HintedStream } from '../../../system/streams.ts';
 import { addEmptyLogOwners } from '../../../system/unlogged-nodes.ts';
-import { sourceOf } from '../../read/record-source.ts';
 import type { Observation } from '../observations/observation.ts';
 import {
   limitExcerpts,
@@ -21,7 +19,7 @@ import {
   upstreamResolver,
 } from '../observations/observe.ts';
 import type { LogScan } from '../pass/log-scan.ts';
-import { type StreamScan, substreamKey } from '../pass/stream-scan.ts';
+import type { StreamScan } from '../pass/stream-scan.ts';
 import type { StreamStats } from '../pass/stream-stats.ts';
 import type { WrittenFault } from '../requests/written-faults.ts';
 import type { EmptyLog } from './evidence.ts';
@@ -181,14 +179,4 @@ function detectServer(streams: readonly StreamScan[]): string | undefined {
   return serverBySignature(
     kinds.flatMap(({ table, rows: [row] }) => (row === undefined ? [] : table.record(row).event.raw)),
   );
-}
-
-/** The node that wrote a record of a file. */
-export function writerOf(directory: FrozenDirectory, file: LogFile, event: LogEvent): Node | undefined {
-  const source = sourceOf(file, event);
-  const named = `${source}\0${event.node}`;
-  const key = directory.ofStream(named) ? named : source;
-  const node = directory.ofStream(key);
-  const server = node?.colocated && event.program !== undefined ? serverNamed(event.program) : undefined;
-  return (server && directory.ofStream(substreamKey(key, server.name))) ?? node;
 }

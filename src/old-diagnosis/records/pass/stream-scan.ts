@@ -308,7 +308,7 @@ export class StreamTable {
 }
 
 /** The key of an extra server in a stream's log: `syslog#etcd`, followed by the node name if there is one. */
-export function substreamKey(key: string, server: string): string {
+function substreamKey(key: string, server: string): string {
   const at = key.indexOf('\0');
   return at < 0 ? `${key}#${server}` : `${key.slice(0, at)}#${server}${key.slice(at)}`;
 }
