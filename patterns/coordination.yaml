@@ -36,7 +36,9 @@ events:
 names:
   # Fields whose value says what happened.
   event: [event, evt, ev, action, act, op, operation, type, kind, status, state, outcome, transition, verb, what, msg, message, reason]
-  task: [task, job, jid, subtask, item, workitem, work, unit, ticket, issue, order, assignment, activity, todo, chunk, batch, build, message, msg, payment, invoice, shipment, booking]
+  task: [task, job, jid, subtask, item, workitem, work, unit, ticket, issue, order, assignment, activity, todo, chunk, batch, build, message, msg]
+  # What a task produces. Its id is followed like that of a task.
+  deliverable: [payment, invoice, shipment, booking]
   # What each claim has of its own, whatever the task.
   lease: [lease, claim, token, receipt, handle, fence, ttl]
   worker: [worker, wid, agent, subagent, consumer, executor, runner, owner, holder, assignee, claimant, claimer, actor, bot, processor, replica, node, host, hostname, pod, instance, server, member, site, by, who]

@@ -26,6 +26,7 @@ const EVENTS = [
 const NAMES = [
   'event',
   'task',
+  'deliverable',
   'lease',
   'worker',
   'unrelated',

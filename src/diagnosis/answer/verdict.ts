@@ -48,6 +48,13 @@ function describeIncident(diagnosis: Diagnosis, { failure, episode }: Incident, 
   const fact = failure?.failure?.sentence;
   if (episode === undefined) return [fact ?? ''];
   if (fact === undefined) return [describeEpisode(diagnosis, episode, writer)];
+  // The line of a failed request says nothing that the count of requests does not.
+  if (
+    failure?.topic === 'requests' &&
+    episode.lead.log.kind.status !== undefined &&
+    episode.lead.log.kind.exception === undefined
+  )
+    return [fact];
   const lead = describeLead(diagnosis, episode.lead, writer, QUOTE_CHARS.second);
   // A broken object quotes its own error.
   const isEarlier =

@@ -51,6 +51,7 @@ export function readName(name: string): Name {
     for (const meaning of qualifiers.get(word) ?? []) meanings.add(meaning);
     for (const meaning of names.get(word) ?? []) if (ANYWHERE.includes(meaning)) meanings.add(meaning);
   }
+  if (meanings.has('deliverable')) meanings.add('task');
   if (ID_ENDINGS.has(words.at(-1) ?? '')) meanings.add('id');
   return { noun, meanings, isSecret: isSecretName(name) };
 }

@@ -34,7 +34,15 @@ export interface RowFields {
   readonly parts: ReadonlyMap<string, string>;
 }
 
-export const workVocabulary = once(() => new Vocabulary(loadCatalog().coordination));
+export const workVocabulary = once(() => {
+  // Any listed word counts as an event or a name here, so the lists that only `src/diagnosis` uses are left out.
+  const { events, names, qualifiers } = loadCatalog().coordination;
+  return new Vocabulary({
+    events: { ...events, effect: [] },
+    names: { ...names, deliverable: [], record: [], context: [] },
+    qualifiers: { ...qualifiers, latter: [] },
+  });
+});
 
 export function readFields(event: LogEvent): RowFields {
   const vocabulary = workVocabulary();
