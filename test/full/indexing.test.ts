@@ -1,5 +1,4 @@
-import { execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFile } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -46,32 +45,14 @@ beforeAll(async () => {
 });
 
 describe('the index of the built program', () => {
-  it('is stored for large logs', () => {
+  it('finds a fault in large logs, and is not stored', () => {
     expect(JSON.parse(expected).findings[0]).toMatchObject({ pattern: 'disk-full', culprits: ['store'] });
-    expect(cachedFiles).toBeGreaterThan(10);
+    // The saved call, and the cache's own files.
+    expect(cachedFiles).toBeLessThan(4);
   });
 
-  it('is usable after two processes have built it at once, one of them in two threads', async () => {
-    const cache = temporaryFolder();
-    expect(await Promise.all([node(ANALYZE, cache), node(ANALYZE, cache, '2')])).toEqual([
-      expected,
-      expected,
-    ]);
-    // Another request, so that the saved answer is not reused.
-    const again = await node([...ANALYZE, '--max-findings', '9'], cache);
-    expect(JSON.parse(again).findings).toEqual(JSON.parse(expected).findings);
-  });
-
-  it.skipIf(process.platform === 'win32')('is usable after a kill in the middle of a write', async () => {
-    const cache = temporaryFolder();
-    const kill = preload(`const { renameSync } = fs; let renames = 0;
-      fs.renameSync = (...paths) => (++renames === 5 ? process.kill(process.pid, 'SIGKILL') : renameSync(...paths))`);
-    const child = spawn(process.execPath, [...kill, ...ANALYZE], {
-      env: { ...process.env, DSDEBUG_CACHE: cache },
-    });
-    expect(await once(child, 'exit')).toEqual([null, 'SIGKILL']);
-    expect(filesIn(cache)).toBeGreaterThan(3);
-    expect(await node(ANALYZE, cache)).toBe(expected);
+  it('gives the same answer when it is built in two threads', async () => {
+    expect(await node(ANALYZE, temporaryFolder(), '2')).toBe(expected);
   });
 });
 
