@@ -5,11 +5,11 @@ import { OperationTable } from '../../../requests/operations.ts';
 import type { Trace } from '../../../requests/request.ts';
 import { surveyRequests } from '../../../requests/survey.ts';
 import { faultRows } from '../../../requests/table/fault-rows.ts';
+import { serviceOfNode } from '../../../table/requests/request-column.ts';
 import type { KindLog, Run } from '../../run/run.ts';
 import { timedRows } from '../../run/time-order.ts';
 import { type Found, NOTHING, type Setting, statementsOfRows } from './found.ts';
 import { requestMaker } from './line-sample.ts';
-import { serviceOfNode } from './request-lines.ts';
 
 /** Each line is parsed, so the most frequent kinds are left out if there are more. */
 const MAX_LINES = 4_000;
@@ -31,7 +31,7 @@ export function observeEmptyResults({ run, hasTime }: Setting): Found {
     if (traces.length + rows.length > MAX_LINES) break;
     for (const row of timedRows(run.table, rows)) {
       const node = run.nodeOf(row).name;
-      const operation = operations.intern(serviceOfNode(run, node ?? ''), kind.template);
+      const operation = operations.intern(serviceOfNode(run.loaded, node ?? ''), kind.template);
       traces.push(describe(row, { ...SUCCESS, operation, node, weight: 1 }));
     }
   }

@@ -9,12 +9,13 @@ import { slowFrom } from '../../../requests/series.ts';
 import type { RequestSurvey } from '../../../requests/survey.ts';
 import { isSampled } from '../../../requests/weights.ts';
 import { FieldColumn } from '../../../table/field-column.ts';
+import { serviceOfNode } from '../../../table/requests/request-column.ts';
 import type { Run } from '../../run/run.ts';
 import { countBefore, mergeRows, type Rows, rowsWithin } from '../../run/time-order.ts';
 import { countRequests, type RequestFault } from './fault.ts';
 import type { Lead } from './leads.ts';
 import { NODE, UPSTREAM } from './line-sample.ts';
-import { type RequestLines, serviceOfNode } from './request-lines.ts';
+import type { RequestLines } from './request-lines.ts';
 
 export interface LineFault extends RequestFault {
   /** The bad requests of its period. */
@@ -36,7 +37,7 @@ export function countLines(
   const { table } = run;
   const { problem, factor = 1, selector } = lead;
   const operations = distinct(lead.all.map(({ operation }) => operation));
-  const rowsOf = (operation: Operation): Rows => lines.byOperation.get(operation)?.rows ?? new Int32Array();
+  const rowsOf = (operation: Operation): Rows => lines.byOperation.get(operation) ?? new Int32Array();
   // Rejections with other statuses, such as the usual 404s, are no part of the fault.
   const statuses = new Set(lead.bad.map(({ status }) => status));
   const limitOf = (operation: Operation): number => Math.round(slowFrom(usual(operation).ownMs, factor));
@@ -75,15 +76,16 @@ export function countLines(
     [...byOperation].map(([operation, own]) => [operation, rowsWithin(table, own, counts.period).length]),
   ).map(([operation]) => operation);
   const [worst] = ranked;
-  const party = worst && lines.byOperation.get(worst)?.party;
-  if (worst === undefined || party === undefined || rows[0] === undefined) return undefined;
+  if (worst === undefined || rows[0] === undefined) return undefined;
+  const { writer, called } = lines.kindOf(rowsOf(worst)[0] ?? rows[0]);
   const errors = new Map<number | undefined, number>();
   for (const row of problem === 'slow' ? [] : rows) increment(errors, lines.kindOf(row).status);
   const slowMs = (): number =>
     median(Array.from(rowsWithin(table, byOperation.get(worst) ?? rows, counts.period), lines.durationOf));
   const fault: RequestFault = {
     ...counts,
-    ...party,
+    writer,
+    called,
     problem,
     routes: ranked.map(({ name }) => name),
     errors: highestFirst(errors).map(([status]) => `status ${status}`),
@@ -118,11 +120,11 @@ function answererOf(
   const upstreams = distinct(Array.from(rows, (row) => lines.kindOf(row).upstream)).flatMap((upstream) =>
     upstream === undefined ? [] : map.nameOf(upstream),
   );
-  const behind = called ?? soleItem(distinct(upstreams.map((name) => serviceOfNode(run, name))));
-  const service = behind ?? serviceOfNode(run, writer);
+  const behind = called ?? soleItem(distinct(upstreams.map((name) => serviceOfNode(run.loaded, name))));
+  const service = behind ?? serviceOfNode(run.loaded, writer);
   const replica = apart?.role === 'instance' ? soleItem(apart.values) : undefined;
   if (replica === undefined || (behind !== undefined && apart?.name === NODE))
     return { component: behind ?? writer, service };
   const component = map.nameOf(replica);
-  return { component, service: called ?? serviceOfNode(run, component) };
+  return { component, service: called ?? serviceOfNode(run.loaded, component) };
 }

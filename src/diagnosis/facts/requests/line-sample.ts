@@ -7,9 +7,10 @@ import { eventAttributes } from '../../../logs/fields/attributes.ts';
 import { type Attribute, type AttributeRole, AttributeTable, roleOf } from '../../../requests/attributes.ts';
 import type { Request, Trace } from '../../../requests/request.ts';
 import { FACTORS, OPENING, slowFrom } from '../../../requests/series.ts';
+import type { RequestKind } from '../../../table/requests/request-column.ts';
 import type { Run } from '../../run/run.ts';
 import type { Rows } from '../../run/time-order.ts';
-import type { LineKind, RequestLines } from './request-lines.ts';
+import type { RequestLines } from './request-lines.ts';
 
 /** The names of the attributes for the node that logged a request, and for the server that it was sent to. */
 export const [NODE, UPSTREAM] = ['instance', 'upstream'];
@@ -26,7 +27,7 @@ const NOT_ATTRIBUTES =
 
 /** A request is a trace by itself. Of a large class of requests, one stands for its neighbors. */
 export function sampleLines(run: Run, lines: RequestLines): Trace[] {
-  const classes = [...lines.byOperation].flatMap(([operation, { rows }]) =>
+  const classes = [...lines.byOperation].flatMap(([operation, rows]) =>
     classify(lines, rows).map((own) => ({ operation, rows: own })),
   );
   const level = Math.max(MIN_KEPT, fairLevel(classes.map(({ rows }) => rows.length)));
@@ -86,7 +87,7 @@ function classify({ kindOf, durationOf }: RequestLines, rows: Rows): number[][] 
 /** What is known about the request of a row without parsing it. */
 interface Outline
   extends Pick<Request, 'operation' | 'outcome' | 'durationMs'>,
-    Pick<LineKind, 'status' | 'node' | 'upstream'> {
+    Pick<RequestKind, 'status' | 'node' | 'upstream'> {
   readonly weight: number;
 }
 

@@ -4,12 +4,13 @@ import { overlap } from '../../../common/interval.ts';
 import type { Difference } from '../../../requests/difference.ts';
 import { surveyRequests } from '../../../requests/survey.ts';
 import { countOf } from '../../../requests/weights.ts';
+import { serviceOfNode } from '../../../table/requests/request-column.ts';
 import { harmOf, type RequestFault, withoutRepeats } from './fault.ts';
 import { differenceOf, type Found, NOTHING, type Setting, statementOf } from './found.ts';
 import { findLeads } from './leads.ts';
 import { countLines, type LineFault } from './line-faults.ts';
 import { evenly, sampleLines } from './line-sample.ts';
-import { readRequestLines, serviceOfNode } from './request-lines.ts';
+import { readRequestLines } from './request-lines.ts';
 
 /** Each is counted over all lines of its routes, and no page has room for more. */
 const MAX_LEADS = 12;
@@ -38,7 +39,7 @@ export async function observeLines(setting: Setting, known: readonly RequestFaul
     known.some(
       (other) =>
         other.problem === problem &&
-        other.writer === serviceOfNode(run, writer) &&
+        other.writer === serviceOfNode(run.loaded, writer) &&
         overlap(other.period, period),
     );
   const isExpected = ({ rows }: LineFault): boolean => {
@@ -69,6 +70,6 @@ function rowOf({ run, clock }: Setting, fault: LineFault): Difference {
     service,
     harm: row.harm * (isReport ? KEPT.reported : KEPT.answered),
     scope: 'inclusive',
-    suffering: writer === '' ? [] : [serviceOfNode(run, writer)],
+    suffering: writer === '' ? [] : [serviceOfNode(run.loaded, writer)],
   };
 }

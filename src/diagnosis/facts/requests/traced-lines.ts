@@ -2,9 +2,9 @@
 
 import { findTraceIds } from '../../../logs/fields/trace-ids.ts';
 import type { LoggedLine } from '../../../requests/table/steps.ts';
+import { serviceOfNode } from '../../../table/requests/request-column.ts';
 import { normalizeId } from '../../../traces/span.ts';
 import type { KindLog, Run } from '../../run/run.ts';
-import { serviceOfNode } from './request-lines.ts';
 
 /** Each is parsed, so the most frequent kinds are left out if there are more. */
 const MAX_LINES = 40_000;
@@ -37,7 +37,7 @@ export async function tracedLines(run: Run): Promise<LoggedLine[]> {
     lines.push({
       traceId: normalizeId(ids.traceId),
       spanId: ids.spanId && normalizeId(ids.spanId),
-      service: serviceOfNode(run, run.nodeOf(row).name ?? ''),
+      service: serviceOfNode(run.loaded, run.nodeOf(row).name ?? ''),
       isError: level === 'error' || level === 'fatal',
       template: templates.get(template) ?? 0,
       text: template,

@@ -1,13 +1,13 @@
 /** Reads the requests that the rows of one form log. A record is parsed only if its values have not been seen. */
 
-import { findLayout } from '../../../logs/requests/access-logs.ts';
-import { createRequestReader } from '../../../logs/requests/request-reader.ts';
-import { withoutIds } from '../../../logs/requests/routes.ts';
-import { parseTarget, type ServedRequest } from '../../../logs/requests/served-request.ts';
-import { createFieldReader } from '../../../logs/requests/structured-logs.ts';
-import { Hash, HashMap } from '../../../table/hashing.ts';
-import type { RowRecord } from '../../../table/row-record.ts';
-import type { TableAccess } from '../../../table/table-access.ts';
+import { findLayout } from '../../logs/requests/access-logs.ts';
+import { createRequestReader } from '../../logs/requests/request-reader.ts';
+import { withoutIds } from '../../logs/requests/routes.ts';
+import { parseTarget, type ServedRequest } from '../../logs/requests/served-request.ts';
+import { createFieldReader } from '../../logs/requests/structured-logs.ts';
+import { Hash, HashMap } from '../hashing.ts';
+import type { RowRecord } from '../row-record.ts';
+import type { TableAccess } from '../table-access.ts';
 
 /** What many requests have in common: all but their duration and the ids in their target. */
 export interface Exchange extends Pick<ServedRequest, 'status' | 'target' | 'service' | 'upstream'> {
