@@ -155,8 +155,8 @@ export interface FileReport {
   skipped?: ReadonlySet<'spans' | 'metrics'>;
   /** The number of records without a recognized header. */
   unparsed: number;
-  /** Set if the file was not understood. */
-  misread?: { file: string; reason: string };
+  /** Set if the file was not understood. `isPlain` if its lines seem to have no time or level that could be missed. */
+  misread?: { file: string; reason: string; isPlain?: boolean };
   /** Lines read by each format. */
   formats: Map<string, number>;
   /** Truncated lines, an inferred year or zone, a corrupt archive and the like. Each warning names the file. */

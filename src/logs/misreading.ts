@@ -93,14 +93,19 @@ function hasLevelValue(fields: Record<string, unknown>): boolean {
 
 /** Adds `misread` and its warning to a report if the doubts concern at least half of the file's records. */
 export function judgeReading(name: string, report: FileReport, doubts: Doubts): FileReport {
-  const reason = describeDoubts(report, doubts);
+  const doubt = describeDoubts(report, doubts);
+  const reason = doubt ?? describePlain(report);
   if (reason === undefined) return report;
   const warning = `${name}: not understood (${reason}), so counts, times and levels may be wrong. Read its lines with "around" in query_logs, or convert it to JSON lines with time, level and message.`;
-  return { ...report, misread: { file: name, reason }, warnings: [warning, ...report.warnings] };
+  return {
+    ...report,
+    misread: { file: name, reason, ...(doubt === undefined && { isPlain: true }) },
+    warnings: [warning, ...report.warnings],
+  };
 }
 
 function describeDoubts(
-  { events, bytes, unparsed }: FileReport,
+  { events, bytes }: FileReport,
   { merged, missed, bulky, unleveled }: Doubts,
 ): string | undefined {
   const records = counted(events, 'record');
@@ -111,7 +116,11 @@ function describeDoubts(
     return `${Math.round(bytes / 1_000)} kB were read as ${records}`;
   if (missed >= most) return `the time or level in ${missed} of ${records} was not recognized`;
   if (unleveled >= most) return `the level in ${unleveled} of ${records} was not recognized`;
-  if (unparsed >= Math.max(MIN_PLAIN_RECORDS, most))
-    return `${unparsed} of ${records} are in no known format`;
   return undefined;
+}
+
+function describePlain({ events, unparsed }: FileReport): string | undefined {
+  return unparsed >= Math.max(MIN_PLAIN_RECORDS, events / 2)
+    ? `${unparsed} of ${counted(events, 'record')} are in no known format`
+    : undefined;
 }

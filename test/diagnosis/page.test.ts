@@ -378,3 +378,24 @@ describe('a reload of settings', () => {
     expect(page).toMatch(/^No failure/);
   });
 });
+
+describe('the output of a test runner', () => {
+  const passed = Array.from({ length: 200 }, (_, i) => `tests/test_a.py::test_${i} PASSED\n`).join('');
+
+  it('leads with its failure, although it has no times', async () => {
+    const { page } = await diagnoseFiles({ 'ci.log': `${passed}tests/test_a.py::test_pay FAILED\n` });
+    expect(page).toMatch(/^ci logged "tests\/test_a.py::test_pay FAILED"/);
+    expect(page).not.toContain('not understood');
+  });
+
+  it('gets no all-clear without one', async () => {
+    expect((await diagnoseFiles({ 'ci.log': passed })).verdict).toMatch(/^Partial result/);
+  });
+});
+
+describe('excerpts that were pasted one after the other', () => {
+  it('have no stray time', async () => {
+    const text = [600, 604, 606, 10, 19, 580].map((second) => `${timeAt(second)} WARN disk slow`).join('\n');
+    expect((await diagnoseFiles({}, { text })).page).not.toContain('stray');
+  });
+});

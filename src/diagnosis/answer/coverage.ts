@@ -17,11 +17,12 @@ const MISREAD_SHARE = 0.1;
 const MAX_NAMES_CHARS = 120;
 
 /** Why the result is partial, as clauses. Empty if it is complete. */
-export function gapsOf({ setting: { run }, sources }: Diagnosis): string[] {
+export function gapsOf({ setting: { run }, sources, incident }: Diagnosis): string[] {
   const reports = run.table.files.flatMap(({ log, report }) =>
     run.aside.files.has(log.name) ? [] : (report ?? []),
   );
-  const misread = reports.filter((report) => report.misread);
+  // Plain lines, such as the output of a test runner, were all read. They only rule out an all-clear.
+  const misread = reports.filter(({ misread }) => misread && !(misread.isPlain && incident));
   const bytesOf = (own: typeof reports): number => sumBy(own, ({ bytes }) => bytes);
   const names = misread.map((report) => `${report.misread?.file} (${report.misread?.reason})`);
   const isMisread = misread.length > 0 && bytesOf(misread) >= MISREAD_SHARE * bytesOf(reports);
@@ -78,7 +79,14 @@ export function describeReading(diagnosis: Diagnosis): string {
 
 /** The warnings that the page has not said in fewer words. */
 export function notesOf(diagnosis: Diagnosis): string[] {
-  return warningsOf(diagnosis).filter((warning) => !isAboutZone(warning));
+  const { setting, incident } = diagnosis;
+  // A plain file has a second warning, that its records have no time.
+  const plain = setting.run.table.files.flatMap(({ report }) =>
+    incident && report?.misread?.isPlain ? report.misread.reason : [],
+  );
+  return warningsOf(diagnosis).filter(
+    (warning) => !isAboutZone(warning) && !plain.some((reason) => warning.includes(reason)),
+  );
 }
 
 /** Why the absence of errors says little, as a clause. Undefined for ordinary logs. */

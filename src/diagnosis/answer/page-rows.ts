@@ -11,7 +11,7 @@ import { byRelevance } from '../changes/relevance.ts';
 import { isMeasure } from '../changes/shifts.ts';
 import { WARNING } from '../run/gravity.ts';
 import type { KindLog, Run } from '../run/run.ts';
-import { type Statement, TOPICS, type Topic } from '../run/statement.ts';
+import { isPhase, type Statement, TOPICS, type Topic } from '../run/statement.ts';
 
 import { notesOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
@@ -36,6 +36,8 @@ export interface PageRow {
   readonly order: number;
   /** Whether it may take the page beyond its usual size. */
   readonly isEssential: boolean;
+  /** Whether it is left out even if there is room, unless the caller chose the size. */
+  readonly isCountedOnly?: boolean;
   /** What it is counted as if it is left out. */
   readonly noun?: 'error' | 'warning' | 'fact' | 'note' | undefined;
   readonly change?: Change;
@@ -158,7 +160,12 @@ export function recordRows(
       run.isTimed ? MAX_ORDINARY : undefined,
     ),
     measureRows(diagnosis, writer),
-    rowsOf((change) => isWarning(change) && isBackground(change)),
+    rowsOf((change) => isWarning(change) && isBackground(change)).map((row) =>
+      // Under an all-clear, the warnings of a start or a stop are only counted.
+      incident === undefined && row.change && isPhase(row.change.behavior)
+        ? { ...row, isCountedOnly: true }
+        : row,
+    ),
   ];
   const firstCounts = [FIRST.precursors, FIRST.warnings, FIRST.ordinary, FIRST.measures, FIRST.background];
   return {

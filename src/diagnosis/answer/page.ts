@@ -79,9 +79,10 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
   const records = recordRows(diagnosis, writer);
   const rows = [...facts.first, ...records.first, ...facts.further, ...records.further];
   const room = { usual, limit: isCalm ? Math.min(limit, 2 * usual) : limit };
+  const wanted = rows.filter(({ isCountedOnly }) => !isCountedOnly || maxBytes !== undefined);
   return layOut(
     rows,
-    choose(rows, (some) => sizeOf(layOut(rows, some, next)), room, QUOTE_CHARS),
+    choose(wanted, (some) => sizeOf(layOut(rows, some, next)), room, QUOTE_CHARS),
     next,
   );
 }

@@ -17,6 +17,7 @@ import { count, type RowWriter, valueWithUnit } from './row-writer.ts';
 
 /** The page has the whole quote a few rows further down. */
 const QUOTE_CHARS = { alone: 120, second: 90 };
+const MAX_INCIDENT_CHARS = 320;
 const GAPS_NAMED = 2;
 /** An error comes before a fact unless it begins later by more than this. */
 const SAME_MOMENT_MS = 1_000;
@@ -29,7 +30,7 @@ export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
     gaps.length > 0 && `Partial result: ${gaps.slice(0, GAPS_NAMED).join('; ')}`,
     failures.length > 0 && `The ${listAndCount(failures, 1)}`,
     ...(incident
-      ? describeIncident(diagnosis, incident, writer)
+      ? withinRoom(describeIncident(diagnosis, incident, writer))
       : [describeCalm(diagnosis, gaps.length + failures.length > 0, writer)]),
   ].filter((sentence) => sentence !== false);
   const suspect = suspects[0]?.component;
@@ -37,6 +38,11 @@ export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
   return [...sentences, ...(isTold ? [] : [`First suspect: ${suspect}`])]
     .map((sentence) => `${sentence}.`)
     .join(' ');
+}
+
+/** The second sentence is on the page as a row, so it goes if the two are too long. */
+function withinRoom(sentences: string[]): string[] {
+  return sentences.join('. ').length > MAX_INCIDENT_CHARS ? sentences.slice(0, 1) : sentences;
 }
 
 /** Whether a verdict says that all is well. */
@@ -48,13 +54,13 @@ function describeIncident(diagnosis: Diagnosis, { failure, episode }: Incident, 
   const fact = failure?.failure?.sentence;
   if (episode === undefined) return [fact ?? ''];
   if (fact === undefined) return [describeEpisode(diagnosis, episode, writer)];
+  const { status, exception } = episode.lead.log.kind;
   // The line of a failed request says nothing that the count of requests does not.
-  if (
-    failure?.topic === 'requests' &&
-    episode.lead.log.kind.status !== undefined &&
-    episode.lead.log.kind.exception === undefined
-  )
-    return [fact];
+  const requests =
+    status !== undefined && exception === undefined
+      ? diagnosis.statements.find((statement) => statement.topic === 'requests' && statement.failure)
+      : undefined;
+  if (requests?.failure) return failure?.topic === 'requests' ? [fact] : [fact, requests.failure.sentence];
   const lead = describeLead(diagnosis, episode.lead, writer, QUOTE_CHARS.second);
   // A broken object quotes its own error.
   const isEarlier =
@@ -66,16 +72,9 @@ function describeIncident(diagnosis: Diagnosis, { failure, episode }: Incident, 
 
 /** `api logged "write failed" 9 times from 14:02:12 to 14:02:14, followed by 3 other kinds of error` */
 export function describeEpisode(diagnosis: Diagnosis, { lead, changes }: Episode, writer: RowWriter): string {
-  const later = changes.slice(changes.indexOf(lead) + 1);
-  const errors = later.filter(isError).length;
-  const others =
-    errors > 0
-      ? `${counted(errors, 'other kind')} of error`
-      : `${counted(later.length, 'other kind')} of warning`;
-  return (
-    describeLead(diagnosis, lead, writer, QUOTE_CHARS.alone) +
-    (later.length > 0 ? `, followed by ${others}` : '')
-  );
+  const errors = changes.slice(changes.indexOf(lead) + 1).filter(isError).length;
+  const others = errors > 0 ? `, followed by ${counted(errors, 'other kind')} of error` : '';
+  return describeLead(diagnosis, lead, writer, QUOTE_CHARS.alone) + others;
 }
 
 function describeLead(diagnosis: Diagnosis, lead: Change, writer: RowWriter, maxChars: number): string {

@@ -6,7 +6,7 @@ import { COMPLAINT } from '../run/gravity.ts';
 import { type NodeLog, type Run, writersOf } from '../run/run.ts';
 import { countBefore, type Rows, rowsWithin } from '../run/time-order.ts';
 import type { Setting } from './behavior.ts';
-import { type Change, firstRow, isComplaint } from './change.ts';
+import { type Behavior, type Change, firstRow, isComplaint } from './change.ts';
 
 export interface Precursor {
   /** `rare`: all records of a kind just before the onset. `instance`: the first record of a node. `each`: see `lineBeforeEach`. */
@@ -24,6 +24,8 @@ const MAX_LINES_OF_EVENT = 2;
 /** Before this share of the records, nothing can be called rare. */
 const MIN_HISTORY = 0.1;
 
+const ROUTINE: ReadonlySet<Behavior> = new Set(['usual', 'steady', 'start-up']);
+
 /** The precursors of an onset, the nearest first. */
 export function findPrecursors(setting: Setting, changes: readonly Change[], onsetMs: number): Precursor[] {
   const { run, axis } = setting;
@@ -40,13 +42,12 @@ export function findPrecursors(setting: Setting, changes: readonly Change[], ons
   const rare = changes.flatMap((change): Precursor | [] => {
     const rows = rowsWithin(table, change.log.rows, window);
     const [first] = rows;
-    if (first === undefined || isComplaint(change) || change.behavior === 'usual' || !hasHistory(first))
+    if (first === undefined || isComplaint(change) || ROUTINE.has(change.behavior) || !hasHistory(first))
       return [];
     const writers = writersOf(run, rows);
     const isRare = change.log.rows.length <= MAX_REPEATS * Math.max(1, writers.length);
     const isFirst = change.behavior === 'new' && first === firstRow(change);
-    if (!(isFirst || (isRare && change.behavior !== 'steady')) || instances.includes(run.nodeOf(first)))
-      return [];
+    if (!(isFirst || isRare) || instances.includes(run.nodeOf(first))) return [];
     return { type: 'rare', rows, notOn: silentReplicas(run, writers, change.log.rows, onsetMs) };
   });
   const arrivals = instances.map(

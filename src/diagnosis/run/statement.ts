@@ -58,5 +58,11 @@ export interface Observations {
   readonly counts?: Partial<Record<'spans' | 'series' | 'objects' | 'dumps', number>>;
 }
 
+const PHASES = ['start-up', 'teardown', 'planned restart'] as const;
+
 /** A stretch of a node's log in which complaints are to be expected. */
-export type Phase = 'start-up' | 'teardown' | 'planned restart';
+export type Phase = (typeof PHASES)[number];
+
+export function isPhase(name: string): name is Phase {
+  return PHASES.some((phase) => phase === name);
+}

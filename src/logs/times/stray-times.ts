@@ -153,12 +153,14 @@ export class StrayTimes {
 
   /** Whether a time is out of place in a file that is otherwise sorted. */
   #breaksOrder({ timeMs, neighborMs, place, writer }: Candidate): boolean {
-    const { firstMs, lastMs, fromMs, rises, falls, writers } = this.#usual;
+    const { firstMs, lastMs, fromMs, toMs, rises, falls, writers } = this.#usual;
     const isAscending = lastMs >= firstMs;
     // A node whose records are all out of place has a wrong clock.
     if ((isAscending ? falls : rises) || (writer !== undefined && !writers.has(writer))) return false;
     const isAhead = timeMs > neighborMs;
     if (place === (isAhead === isAscending ? 'last' : 'first')) return false;
+    // Excerpts that were pasted one after the other end among the times before them.
+    if (place === 'last' && timeMs >= fromMs && timeMs <= toMs) return false;
     // A record may be written long after the time that it gives, such as the start of a request.
     return isAhead || timeMs < fromMs - MIN_DISTANCE_MS;
   }
