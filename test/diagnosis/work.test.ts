@@ -29,8 +29,12 @@ describe('ids that stop', () => {
 
   it('counts those that never reach the last step, apart from those at the end of the logs', async () => {
     const page = await pageOf({ 'shop.log': shop, 'mail.log': mail((order) => !within(order, 50, 60)) });
-    expect(page).toMatch(/^10 of 100 order ids stopped short of "receipt mailed order=<\*>", from 08:00:50/);
-    expect(page).toContain('e.g. 50 ends at "placed order=<*>" (1 more end otherwise or are cut off)');
+    expect(page).toMatch(
+      /^10 of 100 orders stopped from 08:00:50 to 08:00:59 and never got to a line like "receipt mailed order=0"/,
+    );
+    expect(page).toContain(
+      'e.g. order 50 ends with "placed order=50" (1 more ended otherwise or may be under way)',
+    );
   });
 
   it('says nothing if the log of the last step ends early', () =>
@@ -59,8 +63,10 @@ describe('ids that repeat a step', () => {
 
   it('finds a double charge', async () => {
     const page = await pageOf(billing((s) => [41, 71].includes(s) && `charged order=${s - 1} cents=5`));
-    expect(page).toMatch(/^2 of 100 order ids logged "charged order=<\*> cents=<\*>" more than once/);
-    expect(page).toContain('e.g. 40, 1 s apart');
+    expect(page).toMatch(
+      /^2 of 100 orders went through the same step more than once .* "charged order=40 cents=5"/,
+    );
+    expect(page).toContain('e.g. order 40, 1 s apart');
   });
 
   it('says nothing of a repeated step without an effect', () =>
@@ -80,7 +86,7 @@ describe('ids that repeat a step', () => {
 
   it('finds a loop', async () => {
     expect(await pageOf(desk(() => 'looking at ticket T-#'))).toMatch(
-      /1 of 100 ticket ids repeated .* T-50 50 times/,
+      /1 of 100 tickets went round in a loop .* T-50 has 50 lines like "looking at ticket T-50"/,
     );
   });
 
@@ -101,12 +107,12 @@ describe('the timing of ids', () => {
   it('states a period of late ids, which is no incident', async () => {
     const page = await pageOf(mailedAfter((order) => (within(order, 50, 60) ? 15 : 1)));
     expect(page).toMatch(/^No failure/);
-    expect(page).toContain('10 of 75 order ids took over 5 s to reach');
+    expect(page).toContain('10 of 75 orders took over 5 s');
   });
 
   it('states a period in which two steps change places', async () => {
     const page = await pageOf(mailedAfter((order) => (within(order, 50, 60) ? -3 : 1)));
-    expect(page).toContain('10 of 75 order ids have "receipt mailed order=<*>" stamped before "placed');
+    expect(page).toContain('"receipt mailed order=50" is stamped 3 s before "placed order=50"');
   });
 
   it('says nothing of a slow id now and then', () =>
@@ -123,7 +129,7 @@ describe('a member that takes no part', () => {
 
   it('is named', async () => {
     const page = await pageOf(panel((n) => n < 60 && `vote cast on ticket T-${n}`));
-    expect(page).toMatch(/^voter-3 logged nothing about 38 of 99 ticket ids/);
+    expect(page).toMatch(/^voter-3 took no part in 38 tickets/);
   });
 
   it('is not one that answers in other words', () =>
@@ -143,10 +149,35 @@ describe('tasks with two owners', () => {
 
   it('names both, and does not also tell that the task was finished twice', async () => {
     const page = await pageOf(workers({ 41: 'claimed', 43: 'completed' }));
-    expect(page).toMatch(/^1 of 100 task ids was held by two workers at once/);
-    expect(page).toContain('task-40 by worker-1 and worker-2');
+    expect(page).toMatch(/^1 of 100 tasks was taken by two workers with no release in between/);
+    expect(page).toContain('task-40 by worker-1, and 1 s later by worker-2');
     expect(page).not.toContain('more than once');
   });
+
+  it('does not need the second to finish', async () => {
+    expect(await pageOf(workers({ 41: 'claimed' }))).toMatch(/^1 of 100 tasks was taken by two workers/);
+  });
+
+  const claims = (second: number, between: string | false = false) => ({
+    'worker-1.log': log((s) => [s % 2 === 0 && `claimed task-${s}`, s === 41 && between]),
+    'worker-2.log': log((s) => [s % 2 === 1 && `claimed task-${s}`, s === second && 'claimed task-40']),
+  });
+
+  it('states a much later claim, which may be a takeover and is no incident', async () => {
+    const page = await pageOf(claims(80));
+    expect(page).toMatch(/^No failure/);
+    expect(page).toContain('task-40 by worker-1, and 40 s later by worker-2');
+  });
+
+  it.each(['released', 'lease expired for', 'retrying'])('says nothing after "%s"', (words) =>
+    expectQuiet(claims(42, `${words} task-40`)),
+  );
+
+  it('says nothing if each worker numbers its own tasks', () =>
+    expectQuiet({
+      'worker-1.log': log((s) => `claimed task=${s}`),
+      'worker-2.log': log((s) => s > 0 && `claimed task=${s - 1}`),
+    }));
 
   it('says nothing if the second gives way', () => expectQuiet(workers({ 41: 'claimed', 42: 'abandoning' })));
 
@@ -166,8 +197,8 @@ describe('progress and versions', () => {
 
   it('finds progress that goes back', async () => {
     const page = await pageOf(jobs('progress', { progress: 20 }));
-    expect(page).toMatch(/^The progress in "update" went back 1 time, for 1 of 10 job ids/);
-    expect(page).toContain('j-5 from 50 to 20');
+    expect(page).toMatch(/^The progress of 1 of 10 jobs went backwards/);
+    expect(page).toContain('j-5 fell from 50 to 20');
   });
 
   it('says nothing of a gauge', () => expectQuiet(jobs('memoryPercent', { memoryPercent: 20 })));
@@ -182,7 +213,9 @@ describe('progress and versions', () => {
   const conflict = 'Saved PAGE-1: title -> other7 (rev 11)';
 
   it('finds two writes of one version', async () => {
-    expect(await pageOf(editors(conflict))).toContain('PAGE-1 at rev 11, 1 s apart by ann and ben');
+    expect(await pageOf(editors(conflict))).toContain(
+      'both produced rev 11 of PAGE-1 at 08:00:52; they are 1 s apart on ann and ben',
+    );
   });
 
   it('says nothing if one is rolled back', () => expectQuiet(editors(conflict, 'transaction rolled back')));
@@ -200,7 +233,7 @@ describe('progress and versions', () => {
 
   it('finds two updates from the same value', async () => {
     const page = await pageOf(stock((s) => s === 50 || s === 60));
-    expect(page).toMatch(/^Two different writes had the same qtyBefore at least 2 times/);
+    expect(page).toMatch(/^Two different writes started from the same qtyBefore at least 2 times/);
   });
 
   it('says nothing if each continues from the last', () => expectQuiet(stock(() => false)));
@@ -219,7 +252,7 @@ describe('replicas', () => {
     const { page, suspects } = await diagnoseFiles(
       replicas((s, isThird) => `synced version=${s} state_hash=${isThird && s >= 80 ? 'ff' : 'aa'}${s}e`),
     );
-    expect(page).toContain('at the same version, for 4 of 20 shared versions, from 08:01:20');
+    expect(page).toContain('disagreed on the state_hash of 4 of 20 shared versions, from 08:01:20');
     expect(suspects).toMatchObject([{ component: 'db-3' }]);
   });
 
@@ -235,7 +268,9 @@ describe('replicas', () => {
     const page = await pageOf(
       replicas((s, isThird) => `summary state_hash=${isThird && s >= 60 ? 'f1f' : 'a1a'}`),
     );
-    expect(page).toContain('their last reports are f1f on db-3, a1a on db-1 and db-2');
+    expect(page).toContain(
+      'db-3 had drifted away from db-1 and db-2 by 08:01:00, and ended with state_hash f1f',
+    );
   });
 
   it('says nothing if they agree again', () =>
@@ -245,9 +280,34 @@ describe('replicas', () => {
 
   it('finds a count that one replica no longer shares', async () => {
     const page = await pageOf(replicas((s, isThird) => `holding ${isThird ? Math.min(s, 40) : s} cards`));
-    expect(page).toContain('40 on db-3, 95 on db-1 and db-2');
+    expect(page).toContain('ended with 40 cards against their 95');
   });
 
   it('says nothing of a count that starts again', () =>
     expectQuiet(replicas((s, isThird) => `holding ${isThird ? s % 60 : s} cards`)));
+});
+
+describe('logs with very many wordings', () => {
+  const wordOf = (n: number) =>
+    [...n.toString(26)].map((digit) => String.fromCharCode(97 + parseInt(digit, 26))).join('');
+  const pageWith = (routineLines: number) =>
+    pageOf({
+      'app.log': log((s) => [
+        ...Array.from(
+          { length: 30 },
+          (_, i) => `looked up the entry named ${wordOf(30 * s + i)} for job=${i}`,
+        ),
+        ...Array.from({ length: routineLines }, () => 'polling'),
+      ]),
+    });
+
+  it('make the result partial if most records go unchecked', async () => {
+    expect(await pageWith(0)).toMatch(/^Partial result: ids and replicas were not checked in \d+ records/);
+  });
+
+  it('get a note if fewer do', async () => {
+    const page = await pageWith(100);
+    expect(page).toMatch(/^No failure/);
+    expect(page).toContain('A limit was reached: ids and replicas were not checked');
+  });
 });

@@ -1,16 +1,20 @@
 /** A member that stops taking its part in a step that several take for each id, such as a vote. */
 
+import { memoize } from '../../../common/collections.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
+import type { Run } from '../../run/run.ts';
 import type { IdAnomaly } from './anomaly.ts';
-import type { Lines } from './lines.ts';
-import { type Cohort, isCrowded, positionsOf } from './routine.ts';
+import { isCrowded, positionsOf, type Routine } from './routine.ts';
 import { MIN_IDS, rowsAt } from './stories.ts';
 
-export function findAbsent(lines: Lines, { family, stories, path }: Cohort): IdAnomaly[] {
-  const { run } = lines;
-  if (!family.isWork) return [];
+export function findAbsent(run: Run, { family, path }: Routine): IdAnomaly[] {
+  // A name with a digit is a value, which may differ among the rows of a form.
+  const loggerOf = memoize((form: number): string | undefined => {
+    const { component } = run.access.reader.event(run.rowsByForm[form]?.[0] ?? 0);
+    return /^\D+$/.test(component ?? '') ? component : undefined;
+  });
   return path.flatMap((step) => {
-    const rounds = stories.flatMap((story) => {
+    const rounds = family.stories.flatMap((story) => {
       const rows = rowsAt(story, step);
       return rows.length > 0 ? { story, row: rows[0] ?? 0, rows } : [];
     });
@@ -19,7 +23,7 @@ export function findAbsent(lines: Lines, { family, stories, path }: Cohort): IdA
     // The members are the nodes or, within one node, its loggers.
     const isOneNode = new Set(first[0]?.rows.map(run.nodeOf)).size === 1;
     const actorOf = (row: number): string | undefined =>
-      isOneNode ? lines.layoutOf(row).logger : run.nodeOf(row).name;
+      isOneNode ? loggerOf(run.table.form[row] ?? 0) : run.nodeOf(row).name;
     const rowOf = (actor: string, rows: readonly number[] = []): number | undefined =>
       rows.find((row) => actorOf(row) === actor);
     const members = [...new Set(first[0]?.rows.flatMap((row) => actorOf(row) ?? []))].filter((actor) =>
@@ -32,12 +36,13 @@ export function findAbsent(lines: Lines, { family, stories, path }: Cohort): IdA
       const endMs = run.nodeOf(rowOf(actor, first[0]?.rows) ?? 0).period?.endMs ?? 0;
       const watched = rounds.filter(({ row }) => run.table.timeOf(row) < endMs);
       const positions = positionsOf(watched, ({ story }) => rowOf(actor, story.rows) === undefined);
-      const lastSeen = rowOf(actor, watched[(positions[0] ?? 0) - 1]?.story.rows);
-      if (lastSeen === undefined || !isCrowded(positions, watched.length)) return [];
+      const before = watched[(positions[0] ?? 0) - 1]?.story;
+      const row = rowOf(actor, before?.rows);
+      if (!before || row === undefined || !isCrowded(positions, watched.length)) return [];
       const cases = positions.flatMap((position) => watched[position] ?? []);
       // A member that came back may have been restarted on purpose.
       const isFailure = positions.at(-1) === watched.length - 1;
-      const among = rounds.length;
+      const [among, lastSeen] = [rounds.length, { story: before, row }];
       return { type: 'absent', family, step, cases, among, actor: quoteLine(actor), lastSeen, isFailure };
     });
   });

@@ -18,6 +18,8 @@ export interface Pair extends Case {
 export interface DoubleClaim extends Pair {
   /** Not masked. */
   readonly owners: readonly [string, string];
+  /** False if the first claim may have lapsed without a line that says so. */
+  readonly isConcurrent: boolean;
 }
 
 /** Two values of a counter, such as a version or a percentage. */
@@ -38,6 +40,12 @@ interface OfIds<Example extends Case> {
   readonly isFailure: boolean;
 }
 
+interface OfCounter extends OfIds<Move> {
+  /** `former` is the value before an update. */
+  readonly counter: 'progress' | 'version' | 'former';
+  readonly rows: readonly number[];
+}
+
 export type IdAnomaly =
   /** They never reach `step`. `others` lack it too, but have an ending of their own or may be cut off by the logs. */
   | (OfIds<Case> & { readonly type: 'stopped'; readonly others: number })
@@ -46,20 +54,15 @@ export type IdAnomaly =
   /** They go through `step` again and again. The first does so `times` times, and the others at most `usual` times. */
   | (OfIds<Case> & { readonly type: 'looping'; readonly times: number; readonly usual: number })
   /** They have `step` from its other usual writers, and nothing from `actor`. `lastSeen` is its row for the id before. */
-  | (OfIds<Case> & { readonly type: 'absent'; readonly actor: string; readonly lastSeen: number })
+  | (OfIds<Case> & { readonly type: 'absent'; readonly actor: string; readonly lastSeen: Case })
   | (OfIds<Pair> & { readonly type: 'late'; readonly limitMs: number; readonly usualMs: number })
-  /** They have `step` before `usuallyFirst`. */
-  | (OfIds<Pair> & { readonly type: 'reordered'; readonly usuallyFirst: Step })
+  /** They have `step` before the row `earlier`, which comes first for the others. */
+  | (OfIds<Pair> & { readonly type: 'reordered' })
   | (OfIds<DoubleClaim> & { readonly type: 'two-owners' })
-  /** `rows` has every fall, other than the `restarts` that a new start or a retry explains. */
-  | (OfIds<Move> & {
-      readonly type: 'went-back';
-      readonly counter: 'progress' | 'version';
-      readonly restarts: number;
-      readonly rows: readonly number[];
-    })
+  /** `rows` has every fall that no new start or retry explains. */
+  | (OfCounter & { readonly type: 'went-back' })
   /** Two different writes produce the same version, or start from the same value. `rows` has each second one. */
-  | (OfIds<Move> & { readonly type: 'same-version'; readonly rows: readonly number[] });
+  | (OfCounter & { readonly type: 'same-version' });
 
 /** Replicas that report different states. */
 export interface Divergence {

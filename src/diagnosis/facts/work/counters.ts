@@ -19,7 +19,7 @@ interface Counter {
 
 /** A move with what is needed to judge it. */
 interface Transition extends Move {
-  /** Whether the id was reset, retried or handed to someone in between. */
+  /** For a move that is no rise, whether the id was reset, retried or handed to someone in between. */
   readonly isExplained: boolean;
 }
 
@@ -40,7 +40,12 @@ const UNDO_MS = 2_000;
 
 export class Counters {
   readonly #lines: Lines;
-  readonly #counterOf = memoize(counterOf);
+  readonly counterOf = memoize(counterOf);
+  /** The wording of a write varies with what is written, so its first action stands for it. */
+  readonly #seriesKey = memoize(
+    (layout: Layout) =>
+      `${this.counterOf(layout)?.field.label} ${[...layout.step.actions][0] ?? layout.wording}`,
+  );
   /** The rows that may undo a write. */
   readonly #undoing = once(() => undoingRows(this.#lines));
 
@@ -50,7 +55,7 @@ export class Counters {
 
   check(family: Family): IdAnomaly[] {
     const { run } = this.#lines;
-    const hasCounter = (row: number): boolean => this.#counterOf(this.#lines.layoutOf(row)) !== undefined;
+    const hasCounter = (row: number): boolean => this.counterOf(this.#lines.layoutOf(row)) !== undefined;
     const stories = family.stories.filter(({ rows }) => rows.some(hasCounter));
     // Each node may lag behind the others, so a number goes back only within one log. Writes conflict across all.
     return [
@@ -63,18 +68,19 @@ export class Counters {
   #seriesOf(stories: readonly Story[], viewOf: (row: number) => unknown): Series[] {
     const lines = this.#lines;
     const { table } = lines.run;
+    // Each phase or attempt of a task has a progress of its own.
+    const scopeOf = (row: number): string => lines.keyOf(row, 'part', 'step', 'attempt');
     const all = new Map<string, Series>();
     for (const story of stories) {
       const previous = new Map<Series, Map<unknown, { row: number; index: number; value: number }>>();
       let explainedAt = -1;
       for (const [index, row] of story.rows.entries()) {
-        const [step, counter] = [story.steps[index], this.#counterOf(lines.layoutOf(row))];
+        const [step, counter] = [story.steps[index], this.counterOf(lines.layoutOf(row))];
         if (step === undefined) continue;
         if (step.isSetback || (!counter && does(step, 'claim', 'take', 'start', 'release')))
           explainedAt = index;
         if (counter === undefined || step.isSetback || !isOwner(lines, story, row)) continue;
-        // The wording of a write varies with what is written, so its actions stand for it.
-        const key = `${counter.field.label} ${[...step.actions][0] ?? step.text}`;
+        const key = this.#seriesKey(lines.layoutOf(row));
         const series = all.get(key) ?? { counter, step, moves: [], stories: new Set() };
         all.set(key, series);
         series.stories.add(story);
@@ -83,7 +89,8 @@ export class Counters {
         const [last, value] = [views.get(viewOf(row)), table.valueAt(row, counter.field.position)];
         views.set(viewOf(row), { row, index, value });
         if (last === undefined) continue;
-        const isExplained = explainedAt > last.index || scopeOf(lines, last.row) !== scopeOf(lines, row);
+        const isExplained =
+          value <= last.value && (explainedAt > last.index || scopeOf(last.row) !== scopeOf(row));
         const { field } = counter;
         series.moves.push({ story, field, earlier: last.row, row, from: last.value, to: value, isExplained });
       }
@@ -96,7 +103,7 @@ export class Counters {
     const lines = this.#lines;
     const { table } = lines.run;
     const resultOf = (row: number): number =>
-      table.valueAt(row, this.#counterOf(lines.layoutOf(row))?.after?.position ?? -1);
+      table.valueAt(row, this.counterOf(lines.layoutOf(row))?.after?.position ?? -1);
     if (counter.type === 'progress' || (counter.type === 'version' && does(step, 'read'))) return [];
     const continues = ({ earlier, from, to }: Move): boolean =>
       to === (counter.type === 'version' ? from + 1 : resultOf(earlier));
@@ -112,7 +119,9 @@ export class Counters {
     if (conflicts.length === 0) return [];
     const cases = firstOfEach(conflicts, ({ story }) => story);
     const [among, rows] = [stories.size, conflicts.map(({ row }) => row)];
-    return [{ type: 'same-version', family, step, cases, among, rows, isFailure: true }];
+    return [
+      { type: 'same-version', counter: counter.type, family, step, cases, among, rows, isFailure: true },
+    ];
   }
 
   /** A rollback seldom names what it undoes, so any by one of the two writers counts. */
@@ -137,8 +146,7 @@ function wentBack(family: Family, { counter: { type }, step, moves, stories }: S
   if (unexplained.length === 0 || rises < Math.max(MIN_MOVES, REGULAR * (rises + falls.length))) return [];
   const cases = firstOfEach(unexplained, ({ story }) => story);
   const [among, rows] = [stories.size, unexplained.map(({ row }) => row)];
-  const restarts = falls.length - unexplained.length;
-  return [{ type: 'went-back', counter: type, restarts, family, step, cases, among, rows, isFailure: true }];
+  return [{ type: 'went-back', counter: type, family, step, cases, among, rows, isFailure: true }];
 }
 
 function counterOf({ fields, step }: Layout): Counter | undefined {
@@ -161,14 +169,9 @@ function counterOf({ fields, step }: Layout): Counter | undefined {
 function isOwner(lines: Lines, { field, rows }: Story, row: number): boolean {
   const { table } = lines.run;
   const { ids } = lines.layoutOf(row);
+  if (ids.length === 1) return true;
   const subject = ids.find((id) => means(id, 'object', 'record')) ?? ids[0];
   return table.valueAt(row, subject?.position ?? 0) === table.valueAt(rows[0] ?? 0, field.position);
-}
-
-/** Each phase or attempt of a task has a progress of its own. */
-function scopeOf(lines: Lines, row: number): string {
-  const scopes = lines.layoutOf(row).fields.filter((field) => means(field, 'part', 'step', 'attempt'));
-  return scopes.map(({ position }) => lines.run.table.valueAt(row, position)).join();
 }
 
 /** What a row says was written. It is the same where a second node stores the same change. */

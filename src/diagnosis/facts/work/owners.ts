@@ -1,32 +1,34 @@
 /** Tasks that two workers hold at once. */
 
 import { groupBy, maxBy } from '../../../common/collections.ts';
+import { once } from '../../../common/once.ts';
 import type { DoubleClaim, IdAnomaly } from './anomaly.ts';
 import { does, type Lines, type Step } from './lines.ts';
 import { partOf } from './repeats.ts';
 import { isCrowded, positionsOf } from './routine.ts';
-import type { Family, Story } from './stories.ts';
-import { means } from './vocabulary.ts';
+import { type Family, MIN_IDS, type Story } from './stories.ts';
+import { type Action, means } from './vocabulary.ts';
 
 /** If more of the tasks go to several workers, and have from the start, then they are shared on purpose. */
 const MAX_SHARED = 0.5;
-/** The search for two claims is quadratic in the rows of a task. One with more is in a loop, or no task. */
-const MAX_ROWS = 200;
+/** Hardly any lease is this short, so a second claim within this time is no takeover. */
+const SHORTEST_LEASE_MS = 5_000;
 
 export function findTwoOwners(lines: Lines, family: Family): IdAnomaly[] {
-  if (!family.isWork) return [];
   const claimed = family.stories.filter(({ steps }) => steps.some(isClaim));
   const all = claimed.flatMap((story) => doubleClaimOf(lines, story) ?? []);
-  const byStep = groupBy(all, ({ row }) => lines.stepOf(row));
+  const byStep = groupBy(all, ({ row }) => lines.layoutOf(row).step);
   const [step, cases = []] = maxBy(byStep, ([, own]) => own.length) ?? [];
   if (step === undefined) return [];
   const having = claimed.filter(({ steps }) => steps.includes(step));
   const contested = new Set(cases.map(({ story }) => story));
   const positions = positionsOf(having, (story) => contested.has(story));
   const isShared = cases.length > MAX_SHARED * having.length && !isCrowded(positions, having.length);
-  // A claim excludes other workers by its wording, however many tasks have two.
-  if (isShared && !does(step, 'claim')) return [];
-  return [{ type: 'two-owners', family, step, cases, among: having.length, isFailure: true }];
+  // A claim excludes other workers however many tasks have two, unless each worker numbers its own tasks.
+  const isOwnNumbering = having.length >= MIN_IDS && having[0]?.field.isNumber;
+  if (isShared && (isOwnNumbering || !does(step, 'claim'))) return [];
+  const isFailure = cases.some(({ isConcurrent }) => isConcurrent);
+  return [{ type: 'two-owners', family, step, cases, among: having.length, isFailure }];
 }
 
 function isClaim(step: Step): boolean {
@@ -34,14 +36,15 @@ function isClaim(step: Step): boolean {
 }
 
 /**
- * Two workers take the same step for the same part of a task, nothing ends the first one's turn in between, and both go
- * on to finish it. A worker that is refused, or that takes over from a dead one, is therefore no second owner.
+ * Two workers take the same step for the same part of a task, nothing ends the first one's turn in between, and neither
+ * gives way. Both must also finish it if they merely start it, which several may do, or take a plain number, which may
+ * be of different jobs.
  */
 function doubleClaimOf(lines: Lines, story: Story): DoubleClaim | undefined {
+  const { table } = lines.run;
   const { rows, steps } = story;
-  if (rows.length > MAX_ROWS || steps.some((step) => step.actions.has('share'))) return undefined;
-  const finishes = (owner: string, from: number): boolean =>
-    steps.some((step, i) => i > from && isResult(step) && ownerOf(lines, rows[i] ?? 0) === owner);
+  if (steps.some((step) => step.actions.has('share'))) return undefined;
+  const lastSteps = once(() => new Map(rows.map((row, i) => [ownerOf(lines, row), i])));
   const holders = new Map<Step, number>();
   for (const [i, step] of steps.entries()) {
     if (does(step, 'finish', 'fail', 'release', 'expire', 'retry', 'reset')) holders.clear();
@@ -50,14 +53,16 @@ function doubleClaimOf(lines: Lines, story: Story): DoubleClaim | undefined {
     holders.set(step, row);
     if (earlier === undefined || partOf(lines, earlier) !== partOf(lines, row)) continue;
     const [first, second] = [ownerOf(lines, earlier), ownerOf(lines, row)];
-    if (first && second && first !== second && finishes(first, i) && finishes(second, i))
-      return { story, earlier, row, owners: [first, second] };
+    if (!first || !second || first === second) continue;
+    const ends = [first, second].map((owner) => lastSteps().get(owner) ?? 0);
+    const endsWith = (...anyOf: Action[]): number =>
+      ends.filter((end) => end > i && does(steps[end] ?? step, ...anyOf)).length;
+    const isExclusive = does(step, 'claim') || (does(step, 'take') && !story.field.isNumber);
+    if (endsWith('reject') > 0 || (!isExclusive && endsWith('finish', 'effect') < 2)) continue;
+    const isConcurrent = (ends[0] ?? 0) > i || table.timeOf(row) - table.timeOf(earlier) < SHORTEST_LEASE_MS;
+    return { story, earlier, row, owners: [first, second], isConcurrent };
   }
   return undefined;
-}
-
-function isResult(step: Step): boolean {
-  return does(step, 'finish', 'effect') && !step.isSetback;
 }
 
 /** The worker that a row names, or else its writer. */

@@ -1,13 +1,10 @@
 /** Ids that take a step twice which the others take once, and ids that go round in a loop. */
 
-import { append, maxBy, tally } from '../../../common/collections.ts';
-import { increment } from '../../../common/counting.ts';
-import { quantile } from '../../../common/statistics/quantile.ts';
+import { append, maxBy, memoize, tally } from '../../../common/collections.ts';
 import type { IdAnomaly, Pair } from './anomaly.ts';
 import { does, type Lines, type Step } from './lines.ts';
 import { earliest, isCrowded, positionsOf, type Routine, USUAL } from './routine.ts';
-import { type Family, MIN_IDS, rowsAt, type Story } from './stories.ts';
-import { means } from './vocabulary.ts';
+import { MIN_IDS, rowsAt, type Story } from './stories.ts';
 
 /** If more of the ids repeat a step, and have from the start, then that is how the system works. */
 const MAX_SCATTERED = 0.2;
@@ -22,13 +19,11 @@ const LOOP_FACTOR = 4;
  * Only steps with an effect count, such as `charged`, `completed` or the one that closes a routine. Any retry repeats the
  * steps before them.
  */
-export function findRepeated(lines: Lines, family: Family, routines: readonly Routine[]): IdAnomaly[] {
-  if (!family.isWork) return [];
-  const closings = new Set(routines.map(({ closing }) => closing));
+export function findRepeated(lines: Lines, { family, closing }: Routine): IdAnomaly[] {
   const having = new Map<Step, Story[]>();
   for (const story of family.stories)
     for (const step of new Set(story.steps))
-      if (closings.has(step) || isDoneOnce(step)) append(having, step, story);
+      if (step === closing || isDoneOnce(step)) append(having, step, story);
   const found = [...having].flatMap(([step, stories]): IdAnomaly | [] => {
     if (stories.length < MIN_IDS) return [];
     const rowLists = stories.map((story) => rowsAt(story, step));
@@ -66,31 +61,24 @@ function isSameWork(lines: Lines, story: Story, earlier: number, row: number): b
 
 /** What a row says about the part of a task that it is about. */
 export function partOf(lines: Lines, row: number): string {
-  const { fields, wording } = lines.layoutOf(row);
-  const parts = fields.filter((field) => means(field, 'part', 'task', 'step', 'progress', 'percent'));
-  return `${wording} ${parts.map(({ position }) => lines.run.table.valueAt(row, position))}`;
+  return `${lines.layoutOf(row).wording} ${lines.keyOf(row, 'part', 'task', 'step', 'progress', 'percent')}`;
 }
 
 /** Ids that take a step far more often than the finished ones, and do not finish. A long job that ends is no loop. */
-export function findLooping(lines: Lines, { family, stories, closing }: Routine): IdAnomaly[] {
-  if (!family.isWork) return [];
-  const usualCounts = earliest(stories.filter(({ steps }) => steps.includes(closing))).map(({ steps }) =>
-    tally(steps),
+export function findLooping(lines: Lines, { family, closing }: Routine): IdAnomaly[] {
+  if (closing === undefined) return [];
+  const { stories } = family;
+  const finished = earliest(stories.filter(({ steps }) => steps.includes(closing)));
+  const usualOf = memoize((step: Step) =>
+    finished.reduce((most, story) => Math.max(most, rowsAt(story, step).length), 0),
   );
-  const usual = new Map<Step, number>();
-  const usualOf = (step: Step): number => {
-    const counts = usual.has(step) ? [] : usualCounts.map((own) => own.get(step) ?? 0);
-    if (counts.length > 0) usual.set(step, quantile(counts, 1));
-    return usual.get(step) ?? 0;
-  };
   const loops = stories.flatMap((story) => {
     if (story.rows.length < MIN_ROUNDS || story.steps.includes(closing)) return [];
     const [step = closing, times = 0] = maxBy(tally(story.steps), ([, count]) => count) ?? [];
     if (times < Math.max(MIN_ROUNDS, LOOP_FACTOR * usualOf(step))) return [];
     // A step that finished ids lack, or one that counts parts or progress, may be a long job at work.
     const rows = rowsAt(story, step);
-    const rounds = new Map<string, number>();
-    for (const row of rows) increment(rounds, partOf(lines, row));
+    const rounds = new Set(rows.map((row) => partOf(lines, row)));
     const isStuck = rounds.size * 2 < times && (usualOf(step) > 0 || step.isSetback);
     return isStuck && !step.actions.has('negate') ? { story, row: rows[1] ?? 0, step, times } : [];
   });
@@ -98,6 +86,6 @@ export function findLooping(lines: Lines, { family, stories, closing }: Routine)
   if (first === undefined) return [];
   const { step, times } = first;
   const cases = loops.filter((loop) => loop.step === step);
-  const among = family.stories.length;
+  const among = stories.length;
   return [{ type: 'looping', family, step, cases, among, times, usual: usualOf(step), isFailure: true }];
 }

@@ -1,6 +1,6 @@
 /** Replicas whose reports of their state differ: at the same version, or for good after they had agreed. */
 
-import { append, groupBy, maxBy, tally } from '../../../common/collections.ts';
+import { append, groupBy, maxBy } from '../../../common/collections.ts';
 import { isClockName, isGaugeName, roleOfField } from '../../../logs/fields/names.ts';
 import type { Run } from '../../run/run.ts';
 import { countBefore, mergeRows, type Rows, timedRows } from '../../run/time-order.ts';
@@ -24,15 +24,14 @@ const LASTING = 3;
 const TOLERANCE = 0.25;
 /** Smaller counts are equal by chance. */
 const MIN_COUNT = 10;
-/** A line with more rows tells of single operations, and is no report of a state. */
-const MAX_REPORTS = 100_000;
 
 export function findDivergence(lines: Lines): Divergence[] {
   return reportsOf(lines).flatMap((reports) => {
     const { field, rows } = reports;
-    if (!isHash(field)) return countsApart(reports) ?? [];
-    if (versionFields(lines.layoutOf(rows[0] ?? 0)).length > 0) return differAtVersion(reports) ?? [];
-    return (means(field, 'state') && hashesApart(reports)) || [];
+    if (rows.length < 2) return [];
+    if (isHash(field) && versionFields(lines.layoutOf(rows[0] ?? 0)).length > 0)
+      return differAtVersion(reports) ?? [];
+    return driftApart(reports) ?? [];
   });
 }
 
@@ -47,11 +46,9 @@ function reportsOf(lines: Lines): Reports[] {
     [...groupBy(all, ({ field }) => `${field.label} ${field.unit}`).values()].flatMap((own): Reports | [] => {
       const positions = new Map(own.map(({ form, field }) => [form, field.position]));
       const lists = [...positions.keys()].flatMap((form) => [rowsByForm[form] ?? new Int32Array()]);
-      const count = lists.reduce((total, { length }) => total + length, 0);
-      if (own[0] === undefined || count < 2 || count > MAX_REPORTS) return [];
       const rows = timedRows(table, mergeRows(table, lists));
-      const valueAt = (row: number): number => table.valueAt(row, positions.get(table.form[row] ?? 0) ?? 0);
-      return rows.length > 1 ? { lines, step, field: own[0].field, rows, valueIn: valueAt } : [];
+      const valueIn = (row: number): number => table.valueAt(row, positions.get(table.form[row] ?? 0) ?? 0);
+      return own[0] ? { lines, step, field: own[0].field, rows, valueIn } : [];
     }),
   );
 }
@@ -104,72 +101,40 @@ function differAtVersion({ lines, step, field, rows, valueIn }: Reports): Diverg
       .map((own) => oddOne(own, valueIn))
       .map((row) => (row === undefined ? undefined : run.nodeOf(row))),
   );
-  return {
-    type: 'diverged',
-    step,
-    field,
-    reports,
-    rows: differing.flat(),
-    odd: oddNodes.size === 1 ? oddOne(reports, valueIn) : undefined,
-    versions: { differing: differing.length, compared: compared.length },
-  };
+  const odd = oddNodes.size === 1 ? oddOne(reports, valueIn) : undefined;
+  const versions = { differing: differing.length, compared: compared.length };
+  return { type: 'diverged', step, field, reports, rows: differing.flat(), odd, versions };
 }
 
-/** Each replica keeps reporting one hash at the end, so none is catching up, and they are not the same. */
-function hashesApart(reports: Reports): Divergence | undefined {
+/** The replicas agreed at first. In the end all but one still do, and that one has been apart for a while. */
+function driftApart(reports: Reports): Divergence | undefined {
   const { lines, step, field, rows, valueIn } = reports;
-  if (lines.layoutOf(rows[0] ?? 0).ids.length > 0) return undefined;
-  const logs = logsToEnd(reports);
-  const last = logs.map((own) => own.at(-1) ?? 0);
-  const isSettled = (own: Rows): boolean =>
-    [...own.slice(-LASTING)].every((row) => valueIn(row) === valueIn(own.at(-1) ?? 0));
-  if (new Set(last.map(valueIn)).size < 2 || !logs.every(isSettled)) return undefined;
-  const holders = tally(logs.flatMap((own) => [...new Set([...own].map(valueIn))]));
-  const isShared = (row: number): boolean => holders.get(valueIn(row)) === logs.length;
-  const since = logs.flatMap((own) => [...own.subarray(own.findLastIndex(isShared) + 1)]);
-  if (!rows.some(isShared) || since.length === 0) return undefined;
-  return {
-    type: 'diverged',
-    step,
-    field,
-    reports: last,
-    rows: since,
-    odd: oddOne(last, valueIn),
-    versions: undefined,
-  };
-}
-
-/** A count that grew alike on all replicas ends the same on all but one, which has been far from them for a while. */
-function countsApart(reports: Reports): Divergence | undefined {
-  const { lines, step, field, valueIn } = reports;
-  const { table } = lines.run;
+  if (isHash(field) && (!means(field, 'state') || lines.layoutOf(rows[0] ?? 0).ids.length > 0))
+    return undefined;
   const logs = logsToEnd(reports);
   const last = logs.map((own) => own.at(-1) ?? 0);
   const odd = oddOne(last, valueIn);
   const [own, other] = [logs.find((log) => log.at(-1) === odd), logs.find((log) => log.at(-1) !== odd)];
   if (own === undefined || other === undefined) return undefined;
+  const values = new Set([...other].map(valueIn));
+  // A replica that merely lags reports hashes that the others had before.
+  const agrees = (row: number): boolean =>
+    isHash(field) ? values.has(valueIn(row)) : isNear(reports, other, row);
+  const apart = [...own.subarray(own.findLastIndex(agrees) + 1)];
+  if (apart.length < LASTING || !own.subarray(0, LASTING).every(agrees)) return undefined;
+  // A count that does not grow, or that starts again, belongs to the process and not to the data.
   const [start, end] = [valueIn(other[0] ?? 0), valueIn(other.at(-1) ?? 0)];
-  if (end < Math.max(MIN_COUNT, 2 * start)) return undefined;
-  const isNear = (row: number): boolean => {
-    const next = countBefore(table, other, table.timeOf(row));
-    const around = [...other.subarray(Math.max(0, next - 1), next + 1)].map(valueIn);
-    const value = valueIn(row);
-    return value >= (1 - TOLERANCE) * Math.min(...around) && value <= (1 + TOLERANCE) * Math.max(...around);
-  };
-  const since = own.findLastIndex(isNear) + 1;
-  const hadAgreed = since >= LASTING && own.subarray(0, LASTING).every(isNear);
-  // A count that starts again belongs to the process, and not to the data.
-  const isReset = own.subarray(since).some((row) => valueIn(row) <= start);
-  if (!hadAgreed || isReset || own.length - since < LASTING) return undefined;
-  return {
-    type: 'diverged',
-    step,
-    field,
-    reports: last,
-    rows: [...own.subarray(since)],
-    odd,
-    versions: undefined,
-  };
+  const isOfData = end >= Math.max(MIN_COUNT, 2 * start) && apart.every((row) => valueIn(row) > start);
+  if (!isHash(field) && !isOfData) return undefined;
+  return { type: 'diverged', step, field, reports: last, rows: apart, odd, versions: undefined };
+}
+
+/** Whether a count is close to those that another replica reported just before and after it. */
+function isNear({ lines: { run }, valueIn }: Reports, other: Rows, row: number): boolean {
+  const next = countBefore(run.table, other, run.table.timeOf(row));
+  const around = [...other.subarray(Math.max(0, next - 1), next + 1)].map(valueIn);
+  const value = valueIn(row);
+  return value >= (1 - TOLERANCE) * Math.min(...around) && value <= (1 + TOLERANCE) * Math.max(...around);
 }
 
 /** The reports of each named node that still reports when the others make their last ones. */

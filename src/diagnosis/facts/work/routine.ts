@@ -1,20 +1,15 @@
-/** What the ids that begin with the same step usually go on to do. */
+/** What the ids of a family usually do. */
 
-import { groupBy, maxBy, tally } from '../../../common/collections.ts';
+import { maxBy, tally } from '../../../common/collections.ts';
 import type { Step } from './lines.ts';
 import { type Family, MIN_IDS, type Story } from './stories.ts';
 
-export interface Cohort {
+export interface Routine {
   readonly family: Family;
-  /** The ids that begin alike, in the order in which they begin. */
-  readonly stories: readonly Story[];
   /** The steps that nearly all of the first ids take, in their usual order. */
   readonly path: readonly Step[];
-}
-
-export interface Routine extends Cohort {
-  /** The last step of the path that an id takes only once. */
-  readonly closing: Step;
+  /** The last step of the path that an id takes only once, unless that is also the first. */
+  readonly closing: Step | undefined;
 }
 
 /** A step is usual if this share of the ids takes it. */
@@ -22,42 +17,20 @@ export const USUAL = 0.8;
 /** Chance alone gives a run that is this unlikely in one of a thousand sorts of id. */
 const SIGNIFICANT = 0.001;
 
-export function cohortsOf(family: Family): Cohort[] {
-  const cohorts = [...groupBy(family.stories, ({ steps }) => steps[0] && openingOf(steps[0])).values()];
-  return cohorts.flatMap((stories): Cohort | [] => {
-    if (stories.length < MIN_IDS) return [];
-    const first = earliest(stories);
-    const having = tally(first.flatMap(({ steps }) => [...new Set(steps)]));
-    const isUsual = (step: Step): boolean => (having.get(step) ?? 0) >= USUAL * first.length;
-    const paths = first.map(({ steps }) => [...new Set(steps)].filter(isUsual));
-    const model = maxBy(paths, ({ length }) => length) ?? [];
-    const byEnd = groupBy(
-      paths.filter(({ length }) => length === model.length),
-      (own) => own.at(-1),
-    );
-    const path = maxBy(byEnd.values(), ({ length }) => length)?.[0] ?? [];
-    // An id that begins several times names a user or an object, and not a piece of work.
-    return isTakenOnce(first, ({ steps }) => steps[0]) ? { family, stories, path } : [];
-  });
-}
-
-/** Undefined if the ids of a cohort have no usual end. */
-export function routineOf(cohort: Cohort): Routine | undefined {
-  const first = earliest(cohort.stories);
-  const closing = cohort.path.findLast((step) => isTakenOnce(first, () => step));
-  if (!closing || closing.isSetback || first.some(({ steps }) => steps[0] === closing)) return undefined;
-  return { ...cohort, closing };
-}
-
-/** Whether it is usual for some ids not to repeat a step. */
-function isTakenOnce(stories: readonly Story[], stepOf: (story: Story) => Step | undefined): boolean {
-  const repeats = (story: Story): boolean => story.steps.filter((step) => step === stepOf(story)).length > 1;
-  return stories.filter(repeats).length <= (1 - USUAL) * stories.length;
-}
-
-/** The first two words of a step, which `New ticket from chat` and `New ticket from email` share. */
-function openingOf({ text }: Step): string {
-  return text.split(' ', 2).join(' ');
+export function routineOf(family: Family): Routine {
+  const first = family.stories.length < MIN_IDS ? [] : earliest(family.stories);
+  const isUsual = (test: (story: Story) => boolean): boolean =>
+    first.filter(test).length >= USUAL * first.length;
+  const having = tally(first.flatMap(({ steps }) => [...new Set(steps)]));
+  const paths = first.map(({ steps }) =>
+    [...new Set(steps)].filter((step) => (having.get(step) ?? 0) >= USUAL * first.length),
+  );
+  const path = maxBy(paths, ({ length }) => length) ?? [];
+  const last = path.findLast((step) =>
+    isUsual(({ steps }) => steps.indexOf(step) === steps.lastIndexOf(step)),
+  );
+  const isEnd = !last?.isSetback && isUsual(({ steps }) => steps[0] !== last);
+  return { family, path, closing: isEnd ? last : undefined };
 }
 
 /** The first ids. They show what is usual, since a fault may hit all later ones. */

@@ -3,7 +3,7 @@
 import { append, memoize } from '../../../common/collections.ts';
 import type { Period } from '../../../common/interval.ts';
 import { quantile } from '../../../common/statistics/quantile.ts';
-import type { NodeLog, Run } from '../../run/run.ts';
+import type { Run } from '../../run/run.ts';
 import type { IdAnomaly } from './anomaly.ts';
 import { does, type Step } from './lines.ts';
 import { isCrowded, positionsOf, type Routine } from './routine.ts';
@@ -15,15 +15,16 @@ const NEARLY_ALL = 0.95;
 /** Logs that are collected together still end a moment apart. */
 const MIN_WAIT_MS = 2_000;
 
-export function findStopped(run: Run, routine: Routine): IdAnomaly[] {
-  const { family, stories, closing } = routine;
+export function findStopped(run: Run, { family, closing }: Routine): IdAnomaly[] {
+  const { stories } = family;
+  if (closing === undefined || !run.isWhole) return [];
   const open = new Set(stories.filter(({ steps }) => !steps.includes(closing)));
-  if (open.size === 0 || !run.isWhole) return [];
+  if (open.size === 0) return [];
   const waits = waitsOf(run, stories, closing);
   const patienceAt = memoize((step: Step) =>
     Math.max(MIN_WAIT_MS, PATIENCE * quantile(waits.get(step) ?? [0], NEARLY_ALL)),
   );
-  const watchOf = watcher(run, routine);
+  const watchOf = watcher(run, stories, closing);
   // An id in a queue has not stopped while the ids before it still leave that step.
   const leftMs = new Map<Step, number>();
   const stopped = new Set<Story>();
@@ -40,17 +41,15 @@ export function findStopped(run: Run, routine: Routine): IdAnomaly[] {
     for (const [i, step] of steps.slice(0, -1).entries())
       leftMs.set(step, Math.max(leftMs.get(step) ?? 0, run.table.timeOf(rows[i + 1] ?? 0)));
   }
-  const hasOnset = isCrowded(
-    positionsOf(stories, (story) => stopped.has(story)),
-    stories.length,
-  );
-  const isRare = family.isWork && stopped.size <= (1 - NEARLY_ALL) * stories.length;
-  if (stopped.size === 0 || !(hasOnset || isRare)) return [];
+  const positions = positionsOf(stories, (story) => stopped.has(story));
+  const isRare = stopped.size <= (1 - NEARLY_ALL) * stories.length;
+  const isAbandoned =
+    does(closing, 'finish') &&
+    [...stopped].some(({ steps }) => steps.some((step) => does(step, 'claim', 'take')));
+  const isFailure = isCrowded(positions, stories.length) || (isRare && isAbandoned);
+  if (!isFailure && !(isRare && stopped.size > 1)) return [];
   const cases = [...stopped].map((story) => ({ story, row: lastOf(story) }));
-  const isAbandoned = (story: Story): boolean => story.steps.some((step) => does(step, 'claim', 'take'));
-  const isFailure =
-    family.isWork && (hasOnset || (does(closing, 'finish') && [...stopped].some(isAbandoned)));
-  const [among, others] = [family.stories.length, open.size - stopped.size];
+  const [among, others] = [stories.length, open.size - stopped.size];
   return [{ type: 'stopped', family, step: closing, cases, among, others, isFailure }];
 }
 
@@ -67,8 +66,8 @@ function waitsOf({ table }: Run, stories: readonly Story[], closing: Step): Map<
  * The time in which the logs would show the closing step of an id. That is the log of its last writer if that one closes
  * ids, and otherwise the time that the logs of all such nodes cover, since any of them might have got the id.
  */
-function watcher(run: Run, { stories, closing }: Routine): (story: Story) => Period {
-  const closers = new Set<NodeLog>(stories.flatMap((story) => rowsAt(story, closing).map(run.nodeOf)));
+function watcher(run: Run, stories: readonly Story[], closing: Step): (story: Story) => Period {
+  const closers = new Set(stories.flatMap((story) => rowsAt(story, closing).map(run.nodeOf)));
   const shared = { startMs: -Infinity, endMs: Infinity };
   for (const { period = shared } of closers) {
     shared.startMs = Math.max(shared.startMs, period.startMs);

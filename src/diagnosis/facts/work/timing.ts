@@ -3,9 +3,8 @@
 import { median, quantile } from '../../../common/statistics/quantile.ts';
 import type { Run } from '../../run/run.ts';
 import type { IdAnomaly, Pair } from './anomaly.ts';
-import type { Step } from './lines.ts';
 import { earliest, isCrowded, positionsOf, type Routine } from './routine.ts';
-import { firstOf, MIN_IDS, rowsAt, type Story } from './stories.ts';
+import { firstOf, MIN_IDS, rowsAt } from './stories.ts';
 
 /** An id is late if it takes this many times as long as nearly all of the first ones, and long enough to be noticed. */
 const LATE_FACTOR = 5;
@@ -14,8 +13,9 @@ const NEARLY_ALL = 0.95;
 /** Two nodes that log the ends of one message may stamp them in either order within this time. */
 const RACE_MS = 1_000;
 
-export function findLate({ table }: Run, { family, stories, closing }: Routine): IdAnomaly[] {
-  const finished = stories.flatMap((story): Pair | [] => {
+export function findLate({ table }: Run, { family, closing }: Routine): IdAnomaly[] {
+  if (closing === undefined) return [];
+  const finished = family.stories.flatMap((story): Pair | [] => {
     const [row] = rowsAt(story, closing);
     return row === undefined ? [] : { story, earlier: firstOf(story), row };
   });
@@ -39,23 +39,17 @@ export function findReordered(run: Run, { family, path }: Routine): IdAnomaly[] 
   for (const [i, step] of path.entries()) {
     const usuallyFirst = path[i - 1];
     if (usuallyFirst === undefined) continue;
-    // An id whose first two steps changed places begins differently, so all of the family are compared.
-    const pairs = pairsOf(family.stories, usuallyFirst, step);
+    const pairs = family.stories.flatMap((story): Pair | [] => {
+      const [earlier, row] = [usuallyFirst, step].map((own) => story.rows[story.steps.indexOf(own)]);
+      return earlier === undefined || row === undefined ? [] : { story, earlier, row };
+    });
     const positions = positionsOf(pairs, ({ earlier, row }) => {
       const slackMs = run.nodeOf(earlier) === run.nodeOf(row) ? 0 : RACE_MS;
       return table.timeOf(earlier) - table.timeOf(row) > slackMs;
     });
     if (!isCrowded(positions, pairs.length)) continue;
     const cases = positions.flatMap((position) => pairs[position] ?? []);
-    return [{ type: 'reordered', family, step, usuallyFirst, cases, among: pairs.length, isFailure: false }];
+    return [{ type: 'reordered', family, step, cases, among: pairs.length, isFailure: false }];
   }
   return [];
-}
-
-/** The first rows of two steps, for the ids that have both. */
-function pairsOf(stories: readonly Story[], first: Step, second: Step): Pair[] {
-  return stories.flatMap((story) => {
-    const [earlier, row] = [story.rows[story.steps.indexOf(first)], story.rows[story.steps.indexOf(second)]];
-    return earlier === undefined || row === undefined ? [] : { story, earlier, row };
-  });
 }

@@ -5,18 +5,19 @@ import { duration } from '../../../common/format-numbers.ts';
 import type { Period } from '../../../common/interval.ts';
 import { counted, countedOf, plural } from '../../../common/plural.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
-import { listAndCount, truncateText } from '../../../common/shorten.ts';
-import { Clock } from '../../run/clock.ts';
+import { listAndCount } from '../../../common/shorten.ts';
+import { compactText } from '../../../table/record-body.ts';
 import { type Run, writersOf } from '../../run/run.ts';
 import type { Statement } from '../../run/statement.ts';
 import { inTimeOrder, periodOf } from '../../run/time-order.ts';
-import type { Anomaly, Case, Divergence, IdAnomaly } from './anomaly.ts';
+import type { Anomaly, Case, Divergence, IdAnomaly, Pair } from './anomaly.ts';
 import { quoteAt } from './fields.ts';
-import type { Lines, Step } from './lines.ts';
+import type { Lines } from './lines.ts';
 import { firstOf, rowsAt } from './stories.ts';
+import { means } from './vocabulary.ts';
 
-/** What happened, which the verdict may say alone, and the example that the row adds. */
-type Clauses = [claim: string, example: string];
+/** What happened, which the verdict may say alone, what the row adds to it, and the row that is cited. */
+type Wording = [sentence: string, detail: string, cited?: number];
 
 /** The order of the statements. Wrong data ranks above work that waits, and all below an outage. */
 export const HARM: Record<Anomaly['type'], number> = {
@@ -32,7 +33,7 @@ export const HARM: Record<Anomaly['type'], number> = {
   late: 0.2,
 };
 
-const STEP_CHARS = 56;
+const LINE_CHARS = 70;
 const NAME_CHARS = 40;
 const NAMES_SHOWN = 3;
 
@@ -40,14 +41,18 @@ export function statementOf(lines: Lines, anomaly: Anomaly): Statement {
   const { run } = lines;
   const isOfIds = anomaly.type !== 'diverged';
   const rows = 'rows' in anomaly ? anomaly.rows : signsOf(anomaly);
-  const period = periodOf(run.table, inTimeOrder(run.table, Int32Array.from(rows)));
-  const [claim, example] = isOfIds ? describeIds(lines, anomaly) : describeDivergence(lines, anomaly);
-  const sentence = `${claim}${when(run, period)}`;
-  const cited = isOfIds ? citedRow(anomaly) : (anomaly.odd ?? anomaly.reports[0]);
+  // Only rows with a time are checked.
+  const period = periodOf(run.table, inTimeOrder(run.table, Int32Array.from(rows))) ?? {
+    startMs: 0,
+    endMs: 0,
+  };
+  const [sentence, detail, cited = rows[0] ?? 0] = isOfIds
+    ? describeIds(run, anomaly, run.clock.during(period))
+    : describeDivergence(lines, anomaly, period);
   return {
     topic: 'work',
-    text: `${sentence}; ${example}`,
-    place: run.placeOf(cited ?? 0),
+    text: `${sentence}; ${detail}`,
+    place: run.placeOf(cited),
     period,
     nodes: writersOf(run, rows),
     failure: !isOfIds || anomaly.isFailure ? { sentence, harm: HARM[anomaly.type] } : undefined,
@@ -59,118 +64,142 @@ function signsOf({ type, step, cases }: IdAnomaly): number[] {
   return cases.flatMap(({ story, row }: Case) => (type === 'looping' ? rowsAt(story, step) : row));
 }
 
-function citedRow(anomaly: IdAnomaly): number | undefined {
-  return anomaly.type === 'absent' ? anomaly.lastSeen : anomaly.cases[0]?.row;
-}
-
-function when(run: Run, period: Period | undefined): string {
-  return period ? `, ${new Clock(run.period).during(period)}` : '';
-}
-
-function describeIds(lines: Lines, anomaly: IdAnomaly): Clauses {
-  const { run } = lines;
-  const { cases, among, family } = anomaly;
-  const ids = countedOf(cases.length, among, `${quoteLine(family.noun, NAME_CHARS)} id`.trim());
-  const step = quoted(anomaly.step);
+function describeIds(run: Run, anomaly: IdAnomaly, when: string): Wording {
+  const { cases, among, family, step } = anomaly;
+  const noun = quoteLine(family.noun, NAME_CHARS);
+  const ids = countedOf(cases.length, among, (family.isWork && noun) || `${noun} id`.trim());
+  const idOf = ({ story }: Case): string =>
+    `${story.field.isNumber ? `${noun} ` : ''}${quoteAt(run, firstOf(story), story.field)}`;
   const example = exampleOf<Case>(anomaly);
-  const id = `${cases.length > 1 ? 'e.g. ' : ''}${quoteAt(run, firstOf(example.story), example.story.field)}`;
-  const were = plural(cases.length, 'was', 'were');
+  const id = `${cases.length > 1 ? 'e.g. ' : ''}${idOf(example)}`;
+  const line = quoted(run, example.row);
+  const gapOf = ({ earlier, row }: Pair): string =>
+    duration(Math.abs(run.table.timeOf(row) - run.table.timeOf(earlier)));
   switch (anomaly.type) {
     case 'stopped': {
-      const cut = anomaly.others > 0 ? ` (${anomaly.others} more end otherwise or are cut off)` : '';
-      return [`${ids} stopped short of ${step}`, `${id} ends at ${quoted(lines.stepOf(example.row))}${cut}`];
+      const finished = family.stories.find(({ steps }) => steps.includes(step)) ?? example.story;
+      const closing = quoted(run, rowsAt(finished, step)[0] ?? 0);
+      const others =
+        anomaly.others > 0 ? ` (${anomaly.others} more ended otherwise or may be under way)` : '';
+      return [
+        `${ids} stopped ${when} and never got to a line like ${closing}`,
+        `${id} ends with ${line}${others}`,
+      ];
     }
     case 'repeated': {
-      const { earlier, row } = exampleOf(anomaly);
-      const apart = duration(run.table.timeOf(row) - run.table.timeOf(earlier));
-      return [`${ids} logged ${step} more than once`, `${id}, ${apart} apart${by(run, [earlier, row])}`];
+      const pair = exampleOf(anomaly);
+      return [
+        `${ids} went through the same step more than once ${when}, as in ${line}`,
+        `${id}, ${gapOf(pair)} apart${on(run, [pair.earlier, pair.row])}`,
+      ];
     }
     case 'looping':
       return [
-        `${ids} repeated ${step} without finishing`,
-        `${id} ${anomaly.times} times, against ${anomaly.usual} for the first that finished`,
+        `${ids} went round in a loop ${when} without finishing`,
+        `${id} has ${anomaly.times} lines like ${line}, while the first ones to finish have at most ${anomaly.usual}`,
       ];
-    case 'absent':
+    case 'absent': {
+      const { actor, lastSeen } = anomaly;
       return [
-        `${anomaly.actor} logged nothing about ${ids} that reached ${step}`,
-        `${id}; it did for the id before`,
-      ];
-    case 'late': {
-      const { earlier, row } = exampleOf(anomaly);
-      const took = duration(run.table.timeOf(row) - run.table.timeOf(earlier));
-      return [
-        `${ids} took over ${duration(anomaly.limitMs)} to reach ${step} (${duration(anomaly.usualMs)} at first)`,
-        `${id}, ${took}`,
+        `${actor} took no part in ${counted(cases.length, noun || 'id')} ${when}, while others logged lines like ${line}`,
+        `it had taken part up to ${idOf(lastSeen)}`,
+        lastSeen.row,
       ];
     }
-    case 'reordered':
-      return [`${ids} have ${step} stamped before ${quoted(anomaly.usuallyFirst)}, unlike the others`, id];
-    case 'two-owners': {
-      const [first, second] = exampleOf(anomaly).owners.map((owner) => quoteLine(owner, NAME_CHARS));
+    case 'late':
       return [
-        `${ids} ${were} held by two workers at once after ${step}`,
-        `${id} by ${first} and ${second}, who both finished it`,
+        `${ids} took over ${duration(anomaly.limitMs)} ${when}, against ${duration(anomaly.usualMs)} at first`,
+        `${id} took ${gapOf(exampleOf(anomaly))} to get to ${line}`,
+      ];
+    case 'reordered': {
+      const pair = exampleOf(anomaly);
+      return [
+        `Two steps changed places for ${ids} ${when}`,
+        `${line} is stamped ${gapOf(pair)} before ${quoted(run, pair.earlier)}`,
+      ];
+    }
+    case 'two-owners': {
+      const claim = exampleOf(anomaly);
+      const [first, second] = claim.owners.map((owner) => quoteLine(owner, NAME_CHARS));
+      return [
+        `${ids} ${plural(cases.length, 'was', 'were')} taken by two workers with no release in between, ${when}`,
+        `${id} by ${first}, and ${gapOf(claim)} later by ${second}: ${line}`,
       ];
     }
     case 'went-back': {
-      const { field, from, to, row } = exampleOf(anomaly);
-      const restarts =
-        anomaly.restarts > 0 ? ` (not counting ${counted(anomaly.restarts, 'new start')})` : '';
-      const name =
-        field.isKeyed || anomaly.counter === 'version' ? quoteLine(field.label, NAME_CHARS) : 'progress';
+      const { from, to } = exampleOf(anomaly);
       return [
-        `The ${name} in ${step} went back ${counted(anomaly.rows.length, 'time')}, for ${ids}`,
-        `${id} from ${from} to ${to}${by(run, [row], 'on')}${restarts}`,
+        `The ${anomaly.counter} of ${ids} went backwards, ${when}`,
+        `${id} fell from ${from} to ${to}${on(run, [example.row])}: ${line}`,
       ];
     }
     case 'same-version': {
-      const { field, to, earlier, row } = exampleOf(anomaly);
-      const name = quoteLine(field.label, NAME_CHARS);
+      const move = exampleOf(anomaly);
+      const name = quoteLine(move.field.label, NAME_CHARS);
+      const verb = anomaly.counter === 'version' ? 'produced' : 'started from';
+      const both = `${name} ${move.to} of ${idOf(move)}`;
+      const detail = `${gapOf(move)} apart${on(run, [move.earlier, move.row])}; the second is ${line}`;
+      if (anomaly.rows.length === 1)
+        return [`Two different writes both ${verb} ${both} ${when}`, `they are ${detail}`];
       // Writes that may have been rolled back are not counted.
-      const times = anomaly.rows.length > 1 ? ` at least ${anomaly.rows.length} times,` : '';
-      const apart = duration(run.table.timeOf(row) - run.table.timeOf(earlier));
       return [
-        `Two different writes had the same ${name}${times} for ${ids}`,
-        `${id} at ${name} ${to}, ${apart} apart${by(run, [earlier, row])}`,
+        `Two different writes ${verb} the same ${name} at least ${anomaly.rows.length} times ${when}`,
+        `e.g. ${both}, ${detail}`,
       ];
     }
   }
 }
 
-function describeDivergence(lines: Lines, { step, field, reports, versions }: Divergence): Clauses {
+function describeDivergence(lines: Lines, anomaly: Divergence, period: Period): Wording {
   const { run } = lines;
+  const { field, reports, odd = reports[0] ?? 0, versions } = anomaly;
   const textOf = (row: number): string => {
-    const own = lines
-      .layoutOf(row)
-      .fields.find(({ label, unit }) => label === field.label && unit === field.unit);
-    return quoteAt(run, row, own ?? field);
+    const { fields } = lines.layoutOf(row);
+    return quoteAt(
+      run,
+      row,
+      fields.find(({ label, unit }) => label === field.label && unit === field.unit) ?? field,
+    );
   };
-  const sides = [...groupBy(reports, textOf)].sort(([, a], [, b]) => a.length - b.length);
-  const values = listAndCount(sides, NAMES_SHOWN, ([text, rows]) => `${text}${by(run, rows, 'on')}`);
-  const name = quoteLine(field.isKeyed || !field.unit ? field.label : field.unit, NAME_CHARS);
-  const nodes = listAndCount(writersOf(run, reports).sort(), NAMES_SHOWN);
-  const claim = `${nodes} disagree on the ${name} in ${quoted(step)}`;
-  return versions
-    ? [
-        `${claim} at the same version, for ${countedOf(versions.differing, versions.compared, 'shared version')}`,
-        `e.g. ${values}`,
-      ]
-    : [`${claim} after having agreed`, `their last reports are ${values}`];
+  const label = quoteLine(field.label, NAME_CHARS);
+  if (versions !== undefined) {
+    const share = countedOf(versions.differing, versions.compared, 'shared version');
+    const sides = [...groupBy(reports, textOf)].sort(([, a], [, b]) => a.length - b.length);
+    const values = listAndCount(sides, NAMES_SHOWN, ([text, rows]) => `${text}${on(run, rows)}`);
+    return [
+      `${namesOf(run, reports)} disagreed on the ${label} of ${share}, ${run.clock.during(period)}`,
+      `e.g. ${values}`,
+      odd,
+    ];
+  }
+  const peers = reports.filter((row) => row !== odd);
+  const end = means(field, 'hash') ? `${label} ${textOf(odd)}` : `${textOf(odd)} ${quoteLine(field.unit)}`;
+  const drift = `${namesOf(run, [odd])} had drifted away from ${namesOf(run, peers)} by ${run.clock.at(period.startMs)}`;
+  return [
+    `${drift}, and ended with ${end} against their ${textOf(peers[0] ?? 0)}`,
+    `its last report is ${quoted(run, odd)}`,
+    odd,
+  ];
 }
 
-function exampleOf<Example extends Case>({ cases }: { cases: readonly Example[] }): Example {
-  const [first] = cases;
+function exampleOf<Example extends Case>({ cases: [first] }: { cases: readonly Example[] }): Example {
   if (first === undefined) throw new RangeError('an anomaly has at least one case');
   return first;
 }
 
-function quoted({ text }: Step): string {
-  return `"${truncateText(text, STEP_CHARS)}"`;
+/** The message of a record, without the further members of a structured one. */
+function quoted({ access }: Run, row: number): string {
+  const record = access.record(row);
+  return `"${record.quote('', record.event.message, LINE_CHARS) || compactText(record.event, LINE_CHARS)}"`;
 }
 
-/** ` by amara and bo`. Empty if the writers have no names. */
-function by(run: Run, rows: readonly number[], preposition = 'by'): string {
+/** `amara and bo`. Empty if the writers have no names. */
+function namesOf(run: Run, rows: readonly number[]): string {
   const names = writersOf(run, rows);
-  if (names.length === 0) return '';
-  return ` ${preposition} ${names.length === 2 ? names.join(' and ') : listAndCount(names, NAMES_SHOWN)}`;
+  return names.length === 2 ? names.join(' and ') : listAndCount(names.sort(), NAMES_SHOWN);
+}
+
+function on(run: Run, rows: readonly number[]): string {
+  const names = namesOf(run, rows);
+  return names && ` on ${names}`;
 }

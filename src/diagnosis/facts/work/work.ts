@@ -1,5 +1,7 @@
 /** The `work` fact: what became of the ids in the logs, and whether replicas agree. */
 
+import { counted } from '../../../common/plural.ts';
+import { quoteLine } from '../../../common/safety/quote-line.ts';
 import { takeTurns } from '../../../common/take-turns.ts';
 import type { Difference } from '../../../requests/difference.ts';
 import type { Run } from '../../run/run.ts';
@@ -11,7 +13,7 @@ import { Lines } from './lines.ts';
 import { findTwoOwners } from './owners.ts';
 import { findLooping, findRepeated } from './repeats.ts';
 import { findDivergence } from './replicas.ts';
-import { cohortsOf, routineOf } from './routine.ts';
+import { routineOf } from './routine.ts';
 import { findStopped } from './stops.ts';
 import { type Family, followIds } from './stories.ts';
 import { findLate, findReordered } from './timing.ts';
@@ -22,7 +24,8 @@ export interface WorkObservations extends Observations {
   readonly anomalies: readonly Anomaly[];
 }
 
-const MAX_STATEMENTS = 4;
+/** A limit that leaves more than this share of the records unchecked makes the result partial. */
+const MATERIAL = 0.5;
 
 /** @throws the reason of the signal when aborted */
 export async function observeWork(
@@ -33,8 +36,8 @@ export async function observeWork(
   const outOfTime = { statements: [], anomalies: [], gaps: ['the time ran out before ids were followed'] };
   if (performance.now() > deadlineMs) return outOfTime;
   const lines = await Lines.read(run);
-  const { families, skipped } = await followIds(lines);
   const counters = new Counters(lines);
+  const { families, skipped } = await followIds(lines, (layout) => counters.counterOf(layout) !== undefined);
   const found: IdAnomaly[] = [];
   // Work that is under way when a node stops on purpose is dropped or done again.
   const isExcused = ({ cases }: IdAnomaly): boolean =>
@@ -49,32 +52,35 @@ export async function observeWork(
       ...counters.check(family),
     );
   }
-  const anomalies = [...findDivergence(lines), ...withoutRetellings(found)]
-    .sort(byImportance)
-    .slice(0, MAX_STATEMENTS);
+  const anomalies = [...findDivergence(lines), ...withoutRetellings(found)].sort(byImportance);
   const statements = anomalies.map((anomaly) => statementOf(lines, anomaly));
+  const limits = [
+    {
+      records: lines.unread,
+      text: `ids and replicas were not checked in ${counted(lines.unread, 'record')} with too many wordings`,
+    },
+    ...skipped.map(({ noun, mentions }) => ({
+      records: mentions,
+      text: `the ${quoteLine(noun)} ids were not followed, because too many lines name them`,
+    })),
+  ].filter(({ records }) => records > 0);
+  const isMaterial = ({ records }: { records: number }): boolean => records > MATERIAL * run.rows.length;
   return {
     anomalies,
     statements,
     differences: anomalies.flatMap((anomaly, i) => differenceOf(run, anomaly, statements[i]) ?? []),
-    warnings: skipped.map((noun) => `The ${noun} ids were not followed, because too many lines name them.`),
+    gaps: limits.filter(isMaterial).map(({ text }) => text),
+    warnings: limits.filter((limit) => !isMaterial(limit)).map(({ text }) => `A limit was reached: ${text}.`),
   };
 }
 
 function checkSteps(lines: Lines, family: Family): IdAnomaly[] {
-  const { run } = lines;
-  const cohorts = cohortsOf(family);
-  const routines = cohorts.flatMap((cohort) => routineOf(cohort) ?? []);
+  if (!family.isWork) return [];
+  const routine = routineOf(family);
   return [
     ...findTwoOwners(lines, family),
-    ...findRepeated(lines, family, routines),
-    ...cohorts.flatMap((cohort) => findAbsent(lines, cohort)),
-    ...routines.flatMap((routine) => [
-      ...findLooping(lines, routine),
-      ...findStopped(run, routine),
-      ...findLate(run, routine),
-      ...findReordered(run, routine),
-    ]),
+    ...[findRepeated, findLooping].flatMap((find) => find(lines, routine)),
+    ...[findAbsent, findStopped, findLate, findReordered].flatMap((find) => find(lines.run, routine)),
   ];
 }
 
