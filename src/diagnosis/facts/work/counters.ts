@@ -28,7 +28,6 @@ interface Series {
   readonly counter: Counter;
   readonly step: Step;
   readonly moves: Transition[];
-  readonly stories: Set<Story>;
 }
 
 /** Fewer moves do not show how a number behaves. */
@@ -56,7 +55,7 @@ export class Counters {
   check(family: Family): IdAnomaly[] {
     const { run } = this.#lines;
     const hasCounter = (row: number): boolean => this.counterOf(this.#lines.layoutOf(row)) !== undefined;
-    const stories = family.stories.filter(({ rows }) => rows.some(hasCounter));
+    const stories = family.stories.filter(({ rows }) => rows.length > 1 && rows.some(hasCounter));
     // Each node may lag behind the others, so a number goes back only within one log. Writes conflict across all.
     return [
       ...this.#seriesOf(stories, (row) => run.nodeOf(row)).flatMap((series) => wentBack(family, series)),
@@ -81,9 +80,8 @@ export class Counters {
           explainedAt = index;
         if (counter === undefined || step.isSetback || !isOwner(lines, story, row)) continue;
         const key = this.#seriesKey(lines.layoutOf(row));
-        const series = all.get(key) ?? { counter, step, moves: [], stories: new Set() };
+        const series = all.get(key) ?? { counter, step, moves: [] };
         all.set(key, series);
-        series.stories.add(story);
         const views = previous.get(series) ?? new Map();
         previous.set(series, views);
         const [last, value] = [views.get(viewOf(row)), table.valueAt(row, counter.field.position)];
@@ -99,7 +97,7 @@ export class Counters {
   }
 
   /** Nearly every write continues from the one before it, and these do not. */
-  #sameVersion(family: Family, { counter, step, moves, stories }: Series): IdAnomaly[] {
+  #sameVersion(family: Family, { counter, step, moves }: Series): IdAnomaly[] {
     const lines = this.#lines;
     const { table } = lines.run;
     const resultOf = (row: number): number =>
@@ -118,7 +116,7 @@ export class Counters {
     );
     if (conflicts.length === 0) return [];
     const cases = firstOfEach(conflicts, ({ story }) => story);
-    const [among, rows] = [stories.size, conflicts.map(({ row }) => row)];
+    const [among, rows] = [family.stories.length, conflicts.map(({ row }) => row)];
     return [
       { type: 'same-version', counter: counter.type, family, step, cases, among, rows, isFailure: true },
     ];
@@ -135,7 +133,7 @@ export class Counters {
   }
 }
 
-function wentBack(family: Family, { counter: { type }, step, moves, stories }: Series): IdAnomaly[] {
+function wentBack(family: Family, { counter: { type }, step, moves }: Series): IdAnomaly[] {
   if (type === 'former') return [];
   const rises = moves.filter(({ from, to }) => to > from).length;
   const falls = moves.filter(({ from, to }) => to < from);
@@ -145,7 +143,7 @@ function wentBack(family: Family, { counter: { type }, step, moves, stories }: S
   );
   if (unexplained.length === 0 || rises < Math.max(MIN_MOVES, REGULAR * (rises + falls.length))) return [];
   const cases = firstOfEach(unexplained, ({ story }) => story);
-  const [among, rows] = [stories.size, unexplained.map(({ row }) => row)];
+  const [among, rows] = [family.stories.length, unexplained.map(({ row }) => row)];
   return [{ type: 'went-back', counter: type, family, step, cases, among, rows, isFailure: true }];
 }
 
