@@ -16,10 +16,12 @@ export function perMinute(count: number, ms: number): string {
   return String(Number(((count * 60_000) / Math.max(MIN_PERIOD_MS, ms)).toPrecision(2)));
 }
 
-/** `0.4 ms`, `280 ms`, `2.4 s`, `25 s`, `3 min`, `2.5 h`. */
+/** `0.4 ms`, `280 ms`, `2.4 s`, `92 s`, `3 min 20 s`, `45 min`, `2.5 h`. */
 export function duration(ms: number): string {
   if (ms < 1_000) return `${twoDigits(ms)} ms`;
-  if (ms < 90_000) return `${twoDigits(ms / 1_000)} s`;
+  const seconds = Math.round(ms / 1_000);
+  if (seconds < 120) return `${twoDigits(ms / 1_000)} s`;
+  if (seconds < 600 && seconds % 60 > 0) return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
   return ms < 5_400_000 ? `${Math.round(ms / 60_000)} min` : `${twoDigits(ms / 3_600_000)} h`;
 }
 

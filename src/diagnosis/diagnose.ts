@@ -12,6 +12,8 @@ import { checkTimezone, parseRequestedRange } from '../logs/times/parse-time.ts'
 import { type LoadedTable, withTable } from '../table/load-table.ts';
 import type { Inputs, TableRequest } from '../table/open-inputs.ts';
 import { rangeInTable } from '../table/query/query-source.ts';
+import { readRequestColumn } from '../table/requests/request-column.ts';
+import { RequestCounts } from '../table/requests/request-counts.ts';
 import type { DiagnosisAnswer } from './answer/answer-schema.ts';
 import { buildFields } from './answer/fields.ts';
 import type { Identity } from './answer/follow-ups.ts';
@@ -44,13 +46,14 @@ export async function diagnose(
     (await readBaseline({ ...request, from: { paths: args.baseline_paths } }, context));
   // Taken before reading, so that a write during the analysis counts as a change.
   const versions = await fileVersions(paths, context);
-  return withTable(request, context, async (loaded) => {
+  return withOwnMap(request, context, async (loaded) => {
     const { sinceMs = -Infinity, untilMs = Infinity } = rangeInTable(requested, loaded, timezone).range;
     const question = {
       symptom: args.symptom?.trim() ?? '',
       period: { startMs: sinceMs, endMs: untilMs },
       timezone,
       baseline: healthy?.inputs,
+      baselineRequests: healthy?.requests,
     };
     const diagnosis = await observe(await openRun(loaded, context), question, healthy?.baseline);
     const identity = await register(request, loaded, versions, context);
@@ -64,15 +67,28 @@ export async function diagnose(
   });
 }
 
+/** Spans and metrics add to the map of a table. That is undone, since the table is kept and later calls must not differ. */
+function withOwnMap<Result>(
+  request: TableRequest,
+  context: QueryContext,
+  use: (loaded: LoadedTable) => Promise<Result>,
+): Promise<Result> {
+  return withTable(request, context, (loaded) => {
+    const restore = loaded.inputs.map.save();
+    return use(loaded).finally(restore);
+  });
+}
+
 async function readBaseline(
   request: TableRequest,
   context: QueryContext,
-): Promise<{ baseline: Baseline; inputs: Inputs }> {
+): Promise<{ baseline: Baseline; inputs: Inputs; requests: RequestCounts }> {
   try {
-    return await withTable(request, context, async (loaded) => ({
-      baseline: new Baseline(await openRun(loaded, context)),
-      inputs: loaded.inputs,
-    }));
+    return await withTable(request, context, async (loaded) => {
+      const run = await openRun(loaded, context);
+      const requests = new RequestCounts(loaded, await readRequestColumn(run.access));
+      return { baseline: new Baseline(run), inputs: loaded.inputs, requests };
+    });
   } catch (error) {
     throw error instanceof UserError ? new UserError(`"baseline_paths": ${error.message}`) : error;
   }

@@ -32,7 +32,7 @@ export async function observe(
 ): Promise<Diagnosis> {
   const isAsked = ({ period }: { period: Period | undefined }): boolean =>
     period === undefined || overlap(period, question.period);
-  // First, since the spans add to the map that the other facts read, and that is kept for later calls.
+  // First, since the spans add to the map that the other facts read.
   const spans = await readSpans(run, question);
   const cluster = await observeCluster(run);
   const state = await observeState(run, question);

@@ -64,6 +64,18 @@ export class SystemMap {
     link(this.#callers, to, from);
   }
 
+  /** Returns a function that undoes all later additions. */
+  save(): () => void {
+    const restores = [
+      saved(this.#components),
+      saved(this.#owners),
+      ...[this.#addresses, this.#members, this.#callees, this.#callers].map(saved),
+    ];
+    return () => {
+      for (const restore of restores) restore();
+    };
+  }
+
   get(name: string): Component | undefined {
     return this.#components.get(name.toLowerCase());
   }
@@ -131,6 +143,14 @@ function parse(address: string): { host: string; key: string } {
   const [, bracketed, plain = bracketed ?? address, port] = HOST_AND_PORT.exec(address) ?? [];
   const host = LOOPBACK.test(plain) ? 'localhost' : plain.toLowerCase();
   return { host, key: port === undefined ? host : `${host} ${port}` };
+}
+
+function saved<Value>(map: Map<string, Value>): () => void {
+  const copy = structuredClone(map);
+  return () => {
+    map.clear();
+    for (const [key, value] of copy) map.set(key, value);
+  };
 }
 
 function link(links: Map<string, Set<string>>, from: string, to: string): void {

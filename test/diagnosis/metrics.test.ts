@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { diagnoseFiles, timeAt } from './diagnose-files.ts';
+import { KeptTables } from '../../src/table/kept-tables.ts';
+import { diagnoseFiles, logOf, timeAt } from './diagnose-files.ts';
 
 type Columns = Record<string, (second: number) => number>;
 
@@ -38,18 +39,35 @@ describe('metrics', () => {
     expect(suspects).toBeUndefined();
   });
 
-  it('finds a step between two exports, which is a failure only far above the other nodes', async () => {
-    const exportsWith = (others: number) => {
-      const columns = { 'cart:cpu': step(2, 100), 'mail:cpu': () => others, 'web:cpu': () => others };
+  it('gives no all-clear over a step between two exports', async () => {
+    const exportsWith = (now: number) => {
+      const columns = { 'cart:cpu': step(2, now), 'mail:cpu': () => 3 };
       return diagnoseFiles({
         'earlier.csv': csvOf(columns, 0, 300),
         'now.csv': csvOf(columns, 9_000, 9_300),
       });
     };
-    expect((await exportsWith(3)).verdict).toMatch(/^On cart, cpu rose/);
-    const amongBusy = await exportsWith(80);
-    expect(amongBusy.verdict).toMatch(/^No failure/);
-    expect(amongBusy.page).toContain('cart: cpu rose');
+    expect((await exportsWith(100)).verdict).toMatch(/^Undecided.*cart: cpu rose/);
+    expect((await exportsWith(2)).verdict).toMatch(/^No failure/);
+  });
+
+  it('gives the same page when a call is repeated on the kept table', async () => {
+    const scrape = Array.from(
+      { length: 30 },
+      (_, i) => `queue_length{pod="stock-0",pod_ip="10.0.0.9"} 3 ${Date.parse(timeAt(10 * i))}\n`,
+    );
+    const files = {
+      'metrics.prom': `# TYPE queue_length gauge\n${scrape.join('')}`,
+      'gateway.log': logOf(300, (s) => {
+        const status = s >= 200 && s % 2 === 1 ? 500 : 200;
+        return `INFO GET /stock status=${status} upstream=10.0.0.${8 + (s % 2)}:80 duration_ms=9`;
+      }),
+    };
+    const first = await diagnoseFiles(files, {}, { tables: new KeptTables() });
+    const second = await diagnoseFiles({}, {}, first.context);
+    const withoutId = (page: string) => page.replace(/an-[\da-f]{8}/g, '');
+    expect(first.summary.series).toBe(1);
+    expect(withoutId(second.page)).toBe(withoutId(first.page));
   });
 
   it('compares with a baseline', async () => {

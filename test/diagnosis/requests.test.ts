@@ -33,6 +33,44 @@ describe('request lines', () => {
     expect(await pageOf(steady(250))).not.toContain('on web failed');
   });
 
+  it('takes failures for no incident if the baseline has as many', async () => {
+    const failing = (every: number) => logOf(400, (s) => request(s % every === 3 ? 500 : 200));
+    const against = (every: number) =>
+      pageOf(
+        { 'now/api-1.log': failing(8), 'then/api-2.log': failing(every) },
+        { paths: ['now'], baseline_paths: ['then'] },
+      );
+    expect(await against(10)).toMatch(/^No (?:failure|incident).*baseline: 40 of 400/s);
+    expect(await against(200)).toMatch(/^GET \/orders on api-1 failed 50 of 400 times.*baseline: 2 of 400/);
+  });
+
+  it('counts a gRPC call that names no service with the others of its method', async () => {
+    const log = logOf(400, (s) =>
+      s % 10 === 3
+        ? 'level=error msg="finished unary call" grpc.code=Unknown grpc.method=Render'
+        : 'level=info msg="finished unary call" grpc.code=OK grpc.method=Render grpc.service=repo.Repo',
+    ).replace(/^\S+/gm, 'time=$&');
+    expect(await pageOf({ 'repo.log': log })).toContain('POST /Repo/Render on repo failed 40 of 400 times');
+  });
+
+  it('reads JSON records with the same members alike, in the unit of each', async () => {
+    const records = (at: (second: number) => object) =>
+      Array.from({ length: 300 }, (_, s) =>
+        JSON.stringify({ time: timeAt(s), level: 'info', method: 'GET', status: 200, ...at(s) }),
+      ).join('\n');
+    const slow = records((s) => ({
+      msg: s % 2 ? 'served from disk' : 'served',
+      path: '/orders',
+      latency: s < 240 ? '12ms' : '3s',
+    }));
+    expect(await verdictOf({ 'api.log': slow })).toMatch(/60 of 60 .*median 3 s, usually 12 ms/);
+    const pathAsMessage = records((s) => {
+      const path = s % 2 ? '/cart' : '/orders';
+      return { msg: path, path, status: s % 2 && s >= 200 ? 500 : 200 };
+    });
+    expect(await verdictOf({ 'api.log': pathAsMessage })).toMatch(/^GET \/cart on api failed 50 of 50/);
+  });
+
   it('names the upstream that rejects everything, but not rejections that all share', async () => {
     const gateway = (isRejected: (second: number) => boolean) => ({
       'gateway.log': logOf(

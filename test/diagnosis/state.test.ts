@@ -45,6 +45,17 @@ describe('objects', () => {
     expect(page).not.toMatch(/Errors and warnings|All lines/);
   });
 
+  it('leaves binary data out of a message, and the details out of the verdict', async () => {
+    const message = `Readiness probe failed: Get "http://10.0.0.7:7000/": net/http: HTTP/1.x transport connection broken: malformed HTTP response "${'\\x00'.repeat(60)}"`;
+    const { verdict, page } = await diagnoseState([
+      workload('orders', 1, 0),
+      pod('orders-0', { state: { ready: false, state: { running: { startedAt: ago(600) } } } }),
+      event('Pod/orders-0', 'Unhealthy', message),
+    ]);
+    expect(page).toContain('malformed HTTP response "…"');
+    expect(verdict).toMatch(/^Pod shop\/orders-0 .{20,190}$/);
+  });
+
   it('quotes the deepest cause at the end of the log of a container that crashes', async () => {
     const log = `${ago(31)} ERROR start failed\njava.lang.IllegalStateException: no pool\n\tat shop.Main.run(Main.java:9)\nCaused by: java.io.IOException: password=hunter2secret refused\n\tat shop.Db.open(Db.java:4)\n`;
     const { objects } = await diagnoseState(CRASHED, { 'orders-0.log': log });

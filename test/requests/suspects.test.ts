@@ -237,7 +237,7 @@ describe('suspects against a baseline', () => {
 
   it('include a service that is no longer called', async () => {
     const skipping = shop(30, () => ({ cart: { calls: [] } }));
-    expect((await rank(skipping, shop(30)))[0]?.why).toContain('lack their call of cart call stock');
+    expect((await rank(skipping, shop(30)))[0]?.why).toContain('skip their usual step "call stock" on cart');
   });
 
   it('leave out errors that the baseline has as often', async () => {

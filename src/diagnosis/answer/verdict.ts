@@ -36,7 +36,7 @@ export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
   const suspect = suspects[0]?.component;
   const isTold = suspect === undefined || sentences.some((sentence) => sentence.startsWith(`${suspect} `));
   return [...sentences, ...(isTold ? [] : [`First suspect: ${suspect}`])]
-    .map((sentence) => `${sentence}.`)
+    .map((sentence) => (sentence.endsWith('…') ? sentence : `${sentence}.`))
     .join(' ');
 }
 

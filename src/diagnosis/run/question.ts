@@ -1,5 +1,6 @@
 import type { Period } from '../../common/interval.ts';
 import type { Inputs } from '../../table/open-inputs.ts';
+import type { RequestCounts } from '../../table/requests/request-counts.ts';
 
 /** What the caller asked about. */
 export interface Question {
@@ -10,4 +11,6 @@ export interface Question {
   readonly timezone: string | undefined;
   /** The files of a healthy run. */
   readonly baseline: Inputs | undefined;
+  /** The request lines of that run. */
+  readonly baselineRequests: RequestCounts | undefined;
 }

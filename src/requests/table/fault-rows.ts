@@ -303,7 +303,7 @@ function readSlowness(
   const common = { hurt: hurtOfDelay(origins, (during - before) * repeats), times: { before, during } };
   if (isPoolWait) return { ...common, measure: 'pool', verb: `wait ${amounts} for its own pool` };
   if (callee !== undefined && !isUnanswered && children.length > 0)
-    return { ...common, measure: 'transit', verb: `lose ${amounts}` };
+    return { ...common, measure: 'transit', verb: `spend ${amounts}` };
   return { ...common, measure: 'time', verb: `spend ${amounts}` };
 }
 

@@ -54,7 +54,9 @@ export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentW
   return series.flatMap(({ done, called, child, own }): Difference | [] => {
     const { service, name } = child;
     const isConsumer = byOperation.get(child)?.[0]?.queueMs !== undefined;
-    const predicate = `lack their ${isConsumer ? 'consumer' : 'call of'} ${quote(`${service} ${name}`)}`;
+    const predicate = isConsumer
+      ? `send a message for which ${quote(service)} records no "${quote(name)}" span`
+      : `skip their usual step "${quote(name)}" on ${quote(service)}`;
     const excess = findRareRise(done, (one) => !own.has(one), series.length);
     if (excess) {
       const lacking = new Set(excess.origins);

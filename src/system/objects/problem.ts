@@ -74,11 +74,14 @@ const MAX_MESSAGE_CHARS = 240;
 /** The parts of Kubernetes' messages that add nothing. */
 const FILLER =
   / ?(?:no new claims to deallocate, )?preemption: .*|rpc error: code = \w{1,40} desc = |\(combined from similar events\): |Error creating: |^Error: /g;
+/** Binary data as Go quotes it, such as the answer of a server that speaks another protocol. */
+const ESCAPED_BYTES = /(?:\\(?:x[\da-f]{2}|[abfnrtv])){4,1000}/g;
 
 /** A message of the platform, masked and shortened in the middle: its start says what failed, and its end why. */
 export function brief(message: string | undefined, maxChars = MAX_MESSAGE_CHARS): string {
   const text = sanitizeLine(message ?? '')
     .replace(FILLER, '')
+    .replace(ESCAPED_BYTES, '…')
     .trim()
     .replace(/\.$/, '');
   return text.length <= maxChars ? text : `${text.slice(0, maxChars * 0.6)}…${text.slice(-maxChars * 0.4)}`;

@@ -1,5 +1,8 @@
 /** Reads the requests that the rows of one form log. A record is parsed only if its values have not been seen. */
 
+import { memoize } from '../../common/collections.ts';
+import { increment } from '../../common/counting.ts';
+import { holdsMethod } from '../../logs/formats/json/content.ts';
 import { findLayout } from '../../logs/requests/access-logs.ts';
 import { createRequestReader } from '../../logs/requests/request-reader.ts';
 import { withoutIds } from '../../logs/requests/routes.ts';
@@ -7,6 +10,7 @@ import { parseTarget, type ServedRequest } from '../../logs/requests/served-requ
 import { createFieldReader } from '../../logs/requests/structured-logs.ts';
 import { Hash, HashMap } from '../hashing.ts';
 import type { RowRecord } from '../row-record.ts';
+import type { Slot } from '../table.ts';
 import type { TableAccess } from '../table-access.ts';
 
 /** What many requests have in common: all but their duration and the ids in their target. */
@@ -19,6 +23,10 @@ type Read = (record: RowRecord) => ServedRequest | undefined;
 
 /** How the rows of a form give their request without being parsed. */
 interface Plan {
+  /** What the positions refer to. */
+  readonly slots: readonly Slot[];
+  /** By the values at the positions. Null for values that make no request. */
+  readonly known: HashMap<Exchange | null>;
   /** The values that determine the exchange, with and without its target. */
   readonly positions: readonly number[];
   readonly untargeted: readonly number[];
@@ -32,78 +40,138 @@ const MIN_PLANNED_ROWS = 32;
 const REQUEST_WORDS =
   /GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS|HTTP|[sS]tatus(?:_?[cC]ode)?(?:=|\\?")|grpc|(?:Completed|Sent|Chunked|<--) \d/;
 
+/** What the readers of one table share. */
+interface Shared {
+  readonly access: TableAccess;
+  /** How many more records may be parsed for their target alone. */
+  targets: number;
+}
+
+/** Where ids make most paths distinct, this many are parsed. */
+const MAX_TARGETS = 5_000;
+
+/**
+ * Returns a function that gives the reader for the form of a row, or undefined if that logs no request. JSON records
+ * with the same members are read alike whatever their message, so that thousands of forms may need only one plan.
+ */
+export function createFormOpener(access: TableAccess): (row: number) => FormReader | undefined {
+  const { table } = access.loaded;
+  const shared: Shared = { access, targets: MAX_TARGETS };
+  const { counts } = table.occurrences('form');
+  const membersOf = memoize((slots: readonly Slot[]) =>
+    slots.flatMap(({ member, isNumber }) => (member === undefined ? [] : `${member} ${isNumber}`)).join('\n'),
+  );
+  const families = table.forms.map(({ isScanned, isPlainJson, slots }) =>
+    isScanned && isPlainJson ? membersOf(slots) : undefined,
+  );
+  const sizes = new Map<string | undefined, number>();
+  for (const [form, family] of families.entries()) increment(sizes, family, counts[form] ?? 0);
+  /** The reader of each family's first form, or false if its members have no word of a request. */
+  const models = new Map<string | undefined, FormReader | false>();
+  return (row) => {
+    const { id, isScanned, isOverflow, message, members } = table.formOf(row);
+    const family = families[id];
+    const model = models.get(family);
+    if (isOverflow || (model === false && !members && !REQUEST_WORDS.test(message))) return undefined;
+    const adapted = model ? model.adaptedTo(row) : undefined;
+    if (adapted !== undefined) return adapted;
+    const hasWords =
+      !isScanned || (model === false && !members) || REQUEST_WORDS.test(access.reader.firstLine(row));
+    const isModel = family !== undefined && model === undefined && hasWords && isInSlots(access, row);
+    const rows = isModel ? sizes.get(family) : counts[id];
+    const reader = hasWords ? FormReader.open(shared, row, rows ?? 0) : undefined;
+    if (isModel && reader) models.set(family, reader);
+    if (!hasWords && family !== undefined && model === undefined) models.set(family, false);
+    return reader;
+  };
+}
+
+/** False if a record's method or path is a fixed part of its form, as when a logger repeats the path as the message. */
+function isInSlots(access: TableAccess, row: number): boolean {
+  const { slots, message } = access.loaded.table.formOf(row);
+  const variable = new Set(slots.map(({ member }) => member));
+  const isOfRequest = (value: unknown): boolean =>
+    holdsMethod(value) ||
+    (typeof value === 'string' && (value === message ? value.startsWith('/') : value.includes('/')));
+  return [...access.record(row).writtenFields()].every(
+    ([name, value]) => variable.has(name) || !isOfRequest(value),
+  );
+}
+
 export class FormReader {
   /** Equal for forms that one logger wrote in the same layout. */
   readonly layout: unknown;
   /** That of the row which was read last. NaN if it has none. */
   durationMs = Number.NaN;
-  readonly #access: TableAccess;
+  readonly #shared: Shared;
   readonly #read: Read;
   readonly #plan: Plan | undefined;
-  readonly #budget: { targets: number };
-  readonly #known = new HashMap<Exchange | null>();
   readonly #hash = new Hash();
 
-  /**
-   * Undefined if the form logs no request.
-   * @param rows how many the form has
-   * @param budget how many more records may be parsed for their target alone. All forms share it.
-   */
-  static open(
-    access: TableAccess,
-    row: number,
-    rows: number,
-    budget: { targets: number },
-  ): FormReader | undefined {
-    const { isScanned, isOverflow } = access.loaded.table.formOf(row);
-    if (isOverflow || (isScanned && !REQUEST_WORDS.test(access.reader.firstLine(row)))) return undefined;
-    const record = access.record(row);
+  /** @param rows how many rows a plan would serve */
+  static open(shared: Shared, row: number, rows: number): FormReader | undefined {
+    const record = shared.access.record(row);
     const read = readerFor(record);
     if (read?.(record) === undefined) return undefined;
-    const plan = rows > MIN_PLANNED_ROWS ? planFor(access, row, read) : undefined;
-    return new FormReader(access, read, findLayout(record.event.raw), plan, budget);
+    const plan = rows > MIN_PLANNED_ROWS ? planFor(shared.access, row, read) : undefined;
+    return new FormReader(shared, read, findLayout(record.event.raw), plan);
   }
 
-  private constructor(
-    access: TableAccess,
-    read: Read,
-    layout: unknown,
-    plan: Plan | undefined,
-    budget: { targets: number },
-  ) {
+  private constructor(shared: Shared, read: Read, layout: unknown, plan: Plan | undefined) {
     this.layout = layout;
-    this.#access = access;
+    this.#shared = shared;
     this.#read = read;
     this.#plan = plan;
-    this.#budget = budget;
+  }
+
+  /** A reader with the same plan for another form with the same members. Undefined if the plan does not hold there. */
+  adaptedTo(row: number): FormReader | undefined {
+    const { access } = this.#shared;
+    const own = this.#plan;
+    if (own === undefined || this.layout !== undefined) return undefined;
+    const { slots } = access.loaded.table.formOf(row);
+    const move = (position: number): number => {
+      const name = own.slots[position]?.member;
+      return name === undefined ? -1 : slots.findIndex(({ member }) => member === name);
+    };
+    const plan: Plan = {
+      slots,
+      known: own.known,
+      positions: own.positions.map(move),
+      untargeted: own.untargeted.map(move),
+      duration: own.duration && { ...own.duration, position: move(own.duration.position) },
+    };
+    if ([...plan.positions, ...plan.untargeted, plan.duration?.position].includes(-1)) return undefined;
+    // The unit of `"12ms"` is part of the form.
+    if (plan.duration && !hasDuration(access, row, this.#read, plan.duration)) return undefined;
+    return new FormReader(this.#shared, this.#read, undefined, plan);
   }
 
   /** Also sets `durationMs`. Rows with the same values mostly get the same object. */
   exchangeOf(row: number): Exchange | undefined {
     const plan = this.#plan;
     if (plan === undefined) return this.#parse(row, false);
-    const { positions, untargeted, duration } = plan;
-    let exchange = this.#known.get(this.#keyOf(row, 0, positions));
+    const { positions, untargeted, duration, known } = plan;
+    let exchange = known.get(this.#keyOf(row, 0, positions));
     if (exchange === undefined) {
-      const isTargetUnread = positions.length > untargeted.length && this.#budget.targets-- <= 0;
-      if (isTargetUnread) exchange = this.#known.get(this.#keyOf(row, 1, untargeted));
-      if (exchange === undefined)
-        exchange = this.#known.add(this.#hash, this.#parse(row, isTargetUnread) ?? null);
+      const isTargetUnread = positions.length > untargeted.length && this.#shared.targets-- <= 0;
+      if (isTargetUnread) exchange = known.get(this.#keyOf(row, 1, untargeted));
+      if (exchange === undefined) exchange = known.add(this.#hash, this.#parse(row, isTargetUnread) ?? null);
     }
     this.durationMs = duration
-      ? this.#access.loaded.table.valueAt(row, duration.position) * duration.unitMs
+      ? this.#shared.access.loaded.table.valueAt(row, duration.position) * duration.unitMs
       : Number.NaN;
     return exchange ?? undefined;
   }
 
   #keyOf(row: number, seed: number, positions: readonly number[]): Hash {
     const hash = this.#hash.start(seed);
-    for (const position of positions) hash.addNumber(this.#access.loaded.table.valueAt(row, position));
+    for (const position of positions) hash.addNumber(this.#shared.access.loaded.table.valueAt(row, position));
     return hash;
   }
 
   #parse(row: number, isTargetUnread: boolean): Exchange | undefined {
-    const request = this.#read(this.#access.record(row));
+    const request = this.#read(this.#shared.access.record(row));
     if (request === undefined) return undefined;
     const { status, target, service, upstream, durationMs = Number.NaN } = request;
     this.durationMs = durationMs;
@@ -130,6 +198,12 @@ function pairsOf(record: RowRecord): Record<string, unknown> {
   return { ...Object.fromEntries(record.writtenFields()), ...(request && { request }) };
 }
 
+/** Whether a plan gives a row the duration that parsing it does. */
+function hasDuration(access: TableAccess, row: number, read: Read, duration: Plan['duration']): boolean {
+  const planned = duration && access.loaded.table.valueAt(row, duration.position) * duration.unitMs;
+  return planned?.toPrecision(9) === read(access.record(row))?.durationMs?.toPrecision(9);
+}
+
 /** Undefined if the values of a row do not determine its request in a simple way. */
 function planFor(access: TableAccess, row: number, read: Read): Plan | undefined {
   const dependenciesOf = (derive: (request: ServedRequest) => unknown) =>
@@ -153,9 +227,10 @@ function planFor(access: TableAccess, row: number, read: Read): Plan | undefined
     position,
     unitMs: Number((Number(probed.result) / probed.value).toPrecision(12)),
   };
-  const planned = duration && access.loaded.table.valueAt(row, position) * duration.unitMs;
-  if (planned?.toPrecision(9) !== read(access.record(row))?.durationMs?.toPrecision(9)) return undefined;
+  if (!hasDuration(access, row, read, duration)) return undefined;
   return {
+    slots: access.loaded.table.formOf(row).slots,
+    known: new HashMap(),
     positions: whole.map((dependency) => dependency.position),
     untargeted: untargeted.map((dependency) => dependency.position),
     duration,

@@ -6,7 +6,7 @@ import type { Request } from '../../requests/request.ts';
 import { baseName, serviceCalled } from '../../system/names.ts';
 import type { LoadedTable } from '../load-table.ts';
 import type { TableAccess } from '../table-access.ts';
-import { type Exchange, FormReader } from './form-reader.ts';
+import { createFormOpener, type Exchange, type FormReader } from './form-reader.ts';
 
 /** An exchange, and where it was logged. */
 interface Logged extends Exchange {
@@ -25,7 +25,7 @@ interface Party {
 
 /** All that many requests have in common. Its texts are not masked. */
 export interface RequestKind extends Logged, Party {
-  /** `GET /orders/*`. Empty if it is unknown. */
+  /** `GET /orders/*`. Empty if it is unknown, as where a service has too many different paths to read them. */
   readonly route: string;
   readonly outcome: Request['outcome'];
 }
@@ -43,8 +43,6 @@ export interface RequestColumn {
   durationOf(row: number): number;
 }
 
-/** Where ids make most paths distinct, this many are parsed. The requests of such a service then have no route. */
-const MAX_TARGETS = 5_000;
 /** nginx's status for a request whose client disconnected. */
 const CLIENT_CLOSED = 499;
 
@@ -53,8 +51,7 @@ export async function readRequestColumn(access: TableAccess): Promise<RequestCol
   const { table, nodes } = access.loaded;
   const logged: Logged[] = [];
   const [kindIds, durations] = [new Uint32Array(table.rows), new Float64Array(table.rows)];
-  const { counts } = table.occurrences('form');
-  const budget = { targets: MAX_TARGETS };
+  const open = createFormOpener(access);
   const readers: (FormReader | false | undefined)[] = new Array(table.forms.length);
   const layouts = new Map<unknown, number>();
   const idsByText = new Map<string, number>();
@@ -71,7 +68,7 @@ export async function readRequestColumn(access: TableAccess): Promise<RequestCol
   };
   const visited = await access.forEach({ first: 0, end: table.rows }, (row) => {
     const [form, stream] = [table.form[row] ?? 0, table.stream[row] ?? 0];
-    readers[form] ??= FormReader.open(access, row, counts[form] ?? 0, budget) ?? false;
+    readers[form] ??= open(row) ?? false;
     const reader = readers[form];
     const exchange = reader === false ? undefined : reader.exchangeOf(row);
     if (!reader || !exchange) return;
@@ -112,13 +109,22 @@ function withRoutes(loaded: LoadedTable, all: readonly Logged[]): RequestKind[] 
       const routes = own.some(({ isTargetUnread }) => isTargetUnread) ? undefined : new Routes();
       // A rejected request creates no route, but belongs to one that any other request has.
       for (const logged of own) routes?.routeOf(logged);
+      const complete = targetCompleter(own);
       for (const logged of own) {
-        const route = routes?.routeOf(logged) ?? '';
+        const route = routes?.routeOf({ ...logged, target: complete(logged.target) }) ?? '';
         kinds.set(logged, { ...logged, writer, called, route, outcome: outcomeOf(logged) });
       }
     }
   }
   return all.flatMap((logged) => kinds.get(logged) ?? []);
+}
+
+/** A gRPC call that is logged without its service (`POST //Get`) belongs to the only service that has its method. */
+function targetCompleter(all: readonly Logged[]): (target: string | undefined) => string | undefined {
+  const targets = distinct(all.flatMap(({ target }) => target ?? []));
+  const byMethod = groupBy(targets, (target) => target.replace(/^POST \/[^/]{1,300}\//, 'POST //'));
+  return (target) =>
+    (target && soleItem((byMethod.get(target) ?? []).filter((other) => other !== target))) ?? target;
 }
 
 /** A proxy logs the status 0 for a request that got no response. */

@@ -24,7 +24,10 @@ describe('time on the way', () => {
     };
     const answer = await analyze(rootOf);
     expect(answer.suspects).toMatchObject([
-      { component: 'stock', why: expect.arrayContaining([expect.stringMatching(/lose 9\d\d ms/)]) },
+      {
+        component: 'stock',
+        why: expect.arrayContaining([expect.stringMatching(/spend 9\d\d ms .* in transit/)]),
+      },
     ]);
     expect(answer.suspects[0].suffering.toSorted()).toEqual(['billing', 'cart', 'search']);
     expect(answer.findings[0]).toMatchObject({ pattern: 'latency-spike', culprits: ['stock'] });

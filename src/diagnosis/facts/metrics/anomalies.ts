@@ -13,7 +13,7 @@ import type { MetricSurvey } from './survey.ts';
 
 /** What the latency and the errors of a service keep of their harm if there are spans and none is of that service. */
 const BESIDE_SPANS = 0.3;
-/** An anomaly with less harm is not told. */
+/** An anomaly with less harm is not told, unless it is one of errors. */
 const MIN_HARM = 0.25;
 const MAX_STATEMENTS = 5;
 /** What an OpenTelemetry SDK counts about itself says nothing about the service. */
@@ -35,11 +35,12 @@ export function tellAnomalies(run: Run, survey: MetricSurvey, traced: ReadonlySe
   const suspects = rankSuspects(rows, run.loaded.inputs.map, { endMs: survey.period?.endMs ?? Infinity });
   const told = choose(readings, suspects);
   const isAlarming = (suspects[0]?.score ?? 0) >= ALARMING;
-  const failing = told.find((reading) =>
-    isAlarming ? FAILURES.includes(reading.row.measure) : isRiseOfErrors(reading),
-  );
+  const failing = told.find(({ row }) => isAlarming && FAILURES.includes(row.measure));
+  const doubtful = told.find(({ row, anomaly }) => anomaly?.change === 'step' || row.measure === 'errors');
+  const change = doubtful && statementOf(doubtful, false);
   return {
     statements: told.map((reading) => statementOf(reading, reading === failing)),
+    ...(change && { blindSpot: `the metrics do not tell whether this did harm: ${change.text}` }),
     // Elapsed times and row numbers cannot be compared with the times of other sources.
     differences: rows
       .filter(({ service }) => service !== '')
@@ -48,7 +49,7 @@ export function tellAnomalies(run: Run, survey: MetricSurvey, traced: ReadonlySe
 }
 
 function readingsOf(
-  { table, anomalies, hogs }: MetricSurvey,
+  { table, anomalies }: MetricSurvey,
   traced: ReadonlySet<string>,
   clock: Clock,
 ): Reading[] {
@@ -57,9 +58,7 @@ function readingsOf(
     const harm = harmOf(row, traced);
     const anomaly = byRow.get(row);
     if (harm === 0 || SDK_METRIC.test(anomaly?.signal.series.metric ?? '')) return [];
-    if (anomaly === undefined) return { row: { ...row, harm }, anomaly };
-    const measure = hogs.has(anomaly) ? 'saturation' : row.measure;
-    return { row: { ...row, harm, measure, why: describe(anomaly, clock) }, anomaly };
+    return { row: { ...row, harm, why: anomaly ? describe(anomaly, clock) : row.why }, anomaly };
   });
 }
 
@@ -72,17 +71,11 @@ function choose(readings: readonly Reading[], suspects: readonly Suspect[]): Rea
     readings,
   );
   // A replica that differs from its peers all the time has no anomaly, and no period.
-  const notable = ranked.filter(
-    (reading) =>
-      isRiseOfErrors(reading) || (reading.row.harm >= MIN_HARM && (reading.anomaly || !reading.row.period)),
+  const notable = ranked.filter(({ row, anomaly }) =>
+    anomaly ? row.harm >= MIN_HARM || row.measure === 'errors' : row.harm >= MIN_HARM && !row.period,
   );
   // The instances and the percentiles of a service tell the same.
   return firstOfEach(notable, ({ row }) => `${row.service}\n${row.measure}`).slice(0, MAX_STATEMENTS);
-}
-
-/** Errors that rise beyond noise for more than one point matter even in a service that few requests reach. */
-function isRiseOfErrors({ row, anomaly }: Reading): boolean {
-  return row.measure === 'errors' && anomaly !== undefined && anomaly.end !== anomaly.start;
 }
 
 /** Spans show better than metrics how their service is doing, and a change of traffic only misleads. */

@@ -8,7 +8,6 @@ import type { Inputs } from '../../../table/open-inputs.ts';
 import type { Question } from '../../run/question.ts';
 import type { Run } from '../../run/run.ts';
 import type { Observations } from '../../run/statement.ts';
-
 import { tellSteps } from './steps.ts';
 
 const METRICS_KEYS = ['"resourceMetrics"', '"resource_metrics"'];

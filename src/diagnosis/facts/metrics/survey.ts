@@ -12,7 +12,6 @@ import type { Difference } from '../../../requests/difference.ts';
 import type { Question } from '../../run/question.ts';
 import type { Run } from '../../run/run.ts';
 import type { Observations } from '../../run/statement.ts';
-import { findHogs } from './hogs.ts';
 
 export interface MetricSurvey {
   readonly series: Metrics['series'];
@@ -20,8 +19,6 @@ export interface MetricSurvey {
   readonly anomalies: readonly Anomaly[];
   /** The rows of the anomalies, of smaller changes, and of replicas that differ from their peers. */
   readonly table: readonly Difference[];
-  /** See `findHogs`. */
-  readonly hogs: ReadonlySet<Anomaly>;
   /** What the series with dates cover. */
   readonly period: Period | undefined;
 }
@@ -76,9 +73,8 @@ export async function surveyMetrics(
   if (untested > 0) gaps.push(`the time budget left ${counted(untested, 'series', 'series')} untested`);
   const periods = dated.map(({ times }) => ({ startMs: times[0] ?? 0, endMs: times.at(-1) ?? 0 }));
   const period = periods.length > 0 ? spanOf(periods) : undefined;
-  const { anomalies, subjects } = evidence;
   return {
-    survey: { series: metrics.series, anomalies, table, hogs: findHogs(anomalies, subjects), period },
+    survey: { series: metrics.series, anomalies: evidence.anomalies, table, period },
     gaps,
     warnings,
     counts,

@@ -22,7 +22,8 @@ const VERBS = {
  * 63)`. The row adds how, for whom, and what followed.
  */
 export function describeFault(fault: RequestFault, clock: Clock): { sentence: string; row: string } {
-  const { problem, routes, period, during, before, after, apart, times, limitMs, isEstimate } = fault;
+  const { problem, routes, period, during, before, after, apart, times, limitMs, baseline, isEstimate } =
+    fault;
   const verb =
     limitMs === undefined
       ? VERBS[problem][routes.length === 1 && routes[0] !== '' ? 0 : 1]
@@ -32,15 +33,14 @@ export function describeFault(fault: RequestFault, clock: Clock): { sentence: st
     const told = parts.filter(Boolean).join('; ');
     return told && ` (${told})`;
   };
-  const [earlier, later] = [
-    before?.all ? `before: ${ratio(before)}` : '',
-    after?.all ? `after: ${ratio(after)}` : '',
-  ];
+  const [earlier, later, healthy] = Object.entries({ before, after, baseline }).map(([name, share]) =>
+    share?.all ? `${name}: ${ratio(share)}` : '',
+  );
   const took = times && `median ${duration(times.during)}, usually ${duration(times.before)}`;
   const split = apart ? `: ${describeApart(apart)}` : '';
   return {
-    sentence: head + aside(took, earlier) + (before === undefined ? split : ''),
-    row: head + aside(took ?? describeErrors(fault), earlier, later) + split,
+    sentence: head + aside(took, earlier || healthy) + (before === undefined ? split : ''),
+    row: head + aside(took ?? describeErrors(fault), earlier, later, healthy) + split,
   };
 }
 

@@ -2,7 +2,8 @@
 
 import { firstOfEach } from '../../../common/collections.ts';
 import type { Period } from '../../../common/interval.ts';
-import { type Selector, type Share, shareOf } from '../../../requests/split.ts';
+import { MIN_FACTOR } from '../../../common/statistics/change-test.ts';
+import { matches, type Selector, type Share, shareOf } from '../../../requests/split.ts';
 import type { Place } from '../../run/run.ts';
 import type { Lead } from './leads.ts';
 
@@ -32,6 +33,8 @@ export interface RequestFault extends Counts {
   readonly times: { readonly before: number; readonly during: number } | undefined;
   /** Set if the slow requests are exactly those that took longer than this. */
   readonly limitMs?: number | undefined;
+  /** For request lines that failed or were rejected: those of the same routes in a healthy run. */
+  readonly baseline?: Share | undefined;
   /** Whether the counts come from a sample. */
   readonly isEstimate: boolean;
   readonly place: Place;
@@ -83,7 +86,7 @@ function countIn<Item>(
     const part = onset && timeMs < onset.startMs ? before : onset && timeMs > onset.endMs ? after : during;
     add(part);
     if (part !== during) continue;
-    if (selector) add(selects(selector, population.valueOf(item, selector.name)) ? inside : outside);
+    if (selector) add(matches(selector, population.valueOf(item, selector.name)) ? inside : outside);
     if (isBad || onset === undefined) period.startMs = Math.min(period.startMs, timeMs);
     if (isBad || (onset?.endMs ?? Infinity) === Infinity) period.endMs = timeMs;
   }
@@ -97,15 +100,12 @@ function countIn<Item>(
   };
 }
 
-function selects({ values, range }: Selector, value: string | undefined): boolean {
-  if (value === undefined) return false;
-  return range ? Number(value) >= range.from && Number(value) <= range.to : values.includes(value);
-}
-
 /** A fault is a failure from this many bad requests. */
 const MIN_BAD = { failed: 3, rejected: 10, slow: 10 };
 /** Rejections are a failure only from this share, of all requests or of those that an attribute sets apart. */
 const MIN_REJECTED_SHARE = 0.25;
+/** A share that is too high in the baseline to multiply must exceed it by this much. */
+const MIN_RISE = 0.25;
 /** The smallest delay that is a failure, and one that users notice. */
 const [MIN_DELAY_MS, NOTICEABLE_MS] = [100, 1_000];
 /** The harm if hardly any request is bad, and if all are. Slowness stays below any errors unless users notice it. */
@@ -114,17 +114,24 @@ const HARM = { failed: [0.4, 0.9], rejected: [0.3, 0.7], slow: [0.2, 0.6] } as c
 /** What has no onset may be how the system works, unless it sets some requests apart. It keeps this much of its harm. */
 const STEADY = 0.6;
 
-/** From 0 to 1, as in `Failure`. 0 if the fault is too small to be one. */
-export function harmOf({ problem, before, during, apart, times }: RequestFault): number {
+/** From 0 to 1, as in `Failure`. 0 if the fault is too small to be one, or about as frequent in the baseline. */
+export function harmOf({ problem, before, during, apart, times, baseline }: RequestFault): number {
   const [least, most] = HARM[problem];
   // Two good requests are added, so that a few bad ones weigh less than many.
   const share = during.bad / (during.all + 2);
-  const harm = (least + (most - least) * share) * (before?.all || apart ? 1 : STEADY);
+  const harm = (least + (most - least) * share) * (before?.all || apart || baseline ? 1 : STEADY);
   if (during.bad < MIN_BAD[problem]) return 0;
+  if (baseline && shareOf(during) < Math.min(MIN_FACTOR * shareOf(baseline), shareOf(baseline) + MIN_RISE))
+    return 0;
   if (problem === 'rejected') return shareOf(apart?.inside ?? during) >= MIN_REJECTED_SHARE ? harm : 0;
   if (times === undefined) return harm;
-  const delayMs = times.during - times.before;
-  return delayMs >= MIN_DELAY_MS ? harm * Math.sqrt(delayMs / (delayMs + NOTICEABLE_MS)) : 0;
+  return times.during - times.before >= MIN_DELAY_MS ? harm * noticeability(times) : 0;
+}
+
+/** From 0 to 1: how much users notice that a request takes longer. */
+export function noticeability({ before, during }: NonNullable<RequestFault['times']>): number {
+  const delayMs = Math.max(0, during - before);
+  return Math.sqrt(delayMs / (delayMs + NOTICEABLE_MS));
 }
 
 /** Keeps the largest of the faults of one operation. Its counts of other times show that there were more. */

@@ -1,15 +1,18 @@
 /** What each source of requests gets and returns, and how a fault becomes a statement and a row for the ranking. */
 
 import type { Difference } from '../../../requests/difference.ts';
+import type { RequestCounts } from '../../../table/requests/request-counts.ts';
 import type { Clock } from '../../run/clock.ts';
 import type { Run } from '../../run/run.ts';
 import type { Phase, Statement } from '../../run/statement.ts';
+import { shortSentence } from '../short-sentence.ts';
 import { describeFault } from './describe-fault.ts';
 import { harmOf, type RequestFault } from './fault.ts';
 
 export interface Setting {
   readonly run: Run;
   readonly clock: Clock;
+  readonly baselineRequests: RequestCounts | undefined;
   /** The services that have spans. */
   readonly traced: ReadonlySet<string>;
   /** It gets what was not read or tested. */
@@ -77,6 +80,9 @@ export function statementsOfRows(rows: readonly Difference[], endMs: number): St
       place: { file, line },
       period: period && { startMs: period.startMs, endMs: period.endMs ?? endMs },
       nodes: component === '' ? [] : [component],
-      failure: { sentence: why.charAt(0).toUpperCase() + why.slice(1), harm: harm * BELOW_ERRORS },
+      failure: {
+        sentence: shortSentence(why.charAt(0).toUpperCase() + why.slice(1)),
+        harm: harm * BELOW_ERRORS,
+      },
     }));
 }

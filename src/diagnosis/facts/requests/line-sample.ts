@@ -16,7 +16,7 @@ import type { RequestLines } from './request-lines.ts';
 export const [NODE, UPSTREAM] = ['instance', 'upstream'];
 
 /** About this many requests are tested, and at least `MIN_KEPT` of each class. */
-const MAX_TESTED = 4_000;
+const MAX_TESTED = 2_000;
 const MIN_KEPT = 30;
 const MAX_ATTRIBUTES = 24;
 /** This many durations give the usual one. */

@@ -25,7 +25,7 @@ const GATEWAY_STATUS = /^status 50[234]$/;
 
 /** @param known the faults that spans show. Lines that tell of the same are left out. */
 export async function observeLines(setting: Setting, known: readonly RequestFault[]): Promise<Found> {
-  const { run, clock, gaps, traced, hasTime, phaseOf } = setting;
+  const { run, clock, baselineRequests, gaps, traced, hasTime, phaseOf } = setting;
   const lines = await readRequestLines(run);
   if (!lines.isComplete) gaps.add('the time budget ran out before all request lines were counted');
   const sample = sampleLines(run, lines);
@@ -47,7 +47,13 @@ export async function observeLines(setting: Setting, known: readonly RequestFaul
     return 2 * checked.filter((row) => phaseOf(row) !== undefined).length > checked.length;
   };
   const counted = leads.slice(0, MAX_LEADS).flatMap((lead) => countLines(run, lines, survey, lead) ?? []);
-  const faults = withoutRepeats(counted.filter((fault) => !isKnown(fault)));
+  const withBaseline = (fault: LineFault): LineFault => {
+    const { problem, writer, called, routes } = fault;
+    if (problem === 'slow') return fault;
+    const service = serviceOfNode(run.loaded, writer);
+    return { ...fault, baseline: baselineRequests?.shareOf(problem, service, called, routes) };
+  };
+  const faults = withoutRepeats(counted.filter((fault) => !isKnown(fault))).map(withBaseline);
   const isEvidence = (fault: LineFault): boolean =>
     harmOf(fault) > 0 &&
     fault.component !== '' &&

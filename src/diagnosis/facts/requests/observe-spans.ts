@@ -4,7 +4,7 @@ import { soleItem } from '../../../common/collections.ts';
 import type { Difference } from '../../../requests/difference.ts';
 import { surveyRequests } from '../../../requests/survey.ts';
 import { requestTable } from '../../../requests/table/request-table.ts';
-import { type RequestFault, withoutRepeats } from './fault.ts';
+import { noticeability, type RequestFault, withoutRepeats } from './fault.ts';
 import {
   differenceOf,
   type Found,
@@ -51,8 +51,15 @@ export async function observeSpans(
   return {
     faults,
     statements: [...faults.map((fault) => statementOf(fault, clock)), ...others],
-    differences: [...table, ...steady],
+    differences: [...table.map(fadedIfSlight), ...steady],
   };
+}
+
+/** The table weighs a delay by its share of a request. One that is over counts only as far as users noticed it. */
+function fadedIfSlight(row: Difference): Difference {
+  const { measure, period, times, harm } = row;
+  const isPast = (measure === 'time' || measure === 'transit') && period?.endMs !== undefined;
+  return isPast && times ? { ...row, harm: harm * noticeability(times) } : row;
 }
 
 /** A row that counts against a callee names the caller among those that suffer. */

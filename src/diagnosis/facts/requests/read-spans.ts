@@ -29,7 +29,7 @@ export interface Spans {
 const MAX_SPANS = 400_000;
 const NAMES_SHOWN = 3;
 
-/** Adds the services and calls of the spans to the run's map. Doing so again changes nothing. */
+/** Adds the services and calls of the spans to the run's map. */
 export async function readSpans(
   { loaded: { inputs }, context }: Run,
   { baseline, timezone, period }: Question,

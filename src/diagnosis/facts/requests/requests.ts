@@ -1,12 +1,11 @@
 /** The `requests` fact: which requests failed or were slow, where and for whom, from spans and from request lines. */
 
 import { firstOfEach } from '../../../common/collections.ts';
-import { timeliness } from '../../../requests/suspects.ts';
 import type { AgentReport } from '../../../traces/agents/survey-agents.ts';
 import { Clock } from '../../run/clock.ts';
 import type { Question } from '../../run/question.ts';
 import type { Run } from '../../run/run.ts';
-import type { Observations, Phase, Statement } from '../../run/statement.ts';
+import type { Observations, Phase } from '../../run/statement.ts';
 import { describeAgents, surveyAgents } from './agents.ts';
 import { observeEmptyResults } from './empty-results.ts';
 import type { RequestFault } from './fault.ts';
@@ -24,8 +23,6 @@ export interface RequestFacts extends Observations {
 
 /** The time past the budget in which what was read is still tested. */
 const GRACE_MS = 3_000;
-/** A failure is long over below this `timeliness`, and then keeps this much of its harm. */
-const [LONG_OVER, KEPT_IF_OVER] = [0.25, 0.5];
 
 /** @param phaseOf tells the rows of a start-up, a teardown or a planned restart, in which bad requests are no failure */
 export async function observeRequests(
@@ -35,7 +32,7 @@ export async function observeRequests(
   phaseOf: (row: number) => Phase | undefined,
 ): Promise<RequestFacts> {
   const { signal, deadlineMs = Infinity } = run.context;
-
+  const { baselineRequests } = question;
   const gaps = new Set(spans.gaps);
   const hasTime = (): boolean => {
     signal?.throwIfAborted();
@@ -47,14 +44,12 @@ export async function observeRequests(
   for (const { requests, isBaseline } of spans.traces)
     for (const { operation } of isBaseline ? [] : requests) traced.add(operation.service);
   const clock = new Clock(run.period ?? spans.store.period()[0]);
-  const setting: Setting = { run, clock, traced, gaps, hasTime, phaseOf };
+  const setting: Setting = { run, clock, baselineRequests, traced, gaps, hasTime, phaseOf };
   const ofSpans = await observeSpans(setting, spans);
   const found = [ofSpans, await observeLines(setting, ofSpans.faults), observeEmptyResults(setting)];
   const agents = surveyAgents(spans.store, question.period);
-  const endMs = Math.min(question.period.endMs, (run.period ?? spans.store.period()[0])?.endMs ?? 0);
   const statements = found
     .flatMap((own) => own.statements)
-    .map((statement) => faded(statement, endMs))
     .sort((a, b) => (b.failure?.harm ?? 0) - (a.failure?.harm ?? 0));
   return {
     statements: [...firstOfEach(statements, ({ text }) => text), ...(agents ? describeAgents(agents) : [])],
@@ -66,11 +61,4 @@ export async function observeRequests(
     agents,
     traced,
   };
-}
-
-/** People ask about what is recent, so a failure that is long over gives way to a smaller one, as it does among suspects. */
-function faded(statement: Statement, endMs: number): Statement {
-  const { failure } = statement;
-  if (failure === undefined || timeliness(statement, { endMs }) >= LONG_OVER) return statement;
-  return { ...statement, failure: { ...failure, harm: failure.harm * KEPT_IF_OVER } };
 }

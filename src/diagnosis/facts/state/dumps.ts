@@ -7,6 +7,7 @@ import { type DumpedProcess, processesOf } from '../../../system/dumps/processes
 import { isFirm } from '../../../system/objects/find-problems.ts';
 import { type Place, type Run, writersOf } from '../../run/run.ts';
 import type { Observations, Statement } from '../../run/statement.ts';
+import { shortSentence } from '../short-sentence.ts';
 
 /**
  * By the certainty of a hang. A deadlock is deeper than the probes that fail because of it, and a queue may have its
@@ -46,7 +47,9 @@ function hangStatement(process: DumpedProcess): Statement | [] {
   const { name, fault } = process;
   if (fault === undefined) return [];
   const sentence = `${name} ${fault.text}`;
-  const failure = isFirm(fault) ? { sentence, harm: HARM[fault.certainty] } : undefined;
+  const failure = isFirm(fault)
+    ? { sentence: shortSentence(sentence), harm: HARM[fault.certainty] }
+    : undefined;
   return { ...statementOf(process, sentence, fault.evidence[0]), failure };
 }
 

@@ -8,12 +8,12 @@ import type { Cluster } from '../../../system/objects/cluster.ts';
 import { suspectName } from '../../../system/objects/fault-names.ts';
 import { describeObject, type Fault, isFirm } from '../../../system/objects/find-problems.ts';
 import { describeFine } from '../../../system/objects/fine-objects.ts';
-import { brief } from '../../../system/objects/problem.ts';
 import type { Rollout } from '../../../system/objects/rollouts.ts';
 import { Clock } from '../../run/clock.ts';
 import type { Question } from '../../run/question.ts';
 import type { Place, Run } from '../../run/run.ts';
 import type { Observations, Statement } from '../../run/statement.ts';
+import { shortSentence } from '../short-sentence.ts';
 import { checkCluster, type ObjectFault, rootOf } from './faults.ts';
 
 export interface ObjectRow extends Place {
@@ -28,7 +28,6 @@ const KEPT_BEHIND_DEEPER = 0.6;
 /** Changes to workloads without a fault that are told. */
 const MAX_OTHER_ROLLOUTS = 2;
 const NAMES_SHOWN = 5;
-const SENTENCE_CHARS = 260;
 
 export function observeObjects(
   run: Run,
@@ -93,7 +92,7 @@ function faultStatement({ fault, period, isCited }: ObjectFault, isDeepest: bool
     ...statementOf(text, placeOf(fault)),
     period,
     nodes: fault.culprits,
-    failure: isFailure ? { sentence: brief(text, SENTENCE_CHARS), harm } : undefined,
+    failure: isFailure ? { sentence: shortSentence(text), harm } : undefined,
   };
 }
 
