@@ -171,6 +171,13 @@ own_addresses:
       examples:
         - 'IP address for this node updated to 10.0.0.1'
         - 'my election bind port: /10.0.0.1:3888'
+    # Redis gives the local end of the connection on which it got a command.
+    - regex: '/ laddr=(<ipv4>):\d{2,5} fd=/'
+      examples:
+        - "MASTER MODE enabled (user request from 'id=8 addr=10.0.0.2:36584 laddr=10.0.0.1:6379 fd=12"
+    - regex: '/Application \w{1,40} started on node ''[\w-]{1,40}@(<ipv4>)''/'
+      examples:
+        - "Application sasl started on node 'riak@10.0.0.1'"
   prefix:
     - regex: '/(?<![\d.>-])(<ipv4>):\d{2,5}: (?:connected to|node|peer|lost) \d{1,3}\.\d/'
       examples:

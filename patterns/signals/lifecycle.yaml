@@ -42,6 +42,7 @@
       - 'Server environment:zookeeper.version'
     kafka:
       - 'Kafka Connect {worker|standalone worker|distributed worker} initializing'
+      - 'WorkerInfo values:'
       - 'Registered kafka:type=kafka.Log4jController'
       - 'starting (kafka.server.KafkaServer)'
       - 'Transition from SHUTDOWN to STARTING'

@@ -63,7 +63,7 @@ export async function observe(
   const ofFacts = sources.flatMap((source) => source.differences ?? []);
   const origin = episode && errorOrigin(run, episode, ofFacts);
   const differences = origin ? [...ofFacts, origin] : ofFacts;
-  const suspects = incident ? findSuspects(run, differences, period) : [];
+  const suspects = incident ? findSuspects(run, differences, incident) : [];
   const suspected = new Set(suspects[0] && run.loaded.nodes.named(suspects[0].service));
   return {
     setting,

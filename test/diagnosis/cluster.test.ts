@@ -176,6 +176,111 @@ describe('links', () => {
   });
 });
 
+describe('losses', () => {
+  const reached = (peer: string) => `INFO established connection to ${peer}:7000`;
+
+  it('begins a loss with its first complaint while the peer stays silent', async () => {
+    const api = node({ ...during(60, 70, refused('db')), ...during(200, 210, refused('db')) });
+    const silent = await diagnoseFiles({ 'api.log': api, 'db.log': node({}, [55, 300]) });
+    expect(silent.page).toContain('api lost db from 08:01:00 to 08:03:30');
+    const alive = await diagnoseFiles({ 'api.log': api, 'db.log': node() });
+    expect(alive.page).toContain('api lost db from 08:01:00 to 08:01:10');
+  });
+
+  it('says that a lost node started again', async () => {
+    const { page } = await diagnoseFiles({
+      'db.log': node({ 120: START }, [100, 120]),
+      'api.log': node(during(100, 103, 'WARN peer db is unreachable')),
+    });
+    expect(page).toContain('db started again at 08:02:00');
+    expect(page).not.toContain('no recovery seen');
+  });
+
+  it('counts the losses of a link that comes and goes', async () => {
+    const flaps = (starts: number[]) =>
+      diagnoseFiles({
+        'db.log': node(),
+        'api.log': node(
+          Object.assign(
+            {},
+            ...starts.map((at) => ({ ...during(at, at + 5, noRoute('db')), [at + 6]: reached('db') })),
+          ),
+        ),
+      });
+    expect((await flaps([100, 120, 140])).page).toContain('api lost db 3 times from 08:01:40 to 08:02:25');
+    expect((await flaps([100])).page).toContain(
+      'api lost db at 08:01:40 (no route) and had it back at 08:01:46',
+    );
+  });
+
+  it('names the sides of a partition, and suspects the smaller', async () => {
+    const cutFrom = (...peers: string[]) =>
+      node(Object.fromEntries(Array.from({ length: 30 }, (_, i) => [100 + i, peers.map(noRoute)])));
+    const [major, minor] = [cutFrom('db-4', 'db-5'), cutFrom('db-1', 'db-2', 'db-3')];
+    const files = {
+      'db-1.log': major,
+      'db-2.log': major,
+      'db-3.log': major,
+      'db-4.log': minor,
+      'db-5.log': minor,
+    };
+    const { verdict, suspects } = await diagnoseFiles(files);
+    expect(verdict).toContain(
+      '2 sides lost each other from 08:01:40 to 08:02:09: [db-1, db-2, db-3], [db-4, db-5]',
+    );
+    expect(suspects?.map(({ component }) => component)).toEqual(['db-4', 'db-5']);
+    const ragged = await diagnoseFiles({ ...files, 'db-1.log': cutFrom('db-2', 'db-4', 'db-5') });
+    expect(ragged.page).not.toContain('sides');
+  });
+
+  it('takes the start of a sidecar for no restart', async () => {
+    const proxy = logOf(300, (second) => second % 100 === 50 && START);
+    const { page } = await diagnoseFiles({
+      'db-1/db.log': node(),
+      'db-1/proxy.log': proxy,
+      'db-2/db.log': node(),
+    });
+    expect(page).not.toContain('restarted');
+  });
+});
+
+describe('suspects from logs', () => {
+  const first = async (files: Record<string, string>) =>
+    (await diagnoseFiles(files)).suspects?.[0]?.component;
+
+  it('suspects a peer whose name is not found only if it stopped logging', async () => {
+    const api = node(during(100, 160, 'ERROR dial tcp: lookup db on 10.0.0.2:53: no such host'));
+    expect(await first({ 'api.log': api, 'db.log': node() })).not.toBe('db');
+    expect(await first({ 'api.log': api, 'db.log': node({}, [100, 300]) })).toBe('db');
+  });
+
+  it('names each of two replicas that crashed', async () => {
+    const crashed = node({ 120: START }, [100, 120]);
+    const { suspects } = await diagnoseFiles({
+      'db-1.log': node(),
+      'db-2.log': crashed,
+      'db-3.log': crashed,
+    });
+    expect(suspects?.map(({ component }) => component)).toEqual(['db-2', 'db-3']);
+  });
+
+  it('suspects a replica that alone loses a peer and is lost itself', async () => {
+    const files = {
+      'store.log': node(),
+      'db-1.log': node(during(100, 130, noRoute('store'))),
+      'db-2.log': node(),
+    };
+    expect(await first({ ...files, 'api.log': node(during(100, 130, noRoute('db-1'))) })).toBe('db-1');
+    expect(await first({ ...files, 'api.log': node() })).toBe('store');
+  });
+
+  it('suspects the node that warns of its own disk', async () => {
+    const slow = node(during(100, 130, 'WARN slow fdatasync took 2.5s'));
+    expect(await first({ 'db-1.log': node(), 'db-2.log': slow })).toBe('db-2');
+    expect(await first({ 'db-1.log': slow, 'db-2.log': slow })).toBeUndefined();
+  });
+});
+
 describe('leaders', () => {
   it('tells who led when, and the time without a leader', async () => {
     const { page } = await diagnoseFiles({

@@ -1,9 +1,9 @@
 /** The node on which the errors of an episode begin, as a suspect. */
 
 import type { Signal } from '../../catalog/patterns/names.ts';
-import { soleItem } from '../../common/collections.ts';
+import { distinct, soleItem } from '../../common/collections.ts';
 import type { Difference } from '../../requests/difference.ts';
-import { firstRow, isError } from '../changes/change.ts';
+import { type Change, firstRow, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
 import { isAboutPeer } from '../run/form-signals.ts';
 import { type Run, writersOf } from '../run/run.ts';
@@ -21,28 +21,53 @@ const OWN_FAULTS: readonly Signal[] = [
   'data-corruption',
   'out-of-memory',
 ];
+/** What a node warns of before its clients fail. */
+const SHORTAGES: readonly Signal[] = [...OWN_FAULTS, 'slow-disk', 'memory-pressure', 'connections-exhausted'];
+/** A client may log the effect this long before the server logs the cause. */
+const SAME_MOMENT_MS = 2_000;
+const MAX_NAMED = 3;
 
 /**
- * Undefined if the first error is about a peer, since its writer then only reports it, or if several nodes log it.
+ * Undefined if the first complaint is about a peer, since its writer then only reports it, if several services or all
+ * nodes log it, or if it is a warning of no known fault.
  * @param others what the facts have against components
  */
 export function errorOrigin(
   run: Run,
-  { lead, period }: Episode,
+  { lead, changes, period }: Episode,
   others: readonly Difference[],
 ): Difference | undefined {
-  const row = firstRow(lead);
-  const node = soleItem(writersOf(run, lead.rows));
-  const signals = run.signals.of(row);
-  if (node === undefined || signals.some(isAboutPeer) || !isError(lead)) return undefined;
-  const service = run.loaded.inputs.map.serviceOf(node);
-  const found = { component: node, service, period, why: 'the errors begin here', ...run.placeOf(row) };
-  // A client quotes the faults of its server, which are not its own.
-  if (signals.some((signal) => OWN_FAULTS.includes(signal)) && !signals.includes('server-answer'))
+  const { map } = run.loaded.inputs;
+  const latestMs = (lead.period?.startMs ?? -Infinity) + SAME_MOMENT_MS;
+  const isShortage = (change: Change): boolean =>
+    (change.period?.startMs ?? Infinity) <= latestMs &&
+    states(run, change, SHORTAGES) &&
+    writersOf(run, change.rows).length === 1;
+  const first = states(run, lead, OWN_FAULTS) ? lead : (changes.find(isShortage) ?? lead);
+  const row = firstRow(first);
+  const nodes = writersOf(run, first.rows);
+  const service = soleItem(distinct(nodes.map((node) => map.serviceOf(node))));
+  if (service === undefined || run.signals.of(row).some(isAboutPeer)) return undefined;
+  const isCommon = nodes.length > 1 && nodes.length === run.nodes.length;
+  if (isCommon || !(isError(first) || first.log.isKnownFault || first.log.isFailedWork)) return undefined;
+  const areFew = nodes.length <= MAX_NAMED && nodes.length < map.instancesOf(service).length;
+  const component = soleItem(nodes) ?? (areFew ? nodes.join(', ') : service);
+  const why = `the ${isError(first) ? 'errors' : 'warnings'} begin here`;
+  const found = { component, service, period, why, ...run.placeOf(row) };
+  if (isError(first) && states(run, first, OWN_FAULTS))
     return { ...found, measure: 'state', scope: 'own', harm: HARM.own };
   // The ranking would add the row to those of the replica that is already suspected.
   const isOtherReplica = others.some(
-    (other) => other.measure === 'state' && other.service === service && other.component !== node,
+    (other) =>
+      other.service === service &&
+      other.component !== component &&
+      (other.measure === 'state' || nodes.length > 1),
   );
   return isOtherReplica ? undefined : { ...found, measure: 'errors', scope: 'inclusive', harm: HARM.first };
+}
+
+/** A client quotes the faults of its server, which are not its own. */
+function states(run: Run, change: Change, faults: readonly Signal[]): boolean {
+  const signals = run.signals.of(firstRow(change));
+  return signals.some((signal) => faults.includes(signal)) && !signals.includes('server-answer');
 }

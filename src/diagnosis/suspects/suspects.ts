@@ -3,6 +3,7 @@
 import type { Period } from '../../common/interval.ts';
 import type { Difference } from '../../requests/difference.ts';
 import { rankSuspects, type Suspect } from '../../requests/suspects.ts';
+import type { Incident } from '../changes/incident.ts';
 import type { Run } from '../run/run.ts';
 
 const MAX_SUSPECTS = 3;
@@ -10,15 +11,22 @@ const MAX_SUSPECTS = 3;
 const MIN_SCORE = 0.1;
 /** A suspect with less than this share of the first one's score is left out. */
 const MIN_SHARE_OF_FIRST = 0.25;
+/** A suspect with this share of the first one's score is as likely. */
+const TIE = 0.95;
 
-/** @param incident the period of what the verdict tells */
+/** Of equally likely suspects, the one that the verdict is about comes first. */
 export function findSuspects(
   run: Run,
   differences: readonly Difference[],
-  incident: Period | undefined,
+  { period, failure }: Incident,
 ): Suspect[] {
-  const focus = { endMs: lastTime(run, differences, incident), episode: incident };
+  const focus = { endMs: lastTime(run, differences, period), episode: period };
   const ranked = rankSuspects(differences, run.loaded.inputs.map, focus);
+  const told = ranked.findIndex(
+    ({ component, score }) => component === failure?.nodes[0] && score >= TIE * (ranked[0]?.score ?? 0),
+  );
+  // A request is told by the node that answers it, which is the last to be suspected.
+  if (told > 0 && failure?.topic !== 'requests') ranked.unshift(...ranked.splice(told, 1));
   const minScore = Math.max(MIN_SCORE, MIN_SHARE_OF_FIRST * (ranked[0]?.score ?? 0));
   // A fault that several components share names them all, separated by commas.
   const isNamedBefore = ({ component }: Suspect, i: number): boolean =>

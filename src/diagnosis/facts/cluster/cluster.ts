@@ -3,17 +3,18 @@
 import type { Run } from '../../run/run.ts';
 import type { Observations, Phase, Statement } from '../../run/statement.ts';
 import { type PeerRow, peerRows, type TimelineRow, timelineRows } from './cluster-fields.ts';
-import { findLinks } from './complaints.ts';
+import { findLinks, mapCalls } from './complaints.ts';
 import { againstDownNodes, againstLostPeers } from './differences.ts';
 import { findDowntimes } from './downtimes.ts';
 import { describeReigns } from './leader-statements.ts';
-import { describeLoss } from './link-statements.ts';
+import { describeLoss, describeSplit } from './link-statements.ts';
 import { findLives } from './lives.ts';
 import { findLosses } from './losses.ts';
 import { describeDowntimes, describePlanned, describeStability } from './node-statements.ts';
 import { PeerFinder } from './peer-finder.ts';
 import { findPhases } from './phases.ts';
 import { findReigns } from './reigns.ts';
+import { findSplits } from './splits.ts';
 
 export interface ClusterFacts extends Observations {
   /** Undefined for a record at which no complaint is to be expected. */
@@ -34,13 +35,16 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
   const lives = await findLives(run, peers);
   const phases = findPhases(run, lives);
   const { links, isComplete } = await findLinks(run, peers);
-  const losses = findLosses(run, links, phases);
+  mapCalls(run, peers);
+  const losses = findLosses(run, links, lives, phases);
+  const chief = losses.slice(0, MAX_LOSSES);
+  const splits = findSplits(run, chief, links);
   const downtimes = findDowntimes(run, lives, losses, phases);
   const groups = await findReigns(run, lives, downtimes, peers);
 
   const ofNodes = gravest(describeDowntimes(run, downtimes));
-  const lossOf = new Map(losses.slice(0, MAX_LOSSES).map((loss) => [describeLoss(run, loss), loss]));
-  const ofLinks = gravest([...lossOf.keys()]);
+  const lossOf = new Map(chief.map((loss) => [describeLoss(run, loss, chief, splits), loss]));
+  const ofLinks = gravest([...splits.flatMap((split) => describeSplit(run, split) ?? []), ...lossOf.keys()]);
   const isTroubled = [...ofNodes, ...ofLinks].some(({ failure }) => failure);
   const ofLeaders = groups
     .toSorted((a, b) => b.length - a.length)
@@ -63,7 +67,10 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
       ...ofLinks,
       ...ofLeaders,
     ],
-    differences: [...againstDownNodes(run, ofNodes), ...againstLostPeers(run, toldLosses, downtimes)],
+    differences: [
+      ...againstDownNodes(run, ofNodes, downtimes),
+      ...againstLostPeers(run, toldLosses, downtimes),
+    ],
     warnings: isComplete ? [] : [TOO_MANY],
     phaseOf: phases.phaseOf,
     peers: peerRows(run, losses),

@@ -27,6 +27,7 @@ export type Problem = (typeof PROBLEMS)[number][1];
 export const LOSS_SIGNALS: readonly Signal[] = PROBLEMS.map(([signal]) => signal);
 const RETURN_SIGNALS: readonly Signal[] = ['peer-reachable', 'connection-established', 'member-joined'];
 
+const MAX_CALL_FORMS = 200;
 const ANSWERED = /(?:answered|returned|responded)(?: with)? 5\d\d/;
 
 /** What one node logged about one peer. */
@@ -35,7 +36,7 @@ export interface Link {
   /** A node, or a server without a log as the input spells it. */
   readonly to: string;
   readonly complaints: Rows;
-  /** The records that say that the peer is reachable. */
+  /** The records in which either says that it reaches the other. */
   readonly returns: Rows;
   /** False if later complaints may not have been read. */
   readonly isWhole: boolean;
@@ -68,10 +69,19 @@ export async function findLinks(
     if (!rows.has(to)) rows.set(to, { complaints: [], returns: [] });
     rows.get(to)?.complaints.push(row);
   });
+  const byName = new Map(run.nodes.map((node) => [node.name, node]));
   if (run.nodes.some((node) => byWriter(node).rows.size > 0))
     await readSignalRows(run, RETURN_SIGNALS, read, (row, mentions) => {
-      const { peerOf, rows } = byWriter(run.nodeOf(row));
-      if (problemOf(run, row) === undefined) rows.get(peerOf(mentions) ?? '')?.returns.push(row);
+      const writer = run.nodeOf(row);
+      const { peerOf, rows } = byWriter(writer);
+      const to = problemOf(run, row) === undefined ? peerOf(mentions) : undefined;
+      if (to === undefined) return;
+      rows.get(to)?.returns.push(row);
+      const peer = byName.get(to);
+      if (peer)
+        byWriter(peer)
+          .rows.get(writer.name ?? '')
+          ?.returns.push(row);
     });
   const sorted = (rows: number[]): Rows => inTimeOrder(run.table, Int32Array.from(rows));
   const links = run.nodes.flatMap((from) =>
@@ -84,4 +94,17 @@ export async function findLinks(
     })),
   );
   return { links, isComplete };
+}
+
+/**
+ * Adds the calls that complaints prove to the map of the system, so that a caller is not suspected for passing on the
+ * errors of its callee: `orders answered 503`.
+ */
+export function mapCalls(run: Run, peers: PeerFinder): void {
+  for (const [row = 0] of run.signals.formsWith('upstream-failed').slice(0, MAX_CALL_FORMS)) {
+    const caller = run.nodeOf(row).name;
+    const match = run.signals.matchesOf(row).find(({ signal }) => signal === 'upstream-failed');
+    const callee = peers.nodeNamed(match?.attrs.peer ?? '');
+    if (caller !== undefined && callee !== undefined) run.loaded.inputs.map.addCall(caller, callee);
+  }
 }

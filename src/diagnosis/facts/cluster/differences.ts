@@ -1,5 +1,6 @@
 /** What the facts about a cluster have against its nodes. A suspect is a node that was down or that peers lost. */
 
+import { distinct, tally } from '../../../common/collections.ts';
 import { overlap } from '../../../common/interval.ts';
 import type { Difference } from '../../../requests/difference.ts';
 import type { Run } from '../../run/run.ts';
@@ -11,11 +12,25 @@ import { type Loss, MIN_COMPLAINTS, reportersOf } from './losses.ts';
 const MINOR_HARM = 0.25;
 
 /** Nodes that fall silent together are no suspects, since they wait for something else. */
-export function againstDownNodes(run: Run, statements: readonly Statement[]): Difference[] {
-  return statements.flatMap((statement) => {
-    const { failure, nodes } = statement;
-    const row = { measure: 'uptime', scope: 'own' } as const;
-    return failure && nodes.length === 1 ? differenceOf(run, statement, { ...row, harm: failure.harm }) : [];
+export function againstDownNodes(
+  run: Run,
+  statements: readonly Statement[],
+  downtimes: readonly Downtime[],
+): Difference[] {
+  const down = statements.filter(({ failure, nodes }) => failure && nodes.length === 1);
+  const serviceOf = (node = ''): string => run.loaded.inputs.map.serviceOf(node);
+  const replicas = tally(distinct(down.flatMap(({ nodes }) => nodes)).map(serviceOf));
+  return down.flatMap((statement) => {
+    // The ranking merges the rows of a service's replicas, except those of their state.
+    const measure = replicas.get(serviceOf(statement.nodes[0])) === 1 ? 'uptime' : 'state';
+    const { loss } = downtimes.find(({ period }) => period === statement.period) ?? {};
+    const harm = statement.failure?.harm ?? 0;
+    return differenceOf(run, statement, {
+      measure,
+      scope: 'own',
+      harm,
+      suffering: loss ? callersOf(run, loss) : [],
+    });
   });
 }
 
@@ -29,18 +44,52 @@ export function againstLostPeers(
   const explained = new Set(downtimes.map(({ loss }) => loss));
   return told.flatMap(({ statement, loss }) => {
     const harm = statement.failure?.harm ?? (loss.rows.length >= MIN_COMPLAINTS ? MINOR_HARM : 0);
-    if (harm === 0 || explained.has(loss) || isReporterCutOff(loss, losses)) return [];
+    if (harm === 0 || explained.has(loss) || isLookupAtFault(loss)) return [];
+    // If the peer lost the reporter too, this row is all that speaks against the reporter.
+    if (isReporterCutOff(run, loss, losses))
+      return loss.answers.length > 0
+        ? differenceOf(
+            run,
+            { ...statement, nodes: reportersOf(loss) },
+            { measure: 'state', scope: 'own', harm },
+          )
+        : [];
     const isSlow = loss.problems.every((problem) => problem === 'timeout' || problem === 'read timeout');
-    return differenceOf(run, statement, { measure: 'state', scope: isSlow ? 'inclusive' : 'own', harm });
+    const suffering = statement.failure ? callersOf(run, loss) : [];
+    return differenceOf(run, statement, {
+      measure: 'state',
+      scope: isSlow ? 'inclusive' : 'own',
+      harm,
+      suffering,
+    });
   });
 }
 
-/** If a node loses several peers that nobody else loses, or is lost itself, that says nothing against the peer. */
-function isReporterCutOff(loss: Loss, losses: readonly Loss[]): boolean {
+/** The services that lost a peer without being lost by it. */
+function callersOf(run: Run, loss: Loss): string[] {
+  return loss.answers.length > 0
+    ? []
+    : distinct(reportersOf(loss).map((name) => run.loaded.inputs.map.serviceOf(name)));
+}
+
+/** The name of a stopped container is unknown too, but that of a running node is not its own to lose. */
+function isLookupAtFault({ problems, meanwhile, answers }: Loss): boolean {
+  const onlyLookups =
+    problems.includes('dns') && problems.every((problem) => problem === 'dns' || problem === 'unreachable');
+  return onlyLookups && meanwhile?.did === 'log' && answers.length === 0;
+}
+
+/**
+ * A peer that only one node lost is no suspect if that node also loses others that nobody else does, or is lost itself:
+ * by several, or by one while its own replicas do not miss the peer.
+ */
+function isReporterCutOff(run: Run, loss: Loss, losses: readonly Loss[]): boolean {
   const [reporter, ...others] = reportersOf(loss);
+  const { map } = run.loaded.inputs;
+  const hasReplicas = map.instancesOf(map.serviceOf(reporter ?? '')).length > 1;
   const isAlso = (other: Loss): boolean =>
     other.peer === reporter
-      ? reportersOf(other).length > 1
+      ? reportersOf(other).length > 1 || hasReplicas
       : reportersOf(other).every((name) => name === reporter);
   return (
     others.length === 0 &&
@@ -51,7 +100,7 @@ function isReporterCutOff(loss: Loss, losses: readonly Loss[]): boolean {
 function differenceOf(
   run: Run,
   { nodes: [component], text, place, period }: Statement,
-  weight: Pick<Difference, 'measure' | 'scope' | 'harm'>,
+  weight: Pick<Difference, 'measure' | 'scope' | 'harm' | 'suffering'>,
 ): Difference[] {
   if (component === undefined || place === undefined) return [];
   return [

@@ -92,10 +92,7 @@ function describeLateChange(
   )
     return undefined;
   const period = { startMs: Math.min(startMs, endMs), endMs: Math.max(startMs, endMs) };
-  const middle = {
-    startMs: period.startMs + lengthOf(period) / 4,
-    endMs: period.endMs - lengthOf(period) / 4,
-  };
+  const middle = { startMs: period.startMs + MIN_MS, endMs: period.endMs - MIN_MS };
   const rows = run.nodes.find(({ name }) => name === leader)?.rows;
   if (lengthOf(period) < LATE_MS || !rows || rowsWithin(run.table, rows, middle).length === 0)
     return undefined;

@@ -7,7 +7,7 @@ import type { NodeLog, Run } from '../../run/run.ts';
 import { periodOf, type Rows, rowsWithin, timedRows } from '../../run/time-order.ts';
 import type { PeerFinder } from './peer-finder.ts';
 import { hasSignal, isLogged } from './signal-rows.ts';
-import { findStarts } from './starts.ts';
+import { type Start, startFinder } from './starts.ts';
 
 /** The records of one process, from its start to the next. */
 export interface Life {
@@ -56,18 +56,19 @@ export function failsToStart({ start, end }: Life): boolean {
 export async function findLives(run: Run, peers: PeerFinder): Promise<Life[]> {
   const lives: Life[] = [];
   const hasState = run.table.files.some(({ log }) => log.state);
+  const findStarts = startFinder(run);
   await run.access.forEach({ first: 0, end: run.nodes.length }, (index) => {
     const node = run.nodes[index];
-    if (node !== undefined) lives.push(...livesOf(run, node, peers, hasState));
+    if (node === undefined) return;
+    const timed = timedRows(run.table, node.rows);
+    const all = hasState ? timed.filter((row) => isLogged(run, row)) : timed;
+    lives.push(...livesOf(run, node, all, findStarts(all), peers));
   });
   return lives;
 }
 
-function livesOf(run: Run, node: NodeLog, peers: PeerFinder, hasState: boolean): Life[] {
+function livesOf(run: Run, node: NodeLog, all: Rows, starts: readonly Start[], peers: PeerFinder): Life[] {
   const { table } = run;
-  const timed = timedRows(table, node.rows);
-  const all = hasState ? timed.filter((row) => isLogged(run, row)) : timed;
-  const starts = findStarts(run, all);
   const lives: Life[] = [];
   let until = all.length;
   for (const start of (starts[0]?.first === 0 ? starts : [undefined, ...starts]).toReversed()) {

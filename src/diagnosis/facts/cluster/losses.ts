@@ -1,10 +1,11 @@
 /** Joins the complaints about connections into losses: who was lost by whom, when, and whether it came back. */
 
-import { append, distinct, groupBy } from '../../../common/collections.ts';
+import { distinct, groupBy } from '../../../common/collections.ts';
 import { lengthOf, overlap, type Period, spanOf } from '../../../common/interval.ts';
-import type { Run } from '../../run/run.ts';
-import { countBefore, mergeRows, periodOf, type Rows } from '../../run/time-order.ts';
+import type { NodeLog, Run } from '../../run/run.ts';
+import { countBefore, mergeRows, periodOf, type Rows, rowsWithin } from '../../run/time-order.ts';
 import { type Link, type Problem, problemOf } from './complaints.ts';
+import type { Life } from './lives.ts';
 import type { Phases } from './phases.ts';
 import { hasSignal } from './signal-rows.ts';
 
@@ -15,7 +16,16 @@ interface Spell {
   readonly period: Period;
   /** When the node next said that the peer is reachable. */
   readonly returnMs: number | undefined;
+  /** How often it lost the peer, which it had back in between. */
+  readonly times: number;
 }
+
+/** What the log of a lost node shows for that time. It tells a crash, a cut link and a pause apart. */
+export type Meanwhile =
+  | { readonly did: 'restart'; readonly startMs: number }
+  | { readonly did: 'log' }
+  /** `endMs` is undefined if it never logged again. */
+  | { readonly did: 'nothing'; readonly startMs: number; readonly endMs: number | undefined };
 
 export interface Loss {
   /** The node or server that was lost. */
@@ -29,9 +39,12 @@ export interface Loss {
   readonly period: Period;
   /** The first that occurred comes first. */
   readonly problems: readonly Problem[];
-
   /** When the last of the others had it back. Undefined unless all say so. */
   readonly returnMs: number | undefined;
+  /** The most times that one of the others lost it. */
+  readonly times: number;
+  /** Undefined if it has no log, or if the loss is too short to tell. */
+  readonly meanwhile: Meanwhile | undefined;
 }
 
 /** Retries back off, so complaints this far apart can still be about one loss. */
@@ -40,29 +53,40 @@ const MAX_PAUSE_MS = 60_000;
 const NOTICE_MS = 20_000;
 /** A connection that is back sooner was not lost. */
 const MIN_LOSS_MS = 5_000;
+/** Clocks differ by this much, and a connection that is down or up for less did not change. */
+const MARGIN_MS = 2_000;
+const STALE_MS = 100;
+/** A node whose log begins with its start this soon after the other logs is just the last to be started. */
+const LATE_START_MS = 60_000;
 /** Fewer failed attempts happen on any network. */
 export const MIN_COMPLAINTS = 3;
 /** These say that a peer is gone. They are logged once, whereas a failed attempt is logged again and again. */
 const DECLARATIONS = ['peer-unreachable', 'member-suspected'] as const;
 
 /** The losses with the most reporters come first, then the longest. */
-export function findLosses(run: Run, links: readonly Link[], phases: Phases): Loss[] {
-  const spells = links.flatMap((link) => spellsOf(run, link, phases));
+export function findLosses(run: Run, links: readonly Link[], lives: readonly Life[], phases: Phases): Loss[] {
+  const byName = groupBy(lives, ({ node }) => node.name);
+  const livesOf = (spells: readonly Spell[]): Life[] => byName.get(spells[0]?.link.to ?? '') ?? [];
+  const spells = links.flatMap((link) =>
+    spellsOf(run, link, firstUpMs(run, byName.get(link.to)?.[0]), phases),
+  );
   const byWriter = groupBy(spells, ({ link }) => link.from.name);
-  const groups = [...groupBy(spells, ({ link }) => link.to).values()].flatMap(concurrent);
-  const names = new Set(run.nodes.map(({ name }) => name));
+  const groups = [...groupBy(spells, ({ link }) => link.to).values()].flatMap((own) =>
+    concurrent(run, own, livesOf(own)[0]?.node),
+  );
   // A server that has no log, and that is named once or twice, is as likely a client that went away.
   const isNotable = (own: readonly Spell[]): boolean =>
-    names.has(own[0]?.link.to) || own.length > 1 || (own[0]?.rows.length ?? 0) >= MIN_COMPLAINTS;
+    livesOf(own).length > 0 || own.length > 1 || (own[0]?.rows.length ?? 0) >= MIN_COMPLAINTS;
   const losses = groups
     .filter(isNotable)
-    .flatMap((own) => lossOf(run, own, byWriter.get(own[0]?.link.to) ?? []) ?? [])
+    .flatMap((own) => lossOf(run, own, byWriter.get(own[0]?.link.to) ?? [], livesOf(own)) ?? [])
     .sort((a, b) => reportersOf(b).length - reportersOf(a).length || lengthOf(b.period) - lengthOf(a.period));
   // A node that is cut off loses all others. That is told as part of its own loss.
   const told = new Set<Spell>();
   return losses.flatMap((loss) => {
     const untold = loss.spells.filter((spell) => !told.has(spell));
-    const rest = untold.length < loss.spells.length ? lossOf(run, untold, loss.answers) : loss;
+    const rest =
+      untold.length < loss.spells.length ? lossOf(run, untold, loss.answers, livesOf(untold)) : loss;
     for (const spell of rest?.answers ?? []) told.add(spell);
     return rest ?? [];
   });
@@ -72,47 +96,78 @@ export function reportersOf({ spells }: Pick<Loss, 'spells'>): string[] {
   return distinct(spells.flatMap(({ link }) => link.from.name ?? []));
 }
 
-/** A spell begins with a complaint that no start-up, teardown or planned restart explains. */
-function spellsOf(run: Run, link: Link, { phaseOf }: Phases): Spell[] {
+/** Until when a node that starts with the others cannot be expected to answer. */
+function firstUpMs(run: Run, life: Life | undefined): number {
+  if (life?.start === undefined || life.period.endMs <= life.start.upMs) return -Infinity;
+  return life.start.upMs - (run.period?.startMs ?? 0) <= LATE_START_MS ? life.start.upMs : -Infinity;
+}
+
+/**
+ * A spell begins with a complaint that no start-up, teardown or planned restart explains.
+ * @param upMs when the peer was first up
+ */
+function spellsOf(run: Run, link: Link, upMs: number, { phaseOf }: Phases): Spell[] {
   const { table } = run;
   const { complaints, returns } = link;
   const spells: Spell[] = [];
-  let first: number | undefined;
+  // A node that has just reached its peer again may still act on the old loss.
+  const isStale = (timeMs: number): boolean =>
+    timeMs - table.timeOf(returns[countBefore(table, returns, timeMs) - 1] ?? -1) < STALE_MS;
+  let [first, times, downMs]: [number | undefined, number, number] = [undefined, 0, 0];
   for (const [at, row] of complaints.entries()) {
-    if (first === undefined && phaseOf(row) !== undefined) continue;
-    first ??= at;
     const timeMs = table.timeOf(row);
+    if (first === undefined) {
+      if (timeMs <= upMs || phaseOf(row) !== undefined || isStale(timeMs)) continue;
+      [first, times, downMs] = [at, 0, timeMs];
+    }
     const nextMs = table.timeOf(complaints[at + 1] ?? -1) || Infinity;
-    if (nextMs - timeMs <= MAX_PAUSE_MS) continue;
-    const returnMs = table.timeOf(returns[countBefore(table, returns, timeMs)] ?? -1);
+    if (nextMs - timeMs < MARGIN_MS) continue;
+    const backMs = table.timeOf(returns[countBefore(table, returns, timeMs)] ?? -1);
+    const returnMs = backMs < nextMs ? backMs : undefined;
+    if (nextMs - timeMs <= MAX_PAUSE_MS) {
+      if (returnMs === undefined || nextMs - returnMs < MARGIN_MS) continue;
+      if (returnMs - downMs >= MARGIN_MS) times++;
+      downMs = nextMs;
+      continue;
+    }
+    if ((returnMs ?? Infinity) - downMs >= MARGIN_MS) times++;
     const period = { startMs: table.timeOf(complaints[first] ?? 0), endMs: timeMs };
-    spells.push({
-      link,
-      rows: complaints.subarray(first, at + 1),
-      period,
-      returnMs: returnMs < nextMs ? returnMs : undefined,
-    });
+    if (times > 0) spells.push({ link, rows: complaints.subarray(first, at + 1), period, returnMs, times });
     first = undefined;
   }
   return spells;
 }
 
-function concurrent(spells: readonly Spell[]): Spell[][] {
-  const groups = new Map<number, Spell[]>();
-  let [group, endMs] = [0, -Infinity];
+/** Spells are about one loss if they are close in time, or if the peer has given no sign of life since the first. */
+function concurrent(run: Run, spells: readonly Spell[], peer: NodeLog | undefined): Spell[][] {
+  const groups: Spell[][] = [];
+  let endMs = -Infinity;
   for (const spell of spells.toSorted((a, b) => a.period.startMs - b.period.startMs)) {
-    if (spell.period.startMs > endMs + NOTICE_MS) group++;
-    append(groups, group, spell);
+    const { startMs } = spell.period;
+    const first = groups.at(-1)?.[0];
+    const staysAway =
+      first !== undefined &&
+      first.returnMs === undefined &&
+      peer !== undefined &&
+      rowsWithin(run.table, peer.rows, { startMs: first.period.startMs, endMs: startMs }).length === 0;
+    if (startMs > endMs + NOTICE_MS && !staysAway) groups.push([]);
+    groups.at(-1)?.push(spell);
     endMs = Math.max(endMs, spell.period.endMs);
   }
-  return [...groups.values()];
+  return groups;
 }
 
 /**
  * Undefined for a brief one, and for resets alone, which any client causes that goes away.
  * @param own the complaints of the peer
+ * @param lives those of the peer
  */
-function lossOf(run: Run, spells: readonly Spell[], own: readonly Spell[]): Loss | undefined {
+function lossOf(
+  run: Run,
+  spells: readonly Spell[],
+  own: readonly Spell[],
+  lives: readonly Life[],
+): Loss | undefined {
   const rows = mergeRows(
     run.table,
     spells.map((spell) => spell.rows),
@@ -133,5 +188,29 @@ function lossOf(run: Run, spells: readonly Spell[], own: readonly Spell[]): Loss
   const answers = own.filter(
     (spell) => reporters.has(spell.link.to) && overlap(spell.period, whole, NOTICE_MS),
   );
-  return { peer, spells, answers, rows, period, problems, returnMs };
+  const times = spells.reduce((most, spell) => Math.max(most, spell.times), 1);
+  const meanwhile = meanwhileOf(run, lives, whole, isDeclared && returnMs === undefined);
+  return { peer, spells, answers, rows, period, problems, returnMs, times, meanwhile };
+}
+
+/** @param isOpen whether the loss may have lasted longer than the complaints */
+function meanwhileOf(
+  { table, isWhole }: Run,
+  lives: readonly Life[],
+  { startMs, endMs }: Period,
+  isOpen: boolean,
+): Meanwhile | undefined {
+  const rows = lives[0]?.node.rows;
+  if (rows === undefined) return undefined;
+  const during = { startMs: startMs + MARGIN_MS, endMs: endMs - MARGIN_MS };
+  const at = countBefore(table, rows, during.startMs);
+  const [lastMs, nextMs] = [table.timeOf(rows[at - 1] ?? -1), table.timeOf(rows[at] ?? -1)];
+  const untilMs = Math.max(endMs + MIN_LOSS_MS, (isOpen && nextMs) || 0);
+  const restart = lives.slice(1).find(({ period }) => period.startMs >= startMs && period.startMs <= untilMs);
+  if (restart !== undefined) return { did: 'restart', startMs: restart.period.startMs };
+  if (lengthOf(during) < MARGIN_MS) return undefined;
+  if (nextMs <= during.endMs) return { did: 'log' };
+  return Number.isNaN(lastMs) || !isWhole
+    ? undefined
+    : { did: 'nothing', startMs: lastMs, endMs: nextMs || undefined };
 }

@@ -1,12 +1,14 @@
 /** Finds the other node that a record is about. */
 
 import type { SignalMatch } from '../../../catalog/signals/signal.ts';
-import { distinct, memoize, soleItem } from '../../../common/collections.ts';
+import { append, distinct, memoize, soleItem } from '../../../common/collections.ts';
+import { once } from '../../../common/once.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
 import { allMatches } from '../../../common/text-search.ts';
 import type { LogEvent } from '../../../logs/event.ts';
 import { addressesIn, hostOf, isAddress, joinHostPort } from '../../../system/address.ts';
 import { hostInField, hostInMessage, isCommonWord, stripIncidentalNames } from '../../../system/mentions.ts';
+import { ownStatements } from '../../../table/nodes/own-statements.ts';
 import type { Run } from '../../run/run.ts';
 
 /** What a record says about its peer, as it is written. */
@@ -41,10 +43,19 @@ export class PeerFinder {
     const names = run.nodes.flatMap(({ name }) => name ?? []);
     this.#run = run;
     this.#names = new Set(names.flatMap((name) => [name, inputs.map.serviceOf(name)]));
+    const listeners = once(() => listenersOf(run));
+    // A machine may run several servers, of which only one logs the address.
+    const isOthersPort = (node: string, port: string): boolean => {
+      const services = listeners().get(port) ?? [];
+      const isKnown = [...listeners().values()].some((own) => own.includes(inputs.map.serviceOf(node)));
+      return isKnown && services.length > 0 && !services.includes(inputs.map.serviceOf(node));
+    };
     this.#nodesNamed = memoize((spelling) => {
       const host = hostOf(spelling.slice(spelling.indexOf('@') + 1));
       const forms = [spelling.replace(/^\//, ''), host, ...(isAddress(host) ? [] : host.split('.', 1))];
-      return forms.map((form) => nodes.named(form)).find(({ length }) => length > 0) ?? [];
+      const found = forms.map((form) => nodes.named(form)).find(({ length }) => length > 0) ?? [];
+      const port = isAddress(host) ? PORT.exec(spelling)?.[1] : undefined;
+      return found.filter((node) => port === undefined || !isOthersPort(node, port));
     });
   }
 
@@ -109,6 +120,16 @@ export class PeerFinder {
     const bare = spelling.slice(spelling.lastIndexOf('/') + 1);
     return this.nodeNamed(spelling) ?? quoteLine(this.#run.loaded.inputs.map.nameOf(bare), MAX_NAME_CHARS);
   }
+}
+
+/** The services that say that they listen on each port. */
+function listenersOf({ table, loaded }: Run): Map<string, string[]> {
+  const listeners = new Map<string, string[]>();
+  for (const [stream, statements] of ownStatements(table))
+    for (const { kind, value } of statements)
+      if (kind === 'port')
+        append(listeners, value, loaded.inputs.map.serviceOf(loaded.nodes.byStream[stream] ?? ''));
+  return listeners;
 }
 
 function withoutClientPort(suffix: string, port: string): string {

@@ -3,6 +3,7 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { append, groupBy } from '../../../common/collections.ts';
 import { lengthOf, type Period, unionOf } from '../../../common/interval.ts';
+import { once } from '../../../common/once.ts';
 import { ERROR } from '../../run/gravity.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
 import type { Phase } from '../../run/statement.ts';
@@ -137,10 +138,10 @@ function cameUp(run: Run, { start, end, next, period, rows }: Life): boolean {
 
 /** The lives that ended on purpose, and whose successor came up. */
 function plannedRestarts(run: Run, byNode: readonly (readonly Life[])[]): Life[] {
-  const losses = run.signals.rowsWith(...LOSS_SIGNALS);
+  const losses = once(() => run.signals.rowsWith(...LOSS_SIGNALS));
   const isBrief = ({ period, next }: Life): boolean => {
     const overdue = { startMs: period.endMs + MAX_PLANNED_DOWN_MS, endMs: next?.period.startMs ?? 0 };
-    return lengthOf(overdue) <= 0 || rowsWithin(run.table, losses, overdue).length === 0;
+    return lengthOf(overdue) <= 0 || rowsWithin(run.table, losses(), overdue).length === 0;
   };
   const orderly = byNode.flatMap((own) => {
     const stopped = own.filter((life) => life.next && life.end?.how === 'stop');

@@ -51,10 +51,12 @@ export async function findReigns(
     term: matches.find(({ attrs }) => attrs.term !== undefined)?.attrs.term,
     named: matches.find(({ signal }) => signal.startsWith('leader-') && !RESIGNATIONS.includes(signal))?.attrs
       .peer,
-    mentions: peers.mentionsIn(event, []),
+    names: matches.some(({ signal }) => RESIGNATIONS.includes(signal))
+      ? peers.mentionsIn(event, []).names
+      : [],
   });
   if (run.signals.formsWith('role-primary', 'leader-elected').length === 0) return [];
-  const isComplete = await readSignalRows(run, SIGNALS, read, (row, { term, named, mentions }) => {
+  const isComplete = await readSignalRows(run, SIGNALS, read, (row, { term, named, names }) => {
     const writer = run.nodeOf(row).name;
     const add = (says: Claim['says'], node: string | undefined): void => {
       if (node !== undefined)
@@ -63,7 +65,7 @@ export async function findReigns(
     if (hasSignal(run, row, ['role-primary'])) add('leads', writer);
     else if (named !== undefined)
       add(hasSignal(run, row, ['leader-replaced']) ? 'led' : 'leads', peers.nodeNamed(named));
-    else if (hasSignal(run, row, RESIGNATIONS) && mentions.names.every((name) => name === writer))
+    else if (hasSignal(run, row, RESIGNATIONS) && names.every((name) => name === writer))
       add('resigns', writer);
   });
   const ends = [
@@ -83,10 +85,13 @@ export async function findReigns(
 function reignsOf(claims: readonly Claim[]): Reign[] {
   const reigns: Reign[] = [];
   const latest = new Map<string, Reign>();
+  // A leader that is first named when it is replaced may be down by then.
+  const downMs = new Map<string, number>();
   for (const { says, node, isOwn, term, row, timeMs } of claims) {
     const [current, own] = [reigns.at(-1), latest.get(node)];
     if (says === 'resigns') {
       if (own) own.endMs ??= timeMs;
+      if (!isOwn) downMs.set(node, timeMs);
       continue;
     }
     const isNewTerm = term !== undefined && own?.term !== undefined && term > own.term;
@@ -101,7 +106,7 @@ function reignsOf(claims: readonly Claim[]): Reign[] {
       term,
       row,
       startMs,
-      endMs: undefined,
+      endMs: says === 'led' ? downMs.get(node) : undefined,
       claimMs: isOwn ? startMs : undefined,
     };
     reigns.push(reign);

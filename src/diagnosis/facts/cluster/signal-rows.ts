@@ -14,6 +14,8 @@ type Read<Reading> = (event: LogEvent, matches: SignalMatch[]) => Reading;
 const MIN_ROWS_FOR_PLAN = 40;
 /** About half a second. */
 const MAX_PARSES = 3_000;
+/** Records that say more different things are about clients or requests, and not about the members of a cluster. */
+const MAX_READINGS = { ofForm: 100, all: 1_000 };
 
 /** Whether a row is from a log. The events of cluster objects are about many processes, and are told with the objects. */
 export function isLogged({ table }: Run, row: number): boolean {
@@ -46,26 +48,41 @@ export async function readSignalRows<Reading extends object>(
   const hash = new Hash();
   // The rare forms come first, so that a flood of one line cannot use up the parses.
   const forms = run.signals.formsWith(...signals).map((rows) => timedRows(table, rows));
-  const plans = new Map<number, number[] | undefined>();
-  let [parses, isComplete] = [0, true];
+  let [parses, distinct, isComplete] = [0, 0, true];
+  const isSpent = (): boolean => parses >= MAX_PARSES || distinct >= MAX_READINGS.all;
   const plan = (rows: Rows): number[] | undefined => {
     const row = rows[0] ?? 0;
-    if (rows.length < MIN_ROWS_FOR_PLAN || parses >= MAX_PARSES) return undefined;
+    if (rows.length < MIN_ROWS_FOR_PLAN || isSpent()) return undefined;
     parses += table.formOf(row).slots.length;
     const found = access.dependencies(row, ({ event }) => JSON.stringify(readEvent(event)));
     return found?.map(({ position }) => position);
   };
   const rows = forms.sort((a, b) => a.length - b.length).flatMap((own) => Array.from(own));
+  let [form, positions, readings]: [number, number[] | undefined, Map<string, Reading>] = [
+    -1,
+    undefined,
+    new Map(),
+  ];
+  const parse = (row: number): Reading | undefined => {
+    if (readings.size >= MAX_READINGS.ofForm || isSpent()) return undefined;
+    parses++;
+    const reading = readEvent(access.reader.event(row));
+    const key = JSON.stringify(reading);
+    if (!readings.has(key)) {
+      readings.set(key, reading);
+      distinct++;
+    }
+    return known.add(hash, readings.get(key) ?? reading);
+  };
   const visited = await access.forEach(rows, (row) => {
     if (!isLogged(run, row)) return;
-    const form = table.form[row] ?? 0;
-    if (!plans.has(form)) plans.set(form, plan(run.rowsByForm[form] ?? new Int32Array()));
-    const positions = plans.get(form);
+    if (table.form[row] !== form) {
+      form = table.form[row] ?? 0;
+      [positions, readings] = [plan(run.rowsByForm[form] ?? new Int32Array()), new Map()];
+    }
     hash.start(form, positions ? 0 : row + 1);
     for (const position of positions ?? []) hash.addNumber(table.valueAt(row, position));
-    const reading =
-      known.get(hash) ??
-      (parses++ < MAX_PARSES ? known.add(hash, readEvent(access.reader.event(row))) : undefined);
+    const reading = known.get(hash) ?? parse(row);
     if (reading === undefined) isComplete = false;
     else visit(row, reading);
   });

@@ -42,9 +42,12 @@ const USUAL_WAITS = 20;
 const MAX_BURSTS = 500;
 const PID_SAMPLES = 12;
 
-/** @param rows those of one node that have a time */
-export function findStarts(run: Run, rows: Rows): Start[] {
-  return new StartFinder(run, rows).find();
+/** Returns a function of the rows of one node that have a time. */
+export function startFinder(run: Run): (rows: Rows) => Start[] {
+  const { form } = run.table;
+  const marked = new Uint8Array(run.table.forms.length);
+  for (const [row = 0] of run.signals.formsWith(...START_SIGNALS, ...END_SIGNALS)) marked[form[row] ?? 0] = 1;
+  return (rows) => new StartFinder(run, rows, (row) => marked[form[row] ?? 0] === 1).find();
 }
 
 class StartFinder {
@@ -53,11 +56,10 @@ class StartFinder {
   /** The positions of the lines that may show a start or an end. */
   readonly #marks: number[] = [];
 
-  constructor(run: Run, rows: Rows) {
+  constructor(run: Run, rows: Rows, isMark: (row: number) => boolean) {
     this.#run = run;
     this.#rows = rows;
-    const signals = [...START_SIGNALS, ...END_SIGNALS];
-    for (let at = 0; at < rows.length; at++) if (this.#has(at, signals)) this.#marks.push(at);
+    for (let at = 0; at < rows.length; at++) if (isMark(rows[at] ?? 0)) this.#marks.push(at);
   }
 
   find(): Start[] {
@@ -134,12 +136,14 @@ class StartFinder {
   ): boolean {
     const [sign] = burst;
     if (this.#followsReload(sign)) return false;
-    // In the log of a machine, one of its programs may start while the others go on.
+    const wasDown = this.#waitBefore(first) >= MIN_DOWN_MS;
+    // On a machine or in a pod, one program may start while the others go on.
     if (!isUnusual && !this.#followsEnd(first) && this.#hasSeveralPrograms(first)) return false;
+    if (!wasDown && this.#otherFileGoesOn(first, sign)) return false;
     const [oldPid, pid] = [this.#pid(model ?? first - 1), this.#pid(sign)];
     if (pid !== undefined && pid === oldPid && pid >= MIN_UNIQUE_PID) return false;
     const hasNewPid = pid !== undefined && oldPid !== undefined && pid !== oldPid;
-    const wasDown = this.#waitBefore(first) >= MIN_DOWN_MS;
+    if (hasNewPid && !this.#followsEnd(first) && this.#logsAgain(oldPid, sign)) return false;
     const hasBanner = burst.some((at) => this.#has(at, ['process-started']));
     if (model === undefined) {
       const isReady = burst.some((at) => this.#has(at, ['process-ready']));
@@ -161,6 +165,19 @@ class StartFinder {
   #hasSeveralPrograms(first: number): boolean {
     const near = this.#rows.subarray(Math.max(0, first - PREAMBLE.rows), first + 1);
     return new Set(Array.from(near, (row) => this.#run.table.streamOf(row).program)).size > 1;
+  }
+
+  /** A file that ends before a start was rotated, or is that of the previous process. */
+  #otherFileGoesOn(first: number, sign: number): boolean {
+    const { table } = this.#run;
+    const file = table.fileOf(this.#rows[first - 1] ?? 0);
+    return file !== table.fileOf(this.#rows[sign] ?? 0) && table.timeOf(file.endRow - 1) > this.#time(sign);
+  }
+
+  /** Whether a process outlives a start, which is then that of a child. Looks at ever greater distances. */
+  #logsAgain(pid: number, sign: number): boolean {
+    const later = Array.from({ length: PID_SAMPLES }, (_, i) => sign + 2 ** i);
+    return pid >= MIN_UNIQUE_PID && later.some((at) => this.#pid(at) === pid);
   }
 
   /** A server that reads its settings again may replace its workers, and goes on itself. */
@@ -216,11 +233,13 @@ class StartFinder {
     });
   }
 
-  /** A banner may differ in its version or its process id. A server may listen on several ports. */
+  /** A banner may differ in its version or its process id, but not in its logger. A server may listen on several ports. */
   #isSameLine(a: number, b: number): boolean {
     if (this.#kind(a) !== this.#kind(b)) return false;
-    const [one, other] = [a, b].map((at) => this.#run.access.reader.event(this.#rows[at] ?? 0).message);
-    return this.#has(a, ['process-started']) || one === other;
+    const [one, other] = [a, b].map((at) => this.#run.access.reader.event(this.#rows[at] ?? 0));
+    return this.#has(a, ['process-started'])
+      ? one?.component === other?.component
+      : one?.message === other?.message;
   }
 
   #has(at: number, signals: readonly Signal[]): boolean {
