@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { diagnoseFiles, logOf } from './diagnose-files.ts';
+import { diagnoseFiles, logOf, timeAt } from './diagnose-files.ts';
 
 type Lines = Record<number, string | string[]>;
 
@@ -176,11 +176,24 @@ describe('links', () => {
   });
 });
 
+/** Files with the same bytes are read once, so each of these logs gets a last line of its own. */
+function diagnoseNodes(files: Record<string, string>) {
+  const own = Object.entries(files).map(([name, log], i) => [
+    name,
+    `${log}${timeAt(299)} INFO checkpoint ${i}\n`,
+  ]);
+  return diagnoseFiles(Object.fromEntries(own));
+}
+
 describe('losses', () => {
   const reached = (peer: string) => `INFO established connection to ${peer}:7000`;
 
   it('begins a loss with its first complaint while the peer stays silent', async () => {
-    const api = node({ ...during(60, 70, refused('db')), ...during(200, 210, refused('db')) });
+    const api = node({
+      9: 'INFO warmed up',
+      ...during(60, 70, refused('db')),
+      ...during(200, 210, refused('db')),
+    });
     const silent = await diagnoseFiles({ 'api.log': api, 'db.log': node({}, [55, 300]) });
     expect(silent.page).toContain('api lost db from 08:01:00 to 08:03:30');
     const alive = await diagnoseFiles({ 'api.log': api, 'db.log': node() });
@@ -224,39 +237,41 @@ describe('losses', () => {
       'db-4.log': minor,
       'db-5.log': minor,
     };
-    const { verdict, suspects } = await diagnoseFiles(files);
+    const { verdict, suspects } = await diagnoseNodes(files);
     expect(verdict).toContain(
       '2 sides lost each other from 08:01:40 to 08:02:09: [db-1, db-2, db-3], [db-4, db-5]',
     );
     expect(suspects?.map(({ component }) => component)).toEqual(['db-4', 'db-5']);
-    const ragged = await diagnoseFiles({ ...files, 'db-1.log': cutFrom('db-2', 'db-4', 'db-5') });
+    const ragged = await diagnoseNodes({ ...files, 'db-1.log': cutFrom('db-2', 'db-4', 'db-5') });
     expect(ragged.page).not.toContain('sides');
   });
 
   it('takes the start of a sidecar for no restart', async () => {
     const proxy = logOf(300, (second) => second % 100 === 50 && START);
-    const { page } = await diagnoseFiles({
-      'db-1/db.log': node(),
-      'db-1/proxy.log': proxy,
-      'db-2/db.log': node(),
-    });
+    const files = {
+      'db-1/server.log': node(),
+      'db-1/stderr.log': proxy,
+      'db-2/server.log': node({ 9: 'INFO warmed up' }),
+    };
+    const { page, summary } = await diagnoseFiles(files);
+    expect(summary?.nodes).toHaveLength(2);
     expect(page).not.toContain('restarted');
   });
 });
 
 describe('suspects from logs', () => {
   const first = async (files: Record<string, string>) =>
-    (await diagnoseFiles(files)).suspects?.[0]?.component;
+    (await diagnoseNodes(files)).suspects?.[0]?.component;
 
   it('suspects a peer whose name is not found only if it stopped logging', async () => {
     const api = node(during(100, 160, 'ERROR dial tcp: lookup db on 10.0.0.2:53: no such host'));
     expect(await first({ 'api.log': api, 'db.log': node() })).not.toBe('db');
-    expect(await first({ 'api.log': api, 'db.log': node({}, [100, 300]) })).toBe('db');
+    expect(await first({ 'api.log': api, 'db.log': node({}, [100, 170]) })).toBe('db');
   });
 
   it('names each of two replicas that crashed', async () => {
     const crashed = node({ 120: START }, [100, 120]);
-    const { suspects } = await diagnoseFiles({
+    const { suspects } = await diagnoseNodes({
       'db-1.log': node(),
       'db-2.log': crashed,
       'db-3.log': crashed,

@@ -63,7 +63,10 @@ function harmOf(run: Run, downtime: Downtime): number | undefined {
   if (type === 'end')
     return downtime.life.end ? { exit: HARM.exit, stop: undefined }[downtime.life.end.how] : HARM.restart;
   const { map } = run.loaded.inputs;
-  const hasReplicas = map.instancesOf(map.serviceOf(downtime.node.name ?? '')).length > 1;
+  const service = map.serviceOf(downtime.node.name ?? '');
+  const hasReplicas = run.nodes.some(
+    (node) => node !== downtime.node && map.serviceOf(node.name ?? '') === service,
+  );
   const isHang = lengthOf(period) >= HANG.ms && rarityOf(downtime.silence) >= HANG.rarity;
   return hasReplicas && isHang ? HARM.silence : undefined;
 }

@@ -237,9 +237,8 @@ class StartFinder {
   #isSameLine(a: number, b: number): boolean {
     if (this.#kind(a) !== this.#kind(b)) return false;
     const [one, other] = [a, b].map((at) => this.#run.access.reader.event(this.#rows[at] ?? 0));
-    return this.#has(a, ['process-started'])
-      ? one?.component === other?.component
-      : one?.message === other?.message;
+    if (!this.#has(a, ['process-started'])) return one?.message === other?.message;
+    return one?.component?.replace(/\d/g, '') === other?.component?.replace(/\d/g, '');
   }
 
   #has(at: number, signals: readonly Signal[]): boolean {
