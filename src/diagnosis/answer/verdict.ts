@@ -34,7 +34,7 @@ export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
       : [describeCalm(diagnosis, gaps.length + failures.length > 0, writer)]),
   ].filter((sentence) => sentence !== false);
   const suspect = suspects[0]?.component;
-  const isTold = suspect === undefined || sentences.some((sentence) => sentence.startsWith(`${suspect} `));
+  const isTold = suspect === undefined || (sentences.length === 1 && sentences[0]?.startsWith(`${suspect} `));
   return [...sentences, ...(isTold ? [] : [`First suspect: ${suspect}`])]
     .map((sentence) => (sentence.endsWith('…') ? sentence : `${sentence}.`))
     .join(' ');
@@ -137,6 +137,8 @@ function describeRise(shift: Shift, writer: RowWriter): string {
 }
 
 const HARMLESS: Partial<Record<Change['behavior'], string>> = {
+  new: 'now and then',
+  surge: 'now and then',
   steady: 'throughout',
   failing: 'throughout',
   usual: 'in the baseline too',

@@ -89,7 +89,10 @@ function harmOf({ failure }: Statement): number {
 function isSerious(setting: Setting, change: Change): boolean {
   const { run } = setting;
   const { behavior, log, rows, period } = change;
-  if (behavior === 'failing')
+  // Failed requests that are scattered over most of the input are judged like those that span it.
+  const isScattered =
+    log.kind.status !== undefined && period && run.period && 2 * lengthOf(period) > lengthOf(run.period);
+  if (behavior === 'failing' || (isScattered && behavior === 'new' && isError(change)))
     return rows.length >= MIN_FAILING_SHARE * sumBy(nodesOf(run, rows), (node) => node.rows.length);
   if (isError(change) || log.isFailedWork) return true;
   const isRepeated = rows.length >= MIN_REPEATS;
