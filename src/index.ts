@@ -4,6 +4,7 @@ export {
   checkHistory,
   compareState,
   fetchTelemetry,
+  findDifferences,
   matchFailurePattern,
   openMemory,
   queryLogs,

@@ -12,6 +12,7 @@ import { findPrecursors, lineBeforeEach } from './changes/just-before.ts';
 import { findShifts } from './changes/shifts.ts';
 import { findStops } from './changes/stops.ts';
 import { symptomFit } from './changes/wording.ts';
+import { observeDifferences } from './comparisons.ts';
 import { observeCluster } from './facts/cluster/cluster.ts';
 import { observeMetrics } from './facts/metrics/metrics.ts';
 import { readSpans } from './facts/requests/read-spans.ts';
@@ -20,7 +21,7 @@ import { observeState } from './facts/state/state.ts';
 import { observeWork } from './facts/work/work.ts';
 import type { Question } from './run/question.ts';
 import type { Run } from './run/run.ts';
-import type { Phase } from './run/statement.ts';
+import type { Observations, Phase } from './run/statement.ts';
 import { errorOrigin } from './suspects/error-origin.ts';
 import { findSuspects } from './suspects/suspects.ts';
 
@@ -39,12 +40,20 @@ export async function observe(
   const phaseOf = (row: number): Phase | undefined =>
     state.isBeforeReady(row) ? 'start-up' : cluster.phaseOf(row);
   const requests = await observeRequests(run, question, spans, phaseOf);
-  const sources = [
+  const sources: Observations[] = [
     state,
     requests,
     cluster,
     await observeWork(run, phaseOf),
     await observeMetrics(run, question, requests.traced),
+    {
+      statements: await observeDifferences({
+        run,
+        healthy: baseline?.run,
+        traces: spans.traces,
+        faults: requests.faults,
+      }),
+    },
   ];
   const statements = sources.flatMap((source) => source.statements).filter(isAsked);
   await takeTurns();

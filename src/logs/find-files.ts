@@ -40,6 +40,8 @@ export interface FindOptions {
   maxFiles?: number;
   /** `metrics` returns every text file, since scrapes look like copies of each other. */
   purpose?: 'metrics';
+  /** Whether a file that is equal to another is read too, as the logs of two runs may be. */
+  keepsCopies?: boolean | undefined;
   /** Whether paths that hold only skipped or empty files give a result instead of an error. */
   mayBeEmpty?: boolean;
   /** The kind of a file that belongs in `others`. There may then be no log. */
@@ -148,7 +150,7 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   }
   const rest = inputs.filter((file) => !others.has(file) && !attached.has(file) && !states.has(file));
   const logs = purpose === 'metrics' ? rest : dropNonLogs(rest, problems, signal);
-  const copies = await findCopies(purpose === 'metrics' ? [] : logs, signal);
+  const copies = await findCopies(purpose === 'metrics' || options.keepsCopies ? [] : logs, signal);
   for (const { path } of logs.filter((file) => copies.has(file)))
     problems.addSkipped('duplicate of another file or of its beginning, skipped', path);
   const texts = [...logs.filter((file) => !copies.has(file)), ...states];

@@ -26,39 +26,51 @@ export const OTHER_TEMPLATE = '(other)';
 
 /** The template of each form, by its id. A form without rows has none. */
 export const templatesOf: (loaded: LoadedTable) => readonly string[] = memoizeWeakly(
-  ({ table }: LoadedTable) => {
-    const { counts } = table.occurrences('form');
-    const forms = table.forms.filter(({ id }) => counts[id] !== 0);
-    const miner = new TemplateMiner();
-    const minedIds = new Map<Form, number>();
-    for (const form of forms) {
-      if (form.members !== undefined || form.isOverflow) continue;
-      const template = miner.add(form.message);
-      miner.count(template, (counts[form.id] ?? 1) - 1);
-      minedIds.set(form, template.id);
-    }
-    const texts = new Map(miner.templates().map(({ id, text }) => [id, text]));
-    const fewValued = fewValuedMembers(forms, counts);
-    const templates = table.forms.map(() => '');
-    for (const form of forms) {
-      const minedId = minedIds.get(form);
-      if (minedId !== undefined) templates[form.id] = texts.get(miner.resolve(minedId)) ?? '';
-      else
-        templates[form.id] =
-          form.members === undefined ? OTHER_TEMPLATE : memberTemplate(form.members, fewValued);
-    }
-    return templates;
-  },
+  ({ table }: LoadedTable) => mineTemplates(table.forms, table.occurrences('form').counts),
 );
 
 /** The kind of each form, by its id. Forms of one kind share the object. */
-export const kindsOf: (loaded: LoadedTable) => readonly Kind[] = memoizeWeakly((loaded: LoadedTable) => {
-  const templates = templatesOf(loaded);
+export const kindsOf: (loaded: LoadedTable) => readonly Kind[] = memoizeWeakly((loaded: LoadedTable) =>
+  toKinds(loaded.table.forms, templatesOf(loaded)),
+);
+
+/**
+ * Like `kindsOf`, for tables that are compared. Their templates are mined together, so that the same line has the same
+ * kind in all.
+ */
+export function commonKindsOf(tables: readonly LoadedTable[]): (readonly Kind[])[] {
+  if (tables.length === 1) return tables.map(kindsOf);
+  const forms = tables.flatMap(({ table }) => table.forms);
+  const counts = tables.flatMap(({ table }) => [...table.occurrences('form').counts]);
+  const kinds = toKinds(forms, mineTemplates(forms, counts));
+  return tables.map(({ table }) => kinds.splice(0, table.forms.length));
+}
+
+/** @param counts the number of rows of each form */
+function mineTemplates(forms: readonly Form[], counts: ArrayLike<number>): string[] {
+  const miner = new TemplateMiner();
+  const minedIds = forms.map((form, i) => {
+    if (counts[i] === 0 || form.members !== undefined || form.isOverflow) return undefined;
+    const template = miner.add(form.message);
+    miner.count(template, (counts[i] ?? 1) - 1);
+    return template.id;
+  });
+  const texts = new Map(miner.templates().map(({ id, text }) => [id, text]));
+  const fewValued = fewValuedMembers(forms, counts);
+  return forms.map(({ members }, i) => {
+    const minedId = minedIds[i];
+    if (minedId !== undefined) return texts.get(miner.resolve(minedId)) ?? '';
+    if (counts[i] === 0) return '';
+    return members === undefined ? OTHER_TEMPLATE : memberTemplate(members, fewValued);
+  });
+}
+
+function toKinds(forms: readonly Form[], templates: readonly string[]): Kind[] {
   const byKey = new Map<string, Kind>();
-  return loaded.table.forms.map(({ id, level, status, ...lines }) => {
+  return forms.map(({ level, status, ...lines }, i) => {
     const [exception, cause] = [lines.exception, lines.cause].map((line) => line && errorTemplate(line));
     const kind = {
-      template: templates[id] ?? '',
+      template: templates[i] ?? '',
       level,
       status,
       exception,
@@ -68,7 +80,7 @@ export const kindsOf: (loaded: LoadedTable) => readonly Kind[] = memoizeWeakly((
     if (!byKey.has(key)) byKey.set(key, kind);
     return byKey.get(key) ?? kind;
   });
-});
+}
 
 /** A kind in one line: `error write failed (status 503) <- TimeoutException: <*>`. */
 export function describeKind({ level, template, status, exception, cause }: Kind): string {
@@ -86,14 +98,14 @@ function errorTemplate(line: string): string {
 }
 
 /** The members of records without a message that have a few values, each of which recurs on average. */
-function fewValuedMembers(forms: readonly Form[], counts: Uint32Array): Set<string> {
+function fewValuedMembers(forms: readonly Form[], counts: ArrayLike<number>): Set<string> {
   const values = new Map<string, Set<string>>();
   const rows = new Map<string, number>();
-  for (const { id, members } of forms)
+  for (const [i, { members }] of forms.entries())
     for (const [name, value] of members ?? []) {
-      if (value === undefined) continue;
+      if (value === undefined || counts[i] === 0) continue;
       values.set(name, (values.get(name) ?? new Set<string>()).add(value));
-      increment(rows, name, counts[id]);
+      increment(rows, name, counts[i]);
     }
   const isFew = (name: string, { size }: Set<string>): boolean =>
     size < FEW_VALUES && (rows.get(name) ?? 0) >= 2 * size;

@@ -100,12 +100,15 @@ export function withTable<Result>(
   context: TableContext,
   use: (loaded: LoadedTable) => Promise<Result>,
 ): Promise<Result> {
-  const { from, timezone, dateOrder } = request;
+  const { from, timezone, dateOrder, keepsCopies } = request;
   const source = 'paths' in from ? [context.baseFolder, from.paths] : from.id;
   const run = async (load: TableLoad): Promise<Result> => use(await load.advance(request, context));
   return (
-    context.tables?.use(JSON.stringify([source, timezone, dateOrder]), () => new TableLoad(), run) ??
-    run(new TableLoad())
+    context.tables?.use(
+      JSON.stringify([source, timezone, dateOrder, keepsCopies]),
+      () => new TableLoad(),
+      run,
+    ) ?? run(new TableLoad())
   );
 }
 

@@ -22,6 +22,8 @@ export interface TableRequest {
   statesAsLines?: boolean;
   /** Whether the paths may hold only files that are skipped. */
   mayBeEmpty?: boolean;
+  /** Whether a file that is equal to another is read too. */
+  keepsCopies?: boolean;
 }
 
 /** Every file under the paths is in `files`, `others` or `skipped`. One in `others` may be in `files` too. */
@@ -48,10 +50,10 @@ const NOTHING_ELSE = {
 
 /** @throws UserError if a path cannot be used */
 export async function openInputs(request: TableRequest, context: RunContext): Promise<Inputs> {
-  const { from, dateOrder, timezone, mayBeEmpty = false } = request;
+  const { from, dateOrder, timezone, keepsCopies, mayBeEmpty = false } = request;
   const found =
     'paths' in from
-      ? await findTelemetry(from.paths, { ...context, mayBeEmpty })
+      ? await findTelemetry(from.paths, { ...context, mayBeEmpty, keepsCopies })
       : { ...NOTHING_ELSE, root: from.root, files: [...from.files] };
   const named = new Set('paths' in from ? from.paths.map((path) => resolve(context.baseFolder, path)) : []);
   // Rows of numbers would drown the logs beside them, unless they are what was asked for.

@@ -30,6 +30,8 @@ export interface CommandSpec {
   summary: string;
   /** What follows the name on the usage line. */
   usage: string;
+  /** An option that also takes the operands after its value, as a shell expands `--baseline passed/*`. */
+  variadic?: string;
   options: Readonly<Record<string, OptionSpec | Flag>>;
   /** The placeholders of the tool parameters that are given without an option: `{ path: 'FILE' }`. */
   operands?: Readonly<Record<string, string>>;

@@ -7,6 +7,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>
   analyze: () => import('./analyze.ts'),
   query: () => import('./query.ts'),
   sql: () => import('./sql.ts'),
+  diff: () => import('./diff.ts'),
   match: () => import('./match.ts'),
   trace: () => import('./trace.ts'),
   metrics: () => import('./metrics.ts'),

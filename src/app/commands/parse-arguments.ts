@@ -13,15 +13,20 @@ export function parseArguments(argv: readonly string[], spec: CommandSpec): Comm
   const options = Object.fromEntries(
     Object.entries(spec.options).map(([name, { type }]) => [name, { type, multiple: true }]),
   );
-  const { tokens, positionals } = parseArgs({
+  const { tokens } = parseArgs({
     args: fillDefaultChoices(argv, spec),
     options,
     strict: false,
     tokens: true,
   });
   const values = new Map<string, string[]>();
+  const positionals: string[] = [];
+  let last: string | undefined;
   for (const token of tokens) {
+    if (token.kind === 'positional')
+      (last === spec.variadic && last ? values.get(last) : positionals)?.push(token.value);
     if (token.kind !== 'option') continue;
+    last = token.name;
     const known = Object.hasOwn(spec.options, token.name) ? spec.options[token.name] : undefined;
     if (known === undefined) throw new UserError(unknownOption(token.rawName, spec));
     if (known.type === 'boolean' && token.value !== undefined) {

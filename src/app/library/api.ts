@@ -14,6 +14,7 @@ import { checkHistoryTool } from '../tools/check-history.ts';
 import { compareStateTool } from '../tools/compare-state.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
 import { fetchTelemetryTool } from '../tools/fetch-telemetry.ts';
+import { findDifferencesTool } from '../tools/find-differences.ts';
 import { matchFailurePatternTool } from '../tools/match-failure-pattern.ts';
 import {
   memoryCreateTool,
@@ -41,6 +42,8 @@ import type {
   FetchOptions,
   FetchTelemetryAnswer,
   FetchTelemetryArguments,
+  FindDifferencesAnswer,
+  FindDifferencesArguments,
   MatchFailurePatternAnswer,
   MatchFailurePatternArguments,
   Memory,
@@ -72,6 +75,14 @@ export function queryLogs(args: QueryLogsArguments, options?: CallOptions): Prom
 /** Runs one read-only SQL query over the tables `logs`, `spans` and `metrics`, or describes them. */
 export function querySql(args: QuerySqlArguments, options?: CallOptions): Promise<QuerySqlAnswer> {
   return invoke(querySqlTool, args, options);
+}
+
+/** Finds what distinguishes failing runs, a bad period or bad requests from good ones. */
+export function findDifferences(
+  args: FindDifferencesArguments,
+  options?: CallOptions,
+): Promise<FindDifferencesAnswer> {
+  return invoke(findDifferencesTool, args, options);
 }
 
 /** Reconstructs one trace, or ranks many traces and the services most likely at fault. */

@@ -6,6 +6,7 @@ import type { z } from 'zod';
 import type { matchFailurePatternOutput } from '../../catalog/matching/answer-schema.ts';
 import type { matchFailurePatternInput } from '../../catalog/matching/arguments.ts';
 import type { analyzeLogsInput } from '../../diagnosis/arguments.ts';
+import type { findDifferencesInput, findDifferencesOutput } from '../../differences/arguments.ts';
 import type { checkHistoryOutput } from '../../histories/answer-schema.ts';
 import type { checkHistoryInput } from '../../histories/arguments.ts';
 import type { fetchTelemetryOutput } from '../../input/sources/answer-schema.ts';
@@ -65,6 +66,9 @@ export type MatchFailurePatternAnswer = z.input<typeof matchFailurePatternOutput
 
 export type CheckHistoryArguments = z.input<typeof checkHistoryInput>;
 export type CheckHistoryAnswer = z.input<typeof checkHistoryOutput>;
+
+export type FindDifferencesArguments = z.input<typeof findDifferencesInput>;
+export type FindDifferencesAnswer = z.input<typeof findDifferencesOutput>;
 
 export type CompareStateArguments = z.input<typeof compareStateInput>;
 export type CompareStateAnswer = z.input<typeof compareStateOutput>;

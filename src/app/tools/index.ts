@@ -7,6 +7,7 @@ import { checkHistoryTool } from './check-history.ts';
 import { compareStateTool } from './compare-state.ts';
 import type { ToolSpec } from './define-tool.ts';
 import { fetchTelemetryTool } from './fetch-telemetry.ts';
+import { findDifferencesTool } from './find-differences.ts';
 import { matchFailurePatternTool } from './match-failure-pattern.ts';
 import {
   memoryCreateTool,
@@ -25,6 +26,7 @@ export const TOOLS: readonly ToolSpec[] = [
   USES_NEXT ? nextAnalyzeLogsTool : analyzeLogsTool,
   queryLogsTool,
   querySqlTool,
+  findDifferencesTool,
   reconstructTraceTool,
   analyzeMetricsTool,
   compareStateTool,

@@ -29,6 +29,7 @@ export const COMMAND_OF_TOOL: ReadonlyMap<string, string> = new Map([
   ['analyze_logs', 'analyze'],
   ['query_logs', 'query'],
   ['query_sql', 'sql'],
+  ['find_differences', 'diff'],
   ['match_failure_pattern', 'match'],
   ['reconstruct_trace', 'trace'],
   ['analyze_metrics', 'metrics'],

@@ -1,8 +1,9 @@
 /** The calls that an answer suggests. */
 
+import { distinct } from '../../common/collections.ts';
 import type { SuggestedCall } from '../../common/safety/markup.ts';
 import { isProblem } from '../../logs/event.ts';
-import { type Change, firstRow } from '../changes/change.ts';
+import { type Change, firstRow, isError } from '../changes/change.ts';
 import type { Diagnosis } from './diagnosis.ts';
 
 /** How later calls refer to an analysis. */
@@ -27,12 +28,16 @@ export function aroundIncident(
   };
 }
 
-/** The call that lists some kinds, among others. */
+/** The call that lists the gravest of some kinds, among others. */
 export function listKinds(changes: readonly Change[], { id }: Identity): SuggestedCall | undefined {
   if (id === undefined || changes.length === 0) return undefined;
-  const levels = [...new Set(changes.map(({ log }) => log.kind.level))];
+  // Among all kinds, the errors would be far down the list. So those come first, then the warnings.
+  const listed = [changes.filter(isError), changes].map((own) =>
+    own.map(({ log }) => log.kind.level).filter(isProblem),
+  );
+  const levels = distinct(listed.find(({ length }) => length > 0) ?? []);
   return {
     tool: 'query_logs',
-    arguments: { analysis_id: id, ...(levels.every(isProblem) && { levels }), group_by: 'kind' },
+    arguments: { analysis_id: id, ...(levels.length > 0 && { levels }), group_by: 'kind' },
   };
 }

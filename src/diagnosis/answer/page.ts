@@ -157,6 +157,7 @@ const TITLES: Record<Section, string> = {
   links: 'Links',
   work: 'Work',
   metrics: 'Metrics',
+  differences: 'Differences',
   all: 'All lines (Nx: lines like this one)',
   complaints: 'Errors and warnings (Nx: lines like this one)',
   before: 'Just before',

@@ -6,6 +6,7 @@ import { quoteLine } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { isProblem } from '../../logs/event.ts';
 import { parseStackTrace } from '../../logs/stack-trace.ts';
+import { furtherLines, quoteRecord } from '../../table/quote-record.ts';
 import type { Form } from '../../table/table.ts';
 import { countWords } from '../../table/word-counts.ts';
 import { type Change, firstRow, isBackground } from '../changes/change.ts';
@@ -15,7 +16,6 @@ import type { Stop } from '../changes/stops.ts';
 import type { Clock } from '../run/clock.ts';
 import { type Place, type Run, writersOf } from '../run/run.ts';
 import { periodOf, type Rows } from '../run/time-order.ts';
-import { furtherLines, quoteRecord } from './quote.ts';
 
 const NAMES_SHOWN = 3;
 const MAX_NAMES_CHARS = 60;

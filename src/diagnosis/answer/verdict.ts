@@ -3,8 +3,9 @@
 import { distinct } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
-import { listAndCount } from '../../common/shorten.ts';
-import { WILDCARD } from '../../logs/templates/message-form.ts';
+import { listAndCount, truncateText } from '../../common/shorten.ts';
+
+import { withoutSource } from '../../table/quote-record.ts';
 import { byStart, type Change, firstRow, isComplaint, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
 import type { Incident } from '../changes/incident.ts';
@@ -12,12 +13,13 @@ import { isLastingRise, type Shift } from '../changes/shifts.ts';
 import { lastsToEnd } from '../run/run.ts';
 import { blindSpotOf, describeAmount, gapsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
-import { withoutSource } from './quote.ts';
 import { count, type RowWriter, valueWithUnit } from './row-writer.ts';
 
 /** The page has the whole quote a few rows further down. */
 const QUOTE_CHARS = { alone: 120, second: 90 };
 const MAX_INCIDENT_CHARS = 320;
+/** More records are not read to see whether they are all equal. */
+const MAX_COMPARED = 200;
 const GAPS_NAMED = 2;
 /** An error comes before a fact unless it begins later by more than this. */
 const SAME_MOMENT_MS = 1_000;
@@ -35,7 +37,13 @@ export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
   ].filter((sentence) => sentence !== false);
   const suspect = suspects[0]?.component;
   const isTold = suspect === undefined || (sentences.length === 1 && sentences[0]?.startsWith(`${suspect} `));
-  return [...sentences, ...(isTold ? [] : [`First suspect: ${suspect}`])]
+  // Without a failure among the facts, the verdict has only quoted a line so far.
+  const [why] = suspects[0]?.reasons ?? [];
+  const reason =
+    why?.period && !incident?.failure && why.measure !== 'errors' && why.measure !== 'state'
+      ? ` (${truncateText(why.why, QUOTE_CHARS.alone)})`
+      : '';
+  return [...sentences, ...(isTold ? [] : [`First suspect: ${suspect}${reason}`])]
     .map((sentence) => (sentence.endsWith('…') ? sentence : `${sentence}.`))
     .join(' ');
 }
@@ -81,9 +89,8 @@ function describeLead(diagnosis: Diagnosis, lead: Change, writer: RowWriter, max
   const { rows, log } = lead;
   const names = writer.names(rows);
   const quote = withoutSource(writer.quote(firstRow(lead), maxChars));
-  const isVaried = [log.kind.template, log.kind.exception, log.kind.cause].some((text) =>
-    text?.includes(WILDCARD),
-  );
+  const isVaried =
+    rows.length > MAX_COMPARED || new Set(Array.from(rows, (row) => writer.quote(row))).size > 1;
   const many = isVaried
     ? `${count(rows.length)} lines like "${quote}"`
     : `"${quote}" ${count(rows.length)} times`;

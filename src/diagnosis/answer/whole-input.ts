@@ -1,13 +1,12 @@
 /** All of a short input as rows, in order, with its repeats folded. */
 
 import { groupBy } from '../../common/collections.ts';
-
+import { furtherLines } from '../../table/quote-record.ts';
 import { compactText } from '../../table/record-body.ts';
 import { byStart, type Change } from '../changes/change.ts';
 import { periodOf } from '../run/time-order.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
-import { furtherLines } from './quote.ts';
 import type { RowWriter } from './row-writer.ts';
 
 /** More rows than this fit on no page of the usual size, and more records than this are no paste. */

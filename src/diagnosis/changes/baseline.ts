@@ -6,10 +6,12 @@ import { describeKind } from '../../table/kinds.ts';
 import type { KindLog, Run } from '../run/run.ts';
 
 export class Baseline {
+  readonly run: Run;
   readonly #counts = new Map<string, number>();
   readonly #records: number;
 
   constructor(healthy: Run) {
+    this.run = healthy;
     this.#records = healthy.rows.length;
     for (const { kind, rows } of healthy.kinds) increment(this.#counts, describeKind(kind), rows.length);
     for (const rows of healthy.rowsByForm)

@@ -83,7 +83,12 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
     !spansInput(axis.cellsOf(afterward), window)
   )
     return ['surge', rowsWithin(run.table, rows, periodOf(run.table, afterward) ?? ALL_TIME)];
-  const spans = spansInput(cells, window);
+  // Any service rejects a request now and then.
+  const isScattered =
+    (log.kind.status ?? 500) < 500 &&
+    last.bucket - first.bucket >= window.length / 3 &&
+    cells.length > rows.length / 2;
+  const spans = isScattered || spansInput(cells, window);
   if (!spans && later === 0) return [expected > 0 ? 'surge' : 'new'];
   const surge = findSurge(setting, rows, cells, window);
   if (surge !== undefined) return ['surge', surge];

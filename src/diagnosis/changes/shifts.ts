@@ -1,16 +1,19 @@
 /** Numbers in regular lines that are several times larger or smaller for a time. */
 
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
-import { groupBy, maxBy } from '../../common/collections.ts';
+import { firstOfEach, groupBy, maxBy } from '../../common/collections.ts';
 import { sum } from '../../common/counting.ts';
 import type { Period } from '../../common/interval.ts';
+import { isSecretName } from '../../common/safety/mask-secrets.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
+import { type NamedSlot, namedSlots } from '../../table/named-slots.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import { countBefore, mergeRows, periodOf, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
 import { BUCKETS } from './axis.ts';
 import type { Setting } from './behavior.ts';
-import { type LabeledNumber, labeledNumbers } from './numbers.ts';
+
+type LabeledNumber = Pick<NamedSlot, 'position' | 'factor' | 'unit'> & { readonly label: string };
 
 export interface Shift extends Pick<LabeledNumber, 'label' | 'unit'> {
   readonly log: KindLog;
@@ -79,6 +82,15 @@ export function isLastingRise({ unit, before, during, after }: Shift): boolean {
 function sizeOf({ before, during }: Shift): number {
   const ratio = Math.log((during + 1) / (before + 1));
   return ratio > 0 ? ratio : -ratio / 2;
+}
+
+/** The first number of each name in a row. After mere words, one without a unit is mostly a name: `task 120`. */
+function labeledNumbers({ access }: Run, row: number): LabeledNumber[] {
+  const numbers = namedSlots(access, row).filter(
+    ({ name, isNumber, isKeyed, isInBody, unit }) =>
+      isNumber && isInBody && name !== '' && (isKeyed || unit !== '') && !isSecretName(name),
+  );
+  return firstOfEach(numbers, ({ name }) => name).map((slot) => ({ ...slot, label: slot.name }));
 }
 
 function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): Series[] {

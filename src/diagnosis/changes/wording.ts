@@ -3,24 +3,8 @@
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { memoizeWeakly } from '../../common/collections.ts';
 import { increment, sumBy } from '../../common/counting.ts';
+import { stemsIn } from '../../common/stems.ts';
 import type { KindLog } from '../run/run.ts';
-
-const STEM_CHARS = 7;
-
-/** The stems of the words without digits. `camelCase` counts as two words. */
-export function stemsIn(text: string): Set<string> {
-  const words = text
-    .split(/\W+/)
-    .flatMap((word) => (/\d/.test(word) ? [] : (word.match(/[A-Z]?[a-z]{3,}|[A-Z]{3,}(?![a-z])/g) ?? [])));
-  return new Set(
-    words.map((word) =>
-      word
-        .toLowerCase()
-        .replace(/(?:ing|ed|es|s|e)$/, '')
-        .slice(0, STEM_CHARS),
-    ),
-  );
-}
 
 export const stemsOf: (log: KindLog) => ReadonlySet<string> = memoizeWeakly(({ kind }: KindLog) =>
   stemsIn([kind.template, kind.exception, kind.cause].join(' ')),

@@ -2,6 +2,7 @@
 
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import type { Signal } from '../../catalog/patterns/names.ts';
+import { isWordedAsFailure } from '../../catalog/signals/failure-words.ts';
 import { once } from '../../common/once.ts';
 import type { Level } from '../../logs/event.ts';
 import type { Kind } from '../../table/kinds.ts';
@@ -21,20 +22,6 @@ const BY_LEVEL: Record<Level, number> = {
   error: ERROR,
   fatal: 3,
 };
-
-const failureWording = once(() => {
-  const phrases = loadCatalog().words.failures.join('|');
-  // Not in a path or a longer name, and not a counter or a setting: `/errors`, `on_error`, `failed=0`, `0 failed`.
-  return new RegExp(
-    `(?<![\\w/.-]|\\b(?:0|no|without) )(?:${phrases})(?![\\w"']{0,12}(?:=|: ?(?:0|false|null)\\b))`,
-    'i',
-  );
-});
-const EXCEPTION_CLASS = /[a-z](?:Exception|Error)\b/;
-
-export function isWordedAsFailure(text: string): boolean {
-  return failureWording().test(text) || EXCEPTION_CLASS.test(text);
-}
 
 /** What the text of a kind says, whatever its times and counts. */
 export interface Severity {

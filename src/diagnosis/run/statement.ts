@@ -15,6 +15,7 @@ export const TOPICS = [
   'links',
   'work',
   'metrics',
+  'differences',
 ] as const;
 
 export type Topic = (typeof TOPICS)[number];

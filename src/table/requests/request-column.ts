@@ -1,6 +1,6 @@
 /** The request that each row of a table logs: its route, its status, its duration, and who logged it. */
 
-import { distinct, groupBy, memoize, soleItem } from '../../common/collections.ts';
+import { distinct, groupBy, memoize, memoizeWeakly, soleItem } from '../../common/collections.ts';
 import { Routes } from '../../logs/requests/routes.ts';
 import type { Request } from '../../requests/request.ts';
 import { baseName, serviceCalled } from '../../system/names.ts';
@@ -46,8 +46,13 @@ export interface RequestColumn {
 /** nginx's status for a request whose client disconnected. */
 const CLIENT_CLOSED = 499;
 
-/** @throws the reason of the signal when aborted */
-export async function readRequestColumn(access: TableAccess): Promise<RequestColumn> {
+/**
+ * It is read once in a call.
+ * @throws the reason of the signal when aborted
+ */
+export const readRequestColumn: (access: TableAccess) => Promise<RequestColumn> = memoizeWeakly(readColumn);
+
+async function readColumn(access: TableAccess): Promise<RequestColumn> {
   const { table, nodes } = access.loaded;
   const logged: Logged[] = [];
   const [kindIds, durations] = [new Uint32Array(table.rows), new Float64Array(table.rows)];

@@ -1,13 +1,13 @@
 /** The text of a record for an answer: masked, without its header, and shortened so that its message and its error stay. */
 
-import { MAX_QUOTE_CHARS, quoteLine } from '../../common/safety/quote-line.ts';
-import { truncateText } from '../../common/shorten.ts';
-import type { LogEvent } from '../../logs/event.ts';
-import { isFrame, parseStackTrace } from '../../logs/stack-trace.ts';
-import { compactText } from '../../table/record-body.ts';
-import { failureOf } from '../../table/scan/forms.ts';
-import { stemsIn } from '../changes/wording.ts';
-import { isWordedAsFailure } from '../run/gravity.ts';
+import { isWordedAsFailure } from '../catalog/signals/failure-words.ts';
+import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
+import { truncateText } from '../common/shorten.ts';
+import { stemsIn } from '../common/stems.ts';
+import type { LogEvent } from '../logs/event.ts';
+import { isFrame, parseStackTrace } from '../logs/stack-trace.ts';
+import { compactText } from './record-body.ts';
+import { failureOf } from './scan/forms.ts';
 
 /** How much of a line is searched for its error. */
 const MAX_READ_CHARS = 2_000;

@@ -1,0 +1,137 @@
+/** The rows of the page that compare: bad requests with good ones, the run with its baseline, and replicas' settings. */
+
+import { posix, relative, sep } from 'node:path';
+import { maxBy } from '../common/collections.ts';
+import { contains } from '../common/interval.ts';
+import { listAndCount } from '../common/shorten.ts';
+import { comparePeriods, compareRequests } from '../differences/compare.ts';
+import type { Field, Kind, Side } from '../differences/evidence/evidence.ts';
+import { withoutIncidentals } from '../differences/evidence/fields.ts';
+import { type Judge, Requests } from '../differences/groups/requests.ts';
+import { evidenceOf } from '../differences/read-evidence.ts';
+import { type Row, showing } from '../differences/rows.ts';
+import { compareSettings, MAX_PER_NODE } from '../differences/settings.ts';
+import { roleOf } from '../requests/attributes.ts';
+import type { Trace } from '../requests/request.ts';
+import { baseName } from '../system/names.ts';
+import { harmOf, type RequestFault } from './facts/requests/fault.ts';
+import type { Run } from './run/run.ts';
+import type { Statement } from './run/statement.ts';
+import { mergeRows, type Rows, rowsWithin } from './run/time-order.ts';
+
+const MAX_ROWS = 3;
+const NAMES_SHOWN = 3;
+/** The lines of a request may be this far from the time of its request line. */
+const REQUEST_MS = 5_000;
+
+interface Compared {
+  readonly run: Run;
+  readonly healthy: Run | undefined;
+  /** Those of both runs. */
+  readonly traces: readonly Trace[];
+  readonly faults: readonly RequestFault[];
+}
+
+/** The first row of each comparison gets room before the further ones of any. */
+export async function observeDifferences(compared: Compared): Promise<Statement[]> {
+  const lists = [await ofRequests(compared), await ofBaseline(compared), await ofReplicas(compared.run)];
+  return [...lists.flatMap((own) => own.slice(0, 1)), ...lists.flatMap((own) => own.slice(1))].slice(
+    0,
+    MAX_ROWS,
+  );
+}
+
+/** @param root the run that file names are relative to */
+export function sideOf({ access, loaded }: Run, rows: Rows, root: Run): Side {
+  const prefix = relative(root.loaded.inputs.root, loaded.inputs.root).replaceAll(sep, posix.sep);
+  return { access, rows, prefix, nodes: loaded.nodes.byStream.map((name) => name ?? '') };
+}
+
+function statementOf(
+  text: string,
+  { file, line }: Pick<Row, 'file' | 'line'>,
+  nodes: string[] = [],
+): Statement {
+  return { topic: 'differences', text, place: { file, line }, period: undefined, nodes };
+}
+
+/** What the requests of the gravest fault share, against the good ones of the same routes and time. */
+async function ofRequests({ run, traces, faults }: Compared): Promise<Statement[]> {
+  const fault = maxBy(faults.filter(harmOf), harmOf);
+  if (fault === undefined || fault.during.bad === fault.during.all || fault.isEstimate) return [];
+  const { period, problem, apart } = fault;
+  const rows = rowsWithin(run.table, run.rows, {
+    startMs: period.startMs - REQUEST_MS,
+    endMs: period.endMs + REQUEST_MS,
+  });
+  const own = traces.filter(({ isBaseline }) => !isBaseline);
+  const evidence = await evidenceOf([sideOf(run, rows, run)], own, run.context);
+  const requests = new Requests(evidence.kinds, judgeOf(fault, evidence.kinds));
+  // How a request ended is no reason for it, and the row of the requests has its attribute already.
+  const isGiven = (_: Kind, { name, labels }: Field): boolean =>
+    roleOf(name) === 'outcome' ||
+    [...labels.values()].flat().some((label) => apart?.values.some((value) => label.endsWith(`=${value}`)));
+  const found = await compareRequests(evidence, requests, isGiven);
+  return found.rows.slice(0, found.detectable === undefined ? 0 : MAX_ROWS - 1).map((make) => {
+    const row = make();
+    return statementOf(`${problem} requests ${row.bad}, others ${row.good}: ${row.what}: ${row.text}`, row);
+  });
+}
+
+function judgeOf(
+  { problem, writer, routes, period, limitMs, times }: RequestFault,
+  kinds: readonly Kind[],
+): Judge {
+  const names = new Set(routes.flatMap((route) => [route, withoutIncidentals(route)]));
+  const ofRoutes = kinds.filter(
+    ({ owner, name }) => baseName(owner) === baseName(writer) && name !== '' && names.has(name),
+  );
+  // A request with a span is counted by that, and not again by its line.
+  const ofSpans = ofRoutes.filter(({ store }) => store.noun === 'span');
+  const tested = new Set(ofSpans.length > 0 ? ofSpans : ofRoutes);
+  const [outcomeOf, durationOf] = ['outcome', 'duration_ms'].map((name) =>
+    [...tested][0]?.store.requests?.field(name, true),
+  );
+  const slowMs = limitMs ?? Math.sqrt((times?.before ?? 0) * (times?.during ?? 0));
+  return (kind, item) => {
+    if (!tested.has(kind) || !contains(period, kind.store.timeOf(item))) return undefined;
+    return (problem === 'slow' ? Number(durationOf?.(item)) > slowMs : outcomeOf?.(item) === problem)
+      ? 'bad'
+      : 'good';
+  };
+}
+
+/** Errors and warnings are left out, since they have rows of their own. */
+async function ofBaseline({ run, healthy, traces }: Compared): Promise<Statement[]> {
+  if (healthy === undefined) return [];
+  const evidence = await evidenceOf(
+    [sideOf(run, run.rows, run), sideOf(healthy, healthy.rows, run)],
+    traces,
+    run.context,
+  );
+  const { rows } = await comparePeriods({
+    ...evidence,
+    kinds: evidence.kinds.filter(({ isProblem }) => !isProblem),
+  });
+  return rows.slice(0, MAX_ROWS).map((make) => {
+    const row = make();
+    return statementOf(`here ${row.bad}, in the baseline ${row.good}: ${row.what}: ${row.text}`, row);
+  });
+}
+
+async function ofReplicas(run: Run): Promise<Statement[]> {
+  const rare = run.kinds.filter(({ rows }) => rows.length <= MAX_PER_NODE * run.nodes.length);
+  if (run.nodes.length < 2 || rare.length === 0) return [];
+  const rows = mergeRows(
+    run.table,
+    rare.map((log) => log.rows),
+  );
+  const { lines, kinds, sides } = await evidenceOf([sideOf(run, rows, run)], [], run.context);
+  return compareSettings(lines, kinds, lines.nodeOf)
+    .slice(0, MAX_ROWS - 1)
+    .map(({ key, odd, others }) => {
+      const names = listAndCount(others, NAMES_SHOWN, ({ party }) => party);
+      const text = `${odd.party} logged ${key}=${odd.value}, but ${names} ${key}=${others[0]?.value}`;
+      return statementOf(text, showing([odd.example], sides), [odd.party]);
+    });
+}

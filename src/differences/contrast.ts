@@ -1,0 +1,275 @@
+/** Measures all features in two groups, and keeps those that tell them apart: one for each kind, the most telling first. */
+
+import { distinct, maxBy } from '../common/collections.ts';
+import { sum } from '../common/counting.ts';
+import type { RunContext } from '../common/run-context.ts';
+import { median } from '../common/statistics/quantile.ts';
+import { takeTurns } from '../common/take-turns.ts';
+import type { Example, Field, Kind } from './evidence/evidence.ts';
+import { withoutIncidentals } from './evidence/fields.ts';
+import { FEATURE_TYPES, type Feature, isFlag, type Probe } from './features/feature.ts';
+import { probesOfKind, type Scale } from './features/of-kind.ts';
+import { probesOfPairs } from './features/of-pairs.ts';
+import type { Group, Groups, Unit } from './groups/unit.ts';
+import { type Column, type Cut, testColumns } from './significance.ts';
+
+/** A feature that tells the groups apart. */
+export interface Separation extends Cut {
+  readonly feature: Feature;
+  readonly probe: Probe;
+  /** Its value in each unit that was tested, the bad ones first. */
+  readonly values: Float64Array;
+  /** How many times as large the median of one group is as that of the other. */
+  readonly ratio: number;
+  /** From a bad unit, or from a good one if the bad ones have nothing to show. */
+  readonly shown: readonly Example[];
+  /** How far into its unit it shows, from 0 to 1. */
+  readonly when: number;
+}
+
+export interface Contrast {
+  readonly separations: readonly Separation[];
+  /** See `TestResult`. If it is undefined, the groups were compared directly. */
+  readonly detectable: number | undefined;
+  /** The number of bad units that were tested. */
+  readonly tested: number;
+  /** The number of kinds whose order was not compared, and of those that the time budget left out. */
+  readonly unpaired: number;
+  readonly unmeasured: number;
+}
+
+export interface ContrastOptions {
+  readonly scale: Scale;
+  readonly context: RunContext;
+  /** Whether a field only restates how the groups were chosen. */
+  readonly isGiven?: ((kind: Kind, field: Field) => boolean) | undefined;
+}
+
+/** More units of a group make a difference no clearer. The figures of a row are of all. */
+const MAX_TESTED = 300;
+/** With fewer units in a group there is no test. */
+export const MIN_TESTED = 3;
+/** The share of the bad units that have a feature must differ from that of the good ones by this much. */
+export const MIN_GAP = 1 / 3;
+const CLEAN_GAP = 0.85;
+const MISSING_DELAY = 0.25;
+/** Neighboring stretches of time are alike, so that a drift passes the test. Without a test, only size tells. */
+const MIN_RATIO = 2;
+/** The time past the budget in which what was read is still measured. */
+const GRACE_MS = 5_000;
+
+/** @throws the reason of the signal when aborted */
+export async function contrast(groups: Groups, options: ContrastOptions): Promise<Contrast> {
+  const { scale, context, isGiven } = options;
+  const [bad, good] = [sampleOf(groups.bad), sampleOf(groups.good)];
+  const units = [...bad, ...good];
+  const kinds = distinct(units.flatMap((unit) => [...unit.kinds]));
+  const measured: (Column & Pick<Separation, 'feature' | 'probe' | 'ratio'>)[] = [];
+  const measure = (probe: Probe): void => {
+    const readings = units.map((unit) => probe.read(unit));
+    for (const [i, feature] of probe.features.entries()) {
+      const values = Float64Array.from(readings, (own) => own[i]?.value ?? Number.NaN);
+      const first = values.find((value) => !Number.isNaN(value));
+      if (values.some((value) => value !== first && !Number.isNaN(value)))
+        measured.push({
+          feature,
+          probe,
+          values,
+          isFlag: isFlag(feature),
+          ratio: isFlag(feature)
+            ? ratioOfCounts(
+                readings.map((own) => own[i]?.count ?? 0),
+                bad.length,
+              )
+            : ratioOf(values, bad.length),
+        });
+    }
+  };
+  let done = 0;
+  for (const kind of kinds) {
+    if (performance.now() > (context.deadlineMs ?? Infinity) + GRACE_MS) break;
+    const fields = kind.items.length > 1 ? kind.fields().filter((field) => !isGiven?.(kind, field)) : [];
+    probesOfKind(kind, fields, scale).forEach(measure);
+    done++;
+    await takeTurns();
+    context.signal?.throwIfAborted();
+  }
+  const pairs = probesOfPairs(scale === 'time' ? [] : kinds.slice(0, done), units, scale === 'run');
+  pairs.probes.forEach(measure);
+
+  const test = testColumns(measured, bad.length, good.length);
+  const detectable = Math.min(bad.length, good.length) >= MIN_TESTED ? test.detectable : undefined;
+  const found = measured.flatMap((column, i): Separation | [] => {
+    const cut = test.cuts[i];
+    const passes = detectable === undefined ? Math.abs(cut?.gap ?? 0) === 1 : test.passes(i);
+    if (cut === undefined || !passes || Math.abs(cut.gap) < MIN_GAP) return [];
+    if (column.isFlag && cut.gap < 0 && column.feature.opposite === undefined) return [];
+
+    if (!column.isFlag && (scale === 'time' || detectable === undefined) && column.ratio < MIN_RATIO)
+      return [];
+    return { ...column, ...cut, ...exampleOf(column, cut, bad, good) };
+  });
+  // Without a test, an amount is the likeliest to differ by chance.
+  const doubt = ({ feature }: Separation): number => Number(detectable === undefined && !isFlag(feature));
+  const sorted = fold(found).sort((a, b) => doubt(a) - doubt(b) || ORDERS[scale](a, b) || b.score - a.score);
+  const separations = scale === 'request' ? withFirstOmission(sorted) : sorted;
+  return {
+    separations,
+    detectable,
+    tested: bad.length,
+    unpaired: pairs.skipped,
+    unmeasured: kinds.length - done,
+  };
+}
+
+function isClean({ gap }: Cut): boolean {
+  return Math.abs(gap) >= CLEAN_GAP;
+}
+
+/** 2 for a warning, an error or a bad status that the bad group has more of, 1 for other lines and spans, 0 for metrics. */
+function weightOf({ feature: { kinds, focus = '' }, gap }: Separation): number {
+  if (gap > 0 && (kinds.some(({ isProblem }) => isProblem) || BAD_OUTCOME.test(focus))) return 2;
+  return Number(kinds.some(({ store }) => store.noun !== 'metric'));
+}
+
+const BAD_OUTCOME = /^error=(?!none)|(?:status|code)=[45]\d\d$/i;
+
+/** A line that is missing says less than the one that is there in its place, at about the same time. */
+function lateness({ when, feature, gap }: Separation): number {
+  return when + (feature.type === 'presence' && gap < 0 ? MISSING_DELAY : 0);
+}
+
+/** In a run the earliest difference is the likeliest cause. A period has no such order, and there the largest is first. */
+const ORDERS: Record<Scale, (a: Separation, b: Separation) => number> = {
+  run: (a, b) => Number(isClean(b)) - Number(isClean(a)) || (isClean(a) ? lateness(a) - lateness(b) : 0),
+  time: (a, b) => weightOf(b) - weightOf(a) || b.ratio - a.ratio,
+  request: (a, b) =>
+    Math.round(10 * Math.abs(b.gap)) - Math.round(10 * Math.abs(a.gap)) || plainness(a) - plainness(b),
+};
+
+/** A request that ends early lacks all later steps. The first that it lacks stands for them, after the other rows. */
+function withFirstOmission(separations: readonly Separation[]): Separation[] {
+  const omissions = separations.filter(({ feature, gap }) => feature.type === 'presence' && gap < 0);
+  const first = maxBy(omissions.some(isClean) ? omissions.filter(isClean) : omissions, ({ when }) => -when);
+  return [...separations.filter((own) => !omissions.includes(own)), ...(first ? [first] : [])];
+}
+
+/** The golden ratio keeps the choice from falling in step with a rotation among replicas. */
+function sampleOf(group: Group): Unit[] {
+  const step = Math.max(1, group.length / MAX_TESTED);
+  const length = Math.min(group.length, MAX_TESTED);
+  return Array.from({ length }, (_, i) =>
+    group.at(Math.floor(i * step + (step - 1) * ((i * 0.618_034) % 1))),
+  ).filter((unit) => unit !== undefined);
+}
+
+/** For a flag: of the mean number of items that have it. One is added to each sum, which may be zero. */
+function ratioOfCounts(counts: readonly number[], bad: number): number {
+  const [ours = 1, theirs = 1] = [counts.slice(0, bad), counts.slice(bad)].map(
+    (own) => (sum(own) + 1) / own.length,
+  );
+  return Math.max(ours / theirs, theirs / ours);
+}
+
+function ratioOf(values: Float64Array, bad: number): number {
+  const [low = 0, high = 0] = [values.subarray(0, bad), values.subarray(bad)]
+    .map((own) => Math.abs(median(own.filter((value) => !Number.isNaN(value)))))
+    .sort((a, b) => a - b);
+  // A rise from nothing has no ratio. It counts as one by the least that is reported, times its size if that is over 1.
+  return low > 0 ? high / low : high > 0 ? MIN_RATIO * Math.max(1, high) : 1;
+}
+
+/** The reading of a typical unit on its group's side of the cut. */
+function exampleOf(
+  { feature, probe, values }: Pick<Separation, 'feature' | 'probe' | 'values'>,
+  { above, gap }: Cut,
+  bad: readonly Unit[],
+  good: readonly Unit[],
+): Pick<Separation, 'shown' | 'when'> {
+  const typical = (units: readonly Unit[], offset: number, isHigh: boolean) => {
+    const read = (i: number): number => values[offset + i] ?? Number.NaN;
+    const own = [...units.keys()].filter((i) => (isHigh ? read(i) >= above : read(i) < above));
+    const unit = units[own.sort((a, b) => read(a) - read(b))[own.length >> 1] ?? -1];
+    const shown = unit && probe.read(unit)[probe.features.indexOf(feature)]?.shown;
+    return unit && shown?.[0] && { unit, shown, first: shown[0] };
+  };
+  const example = typical(bad, 0, gap > 0) ?? typical(good, bad.length, gap < 0);
+  if (example === undefined) return { shown: [], when: 1 };
+  const { unit, shown } = example;
+  const [kind, item] =
+    (feature.type === 'repeat' && feature.kinds.length === 1 ? shown.at(-1) : undefined) ?? example.first;
+  // The report of a test runner has no time, and comes last, in the order of its lines.
+  const share = (kind.store.timeOf(item) - unit.startMs) / (unit.endMs - unit.startMs);
+  return { shown, when: Number.isNaN(share) ? 1 + 1e-9 * kind.store.lineOf(item) : share };
+}
+
+/** Lower for a feature that is easier to read. A value that is there says more than one that is missing. */
+function plainness({ feature, gap }: Separation): number {
+  // A port in a value mostly stands for a replica that another value names.
+  const isIndirect =
+    (gap < 0 || withoutIncidentals(feature.focus ?? '') !== (feature.focus ?? '')) &&
+    (feature.type === 'value' || feature.type === 'share');
+  return FEATURE_TYPES.indexOf(feature.type) + (isIndirect ? FEATURE_TYPES.length : 0);
+}
+
+/** Of several orders that separate alike, the closest two events are the race. */
+function distanceMs({ shown: [first, second] }: Separation): number {
+  return (
+    (first && second && Math.abs(second[0].store.timeOf(second[1]) - first[0].store.timeOf(first[1]))) || 0
+  );
+}
+
+/**
+ * One row for each kind, for each value that several kinds have, and for each block of lines. Features that split the
+ * units alike are not folded for that, since a cause and the failed assertion do.
+ */
+function fold(all: readonly Separation[]): Separation[] {
+  const used = new Set<unknown>();
+  const strongest = all.toSorted(
+    (a, b) =>
+      Number((b.score - a.score).toFixed(6)) || plainness(a) - plainness(b) || distanceMs(a) - distanceMs(b),
+  );
+  const kept = strongest.filter(({ feature: { type, kinds, focus } }) => {
+    const keys = [...kinds, ...(type === 'value' || type === 'share' ? [foldedLabel(focus)] : [])];
+    const isNew = !keys.some((key) => used.has(key));
+    for (const key of isNew || kinds.length === 1 ? keys : []) used.add(key);
+    return isNew;
+  });
+  const isLine = ({ feature, shown }: Separation): boolean =>
+    feature.type === 'presence' && shown[0]?.[0].store.noun === 'line';
+  return [...kept.filter((own) => !isLine(own)), ...foldBlocks(kept.filter(isLine))];
+}
+
+/** `api-2` for both `upstream=api-2` and `node=api-2`. A short or common value means nothing without its name. */
+function foldedLabel(label = ''): string {
+  const value = label.slice(label.indexOf('=') + 1);
+  return value.length >= 3 && !/^(?:true|false|null|none)$/i.test(value) ? value : label;
+}
+
+/** The lines of one report are at most this far apart. */
+const BLOCK_GAP_LINES = 10;
+const ERROR_WORDS = [/(?:Error|Exception)\b/, /\b(?:assert|fail|error|panic)/i];
+
+/** Lines that the same units have, close together and with one time or none, are a report. Its error stands for it. */
+function foldBlocks(separations: readonly Separation[]): Separation[] {
+  const placed = separations.flatMap((separation) =>
+    separation.shown.map(([{ store }, item]) => {
+      const { side, name } = store.fileOf(item);
+      const key = [side, name, store.timeOf(item), separation.values.join('')].join();
+      return { separation, key, line: store.lineOf(item), quote: () => store.quote(item) };
+    }),
+  );
+  placed.sort((a, b) => (a.key === b.key ? a.line - b.line : a.key < b.key ? -1 : 1));
+  const blocks: (typeof placed)[] = [];
+  for (const [i, entry] of placed.entries()) {
+    const previous = placed[i - 1];
+    if (previous?.key === entry.key && entry.line - previous.line <= BLOCK_GAP_LINES)
+      blocks.at(-1)?.push(entry);
+    else blocks.push([entry]);
+  }
+  return blocks.flatMap((block) => {
+    const worth = ({ quote }: (typeof placed)[number]): number =>
+      block.length > 1 ? ERROR_WORDS.filter((words) => words.test(quote())).length : 0;
+    return maxBy(block, worth)?.separation ?? [];
+  });
+}

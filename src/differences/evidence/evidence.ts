@@ -1,0 +1,81 @@
+/** Lines, spans and points of metrics as one model: numbered items, sorted into kinds, with fields. */
+
+import type { Quantity } from '../../common/quantity.ts';
+import type { FieldValue } from '../../logs/fields/record-values.ts';
+import type { TableAccess } from '../../table/table-access.ts';
+
+/** The files of one of the two groups, or of both if a condition tells the groups apart. */
+export interface Side {
+  readonly access: TableAccess;
+  /** The rows of its table that are records of logs. */
+  readonly rows: ArrayLike<number> & Iterable<number>;
+  /** The name of each stream's writer within its run, or empty. */
+  readonly nodes: readonly string[];
+  /** The path from the root of the answer to the root of its files. */
+  readonly prefix: string;
+}
+
+export interface SourceFile {
+  /** The position of its side: 0 for the bad one. */
+  readonly side: number;
+  /** Relative to the root of its side. */
+  readonly name: string;
+}
+
+/** All items of one sort. */
+export interface Store {
+  readonly noun: 'line' | 'span' | 'metric';
+  /** NaN if it has no time. */
+  timeOf(item: number): number;
+  /** The items of a file share the object. */
+  fileOf(item: number): SourceFile;
+  lineOf(item: number): number;
+  /**
+   * Masked and shortened.
+   * @param focus text that must not be cut off
+   */
+  quote(item: number, focus?: string): string;
+  /** How `where` and the grouping by request see the items. Metrics have no requests. */
+  readonly requests?: RequestView;
+}
+
+export interface RequestView {
+  /** Equal for the lines and spans of one request. NaN if the item has no such id. */
+  idOf(item: number): number;
+  /** `entry`: a request line or the root of a trace. `inner`: another span. */
+  roleOf(item: number): 'entry' | 'inner' | undefined;
+  /** @param isNumeric whether only the quantity of a value matters */
+  field(name: string, isNumeric: boolean): (item: number) => FieldValue | undefined;
+}
+
+/** One kind of line, one operation or one metric, of one service. */
+export interface Kind {
+  readonly store: Store;
+  /** The service, or empty. */
+  readonly owner: string;
+  /** The route, the operation or the metric. Empty for other lines, which only a quote describes. */
+  readonly name: string;
+  /** Whether its items are warnings or errors. */
+  readonly isProblem: boolean;
+  /** In the order of their files. */
+  readonly items: readonly number[];
+  fields(): readonly Field[];
+}
+
+/** An item with its kind. */
+export type Example = readonly [kind: Kind, item: number];
+
+/** Something that varies among the items of a kind. */
+export interface Field {
+  /** Masked. */
+  readonly name: string;
+  /** A number, or a hash of a text. NaN if the item lacks it. */
+  read(item: number): number;
+  readonly isNumber: boolean;
+  /** Set if its size means something. */
+  readonly amount?: { readonly unit: Quantity['unit'] } | undefined;
+  /** Whether it names a piece of work, so that equal values belong together. */
+  readonly isId: boolean;
+  /** What each value says, such as `cache=miss`, masked. Empty if it has many values. */
+  readonly labels: ReadonlyMap<number, readonly string[]>;
+}

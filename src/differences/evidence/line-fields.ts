@@ -1,0 +1,130 @@
+/** The fields of a kind of line: its variable words, the fixed words in which its forms differ, and its writer. */
+
+import { groupBy, tally } from '../../common/collections.ts';
+import { highestFirst } from '../../common/counting.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
+import { type NamedSlot, namedSlots } from '../../table/named-slots.ts';
+import { compactText } from '../../table/record-body.ts';
+import type { Field } from './evidence.ts';
+import { describeField } from './fields.ts';
+import { itemOf, type LineStore, rowOf } from './line-store.ts';
+
+/** One record of each form is read. The rarer forms of a kind with more are only counted. */
+const MAX_FORMS = 300;
+/** A kind with more words that only some of its forms have has names in it, of which the most frequent are used. */
+const MAX_WORDS = 60;
+const MAX_VALUE_CHARS = 80;
+const MAX_BODY_CHARS = 2_000;
+
+/** A form of a kind on one side, and its first item. */
+type Model = readonly [form: number, item: number];
+
+export function lineFields(store: LineStore, items: readonly number[], isRequest: boolean): Field[] {
+  const formOf = (item: number): number => itemOf(store.sideOf(item).table.form[rowOf(item)] ?? 0, item & 1);
+  const seen = new Map<number, { item: number; count: number }>();
+  for (const item of items) {
+    const known = seen.get(formOf(item));
+    if (known === undefined) seen.set(formOf(item), { item, count: 1 });
+    else known.count++;
+  }
+  const models = [...seen]
+    .sort(([, a], [, b]) => b.count - a.count)
+    .slice(0, MAX_FORMS)
+    .map(([form, { item }]): Model => [form, item]);
+  const fields = [
+    ...(isRequest ? requestFields(store, items) : []),
+    ...slotFields(store, items, models, formOf),
+    wordField(store, models, formOf),
+    writerField(store, items),
+  ];
+  return fields.filter((field) => field !== undefined);
+}
+
+/** The status and the duration, which an access log has in columns without a name. */
+function requestFields({ sideOf }: LineStore, items: readonly number[]): (Field | undefined)[] {
+  const statusOf = (item: number): number => sideOf(item).requests.kindOf(rowOf(item))?.status ?? Number.NaN;
+  const durationOf = (item: number): number => sideOf(item).requests.durationOf(rowOf(item));
+  return [
+    describeField(
+      { name: 'status', isNumber: true, read: statusOf, labelOf: (item) => `status=${statusOf(item)}` },
+      items,
+    ),
+    describeField({ name: 'duration_ms', isNumber: true, read: durationOf, labelOf: String }, items),
+  ];
+}
+
+/** The slots of several forms are one field if they have the same name, and as many of that name before them. */
+function slotFields(
+  { sideOf }: LineStore,
+  items: readonly number[],
+  models: readonly Model[],
+  formOf: (item: number) => number,
+): (Field | undefined)[] {
+  const all = models.flatMap(([form, item]) => {
+    const slots = sideOf(item)
+      .slotsOf(rowOf(item))
+      .filter(({ isInBody }) => isInBody);
+    return [...groupBy(slots, ({ name }) => name).values()].flatMap((own) =>
+      own.map((slot, i) => ({ form, slot, key: [slot.name, i, slot.isNumber, slot.unit].join() })),
+    );
+  });
+  return Array.from(groupBy(all, ({ key }) => key).values(), (own) => {
+    const slots = new Map<number, NamedSlot>(own.map(({ form, slot }) => [form, slot]));
+    const [{ name, isKeyed, isNumber, unit } = NO_SLOT] = slots.values();
+    const read = (item: number): number => {
+      const slot = slots.get(formOf(item));
+      return slot ? sideOf(item).table.valueAt(rowOf(item), slot.position) * slot.factor : Number.NaN;
+    };
+    const labelOf = (item: number): string => {
+      const { access } = sideOf(item);
+      const text = namedSlots(access, rowOf(item))[slots.get(formOf(item))?.position ?? 0]?.text ?? '';
+      const value = access.record(rowOf(item)).quote(name, text, MAX_VALUE_CHARS);
+      return isKeyed ? `${quoteLine(name)}=${value}` : String(value);
+    };
+    return describeField({ name: quoteLine(name), isNumber, unit, read, labelOf }, items);
+  });
+}
+
+const NO_SLOT = { name: '', isKeyed: false, isNumber: false, unit: '' } as const;
+const FIXED_WORD = /^[^\d…]{1,80}[^\d…=]$/;
+const WORD_BREAK = /[\s,;"'()[\]{}]+/;
+
+/** The words without digits that some forms have and others lack. */
+function wordField(
+  { sideOf }: LineStore,
+  models: readonly Model[],
+  formOf: (item: number) => number,
+): Field | undefined {
+  if (models.length < 2) return undefined;
+  const words = models.map(([, item]) => {
+    const { access, table } = sideOf(item);
+    const body = compactText(access.reader.event(rowOf(item)), MAX_BODY_CHARS);
+    const { message, slots, members } = table.formOf(rowOf(item));
+    // The value of a JSON member varies within a form, with or without a digit in it. Only its message is fixed.
+    const inMessage = slots.some(({ member }) => member !== undefined)
+      ? new Set(members ? [] : message.split(WORD_BREAK))
+      : undefined;
+    const isFixed = (word: string): boolean => FIXED_WORD.test(word) && inMessage?.has(word) !== false;
+    return new Set(
+      body.split(WORD_BREAK).filter((word) => isFixed(word) || /=(?:true|false|null)$/.test(word)),
+    );
+  });
+  const varying = new Set(
+    highestFirst(tally(words.flatMap((own) => [...own])))
+      .flatMap(([word, forms]) => (forms < models.length ? word : []))
+      .slice(0, MAX_WORDS),
+  );
+  const labels = new Map(
+    models.map(([form], i) => [form, [...(words[i] ?? [])].filter((word) => varying.has(word))]),
+  );
+  return { name: '', read: formOf, isNumber: false, isId: false, labels };
+}
+
+/** The replica that wrote a line. */
+function writerField({ sideOf, nodeOf }: LineStore, items: readonly number[]): Field | undefined {
+  const read = (item: number): number =>
+    sideOf(item).nodeIds[sideOf(item).table.stream[rowOf(item)] ?? 0] ?? Number.NaN;
+  const labelOf = (item: number): string => `node=${nodeOf(item)}`;
+  const field = describeField({ name: 'node', isNumber: false, read, labelOf }, items);
+  return field && { ...field, isId: false };
+}

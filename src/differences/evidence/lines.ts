@@ -1,0 +1,45 @@
+/** Sorts the records of one or two tables into kinds. */
+
+import { append, distinct, memoize } from '../../common/collections.ts';
+import { once } from '../../common/once.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
+import { isProblem } from '../../logs/event.ts';
+import { baseName } from '../../system/names.ts';
+import { commonKindsOf } from '../../table/kinds.ts';
+import type { Kind } from './evidence.ts';
+import { lineFields } from './line-fields.ts';
+import { itemOf, type LineStore, rowOf } from './line-store.ts';
+
+/** The request lines of a route are one kind whatever their status. Other lines have the kinds of the table. */
+export function lineKinds(store: LineStore): Kind[] {
+  const { sides } = store;
+  const tableKinds = commonKindsOf(sides.map(({ access }) => access.loaded));
+  const services = sides.map(({ nodes }) => new Set(nodes.map(baseName)));
+  // A name that one side lacks, such as that of `before.log`, must not keep equal lines apart.
+  const owners = sides.map(({ nodes }) =>
+    nodes.map(baseName).map((name) => (services.every((names) => names.has(name)) ? name : '')),
+  );
+  const listsOf = memoize((_owner: string) => new Map<unknown, number[]>());
+  for (const [i, { table, rows, requests }] of sides.entries()) {
+    const lists = owners[i]?.map(listsOf) ?? [];
+    for (const row of rows) {
+      const key = requests.kindOf(row)?.route ?? tableKinds[i]?.[table.form[row] ?? 0];
+      append(lists[table.stream[row] ?? 0] ?? listsOf(''), key, itemOf(row, i));
+    }
+  }
+  return distinct(...owners).flatMap((owner) =>
+    Array.from(listsOf(owner), ([key, items]): Kind => {
+      const [first = 0] = items;
+      const { level, exception } = store.sideOf(first).table.formOf(rowOf(first));
+      const isRequest = typeof key === 'string';
+      return {
+        store,
+        owner,
+        name: isRequest ? quoteLine(key) : '',
+        isProblem: !isRequest && (isProblem(level) || exception !== undefined),
+        items,
+        fields: once(() => lineFields(store, items, isRequest)),
+      };
+    }),
+  );
+}

@@ -1,0 +1,169 @@
+/** From the arguments of `find_differences` to its answer. */
+
+import { relative, resolve, sep } from 'node:path';
+import { distinct, memoize } from '../common/collections.ts';
+import { listAndCount } from '../common/shorten.ts';
+import { UserError } from '../common/user-error.ts';
+import { commonFolder } from '../input/files/collect-paths.ts';
+import { checkTimezone } from '../logs/times/parse-time.ts';
+import { type LoadedTable, type TableContext, withTable } from '../table/load-table.ts';
+import { FieldCondition } from '../table/query/field-conditions.ts';
+import { isAboutZone } from '../table/query/query-source.ts';
+import { TableAccess } from '../table/table-access.ts';
+import { buildAnswer } from './answer.ts';
+import type { DifferenceAnswer, DifferenceArguments } from './arguments.ts';
+import { type Comparison, comparePeriods, compareRequests, compareRuns } from './compare.ts';
+import type { Side, SourceFile } from './evidence/evidence.ts';
+import { folderOfRun, hasRunFiles, hasRunFolders, type Layout, nodeInRun } from './groups/runs.ts';
+import { dealItems } from './groups/unit.ts';
+import { readEvidence } from './read-evidence.ts';
+import { selectRequests } from './where.ts';
+
+/** @throws UserError if a path or a condition cannot be used, a group is empty, or a file is in both */
+export async function findDifferences(
+  args: DifferenceArguments,
+  context: TableContext,
+): Promise<DifferenceAnswer> {
+  checkChoice(args);
+  const conditions = args.where?.map((condition) => new FieldCondition(condition));
+  const timezone = checkTimezone(args.timezone);
+  const given = [args.paths, ...(args.baseline_paths ? [args.baseline_paths] : [])];
+  const tables: LoadedTable[] = [];
+  for (const [side, paths] of given.entries()) {
+    // The logs of two runs may be equal.
+    const request = { from: { paths }, timezone, keepsCopies: conditions === undefined };
+    tables.push(
+      await withTable(request, context, async (loaded) => loaded).catch((error) => blame(side, error)),
+    );
+  }
+  checkApart(tables);
+  const root = commonFolder(tables.map(({ inputs }) => resolve(inputs.root, 'file')));
+
+  const layouts = tables.map((loaded, side) => layoutOf(loaded, given[side] ?? [], context));
+  const { unit, runOf } = chooseUnit(args.unit, layouts);
+  const sides = tables.map((loaded, side) =>
+    sideOf(loaded, root, context, (file) => (unit === 'folder' && runOf(side, file)) || ''),
+  );
+  const gaps = tables.flatMap(({ notices }) =>
+    notices.map((notice) => notice.replace(/^Partial: |\.$/g, '')),
+  );
+  const warnings = tables.flatMap((loaded) => loaded.inputs.warnings);
+  const evidence = await readEvidence(sides, { timezone, context, gaps, warnings, runOf });
+
+  let comparison: Comparison;
+  if (conditions !== undefined) {
+    const { requests, isGiven } = selectRequests(evidence, conditions);
+    comparison = await compareRequests(evidence, requests, isGiven);
+  } else if (unit === 'time') comparison = await comparePeriods(evidence);
+  else {
+    const runOfFile = memoize(({ side, name }: SourceFile) => runOf(side, name));
+    const expected = layouts.map(({ files }, side) =>
+      distinct(files.flatMap((file) => runOf(side, file) ?? [])),
+    );
+    comparison = await compareRuns(
+      evidence,
+      dealItems(evidence.kinds, ({ store }, item) => runOfFile(store.fileOf(item)), expected),
+    );
+    const outside = layouts.flatMap(({ files }, side) =>
+      files.filter((file) => runOf(side, file) === undefined),
+    );
+    if (outside.length > 0)
+      warnings.push(`${listAndCount(outside, NAMES_SHOWN)}: in no run's folder, not compared.`);
+  }
+  const ofRecords = tables.flatMap((loaded) =>
+    loaded.warnings.filter((warning) => !isAboutZone(warning) && !IS_UNTIMED.test(warning)),
+  );
+  return buildAnswer(
+    { root, unit, comparison, gaps: distinct(gaps), warnings: distinct(warnings, ofRecords) },
+    args,
+  );
+}
+
+const NAMES_SHOWN = 3;
+/** The output of a test runner has neither times nor a format, and is compared all the same. */
+const IS_UNTIMED = /no record has a timestamp|in no known format/;
+
+function checkChoice({ baseline_paths, where, unit }: DifferenceArguments): void {
+  if ((baseline_paths === undefined) === (where === undefined))
+    throw new UserError(
+      'Give either "baseline_paths", the runs or the period without the fault, or "where", which selects the bad requests, such as duration_ms>1000',
+    );
+  if (unit !== undefined && (unit === 'request') !== (where !== undefined))
+    throw new UserError(
+      'The "unit" request goes with "where"; folder, file and time go with "baseline_paths"',
+    );
+}
+
+function blame(side: number, error: unknown): never {
+  throw error instanceof UserError
+    ? new UserError(`"${side === 0 ? 'paths' : 'baseline_paths'}": ${error.message}`)
+    : error;
+}
+
+function filesOf({ inputs }: LoadedTable): { name: string; path: string }[] {
+  return [...inputs.files, ...inputs.others];
+}
+
+function checkApart([bad, good]: readonly LoadedTable[]): void {
+  const ofGood = new Set(good && filesOf(good).map(({ path }) => path));
+  const both = distinct((bad ? filesOf(bad) : []).flatMap(({ path }) => (ofGood.has(path) ? path : [])));
+  if (both.length > 0)
+    throw new UserError(
+      `In both "paths" and "baseline_paths": ${listAndCount(both, NAMES_SHOWN)}. Each file must be in one group.`,
+    );
+}
+
+/** The table also has rows for files of spans and metrics if there is no log beside them. */
+function sideOf(
+  loaded: LoadedTable,
+  root: string,
+  context: TableContext,
+  folderOf: (file: string) => string,
+): Side {
+  const { table, inputs } = loaded;
+  const others = new Set(inputs.others.map(({ name }) => name));
+  const rows = Int32Array.from({ length: table.rows }, (_, row) => row).filter(
+    (row) => others.size === 0 || !others.has(table.fileOf(row).log.name),
+  );
+  const nodes = table.streams.map(({ file: { log } }, i) =>
+    nodeInRun(loaded.nodes.byStream[i] ?? '', log.name, folderOf(log.name)),
+  );
+  return {
+    access: new TableAccess(loaded, context),
+    rows,
+    nodes,
+    prefix: withSlashes(relative(root, inputs.root)),
+  };
+}
+
+function withSlashes(path: string): string {
+  return path.replaceAll(sep, '/');
+}
+
+function layoutOf(loaded: LoadedTable, paths: readonly string[], { baseFolder }: TableContext): Layout {
+  return {
+    files: distinct(filesOf(loaded).map(({ name }) => name)),
+    given: paths.map((path) => withSlashes(relative(loaded.inputs.root, resolve(baseFolder, path)))),
+  };
+}
+
+function chooseUnit(
+  asked: DifferenceArguments['unit'],
+  [bad, good]: readonly Layout[],
+): { unit: DifferenceAnswer['unit']; runOf(side: number, file: string): string | undefined } {
+  if (bad === undefined || good === undefined) return { unit: 'request', runOf: () => '' };
+  const hasFolders = [hasRunFolders(bad, good), hasRunFolders(good, bad)];
+  const unit =
+    asked ??
+    (hasFolders.includes(true)
+      ? 'folder'
+      : hasRunFiles(bad, good) || hasRunFiles(good, bad)
+        ? 'file'
+        : 'time');
+  if (unit !== 'folder') return { unit, runOf: (_, file) => (unit === 'file' ? file : '') };
+  // Beside a side of several runs, the folders of the other are the nodes of its one run.
+  const folders = [bad, good].map((layout, side) =>
+    hasFolders[side] || !hasFolders[1 - side] ? folderOfRun(layout) : () => '',
+  );
+  return { unit, runOf: (side, file) => folders[side]?.(file) };
+}

@@ -1,0 +1,64 @@
+/** Which files are one run, and whether the two sides consist of runs at all. */
+
+import { posix } from 'node:path';
+import { distinct, groupBy } from '../../common/collections.ts';
+
+/** The files of a side. */
+export interface Layout {
+  /** Relative to the root of the side. */
+  readonly files: readonly string[];
+  /** The paths that the caller gave, relative to that root. */
+  readonly given: readonly string[];
+}
+
+const RUN_NAME = /^(?:.{0,200}\b)?(?:run|attempt|try|build)s?(?![a-z])|^\d+$/i;
+/** From this many files with one name apart from their numbers, each is taken for a run. */
+const MIN_FILE_RUNS = 3;
+
+/**
+ * The folder of a file's run: the one that the caller gave, if there are several, or else the first below the root. A
+ * side with files at its root is one run, unless they are beside the folders of runs.
+ */
+export function folderOfRun({ files, given }: Layout): (file: string) => string | undefined {
+  const folders = given.filter((path) => files.some((file) => file.startsWith(`${path}/`)));
+  const firstFolderOf = (file: string): string => file.slice(0, Math.max(0, file.indexOf('/')));
+  const below = distinct(files.map(firstFolderOf));
+  if (folders.length > 1) return (file) => folders.find((path) => file.startsWith(`${path}/`));
+  if (below.includes('') && !below.some((name) => RUN_NAME.test(name))) return () => '';
+  return (file) => firstFolderOf(file) || undefined;
+}
+
+/** Whether a side has several runs in folders. Folders that both sides have are nodes, unless they are named as runs. */
+export function hasRunFolders(side: Layout, other: Layout): boolean {
+  const runs = groupBy(side.files, folderOfRun(side));
+  runs.delete(undefined);
+  const names = [...runs.keys()].map((folder = '') => posix.basename(folder));
+  const ofOther = new Set(other.files.flatMap((file) => file.split('/').slice(0, -1)));
+  if (names.length < 2) return false;
+  if (names.every((name) => RUN_NAME.test(name))) return true;
+  const contents = [...runs].flatMap(([folder = '', files]) =>
+    files.map((file) => file.slice(folder.length)),
+  );
+  return !names.some((name) => ofOther.has(name)) && distinct(contents).length < contents.length;
+}
+
+/** Whether each file of a side is a run: their names differ only in numbers, and are not those of the other side. */
+export function hasRunFiles(side: Layout, other: Layout): boolean {
+  const stems = distinct(side.files.map((file) => file.replace(/\d+/g, '')));
+  const isNamedAsRun = side.files.every((file) => RUN_NAME.test(posix.parse(file).name));
+  return (
+    side.files.length >= MIN_FILE_RUNS &&
+    stems.length === 1 &&
+    (isNamedAsRun || !side.files.some((file) => other.files.includes(file)))
+  );
+}
+
+/**
+ * A node's name without that of its run. Where every run has an `api.log`, the table takes the runs for the nodes, and
+ * the file or folder below the run then names the node.
+ */
+export function nodeInRun(node: string, file: string, folder: string): string {
+  const run = posix.basename(folder);
+  if (run === '' || !node.split(/[/@]/).includes(run)) return node;
+  return file.slice(folder.length + 1).split(/[/.]/)[0] ?? '';
+}

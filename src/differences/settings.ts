@@ -1,0 +1,110 @@
+/** Compares the `key=value` pairs of lines that a process logs once, such as its settings. No test can see those. */
+
+import { distinct, groupBy, maxBy, tally } from '../common/collections.ts';
+import { isIdName, roleOfField } from '../logs/fields/names.ts';
+import { compactText } from '../table/record-body.ts';
+import type { Example, Kind } from './evidence/evidence.ts';
+import { isIncidentalName, withoutIncidentals } from './evidence/fields.ts';
+import { type LineStore, rowOf } from './evidence/line-store.ts';
+
+/** A setting in which one party differs from all others. */
+export interface OddSetting {
+  readonly key: string;
+  /** As the lines have it, masked. */
+  readonly odd: Written;
+  readonly others: readonly Written[];
+}
+
+interface Written {
+  readonly party: string;
+  readonly value: string;
+  readonly example: Example;
+}
+
+/** A process that restarts logs its settings again. */
+export const MAX_PER_NODE = 3;
+/** The lines of this many rare records are read, the earliest of each file first. */
+const MAX_RECORDS = 3_000;
+const MAX_LINE_CHARS = 4_000;
+const PAIR = /([A-Za-z][\w.-]{0,60})(?:=| = |: )("[^"]{0,300}"|[^\s,;]{1,300})/g;
+/** A value that names a program's own state, or who it is. */
+const IDENTITY =
+  /(?:^|[._-])(?:id|name|host|hostname|node|member|instance|pod|addr|address|ip|listen|bind|dir|path|file|role|rank|index)$/i;
+
+/**
+ * Among two parties either may be the odd one. Among more, all others must agree.
+ * @param partyOf who is compared: a replica or a side
+ */
+export function compareSettings(
+  store: LineStore,
+  kinds: readonly Kind[],
+  partyOf: (item: number) => string,
+): OddSetting[] {
+  const isRare = ({ items, isProblem, store: own }: Kind): boolean =>
+    own === store &&
+    !isProblem &&
+    items.length <= MAX_RECORDS &&
+    [...groupBy(items, (item) => `${item & 1} ${store.nodeOf(item)}`).values()].every(
+      ({ length }) => length <= MAX_PER_NODE,
+    );
+  const examples = kinds
+    .filter((kind) => kind.name === '' && isRare(kind))
+    .flatMap((kind) => kind.items.map((item): Example => [kind, item]))
+    .sort(([, a], [, b]) => store.lineOf(a) - store.lineOf(b))
+    .slice(0, MAX_RECORDS)
+    .sort(([, a], [, b]) => a - b);
+  const pairs = examples.flatMap((example) => {
+    const [{ owner }, item] = example;
+    const text = compactText(store.sideOf(item).access.reader.event(rowOf(item)), MAX_LINE_CHARS);
+    const line = `${owner} ${text.replace(PAIR, '$1').replace(/\S*\d\S*/g, '')}`;
+    return Array.from(text.matchAll(PAIR), ([, key = '', value = '']) => ({
+      id: `${line}\n${key}`,
+      key,
+      value,
+      party: partyOf(item),
+      plain: withoutIncidentals(value.replaceAll(store.nodeOf(item) || '*', '*')).replace(ADDRESS, '*'),
+      example,
+    }));
+  });
+  const found = [...groupBy(pairs, ({ id }) => id).values()].flatMap((own): OddSetting | [] => {
+    const { key = '' } = own[0] ?? {};
+    const parties = [...groupBy(own, ({ party }) => party).values()];
+    // A value that changes within a party is no setting.
+    if (!isSettingName(key) || parties.some((same) => distinct(same.map(({ plain }) => plain)).length > 1))
+      return [];
+    const camps = [
+      ...groupBy(
+        parties.flatMap((same) => same[0] ?? []),
+        ({ plain }) => plain,
+      ).values(),
+    ];
+    const others = maxBy(camps.toReversed(), ({ length }) => length) ?? [];
+    const [odd, ...further] = camps.filter((camp) => camp !== others).flat();
+    return odd === undefined || further.length > 0 ? [] : { key, odd, others };
+  });
+  // Several numbers that differ in one line are measurements, and so is one whose line has nothing else that agrees.
+  const differing = tally(found.flatMap(({ odd }) => (isNumber(odd) ? odd.example[1] : [])));
+  const written = tally(pairs.map(({ example }) => example[1]));
+  return found.filter(
+    ({ odd }) =>
+      !isNumber(odd) || (differing.get(odd.example[1]) === 1 && (written.get(odd.example[1]) ?? 0) > 1),
+  );
+}
+
+function isNumber({ value }: Written): boolean {
+  return /^-?[\d.]{1,30}[a-z%]{0,3}$/i.test(value);
+}
+
+const ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}\b/g;
+
+/** Not a measured time, a position, an id or an identity. */
+function isSettingName(key: string): boolean {
+  const { kind } = roleOfField(key);
+  return (
+    kind !== 'duration' &&
+    kind !== 'position' &&
+    !isIncidentalName(key) &&
+    !isIdName(key) &&
+    !IDENTITY.test(key)
+  );
+}
