@@ -59,6 +59,7 @@ export function selectRequests(
     throw new UserError(`"where" ${problem}. ${hints.join(' ')}`.trim());
   }
   const isGiven = (kind: Kind, field: Field): boolean =>
+    !(isOfOutcome && kind.store.requests?.roleOf(kind.items[0] ?? 0) === 'inner') &&
     conditions.some(
       (condition, i) =>
         condition.field.toLowerCase() === field.name.toLowerCase() ||

@@ -2,7 +2,7 @@
 
 import { memoize } from '../../common/collections.ts';
 import { quoteEvidence } from '../../common/safety/quote-line.ts';
-import { isTraceName } from '../../logs/fields/attributes.ts';
+
 import { FieldColumn } from '../../table/field-column.ts';
 import { type NamedSlot, namedSlots } from '../../table/named-slots.ts';
 import { quoteRecord } from '../../table/quote-record.ts';
@@ -104,10 +104,12 @@ function requestView({ table, access, requests, slotsOf }: LineSide): RequestVie
     hashOfId(access, String(access.record(row).field('trace_id') ?? ''));
   const idReader = (first: number): ((row: number) => number) => {
     const slots = slotsOf(first);
-    const slot = slots.find(({ name }) => isTraceName(name) && /trace.?id/i.test(name));
-    if (slot === undefined && !Number.isNaN(traceIdOf(first))) return traceIdOf;
-    const { position = -1, isNumber } =
-      slot ?? slots.find(({ name, isKeyed }) => isKeyed && REQUEST_ID.test(name)) ?? {};
+    const id = traceIdOf(first);
+    const slot = Number.isNaN(id)
+      ? slots.find(({ name, isKeyed }) => isKeyed && REQUEST_ID.test(name))
+      : slots.find(({ position }) => table.valueAt(first, position) === id);
+    if (slot === undefined && !Number.isNaN(id)) return traceIdOf;
+    const { position = -1, isNumber } = slot ?? {};
     if (position < 0) return () => Number.NaN;
     // Each process counts its requests from the start.
     return (row) => table.valueAt(row, position) + (isNumber ? 1 / (2 + (table.stream[row] ?? 0)) : 0);

@@ -28,8 +28,14 @@ export function probesOfKind(kind: Kind, fields: readonly Field[], scale: Scale)
   ].filter((probe) => probe !== false);
 }
 
-function examples(kind: Kind, ...items: (number | undefined)[]): Example[] {
-  return items.flatMap((item) => (item === undefined ? [] : [[kind, item] as const]));
+function examples(kind: Kind, first: number | undefined, second?: number): Example[] {
+  if (first === undefined) return [];
+  return second === undefined
+    ? [[kind, first]]
+    : [
+        [kind, first],
+        [kind, second],
+      ];
 }
 
 function countProbe(kind: Kind): Probe {
@@ -93,14 +99,16 @@ function labelProbe(kind: Kind, field: Field, scale: Scale): Probe {
       }
       const last = items.at(-1) ?? 0;
       const ofLast = of > 1 && scale === 'run' ? positions.get(field.read(last)) : undefined;
-      return counts.flatMap((count, i): (Reading | undefined)[] => {
-        const reading = { shown: examples(kind, firsts[i] ?? items[0]), count, of };
-        return [
-          of > 0 ? { ...reading, value: Number(count > 0) } : undefined,
+      const readings: (Reading | undefined)[] = [];
+      for (const [i, count] of counts.entries()) {
+        const shown = examples(kind, firsts[i] ?? items[0]);
+        readings.push(
+          of > 0 ? { value: Number(count > 0), shown, count, of } : undefined,
           ofLast && { value: Number(ofLast.includes(i)), shown: examples(kind, last) },
-          of >= MIN_FOR_SHARE ? { ...reading, value: count / of } : undefined,
-        ];
-      });
+          of >= MIN_FOR_SHARE ? { value: count / of, shown, count, of } : undefined,
+        );
+      }
+      return readings;
     },
   };
 }

@@ -7,8 +7,8 @@ import { type Feature, type Probe, type Reading, subjectOf } from './feature.ts'
 
 /** The pairs of this many kinds are compared, the rarest first: of those that a unit has about once, and of those with ids. */
 const MAX_KINDS = 60;
-/** The ids of a kind with more items in all units, and of further kinds beyond this many items in all, are not joined. */
-const MAX_JOINED_ITEMS = 1_000_000;
+/** The ids of further kinds beyond this many items in all are not joined. */
+const MAX_JOINED_ITEMS = 3_000_000;
 const ABOUT_ONCE = 1.2;
 /** Two fields hold the same ids if this share of the fewer is among the others. */
 const MIN_SHARED = 0.5;
