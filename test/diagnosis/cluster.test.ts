@@ -67,6 +67,31 @@ describe('nodes', () => {
     expect(verdict).toMatch(/db restarted 9 times from 08:00:30 to 08:04:30, last after "panic: bad page"/);
   });
 
+  it('takes a long rest after brief work for no silence', async () => {
+    const working = (seconds: number) =>
+      diagnoseFiles({
+        'db.log': logOf(
+          900,
+          (second) => (second < seconds || second > 800) && `INFO applied entry ${second}`,
+        ),
+        'api.log': logOf(900, (second) => `INFO served page ${second}`),
+      });
+    expect((await working(400)).page).toContain('db logged nothing');
+    expect((await working(60)).page).not.toContain('db logged nothing');
+  });
+
+  it('says that a node stopped logging only if another was running', async () => {
+    const job = (from: number, to: number) =>
+      logOf(
+        to + 1,
+        (second) => second >= from && (second < to ? `INFO step ${second}` : 'ERROR panic: bad page'),
+      );
+    const besides = async (other: string) =>
+      (await diagnoseFiles({ 'a.log': job(0, 60), 'b.log': other })).page;
+    expect(await besides(job(0, 200))).toContain('a stopped logging');
+    expect(await besides(job(140, 200))).not.toContain('a stopped logging');
+  });
+
   it('tells the silence of a regular replica, but not a gap of a few seconds', async () => {
     const silent = await diagnoseFiles({ 'db-1.log': node({}, [101, 160]), 'db-2.log': node() });
     expect(silent.verdict).toContain('db-1 logged nothing from 08:01:40 to 08:02:40');
@@ -145,6 +170,23 @@ describe('links', () => {
     );
     expect(suspects?.[0]?.component).toBe('db-3');
     expect(peers?.[0]).toMatchObject({ from: 'db-1', to: 'db-3', problem: 'no route', count: 31 });
+  });
+
+  it('names all who lost each of two nodes that were cut off, and quotes the first complaint', async () => {
+    const losing = (...peers: number[]): Lines =>
+      Object.fromEntries(
+        Array.from({ length: 30 }, (_, i) => [100 + i, peers.map((n) => noRoute(`db-${n}`))]),
+      );
+    const { page, suspects } = await diagnoseFiles({
+      'db-1.log': node(losing(3, 4)),
+      'db-2.log': node(losing(4, 3)),
+      'db-3.log': node({ 2: leads(2), ...losing(1, 2, 4) }),
+      'db-4.log': node(losing(1, 2, 3)),
+    });
+    expect(page).toContain('db-1, db-2, db-4 lost db-3');
+    expect(page).toContain('db-1, db-2, db-3 lost db-4');
+    expect(page).toMatch(/first: "dial tcp db-\d:7000: connect: no route to host"/);
+    expect(suspects?.[0]?.component).toBe('db-3');
   });
 
   it('tells one direction, and who reported nothing', async () => {
@@ -314,6 +356,26 @@ describe('leaders', () => {
       'db-1 and db-2 both claimed to lead from 08:01:40 to 08:02:20',
     );
     expect((await until(99)).verdict).toMatch(CALM);
+  });
+
+  it('tells two leaders in one term, unless they lead different things', async () => {
+    const led = (first: string, second: string) =>
+      diagnoseFiles({ 'n1.log': node({ 2: first }), 'n2.log': node({ 200: second }) });
+    expect(
+      (await led('INFO n1 became leader at term 2', 'INFO n2 became leader at term 2')).verdict,
+    ).toContain('Two leaders in term 2: n1 from 08:00:02 and n2 from 08:03:20');
+    expect((await led(leads(2), leads(3))).verdict).toMatch(CALM);
+    expect((await led(`${leads(2)} region_id=4`, `${leads(2)} region_id=9`)).verdict).toMatch(CALM);
+  });
+
+  it('tells two leaders if the first steps down late', async () => {
+    const resigning = (second: number) =>
+      diagnoseFiles({
+        'db-1.log': node({ 2: leads(2), [second]: 'INFO became follower at term 3' }),
+        'db-2.log': node({ 100: leads(3) }),
+      });
+    expect((await resigning(140)).verdict).toContain('Two leaders from 08:01:40 to 08:02:20');
+    expect((await resigning(102)).verdict).toMatch(CALM);
   });
 
   it('says nothing about the elections of a cluster that forms', async () => {

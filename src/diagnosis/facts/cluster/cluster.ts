@@ -1,22 +1,39 @@
 /** The facts about a cluster: what happened to its nodes, who led, and who lost whom. */
 
+import { lengthOf } from '../../../common/interval.ts';
 import type { Run } from '../../run/run.ts';
 import type { Observations, Phase, Statement } from '../../run/statement.ts';
 import { type PeerRow, peerRows, type TimelineRow, timelineRows } from './cluster-fields.ts';
 import { findLinks, mapCalls } from './complaints.ts';
 import { againstDownNodes, againstLostPeers } from './differences.ts';
-import { findDowntimes } from './downtimes.ts';
-import { describeReigns } from './leader-statements.ts';
-import { describeLoss, describeSplit } from './link-statements.ts';
-import { findLives } from './lives.ts';
-import { findLosses } from './losses.ts';
+import { type Downtime, findDowntimes } from './downtimes.ts';
+import { describeOverlap, describeSuccession, describeVacancy } from './leader-statements.ts';
+import { type Leadership, leadershipOf, type Overlap, type Vacancy } from './leadership.ts';
+import { describeLoss, describeSplit, withQuote } from './link-statements.ts';
+import { findLives, type Life } from './lives.ts';
+import { findLosses, type Loss } from './losses.ts';
 import { describeDowntimes, describePlanned, describeStability } from './node-statements.ts';
 import { PeerFinder } from './peer-finder.ts';
-import { findPhases } from './phases.ts';
+import { findPhases, type Phases } from './phases.ts';
 import { findReigns } from './reigns.ts';
-import { findSplits } from './splits.ts';
+import { findSplits, type Split } from './splits.ts';
 
+/** What can have a row on the page. */
+type Fact = Downtime | Loss | Split | Leadership | Overlap | Vacancy;
+
+/** The facts are those of the whole input, whatever period was asked about. */
 export interface ClusterFacts extends Observations {
+  /** Node by node, in time order. */
+  readonly lives: readonly Life[];
+  /** Unplanned ends, loops of restarts and silences. */
+  readonly downtimes: readonly Downtime[];
+  /** Those with the most reporters come first. */
+  readonly losses: readonly Loss[];
+  readonly splits: readonly Split[];
+  /** Those with the most reigns come first. */
+  readonly leaderships: readonly Leadership[];
+  /** One of `statements`. Undefined for a fact that is not told. Nodes that fall silent together share one. */
+  statementOf(fact: Fact): Statement | undefined;
   /** Undefined for a record at which no complaint is to be expected. */
   phaseOf(row: number): Phase | undefined;
   readonly peers: readonly PeerRow[];
@@ -38,39 +55,42 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
   mapCalls(run, peers);
   const losses = findLosses(run, links, lives, phases);
   const chief = losses.slice(0, MAX_LOSSES);
-  const splits = findSplits(run, chief, links);
   const downtimes = findDowntimes(run, lives, losses, phases);
   const groups = await findReigns(run, lives, downtimes, peers);
+  const leaderships = groups
+    .toSorted((a, b) => b.length - a.length)
+    .map((reigns) => leadershipOf(run, reigns, phases));
+  const splits = findSplits(run, chief, links, groups);
 
   const ofNodes = gravest(describeDowntimes(run, downtimes));
-  const lossOf = new Map(chief.map((loss) => [describeLoss(run, loss, chief, splits), loss]));
-  const ofLinks = gravest([...splits.flatMap((split) => describeSplit(run, split) ?? []), ...lossOf.keys()]);
-  const isTroubled = [...ofNodes, ...ofLinks].some(({ failure }) => failure);
-  const ofLeaders = groups
-    .toSorted((a, b) => b.length - a.length)
-    .slice(0, MAX_STATEMENTS)
-    .flatMap((reigns, i) =>
-      describeReigns(run, reigns, phases, isTroubled && i === 0).slice(0, MAX_STATEMENTS),
-    );
+  const ofSplits = splits.flatMap((split): [Split, Statement][] => {
+    const statement = describeSplit(run, split);
+    return statement ? [[split, statement]] : [];
+  });
+  const ofLosses = gravest(chief.map((loss) => [loss, describeLoss(run, loss, chief, splits)]));
+  const told = new Map<Fact, Statement>([...ofNodes, ...gravest(ofSplits), ...ofLosses]);
+  const [first] = ofLosses;
+  if (first) told.set(first[0], withQuote(run, ...first));
+  const isTroubled = [...told.values()].some(({ failure }) => failure);
+  for (const [i, leadership] of leaderships.slice(0, MAX_STATEMENTS).entries())
+    for (const [fact, statement] of describeLeaders(run, leadership, phases, isTroubled && i === 0))
+      told.set(fact, statement);
   // The log of a pod shows only its last start, and its object counts the restarts.
   const isStable =
-    isTroubled && ofNodes.length === 0 && run.isWhole && !run.table.files.some(({ log }) => log.state);
-  const toldLosses = ofLinks.flatMap((statement) => {
-    const loss = lossOf.get(statement);
-    return loss ? { statement, loss } : [];
-  });
+    isTroubled && ofNodes.size === 0 && run.isWhole && !run.table.files.some(({ log }) => log.state);
   return {
+    lives,
+    downtimes,
+    losses,
+    splits,
+    leaderships,
+    statementOf: (fact) => told.get(fact),
     statements: [
-      ...ofNodes,
+      ...new Set(told.values()),
       ...describePlanned(run, phases),
       ...(isStable ? describeStability(lives) : []),
-      ...ofLinks,
-      ...ofLeaders,
     ],
-    differences: [
-      ...againstDownNodes(run, ofNodes, downtimes),
-      ...againstLostPeers(run, toldLosses, downtimes),
-    ],
+    differences: [...againstDownNodes(run, ofNodes), ...againstLostPeers(run, ofLosses, downtimes)],
     warnings: isComplete ? [] : [TOO_MANY],
     phaseOf: phases.phaseOf,
     peers: peerRows(run, losses),
@@ -78,9 +98,33 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
   };
 }
 
-/** By harm, then by time. */
-function gravest(statements: Statement[]): Statement[] {
-  const harmOf = ({ failure }: Statement): number => failure?.harm ?? 0;
+/** @param isTroubled whether something failed, so that it is worth saying that a leader stayed */
+function describeLeaders(
+  run: Run,
+  leadership: Leadership,
+  { phaseOf }: Phases,
+  isTroubled: boolean,
+): [Fact, Statement][] {
+  const { reigns, overlaps, vacancies } = leadership;
+  const odd = [...overlaps, ...vacancies].sort((a, b) => lengthOf(b.period) - lengthOf(a.period));
+  const hasChanged = reigns.slice(1).some(({ row }) => phaseOf(row) !== 'start-up');
+  if (!hasChanged && odd.length === 0 && !isTroubled) return [];
+  const described = odd.map((fact): [Fact, Statement] => [
+    fact,
+    'shownBy' in fact ? describeOverlap(run, fact) : describeVacancy(run, fact),
+  ]);
+  described.sort(([, a], [, b]) => harmOf(b) - harmOf(a));
+  return [[leadership, describeSuccession(run, leadership)], ...described.slice(0, MAX_STATEMENTS - 1)];
+}
+
+/** The facts with the first few statements by harm, then by time. */
+function gravest<Told extends Fact>(described: [Told, Statement][]): Map<Told, Statement> {
   const startOf = ({ period }: Statement): number => period?.startMs ?? 0;
-  return statements.sort((a, b) => harmOf(b) - harmOf(a) || startOf(a) - startOf(b)).slice(0, MAX_STATEMENTS);
+  described.sort(([, a], [, b]) => harmOf(b) - harmOf(a) || startOf(a) - startOf(b));
+  const kept = new Set([...new Set(described.map(([, statement]) => statement))].slice(0, MAX_STATEMENTS));
+  return new Map(described.filter(([, statement]) => kept.has(statement)));
+}
+
+function harmOf({ failure }: Statement): number {
+  return failure?.harm ?? 0;
 }

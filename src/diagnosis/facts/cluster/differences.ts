@@ -12,18 +12,13 @@ import { type Loss, MIN_COMPLAINTS, reportersOf } from './losses.ts';
 const MINOR_HARM = 0.25;
 
 /** Nodes that fall silent together are no suspects, since they wait for something else. */
-export function againstDownNodes(
-  run: Run,
-  statements: readonly Statement[],
-  downtimes: readonly Downtime[],
-): Difference[] {
-  const down = statements.filter(({ failure, nodes }) => failure && nodes.length === 1);
+export function againstDownNodes(run: Run, told: ReadonlyMap<Downtime, Statement>): Difference[] {
+  const down = [...told].filter(([, { failure, nodes }]) => failure && nodes.length === 1);
   const serviceOf = (node = ''): string => run.loaded.inputs.map.serviceOf(node);
-  const replicas = tally(distinct(down.flatMap(({ nodes }) => nodes)).map(serviceOf));
-  return down.flatMap((statement) => {
+  const replicas = tally(distinct(down.map(([{ node }]) => node.name)).map(serviceOf));
+  return down.flatMap(([{ loss }, statement]) => {
     // The ranking merges the rows of a service's replicas, except those of their state.
     const measure = replicas.get(serviceOf(statement.nodes[0])) === 1 ? 'uptime' : 'state';
-    const { loss } = downtimes.find(({ period }) => period === statement.period) ?? {};
     const harm = statement.failure?.harm ?? 0;
     return differenceOf(run, statement, {
       measure,
@@ -37,12 +32,12 @@ export function againstDownNodes(
 /** A peer that only answers late may be waiting for something that it calls. */
 export function againstLostPeers(
   run: Run,
-  told: readonly { statement: Statement; loss: Loss }[],
+  told: ReadonlyMap<Loss, Statement>,
   downtimes: readonly Downtime[],
 ): Difference[] {
-  const losses = told.map(({ loss }) => loss);
+  const losses = [...told.keys()];
   const explained = new Set(downtimes.map(({ loss }) => loss));
-  return told.flatMap(({ statement, loss }) => {
+  return [...told].flatMap(([loss, statement]) => {
     const harm = statement.failure?.harm ?? (loss.rows.length >= MIN_COMPLAINTS ? MINOR_HARM : 0);
     if (harm === 0 || explained.has(loss) || isLookupAtFault(loss)) return [];
     // If the peer lost the reporter too, this row is all that speaks against the reporter.

@@ -1,7 +1,7 @@
 /** Finds the times in which a node was down or silent, and that nobody planned. */
 
 import { groupBy, tally } from '../../../common/collections.ts';
-import { lengthOf, overlap, type Period } from '../../../common/interval.ts';
+import { lengthOf, overlap, type Period, unionOf } from '../../../common/interval.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
 import { rowsWithin } from '../../run/time-order.ts';
 import { EXIT_SIGNALS, failsToStart, type Life, MIN_LOOP } from './lives.ts';
@@ -36,6 +36,8 @@ const MIN_ABSENCE_MS = 8_000;
 
 /** A silence that no peer noticed is told if it is this many times the usual wait. */
 const MIN_RARITY = 10;
+/** A node that resumes after this many times as long as it had worked was idle. */
+const IDLE = 5;
 /** Where more logs of a service than this end early, its nodes are workers that come and go. */
 const MAX_EARLY_ENDS = 3;
 
@@ -51,35 +53,38 @@ export function findDowntimes(
   const serviceOf = ({ name = '' }: NodeLog): string => run.loaded.inputs.map.serviceOf(name);
   const lastMs = (run.period?.endMs ?? 0) - MIN_ABSENCE_MS;
   const earlyEnds = tally(run.nodes.filter(({ period }) => period && period.endMs < lastMs).map(serviceOf));
+  const goesOn = unionOf(
+    run.nodes.flatMap(({ period }) =>
+      period && lengthOf(period) >= MIN_ABSENCE_MS ? { ...period, endMs: period.endMs - MIN_ABSENCE_MS } : [],
+    ),
+  );
   return [...groupBy(lives, ({ node }) => node)].flatMap(([node, own]) => {
     const lost = lossesOf.get(node.name) ?? [];
     const comeAndGo = (earlyEnds.get(serviceOf(node)) ?? 0) > MAX_EARLY_ENDS;
-    const lossIn: LossIn = (period) => lost.find((loss) => overlap(loss.period, period, SLACK_MS));
+    const lossIn = (period: Period): Loss | undefined =>
+      lost.find((loss) => overlap(loss.period, period, SLACK_MS));
     const silences = own
       .flatMap((life) => findSilences(run, life, phases))
-      .filter((silence) => lossIn(silence.period) || (rarityOf(silence) >= MIN_RARITY && !comeAndGo))
+      .filter((silence) => lossIn(silence.period) || (isStriking(silence) && !comeAndGo))
       .map((silence): Downtime => {
         const { row, period } = silence;
         return { type: 'silence', node, row, period, loss: lossIn(period), silence };
       });
+    const missedIn: MissedIn = (period, hasReturned) =>
+      lossIn(period) ?? lostAddress(period, hasReturned, unknown);
     const restarted = own.filter((life) => life.next && !phases.planned.has(life));
-    const loop =
-      restarted.length >= MIN_LOOP
-        ? loopOf(restarted, (period) => lossIn(period) ?? lostAddress(period, true, unknown))
-        : exitsOf(run, node, lost);
+    const loop = restarted.length >= MIN_LOOP ? loopOf(restarted, missedIn) : exitsOf(run, node, lost);
     if (loop !== undefined) return [loop, ...silences];
     const ends = own
       .filter((life) => !life.next || !phases.planned.has(life))
-      .flatMap(
-        (life) =>
-          endOf(
-            run,
-            life,
-            (period) => lossIn(period) ?? lostAddress(period, life.next !== undefined, unknown),
-          ) ?? [],
-      );
+      .flatMap((life) => endOf(run, life, missedIn, goesOn) ?? []);
     return [...ends, ...silences];
   });
+}
+
+function isStriking(silence: Silence): boolean {
+  const { isFinal, period, habitMs } = silence;
+  return rarityOf(silence) >= MIN_RARITY && (isFinal || lengthOf(period) < IDLE * habitMs);
 }
 
 /**
@@ -99,17 +104,23 @@ function lostAddress(
   );
 }
 
-type LossIn = (period: Period) => Loss | undefined;
+type MissedIn = (period: Period, hasReturned: boolean) => Loss | undefined;
 
-function endOf(run: Run, life: Life, lossIn: LossIn): Downtime | undefined {
+/** @param goesOn whether a log that has begun by a time goes on well after it. If none does, the nodes are jobs that ran in turn. */
+function endOf(
+  run: Run,
+  life: Life,
+  missedIn: MissedIn,
+  goesOn: (timeMs: number) => boolean,
+): Downtime | undefined {
   const { node, end, next } = life;
   const row = end?.row ?? next?.start?.row;
   const startMs = end?.timeMs ?? life.period.endMs;
   const endMs = next?.period.startMs ?? run.period?.endMs ?? startMs;
   if (row === undefined || (next === undefined && !run.isWhole)) return undefined;
-  const loss = lossIn({ startMs, endMs });
+  const loss = missedIn({ startMs, endMs }, next !== undefined);
   if (next === undefined) {
-    const isAbsent = endMs - life.period.endMs >= MIN_ABSENCE_MS;
+    const isAbsent = loss ? endMs - life.period.endMs >= MIN_ABSENCE_MS : goesOn(life.period.endMs);
     // A worker that has done its job stops, and nobody misses it.
     if (end?.how === 'stop' ? loss === undefined : !isAbsent && !failsToStart(life)) return undefined;
   }
@@ -118,12 +129,12 @@ function endOf(run: Run, life: Life, lossIn: LossIn): Downtime | undefined {
   return { type: 'end', node, row, period: { startMs: downMs, endMs }, loss, life };
 }
 
-function loopOf(lives: readonly Life[], lossIn: LossIn): Downtime | undefined {
+function loopOf(lives: readonly Life[], missedIn: MissedIn): Downtime | undefined {
   const [first, last] = [lives[0], lives.at(-1)?.next];
   const row = lives.findLast(({ end }) => end)?.end?.row ?? first?.next?.start?.row;
   if (first?.next === undefined || last === undefined || row === undefined) return undefined;
   const period = { startMs: first.end?.timeMs ?? first.next.period.startMs, endMs: last.period.startMs };
-  return { type: 'loop', node: first.node, row, period, loss: lossIn(period), lives };
+  return { type: 'loop', node: first.node, row, period, loss: missedIn(period, true), lives };
 }
 
 function exitsOf(run: Run, node: NodeLog, losses: readonly Loss[]): Downtime | undefined {

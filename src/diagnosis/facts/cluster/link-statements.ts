@@ -3,6 +3,7 @@
 import { distinct } from '../../../common/collections.ts';
 import { lengthOf } from '../../../common/interval.ts';
 import { listAndCount } from '../../../common/shorten.ts';
+import { quoteRecord } from '../../../table/quote-record.ts';
 import { COMPLAINT } from '../../run/gravity.ts';
 import { lastsToEnd, type Run } from '../../run/run.ts';
 import type { Statement } from '../../run/statement.ts';
@@ -18,6 +19,7 @@ const THROUGHOUT = { start: 0.1, length: 0.8 };
 const MIN_FLAPS = 3;
 const PROBLEMS_SHOWN = 3;
 const SIDES_SHOWN = 5;
+const QUOTE_CHARS = 140;
 
 export const NAMES_SHOWN = 3;
 
@@ -49,6 +51,12 @@ export function describeLoss(
     nodes: [peer, ...reporters],
     failure: harm === undefined ? undefined : { sentence, harm },
   };
+}
+
+/** Adds the first complaint, which is the line that the statement cites. */
+export function withQuote(run: Run, { rows }: Loss, statement: Statement): Statement {
+  const quote = quoteRecord(run.access.reader.event(rows[0] ?? 0), QUOTE_CHARS);
+  return { ...statement, text: `${statement.text}; first: "${quote}"` };
 }
 
 /** Undefined if one node was cut off, since the row of its loss says all. */

@@ -81,14 +81,14 @@ export function findLosses(run: Run, links: readonly Link[], lives: readonly Lif
     .filter(isNotable)
     .flatMap((own) => lossOf(run, own, byWriter.get(own[0]?.link.to) ?? [], livesOf(own)) ?? [])
     .sort((a, b) => reportersOf(b).length - reportersOf(a).length || lengthOf(b.period) - lengthOf(a.period));
-  // A node that is cut off loses all others. That is told as part of its own loss.
+  // A node that is cut off loses all others. That is told as part of its own loss. A loss that is more than that is kept
+  // whole, so that it names all who report it.
   const told = new Set<Spell>();
-  return losses.flatMap((loss) => {
+  return losses.filter((loss) => {
     const untold = loss.spells.filter((spell) => !told.has(spell));
-    const rest =
-      untold.length < loss.spells.length ? lossOf(run, untold, loss.answers, livesOf(untold)) : loss;
-    for (const spell of rest?.answers ?? []) told.add(spell);
-    return rest ?? [];
+    if (untold.length < loss.spells.length && !lossOf(run, untold, [], [])) return false;
+    for (const spell of loss.answers) told.add(spell);
+    return true;
   });
 }
 

@@ -21,20 +21,17 @@ const HANG = { ms: 30_000, rarity: 20 };
 const QUOTE_CHARS = 90;
 
 /** Nodes that fall silent in the same seconds share a row. They wait for the same thing. */
-export function describeDowntimes(run: Run, downtimes: readonly Downtime[]): Statement[] {
+export function describeDowntimes(run: Run, downtimes: readonly Downtime[]): [Downtime, Statement][] {
   const clock = run.clock;
   const groups = groupBy(downtimes, (downtime) =>
     downtime.type === 'silence' && !downtime.loss ? clock.span(downtime.period) : downtime,
   );
   return [...groups.values()].flatMap((same) => {
     const shown = maxBy(same, (downtime) => (downtime.type === 'silence' ? downtime.silence.usualMs : 0));
-    return shown
-      ? describeDowntime(
-          run,
-          shown,
-          same.flatMap(({ node }) => node.name ?? []),
-        )
-      : [];
+    if (shown === undefined) return [];
+    const nodes = same.flatMap(({ node }) => node.name ?? []);
+    const statement = describeDowntime(run, shown, nodes);
+    return same.map((downtime): [Downtime, Statement] => [downtime, statement]);
   });
 }
 
@@ -108,7 +105,7 @@ function describeEnd(clock: Clock, life: Life, quote: () => string): string {
   return `${verb} at ${clock.at(end.timeMs)} with ${quote()} and ${sequel}`;
 }
 
-/** It tells a cut link or a pause from a crash.  It names only the nodes whose banner is known. */
+/** It tells a cut link or a pause from a crash. It names only the nodes whose banner is known. */
 export function describeStability(lives: readonly Life[]): Statement[] {
   const seen = lives.filter(({ start }) => start).flatMap(({ node }) => node.name ?? []);
   if (seen.length < 2 || lives.some(({ next, end }) => next || end)) return [];

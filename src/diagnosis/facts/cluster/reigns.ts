@@ -3,7 +3,9 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import type { SignalMatch } from '../../../catalog/signals/signal.ts';
 import { groupBy } from '../../../common/collections.ts';
+import { overlap } from '../../../common/interval.ts';
 import type { LogEvent } from '../../../logs/event.ts';
+import { recordBody } from '../../../table/record-body.ts';
 import type { Run } from '../../run/run.ts';
 import type { Downtime } from './downtimes.ts';
 import type { Life } from './lives.ts';
@@ -38,6 +40,8 @@ const RESIGNATIONS: readonly Signal[] = ['leader-stepped-down', 'role-replica', 
 const SIGNALS: readonly Signal[] = ['role-primary', 'leader-elected', 'leader-replaced', ...RESIGNATIONS];
 /** Leaders that follow each other faster than this lead different things, such as partitions or queues. */
 const MIN_REIGN_MS = 1_000;
+/** A line that names what is led is from a system with many groups, each of which counts its own terms. */
+const NAMES_GROUP = /partition|region|shard|range|group|tablet|queue|stream|channel|\br\d{1,9}\//i;
 
 /** The reigns of each service that has one leader at a time, in time order. */
 export async function findReigns(
@@ -79,7 +83,7 @@ export async function findReigns(
       claims.push({ says: 'resigns', node: node.name, isOwn: false, term: undefined, row, timeMs });
   claims.sort((a, b) => a.timeMs - b.timeMs || a.row - b.row);
   const byService = groupBy(isComplete ? claims : [], ({ node }) => run.loaded.inputs.map.serviceOf(node));
-  return [...byService.values()].map(reignsOf).filter(isOneGroup);
+  return [...byService.values()].map(reignsOf).filter((reigns) => isOneGroup(run, reigns));
 }
 
 function reignsOf(claims: readonly Claim[]): Reign[] {
@@ -115,8 +119,22 @@ function reignsOf(claims: readonly Claim[]): Reign[] {
   return reigns;
 }
 
-function isOneGroup(reigns: readonly Reign[]): boolean {
-  const follows = ({ term, startMs = 0 }: Reign, previous: Reign | undefined): boolean =>
-    startMs - (previous?.startMs ?? -Infinity) >= MIN_REIGN_MS && (term ?? Infinity) > (previous?.term ?? -1);
+function isOneGroup(run: Run, reigns: readonly Reign[]): boolean {
+  const follows = (reign: Reign, previous: Reign | undefined): boolean =>
+    previous === undefined ||
+    sharesTerm(run, previous, reign) ||
+    ((reign.startMs ?? 0) - (previous.startMs ?? -Infinity) >= MIN_REIGN_MS &&
+      (reign.term ?? Infinity) > (previous.term ?? -1));
   return reigns.length > 0 && reigns.every((reign, i) => follows(reign, reigns[i - 1]));
+}
+
+/** Whether two nodes each say that they lead the same group in the same term. Logs of different times are of two runs. */
+export function sharesTerm(run: Run, a: Reign, b: Reign): boolean {
+  if (a.term === undefined || a.term !== b.term || a.leader === b.leader) return false;
+  const [first, second] = [a, b].map(({ leader, claimMs, row }) =>
+    claimMs === undefined || NAMES_GROUP.test(recordBody(run.access.reader.event(row)).replaceAll(leader, ''))
+      ? undefined
+      : run.nodes.find(({ name }) => name === leader)?.period,
+  );
+  return first !== undefined && second !== undefined && overlap(first, second);
 }

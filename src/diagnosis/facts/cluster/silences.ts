@@ -15,6 +15,8 @@ export interface Silence {
   readonly isFinal: boolean;
   /** The longest wait between two records in the time before. */
   readonly usualMs: number;
+  /** The length of that time. */
+  readonly habitMs: number;
 }
 
 /** How many times as long as the usual wait a silence is. */
@@ -47,21 +49,21 @@ export function findSilences(run: Run, life: Life, phases: Phases): Silence[] {
     const endMs = isFinal ? (isOpen && run.period?.endMs) || startMs : table.timeOf(rows[at + 1] ?? 0);
     if (endMs - startMs < MIN_SILENCE_MS || phases.phaseOf(row) !== undefined) continue;
     const period = { startMs, endMs };
-    const usualMs = usualWait(run, life, at, lengthOf(period));
-    if (usualMs === undefined || !othersWentOn(run, period) || (isFinal && !isRoutine(run, life, row)))
+    const habit = habitBefore(run, life, at, lengthOf(period));
+    if (habit === undefined || !othersWentOn(run, period) || (isFinal && !isRoutine(run, life, row)))
       continue;
-    silences.push({ life, row, period, isFinal, usualMs });
+    silences.push({ life, row, period, isFinal, ...habit });
   }
   return silences.length > MAX_SILENCES ? [] : silences;
 }
 
 /** Undefined if the node was not regular before. Its start, in which any process logs a lot, does not count. */
-function usualWait(
+function habitBefore(
   { table }: Run,
   { rows, start }: Life,
   last: number,
   silenceMs: number,
-): number | undefined {
+): Pick<Silence, 'usualMs' | 'habitMs'> | undefined {
   const endMs = table.timeOf(rows[last] ?? 0);
   const fromMs = Math.max(endMs - LOOK_BACK * silenceMs, start?.upMs ?? -Infinity);
   const first = Math.max(0, countBefore(table, rows, fromMs) - 1);
@@ -71,7 +73,7 @@ function usualWait(
   let longestMs = 0;
   for (let at = last; at > first && longestMs <= limitMs; at--)
     longestMs = Math.max(longestMs, table.timeOf(rows[at] ?? 0) - table.timeOf(rows[at - 1] ?? 0));
-  return longestMs <= limitMs ? longestMs : undefined;
+  return longestMs <= limitMs ? { usualMs: longestMs, habitMs } : undefined;
 }
 
 function othersWentOn({ table, rows }: Run, { startMs, endMs }: Period): boolean {

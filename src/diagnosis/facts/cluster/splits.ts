@@ -6,11 +6,12 @@ import type { Run } from '../../run/run.ts';
 import { rowsWithin } from '../../run/time-order.ts';
 import { type Link, LOSS_SIGNALS } from './complaints.ts';
 import { type Loss, reportersOf } from './losses.ts';
+import type { Reign } from './reigns.ts';
 import { hasSignal } from './signal-rows.ts';
 
 /** Groups of nodes that lost each other, in both directions. */
 export interface Split {
-  /** The largest first. No node complained of another of its side. */
+  /** The largest first, and of equal ones that of the leader last. No node complained of another of its side. */
   readonly sides: readonly (readonly string[])[];
   readonly losses: readonly Loss[];
   /** From the first complaint to the last. */
@@ -20,7 +21,13 @@ export interface Split {
 /** All pairs of the nodes are compared. */
 const MAX_NODES = 50;
 
-export function findSplits(run: Run, losses: readonly Loss[], links: readonly Link[]): Split[] {
+/** @param successions the reigns of each service */
+export function findSplits(
+  run: Run,
+  losses: readonly Loss[],
+  links: readonly Link[],
+  successions: readonly (readonly Reign[])[],
+): Split[] {
   const groups = new Map<Loss, Loss[]>();
   for (const loss of losses.filter(
     ({ answers, meanwhile }) => answers.length > 0 && meanwhile?.did !== 'restart',
@@ -30,11 +37,16 @@ export function findSplits(run: Run, losses: readonly Loss[], links: readonly Li
       reportersOf(other).some((name) => reportersOf(loss).includes(name));
     append(groups, [...groups.keys()].find(isRelated) ?? loss, loss);
   }
-  return [...groups.values()].flatMap((own) => splitOf(run, own, links) ?? []);
+  return [...groups.values()].flatMap((own) => splitOf(run, own, links, successions) ?? []);
 }
 
 /** Undefined if the complaints fit no sides, as when the sides changed or only some links failed. */
-function splitOf(run: Run, losses: readonly Loss[], links: readonly Link[]): Split | undefined {
+function splitOf(
+  run: Run,
+  losses: readonly Loss[],
+  links: readonly Link[],
+  successions: readonly (readonly Reign[])[],
+): Split | undefined {
   const answered = (loss: Loss): string[] => loss.answers.map(({ link }) => link.to);
   const { map } = run.loaded.inputs;
   const replicas = (loss: Loss): string[] =>
@@ -52,7 +64,11 @@ function splitOf(run: Run, losses: readonly Loss[], links: readonly Link[]): Spl
   const reached = nodes.map((node) => nodes.filter((other) => !broken.has(`${node}\n${other}`)));
   const sides = [...new Map(reached.map((side) => [side.join('\n'), side])).values()];
   if (sides.flat().length !== nodes.length || sides.length === nodes.length) return undefined;
-  return { sides: sides.sort((a, b) => b.length - a.length), losses, period };
+  const leaders = successions.map(
+    (reigns) => reigns.findLast(({ startMs = 0 }) => startMs < period.startMs)?.leader,
+  );
+  const leads = (side: readonly string[]): number => Number(side.some((node) => leaders.includes(node)));
+  return { sides: sides.sort((a, b) => b.length - a.length || leads(a) - leads(b)), losses, period };
 }
 
 /** The other replicas of a lost node that logged at the time, complained of no connection, and were not lost themselves. */

@@ -1,0 +1,99 @@
+/** Judges a succession of leaders: its elections, and the times with no leader or with two. */
+
+import { lengthOf, type Period } from '../../../common/interval.ts';
+import type { Run } from '../../run/run.ts';
+import { type Rows, rowsWithin } from '../../run/time-order.ts';
+import type { Phases } from './phases.ts';
+import { type Reign, sharesTerm } from './reigns.ts';
+
+/** The leaders of one service. */
+export interface Leadership {
+  /** In time order. */
+  readonly reigns: readonly Reign[];
+  /** When a leader followed another outside start-up, teardown and planned restarts. */
+  readonly electionsMs: readonly number[];
+  /** Whether several of those came in quick succession. */
+  readonly isChurn: boolean;
+  readonly overlaps: readonly Overlap[];
+  readonly vacancies: readonly Vacancy[];
+}
+
+/** A time in which `next` led although `reign` had not ended, or had the same term. */
+export interface Overlap {
+  /**
+   * `term`: both claim the same term. `claim`: the first says again that it leads. `resignation`: it goes on logging and
+   * steps down only later.
+   */
+  readonly shownBy: 'term' | 'claim' | 'resignation';
+  readonly reign: Reign;
+  readonly next: Reign;
+  readonly period: Period;
+}
+
+/** A time after `reign` in which nobody led. */
+export interface Vacancy {
+  readonly reign: Reign;
+  /** Undefined if it lasts until the end of the logs. */
+  readonly next: Reign | undefined;
+  readonly period: Period;
+  /** A record in which a node says that it has no leader. Without one, a successor may just have no log. */
+  readonly row: number;
+}
+
+/** Longer than an election with its timeouts. */
+const LATE_MS = 15_000;
+/** An election takes less, and so does the news of one. */
+const MIN_MS = 5_000;
+/** This many elections within `CHURN.ms` are churn. */
+const CHURN = { elections: 3, ms: 300_000 };
+
+export function leadershipOf(run: Run, reigns: readonly Reign[], phases: Phases): Leadership {
+  const searches = run.signals.rowsWith('election-started', 'leader-lost', 'quorum-lost');
+  const electionsMs = reigns
+    .slice(1)
+    .flatMap(({ row, startMs }) => (phases.phaseOf(row) === undefined && startMs) || []);
+  return {
+    reigns,
+    electionsMs,
+    isChurn: electionsMs.some((ms, i) => (electionsMs[i + CHURN.elections - 1] ?? Infinity) - ms <= CHURN.ms),
+    overlaps: reigns.flatMap((reign, i) => overlapOf(run, reign, reigns[i + 1], phases) ?? []),
+    vacancies: reigns.flatMap((reign, i) => vacancyOf(run, reign, reigns[i + 1], searches, phases) ?? []),
+  };
+}
+
+function overlapOf(run: Run, reign: Reign, next: Reign | undefined, phases: Phases): Overlap | undefined {
+  if (next?.startMs === undefined || next.leader === reign.leader) return undefined;
+  const { startMs } = next;
+  const until = (shownBy: Overlap['shownBy'], endMs: number): Overlap => ({
+    shownBy,
+    reign,
+    next,
+    period: { startMs, endMs },
+  });
+  const claimMs = Math.min(next.endMs ?? Infinity, reign.claimMs ?? -Infinity);
+  if (sharesTerm(run, reign, next)) return until('term', Math.max(startMs, claimMs));
+  if (next.claimMs !== undefined && claimMs - startMs >= MIN_MS) return until('claim', claimMs);
+  const endMs = Math.min(next.endMs ?? Infinity, reign.endMs ?? -Infinity);
+  if (endMs - startMs < LATE_MS || phases.phaseOf(next.row) !== undefined) return undefined;
+  const rows = run.nodes.find(({ name }) => name === reign.leader)?.rows;
+  const middle = { startMs: startMs + MIN_MS, endMs: endMs - MIN_MS };
+  return rows && rowsWithin(run.table, rows, middle).length > 0 ? until('resignation', endMs) : undefined;
+}
+
+function vacancyOf(
+  run: Run,
+  reign: Reign,
+  next: Reign | undefined,
+  searches: Rows,
+  { phaseOf }: Phases,
+): Vacancy | undefined {
+  const { map } = run.loaded.inputs;
+  const period: Period = { startMs: reign.endMs ?? Infinity, endMs: next?.startMs ?? run.period?.endMs ?? 0 };
+  if (lengthOf(period) < MIN_MS || (next === undefined && !run.isWhole)) return undefined;
+  const row = rowsWithin(run.table, searches, { ...period, startMs: period.startMs + MIN_MS / 2 }).find(
+    (search) =>
+      phaseOf(search) === undefined &&
+      map.serviceOf(run.nodeOf(search).name ?? '') === map.serviceOf(reign.leader),
+  );
+  return row === undefined ? undefined : { reign, next, period, row };
+}
