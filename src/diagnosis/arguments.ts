@@ -19,7 +19,7 @@ export const analyzeLogsInput = z.strictObject({
   symptom: z
     .string()
     .max(MAX_SYMPTOM_CHARS)
-    .describe('What the person reported, in their words; orders the episodes')
+    .describe('What was reported, verbatim; orders the episodes')
     .optional()
     .register(flag, { value: 'TEXT', help: 'What is wrong, in your words; episodes that fit it come first' }),
   check: z
@@ -41,7 +41,7 @@ export const analyzeLogsInput = z.strictObject({
     .register(flag, { value: 'GLOB', form: 'repeated' }),
   before_paths: z
     .array(z.string())
-    .describe('A run that had the fault, to learn whether it is gone')
+    .describe('A run with the fault, to see if it is gone')
     .optional()
     .register(flag, { value: 'GLOB', form: 'repeated' }),
   timezone: timezoneParam,

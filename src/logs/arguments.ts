@@ -6,7 +6,7 @@ import { DATE_ORDERS } from './times/numeric-date.ts';
 export const pathsParam = z.array(z.string().min(1)).min(1);
 
 export const logPathsParam = pathsParam
-  .describe('Log files, folders (recursive), archives or globs')
+  .describe('Log files, folders, archives or globs')
   .optional()
   .register(flag, {
     name: 'logs',
@@ -18,7 +18,7 @@ export const logPathsParam = pathsParam
 /** For tools that can take the date of a time of day from the logs. */
 export const logSinceParam = z
   .string()
-  .describe('ISO time (default UTC); 1h or yesterday (from now); 13:00 (day of the logs)')
+  .describe('ISO time (default UTC); 1h (ago), yesterday; 13:00 (day of the logs)')
   .optional()
   .register(flag, {
     value: 'TIME',
@@ -33,7 +33,7 @@ export const untilParam = z
 
 export const timezoneParam = z
   .string()
-  .describe('IANA zone or offset of times without one; default UTC')
+  .describe('IANA zone or offset of bare times; default UTC')
   .optional()
   .register(flag, {
     value: 'ZONE',

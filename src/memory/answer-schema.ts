@@ -135,15 +135,18 @@ export const memoryStatsOutput = z.object({
   by_outcome: counts,
   by_system: counts,
   by_tag: counts,
-  by_pattern: rows({ pattern: string, ...group, last: string, recurring: optionalBoolean }),
-  by_module: rows({ module: optionalString, ...group, last: string }),
-  by_month: rows({ month: string, ...group, ...feedback }),
+  by_pattern: rows({ pattern: string, ...group, ...secondary({ last: string, recurring: optionalBoolean }) }),
+  by_module: rows({ module: optionalString, ...group, ...secondary({ last: string }) }),
+  by_month: rows({ month: string, ...group, ...secondary(feedback) }),
   time_to_resolution: z.object({ sessions: number, median_ms: number, p90_ms: number }).optional(),
   helped: rated,
   misled: rated,
-  unresolved: rows({ ...named, created_at: string }),
+  unresolved: rows({ ...named, ...secondary({ created_at: string }) }),
   store: z
-    .object({ path: string, bytes: number, journal_mode: string, read_only: optionalString })
+    .object({
+      path: string,
+      ...secondary({ bytes: number, journal_mode: string, read_only: optionalString }),
+    })
     .optional(),
   warnings: strings,
 });

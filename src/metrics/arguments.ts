@@ -34,7 +34,7 @@ export const analyzeMetricsInput = z.strictObject({
   scale_by: z
     .string()
     .min(1)
-    .describe('Series, column or label with the system size: fits O(1) to O(n^3)')
+    .describe('Series, column or label of system size: fits O(1) to O(n^3)')
     .optional()
     .register(flag, { value: 'NAME' }),
   timezone: timezoneParam,

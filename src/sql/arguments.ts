@@ -11,7 +11,7 @@ export const querySqlInput = z.strictObject({
   sql: z
     .string()
     .max(20_000)
-    .describe('One SELECT statement; omit it to describe the tables')
+    .describe('One SELECT; omit to describe the tables')
     .optional()
     .register(flag, { value: 'QUERY' }),
   since,

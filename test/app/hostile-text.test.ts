@@ -82,6 +82,9 @@ describe('hostile names and lines', () => {
       ['query_logs', { paths: [FILE, 'logs'], levels: ['error'] }],
       ['query_logs', { paths: [FILE], nodes: [SHOWN_NAME], format: 'lines' }],
       ['query_logs', { paths: [FILE, 'logs'], group_by: 'node' }],
+      ['find_differences', { paths: [FILE], baseline_paths: ['logs'] }],
+      ['find_differences', { paths: ['logs', 'spans.json'], baseline_paths: [FILE], unit: 'file' }],
+      ['find_differences', { paths: [FILE], where: ['level=error'] }],
       ['match_failure_pattern', { logs: `ERROR write failed: No space left on device ${TEXT}` }],
       ['reconstruct_trace', { paths: ['spans.json'], analyze_flow: true }],
       ['reconstruct_trace', { paths: ['spans.json'], visualize: 'tree', output_path: 'trace.html' }],
@@ -121,6 +124,7 @@ describe('hostile names and lines', () => {
     for (const args of [
       ['analyze', 'logs'],
       ['analyze', `./${FILE}`, '--nodes', 'nobody'],
+      ['diff', 'logs', 'spans.json', '--baseline', `./${FILE}`],
       ['templates', 'logs', `./${FILE}`],
       ['templates', `logs/${NAME}.missing`],
       ['trace', 'spans.json', '--visualize', 'sequence'],

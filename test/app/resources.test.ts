@@ -148,6 +148,16 @@ describe('prompts', () => {
     expect(messages[0].content.text).toContain('analyze_logs call with "report_path": "postmortem.md"');
   });
 
+  it('ask for a healthy run to compare with, unless one is given', async () => {
+    const { client } = await startServer(GOLDEN);
+    const textWith = async (given: Record<string, string>) =>
+      (await client.getPrompt({ name: 'compare_good_and_bad', arguments: given })).messages[0].content.text;
+    expect(await textWith({ paths: 'failed' })).toContain('ask the user for healthy runs');
+    const text = await textWith({ paths: 'failed', baseline_paths: 'passed' });
+    expect(text).toContain('find_differences { "paths": ["failed"], "baseline_paths": ["passed"] }');
+    expect(text).not.toContain('ask the user');
+  });
+
   it('pass the paths and symptoms as quoted data', async () => {
     const { client } = await startServer(GOLDEN);
     const { messages } = await client.getPrompt({

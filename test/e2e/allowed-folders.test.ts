@@ -43,6 +43,7 @@ describe('a server that starts in the home folder', () => {
       ['analyze_logs', { text: LINE, baseline_paths: ['logs'] }],
       ['analyze_logs', { text: LINE, report_path: 'report.md' }],
       ['query_logs', { paths: [join(home, 'logs/app.log')] }],
+      ['find_differences', { paths: ['logs'], where: ['status>=500'] }],
       ['reconstruct_trace', { paths: ['**/*.log'] }],
       ['check_history', { path: 'logs/app.log' }],
     ] as const) {

@@ -13,6 +13,10 @@ const CALLS = {
     paths: ['etcd-leader-cut-off/logs'],
     sql: "SELECT node FROM logs WHERE message REGEXP 'became leader'",
   },
+  find_differences: {
+    paths: ['postgres-replication-login/logs'],
+    baseline_paths: ['postgres-replication-login/healthy'],
+  },
   match_failure_pattern: { symptoms: 'cluster has no leader' },
   reconstruct_trace: { paths: ['orders-payment-killed/traces'], visualize: 'sequence' },
   analyze_metrics: { paths: ['memory-growth-in-agents/metrics.csv'] },

@@ -65,7 +65,7 @@ const investigate: PromptSpec = {
 1. Search past incidents: memory_search with the symptoms, and two or three other phrasings as alternatives (including the error text you expect in the logs).
 2. Observe: analyze_logs { ${analyzeArguments(paths, symptoms)} }. Read the whole page; a suspect is only a lead unless the verdict says root cause. Check that every expected node was read, and read the warnings and what was left out.
 3. Hypothesize: write down at least two explanations of its earliest change, using the suspects and what came just before ("detail": "full" adds alternatives); for each, what the faulty node, its peers and its clients would have logged, and what would contradict it. Save them with memory_create, type working.
-4. Test: try to refute the leading hypothesis with query_logs (the next call of the page first): the seconds before the onset on all nodes, the silent nodes, the lines each alternative predicts. Use reconstruct_trace for spans or trace ids, analyze_metrics for metrics, and compare_state for snapshots.
+4. Test: try to refute the leading hypothesis with query_logs (the next call of the page first): the seconds before the onset on all nodes, the silent nodes, the lines each alternative predicts. Use reconstruct_trace for spans or trace ids, analyze_metrics for metrics, and compare_state for snapshots. If the fault has no onset (a flaky test, one bad replica, a few slow requests), use find_differences, and ask for a healthy run.
 5. Conclude: what broke first, where, when; what followed; what refuted the alternatives; what is unknown and which log or metric would settle it.
 6. Store the session: memory_create, type episodic, with symptoms as someone would search for them, evidence, outcome, and links to the analysis_id, the pattern and the module.`,
     resource: 'dsdebug://reference/methodology',
@@ -125,6 +125,30 @@ const checklistPrompts: readonly PromptSpec[] = CHECKLISTS.map(([checklist, name
   }),
 }));
 
+const compareGoodAndBad: PromptSpec = {
+  name: 'compare_good_and_bad',
+  title: 'Compare good and bad',
+  description:
+    'Finds what sets the bad cases apart: a flaky test, one bad replica, a few slow requests, or now against earlier.',
+  arguments: [
+    {
+      name: 'paths',
+      description: 'Logs of the runs or the period with the fault, comma-separated',
+      required: true,
+    },
+    { name: 'baseline_paths', description: 'Logs of those without it, comma-separated', required: false },
+    SYMPTOMS,
+  ],
+  build: ({ paths, baseline_paths, symptoms }) => ({
+    text: `${quoteSymptoms(symptoms)}Find what distinguishes the bad cases from the good ones.
+
+1. find_differences { "paths": ${formatPaths(paths)}${baseline_paths === undefined ? ' }, with one more argument. For some requests or one replica, add "where", such as ["duration_ms>1000"], ["status>=500"] or ["node=api-2"]. For a flaky test or a change since earlier, ask the user for healthy runs or a healthy period, and add them as "baseline_paths".' : `, "baseline_paths": ${formatPaths(baseline_paths)} }.`}
+2. Check that the unit and the sizes of the groups are what you meant. For a flaky test, keep the logs of each run in a folder of its own, and repeat it until about eight runs have failed and eight have passed. If the verdict says that there was no test, any row may be chance.
+3. A row is a correlation: tell the cause from its effects, such as the failed assertion. An order of two lines suggests a race. Read around the lines with query_logs, in a bad case and in a good one, then read the code that logs them.
+4. Report the difference with both figures, file and line. If nothing separates the groups, say what would have been found, and what to log next.`,
+  }),
+};
+
 const verifyFix: PromptSpec = {
   name: 'verify_fix',
   title: 'Verify a fix',
@@ -175,4 +199,10 @@ Do not blame individuals. Quote lines as evidence, with secrets left as [REDACTE
 };
 
 /** All prompts, in the order of `prompts/list`. */
-export const PROMPTS: readonly PromptSpec[] = [investigate, ...checklistPrompts, verifyFix, writePostmortem];
+export const PROMPTS: readonly PromptSpec[] = [
+  investigate,
+  ...checklistPrompts,
+  compareGoodAndBad,
+  verifyFix,
+  writePostmortem,
+];

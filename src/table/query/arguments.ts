@@ -48,7 +48,7 @@ export const queryLogsInput = z.strictObject({
     .array(z.string().max(500))
     .max(20)
     .describe(
-      'Conditions that must all hold (= != < <= > >=): "status>=500", "took>1.5s". Fields: JSON members (http.status), key=value pairs, CSV columns, access-log fields (status, method, path, duration_ms), numbers after a word (took 12ms). A missing field never matches',
+      'Conditions (= != < <= > >=): "status>=500", "took>1.5s". Fields: JSON members (http.status), key=value pairs, CSV columns, access-log fields (status, method, path, duration_ms), numbers after a word (took 12ms). A missing field never matches',
     )
     .optional()
     .register(flag, {
@@ -63,7 +63,7 @@ export const queryLogsInput = z.strictObject({
       before: contextLines.describe('Lines before').register(flag, { help: 'With --around: lines before' }),
       after: contextLines.describe('Lines after').register(flag, { help: 'With --around: lines after' }),
     })
-    .describe('Show whole lines around one line of any text file')
+    .describe('Whole lines around a line of any text file')
     .optional()
     .register(flag, { value: 'FILE:LINE' }),
   group_by: z
@@ -86,7 +86,7 @@ export const queryLogsInput = z.strictObject({
       help: 'With --group-by time: bucket width, such as 5s (default: 1m)',
     }),
   stats: fieldName
-    .describe('Numeric field to get percentiles of; durations in ms')
+    .describe('Numeric field for percentiles; durations in ms')
     .optional()
     .register(flag, { value: 'FIELD' }),
   fields: z
@@ -98,7 +98,7 @@ export const queryLogsInput = z.strictObject({
     .register(flag, { value: 'NAME' }),
   format: z
     .enum(['records', 'lines'])
-    .describe('Default lines: one short string per record, repeats folded (xN); records has whole rows')
+    .describe('Default lines: a string per record, repeats folded (xN); records: whole rows')
     .optional()
     .register(flag, { help: 'By default records; lines shows one short line for each and folds repeats' }),
   limit: z.int().min(1).max(500).default(50).describe('Maximum rows'),

@@ -18,6 +18,7 @@ describe('dsdebug', () => {
     for (const command of [
       'analyze',
       'query',
+      'diff',
       'trace',
       'check-history',
       'match',
@@ -40,6 +41,8 @@ describe('dsdebug', () => {
     [['templates'], /no file given/],
     [['analyze'], /no logs given\. Usage: dsdebug analyze --logs FOLDER/],
     [['query', '--text', 'x'], /no logs given/],
+    [['diff'], /no paths given/],
+    [['diff', PARTITION], /either .*--baseline.*--where/],
     [['trace'], /no logs given/],
     [['check-history'], /exactly one history file/],
     [['trace', PARTITION], /No spans/],

@@ -58,6 +58,15 @@ describe('secrets in a log', () => {
     expect(text.replace(/"text":"swordfish"|--text swordfish/g, '')).not.toMatch(SECRETS);
   });
 
+  it('do not show in the differences from a healthy log', async () => {
+    const healthy = LOG.split('\n').slice(0, 30).join('\n');
+    const cwd = temporaryFolder({ 'bad/app.log': LOG, 'good/app.log': healthy });
+    const command = 'diff bad --baseline good --limit 50 --max-bytes 40000';
+    const { stdout, stderr } = await runCommand(command.split(' '), { cwd });
+    expect(stdout).toContain('[REDACTED]');
+    expect(stdout + stderr).not.toMatch(SECRETS);
+  });
+
   it('do not show in a report', async () => {
     const report = readFileSync(
       join((await run('analyze', 'app.log', '--report', 'r.html')).folder, 'r.html'),

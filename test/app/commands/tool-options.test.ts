@@ -132,6 +132,7 @@ const REQUIRED_WORDS = {
   analyze: ['a.log'],
   query: ['a.log'],
   sql: ['a.log'],
+  diff: ['a.log'],
   trace: ['a.log'],
   metrics: ['a.log'],
   'compare-state': ['a.log'],

@@ -45,6 +45,18 @@ describe('an invalid call', () => {
     ['a path that escapes through ..', 'query_logs', { paths: ['../../../../etc/passwd'] }, /allowed/],
     ['a symbolic link that leads out', 'query_logs', { paths: ['link.log'] }, /allowed/],
     ['a linked folder that leads out', 'analyze_logs', { paths: ['linked/secret.log'] }, /allowed/],
+    [
+      'bad runs outside the allowed folders',
+      'find_differences',
+      { paths: ['../outside'], baseline_paths: ['app.log'] },
+      /"paths".*allowed/,
+    ],
+    [
+      'good runs behind a link that leads out',
+      'find_differences',
+      { paths: ['app.log'], baseline_paths: ['link.log'] },
+      /"baseline_paths".*allowed/,
+    ],
     ['a malformed time', 'query_logs', { paths: ['app.log'], since: 'noon' }, /"since" is not a valid time/],
     [
       'a reversed time range',

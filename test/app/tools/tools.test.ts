@@ -96,6 +96,7 @@ describe('the tools', () => {
       'analyze_logs',
       'query_logs',
       'query_sql',
+      'find_differences',
       'reconstruct_trace',
       'analyze_metrics',
       'compare_state',
@@ -134,6 +135,11 @@ describe('the tools', () => {
       expect(tool.annotations.readOnlyHint && tool.annotations.destructiveHint).toBe(false);
     },
   );
+
+  it('show a model at most 7,500 tokens', () => {
+    const shown = LISTED.map(({ name, description, inputSchema }) => ({ name, description, inputSchema }));
+    expect(bytes(shown) / 4).toBeLessThanOrEqual(7_500);
+  });
 
   it('take at most 13,500 tokens', () => {
     expect(bytes(LISTED) / 4).toBeLessThanOrEqual(13_500);
