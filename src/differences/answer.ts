@@ -91,7 +91,7 @@ export function renderDifferences(answer: DifferenceAnswer, style: MarkdownStyle
   const { verdict, root, differences = [], warnings = [], omissions = [] } = answer;
   const rows = differences.map(
     ({ what, bad, good, text, file, line }, i) =>
-      `${i + 1}. ${what}: bad ${bad}, good ${good}\n   ${text}  ${file}:${line}`,
+      `${i + 1}. ${what}: bad ${bad}, good ${good}\n   ${file}:${line}: ${text}`,
   );
   return joinParts([
     verdict,

@@ -52,7 +52,8 @@ export const MIN_TESTED = 3;
 /** The share of the bad units that have a feature must differ from that of the good ones by this much. */
 export const MIN_GAP = 1 / 3;
 const CLEAN_GAP = 0.85;
-const MISSING_DELAY = 0.25;
+/** As shares of the length of a run. */
+const [MISSING_DELAY, ORDER_LEAD] = [0.25, 0.05];
 /** Neighboring stretches of time are alike, so that a drift passes the test. Without a test, only size tells. */
 const MIN_RATIO = 2;
 /** The time past the budget in which what was read is still measured. */
@@ -134,9 +135,13 @@ function weightOf({ feature: { kinds, focus = '' }, gap }: Separation): number {
 
 const BAD_OUTCOME = /^error=(?!none)|(?:status|code)=[45]\d\d$/i;
 
-/** A line that is missing says less than the one that is there in its place, at about the same time. */
+/** A line that is missing says less than the one that is there in its place, at about the same time. A race
+ * comes before an effect of the same moment. */
 function lateness({ when, feature, gap }: Separation): number {
-  return when + (feature.type === 'presence' && gap < 0 ? MISSING_DELAY : 0);
+  return (
+    when +
+    (feature.type === 'presence' && gap < 0 ? MISSING_DELAY : feature.type === 'order' ? -ORDER_LEAD : 0)
+  );
 }
 
 /** In a run the earliest difference is the likeliest cause. A period has no such order, and there the largest is first. */

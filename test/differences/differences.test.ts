@@ -96,7 +96,7 @@ describe('failing runs against passing ones', () => {
       'api.log': [[isBad ? 4 : 6, 'INFO snapshot taken']],
       'db.log': [[5, 'INFO settings committed']],
     }));
-    expect(row?.what).toBe('has the first line of api before the second line of db');
+    expect(row?.what).toBe('has one line of api before another of db');
     expect(row?.text).toMatch(/^snapshot taken \| settings committed \(failed\/run-\d\/db\.log:\d+\)$/);
   });
 
@@ -108,7 +108,7 @@ describe('failing runs against passing ones', () => {
         `INFO picked up order=${id}`,
       ]),
     }));
-    expect(row?.what).toBe('has the first line of worker before the second line of api for the same "order"');
+    expect(row?.what).toBe('has one line of worker before another of api for the same "order"');
     expect(row?.text).toMatch(/^picked up order=(\d+) \| committed order=\1 /);
   });
 

@@ -13,7 +13,7 @@ import type { TableAccess } from '../../table/table-access.ts';
 import type { RequestView, Side, SourceFile, Store } from './evidence.ts';
 
 /** A side, with what is computed once for its table. */
-export interface LineSide extends Pick<Side, 'access' | 'rows' | 'nodes'> {
+interface LineSide extends Pick<Side, 'access' | 'rows' | 'nodes'> {
   readonly table: Table;
   readonly requests: RequestColumn;
   /** By stream. */

@@ -87,11 +87,11 @@ function firstsOf({ kind, field }: End, unit: Unit): Map<number, number> {
 function pairProbe(a: End, b: End): Probe {
   const same = a.field ? ` for the same ${a.field.name ? `"${a.field.name}"` : 'id'}` : '';
   const featuresOf = ({ kind: first }: End, { kind: second }: End): Feature[] => {
-    const [one, other] = [subjectOf(first, 'the first line'), subjectOf(second, 'the second line')];
+    const [one, other] = [subjectOf(first, 'one line'), subjectOf(second, 'another')];
     const kinds = [first, second];
     return [
       { type: 'order', kinds, what: `has ${one} before ${other}${same}` },
-      { type: 'repeat', kinds, what: `has ${one} without one like ${other}${same}` },
+      { type: 'repeat', kinds, what: `has ${one} without ${other}${same}` },
     ];
   };
   return {

@@ -21,7 +21,7 @@ interface Spell {
 }
 
 /** What the log of a lost node shows for that time. It tells a crash, a cut link and a pause apart. */
-export type Meanwhile =
+type Meanwhile =
   | { readonly did: 'restart'; readonly startMs: number }
   | { readonly did: 'log' }
   /** `endMs` is undefined if it never logged again. */
