@@ -44,7 +44,7 @@ const LAYERS = {
   ],
   diagnosis: [
     ['diagnose.ts'],
-    ['observe.ts'],
+    ['observe.ts', 'verify.ts'],
     ['answer'],
     ['suspects', 'comparisons.ts'],
     ['changes', 'facts'],

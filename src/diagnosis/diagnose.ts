@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import type { QueryContext } from '../analyses/queried-table.ts';
 import { saveCall } from '../analyses/saved-call.ts';
 import { DEFAULT_MAX_BYTES } from '../common/arguments.ts';
+import { ALL_TIME } from '../common/interval.ts';
 import { UserError } from '../common/user-error.ts';
 import { absolutePattern } from '../input/files/collect-paths.ts';
 import { pipeName } from '../input/files/streams.ts';
@@ -14,7 +15,9 @@ import type { Inputs, TableRequest } from '../table/open-inputs.ts';
 import { rangeInTable } from '../table/query/query-source.ts';
 import { readRequestColumn } from '../table/requests/request-column.ts';
 import { RequestCounts } from '../table/requests/request-counts.ts';
+import { TableAccess } from '../table/table-access.ts';
 import type { DiagnosisAnswer } from './answer/answer-schema.ts';
+import type { Diagnosis } from './answer/diagnosis.ts';
 import { buildFields } from './answer/fields.ts';
 import type { Identity } from './answer/follow-ups.ts';
 import { buildPage, type Page, pageAnswer } from './answer/page.ts';
@@ -25,7 +28,7 @@ import { openRun } from './run/run.ts';
 
 const FIELDS_BYTES = 8_000;
 /** The arguments that are about findings, which this diagnosis does not name yet. */
-const NOT_YET = ['check', 'nodes', 'before_paths', 'report_path'] as const;
+const NOT_YET = ['check', 'nodes', 'report_path'] as const;
 
 /**
  * @param paths those of the arguments, or the path of pasted text
@@ -44,6 +47,9 @@ export async function diagnose(
   const healthy =
     args.baseline_paths &&
     (await readBaseline({ ...request, from: { paths: args.baseline_paths } }, context));
+  const earlier =
+    args.before_paths &&
+    (await readEarlier({ ...request, from: { paths: args.before_paths } }, args, context));
   // Taken before reading, so that a write during the analysis counts as a change.
   const versions = await fileVersions(paths, context);
   return withOwnMap(request, context, async (loaded) => {
@@ -55,7 +61,9 @@ export async function diagnose(
       baseline: healthy?.inputs,
       baselineRequests: healthy?.requests,
     };
-    const diagnosis = await observe(await openRun(loaded, context), question, healthy?.baseline);
+    const observed = await observe(await openRun(loaded, context), question, healthy?.baseline);
+    const verification = earlier && (await (await import('./verify.ts')).verifyFix(earlier, observed));
+    const diagnosis = { ...observed, ...(verification && { verification }) };
     const identity = await register(request, loaded, versions, context);
     const maxBytes = args.max_bytes ?? (args.detail === 'full' ? DEFAULT_MAX_BYTES : undefined);
     const page = buildPage(diagnosis, identity, maxBytes);
@@ -91,6 +99,37 @@ async function readBaseline(
     });
   } catch (error) {
     throw error instanceof UserError ? new UserError(`"baseline_paths": ${error.message}`) : error;
+  }
+}
+
+/** The run that had the fault is diagnosed as a whole, in at most half of the time that is left. */
+async function readEarlier(
+  request: TableRequest,
+  { symptom = '' }: AnalyzeArguments,
+  context: QueryContext,
+): Promise<Diagnosis> {
+  const { deadlineMs } = context;
+  const half = {
+    ...context,
+    ...(deadlineMs !== undefined && { deadlineMs: (performance.now() + deadlineMs) / 2 }),
+  };
+  const question = {
+    symptom: symptom.trim(),
+    period: ALL_TIME,
+    timezone: request.timezone,
+    baseline: undefined,
+    baselineRequests: undefined,
+  };
+  try {
+    return await withOwnMap(request, half, async (loaded) => {
+      const run = await openRun(loaded, half);
+      const diagnosis = await observe(run, question, undefined);
+      // The comparison reads its records again, in the second half of the time.
+      const access = new TableAccess(loaded, context);
+      return { ...diagnosis, setting: { ...diagnosis.setting, run: { ...run, access, context } } };
+    });
+  } catch (error) {
+    throw error instanceof UserError ? new UserError(`"before_paths": ${error.message}`) : error;
   }
 }
 

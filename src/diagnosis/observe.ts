@@ -40,11 +40,12 @@ export async function observe(
   const phaseOf = (row: number): Phase | undefined =>
     state.isBeforeReady(row) ? 'start-up' : cluster.phaseOf(row);
   const requests = await observeRequests(run, question, spans, phaseOf);
+  const work = await observeWork(run, phaseOf);
   const sources: Observations[] = [
     state,
     requests,
     cluster,
-    await observeWork(run, phaseOf),
+    work,
     await observeMetrics(run, question, requests.traced),
     {
       statements: await observeDifferences({
@@ -94,5 +95,7 @@ export async function observe(
     sources,
     cluster,
     state,
+    work,
+    requestFaults: requests.faults,
   };
 }

@@ -16,6 +16,7 @@ import {
 } from '../../common/answer-fields.ts';
 
 const period = { start: optionalString, end: optionalString };
+const comparisons = rows({ what: string, before: string, after: string });
 
 export const diagnosisOutput = z.object({
   verdict: string,
@@ -23,6 +24,14 @@ export const diagnosisOutput = z.object({
   analysis_id: optionalString,
   root: string.describe('Base folder of all file names'),
   page: optionalString,
+  /** With `before_paths`: the signs of that run's incident in both runs, and what is new or more frequent. */
+  verification: z
+    .object({
+      outcome: z.enum(['gone', 'reduced', 'still there', 'not exercised']),
+      rows: comparisons,
+      worse: comparisons,
+    })
+    .optional(),
   /** The components at fault, the likeliest first. `suffering` are those that only fail because of one. */
   suspects: rows({ component: string, why: texts, ...place, suffering: strings }),
   /** What is not in its desired state, the deepest first. */

@@ -1,3 +1,4 @@
+import type { Verification } from '../../differences/verification/verify.ts';
 import type { Suspect } from '../../requests/suspects.ts';
 import type { Setting } from '../changes/behavior.ts';
 import type { Change } from '../changes/change.ts';
@@ -8,7 +9,9 @@ import type { Interest } from '../changes/relevance.ts';
 import type { Shift } from '../changes/shifts.ts';
 import type { Stop } from '../changes/stops.ts';
 import type { ClusterFacts } from '../facts/cluster/cluster.ts';
+import type { RequestFault } from '../facts/requests/fault.ts';
 import type { StateFacts } from '../facts/state/state.ts';
+import type { WorkObservations } from '../facts/work/work.ts';
 import type { Question } from '../run/question.ts';
 import type { Observations, Statement } from '../run/statement.ts';
 
@@ -30,4 +33,8 @@ export interface Diagnosis {
   readonly sources: readonly Observations[];
   readonly cluster: ClusterFacts;
   readonly state: StateFacts;
+  readonly work: WorkObservations;
+  readonly requestFaults: readonly RequestFault[];
+  /** Set if the run was compared with one that had a fault. */
+  readonly verification?: Verification;
 }

@@ -64,7 +64,17 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
     count: known[name] ?? rows.length,
   }));
   for (const { rows } of entries) rows.splice(MAX_ROWS);
-  const head = { verdict: verdictOf(diagnosis, writer), analysis_id: identity.id, root: identity.root };
+  const { verification: verified } = diagnosis;
+  const head = {
+    verdict: verdictOf(diagnosis, writer),
+    analysis_id: identity.id,
+    root: identity.root,
+    verification: verified && {
+      outcome: verified.outcome,
+      rows: [...verified.rows],
+      worse: [...verified.worse],
+    },
+  };
   const see = listKinds(changes, identity);
   const build = (): DiagnosisAnswer => {
     const { formats: ownFormats, nodes: ownNodes, ...others } = lists;

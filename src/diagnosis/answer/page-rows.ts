@@ -18,6 +18,7 @@ import type { Diagnosis } from './diagnosis.ts';
 import { cite, type RowWriter } from './row-writer.ts';
 
 export const SECTIONS = [
+  'verification',
   'suspects',
   ...TOPICS,
   'all',
@@ -62,6 +63,28 @@ const MAX_REASONS = 2;
 const MAX_HINT_CHARS = 70;
 const NAMES_SHOWN = 3;
 
+const UNSEEN_TRIGGER =
+  'The logs do not show whether the same input or disturbance triggered the work this time.';
+
+/** The verdict has told the first sign already. */
+function verificationRows({ verification }: Diagnosis): PageRow[] {
+  if (verification === undefined) return [];
+  const { outcome, rows, worse } = verification;
+  const describe = ({ what, before, after }: (typeof rows)[number]): string =>
+    `${what}: now ${after}; before ${before}`;
+  return [
+    ...rows.slice(1).map(describe),
+    ...worse.map((row) => `Worse: ${describe(row)}`),
+    ...(outcome === 'gone' ? [UNSEEN_TRIGGER] : []),
+  ].map((text, order) => ({
+    section: 'verification',
+    order,
+    isEssential: true,
+    noun: 'fact',
+    text: () => text,
+  }));
+}
+
 /** The rows before and after those that quote records. */
 export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: PageRow[] } {
   const suspects = diagnosis.suspects.map(
@@ -86,7 +109,11 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
     }),
   );
   return {
-    first: [...suspects, ...statements.filter(({ isEssential }) => isEssential)],
+    first: [
+      ...verificationRows(diagnosis),
+      ...suspects,
+      ...statements.filter(({ isEssential }) => isEssential),
+    ],
     further: [
       ...notes.slice(0, FIRST.notes),
       ...statements.filter(({ isEssential }) => !isEssential).sort((a, b) => a.order - b.order),

@@ -147,6 +147,7 @@ function leftOut(rows: readonly PageRow[], chosen: Chosen, identity: Identity): 
 }
 
 const TITLES: Record<Section, string> = {
+  verification: 'Compared with the earlier run',
   suspects: 'Suspects',
   objects: 'Objects',
   dumps: 'Dumps',

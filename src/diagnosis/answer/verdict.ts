@@ -5,6 +5,7 @@ import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount, truncateText } from '../../common/shorten.ts';
 
+import type { Verification } from '../../differences/verification/verify.ts';
 import { withoutSource } from '../../table/quote-record.ts';
 import { byStart, type Change, firstRow, isComplaint, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
@@ -27,6 +28,7 @@ const SAME_MOMENT_MS = 1_000;
 export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
   const { incident, suspects, setting } = diagnosis;
   const gaps = gapsOf(diagnosis);
+  if (diagnosis.verification) return verdictOfFix(diagnosis.verification, gaps);
   const { failures } = setting.run.loaded.inputs;
   const sentences = [
     gaps.length > 0 && `Partial result: ${gaps.slice(0, GAPS_NAMED).join('; ')}`,
@@ -48,14 +50,20 @@ export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
     .join(' ');
 }
 
+function verdictOfFix({ outcome, sentence, worse }: Verification, gaps: readonly string[]): string {
+  const partial = gaps.length > 0 ? `Partial result: ${gaps.slice(0, GAPS_NAMED).join('; ')}. ` : '';
+  const aside = outcome === 'gone' && worse[0] ? ` New or more frequent: ${worse[0].what}.` : '';
+  return `${partial}${sentence}.${aside}`;
+}
+
 /** The second sentence is on the page as a row, so it goes if the two are too long. */
 function withinRoom(sentences: string[]): string[] {
   return sentences.join('. ').length > MAX_INCIDENT_CHARS ? sentences.slice(0, 1) : sentences;
 }
 
-/** Whether a verdict says that all is well. */
+/** Whether a verdict says that all is well, or that a fault is gone. */
 export function isAllClear(verdict: string): boolean {
-  return /^No (?:failure|incident)/.test(verdict);
+  return /^(?:No failure|No incident|Gone:)/.test(verdict);
 }
 
 function describeIncident(diagnosis: Diagnosis, { failure, episode }: Incident, writer: RowWriter): string[] {

@@ -1,0 +1,93 @@
+/** The evidence of an earlier and a later run, as verification looks things up in it. */
+
+import { append, memoize } from '../../common/collections.ts';
+import { contains, type Period } from '../../common/interval.ts';
+import { once } from '../../common/once.ts';
+import { baseName, isPod } from '../../system/names.ts';
+import { commonKindsOf } from '../../table/kinds.ts';
+import { quoteRecord } from '../../table/quote-record.ts';
+import type { Evidence } from '../compare.ts';
+import type { Kind } from '../evidence/evidence.ts';
+import { itemOf, type LineStore, rowOf } from '../evidence/line-store.ts';
+
+/** The positions of the two sides. */
+export const [EARLIER, LATER] = [0, 1];
+
+const QUOTE_CHARS = 70;
+
+export class RunPair {
+  readonly lines: LineStore;
+  readonly kinds: readonly Kind[];
+  readonly #asked: Period;
+  /** By item of a line: the position of its kind from 1. */
+  readonly #kindAt: Int32Array;
+  /** By side and form: its text without the level, so that an error is found after it was demoted. */
+  readonly #wordings: readonly (readonly string[])[];
+
+  /** @param asked the part of the later run that counts */
+  constructor({ lines, kinds }: Evidence, asked: Period) {
+    [this.lines, this.kinds, this.#asked] = [lines, kinds, asked];
+    this.#kindAt = new Int32Array(2 * Math.max(...lines.sides.map(({ table }) => table.rows)));
+    for (const [i, { store, items }] of kinds.entries())
+      if (store === lines) for (const item of items) this.#kindAt[item] = i + 1;
+    this.#wordings = commonKindsOf(lines.sides.map(({ access }) => access.loaded)).map((own) =>
+      own.map(memoize(({ template, status, exception }) => [template, status, exception].join('\n'))),
+    );
+  }
+
+  /** Undefined for a row that is no record of a log. */
+  kindOf(row: number, side: number): Kind | undefined {
+    return this.kinds[(this.#kindAt[itemOf(row, side)] ?? 0) - 1];
+  }
+
+  itemsOf({ store, items }: Pick<Kind, 'store' | 'items'>, side: number): number[] {
+    const isAsked = (timeMs: number): boolean => Number.isNaN(timeMs) || contains(this.#asked, timeMs);
+    return items.filter(
+      (item) => store.fileOf(item).side === side && (side === EARLIER || isAsked(store.timeOf(item))),
+    );
+  }
+
+  timesOf(kind: Pick<Kind, 'store' | 'items'>, side: number): number[] {
+    return this.itemsOf(kind, side).map((item) => kind.store.timeOf(item));
+  }
+
+  /** The lines of both runs that read like an item, in any service and at any level. */
+  linesLike(item: number): Pick<Kind, 'store' | 'items'> {
+    return { store: this.lines, items: this.#byWording().get(this.#wordingOf(item)) ?? [] };
+  }
+
+  readonly #byWording = once(() => {
+    const lists = new Map<string, number[]>();
+    for (const [side, { rows }] of this.lines.sides.entries())
+      for (const row of rows) append(lists, this.#wordingOf(itemOf(row, side)), itemOf(row, side));
+    return lists;
+  });
+
+  #wordingOf(item: number): string {
+    return this.#wordings[item & 1]?.[this.lines.sideOf(item).table.form[rowOf(item)] ?? 0] ?? '';
+  }
+
+  quote(item: number): string {
+    return `"${quoteRecord(this.lines.sideOf(item).access.reader.event(rowOf(item)), QUOTE_CHARS)}"`;
+  }
+
+  /** A route or an operation, or else a quote of the first line. */
+  nameOf({ name, items: [first = 0] }: Kind): string {
+    return name || `lines like ${this.quote(first)}`;
+  }
+
+  /**
+   * Those of some writers of the earlier run that the later one lacks. A lone log may have any name.
+   * @param isEach whether another replica does not stand in for one, unless it is a pod or there are as many as before
+   */
+  absent(nodes: readonly string[], isEach: boolean): string[] {
+    const [earlier = [], later = []] = this.lines.sides.map((side) => [...new Set(side.nodes)]);
+    if (earlier.length <= 1 && later.length <= 1) return [];
+    return nodes.filter((node) => {
+      const replicasIn = (names: string[]): number =>
+        names.filter((name) => baseName(name) === baseName(node)).length;
+      const needed = isEach && !isPod(node) ? replicasIn(earlier) : 1;
+      return node !== '' && earlier.includes(node) && !later.includes(node) && replicasIn(later) < needed;
+    });
+  }
+}

@@ -1,0 +1,112 @@
+/** Decides whether the incident of an earlier run is gone in a later one. */
+
+import { distinct, firstOfEach } from '../../common/collections.ts';
+import { counted } from '../../common/plural.ts';
+import { baseName } from '../../system/names.ts';
+import { itemOf } from '../evidence/line-store.ts';
+import { type Fault, signsOf } from './faults.ts';
+import { EARLIER, LATER, type RunPair } from './run-pair.ts';
+import { type Comparison, MIN_FACTOR, type Outcome, type Sign } from './sign.ts';
+
+/** What the caller found in the two runs. It passes a sign where it can judge a fault by itself. */
+export interface Findings {
+  /** Each must be shown to be gone. Empty if the earlier run has no incident. */
+  readonly main: readonly (Fault | Sign)[];
+  /** What else went wrong in the earlier run. It counts only if it is there again. */
+  readonly further: readonly (Fault | Sign)[];
+  /** The nodes of the earlier incident. */
+  readonly nodes: readonly string[];
+  /** A row of each kind of error and warning in the later run. `incident` is for those that make its incident. */
+  readonly complaints: readonly { readonly row: number; readonly grade: 'incident' | 'error' | 'warning' }[];
+  /** The failures of the later run that the earlier one lacks, as sentences. */
+  readonly failures: readonly string[];
+  /** Why the later run cannot show that anything is gone, as clauses. */
+  readonly doubts: readonly string[];
+}
+
+export interface Verification {
+  readonly outcome: Outcome;
+  /** It begins with the outcome, and has no full stop. */
+  readonly sentence: string;
+  /** The one that decides comes first. */
+  readonly rows: readonly Comparison[];
+  readonly worse: readonly Comparison[];
+}
+
+const MAX_ROWS = 5;
+
+export function verify(pair: RunPair, findings: Findings): Verification {
+  const [main = [], further = []] = [findings.main, findings.further].map((faults) =>
+    faults.flatMap((fault) => ('outcome' in fault ? fault : signsOf(pair, fault))),
+  );
+  const grown = grownComplaints(pair, findings);
+  const failures = findings.failures.map((what) => ({ what, before: 'not found', after: 'found' }));
+  const successor = grown.find(({ isSuccessor }) => isSuccessor);
+  const replacement = successor
+    ? `${successor.what} came ${successor.after}, before ${successor.before}`
+    : failures[0]?.what;
+  const { outcome, sign, reason } = decide(main, further, replacement, findings.doubts[0]);
+  const signs = firstOfEach(distinct(sign ? [sign] : [], main, further.filter(isLeft)), ({ what }) => what);
+  const plain = ({ what, before, after }: Comparison): Comparison => ({ what, before, after });
+  return {
+    outcome,
+    sentence: `${outcome.charAt(0).toUpperCase()}${outcome.slice(1)}: ${reason ?? sign?.sentence}`,
+    rows: signs.slice(0, MAX_ROWS).map(plain),
+    worse: [...failures, ...grown].slice(0, MAX_ROWS).map(plain),
+  };
+}
+
+function isLeft({ outcome }: Sign): boolean {
+  return outcome === 'still there' || outcome === 'reduced';
+}
+
+function decide(
+  main: readonly Sign[],
+  further: readonly Sign[],
+  replacement: string | undefined,
+  doubt: string | undefined,
+): { outcome: Outcome; sign?: Sign; reason?: string } {
+  const [first] = main;
+  if (first === undefined)
+    return { outcome: 'not exercised', reason: 'the earlier run shows no incident to look for' };
+  const [left, untested, rest] = [
+    main.find(({ outcome }) => outcome === 'still there'),
+    main.find(({ outcome }) => outcome === 'not exercised'),
+    [...main, ...further].find(isLeft),
+  ];
+  if (left) return { outcome: 'still there', sign: left };
+  if (rest && (untested || doubt || replacement)) return { outcome: 'still there', sign: rest };
+  if (replacement)
+    return { outcome: 'still there', sign: first, reason: `a new error took its place: ${replacement}` };
+  if (rest && first.outcome === 'gone')
+    return { outcome: 'reduced', sign: first, reason: `${first.sentence}. But ${rest.sentence}` };
+  if (rest) return { outcome: 'reduced', sign: rest };
+  if (untested) return { outcome: 'not exercised', sign: untested };
+  return doubt ? { outcome: 'not exercised', sign: first, reason: doubt } : { outcome: 'gone', sign: first };
+}
+
+/**
+ * The complaints that are new or far more frequent. One takes the place of the fault if it makes an incident, or is an
+ * error of the same services.
+ */
+function grownComplaints(
+  pair: RunPair,
+  { complaints, nodes }: Findings,
+): (Comparison & { isSuccessor: boolean })[] {
+  const [earlier = 1, later = 1] = pair.lines.sides.map(({ rows }) => Math.max(1, rows.length));
+  const services = new Set(['', ...nodes.map(baseName)]);
+  return complaints.flatMap(({ row, grade }) => {
+    const item = itemOf(row, LATER);
+    const [old = 0, now = 0] = [EARLIER, LATER].map(
+      (side) => pair.itemsOf(pair.linesLike(item), side).length,
+    );
+    if (now <= MIN_FACTOR * old * Math.max(1, later / earlier)) return [];
+    return {
+      what: `lines like ${pair.quote(item)}`,
+      before: counted(old, 'time'),
+      after: counted(now, 'time'),
+      isSuccessor:
+        grade === 'incident' || (grade === 'error' && services.has(pair.kindOf(row, LATER)?.owner ?? '')),
+    };
+  });
+}
