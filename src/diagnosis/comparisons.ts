@@ -72,7 +72,7 @@ async function ofRequests({ run, traces, faults }: Compared): Promise<Statement[
     roleOf(name) === 'outcome' ||
     [...labels.values()].flat().some((label) => apart?.values.some((value) => label.endsWith(`=${value}`)));
   const found = await compareRequests(evidence, requests, isGiven);
-  return found.rows.slice(0, found.detectable === undefined ? 0 : MAX_ROWS - 1).map((make) => {
+  return found.rows.slice(0, found.detectable === undefined ? 0 : 1).map((make) => {
     const row = make();
     return statementOf(`${problem} requests ${row.bad}, others ${row.good}: ${row.what}: ${row.text}`, row);
   });

@@ -1,6 +1,8 @@
 /** Compares the `key=value` pairs of lines that a process logs once, such as its settings. No test can see those. */
 
+import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
 import { distinct, groupBy, maxBy, tally } from '../common/collections.ts';
+import { once } from '../common/once.ts';
 import { isIdName, roleOfField } from '../logs/fields/names.ts';
 import { compactText } from '../table/record-body.ts';
 import type { Example, Kind } from './evidence/evidence.ts';
@@ -26,7 +28,12 @@ export const MAX_PER_NODE = 3;
 /** The lines of this many rare records are read, the earliest of each file first. */
 const MAX_RECORDS = 3_000;
 const MAX_LINE_CHARS = 4_000;
-const PAIR = /([A-Za-z][\w.-]{0,60})(?:=| = |: )("[^"]{0,300}"|[^\s,;]{1,300})/g;
+/** These lines of a file are taken for settings however they are worded. */
+const FIRST_LINES = 3;
+const settingsWording = once(
+  () => new RegExp(`^.{0,60}?\\b(?:${loadCatalog().words.settings.join('|')})`, 'i'),
+);
+const PAIR = /([A-Za-z][\w.-]{0,60})(?:=| = |: (?!\S{0,60}[=:]))("[^"]{0,300}"|[^\s,;]{1,300})/g;
 /** A value that names a program's own state, or who it is. */
 const IDENTITY =
   /(?:^|[._-])(?:id|name|host|hostname|node|member|instance|pod|addr|address|ip|listen|bind|dir|path|file|role|rank|index)$/i;
@@ -53,16 +60,22 @@ export function compareSettings(
     .sort(([, a], [, b]) => store.lineOf(a) - store.lineOf(b))
     .slice(0, MAX_RECORDS)
     .sort(([, a], [, b]) => a - b);
+  const nodes = new Set(store.sides.flatMap((side) => side.nodes));
   const pairs = examples.flatMap((example) => {
     const [{ owner }, item] = example;
     const text = compactText(store.sideOf(item).access.reader.event(rowOf(item)), MAX_LINE_CHARS);
+    // Other rare lines report a state, such as a term, which differs among healthy replicas.
+    if (store.lineOf(item) > FIRST_LINES && !settingsWording().test(text)) return [];
     const line = `${owner} ${text.replace(PAIR, '$1').replace(/\S*\d\S*/g, '')}`;
     return Array.from(text.matchAll(PAIR), ([, key = '', value = '']) => ({
       id: `${line}\n${key}`,
       key,
       value,
       party: partyOf(item),
-      plain: withoutIncidentals(value.replaceAll(store.nodeOf(item) || '*', '*')).replace(ADDRESS, '*'),
+      plain: withoutIncidentals(value.replace(/[\w-]+/g, (word) => (nodes.has(word) ? '*' : word))).replace(
+        ADDRESS,
+        '*',
+      ),
       example,
     }));
   });

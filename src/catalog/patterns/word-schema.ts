@@ -21,6 +21,10 @@ export const wordsFile = z
       .array(wordStart)
       .min(1)
       .describe('The starts of words by which a log line says that something failed'),
+    settings: z
+      .array(wordStart)
+      .min(1)
+      .describe('The starts of words by which a line says that it lists settings'),
     work: z
       .array(wordStart)
       .min(1)
