@@ -54,6 +54,7 @@ export function readCatalog(folder: string): Catalog {
       requests: [],
       telling: [],
       failures: [],
+      settings: [],
       work: [],
       concepts: {},
     },
