@@ -12,7 +12,7 @@ import type { Requests } from './groups/requests.ts';
 import { dealByTime } from './groups/times.ts';
 import { dealItems, type Groups } from './groups/unit.ts';
 import { type PendingRow, rowOfPeriods, rowOfUnits, share, showing } from './rows.ts';
-import { compareSettings } from './settings.ts';
+import { compareSettings, type OddSetting } from './settings.ts';
 
 /** All that is compared. */
 export interface Evidence {
@@ -61,10 +61,23 @@ export async function comparePeriods(evidence: Evidence): Promise<Comparison> {
   );
   const stretches = isLong ? dealByTime(kinds) : undefined;
   const tested = stretches && (await contrast(stretches, { scale: 'time', context }));
-  const settings = settingRows(evidence);
+  const odd = compareSettings(evidence.lines, kinds, (item) =>
+    String(evidence.lines.fileOf(item).side),
+  ).slice(0, MAX_RARE);
+  const ofSettings = new Set(odd.flatMap((own) => [own.odd, ...own.others].map(({ example }) => example[0])));
+  const settings = settingRows(odd, sides);
   if (stretches === undefined || tested?.detectable === undefined) {
     const { separations, ...rest } = await contrast(whole, { scale: 'run', context });
-    return { ...rest, groups: sizesOf(whole), rows: [...settings, ...separations.map(rowOf)] };
+    return {
+      ...rest,
+      groups: sizesOf(whole),
+      rows: [
+        ...settings,
+        ...separations
+          .filter(({ feature }) => !feature.kinds.some((kind) => ofSettings.has(kind)))
+          .map(rowOf),
+      ],
+    };
   }
   const { separations, ...rest } = tested;
   const told = new Set(separations.flatMap(({ feature }) => feature.kinds));
@@ -89,18 +102,16 @@ export async function comparePeriods(evidence: Evidence): Promise<Comparison> {
   return { ...rest, groups: sizesOf(stretches), rows, hasOnlyUntested: separations.length === 0 };
 }
 
-function settingRows({ lines, kinds, sides }: Evidence): PendingRow[] {
-  return compareSettings(lines, kinds, (item) => String(lines.fileOf(item).side))
-    .slice(0, MAX_RARE)
-    .map(({ key, odd, others: [other = odd] }) => () => {
-      const [bad, good] = odd.party === '0' ? [odd, other] : [other, odd];
-      return {
-        what: `${UNTESTED}"${key}" in ${subjectOf(bad.example[0])}`,
-        bad: bad.value,
-        good: good.value,
-        ...showing([bad.example], sides, key),
-      };
-    });
+function settingRows(settings: readonly OddSetting[], sides: readonly Side[]): PendingRow[] {
+  return settings.map(({ key, odd, others: [other = odd] }) => () => {
+    const [bad, good] = odd.party === '0' ? [odd, other] : [other, odd];
+    return {
+      what: `${UNTESTED}"${key}" in ${subjectOf(bad.example[0])}`,
+      bad: bad.value,
+      good: good.value,
+      ...showing([bad.example], sides, key),
+    };
+  });
 }
 
 /** Of the routes with at least this share of the bad requests, the most frequent are compared one by one. */

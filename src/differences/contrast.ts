@@ -5,27 +5,14 @@ import { sum } from '../common/counting.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { median } from '../common/statistics/quantile.ts';
 import { takeTurns } from '../common/take-turns.ts';
-import type { Example, Field, Kind } from './evidence/evidence.ts';
-import { withoutIncidentals } from './evidence/fields.ts';
-import { FEATURE_TYPES, type Feature, isFlag, type Probe } from './features/feature.ts';
+import type { Field, Kind } from './evidence/evidence.ts';
+import { isFlag, type Probe } from './features/feature.ts';
 import { probesOfKind, type Scale } from './features/of-kind.ts';
 import { probesOfPairs } from './features/of-pairs.ts';
+import { fold, plainness } from './fold.ts';
 import type { Group, Groups, Unit } from './groups/unit.ts';
+import type { Separation } from './separation.ts';
 import { type Column, type Cut, testColumns } from './significance.ts';
-
-/** A feature that tells the groups apart. */
-export interface Separation extends Cut {
-  readonly feature: Feature;
-  readonly probe: Probe;
-  /** Its value in each unit that was tested, the bad ones first. */
-  readonly values: Float64Array;
-  /** How many times as large the median of one group is as that of the other. */
-  readonly ratio: number;
-  /** From a bad unit, or from a good one if the bad ones have nothing to show. */
-  readonly shown: readonly Example[];
-  /** How far into its unit it shows, from 0 to 1. */
-  readonly when: number;
-}
 
 export interface Contrast {
   readonly separations: readonly Separation[];
@@ -112,7 +99,12 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
   });
   // Without a test, an amount is the likeliest to differ by chance.
   const doubt = ({ feature }: Separation): number => Number(detectable === undefined && !isFlag(feature));
-  const sorted = fold(found).sort((a, b) => doubt(a) - doubt(b) || ORDERS[scale](a, b) || b.score - a.score);
+  const common = kinds.filter((kind) =>
+    [bad, good].every((own) => own.some((unit) => unit.itemsOf(kind).length > 0)),
+  );
+  const sorted = fold(found, common).sort(
+    (a, b) => doubt(a) - doubt(b) || ORDERS[scale](a, b) || b.score - a.score,
+  );
   const separations = scale === 'request' ? withFirstOmission(sorted) : sorted;
   return {
     separations,
@@ -190,7 +182,7 @@ function exampleOf(
   { above, gap }: Cut,
   bad: readonly Unit[],
   good: readonly Unit[],
-): Pick<Separation, 'shown' | 'when'> {
+): Pick<Separation, 'shown' | 'unit' | 'when'> {
   const typical = (units: readonly Unit[], offset: number, isHigh: boolean) => {
     const read = (i: number): number => values[offset + i] ?? Number.NaN;
     const own = [...units.keys()].filter((i) => (isHigh ? read(i) >= above : read(i) < above));
@@ -199,82 +191,11 @@ function exampleOf(
     return unit && shown?.[0] && { unit, shown, first: shown[0] };
   };
   const example = typical(bad, 0, gap > 0) ?? typical(good, bad.length, gap < 0);
-  if (example === undefined) return { shown: [], when: 1 };
+  if (example === undefined) return { shown: [], unit: undefined, when: 1 };
   const { unit, shown } = example;
   const [kind, item] =
     (feature.type === 'repeat' && feature.kinds.length === 1 ? shown.at(-1) : undefined) ?? example.first;
   // The report of a test runner has no time, and comes last, in the order of its lines.
   const share = (kind.store.timeOf(item) - unit.startMs) / (unit.endMs - unit.startMs);
-  return { shown, when: Number.isNaN(share) ? 1 + 1e-9 * kind.store.lineOf(item) : share };
-}
-
-/** Lower for a feature that is easier to read. A value that is there says more than one that is missing. */
-function plainness({ feature, gap }: Separation): number {
-  // A port in a value mostly stands for a replica that another value names.
-  const isIndirect =
-    (gap < 0 || withoutIncidentals(feature.focus ?? '') !== (feature.focus ?? '')) &&
-    (feature.type === 'value' || feature.type === 'share');
-  return FEATURE_TYPES.indexOf(feature.type) + (isIndirect ? FEATURE_TYPES.length : 0);
-}
-
-/** Of several orders that separate alike, the closest two events are the race. */
-function distanceMs({ shown: [first, second] }: Separation): number {
-  return (
-    (first && second && Math.abs(second[0].store.timeOf(second[1]) - first[0].store.timeOf(first[1]))) || 0
-  );
-}
-
-/**
- * One row for each kind, for each value that several kinds have, and for each block of lines. Features that split the
- * units alike are not folded for that, since a cause and the failed assertion do.
- */
-function fold(all: readonly Separation[]): Separation[] {
-  const used = new Set<unknown>();
-  const strongest = all.toSorted(
-    (a, b) =>
-      Number((b.score - a.score).toFixed(6)) || plainness(a) - plainness(b) || distanceMs(a) - distanceMs(b),
-  );
-  const kept = strongest.filter(({ feature: { type, kinds, focus } }) => {
-    const keys = [...kinds, ...(type === 'value' || type === 'share' ? [foldedLabel(focus)] : [])];
-    const isNew = !keys.some((key) => used.has(key));
-    for (const key of isNew || kinds.length === 1 ? keys : []) used.add(key);
-    return isNew;
-  });
-  const isLine = ({ feature, shown }: Separation): boolean =>
-    feature.type === 'presence' && shown[0]?.[0].store.noun === 'line';
-  return [...kept.filter((own) => !isLine(own)), ...foldBlocks(kept.filter(isLine))];
-}
-
-/** `api-2` for both `upstream=api-2` and `node=api-2`. A short or common value means nothing without its name. */
-function foldedLabel(label = ''): string {
-  const value = label.slice(label.indexOf('=') + 1);
-  return value.length >= 3 && !/^(?:true|false|null|none)$/i.test(value) ? value : label;
-}
-
-/** The lines of one report are at most this far apart. */
-const BLOCK_GAP_LINES = 10;
-const ERROR_WORDS = [/(?:Error|Exception)\b/, /\b(?:assert|fail|error|panic)/i];
-
-/** Lines that the same units have, close together and with one time or none, are a report. Its error stands for it. */
-function foldBlocks(separations: readonly Separation[]): Separation[] {
-  const placed = separations.flatMap((separation) =>
-    separation.shown.map(([{ store }, item]) => {
-      const { side, name } = store.fileOf(item);
-      const key = [side, name, store.timeOf(item), separation.values.join('')].join();
-      return { separation, key, line: store.lineOf(item), quote: () => store.quote(item) };
-    }),
-  );
-  placed.sort((a, b) => (a.key === b.key ? a.line - b.line : a.key < b.key ? -1 : 1));
-  const blocks: (typeof placed)[] = [];
-  for (const [i, entry] of placed.entries()) {
-    const previous = placed[i - 1];
-    if (previous?.key === entry.key && entry.line - previous.line <= BLOCK_GAP_LINES)
-      blocks.at(-1)?.push(entry);
-    else blocks.push([entry]);
-  }
-  return blocks.flatMap((block) => {
-    const worth = ({ quote }: (typeof placed)[number]): number =>
-      block.length > 1 ? ERROR_WORDS.filter((words) => words.test(quote())).length : 0;
-    return maxBy(block, worth)?.separation ?? [];
-  });
+  return { shown, unit, when: Number.isNaN(share) ? 1 + 1e-9 * kind.store.lineOf(item) : share };
 }

@@ -5,6 +5,7 @@ import { distinct, memoize } from '../common/collections.ts';
 import { listAndCount } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
 import { commonFolder } from '../input/files/collect-paths.ts';
+import { groupWarnings } from '../logs/group-warnings.ts';
 import { checkTimezone } from '../logs/times/parse-time.ts';
 import { type LoadedTable, type TableContext, withTable } from '../table/load-table.ts';
 import { FieldCondition } from '../table/query/field-conditions.ts';
@@ -70,9 +71,11 @@ export async function findDifferences(
     if (outside.length > 0)
       warnings.push(`${listAndCount(outside, NAMES_SHOWN)}: in no run's folder, not compared.`);
   }
-  const ofRecords = tables.flatMap((loaded) =>
-    loaded.warnings.filter((warning) => !isAboutZone(warning) && !IS_UNTIMED.test(warning)),
-  );
+  const ofRecords = tables
+    .flatMap(({ inputs, fileWarnings }) =>
+      groupWarnings(fileWarnings.filter(({ name }) => !inputs.others.some((other) => other.name === name))),
+    )
+    .filter((warning) => !isAboutZone(warning) && !IS_UNTIMED.test(warning));
   return buildAnswer(
     { root, unit, comparison, gaps: distinct(gaps), warnings: distinct(warnings, ofRecords) },
     args,

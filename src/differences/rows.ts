@@ -4,10 +4,10 @@ import { posix } from 'node:path';
 import { duration, percent } from '../common/format-numbers.ts';
 import { counted } from '../common/plural.ts';
 import { median } from '../common/statistics/quantile.ts';
-import type { Separation } from './contrast.ts';
 import type { Example, Side } from './evidence/evidence.ts';
 import { type Feature, isFlag, type Reading } from './features/feature.ts';
 import type { Group, Groups, Unit } from './groups/unit.ts';
+import type { Separation } from './separation.ts';
 
 export interface Row {
   readonly what: string;

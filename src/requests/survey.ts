@@ -29,7 +29,7 @@ export interface RequestSurvey {
   readonly laggards: readonly Laggards[];
 }
 
-/** The instances of a service that are slow all the time, unlike their peers. */
+/** The requests of a service with some attribute, such as an instance or a tenant, that are slow all the time. */
 export interface Laggards {
   readonly slow: readonly Request[];
   readonly selector: Selector;
@@ -101,11 +101,16 @@ function findLaggards(requests: readonly Request[], usual: Usual): Laggards[] {
       usual: undefined,
       weigh: weightOf,
       isBad: isSlow,
-      attributesOf: ({ resource }) => new Map(resource.map((one) => [one.name, one])),
+      attributesOf: ({ resource, attributes }) =>
+        new Map([...resource, ...attributes].map((one) => [one.name, one])),
       readValue: valueInContext,
     });
     const selector = selectors.at(-1);
-    const isLagging = selector && selectors.length === 1 && 2 * selector.inside.bad >= selector.inside.all;
+    // Most requests with the attribute are slow, or no other request is.
+    const isLagging =
+      selector &&
+      selectors.length === 1 &&
+      (2 * selector.inside.bad >= selector.inside.all || selector.outside.bad === 0);
     return isLagging
       ? { slow: items.filter((one) => isSlow(one) && selects(one)).sort(inOrder), selector }
       : [];

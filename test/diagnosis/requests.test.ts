@@ -181,7 +181,7 @@ describe('spans', () => {
       'then/spans.json': traces((s) => s % 8 === 5),
     };
     expect(await pageOf(files, { paths: ['now'] })).toContain('failed 25 of 200 times');
-    expect(await pageOf(files, { paths: ['now'], baseline_paths: ['then'] })).toMatch(/^No failure/);
+    expect(await pageOf(files, { paths: ['now'], baseline_paths: ['then'] })).toMatch(/^No incident/);
   });
 
   it('tells a tool of an agent that fails, and else what the agent did', async () => {

@@ -343,3 +343,57 @@ describe('the page', () => {
     );
   });
 });
+
+describe('plain output without times', () => {
+  it('keeps a cause apart from the report that follows a common line', async () => {
+    const files = Object.fromEntries(
+      Array.from({ length: 16 }, (_, i) =>
+        i < 5
+          ? [`failed/run-${i}/test.log`, 'cache is cold\nlease granted\nAssertionError: totals differ\n']
+          : [`passed/run-${i}/test.log`, 'lease granted\n'],
+      ),
+    );
+    expect((await compare(files)).differences?.map(({ text }) => text)).toEqual([
+      'cache is cold',
+      'AssertionError: totals differ',
+    ]);
+  });
+});
+
+describe('a few requests', () => {
+  const request = (second, fields) =>
+    `${JSON.stringify({ time: timeAt(second), level: 'info', msg: 'request', method: 'POST', path: '/orders', status: 200, duration_ms: 20 + (second % 9), ...fields })}\n`;
+  const log = (fieldsAt) =>
+    Array.from({ length: 900 }, (_, second) => request(second, fieldsAt(second))).join('');
+
+  it.each([{ status: 500 }, { duration_ms: 2500 }])(
+    'with %j and one tenant are no all-clear',
+    async (bad) => {
+      const { verdict } = await diagnoseFiles({
+        'api.log': log((i) => (i % 30 ? { tenant: 'globex' } : { tenant: 'acme', ...bad })),
+      });
+      expect(verdict).toContain('tenant=acme');
+    },
+  );
+
+  it.each([
+    ['its replica serves none', { 'api-2.log': `${timeAt(0)} INFO ready\n` }, 'not exercised'],
+    [
+      'it only redirects',
+      { 'api-1.log': log(() => ({ status: 302 })), 'api-2.log': log(() => ({ status: 302 })) },
+      'not exercised',
+    ],
+    ['its replica serves them', { 'api-2.log': log(() => ({ status: 201 })) }, 'gone'],
+  ])('that failed are judged after a fix where %s', async (_, after, outcome) => {
+    const { verification, verdict } = await diagnoseFiles(
+      {
+        'old/api-1.log': log(() => ({})),
+        'old/api-2.log': log((i) => ({ status: i > 300 && i % 2 ? 500 : 200 })),
+        'new/api-1.log': log(() => ({})),
+        ...Object.fromEntries(Object.entries(after).map(([name, text]) => [`new/${name}`, text])),
+      },
+      { paths: ['new'], before_paths: ['old'] },
+    );
+    expect(verification?.outcome, verdict).toBe(outcome);
+  });
+});

@@ -75,6 +75,7 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
       worse: [...verified.worse],
     },
   };
+  const { failedSpans: _, ...counts } = countsOf(diagnosis);
   const see = listKinds(changes, identity);
   const build = (): DiagnosisAnswer => {
     const { formats: ownFormats, nodes: ownNodes, ...others } = lists;
@@ -88,7 +89,7 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
       ...others,
       changes: others.changes.toSorted((a, b) => (a.time ?? '').localeCompare(b.time ?? '')),
       timeline: others.timeline.toSorted((a, b) => a.time.localeCompare(b.time)),
-      summary: { ...summary, ...countsOf(diagnosis), formats: ownFormats, nodes: ownNodes },
+      summary: { ...summary, ...counts, formats: ownFormats, nodes: ownNodes },
       omissions,
     };
   };

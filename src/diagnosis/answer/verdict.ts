@@ -12,7 +12,7 @@ import type { Episode } from '../changes/episodes.ts';
 import type { Incident } from '../changes/incident.ts';
 import { isLastingRise, type Shift } from '../changes/shifts.ts';
 import { lastsToEnd } from '../run/run.ts';
-import { blindSpotOf, describeAmount, gapsOf } from './coverage.ts';
+import { blindSpotOf, countsOf, describeAmount, gapsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { count, type RowWriter, valueWithUnit } from './row-writer.ts';
 
@@ -122,6 +122,9 @@ function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, writer: RowWrit
   if (isDoubtful) return `Nothing stands out in the ${amount} that could be read`;
   const blindSpot = blindSpotOf(diagnosis);
   if (blindSpot !== undefined) return `Undecided: no error stands out in ${amount}, but ${blindSpot}`;
+  const { failedSpans = 0 } = countsOf(diagnosis);
+  const ofSpans = `${counted(failedSpans, 'span')} failed`;
+  if (failedSpans > 0 && !diagnosis.changes.some(isError)) return `No incident in ${amount}: ${ofSpans}`;
   if (diagnosis.setting.run.rows.length === 0) return `No failure found in ${amount}`;
   const complaints = diagnosis.changes.filter(isComplaint);
   if (complaints.length === 0) return `No failure found in ${amount}: no errors or warnings`;

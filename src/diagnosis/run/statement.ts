@@ -56,7 +56,7 @@ export interface Observations {
   /** Why it could not have found a failure, as a clause. It rules out an all-clear if there are no logs. */
   readonly blindSpot?: string;
   /** What it read besides records, such as `{ spans: 1200 }`. */
-  readonly counts?: Partial<Record<'spans' | 'series' | 'objects' | 'dumps', number>>;
+  readonly counts?: Partial<Record<'spans' | 'failedSpans' | 'series' | 'objects' | 'dumps', number>>;
 }
 
 const PHASES = ['start-up', 'teardown', 'planned restart'] as const;

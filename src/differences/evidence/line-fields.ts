@@ -106,7 +106,11 @@ function wordField(
       : undefined;
     const isFixed = (word: string): boolean => FIXED_WORD.test(word) && inMessage?.has(word) !== false;
     return new Set(
-      body.split(WORD_BREAK).filter((word) => isFixed(word) || /=(?:true|false|null)$/.test(word)),
+      // Of `okhttp/3.1`, the name is fixed.
+      body
+        .split(WORD_BREAK)
+        .flatMap((word) => (/\d/.test(word) ? word.split('/') : word))
+        .filter((word) => isFixed(word) || /=(?:true|false|null)$/.test(word)),
     );
   });
   const varying = new Set(

@@ -21,11 +21,21 @@ const MIN_FILE_RUNS = 3;
  */
 export function folderOfRun({ files, given }: Layout): (file: string) => string | undefined {
   const folders = given.filter((path) => files.some((file) => file.startsWith(`${path}/`)));
-  const firstFolderOf = (file: string): string => file.slice(0, Math.max(0, file.indexOf('/')));
-  const below = distinct(files.map(firstFolderOf));
   if (folders.length > 1) return (file) => folders.find((path) => file.startsWith(`${path}/`));
-  if (below.includes('') && !below.some((name) => RUN_NAME.test(name))) return () => '';
+  // The files of an archive are all below its name, and often below one folder in it.
+  const start = commonFolderOf(files).length;
+  const firstFolderOf = (file: string): string => file.slice(0, Math.max(0, file.indexOf('/', start)));
+  const below = distinct(files.map(firstFolderOf));
+  if (below.includes('') && !below.some((name) => RUN_NAME.test(posix.basename(name)))) return () => '';
   return (file) => firstFolderOf(file) || undefined;
+}
+
+/** With its last slash. */
+function commonFolderOf([first = '', ...others]: readonly string[]): string {
+  let folder = first.slice(0, first.lastIndexOf('/') + 1);
+  while (!others.every((file) => file.startsWith(folder)))
+    folder = folder.slice(0, folder.lastIndexOf('/', folder.length - 2) + 1);
+  return folder;
 }
 
 /** Whether a side has several runs in folders. Folders that both sides have are nodes, unless they are named as runs. */
@@ -58,7 +68,12 @@ export function hasRunFiles(side: Layout, other: Layout): boolean {
  * the file or folder below the run then names the node.
  */
 export function nodeInRun(node: string, file: string, folder: string): string {
-  const run = posix.basename(folder);
+  const [run = ''] = posix.basename(folder).split(/\.(?:tar|tgz|zip)/);
   if (run === '' || !node.split(/[/@]/).includes(run)) return node;
-  return file.slice(folder.length + 1).split(/[/.]/)[0] ?? '';
+  return (
+    file
+      .slice(folder.length + 1)
+      .split(/[/.]/)
+      .find((name) => name !== run && name !== '') ?? ''
+  );
 }

@@ -103,6 +103,20 @@ function lackOfSteps(pair: RunPair, steps: readonly Kind[]): string | undefined 
   return lackOfNodes(pair, distinct(writers), false);
 }
 
+/** Another replica's work shows nothing about one that alone had the fault. */
+function lackOfReplica(pair: RunPair, bad: readonly number[], step: Kind): string | undefined {
+  if (step.store !== pair.lines) return undefined;
+  const [before, now] = [EARLIER, LATER].map(
+    (side) => new Set(pair.itemsOf(step, side).map(pair.lines.nodeOf)),
+  );
+  const faulty = distinct(bad.map(pair.lines.nodeOf)).filter((node) => before?.has(node));
+  if (faulty.length === before?.size) return undefined;
+  const idle = faulty.find((node) => !now?.has(node) && pair.lines.sides[LATER]?.nodes.includes(node));
+  return idle === undefined
+    ? lackOfNodes(pair, faulty, true)
+    : `${quoteLine(idle)} has no ${pair.nameOf(step)} in this run`;
+}
+
 /** Each route has a sign, so that a busy one cannot stand in for one that did not run. */
 function ofRequests(pair: RunPair, fault: FaultOf<'requests'>): Sign[] {
   const names = new Set(fault.routes.flatMap((route) => [route, withoutIncidentals(route)]));
@@ -136,9 +150,18 @@ function ofRoute(
       : ['outcome', 'duration_ms'].map((name) => store.requests?.field(name, true));
   const isBad = (item: number): boolean =>
     problem === 'slow' ? Number(durationOf?.(item)) > slowMs : outcomeOf?.(item) === problem;
-  // A request that is turned away does not reach the fault, and one without a duration may have been slow.
+  const statusOf =
+    store === pair.lines
+      ? (item: number) => requestsOf(item).kindOf(rowOf(item))?.status
+      : store.requests?.field('status', true);
+  const isRedirect = (item: number): boolean => Math.floor(Number(statusOf?.(item)) / 100) === 3;
+  const isRedirectUsual = pair.itemsOf(kind, EARLIER).some(isRedirect);
+  // A request that is turned away or sent elsewhere does not reach the fault, and one without a duration may have been slow.
   const isTrial = (item: number): boolean =>
-    isBad(item) || (outcomeOf?.(item) === 'ok' && (problem !== 'slow' || Number(durationOf?.(item)) >= 0));
+    isBad(item) ||
+    (outcomeOf?.(item) === 'ok' &&
+      (isRedirectUsual || !isRedirect(item)) &&
+      (problem !== 'slow' || Number(durationOf?.(item)) >= 0));
   const [earlier, later] = [
     trialsOf(pair, kind, EARLIER, isBad, isTrial),
     trialsOf(pair, kind, LATER, isBad, isTrial),
@@ -154,7 +177,9 @@ function ofRoute(
   }
   const judged = judge(earlier, later, period, problem === 'slow');
   const sentence = `${what} ${after} times, before ${before}`;
-  return [signOf({ what, before, after }, sentence, judged, lackOfSteps(pair, [kind]))];
+  const lack =
+    lackOfSteps(pair, [kind]) ?? lackOfReplica(pair, pair.itemsOf(kind, EARLIER).filter(isBad), kind);
+  return [signOf({ what, before, after }, sentence, judged, lack)];
 }
 
 function trialsOf(
@@ -196,7 +221,7 @@ function ofLines(pair: RunPair, { row, period, isExcused }: FaultOf<'lines'>): S
     ? judge(earlier, later, period)
     : { outcome: again.length > 0 ? 'still there' : 'gone' };
   const lack = step
-    ? lackOfSteps(pair, steps)
+    ? (lackOfSteps(pair, steps) ?? lackOfReplica(pair, old, step))
     : 'the logs do not tell which operation failed, and so whether it ran again';
   return [signOf({ what, before, after }, sentence, judged, lack)];
 }

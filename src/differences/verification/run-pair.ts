@@ -77,12 +77,15 @@ export class RunPair {
   }
 
   /**
-   * Those of some writers of the earlier run that the later one lacks. A lone log may have any name.
+   * Those of some writers of the earlier run that the later one lacks. A lone log may have any name, unless its records state one.
    * @param isEach whether another replica does not stand in for one, unless it is a pod or there are as many as before
    */
   absent(nodes: readonly string[], isEach: boolean): string[] {
     const [earlier = [], later = []] = this.lines.sides.map((side) => [...new Set(side.nodes)]);
-    if (earlier.length <= 1 && later.length <= 1) return [];
+    const areStated = this.lines.sides.every(({ table }) =>
+      table.streams.some(({ node, resource }) => resource?.service ?? node),
+    );
+    if (earlier.length <= 1 && later.length <= 1 && !areStated) return [];
     return nodes.filter((node) => {
       const replicasIn = (names: string[]): number =>
         names.filter((name) => baseName(name) === baseName(node)).length;

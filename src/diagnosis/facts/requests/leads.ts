@@ -32,7 +32,7 @@ export interface Lead {
 const STEADY_SHARE = 0.05;
 /** Without an onset or a replica that stands out, rejections count only if they are most of a service's answers. */
 const REJECTED_SHARE = 0.5;
-const MIN_REJECTED = 10;
+const [MIN_REJECTED, MIN_APART] = [10, 10];
 const NOT_FOUND = 404;
 /** The log-likelihood ratio that chance reaches about once in a hundred times, given that both ends are chosen. */
 const MIN_EVIDENCE = 7;
@@ -84,12 +84,18 @@ function steadyFailures(operations: Operations, told: ReadonlySet<Request>): Lea
     request.error !== undefined &&
     entryOf(request).outcome !== 'ok' &&
     !told.has(request);
-  const lead = steadyLead(
-    'failed',
-    operations.filter((own) => exceeds(own, isBad, STEADY_SHARE)),
-    isBad,
-  );
-  return lead.bad.length >= MIN_BAD ? [lead] : [];
+  const leadFrom = (share: number): Lead =>
+    steadyLead(
+      'failed',
+      operations.filter((own) => exceeds(own, isBad, share)),
+      isBad,
+    );
+  const lead = leadFrom(STEADY_SHARE);
+  if (lead.bad.length >= MIN_BAD) return [lead];
+  // Fewer count if they are most of the requests with some attribute.
+  const few = leadFrom(Number.MIN_VALUE);
+  const { inside } = few.selector ?? {};
+  return inside && inside.bad >= MIN_APART && 2 * inside.bad >= inside.all ? [few] : [];
 }
 
 /** Clients ask for what they may not have at any time, but not from one replica only, and not in most requests. */

@@ -1,6 +1,7 @@
 /** The `requests` fact: which requests failed or were slow, where and for whom, from spans and from request lines. */
 
 import { firstOfEach } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
 import type { AgentReport } from '../../../traces/agents/survey-agents.ts';
 import { Clock } from '../../run/clock.ts';
 import type { Question } from '../../run/question.ts';
@@ -47,6 +48,9 @@ export async function observeRequests(
   const setting: Setting = { run, clock, baselineRequests, traced, gaps, hasTime, phaseOf };
   const ofSpans = await observeSpans(setting, spans);
   const found = [ofSpans, await observeLines(setting, ofSpans.faults), observeEmptyResults(setting)];
+  const failedSpans = sumBy(spans.traces, ({ requests, isBaseline }) =>
+    isBaseline ? 0 : sumBy(requests, ({ outcome }) => Number(outcome === 'failed')),
+  );
   const agents = surveyAgents(spans.store, question.period);
   const statements = found
     .flatMap((own) => own.statements)
@@ -56,7 +60,7 @@ export async function observeRequests(
     differences: found.flatMap(({ differences }) => differences),
     gaps: [...gaps],
     warnings: spans.warnings,
-    counts: { spans: spans.store.added },
+    counts: { spans: spans.store.added, failedSpans },
     faults: found.flatMap(({ faults }) => faults),
     agents,
     traced,
