@@ -11,7 +11,6 @@ await build({
     cli: 'src/cli.ts',
     index: 'src/index.ts',
     'chunks/service-worker': 'src/app/service/worker.ts',
-    'chunks/index-worker': 'src/logs/indexing/index-worker.ts',
     'chunks/sql-process': 'src/sql/run/sql-process.ts',
   },
   platform: 'node',

@@ -133,8 +133,7 @@ describe('the manual', () => {
   it('lists the environment variables that are read', () => {
     const sources = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' });
     const code = sources.filter((name) => name.endsWith('.ts')).map((name) => read(join('src', name)));
-    // DSDEBUG_NEXT is for development only.
-    const used = code.join('\n').match(/(?<=env\.)DSDEBUG_(?!NEXT)\w+/g) ?? [];
+    const used = code.join('\n').match(/(?<=env\.)DSDEBUG_\w+/g) ?? [];
     expect(firstCells(TOOLS_PAGE, 'Environment').sort()).toEqual([...new Set(used)].sort());
   });
 

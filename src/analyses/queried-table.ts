@@ -13,8 +13,6 @@ import { loadCall } from './saved-call.ts';
 
 export interface QueryContext extends TableContext {
   analyses: Pick<AnalysisStore<AnalyzedFiles>, 'get' | 'list'>;
-  /** The analyses that `src/diagnosis` made. */
-  diagnoses?: AnalysisStore<AnalyzedFiles>;
 }
 
 interface SourceArguments {
@@ -58,7 +56,7 @@ export async function querySource(
 }
 
 async function sourceOfAnalysis(id: string, context: QueryContext): Promise<QuerySource> {
-  const analysis = context.analyses.get(id) ?? context.diagnoses?.get(id);
+  const analysis = context.analyses.get(id);
   if (analysis === undefined) return sourceOfSavedCall(id, context);
   const { root, files, timezone, inputs } = analysis;
   if (inputs === undefined)

@@ -9,7 +9,6 @@ import {
   timezoneParam,
   untilParam,
 } from '../logs/arguments.ts';
-import type { TimeRange } from '../logs/times/parse-time.ts';
 
 export const MAX_SYMPTOM_CHARS = 2_000;
 
@@ -54,8 +53,8 @@ export const analyzeLogsInput = z.strictObject({
     .register(flag, { value: 'LEVEL', help: 'With full, show more evidence and minor findings' }),
   format: z
     .enum(['fields', 'text'])
-    .default('fields')
-    .describe('text: one page, best for reading')
+    .describe('text (default): one page; fields: the same as data')
+    .optional()
     .register(flag, { value: 'FORMAT', help: 'With --json and text, print the page as one field' }),
   report_path: z
     .string()
@@ -72,15 +71,3 @@ export const analyzeLogsInput = z.strictObject({
 });
 
 export type AnalyzeArguments = z.output<typeof analyzeLogsInput>;
-
-/** The arguments of `analyze_logs` that decide its result, and the range that `since` and `until` stand for. */
-export interface AnalyzeRequest
-  extends Omit<AnalyzeArguments, 'text' | 'detail' | 'format' | 'max_bytes' | 'report_path'>,
-    TimeRange {
-  /** Pasted text has a path too. */
-  paths: string[];
-  /** The context read on either side of `sinceMs` and `untilMs`. With 0, the logs are treated as ending there. */
-  aroundMs?: number;
-  /** The id to use in place of a new one, when an analysis is rebuilt. */
-  analysisId?: string;
-}

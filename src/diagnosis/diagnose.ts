@@ -1,7 +1,7 @@
 /** From the arguments of `analyze_logs` to its answer. */
 
 import { randomBytes } from 'node:crypto';
-import type { QueryContext } from '../analyses/queried-table.ts';
+import type { AnalyzedFiles } from '../analyses/analysis-store.ts';
 import { saveCall } from '../analyses/saved-call.ts';
 import { DEFAULT_MAX_BYTES } from '../common/arguments.ts';
 import { ALL_TIME } from '../common/interval.ts';
@@ -10,25 +10,25 @@ import { absolutePattern } from '../input/files/collect-paths.ts';
 import { pipeName } from '../input/files/streams.ts';
 import { type FileVersions, fileVersions, stampTails } from '../logs/file-versions.ts';
 import { checkTimezone, parseRequestedRange } from '../logs/times/parse-time.ts';
-import { type LoadedTable, withTable } from '../table/load-table.ts';
+import { type LoadedTable, type TableContext, withTable } from '../table/load-table.ts';
 import type { Inputs, TableRequest } from '../table/open-inputs.ts';
 import { rangeInTable } from '../table/query/query-source.ts';
 import { readRequestColumn } from '../table/requests/request-column.ts';
 import { RequestCounts } from '../table/requests/request-counts.ts';
 import { TableAccess } from '../table/table-access.ts';
-import type { DiagnosisAnswer } from './answer/answer-schema.ts';
-import type { Diagnosis } from './answer/diagnosis.ts';
+import { gapsOf } from './answer/coverage.ts';
 import { buildFields } from './answer/fields.ts';
-import type { Identity } from './answer/follow-ups.ts';
-import { buildPage, type Page, pageAnswer } from './answer/page.ts';
+import { buildPage, type Page, pageAnswer, renderPage } from './answer/page.ts';
+import type { DiagnosisAnswer } from './answer-schema.ts';
 import type { AnalyzeArguments } from './arguments.ts';
 import { Baseline } from './changes/baseline.ts';
+import { nameFindings } from './findings/findings.ts';
+import type { AnalysisContext, KeptAnalysis } from './memory/kept-analysis.ts';
 import { observe } from './observe.ts';
+import type { Observed } from './observed.ts';
 import { openRun } from './run/run.ts';
 
 const FIELDS_BYTES = 8_000;
-/** The arguments that are about findings, which this diagnosis does not name yet. */
-const NOT_YET = ['check', 'nodes', 'report_path'] as const;
 
 /**
  * @param paths those of the arguments, or the path of pasted text
@@ -37,10 +37,8 @@ const NOT_YET = ['check', 'nodes', 'report_path'] as const;
 export async function diagnose(
   paths: readonly string[],
   args: AnalyzeArguments,
-  context: QueryContext,
-): Promise<{ answer: DiagnosisAnswer; page: Page }> {
-  const unsupported = NOT_YET.find((name) => args[name] !== undefined);
-  if (unsupported !== undefined) throw new UserError(`"${unsupported}" is not available with DSDEBUG_NEXT=1`);
+  context: AnalysisContext,
+): Promise<{ answer: DiagnosisAnswer | ReturnType<typeof pageAnswer>; page: Page; kept: KeptAnalysis }> {
   const timezone = checkTimezone(args.timezone);
   const requested = parseRequestedRange(args.since, args.until, timezone);
   const request = { from: { paths }, timezone, dateOrder: args.date_order };
@@ -63,22 +61,50 @@ export async function diagnose(
     };
     const observed = await observe(await openRun(loaded, context), question, healthy?.baseline);
     const verification = earlier && (await (await import('./verify.ts')).verifyFix(earlier, observed));
-    const diagnosis = { ...observed, ...(verification && { verification }) };
-    const identity = await register(request, loaded, versions, context);
+    const diagnosis = {
+      ...observed,
+      ...(await nameFindings(observed)),
+      ...(verification && { verification }),
+    };
+    const analyzed = await register(request, loaded, versions, context);
+    // A pipe cannot be read again.
+    const identity = { id: paths.some(pipeName) ? undefined : analyzed.id, root: analyzed.root };
     const maxBytes = args.max_bytes ?? (args.detail === 'full' ? DEFAULT_MAX_BYTES : undefined);
     const page = buildPage(diagnosis, identity, maxBytes);
     const answer =
       args.format === 'text'
         ? pageAnswer(page, identity)
         : buildFields(diagnosis, identity, maxBytes ?? FIELDS_BYTES);
-    return { answer, page };
+    const kept: KeptAnalysis = {
+      ...analyzed,
+      verdict: page.verdict,
+      page: renderPage(page),
+      findings: diagnosis.findings,
+      hasIncident: diagnosis.incident !== undefined,
+      gaps: gapsOf(diagnosis),
+      isGone: verification?.outcome === 'gone',
+      recognition: {
+        incidents: [],
+        causes: [],
+        place: undefined,
+        isKnownByPlace: false,
+        changes: [],
+        system: [],
+        templates: [],
+        errors: [],
+        lines: [],
+      },
+      asBaseline: { lines: [], durations: [], faults: [] },
+    };
+    if (identity.id !== undefined) context.analyses.put(kept);
+    return { answer, page, kept };
   });
 }
 
 /** Spans and metrics add to the map of a table. That is undone, since the table is kept and later calls must not differ. */
 function withOwnMap<Result>(
   request: TableRequest,
-  context: QueryContext,
+  context: AnalysisContext,
   use: (loaded: LoadedTable) => Promise<Result>,
 ): Promise<Result> {
   return withTable(request, context, (loaded) => {
@@ -89,7 +115,7 @@ function withOwnMap<Result>(
 
 async function readBaseline(
   request: TableRequest,
-  context: QueryContext,
+  context: AnalysisContext,
 ): Promise<{ baseline: Baseline; inputs: Inputs; requests: RequestCounts }> {
   try {
     return await withTable(request, context, async (loaded) => {
@@ -106,8 +132,8 @@ async function readBaseline(
 async function readEarlier(
   request: TableRequest,
   { symptom = '' }: AnalyzeArguments,
-  context: QueryContext,
-): Promise<Diagnosis> {
+  context: AnalysisContext,
+): Promise<Observed> {
   const { deadlineMs } = context;
   const half = {
     ...context,
@@ -138,21 +164,35 @@ async function register(
   { from, timezone, dateOrder }: TableRequest & { from: { paths: readonly string[] } },
   { inputs: { root, files } }: LoadedTable,
   versions: FileVersions | undefined,
-  context: QueryContext,
-): Promise<Identity> {
-  if (from.paths.some((path) => pipeName(path) !== undefined)) return { id: undefined, root };
+  context: AnalysisContext,
+): Promise<AnalyzedFiles> {
   const id = `an-${randomBytes(4).toString('hex')}`;
   const analyzed = { id, root, files, ...(timezone !== undefined && { timezone }) };
-  if (versions === undefined) {
-    context.diagnoses?.put(analyzed);
-    return { id, root };
-  }
+  if (versions === undefined) return analyzed;
   const paths = await Promise.all(from.paths.map((path) => absolutePattern(path, context.baseFolder)));
-  context.diagnoses?.put({ ...analyzed, inputs: { paths, dateOrder, stamps: stampTails(versions, files) } });
   saveCall(id, {
     request: { paths, timezone, date_order: dateOrder },
     hadNodes: false,
     version: versions.stable,
   });
-  return { id, root };
+  return { ...analyzed, inputs: { paths, dateOrder, stamps: stampTails(versions, files) } };
+}
+
+/** Makes the page of some files and discards it, so that the code is loaded and compiled. Nothing is stored. */
+export function rehearse(paths: readonly string[], context: TableContext): Promise<Page> {
+  return withTable({ from: { paths } }, context, async (loaded) => {
+    const question = {
+      symptom: '',
+      period: ALL_TIME,
+      timezone: undefined,
+      baseline: undefined,
+      baselineRequests: undefined,
+    };
+    const observed = await observe(await openRun(loaded, context), question, undefined);
+    return buildPage(
+      { ...observed, ...(await nameFindings(observed)) },
+      { id: undefined, root: '' },
+      undefined,
+    );
+  });
 }

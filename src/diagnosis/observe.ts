@@ -2,7 +2,6 @@
 
 import { overlap, type Period } from '../common/interval.ts';
 import { takeTurns } from '../common/take-turns.ts';
-import type { Diagnosis } from './answer/diagnosis.ts';
 import { Axis } from './changes/axis.ts';
 import type { Baseline } from './changes/baseline.ts';
 import { changeOf, type Setting } from './changes/behavior.ts';
@@ -19,6 +18,7 @@ import { readSpans } from './facts/requests/read-spans.ts';
 import { observeRequests } from './facts/requests/requests.ts';
 import { observeState } from './facts/state/state.ts';
 import { observeWork } from './facts/work/work.ts';
+import type { Observed } from './observed.ts';
 import type { Question } from './run/question.ts';
 import type { Run } from './run/run.ts';
 import type { Observations, Phase } from './run/statement.ts';
@@ -30,7 +30,7 @@ export async function observe(
   run: Run,
   question: Question,
   baseline: Baseline | undefined,
-): Promise<Diagnosis> {
+): Promise<Observed> {
   const isAsked = ({ period }: { period: Period | undefined }): boolean =>
     period === undefined || overlap(period, question.period);
   // First, since the spans add to the map that the other facts read.

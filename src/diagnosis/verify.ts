@@ -10,12 +10,12 @@ import { type Findings, type Verification, verify } from '../differences/verific
 import { workloadOf } from '../system/names.ts';
 import { type Fault as BrokenObject, describeObject, isFirm } from '../system/objects/find-problems.ts';
 import { gapsOf } from './answer/coverage.ts';
-import type { Diagnosis } from './answer/diagnosis.ts';
 import { type Change, firstRow, isBackground, isError } from './changes/change.ts';
 import { sideOf } from './comparisons.ts';
 import { harmOf } from './facts/requests/fault.ts';
 import { checkCluster } from './facts/state/faults.ts';
 import type { Anomaly } from './facts/work/anomaly.ts';
+import type { Observed } from './observed.ts';
 import { ERROR, WARNING } from './run/gravity.ts';
 import { writersOf } from './run/run.ts';
 import { isPhase, type Statement } from './run/statement.ts';
@@ -26,7 +26,7 @@ const MAX_KINDS = 20;
 const MIN_REPEATS = 3;
 const CLUSTER_TOPICS: readonly Statement['topic'][] = ['nodes', 'links', 'leaders'];
 
-export async function verifyFix(earlier: Diagnosis, later: Diagnosis): Promise<Verification> {
+export async function verifyFix(earlier: Observed, later: Observed): Promise<Verification> {
   const [old, run] = [earlier.setting.run, later.setting.run];
   const gaps: string[] = [];
   const evidence = await readEvidence([sideOf(old, old.rows, run), sideOf(run, run.rows, run)], {
@@ -45,7 +45,7 @@ export async function verifyFix(earlier: Diagnosis, later: Diagnosis): Promise<V
   return verify(new RunPair(evidence, later.question.period), { ...findingsOf(earlier, later), doubts });
 }
 
-function findingsOf(earlier: Diagnosis, later: Diagnosis): Omit<Findings, 'doubts'> {
+function findingsOf(earlier: Observed, later: Observed): Omit<Findings, 'doubts'> {
   const { failure, episode } = earlier.incident ?? {};
   const ofWork = failuresOf(earlier).find(({ topic }) => topic === 'work');
   // If work went wrong over a lost link, the test of a fix cuts the link again.
@@ -101,12 +101,12 @@ function findingsOf(earlier: Diagnosis, later: Diagnosis): Omit<Findings, 'doubt
   };
 }
 
-function failuresOf({ statements }: Diagnosis): Statement[] {
+function failuresOf({ statements }: Observed): Statement[] {
   return statements.filter(({ failure }) => failure);
 }
 
 /** Those of a start or a stop are left out. The ones that are not background come first. */
-function complaintsOf({ changes }: Diagnosis, minGravity: number): Change[] {
+function complaintsOf({ changes }: Observed, minGravity: number): Change[] {
   return changes
     .filter((change) => change.log.gravity >= minGravity && !isPhase(change.behavior))
     .sort((a, b) => Number(isBackground(a)) - Number(isBackground(b)) || b.rows.length - a.rows.length)
@@ -137,7 +137,7 @@ function subjectOf(statement: Statement): string {
 function requestFaults({
   requestFaults: faults,
   incident,
-}: Diagnosis): Extract<Fault, { type: 'requests' }>[] {
+}: Observed): Extract<Fault, { type: 'requests' }>[] {
   const during = faults.filter(
     (own) => harmOf(own) && (!incident?.period || overlap(own.period, incident.period)),
   );
@@ -157,14 +157,14 @@ function requestFaults({
 }
 
 /** A run without an incident may still have had a number that only grew, such as the size of a heap. */
-function lastingRise({ shifts, incident }: Diagnosis): Fault[] {
+function lastingRise({ shifts, incident }: Observed): Fault[] {
   const rise = shifts.find(({ before, during, after }) => during > before && after === undefined);
   return rise && !incident
     ? [{ type: 'number', row: rise.typicalRow, label: rise.label, period: rise.period }]
     : [];
 }
 
-function faultsOfFact(statement: Statement, earlier: Diagnosis, later: Diagnosis): (Fault | Sign)[] {
+function faultsOfFact(statement: Statement, earlier: Observed, later: Observed): (Fault | Sign)[] {
   const { topic, nodes, period, text } = statement;
   const what = sentenceOf(statement);
   if (topic === 'objects') return objectSigns(earlier, later);
@@ -203,13 +203,13 @@ function rowsOfAnomaly(anomaly: Anomaly): { rows: readonly number[]; steps: read
   return { rows, steps: [...(ordinary[ordinary.length >> 1]?.rows ?? rows.slice(0, 1))] };
 }
 
-function brokenObjects({ setting: { run }, question }: Diagnosis): BrokenObject[] {
+function brokenObjects({ setting: { run }, question }: Observed): BrokenObject[] {
   const { cluster } = run.loaded.inputs.system;
   return cluster ? checkCluster(run, cluster, question).faults.map(({ fault }) => fault) : [];
 }
 
 /** An object is fine only if the later state lists its workload, and nothing of that workload is broken. */
-function objectSigns(earlier: Diagnosis, later: Diagnosis): Sign[] {
+function objectSigns(earlier: Observed, later: Observed): Sign[] {
   const broken = brokenObjects(later);
   const listed = later.setting.run.loaded.inputs.system.cluster?.objects.filter(
     ({ form }) => form !== 'events',

@@ -1,5 +1,5 @@
 import { createAnalysisStore } from '../../src/analyses/analysis-store.ts';
-import { nextAnalyzeLogsTool } from '../../src/app/tools/analyze-logs-next.ts';
+import { analyzeLogsTool } from '../../src/app/tools/analyze-logs.ts';
 import { callTool } from '../../src/app/tools/call-tool.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
@@ -26,11 +26,10 @@ export async function diagnoseFiles(
   const context = {
     baseFolder: temporaryFolder(files),
     analyses: createAnalysisStore<never>(),
-    diagnoses: createAnalysisStore(),
     ...extra,
   };
   const outcome = await callTool(
-    nextAnalyzeLogsTool,
+    analyzeLogsTool,
     { ...(!('text' in args) && { paths: ['.'] }), ...args },
     context,
   );

@@ -4,7 +4,7 @@ import { flagsOf } from '../../common/flags.ts';
 import { commandLine } from '../../common/safety/command-line.ts';
 import { PLAIN_STYLE, type SuggestedCall } from '../../common/safety/markup.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
-import type { KeptAnalysis } from '../../old-diagnosis/answer/analysis-store.ts';
+import type { KeptAnalysis } from '../../diagnosis/memory/kept-analysis.ts';
 import { callTool } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
 import { recallNormals } from '../tools/recall.ts';

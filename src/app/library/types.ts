@@ -5,6 +5,7 @@
 import type { z } from 'zod';
 import type { matchFailurePatternOutput } from '../../catalog/matching/answer-schema.ts';
 import type { matchFailurePatternInput } from '../../catalog/matching/arguments.ts';
+import type { analyzeLogsOutput, analyzeLogsPageOutput } from '../../diagnosis/answer-schema.ts';
 import type { analyzeLogsInput } from '../../diagnosis/arguments.ts';
 import type { findDifferencesInput, findDifferencesOutput } from '../../differences/arguments.ts';
 import type { checkHistoryOutput } from '../../histories/answer-schema.ts';
@@ -15,7 +16,6 @@ import type * as answers from '../../memory/answer-schema.ts';
 import type * as parameters from '../../memory/arguments.ts';
 import type { analyzeMetricsOutput } from '../../metrics/answer-schema.ts';
 import type { analyzeMetricsInput } from '../../metrics/arguments.ts';
-import type { analyzeLogsOutput, analyzeLogsPageOutput } from '../../old-diagnosis/answer/answer-schema.ts';
 import type { querySqlInput } from '../../sql/arguments.ts';
 import type { compareStateOutput } from '../../state/answer-schema.ts';
 import type { compareStateInput } from '../../state/arguments.ts';

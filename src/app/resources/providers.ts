@@ -7,13 +7,13 @@ import { packageFile } from '../../common/package-files.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { codeBlock } from '../../common/safety/markup.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
-import { MAX_ANSWER_BYTES } from '../../common/size/fit-to-size.ts';
+
 import { UserError } from '../../common/user-error.ts';
+import type { AnalysisContext } from '../../diagnosis/memory/kept-analysis.ts';
+import { findAnalysis } from '../../diagnosis/restore-analysis.ts';
 import { answerGet } from '../../memory/answers.ts';
 import { getMemories, listTitles } from '../../memory/get.ts';
 import { renderGet } from '../../memory/render.ts';
-import type { AnalysisContext } from '../../old-diagnosis/answer/analysis-store.ts';
-import { findAnalysis } from '../../old-diagnosis/restore-analysis.ts';
 
 /** The server state that resources can read, and the limits for rebuilding an analysis. */
 export interface ResourceContext extends RunContext {
@@ -137,21 +137,15 @@ const analyses: ResourceProvider = {
   description: 'The full answer of an analyze_logs call.',
   listed: true,
   async names(context) {
-    return context.analyses.list().map(({ id, root, analysis }) => ({
+    return context.analyses.list().map(({ id, root, verdict }) => ({
       name: id,
       title: `Analysis of ${root}`,
-      description: analysis.verdict.slice(0, 200),
+      description: verdict.slice(0, 200),
     }));
   },
   async read(id, context) {
     const kept = await findAnalysis(id, context);
-    if (kept === undefined) return undefined;
-    const { fitPage, renderPage } = await import('../../old-diagnosis/answer/page/page.ts');
-    const { analysis, call } = kept;
-    return codeBlock(
-      renderPage(fitPage(analysis, { detail: 'full', maxBytes: MAX_ANSWER_BYTES, call })),
-      'text',
-    );
+    return kept && codeBlock(kept.page, 'text');
   },
 };
 

@@ -10,7 +10,7 @@ import {
 } from '../../common/safety/allowed-paths.ts';
 import { readOutput } from '../../common/safety/output-file.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { KeptAnalysis } from '../../old-diagnosis/answer/analysis-store.ts';
+import type { KeptAnalysis } from '../../diagnosis/memory/kept-analysis.ts';
 import { KeptTables } from '../../table/kept-tables.ts';
 import type { TableLoad } from '../../table/load-table.ts';
 import type { listResources } from '../resources/index.ts';
@@ -57,7 +57,6 @@ export function createService(
 ): Service {
   const state = {
     analyses: createAnalysisStore<KeptAnalysis>(),
-    diagnoses: createAnalysisStore(),
     tables: new KeptTables<TableLoad>(),
     recallNormals,
     isForModel: true,

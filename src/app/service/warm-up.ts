@@ -6,18 +6,12 @@ const EXAMPLES = ['etcd-leader-cut-off/logs', 'patroni-leader-cut-off/logs', 'ra
 
 /**
  * Analyzes example logs and discards the results, so that the first call finds the code loaded and compiled. It bypasses
- * the tool, which would store the analysis and open the memory database. The files are too small to be indexed.
+ * the tool, which would store the analysis and open the memory database.
  * @throws the reason of the signal when aborted
  */
 export async function warmUp(signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
-  const { analyzeLogs } = await import('../../old-diagnosis/analyze-logs.ts');
-  signal.throwIfAborted();
-  const { fitPage, PAGE_BYTES } = await import('../../old-diagnosis/answer/page/page.ts');
+  const { rehearse } = await import('../../diagnosis/diagnose.ts');
   const context = { baseFolder: fileURLToPath(packageFile('sessions')), roots: [], signal };
-  for (const path of EXAMPLES) {
-    const { analysis } = await analyzeLogs({ paths: [path], max_findings: 10 }, context);
-    signal.throwIfAborted();
-    fitPage(analysis, { detail: 'concise', maxBytes: PAGE_BYTES.concise, call: {} });
-  }
+  for (const path of EXAMPLES) await rehearse([path], context);
 }

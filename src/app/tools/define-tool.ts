@@ -1,16 +1,13 @@
 import type { z } from 'zod';
-import type { AnalysisStore, AnalyzedFiles } from '../../analyses/analysis-store.ts';
+
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
+import type { AnalysisContext } from '../../diagnosis/memory/kept-analysis.ts';
 import type { SourceConfig } from '../../input/sources/source.ts';
-import type { AnalysisContext } from '../../old-diagnosis/answer/analysis-store.ts';
-import type { TableContext } from '../../table/load-table.ts';
 
 /** What a tool may use: the run's limits, and the analyses that later calls refer to. */
-export interface ToolContext extends AnalysisContext, TableContext {
+export interface ToolContext extends AnalysisContext {
   /** Whether a model reads the answer, as over MCP. Some tools then default to a shorter form. */
   isForModel?: boolean;
-  /** The analyses that `src/diagnosis` made. */
-  diagnoses?: AnalysisStore<AnalyzedFiles>;
   /** The sources that the user configured. */
   sources?: readonly SourceConfig[];
 }

@@ -1,7 +1,6 @@
 import { sanitizeLine } from '../../common/safety/safe-output.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { analyzeLogsTool } from './analyze-logs.ts';
-import { nextAnalyzeLogsTool, USES_NEXT } from './analyze-logs-next.ts';
 import { analyzeMetricsTool } from './analyze-metrics.ts';
 import { checkHistoryTool } from './check-history.ts';
 import { compareStateTool } from './compare-state.ts';
@@ -23,7 +22,7 @@ import { reconstructTraceTool } from './reconstruct-trace.ts';
 
 /** All tools, in the order of `tools/list`. */
 export const TOOLS: readonly ToolSpec[] = [
-  USES_NEXT ? nextAnalyzeLogsTool : analyzeLogsTool,
+  analyzeLogsTool,
   queryLogsTool,
   querySqlTool,
   findDifferencesTool,

@@ -22,7 +22,7 @@ export const matchFailurePatternTool = defineTool({
     const { loadProjectPatterns } = await import('../../catalog/project/load-patterns.ts');
     const { matchWithProject } = await import('../../catalog/project/match-text.ts');
     const { renderMatches } = await import('../../catalog/matching/answer.ts');
-    const { restoreAnalysis } = await import('../../old-diagnosis/restore-analysis.ts');
+    const { restoreAnalysis } = await import('../../diagnosis/restore-analysis.ts');
     const { symptoms = '', logs = '', analysis_id } = args;
     if (symptoms.trim() === '' && logs.trim() === '' && analysis_id === undefined) {
       throw new UserError(

@@ -4,11 +4,11 @@ import type { RecalledMemory } from '../../common/answer-fields.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { leadingRows } from '../../common/size/choose-rows.ts';
 import { ignoreUserError, UserError } from '../../common/user-error.ts';
+import type { AnalysisContext } from '../../diagnosis/memory/kept-analysis.ts';
 import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
 import type { UpdateArguments } from '../../memory/arguments.ts';
 import type { RecallQuery } from '../../memory/recall.ts';
 import type { Learned } from '../../memory/write.ts';
-import type { AnalysisContext } from '../../old-diagnosis/answer/analysis-store.ts';
 
 /** The part of an answer that memories may take. */
 export const MEMORY_SHARE = 0.15;
@@ -59,7 +59,7 @@ async function learnFromAnalysis(
       '"baseline" needs the analysis of a healthy run. Call analyze_logs on its logs, and add the analysis_id to "links".',
     );
   if (id === undefined) return { warnings: [] };
-  const { findAnalysis, restoreAnalysis } = await import('../../old-diagnosis/restore-analysis.ts');
+  const { findAnalysis, restoreAnalysis } = await import('../../diagnosis/restore-analysis.ts');
   const kept = baseline
     ? await restoreAnalysis(id, context)
     : await findAnalysis(id, context).catch(ignoreUserError);
@@ -69,15 +69,10 @@ async function learnFromAnalysis(
         `${id} is no longer available, so no fingerprint was stored. Analyze the logs again, and link the new id with memory_update.`,
       ],
     };
-  const { analysis, recognition, asBaseline } = kept;
+  const { findings, hasIncident, isGone, gaps, recognition, asBaseline } = kept;
   const [incident = []] = recognition.incidents;
   const warnings = [...(kept.warnings ?? [])];
-  if (
-    !baseline &&
-    expected === undefined &&
-    analysis.episodes.length + analysis.findings.length === 0 &&
-    analysis.verification?.outcome !== 'gone'
-  )
+  if (!baseline && expected === undefined && !hasIncident && findings.length === 0 && !isGone)
     warnings.push(
       `${id} shows no incident, so this memory will hardly be recognized from logs. Give "symptoms", and quote a line in "evidence".`,
     );
@@ -91,18 +86,18 @@ async function learnFromAnalysis(
       },
       warnings,
     };
-  if (analysis.unread !== undefined || recognition.system.length === 0)
+  if (gaps.length > 0 || recognition.system.length === 0)
     throw new UserError(
-      `${id} cannot be a baseline: ${analysis.unread ?? 'it has no ordinary log lines by which its system could be recognized'}. Expected a complete analysis of unfiltered logs.`,
+      `${id} cannot be a baseline: ${gaps[0] ?? 'it has no ordinary log lines by which its system could be recognized'}. Expected a complete analysis of unfiltered logs.`,
     );
-  const serious = analysis.findings.find(
+  const serious = findings.find(
     ({ role, severity }) => role === 'root-cause' && severity !== 'low' && severity !== 'info',
   );
   if (serious && !force)
     throw new UserError(
       `${id} cannot be a baseline: it has the ${serious.severity} finding ${serious.pattern}, and later analyses would call that normal. Link the analysis of a healthy run, or set "force" if this one is.`,
     );
-  if (serious || analysis.episodes.some(({ isSerious }) => isSerious))
+  if (serious || hasIncident)
     warnings.push(
       `${id} has an incident, whose errors now count as normal. If that is wrong, call memory_update with "baseline" false.`,
     );

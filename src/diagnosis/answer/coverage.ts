@@ -7,9 +7,9 @@ import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { groupWarnings } from '../../logs/group-warnings.ts';
 import { isAboutZone } from '../../table/query/query-source.ts';
+import type { Observed } from '../observed.ts';
 import type { Observations } from '../run/statement.ts';
 import type { Rows } from '../run/time-order.ts';
-import type { Diagnosis } from './diagnosis.ts';
 
 /** Files that were not understood can change the result from this share of the bytes of all logs. Less is a warning. */
 const MISREAD_SHARE = 0.1;
@@ -17,7 +17,7 @@ const MISREAD_SHARE = 0.1;
 const MAX_NAMES_CHARS = 120;
 
 /** Why the result is partial, as clauses. Empty if it is complete. */
-export function gapsOf({ setting: { run }, sources, incident }: Diagnosis): string[] {
+export function gapsOf({ setting: { run }, sources, incident }: Observed): string[] {
   const reports = run.table.files.flatMap(({ log, report }) =>
     run.aside.files.has(log.name) ? [] : (report ?? []),
   );
@@ -33,19 +33,19 @@ export function gapsOf({ setting: { run }, sources, incident }: Diagnosis): stri
   ];
 }
 
-export function warningsOf({ setting: { run }, sources }: Diagnosis): string[] {
+export function warningsOf({ setting: { run }, sources }: Observed): string[] {
   const { inputs, fileWarnings } = run.loaded;
   const ofLogs = groupWarnings(fileWarnings.filter(({ name }) => !run.aside.files.has(name)));
   return [...inputs.warnings, ...ofLogs, ...sources.flatMap(({ warnings = [] }) => warnings)];
 }
 
 /** The numbers of spans, series, objects and dumps that were read. */
-export function countsOf({ sources }: Diagnosis): NonNullable<Observations['counts']> {
+export function countsOf({ sources }: Observed): NonNullable<Observations['counts']> {
   return Object.assign({}, ...sources.map(({ counts }) => counts));
 }
 
 /** `7,385 records and 12 objects` */
-export function describeAmount(diagnosis: Diagnosis): string {
+export function describeAmount(diagnosis: Observed): string {
   const { spans = 0, series = 0, objects = 0, dumps = 0 } = countsOf(diagnosis);
   const parts = [
     counted(diagnosis.setting.run.rows.length, 'record'),
@@ -58,7 +58,7 @@ export function describeAmount(diagnosis: Diagnosis): string {
 }
 
 /** `Read 7,385 records, 2026-11-03 14:00:00 to 14:06:30 UTC: api.log, db-1.log` */
-export function describeReading(diagnosis: Diagnosis): string {
+export function describeReading(diagnosis: Observed): string {
   const { period, table, loaded, clock } = diagnosis.setting.run;
   const names = distinct(
     table.files.map(({ log }) => log.name),
@@ -78,7 +78,7 @@ export function describeReading(diagnosis: Diagnosis): string {
 }
 
 /** The warnings that the page has not said in fewer words. */
-export function notesOf(diagnosis: Diagnosis): string[] {
+export function notesOf(diagnosis: Observed): string[] {
   const { setting, incident } = diagnosis;
   // A plain file has a second warning, that its records have no time.
   const plain = setting.run.table.files.flatMap(({ report }) =>
@@ -90,7 +90,7 @@ export function notesOf(diagnosis: Diagnosis): string[] {
 }
 
 /** Why the absence of errors says little, as a clause. Undefined for ordinary logs. */
-export function blindSpotOf({ setting: { run }, sources }: Diagnosis): string | undefined {
+export function blindSpotOf({ setting: { run }, sources }: Observed): string | undefined {
   const half = run.rows.length / 2;
   if (half === 0) return sources.find(({ blindSpot }) => blindSpot)?.blindSpot;
   if (sources.some(({ counts = {} }) => (counts.spans ?? 0) + (counts.series ?? 0) > half)) return undefined;

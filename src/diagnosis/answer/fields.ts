@@ -5,11 +5,11 @@ import type { Period } from '../../common/interval.ts';
 import { formatTime } from '../../common/iso.ts';
 import type { Omission } from '../../common/omission.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
+import type { ChangeRow, DiagnosisAnswer } from '../answer-schema.ts';
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import { byRelevance } from '../changes/relevance.ts';
 import { lastsToEnd, writersOf } from '../run/run.ts';
 import { mergeRows, type Rows } from '../run/time-order.ts';
-import type { ChangeRow, DiagnosisAnswer } from './answer-schema.ts';
 import { countsOf, warningsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { type Identity, listKinds } from './follow-ups.ts';
@@ -45,6 +45,8 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
       topic === 'objects' ? [] : { topic, text, ...place },
     ),
     episodes: episodeRows(diagnosis, writer),
+    findings: [...diagnosis.findings],
+    ruled_out: [...diagnosis.ruledOut],
     changes: changeRows,
     steady: background.slice(0, MAX_ROWS).map((change) => writer.change(change)),
     peers: [...cluster.peers],

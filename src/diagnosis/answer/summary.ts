@@ -4,8 +4,8 @@ import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import type { Period } from '../../common/interval.ts';
 import { formatTime } from '../../common/iso.ts';
+import type { Summary } from '../answer-schema.ts';
 import type { NodeLog, Run } from '../run/run.ts';
-import type { Summary } from './answer-schema.ts';
 
 const MAX_FILES_OF_NODE = 3;
 

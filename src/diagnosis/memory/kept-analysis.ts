@@ -1,0 +1,30 @@
+/** What later calls need of an analysis. It must not refer to the table, which is far larger. */
+
+import type { AnalysisStore, AnalyzedFiles } from '../../analyses/analysis-store.ts';
+import type { KnownNormal, Recognition, StoredBaseline } from '../../logs/templates/fingerprint.ts';
+import type { TableContext } from '../../table/load-table.ts';
+import type { FindingRow } from '../answer-schema.ts';
+
+export interface KeptAnalysis extends AnalyzedFiles {
+  readonly verdict: string;
+  readonly page: string;
+  /** All of them, the likeliest root cause first. */
+  readonly findings: readonly FindingRow[];
+  readonly hasIncident: boolean;
+  /** Why the result is partial, as clauses. */
+  readonly gaps: readonly string[];
+  /** Whether it verified that a fault is gone. */
+  readonly isGone: boolean;
+  /** What a memory that is linked to it can store. */
+  readonly recognition: Recognition;
+  readonly asBaseline: StoredBaseline;
+  /** For a rebuilt analysis: how it may differ from the original. */
+  readonly warnings?: readonly string[];
+}
+
+/** The context of a call that makes or uses analyses. */
+export interface AnalysisContext extends TableContext {
+  analyses: AnalysisStore<KeptAnalysis>;
+  /** Reads what memories say is normal. */
+  recallNormals?: () => Promise<readonly KnownNormal[]>;
+}
