@@ -1,6 +1,6 @@
 /** A fact or a change with its name from the catalog. */
 
-import type { Severity } from '../../catalog/patterns/categories.ts';
+import type { Category, Severity } from '../../catalog/patterns/categories.ts';
 import type { Period } from '../../common/interval.ts';
 import type { Observed } from '../observed.ts';
 import type { Place } from '../run/run.ts';
@@ -31,6 +31,12 @@ export interface Finding {
   readonly evidenceCount: number;
   /** `background`: it is there in normal operation. `risk`: nothing has failed yet. */
   readonly role?: 'background' | 'risk' | undefined;
+  /** Another pattern that the facts fit as well. */
+  readonly alternative?: string | undefined;
+  /** Replaces the catalog's advice. In it, `<node>` stands for the culprits and `<time>` for the start. */
+  readonly advice?: readonly string[] | undefined;
+  /** Only for a pattern that is not in the catalog. */
+  readonly category?: Category | undefined;
 }
 
 /** Rules are independent of each other, and have no weights. */

@@ -1,18 +1,59 @@
 /** Runs the rules, and orders their findings. */
 
+import { SEVERITIES } from '../../catalog/patterns/categories.ts';
+import { overlap } from '../../common/interval.ts';
+import { gapsOf } from '../answer/coverage.ts';
 import type { FindingRow, RuledOutRow } from '../answer-schema.ts';
 import type { Observed } from '../observed.ts';
-import type { Rule } from './finding.ts';
+import { findCauses } from './causes.ts';
+import type { Finding, Rule } from './finding.ts';
+import { alternativesOf, findingRow } from './finding-rows.ts';
+import { mergeFindings } from './merge.ts';
+import { orderFindings } from './order.ts';
+import { isRootCause } from './root-cause.ts';
 
 export interface Findings {
   /** The likeliest root cause first. */
   readonly findings: readonly FindingRow[];
+  /** The alternatives to the first finding. */
   readonly ruledOut: readonly RuledOutRow[];
 }
 
 const RULES: readonly Rule[] = [];
 
+/** All pairs of findings are compared, so only the gravest are kept. */
+const MAX_FINDINGS = 200;
+
 export async function nameFindings(observed: Observed): Promise<Findings> {
-  for (const rule of RULES) await rule(observed);
-  return { findings: [], ruledOut: [] };
+  const { run } = observed.setting;
+  const found: Finding[] = [];
+  for (const rule of RULES) found.push(...(await rule(observed)));
+  const asked = found
+    .filter(({ period, isLasting }) => {
+      const interval = period && { ...period, ...(isLasting && { endMs: undefined }) };
+      return interval === undefined || overlap(interval, observed.question.period);
+    })
+    .map((finding) => (observed.incident ? finding : withoutIncident(finding)))
+    .sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
+  const causes = findCauses(run, mergeFindings(run, asked.slice(0, MAX_FINDINGS)));
+  const ordered = orderFindings(observed, causes);
+  const idOf = (finding: Finding): string => `F${ordered.indexOf(finding) + 1}`;
+  const [first] = ordered;
+  // What was not read may have come first.
+  const isConfirmed = first && gapsOf(observed).length === 0 && isRootCause(observed, first, causes);
+  return {
+    findings: ordered.map((finding) => ({
+      ...findingRow(run, finding, idOf(finding), causes.get(finding)?.map(idOf) ?? []),
+      ...(finding === first && isConfirmed && { confirmed: true }),
+    })),
+    ruledOut: first && first.role === undefined ? alternativesOf(first, ordered) : [],
+  };
+}
+
+/** Where nothing fails, a finding is a risk or background, and has done little harm. */
+function withoutIncident(finding: Finding): Finding {
+  const severity = finding.severity === 'info' ? 'info' : 'low';
+  return finding.role === 'risk' && finding.severity === 'medium'
+    ? finding
+    : { ...finding, severity, role: finding.role ?? 'background' };
 }

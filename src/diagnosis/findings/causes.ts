@@ -1,0 +1,94 @@
+/** Says which findings follow from which, by the catalog's causes, their times and their nodes. */
+
+import { findPattern } from '../../catalog/patterns/catalog.ts';
+import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
+import type { Run } from '../run/run.ts';
+import { CONFIDENCE, type Finding } from './finding.ts';
+
+/** A fault may be noticed this long after its first effect. */
+export const NOTICE_MS = 15_000;
+/** An effect may begin this long after the last sign of its cause. */
+export const AFTERMATH_MS = 30_000;
+
+/** The direct causes of each finding. No finding is its own cause, however indirectly. */
+export type Causes = ReadonlyMap<Finding, readonly Finding[]>;
+
+/** Of two findings that could cause each other, the earlier is the cause. */
+export function findCauses(run: Run, findings: readonly Finding[]): Causes {
+  const causes = new Map(findings.map((finding): [Finding, Finding[]] => [finding, []]));
+  const linked = findings.filter(({ role }) => role === undefined).sort(byStart);
+  for (const cause of linked) {
+    const earlier = ancestorsOf(cause, causes);
+    for (const effect of linked)
+      if (!earlier.has(effect) && explains(run, cause, effect)) causes.get(effect)?.push(cause);
+  }
+  return causes;
+}
+
+/** A finding and all that it follows from. */
+export function ancestorsOf(finding: Finding, causes: Causes): Set<Finding> {
+  const ancestors = new Set([finding]);
+  for (const known of ancestors) for (const cause of causes.get(known) ?? []) ancestors.add(cause);
+  return ancestors;
+}
+
+/** A finding without a time is a state, and comes first. */
+export function byStart(a: Finding, b: Finding): number {
+  return (a.period?.startMs ?? 0) - (b.period?.startMs ?? 0);
+}
+
+/** Whether nearly any fault can lead to it. */
+export function isSymptom({ pattern }: Finding): boolean {
+  return findPattern(loadCatalog(), pattern)?.role === 'symptom' || pattern === 'cascading-failure';
+}
+
+/** What happens to one process or its links. Only a fault of the same node explains it. */
+const OF_ONE_NODE = [
+  'node-crash',
+  'crash-loop',
+  'process-pause',
+  'network-partition',
+  'asymmetric-partition',
+];
+
+function explains(run: Run, cause: Finding, effect: Finding): boolean {
+  // A lead explains only other leads and symptoms.
+  if (cause.confidence === CONFIDENCE.lead && effect.confidence > CONFIDENCE.lead && !isSymptom(effect))
+    return false;
+  return canCause(cause, effect) && isInTime(cause, effect) && isInReach(run, cause, effect);
+}
+
+function canCause(cause: Finding, effect: Finding): boolean {
+  const [from, to] = [cause, effect].map(({ pattern }) => findPattern(loadCatalog(), pattern));
+  if (to === undefined || to.role === 'independent' || from === to) return false;
+  // A project's pattern is an error with a name.
+  if (from === undefined)
+    return isSymptom(effect) || ['node-crash', 'crash-loop', 'program-error'].includes(to.id);
+  if (from.causes.includes(to.id)) return true;
+  return !isSymptom(cause) && (isSymptom(effect) || to.id === 'program-error');
+}
+
+function isInTime({ period, isLasting }: Finding, { period: effect }: Finding): boolean {
+  if (period === undefined || effect === undefined) return true;
+  return (
+    effect.startMs >= period.startMs - NOTICE_MS &&
+    (isLasting || effect.startMs <= period.endMs + AFTERMATH_MS)
+  );
+}
+
+function isInReach(run: Run, cause: Finding, effect: Finding): boolean {
+  if (OF_ONE_NODE.includes(effect.pattern) || findPattern(loadCatalog(), effect.pattern)?.role === 'local')
+    return effect.culprits.some((node) => cause.culprits.includes(node));
+  const reached = reachOf(run, cause);
+  const nodes = [...effect.culprits, ...effect.nodes];
+  // Callers seldom name whom they wait for, so the time alone ties a symptom to a fault.
+  return nodes.length === 0 || nodes.some(reached) || (isSymptom(effect) && !isSymptom(cause));
+}
+
+/** Returns a test for the nodes that a finding affects, their replicas and their callers. */
+export function reachOf(run: Run, { culprits, nodes }: Finding): (node: string) => boolean {
+  const { map } = run.loaded.inputs;
+  const services = new Set([...culprits, ...nodes].map((node) => map.serviceOf(node)));
+  for (const service of services) for (const caller of map.callersOf(service)) services.add(caller);
+  return (node) => services.has(map.serviceOf(node));
+}

@@ -1,0 +1,74 @@
+/** Decides whether the verdict may call a finding the root cause. */
+
+import { findPattern } from '../../catalog/patterns/catalog.ts';
+import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
+import { sumBy } from '../../common/counting.ts';
+import { contains, type Period, spanOf } from '../../common/interval.ts';
+import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
+import type { Observed } from '../observed.ts';
+import { isAboutPeer } from '../run/form-signals.ts';
+import { writersOf } from '../run/run.ts';
+import { AFTERMATH_MS, ancestorsOf, type Causes, NOTICE_MS, reachOf } from './causes.ts';
+import { CONFIDENCE, type Finding } from './finding.ts';
+
+/** The faults of a node, a link or a disk that the catalog files outside its category `node`. */
+const OTHER_FAULTS = [
+  'network-partition',
+  'asymmetric-partition',
+  'process-pause',
+  'memory-exhaustion',
+  'disk-full',
+  'slow-disk',
+];
+
+/** Whether it is a fault of a node, a link, a disk, a clock, a credential or an object. Others have a cause of their own. */
+export function isBasicFault({ pattern }: Finding): boolean {
+  const isOfNode = findPattern(loadCatalog(), pattern)?.category === 'node' && pattern !== 'program-error';
+  return isOfNode || OTHER_FAULTS.includes(pattern);
+}
+
+/** It is a basic fault on which two sources agree, it came first, and most of the new errors follow from it. */
+export function isRootCause(observed: Observed, finding: Finding, causes: Causes): boolean {
+  const isRoot = (other: Finding): boolean => other.role === undefined && causes.get(other)?.length === 0;
+  if (!isRoot(finding) || !isBasicFault(finding) || finding.confidence < CONFIDENCE.agreed) return false;
+  const all = [...causes.keys()];
+  const story = all.filter((other) => ancestorsOf(other, causes).has(finding));
+  const period = periodOf(story);
+  const isRival = (other: Finding): boolean =>
+    other !== finding &&
+    isRoot(other) &&
+    isBasicFault(other) &&
+    other.confidence >= CONFIDENCE.stated &&
+    (other.period?.startMs ?? -Infinity) <= (finding.period?.startMs ?? Infinity) + NOTICE_MS;
+  const onsetMs = observed.incident?.period?.startMs;
+  if (all.some(isRival) || (onsetMs !== undefined && !contains(period, onsetMs))) return false;
+
+  const fresh = observed.changes.filter((change) => isComplaint(change) && !isBackground(change));
+  const errors = fresh.some(isError) ? fresh.filter(isError) : fresh;
+  const follows = followsFrom(observed, story, period);
+  const sizeOf = (changes: readonly Change[]): number => sumBy(changes, ({ rows }) => rows.length);
+  return errors.length === 0 || 2 * sizeOf(errors.filter(follows)) > sizeOf(errors);
+}
+
+/** The time in which the effects of a fault may begin. */
+function periodOf(story: readonly Finding[]): Period {
+  return spanOf(
+    story.map(({ period, isLasting }) => ({
+      startMs: (period?.startMs ?? -Infinity) - NOTICE_MS,
+      endMs: period === undefined || isLasting ? Infinity : period.endMs + AFTERMATH_MS,
+    })),
+  );
+}
+
+/** A complaint follows from a fault if it begins in its time, and is an affected node's or is about a peer. */
+function followsFrom(
+  { setting: { run } }: Observed,
+  story: readonly Finding[],
+  period: Period,
+): (change: Change) => boolean {
+  const reaches = story.map((finding) => reachOf(run, finding));
+  return (change) =>
+    (change.period === undefined || contains(period, change.period.startMs)) &&
+    (run.signals.of(firstRow(change)).some(isAboutPeer) ||
+      writersOf(run, change.rows).some((node) => reaches.some((reached) => reached(node))));
+}
