@@ -11,10 +11,6 @@ export interface RunContext {
   onProgress?: (doneBytes: number, totalBytes: number) => void;
   /** `performance.now()` value past which the run stops and answers with what it has. */
   deadlineMs?: number;
-  /** Told of each step that the deadline left no time for, as a noun phrase. */
-  onSkipped?: (what: string) => void;
-  /** For tests: the size from which a file is indexed. */
-  minIndexedBytes?: number;
   /** The limit of the table of records, if it is not the usual one. */
   maxRows?: number;
 }

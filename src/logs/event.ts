@@ -32,8 +32,6 @@ export interface LogEvent {
   own?: OwnLines | undefined;
   /** Whether `rest` is above the first line (line - 1, line - 2, ...), as in a file with the newest line first. */
   isTurned?: boolean;
-  /** Shared by all records of one pass over a file; filled in when all files are read. */
-  fileTiming?: FileTiming | undefined;
   /** Its attributes: the members of a JSON record, or key=value pairs where the format has them. */
   fields: Record<string, unknown> | undefined;
   /** What a collector or an export put around the record. Queries can read it; it is neither analyzed nor quoted. */
@@ -52,23 +50,10 @@ export interface Resource {
   isFromExport?: true;
 }
 
-/** What the analysis found out about a file's timestamps. */
-export interface FileTiming {
-  /** Whether the records were delivered out of time order, which makes clock steps and gaps meaningless. */
-  isUnordered: boolean;
-  /** For a file that continues other exports: the time just before it that no file covers. */
-  uncoveredBeforeMs: number;
-}
-
 /** A record's lines without what log collection added. They are used for matching; answers quote `raw`. */
 interface OwnLines extends Pick<LogEvent, 'raw' | 'rest'> {
   /** Whether the lines are plain text inside an envelope. */
   lacksFields: boolean;
-}
-
-/** The key that duplicates of a record share. It includes the time, because lines of printed objects recur verbatim. */
-export function recordKey({ timeMs, raw }: Pick<LogEvent, 'timeMs' | 'raw'>): string {
-  return `${timeMs} ${raw}`;
 }
 
 /** The line number of a record's physical line; `offset` 0 is the first. */
@@ -93,14 +78,6 @@ export interface LogFile {
   writtenMs?: number;
   /** `name` without rotation and compression: `app.log.2.gz`, `app.log.1` and `app.log` are one log, `app.log`. */
   source?: string;
-  /** Whether the newest record comes first. */
-  newestFirst?: boolean;
-  /** Whether its records are out of time order, and few enough for the analysis to sort them. */
-  needsSorting?: boolean;
-  /** The number of leading lines that repeat the end of the previous rotated file. Their records are skipped. */
-  repeatedLines?: number;
-  /** Whether each record is written twice in a row. The second copy is skipped. */
-  isDoubled?: boolean;
   /**
    * @internal The lines whose records are also in an OTLP file, and are skipped here. If one instance exported them all,
    * it is the `writer` of the other records too.
@@ -111,14 +88,10 @@ export interface LogFile {
    * set, and the logs between its sections. Ages count back from `takenMs`.
    */
   state?: { takenMs?: number; onlyLogs?: boolean };
-  /** @internal The lines that belong to thread dumps. A reading without an index skips them. */
+  /** @internal The lines that belong to thread dumps. `readEvents` skips them. */
   dumpLines?: ReadonlySet<number>;
-  /** For concatenated logs: the lines at which another log starts. */
-  joins?: readonly number[];
   /** The zone of timestamps that have none, if it was inferred from other logs (`UTC+02:00`). */
   timezone?: string;
-  /** How far the file's clock is ahead of the other logs. It is subtracted from every timestamp. */
-  clockAheadMs?: number;
   /** How its numeric dates are read; set once, so that every pass reads them alike. */
   dates?: FileDates;
 }

@@ -49,17 +49,13 @@ interface Candidate extends Copy {
 export async function markExported(
   exports: readonly LogFile[],
   logs: readonly LogFile[],
-  {
-    signal,
-    deadlineMs = Infinity,
-    readExport = readEvents,
-  }: Pick<RunContext, 'signal' | 'deadlineMs'> & { readExport?: typeof readEvents },
+  { signal, deadlineMs = Infinity }: Pick<RunContext, 'signal' | 'deadlineMs'>,
 ): Promise<string[]> {
   const untilMs = performance.now() + (deadlineMs - performance.now()) * BUDGET_SHARE;
   let isPartial = false;
   let room = MAX_RECORDS;
   const read = (file: LogFile, take: (event: LogEvent, timeMs: number) => boolean): Promise<unknown> =>
-    (exports.includes(file) ? readExport : readEvents)(
+    readEvents(
       file,
       (event) => {
         const isOver = room <= 0 || performance.now() > untilMs;

@@ -20,7 +20,6 @@ import { findCopies } from './copies.ts';
 import type { LogFile } from './event.ts';
 import { fileHead } from './formats/probe/file-ends.ts';
 import { isNonLog } from './non-logs.ts';
-import type { readEvents } from './read-events.ts';
 
 export const DEFAULT_MAX_FILES = 20_000;
 /** The share of a time budget that opening and unpacking may take; the rest is for reading. */
@@ -46,8 +45,6 @@ export interface FindOptions {
   mayBeEmpty?: boolean;
   /** The kind of a file that belongs in `others`. There may then be no log. */
   setApart?: (file: TextFile) => Promise<OtherKind | undefined>;
-  /** Reads OTLP logs when they are compared with other logs, for a caller that holds the records for later. */
-  readExport?: typeof readEvents;
 }
 
 /** Claude Code keeps long tool results, which may be other systems' logs, and notes on subagents beside a session. */

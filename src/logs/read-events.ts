@@ -1,16 +1,14 @@
 import { SettingLines } from '../common/safety/mask-settings.ts';
 import { isUnterminated } from '../input/files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from '../input/files/read-lines.ts';
-import { type EventReceiver, type FileReport, type LogEvent, type LogFile, recordKey } from './event.ts';
+import type { EventReceiver, FileReport, LogEvent, LogFile } from './event.ts';
 import { createContext, createFileContext } from './file-context.ts';
 import { oversizedWarnings } from './formats/envelopes/partial-lines.ts';
 import type { FormatContext } from './formats/format.ts';
 import { END_BYTES, fileHead } from './formats/probe/file-ends.ts';
 import { createRecordJoiner, type RecordJoiner } from './formats/records/joiner.ts';
-import { LazyEvent } from './lazy-event.ts';
 import { judgeReading } from './misreading.ts';
 import { RecordLines } from './record-lines.ts';
-import { skipLines } from './skip-lines.ts';
 
 import { inferDateOrders } from './times/date-orders.ts';
 
@@ -23,8 +21,6 @@ export interface ReadEventsOptions extends ReadLinesOptions {
   nowMs?: number;
   /** Whether all lines of a file of state are records, and not only its events. */
   asLines?: boolean;
-  /** Records before this line may be missing or incomplete. */
-  fromLine?: number;
 }
 
 /**
@@ -42,14 +38,12 @@ export async function readEvents(
   const head = fileHead(file);
   const context = createFileContext({ ...file, ...(dates && { dates }) }, timezone, options.nowMs, head);
   if (await isDocument(file, head, options)) context.isDocument = true;
-  const joiner = createRecordJoiner(context, withCorrections(file, onEvent));
-  const newestFirst = file.newestFirst === true;
+  const joiner = createRecordJoiner(context, skipExported(onEvent, file));
   const state =
     file.state && options.asLines !== true
       ? new (await import('./state-records.ts')).StateRecords(file, joiner)
       : undefined;
-  const push = state?.push ?? skipLines(newestFirst ? 0 : (options.fromLine ?? 0), joiner, context);
-  const texts = new RecordLines(context, push, newestFirst, file.name);
+  const texts = new RecordLines(context, state?.push ?? joiner.push, false, file.name);
   const settings = file.state && options.asLines === true ? new SettingLines() : undefined;
   const lines = await readLines(
     file,
@@ -76,11 +70,7 @@ export async function readEvents(
   return state === undefined ? judgeReading(file.name, read, joiner.doubts) : read;
 }
 
-/** Applies what the analysis found out about a file: its overlap with the previous one, its duplicates and its clock. */
-export function withCorrections(file: LogFile, onEvent: EventReceiver): EventReceiver {
-  return skipOverlap(skipExported(skipDuplicates(correctClock(onEvent, file), file), file), file);
-}
-
+/** Leaves out the records that an OTLP file also has, and gives the others the writer that it names. */
 function skipExported(onEvent: EventReceiver, { exported }: LogFile): EventReceiver {
   if (exported === undefined) return onEvent;
   const { lines, writer } = exported;
@@ -89,32 +79,7 @@ function skipExported(onEvent: EventReceiver, { exported }: LogFile): EventRecei
     const service = event.resource?.service;
     if (writer === undefined || (service !== undefined && service !== writer.resource?.service))
       return onEvent(event);
-    if (!(event instanceof LazyEvent)) return onEvent({ ...event, ...writer });
-    event.label = { ...event.label, ...writer };
-    return onEvent(event);
-  };
-}
-
-function skipOverlap(onEvent: EventReceiver, { repeatedLines }: LogFile): EventReceiver {
-  if (repeatedLines === undefined) return onEvent;
-  return (event) => (event.line > repeatedLines ? onEvent(event) : undefined);
-}
-
-function skipDuplicates(onEvent: EventReceiver, { isDoubled }: LogFile): EventReceiver {
-  if (isDoubled !== true) return onEvent;
-  let previous: string | undefined;
-  return (event) => {
-    const record = recordKey(event);
-    previous = record === previous ? undefined : record;
-    return previous === undefined ? undefined : onEvent(event);
-  };
-}
-
-function correctClock(onEvent: EventReceiver, { clockAheadMs = 0 }: LogFile): EventReceiver {
-  if (clockAheadMs === 0) return onEvent;
-  return (event) => {
-    if (event.timeMs !== undefined) event.timeMs -= clockAheadMs;
-    return onEvent(event);
+    return onEvent({ ...event, ...writer });
   };
 }
 

@@ -68,15 +68,6 @@ export function isNodeAddress(host: string): boolean {
   return host.split('.').every((part) => Number(part) <= 255);
 }
 
-/** Private (RFC 1918), carrier-grade NAT (RFC 6598), link-local (RFC 3927) and loopback ranges. */
-const NON_PUBLIC =
-  /^(?:10|127|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01])|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7]))\./;
-
-/** Whether a host is a public IPv4 address. */
-export function isPublicAddress(host: string): boolean {
-  return /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) && !NON_PUBLIC.test(host);
-}
-
 /** The bare host of `scheme://host:port/path`, `host:port` or `name@host`; lower case, brackets and quotes removed. */
 export function hostOf(text: string): string {
   const [address] = ipv6In(text);

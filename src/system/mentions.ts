@@ -1,25 +1,16 @@
+import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
+import { parseRegexEntry } from '../catalog/patterns/regex-entry.ts';
 import { allMatches } from '../common/text-search.ts';
-import { products } from './products.ts';
 
-/** The address or host name of the client, if a record is about a request that its writer served. */
-export function clientIn(text: string): string | undefined {
-  for (const phrase of products().requestClients) {
-    const client = phrase.exec(text)?.[1];
-    if (client !== undefined) return client;
-  }
-  return undefined;
-}
-
-/** Removes the first occurrence of a word, unless it is part of a longer name. */
-export function withoutWord(text: string, word: string): string {
-  const at = text.indexOf(word);
-  const isWord = !/[\w.@-]/.test(`${text.charAt(at - 1)}${text.charAt(at + word.length)}`);
-  return at >= 0 && isWord ? `${text.slice(0, at)}${text.slice(at + word.length)}` : text;
-}
+let incidentalNames: RegExp[] | undefined;
 
 /** Removes the names that a record mentions without being about them. */
 export function stripIncidentalNames(text: string): string {
-  return products().incidentalNames.reduce((rest, phrase) => rest.replace(phrase, ''), text);
+  incidentalNames ??= loadCatalog().products.incidental_names.flatMap(({ regex }) => {
+    const parsed = parseRegexEntry(regex);
+    return parsed ? [new RegExp(parsed.source, `${parsed.flags}g`)] : [];
+  });
+  return incidentalNames.reduce((rest, phrase) => rest.replace(phrase, ''), text);
 }
 
 // The host that a client calls. It may have no log among the files.
@@ -27,8 +18,6 @@ export function stripIncidentalNames(text: string): string {
 /** `addr=queue:11300`, `"url":"redis://cache:6379"`. */
 const HOST_FIELD =
   /(?<![\w.-])(?:addr|address|server|endpoint|target|broker|peer|url)"?[=:] ?"?(?:[a-z]{2,10}:\/\/)?([a-z][\w.-]{1,80}):\d{2,5}(?!\w)/i;
-/** `kafka-2:9092/2: Timed out`: a server with its port and id, before the message. */
-const BROKER_PREFIX = /(?<![\w.-])([a-z][\w.-]{1,120}):\d{2,5}\/(?:\d{1,6}|bootstrap): /i;
 /** `Get "http://orders/api"`, `to amqp://app@queue:5672`. Not `see https://...`, which many errors end with. */
 const REQUEST_URL =
   /(?<![a-z])(?:get|post|put|patch|delete|head|to|for|url|uri|endpoint)[:=]? ?["'(]?[a-z][a-z+-]{1,15}:\/\/(?:[^\s/@]{0,80}@)?([a-z][\w.-]{1,120})/gi;
@@ -41,18 +30,11 @@ const HOST_AND_PORT =
  */
 const QUALIFIED_HOST =
   /(?<![\w.-])(?:[a-z][a-z\d-]{0,62}\.){2,8}(?:local|localdomain|lan|internal|corp|svc|cloud|com|net|org|io|example)(?=:\d{2,5}(?!\w))|(?<=(?:on|to|at) ['"])(?:[a-z][a-z\d-]{0,62}\.){2,8}[a-z]{2,12}(?=['"])/g;
-/** Fast tests that every match of the slowest patterns passes. */
-const BROKER_PREFIX_PREFILTER = /:\d{2,5}\/\w{1,9}: /;
 const QUALIFIED_HOST_PREFILTER = /\.[a-z]{2,11}:\d\d|(?:on|to|at) ['"]/;
 const NO_HOST =
   /^(?:localhost|port|pid|id|fd|line|offset|index|timeout|attempt|code)$|\.(?:go|java|py|rs|rb|c|cc|cpp|js|ts|php|erl|ex|scala|kt)$/i;
 
 const isHost = (name: string): boolean => !NO_HOST.test(name);
-
-/** The server in the prefix of a message. */
-export function hostInPrefix(text: string): string | undefined {
-  return BROKER_PREFIX_PREFILTER.test(text) ? BROKER_PREFIX.exec(text)?.slice(1).find(isHost) : undefined;
-}
 
 /** The host in a structured field of a record. */
 export function hostInField(text: string): string | undefined {

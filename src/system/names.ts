@@ -1,5 +1,4 @@
 import { addressInHostName } from './address.ts';
-import type { Node } from './node.ts';
 
 /**
  * The suffix that Kubernetes gives a pod: five random digits and consonants, after the template hash in a Deployment
@@ -52,14 +51,4 @@ export function serviceCalled(group: string | undefined): string | undefined {
   const name = group.slice(group.lastIndexOf('|') + 1).toLowerCase();
   const host = name.replace(/(?:@[\w-]{1,40}|:\d{1,5}|-(?:80|443|\d{4,5}|https?|grpc))$/, '');
   return host.includes('.svc') ? host.slice(0, host.indexOf('.')) : host;
-}
-
-/** The instances of the service that a proxy or client refers to as `group`. */
-export function instancesCalled(group: string | undefined, nodes: readonly Node[]): Node[] {
-  const name = serviceCalled(group);
-  if (name === undefined) return [];
-  return nodes.filter((node) => {
-    const workload = node.service ?? workloadOf(node.name);
-    return name === workload || name === baseName(node.name) || name.endsWith(`-${workload}`);
-  });
 }

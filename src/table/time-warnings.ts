@@ -25,7 +25,7 @@ export function timeWarnings(table: Table, file: TableFile): string[] {
       origin,
     });
   }
-  const strays = strayWarnings(log.name, order.findStrays(), 'is sorted and filtered by it');
+  const strays = strayWarnings(log.name, order.findStrays());
   if (strays.length > 0) return strays;
   const warnings = order.timeWarnings(log.name);
   if (order.firstStepBack !== undefined && !isNewestFirst)

@@ -68,10 +68,15 @@ describe('regular expressions', () => {
     for (const name of builders) built.push(...(await captureConstructed(name)));
     expect(built.length).toBeGreaterThanOrEqual(builders.length);
 
-    const { compileProducts } = await import('../../src/system/products.ts');
+    const { parseRegexEntry } = await import('../../src/catalog/patterns/regex-entry.ts');
+    const compileAll = (value: unknown): RegExp[] => {
+      if (typeof value === 'object' && value !== null) return Object.values(value).flatMap(compileAll);
+      const parsed = typeof value === 'string' ? parseRegexEntry(value) : undefined;
+      return parsed ? [new RegExp(parsed.source, parsed.flags)] : [];
+    };
     const { products } = loadCatalog();
-    const ofCatalog = await captureConstructed('patterns/products.yaml', () => compileProducts(products));
-    expect(ofCatalog.length).toBeGreaterThan(products.servers.length);
+    const ofCatalog = await captureConstructed('patterns/products.yaml', () => compileAll(products));
+    expect(ofCatalog.length).toBeGreaterThan(products.listening_ports.length);
 
     const expressions = [...literals, ...built, ...ofCatalog].filter(
       ({ source }) => !Object.hasOwn(EXEMPT, source),

@@ -25,8 +25,6 @@ export interface ReadBytesOptions {
   maxBytes?: number;
   /** Called with the number of bytes just taken from the disk (compressed bytes of a compressed file). */
   onBytes?: (bytes: number) => void;
-  /** Awaited between the chunks of an uncompressed file, so that several files can be read in turns. */
-  pace?: (() => Promise<void>) | undefined;
 }
 
 /** Takes decompressed bytes, valid only during the call; `false` stops reading. */
@@ -113,7 +111,6 @@ async function readPlain(
     position += chunk.length;
     options.onBytes?.(chunk.length);
     if (!sink(chunk)) break;
-    if (position < content.size) await options.pace?.();
   }
   return undefined;
 }

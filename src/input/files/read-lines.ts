@@ -3,7 +3,7 @@ import { lineWarnings } from './line-decoder.ts';
 import { type LineReceiver, LineSplitter } from './line-splitter.ts';
 import { type ReadBytesOptions, readText } from './read-bytes.ts';
 
-export interface ReadLinesOptions extends Pick<ReadBytesOptions, 'deadlineMs' | 'maxBytes' | 'pace'> {
+export interface ReadLinesOptions extends Pick<ReadBytesOptions, 'deadlineMs' | 'maxBytes'> {
   /** Longer lines are truncated with a warning; default 64 KiB, and 64 MiB for lines of JSON. */
   maxLineBytes?: number;
   signal?: AbortSignal;

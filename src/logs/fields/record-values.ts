@@ -1,16 +1,15 @@
 // The named values of a record, for the analysis and for queries.
 
 import { isObject, type JsonObject, membersOf } from '../../common/json.ts';
-import { parseQuantity, type Quantity } from '../../common/quantity.ts';
+import type { Quantity } from '../../common/quantity.ts';
 import type { LogEvent } from '../event.ts';
 import { findMembers } from '../formats/json/members.ts';
 import { parseJsonLine } from '../formats/json/parse.ts';
-import { getField, LazyEvent } from '../lazy-event.ts';
 import { findLayout } from '../requests/access-logs.ts';
 import { parseTarget } from '../requests/served-request.ts';
 import { parseStackTrace } from '../stack-trace.ts';
-import { attributesOf, errorTexts, type Field, flattenFields } from './attributes.ts';
-import { isClockName } from './names.ts';
+import { errorTexts, type Field, flattenFields } from './attributes.ts';
+import { getField } from './get-field.ts';
 import { scanFields } from './text-fields.ts';
 import { textPairs } from './text-pairs.ts';
 import { findTraceIds } from './trace-ids.ts';
@@ -25,24 +24,6 @@ export interface NamedValue {
   field: Field | undefined;
 }
 
-/** The numbers and words in the attributes of a record. The counters of a vector clock are not among them. */
-export function valuesInAttributes(
-  record: Pick<LogEvent, 'fields' | 'message'>,
-  attributes: readonly Field[] = attributesOf(record, ({ key }) => !isClockName(key)),
-): NamedValue[] {
-  const values: NamedValue[] = [];
-  for (const field of attributes) {
-    const value = typeof field.value === 'boolean' ? String(field.value) : toValue(field.value);
-    if (value !== undefined)
-      values.push({
-        name: field.name,
-        value: typeof value === 'number' ? { value, unit: '' } : value,
-        field,
-      });
-  }
-  return values;
-}
-
 /** The numbers and id-like words in a text. */
 export function valuesInText(text: SplitText): NamedValue[] {
   const values: NamedValue[] = [];
@@ -51,15 +32,6 @@ export function valuesInText(text: SplitText): NamedValue[] {
     word: (name, value) => values.push({ name, value, field: undefined }),
   });
   return values;
-}
-
-/** Converts a raw field to a number, a word, or a quantity with a unit (`"312.3ms"`). */
-function toValue(raw: unknown): number | string | Quantity | undefined {
-  if (typeof raw === 'number') return raw;
-  if (typeof raw !== 'string' || raw === '' || raw.length > 200) return undefined;
-  const first = raw.charCodeAt(0);
-  if ((first >= 48 && first <= 57) || first === 45) return parseQuantity(raw) ?? raw;
-  return raw;
 }
 
 /** The value of a field as it is written. An object or array is given as its JSON text. */
@@ -154,10 +126,9 @@ export class RecordValues {
   }
 }
 
-/** The string or number in a JSON record with exactly this name or path. An indexed record is not parsed for it. */
+/** The string or number in a JSON record with exactly this name or path. */
 export function jsonMember(event: LogEvent, name: string): FieldValue | undefined {
-  const isJson = (event instanceof LazyEvent && event.label.isPlainJson) || isJsonRecord(event);
-  if (!isJson) return undefined;
+  if (!isJsonRecord(event)) return undefined;
   let value = getField(event, name);
   if (value === undefined && name.includes('.')) {
     const [key = '', sub, last, deeper] = name.split('.');

@@ -88,13 +88,6 @@ export function findTraceIds(event: Pick<LogEvent, 'fields' | 'envelope' | 'raw'
   return { traceId, spanId: found.span, parentId: found.parent, isRequest: found.trace === undefined };
 }
 
-/** The trace id in a quoted line. Undefined if there is none or it is truncated. */
-export function traceIdInText(text: string): string | undefined {
-  const found: Found = {};
-  searchText(text, found);
-  return found.trace !== undefined && /^(?:[0-9a-f]{16}){1,2}$/i.test(found.trace) ? found.trace : undefined;
-}
-
 function collect(fields: LogEvent['fields'], found: Found): void {
   for (const { key, value, parent } of flattenFields(fields)) {
     const role = keyRole(key) ?? (key === 'id' ? keyRole((parent?.key ?? '') + key) : undefined);

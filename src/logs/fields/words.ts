@@ -101,10 +101,3 @@ function addWords(text: string, from: number, to: number): void {
   }
   if (to > start) found[count++] = toWord(traits, start, to);
 }
-
-/** Where a word begins without its leading signs and punctuation. That is its end if it has nothing else. */
-export function substanceStart(text: string, word: Word): number {
-  let at = startOf(word);
-  while (at < endOf(word) && !has(classOf(text.charCodeAt(at)), SUBSTANCE)) at++;
-  return at;
-}

@@ -82,15 +82,6 @@ function isOutermost(lines: readonly string[], at: number): boolean {
   return !lines[at]?.endsWith('<module>') || ENTRY_CALL.test(lines[at + 1] ?? '');
 }
 
-/**
- * The time of the line at `offset` in a record. A crash report that only joined the record has none, since
- * the record may be hours older.
- */
-export function timeOfLine(event: LogEvent, offset: number): number | undefined {
-  const hasJoined = offset > 0 && event.format !== 'crash' && unhandledErrorOffset(event) !== undefined;
-  return hasJoined ? undefined : event.timeMs;
-}
-
 /** The offset of the error line of the report that starts at `from`. */
 function errorOffset(lines: readonly string[], from: number): number {
   const first = lines[from] ?? '';

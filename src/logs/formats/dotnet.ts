@@ -25,6 +25,5 @@ export const dotnetConsoleFormat: LogFormat = {
   name: 'dotnet-console',
   lead: /^(?:tr|db|in|wa|fa|cr)/,
   parse: readDotnetConsole,
-  isMessageBelow: (firstLine) => firstLine.endsWith(']'),
   samples: [{ text: 'fail: Shop.Orders[13]\n      boom', level: 'error', message: 'boom' }],
 };

@@ -97,7 +97,6 @@ export function createEvent(format: string, message: string, parts: EventParts):
     raw: '',
     rest: undefined,
     own: undefined,
-    fileTiming: undefined,
     fields: parts.fields,
     envelope: undefined,
     format,
@@ -108,7 +107,7 @@ export function createEvent(format: string, message: string, parts: EventParts):
 export type LogFormat = LineFormat | TimedFormat;
 
 export interface BaseFormat {
-  /** Unique. `takesLine`, `finish` and `isMessageBelow` apply to the records whose `format` is this name. */
+  /** Unique. `takesLine` and `finish` apply to the records whose `format` is this name. */
   readonly name: string;
   /**
    * Matches the first two characters of the line, or the two after the timestamp if `after` is set. The parser is called
@@ -121,8 +120,6 @@ export interface BaseFormat {
   readonly takesLine?: (record: LogEvent, text: string) => boolean;
   /** Completes a record once all its lines are read. */
   readonly finish?: (record: LogEvent, context: FormatContext) => void;
-  /** Whether a record's first line is only a header, with the message on the next line. */
-  readonly isMessageBelow?: (firstLine: string) => boolean;
 }
 
 /** A format whose lines do not start with a timestamp. */

@@ -26,7 +26,6 @@ const envoy: Layout = (text) => {
     upstream: firstServer(upstream),
     failure: failureFromFlags(flags, Number(took)),
     durationMs: Number(took),
-    isLoggedAtEnd: false,
   };
 };
 
@@ -55,7 +54,6 @@ const haproxy: Layout = (text) => {
     upstream,
     failure: upstream === undefined && state === 'SC' ? 'none-healthy' : HAPROXY_FAILURES[state],
     durationMs: REDISPATCHED.test(head) ? undefined : Number(took),
-    isLoggedAtEnd: false,
   };
 };
 
@@ -73,7 +71,6 @@ const aws: Layout = (text) => {
     upstream: firstServer(target),
     failure: targetStatus === status ? undefined : failureFromStatus(Number(status), target === '-'),
     durationMs: Number(took) < 0 ? undefined : Number(took) * 1_000,
-    isLoggedAtEnd: true,
   };
 };
 
@@ -98,7 +95,7 @@ const combined: Layout = (text) => {
     const service = router === '-' ? undefined : router;
     const upstream = firstServer(url);
     const failure = failureFromStatus(status, upstream === undefined);
-    return { status, service, upstream, failure, durationMs: Number(tookMs), isLoggedAtEnd: false };
+    return { status, service, upstream, failure, durationMs: Number(tookMs) };
   }
   const service = INGRESS.exec(added)?.[1];
   const [, upstream, next] = SERVERS.exec(added) ?? GROUP.exec(added) ?? [];
@@ -110,7 +107,6 @@ const combined: Layout = (text) => {
     upstream,
     failure: failureFromStatus(first, service !== undefined && upstream === undefined),
     durationMs: seconds === undefined ? undefined : Number(seconds) * 1_000,
-    isLoggedAtEnd: true,
   };
 };
 

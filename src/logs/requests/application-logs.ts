@@ -47,7 +47,6 @@ export const FRAMEWORK_LAYOUTS: readonly Layout[] = FRAMEWORK_LINES.map((source)
       upstream: undefined,
       failure: undefined,
       durationMs: ms === undefined ? parseDurationMs(took ?? '') : Number(ms),
-      isLoggedAtEnd: true,
     };
   };
 });
@@ -84,7 +83,6 @@ export const CLIENT_LAYOUTS: readonly Layout[] = CLIENT_LINES.map((source) => {
       upstream: host,
       failure: undefined,
       durationMs: ms === undefined ? undefined : Number(ms),
-      isLoggedAtEnd: true,
     };
   };
 });

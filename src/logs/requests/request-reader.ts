@@ -21,9 +21,3 @@ function requestText(event: LogEvent): string {
   const { raw, rest } = event.own ?? event;
   return rest?.[0] !== undefined && raw.endsWith(']') ? raw + rest[0] : raw;
 }
-
-/** Whether a line logs a request that its writer served itself, so that its status does not come from an upstream. */
-export function isOwnResponse(text: string): boolean {
-  const request = findLayout(text)?.(text);
-  return request !== undefined && (request.service ?? request.upstream ?? request.failure) === undefined;
-}

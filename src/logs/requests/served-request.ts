@@ -28,8 +28,6 @@ export interface ServedRequest {
   /** Why that server did not respond. A retry on another may have succeeded. */
   failure: Failure | undefined;
   durationMs: number | undefined;
-  /** Whether the record's timestamp is the end of the request rather than its start. */
-  isLoggedAtEnd: boolean;
 }
 
 /** Extracts the request that a record logs. */

@@ -1,9 +1,9 @@
 import { parseDurationMs } from '../../common/quantity.ts';
 import type { LogEvent } from '../event.ts';
 import { flattenFields, pathOf } from '../fields/attributes.ts';
+import { getField } from '../fields/get-field.ts';
 import { holdsMethod, holdsRequestLine, holdsStatus, holdsTarget } from '../formats/json/content.ts';
 import { plainKey } from '../formats/json/keys.ts';
-import { getField } from '../lazy-event.ts';
 import {
   failureFromFlags,
   failureFromStatus,
@@ -164,7 +164,6 @@ function createHttpReader(
           ? undefined
           : failureFromStatus(first, group !== undefined && server === undefined),
       durationMs,
-      isLoggedAtEnd: flags === undefined,
     };
   };
 }
@@ -207,7 +206,6 @@ function createGrpcReader(paths: FieldPaths, readDurationMs: DurationReader): Fi
       upstream: undefined,
       failure: undefined,
       durationMs: isStream ? undefined : readDurationMs?.(event),
-      isLoggedAtEnd: true,
     };
   };
 }

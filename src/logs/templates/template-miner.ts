@@ -30,7 +30,7 @@ const TRUNCATED_LENGTHS = [4, 2, 0];
 /**
  * Mines templates online, in two stages. `add` groups messages by their form, in which obvious variables are
  * masked. `templates` then compares all forms and merges those that differ only in further variables. The groups
- * therefore do not depend on the order of messages or merges.
+ * therefore do not depend on the order of messages.
  *
  * Memory is bounded. Past `maxTemplates` forms the second stage is applied permanently, and if too many templates
  * remain, the rarest are truncated to their first words. Only then does order matter.
@@ -59,33 +59,10 @@ export class TemplateMiner {
     return entry;
   }
 
-  /** The ID that `add` gave a message of this form, if any. Does not count the message. */
-  idOf(message: string): number | undefined {
-    const idOf = ({ tokens, spaced }: MessageForm) => this.#byText.get(textOf(tokens, spaced))?.id;
-    const form = formOf(message);
-    return idOf(form) ?? idOf(maskedForm(message, form));
-  }
-
   /** Counts `n` further messages known to belong to a template that `add` gave. */
   count(template: Pick<Template, 'id'>, n = 1): void {
     const entry = this.#byId[this.#currentId(template.id)];
     if (entry !== undefined) entry.count += n;
-  }
-
-  /** Merges another miner into this one. Returns a map from its IDs to the IDs here. */
-  merge(other: TemplateMiner): Map<number, number> {
-    const ourIds = new Map<number, number>();
-    for (const theirs of other.#byText.values()) {
-      const ours = this.#find(theirs);
-      ours.count += theirs.count;
-      ourIds.set(theirs.id, ours.id);
-    }
-    const ids = new Map<number, number>();
-    for (let id = 0; id < other.#mergedInto.length; id++) {
-      const ours = ourIds.get(other.#currentId(id));
-      if (ours !== undefined) ids.set(id, this.#currentId(ours));
-    }
-    return ids;
   }
 
   /**

@@ -47,10 +47,3 @@ export function monthAt(text: string, pos: number): number {
 export function isWeekdayAt(text: string, pos: number): boolean {
   return WEEKDAYS.has(packLetters(codeAt(text, pos), codeAt(text, pos + 1), codeAt(text, pos + 2)));
 }
-
-const PLAUSIBLE = { startMs: Date.UTC(1990, 0), endMs: Date.UTC(2100, 0) };
-
-/** Whether a time is between 1990 and 2100. Others come from clocks that were never set. */
-export function isPlausibleTime(timeMs: number): boolean {
-  return timeMs >= PLAUSIBLE.startMs && timeMs <= PLAUSIBLE.endMs;
-}

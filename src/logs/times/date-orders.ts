@@ -23,8 +23,6 @@ interface InferOptions {
   signal?: AbortSignal | undefined;
   /** `performance.now()` value at which the whole call has to end. */
   deadlineMs?: number | undefined;
-  /** Told if the deadline left files unsampled. */
-  onSkipped?: ((what: string) => void) | undefined;
   /** The present, ms since the epoch. */
   nowMs?: number | undefined;
 }
@@ -54,10 +52,7 @@ export async function inferDateOrders(
   for (const file of files) {
     await takeTurns();
     options.signal?.throwIfAborted();
-    if (surveyed > 0 && performance.now() > startMs + budgetMs * SAMPLING_SHARE) {
-      options.onSkipped?.('the comparison of date formats between files');
-      break;
-    }
+    if (surveyed > 0 && performance.now() > startMs + budgetMs * SAMPLING_SHARE) break;
     surveyed++;
     const found = await collectEvidence(file, { ...options, deadlineMs });
     if (found.length > 0)

@@ -1,14 +1,12 @@
 import { formatTime } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
-import { isProblem, type LogEvent, type StrayTime } from '../event.ts';
-import { HeldRecord } from '../lazy-event.ts';
-import { shapeOf } from '../templates/shape.ts';
+import type { LogEvent, StrayTime } from '../event.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from './calendar.ts';
 
 /** The least distance of a stray time from its neighbor. Threads and buffers cause smaller ones. */
 const MIN_DISTANCE_MS = MINUTE_MS;
 /** A stray time is at least this many times farther from its neighbors than they are from each other. */
-export const STRAY_RATIO = 4;
+const STRAY_RATIO = 4;
 /** The distance that indicates a wrong year. In a log that is in order, a shorter one may be a real silence. */
 const WRONG_YEAR_MS = 300 * DAY_MS;
 /** The distance that indicates a clock that was never set, or an overflow. No process is silent for so long. */
@@ -17,18 +15,14 @@ const WRONG_DECADE_MS = 10 * WRONG_YEAR_MS;
 const MIN_RECORDS = 4;
 /** With more than one stray time in this many records, none is reported: that is how the file is written. */
 const RECORDS_PER_STRAY = 20;
-/** A line is routine if its shape occurs this often among the lines at its end of the file. */
-const ROUTINE = { repeats: 3, lines: 32 };
 const MAX_CANDIDATES = 64;
 const MAX_WRITERS = 2_000;
 
-export type TimedRecord = Pick<LogEvent, 'timeMs' | 'line' | 'origin'> &
-  Partial<Pick<LogEvent, 'node' | 'program' | 'format' | 'level' | 'raw'>>;
+export type TimedRecord = Pick<LogEvent, 'timeMs' | 'line' | 'origin'> & Partial<Pick<LogEvent, 'node'>>;
 
 interface Candidate extends StrayTime {
   place: 'first' | 'middle' | 'last';
   writer: string | undefined;
-  isProblem: boolean;
 }
 
 /**
@@ -38,16 +32,11 @@ interface Candidate extends StrayTime {
 export class StrayTimes {
   readonly #latestMs: number;
   readonly #candidates: Candidate[] = [];
-  readonly #firstLines: string[] = [];
-  /** The latest records, in a ring buffer. */
-  readonly #lastLines = Array.from({ length: ROUTINE.lines }, () => new HeldRecord());
-  #records = 0;
   /** The last record. It is judged when the next one arrives. */
   readonly #held: Omit<Candidate, 'place' | 'neighborMs'> = {
     line: 0,
     timeMs: Number.NaN,
     writer: undefined,
-    isProblem: false,
   };
   /** The records that are not candidates: their number, times and writers, and the directions of their long steps. */
   readonly #usual = {
@@ -67,15 +56,12 @@ export class StrayTimes {
   }
 
   add(record: TimedRecord, timeMs: number): void {
-    const { line, origin, node, level } = record;
-    if (this.#records < ROUTINE.lines) this.#firstLines.push(record.raw ?? '');
-    this.#lastLines[this.#records++ % ROUTINE.lines]?.hold(record);
+    const { line, origin, node } = record;
     this.#judge(timeMs);
     const held = this.#held;
     held.line = line;
     held.timeMs = timeMs;
     held.writer = origin ?? node;
-    held.isProblem = isProblem(level);
   }
 
   /** The stray times, or none if there are too many or the file is too short. Call it after the last record. */
@@ -128,27 +114,15 @@ export class StrayTimes {
   }
 
   /** Whether a time is too far outside the others to be true, in whatever order they are. */
-  #isRemote({ timeMs, place, isProblem }: Candidate): boolean {
+  #isRemote({ timeMs, place }: Candidate): boolean {
     const { fromMs, toMs } = this.#usual;
     const outsideMs = Math.max(fromMs - timeMs, timeMs - toMs);
     if (timeMs > this.#latestMs && toMs <= this.#latestMs && outsideMs > DAY_MS) return true;
     if (!isLongLeap(outsideMs, toMs - fromMs)) return false;
-    if (place === 'middle') return outsideMs > WRONG_YEAR_MS;
     // A server may log its start and then nothing, until it fails or is stopped a year later.
-    if (isProblem || toMs - fromMs < MINUTE_MS)
+    if (place !== 'middle' && toMs - fromMs < MINUTE_MS)
       return outsideMs > (timeMs > toMs ? WRONG_DECADE_MS : WRONG_YEAR_MS);
-    return outsideMs > WRONG_YEAR_MS || this.#isRoutine(place);
-  }
-
-  /** Whether the line at one end is like those next to it. Steady work does not resume for one line after hours. */
-  #isRoutine(place: 'first' | 'last'): boolean {
-    const { count, rises, falls } = this.#usual;
-    if (count < ROUTINE.lines / 2 || rises || falls) return false;
-    const lines = place === 'first' ? this.#firstLines : this.#lastLines.map(({ text }) => text);
-    const own = lines[place === 'first' ? 0 : (this.#records - 1) % ROUTINE.lines];
-    if (!own) return false;
-    const shape = shapeOf(own);
-    return lines.filter((text) => shapeOf(text) === shape).length >= ROUTINE.repeats;
+    return outsideMs > WRONG_YEAR_MS;
   }
 
   /** Whether a time is out of place in a file that is otherwise sorted. */
@@ -167,7 +141,7 @@ export class StrayTimes {
 }
 
 /** Whether a leap in time is so long, against the span of all other records, that it may lead to a stray time. */
-export function isLongLeap(leapMs: number, spanMs: number): boolean {
+function isLongLeap(leapMs: number, spanMs: number): boolean {
   return leapMs > Math.max(HOUR_MS, spanMs * STRAY_RATIO);
 }
 
@@ -179,20 +153,13 @@ export function withoutStrays(times: readonly number[], latestMs: number): numbe
   return times.filter((_, line) => !strays.has(line));
 }
 
-/**
- * A warning that names the first stray time of a file, if there is one.
- * @param outcome what was done with such a record
- */
-export function strayWarnings(
-  name: string,
-  strays: readonly StrayTime[] = [],
-  outcome: string = 'keeps it',
-): string[] {
+/** A warning that names the first stray time of a file, if there is one. */
+export function strayWarnings(name: string, strays: readonly StrayTime[]): string[] {
   const [first] = strays;
   if (first === undefined) return [];
   const others = strays.length > 1 ? `, like ${counted(strays.length - 1, 'more line')}` : '';
   const side = first.timeMs > first.neighborMs ? 'future' : 'past';
   return [
-    `${name}: line ${first.line} has a stray timestamp (${formatTime(first.timeMs) ?? first.timeMs}, in the ${side} of the lines around it) and ${outcome}${others}.`,
+    `${name}: line ${first.line} has a stray timestamp (${formatTime(first.timeMs) ?? first.timeMs}, in the ${side} of the lines around it) and is sorted and filtered by it${others}.`,
   ];
 }

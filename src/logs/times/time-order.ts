@@ -1,4 +1,3 @@
-import type { Period } from '../../common/interval.ts';
 import { counted, plural } from '../../common/plural.ts';
 import type { StrayTime } from '../event.ts';
 import { StrayTimes, type TimedRecord } from './stray-times.ts';
@@ -6,8 +5,6 @@ import { isDstTransition } from './zones.ts';
 
 /** A step must exceed this. Threads write slightly out of order, which whole-second times turn into steps of 1 s. */
 const MIN_STEP_MS = 1_000;
-/** The same for access logs, which may date a request by its start, so that its line is late by its duration. */
-const MIN_ACCESS_LOG_STEP_MS = 30_000;
 /** The most steps back, beyond the first of each stream, that always count as steps of a clock and not as disorder. */
 const MAX_REPEATED_CLOCK_STEPS = 3;
 /** More steps than that mean disorder where they are this share of the records, or this many. */
@@ -21,11 +18,9 @@ const OUTLIER_RATIO = 5;
 const LARGEST_KEPT = MAX_REPEATED_CLOCK_STEPS + 2;
 const MAX_STREAMS = 2_000;
 
-/** The records of one program on one node. Formats are kept apart, since they may use different time zones. */
+/** The records of one node from one source file. */
 interface Stream {
   origin: string | undefined;
-  program: string | undefined;
-  format: string | undefined;
   lastMs: number;
 }
 
@@ -72,17 +67,15 @@ class StreamSteps {
     if (stream === undefined) return;
     const stepMs = timeMs - stream.lastMs;
     stream.lastMs = timeMs;
-    const minMs = record.format === 'access-log' ? MIN_ACCESS_LOG_STEP_MS : MIN_STEP_MS;
-    if (stepMs < -minMs) this.back.add(stream, -stepMs, record.line);
-    else if (stepMs > minMs) this.forward.add(stream, stepMs, record.line);
+    if (stepMs < -MIN_STEP_MS) this.back.add(stream, -stepMs, record.line);
+    else if (stepMs > MIN_STEP_MS) this.forward.add(stream, stepMs, record.line);
   }
 
-  #streamOf({ node, origin, program, format }: TimedRecord, timeMs: number): Stream | undefined {
+  #streamOf({ node, origin }: TimedRecord, timeMs: number): Stream | undefined {
     const streams = this.#byNode.get(node) ?? [];
-    for (const stream of streams)
-      if (stream.program === program && stream.format === format && stream.origin === origin) return stream;
+    for (const stream of streams) if (stream.origin === origin) return stream;
     if (this.#streams++ < MAX_STREAMS) {
-      streams.push({ origin, program, format, lastMs: timeMs });
+      streams.push({ origin, lastMs: timeMs });
       this.#byNode.set(node, streams);
     }
     return undefined;
@@ -91,10 +84,6 @@ class StreamSteps {
 
 /** A record this far in the future has a wrong clock or time zone. */
 const FUTURE_MS = 86_400_000;
-/** The step back from the previous record that counts toward a warning. Threads cause smaller ones. */
-const MIN_STEP_BACK_MS = 10_000;
-/** The number of steps back that a warning needs. Fewer suggest a clock step or concatenated logs. */
-const MIN_STEPS_BACK = 5;
 /** The number of records that a file without times needs for a warning. With fewer it may not be a log. */
 const MIN_UNTIMED = 3;
 
@@ -105,12 +94,8 @@ export class TimeOrder {
   readonly #steps = new StreamSteps();
   #first = Number.NEGATIVE_INFINITY;
   #last = Number.NEGATIVE_INFINITY;
-  #earliest = Number.POSITIVE_INFINITY;
-  #latest = Number.NEGATIVE_INFINITY;
   #timed = 0;
   #untimed = 0;
-  #back = 0;
-  #firstBack = 0;
   #down = 0;
   #up = 0;
   #future = 0;
@@ -132,13 +117,10 @@ export class TimeOrder {
     }
     this.#steps.add(record, timeMs);
     this.#strays.add(record, timeMs);
-    if (timeMs < this.#earliest) this.#earliest = timeMs;
-    if (timeMs > this.#latest) this.#latest = timeMs;
     if (this.#timed++ === 0) this.#first = timeMs;
     // Each source file within a combined file has its own order.
     if (origin !== this.#origin) this.#last = timeMs;
     this.#origin = origin;
-    if (timeMs < this.#last - MIN_STEP_BACK_MS && this.#back++ === 0) this.#firstBack = line;
     if (timeMs > this.#latestMs && this.#future++ === 0) this.#firstFuture = line;
     if (isDstTransition(this.#last, timeMs)) this.#dstLine ??= line;
     else if (timeMs < this.#last) this.#down += 1;
@@ -151,24 +133,19 @@ export class TimeOrder {
     return this.#strays.find();
   }
 
-  /** The earliest and latest time. Undefined if no record has one. */
-  get span(): Period | undefined {
-    return this.#timed === 0 ? undefined : { startMs: this.#earliest, endMs: this.#latest };
-  }
-
   /** Whether the file is ordered newest first. Threads and clock steps cause fewer steps back than forward. */
-  get isNewestFirst(): boolean {
+  get #isNewestFirst(): boolean {
     return this.#down > this.#up && this.#last < this.#first && !this.#steps.forward.isDisorder(this.#timed);
   }
 
   /** The first line at which a node's time steps back, unless the file is newest first. */
   get firstStepBack(): number | undefined {
-    return this.#steps.back.count === 0 || this.isNewestFirst ? undefined : this.#steps.back.firstLine;
+    return this.#steps.back.count === 0 || this.#isNewestFirst ? undefined : this.#steps.back.firstLine;
   }
 
   /** Whether the records of its nodes are in neither ascending nor descending time order. */
-  get isUnordered(): boolean {
-    return !this.isNewestFirst && this.#steps.back.isDisorder(this.#timed);
+  get #isUnordered(): boolean {
+    return !this.#isNewestFirst && this.#steps.back.isDisorder(this.#timed);
   }
 
   /** Warns of missing and doubtful times. Each warning starts with the file's name. */
@@ -184,32 +161,9 @@ export class TimeOrder {
         `${name}: ${records(this.#future)} in the future, starting at line ${this.#firstFuture}: a clock, the year or "timezone" is wrong; set "until" to exclude ${plural(this.#future, 'it', 'them')}.`,
       );
     }
-    if (this.#dstLine !== undefined && !this.isUnordered) {
+    if (this.#dstLine !== undefined && !this.#isUnordered) {
       found.push(
         `${name}: times jump by an hour at line ${this.#dstLine}, as local times do at a daylight saving change; findings within an hour of it may be artifacts. Set "timezone" (such as Europe/Berlin).`,
-      );
-    }
-    return found;
-  }
-
-  /** `timeWarnings`, and a warning about the order. `isSorted`: whether the records were sorted for the analysis. */
-  warnings(name: string, isSorted = false): string[] {
-    const found = this.timeWarnings(name);
-    if (isSorted || this.isUnordered) {
-      const { count, firstLine } = this.#steps.back;
-      const outcome = isSorted
-        ? 'and was sorted by time for the analysis. Line numbers refer to the file.'
-        : 'and could not be sorted within the size and time limits, so clock steps and silences in it are not reported. Sort it by time, or split it.';
-      found.push(
-        `${name}: ${records(count)} older than the same node's previous one, starting at line ${firstLine}: the file is out of order ${outcome}`,
-      );
-    } else if (this.isNewestFirst) {
-      found.push(
-        `${name}: records are ordered newest first; their timestamps are used, but the file is too large to reverse. Pass it oldest first (tac).`,
-      );
-    } else if (this.#back >= MIN_STEPS_BACK && this.#back >= this.#timed * MIN_SHARE) {
-      found.push(
-        `${name}: ${records(this.#back)} more than ${MIN_STEP_BACK_MS / 1000} s older than the previous one, starting at line ${this.#firstBack}: the file is out of order; each record's own timestamp is used. Silences and restarts are detected better in the original files.`,
       );
     }
     return found;

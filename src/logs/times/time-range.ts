@@ -1,31 +1,9 @@
 import type { Period } from '../../common/interval.ts';
 import { iso } from '../../common/iso.ts';
-import type { RunContext } from '../../common/run-context.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { LogFile } from '../event.ts';
 import { DAY_MS } from './calendar.ts';
 import { checkOrder, type RequestedRange, type TimeOfDay, type TimeRange } from './parse-time.ts';
-import { readTimeSpans } from './time-spans.ts';
 import { localClock, wallClockMs } from './zones.ts';
-
-/**
- * Gives times of day their date: the latest day on which they lie within a log, else the day of the logs on which they
- * come closest. An `until` before `since` is on the next day if the logs pass midnight.
- * @param others the times of inputs that are not logs
- * @returns a warning too, if the logs span several days
- * @throws UserError if the logs have no times, or the range is empty.
- */
-export async function resolveRange(
-  requested: RequestedRange,
-  files: readonly LogFile[],
-  timezone: string | undefined,
-  context: RunContext,
-  others: readonly Period[] = [],
-): Promise<{ range: TimeRange; warnings: string[] }> {
-  const needsDate = (requested.sinceTimeOfDay ?? requested.untilTimeOfDay) !== undefined;
-  const spans = needsDate ? await readTimeSpans(files, timezone, context) : [];
-  return rangeWithin(requested, [...spans, ...others], timezone);
-}
 
 /** Like `resolveRange`, given the time span of each log. */
 export function rangeWithin(

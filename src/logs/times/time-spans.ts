@@ -37,8 +37,7 @@ export async function readTimeSpans(
     const plain = linesAtEnds(file);
     if (plain === undefined || file.bytes > SMALL_BYTES) {
       const context = createFileContext(file, zone);
-      for (const ms of recordTimes(plain ?? (await decodeEnds(file, options)), context))
-        times.push(ms - (file.clockAheadMs ?? 0));
+      for (const ms of recordTimes(plain ?? (await decodeEnds(file, options)), context)) times.push(ms);
     }
     if (times.length === 0) {
       await readEvents(

@@ -62,11 +62,6 @@ export class TimestampLayout {
     return layout;
   }
 
-  /** Makes the next timestamp go to the full parser, which may have another zone or year. */
-  forgetDate(): void {
-    this.#prefix = new Literal('\0');
-  }
-
   /** UTC milliseconds of the timestamp at `at`; NaN if it has another layout. */
   read(bytes: Buffer, at: number, time: TimestampParser): number {
     const weights = this.#weights;

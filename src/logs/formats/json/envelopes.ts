@@ -4,9 +4,9 @@ import { isProblem, type LogEvent } from '../../event.ts';
 import { isErrorName, withoutMetadata } from '../../fields/attributes.ts';
 import { unwrap } from '../envelopes/unwrap.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
-import { declaredInstance, namesWriter, onHost } from './instance.ts';
+import { declaredInstance, onHost } from './instance.ts';
 import { findMembers, HEADER, isLogLine, isVagueLevel, type Member, type Members } from './members.ts';
-import { levelOfMembers, partsOfEnvelope, recordOfMembers } from './record.ts';
+import { partsOfEnvelope, recordOfMembers } from './record.ts';
 
 /**
  * The record in a parsed object.
@@ -192,24 +192,4 @@ function withAttributes(record: LogEvent, attributes: JsonObject): LogEvent {
   const line = hasMessage ? fields : { ['message' in fields ? 'msg' : 'message']: record.message, ...fields };
   record.own = { raw: JSON.stringify(line), rest: undefined, lacksFields: false };
   return record;
-}
-
-/** The members that a record was built from. `labels` determine its level, node and format. */
-export interface HeadMembers extends Pick<Members, 'time' | 'message' | 'pid'> {
-  labels: Member[];
-}
-
-/**
- * For the index, of a record without an envelope. Undefined for a time in two members, or a level or node that comes
- * from the message.
- */
-export function findHeadMembers(object: unknown): HeadMembers | undefined {
-  if (!isObject(object) || ('date' in object && 'time' in object)) return undefined;
-  const members = findMembers(object);
-  const { time, message, pid, level, node, pod, container, host, service, component } = members;
-  if (message === undefined || levelOfMembers(members, object) === undefined) return undefined;
-  const namesNode = namesWriter(members, object);
-  if (!namesNode && component?.value === 'raft') return undefined;
-  const labels = [level, node, pod, container, host, service, namesNode ? undefined : component];
-  return { time, message, pid, labels: labels.filter((label) => label !== undefined) };
 }

@@ -105,12 +105,6 @@ export function hostInName({ node, resource }: Instance): string | undefined {
   return host !== undefined && node?.endsWith(`@${host}`) ? host : undefined;
 }
 
-/** Whether a record names its node, whatever the records before it did. */
-export function namesWriter(members: Members, object: JsonObject): boolean {
-  const named = bestName(members);
-  return named !== undefined && !isAmbiguousNode(named.key) && !isTargetHost(named, object);
-}
-
 function bestName({ pod, host, node, container }: Members): Member | undefined {
   return better(better(pod, host), better(node, container));
 }

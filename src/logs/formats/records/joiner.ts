@@ -63,8 +63,6 @@ export interface RecordJoiner {
   unparsed: number;
   events: number;
   doubts: Doubts;
-  /** Whether the latest record added to `doubts`. */
-  isDoubtful: boolean;
   /** Lines by format. */
   formats: Map<string, number>;
   /** First lines of the records whose partial lines exceeded the size limit. */
@@ -106,7 +104,6 @@ export function createRecordJoiner(
     unparsed: 0,
     events: 0,
     doubts: sumDoubts([]),
-    isDoubtful: false,
     formats: new Map(),
     oversized: partials.oversized,
   };
@@ -301,7 +298,7 @@ export function createRecordJoiner(
 
   function add(event: LogEvent): void {
     joiner.events++;
-    joiner.isDoubtful = addDoubts(event, joiner.doubts);
+    addDoubts(event, joiner.doubts);
     const lines = 1 + (event.rest?.length ?? 0);
     if (event.format !== countedFormat) countFormat(event.format);
     countedLines += lines;

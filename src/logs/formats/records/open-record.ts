@@ -5,7 +5,7 @@ import type { FormatContext } from '../format.ts';
 import { formatNamed } from '../registry.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { linksTraces, startsPythonTrace } from '../traces/python.ts';
-import { finishTracingPretty, TRACING_PRETTY } from './tracing-pretty.ts';
+import { finishTracingPretty } from './tracing-pretty.ts';
 
 // Rules for the record that is being read: which lines it takes, and how it is completed.
 
@@ -96,13 +96,4 @@ export function finishRecord(event: LogEvent, context: FormatContext): void {
   if (finish !== undefined) finish(event, context);
   else if (event.message === '') event.message = (event.own ?? event).raw.trim();
   else if (event.rest !== undefined) finishTracingPretty(event);
-}
-
-/** Whether a record's first line is only a header, with the message on the second line. */
-export function hasMessageOnNextLine(
-  event: Pick<LogEvent, 'raw'> & Partial<Pick<LogEvent, 'format' | 'own'>>,
-): boolean {
-  const { format = '' } = event;
-  if (format === TRACING_PRETTY) return true;
-  return formatNamed(format)?.isMessageBelow?.((event.own ?? event).raw) === true;
 }

@@ -9,8 +9,6 @@ export const TRACING_PRETTY = 'tracing-pretty';
 /** `raft::node::election` or `my_crate`, but not `pg_controldata:`, which introduces a command's output. */
 const MODULE = /^[a-z][a-z\d]{0,60}(?:_|::)[\w:]{0,200}\w$/;
 const INDENTED = /^ {2}\S/;
-const FIELD = /^ {4}([\w.]{1,40}): (.{1,200})/;
-const MAX_LINES = 20;
 
 /** Takes the message from the second line if the parsed message is only a module name. */
 export function finishTracingPretty(event: LogEvent): void {
@@ -19,14 +17,4 @@ export function finishTracingPretty(event: LogEvent): void {
   event.format = TRACING_PRETTY;
   event.component = event.message;
   event.message = second.trim();
-}
-
-/** The value of the first field of the record, or of one of its spans, whose name matches. */
-export function prettyField(event: LogEvent, name: RegExp): string | undefined {
-  if (event.format !== TRACING_PRETTY) return undefined;
-  for (const line of (event.own ?? event).rest?.slice(0, MAX_LINES) ?? []) {
-    const [, key, value] = FIELD.exec(line) ?? [];
-    if (key !== undefined && name.test(key)) return value?.trim();
-  }
-  return undefined;
 }

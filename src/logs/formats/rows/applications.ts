@@ -74,7 +74,6 @@ export const APPLICATION_ROWS: readonly FormatRow[] = [
       EMERGENCY: 'fatal',
     },
     defaultLevel: 'info',
-    isMessageBelow: (firstLine) => PLAIN_REPORT.test(firstLine),
     finish(event) {
       const { raw, rest } = event.own ?? event;
       if (PLAIN_REPORT.test(raw)) event.message = rest?.[0]?.trim() || event.message;

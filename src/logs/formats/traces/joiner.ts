@@ -121,7 +121,7 @@ export class TraceJoiner {
   }
 }
 
-/** Whether a record may be the start of a trace. The index must leave such lines to the joiner. */
+/** Whether a record may be the start of a trace. The table's scan must leave such lines to the joiner. */
 export function mayStartTrace(event: LogEvent): boolean {
   return isTraceTitle(event) || parseFrame(event.message) !== undefined;
 }
