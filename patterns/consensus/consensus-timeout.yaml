@@ -10,6 +10,11 @@ signals:
   - { signal: heartbeat-late, from: any, weight: 2 }
   - { signal: write-failed, from: any, weight: 1 }
   - { signal: election-started, from: any, weight: 1 }
+stated:
+  - signals: [consensus-timeout]
+    culprit: none
+    title: <node> reported proposals or votes that timed out
+    min_lines: 2
 expects:
   - a leader exists and members are connected, but writes exceed their deadline
   - the delay is visible in disk sync or in the round trip between members
@@ -39,11 +44,6 @@ advice:
   over:
     - find what delayed votes or commits on <node> at <time> (disk, CPU, link)
     - check whether the writes that timed out were committed
-findings:
-  repeated-elections:
-    score: { base: 0.2, repeats: 0.1, sustained: 0.1, severalObservers: 0, errorLevel: 0.05, infoOnly: -0.1, duringMaintenance: -0.3 }
-    title: <node> started repeated elections
-    summary: <lines>.
 verify:
   - proposals commit within a few round trips under normal load, for as long as the incident lasted
   - 'slower failure detection if timeouts were raised; measure how long a failover takes'

@@ -39,17 +39,6 @@ advice:
   over:
     - check what the previous leader served or wrote after <time>; start with <node>
     - use fencing tokens or epochs on every write to shared storage
-findings:
-  still-acting:
-    score: { base: 0.35, repeats: 0.15, sustained: 0.15, severalObservers: 0.05, errorLevel: 0.05, infoOnly: -0.2, duringMaintenance: -0.3 }
-    title: a replaced leader was still active (<node>)
-    summary: <lines>.
-  writes-rejected:
-    score: { base: 0.25, repeats: 0.1, sustained: 0.1, severalObservers: 0, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
-    title: writes were sent to a read-only server (<node>)
-    summary: <lines>.
-    advice:
-      lasting: check whether clients still use the previous leader after a failover (open connections, cached DNS), and reconnect them
 verify:
   - a request with an old term or token is rejected; only one node acts as leader
   - 'rejected writes after a failover, if aggressive fencing stops the current leader'

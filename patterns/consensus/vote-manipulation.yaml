@@ -34,11 +34,6 @@ advice:
   over:
     - compare the data of the leaders of the term in which <node> voted twice, at <time>
     - make sure that votes are synced to disk and that no two processes share one identity
-findings:
-  double-vote:
-    score: { base: 0.7, repeats: 0.1, sustained: 0.05, severalObservers: 0.05, errorLevel: 0.05, infoOnly: -0.1, duringMaintenance: 0 }
-    title: <node> voted twice in one term
-    summary: <lines>.
 verify:
   - the logs show one vote per member and term, and one leader per term
   - 'differences between members in the data committed during the affected term'

@@ -9,6 +9,10 @@ signals:
   - { signal: lock-wait, from: any, weight: 2 }
   - { signal: request-timeout, from: client, weight: 1 }
   - { signal: no-progress, from: any, weight: 1 }
+stated:
+  - signals: [deadlock]
+    culprit: writer
+    title: <node> reported a deadlock
 expects:
   - two or more participants each wait for something that another holds
   - the same pair of operations takes the same locks in different order
@@ -43,30 +47,6 @@ reasons:
     advice:
       - 'find what held the locks that <node> waited for at <time>: either one long transaction or several waiting in a cycle'
       - keep transactions short, and take locks in one fixed order
-findings:
-  reported:
-    score: { base: 0.75, repeats: 0.12, sustained: 0.05, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.1, duringMaintenance: 0 }
-    title: transactions deadlock on <node>
-    summary: <lines>.
-  wait-cycle:
-    score: { base: 0.72, repeats: 0.2, singleLock: -0.75 }
-    title:
-      - <betweenNodes?><node> wait for each other
-      - lock waits form a cycle on <node>
-    summary:
-      - <lines>.
-      - The lock holders that these lines name form a cycle, each waiting for the next.
-    against:
-      singleLock: all waits are for the same lock, which its holders take in turn
-  mutual-wait:
-    score: { base: 0.6, many: 0.2 }
-    title: <actors> wait for each other
-    summary:
-      - The last line of each names the next, and <ids> never finished.
-      - <others:count:more id> stopped too.
-    advice:
-      lasting: cancel one of the waits, then give each wait a timeout or let <actors> answer while they wait
-      over: give each wait a timeout, or let <actors> answer while they wait
 verify:
   - no deadlock under the same load for as long as it took to appear before
   - 'aborted or slower transactions from lock timeouts or a new lock order'

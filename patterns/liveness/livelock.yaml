@@ -10,6 +10,11 @@ signals:
   - { signal: retry, from: any, weight: 2 }
   - { signal: conflict, from: any, weight: 1 }
   - { signal: lock-wait, from: any, weight: 1 }
+stated:
+  - signals: [no-progress, handled-too-slowly]
+    culprit: writer
+    title: <node> reported work that does not advance
+    min_lines: 3
 expects:
   - attempts rise steadily while the count of completed work stays flat
   - the same identifier keeps recurring
@@ -38,41 +43,6 @@ advice:
     - find what <node> kept retrying from <time> on, and what stopped it
     - add jitter and a limit to retries, then a dead-letter queue
     - let one participant win (priorities, ordered locks)
-findings:
-  wait-cycle:
-    score: { base: 0.15, repeats: 0.6, singleLock: -0.75 }
-    title: <node> repeatedly yield to each other
-    summary:
-      - <lines>.
-      - Each needs a lock that another holds and retries instead of waiting, so they keep colliding.
-    against:
-      singleLock: all waits are for the same lock, which its holders take in turn
-  stalled-counter:
-    score: { base: 0.4, countsAttempts: 0.35 }
-    title: <node> stayed busy without progress
-    summary: <during>, "<growing>" grew by <grownBy> while "<stuck>" did not change.
-    against:
-      no-countsAttempts: the growing counter counts failures or queued work, which grow during any lasting fault
-  handoff-loop:
-    score: { base: 0.62, many: 0.2, retried: -0.55 }
-    title: <actors> pass <ids> back and forth
-    summary: <during>, <first> changed hands <times:count:time>, far more often than similar ids.
-    advice:
-      lasting: take <ids> out of the loop, and limit how often work may be handed on
-      over: limit how often work may be handed on
-    against:
-      retried: the work failed and was retried, not handed back
-  processing-timeout:
-    score: { base: 0.75, repeats: 0.1, sustained: 0.05, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.05, duringMaintenance: -0.3 }
-    title: messages on <node> exceed the processing timeout and are redelivered
-    summary: <lines>.
-    advice:
-      lasting: reduce the batch size of <node> or give it more time (max.poll.interval.ms, consumer_timeout), and find why it is slow
-      over: reduce the batch size of <node> or give it more time (max.poll.interval.ms, consumer_timeout), and find why it is slow
-  reported:
-    score: { base: 0.38, repeats: 0.2, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
-    title: <node> reports stalled work
-    summary: <lines>.
 verify:
   - completions rise with attempts; the same item is not attempted twice in a row
   - work that was set aside (dead letters, the stopped participant) and is not yet processed or reported

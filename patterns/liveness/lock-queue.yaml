@@ -8,6 +8,11 @@ signals:
   - { signal: lock-queued, from: any, weight: 3 }
   - { signal: lock-wait, from: any, weight: 2 }
   - { signal: pool-exhausted, from: client, weight: 0.5 }
+stated:
+  - signals: [lock-queued]
+    culprit: writer
+    title: sessions on <node> waited for a lock
+    min_lines: 3
 expects:
   - the chain of waiting sessions ends at one that waits for no lock, often a long query, a backup or an idle transaction
   - only work on one table or row hangs, and the database has little load

@@ -7,6 +7,10 @@ aliases: [stuck task, abandoned task, expired task lease]
 signals:
   - { signal: task-lease-expired, from: any, weight: 3 }
   - { signal: no-progress, from: any, weight: 1 }
+stated:
+  - signals: [task-lease-expired]
+    culprit: none
+    title: <node> reported an expired lease on a task
 expects:
   - the owner recorded on the task is not among the live workers
   - the last heartbeat or update of the task is older than its lease
@@ -35,24 +39,6 @@ advice:
   over:
     - check that the tasks which <node> held at <time> were finished, and only once
     - give each claim a lease that the worker renews, and a reaper that requeues expired tasks
-findings:
-  abandoned:
-    score: { base: 0.2, othersCompleted: 0.48, many: 0.15 }
-    title:
-      - <workers> left <tasks> unfinished
-      - claimed work was left unfinished
-    summary:
-      - <count> of <total:count:claimed task> ended with neither a result nor a release.
-      - The process that held the work exited at <exit:time>.
-      - No log shows the work being resumed for <idle:duration>, while a task normally takes <usual:duration>.
-    against:
-      no-othersCompleted: few other tasks were completed either
-  lease-expired:
-    score: { base: 0.4, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3, takenOver: -0.45 }
-    title: <observers> reported tasks abandoned by their workers
-    summary: <lines>.
-    against:
-      takenOver: other workers took over the tasks and completed them
 verify:
   - every task in progress has a live owner; when a worker is killed in a test, its task is taken over
   - 'duplicate side effects from requeued tasks whose old owner was still alive'

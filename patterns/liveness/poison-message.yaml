@@ -10,6 +10,11 @@ signals:
   - { signal: redelivery, from: any, weight: 2, times: 3 }
   - { signal: no-progress, from: culprit, weight: 1 }
   - { signal: process-exited, from: culprit, weight: 1, times: 3 }
+stated:
+  - signals: [too-large]
+    culprit: none
+    title: <node> reported a message that is too large
+    min_lines: 3
 expects:
   - the id, offset or key in the errors is the same each time
   - when the message is skipped or set aside the queue moves again
@@ -49,61 +54,6 @@ reasons:
     verify:
       - the requests or jobs that threw succeed, and that exception has stopped on all instances
       - work that failed or was left incomplete; more such values that have not been read yet
-findings:
-  failing-task:
-    score: { base: 0.15, repeats: 0.15, othersSucceed: 0.55 }
-    title: workers keep failing on <tasks>
-    summary:
-      - <during>, <workers> failed <failures:count:time>, while <succeeded:count:other task> succeeded.
-      - <othersSucceed?>The same work fails on several workers, so its content is the likely cause.
-    against:
-      no-othersSucceed: other tasks did not succeed either
-  fatal-task:
-    score: { base: 0.5, repeats: 0.12, severalWorkers: 0.13, othersSucceed: 0.25 }
-    title:
-      - workers crash whenever they take task <tasks>
-      - workers crash whenever they take the same task
-    summary:
-      - <during>, <workers> died <crashes:count:time> while working on the same task, which no worker completed.
-      - 'Tasks: <tasks>.'
-      - <othersSucceed?>Other tasks succeeded, so its content is the likely cause.
-    against:
-      no-othersSucceed: other tasks did not succeed either
-  retried:
-    score: { base: 0.55, repeats: 0.15, parseError: 0.17, duringMaintenance: -0.4, failsToStart: -0.55 }
-    title:
-      - <parseError?><node> keeps retrying data that it cannot parse
-      - <node> keeps failing on the same input
-    summary:
-      - '<during>, <node> failed <times:count:time> with an identical error: <quote>.'
-      - That suggests it is retrying the same input, and will keep failing until the input is removed or the code is fixed.
-    against:
-      failsToStart: the error occurs before the process is ready, so it is probably about its own configuration or data
-  bad-input:
-    score: { base: -0.15, frequent: 0.25, repeats: 0.1, sustained: 0.03, severalObservers: 0, errorLevel: 0.03, infoOnly: 0, duringMaintenance: -0.3, workedBefore: 0.36 }
-    title: code on <node> throws exceptions on unexpected input
-    summary:
-      - <lines>.
-      - <workedBefore?>The earlier part of the log has no such errors.
-    against:
-      no-workedBefore: such errors were logged earlier too
-  head-of-line:
-    score: { base: 0.62, sameMessage: 0.2 }
-    title:
-      - <sameMessage?><node> fails repeatedly on one message, blocking the rest
-      - <node> failed repeatedly while messages queued up
-    summary:
-      - <node> logged <tries:count:error> about the message that it was processing at <time>.
-      - '<!sameMessage?><node> processed nothing and logged fewer errors than there were messages waiting, as if retrying the first one. The errors name no message.'
-      - About <depth:count:message> queued up, the oldest waiting <wait:duration> (normally <usualWait:duration>).
-      - The backlog drained by <drained:time>.
-  too-large:
-    score: { base: 0.68, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
-    title: messages of <node> exceed a size limit
-    summary: <lines>.
-    advice:
-      lasting: compare the size in the quoted lines with the limit; shrink the messages of <node>, or raise the limit on the producer, every server and the consumers
-      over: compare the size in the quoted lines with the limit; shrink the messages of <node>, or raise the limit on the producer, every server and the consumers
 verify:
   - the queue is draining, and redeliveries fall to zero
   - 'valid messages sent to the dead letter queue along with the bad one'

@@ -9,6 +9,10 @@ signals:
   - { signal: message-reordered, from: any, weight: 1 }
   - { signal: clock-difference, from: any, weight: 1 }
   - { signal: stale-read, from: any, weight: 2 }
+stated:
+  - signals: [causal-violation]
+    culprit: none
+    title: <node> reported an effect before its cause
 expects:
   - an observer records the dependent event and then the event it depends on
   - the two events took different paths (partitions, replicas, queues), each of which kept its own order
@@ -35,11 +39,6 @@ advice:
   over:
     - compare the events of <node> from <time> on by logical clock, not wall clock, to confirm the violation
     - pass causal tokens (session, version vector, last seen index) along with requests
-findings:
-  reported:
-    score: { base: 0.55, repeats: 0.2, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
-    title: <node> receives events before the ones they depend on
-    summary: <lines>.
 verify:
   - a checker that reads what it wrote finds no violation for an hour of usual load
   - 'higher tail latency from reads that wait for their dependencies'

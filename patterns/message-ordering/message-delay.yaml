@@ -10,6 +10,11 @@ signals:
   - { signal: slow-operation, from: any, weight: 2 }
   - { signal: overload, from: any, weight: 2 }
   - { signal: request-timeout, from: client, weight: 1 }
+stated:
+  - signals: [message-delayed]
+    culprit: none
+    title: <node> reported late messages
+    min_lines: 3
 expects:
   - the time between send and receive of the same message grows
   - messages accumulate in one place (queue, consumer buffer, unacknowledged set)
@@ -38,42 +43,6 @@ advice:
     - find where messages waited from <time> on (queue depth, the handling times of <node>), and whether any arrived too late to be useful
     - add consumers or speed up the handler
     - drop or expire what is too old to matter
-findings:
-  requests:
-    score: { base: 0.5 }
-    title: '<writer>: <error>'
-    summary:
-      - <count> of <among> requests, against <usual> at other times.
-    advice:
-      lasting:
-        - compare the rate at which <writer> consumes with the rate at which messages arrive
-  late-arrivals:
-    score: { base: 0.2, delay: 0.15, sustained: 0.25, oneSender: 0.1, betweenPeers: -0.3, requestIds: -0.15, slowReceiver: -0.4, reordered: -0.15, duringMaintenance: -0.3 }
-    title: messages from <from> reach <receiver> late
-    summary:
-      - <during>, <count:count:message> took about <late:duration> from <from> to <receiver>, measured between lines with the same ID. Normally they take <usual:duration>.
-      - <oneSender?>Messages from another sender arrived on time.
-    against:
-      betweenPeers: sender and receiver are members of one cluster, so this is probably replication traffic
-      slowReceiver: the processing time of the receiver accounts for much of the delay
-      duringMaintenance: a node was being started or stopped on purpose at the time
-  backlog:
-    score: { base: 0.5, longWait: 0.15, slowerHandler: -0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
-    title:
-      - <isFlood?>messages arrived faster than <node> could process them
-      - a message backlog built up for <node>
-    summary:
-      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> in total, versus <expected> expected at its earlier rate.
-      - About <depth:count:message> queued up, the oldest waiting <wait:duration> (normally <usualWait:duration>).
-      - The backlog drained by <drained:time>.
-      - <logEndsEarly?>The log of <node> ends early. A log that was collected before the others looks the same, so collect it again.
-    advice:
-      lasting: <isFlood?>find why traffic to <node> rose at <time>, and throttle the sender or add instances
-      over: <isFlood?>find why traffic to <node> rose at <time>, and throttle the sender or add instances
-  reported:
-    score: { base: 0.42, repeats: 0.2, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.35, duringMaintenance: -0.3 }
-    title: messages reach <node> late
-    summary: <lines>.
 verify:
   - the age of the oldest message is back at its usual value and stays there at peak load
   - more downstream load from faster consumers; changes in ordering and prefetch

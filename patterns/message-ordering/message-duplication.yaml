@@ -10,6 +10,11 @@ signals:
   - { signal: redelivery, from: any, weight: 3 }
   - { signal: request-timeout, from: client, weight: 1 }
   - { signal: retry, from: client, weight: 1 }
+stated:
+  - signals: [duplicate]
+    culprit: none
+    title: <node> reported duplicates
+    min_lines: 3
 expects:
   - the same identifier is processed twice or more
   - its acknowledgement was lost, late or rejected before the second delivery
@@ -47,22 +52,6 @@ reasons:
     verify:
       - new rows are accepted, with no duplicate key errors under the same load
       - rejected work that was never resent; the sequences of other tables from the same import
-findings:
-  repeated-ids:
-    score: { base: 0.25, many: 0.3, namedAsId: 0.12, redelivered: 0.25, retriedRequests: -0.35, duringMaintenance: -0.25 }
-    title: <node> processed the same messages more than once
-    summary:
-      - <during>, it logged the same step more than once for <ids:count:ID> (<extra:count:duplicate> in total). Normally each ID appears once.
-      - The IDs are in the field "<field>".
-    against:
-      retriedRequests: the repeated IDs appear to belong to requests that their callers retried
-      duringMaintenance: a node was being started or stopped on purpose at the time
-  reported:
-    score: { base: 0.38, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.05, duringMaintenance: -0.3 }
-    title: messages reach <node> more than once
-    summary: <lines>.
-    against:
-      duringMaintenance: a node was being started or stopped on purpose at the time
 verify:
   - each message id is processed once under the load that caused the duplicates
   - uncorrected effects of the duplicates (charges, emails, counters); slower redelivery if acknowledgement timeouts were raised

@@ -11,6 +11,10 @@ signals:
   - { signal: retries-exhausted, from: client, weight: 2 }
   - { signal: request-timeout, from: client, weight: 1 }
   - { signal: writes-discarded, from: any, weight: 1 }
+stated:
+  - signals: [message-dropped, backlog-dropped, messages-gone]
+    culprit: none
+    title: <node> reported lost messages
 expects:
   - identifiers on the sending side that never appear on the receiving side, or a gap in a sequence that is not filled later
   - a drop, an expiry, a skipped offset or a truncated log at one hop at that time
@@ -38,39 +42,6 @@ advice:
     - list the messages that are missing at <node> from <time> on, and resend them while the source still has them
     - find the hop between where a lost message was last seen and where it is first missing
     - confirm only after durable storage on enough replicas, acknowledge only after processing
-findings:
-  unhandled:
-    score: { base: 0.3, many: 0.3, namedAsWork: 0.15, betweenPeers: -0.25, momentary: -0.25, requestIds: -0.2, failedInstead: -0.35, duringMaintenance: -0.35 }
-    title: messages to <receiver> were lost or left unhandled (<missing> in total)
-    summary:
-      - <during>, <missing> of <total:count:ID> logged by <senders> never appeared in the lines that normally follow on <receiver>.
-      - The IDs are in the field "<field>".
-      - <isSenderSpecific?>Messages from another sender arrived.
-    against:
-      betweenPeers: sender and receiver are members of one cluster, so this is probably replication traffic
-      failedInstead: many requests failed with an error at the time, so they may not have been lost silently
-      duringMaintenance: a node was being started or stopped on purpose at the time
-  reported:
-    score: { base: 0.3, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.1, infoOnly: -0.15, duringMaintenance: -0.3 }
-    title: messages on <node> are dropped or unacknowledged
-    summary: <lines>.
-    against:
-      duringMaintenance: a node was being started or stopped on purpose at the time
-  truncated:
-    score: { base: 0.65, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.05, duringMaintenance: 0 }
-    title: <node> reports that acknowledged messages are missing
-    summary: <lines>.
-    advice:
-      lasting: 'note the offsets in the log of <node>, and find why they are gone: retention shorter than a consumer''s downtime, or an out-of-sync leader'
-      over: 'note the offsets in the log of <node>, and find why they are gone: retention shorter than a consumer''s downtime, or an out-of-sync leader'
-  slow-consumer:
-    score: { base: 0.62, repeats: 0.08, sustained: 0.05, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.05, duringMaintenance: -0.3 }
-    title:
-      - <observers> drops messages that <node> did not read in time
-      - <observers> drops messages that a consumer did not read in time
-    summary: <lines>.
-    advice:
-      lasting: find why the consumer reads more slowly than messages arrive, and give it fewer messages or a buffer of its own
 verify:
   - as many messages consumed as published over a full run, no gaps in the sequence
   - 'duplicates from resending messages that did arrive; handlers must be idempotent'

@@ -9,6 +9,10 @@ signals:
   - { signal: message-dropped, from: any, weight: 1 }
   - { signal: redelivery, from: any, weight: 1 }
   - { signal: retry, from: any, weight: 1 }
+stated:
+  - signals: [message-reordered]
+    culprit: none
+    title: <node> reported messages out of order
 expects:
   - a lower sequence number follows a higher one for the same key
   - a retry, a redelivery, a rebalance or parallel handling of one key at that time
@@ -35,20 +39,6 @@ advice:
     - 'check the state of the keys whose messages arrived out of order at <node> from <time> on: an older update may have won'
     - process each key on one consumer at a time
     - drop an update whose version is lower than the stored one
-findings:
-  out-of-order:
-    score: { base: 0.15, sentInOrder: 0.52, reported: 0.15, lateShare: 0.15, duringMaintenance: -0.25 }
-    title: messages reach <node> out of order
-    summary:
-      - <during>, <late> of <among:count:message> arrived after one with a higher number, typically by <places:count:position>.
-      - The numbers are in the field "<field>".
-      - <sender> had logged them in order.
-    against:
-      no-sentInOrder: no sender logged them in order, so concurrent processing may explain it
-  reported:
-    score: { base: 0.48, repeats: 0.2, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
-    title: messages reach <node> out of order
-    summary: <lines>.
 verify:
   - no older version overwrites a newer one; sequence numbers of each key only increase
   - 'a growing backlog, since one consumer or one in-flight request per key reduces throughput'

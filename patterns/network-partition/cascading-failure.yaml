@@ -12,6 +12,11 @@ signals:
   - { signal: request-failed, from: any, weight: 1 }
   - { signal: circuit-open, from: any, weight: 1 }
   - { signal: overload, from: any, weight: 1 }
+stated:
+  - signals: [upstream-failed, circuit-open]
+    culprit: peer
+    title: calls to <node> failed
+    min_lines: 5
 expects:
   - errors appear first at the most downstream component and move toward the edge
   - callers log the nested error of the component they call
@@ -42,43 +47,6 @@ advice:
     - "find what happened to <node> at <time> (its log, locks, load, a change): the other services' errors trace back to it"
     - cap retries and shorten timeouts so that callers release threads and connections
     - put circuit breakers in front of it, so that its callers stay up without it
-findings:
-  errors:
-    score: { base: 0.25, errors: 0.12, sustained: 0.14, propagates: 0.08, timeouts: -0.2, stopped: -0.2 }
-    title:
-      - <unknownCallee?>calls from <node> to another service fail
-      - failures cascade from <node> to <affected>
-      - requests to <node> fail with server errors
-    summary:
-      - <during>, <finding>.
-      - <unknownCallee?>The lines do not name the service that was called.
-      - Requests on <affected> failed at the same time, and the errors appear to begin at <node>.
-      - <healthy> showed no such errors.
-      - <noLog?>No log of <node> was provided.
-    advice:
-      lasting:
-        - <unknownCallee?>find which service the failing calls of <node> go to, and add its log
-        - compare <node> with <healthy> (release, configuration, network), and find the errors behind these responses
-    against:
-      stopped: <node> logged nothing for most of that time
-      timeouts: most of the errors are timeouts
-  upstream:
-    score: { base: 0.14, typical: 0.24, named: 0.14, rare: -0.15, keptLogging: 0.1 }
-    title: <reporter> gets server errors from <upstream>
-    summary:
-      - <during>, <finding>.
-      - '<!named?>The access log does not name the upstream; check the error log.'
-    against:
-      no-typical: the requests got no response, not an error response
-  route:
-    score: { base: 0.5 }
-    title: <route> fails on <reporter>
-    summary:
-      - <during>, <finding>.
-      - Most other requests were served normally.
-    advice:
-      lasting: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
-      over: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
 verify:
   - the most downstream component is back at its normal latency, and then each caller recovers on its own
   - 'renewed overload if all traffic returns at once; ramp it up in steps and monitor queues'

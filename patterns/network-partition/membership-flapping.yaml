@@ -40,28 +40,6 @@ advice:
   over:
     - 'check the link, CPU quota and garbage collection of <node> from <time> on against the heartbeat timeout: the flapping may resume'
     - give the failure detector more slack (timeout, multiplier, session time) if the member was only slow
-findings:
-  flapping:
-    score:
-      base: 0.76
-      noRoute: 0.14
-      lostTime: -0.14
-      silent: -0.22
-      closed: -0.24
-      exited: -0.3
-      minor: -0.44
-    title: <node> dropped out and rejoined <times:count:time>
-    summary:
-      - <during>, <node> lost contact with <partners> <times:count:time>.
-      - Contact was restored in between.
-      - A flapping link and a repeatedly paused process both look like this.
-    against:
-      exited: the log of <node> shows that its process ended
-      silent: <node> logged nothing while it was unreachable
-  interface:
-    score: { base: 0.75 }
-    title: a network interface on <node> went down <times:count:time>
-    summary: <lines>. The link came back in between.
 verify:
   - the membership stays unchanged for an hour, under load
   - the removed member not catching up; slower failure detection if the timeout was raised

@@ -10,6 +10,13 @@ signals:
   - { signal: clock-set-back, from: culprit, weight: 3 }
   - { signal: tls-failure, from: any, weight: 1 }
   - { signal: auth-failure, from: any, weight: 1 }
+stated:
+  - signals: [clock-set-back, time-jump]
+    culprit: writer
+    title: the clock of <node> jumped
+  - signals: [clock-difference]
+    culprit: common
+    title: the clock of <node> differed from another
 expects:
   - one node's log time runs ahead of or behind the others for the same exchanged message
   - timestamps in the node's own log jump forward or backward
@@ -38,34 +45,6 @@ advice:
     - check that the clock of <node> is correct now (chronyc tracking), and find what changed it at <time> (its time service, a resumed or migrated VM)
     - slew small offsets; step the clock only while processes are stopped
     - use monotonic clocks for durations and logical clocks for order
-findings:
-  stepped:
-    score: { base: 0.65, large: 0.15, corrected: 0.12, reported: 0.05 }
-    title: the clock on <node> was off by about <offsetMs:duration>
-    summary:
-      - <wasAhead?>Its timestamps jump forward by <offsetMs:duration> after <time>.
-      - '<!wasAhead?>Its timestamps jump back by <offsetMs:duration> after <time>.'
-      - <corrected?>A second jump corrects them at <end>.
-      - '<!corrected?>The log does not show whether the clock was wrong before the jump or after it.'
-  constant:
-    score: { base: 0.8 }
-    title:
-      - <isAhead?>the clock on <node> is <offsetMs:duration> ahead of the others
-      - the clock on <node> is <offsetMs:duration> behind the others
-    summary:
-      - The timestamps of <events:count:event> that both it and another node logged differ by that amount.
-      - The logs do not show which clock is correct.
-  reported:
-    score: { base: 0.45, repeated: 0.25, specific: 0.15, delayed: -0.5, widespread: -0.45, otherStepped: -0.45 }
-    title: the clock on <node> differs from the others
-    summary:
-      - <lines>.
-      - The reported difference is <offsetMs:duration>.
-      - <node> reports a difference to each of <accused>, so its own clock is the likely outlier.
-    against:
-      delayed: the nodes were paused or out of contact just before, so their messages were old
-      widespread: several nodes report a difference at once, as when messages or their time source are delayed
-      otherStepped: the timestamps of another node jump, which explains the reports
 verify:
   - offsets of all hosts are below a few milliseconds, and stay so for an hour
   - 'data written with wrong timestamps: leases, tokens, expiry dates, "last write wins" records'

@@ -6,6 +6,10 @@ summary: A node has the id, name or data of another cluster; it can reach its pe
 aliases: [system identifier differs, cluster UUID mismatch, inconsistent cluster id, incompatible clusterIDs]
 signals:
   - { signal: cluster-mismatch, from: culprit, weight: 3 }
+stated:
+  - signals: [cluster-mismatch]
+    culprit: common
+    title: <node> disagreed about the id of the cluster
 expects:
   - log lines that report two different cluster ids or names
   - the errors begin when one node starts after being wiped, restored, cloned or reinstalled
@@ -29,14 +33,6 @@ advice:
   over:
     - find out what <node> was started with at <time> (an empty or foreign data directory, another cluster name)
     - 'check whether clients reached it in that time: their writes are not in the cluster'
-findings:
-  other-cluster:
-    score: { base: 0.55, repeats: 0.05, sustained: 0.25, severalObservers: 0.05, errorLevel: 0.1, infoOnly: -0.2, duringMaintenance: 0, justStarted: 0.15, ongoing: 0.05 }
-    title: <node> has the identity of another cluster
-    summary:
-      - <lines>.
-      - <justStarted?><node> had started shortly before.
-      - 'A restart alone is unlikely to help: the ID comes from its data or configuration.'
 verify:
   - all nodes report one cluster id, and the node is in the member list and has caught up
   - missing writes that the node acknowledged while it was outside the cluster

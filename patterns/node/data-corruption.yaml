@@ -8,6 +8,10 @@ aliases: [bit rot, torn write, checksum failure, corrupt file]
 signals:
   - { signal: data-corruption, from: culprit, weight: 3 }
   - { signal: disk-error, from: culprit, weight: 1 }
+stated:
+  - signals: [data-corruption]
+    culprit: writer
+    title: <node> found damaged data
 expects:
   - the node reports the same file, block or offset on every attempt
   - its peers read the same data without errors
@@ -34,26 +38,6 @@ advice:
     - 'compare the data of <node> with another replica or a backup: a repair since <time> may have discarded corrupt data'
     - check for disk errors (kernel log, SMART)
     - rebuild the node from a good copy if they differ
-findings:
-  corrupt:
-    score:
-      base: 0.58
-      repeats: 0.12
-      sustained: 0.08
-      severalObservers: 0.03
-      errorLevel: 0.12
-      infoOnly: -0.45
-      duringMaintenance: 0
-      exited: 0.12
-    title:
-      - stored data on <node> is corrupt
-      - stored data on a server that <observers> calls is corrupt
-    summary:
-      - <lines>.
-      - <!node?>The error comes from a server that the log does not name.
-    advice:
-      lasting: <!node?>find out which server <observers> calls, and add that server's log
-      over: <!node?>find out which server <observers> calls, and add that server's log
 verify:
   - a full read of the node's data (a scrub, a dump, checksum verification) finds no error
   - backups or replicas made from the node in that time, which may contain the corruption

@@ -7,6 +7,10 @@ summary: A device returns I/O errors, or its file system has become read-only; t
 aliases: [EIO, EROFS, read-only remount, dead drive]
 signals:
   - { signal: device-failed, from: culprit, weight: 3 }
+stated:
+  - signals: [device-failed]
+    culprit: writer
+    title: the disk of <node> returned errors
 expects:
   - operating system errors (EIO, EROFS) on one machine for files that were writable before
   - its peers write the same data without errors
@@ -31,26 +35,6 @@ advice:
   over:
     - 'read the kernel log of <node> at <time>: a device that failed once will fail again (dmesg, smartctl)'
     - compare its data with another replica, since a failed write may have corrupted its files
-findings:
-  io-error:
-    score:
-      base: 0.52
-      repeats: 0.2
-      sustained: 0.1
-      severalObservers: 0.03
-      errorLevel: 0.1
-      infoOnly: -0.15
-      duringMaintenance: -0.2
-      exited: 0.25
-    title:
-      - the disk on <node> is failing or read-only
-      - the disk on a server that <observers> calls is failing or read-only
-    summary:
-      - <lines>.
-      - <!node?>The error comes from a server that the log does not name.
-    advice:
-      lasting: <!node?>find out which server <observers> calls, and add that server's log
-      over: <!node?>find out which server <observers> calls, and add that server's log
 verify:
   - the node writes and syncs again, and the kernel reports no new device errors
   - acknowledged writes missing on the node, and files that fail their checksums

@@ -8,6 +8,11 @@ signals:
   - { signal: dns-failure, from: any, weight: 3 }
   - { signal: upstream-failed, from: client, weight: 1 }
   - { signal: request-failed, from: client, weight: 1 }
+stated:
+  - signals: [dns-failure]
+    culprit: none
+    title: <node> could not resolve a name
+    min_lines: 2
 expects:
   - the name that fails is quoted in the error
   - calls to addresses that need no lookup still work
@@ -35,40 +40,6 @@ advice:
   over:
     - find what changed at <time> in the resolver, the zone or service discovery; the fault appeared on <node>
     - cache with sensible TTLs and use more than one resolver
-findings:
-  lookups-fail:
-    score:
-      base: 0.4
-      repeats: 0.25
-      sustained: 0.1
-      severalObservers: 0.08
-      errorLevel: 0.05
-      infoOnly: -0.05
-      duringMaintenance: -0.25
-      severalNames: 0.05
-      targetDown: -0.45
-      contactLostFirst: -0.35
-      sinceRestart: 0.3
-      sinceFirstStart: -0.35
-      exited: 0.25
-    title:
-      - DNS lookups from <observers> to <server> fail
-      - <observers> cannot resolve <name>
-      - <observers> cannot resolve names
-    summary:
-      - <lines>.
-      - '<nameUnknown?>The DNS server answered that the name does not exist. It is wrong or unregistered, or its owner is down: a stopped container or pod has no DNS name.'
-      - '<shared?>Lookups fail on several nodes at once, which points to something they share: the DNS server, its records or the network path to it.'
-    advice:
-      lasting:
-        - <nameUnknown?>check whether the service named in these lines is running and ready, and read its log
-        - <shared?>check the DNS server used by <observers> (see resolv.conf) and read its log
-      over:
-        - <nameUnknown?>check whether the service named in these lines was down at <time>, and read its log
-        - <shared?>read the log of the DNS server used by <observers>, from <time> on
-    against:
-      targetDown: the node that was looked up was not running, and a stopped container or pod has no DNS name
-      contactLostFirst: contact was lost before the first lookup failed
 verify:
   - each client resolves each name it uses, against each resolver, at its usual rate
   - 'addresses pinned or cached as a workaround; remove them, or they break when the host moves'

@@ -6,6 +6,10 @@ summary: Two running nodes have the same id or name, usually because one is a cl
 aliases: [conflicting node ID, same server_uuid, duplicate broker id, cloned machine]
 signals:
   - { signal: id-in-use, from: culprit, weight: 3 }
+stated:
+  - signals: [id-in-use]
+    culprit: none
+    title: <node> reported an id that is already in use
 expects:
   - log lines that show one id or name with two addresses
   - the errors begin when one of the two starts, and continue while both run
@@ -28,20 +32,6 @@ advice:
   over:
     - find out how <node> got another node's id at <time> (a clone, a restored snapshot, a template)
     - compare the data of both nodes with their peers, since each may have missed updates that the other received
-findings:
-  same-id:
-    score: { base: 0.2, repeats: 0.1, sustained: 0.35, severalObservers: 0.05, errorLevel: 0.35, infoOnly: -0.2, duringMaintenance: 0, justStarted: 0.1, ongoing: 0.3 }
-    title: <node> has the ID of another node
-    summary:
-      - <lines>.
-      - <justStarted?><node> had started shortly before.
-      - 'A restart alone is unlikely to help: the ID comes from its data or configuration.'
-  sessions-replaced:
-    score: { base: 0.45, repeats: 0.2, sustained: 0.2, severalObservers: 0, errorLevel: 0, infoOnly: 0, duringMaintenance: 0, justStarted: 0.05, ongoing: 0.05 }
-    title: connections with the same client ID evict each other (<node>)
-    summary: <lines>.
-    advice:
-      lasting: find the two clients that connect with the same ID (see the addresses in these lines), and give each its own
 verify:
   - the member list has one entry per running machine, each with one address
   - data missing on the other node with that id; new machines from the same image reusing the id

@@ -9,6 +9,15 @@ signals:
   - { signal: auth-failure, from: any, weight: 3 }
   - { signal: connection-reset, from: any, weight: 1 }
   - { signal: peer-unreachable, from: peer, weight: 1 }
+stated:
+  - signals: [tls-failure, certificate-rejected, auth-failure]
+    culprit: common
+    title: logins or TLS handshakes with <node> failed
+    min_lines: 2
+  - signals: [certificate-expiring]
+    culprit: none
+    title: <node> reported a certificate that expires soon
+    risk: true
 expects:
   - rejections start at one point in time and repeat with every reconnect
   - TCP connections succeed; the error comes after
@@ -101,57 +110,6 @@ reasons:
     advice:
       - compare the permissions that the denied requests at <node> need with the user's grants (roles, ACLs); the login itself works
       - 'find out what changed last: the grants, or a release that needs more of them'
-findings:
-  rejected:
-    score:
-      base: 0.21
-      repeats: 0.05
-      sustained: 0.07
-      severalObservers: 0.05
-      errorLevel: 0.05
-      infoOnly: -0.05
-      duringMaintenance: -0.6
-      attempts: 0.42
-      betweenNodes: 0.14
-      badCertificate: 0.15
-      fromOutside: -0.6
-      afterOutage: -0.35
-    title:
-      - <what> between <node> and <others> are rejected
-      - <what> on <node> are rejected
-    summary:
-      - <lines>.
-      - <!others?>No line names another node with a log; look for a shared key or secret.
-    against:
-      fromOutside: the rejected clients are unknown addresses, as in a scan or password guessing
-      afterOutage: the rejections are one short burst at the end of an outage
-      duringMaintenance: the rejections occurred while a node was starting or stopping
-  expiring:
-    score: { base: 0.4, repeats: 0, sustained: 0, severalObservers: 0, errorLevel: 0.05, infoOnly: 0, duringMaintenance: 0 }
-    title: <node> warns that a certificate will expire
-    summary: <node> logged <quote>.
-    advice:
-      lasting: renew the certificate before it expires
-      over: confirm that the certificate was renewed
-  forbidden:
-    score:
-      base: 0.35
-      repeats: 0.15
-      sustained: 0.1
-      severalObservers: 0
-      errorLevel: 0.05
-      infoOnly: -0.1
-      duringMaintenance: -0.2
-    title: requests on <node> are denied for lack of permission
-    summary:
-      - <lines>.
-  rejected-requests:
-    score: { base: 0.6 }
-    title: <upstream> rejects requests as unauthorized (<status>)
-    summary: <during>, <finding>. The load was normal.
-    advice:
-      lasting: find which key, token or permission expired or changed at <time>, on <upstream> or its callers
-      over: find which key, token or permission expired or changed at <time>, on <upstream> or its callers
 verify:
   - each pair of components authenticates after both are restarted
   - checks loosened or secrets shared as a workaround; old credentials that still work

@@ -7,6 +7,10 @@ aliases: [mixed-version cluster, incompatible versions, broken rolling upgrade, 
 signals:
   - { signal: version-mismatch, from: any, weight: 3 }
   - { signal: schema-mismatch, from: any, weight: 2 }
+stated:
+  - signals: [version-mismatch, schema-mismatch]
+    culprit: none
+    title: <node> reported a version or schema that does not fit
 expects:
   - the nodes' startup banners show different versions
   - errors begin with the first upgraded (or rolled back) node and only between old and new
@@ -42,47 +46,6 @@ reasons:
     advice:
       - find the client that declares it with the arguments in the error of <node>, and make them match the existing ones; the servers need no upgrade
       - 'to change it, use a policy or move to a new name: deleting it loses its messages'
-findings:
-  incompatible-version:
-    score:
-      base: 0.42
-      repeats: 0.25
-      sustained: 0.1
-      severalObservers: 0.03
-      errorLevel: 0.1
-      infoOnly: -0.15
-      duringMaintenance: -0.2
-    title: incompatible version reported by <observers>
-    summary:
-      - <lines>.
-  schema-mismatch:
-    score:
-      base: 0.3
-      repeats: 0.2
-      sustained: 0.12
-      severalObservers: 0
-      errorLevel: 0.06
-      infoOnly: -0.1
-      duringMaintenance: -0.25
-    title: queries on <node> do not match the schema
-    summary:
-      - <lines>.
-  since-change:
-    score:
-      base: 0.32
-      failures: 0.1
-      specificError: 0.17
-      ownErrors: 0.12
-      newVersion: 0.08
-      rolledBack: 0.08
-      outlastsRollout: 0.15
-    title: incompatible data or versions since a <change> of <node>
-    summary:
-      - Since a <change> of <node> at <time>, <writers> logged <count:count:failure> of a kind that was rare or absent before.
-      - The version changed from <from> to <to>.
-      - The errors suggest that the code or configuration after the <change> is incompatible with the data, the schema or another service.
-    advice:
-      lasting: compare the first error with what the <change> of <node> changed (messages, queries, stored data), and roll back if they match
 verify:
   - all nodes report one version, and no message is rejected for its version
   - after a rollback, data written by the newer version that the older one cannot read

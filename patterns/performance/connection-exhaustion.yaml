@@ -9,6 +9,10 @@ signals:
   - { signal: pool-exhausted, from: any, weight: 2 }
   - { signal: request-timeout, from: client, weight: 1 }
   - { signal: request-failed, from: client, weight: 1 }
+stated:
+  - signals: [connections-exhausted, pool-exhausted]
+    culprit: writer
+    title: <node> ran out of connections
 expects:
   - open connections grew to a round-number limit before the first refusal
   - clients that are already connected keep working
@@ -90,60 +94,6 @@ reasons:
     title: '<node> reached its limit of channels, subscriptions or requests in flight'
     advice:
       - 'find the client that holds the most at <node>: one that opens them for each request and never closes them reaches any limit'
-findings:
-  requests:
-    score: { base: 0.5 }
-    title: '<writer>: <error>'
-    summary:
-      - <count> of <among> requests, against <usual> at other times.
-    advice:
-      lasting:
-        - find what holds the connections of <writer>'s pool, such as a path that returns without releasing one
-  no-connections:
-    score:
-      base: 0.66
-      repeats: 0.15
-      sustained: 0.06
-      severalObservers: 0.05
-      errorLevel: 0.05
-      infoOnly: -0.1
-      duringMaintenance: -0.05
-      exited: 0.25
-    title:
-      - <node> ran out of connections
-      - a server that <observers> calls ran out of connections
-    summary:
-      - <lines>.
-      - <!node?>The error comes from a server that the log does not name.
-    advice:
-      lasting: <!node?>find out which server <observers> calls, and add that server's log
-      over: <!node?>find out which server <observers> calls, and add that server's log
-  pool-empty:
-    score:
-      base: 0.45
-      repeats: 0.28
-      sustained: 0.08
-      severalObservers: 0.03
-      errorLevel: 0.07
-      infoOnly: -0.3
-      duringMaintenance: -0.15
-      serverUnreachable: -0.45
-    title: <node> ran out of connections
-    summary:
-      - <lines>.
-    against:
-      serverUnreachable: connections to the server failed at the same time, which also exhausts a pool
-  upstream:
-    score: { base: 0.25, typical: 0.2, named: 0.14, rare: -0.15, keptLogging: 0.05 }
-    title: <reporter> has no connections left for <upstream>
-    summary:
-      - <during>, <finding>.
-  growing-handles:
-    score: { base: 0.5 }
-    title: <node> reports a growing number of open connections or files
-    summary:
-      - <during>, "<field>" in the log of <node> rose from <from> to <to>.
-      - No log shows more load than before, so they may be leaking.
 verify:
   - open connections stay well below the limit at peak load and do not creep up over hours
   - 'higher memory use from raised limits, and callers waiting on smaller pools'

@@ -11,6 +11,14 @@ signals:
   - { signal: write-failed, from: culprit, weight: 1 }
   - { signal: panic, from: culprit, weight: 1 }
   - { signal: read-only-rejected, from: client, weight: 1 }
+stated:
+  - signals: [no-space]
+    culprit: writer
+    title: <node> ran out of disk space
+  - signals: [archive-failed]
+    culprit: writer
+    title: <node> could not archive its log, and so cannot remove it
+    min_lines: 3
 expects:
   - the first unusual line before the errors reports a lack of space
   - the process stops, fails to restart, or refuses writes from then on
@@ -78,39 +86,6 @@ reasons:
     advice:
       - find the query that spills on <node> (the statement next to the error, log_temp_files); the space is released when the query fails
       - limit what one query may write (temp_file_limit), or put temporary files on a separate disk
-findings:
-  no-space:
-    score:
-      base: 0.8
-      repeats: 0.08
-      sustained: 0.04
-      severalObservers: 0.03
-      errorLevel: 0.05
-      infoOnly: -0.2
-      duringMaintenance: 0
-    title:
-      - <node> ran out of disk space
-      - a server that <observers> calls ran out of disk space
-    summary:
-      - <lines>.
-      - <!node?>The error comes from a server that the log does not name.
-    advice:
-      lasting: <!node?>find out which server <observers> calls, and add that server's log
-      over: <!node?>find out which server <observers> calls, and add that server's log
-  archive-backlog:
-    score:
-      base: 0.42
-      repeats: 0.15
-      sustained: 0.1
-      severalObservers: 0
-      errorLevel: 0.03
-      infoOnly: -0.1
-      duringMaintenance: -0.2
-    title: <node> cannot archive its log, which is accumulating on disk
-    summary:
-      - <lines>.
-    advice:
-      lasting: fix the archive command on <node>; never delete its log segments by hand
 verify:
   - free space is stable or growing at the usual write rate; writes succeed on every node
   - a stopped node that has not caught up or has corrupt data; deleted files that are still needed

@@ -9,6 +9,10 @@ signals:
   - { signal: overload, from: culprit, weight: 1 }
   - { signal: slow-operation, from: culprit, weight: 1 }
   - { signal: lock-wait, from: culprit, weight: 1 }
+stated:
+  - signals: [hot-shard]
+    culprit: none
+    title: <node> reported a shard, key or node with most of the load
 expects:
   - errors and slow operations name the same key, shard or node repeatedly
   - one node or core is saturated while its peers are below half load
@@ -35,35 +39,6 @@ advice:
     - find who sent the load on the hot key or shard of <node> from <time> on
     - cache or replicate the hot key, or change the key so that load spreads
     - rate-limit the tenant that causes it
-findings:
-  key:
-    score: { base: 0.1, contention: 0.35, traffic: 0.3 }
-    title: <field> "<key>" takes most of the load
-    summary:
-      - <during>, <share:percent> of <count:count:line> on <reporter> have <field> "<key>", normally <usualShare:percent>.
-      - Meanwhile, <slow> became slow.
-      - '<!contention?>No log shows that requests suffered from it.'
-    against:
-      no-contention: no log shows that requests suffered from it
-  node:
-    score: { base: 0.68, retried: -0.3 }
-    title: <node> takes most of the load
-    summary:
-      - <during>, <node> logged <factor> times as many lines as normal, and a typical operation took <slowMs:duration> instead of <usualMs:duration>.
-      - Load on <peers> did not rise.
-    against:
-      retried: its callers timed out and retried, which also raises the load
-  reported:
-    score:
-      base: 0.45
-      repeats: 0.25
-      sustained: 0.1
-      severalObservers: 0
-      errorLevel: 0.05
-      infoOnly: -0.2
-      duringMaintenance: -0.1
-    title: one shard of <node> takes most of the load
-    summary: <lines>.
 verify:
   - the largest shard gets close to an even share of the same traffic
   - extra load from splitting and moving shards; stale values in caches

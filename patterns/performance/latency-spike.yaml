@@ -12,6 +12,11 @@ signals:
   - { signal: request-timeout, from: client, weight: 2 }
   - { signal: heartbeat-late, from: any, weight: 1 }
   - { signal: lock-wait, from: any, weight: 1 }
+stated:
+  - signals: [slow-operation, worker-held]
+    culprit: none
+    title: <node> reported slow operations
+    min_lines: 5
 expects:
   - reported durations are several times the usual for the same operation
   - throughput is steady or drops slightly
@@ -45,81 +50,6 @@ reasons:
     advice:
       - "find the session that holds the lock at <node> (pg_blocking_pids, the server's list of locks): an open or prepared transaction, or a migration blocked by one"
       - limit how long a transaction may stay open and how long a statement waits for a lock
-findings:
-  requests:
-    score: { base: 0.5 }
-    title: '<writer>: <error>'
-    summary:
-      - <count> of <among> requests, against <usual> at other times.
-      - The time passed in a call to <callee>.
-      - <metric?>Only metrics show it.
-    advice:
-      lasting:
-        - <!metric?>open one of these traces, and compare the span that spent the time on <writer> with a fast one
-  slow:
-    score:
-      base: 0.03
-      slowdown: 0.27
-      timeouts: 0.18
-      slowOperations: 0.25
-      heldWorkers: 0.35
-      callersWait: 0.07
-      sustained: 0.14
-      keptLogging: 0.13
-      stopped: -0.15
-      unreachable: -0.15
-    title:
-      - <slowdown?><node> became slow under <load> times the normal load
-      - <slowdown?><node> became slow, along with <affected>
-      - <slowdown?><node> became slow
-      - <heldWorkers?>requests tie up the workers of <node> for too long
-      - <slowOperations?>operations on <node> were slow
-      - <!unknownCallee?><node> responds too slowly
-      - requests from <node> time out
-    summary:
-      - <during>, <finding>.
-      - '<!slowdown?><lines>.'
-      - <callersWait?>Its callers were affected too.
-      - <several?>Several instances were affected alike, which points to something they share.
-      - '<!slowdown?><!slowOperations?><timeouts?>A paused or partitioned server looks the same to its callers.'
-    advice:
-      lasting:
-        - find why the load rose to <load> times normal at <time> (users, a batch job, a crawler, retries); shed it or add instances
-        - <heldWorkers?>find what requests on <node> wait for (slow log, a worker's stack, database locks); more workers or a longer timeout will not fix it
-        - <several?>find what <node> all wait for from <time> on (a database, a cache, another service), and add its log
-    against:
-      stopped: <node> logged nothing for most of that time
-      unreachable: connections from or to <node> also failed
-      no-keptLogging: no log shows that <node> kept working
-      no-slowdown: no logged duration rose
-  upstream:
-    score: { base: 0.22, typical: 0.2, named: 0.12, rare: -0.15, keptLogging: 0.03 }
-    title:
-      - <slow?><upstream> became slow
-      - requests from <reporter> to <upstream> time out
-    summary:
-      - <during>, <finding>.
-      - <timeout?>A paused or partitioned server looks the same.
-      - '<!named?>The access log does not name the upstream; check the error log.'
-  route:
-    score: { base: 0.5 }
-    title:
-      - <slow?><route> became slow on <reporter>
-      - <route> times out on <reporter>
-    summary:
-      - <during>, <finding>.
-      - Most other requests were served normally.
-    advice:
-      lasting: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
-      over: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
-  blocked-by-lock:
-    score: { base: 0.45, repeats: 0.1, sustained: 0.08, severalObservers: 0, errorLevel: 0.02, infoOnly: 0, duringMaintenance: -0.3 }
-    title:
-      - work on <node> was blocked by locks
-      - work on <observers> was blocked by locks
-    summary:
-      - <lines>.
-      - The longest reported wait is <longest:duration>.
 verify:
   - the slow operation is back at its usual percentiles under the same load, at the component and at the edge
   - 'more errors and retries, if timeouts were shortened'

@@ -6,6 +6,14 @@ summary: A growing count (ids, addresses, shards, series) has reached its limit,
 aliases: [transaction id wraparound, sequence exhausted, integer primary key overflow, IP exhaustion, maximum shards open]
 signals:
   - { signal: limit-reached, from: culprit, weight: 3 }
+stated:
+  - signals: [limit-reached]
+    culprit: writer
+    title: <node> reached a fixed limit
+  - signals: [rate-limited]
+    culprit: peer
+    title: <node> limited the rate of calls
+    min_lines: 5
 expects:
   - every attempt to create one type of object fails with the same error; existing objects keep working
   - the count is at a round number or a power of two
@@ -57,46 +65,6 @@ reasons:
     advice:
       - compare the addresses that <node> has reserved with those in use, and release those of departed holders
       - if all are in use, widen the range or shorten the leases
-findings:
-  fixed-limit:
-    score:
-      base: 0.38
-      repeats: 0.34
-      sustained: 0.1
-      severalObservers: 0.03
-      errorLevel: 0.1
-      infoOnly: -0.2
-      duringMaintenance: -0.1
-    title:
-      - a fixed limit was reached on <node>
-      - a fixed limit was reached on a server that <observers> calls
-    summary:
-      - <lines>.
-      - <!node?>The error comes from a server that the log does not name.
-    advice:
-      lasting: <!node?>find out which server <observers> calls, and add that server's log
-      over: <!node?>find out which server <observers> calls, and add that server's log
-  rate-limit:
-    score:
-      base: 0.22
-      repeats: 0.07
-      sustained: 0.05
-      severalObservers: 0
-      errorLevel: 0.25
-      infoOnly: -0.1
-      duringMaintenance: -0.1
-      backlog: 0.3
-    title: calls from <observers> are rate-limited
-    summary:
-      - <lines>.
-      - Other clients may count toward the same limit; these lines do not show them.
-  rejected-requests:
-    score: { base: 0.6 }
-    title: <upstream> rejects requests as rate-limited (<status>)
-    summary: <during>, <finding>. The load was normal.
-    advice:
-      lasting: check whether a rate limit on <upstream> was lowered at <time>, or which other clients share it
-      over: check whether a rate limit on <upstream> was lowered at <time>, or which other clients share it
 verify:
   - a new object of that type is created without an error, and the count has months of headroom
   - rejected requests that were never retried; similar counts that are near their limits

@@ -12,6 +12,10 @@ signals:
   - { signal: gc-pause, from: culprit, weight: 1 }
   - { signal: panic, from: culprit, weight: 1 }
   - { signal: message-dropped, from: client, weight: 1 }
+stated:
+  - signals: [out-of-memory, oom-killed, memory-pressure]
+    culprit: writer
+    title: <node> ran short of memory
 expects:
   - the process, the kernel or an alarm reports low memory before the crash or blocking
   - a large request, a backlog or many connections came just before
@@ -81,28 +85,6 @@ reasons:
     advice:
       - find the transaction at <node> that locks many tables, partitions or rows; the machine may not be low on memory
       - split it, or raise the limit that the error names
-findings:
-  out-of-memory:
-    score:
-      base: 0.66
-      repeats: 0.12
-      sustained: 0.08
-      severalObservers: 0.04
-      errorLevel: 0.05
-      infoOnly: -0.4
-      duringMaintenance: -0.05
-      allocationFailed: 0.1
-      exited: 0.1
-    title:
-      - <!allocationFailed?><node> reached its memory limit
-      - <node> ran out of memory
-      - a server that <observers> calls ran out of memory
-    summary:
-      - <lines>.
-      - <!node?>The error comes from a server that the log does not name.
-    advice:
-      lasting: <!node?>find out which server <observers> calls, and add that server's log
-      over: <!node?>find out which server <observers> calls, and add that server's log
 verify:
   - memory stays below its limit at peak load, with no further kills or alarms
   - 'rejected requests and dropped work caused by tighter limits; queue length'

@@ -36,16 +36,6 @@ advice:
     - watch whether the memory of <node> grows again as it did from <time> on, and compare two heap dumps if so
     - roll back the version in which the growth began
     - bound caches and listeners
-findings:
-  growth:
-    score: { base: 0.52, growth: 0.42, monotone: 0.05, betweenCollections: -0.3, freed: -0.2 }
-    title: memory use of <node> keeps growing
-    summary:
-      - <inBytes?>The logged value "<field>" rose from <from:bytes> to <to:bytes> (<perMinute:bytes> per minute).
-      - <!inBytes?>The logged value "<field>" rose from <from> to <to> (<perMinute> per minute).
-    against:
-      betweenCollections: a heap also grows like this between two garbage collections
-      freed: the memory was freed again without a restart
 verify:
   - memory after garbage collection is flat over several hours of normal load
   - restarts that hide the leak; more misses in caches that were shrunk

@@ -9,6 +9,11 @@ signals:
   - { signal: slow-operation, from: culprit, weight: 1 }
   - { signal: heartbeat-late, from: culprit, weight: 1 }
   - { signal: request-timeout, from: client, weight: 1 }
+stated:
+  - signals: [slow-disk]
+    culprit: writer
+    title: the disk of <node> was slow
+    min_lines: 2
 expects:
   - the node reports sync or flush times far above normal
   - writes are slow and reads from memory are not
@@ -35,23 +40,6 @@ advice:
   over:
     - find what used or throttled the disk of <node> from <time> on (a backup, a compaction, a noisy neighbor, burst credits)
     - move the write-ahead log to its own fast device, or replace the failing one
-findings:
-  slow-io:
-    score:
-      base: 0.45
-      repeats: 0.25
-      sustained: 0.25
-      severalObservers: 0
-      errorLevel: 0.05
-      infoOnly: -0.05
-      duringMaintenance: -0.35
-      afterPause: -0.3
-    title: the disk on <node> was slow
-    summary:
-      - <lines>.
-      - The longest reported duration is <longest:duration>.
-    against:
-      afterPause: <node> reported slow writes only on resuming from a pause
 verify:
   - sync times are back at their usual percentiles under the same write load
   - extra load elsewhere from the work that was moved or throttled

@@ -13,6 +13,11 @@ signals:
   - { signal: no-progress, from: any, weight: 2 }
   - { signal: slow-operation, from: any, weight: 1 }
   - { signal: upstream-failed, from: client, weight: 1 }
+stated:
+  - signals: [overload]
+    culprit: writer
+    title: <node> was overloaded
+    min_lines: 5
 expects:
   - the rate of successes is far below its earlier level while requests still come in
   - adding load lowers the rate of completed work instead of raising it
@@ -38,31 +43,6 @@ advice:
   over:
     - find what <node> waited for from <time> on (lock, pool, disk, one partition), and check that the backlog has drained
     - add capacity only where the bottleneck was
-findings:
-  overload:
-    score: { base: 0.22, rejections: 0.15, sustained: 0.15 }
-    title: <node> is overloaded and rejects or delays work
-    summary: <lines>.
-  backlog:
-    score: { base: 0.45, lessWork: 0.2 }
-    title:
-      - <lessWork?>a backlog built up while throughput of <node> dropped
-      - <reporter> reports a growing backlog
-    summary:
-      - <during>, "<field>" in the log of <reporter> rose from <from> to <to>.
-      - <lessWork?>Meanwhile, <node> logged much less work than before.
-      - "<!lessWork?>No log shows lower throughput: load may exceed capacity, or the consumer's log is missing."
-  stalled-consumer:
-    score: { base: 0.5, longWait: 0.15, slowerHandler: -0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
-    title: <node> consumed no messages while more arrived
-    summary:
-      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> in total, versus <expected> expected at its earlier rate.
-      - About <depth:count:message> queued up, the oldest waiting <wait:duration> (normally <usualWait:duration>).
-      - The backlog drained by <drained:time>.
-      - <logEndsEarly?>The log of <node> ends early. A log that was collected before the others looks the same, so collect it again.
-    advice:
-      lasting: 'check the subscription of <node> on the broker: unacknowledged messages mean a hung handler (take a stack dump before restarting); no subscription means that the process or its connection is gone'
-      over: 'find what blocked <node> from <time> on: the broker connection, a call without a timeout, garbage collection, the host'
 verify:
   - completed work is back at its usual rate under the same offered load
   - 'higher latency from the remaining backlog; drain it in steps'

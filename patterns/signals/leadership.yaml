@@ -1905,3 +1905,24 @@
       - '[INFO] raft: duplicate requestVote for same term: term=12'
       - 'voted for 8e9e05c52164694d in term 4'
       - '+vote-for-leader 72b8f988c01ca4a6b52d2d2d05f426f0b0be1980 1'
+
+- signal: consensus-timeout
+  summary: A proposal, a round of voting or a read that needs a quorum did not complete in time.
+  tone: bad
+  about: self
+  phrases:
+    any:
+      - '{consensus|proposal|vote|voting|quorum} {timeout|timed out}'
+      - '{consensus|voting} round ... timed out'
+      - '{timeout|timed out} waiting for {consensus|quorum|votes}'
+    etcd:
+      - 'etcdserver: request timed out'
+      - 'timed out waiting for read index response'
+  unless:
+    - '{consensus|proposal|vote|voting|quorum} timeout {is|set to|=}'
+  cases:
+    says:
+      - 'WARN Consensus timeout for proposal p-17: 2 of 5 votes'
+      - 'ERROR put failed: etcdserver: request timed out'
+    silent:
+      - 'INFO consensus timeout set to 5s'

@@ -8,6 +8,11 @@ signals:
   - { signal: conflict, from: any, weight: 3 }
   - { signal: retry, from: any, weight: 1 }
   - { signal: write-failed, from: any, weight: 1 }
+stated:
+  - signals: [conflict]
+    culprit: none
+    title: <node> reported conflicting updates
+    min_lines: 3
 expects:
   - the errors name the same key, row or object
   - the rejected writer reads again and retries
@@ -36,11 +41,6 @@ advice:
     - find which writers conflicted on one key at <node> from <time> on, and whether the rejected updates were retried
     - let one writer own the key, or queue the updates
     - write only the field that changed (patch, increment) instead of the whole object
-findings:
-  reported:
-    score: { base: 0.42, repeats: 0.25, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.3, duringMaintenance: -0.3 }
-    title: concurrent updates conflict on <node>
-    summary: <lines>.
 verify:
   - the conflict rate is back to normal with the same writers
   - 'higher write latency and lock waits from added retries and locks'

@@ -35,19 +35,6 @@ advice:
   over:
     - compare the state of <node> with their peers for the objects that differed from <time> on
     - test that the merge gives the same result in any order and when repeated, starting with concurrent updates of one key
-findings:
-  same-clock:
-    score: { base: 0.3, agreeElsewhere: 0.45, wholeState: 0.1, many: 0.12, converged: -0.15 }
-    title: replicas that merged the same updates hold different data
-    summary:
-      - <count> of <total:count:clock> that several replicas logged had different values of "<field>". At <agreed> they all agreed.
-      - <!whole?>Replicas logged different values of "<field>" at <count:count:clock>.
-      - Equal clocks mean that the same updates were seen, so this is not lag.
-      - 'Replicas that differ: <replicas>.'
-      - 'Objects: <objects>.'
-      - <converged?>They agreed again later.
-    against:
-      no-agreeElsewhere: the replicas never logged equal values, so the field may be specific to each node
 verify:
   - replicas that have seen the same changes are equal, by checksum
   - deleted items that reappear, and tombstones collected too early

@@ -10,6 +10,10 @@ signals:
   - { signal: conflict, from: any, weight: 1 }
   - { signal: replication-diverged, from: any, weight: 1 }
   - { signal: role-primary, from: any, weight: 1 }
+stated:
+  - signals: [writes-discarded]
+    culprit: writer
+    title: <node> discarded writes
 expects:
   - two writers read the same value before each writes, or a primary that held unreplicated writes was replaced
   - the write was acknowledged, and no later write explains why its value is gone
@@ -38,24 +42,6 @@ advice:
     - 'restore the values that were overwritten at <node> from <time> on: they are still wrong'
     - use compare-and-set, versions or atomic updates instead of read-modify-write
     - acknowledge writes only after a majority has them
-findings:
-  racing-updates:
-    score: { base: 0.8, many: 0.13, rolledBack: -0.65, redelivered: -0.65, acrossRestart: -0.75 }
-    title: updates on <node> overwrite each other
-    summary:
-      - In <conflicts:count:case>, two updates started from the same value, so one probably overwrote the other.
-      - The value is in the field "<field>".
-      - Each pair has the same "<key>".
-    against:
-      rolledBack: many requests failed at the time, so their updates may have been rolled back
-      redelivered: the same message was logged twice
-      acrossRestart: a restart separates the two updates, and a restart resets state in memory
-  writes-discarded:
-    score: { base: 0.35, repeats: 0.05, sustained: 0.05, severalObservers: 0, errorLevel: 0.1, infoOnly: -0.1, duringMaintenance: -0.3 }
-    title: <node> discarded writes
-    summary:
-      - <lines>.
-      - Clients that did not wait for a majority may have seen these writes succeed.
 verify:
   - 'in a test with the original concurrency, the stored result matches the number of acknowledged updates'
   - 'occasional rejected conditional writes, which callers must retry'

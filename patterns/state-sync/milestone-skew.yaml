@@ -7,6 +7,10 @@ aliases: [phase skew, barrier mismatch, agents in different phases]
 signals:
   - { signal: barrier-timeout, from: any, weight: 3 }
   - { signal: no-progress, from: any, weight: 1 }
+stated:
+  - signals: [barrier-timeout]
+    culprit: peer
+    title: <node> did not arrive at a common step
 expects:
   - the last step that each participant logged differs
   - the participants that are ahead wait in the same call; those behind wait for something else or took another branch
@@ -35,13 +39,6 @@ advice:
   over:
     - find which participant <node> waited for at <time>, from the last step each logged
     - give every barrier a timeout that reports the missing participant
-findings:
-  barrier-timeout:
-    score: { base: 0.52, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
-    title: a barrier timed out on <observers>
-    summary:
-      - <lines>.
-      - At least one participant did not reach the barrier in time.
 verify:
   - all participants report the same phase, and the barrier opens
   - 'missing output from steps that were skipped as a workaround'

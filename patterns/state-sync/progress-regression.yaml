@@ -34,14 +34,6 @@ advice:
   over:
     - correct the values that went down on <node> from <time> on
     - store an update only if it is newer, by its value or by a sequence number within its attempt
-findings:
-  went-down:
-    score: { base: 0.62, many: 0.25, isProgress: 0.1, unkeyed: -0.15 }
-    title: <what> went backward on <node>
-    summary:
-      - The value went down <count:count:time> with no reset or retry logged, first from <before> to <after>.
-      - It rose in <rises:count:other update>.
-      - 'Objects: <objects>.'
 verify:
   - recorded progress only increases, and all agents report the same value
   - 'duplicate side effects from tasks that reran because their progress was reset'

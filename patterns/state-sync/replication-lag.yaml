@@ -12,6 +12,13 @@ signals:
   - { signal: writes-locked, from: any, weight: 1 }
   - { signal: full-resync, from: any, weight: 1 }
   - { signal: connection-timeout, from: any, weight: 1 }
+stated:
+  - signals: [replication-lag, log-removed]
+    culprit: none
+    title: <node> reported a replica that is behind
+  - signals: [replay-stopped]
+    culprit: writer
+    title: <node> stopped applying changes
 expects:
   - the lag between source and replica grows over several reports
   - the lag shrinks only after its cause is removed or the replica is rebuilt
@@ -39,27 +46,6 @@ advice:
   over:
     - check that replication on <node> has caught up, and find what delayed it at <time>
     - exclude lagging replicas from reads and failover
-findings:
-  behind:
-    score: { base: 0.18, repeats: 0.15, sustained: 0.2, severalObservers: 0.05, errorLevel: 0.05, infoOnly: -0.1, duringMaintenance: -0.3, lagReported: 0.05, peerRestarting: -0.25 }
-    title: ['<lagReported?>replication to <node> lagged', replication with <node> was interrupted]
-    summary:
-      - <lines>.
-      - The longest reported duration is <longest:duration>.
-  log-purged:
-    score: { base: 0.65, repeats: 0.15, sustained: 0.1, severalObservers: 0, errorLevel: 0.05, infoOnly: -0.1, duringMaintenance: -0.05, caughtUp: -0.5 }
-    includes: [network-partition, asymmetric-partition]
-    title: '<node> cannot catch up: its source has purged the changes it needs'
-    summary: <lines>.
-    advice:
-      lasting: resync <node> from a full copy, and increase log retention on its source
-      over: check that <node> was resynced from a full copy, and increase log retention on its source
-  replay-stopped:
-    score: { base: 0.62, repeats: 0.05, sustained: 0.05, severalObservers: 0, errorLevel: 0, infoOnly: 0, duringMaintenance: -0.1 }
-    title: <node> stopped applying changes from its source
-    summary: <lines>.
-    advice:
-      lasting: check the log of <node> for what stopped replay (a pause command, a backup lock, a conflict, an error)
 verify:
   - the replica has caught up with its source and keeps up at peak write rate
   - replicas still excluded from reads and failover; incomplete data on a rebuilt replica

@@ -35,11 +35,6 @@ advice:
   over:
     - compare the volume written during the full sync of <node> at <time> with the log or buffer that its source keeps for it
     - increase that limit so that it covers a full sync at peak write load
-findings:
-  repeated-resyncs:
-    score: { base: 0.2, repeats: 0.15, breaksEachTime: 0.55 }
-    title: <node> keeps starting full resyncs
-    summary: <during>, <node> began <count> full syncs, with no restart or leader change to explain them.
 verify:
   - the replica completes one snapshot and then follows the log
   - 'higher disk usage on the source from a longer log or backlog'

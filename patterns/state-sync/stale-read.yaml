@@ -8,6 +8,10 @@ signals:
   - { signal: stale-read, from: any, weight: 3 }
   - { signal: replication-lag, from: any, weight: 2 }
   - { signal: stale-leader, from: any, weight: 1 }
+stated:
+  - signals: [stale-read]
+    culprit: none
+    title: <node> reported a stale read
 expects:
   - the value read existed before, and a newer one was acknowledged before the read began
   - the node or cache that served the read was behind at that time
@@ -47,15 +51,6 @@ reasons:
     advice:
       - make the reader at <node> relist and watch from the current revision; its data is stale until then
       - find why it fell behind, or keep a longer history (--auto-compaction-retention)
-findings:
-  reported:
-    score: { base: 0.4, repeats: 0.2, sustained: 0.15, severalObservers: 0.05, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
-    title: reads on <node> are stale
-    summary: <lines>.
-  older-versions:
-    score: { base: 0.7, repeats: 0.2 }
-    title: <node> returns stale versions
-    summary: <during>, <stale> of <among:count:line> on <node> showed an older version than an earlier line with the same "<field>".
 verify:
   - a checker that reads immediately after writing always sees its own write
   - extra load and latency from reads sent to the leader or a quorum

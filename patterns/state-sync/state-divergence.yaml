@@ -9,6 +9,10 @@ signals:
   - { signal: data-corruption, from: any, weight: 2 }
   - { signal: replication-broken, from: any, weight: 1 }
   - { signal: startup-failed, from: culprit, weight: 1 }
+stated:
+  - signals: [replication-diverged]
+    culprit: none
+    title: <node> reported copies that differ
 expects:
   - a comparison of two copies fails at the same position
   - the difference persists when writes stop and the replica has caught up
@@ -37,24 +41,6 @@ advice:
     - 'compare the data of <node> with its peers: the errors since <time> have stopped, but the copies may still differ'
     - rebuild the wrong copy from the right one (majority, newest acknowledged writes)
     - look for the write or upgrade at which they diverged
-findings:
-  same-version:
-    score: { base: 0.3, agreeElsewhere: 0.45, wholeState: 0.1, many: 0.12, converged: -0.15 }
-    title: replicas hold different data at the same version
-    summary:
-      - <count> of <total:count:version> that several replicas logged had different values of "<field>". At <agreed> they all agreed.
-      - <!whole?>Replicas logged different values of "<field>" at <count:count:version>.
-      - 'Replicas that differ: <replicas>.'
-      - 'Objects: <objects>.'
-      - <converged?>They agreed again later.
-    against:
-      no-agreeElsewhere: the replicas never logged equal values, so the field may be specific to each node
-  diverged:
-    score: { base: 0.4, repeats: 0.15, sustained: 0.1, severalObservers: 0.05, errorLevel: 0.1, infoOnly: -0.1, duringMaintenance: -0.05, stopsReplica: 0.3, afterOutage: -0.2 }
-    title: data on <node> diverged from its peers
-    summary:
-      - <lines>.
-      - <stopsReplica?>Replication stopped at that difference.
 verify:
   - counts and checksums are equal on all replicas, twice, some time apart
   - 'renewed divergence, unless the write or upgrade that caused it is found'

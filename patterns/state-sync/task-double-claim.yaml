@@ -7,6 +7,10 @@ aliases: [double claim, duplicate claim, failed optimistic locking of tasks]
 signals:
   - { signal: duplicate, from: any, weight: 1 }
   - { signal: conflict, from: any, weight: 1 }
+stated:
+  - signals: [claim-lost]
+    culprit: none
+    title: <node> lost a task to another worker
 expects:
   - two claims of one task within the time between reading and writing it
   - the second write replaced the first owner without an error
@@ -36,25 +40,6 @@ advice:
     - find what was written twice for the tasks that had two owners from <time> on (<node>)
     - claim in one atomic step (UPDATE ... WHERE state = 'free' and one changed row, SELECT ... FOR UPDATE SKIP LOCKED, compare-and-swap on a version)
     - put a unique constraint on the running claim of a task
-findings:
-  overlapping-claims:
-    score: { base: 0.25, many: 0.18, exclusive: 0.47, bothFinished: 0.1, single: -0.1 }
-    title: <count:count:task> had two workers at once
-    summary:
-      - A second worker claimed <count> of <total:count:task> while the first still held it, typically <after:duration> after the first claim.
-      - 'Tasks: <tasks>.'
-      - 'Workers: <workers>.'
-      - In <twice> of them, work that a task does once was done twice.
-      - A task normally takes <usual:duration>, so these may have outlasted their lease.
-    against:
-      no-exclusive: nothing shows that a task should have only one worker, so the system may run them twice on purpose
-    includes: [message-duplication]
-  claim-lost:
-    score: { base: 0.38, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3, takenOver: -0.45 }
-    title: tasks are taken from <node> before they finish
-    summary: <lines>.
-    against:
-      takenOver: the leases expired, and other workers then completed the tasks
 verify:
   - each task has one owner under the concurrency that caused the double claim
   - side effects of the second run of each task; claims that wait for a lock

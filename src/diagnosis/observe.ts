@@ -13,7 +13,9 @@ import { findStops } from './changes/stops.ts';
 import { symptomFit } from './changes/wording.ts';
 import { observeDifferences } from './comparisons.ts';
 import { observeCluster } from './facts/cluster/cluster.ts';
+import { observeGrowth } from './facts/growth.ts';
 import { observeMetrics } from './facts/metrics/metrics.ts';
+import { observeProject } from './facts/project.ts';
 import { readSpans } from './facts/requests/read-spans.ts';
 import { observeRequests } from './facts/requests/requests.ts';
 import { observeState } from './facts/state/state.ts';
@@ -41,11 +43,15 @@ export async function observe(
     state.isBeforeReady(row) ? 'start-up' : cluster.phaseOf(row);
   const requests = await observeRequests(run, question, spans, phaseOf);
   const work = await observeWork(run, phaseOf);
+  const growth = observeGrowth(run);
+  const project = await observeProject(run);
   const sources: Observations[] = [
     state,
     requests,
     cluster,
     work,
+    growth,
+    project,
     await observeMetrics(run, question, requests.traced),
     {
       statements: await observeDifferences({
@@ -96,6 +102,8 @@ export async function observe(
     cluster,
     state,
     work,
+    growth,
+    project,
     requestFaults: requests.faults,
   };
 }

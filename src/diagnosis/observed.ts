@@ -8,6 +8,8 @@ import type { Interest } from './changes/relevance.ts';
 import type { Shift } from './changes/shifts.ts';
 import type { Stop } from './changes/stops.ts';
 import type { ClusterFacts } from './facts/cluster/cluster.ts';
+import type { GrowthFacts } from './facts/growth.ts';
+import type { ProjectFacts } from './facts/project.ts';
 import type { RequestFault } from './facts/requests/fault.ts';
 import type { StateFacts } from './facts/state/state.ts';
 import type { WorkObservations } from './facts/work/work.ts';
@@ -33,5 +35,7 @@ export interface Observed {
   readonly cluster: ClusterFacts;
   readonly state: StateFacts;
   readonly work: WorkObservations;
+  readonly growth: GrowthFacts;
+  readonly project: ProjectFacts;
   readonly requestFaults: readonly RequestFault[];
 }

@@ -1,5 +1,4 @@
 import { isObject, membersOf } from '../../common/json.ts';
-import type { Calibration } from './calibration-schema.ts';
 import type { CoordinationEntry } from './coordination-schema.ts';
 import type { PatternId, Signal } from './names.ts';
 import type { PatternEntry } from './pattern-schema.ts';
@@ -13,15 +12,12 @@ export interface Catalog {
   signals: ReadonlyMap<Signal, SignalEntry>;
   /** Derived from `signals`. Only a compiled catalog has it. */
   phraseSummary?: PhraseSummary;
-  /** Keyword heuristics for records that match no phrase. */
   patterns: ReadonlyMap<PatternId, PatternEntry>;
   words: WordsEntry;
   products: ProductsEntry;
   coordination: CoordinationEntry;
   /** Descriptions that are not failures. */
   ordinary: readonly OrdinaryEntry[];
-  /** Maps a finding's features to its confidence. Without it, the score is used. */
-  calibration?: Calibration | undefined;
 }
 
 /** Looks up a slug that comes from outside the code, and so may name no pattern. */
@@ -37,7 +33,7 @@ interface CompiledCatalog extends Omit<Catalog, 'signals' | 'patterns'> {
   patterns: PatternEntry[];
 }
 
-const FORMAT = 'dsdebug catalog 6';
+const FORMAT = 'dsdebug catalog 7';
 
 /** Serializes a catalog for `catalogFromJson`. */
 export function catalogToJson(catalog: Catalog): string {

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import type { Category } from './categories.ts';
-import { patternName, signalName, slug } from './signal-schema.ts';
+import { patternName, signalName } from './signal-schema.ts';
 
 const text = z.string().trim().min(1, 'must not be empty');
 const texts = z.array(text).default([]);
@@ -28,34 +28,20 @@ const reason = z.strictObject({
 /** One cause of a failure, with its remediation. */
 export type Reason = z.infer<typeof reason>;
 
-const templates = z.union([text, z.array(text).min(1)]);
-
-const finding = z.strictObject({
-  score: z
-    .object({ base: z.number() })
-    .catchall(z.number())
-    .describe('The score is base plus each feature times its weight, limited to 0..1'),
-  title: templates.describe('The title; of several, the first whose placeholders all have values'),
-  summary: templates.describe('Sentences; one whose placeholder has no value is left out'),
-  advice: z
-    .strictObject({ lasting: templates.optional(), over: templates.optional() })
-    .optional()
-    .describe("A first step before the pattern's advice; of several, the first that has all its values"),
-  includes: z
-    .array(patternName)
-    .optional()
-    .describe('Patterns that are part of this finding, and not reported again on its nodes during its time'),
-  reasons_of: patternName.optional().describe('Another pattern whose reasons apply to this finding'),
-  against: z
-    .record(z.string(), text)
-    .optional()
+const stated = z.strictObject({
+  signals: z.array(signalName).min(1).describe('Any of these states the fault'),
+  culprit: z
+    .enum(['writer', 'peer', 'common', 'none'])
     .describe(
-      'Why it lost as an alternative: by a feature that counts against it, or by no-FEATURE if one is absent',
+      'writer: the node that logs it, unless it passes on the error of a server. peer: the one that the lines name. common: the one, writer or peer, that has the fault with the most others. none: the lines do not tell',
     ),
+  title: textWithNode.describe('<node> is the culprit, or with `culprit: none` the writer'),
+  min_lines: z.int().min(1).default(1).describe('Fewer lines are no finding'),
+  risk: z.boolean().default(false).describe('Nothing has failed yet'),
 });
 
-/** One kind of finding that a detector reports: its score weights and its sentences. */
-export type FindingSpec = z.infer<typeof finding>;
+/** How lines of a log state a fault. */
+export type Stated = z.infer<typeof stated>;
 
 const caseText = {
   symptoms: text.describe('A description of the symptoms').optional(),
@@ -103,6 +89,7 @@ export const patternFile = z
       )
       .default([])
       .describe('Signals that support it'),
+    stated: z.array(stated).default([]).describe('The lines from which an analysis reports it'),
     expects: atLeast(2, observation).describe('What to expect if the pattern applies, one observation each'),
     contradicts: atLeast(1, observation).describe('What contradicts the pattern, one observation each'),
     causes: z.array(patternName).default([]).describe('Patterns that it can cause'),
@@ -126,7 +113,6 @@ export const patternFile = z
       })
       .optional()
       .describe('Advice for a finding in logs; <node> is the nodes at fault'),
-    findings: z.record(slug, finding).default({}).describe('What detectors report, by message id'),
     reasons: z.array(reason).default([]).describe('Variants that need a different fix, most specific first'),
     verify: z
       .tuple([text, text])

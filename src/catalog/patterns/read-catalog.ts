@@ -2,12 +2,11 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as z from 'zod';
 import { counted } from '../../common/plural.ts';
-import { calibrationFile } from './calibration-schema.ts';
 import type { Catalog } from './catalog.ts';
 import { CATEGORIES } from './categories.ts';
 import { coordinationFile } from './coordination-schema.ts';
 import type { PatternId, Signal } from './names.ts';
-import { type FindingSpec, type PatternEntry, patternFile, symptomsFile } from './pattern-schema.ts';
+import { type PatternEntry, patternFile, symptomsFile } from './pattern-schema.ts';
 import { productsFile } from './product-schema.ts';
 import { readYaml } from './read-yaml.ts';
 import { type SignalEntry, signalFile } from './signal-schema.ts';
@@ -26,8 +25,8 @@ export class CatalogError extends Error {
 
 /**
  * Reads all YAML files of a catalog folder: `signals/*.yaml`, `<category>/<slug>.yaml` with its
- * `<slug>.symptoms.yaml`,  `words.yaml`, `products.yaml`, `coordination.yaml`, `ordinary.yaml` and
- * `calibration.yaml`; the last six may be missing.
+ * `<slug>.symptoms.yaml`, `words.yaml`, `products.yaml`, `coordination.yaml` and `ordinary.yaml`; the last four may be
+ * missing.
  * References between entries are not followed here; see `checkReferences`.
  * @throws CatalogError that names file, line, entry and key of each problem
  */
@@ -43,7 +42,6 @@ export function readCatalog(folder: string): Catalog {
   const products = readOne(folder, 'products.yaml', productsFile, problems);
   const coordination = readOne(folder, 'coordination.yaml', coordinationFile, problems);
   const ordinary = readOne(folder, 'ordinary.yaml', ordinaryFile, problems);
-  const calibration = readOne(folder, 'calibration.yaml', calibrationFile, problems);
   if (problems.length > 0) throw new CatalogError(problems);
   return {
     signals,
@@ -61,7 +59,6 @@ export function readCatalog(folder: string): Catalog {
     products: products ?? productsFile.parse({}),
     coordination: coordination ?? { events: {}, names: {}, qualifiers: {} },
     ordinary: ordinary ?? [],
-    calibration,
   };
 }
 
@@ -133,7 +130,7 @@ function yamlFiles(folder: string): string[] {
     .sort();
 }
 
-/** One problem for each reference from a pattern to a signal, pattern or feature that does not exist. */
+/** One problem for each reference from a pattern to a signal or pattern that does not exist. */
 export function checkReferences(catalog: Catalog): string[] {
   const problems: string[] = [];
   for (const pattern of catalog.patterns.values()) {
@@ -159,24 +156,10 @@ export function checkReferences(catalog: Catalog): string[] {
       else if (!catalog.patterns.has(slug))
         problems.push(`${name}: ${key}: no pattern ${slug} in the catalog`);
     }
-    for (const [id, finding] of Object.entries(pattern.findings))
-      problems.push(...checkFinding(finding, catalog).map((problem) => `${name}: findings.${id}.${problem}`));
+    pattern.stated.forEach(({ signals }, index) => {
+      for (const signal of signals.filter((one) => !catalog.signals.has(one)))
+        problems.push(`${name}: stated[${index}].signals: no signal ${signal} in signals/*.yaml`);
+    });
   }
-  return problems;
-}
-
-function checkFinding(finding: FindingSpec, { patterns }: Catalog): string[] {
-  const { score, against = {}, includes = [], reasons_of: reasonsOf } = finding;
-  const problems: string[] = [];
-  for (const key of Object.keys(against)) {
-    const feature = key.replace(/^no-/, '');
-    if (feature === 'base' || !Object.hasOwn(score, feature))
-      problems.push(`against.${key}: no feature ${feature} in score`);
-  }
-  includes.forEach((slug, index) => {
-    if (!patterns.has(slug)) problems.push(`includes[${index}]: no pattern ${slug} in the catalog`);
-  });
-  if (reasonsOf !== undefined && !patterns.has(reasonsOf))
-    problems.push(`reasons_of: no pattern ${reasonsOf} in the catalog`);
   return problems;
 }

@@ -29,7 +29,7 @@ export interface Shift extends Pick<LabeledNumber, 'label' | 'unit'> {
 }
 
 /** One number in all forms of a kind that have it. */
-interface Series extends Pick<LabeledNumber, 'label' | 'unit'> {
+export interface Series extends Pick<LabeledNumber, 'label' | 'unit'> {
   readonly rows: Rows;
   numberAt(row: number): number;
 }
@@ -50,16 +50,21 @@ const COUNTER = { rises: 8, perFall: 4 };
 /** The largest shift of each kind, the largest first. */
 export function findShifts(setting: Setting): Shift[] {
   const { run } = setting;
-  const forms = run.rowsByForm
-    .filter((rows) => rows.length > 0 && run.kindOf(rows[0] ?? 0).rows.length >= MIN_RECORDS)
-    .sort((a, b) => b.length - a.length)
-    .slice(0, MAX_FORMS);
-  return [...groupBy(forms, (rows) => run.kindOf(rows[0] ?? 0))]
+  return [...regularForms(run)]
     .flatMap(([log, own]) => {
       const shifts = seriesOf(run, log, own).flatMap((series) => shiftOf(setting, log, series) ?? []);
       return maxBy(shifts, sizeOf) ?? [];
     })
     .sort((a, b) => sizeOf(b) - sizeOf(a));
+}
+
+/** The rows of each form, by kind, of the kinds that have enough records to show a trend. */
+export function regularForms(run: Run): Map<KindLog, Rows[]> {
+  const forms = run.rowsByForm
+    .filter((rows) => rows.length > 0 && run.kindOf(rows[0] ?? 0).rows.length >= MIN_RECORDS)
+    .sort((a, b) => b.length - a.length)
+    .slice(0, MAX_FORMS);
+  return groupBy(forms, (rows) => run.kindOf(rows[0] ?? 0));
 }
 
 /** Whether a label names an amount that rises and falls, such as `heapUsedMB`. */
@@ -93,7 +98,7 @@ function labeledNumbers({ access }: Run, row: number): LabeledNumber[] {
   return firstOfEach(numbers, ({ name }) => name).map((slot) => ({ ...slot, label: slot.name }));
 }
 
-function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): Series[] {
+export function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): Series[] {
   const { table } = run;
   const numbers = forms.flatMap((rows) =>
     labeledNumbers(run, rows[0] ?? 0).map((number) => ({ ...number, rows })),

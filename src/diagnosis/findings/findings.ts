@@ -11,6 +11,13 @@ import { alternativesOf, findingRow } from './finding-rows.ts';
 import { mergeFindings } from './merge.ts';
 import { orderFindings } from './order.ts';
 import { isRootCause } from './root-cause.ts';
+import { memoryLeaks, risenNumbers } from './rules/numbers.ts';
+import { programErrors } from './rules/program-errors.ts';
+import { projectFaults } from './rules/project.ts';
+import { requestFaults, retryStorms } from './rules/requests.ts';
+import { snapshotFaults } from './rules/snapshots.ts';
+import { statedFaults } from './rules/stated.ts';
+import { workFaults } from './rules/work.ts';
 
 export interface Findings {
   /** The likeliest root cause first. */
@@ -19,7 +26,17 @@ export interface Findings {
   readonly ruledOut: readonly RuledOutRow[];
 }
 
-const RULES: readonly Rule[] = [];
+const RULES: readonly Rule[] = [
+  projectFaults,
+  snapshotFaults,
+  statedFaults,
+  workFaults,
+  requestFaults,
+  retryStorms,
+  memoryLeaks,
+  risenNumbers,
+  programErrors,
+];
 
 /** All pairs of findings are compared, so only the gravest are kept. */
 const MAX_FINDINGS = 200;

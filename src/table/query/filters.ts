@@ -8,6 +8,7 @@ import { LEVELS, levelBetween } from '../../logs/formats/text/levels.ts';
 import { entrySearch, isRegex, matchesRecord, type TextSearch, textSearch } from '../../logs/text-search.ts';
 import type { TimeRange } from '../../logs/times/parse-time.ts';
 import type { LoadedTable } from '../load-table.ts';
+import type { TableAccess } from '../table-access.ts';
 import type { QueryArguments } from './arguments.ts';
 import { ByteSearch } from './byte-search.ts';
 import type { FieldAccess } from './field-access.ts';
@@ -129,7 +130,7 @@ function traceSearch(traceId: string): Search {
 }
 
 /** A test of whether the message or any line of a record matches. */
-function matchText(access: FieldAccess, { test, required }: Search): RowTest {
+export function matchText(access: TableAccess, { test, required }: Search): RowTest {
   const { loaded, reader } = access;
   const bytes = new ByteSearch(access, required);
   const mayHide: (boolean | undefined)[] = new Array(loaded.table.forms.length);

@@ -17,17 +17,9 @@ function isNamedInSource(...ids: string[]): boolean {
   return literalsByFile.some((literals) => ids.every((id) => literals.has(id)));
 }
 
-it('has only findings whose message id a source file names along with their pattern', () => {
-  const unused = [...patterns.values()].flatMap(({ id, findings }) =>
-    Object.keys(findings)
-      .filter((message) => !isNamedInSource(id, message))
-      .map((message) => `${id}/${message}`),
-  );
-  expect(unused).toEqual([]);
-});
-
 it('has only signals that a source file or a pattern names', () => {
   const references = [...patterns.values()].flatMap((pattern) => [...pattern.signals, ...pattern.reasons]);
-  const referenced = new Set(references.map(({ signal }) => signal));
+  const stated = [...patterns.values()].flatMap((pattern) => pattern.stated.flatMap((row) => row.signals));
+  const referenced = new Set([...references.map(({ signal }) => signal), ...stated]);
   expect([...signals.keys()].filter((id) => !referenced.has(id) && !isNamedInSource(id))).toEqual([]);
 });

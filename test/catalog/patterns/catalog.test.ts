@@ -13,12 +13,6 @@ it('has no dangling references', () => {
   expect(checkReferences(catalog)).toEqual([]);
 });
 
-it('words objections as clauses, because an answer joins them with semicolons', () => {
-  const findings = [...catalog.patterns.values()].flatMap((pattern) => Object.values(pattern.findings));
-  const objections = findings.flatMap(({ against = {} }) => Object.values(against));
-  expect(objections.filter((text) => /^[A-Z](?![A-Z])|\.$/.test(text))).toEqual([]);
-});
-
 it('gives the same matches on a rematch', () => {
   const records = [...catalog.signals.values()].flatMap(({ cases }) => cases.says.map(recordOf));
   for (const record of records) {

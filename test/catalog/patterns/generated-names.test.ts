@@ -15,15 +15,6 @@ function union(head: string, names: string[], indent: string): string[] {
   return [...lines.slice(0, -1), `${lines.at(-1)}${names.length > 0 ? '' : ' never'};`];
 }
 
-function findingsOf({ id, findings }): string[] {
-  return Object.keys(findings)
-    .toSorted()
-    .flatMap((message) => {
-      const features = Object.keys(findings[message].score).filter((name) => name !== 'base');
-      return union(`  '${id}/${message}':`, features, '   ');
-    });
-}
-
 it('generated-names.ts has the names of the catalog; `npm run generate` rewrites it', async () => {
   const { signals, patterns } = readCatalog(pathOf('patterns'));
   const lines = [
@@ -33,11 +24,6 @@ it('generated-names.ts has the names of the catalog; `npm run generate` rewrites
     ...union('export type CatalogSignal =', [...signals.keys()], ' '),
     '',
     ...union('export type PatternSlug =', [...patterns.keys()], ' '),
-    '',
-    '/** By pattern and message id, the features that have a weight. */',
-    'export interface WeightedFeatures {',
-    ...[...patterns.keys()].toSorted().flatMap((id) => findingsOf(patterns.get(id))),
-    '}',
   ];
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(
     pathOf('src/catalog/patterns/generated-names.ts'),

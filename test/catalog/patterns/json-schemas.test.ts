@@ -1,7 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import * as z from 'zod';
-import { calibrationFile } from '../../../src/catalog/patterns/calibration-schema.ts';
 import { coordinationFile } from '../../../src/catalog/patterns/coordination-schema.ts';
 import { patternFile, symptomsFile } from '../../../src/catalog/patterns/pattern-schema.ts';
 import { productsFile } from '../../../src/catalog/patterns/product-schema.ts';
@@ -18,7 +17,6 @@ it.each([
   ['products.schema.json', productsFile],
   ['coordination.schema.json', coordinationFile],
   ['ordinary.schema.json', ordinaryFile],
-  ['calibration.schema.json', calibrationFile],
 ])('%s matches the schema of the loader', async (file, schema) => {
   const json = z.toJSONSchema(schema, { io: 'input' });
   const path = fileURLToPath(new URL(`../../../patterns/${file}`, import.meta.url));

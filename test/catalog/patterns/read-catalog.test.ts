@@ -198,23 +198,14 @@ it('reports unknown signals, unknown patterns and a pattern that names itself', 
   ]);
 });
 
-it('reports a finding that names unknown features and patterns', () => {
-  const finding = [
-    'score: { base: 0.5, brief: -0.2, stated: 0.3 }',
-    'title: It failed',
-    'summary: It failed.',
-    'against: { brief: it was brief, no-stated: no line says so, no-repeats: it happened once }',
-    'includes: [b, c]',
-    'reasons_of: d',
-  ];
+it('reports a stated fault with an unknown signal', () => {
+  const stated = 'stated: [{ signals: [no-spase], culprit: writer, title: <node> failed }]';
   const files = {
     'signals/a.yaml': SIGNALS,
-    ...patternFiles('node/a', patternText('a', 'b', `findings: { failed: { ${finding.join(', ')} } }`)),
+    ...patternFiles('node/a', patternText('a', 'b', stated)),
     ...patternFiles('node/b', patternText('b', 'a')),
   };
   expect(referenceProblems(files)).toEqual([
-    'node/a.yaml: findings.failed.against.no-repeats: no feature repeats in score',
-    'node/a.yaml: findings.failed.includes[1]: no pattern c in the catalog',
-    'node/a.yaml: findings.failed.reasons_of: no pattern d in the catalog',
+    'node/a.yaml: stated[0].signals: no signal no-spase in signals/*.yaml',
   ]);
 });

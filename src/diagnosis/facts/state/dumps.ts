@@ -8,6 +8,7 @@ import { isFirm } from '../../../system/objects/find-problems.ts';
 import { type Place, type Run, writersOf } from '../../run/run.ts';
 import type { Observations, Statement } from '../../run/statement.ts';
 import { shortSentence } from '../short-sentence.ts';
+import type { NamedProblem } from './named-problem.ts';
 
 /**
  * By the certainty of a hang. A deadlock is deeper than the probes that fail because of it, and a queue may have its
@@ -17,7 +18,7 @@ const HARM = { stated: 1, likely: 0.7, weak: 0.15, leftover: 0.15 };
 /** Of each process. */
 const MAX_GROUPS = 4;
 
-export function observeDumps(run: Run): Observations {
+export function observeDumps(run: Run): Observations & { problems: NamedProblem[] } {
   const { dumps } = run.aside.dumps;
   const processes = processesOf(dumps, (file) => soleWriter(run, file));
   return {
@@ -27,6 +28,7 @@ export function observeDumps(run: Run): Observations {
       ...processes.flatMap(groupStatements),
     ],
     differences: processes.flatMap((process) => differenceOf(run, process)),
+    problems: processes.flatMap(problemOf),
     counts: { dumps: dumps.length },
   };
 }
@@ -51,6 +53,12 @@ function hangStatement(process: DumpedProcess): Statement | [] {
     ? { sentence: shortSentence(sentence), harm: HARM[fault.certainty] }
     : undefined;
   return { ...statementOf(process, sentence, fault.evidence[0]), failure };
+}
+
+function problemOf({ name, fault }: DumpedProcess): NamedProblem | [] {
+  if (fault === undefined) return [];
+  const text = `${name} ${fault.text}`;
+  return { ...fault, text, culprits: [name], period: undefined, isCited: false, isOver: false };
 }
 
 function statesStatement(process: DumpedProcess): Statement {

@@ -15,6 +15,7 @@ import type { Place, Run } from '../../run/run.ts';
 import type { Observations, Statement } from '../../run/statement.ts';
 import { shortSentence } from '../short-sentence.ts';
 import { checkCluster, type ObjectFault, rootOf } from './faults.ts';
+import type { NamedProblem } from './named-problem.ts';
 
 export interface ObjectRow extends Place {
   readonly object: string;
@@ -33,7 +34,7 @@ export function observeObjects(
   run: Run,
   cluster: Cluster,
   question: Question,
-): Observations & { objects: ObjectRow[] } {
+): Observations & { objects: ObjectRow[]; problems: NamedProblem[] } {
   const { map } = run.loaded.inputs;
   const { faults, rollouts } = checkCluster(run, cluster, question);
   const all = faults.map(({ fault }) => fault);
@@ -61,6 +62,13 @@ export function observeObjects(
     statements: statements.filter((statement) => statement !== undefined),
     differences: roots.map((root, i) => differenceOf(root, i, all, map)),
     objects: all.map((fault) => objectRow(fault, rolloutOf(fault))),
+    problems: roots.map(({ fault, period, isCited }) => ({
+      ...fault,
+      text: describeFault(fault),
+      period,
+      isCited,
+      isOver: fault.endMs !== undefined,
+    })),
     counts: { objects: cluster.objects.length },
   };
 }

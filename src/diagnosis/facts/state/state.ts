@@ -5,11 +5,14 @@ import { firstReadyTimes } from '../../../system/objects/pods.ts';
 import type { Question } from '../../run/question.ts';
 import type { Run } from '../../run/run.ts';
 import type { Observations } from '../../run/statement.ts';
+import type { NamedProblem } from './named-problem.ts';
 import type { ObjectRow } from './objects.ts';
 
 export interface StateFacts extends Observations {
   /** What is not in its desired state, the deepest first. */
   readonly objects: readonly ObjectRow[];
+  /** The hangs in dumps, and the faults of objects that no deeper one explains. */
+  readonly problems: readonly NamedProblem[];
   /** Whether a row was logged by a pod before it first became ready, which it still is. */
   isBeforeReady(row: number): boolean;
 }
@@ -26,6 +29,7 @@ export async function observeState(run: Run, question: Question): Promise<StateF
     statements: sources.flatMap(({ statements }) => statements),
     differences: sources.flatMap(({ differences = [] }) => differences),
     objects: ofObjects?.objects ?? [],
+    problems: sources.flatMap(({ problems }) => problems),
     isBeforeReady: cluster ? beforeReady(run, cluster) : () => false,
     gaps: [...system.gaps, ...dumps.gaps],
     warnings: [...system.warnings, ...dumps.warnings],

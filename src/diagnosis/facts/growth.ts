@@ -1,0 +1,85 @@
+/** The memory of a process that keeps growing for as long as it is logged. */
+
+import { firstOfEach, groupBy } from '../../common/collections.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
+import { wordsOfName } from '../../logs/fields/names.ts';
+import { regularForms, type Series, seriesOf } from '../changes/shifts.ts';
+import type { Run } from '../run/run.ts';
+import type { Observations, Statement } from '../run/statement.ts';
+import { periodOf, type Rows } from '../run/time-order.ts';
+
+export interface Growth {
+  /** The records of one node that have the number. */
+  readonly rows: Rows;
+  readonly statement: Statement;
+}
+
+export interface GrowthFacts extends Observations {
+  readonly growths: readonly Growth[];
+}
+
+const MEMORY = ['heap', 'rss', 'resident', 'memory'];
+const NOT_IN_USE = ['max', 'limit', 'total', 'free', 'available', 'peak', 'freed', 'allocated'];
+const MENTIONS_MEMORY = new RegExp(MEMORY.join('|'), 'i');
+const BYTES_PER_UNIT: Readonly<Record<string, number>> = {
+  ...{ kb: 2 ** 10, kib: 2 ** 10, mb: 2 ** 20, mib: 2 ** 20 },
+  ...{ gb: 2 ** 30, gib: 2 ** 30 },
+};
+/** A series is cut into this many parts, of at least two records. Their lowest values are what no collection freed. */
+const PARTS = 6;
+/** Each part adds at least this share of an even rise, which a warm-up that levels off does not. */
+const MIN_STEP = 0.3;
+const MIN_FACTOR = 2;
+const MIN_RISE_BYTES = 32 * 2 ** 20;
+/** Nothing need have failed yet. */
+const HARM = 0.2;
+
+export function observeGrowth(run: Run): GrowthFacts {
+  const found = [...regularForms(run)]
+    .filter(([{ rows }]) => MENTIONS_MEMORY.test(run.access.reader.firstLine(rows[0] ?? 0)))
+    .flatMap(([log, forms]) => seriesOf(run, log, forms))
+    .filter(isMemoryInUse)
+    .flatMap((series) =>
+      [...groupBy(series.rows, run.nodeOf).values()].flatMap(
+        (rows) => growthOf(run, series, Int32Array.from(rows)) ?? [],
+      ),
+    );
+  const growths = firstOfEach(found, ({ rows }) => run.nodeOf(rows[0] ?? 0));
+  return { growths, statements: growths.map(({ statement }) => statement) };
+}
+
+function isMemoryInUse({ label }: Series): boolean {
+  const words = wordsOfName(label);
+  return words.some((word) => MEMORY.includes(word)) && !words.some((word) => NOT_IN_USE.includes(word));
+}
+
+function growthOf(run: Run, { label, unit, numberAt }: Series, rows: Rows): Growth | undefined {
+  const period = periodOf(run.table, rows);
+  if (period === undefined || rows.length < 2 * PARTS) return undefined;
+  const floors = Array.from({ length: PARTS }, (_, i) =>
+    rows
+      .subarray((i * rows.length) / PARTS, ((i + 1) * rows.length) / PARTS)
+      .reduce((least, row) => Math.min(least, numberAt(row)), Infinity),
+  );
+  const [first = 0, last = 0] = [floors[0], floors.at(-1)];
+  const minStep = (MIN_STEP * (last - first)) / (PARTS - 1);
+  const isSteady = floors.slice(1).every((floor, i) => floor - (floors[i] ?? 0) >= minStep);
+  const bytesPerUnit = unit === '' ? (BYTES_PER_UNIT[wordsOfName(label).at(-1) ?? ''] ?? 1) : 1;
+  if (!isSteady || last < MIN_FACTOR * first || (last - first) * bytesPerUnit < MIN_RISE_BYTES)
+    return undefined;
+
+  const [firstRow = 0, lastRow = 0] = [rows[0], rows.at(-1)];
+  const { name } = run.nodeOf(firstRow);
+  const valueAt = (row: number): string =>
+    unit === '' ? String(numberAt(row)) : `${Math.round(numberAt(row) / 2 ** 20)} MB`;
+  const text = `${quoteLine(label)}${name ? ` of ${name}` : ''} grew steadily from ${valueAt(firstRow)} to ${valueAt(lastRow)}, ${run.clock.during(period)}`;
+  const statement: Statement = {
+    topic: 'metrics',
+    text,
+    place: run.placeOf(lastRow),
+    period,
+    nodes: name ? [name] : [],
+    failure: { sentence: text, harm: HARM },
+  };
+  return { rows, statement };
+}

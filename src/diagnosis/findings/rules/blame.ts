@@ -1,0 +1,83 @@
+/** Whose fault it is that some lines state. */
+
+import type { Signal } from '../../../catalog/patterns/names.ts';
+import type { Stated } from '../../../catalog/patterns/pattern-schema.ts';
+import type { SignalMatch } from '../../../catalog/signals/signal.ts';
+import { distinct, firstOfEach, groupBy } from '../../../common/collections.ts';
+import type { LogEvent } from '../../../logs/event.ts';
+import type { PeerFinder } from '../../facts/cluster/peer-finder.ts';
+import type { Run } from '../../run/run.ts';
+import type { Rows } from '../../run/time-order.ts';
+
+/** What one line says about who is involved. */
+export interface Report {
+  readonly row: number;
+  readonly writer: string | undefined;
+  readonly peer: string | undefined;
+  /** Whether the writer only passes on the error of a server. */
+  readonly isRelayed: boolean;
+  readonly signals: readonly Signal[];
+}
+
+/** This many evenly chosen rows are parsed, and as many first rows of a form on a node. */
+const SAMPLE = 24;
+
+export function readReports(run: Run, peers: PeerFinder, rows: Rows, stated: readonly Signal[]): Report[] {
+  const { form, stream, forms } = run.table;
+  const step = Math.ceil(rows.length / SAMPLE);
+  const firsts = firstOfEach(Array.from(rows), (row) => (stream[row] ?? 0) * forms.length + (form[row] ?? 0));
+  const spread = Array.from(rows.filter((_, i) => i % step === 0));
+  return distinct(firsts.slice(0, SAMPLE), spread).map((row) => {
+    const event = run.access.reader.event(row);
+    const matches = run.signals.matchesIn(event);
+    const { name: writer } = run.nodeOf(row);
+    const own = matches.filter(({ signal }) => stated.includes(signal));
+    const peer = peers.peerOf(peers.mentionsIn(event, own), writer);
+    const isRelayed = matches.some((match) => showsRelay(event, match));
+    return { row, writer, peer, isRelayed, signals: matches.map(({ signal }) => signal) };
+  });
+}
+
+/** A server logs its own answer as the whole message, and a client puts words of its own before it. */
+function showsRelay({ raw, message }: LogEvent, { signal, start, end, lineOffset }: SignalMatch): boolean {
+  if (signal === 'server-answer') return lineOffset > 0 || !message.startsWith(raw.slice(start, end));
+  return signal === 'server-quoted' || signal === 'upstream-failed';
+}
+
+export function culpritsOf(reports: readonly Report[], rule: Stated['culprit']): string[] {
+  switch (rule) {
+    case 'writer': {
+      // Of two nodes that state it, one that names the other only reports it.
+      const writers = new Set(reports.map(({ writer }) => writer));
+      const own = reports.filter(({ isRelayed, peer }) => !isRelayed && !(peer && writers.has(peer)));
+      return own.length > 0
+        ? distinct(own.flatMap(({ writer }) => writer ?? []))
+        : culpritsOf(reports, 'peer');
+    }
+    case 'peer':
+      return mostConnected(reports.map(({ peer, writer }) => [peer, writer]));
+    case 'common': {
+      const pairs = reports.filter(({ peer }) => peer !== undefined);
+      const common = mostConnected(
+        pairs.flatMap(({ peer, writer }): Pair[] => [
+          [peer, writer],
+          [writer, peer],
+        ]),
+      );
+      return common.length === 1 ? common : culpritsOf(reports, 'peer');
+    }
+    case 'none':
+      return [];
+  }
+}
+
+type Pair = readonly [node: string | undefined, other: string | undefined];
+
+/** The nodes that are paired with the most others. */
+function mostConnected(pairs: readonly Pair[]): string[] {
+  const counts = [...groupBy(pairs, ([node]) => node)].flatMap(([node, own]) =>
+    node === undefined ? [] : { node, others: new Set(own.map(([, other]) => other)).size },
+  );
+  const most = Math.max(...counts.map(({ others }) => others));
+  return counts.filter(({ others }) => others === most).map(({ node }) => node);
+}

@@ -1,0 +1,122 @@
+/** The faults that lines state, by the `stated` rows of the catalog's patterns. */
+
+import { loadCatalog } from '../../../catalog/patterns/load-catalog.ts';
+import type { PatternEntry, Reason, Stated } from '../../../catalog/patterns/pattern-schema.ts';
+import { distinct } from '../../../common/collections.ts';
+import { ALL_TIME, type Period } from '../../../common/interval.ts';
+import { type Change, isBackground } from '../../changes/change.ts';
+import { PeerFinder } from '../../facts/cluster/peer-finder.ts';
+import { isLogged } from '../../facts/cluster/signal-rows.ts';
+import type { Observed } from '../../observed.ts';
+import { mergeRows, type Rows, rowsWithin } from '../../run/time-order.ts';
+import { CONFIDENCE, type Finding } from '../finding.ts';
+import { culpritsOf, type Report, readReports } from './blame.ts';
+import { coincide, during, fromRows, nameAll, severityAt } from './from-rows.ts';
+import { matchedByProject } from './project.ts';
+
+/** Lines are about separate faults if they are this long apart, and this many buckets. */
+const APART = { ms: 300_000, buckets: 5 };
+/** Of one stated fault, the spells with the most lines are kept. */
+const MAX_SPELLS = 4;
+
+export function statedFaults(observed: Observed): Finding[] {
+  const { run } = observed.setting;
+  const peers = new PeerFinder(run);
+  const changes = new Map(observed.changes.map((change) => [change.log, change]));
+  const taken = matchedByProject(observed);
+  const rowsOf = ({ signals }: Stated, isWanted: (change: Change) => boolean): Rows => {
+    const lists = run.signals.formsWith(...signals).flatMap((rows) => {
+      const [first] = rows;
+      const change = first !== undefined && isLogged(run, first) && changes.get(run.kindOf(first));
+      if (!change || !isWanted(change)) return [];
+      return change.behavior === 'surge' ? rowsWithin(run.table, rows, change.period ?? ALL_TIME) : rows;
+    });
+    return mergeRows(run.table, lists).filter((row) => !taken.has(row));
+  };
+  return [...loadCatalog().patterns.values()].flatMap((pattern) =>
+    pattern.stated.flatMap((stated): Finding[] => {
+      const describe = (rows: Rows): Finding =>
+        findingOf(observed, pattern, stated, rows, readReports(run, peers, rows, stated.signals));
+      const fresh = rowsOf(stated, (change) => !isBackground(change));
+      const spells = spellsOf(observed, fresh).filter(({ length }) => length >= stated.min_lines);
+      if (spells.length > 0) return spells.map(describe);
+      const usual = rowsOf(stated, ({ behavior }) => behavior === 'steady' || behavior === 'usual');
+      if (usual.length < stated.min_lines) return [];
+      return [{ ...describe(usual), severity: 'low', role: stated.risk ? 'risk' : 'background' }];
+    }),
+  );
+}
+
+function spellsOf({ setting: { run, axis } }: Observed, rows: Rows): Rows[] {
+  const apartMs = Math.max(APART.ms, APART.buckets * axis.widthMs);
+  const timeAt = (i: number): number => run.table.timeOf(rows[i] ?? 0);
+  const spells: Rows[] = [];
+  for (let [start, end] = [0, 1]; end <= rows.length; end++) {
+    if (end < rows.length && !(timeAt(end) - timeAt(end - 1) > apartMs)) continue;
+    spells.push(rows.subarray(start, end));
+    start = end;
+  }
+  return spells.sort((a, b) => b.length - a.length).slice(0, MAX_SPELLS);
+}
+
+function findingOf(
+  observed: Observed,
+  pattern: PatternEntry,
+  stated: Stated,
+  rows: Rows,
+  reports: readonly Report[],
+): Finding {
+  const { run } = observed.setting;
+  const facts = fromRows(run, rows);
+  const culprits = culpritsOf(reports, stated.culprit);
+  const writers = nameAll(facts.nodes, 'a process');
+  const subject = stated.culprit === 'none' ? writers : nameAll(culprits, unnamed(stated, reports, writers));
+  const reason = reasonOf(pattern, reports);
+  // A reason words the fault of a node, which need not be the one that an error between two nodes names.
+  const wording =
+    (stated.culprit === 'writer' && reason?.title.replace('<title>', stated.title)) || stated.title;
+  const isAgreed = culprits.some((culprit) => sourcesOn(observed, culprit, reports, facts.period) > 1);
+  return {
+    ...facts,
+    pattern: pattern.id,
+    title: wording.replaceAll('<node>', () => subject) + during(run, facts.period),
+    severity: stated.risk ? 'low' : severityAt(observed, facts.period, pattern.severity),
+    confidence: isAgreed ? CONFIDENCE.agreed : CONFIDENCE.stated,
+    culprits,
+    nodes: distinct(culprits, facts.nodes),
+    role: stated.risk ? 'risk' : undefined,
+    advice: reason?.advice,
+  };
+}
+
+function unnamed({ culprit }: Stated, reports: readonly Report[], writers: string): string {
+  return culprit === 'writer' && reports.some(({ isRelayed }) => !isRelayed)
+    ? writers
+    : `a peer of ${writers}`;
+}
+
+function reasonOf({ reasons }: PatternEntry, reports: readonly Report[]): Reason | undefined {
+  return reasons.find(({ signal, mostly }) => {
+    const count = reports.filter(({ signals }) => signals.includes(signal)).length;
+    return count > (mostly ? reports.length / 2 : 0);
+  });
+}
+
+/** The logs that have something against a node at a time: they state its fault, lost it, or saw calls to it go wrong. */
+function sourcesOn(
+  { cluster, requestFaults }: Observed,
+  culprit: string,
+  reports: readonly Report[],
+  period: Period | undefined,
+): number {
+  const stating = reports.filter(
+    ({ writer, peer, isRelayed }) => writer === culprit || (peer ? peer === culprit : isRelayed),
+  );
+  const losses = cluster.losses.filter((loss) => loss.peer === culprit && coincide(loss.period, period));
+  const calls = requestFaults.filter((fault) => fault.called === culprit && coincide(fault.period, period));
+  return new Set([
+    ...stating.map(({ writer }) => writer),
+    ...losses.flatMap(({ spells }) => spells.map(({ link }) => link.from.name)),
+    ...calls.map(({ writer }) => writer),
+  ]).size;
+}

@@ -1,0 +1,79 @@
+/** Names what went wrong with ids and replicas. */
+
+import type { PatternId } from '../../../catalog/patterns/names.ts';
+import type { Anomaly } from '../../facts/work/anomaly.ts';
+import { means } from '../../facts/work/vocabulary.ts';
+import type { Observed } from '../../observed.ts';
+import { ERROR } from '../../run/gravity.ts';
+import { type Run, writersOf } from '../../run/run.ts';
+import { CONFIDENCE, type Finding } from '../finding.ts';
+import { severityOfHarm } from './from-rows.ts';
+
+const CASES_CITED = 3;
+
+export function workFaults({ setting: { run }, work }: Observed): Finding[] {
+  return work.anomalies.flatMap((anomaly, i): Finding | [] => {
+    const statement = work.statements[i];
+    if (statement === undefined) return [];
+    const { text, failure, nodes, period } = statement;
+    const rows = rowsOf(anomaly);
+    const [pattern, alternative] = patternsOf(run, anomaly);
+    return {
+      pattern,
+      alternative,
+      title: failure?.sentence ?? text,
+      summary: `${text}.`,
+      severity: severityOfHarm(failure?.harm ?? 0),
+      confidence: failure ? CONFIDENCE.stated : CONFIDENCE.lead,
+      culprits: culpritsOf(run, anomaly),
+      nodes,
+      period,
+      isLasting: false,
+      evidence: rows.slice(0, 2 * CASES_CITED),
+      evidenceCount: rows.length,
+    };
+  });
+}
+
+/** The pattern, and another that would look the same. */
+function patternsOf(run: Run, anomaly: Anomaly): [PatternId, PatternId?] {
+  switch (anomaly.type) {
+    case 'stopped':
+      return anomaly.cases.some(({ story }) => means(story.field, 'task'))
+        ? ['orphaned-task', 'message-loss']
+        : ['message-loss'];
+    case 'repeated':
+      return ['message-duplication'];
+    case 'looping':
+      return anomaly.cases.some(({ story }) => story.rows.some((row) => run.kindOf(row).gravity >= ERROR))
+        ? ['poison-message', 'livelock']
+        : ['livelock'];
+    case 'absent':
+      return ['byzantine-silent-failure'];
+    case 'late':
+      return ['message-delay'];
+    case 'reordered':
+      return anomaly.cases.some(({ row, earlier }) => run.nodeOf(row) !== run.nodeOf(earlier))
+        ? ['causal-order-violation', 'clock-skew']
+        : ['message-reordering'];
+    case 'two-owners':
+      return ['task-double-claim'];
+    case 'went-back':
+      return anomaly.counter === 'progress' ? ['progress-regression'] : ['stale-read', 'lost-update'];
+    case 'same-version':
+      return ['lost-update', 'concurrent-update-conflict'];
+    case 'diverged':
+      return ['state-divergence'];
+  }
+}
+
+/** Only a member that stays out, or a replica that differs from all others, is plainly at fault. */
+function culpritsOf(run: Run, anomaly: Anomaly): string[] {
+  if (anomaly.type === 'absent') return [anomaly.actor];
+  return anomaly.type === 'diverged' && anomaly.odd !== undefined ? writersOf(run, [anomaly.odd]) : [];
+}
+
+function rowsOf(anomaly: Anomaly): readonly number[] {
+  if (anomaly.type === 'diverged') return anomaly.reports;
+  return anomaly.cases.flatMap((one) => ('earlier' in one ? [one.row, one.earlier] : [one.row]));
+}
