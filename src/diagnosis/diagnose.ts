@@ -5,6 +5,7 @@ import type { AnalyzedFiles } from '../analyses/analysis-store.ts';
 import { saveCall } from '../analyses/saved-call.ts';
 import { DEFAULT_MAX_BYTES } from '../common/arguments.ts';
 import { ALL_TIME } from '../common/interval.ts';
+import { checkOutputPath } from '../common/safety/output-file.ts';
 import { UserError } from '../common/user-error.ts';
 import { absolutePattern } from '../input/files/collect-paths.ts';
 import { pipeName } from '../input/files/streams.ts';
@@ -29,6 +30,7 @@ import type { Observed } from './observed.ts';
 import { openRun } from './run/run.ts';
 
 const FIELDS_BYTES = 8_000;
+const REPORT_RULES = { parameter: 'report_path', endings: ['.md', '.html'] };
 
 /**
  * @param paths those of the arguments, or the path of pasted text
@@ -38,9 +40,18 @@ export async function diagnose(
   paths: readonly string[],
   args: AnalyzeArguments,
   context: AnalysisContext,
-): Promise<{ answer: DiagnosisAnswer | ReturnType<typeof pageAnswer>; page: Page; kept: KeptAnalysis }> {
+): Promise<{
+  answer: DiagnosisAnswer | ReturnType<typeof pageAnswer>;
+  page: Page;
+  kept: KeptAnalysis;
+  report: string | undefined;
+}> {
   const timezone = checkTimezone(args.timezone);
   const requested = parseRequestedRange(args.since, args.until, timezone);
+  const report =
+    args.report_path === undefined
+      ? undefined
+      : await checkOutputPath(args.report_path, { ...context, ...REPORT_RULES });
   const request = { from: { paths }, timezone, dateOrder: args.date_order };
   const healthy =
     args.baseline_paths &&
@@ -68,7 +79,11 @@ export async function diagnose(
     };
     const analyzed = await register(request, loaded, versions, context);
     // A pipe cannot be read again.
-    const identity = { id: paths.some(pipeName) ? undefined : analyzed.id, root: analyzed.root };
+    const identity = { id: paths.some(pipeName) ? undefined : analyzed.id, root: analyzed.root, report };
+    if (report !== undefined) {
+      const { writeReport } = await import('./report/write-report.ts');
+      await writeReport(report, diagnosis, identity, { ...args, paths });
+    }
     const maxBytes = args.max_bytes ?? (args.detail === 'full' ? DEFAULT_MAX_BYTES : undefined);
     const page = buildPage(diagnosis, identity, maxBytes);
     const answer =
@@ -97,7 +112,7 @@ export async function diagnose(
       asBaseline: { lines: [], durations: [], faults: [] },
     };
     if (identity.id !== undefined) context.analyses.put(kept);
-    return { answer, page, kept };
+    return { answer, page, kept, report };
   });
 }
 

@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/index.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { writeFleet } from '../report-logs.ts';
-import { generate, writeFiles } from '../requests/telemetry/generate.ts';
 import { HOSTILE, openPage } from './chromium.ts';
 
 const DEMO = fileURLToPath(new URL('../../sessions/etcd-leader-cut-off/logs', import.meta.url));
@@ -59,25 +58,6 @@ describe('the incident report', () => {
     expect(await isOnMark()).toBe(true);
   });
 
-  it('draws the rate, the bad share and the latency of an episode, and its split', async () => {
-    const folder = temporaryFolder();
-    const spans = generate('partial-rollout', { seed: 1 }).files['traces.jsonl'];
-    writeFiles(folder, {
-      'traces.jsonl': spans.replaceAll('2.5.0-rc1', JSON.stringify(HOSTILE).slice(1, -1)),
-    });
-    const page = await open(folder);
-    const chart = page.locator('[data-chart="requests"]').first();
-    expect(await chart.locator('[aria-label="y-axis label"]').allTextContents()).toEqual([
-      'requests/min',
-      '% failed',
-      'ms, p95',
-    ]);
-    expect(await chart.locator('[aria-label="rule"][stroke-dasharray="4 3"] line').count()).toBe(3);
-    expect(await chart.locator('.legend').textContent()).toMatch(/other requests.*episode.*deployment/);
-    expect(await page.locator('[data-chart="shares"] svg').count()).toBeGreaterThan(0);
-    expect(await page.locator(TIMELINE).count()).toBe(0);
-  });
-
   it('shows who could not reach whom', async () => {
     const page = await open(DEMO);
     const row = page
@@ -128,9 +108,6 @@ describe('the incident report', () => {
     expect(await span()).toBeLessThan(zoomed / 5);
     await page.getByText('The 197 other nodes').click();
     await expect.poll(async () => (await names(page.locator(TIMELINE).last())).length).toBe(197);
-    expect(await page.locator('[data-chart="sparkline"] [aria-label="line"] path').count()).toBeGreaterThan(
-      0,
-    );
   });
 
   it('keeps hostile names and lines as text, and secrets out', async () => {

@@ -44,7 +44,7 @@ function formatPaths(text: string | undefined): string {
 
 function analyzeArguments(paths: string | undefined, symptoms: string | undefined): string {
   const symptom = symptoms && `, "symptom": ${JSON.stringify(symptoms.slice(0, MAX_SYMPTOM_CHARS))}`;
-  return `"paths": ${formatPaths(paths)}${symptom ?? ''}, "format": "text"`;
+  return `"paths": ${formatPaths(paths)}${symptom ?? ''}`;
 }
 
 /** The reported symptoms as a block quote; empty if there are none. */
@@ -63,8 +63,8 @@ const investigate: PromptSpec = {
     text: `${quoteSymptoms(symptoms)}Find the root cause. Work in this order, and show file and line for each claim.
 
 1. Search past incidents: memory_search with the symptoms, and two or three other phrasings as alternatives (including the error text you expect in the logs).
-2. Observe: analyze_logs { ${analyzeArguments(paths, symptoms)} }. Read the whole page; a suspect is only a lead unless the verdict says root cause. Check that every expected node was read, and read the warnings and what was left out.
-3. Hypothesize: write down at least two explanations of its earliest change, using the suspects and what came just before ("detail": "full" adds alternatives); for each, what the faulty node, its peers and its clients would have logged, and what would contradict it. Save them with memory_create, type working.
+2. Observe: analyze_logs { ${analyzeArguments(paths, symptoms)} }. Read the whole page: the verdict, the facts (objects, requests, nodes, leaders, links, work), the errors and warnings, and what came just before. A suspect is only a lead unless the verdict says "Root cause". Check in the Read line that every expected node was read, and read the notes and what was left out.
+3. Hypothesize: write down at least two explanations of its earliest change, using the facts and what came just before ("format": "fields" adds findings and alternatives, with a confidence of 0.9 for two sources that agree, 0.6 for one, 0.3 for a lead); for each, what the faulty node, its peers and its clients would have logged, and what would contradict it. Save them with memory_create, type working.
 4. Test: try to refute the leading hypothesis with query_logs (the next call of the page first): the seconds before the onset on all nodes, the silent nodes, the lines each alternative predicts. Use reconstruct_trace for spans or trace ids, analyze_metrics for metrics, and compare_state for snapshots. If the fault has no onset (a flaky test, one bad replica, a few slow requests), use find_differences, and ask for a healthy run.
 5. Conclude: what broke first, where, when; what followed; what refuted the alternatives; what is unknown and which log or metric would settle it.
 6. Store the session: memory_create, type episodic, with symptoms as someone would search for them, evidence, outcome, and links to the analysis_id, the pattern and the module.`,
@@ -188,10 +188,10 @@ const writePostmortem: PromptSpec = {
   build: ({ analysis_id }) => ({
     text: `Write a postmortem of the incident${analysis_id === undefined ? ' that was analyzed last' : ` of analysis ${analysis_id}`}. If there is no analysis yet, run one first (prompt investigate).
 
-1. Get the draft: repeat that analyze_logs call with "report_path": "postmortem.md", and read the file or its resource link. It has the summary, impact, episodes, timeline, root cause or leads, evidence, actions and open questions.
+1. Get the draft: repeat that analyze_logs call with "report_path": "postmortem.md", and read the file or its resource link. It has the summary, suspects, timeline, impact, root cause or leads with their evidence, facts, episodes, actions and open questions.
 2. Check it against the investigation. Where it has only leads, or its first finding was overruled, write the root cause. Add each refuted hypothesis with the line that refuted it.
 3. Add what the draft lacks: the effect on users (who, how long, what was lost, with measured figures only); detection (what revealed it, what could have revealed it sooner); what went well and what was luck; an owner to be named and a test of completion for each action.
-4. Cut the evidence and the appendix to what a reader needs. For a timeline with charts, repeat the call with "report_path": "incident.html".
+4. Cut the facts, the episodes and the appendix to what a reader needs. For a timeline with charts, repeat the call with "report_path": "incident.html".
 
 Do not blame individuals. Quote lines as evidence, with secrets left as [REDACTED]. Where the logs do not say, write "not known" rather than a guess. Then store it: memory_create, type episodic, outcome, evidence, links to the analysis_id and the pattern.`,
     ...(analysis_id !== undefined && { resource: `dsdebug://analysis/${analysis_id}` }),

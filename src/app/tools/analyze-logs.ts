@@ -20,8 +20,8 @@ export const analyzeLogsTool = defineTool({
     const { diagnose } = await import('../../diagnosis/diagnose.ts');
     const { renderPage } = await import('../../diagnosis/answer/page.ts');
     const { format = context.isForModel ? 'text' : 'fields' } = args;
-    const { answer, page } = await diagnose(await inputPaths(args), { ...args, format }, context);
-    return toolResult(answer, (_, style) => renderPage(page, style));
+    const { answer, page, report } = await diagnose(await inputPaths(args), { ...args, format }, context);
+    return toolResult(answer, (_, style) => renderPage(page, style), report);
   },
 });
 

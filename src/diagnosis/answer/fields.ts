@@ -71,6 +71,7 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
     verdict: verdictOf(diagnosis, writer),
     analysis_id: identity.id,
     root: identity.root,
+    report: identity.report,
     verification: verified && {
       outcome: verified.outcome,
       rows: [...verified.rows],

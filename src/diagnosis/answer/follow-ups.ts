@@ -11,6 +11,8 @@ export interface Identity {
   /** Undefined for piped input, which cannot be read again. */
   readonly id: string | undefined;
   readonly root: string;
+  /** The path of the report that the call writes. */
+  readonly report?: string | undefined;
 }
 
 /** The call that shows the lines around the first sign of the incident. */

@@ -55,10 +55,16 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
   const usual = maxBytes ?? PAGE_BYTES[isCalm ? (hasDoubt ? 'doubtful' : 'calm') : 'usual'];
   const facts = factRows(diagnosis);
   const reading = { text: sanitizeLine(describeReading(diagnosis)) };
+  const report = identity.report === undefined ? [] : [{ text: sanitizeLine(`Report: ${identity.report}`) }];
   const layOut = (rows: readonly PageRow[], chosen: Chosen, next?: SuggestedCall): Page => ({
     verdict,
     sections: sectionsOf(chosen),
-    closing: [reading, ...(next ? [{ text: 'Next:', call: next }] : []), ...leftOut(rows, chosen, identity)],
+    closing: [
+      reading,
+      ...report,
+      ...(next ? [{ text: 'Next:', call: next }] : []),
+      ...leftOut(rows, chosen, identity),
+    ],
   });
   const sizeOf = (page: Page): number => jsonBytes(pageAnswer(page, identity));
 

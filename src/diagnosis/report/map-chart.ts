@@ -1,0 +1,90 @@
+/** The picture of the system in a report, with the suspects and those who suffer marked. */
+
+import { distinct, firstOfEach } from '../../common/collections.ts';
+import { type Link, placeServices } from '../../pages/map-layout.ts';
+import type { MapRole, ServiceMapChart } from '../../pages/trace-charts.ts';
+import type { SystemMap } from '../../system/map.ts';
+import type { DiagnosisAnswer } from '../answer-schema.ts';
+
+type Edge = Link & Pick<ServiceMapChart['edges'][number], 'kind' | 'note'>;
+
+interface MapFigure {
+  readonly chart: ServiceMapChart;
+  /** The links that are not drawn, because they lie far from the suspects. */
+  readonly hidden: number;
+}
+
+const MAX_EDGES = 40;
+
+/** Undefined without a suspect, or if nothing links it to another component. */
+export function mapFigure(
+  map: SystemMap,
+  { suspects = [], peers = [] }: DiagnosisAnswer,
+): MapFigure | undefined {
+  // The members of a cluster that cannot reach each other are drawn one by one.
+  const members = new Set(
+    peers.flatMap(({ from, to }) => (map.serviceOf(from) === map.serviceOf(to) ? [from, to] : [])),
+  );
+  const drawn = (name: string): string => (members.has(name) ? name : map.serviceOf(name));
+  const blamed = suspects.map(({ component }) => componentsIn(component).map(drawn));
+  const [first = []] = blamed;
+  const suffering = (suspects[0]?.suffering ?? []).flatMap((name) => {
+    const own = map.instancesOf(name).filter((one) => members.has(one));
+    return own.length > 0 ? own : drawn(name);
+  });
+  const roleOf = (name: string): MapRole | undefined => {
+    if (first.includes(name)) return 'first suspect';
+    if (suffering.includes(name)) return 'suffers';
+    return blamed.flat().includes(name) ? 'other suspect' : undefined;
+  };
+  const known: Edge[] = [
+    ...peers.map(
+      ({ from, to, problem }): Edge => ({
+        from: drawn(from),
+        to: drawn(to),
+        kind: 'calls with failures',
+        note: problem,
+      }),
+    ),
+    ...map.calls().map(([from, to]): Edge => ({ from, to, kind: 'calls' })),
+  ];
+  const [suspect] = first;
+  const reaching = new Set(first);
+  for (const name of reaching) for (const { from, to } of known) if (to === name) reaching.add(from);
+  // A host, for example, is called by nobody.
+  const unlinked = suffering.flatMap((from): Edge | [] =>
+    suspect === undefined || reaching.has(from) ? [] : { from, to: suspect, kind: 'depends on' },
+  );
+  const nearness = ({ from, to }: Link): number =>
+    [from, to].reduce((sum, name) => sum + (first.includes(name) ? 3 : roleOf(name) ? 1 : 0), 0);
+  const all = firstOfEach(
+    [...known, ...unlinked].filter(({ from, to }) => from !== to),
+    ({ from, to }) => `${from}\n${to}`,
+  );
+  const edges = all.toSorted((a, b) => nearness(b) - nearness(a)).slice(0, MAX_EDGES);
+  const services = placeServices(edges).map((place) => ({ ...place, role: roleOf(place.name) }));
+  if (!services.some(({ role }) => role === 'first suspect')) return undefined;
+  const indexOf = (name: string): number => services.findIndex((one) => one.name === name);
+  return {
+    chart: {
+      services,
+      edges: edges.map((edge) => ({
+        ...edge,
+        from: indexOf(edge.from),
+        to: indexOf(edge.to),
+        title: `${edge.from} → ${edge.to}: ${edge.note ?? edge.kind}`,
+      })),
+    },
+    hidden: all.length - edges.length,
+  };
+}
+
+/** The components of a suspect: those of a list, or the users or the host of an object. */
+function componentsIn(suspect: string): string[] {
+  const names =
+    suspect
+      .replace(/ and \d{1,9} more$/, '')
+      .split(/ (?:of|on) /)
+      .at(-1) ?? suspect;
+  return distinct(names.split(', ').map((name) => name.replace(/^Service /, '')));
+}
