@@ -30,8 +30,6 @@ export interface AnalysisStore<Analysis extends AnalyzedFiles> {
   get(id: string): Analysis | undefined;
   /** Newest first. */
   list(): Analysis[];
-  /** The rebuilds in progress by id, which parallel calls share. */
-  readonly rebuilds: Map<string, Promise<Analysis>>;
 }
 
 /** Keeps the newest `limit` analyses. */
@@ -50,7 +48,6 @@ export function createAnalysisStore<Analysis extends AnalyzedFiles>(
     },
     list: () => [...byId.values()].reverse(),
     get: (id) => byId.get(id),
-    rebuilds: new Map(),
   };
 }
 

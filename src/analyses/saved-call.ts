@@ -8,6 +8,10 @@ const savedCall = z.object({
   /** The arguments, with absolute paths and times. One that can hold text from the logs must be left out. */
   request: z.looseObject({
     paths: z.array(z.string()),
+    baseline_paths: z.array(z.string()).optional(),
+    before_paths: z.array(z.string()).optional(),
+    sinceMs: z.number().optional(),
+    untilMs: z.number().optional(),
     timezone: z.string().optional(),
     date_order: dateOrderParam,
   }),

@@ -48,7 +48,6 @@ const finding = z.object({
 
 export const analyzeLogsOutput = z.object({
   verdict: string,
-  /** Absent for piped input. */
   analysis_id: optionalString,
   root: string.describe('Base folder of all file names'),
 

@@ -1,15 +1,12 @@
 /** From the arguments of `analyze_logs` to its answer. */
 
-import { randomBytes } from 'node:crypto';
-import type { AnalyzedFiles } from '../analyses/analysis-store.ts';
-import { saveCall } from '../analyses/saved-call.ts';
 import { DEFAULT_MAX_BYTES } from '../common/arguments.ts';
 import { ALL_TIME } from '../common/interval.ts';
 import { checkOutputPath } from '../common/safety/output-file.ts';
 import { UserError } from '../common/user-error.ts';
-import { absolutePattern } from '../input/files/collect-paths.ts';
 import { pipeName } from '../input/files/streams.ts';
-import { type FileVersions, fileVersions, stampTails } from '../logs/file-versions.ts';
+import { fileVersions } from '../logs/file-versions.ts';
+import type { KnownNormal } from '../logs/templates/fingerprint.ts';
 import { checkTimezone, parseRequestedRange } from '../logs/times/parse-time.ts';
 import { type LoadedTable, type TableContext, withTable } from '../table/load-table.ts';
 import type { Inputs, TableRequest } from '../table/open-inputs.ts';
@@ -22,24 +19,30 @@ import { buildFields } from './answer/fields.ts';
 import { buildPage, type Page, pageAnswer, renderPage } from './answer/page.ts';
 import type { DiagnosisAnswer } from './answer-schema.ts';
 import type { AnalyzeArguments } from './arguments.ts';
-import { Baseline } from './changes/baseline.ts';
+import { baselineOf } from './changes/baseline.ts';
 import { nameFindings } from './findings/findings.ts';
 import type { AnalysisContext, KeptAnalysis } from './memory/kept-analysis.ts';
+import { applyNormals } from './memory/normals.ts';
+import { recognitionOf } from './memory/recognition.ts';
+import { register } from './memory/register.ts';
+import { asBaseline } from './memory/stored-baseline.ts';
 import { observe } from './observe.ts';
 import type { Observed } from './observed.ts';
-import { openRun } from './run/run.ts';
+import { openRun, type Run } from './run/run.ts';
 
 const FIELDS_BYTES = 8_000;
 const REPORT_RULES = { parameter: 'report_path', endings: ['.md', '.html'] };
 
 /**
  * @param paths those of the arguments, or the path of pasted text
+ * @param knownId of an analysis that is rebuilt. It is then for the caller to keep.
  * @throws UserError if a path or a time cannot be used. A problem with one of several files is a warning.
  */
 export async function diagnose(
   paths: readonly string[],
   args: AnalyzeArguments,
   context: AnalysisContext,
+  knownId?: string,
 ): Promise<{
   answer: DiagnosisAnswer | ReturnType<typeof pageAnswer>;
   page: Page;
@@ -53,16 +56,18 @@ export async function diagnose(
       ? undefined
       : await checkOutputPath(args.report_path, { ...context, ...REPORT_RULES });
   const request = { from: { paths }, timezone, dateOrder: args.date_order };
+  const normals = (await context.recallNormals?.()) ?? [];
   const healthy =
     args.baseline_paths &&
     (await readBaseline({ ...request, from: { paths: args.baseline_paths } }, context));
   const earlier =
     args.before_paths &&
-    (await readEarlier({ ...request, from: { paths: args.before_paths } }, args, context));
+    (await readEarlier({ ...request, from: { paths: args.before_paths } }, args, normals, context));
   // Taken before reading, so that a write during the analysis counts as a change.
   const versions = await fileVersions(paths, context);
   return withOwnMap(request, context, async (loaded) => {
-    const { sinceMs = -Infinity, untilMs = Infinity } = rangeInTable(requested, loaded, timezone).range;
+    const { range } = rangeInTable(requested, loaded, timezone);
+    const { sinceMs = -Infinity, untilMs = Infinity } = range;
     const question = {
       symptom: args.symptom?.trim() ?? '',
       period: { startMs: sinceMs, endMs: untilMs },
@@ -70,21 +75,29 @@ export async function diagnose(
       baseline: healthy?.inputs,
       baselineRequests: healthy?.requests,
     };
-    const observed = await observe(await openRun(loaded, context), question, healthy?.baseline);
+    const read = await openRun(loaded, context);
+    const { run, baseline } = await applyNormals(read, normals, healthy && baselineOf(healthy.run, read));
+    const observed = await observe(run, question, baseline);
     const verification = earlier && (await (await import('./verify.ts')).verifyFix(earlier, observed));
+    const isGone = earlier !== undefined && verification?.outcome === 'gone';
+    const named = await nameFindings(observed);
+    const maxBytes = args.max_bytes ?? (args.detail === 'full' ? DEFAULT_MAX_BYTES : undefined);
+    const recognition = recognitionOf(observed, named.findings);
+    const query = { recognition, phrasings: [question.symptom] };
+    const memories = await context.recallMemories?.(query, maxBytes ?? FIELDS_BYTES);
     const diagnosis = {
       ...observed,
-      ...(await nameFindings(observed)),
+      ...named,
       ...(verification && { verification }),
+      ...(memories?.length && { memories }),
     };
-    const analyzed = await register(request, loaded, versions, context);
-    // A pipe cannot be read again.
-    const identity = { id: paths.some(pipeName) ? undefined : analyzed.id, root: analyzed.root, report };
+    const call = { paths, args, timezone, range, inputs: loaded.inputs, versions };
+    const analyzed = await register(call, context, knownId);
+    const identity = { id: analyzed.id, root: analyzed.root, isPiped: paths.some(pipeName), report };
     if (report !== undefined) {
       const { writeReport } = await import('./report/write-report.ts');
       await writeReport(report, diagnosis, identity, { ...args, paths });
     }
-    const maxBytes = args.max_bytes ?? (args.detail === 'full' ? DEFAULT_MAX_BYTES : undefined);
     const page = buildPage(diagnosis, identity, maxBytes);
     const answer =
       args.format === 'text'
@@ -97,21 +110,11 @@ export async function diagnose(
       findings: diagnosis.findings,
       hasIncident: diagnosis.incident !== undefined,
       gaps: gapsOf(diagnosis),
-      isGone: verification?.outcome === 'gone',
-      recognition: {
-        incidents: [],
-        causes: [],
-        place: undefined,
-        isKnownByPlace: false,
-        changes: [],
-        system: [],
-        templates: [],
-        errors: [],
-        lines: [],
-      },
-      asBaseline: { lines: [], durations: [], faults: [] },
+      isGone,
+      recognition: isGone ? recognitionOf(earlier, (await nameFindings(earlier)).findings) : recognition,
+      asBaseline: asBaseline(observed, named.findings),
     };
-    if (identity.id !== undefined) context.analyses.put(kept);
+    if (knownId === undefined) context.analyses.put(kept);
     return { answer, page, kept, report };
   });
 }
@@ -131,12 +134,12 @@ function withOwnMap<Result>(
 async function readBaseline(
   request: TableRequest,
   context: AnalysisContext,
-): Promise<{ baseline: Baseline; inputs: Inputs; requests: RequestCounts }> {
+): Promise<{ run: Run; inputs: Inputs; requests: RequestCounts }> {
   try {
     return await withTable(request, context, async (loaded) => {
       const run = await openRun(loaded, context);
       const requests = new RequestCounts(loaded, await readRequestColumn(run.access));
-      return { baseline: new Baseline(run), inputs: loaded.inputs, requests };
+      return { run, inputs: loaded.inputs, requests };
     });
   } catch (error) {
     throw error instanceof UserError ? new UserError(`"baseline_paths": ${error.message}`) : error;
@@ -147,6 +150,7 @@ async function readBaseline(
 async function readEarlier(
   request: TableRequest,
   { symptom = '' }: AnalyzeArguments,
+  normals: readonly KnownNormal[],
   context: AnalysisContext,
 ): Promise<Observed> {
   const { deadlineMs } = context;
@@ -163,8 +167,8 @@ async function readEarlier(
   };
   try {
     return await withOwnMap(request, half, async (loaded) => {
-      const run = await openRun(loaded, half);
-      const diagnosis = await observe(run, question, undefined);
+      const { run, baseline } = await applyNormals(await openRun(loaded, half), normals, undefined);
+      const diagnosis = await observe(run, question, baseline);
       // The comparison reads its records again, in the second half of the time.
       const access = new TableAccess(loaded, context);
       return { ...diagnosis, setting: { ...diagnosis.setting, run: { ...run, access, context } } };
@@ -172,25 +176,6 @@ async function readEarlier(
   } catch (error) {
     throw error instanceof UserError ? new UserError(`"before_paths": ${error.message}`) : error;
   }
-}
-
-/** Gives the analysis an id by which later calls read the same files: in this process, and for files on disk in any. */
-async function register(
-  { from, timezone, dateOrder }: TableRequest & { from: { paths: readonly string[] } },
-  { inputs: { root, files } }: LoadedTable,
-  versions: FileVersions | undefined,
-  context: AnalysisContext,
-): Promise<AnalyzedFiles> {
-  const id = `an-${randomBytes(4).toString('hex')}`;
-  const analyzed = { id, root, files, ...(timezone !== undefined && { timezone }) };
-  if (versions === undefined) return analyzed;
-  const paths = await Promise.all(from.paths.map((path) => absolutePattern(path, context.baseFolder)));
-  saveCall(id, {
-    request: { paths, timezone, date_order: dateOrder },
-    hadNodes: false,
-    version: versions.stable,
-  });
-  return { ...analyzed, inputs: { paths, dateOrder, stamps: stampTails(versions, files) } };
 }
 
 /** Makes the page of some files and discards it, so that the code is loaded and compiled. Nothing is stored. */

@@ -39,8 +39,11 @@ export async function observe(
   const spans = await readSpans(run, question);
   const cluster = await observeCluster(run);
   const state = await observeState(run, question);
-  const phaseOf = (row: number): Phase | undefined =>
-    state.isBeforeReady(row) ? 'start-up' : cluster.phaseOf(row);
+  const hasExpected = run.kinds.some(({ expectedBy }) => expectedBy !== undefined);
+  const phaseOf = (row: number): Phase | undefined => {
+    if (hasExpected && run.kindOf(row).expectedBy !== undefined) return 'expected';
+    return state.isBeforeReady(row) ? 'start-up' : cluster.phaseOf(row);
+  };
   const requests = await observeRequests(run, question, spans, phaseOf);
   const work = await observeWork(run, phaseOf);
   const growth = observeGrowth(run);
@@ -61,6 +64,7 @@ export async function observe(
         faults: requests.faults,
       }),
     },
+    { statements: baseline?.statements ?? [] },
   ];
   const statements = sources.flatMap((source) => source.statements).filter(isAsked);
   await takeTurns();

@@ -2,6 +2,7 @@ import { UserError } from '../../common/user-error.ts';
 import { analyzeLogsToolOutput } from '../../diagnosis/answer-schema.ts';
 import { type AnalyzeArguments, analyzeLogsInput } from '../../diagnosis/arguments.ts';
 import { defineTool, toolResult } from './define-tool.ts';
+import { recallRows } from './recall.ts';
 
 export const analyzeLogsTool = defineTool({
   name: 'analyze_logs',
@@ -20,7 +21,11 @@ export const analyzeLogsTool = defineTool({
     const { diagnose } = await import('../../diagnosis/diagnose.ts');
     const { renderPage } = await import('../../diagnosis/answer/page.ts');
     const { format = context.isForModel ? 'text' : 'fields' } = args;
-    const { answer, page, report } = await diagnose(await inputPaths(args), { ...args, format }, context);
+    const { answer, page, report } = await diagnose(
+      await inputPaths(args),
+      { ...args, format },
+      { ...context, recallMemories: recallRows },
+    );
     return toolResult(answer, (_, style) => renderPage(page, style), report);
   },
 });

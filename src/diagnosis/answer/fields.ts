@@ -72,6 +72,7 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
     analysis_id: identity.id,
     root: identity.root,
     report: identity.report,
+    memories: diagnosis.memories && [...diagnosis.memories],
     verification: verified && {
       outcome: verified.outcome,
       rows: [...verified.rows],

@@ -8,8 +8,10 @@ import type { Diagnosis } from './diagnosis.ts';
 
 /** How later calls refer to an analysis. */
 export interface Identity {
-  /** Undefined for piped input, which cannot be read again. */
+  /** Undefined if the analysis is not kept. */
   readonly id: string | undefined;
+  /** Piped input cannot be read again, so no call is suggested for it. */
+  readonly isPiped?: boolean;
   readonly root: string;
   /** The path of the report that the call writes. */
   readonly report?: string | undefined;
@@ -18,12 +20,12 @@ export interface Identity {
 /** The call that shows the lines around the first sign of the incident. */
 export function aroundIncident(
   { incident, setting }: Diagnosis,
-  { id }: Identity,
+  { id, isPiped }: Identity,
 ): SuggestedCall | undefined {
   const { run } = setting;
   const place = incident?.episode ? run.placeOf(firstRow(incident.episode.lead)) : incident?.failure?.place;
   const isInLog = run.table.files.some(({ log }) => log.name === place?.file);
-  if (id === undefined || place === undefined || !isInLog) return undefined;
+  if (id === undefined || isPiped || place === undefined || !isInLog) return undefined;
   return {
     tool: 'query_logs',
     arguments: { analysis_id: id, around: { file: place.file, line: place.line } },
@@ -31,8 +33,8 @@ export function aroundIncident(
 }
 
 /** The call that lists the gravest of some kinds, among others. */
-export function listKinds(changes: readonly Change[], { id }: Identity): SuggestedCall | undefined {
-  if (id === undefined || changes.length === 0) return undefined;
+export function listKinds(changes: readonly Change[], { id, isPiped }: Identity): SuggestedCall | undefined {
+  if (id === undefined || isPiped || changes.length === 0) return undefined;
   // Among all kinds, the errors would be far down the list. So those come first, then the warnings.
   const listed = [changes.filter(isError), changes].map((own) =>
     own.map(({ log }) => log.kind.level).filter(isProblem),

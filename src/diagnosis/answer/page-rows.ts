@@ -15,10 +15,12 @@ import { isPhase, type Statement, TOPICS, type Topic } from '../run/statement.ts
 
 import { notesOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import { describeMemory } from './memory-rows.ts';
 import { cite, type RowWriter } from './row-writer.ts';
 
 export const SECTIONS = [
   'verification',
+  'memories',
   'suspects',
   ...TOPICS,
   'all',
@@ -95,6 +97,14 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
       text: () => describeSuspect(suspect, diagnosis),
     }),
   );
+  const memories = (diagnosis.memories ?? []).map(
+    (memory, order): PageRow => ({
+      section: 'memories',
+      order,
+      isEssential: order === 0,
+      text: () => describeMemory(memory),
+    }),
+  );
   const byTopic = [...groupBy(diagnosis.statements, ({ topic }) => topic)];
   const statements = byTopic.flatMap(([topic, own]) =>
     own.map((statement, order) => statementRow(topic, statement, order, diagnosis)),
@@ -111,10 +121,12 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
   return {
     first: [
       ...verificationRows(diagnosis),
+      ...memories.slice(0, 1),
       ...suspects,
       ...statements.filter(({ isEssential }) => isEssential),
     ],
     further: [
+      ...memories.slice(1),
       ...notes.slice(0, FIRST.notes),
       ...statements.filter(({ isEssential }) => !isEssential).sort((a, b) => a.order - b.order),
       ...notes.slice(FIRST.notes),

@@ -42,7 +42,7 @@ export class RowWriter {
     const note =
       rows.length < log.rows.length
         ? `${count(log.rows.length)} in all`
-        : isBackground(change) && NOTES[behavior];
+        : isBackground(change) && (log.expectedBy ? `expected by ${log.expectedBy}` : NOTES[behavior]);
     return this.#records(
       rows,
       this.quote(firstRow(change), maxChars) + this.#variants(rows),

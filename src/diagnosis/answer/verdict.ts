@@ -11,6 +11,7 @@ import { byStart, type Change, firstRow, isComplaint, isError } from '../changes
 import type { Episode } from '../changes/episodes.ts';
 import type { Incident } from '../changes/incident.ts';
 import { isLastingRise, type Shift } from '../changes/shifts.ts';
+import { describeNormals } from '../memory/normals.ts';
 import { lastsToEnd } from '../run/run.ts';
 import { blindSpotOf, countsOf, describeAmount, gapsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
@@ -45,7 +46,11 @@ export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
     why?.period && !incident?.failure && why.measure !== 'errors' && why.measure !== 'state'
       ? ` (${truncateText(why.why, QUOTE_CHARS.alone)})`
       : '';
-  return [...sentences, ...(isTold ? [] : [`First suspect: ${suspect}${reason}`])]
+  return [
+    ...sentences,
+    ...(isTold ? [] : [`First suspect: ${suspect}${reason}`]),
+    ...describeNormals(diagnosis),
+  ]
     .map((sentence) => (sentence.endsWith('…') ? sentence : `${sentence}.`))
     .join(' ');
 }
@@ -160,6 +165,7 @@ const HARMLESS: Partial<Record<Change['behavior'], string>> = {
   steady: 'throughout',
   failing: 'throughout',
   usual: 'in the baseline too',
+  expected: 'as expected',
   early: 'where the logs begin',
   'planned restart': 'during a planned restart',
 };

@@ -4,26 +4,36 @@ import { increment } from '../../common/counting.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
 import { describeKind } from '../../table/kinds.ts';
 import type { KindLog, Run } from '../run/run.ts';
+import type { Statement } from '../run/statement.ts';
 
-export class Baseline {
-  readonly run: Run;
-  readonly #counts = new Map<string, number>();
-  readonly #records: number;
+export interface Baseline {
+  /** How many records of a kind the healthy run leads one to expect. Undefined if it cannot tell. */
+  expected(log: KindLog): number | undefined;
+  /** The healthy run, if its files were given. */
+  readonly run?: Run;
+  /** If it was stored: the memory that holds it, and what differs from it besides the counts of kinds. */
+  readonly source?: string;
+  readonly statements?: readonly Statement[];
+}
 
-  constructor(healthy: Run) {
-    this.run = healthy;
-    this.#records = healthy.rows.length;
-    for (const { kind, rows } of healthy.kinds) increment(this.#counts, describeKind(kind), rows.length);
-    for (const rows of healthy.rowsByForm)
-      if (rows[0] !== undefined) increment(this.#counts, formKey(healthy, rows[0]), rows.length);
-  }
+export function baselineOf(healthy: Run, run: Run): Baseline {
+  const counts = new Map<string, number>();
+  for (const { kind, rows } of healthy.kinds) increment(counts, describeKind(kind), rows.length);
+  for (const rows of healthy.rowsByForm)
+    if (rows[0] !== undefined) increment(counts, formKey(healthy, rows[0]), rows.length);
+  return {
+    run: healthy,
+    expected({ kind, rows }) {
+      // The templates of two runs are mined apart, so that one line may have a wildcard in only one of them.
+      const count = counts.get(describeKind(kind)) ?? counts.get(formKey(run, rows[0] ?? 0)) ?? 0;
+      return scaled(count, healthy.rows.length, run);
+    },
+  };
+}
 
-  /** How many records of a kind the healthy run would have if it were as long as `run`, but no fewer than it has. */
-  expected(run: Run, { kind, rows }: KindLog): number {
-    // The templates of two runs are mined apart, so that one line may have a wildcard in only one of them.
-    const count = this.#counts.get(describeKind(kind)) ?? this.#counts.get(formKey(run, rows[0] ?? 0)) ?? 0;
-    return count * Math.max(1, run.rows.length / Math.max(1, this.#records));
-  }
+/** A count in a healthy run of so many records, if that were as long as `run`. It is never less than the count. */
+export function scaled(count: number, records: number, run: Run): number {
+  return count * Math.max(1, run.rows.length / Math.max(1, records));
 }
 
 function formKey(run: Run, row: number): string {

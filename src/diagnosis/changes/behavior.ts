@@ -51,7 +51,9 @@ export function changeOf(setting: Setting, log: KindLog): Change {
 function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
   const { run, axis, baseline } = setting;
   const { rows } = log;
-  const expected = baseline?.expected(run, log) ?? 0;
+  if (log.expectedBy !== undefined) return ['expected'];
+  const inBaseline = baseline?.expected(log);
+  const expected = inBaseline ?? 0;
   const isUsual = rows.length <= MIN_FACTOR * expected;
   const cells = axis.cellsOf(rows);
   const [first, last] = [cells[0], cells.at(-1)];
@@ -59,7 +61,7 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
   const phase = excusingPhase(setting, log);
   if (phase !== undefined) return [phase];
   if (isUsual) return ['usual'];
-  if (baseline !== undefined && expected === 0) return ['new'];
+  if (inBaseline === 0) return ['new'];
   if (log.gravity >= COMPLAINT && run.rows.length < MIN_HISTORY) return ['new'];
 
   const window = windowOf(setting, rows);

@@ -59,11 +59,11 @@ export function findShifts(setting: Setting): Shift[] {
 }
 
 /** The rows of each form, by kind, of the kinds that have enough records to show a trend. */
-export function regularForms(run: Run): Map<KindLog, Rows[]> {
+export function regularForms(run: Run, maxForms: number = MAX_FORMS): Map<KindLog, Rows[]> {
   const forms = run.rowsByForm
     .filter((rows) => rows.length > 0 && run.kindOf(rows[0] ?? 0).rows.length >= MIN_RECORDS)
     .sort((a, b) => b.length - a.length)
-    .slice(0, MAX_FORMS);
+    .slice(0, maxForms);
   return groupBy(forms, (rows) => run.kindOf(rows[0] ?? 0));
 }
 

@@ -1,6 +1,7 @@
 /** What later calls need of an analysis. It must not refer to the table, which is far larger. */
 
 import type { AnalysisStore, AnalyzedFiles } from '../../analyses/analysis-store.ts';
+import type { RecalledMemory } from '../../common/answer-fields.ts';
 import type { KnownNormal, Recognition, StoredBaseline } from '../../logs/templates/fingerprint.ts';
 import type { TableContext } from '../../table/load-table.ts';
 import type { FindingRow } from '../answer-schema.ts';
@@ -15,7 +16,7 @@ export interface KeptAnalysis extends AnalyzedFiles {
   readonly gaps: readonly string[];
   /** Whether it verified that a fault is gone. */
   readonly isGone: boolean;
-  /** What a memory that is linked to it can store. */
+  /** What a memory that is linked to it can store. If the fault is gone, the incident is that of the earlier run. */
   readonly recognition: Recognition;
   readonly asBaseline: StoredBaseline;
   /** For a rebuilt analysis: how it may differ from the original. */
@@ -27,4 +28,9 @@ export interface AnalysisContext extends TableContext {
   analyses: AnalysisStore<KeptAnalysis>;
   /** Reads what memories say is normal. */
   recallNormals?: () => Promise<readonly KnownNormal[]>;
+  /** Finds the memories of an incident, within their share of an answer of `maxBytes`. */
+  recallMemories?: (
+    query: { recognition: Recognition; phrasings: readonly string[] },
+    maxBytes: number,
+  ) => Promise<RecalledMemory[]>;
 }

@@ -19,6 +19,8 @@ import { inTimeOrder, periodOf, type Rows, splitRows, timedRows } from './time-o
 export interface KindLog extends Severity {
   readonly kind: Kind;
   readonly rows: Rows;
+  /** The memory that calls these records harmless. The kind's other records are then a `KindLog` of their own. */
+  readonly expectedBy?: string | undefined;
 }
 
 /** A node with all its records. */

@@ -59,9 +59,9 @@ export interface Observations {
   readonly counts?: Partial<Record<'spans' | 'failedSpans' | 'series' | 'objects' | 'dumps', number>>;
 }
 
-const PHASES = ['start-up', 'teardown', 'planned restart'] as const;
+const PHASES = ['start-up', 'teardown', 'planned restart', 'expected'] as const;
 
-/** A stretch of a node's log in which complaints are to be expected. */
+/** A stretch of a node's log in which complaints are to be expected, or a complaint that a memory expects. */
 export type Phase = (typeof PHASES)[number];
 
 export function isPhase(name: string): name is Phase {

@@ -1,0 +1,179 @@
+/** What identifies the incident and the system of an analysis, without times, ids or host names. */
+
+import { distinct, firstOfEach } from '../../common/collections.ts';
+import { overlap, type Period } from '../../common/interval.ts';
+import {
+  constantWords,
+  type Fingerprint,
+  type IncidentPlace,
+  MAX_INCIDENT_LINES,
+  type Recognition,
+} from '../../logs/templates/fingerprint.ts';
+import { WILDCARD } from '../../logs/templates/message-form.ts';
+import { workloadOf } from '../../system/names.ts';
+import { quoteRecord } from '../../table/quote-record.ts';
+import type { FindingRow } from '../answer-schema.ts';
+import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
+import { isLastingRise, isMeasure, type Shift } from '../changes/shifts.ts';
+import type { Stop } from '../changes/stops.ts';
+import type { Downtime } from '../facts/cluster/downtimes.ts';
+import type { Anomaly } from '../facts/work/anomaly.ts';
+import type { Observed } from '../observed.ts';
+import type { KindLog, Run } from '../run/run.ts';
+import { allTemplates, detailOf, usualTemplates } from './templates.ts';
+
+type Line = Fingerprint['incident'][number];
+
+/** Besides the incident, so many other episodes may be the one that a memory is about. */
+const OTHER_EPISODES = 2;
+const MAX_CHANGES = 200;
+/** The most complaints whose text is looked for in memories. */
+const MAX_QUOTED = 8;
+const MAX_LINE_CHARS = 240;
+/** Stored fingerprints have the same scale. A complaint weighs about its gravity. */
+const WEIGHT = { ordinary: 0.5, measure: 1, node: 1.3, brokenWork: 3, max: 4 };
+const NAME = /[\p{L}\p{N}][\p{L}\p{N}_.-]{0,200}/gu;
+
+/** The words that stored fingerprints have for these facts. */
+const NODE_EVENTS: Record<Downtime['type'], string> = {
+  end: 'exited',
+  exits: 'exited',
+  loop: 'restarted',
+  silence: 'silent',
+};
+const DEVIATIONS: Partial<Record<Anomaly['type'], string>> = { repeated: 'twice', looping: 'repeating' };
+
+export function recognitionOf(observed: Observed, findings: readonly FindingRow[]): Recognition {
+  const { setting, incident, episodes, changes, shifts, stops } = observed;
+  const { run } = setting;
+  const mask = hostMask(run);
+  const tidy = (lines: readonly Line[], limit: number): Line[] =>
+    firstOfEach(
+      lines
+        .toSorted((a, b) => b.weight - a.weight)
+        .slice(0, MAX_CHANGES)
+        .map((line) => ({ ...line, template: mask(line.template) }))
+        .filter(({ template }) => constantWords(template).length > 1),
+      ({ change, template }) => `${change} ${constantWords(template)}`,
+    ).slice(0, limit);
+
+  const chief = incident ? incident.episode : episodes[0];
+  const others = episodes.filter(({ lead }) => !chief?.changes.includes(lead)).slice(0, OTHER_EPISODES);
+  const own = [...(chief?.changes ?? []).map(lineOfChange), ...circumstances(observed)];
+  const moved = [
+    ...changes.filter((change) => !isBackground(change)).map(lineOfChange),
+    ...shifts.map(lineOfShift),
+    ...stops.map(lineOfStop),
+  ];
+  const quoted = [chief ?? [], others]
+    .flat()
+    .flatMap((episode) =>
+      distinct([episode.lead], episode.changes.filter(isError), episode.changes).slice(0, MAX_QUOTED),
+    )
+    .map((change) => run.access.reader.event(firstRow(change)));
+  const roots = findings.filter(({ role }) => role === 'root-cause');
+  return {
+    incidents: [own, ...others.map((episode) => episode.changes.map(lineOfChange))].map((lines) =>
+      tidy(lines, MAX_INCIDENT_LINES),
+    ),
+    changes: distinct(tidy(own, MAX_INCIDENT_LINES), tidy([...own, ...moved], MAX_CHANGES)),
+    causes: roots.flatMap(({ confirmed, pattern }) => (confirmed ? pattern : [])),
+    place: placeOf(observed, findings),
+    isKnownByPlace: isKnownByPlace(observed),
+    system: usualTemplates(run).map(mask),
+    templates: allTemplates(run).map((template) => template.slice(0, MAX_LINE_CHARS)),
+    errors: quoted.map((event) => quoteRecord(event)),
+    lines: distinct(
+      quoted.map(({ message }) => message),
+      citedMessages(run, roots[0]),
+    ),
+  };
+}
+
+function hostMask({ nodes }: Run): (template: string) => string {
+  const hosts = new Set(nodes.map(({ name }) => name));
+  return (template) =>
+    template.slice(0, MAX_LINE_CHARS).replace(NAME, (name) => (hosts.has(name) ? WILDCARD : name));
+}
+
+function textOf({ kind }: KindLog): string {
+  return [detailOf(kind), kind.template].filter(Boolean).join(' | ');
+}
+
+function lineOfChange(change: Change): Line {
+  const { log, rows } = change;
+  const volume = Math.min(1, Math.log10(rows.length) / 2);
+  const weight = Math.min(WEIGHT.max, (isComplaint(change) ? log.gravity : WEIGHT.ordinary) + volume);
+  return { change: 'logged', template: textOf(log), weight: Math.round(10 * weight) / 10 };
+}
+
+function lineOfShift({ label, log }: Shift): Line {
+  return { change: 'value', template: `${label} | ${log.kind.template}`, weight: WEIGHT.measure };
+}
+
+function lineOfStop({ log }: Stop): Line {
+  return { change: 'stopped', template: log.kind.template, weight: WEIGHT.ordinary };
+}
+
+/** What belongs to the incident besides its complaints. Whatever else is new in the logs may be so in any run. */
+function circumstances(observed: Observed): Line[] {
+  const { setting, incident, changes, precursors, shifts, stops, cluster, work } = observed;
+  const { run, axis } = setting;
+  if (incident === undefined) return shifts.filter(isLastingRise).map(lineOfShift);
+  const beginsInIt = (period: Period | undefined): boolean =>
+    period !== undefined &&
+    incident.period !== undefined &&
+    overlap({ ...period, endMs: period.startMs }, incident.period, axis.widthMs);
+  const before = new Set(precursors.map((precursor) => run.kindOf(firstRow(precursor))));
+  const isTold = (change: Change): boolean =>
+    !isComplaint(change) && !isBackground(change) && (before.has(change.log) || beginsInIt(change.period));
+  return [
+    ...work.anomalies.flatMap((anomaly) => lineOfWork(run, anomaly)),
+    ...cluster.downtimes.flatMap((downtime): Line | [] =>
+      cluster.statementOf(downtime)?.failure
+        ? { change: 'stopped', template: `node ${NODE_EVENTS[downtime.type]}`, weight: WEIGHT.node }
+        : [],
+    ),
+    ...changes.filter(isTold).map(lineOfChange),
+    ...shifts.filter((shift) => isMeasure(shift) && beginsInIt(shift.period)).map(lineOfShift),
+    ...stops.filter(({ pause }) => beginsInIt(pause)).map(lineOfStop),
+  ];
+}
+
+/** Work that goes wrong without an error is as distinctive as an error. */
+function lineOfWork(run: Run, anomaly: Anomaly): Line | [] {
+  const row = anomaly.type === 'diverged' ? anomaly.rows[0] : anomaly.isFailure && anomaly.cases[0]?.row;
+  if (typeof row !== 'number') return [];
+  const template = `${DEVIATIONS[anomaly.type] ?? anomaly.type} | ${run.kindOf(row).kind.template}`;
+  const change = anomaly.type === 'stopped' || anomaly.type === 'absent' ? 'stopped' : 'logged';
+  return { change, template, weight: WEIGHT.brokenWork };
+}
+
+function placeOf(
+  { suspects: [suspect] }: Observed,
+  [finding]: readonly FindingRow[],
+): IncidentPlace | undefined {
+  if (suspect === undefined) return undefined;
+  const [{ fault, measure }] = suspect.reasons;
+  const operation = fault?.origins[0]?.operation.name;
+  return {
+    component: suspect.service.split(/,? /).map(workloadOf).join(' '),
+    ...(operation !== undefined && { operation }),
+    kind: measure === 'state' ? (finding?.pattern ?? measure) : measure,
+  };
+}
+
+function isKnownByPlace({ incident }: Observed): boolean {
+  const topic = incident?.failure?.topic;
+  const hasErrors = incident?.episode?.changes.some(isError);
+  return topic === 'objects' || ((topic === 'requests' || topic === 'metrics') && !hasErrors);
+}
+
+/** The messages of the log records that a finding cites. */
+function citedMessages({ table, access }: Run, finding: FindingRow | undefined): string[] {
+  return (finding?.evidence ?? []).slice(0, MAX_QUOTED).flatMap(({ file, line }) => {
+    const own = table.files.find(({ log }) => log.name === file);
+    const index = own ? table.line.subarray(own.firstRow, own.endRow).indexOf(line) : -1;
+    return own && index >= 0 ? access.reader.event(own.firstRow + index).message : [];
+  });
+}

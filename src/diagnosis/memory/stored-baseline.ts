@@ -1,0 +1,155 @@
+/** A healthy run as a memory stores it, and the comparison of a later run with that. */
+
+import { maxBy, memoize } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
+import { truncateText } from '../../common/shorten.ts';
+import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
+import { median } from '../../common/statistics/quantile.ts';
+import {
+  constantWords,
+  MAX_BASELINE_DURATIONS,
+  MAX_BASELINE_LINES,
+  MAX_DURATION_VALUES,
+  type StoredBaseline,
+  templateFinder,
+  templateTest,
+} from '../../logs/templates/fingerprint.ts';
+import type { FindingRow } from '../answer-schema.ts';
+import { type Baseline, scaled } from '../changes/baseline.ts';
+import { isComplaint } from '../changes/change.ts';
+import { regularForms, type Series, seriesOf } from '../changes/shifts.ts';
+import type { Observed } from '../observed.ts';
+import type { KindLog, Run } from '../run/run.ts';
+import { isPhase, type Statement } from '../run/statement.ts';
+import { allTemplates, detailOf, errorOf } from './templates.ts';
+
+type StoredLine = StoredBaseline['lines'][number];
+
+/** Every analysis may become a baseline, so only the durations in its most frequent forms are read. */
+const TIMED_FORMS = 100;
+/** The quantiles are of so many evenly chosen records. */
+const SAMPLED_RECORDS = 1_000;
+/** A line is missed only if the healthy run has it this often. */
+const MIN_MISSED = 15;
+/** Shorter durations double by chance. */
+const MIN_DELAY_MS = 10;
+/** Stored errors may be cut, so only their first words are compared. */
+const ERROR_WORDS = 6;
+const QUOTE_CHARS = 120;
+
+/** If there are too many kinds, the complaints and the most frequent are kept. */
+export function asBaseline(
+  { setting: { run }, changes }: Observed,
+  findings: readonly FindingRow[],
+): StoredBaseline {
+  const lines = changes
+    .toSorted(
+      (a, b) => Number(isComplaint(b)) - Number(isComplaint(a)) || b.log.rows.length - a.log.rows.length,
+    )
+    .slice(0, MAX_BASELINE_LINES)
+    .map(({ behavior, log: { kind, rows: all }, rows }): StoredLine => {
+      const isOnce = behavior === 'early' || isPhase(behavior);
+      const change = behavior === 'new' || behavior === 'surge' ? behavior : isOnce && 'startup';
+      return {
+        template: kind.template,
+        level: kind.level,
+        detail: detailOf(kind) || undefined,
+        count: all.length,
+        ...run.placeOf(all[0] ?? 0),
+        changes: change ? [{ change, count: rows.length }] : undefined,
+      };
+    });
+  const durations = durationsOf(run, TIMED_FORMS)
+    .slice(0, MAX_BASELINE_DURATIONS)
+    .map((series) => ({
+      template: series.log.kind.template,
+      field: series.label,
+      values: quantilesOf(series),
+    }));
+  const faults = findings.flatMap(({ pattern, culprits }) => culprits.map((node) => ({ pattern, node })));
+  return { lines, durations, faults: faults.slice(0, MAX_BASELINE_DURATIONS) };
+}
+
+function durationsOf(run: Run, maxForms?: number): (Series & { log: KindLog })[] {
+  return [...regularForms(run, maxForms)].flatMap(([log, forms]) =>
+    seriesOf(run, log, forms).flatMap((series) => (series.unit === 'ms' ? { ...series, log } : [])),
+  );
+}
+
+function quantilesOf({ rows, numberAt }: Series): number[] {
+  const values = Float64Array.from(evenly(rows, SAMPLED_RECORDS), numberAt).filter(Number.isFinite);
+  return evenly(values.sort(), MAX_DURATION_VALUES);
+}
+
+function evenly(values: ArrayLike<number>, most: number): number[] {
+  const length = Math.min(values.length, most);
+  return Array.from({ length }, (_, i) => values[Math.floor(((i + 0.5) * values.length) / length)] ?? 0);
+}
+
+/** A stored baseline in the place of `baseline_paths`. */
+export function rememberedBaseline(run: Run, stored: StoredBaseline): Baseline {
+  const { lines } = stored;
+  const find = templateFinder(lines, ({ template }) => template);
+  const records = sumBy(lines, ({ count }) => count);
+  const wordsOf = memoize((text: string) => constantWords(text).slice(0, ERROR_WORDS).join(' '));
+  const expected = ({ kind }: KindLog): number | undefined => {
+    const alike = find(kind.template).filter(({ level }) => level === kind.level);
+    const isComparable = lines.length < MAX_BASELINE_LINES && wordsOf(kind.template) !== '';
+    if (alike.length === 0) return isComparable ? 0 : undefined;
+    const error = errorOf(kind);
+    const same = alike.filter(({ detail = '' }) => {
+      const [text = '', codes = ''] = detail.split('code=');
+      const hasStatus = kind.status === undefined || codes.split(',').includes(String(kind.status));
+      return hasStatus && (error === undefined || wordsOf(text) === wordsOf(error));
+    });
+    // A baseline may lack the status or word the error otherwise, so the line is not known to be new.
+    if (same.length === 0) return undefined;
+    return scaled(
+      sumBy(same, ({ count }) => count),
+      records,
+      run,
+    );
+  };
+  return { expected, statements: [...longerDuration(run, stored), ...missedLine(run, stored)] };
+}
+
+function difference(text: string, place?: Statement['place']): Statement[] {
+  return [{ topic: 'differences', text, place, period: undefined, nodes: [] }];
+}
+
+/** The duration that grew most, if it grew severalfold. */
+function longerDuration(run: Run, { durations }: StoredBaseline): Statement[] {
+  const find = templateFinder(durations, ({ template }) => template);
+  const longer = (durations.length > 0 ? durationsOf(run) : []).flatMap(({ log, label, rows, numberAt }) => {
+    const former = find(log.kind.template).find(({ field }) => field === label);
+    if (former === undefined) return [];
+    const [before, now] = [median(former.values), median(Float64Array.from(rows, numberAt))];
+    return now >= MIN_FACTOR * before && now - before >= MIN_DELAY_MS
+      ? { log, label, rows, before, now }
+      : [];
+  });
+  const worst = maxBy(longer, ({ before, now }) => now - before);
+  if (worst === undefined) return [];
+  const [now, before] = [worst.now, worst.before].map((ms) => Number(ms.toFixed(1)));
+  const quote = truncateText(worst.log.kind.template, QUOTE_CHARS);
+  return difference(
+    `the median of "${worst.label}" is ${now} ms, and was about ${before} ms in the baseline: ${quote}`,
+    run.placeOf(worst.rows[0] ?? 0),
+  );
+}
+
+/** The most frequent of the healthy run's regular lines that the run does not have. */
+function missedLine(run: Run, { lines }: StoredBaseline): Statement[] {
+  const templates = allTemplates(run);
+  if (!run.isWhole || new Set(run.kinds.map(({ kind }) => kind.template)).size > templates.length) return [];
+  const has = templateTest(templates);
+  const missed = lines.filter(
+    ({ template, count, changes }) =>
+      count >= MIN_MISSED && changes === undefined && constantWords(template).length > 1 && !has(template),
+  );
+  const first = maxBy(missed, ({ count }) => count);
+  if (first === undefined) return [];
+  return difference(
+    `no line like "${truncateText(first.template, QUOTE_CHARS)}"; the baseline has ${first.count}`,
+  );
+}
