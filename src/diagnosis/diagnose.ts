@@ -17,6 +17,7 @@ import { TableAccess } from '../table/table-access.ts';
 import { gapsOf } from './answer/coverage.ts';
 import { buildFields } from './answer/fields.ts';
 import { buildPage, type Page, pageAnswer, renderPage } from './answer/page.ts';
+import { severityOfRun } from './answer/severity.ts';
 import type { DiagnosisAnswer } from './answer-schema.ts';
 import type { AnalyzeArguments } from './arguments.ts';
 import { baselineOf } from './changes/baseline.ts';
@@ -80,7 +81,8 @@ export async function diagnose(
     const observed = await observe(run, question, baseline);
     const verification = earlier && (await (await import('./verify.ts')).verifyFix(earlier, observed));
     const isGone = earlier !== undefined && verification?.outcome === 'gone';
-    const named = await nameFindings(observed);
+    const named = await nameFindings(observed, args);
+    const earlierFindings = earlier ? (await nameFindings(earlier)).findings : [];
     const maxBytes = args.max_bytes ?? (args.detail === 'full' ? DEFAULT_MAX_BYTES : undefined);
     const recognition = recognitionOf(observed, named.findings);
     const query = { recognition, phrasings: [question.symptom] };
@@ -108,10 +110,12 @@ export async function diagnose(
       verdict: page.verdict,
       page: renderPage(page),
       findings: diagnosis.findings,
+      severity: severityOfRun(diagnosis, earlierFindings),
+      hasFailedCommand: loaded.inputs.failures.length > 0,
       hasIncident: diagnosis.incident !== undefined,
       gaps: gapsOf(diagnosis),
       isGone,
-      recognition: isGone ? recognitionOf(earlier, (await nameFindings(earlier)).findings) : recognition,
+      recognition: isGone ? recognitionOf(earlier, earlierFindings) : recognition,
       asBaseline: asBaseline(observed, named.findings),
     };
     if (knownId === undefined) context.analyses.put(kept);

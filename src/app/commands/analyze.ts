@@ -26,8 +26,14 @@ export const command = defineCommand({
     const analyses = createAnalysisStore<KeptAnalysis>();
     const answer = await runTool(analyzeLogsTool, { paths: logPaths(input) }, input, terminal, { analyses });
     if (answer === undefined) return 2;
-    const { isAllClear } = await import('../../diagnosis/answer/verdict.ts');
-    return Number(failOn >= 0 && !isAllClear(answer.verdict));
+    if (failOn < 0) return 0;
+    // The answer may list only some of the findings.
+    const analysis = analyses.get(answer.analysis_id ?? '');
+    if (analysis === undefined) throw new Error('the analysis was not kept');
+    const { severity, gaps, hasFailedCommand, isGone } = analysis;
+    const isSevere = severity !== undefined && SEVERITIES.indexOf(severity) <= failOn;
+    const isUnfixed = input.all('before').length > 0 && !isGone;
+    return Number(isSevere || isUnfixed || hasFailedCommand || gaps.length > 0);
   },
 });
 

@@ -1,13 +1,14 @@
 /** A diagnosis as data, for programs. */
 
 import { maxBy } from '../../common/collections.ts';
-import type { Period } from '../../common/interval.ts';
+import { contains, type Period } from '../../common/interval.ts';
 import { formatTime } from '../../common/iso.ts';
 import type { Omission } from '../../common/omission.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
-import type { ChangeRow, DiagnosisAnswer } from '../answer-schema.ts';
+import type { ChangeRow, DiagnosisAnswer, FindingRow } from '../answer-schema.ts';
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import { byRelevance } from '../changes/relevance.ts';
+import { NOTICE_MS } from '../findings/causes.ts';
 import { lastsToEnd, writersOf } from '../run/run.ts';
 import { mergeRows, type Rows } from '../run/time-order.ts';
 import { countsOf, warningsOf } from './coverage.ts';
@@ -21,7 +22,13 @@ import { describeEpisode, verdictOf } from './verdict.ts';
 const MAX_ROWS = 150;
 const MAX_EPISODES = 10;
 /** Each list's share of the room. One that is not named has 1. */
-const WEIGHTS: Readonly<Record<string, number>> = { changes: 6, facts: 3, objects: 3, suspects: 3 };
+const WEIGHTS: Readonly<Record<string, number>> = {
+  findings: 9,
+  changes: 6,
+  facts: 3,
+  objects: 3,
+  suspects: 3,
+};
 
 /** While the answer is too large, its longest list loses its least important row. */
 export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: number): DiagnosisAnswer {
@@ -45,8 +52,8 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
       topic === 'objects' ? [] : { topic, text, ...place },
     ),
     episodes: episodeRows(diagnosis, writer),
-    findings: [...diagnosis.findings],
-    ruled_out: [...diagnosis.ruledOut],
+    findings: [...diagnosis.listing.rows],
+    ruled_out: diagnosis.listing.rows[0]?.id === 'F1' ? [...diagnosis.ruledOut] : [],
     changes: changeRows,
     steady: background.slice(0, MAX_ROWS).map((change) => writer.change(change)),
     peers: [...cluster.peers],
@@ -57,6 +64,7 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
   };
   const known: Record<string, number> = {
     changes: total,
+    findings: diagnosis.listing.total,
     steady: background.length,
     episodes: diagnosis.episodes.length,
   };
@@ -115,14 +123,28 @@ function episodeRows(diagnosis: Diagnosis, writer: RowWriter): NonNullable<Diagn
       run.table,
       episode.changes.map((change) => change.rows),
     );
+    const nodes = writersOf(run, rows);
     return {
       id: `E${i + 1}`,
       start: formatTime(episode.period?.startMs),
       end: lastsToEnd(run, rows) ? null : formatTime(episode.period?.endMs),
-      nodes: writersOf(run, rows),
+      nodes,
       summary: describeEpisode(diagnosis, episode, writer),
+      finding: diagnosis.listing.rows.find((finding) => isBehind(finding, episode.period, nodes))?.id,
     };
   });
+}
+
+/** Whether complaints begin in the time of a finding, on a node that it affects. */
+function isBehind(finding: FindingRow, period: Period | undefined, nodes: readonly string[]): boolean {
+  const { start, end, role, culprits } = finding;
+  const time = { startMs: start ? Date.parse(start) : -Infinity, endMs: end ? Date.parse(end) : undefined };
+  return (
+    role !== 'background' &&
+    role !== 'risk' &&
+    (period === undefined || contains(time, period.startMs, NOTICE_MS)) &&
+    (nodes.length === 0 || [...culprits, ...finding.nodes].some((node) => nodes.includes(node)))
+  );
 }
 
 /** The most important first: errors, then warnings, numbers, stops and ordinary lines. */

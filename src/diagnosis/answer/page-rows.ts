@@ -22,6 +22,7 @@ export const SECTIONS = [
   'verification',
   'memories',
   'suspects',
+  'findings',
   ...TOPICS,
   'all',
   'complaints',

@@ -7,6 +7,7 @@ import { listAndCount, truncateText } from '../../common/shorten.ts';
 
 import type { Verification } from '../../differences/verification/verify.ts';
 import { withoutSource } from '../../table/quote-record.ts';
+import type { FindingRow } from '../answer-schema.ts';
 import { byStart, type Change, firstRow, isComplaint, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
 import type { Incident } from '../changes/incident.ts';
@@ -26,20 +27,33 @@ const GAPS_NAMED = 2;
 /** An error comes before a fact unless it begins later by more than this. */
 const SAME_MOMENT_MS = 1_000;
 
+/** It has the words "root cause" only if it names one, so they get a hyphen where a quoted line has them. */
 export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
+  const verdict = describeRun(diagnosis, writer);
+  const isNamed = diagnosis.findings.some(({ confirmed }) => confirmed);
+  return isNamed ? verdict : verdict.replace(/(root) (cause)/gi, '$1-$2');
+}
+
+function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
   const { incident, suspects, setting } = diagnosis;
   const gaps = gapsOf(diagnosis);
   if (diagnosis.verification) return verdictOfFix(diagnosis.verification, gaps);
   const { failures } = setting.run.loaded.inputs;
+  const cause = diagnosis.findings.find(({ confirmed }) => confirmed);
   const sentences = [
     gaps.length > 0 && `Partial result: ${gaps.slice(0, GAPS_NAMED).join('; ')}`,
     failures.length > 0 && `The ${listAndCount(failures, 1)}`,
     ...(incident
-      ? withinRoom(describeIncident(diagnosis, incident, writer))
+      ? withinRoom(
+          cause ? describeCause(diagnosis, cause, writer) : describeIncident(diagnosis, incident, writer),
+        )
       : [describeCalm(diagnosis, gaps.length + failures.length > 0, writer)]),
   ].filter((sentence) => sentence !== false);
   const suspect = suspects[0]?.component;
-  const isTold = suspect === undefined || (sentences.length === 1 && sentences[0]?.startsWith(`${suspect} `));
+  const isTold =
+    suspect === undefined ||
+    cause !== undefined ||
+    (sentences.length === 1 && sentences[0]?.startsWith(`${suspect} `));
   // Without a failure among the facts, the verdict has only quoted a line so far.
   const [why] = suspects[0]?.reasons ?? [];
   const reason =
@@ -69,6 +83,17 @@ function withinRoom(sentences: string[]): string[] {
 /** Whether a verdict says that all is well, or that a fault is gone. */
 export function isAllClear(verdict: string): boolean {
   return /^(?:No failure|No incident|Gone:)/.test(verdict);
+}
+
+/** The cause, and the first of the errors. */
+function describeCause(diagnosis: Diagnosis, { title, pattern }: FindingRow, writer: RowWriter): string[] {
+  const lead = diagnosis.incident?.episode?.lead;
+  const effect =
+    lead &&
+    isError(lead) &&
+    !title.includes('"') &&
+    describeLead(diagnosis, lead, writer, QUOTE_CHARS.second);
+  return [`Root cause: ${title} (${pattern})`, ...(effect ? [effect] : [])];
 }
 
 function describeIncident(diagnosis: Diagnosis, { failure, episode }: Incident, writer: RowWriter): string[] {

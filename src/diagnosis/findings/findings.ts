@@ -4,10 +4,13 @@ import { SEVERITIES } from '../../catalog/patterns/categories.ts';
 import { overlap } from '../../common/interval.ts';
 import { gapsOf } from '../answer/coverage.ts';
 import type { FindingRow, RuledOutRow } from '../answer-schema.ts';
+import type { AnalyzeArguments } from '../arguments.ts';
 import type { Observed } from '../observed.ts';
 import { findCauses } from './causes.ts';
+import { clusterFaults } from './cluster/cluster.ts';
 import type { Finding, Rule } from './finding.ts';
 import { alternativesOf, findingRow } from './finding-rows.ts';
+import { type Listing, type ListingArguments, listFindings } from './listing.ts';
 import { mergeFindings } from './merge.ts';
 import { orderFindings } from './order.ts';
 import { isRootCause } from './root-cause.ts';
@@ -24,9 +27,14 @@ export interface Findings {
   readonly findings: readonly FindingRow[];
   /** The alternatives to the first finding. */
   readonly ruledOut: readonly RuledOutRow[];
+  /** The one of those that the facts fit as well. */
+  readonly alternative: RuledOutRow | undefined;
+  /** The findings that the caller asked to see. */
+  readonly listing: Listing;
 }
 
 const RULES: readonly Rule[] = [
+  clusterFaults,
   projectFaults,
   snapshotFaults,
   statedFaults,
@@ -41,7 +49,11 @@ const RULES: readonly Rule[] = [
 /** All pairs of findings are compared, so only the gravest are kept. */
 const MAX_FINDINGS = 200;
 
-export async function nameFindings(observed: Observed): Promise<Findings> {
+/** @throws UserError if `nodes` has an unknown name */
+export async function nameFindings(
+  observed: Observed,
+  args: ListingArguments & Pick<AnalyzeArguments, 'before_paths'> = {},
+): Promise<Findings> {
   const { run } = observed.setting;
   const found: Finding[] = [];
   for (const rule of RULES) found.push(...(await rule(observed)));
@@ -56,14 +68,19 @@ export async function nameFindings(observed: Observed): Promise<Findings> {
   const ordered = orderFindings(observed, causes);
   const idOf = (finding: Finding): string => `F${ordered.indexOf(finding) + 1}`;
   const [first] = ordered;
-  // What was not read may have come first.
-  const isConfirmed = first && gapsOf(observed).length === 0 && isRootCause(observed, first, causes);
+  // What was not read may have come first, and the verdict on a fix only says whether it worked.
+  const mayConfirm = gapsOf(observed).length === 0 && args.before_paths === undefined;
+  const isConfirmed = mayConfirm && first && isRootCause(observed, first, causes);
+  const findings = ordered.map((finding) => ({
+    ...findingRow(run, finding, idOf(finding), causes.get(finding)?.map(idOf) ?? []),
+    ...(finding === first && isConfirmed && { confirmed: true }),
+  }));
+  const ruledOut = first && first.role === undefined ? alternativesOf(first, ordered) : [];
   return {
-    findings: ordered.map((finding) => ({
-      ...findingRow(run, finding, idOf(finding), causes.get(finding)?.map(idOf) ?? []),
-      ...(finding === first && isConfirmed && { confirmed: true }),
-    })),
-    ruledOut: first && first.role === undefined ? alternativesOf(first, ordered) : [],
+    findings,
+    ruledOut,
+    alternative: ruledOut.find(({ pattern }) => pattern === first?.alternative),
+    listing: listFindings(observed, findings, args),
   };
 }
 

@@ -1,6 +1,7 @@
 /** What later calls need of an analysis. It must not refer to the table, which is far larger. */
 
 import type { AnalysisStore, AnalyzedFiles } from '../../analyses/analysis-store.ts';
+import type { Severity } from '../../catalog/patterns/categories.ts';
 import type { RecalledMemory } from '../../common/answer-fields.ts';
 import type { KnownNormal, Recognition, StoredBaseline } from '../../logs/templates/fingerprint.ts';
 import type { TableContext } from '../../table/load-table.ts';
@@ -11,6 +12,10 @@ export interface KeptAnalysis extends AnalyzedFiles {
   readonly page: string;
   /** All of them, the likeliest root cause first. */
   readonly findings: readonly FindingRow[];
+  /** The gravest harm that it shows. Compared with an earlier run, the gravest that is new. */
+  readonly severity: Severity | undefined;
+  /** Whether it is of a recording whose command failed or was killed. */
+  readonly hasFailedCommand: boolean;
   readonly hasIncident: boolean;
   /** Why the result is partial, as clauses. */
   readonly gaps: readonly string[];

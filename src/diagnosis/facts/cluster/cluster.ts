@@ -32,7 +32,7 @@ export interface ClusterFacts extends Observations {
   readonly splits: readonly Split[];
   /** Those with the most reigns come first. */
   readonly leaderships: readonly Leadership[];
-  /** One of `statements`. Undefined for a fact that is not told. Nodes that fall silent together share one. */
+  /** `statements` has only the gravest of these. Undefined for a slight fact. Nodes that fall silent together share one. */
   statementOf(fact: Fact): Statement | undefined;
   /** Undefined for a record at which no complaint is to be expected. */
   phaseOf(row: number): Phase | undefined;
@@ -62,12 +62,14 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
     .map((reigns) => leadershipOf(run, reigns, phases));
   const splits = findSplits(run, chief, links, groups);
 
-  const ofNodes = gravest(describeDowntimes(run, downtimes));
+  const allOfNodes = describeDowntimes(run, downtimes);
+  const ofNodes = gravest(allOfNodes);
   const ofSplits = splits.flatMap((split): [Split, Statement][] => {
     const statement = describeSplit(run, split);
     return statement ? [[split, statement]] : [];
   });
-  const ofLosses = gravest(chief.map((loss) => [loss, describeLoss(run, loss, chief, splits)]));
+  const allOfLosses = chief.map((loss): [Loss, Statement] => [loss, describeLoss(run, loss, chief, splits)]);
+  const ofLosses = gravest(allOfLosses);
   const told = new Map<Fact, Statement>([...ofNodes, ...gravest(ofSplits), ...ofLosses]);
   const [first] = ofLosses;
   if (first) told.set(first[0], withQuote(run, ...first));
@@ -78,13 +80,14 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
   // The log of a pod shows only its last start, and its object counts the restarts.
   const isStable =
     isTroubled && ofNodes.size === 0 && run.isWhole && !run.table.files.some(({ log }) => log.state);
+  const described = new Map<Fact, Statement>([...told, ...allOfNodes, ...ofSplits, ...allOfLosses]);
   return {
     lives,
     downtimes,
     losses,
     splits,
     leaderships,
-    statementOf: (fact) => told.get(fact),
+    statementOf: (fact) => described.get(fact),
     statements: [
       ...new Set(told.values()),
       ...describePlanned(run, phases),

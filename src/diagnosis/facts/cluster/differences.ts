@@ -78,7 +78,7 @@ function isLookupAtFault({ problems, meanwhile, answers }: Loss): boolean {
  * A peer that only one node lost is no suspect if that node also loses others that nobody else does, or is lost itself:
  * by several, or by one while its own replicas do not miss the peer.
  */
-function isReporterCutOff(run: Run, loss: Loss, losses: readonly Loss[]): boolean {
+export function isReporterCutOff(run: Run, loss: Loss, losses: readonly Loss[]): boolean {
   const [reporter, ...others] = reportersOf(loss);
   const { map } = run.loaded.inputs;
   const hasReplicas = map.instancesOf(map.serviceOf(reporter ?? '')).length > 1;

@@ -16,7 +16,7 @@ const LASTING = { rows: 3, ms: 10_000 };
 /** Complaints that begin in this first share of the logs and fill that share of them may be how the system always runs. */
 const THROUGHOUT = { start: 0.1, length: 0.8 };
 /** A single return between complaints may be no more than a new entry in a list of members. */
-const MIN_FLAPS = 3;
+export const MIN_FLAPS = 3;
 const PROBLEMS_SHOWN = 3;
 const SIDES_SHOWN = 5;
 const QUOTE_CHARS = 140;

@@ -1,0 +1,30 @@
+/** The severity of a whole run, for a caller that acts on it. */
+
+import { SEVERITIES, type Severity } from '../../catalog/patterns/categories.ts';
+import { sumBy } from '../../common/counting.ts';
+import type { FindingRow } from '../answer-schema.ts';
+import { isError } from '../changes/change.ts';
+import type { Incident } from '../changes/incident.ts';
+import type { Diagnosis } from './diagnosis.ts';
+
+/** An incident is an outage from this harm of its failure, or from this many errors. */
+const OUTAGE = { harm: 0.7, errors: 20 };
+
+/**
+ * That of the gravest finding, or of the incident if that is graver: an outage counts although it has no name.
+ * @param earlier the findings of a run that it was compared with. Only what is new since then counts.
+ */
+export function severityOfRun(
+  { findings, incident, verification }: Diagnosis,
+  earlier: readonly FindingRow[],
+): Severity | undefined {
+  const fresh = findings.filter(({ pattern }) => !earlier.some((old) => old.pattern === pattern));
+  const isNew = verification === undefined || verification.worse.length > 0;
+  const all = [...fresh.map(({ severity }) => severity), incident && isNew && severityOfIncident(incident)];
+  return SEVERITIES.find((severity) => all.includes(severity));
+}
+
+function severityOfIncident({ failure, episode }: Incident): Severity {
+  const errors = sumBy(episode?.changes.filter(isError) ?? [], ({ rows }) => rows.length);
+  return (failure?.failure?.harm ?? 0) >= OUTAGE.harm || errors >= OUTAGE.errors ? 'high' : 'medium';
+}
