@@ -23,6 +23,8 @@ const MAX_ROWS = 3;
 const NAMES_SHOWN = 3;
 /** The lines of a request may be this far from the time of its request line. */
 const REQUEST_MS = 5_000;
+/** Joining more records into requests would take longer than reading them. `find_differences` has no such limit. */
+const MAX_JOINED_ROWS = 300_000;
 
 interface Compared {
   readonly run: Run;
@@ -58,12 +60,14 @@ function statementOf(
 /** What the requests of the gravest fault share, against the good ones of the same routes and time. */
 async function ofRequests({ run, traces, faults }: Compared): Promise<Statement[]> {
   const fault = maxBy(faults.filter(harmOf), harmOf);
-  if (fault === undefined || fault.during.bad === fault.during.all || fault.isEstimate) return [];
+  if (fault === undefined || fault.during.bad === fault.during.all || fault.isEstimate || !fault.routes[0])
+    return [];
   const { period, problem, apart } = fault;
   const rows = rowsWithin(run.table, run.rows, {
     startMs: period.startMs - REQUEST_MS,
     endMs: period.endMs + REQUEST_MS,
   });
+  if (rows.length > MAX_JOINED_ROWS) return [];
   const own = traces.filter(({ isBaseline }) => !isBaseline);
   const evidence = await evidenceOf([sideOf(run, rows, run)], own, run.context);
   const requests = new Requests(evidence.kinds, judgeOf(fault, evidence.kinds));

@@ -54,9 +54,13 @@ export function compareSettings(
     [...groupBy(items, (item) => `${item & 1} ${store.nodeOf(item)}`).values()].every(
       ({ length }) => length <= MAX_PER_NODE,
     );
+  // Other rare lines report a state, such as a term, which differs among healthy replicas.
+  const listsSettings = (item: number): boolean =>
+    store.lineOf(item) <= FIRST_LINES ||
+    settingsWording().test(store.sideOf(item).table.formOf(rowOf(item)).message);
   const examples = kinds
     .filter((kind) => kind.name === '' && isRare(kind))
-    .flatMap((kind) => kind.items.map((item): Example => [kind, item]))
+    .flatMap((kind) => kind.items.filter(listsSettings).map((item): Example => [kind, item]))
     .sort(([, a], [, b]) => store.lineOf(a) - store.lineOf(b))
     .slice(0, MAX_RECORDS)
     .sort(([, a], [, b]) => a - b);
@@ -64,8 +68,7 @@ export function compareSettings(
   const pairs = examples.flatMap((example) => {
     const [{ owner }, item] = example;
     const text = compactText(store.sideOf(item).access.reader.event(rowOf(item)), MAX_LINE_CHARS);
-    // Other rare lines report a state, such as a term, which differs among healthy replicas.
-    if (store.lineOf(item) > FIRST_LINES && !settingsWording().test(text)) return [];
+
     const line = `${owner} ${text.replace(PAIR, '$1').replace(/\S*\d\S*/g, '')}`;
     return Array.from(text.matchAll(PAIR), ([, key = '', value = '']) => ({
       id: `${line}\n${key}`,

@@ -40,6 +40,7 @@ export class RecordReader {
   /** By first row, the oldest first. */
   readonly #parsed = new Map<number, { events: (LogEvent | undefined)[]; bytes: number }>();
   #parsedBytes = 0;
+  #open: { file: TableFile; content: OpenContent } | undefined;
   #last: { row: number; event: LogEvent } | undefined;
 
   constructor(table: Table) {
@@ -103,15 +104,26 @@ export class RecordReader {
    * @throws UserError if the file can no longer be read
    */
   bytesAt(file: TableFile, offset: number, length: number): Buffer {
-    let content: OpenContent | undefined;
     try {
-      content = file.text.open();
-      return readPart(content, offset, length);
+      return readPart(this.#contentOf(file), offset, length);
     } catch (error) {
       throw new UserError(`${file.log.name} can no longer be read: ${errorReason(error)}. Repeat the call.`);
-    } finally {
-      content?.close();
     }
+  }
+
+  /** Opening costs more than reading a record, so the last file stays open until the caller next waits. */
+  #contentOf(file: TableFile): OpenContent {
+    if (this.#open?.file === file) return this.#open.content;
+    if (this.#open === undefined) queueMicrotask(() => this.#close());
+    this.#close();
+    const content = file.text.open();
+    this.#open = { file, content };
+    return content;
+  }
+
+  #close(): void {
+    this.#open?.content.close();
+    this.#open = undefined;
   }
 
   /** The record of each row of a block. */

@@ -399,3 +399,15 @@ describe('excerpts that were pasted one after the other', () => {
     expect((await diagnoseFiles({}, { text })).page).not.toContain('stray');
   });
 });
+
+describe('a flood of errors among many rare ones', () => {
+  it('leads, although those came first', async () => {
+    const { verdict } = await diagnoseFiles(
+      apiWith((second) => [
+        second % 20 === 0 && second < 400 && `ERROR ${ANIMALS[second / 20]} went astray`,
+        second >= 400 && second < 450 && 'ERROR ledger is sealed',
+      ]),
+    );
+    expect(verdict).toContain('"ledger is sealed" 50 times');
+  });
+});

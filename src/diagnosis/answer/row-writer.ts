@@ -1,6 +1,6 @@
 /** The rows of the page that quote records. Each takes its count, times and nodes from one list of records alone. */
 
-import { distinct } from '../../common/collections.ts';
+import { distinct, memoize } from '../../common/collections.ts';
 import { duration } from '../../common/format-numbers.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
@@ -133,12 +133,13 @@ export class RowWriter {
     return /^\d+ nodes$/.test(names) ? `on ${names}` : names;
   }
 
-  #variants(rows: Rows): string {
+  /** A row is worded several times while the page is fitted. */
+  readonly #variants = memoize((rows: Rows): string => {
     const words = rows.length > 1 ? countWords(this.#run.access, Array.from(rows)) : [];
     if (words.length > 0) return ` (${words.map(([word, times]) => `${word} ${count(times)}x`).join(', ')})`;
     const others = this.#otherWords(rows);
     return others.length === 0 ? '' : ` (others have ${listAndCount(others, NAMES_SHOWN)})`;
-  }
+  });
 
   /** For each other wording of a kind, its first word without digits that the quoted record lacks. */
   #otherWords(rows: Rows): string[] {

@@ -1,10 +1,11 @@
 /** Groups the complaints that begin together, and finds the one that leads each group. */
 
+import { maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { type Period, spanOf } from '../../common/interval.ts';
 import type { KindLog } from '../run/run.ts';
 
-import type { Axis } from './axis.ts';
+import { type Axis, BUCKETS } from './axis.ts';
 import { MIN_HISTORY, type Setting } from './behavior.ts';
 import { byStart, type Change, isBackground, isComplaint, isError } from './change.ts';
 
@@ -22,6 +23,8 @@ export interface Episode {
 const NEAR = 3;
 /** The onset is in the first moment in which this share begins of what begins in the heaviest moment. */
 const ONSET_SHARE = 1 / 3;
+/** So many times as many records dwarf others. */
+export const DWARFING = 10;
 /** The wording of a warning adds this much to its gravity. */
 const ABOUT_AS_GRAVE = 0.5;
 /** The best fit with the symptom multiplies the weight of an episode by one more than this. */
@@ -74,11 +77,32 @@ export function episodeOf(axis: Axis, changes: readonly Change[]): Episode | und
   const since = changes.filter(({ period }) => period === undefined || period.startMs >= onsetMs);
   // An error before the onset still leads: what follows it is more likely its effect than the reverse.
   const gravest = since.reduce((most, { log }) => Math.max(most, log.gravity), 0);
-  const lead = changes.find(isError) ?? since.find(({ log }) => log.gravity >= gravest - ABOUT_AS_GRAVE);
+
+  const lead =
+    leadingError(axis, changes.filter(isError)) ??
+    since.find(({ log }) => log.gravity >= gravest - ABOUT_AS_GRAVE);
   if (lead === undefined) return undefined;
   const periods = [lead, ...since].flatMap(({ period }) => period ?? []);
   const period = periods.length > 0 ? spanOf(periods) : undefined;
   return { changes, lead, period, weight: sumBy(changes, weightOf) };
+}
+
+/** The first error that begins anything. Where many slight ones come before a flood, being first means nothing. */
+function leadingError(axis: Axis, errors: readonly Change[]): Change | undefined {
+  const begun = errors.filter((change) => !isScattered(axis, change));
+  const flood = maxBy(begun, ({ rows }) => rows.length);
+  if (flood === undefined) return errors[0];
+  const earlier = begun.slice(0, begun.indexOf(flood));
+  return earlier.length > DWARFING && earlier.every(({ rows }) => DWARFING * rows.length <= flood.rows.length)
+    ? flood
+    : begun[0];
+}
+
+/** Whether records span the input, or are thinly spread over most of it. They begin nothing. */
+function isScattered(axis: Axis, { rows, behavior }: Change): boolean {
+  const cells = axis.cellsOf(rows);
+  const reach = (cells.at(-1)?.bucket ?? 0) - (cells[0]?.bucket ?? 0);
+  return behavior === 'failing' || (2 * reach > BUCKETS && 2 * cells.length < reach);
 }
 
 /** A vote of first appearances, each weighted by its change. A moment is a bucket and the two after it. */

@@ -13,7 +13,7 @@ import type { Statement } from '../run/statement.ts';
 import { BUCKETS } from './axis.ts';
 import { MIN_HISTORY, type Setting } from './behavior.ts';
 import { byStart, type Change, firstRow, isError } from './change.ts';
-import { type Episode, episodeOf } from './episodes.ts';
+import { DWARFING, type Episode, episodeOf } from './episodes.ts';
 
 /** It has a failure, an episode, or both. */
 export interface Incident {
@@ -30,6 +30,7 @@ const MIN_FAILING_SHARE = 0.02;
 const MIN_REPEATS = 5;
 /** A failure with less harm gives way to errors of another time. */
 const MIN_LEADING_HARM = 0.4;
+
 /** A fact and an episode are of one time if they are at most this many buckets apart. */
 const NEAR = 2;
 const MIN_SLACK_MS = 30_000;
@@ -57,12 +58,14 @@ export function findIncident(
   const episode = concurrent.some((change) => isSerious(setting, change))
     ? episodeOf(axis, concurrent.sort(byStart))
     : undefined;
-  if (
-    episode === undefined &&
+  const isOutweighed = episode === undefined && harmOf(failure) < MIN_LEADING_HARM;
+  // A burst of errors is the incident if it dwarfs what accompanies a failure of another time.
+  const isDwarfed =
     first !== undefined &&
-    isError(first.lead) &&
-    harmOf(failure) < MIN_LEADING_HARM
-  )
+    failure.period !== undefined &&
+    !concurrent.includes(first.lead) &&
+    first.lead.rows.length >= DWARFING * Math.max(DWARFING, episode?.lead.rows.length ?? 0);
+  if (first !== undefined && isError(first.lead) && (isOutweighed || isDwarfed))
     return { failure: undefined, episode: first, period: first.period };
   const periods = [failure.period, episode?.period].filter((period) => period !== undefined);
   return { failure, episode, period: periods.length > 0 ? spanOf(periods) : undefined };

@@ -2,9 +2,10 @@
 
 import type { RunContext } from '../../common/run-context.ts';
 import type { LogFile } from '../../logs/event.ts';
-import { type LoadedDumps, loadDumps } from '../../system/dumps/load-dumps.ts';
+import { hasMarker, type LoadedDumps, loadDumps } from '../../system/dumps/load-dumps.ts';
 import type { LoadedTable } from '../../table/load-table.ts';
-import type { Table } from '../../table/table.ts';
+import { RecordReader } from '../../table/record-reader.ts';
+import type { Table, TableFile } from '../../table/table.ts';
 
 /** What the table holds besides logs. */
 export interface Aside {
@@ -26,7 +27,7 @@ export async function setAside(
     inputs.others.flatMap(({ kind, name, isMixed }) => (kind === 'metrics' && !isMixed ? name : [])),
   );
   const written = inputs.system.logs.filter(({ name }) => !metrics.has(name));
-  const dumps = searched.get(loaded) ?? (await loadDumps(written, context));
+  const dumps = searched.get(loaded) ?? (await loadDumps(written, context, withoutDumps(table)));
   if (dumps.warnings.length + dumps.gaps.length === 0) searched.set(loaded, dumps);
   const logs = new Map(dumps.logs.map((log) => [log.path, log]));
   const rows = new Int32Array(table.rows);
@@ -40,6 +41,27 @@ export async function setAside(
   }
   const files = new Set(table.files.flatMap(({ log }) => (logs.has(log.path) ? [] : log.name)));
   return { rows: rows.subarray(0, count), aside: { dumps, files } };
+}
+
+/** Above this share of records with several lines, searching a whole file is faster than reading those. */
+const MAX_IRREGULAR = 0.02;
+
+/** The paths of the files without a text that marks a dump, as far as their forms and a few of their records tell. */
+function withoutDumps(table: Table): Set<string> {
+  const reader = new RecordReader(table);
+  const isPlain = table.forms.map(({ isScanned, message }) => isScanned && !hasMarker(Buffer.from(message)));
+  const isFree = (file: TableFile): boolean => {
+    const rows: number[] = [];
+    for (let row = file.firstRow; row < file.endRow; row++)
+      if (!isPlain[table.form[row] ?? 0]) rows.push(row);
+    if (file.report === undefined || rows.length >= MAX_IRREGULAR * (file.endRow - file.firstRow))
+      return false;
+    return !rows.some((row) => {
+      const { offset, endOffset } = reader.blockOf(row);
+      return hasMarker(reader.bytesAt(file, offset, endOffset - offset));
+    });
+  };
+  return new Set(table.files.flatMap((file) => (isFree(file) ? file.log.path : [])));
 }
 
 /** For a file that holds objects or dumps beside its log. */

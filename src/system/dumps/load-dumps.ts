@@ -40,7 +40,12 @@ const MARKERS: readonly (readonly [text: string, around?: RegExp])[] = [
 const LEAD_BYTES = 32;
 const MARKER_BYTES = 128;
 
-export async function loadDumps(files: readonly LogFile[], context: RunContext): Promise<LoadedDumps> {
+/** @param skipped the paths of the files that are known to hold none */
+export async function loadDumps(
+  files: readonly LogFile[],
+  context: RunContext,
+  skipped: ReadonlySet<string> = new Set(),
+): Promise<LoadedDumps> {
   const loaded: LoadedDumps = { dumps: [], logs: [], aside: [], lines: 0, warnings: [], gaps: [] };
   const { signal, deadlineMs = Infinity } = context;
   // The logs keep most of the time.
@@ -49,7 +54,7 @@ export async function loadDumps(files: readonly LogFile[], context: RunContext):
   for (const file of files) {
     const splitter = new DumpSplitter(file.name);
     const isLate = performance.now() > options.deadlineMs;
-    const isSearched = !file.state && file.bytes > 0 && !isLate;
+    const isSearched = !file.state && file.bytes > 0 && !isLate && !skipped.has(file.path);
     if (isLate) late++;
     const report =
       isSearched && (await mayHoldDump(file, options)) && (await readLines(file, splitter.push, options));
