@@ -362,7 +362,7 @@ describe('a change of leader', () => {
 
   it.each([
     [200, 400, /^No node logged that it leads between db-1 stepping down at 08:03:20 and db-2 at 08:06:40/],
-    [400, 200, /^db-2 led from 08:03:20, but db-1 stepped down only at 08:06:40/],
+    [400, 200, /Two leaders from 08:03:20 to 08:06:40: db-2 took over while db-1/],
     [400, 402, /^No failure/],
   ])('with a step down at %i s and an election at %i s', async (stepsDownAt, electedAt, expected) => {
     expect((await leaders(stepsDownAt, electedAt)).verdict).toMatch(expected);
@@ -404,7 +404,7 @@ describe('a flood of errors among many rare ones', () => {
   it('leads, although those came first', async () => {
     const { verdict } = await diagnoseFiles(
       apiWith((second) => [
-        second % 20 === 0 && second < 400 && `ERROR ${ANIMALS[second / 20]} went astray`,
+        second % 20 === 0 && second < 400 && `ERROR ${ANIMALS[second / 20]}`,
         second >= 400 && second < 450 && 'ERROR ledger is sealed',
       ]),
     );
