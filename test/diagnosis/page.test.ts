@@ -361,7 +361,7 @@ describe('a change of leader', () => {
     });
 
   it.each([
-    [200, 400, /^No node logged that it leads between db-1 stepping down at 08:03:20 and db-2 at 08:06:40/],
+    [200, 400, /No leader followed db-1 from 08:03:20 to 08:06:40/],
     [400, 200, /Two leaders from 08:03:20 to 08:06:40: db-2 took over while db-1/],
     [400, 402, /^No failure/],
   ])('with a step down at %i s and an election at %i s', async (stepsDownAt, electedAt, expected) => {

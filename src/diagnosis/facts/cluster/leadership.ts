@@ -36,7 +36,10 @@ export interface Vacancy {
   /** Undefined if it lasts until the end of the logs. */
   readonly next: Reign | undefined;
   readonly period: Period;
-  /** A record in which a node says that it has no leader. Without one, a successor may just have no log. */
+  /**
+   * A record in which a node says that it has no leader, or that it leads in the very next term. Without either, a
+   * successor may just have no log.
+   */
   readonly row: number;
 }
 
@@ -95,5 +98,9 @@ function vacancyOf(
       phaseOf(search) === undefined &&
       map.serviceOf(run.nodeOf(search).name ?? '') === map.serviceOf(reign.leader),
   );
-  return row === undefined ? undefined : { reign, next, period, row };
+  if (row !== undefined) return { reign, next, period, row };
+  const isNextTerm = next !== undefined && Number(next.term) === Number(reign.term) + 1;
+  return isNextTerm && lengthOf(period) >= LATE_MS && phaseOf(next.row) === undefined
+    ? { reign, next, period, row: next.row }
+    : undefined;
 }
