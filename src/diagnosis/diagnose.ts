@@ -10,6 +10,7 @@ import type { KnownNormal } from '../logs/templates/fingerprint.ts';
 import { checkTimezone, parseRequestedRange } from '../logs/times/parse-time.ts';
 import { type LoadedTable, type TableContext, withTable } from '../table/load-table.ts';
 import type { Inputs, TableRequest } from '../table/open-inputs.ts';
+import { withMixedLogs } from '../table/other-telemetry.ts';
 import { rangeInTable } from '../table/query/query-source.ts';
 import { readRequestColumn } from '../table/requests/request-column.ts';
 import { RequestCounts } from '../table/requests/request-counts.ts';
@@ -143,7 +144,7 @@ async function readBaseline(
     return await withTable(request, context, async (loaded) => {
       const run = await openRun(loaded, context);
       const requests = new RequestCounts(loaded, await readRequestColumn(run.access));
-      return { run, inputs: loaded.inputs, requests };
+      return { run, inputs: withMixedLogs(loaded), requests };
     });
   } catch (error) {
     throw error instanceof UserError ? new UserError(`"baseline_paths": ${error.message}`) : error;

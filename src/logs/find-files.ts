@@ -60,8 +60,6 @@ export interface OtherFile {
   /** What another call can pass to read it. */
   path: string;
   file: LogFile;
-  /** It is a log too. */
-  isMixed?: boolean;
 }
 
 /** A file under the paths that is not read, or a folder that is not entered. */

@@ -17,6 +17,7 @@ import { fileHead } from '../logs/formats/probe/file-ends.ts';
 import { isMetricsFile } from '../metrics/read/probe.ts';
 import { isTranscriptHead } from '../traces/agents/transcript-head.ts';
 import { classifyExport } from '../traces/readers/export-kind.ts';
+import type { Table } from './table.ts';
 
 const NAMES_SHOWN = 3;
 /** The most files that a suggested call lists. With more, it repeats the caller's paths, which may include logs. */
@@ -53,6 +54,26 @@ export function findTelemetry(paths: readonly string[], options: FindOptions): P
 export function holdsText(file: LogFile): boolean {
   const head = fileHead(file);
   return isTranscriptHead(head) || isCapturedSpans(head) || AGENT_EXPORT.test(head);
+}
+
+/** Adds to `others` the logs in which the scan skipped spans or metrics, such as a file with all signals of OTLP. */
+export function withMixedLogs<Found extends Pick<FoundFiles, 'others'>>({
+  inputs,
+  table,
+}: {
+  inputs: Found;
+  table: Table;
+}): Found {
+  const known = new Set(inputs.others.map(({ file }) => file.path));
+  const mixed = table.files.flatMap(({ log, report }) =>
+    known.has(log.path)
+      ? []
+      : Array.from(
+          report?.skipped ?? [],
+          (kind): OtherFile => ({ kind, name: log.name, path: log.path, file: log }),
+        ),
+  );
+  return { ...inputs, others: [...inputs.others, ...mixed] };
 }
 
 /** The error for a query of logs whose paths hold only other telemetry. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { runCommand } from '../app/run-command.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
-import { at, compareReadings, logOf } from './indexing/compare-readings.ts';
+import { at, compareReadings, logOf } from '../table/compare-readings.ts';
 
 const HEADER = `${at(0)} INFO started\n`;
 const FULL = 'write failed: No space left on device';
@@ -9,10 +9,10 @@ const list = (count, itemOf) => Array.from({ length: count }, (_, i) => itemOf(i
 const tuples = (count, text = 'saved') => logOf(count, (i) => `entry('${at(i)}', '${text}')`);
 const misreadOf = async (text) => (await compareReadings(text)).report.misread;
 
-describe('a file, with and without the index,', () => {
+describe('a file', () => {
   it.each([
     ['lines that are joined to one record', HEADER + tuples(40), /40 or more timestamps/],
-    ['the same in many blocks', logOf(300, () => HEADER + tuples(20)), /read as 300 records/],
+    ['the same many times', logOf(300, () => HEADER + tuples(20)), /read as 300 records/],
     ['records on one line', list(40, (i) => `${at(i)} INFO saved`).join('\\n'), /read as 1 record/],
     [
       'columns in JSON',
@@ -81,21 +81,20 @@ describe('with a file that was not understood', () => {
 
   it('the verdict says so first and gives no all-clear', async () => {
     const { verdict } = await run('analyze', { 'a.log': HEADER, 'b.log': tuples(40) });
-    expect(verdict).toMatch(/^Partial result: b\.log was not understood \(/);
+    expect(verdict).toMatch(/^Partial result: not understood: b\.log \(/);
     expect(verdict).not.toContain('No failure');
   });
 
-  it('no cause comes from that file, but its lines are shown', async () => {
-    const { verdict, findings, steady } = await run('analyze', { 'b.log': tuples(40, FULL) });
-    expect(verdict).not.toMatch(/root cause/i);
-    expect(findings).toBeUndefined();
-    expect(steady[0]).toContain(FULL);
+  it('its lines are still shown', async () => {
+    const answer = await run('analyze', { 'b.log': tuples(40, FULL) });
+    expect(answer.verdict).toMatch(/^Partial result/);
+    expect(JSON.stringify(answer)).toContain(FULL);
   });
 
-  it('a cause may come from another file', async () => {
+  it('an error of another file is still in the verdict', async () => {
     const log = HEADER + logOf(9, (i) => `${at(100 + i)} ERROR ${FULL}`);
     const { verdict } = await run('analyze', { 'a.log': log, 'b.log': tuples(40) });
-    expect(verdict).toMatch(/^Partial result: b\.log.*First suspect: a ran out of disk space/);
+    expect(verdict).toMatch(/^Partial result: .*b\.log.*(?:space|disk)/);
   });
 
   it('a query warns', async () => {

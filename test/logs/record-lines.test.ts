@@ -1,15 +1,11 @@
 import { expect, it } from 'vitest';
 import type { LogEvent } from '../../src/logs/event.ts';
 import { lineNumberAt } from '../../src/logs/event.ts';
-import { findFiles } from '../../src/logs/find-files.ts';
-import { readEvents } from '../../src/logs/read-events.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { readTable } from '../table/read-table.ts';
 
-async function read(text: string, newestFirst: boolean): Promise<LogEvent[]> {
-  const { files } = await findFiles(['.'], { baseFolder: temporaryFolder({ 'a.log': text }) });
-  const events: LogEvent[] = [];
-  for (const file of files) await readEvents({ ...file, newestFirst }, (event) => void events.push(event));
-  return events;
+async function read(text: string): Promise<LogEvent[]> {
+  const { access, rows } = await readTable({ 'a.log': text });
+  return rows.map((row) => access.reader.event(row));
 }
 
 const LINES = [
@@ -23,8 +19,8 @@ const log = (lines: readonly string[]): string =>
   lines.map((line) => (line.startsWith('\t') ? line : `2024-01-15 ${line}`)).join('\n');
 
 it('gives the records of a file that is newest first in time order, each line under its own number', async () => {
-  const turned = await read(log(LINES.toReversed()), true);
-  const straight = await read(log(LINES), false);
+  const turned = await read(log(LINES.toReversed()));
+  const straight = await read(log(LINES));
   expect(turned.map(({ message, rest }) => [message, rest])).toEqual(
     straight.map(({ message, rest }) => [message, rest]),
   );
@@ -39,7 +35,7 @@ it('counts the records of a search that is one long line, earliest first', async
       message: `beat ${i}`,
     },
   }));
-  const events = await read(JSON.stringify({ took: 3, hits: { hits } }), false);
+  const events = await read(JSON.stringify({ took: 3, hits: { hits } }));
   expect(events).toHaveLength(900);
   expect([events[0], events[899]].map((event) => [event?.line, event?.message])).toEqual([
     [1, 'beat 899'],
@@ -50,7 +46,7 @@ it('counts the records of a search that is one long line, earliest first', async
 
 it('reads an export from its end, whose columns its first line names', async () => {
   const rows = ['timestamp,host,message', '2024-01-15T10:00:02Z,a,"b\nc"', '2024-01-15T10:00:01Z,a,d'];
-  const turned = await read(rows.join('\n'), true);
+  const turned = await read(rows.join('\n'));
   expect(turned.map(({ line, message }) => [line, message])).toEqual([
     [4, 'd'],
     [2, 'b'],

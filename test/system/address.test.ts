@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { addressesIn, isPublicAddress } from '../../src/system/address.ts';
-import { diagnoseLogs } from '../synthetic/diagnose-logs.ts';
-import { every, service } from '../synthetic/write-log.ts';
+import { addressesIn } from '../../src/system/address.ts';
+import { diagnoseFiles, logOf } from '../diagnosis/diagnose-files.ts';
 
 const hosts = (text: string): string[] => addressesIn(text).map(({ host }) => host);
 
@@ -26,16 +25,15 @@ it('skips parts of words, versions and networks', () => {
   expect(hosts('driver v12.1.0.1 loaded, route to 10.4.0.0/16 added')).toEqual([]);
   expect(hosts('network 10.4.1.0/24, address 10.4.1.7/24')).toEqual(['10.4.1.7']);
 });
+it('skips a version of four parts', () => {
+  expect(hosts('java.version=17.0.4.1 host=10.0.4.1')).toEqual(['10.0.4.1']);
+});
 it('skips Erlang dates', () => {
   expect(addressesIn('=CRASH REPORT==== 1-Jan-2027::18:45:46.697911 ===')).toEqual([]);
 });
 
 it('skips reverse DNS names', () => {
   expect(hosts('lookup 9.1.2.10.in-addr.arpa. failed')).toEqual([]);
-});
-it('distinguishes public from private addresses', () => {
-  expect(['203.0.113.9', '172.32.0.1', '8.8.8.8'].filter(isPublicAddress)).toHaveLength(3);
-  expect(['10.0.0.1', '172.16.0.1', '192.168.1.1', '127.0.0.1', 'db1'].filter(isPublicAddress)).toEqual([]);
 });
 
 describe('IPv6 addresses', () => {
@@ -62,28 +60,21 @@ describe('IPv6 addresses', () => {
   });
 });
 
-describe('a node that others know only by its address', () => {
-  const culprits = (name: string, own: string, called: string): string[] | undefined =>
-    diagnoseLogs({
-      [`${name}.log`]: service(name)(`0 info "listening on ${own}:7000"`),
-      'shop.log': service('shop')(
-        every(1, 0, 120, 'info "sold"'),
-        every(1, 70, 99, `error "dial ${called}:7000: connection refused"`),
-      ),
-    })[0]?.culprits;
-  it('is found under another spelling of it', () => {
-    expect(culprits('stock', '[fd00:0:0:0:0:0:0:a]', '[fd00::a]')).toEqual(['stock']);
+it.each([
+  ['another spelling of its address', 'stock', '[fd00:0:0:0:0:0:0:a]', '[fd00::a]', 'stock'],
+  ['an IPv4-mapped address', 'stock', '[::ffff:10.0.0.7]', '10.0.0.7', 'stock'],
+  ['the address in its host name', 'ip-10-0-3-17', 'eth', '10.0.3.17', 'ip-10-0-3-17'],
+  ['no other address', 'stock', '[fd00::b]', '[fd00::a]', 'fd00::a'],
+  ['no other address than that in its host name', 'ip-10-0-3-18', 'eth', '10.0.3.17', '10.0.3.17'],
+])('a node is known by %s', async (_, name, own, called, expected) => {
+  const { peers } = await diagnoseFiles({
+    [`${name}.log`]: logOf(120, (second) =>
+      second === 0 ? `INFO listening on ${own}:7000` : 'INFO counted',
+    ),
+    'shop.log': logOf(120, (second) => [
+      'INFO sold',
+      second >= 70 && second < 100 && `ERROR dial ${called}:7000: connection refused`,
+    ]),
   });
-  it('is found if it logs an IPv4-mapped address', () => {
-    expect(culprits('stock', '[::ffff:10.0.0.7]', '10.0.0.7')).toEqual(['stock']);
-  });
-  it('is not found at another address', () => {
-    expect(culprits('stock', '[fd00::b]', '[fd00::a]')).toEqual(['fd00::a']);
-  });
-  it('is the one whose host name encodes the address', () => {
-    expect(culprits('ip-10-0-3-17', 'eth', '10.0.3.17')).toEqual(['ip-10-0-3-17']);
-  });
-  it('is not one whose host name encodes another', () => {
-    expect(culprits('ip-10-0-3-18', 'eth', '10.0.3.17')).toEqual(['10.0.3.17']);
-  });
+  expect(peers).toMatchObject([{ from: 'shop', to: expect.stringContaining(expected) }]);
 });

@@ -1,21 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { clientIn, stripIncidentalNames } from '../../src/system/mentions.ts';
-
-it.each([
-  'Mar 11 10:15:24 lb1 haproxy[56]: 10.0.0.9:59358 [11/Mar/2024:10:15:24.225] redis redis/<NOSRV> -1/-1/0 0 SC',
-  'WARNING: Exception happened during processing of request from 10.0.0.9:40628',
-  "Exception occurred during processing of request from ('10.0.0.9', 40628)",
-  'error processing WRITE_BLOCK operation  src: /10.0.0.9:46298 dst: /10.0.0.5:50010',
-])('finds the client in: %s', (text) => expect(clientIn(text)).toBe('10.0.0.9'));
-
-it.each([
-  'Mar 11 10:15:24 lb1 haproxy[56]: 10.0.0.9:59358 [11/Mar/2024:10:15:24.225] front/1: SSL handshake failure',
-  'no answer to a request from the store at 10.0.0.9:6379',
-  'Exception occurred during processing of the answer from 10.0.0.9:6379',
-  'copy failed, src: /10.0.0.9/blocks dst: /tmp',
-])('finds no client in: %s', (text) => expect(clientIn(text)).toBeUndefined());
+import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
+import { stripIncidentalNames } from '../../src/system/mentions.ts';
 
 describe('stripIncidentalNames', () => {
+  it.each(loadCatalog().products.incidental_names.flatMap(({ examples }) => examples))(
+    'removes a name from the example %s',
+    (text) => expect(stripIncidentalNames(text)).not.toBe(text),
+  );
+
   it.each([
     ['the user of a request', '[req-928d853c-1b5d-4f4e-9a77-0c2f4b1d8e60 studio - -] db2 is down', 'studio'],
     ['the reporter of a suspicion', 'Node db1 reported node db2 as not reachable', 'db1'],

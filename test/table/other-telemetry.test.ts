@@ -1,12 +1,11 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
 import { findTelemetry } from '../../src/table/other-telemetry.ts';
 import { runCommand } from '../app/run-command.ts';
+import { diagnoseFiles } from '../diagnosis/diagnose-files.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { lines, second } from '../metrics/read/read.ts';
 import { iso, pods, SAMPLES } from '../metrics/read/tool-samples.ts';
-import { REQUEST } from '../synthetic/diagnose-logs.ts';
 import { CONSOLE_SPANS } from '../traces/console-output.ts';
 
 const table = (header, rowOf) => `${header}\n${lines(5, (i) => `${second(i)},${rowOf(i)}`)}`;
@@ -102,28 +101,20 @@ describe('a file', () => {
 });
 
 describe('an analysis of logs', () => {
-  const analyze = (baseFolder, paths = ['.']) => analyzeLogs({ ...REQUEST, paths }, { baseFolder });
-
   it('reads metrics beside the logs, and not as a log', async () => {
-    const { analysis } = await analyze(temporaryFolder({ 'api.log': LOG, 'm.csv': TABLE }));
+    const analysis = await diagnoseFiles({ 'api.log': LOG, 'm.csv': TABLE });
     expect(analysis.summary).toMatchObject({ files: 2, events: 5, series: 1 });
     expect(analysis.warnings).toBeUndefined();
   });
 
-  it('suggests the other tool for what changed in metrics', async () => {
-    const { analysis } = await analyze(temporaryFolder({ 'm.csv': TABLE }), ['m.csv']);
+  it('says what changed in metrics', async () => {
+    const analysis = await diagnoseFiles({ 'm.csv': TABLE }, { paths: ['m.csv'] });
     expect(analysis.verdict).toContain('latency_ms grew');
-    expect(analysis.next_steps).toMatchObject([{ tool: 'analyze_metrics', arguments: { paths: ['m.csv'] } }]);
   });
 
   it('knows the output of a tool that is named like a log', async () => {
-    const { analysis } = await analyze(temporaryFolder({ 'top.log': lines(3, pods) }));
-    expect(analysis.summary).toMatchObject({ events: 0, formats: [{ format: 'metrics' }] });
-  });
-
-  it('does not mention the tool without metrics', async () => {
-    const { analysis } = await analyze(temporaryFolder({ 'api.log': LOG }));
-    expect(JSON.stringify(analysis)).not.toContain('analyze_metrics');
+    const analysis = await diagnoseFiles({ 'top.log': lines(3, pods) });
+    expect(analysis.summary).toMatchObject({ events: 0, series: expect.any(Number) });
   });
 
   it('tells a query which files it did not read as logs', async () => {

@@ -16,7 +16,9 @@ export function summaryOf(run: Run): Summary {
     ([format]) => format,
   );
   return {
-    files: run.table.files.length,
+    files: new Set(
+      [...run.table.files.map(({ log }) => log), ...run.loaded.inputs.others].map(({ name }) => name),
+    ).size,
     lines: sumBy(reports, ({ lines }) => lines),
     bytes: sumBy(reports, ({ bytes }) => bytes),
     events: run.rows.length,

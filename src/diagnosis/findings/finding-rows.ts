@@ -3,8 +3,8 @@
 import { findPattern } from '../../catalog/patterns/catalog.ts';
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { formatTime } from '../../common/iso.ts';
-import { quoteEvidence } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
+import { quoteRecordText } from '../../table/query/record-row.ts';
 import type { FindingRow, RuledOutRow } from '../answer-schema.ts';
 import type { Run } from '../run/run.ts';
 import { CONFIDENCE, type Finding } from './finding.ts';
@@ -43,7 +43,7 @@ function evidenceRow(run: Run, item: Finding['evidence'][number]): FindingRow['e
     ...run.placeOf(item),
     time: formatTime(run.table.timeOf(item) || undefined),
     node: run.nodeOf(item).name ?? '',
-    text: quoteEvidence(run.access.reader.firstLine(item)),
+    text: quoteRecordText(run.access.reader.event(item)),
   };
 }
 

@@ -1,4 +1,4 @@
-/** Separates the records of logs from the rows that only queries read: the lines of dumps, objects and metrics. */
+/** Separates the records of logs from the rows that only queries read: the lines of dumps, objects, spans and metrics. */
 
 import type { RunContext } from '../../common/run-context.ts';
 import type { LogFile } from '../../logs/event.ts';
@@ -23,10 +23,9 @@ export async function setAside(
   context: RunContext,
 ): Promise<{ rows: Int32Array; aside: Aside }> {
   const { table, inputs } = loaded;
-  const metrics = new Set(
-    inputs.others.flatMap(({ kind, name, isMixed }) => (kind === 'metrics' && !isMixed ? name : [])),
-  );
-  const written = inputs.system.logs.filter(({ name }) => !metrics.has(name));
+  // What an agent read or said is no evidence, and captured spans are analyzed as spans.
+  const others = new Set(inputs.others.map(({ name }) => name));
+  const written = inputs.system.logs.filter(({ name }) => !others.has(name));
   const dumps = searched.get(loaded) ?? (await loadDumps(written, context, withoutDumps(table)));
   if (dumps.warnings.length + dumps.gaps.length === 0) searched.set(loaded, dumps);
   const logs = new Map(dumps.logs.map((log) => [log.path, log]));

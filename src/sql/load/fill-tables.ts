@@ -7,6 +7,7 @@ import type { LogFile } from '../../logs/event.ts';
 import type { OtherKind } from '../../logs/find-files.ts';
 import { readMetricsFiles } from '../../metrics/read/read-metrics.ts';
 import type { LoadedTable } from '../../table/load-table.ts';
+import { withMixedLogs } from '../../table/other-telemetry.ts';
 import { streamsNamed } from '../../table/query/filters.ts';
 import { TableAccess } from '../../table/table-access.ts';
 import { loadTraces } from '../../traces/load-traces.ts';
@@ -48,7 +49,7 @@ export async function fillTables(
   { loaded, timezone, warnings: inputWarnings }: Inputs,
   context: RunContext,
 ): Promise<Record<Table, TableReport>> {
-  const { root, others, map } = loaded.inputs;
+  const { root, map } = loaded.inputs;
   const { nodes, parts } = writer.scope;
   const late = new UserError(`The input cannot be loaded within the time budget. ${NARROW}`);
   const checkProgress = (): void => {
@@ -65,12 +66,8 @@ export async function fillTables(
     if ((await access.forEach(rows, (row) => logRows.add(row))) < rows.length) throw late;
   }
   checkProgress();
-  const filesOf = (wanted: OtherKind): LogFile[] => [
-    ...others.flatMap(({ kind, file }) => (kind === wanted ? file : [])),
-    ...loaded.table.files.flatMap(({ log, report }) =>
-      report?.skipped?.has(wanted) && !others.some(({ path }) => path === log.path) ? log : [],
-    ),
-  ];
+  const filesOf = (wanted: OtherKind): LogFile[] =>
+    withMixedLogs(loaded).others.flatMap(({ kind, file }) => (kind === wanted ? file : []));
 
   const store = new SpanRows(writer, maskers.spans);
   const spanFiles = parts.includes('spans') || parts.includes('metrics') ? filesOf('spans') : [];

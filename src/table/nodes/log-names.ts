@@ -74,6 +74,8 @@ class Labels {
     // A file of state is named after the command that printed it.
     if (pathName === undefined || isGeneric(pathName) || sources.some(({ stream }) => stream.file.log.state))
       return true;
+    // The folder of a machine holds the logs of several services.
+    if (hasMetadata && label.endsWith(`@${pathName}`)) return true;
     // An export such as `query-results.csv` is named after neither the instance nor its service.
     return (
       hasMetadata &&

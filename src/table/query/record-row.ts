@@ -78,7 +78,7 @@ function excerpt(line: string, search: TextSearch): string {
 }
 
 /** Always a verbatim part of the line. A long line loses its envelope and its header, which the row's time, node and level repeat. */
-function quoteRecordText(event: LogEvent): string {
+export function quoteRecordText(event: LogEvent): string {
   const { message, envelope } = event;
   const own = envelope === undefined || event.raw.length <= MAX_QUOTE_CHARS ? event.raw : ownText(event);
   const raw = own.length > 2 * MAX_QUOTE_CHARS ? own.slice(messageOffset(own, message)) : own;

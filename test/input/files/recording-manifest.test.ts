@@ -1,18 +1,19 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { runCommand } from '../../app/run-command.ts';
-import { every, service } from '../../synthetic/write-log.ts';
+import { logOf } from '../../diagnosis/diagnose-files.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
-const WORK = every(1, 0, 1203, 'info "request done"');
-const END = { format: 1, ended_at: '2026-11-02T10:20:00.000Z', exit_status: 0, complete: true };
+const work = (failsFrom = Infinity): string =>
+  logOf(400, (second) => ['INFO billing began', second >= failsFrom && 'ERROR tariff has no zone']);
+const END = { format: 1, ended_at: '2026-11-03T08:07:00.000Z', exit_status: 0, complete: true };
 
 /** A folder with a faulty run in `before`, and a healthy one with this manifest in `run`. */
 function runs(manifest: object | string | undefined, files: Record<string, string> = {}): string {
   const text = typeof manifest === 'object' ? JSON.stringify(manifest, null, 2) : manifest;
   return temporaryFolder({
-    'before/api.log': service('api')(WORK, every(1, 900.5, 1200, 'error "tariff has no zone"')),
-    'run/api.log': service('api')(WORK),
+    'before/api.log': work(300),
+    'run/api.log': work(),
     'run/.gitignore': '*\n',
     ...(text !== undefined && { 'run/dsdebug-recording.json': text }),
     ...files,
@@ -57,7 +58,7 @@ describe('the manifest of a recording', () => {
     const cwd = runs({ ...END, ...fields });
     expect(await analyze(cwd, 'run')).toMatchObject({
       status: 1,
-      verdict: expect.stringMatching(`^The command recorded in run ${ending}. No incident`),
+      verdict: expect.stringMatching(`^The command recorded in run ${ending}. Nothing stands out`),
     });
     expect((await runCommand(['analyze', 'run'], { cwd })).status).toBe(0);
     expect(await analyze(cwd, 'run', '--before=before')).toMatchObject({

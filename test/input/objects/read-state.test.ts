@@ -2,7 +2,7 @@ import { dump } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
 import { isState } from '../../../src/input/objects/sections.ts';
 import { runCommand } from '../../app/run-command.ts';
-import { analyzeFiles } from '../../old-diagnosis/analyze-files.ts';
+import { diagnoseFiles } from '../../diagnosis/diagnose-files.ts';
 import { ago, CRASHING, listOf, logOf, object, pod } from '../../system/objects/build-objects.ts';
 import { temporaryFolder } from '../files/temporary-folder.ts';
 
@@ -60,7 +60,7 @@ it.each([
     TABLE.replace(/^(?=.)/gm, 'shop        ').replace('shop     ', 'NAMESPACE'),
   ],
 ])('reads %s', async (_, name, text) => {
-  const analysis = await analyzeFiles({ [name]: text });
+  const analysis = await diagnoseFiles({ [name]: text });
   expect(rowsOf(analysis)).toEqual([
     expect.stringMatching(/^Pod shop\/web-0 keeps exiting: CrashLoopBackOff, 5 restarts/),
   ]);
@@ -91,7 +91,7 @@ it.each([
     'db keeps exiting: restarting (exit code 1)',
   ],
 ])('reads %s', async (_, text, row) => {
-  const analysis = await analyzeFiles({ 'ps.txt': text });
+  const analysis = await diagnoseFiles({ 'ps.txt': text });
   expect([rowsOf(analysis), analysis.objects_fine]).toEqual([[`Container ${row}`], '1 of 2 containers']);
 });
 
@@ -123,7 +123,7 @@ describe('the logs of a bundle', () => {
       },
     ],
   ])('%s have the names of their pods', async (_, files) => {
-    const { summary, objects } = await analyzeFiles(files);
+    const { summary, objects } = await diagnoseFiles(files);
     expect(summary.nodes.map(({ node }) => node).sort()).toEqual(['db-0', 'web-0']);
     expect(objects).toMatchObject([{ problem: expect.stringContaining('its log: web-0') }]);
   });
@@ -144,7 +144,7 @@ describe('queries', () => {
 
 it('keeps the intact items of a truncated list, and says that the result is partial', async () => {
   const text = listOf([PODS[1], PODS[0]]);
-  const analysis = await analyzeFiles({ 'pods.json': text.slice(0, -200) });
+  const analysis = await diagnoseFiles({ 'pods.json': text.slice(0, -200) });
   expect(rowsOf(analysis)).toHaveLength(1);
   expect(analysis.verdict).toMatch(/^Partial result/);
   expect(analysis.warnings?.join()).toMatch(/pods\.json:\d+.*not valid JSON/);
@@ -152,7 +152,7 @@ it('keeps the intact items of a truncated list, and says that the result is part
 
 it('loses no object to a field of an unexpected type', async () => {
   const odd = { ...PODS[1], spec: { containers: 'none', volumes: [7], template: [] } };
-  expect(rowsOf(await analyzeFiles({ 'pods.json': listOf([null, 7, { metadata: 3 }, odd]) }))).toHaveLength(
+  expect(rowsOf(await diagnoseFiles({ 'pods.json': listOf([null, 7, { metadata: 3 }, odd]) }))).toHaveLength(
     1,
   );
 });
@@ -162,7 +162,7 @@ it('does not take a custom resource for the built-in kind of its name', async ()
     ...object('Node', 'oak', { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } }),
     apiVersion: 'storage.example/v1',
   };
-  expect(rowsOf(await analyzeFiles({ 'nodes.json': listOf([custom]) }))).toEqual([]);
+  expect(rowsOf(await diagnoseFiles({ 'nodes.json': listOf([custom]) }))).toEqual([]);
 });
 
 it.each([

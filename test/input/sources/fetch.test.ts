@@ -305,19 +305,6 @@ describe('discovery', () => {
     Object.assign(KINDS, { scripted: async () => ({ ...scripted, scope: undefined }) });
     await expect(fetch({ ...WINDOW, scope: 'logs' })).rejects.toThrow('This source has no "scope"');
   });
-
-  it('lets the analysis of a narrow capture offer the wider fetch', async () => {
-    const widerOf = async (args) =>
-      (await analyze((await fetch(args)).path)).next_steps?.find(({ tool }) => tool === 'fetch_telemetry');
-    expect((await widerOf({ ...WINDOW, selector: 'app=x' })).arguments).toEqual({
-      source: 'test',
-      since: '2026-11-02T10:00:00.000Z',
-      until: expect.stringContaining('10:10:00'),
-    });
-    const short = await widerOf({ ...WINDOW, until: '2026-11-02T10:01:00Z' });
-    expect(short.arguments.since).toBe('2026-11-02T09:50:00.000Z');
-    expect(await widerOf(WINDOW)).toBeUndefined();
-  });
 });
 
 describe('the configuration', () => {

@@ -124,7 +124,9 @@ describe('tempo', () => {
       { name: 'other tags', values: ['resource.a b'] },
     ]);
     const { path } = await fetchFrom(source, next_steps[0].arguments);
-    expect((await analyze(path)).verdict).toMatch(/checkout.*pool exhausted/);
+    const analysis = await analyze(path);
+    expect(analysis.verdict).toContain('on checkout failed 60 of 60');
+    expect(JSON.stringify(analysis)).toContain('pool exhausted');
     const errors = await runTool('query_logs', { paths: [path], levels: ['error'], limit: 1 });
     expect(errors.records).toMatchObject([{ node: 'web', text: expect.stringContaining('failed') }]);
     const traced = await runTool('reconstruct_trace', { paths: [path], trace_id: idOf(150) });

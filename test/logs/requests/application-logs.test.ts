@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { createRequestReader, isOwnResponse } from '../../../src/logs/requests/request-reader.ts';
+import { createRequestReader } from '../../../src/logs/requests/request-reader.ts';
 
 // The lines are written for this test, as the frameworks and libraries that are named write them.
 
@@ -167,11 +167,9 @@ describe("an application's record of a call", () => {
   it.each(CALLS)('yields the called service: %s', (_, line, service) =>
     expect(requestIn(line)).toMatchObject({ status: 503, service }),
   );
-  it.each(CALLS)('is not its own response: %s', (_, line) => expect(isOwnResponse(line)).toBe(false));
   it('cannot be imitated by client text in an access log', () => {
     const line =
       '198.51.100.7 - - [20/Nov/2026:10:00:00 +0000] "GET / HTTP/1.1" 503 1 "-" "<-- 503 http://db/ (1ms)"';
     expect(requestIn(line)?.service).toBeUndefined();
-    expect(isOwnResponse(line)).toBe(true);
   });
 });

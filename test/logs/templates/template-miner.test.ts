@@ -76,16 +76,6 @@ describe('TemplateMiner', () => {
     expect(countsOf(miner)).toEqual({ started: 1, stopped: 1 });
   });
 
-  it('maps the IDs of a merged miner', () => {
-    const ours = minerOf(['started', 'tick 1']);
-    const theirs = minerOf(['stopped', 'tick 2']);
-    const ids = ours.merge(theirs);
-    for (const template of theirs.templates()) {
-      expect(ours.templates().find(({ id }) => id === ids.get(template.id))?.text).toBe(template.text);
-    }
-    expect(countsOf(ours)).toEqual({ started: 1, stopped: 1, 'tick <*>': 2 });
-  });
-
   it('starts empty', () => {
     expect(new TemplateMiner().templates()).toEqual([]);
   });
@@ -94,15 +84,10 @@ describe('TemplateMiner', () => {
     expect(minerOf(['', ' ']).templates()).toMatchObject([{ text: '', count: 2 }]);
   });
 
-  it('finds the same templates however messages are spread over miners and in whatever order these merge', () => {
+  it('finds the same templates in whatever order the messages come', () => {
     fc.assert(
-      fc.property(fc.array(messages, { maxLength: 4 }), (parts) => {
-        const forwards = new TemplateMiner();
-        for (const part of parts) forwards.merge(minerOf(part));
-        const backwards = new TemplateMiner();
-        for (const part of parts.toReversed()) backwards.merge(minerOf(part));
-        expect(countsOf(backwards)).toEqual(countsOf(forwards));
-        expect(countsOf(minerOf(parts.flat()))).toEqual(countsOf(forwards));
+      fc.property(messages, (lines) => {
+        expect(countsOf(minerOf(lines.toReversed()))).toEqual(countsOf(minerOf(lines)));
       }),
     );
   });

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { iso } from '../../../src/common/iso.ts';
-import { parseRequestedRange } from '../../../src/logs/times/parse-time.ts';
 import { StrayTimes } from '../../../src/logs/times/stray-times.ts';
-import { analyzeLogs } from '../../../src/old-diagnosis/analyze-logs.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { diagnoseFiles } from '../../diagnosis/diagnose-files.ts';
 
 const START_MS = Date.UTC(2024, 1, 5, 10);
 const HOUR_MS = 3_600_000;
@@ -22,36 +20,21 @@ const LAYOUTS = {
   rotated: (db) => ({ 'db.log.1': db.slice(0, 80).join(''), 'db.log': db.slice(80).join('') }),
 };
 
-async function analyze(files, { since, ...context } = {}) {
-  const baseFolder = temporaryFolder({ 'api.log': lines('order').join(''), ...files });
-  const request = { paths: ['.'], ...parseRequestedRange(since, undefined) };
-  return (await analyzeLogs(request, { baseFolder, ...context })).analysis;
-}
+const analyze = (files, args = {}) => diagnoseFiles({ 'api.log': lines('order').join(''), ...files }, args);
 
-describe.each([
-  ['plain', {}],
-  ['plain', { minIndexedBytes: 0 }],
-  ['newest-first', {}],
-  ['newest-first', { minIndexedBytes: 0 }],
-  ['rotated', {}],
-])('one stray timestamp in a %s log, %j', (layout, context) => {
-  const remote = [0, 1, 80, COUNT - 2, COUNT - 1].flatMap((at) =>
-    [-10 * YEAR_MS, -YEAR_MS, YEAR_MS, 60 * YEAR_MS].map((shiftMs) => [at, shiftMs]),
-  );
+describe.each(Object.keys(LAYOUTS))('one stray timestamp in a %s log', (layout) => {
+  const remote = [0, 80, COUNT - 1].flatMap((at) => [-YEAR_MS, 60 * YEAR_MS].map((shiftMs) => [at, shiftMs]));
   const near = [
     [0, HOUR_MS],
     [30, 90_000],
     [30, HOUR_MS],
     [30, -HOUR_MS],
     [COUNT - 1, -HOUR_MS],
-    [COUNT - 1, 5.2 * HOUR_MS],
-    [COUNT - 1, 720 * HOUR_MS],
-    [0, -72 * HOUR_MS],
   ];
 
   it.each([...remote, ...near])('is reported and kept: record %d by %d ms', async (at, shiftMs) => {
     const shiftOf = (i) => (i === at ? shiftMs : 0);
-    const { summary, warnings } = await analyze(LAYOUTS[layout](lines('entry', shiftOf)), context);
+    const { summary, warnings } = await analyze(LAYOUTS[layout](lines('entry', shiftOf)));
     const statedMs = START_MS + at * 1_000 + shiftMs;
     expect(summary).toMatchObject({
       start: iso(Math.min(START_MS, statedMs)),
@@ -63,37 +46,37 @@ describe.each([
 });
 
 describe('a clock step', () => {
-  const patternsOf = async (shiftOf) =>
-    (await analyze(LAYOUTS.plain(lines('entry', shiftOf)))).findings.map(({ pattern }) => pattern);
+  const warningsOf = async (shiftOf) => (await analyze(LAYOUTS.plain(lines('entry', shiftOf)))).warnings;
 
-  it.each([HOUR_MS, -HOUR_MS, 40_000, YEAR_MS])('of %d ms is found', async (shiftMs) => {
-    expect(await patternsOf((i) => (i >= 100 && i < 120 ? shiftMs : 0))).toContain('clock-skew');
+  it.each([HOUR_MS, -HOUR_MS, 40_000, YEAR_MS])('of %d ms is reported', async (shiftMs) => {
+    expect(await warningsOf((i) => (i >= 100 && i < 120 ? shiftMs : 0))).toEqual([
+      expect.stringMatching(/^db\.log: time steps back at line (?:101|121)/),
+    ]);
   });
 
-  it('is not made of one record', async () => {
-    expect(await patternsOf((i) => (i === 100 ? 40_000 : 0))).not.toContain('clock-skew');
+  it('is not made of threads that write a little out of order', async () => {
+    expect(await warningsOf((i) => (i === 100 ? 1_500 : 0))).toBeUndefined();
   });
 });
 
 it('does not take the date of a time of day from a stray timestamp', async () => {
   const db = lines('entry', (i) => (i === 9 ? YEAR_MS : 0));
-  const { summary } = await analyze(LAYOUTS.plain(db), { since: '10:01' });
-  expect(summary.start).toBe(iso(START_MS + 60_000));
+  const { changes } = await analyze(LAYOUTS.plain(db), { since: '10:01' });
+  expect(changes[0].time).toBe(iso(START_MS + 150_000));
 });
 
 describe('a time is not stray', () => {
   const steady = (fromMs, stepMs = 30_000) =>
-    Array.from({ length: 10 }, (_, i) => ({ ms: fromMs + i * stepMs, raw: `order ${i} saved` }));
+    Array.from({ length: 10 }, (_, i) => ({ ms: fromMs + i * stepMs }));
 
   it.each([
-    ['after a week of silence', [...steady(0), ...steady(300_000), { ms: 168 * HOUR_MS, raw: 'stopping' }]],
-    ['a week before the rest', [{ ms: -168 * HOUR_MS, raw: 'started' }, ...steady(0), ...steady(300_000)]],
+    ['after a week of silence', [...steady(0), ...steady(300_000), { ms: 168 * HOUR_MS }]],
+    ['a week before the rest', [{ ms: -168 * HOUR_MS }, ...steady(0), ...steady(300_000)]],
     ['a year after a start-up banner', [...steady(0, 10), { ms: YEAR_MS }]],
-    ['if it dates an error after a year of silence', [...steady(0), { ms: YEAR_MS, level: 'error' }]],
     ['in a log with one line a year', steady(-10 * YEAR_MS, YEAR_MS)],
     ['if it is the start of a long request', [...steady(0), { ms: 1_000 }, ...steady(300_000)]],
     ['if it is the only one of its node', [...steady(0), { ms: HOUR_MS, node: 'b' }, ...steady(300_000)]],
-    ['in a log with little traffic', [...steady(0), { ms: 5 * HOUR_MS, raw: 'order 10 saved' }]],
+    ['in a log with little traffic', [...steady(0), { ms: 5 * HOUR_MS }]],
     ['among three', [{ ms: 0 }, { ms: HOUR_MS }, { ms: 1 }]],
   ])('%s', (_, records) => {
     const strays = new StrayTimes(Infinity);

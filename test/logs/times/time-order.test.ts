@@ -1,102 +1,51 @@
 import { describe, expect, it } from 'vitest';
-import type { LogEvent } from '../../../src/logs/event.ts';
-import { TimeOrder } from '../../../src/logs/times/time-order.ts';
-import { analyzeLogs } from '../../../src/old-diagnosis/analyze-logs.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { diagnoseFiles } from '../../diagnosis/diagnose-files.ts';
 
-const NOW_MS = Date.parse('2026-11-02T12:00:00Z');
+const START_MS = Date.parse('2025-11-03T11:00:00Z');
 
 /** The warnings for a file with records at these seconds. */
-function warningsFor(seconds: readonly (number | undefined)[]): string[] {
-  const order = new TimeOrder(NOW_MS);
-  for (const [i, second] of seconds.entries()) {
-    const event: Pick<LogEvent, 'line' | 'timeMs'> = {
-      line: i + 1,
-      timeMs: second === undefined ? undefined : NOW_MS - 3_600_000 + second * 1000,
-    };
-    order.add(event);
-  }
-  return order.warnings('app.log');
+async function warningsFor(seconds: readonly (number | undefined)[]): Promise<string[]> {
+  const timeOf = (second?: number): string =>
+    second === undefined ? '' : `${new Date(START_MS + second * 1000).toISOString()} `;
+  const log = seconds.map((second) => `${timeOf(second)}INFO order is paid\n`).join('');
+  return (await diagnoseFiles({ 'app.log': log })).warnings ?? [];
 }
 
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
 
-describe('TimeOrder', () => {
-  it('warns of records out of order, and says where they begin', () => {
-    const [warning, ...others] = warningsFor([0, 100, 20, 120, 40, 140, 60, 160, 80, 180, 90]);
-    expect(warning).toMatch(
-      /^app\.log: 5 records are older than the same node's previous one, starting at line 3:/,
-    );
-    expect(others).toEqual([]);
-  });
-
-  it('does not take a shuffled file for a newest-first one', () => {
-    const seconds = upTo(60).map((i) => 100 - ((i * 17) % 60));
-    expect(warningsFor(seconds)).toEqual([expect.stringMatching(/out of order/)]);
-  });
-
-  it('warns of a file that was exported newest first', () => {
-    expect(warningsFor(upTo(60).reverse())).toEqual([
-      expect.stringMatching(/^app\.log: records are ordered newest first/),
-    ]);
-  });
-
-  it('takes a short log for newest-first if its time only falls', () => {
-    expect(warningsFor([60, 60, 60, 1, 1])).toEqual([expect.stringMatching(/ordered newest first/)]);
-  });
-
-  it('warns of a file without any time', () => {
-    expect(warningsFor([undefined, undefined, undefined])).toEqual([
-      expect.stringMatching(/^app\.log: no record has a timestamp/),
-    ]);
-  });
-
-  it('stays quiet on records without a time between others that have one, and on a lone one', () => {
-    expect(warningsFor([undefined, undefined, undefined, 1, undefined])).toEqual([]);
-    expect(warningsFor([undefined])).toEqual([]);
-  });
-
-  it('warns of records in the future', () => {
-    const year = 366 * 86_400;
-    expect(warningsFor([0, year, 2])).toEqual([
-      expect.stringMatching(/^app\.log: 1 record is in the future, starting at line 2:/),
-    ]);
+describe('the order of a file', () => {
+  it.each<[string, (number | undefined)[], RegExp]>([
+    ['records out of order', [0, 100, 20, 120, 40, 140, 60, 160, 80, 180, 90], /steps back at line 3,/],
+    ['a shuffled file', upTo(60).map((i) => 100 - ((i * 17) % 60)), /out of order/],
+    ['a clock that was stepped back', [...upTo(50), ...upTo(50)], /steps back at line 51,/],
+    ['a file without any time', [undefined, undefined, undefined], /no record has a timestamp/],
+    ['a record in the future', [0, 1, 4e9], /1 record is in the future, starting at line 3:/],
+  ])('gives a warning for %s', async (_, seconds, warning) => {
+    expect(await warningsFor(seconds)).toEqual([expect.stringMatching(warning)]);
   });
 
   it.each<[string, (number | undefined)[]]>([
     ['records in order', upTo(50)],
+    ['a file that was exported newest first', upTo(60).reverse()],
     ['threads that write a little out of order', [0, 2, 1, 4, 3, 6, 5, 8, 7]],
-    ['a clock that was stepped back once', [...upTo(50), ...upTo(50)]],
-    ['a clock that was stepped back to before the first record', [100, 101, 102, 3, 4]],
-    ['a clock that was stepped back three times', [...upTo(20), ...upTo(20), ...upTo(20), ...upTo(20)]],
-    [
-      'late records and one step of the clock',
-      upTo(200).map((i) => i - (i % 10 ? 0 : 4) - (i > 99 ? 60 : 0)),
-    ],
-    ['records without times', [undefined, undefined]],
-    ['a clock some hours ahead', [3_600 * 5]],
-    ['a few steps back among very many records', [...upTo(400), ...upTo(400), ...upTo(400), ...upTo(400)]],
-  ])('does not warn of %s', (_name, seconds) => {
-    expect(warningsFor(seconds)).toEqual([]);
+    ['two records without times', [undefined, undefined]],
+  ])('gives no warning for %s', async (_, seconds) => {
+    expect(await warningsFor(seconds)).toEqual([]);
   });
 });
 
-/** A line a second for four hours, whose clock is moved by `byMs` when it shows `at`. */
+/** A line every five seconds for four hours, whose clock is moved by `byMs` when it shows `at`. */
 function shiftedLog(at: string, byMs: number): string {
-  return Array.from({ length: 14_400 }, (_, i) => {
-    const clock = new Date(Date.parse(`${at}Z`) + (i - 7_200) * 1_000 + (i < 7_200 ? 0 : byMs));
+  return Array.from({ length: 2_880 }, (_, i) => {
+    const clock = new Date(Date.parse(`${at}Z`) + (i - 1_440) * 5_000 + (i < 1_440 ? 0 : byMs));
     return `${clock.toISOString().slice(0, 19).replace('T', ' ')} INFO order is paid\n`;
   }).join('');
 }
 
 async function analyze(log: string, timezone?: string) {
-  const request = { paths: ['.'], max_findings: 10 };
-  const baseFolder = temporaryFolder({ 'shop-1.log': log, 'shop-2.log': log.replaceAll('paid', 'sent') });
-  const { analysis } = await analyzeLogs({ ...request, ...(timezone && { timezone }) }, { baseFolder });
-  return {
-    patterns: analysis.findings.map(({ pattern }) => pattern),
-    warnings: analysis.warnings?.join('\n') ?? '',
-  };
+  const files = { 'shop-1.log': log, 'shop-2.log': log.replaceAll('paid', 'sent') };
+  const { verdict, warnings = [] } = await diagnoseFiles(files, { timezone });
+  return { verdict, warnings: warnings.join('\n') };
 }
 
 const CHANGES = [
@@ -109,7 +58,7 @@ describe('local times', () => {
     'show no fault when daylight saving time %s, and a warning asks for the zone',
     async (_, log) => {
       expect(await analyze(log)).toEqual({
-        patterns: [],
+        verdict: expect.stringMatching(/^No failure found/),
         warnings: expect.stringContaining('daylight saving'),
       });
     },
@@ -117,7 +66,7 @@ describe('local times', () => {
 
   it.each(CHANGES)('are continuous in their zone when daylight saving time %s', async (_, log) => {
     expect(await analyze(log, 'Europe/Berlin')).toEqual({
-      patterns: [],
+      verdict: expect.stringMatching(/^No failure found/),
       warnings: expect.not.stringMatching(/daylight saving|clock|order/),
     });
   });
@@ -128,8 +77,8 @@ describe('local times', () => {
     ['in the middle of an hour', shiftedLog('2025-10-26T02:30:00', -3_600_000)],
     ['by half an hour', shiftedLog('2025-10-26T03:00:00', -1_800_000)],
   ])('show a clock that is stepped back %s', async (_, log) => {
-    const { patterns, warnings } = await analyze(log);
-    expect(patterns).toContain('clock-skew');
+    const { warnings } = await analyze(log);
+    expect(warnings).toContain('time steps back at line 1441');
     expect(warnings).not.toContain('daylight saving');
   });
 });

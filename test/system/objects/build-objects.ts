@@ -1,4 +1,4 @@
-import { analyzeFiles } from '../../old-diagnosis/analyze-files.ts';
+import { diagnoseFiles } from '../../diagnosis/diagnose-files.ts';
 
 const NOW_MS = Date.parse('2026-11-20T12:00:00Z');
 
@@ -102,7 +102,7 @@ export const env = (values) => ({ env: Object.entries(values).map(([name, value]
 export const listOf = (items) =>
   JSON.stringify({ apiVersion: 'v1', kind: 'List', metadata: { capturedAt: ago(0) }, items }, null, 2);
 
-export const analyzeState = (items, files = {}) => analyzeFiles({ 'state.json': listOf(items), ...files });
+export const analyzeState = (items, files = {}) => diagnoseFiles({ 'state.json': listOf(items), ...files });
 
 /** A line every two seconds over the last ten minutes. In the last two it is `error`, if one is given. */
 export const logOf = (error) =>

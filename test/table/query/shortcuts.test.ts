@@ -33,14 +33,19 @@ function query(request: Query, context = {}): Promise<QueryAnswer> {
   return runQuery({ paths, limit: 20, ...request }, { baseFolder: folder, ...context });
 }
 
+/** The tables that were scanned with shortcuts, and without them. Most queries are about the same files. */
+const [scannedTables, parsedTables] = [new KeptTables(), new KeptTables()];
+
 /** The answer, which must equal the one for which every record is parsed. */
-async function bothWays(request: Query, context = {}): Promise<QueryAnswer> {
-  const answer = await query(request, context);
+async function bothWays(request: Query, context?: object): Promise<QueryAnswer> {
+  const answer = await query(request, context ?? { tables: scannedTables });
   const spies = [
     vi.spyOn(Shortcuts.prototype, 'read').mockReturnValue(false),
     vi.spyOn(ByteSearch.prototype, 'mayMatch').mockReturnValue(true),
   ];
-  const parsed = await query(request).finally(() => spies.map((spy) => spy.mockRestore()));
+  const parsed = await query(request, context ? {} : { tables: parsedTables }).finally(() =>
+    spies.map((spy) => spy.mockRestore()),
+  );
   expect(answer).toEqual(parsed);
   return answer;
 }

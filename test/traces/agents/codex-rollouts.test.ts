@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isTranscriptHead } from '../../../src/traces/agents/transcript-head.ts';
-import { ask, at, jsonLines, problemsOf, SESSION } from './fixtures.ts';
+import { agentFacts, ask, at, jsonLines, problemsOf, SESSION } from './fixtures.ts';
 
 type Line = [type: string, payload: object];
 
@@ -54,11 +54,12 @@ describe('a rollout', () => {
       ...lines.map(([, one]) => one),
     ]);
     for (const text of [rollout(...lines), early]) {
-      const { verdict, findings } = await ask('analyze_logs', { 'r.jsonl': text });
-      expect([verdict, findings]).toEqual([
-        expect.stringMatching(/^No failure found.*3 tool calls/),
+      const answer = await ask('analyze_logs', { 'r.jsonl': text });
+      expect([answer.verdict, answer.findings]).toEqual([
+        expect.stringMatching(/^No failure found/),
         undefined,
       ]);
+      expect(agentFacts(answer)).toContain('3 tool calls');
     }
   });
 
@@ -125,13 +126,11 @@ describe('the events of codex exec', () => {
     const text = run({ type: 'turn.completed', usage: { input_tokens: 90, output_tokens: 4 } });
     const answer = await ask('analyze_logs', { 'r.jsonl': text });
     expect(answer.findings).toBeUndefined();
-    expect(answer.agents).toMatchObject([{ runs: 1, tool_calls: 1, input_tokens: 90 }]);
+    expect(agentFacts(answer)).toBe('1 agent made 1 tool call and used 94 tokens');
   });
 
   it('show a failed turn', async () => {
     const text = run({ type: 'turn.failed', error: { message: 'quota exceeded' } });
-    expect((await ask('analyze_logs', { 'r.jsonl': text })).agent_problems).toMatchObject([
-      { type: 'failed' },
-    ]);
+    expect((await ask('analyze_logs', { 'r.jsonl': text })).verdict).toContain('quota exceeded');
   });
 });

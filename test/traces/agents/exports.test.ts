@@ -157,8 +157,8 @@ describe('Langfuse', () => {
     ['JSON lines', jsonLines(observations)],
     ['a list', JSON.stringify(observations)],
   ])('is read from %s', async (_, text) => {
-    const answer = await ask('analyze_logs', { 't.json': text });
-    expect(answer.summary.spans).toBe(3);
+    expect((await ask('analyze_logs', { 't.json': text })).summary).toMatchObject({ spans: 3, events: 0 });
+    const answer = await ask('reconstruct_trace', { 't.json': text });
     expect(answer.agents).toMatchObject([{ agent: 'helper', input_tokens: 25, output_tokens: 3 }]);
     expect(answer.agent_problems).toMatchObject([{ type: 'failing-tool' }]);
   });

@@ -77,7 +77,11 @@ export async function ask(tool: string, files: Record<string, string>, args: obj
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);
   }
-  const result = await (await startServer(folder)).call(tool, { paths: [folder], ...args });
+  const result = await (await startServer(folder)).call(tool, {
+    paths: [folder],
+    ...(tool === 'analyze_logs' && { format: 'fields' }),
+    ...args,
+  });
   expect(result.isError, textOf(result)).not.toBe(true);
   return { ...result.structuredContent, text: textOf(result) };
 }
@@ -86,3 +90,7 @@ export async function problemsOf(text: string, name = 'run.jsonl'): Promise<stri
   const { agent_problems = [] } = await ask('reconstruct_trace', { [name]: text });
   return agent_problems.map(({ type, agent, count }) => `${type} ${agent} ${count}`);
 }
+
+/** What an analysis says about agents, one statement a line. */
+export const agentFacts = ({ facts = [] }: { facts?: { topic: string; text: string }[] }): string =>
+  facts.flatMap(({ topic, text }) => (topic === 'agents' ? text : [])).join('\n');

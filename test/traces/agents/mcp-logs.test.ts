@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ask, at, problemsOf } from './fixtures.ts';
+import { agentFacts, ask, at, problemsOf } from './fixtures.ts';
 
 const log = (...lines: string[]): string =>
   lines.map((line, i) => `${at(i)} [files] [info] ${line} { metadata: undefined }\n`).join('');
@@ -49,9 +49,9 @@ describe("Claude Desktop's MCP logs", () => {
       'mcp-server-files.log': text,
       'mcp.log': text.replaceAll('[files] [info]', '[info] [files]'),
     };
-    const { agents, verdict } = await ask('analyze_logs', files);
-    expect(agents).toMatchObject([{ agent: 'files', tool_calls: 1 }]);
-    expect(verdict).not.toMatch(/^Partial/);
+    const analysis = await ask('analyze_logs', files);
+    expect(agentFacts(analysis)).toBe('1 agent made 1 tool call');
+    expect(analysis.verdict).not.toMatch(/^Partial/);
   });
 
   it('have evidence in what the server prints, and none in what it answers', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isTranscriptHead } from '../../../src/traces/agents/transcript-head.ts';
-import { ask, at, jsonLines, problemsOf, SESSION, Transcript } from './fixtures.ts';
+import { agentFacts, ask, at, jsonLines, problemsOf, SESSION, Transcript } from './fixtures.ts';
 
 const start = (): Transcript => new Transcript().prompt('Find the fault');
 const TASK = { subagent_type: 'scout', prompt: 'List the queues' };
@@ -49,33 +49,31 @@ describe('the tree of agents', () => {
     expect((await ask('reconstruct_trace', main)).warnings).toEqual([expect.stringContaining('1 subagent')]);
   });
 
-  it.each(['reconstruct_trace', 'analyze_logs'])(
-    'is read by %s from a stream without times',
-    async (tool) => {
-      const { records } = delegation({ parent_tool_use_id: 'toolu_task' }, {});
-      const session_id = SESSION;
-      const stream = jsonLines([
-        { type: 'system', subtype: 'init', session_id },
-        ...records.map(({ type, message, parent_tool_use_id = null }) => ({
-          type,
-          message,
-          parent_tool_use_id,
-          session_id,
-        })),
-        {
-          type: 'result',
-          subtype: 'error_max_turns',
-          session_id,
-          usage: { input_tokens: 20, output_tokens: 70 },
-        },
-      ]);
-      const answer = await ask(tool, { 'out.jsonl': stream });
-      expect(answer.agents).toMatchObject([{ ...TREE[0], output_tokens: 70 }, TREE[1]]);
-      expect(answer.agent_problems).toMatchObject([
-        { type: 'failed', summary: expect.stringContaining('error_max_turns') },
-      ]);
-    },
-  );
+  it('is read from a stream without times', async () => {
+    const { records } = delegation({ parent_tool_use_id: 'toolu_task' }, {});
+    const session_id = SESSION;
+    const stream = jsonLines([
+      { type: 'system', subtype: 'init', session_id },
+      ...records.map(({ type, message, parent_tool_use_id = null }) => ({
+        type,
+        message,
+        parent_tool_use_id,
+        session_id,
+      })),
+      {
+        type: 'result',
+        subtype: 'error_max_turns',
+        session_id,
+        usage: { input_tokens: 20, output_tokens: 70 },
+      },
+    ]);
+    expect((await ask('analyze_logs', { 'out.jsonl': stream })).verdict).toContain('error_max_turns');
+    const answer = await ask('reconstruct_trace', { 'out.jsonl': stream });
+    expect(answer.agents).toMatchObject([{ ...TREE[0], output_tokens: 70 }, TREE[1]]);
+    expect(answer.agent_problems).toMatchObject([
+      { type: 'failed', summary: expect.stringContaining('error_max_turns') },
+    ]);
+  });
 
   it('counts a message on several lines once', async () => {
     const session = start().say('Looking', 'm1', 2).use('t1', 'Read', {}, 'm1', 40).result('t1', 'ok');
@@ -117,7 +115,8 @@ describe('calls', () => {
   it('accept a last line that is still being written, but not a damaged one before it', async () => {
     const cut = `${open().text}{"parentUuid":"u2","isSide`;
     const answer = await ask('analyze_logs', { 's.jsonl': cut });
-    expect(answer.verdict).toMatch(/^No failure.*no result yet/);
+    expect(answer.verdict).toMatch(/^No failure/);
+    expect(agentFacts(answer)).toContain('no result yet');
     expect(answer.warnings).toBeUndefined();
     expect((await ask('analyze_logs', { 's.jsonl': `${cut}\n` })).verdict).toMatch(/^Partial/);
   });

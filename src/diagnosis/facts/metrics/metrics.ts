@@ -5,6 +5,7 @@ import { readText } from '../../../input/files/read-bytes.ts';
 import type { LogFile } from '../../../logs/event.ts';
 import { fileHead } from '../../../logs/formats/probe/file-ends.ts';
 import type { Inputs } from '../../../table/open-inputs.ts';
+import { withMixedLogs } from '../../../table/other-telemetry.ts';
 import type { Question } from '../../run/question.ts';
 import type { Run } from '../../run/run.ts';
 import type { Observations } from '../../run/statement.ts';
@@ -20,7 +21,7 @@ export async function observeMetrics(
   question: Question,
   traced: ReadonlySet<string>,
 ): Promise<Observations> {
-  const files = await metricFiles(run.loaded.inputs, run.context);
+  const files = await metricFiles(withMixedLogs(run.loaded), run.context);
   if (files.length === 0) return { statements: [] };
   const [{ surveyMetrics }, { tellAnomalies }] = await Promise.all([
     import('./survey.ts'),
@@ -34,10 +35,10 @@ export async function observeMetrics(
 }
 
 async function metricFiles({ others }: Inputs, context: RunContext): Promise<LogFile[]> {
-  const files: LogFile[] = [];
+  const files = new Set<LogFile>();
   for (const { kind, file } of others)
-    if (kind === 'metrics' || (await hasMetricsExport(file, context))) files.push(file);
-  return files;
+    if (kind === 'metrics' || (await hasMetricsExport(file, context))) files.add(file);
+  return [...files];
 }
 
 /** Whether a file of spans has metrics too. A collector writes all signals to one file. */

@@ -30,13 +30,13 @@ export function surveyAgents(store: SpanStore, { startMs, endMs }: Period): Agen
   return survey.report();
 }
 
-/** The problems, the gravest first, and then the amount of work. */
+/** The problems, the gravest first, and then the amount of work. A tool's result is left out, since it is no evidence. */
 export function describeAgents({ agents, problems }: AgentReport): Statement[] {
-  const told = problems.map(({ type, agent, summary, result, file, line }): Statement => {
+  const told = problems.map(({ type, agent, summary, file, line }): Statement => {
     const harm = HARM[type];
     return {
       topic: 'agents',
-      text: result ? `${summary}; first result: "${result}"` : summary,
+      text: summary,
       place: { file, line },
       period: undefined,
       nodes: [agent],

@@ -7,6 +7,7 @@ import { AttributeTable } from '../../../requests/attributes.ts';
 import { OperationTable } from '../../../requests/operations.ts';
 import type { Trace } from '../../../requests/request.ts';
 import type { Inputs } from '../../../table/open-inputs.ts';
+import { withMixedLogs } from '../../../table/other-telemetry.ts';
 import { ExampleWeights } from '../../../traces/example-weights.ts';
 import { loadTraces } from '../../../traces/load-traces.ts';
 import { mapSpans } from '../../../traces/map-spans.ts';
@@ -31,26 +32,27 @@ const NAMES_SHOWN = 3;
 
 /** Adds the services and calls of the spans to the run's map. */
 export async function readSpans(
-  { loaded: { inputs }, context }: Run,
+  { loaded, context }: Run,
   { baseline, timezone, period }: Question,
 ): Promise<Spans> {
+  const inputs = withMixedLogs(loaded);
   const attributes = new AttributeTable();
   const [gaps, warnings]: [string[], string[]] = [[], []];
   const read = async ({ root, others }: Inputs): Promise<SpanStore> => {
     const store = new SpanStore(undefined, MAX_SPANS, attributes);
     const files = others.flatMap(({ kind, file }) => (kind === 'spans' ? file : []));
     if (files.length === 0) return store;
-    const loaded = await loadTraces({ root, files, warnings: [] }, context, {
+    const found = await loadTraces({ root, files, warnings: [] }, context, {
       store,
       onlySpans: true,
       timezone,
     });
-    warnings.push(...loaded.warnings);
+    warnings.push(...found.warnings);
     mapSpans(store, inputs.map);
-    const damaged = files.length - loaded.spanFiles.filter(({ isDamaged }) => !isDamaged).length;
-    if (loaded.unread.length > 0)
+    const damaged = files.length - found.spanFiles.filter(({ isDamaged }) => !isDamaged).length;
+    if (found.unread.length > 0)
       gaps.push(
-        `the time budget ran out before the spans of ${listAndCount(loaded.unread, NAMES_SHOWN, ({ name }) => name)} were read`,
+        `the time budget ran out before the spans of ${listAndCount(found.unread, NAMES_SHOWN, ({ name }) => name)} were read`,
       );
     else if (damaged > 0)
       gaps.push(`the spans of ${counted(damaged, 'file')} were not read in full (see warnings)`);

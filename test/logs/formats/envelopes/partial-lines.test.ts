@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
-import { at, compareReadings, logOf } from '../../indexing/compare-readings.ts';
+import { at, compareReadings, logOf } from '../../../table/compare-readings.ts';
 import { readFile } from '../read-file.ts';
 
 const cri = (rest: string, second = 0): string => `${at(second)} ${rest}`;
@@ -45,11 +45,11 @@ describe('CRI partial lines', () => {
     expect(report.warnings).toEqual([expect.stringMatching(/^a\.log: .* line 1 .* 4 MiB/)]);
   });
 
-  it('are joined in an indexed log, whose other lines skip the parsers', async () => {
-    const { records, matchedShare } = await compareReadings(
+  it('are joined in a long log, whose other lines skip the parsers', async () => {
+    const { records, scannedShare } = await compareReadings(
       logOf(3_000, (i) => cri(`stdout ${i % 20 < 2 ? 'P' : 'F'} ${at(i)} INFO order handled`, i)),
     );
-    expect(matchedShare).toBeGreaterThan(0.5);
+    expect(scannedShare).toBeGreaterThan(0.5);
     expect(records).toHaveLength(2_700);
   });
 });

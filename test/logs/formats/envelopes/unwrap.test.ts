@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
-import { diagnoseLogs } from '../../../synthetic/diagnose-logs.ts';
+import { diagnoseFiles } from '../../../diagnosis/diagnose-files.ts';
 
 const eventsOf = (...lines: string[]) => eventsOfText(`${lines.join('\n')}\n`).events;
 const stamp = (second: number): string => `2026-01-15T10:30:${second}.123456789Z`;
@@ -96,15 +96,14 @@ describe('escaped control characters', () => {
   );
 });
 
-describe('a finding', () => {
+describe('an error', () => {
   const FULL = '2026-01-15 10:30:45,123 ERROR \u001b[1mno space left\u001b[0m on device "data"';
 
   it.each([FULL, docker(FULL), cri(FULL), syslog(FULL.replaceAll('\u001b', '#033'))])(
-    'is made of words that colours part, and quotes its file: %j',
-    (line) => {
-      const [finding] = diagnoseLogs({ 'shop.log': `${line}\n` });
-      expect(finding?.pattern).toBe('disk-full');
-      expect(line).toContain(finding?.evidence[0]?.text);
+    'is shown without its colors and its envelope: %j',
+    async (line) => {
+      const { changes } = await diagnoseFiles({ 'shop.log': `${line}\n` });
+      expect(changes).toMatchObject([{ level: 'error', text: 'no space left on device "data"' }]);
     },
   );
 });

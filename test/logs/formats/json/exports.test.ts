@@ -47,17 +47,20 @@ describe.each(EXPORTS)('%s', (_, file, text) => {
     ).toEqual(RECORDS.map(({ ms, level, pod, message }) => [ms, level, pod, message].join()));
   });
 
-  it('shows the errors without their envelope, and quotes them verbatim', async () => {
+  it('shows the errors without their envelope, at their line', async () => {
     const answer = await run('analyze', { [file]: text });
     expect(nodesOf(answer)).toEqual(['cart-0', 'stock-0']);
     expect(answer.changes.find(({ level }) => level === 'error')).toMatchObject({
       count: 6,
       text: expect.stringContaining(RECORDS[30].message),
     });
-    expect(/.{0,250}ENVELOPE/.exec(JSON.stringify(answer))?.[0]).toBeUndefined();
-    const [{ line, text: quote }] = answer.findings[0].evidence;
-    expect(quote).toContain('basket 130 has');
-    expect(text.includes('\n') ? text.split('\n')[line - 1] : text).toContain(quote);
+    expect(/.{0,250}ENVELOPE/.exec(JSON.stringify({ ...answer, findings: undefined }))?.[0]).toBeUndefined();
+    const { line } = answer.changes.find(({ level }) => level === 'error');
+    expect(text.includes('\n') ? text.split('\n')[line - 1] : text).toContain('basket 130 has');
+    expect(answer.findings[0].evidence[0]).toMatchObject({
+      line,
+      text: expect.stringContaining('basket 130 has'),
+    });
   });
 });
 
@@ -198,23 +201,12 @@ describe('attributes', () => {
     ]),
   });
 
-  it('show the innermost cause of an exception, which a finding quotes', async () => {
-    const { changes, findings, templates } = await run(
-      'analyze',
-      withError({ 'exception.stacktrace': stack }),
-    );
-    expect(changes.find(({ level }) => level === 'error').text).toMatch(
-      /^basket 130 has.* \| java.io.IOException: No space left on device$/,
-    );
-    expect(findings[0].evidence[0].text).toMatch(/^Caused by: java.io.IOException: No space left/);
-    expect(templates.total).toBe(2);
-  });
-
-  it('show the error before all others', async () => {
-    const { changes } = await run('analyze', withError({ error: 'owner table is sealed' }));
-    expect(changes.find(({ level }) => level === 'error').text).toContain(
-      '<owner> error="owner table is sealed" items=30',
-    );
+  it.each([
+    [{ 'exception.stacktrace': stack }, /^basket 130 has.* <- .*No space left on device/],
+    [{ error: 'owner table is sealed' }, /^basket 130 has.*error="owner table is sealed"/],
+  ])('show the cause of an error: %j', async (attributes, text) => {
+    const { changes } = await run('analyze', withError(attributes));
+    expect(changes.find(({ level }) => level === 'error').text).toMatch(text);
   });
 
   it('can be queried, like the resource and the rest of the record', async () => {
@@ -241,13 +233,12 @@ describe('attributes', () => {
 
 it('quotes different errors that share a line', async () => {
   const records = RECORDS.map((one, i) => inPod(i === 31 ? { ...one, message: 'shelf is missing' } : one));
-  const { findings } = await run('analyze', {
+  const { changes } = await run('analyze', {
     'a.json': jsonLines([otlp(records.slice(0, 9)), otlp(records.slice(9))]),
   });
-  expect(findings[0].evidence.map(({ line, text }) => `${line} ${text.slice(0, 5)}`)).toEqual([
-    '2 baske',
-    '2 shelf',
-  ]);
+  expect(
+    changes.filter(({ level }) => level === 'error').map(({ line, text }) => `${line} ${text.slice(0, 5)}`),
+  ).toEqual(['2 baske', '2 shelf']);
 });
 
 it('reads the logs and the spans of a file that has both', async () => {
@@ -261,8 +252,7 @@ it('reads the logs and the spans of a file that has both', async () => {
   const spans = { resourceSpans: [{ scopeSpans: [{ spans: [span] }] }] };
   const text = jsonLines([otlp(RECORDS.slice(0, 30).map(inPod)), spans]);
   const { summary } = await run('analyze', { 'a.json': text });
-  expect(summary.events).toBe(30);
-  expect(summary.formats).toContainEqual({ format: 'otlp-spans', files: 1, lines: 1 });
+  expect(summary).toMatchObject({ events: 30, spans: 1 });
 });
 
 describe('Kubernetes events from a client library', () => {

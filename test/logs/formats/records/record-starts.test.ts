@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
-import { at, compareReadings, logOf } from '../../indexing/compare-readings.ts';
+import { at, compareReadings, logOf } from '../../../table/compare-readings.ts';
 
 const FIRST = '2026-03-01 00:00:00,000 INFO started';
 const TIME = '2026-03-01 00:00:05';
@@ -66,11 +66,10 @@ describe('a line with a timestamp', () => {
     expect(read(FIRST, line)).toHaveLength(1);
   });
 
-  it('is read alike through the index', async () => {
-    const { records, blocks } = await compareReadings(
+  it('is read alike by the table', async () => {
+    const { records } = await compareReadings(
       logOf(4_000, (i) => STARTS[i % STARTS.length][0].replace('00:00:05', at(i).slice(11, 19))),
     );
-    expect(blocks).toBeGreaterThan(1);
     expect(records.map(({ timeMs }) => timeMs)).toEqual(
       Array.from({ length: 4_000 }, (_, i) => Date.parse(at(i))),
     );

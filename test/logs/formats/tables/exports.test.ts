@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { diagnoseFiles } from '../../../diagnosis/diagnose-files.ts';
 import { temporaryFolder } from '../../../input/files/temporary-folder.ts';
-import { analyzeFiles } from '../../../old-diagnosis/analyze-files.ts';
 import { runQuery } from '../../../table/query/run-query.ts';
 import { expectSamples } from '../expect-samples.ts';
 import { readFile } from '../read-file.ts';
@@ -80,10 +80,13 @@ describe('an exported table', () => {
       return `${at(60 - i)},db${i % 2},${text}`;
     });
     const clean = ['Date,Host,Status,Content', ...rows, ''].join('\n');
-    const expected = await analyzeFiles({ 'a.csv': clean });
-    const actual = await analyzeFiles({ 'a.csv': clean.replaceAll(',', ';') });
+    const expected = await diagnoseFiles({ 'a.csv': clean });
+    const actual = await diagnoseFiles({ 'a.csv': clean.replaceAll(',', ';') });
     expect(actual.summary).toEqual(expected.summary);
-    expect(actual.findings[0]).toMatchObject({ pattern: 'disk-full', culprits: ['db0'] });
+    expect(actual.changes[0]).toMatchObject({
+      nodes: ['db0'],
+      text: expect.stringContaining('No space left'),
+    });
   });
 
   it('gives its cells to queries', async () => {

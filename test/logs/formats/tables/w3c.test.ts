@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
 import { createRequestReader } from '../../../../src/logs/requests/request-reader.ts';
+import { readTable } from '../../../table/read-table.ts';
 import { readFile } from '../read-file.ts';
 
 const IIS = [
@@ -33,9 +34,19 @@ describe('a W3C extended log', () => {
     expect(JSON.stringify(events)).not.toContain('hunter2');
   });
 
-  it('keeps each line with its directive when lines are reversed', async () => {
-    const { events } = await readFile(IIS);
-    expect((await readFile(IIS, {}, { newestFirst: true })).events).toEqual(events.toReversed());
+  it('keeps each line with its directive when the newest comes first', async () => {
+    const rows = (seconds: number[], cells: string): string[] =>
+      seconds.map((s) => `2024-01-15 10:30:${s} ${cells}`);
+    const lines = [
+      '#Fields: date time cs-method cs-uri-stem sc-status',
+      ...rows([59, 58, 57], 'GET /a 200'),
+      '#Fields: date time sc-status cs-method cs-uri-stem',
+      ...rows([56, 55, 54], '503 POST /b'),
+    ];
+    const { access, rows: read } = await readTable({ 'a.log': lines.join('\n') });
+    expect(
+      read.map((row) => access.reader.event(row)).map(({ line, message }) => `${line} ${message}`),
+    ).toEqual(['8 POST /b', '7 POST /b', '6 POST /b', '4 GET /a', '3 GET /a', '2 GET /a']);
   });
 
   it("gives CloudFront's requests, with durations in milliseconds", () => {

@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LogEvent } from '../../../../src/logs/event.ts';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
 import { errorLine } from '../../../../src/logs/stack-trace.ts';
-import { exceptionLine } from '../../../../src/old-diagnosis/read/stack-traces.ts';
-import { at, compareReadings, logOf } from '../../indexing/compare-readings.ts';
+import { at, compareReadings, logOf } from '../../../table/compare-readings.ts';
 
 const TITLE = 'Traceback (most recent call last):';
 const FRAME = '  File "/srv/mill/grind.py", line 12, in grind';
@@ -57,7 +56,6 @@ describe.each(Object.entries(HEADERS))('a trace under the header of %s', (_name,
   it('shows its error to the functions that read traces', () => {
     const [record] = recordsOf(under(header, ['Grinding failed', ...PYTHON]));
     expect(record && errorLine(record)).toBe(4);
-    expect(exceptionLine(record?.own ?? { rest: [] })).toBe("KeyError: 'size'");
   });
 
   it('keeps chained tracebacks together and is named by the last error', () => {
@@ -133,16 +131,16 @@ describe('a trace with a header on every line', () => {
   it.each<[string, (time: string, level: string, text: string) => string]>([
     ['text', (time, level, text) => `${time} ${level} mill.rpc.server: ${text}`],
     ['JSON', (time, level, msg) => JSON.stringify({ time, level, msg })],
-  ])('is joined in an indexed %s log, whose other lines skip the parsers', async (_format, write) => {
-    // Each line of a trace also occurs alone, so the index has the chance to learn it.
+  ])('is joined in a long %s log, whose other lines skip the parsers', async (_format, write) => {
+    // Each line of a trace also occurs alone, so the table has the chance to learn it.
     const log = logOf(3_000, (i) => {
       const traces = ['Grinding failed', ...PYTHON, 'Grinding failed', ...JAVA];
       if (i % 100 === 0) return traces.map((text) => write(at(i * 2), 'ERROR', text));
       const alone = i % 2 === 0 ? traces[(i % 100) / 2] : undefined;
       return write(at(i * 2), alone ? 'ERROR' : 'INFO', alone ?? 'Sack filled');
     });
-    const { records, matchedShare } = await compareReadings(log);
-    expect(matchedShare).toBeGreaterThan(0.5);
+    const { records, scannedShare } = await compareReadings(log);
+    expect(scannedShare).toBeGreaterThan(0.5);
     expect(records.filter(({ rest }) => rest !== undefined)).toHaveLength(60);
   });
 });

@@ -1,0 +1,41 @@
+import { utimesSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import type { LogEvent } from '../../src/logs/event.ts';
+import { readEvents } from '../../src/logs/read-events.ts';
+import { withTable } from '../../src/table/load-table.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
+
+const WRITTEN = new Date('2026-06-01T00:00:00Z');
+
+/** The ISO time of a second of a test's log. */
+export const at = (second: number): string => new Date(Date.UTC(2026, 2, 1) + second * 1000).toISOString();
+
+/** A log of `count` entries, each of one or more lines. */
+export function logOf(count: number, entryOf: (i: number) => string | string[]): string {
+  return `${Array.from({ length: count }, (_, i) => entryOf(i))
+    .flat()
+    .join('\n')}\n`;
+}
+
+/**
+ * Checks that the table of a log has the records that the parsers find in it, and returns them.
+ * `scannedShare` is the share of the rows whose form can be read without the parsers.
+ */
+export function compareReadings(content: string | Uint8Array) {
+  const baseFolder = temporaryFolder({ 'a.log': content });
+  utimesSync(join(baseFolder, 'a.log'), WRITTEN, WRITTEN);
+  return withTable({ from: { paths: ['a.log'] } }, { baseFolder }, async ({ table }) => {
+    const [{ log, report }] = table.files;
+    const records: LogEvent[] = [];
+    await readEvents(log, (event) => void records.push(event));
+    const rows = Array.from({ length: table.rows }, (_, row) => row);
+    expect(
+      rows.map((row) => `${table.line[row]} ${Math.round(table.timeOf(row))} ${table.formOf(row).level}`),
+    ).toEqual(
+      records.map(({ line, timeMs = Number.NaN, level }) => `${line} ${Math.round(timeMs)} ${level}`),
+    );
+    const scannedShare = rows.filter((row) => table.formOf(row).isScanned).length / rows.length;
+    return { records, report, scannedShare };
+  });
+}
