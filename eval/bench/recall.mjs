@@ -12,15 +12,14 @@ const { values } = parseArgs({ options: { entries: { type: 'string', default: '1
 const folder = mkdtempSync(join(tmpdir(), 'dsdebug-bench-'));
 process.env.DSDEBUG_DB = join(folder, 'memory.db');
 const built = (path) => import(new URL(`../../dist/${path}.js`, import.meta.url));
-const { analyzeLogs } = await built('old-diagnosis/analyze-logs');
+const { createAnalysisStore } = await built('analyses/analysis-store');
+const { diagnose } = await built('diagnosis/diagnose');
 const { recallMemories, recallNormals } = await built('memory/recall');
 const { createMemory } = await built('memory/write');
 
 const logs = fileURLToPath(new URL('../../sessions/etcd-leader-cut-off/logs', import.meta.url));
-const { recognition, asBaseline } = await analyzeLogs(
-  { paths: [logs], max_findings: 10 },
-  { baseFolder: folder },
-);
+const { kept } = await diagnose([logs], {}, { baseFolder: folder, analyses: createAnalysisStore() });
+const { recognition, asBaseline } = kept;
 /** The text, or for most memories one that has only every third of its words. */
 const vary = (text, i) => {
   const suffix = (i % 997).toString(26).replace(/\d/g, (digit) => 'qrstuvwxyz'[digit]);

@@ -1,80 +1,61 @@
-// Analyzes incidents in child processes, one per core, so that signatures can be removed from the catalog before they
-// are compiled. A child receives { jobs: [{ incident, variant }], leaveOut: [systems] } and replies with one answer per
-// job.
+// Analyzes incidents in child processes, one per core. A child receives a list of incidents and replies with one answer
+// for each.
 
 import { fork } from 'node:child_process';
-import { cpSync, linkSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Fewer jobs than this finish faster than another process starts. */
-const MIN_JOBS_PER_PROCESS = 20;
-/** Most objects of an analysis are short-lived. A larger young generation saves a fifth of the time of a long batch. */
+/** Fewer incidents than this finish faster than another process starts. */
+const MIN_INCIDENTS_PER_PROCESS = 20;
+/** Most objects of an analysis are short-lived, so a larger young generation saves time in a long batch. */
 const YOUNG_GENERATION = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
+/** Large enough that no finding is left out of an answer. */
+const MAX_BYTES = 40_000;
 
 /**
- * The answer of each job, in order: `{ findings, alternatives }`. A finding is `{ pattern, severity, confidence, role,
- * culprits, start, end, isOver, occurrences, title, features }`; the alternatives are the answer's `ruled_out`.
- * The catalog's phrases for the systems in `leaveOut` are removed first.
+ * The answer for each incident, in order: `{ findings, alternatives }`. A finding is `{ pattern, severity, confidence,
+ * role, culprits, start, end, title }`; the alternatives are the answer's `ruled_out`.
  */
-export async function analyzeJobs(jobs, leaveOut = []) {
-  const count = Math.min(availableParallelism(), Math.ceil(jobs.length / MIN_JOBS_PER_PROCESS));
-  const batches = Array.from({ length: count }, (_, batch) => jobs.filter((_, i) => i % count === batch));
-  const answers = await Promise.all(batches.map((batch) => runInChild({ jobs: batch, leaveOut })));
-  return jobs.map((_, i) => answers[i % count][Math.floor(i / count)]);
+export async function analyzeIncidents(incidents) {
+  const count = Math.min(availableParallelism(), Math.ceil(incidents.length / MIN_INCIDENTS_PER_PROCESS));
+  const batches = Array.from({ length: count }, (_, batch) =>
+    incidents.filter((_, i) => i % count === batch),
+  );
+  const answers = await Promise.all(batches.map(runInChild));
+  return incidents.map((_, i) => answers[i % count][Math.floor(i / count)]);
 }
 
-function runInChild(request) {
+function runInChild(incidents) {
   const child = fork(fileURLToPath(import.meta.url), { execArgv: YOUNG_GENERATION });
   return new Promise((resolve, reject) => {
     child.once('message', resolve);
     child.once('error', reject);
     child.once('exit', (status) => reject(new Error(`the analysis ended with status ${status}`)));
-    child.send(request);
+    child.send(incidents);
   });
 }
 
-async function work({ jobs, leaveOut }) {
-  const { tuneEngine } = await import('../../dist/app/commands/tune-engine.js');
-  tuneEngine();
-  const { loadCatalog } = await import('../../dist/catalog/patterns/load-catalog.js');
-  const { analyzeLogs } = await import('../../dist/old-diagnosis/analyze-logs.js');
-  removeSignatures(loadCatalog(), leaveOut);
+async function work(incidents) {
+  // The memories of whoever runs this must not change an answer.
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-'));
+  process.env.DSDEBUG_DB = join(folder, 'memory.db');
+  const { analyzeLogs } = await import('../../dist/index.js');
   const answers = [];
   try {
-    for (const [i, { incident, variant }] of jobs.entries()) {
-      const logs = join(folder, String(i));
-      for (const file of variant.files) link(join(incident.logs, file), join(logs, file));
-      const request = {
-        paths: [logs],
-        max_findings: 10,
-        // `untilMs` simulates logs that end there, so no context is read beyond it.
-        aroundMs: 0,
-        ...(variant.untilMs !== undefined && { untilMs: variant.untilMs }),
-      };
-      answers.push(await analyzeOne(analyzeLogs, request, folder, incident.name));
-      rmSync(logs, { recursive: true });
-    }
+    for (const incident of incidents) answers.push(await analyzeOne(analyzeLogs, incident));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
   process.send(answers, () => process.exit(0));
 }
 
-function removeSignatures(catalog, systems) {
-  for (const { phrases } of catalog.signals.values()) for (const system of systems) delete phrases[system];
-}
-
-async function analyzeOne(analyzeLogs, request, baseFolder, name) {
+async function analyzeOne(analyzeLogs, { name, logs }) {
   try {
-    const { analysis, ranking } = await analyzeLogs(request, { baseFolder });
-    const findings = analysis.findings.map(
-      (
-        { pattern, severity, confidence, role, culprits, start, end, end_unconfirmed, occurrences, title },
-        i,
-      ) => ({
+    const answer = await analyzeLogs({ paths: [logs], max_findings: 10, max_bytes: MAX_BYTES });
+    const findings = (answer.findings ?? []).map(
+      ({ pattern, severity, confidence, role, culprits, start, end, title }) => ({
         pattern,
         severity,
         confidence,
@@ -82,28 +63,16 @@ async function analyzeOne(analyzeLogs, request, baseFolder, name) {
         culprits,
         start,
         end,
-        isOver: typeof end === 'string' && !end_unconfirmed,
-        occurrences,
         title,
-        features: ranking.findings[i].features,
       }),
     );
-    return { findings, alternatives: analysis.ruled_out ?? [] };
+    return { findings, alternatives: answer.ruled_out ?? [] };
   } catch (error) {
-    // The variant has too little log text left to analyze.
+    // Too little log text is left to analyze.
     if (error instanceof Error && error.name === 'UserError') return { findings: [], alternatives: [] };
     throw new Error(`the analysis of ${name} failed`, { cause: error });
   }
 }
 
-function link(from, to) {
-  mkdirSync(dirname(to), { recursive: true });
-  try {
-    linkSync(from, to);
-  } catch {
-    cpSync(from, to, { preserveTimestamps: true });
-  }
-}
-
 if (process.argv[1] === fileURLToPath(import.meta.url))
-  process.once('message', (request) => void work(request));
+  process.once('message', (incidents) => void work(incidents));

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import envPaths from 'env-paths';
-import { analyzeJobs } from './analyze.mjs';
+import { analyzeIncidents } from './analyze.mjs';
 import { extractCorpus } from './extract-corpus.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
 import { scoreRecording, totalsOf } from './score.mjs';
@@ -34,9 +34,7 @@ const options = readOptions();
 const incidents = selectIncidents(options);
 // Fail on a path that cannot be written before the analysis, not after it.
 if (options.rows !== undefined) orExit(() => writeFileSync(options.rows, '', { flag: 'a' }));
-const answers = await analyzeJobs(
-  incidents.map((incident) => ({ incident, variant: { files: incident.files } })),
-);
+const answers = await analyzeIncidents(incidents);
 const rows = incidents.map((incident, i) => scoreRecording(incident, answers[i]));
 if (options.rows !== undefined)
   writeFileSync(options.rows, rows.map((row) => `${JSON.stringify(row)}\n`).join(''));

@@ -3,7 +3,7 @@
 // Run after a build: node eval/scripts/degrade.mjs MODE OUT [FOLDER...]
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { analyzeLogs } from '../../dist/old-diagnosis/analyze-logs.js';
+import { analyzeLogs } from '../../dist/index.js';
 import { labelledIncidents } from './labelled-incidents.mjs';
 import { joinLines, readTimedLines, shiftTimes, ZONE } from './timestamps.mjs';
 
@@ -96,18 +96,11 @@ function machineRank(files, file, first) {
 
 /** The restart times of each file's process, rounded down to seconds, from an analysis of the intact logs. */
 async function findRestarts(logs) {
-  const request = { paths: [logs], max_findings: 1 };
-  const { analysis, timelines } = await analyzeLogs(request, { baseFolder: logs });
-  const restarted = timelines
-    .flatMap(({ incarnations }) => [...incarnations])
-    .filter(([, own]) => own.length > 1);
-  return new Map(
-    restarted.flatMap(([{ name }, own]) => {
-      const { files } = analysis.summary.nodes.find(({ node }) => node === name);
-      const seconds = own.slice(1).map(({ startMs }) => Math.floor(startMs / 1_000) * 1_000);
-      return files.map((file) => [file, seconds]);
-    }),
-  );
+  const { timeline = [] } = await analyzeLogs({ paths: [logs], max_bytes: 40_000 });
+  const restarts = new Map();
+  for (const { file, time } of timeline.filter(({ event }) => event.startsWith('started again')))
+    restarts.set(file, [...(restarts.get(file) ?? []), Math.floor(Date.parse(time) / 1_000) * 1_000]);
+  return restarts;
 }
 
 /** The text of each run of a process. */

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { analyzeJobs } from './analyze.mjs';
+import { analyzeIncidents } from './analyze.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
 import { scoreRecording, totalsOf } from './score.mjs';
 
@@ -28,9 +28,7 @@ const folders = process.argv.length > 2 ? process.argv.slice(2) : [beside('../re
 
 async function score(sources) {
   const incidents = labelledIncidents(sources);
-  const answers = await analyzeJobs(
-    incidents.map((incident) => ({ incident, variant: { files: incident.files } })),
-  );
+  const answers = await analyzeIncidents(incidents);
   return incidents.map((incident, i) => scoreRecording(incident, answers[i]));
 }
 

@@ -8,8 +8,7 @@ const AFTER_MS = 60_000;
 const POD = /-[bcdf-hj-np-tv-xz24-9]{8,10}-[bcdf-hj-np-tv-xz24-9]{5}$/;
 
 /** The labeled fault that accepts the finding's pattern, or undefined if the finding is wrong. */
-export function faultOf(finding, incident, variant) {
-  if (variant.healthy) return undefined;
+export function faultOf(finding, incident) {
   const startMs = Date.parse(finding.start ?? '');
   return incident.faults.findLast(
     (fault) =>
@@ -18,11 +17,9 @@ export function faultOf(finding, incident, variant) {
   );
 }
 
-/** The root causes among findings; one that repeats is listed once per occurrence, with that start. */
+/** The root causes among findings. */
 export function rootCausesOf(findings) {
-  return findings
-    .filter(({ role }) => role === 'root-cause')
-    .flatMap((finding) => finding.occurrences?.map(({ start }) => ({ ...finding, start })) ?? finding);
+  return findings.filter(({ role }) => role === 'root-cause');
 }
 
 /** Whether a finding names a culprit of the fault, and no node outside the accepted ones. */

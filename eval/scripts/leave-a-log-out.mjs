@@ -3,13 +3,19 @@
 // cluster member that is not at fault, in healthy runs too.
 // Usage: node eval/scripts/leave-a-log-out.mjs culprit|member OUT [FOLDER...]
 import { copyFileSync, mkdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { labelledIncidents } from './labelled-incidents.mjs';
-import { listVariants } from './variants.mjs';
 
 /** Each mode returns the files to keep, or undefined if the incident has no such node. */
 const MODES = {
-  culprit: (incident) => listVariants(incident).find(({ name }) => name === 'without the culprit')?.files,
+  culprit: (incident) => {
+    const {
+      files,
+      faults: [fault],
+    } = incident;
+    const others = files.filter((file) => !isCulpritLog(incident, file, fault?.culprits ?? []));
+    return others.length > 0 && others.length < files.length ? others : undefined;
+  },
   member: ({ files, faults: [fault] }) => {
     const nodes = [...new Set(files.map(nodeName))];
     const removed = nodes
@@ -21,6 +27,15 @@ const MODES = {
 
 const nodeName = (file) => file.split('/')[0].replace(/\.(?:log|json).*$/, '');
 const namePattern = (node) => node.replace(/\d+/g, '#').replace(/-[a-z]$/, '-#');
+
+/** A culprit's logs are found by its name (`pg3.log`, `pg3/agent.log`) or through `nodes` in the labels. */
+function isCulpritLog(incident, file, culprits) {
+  return culprits.some((culprit) => {
+    const log = incident.nodes[culprit]?.log;
+    const isNamed = basename(file).split(/[^\w]/)[0] === culprit || file.split('/').includes(culprit);
+    return isNamed || (log !== undefined && `/${log}`.endsWith(`/${file}`));
+  });
+}
 
 const [mode, out, ...folders] = process.argv.slice(2);
 if (!Object.hasOwn(MODES, mode) || out === undefined) {

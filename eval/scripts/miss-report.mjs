@@ -1,14 +1,13 @@
 // Lists the labeled incidents whose answer is not entirely right, one per line, and counts those that are.
 // eval/recordings/README.md explains the marks.
-import { analyzeJobs } from './analyze.mjs';
+import { analyzeIncidents } from './analyze.mjs';
 import { faultOf, hasCulprits, isAlarm, isInVerdict, outcomeOf, rootCausesOf } from './judge.mjs';
 
 const TOLERANCE_S = 10;
 
 /** One report for each list of incidents. All are analyzed in one batch, since starting a process takes seconds. */
 export async function missReports(lists) {
-  const jobs = lists.flat().map((incident) => ({ incident, variant: { files: incident.files } }));
-  const answers = (await analyzeJobs(jobs)).map(({ findings }) => findings);
+  const answers = (await analyzeIncidents(lists.flat())).map(({ findings }) => findings);
   return lists.map((incidents) => formatReport(incidents, answers.splice(0, incidents.length)));
 }
 
@@ -59,7 +58,7 @@ function minorFlaws(first, reported, incident) {
   const { startMs, endMs, accepted, culprits } = fault;
   const offS = Math.round((Date.parse(first.start) - startMs) / 1_000);
   const earlyS = Math.round((endMs - Date.parse(first.end)) / 1_000);
-  const isEarly = first.isOver && Number.isFinite(earlyS) && earlyS > TOLERANCE_S && !first.occurrences;
+  const isEarly = Number.isFinite(earlyS) && earlyS > TOLERANCE_S;
   const isElsewhere = (finding) =>
     finding !== first &&
     culprits.length > 0 &&
@@ -77,7 +76,7 @@ function minorFlaws(first, reported, incident) {
 
 function multiFaultFlaws(findings, incident) {
   const roots = rootCausesOf(findings);
-  const found = roots.map((finding) => faultOf(finding, incident, {}));
+  const found = roots.map((finding) => faultOf(finding, incident));
   return [
     ...incident.faults.filter((fault) => !found.includes(fault)).map((fault) => `MISSED ${describe(fault)}`),
     ...incident.faults

@@ -42,7 +42,7 @@ function scoreFault(incident, { findings, alternatives }) {
 }
 
 function scoreMultiFault(incident, { findings }) {
-  const named = rootCausesOf(findings).map((finding) => faultOf(finding, incident, {}));
+  const named = rootCausesOf(findings).map((finding) => faultOf(finding, incident));
   return { named: incident.faults.filter((fault) => named.includes(fault)).length };
 }
 

@@ -8,15 +8,10 @@ async function read(text: string): Promise<LogEvent[]> {
   return rows.map((row) => access.reader.event(row));
 }
 
-const LINES = [
-  '10:00:01,000 INFO up',
-  '10:00:02,000 ERROR boom',
-  '\tat f',
-  '\tat g',
-  '10:00:03,000 INFO down',
-];
-const log = (lines: readonly string[]): string =>
-  lines.map((line) => (line.startsWith('\t') ? line : `2024-01-15 ${line}`)).join('\n');
+const LINES = ['INFO up', 'ERROR boom', '\tat f', '\tat g', 'INFO down'].map(
+  (text, i) => `2024-01-15T10:00:0${i}.000000000Z stdout F ${text}`,
+);
+const log = (lines: readonly string[]): string => lines.join('\n');
 
 it('gives the records of a file that is newest first in time order, each line under its own number', async () => {
   const turned = await read(log(LINES.toReversed()));
@@ -45,9 +40,15 @@ it('counts the records of a search that is one long line, earliest first', async
 });
 
 it('reads an export from its end, whose columns its first line names', async () => {
-  const rows = ['timestamp,host,message', '2024-01-15T10:00:02Z,a,"b\nc"', '2024-01-15T10:00:01Z,a,d'];
+  const rows = [
+    'timestamp,host,message',
+    '2024-01-15T10:00:02Z,a,"b\nc"',
+    '2024-01-15T10:00:01Z,a,d',
+    '2024-01-15T10:00:00Z,a,e',
+  ];
   const turned = await read(rows.join('\n'));
   expect(turned.map(({ line, message }) => [line, message])).toEqual([
+    [5, 'e'],
     [4, 'd'],
     [2, 'b'],
   ]);

@@ -82,11 +82,11 @@ describe('an address has one name', () => {
     ['a pod', STATE, 'db-0'],
     ['an outside peer', {}, '10.1.0.4:5432'],
   ])('in a log that calls %s', async (_, state, name) => {
-    const { findings } = await run(
+    const { peers } = await run(
       { ...state, 'web.log': logOf('dial tcp 10.1.0.4:5432: connect: connection refused') },
       'analyze',
     );
-    expect(findings[0].title).toContain(name);
+    expect(peers).toMatchObject([{ from: 'web', to: name }]);
   });
 
   it('in metrics', async () => {

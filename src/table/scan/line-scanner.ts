@@ -50,6 +50,8 @@ export class LineScanner {
   status = 0;
   /** The number of slots. The arrays below have an entry for each. */
   slots = 0;
+  /** Whether a JSON member came after the last slot. Its value is then unknown, though it may be the message. */
+  lostMember = false;
   /** A number without its sign and unit, or a 52-bit hash. */
   readonly values = new Float64Array(MAX_SLOTS);
   readonly isNumber = new Uint8Array(MAX_SLOTS);
@@ -71,6 +73,7 @@ export class LineScanner {
     this.start = start;
     this.end = end;
     this.slots = this.status = 0;
+    this.lostMember = false;
     this.hash.start(seed);
     for (let at = this.#text(start, false); at < end; ) at = this.#text(this.#object(at), false);
   }
@@ -248,7 +251,10 @@ export class LineScanner {
   /** Adds a slot, and returns what stands for it in the form. `word` and `check` are two hashes of its text. */
   #addSlot(start: number, end: number, word: number, check: number, member: JsonMember | undefined): number {
     const { bytes } = this;
-    if (this.slots === MAX_SLOTS) return this.#addToLastSlot(end, word, check);
+    if (this.slots === MAX_SLOTS) {
+      this.lostMember ||= member !== undefined;
+      return this.#addToLastSlot(end, word, check);
+    }
     const slot = this.slots++;
     this.starts[slot] = start;
     this.ends[slot] = end;

@@ -122,7 +122,7 @@ export class Shortcuts {
     const { scanner, forms } = this;
     if (forms.isFull || this.#byHash.size >= MAX_CACHED) return false;
     const line = scanner.lineWith(NO_SLOTS, String);
-    const record = maySpanSecret(line) ? undefined : source.tryLine(line);
+    const record = scanner.lostMember || maySpanSecret(line) ? undefined : source.tryLine(line);
     if (record !== undefined && forms.learnTextMembers(record.event)) {
       scanner.scan(scanner.bytes, scanner.start, scanner.end, seed);
       const known = this.#byHash.get(scanner.hash);

@@ -5,8 +5,12 @@ import { logOf } from '../../diagnosis/diagnose-files.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 const work = (failsFrom = Infinity): string =>
-  logOf(400, (second) => ['INFO billing began', second >= failsFrom && 'ERROR tariff has no zone']);
-const END = { format: 1, ended_at: '2026-11-03T08:07:00.000Z', exit_status: 0, complete: true };
+  logOf(600, (second) => [
+    'INFO tile served',
+    second % 3 === 0 && 'INFO billing began',
+    second % 3 === 0 && second >= failsFrom && 'ERROR tariff has no zone',
+  ]);
+const END = { format: 1, ended_at: '2026-11-03T08:10:00.000Z', exit_status: 0, complete: true };
 
 /** A folder with a faulty run in `before`, and a healthy one with this manifest in `run`. */
 function runs(manifest: object | string | undefined, files: Record<string, string> = {}): string {

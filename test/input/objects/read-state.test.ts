@@ -10,7 +10,7 @@ const PODS = JSON.parse(JSON.stringify([pod('db-0'), pod('web-0', { state: CRASH
 const WITHOUT_KIND = PODS.map(({ kind, ...rest }) => rest);
 const versioned = (one) => ({ apiVersion: 'v1', ...one });
 const indented = (value) => JSON.stringify(value, null, 2);
-const rowsOf = ({ objects }) => objects.map((row) => `${row.object} ${row.problem}`);
+const rowsOf = ({ objects = [] }) => objects.map((row) => `${row.object} ${row.problem}`);
 
 const DESCRIBED = `Name:         web-0
 Namespace:    shop
@@ -64,7 +64,7 @@ it.each([
   expect(rowsOf(analysis)).toEqual([
     expect.stringMatching(/^Pod shop\/web-0 keeps exiting: CrashLoopBackOff, 5 restarts/),
   ]);
-  expect(analysis.summary.nodes).toEqual([]);
+  expect(analysis.summary.nodes).toBeUndefined();
   for (const { line, text: quoted } of analysis.findings[0].evidence)
     expect(text.split('\n')[line - 1]).toContain(quoted.replace(/…$/, ''));
 });
@@ -92,7 +92,7 @@ it.each([
   ],
 ])('reads %s', async (_, text, row) => {
   const analysis = await diagnoseFiles({ 'ps.txt': text });
-  expect([rowsOf(analysis), analysis.objects_fine]).toEqual([[`Container ${row}`], '1 of 2 containers']);
+  expect(rowsOf(analysis)).toEqual([`Container ${row}`]);
 });
 
 describe('the logs of a bundle', () => {

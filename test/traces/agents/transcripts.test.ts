@@ -166,7 +166,7 @@ describe('what an agent read', () => {
 
   it('is evidence in a log beside the transcript', async () => {
     const answer = await ask('analyze_logs', { 's.jsonl': session.text, 'tool-results/app.log': log });
-    expect(answer.text).toContain('OutOfMemoryError');
+    expect(answer.changes).toMatchObject([{ file: 'tool-results/app.log', count: 30 }]);
   });
 
   it('can be searched', async () => {
