@@ -36,6 +36,8 @@ interface Compared {
 
 /** The first row of each comparison gets room before the further ones of any. */
 export async function observeDifferences(compared: Compared): Promise<Statement[]> {
+  // Reduced logs differ from any others by what was selected.
+  if (compared.run.omitted.records > 0 || compared.healthy?.omitted.records) return [];
   const lists = [await ofRequests(compared), await ofBaseline(compared), await ofReplicas(compared.run)];
   return [...lists.flatMap((own) => own.slice(0, 1)), ...lists.flatMap((own) => own.slice(1))].slice(
     0,

@@ -70,7 +70,12 @@ export async function observe(
   await takeTurns();
   run.context.signal?.throwIfAborted();
 
-  const setting: Setting = { run, axis: new Axis(run.table, run.rows), baseline, phaseOf };
+  const setting: Setting = {
+    run,
+    axis: new Axis(run.table, run.rows, run.omitted.records > 0),
+    baseline,
+    phaseOf,
+  };
   const fit = symptomFit(question.symptom, run.kinds);
   const changes = run.kinds.map((log) => changeOf(setting, log)).filter(isAsked);
   const episodes = findEpisodes(setting, changes, fit);

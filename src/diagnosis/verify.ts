@@ -40,6 +40,9 @@ export async function verifyFix(earlier: Observed, later: Observed): Promise<Ver
     ...run.loaded.inputs.failures.map((failure) => `the ${failure}`),
     ...gapsOf(later).map((gap) => `this run was read only in part: ${gap}`),
     ...gapsOf(earlier).map((gap) => `the earlier run was read only in part: ${gap}`),
+    ...(old.omitted.records + run.omitted.records > 0
+      ? ['only the selected records of a reduced capture were compared']
+      : []),
     ...gaps,
   ];
   return verify(new RunPair(evidence, later.question.period), { ...findingsOf(earlier, later), doubts });

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { AnalyzeLogsAnswer, FetchTelemetryAnswer } from '../../src/app/library/types.ts';
+import type { FetchTelemetryAnswer } from '../../src/app/library/types.ts';
 import { parseSources } from '../../src/input/sources/config.ts';
 import { serve } from '../input/sources/harness.ts';
 import { type LogRow, startChdb, startClickHouse } from './support/clickhouse.ts';
@@ -74,7 +74,7 @@ describe('a reduced fetch from two shards', () => {
   it('gives the first finding of the files from a small share of the records', async () => {
     const fetched = await fetchFrom(source(cluster.url, 'incident'), await loadInShop('incident', recording));
     expect(fetched).toMatchObject({ complete: true, reduced: true });
-    expect((await analyze(fetched.path)).verdict).toMatch(/The source test reduced [\d,]+ records to counts/);
+    expect((await analyze(fetched.path)).verdict).toMatch(/The source only counted [\d,]+ further records/);
     expect(fetched.records).toBeLessThan(SHOP_ROWS / 8);
     const expected = await firstFinding(recording.folder);
     expect(expected).toBeDefined();
@@ -95,14 +95,10 @@ describe('a reduced fetch from two shards', () => {
     const fetched = await fetchFrom(source(cluster.url, 'steady', '&reduce_step_mb=1'), HOUR);
     expect(fetched.records).toBeLessThan(8_000);
     const answer = await analyze(fetched.path);
-    expect(answer.summary.nodes.map(({ lines, silence }) => [lines, silence])).toEqual(
-      Array(3).fill([14_400, undefined]),
-    );
+    expect(answer.summary.nodes.map(({ lines }) => lines)).toEqual(Array(3).fill(14_400));
+    expect(answer.facts).toBeUndefined();
     expect(answer.findings ?? []).toEqual([]);
     expect(JSON.stringify(answer.changes ?? [])).not.toMatch(/stopped|surge/);
-    const range = { since: iso(START_MS + 1_200_000), until: iso(START_MS + 1_800_000) };
-    const part = await runTool<AnalyzeLogsAnswer>('analyze_logs', { paths: [fetched.path], ...range });
-    expect(Math.abs(part.summary.events - 7_200)).toBeLessThan(40);
   });
 
   it('shows a real silence with its exact ends', async () => {
@@ -110,21 +106,16 @@ describe('a reduced fetch from two shards', () => {
       'paused',
       workers((node, ms) => node === 'worker-2' && ms > 2_000_000 && ms < 2_040_000),
     );
-    const { summary } = await analyze((await fetchFrom(source(cluster.url, 'paused'), HOUR)).path);
-    expect(summary.nodes.filter(({ silence }) => silence)).toMatchObject([
-      { node: 'worker-2', silence: { start: iso(START_MS + 2_000_000), end: iso(START_MS + 2_040_000) } },
+    const { timeline } = await analyze((await fetchFrom(source(cluster.url, 'paused'), HOUR)).path);
+    expect(timeline).toMatchObject([
+      { node: 'worker-2', time: iso(START_MS + 2_000_000), event: 'logged nothing for 40 s' },
     ]);
   });
 
   it.each([
-    [
-      'finds a slowdown that logs no error',
-      'slowdown',
-      (i: number) => i >= 4_000 && i < 4_080,
-      ['latency-spike'],
-    ],
+    ['finds a slowdown that logs no error', 'slowdown', (i: number) => i >= 4_000 && i < 4_080, ['value']],
     ['takes scattered slow calls for normal', 'tail', (i: number) => i % 211 === 100, []],
-  ])('%s', async (_name, table, isSlow, patterns) => {
+  ])('%s', async (_name, table, isSlow, changes) => {
     const calls = Array.from({ length: 7_200 }, (_, i) => {
       const tookMs = (isSlow(i) ? 2_000 : 20) + ((i * 7) % 13);
       return row(
@@ -136,7 +127,7 @@ describe('a reduced fetch from two shards', () => {
     await cluster.load(table, calls);
     const fetched = await fetchFrom(source(cluster.url, table), HOUR);
     expect(fetched.reduced).toBe(true);
-    expect(((await analyze(fetched.path)).findings ?? []).map(({ pattern }) => pattern)).toEqual(patterns);
+    expect(((await analyze(fetched.path)).changes ?? []).map(({ change }) => change)).toEqual(changes);
   });
 
   it('fetches a window below the budget in full', async () => {

@@ -33,6 +33,14 @@ export function gapsOf({ setting: { run }, sources, incident }: Observed): strin
   ];
 }
 
+/** A sentence on what the counts of an answer mean if its logs are reduced. None otherwise. */
+export function describeReduction({ setting: { run } }: Observed): string[] {
+  if (run.omitted.records === 0) return [];
+  return [
+    `The source only counted ${counted(run.omitted.records, 'further record')}: counts marked "about" include them, others may not, and ids and request lines were not checked`,
+  ];
+}
+
 export function warningsOf({ setting: { run }, sources }: Observed): string[] {
   const { inputs, fileWarnings } = run.loaded;
   const ofLogs = groupWarnings(fileWarnings.filter(({ name }) => !run.aside.files.has(name)));

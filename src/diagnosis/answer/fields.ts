@@ -9,6 +9,7 @@ import type { ChangeRow, DiagnosisAnswer, FindingRow } from '../answer-schema.ts
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import { byRelevance } from '../changes/relevance.ts';
 import { NOTICE_MS } from '../findings/causes.ts';
+import { recordsOf } from '../run/omitted.ts';
 import { lastsToEnd, writersOf } from '../run/run.ts';
 import { mergeRows, type Rows } from '../run/time-order.ts';
 import { countsOf, warningsOf } from './coverage.ts';
@@ -167,8 +168,8 @@ function changeRowsOf(
     time: formatTime(period?.startMs),
     last: formatTime(period?.endMs),
     nodes: writersOf(run, rows),
-    count: rows.length,
-    total: run.kindOf(row).rows.length > rows.length ? run.kindOf(row).rows.length : undefined,
+    count: recordsOf(run, rows),
+    total: run.kindOf(row).rows.length > rows.length ? recordsOf(run, run.kindOf(row).rows) : undefined,
     level: run.table.formOf(row).level,
     ...run.placeOf(row),
     text: writer.quote(row),

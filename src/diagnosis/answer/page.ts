@@ -6,6 +6,8 @@ import { counted } from '../../common/plural.ts';
 import { type MarkdownStyle, PLAIN_STYLE, type SuggestedCall } from '../../common/safety/markup.ts';
 import { MAX_QUOTE_CHARS } from '../../common/safety/quote-line.ts';
 import { jsonBytes, sanitizeLine } from '../../common/safety/safe-output.ts';
+import { recordsOf } from '../run/omitted.ts';
+import type { Run } from '../run/run.ts';
 import { describeReading } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { findingRows, namesOfFindings } from './finding-lines.ts';
@@ -74,7 +76,7 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
       reading,
       ...report,
       ...(next ? [{ text: 'Next:', call: next }] : []),
-      ...leftOut(rows, chosen, identity),
+      ...leftOut(run, rows, chosen, identity),
     ],
   });
   const sizeOf = (page: Page): number => jsonBytes(pageAnswer(page, identity));
@@ -86,7 +88,7 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
   const fix = storeFix(diagnosis, identity);
   const next = fix ?? aroundIncident(diagnosis, identity);
   const isPaste = run.rows.length <= MAX_PASTE_RECORDS;
-  for (const whole of wholeInputViews(diagnosis, writer)) {
+  for (const whole of run.omitted.records > 0 ? [] : wholeInputViews(diagnosis, writer)) {
     const extras = [...precursorRows(diagnosis, telling, writer), ...measureRows(diagnosis, writer)];
     const rows = [...facts.first, ...whole, ...extras, ...facts.further];
     const room = isPaste ? limit : usual;
@@ -142,12 +144,12 @@ function sectionsOf(chosen: Chosen): Page['sections'] {
   });
 }
 
-function leftOut(rows: readonly PageRow[], chosen: Chosen, identity: Identity): Page['closing'] {
+function leftOut(run: Run, rows: readonly PageRow[], chosen: Chosen, identity: Identity): Page['closing'] {
   const omitted = rows.filter((row) => row.noun !== undefined && !chosen.has(row));
   const counts = tally(omitted.map(({ noun }) => noun));
   const kinds = (['error', 'warning'] as const).flatMap((noun) => {
     const own = omitted.filter((row) => row.noun === noun);
-    const records = sumBy(own, ({ change }) => change?.log.rows.length ?? 0);
+    const records = sumBy(own, ({ change }) => (change ? recordsOf(run, change.log.rows) : 0));
     return own.length > 0 ? `${counted(own.length, 'kind')} of ${noun} (${counted(records, 'record')})` : [];
   });
   const others = (['fact', 'note'] as const).flatMap((noun) =>

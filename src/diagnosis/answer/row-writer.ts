@@ -14,6 +14,7 @@ import type { Precursor } from '../changes/just-before.ts';
 import type { Shift } from '../changes/shifts.ts';
 import type { Stop } from '../changes/stops.ts';
 import type { Clock } from '../run/clock.ts';
+import { recordsOf } from '../run/omitted.ts';
 import { type Place, type Run, writersOf } from '../run/run.ts';
 import { periodOf, type Rows } from '../run/time-order.ts';
 
@@ -36,12 +37,18 @@ export class RowWriter {
     return quoteRecord(this.#run.access.reader.event(row), maxChars);
   }
 
+  /** The number of all records of a kind in the time of `rows`: `9`, or `about 1,200` if some were omitted. */
+  amount(rows: Rows): string {
+    const records = recordsOf(this.#run, rows);
+    return records > rows.length ? `about ${count(records)}` : count(records);
+  }
+
   /** `14:02:12-14:02:14 9x error api: write failed  api.log:18` */
   change(change: Change, maxChars?: number): string {
     const { rows, log, behavior } = change;
     const note =
       rows.length < log.rows.length
-        ? `${count(log.rows.length)} in all`
+        ? `${this.amount(log.rows)} in all`
         : isBackground(change) && (log.expectedBy ? `expected by ${log.expectedBy}` : NOTES[behavior]);
     return this.#records(
       rows,
@@ -54,7 +61,7 @@ export class RowWriter {
   wholeKind(change: Change, maxChars: number): string {
     const { log, rows, period } = change;
     if (rows.length === log.rows.length || period === undefined) return this.change(change, maxChars);
-    const note = `${count(rows.length)} of them ${this.clock.during(period)}`;
+    const note = `${this.amount(rows)} of them ${this.clock.during(period)}`;
     return this.#records(log.rows, this.quote(firstRow(log), maxChars) + this.#variants(log.rows), note);
   }
 
@@ -73,7 +80,7 @@ export class RowWriter {
     const { level } = this.#run.table.formOf(row);
     const head = [
       period && this.clock.span(period),
-      (rows.length > 1 || note?.endsWith(' in all')) && `${count(rows.length)}x`,
+      (rows.length > 1 || note?.endsWith(' in all')) && `${this.amount(rows)}x`,
       note && `(${note})`,
       isProblem(level) && level,
       this.#who(rows),
@@ -90,7 +97,7 @@ export class RowWriter {
         : leadMs < 1
           ? 'at the onset'
           : `-${duration(leadMs)}`,
-      type === 'rare' && rows.length > 1 && `${count(rows.length)}x`,
+      type === 'rare' && rows.length > 1 && `${this.amount(rows)}x`,
       type === 'instance'
         ? `first line of ${this.names(rows)}`
         : notOn.length > 0
@@ -107,7 +114,7 @@ export class RowWriter {
       ? `none between ${this.clock.at(pause.startMs)} and ${this.clock.at(pause.endMs)}`
       : `none after ${this.clock.at(pause.startMs)}`;
     return this.#row(
-      [`${when}, ${count(rows.length)}x before`, this.#who(rows)],
+      [`${when}, ${this.amount(rows)}x before`, this.#who(rows)],
       this.quote(row, SHORT_CHARS),
       row,
     );
@@ -116,7 +123,7 @@ export class RowWriter {
   shift(shift: Shift): string {
     const { rows, period, label, before, during, after, typicalRow } = shift;
     const others = `${valueWithUnit(before, shift)} before${after === undefined ? '' : `, ${valueWithUnit(after, shift)} after`}`;
-    const head = [this.clock.span(period), `${count(rows.length)}x`, this.#who(rows)];
+    const head = [this.clock.span(period), `${this.amount(rows)}x`, this.#who(rows)];
     const text = `median of "${label}" ${valueWithUnit(during, shift)} (${others}) in: ${this.quote(typicalRow, SHORT_CHARS)}`;
     return this.#row(head, text, typicalRow);
   }
@@ -135,7 +142,8 @@ export class RowWriter {
 
   /** A row is worded several times while the page is fitted. */
   readonly #variants = memoize((rows: Rows): string => {
-    const words = rows.length > 1 ? countWords(this.#run.access, Array.from(rows)) : [];
+    const isCountable = rows.length > 1 && recordsOf(this.#run, rows) === rows.length;
+    const words = isCountable ? countWords(this.#run.access, Array.from(rows)) : [];
     if (words.length > 0) return ` (${words.map(([word, times]) => `${word} ${count(times)}x`).join(', ')})`;
     const others = this.#otherWords(rows);
     return others.length === 0 ? '' : ` (others have ${listAndCount(others, NAMES_SHOWN)})`;

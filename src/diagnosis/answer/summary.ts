@@ -4,7 +4,9 @@ import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import type { Period } from '../../common/interval.ts';
 import { formatTime } from '../../common/iso.ts';
+import type { Level } from '../../logs/event.ts';
 import type { Summary } from '../answer-schema.ts';
+import { allRecords } from '../run/omitted.ts';
 import type { NodeLog, Run } from '../run/run.ts';
 
 const MAX_FILES_OF_NODE = 3;
@@ -21,7 +23,7 @@ export function summaryOf(run: Run): Summary {
     ).size,
     lines: sumBy(reports, ({ lines }) => lines),
     bytes: sumBy(reports, ({ bytes }) => bytes),
-    events: run.rows.length,
+    events: allRecords(run),
     unparsed_lines: sumBy(reports, ({ unparsed }) => unparsed),
     ...timesOf(run.period),
     formats: Array.from(formats, ([format, own]) => ({
@@ -35,20 +37,28 @@ export function summaryOf(run: Run): Summary {
   };
 }
 
-function nodeRow(
-  { table }: Run,
-  { name, rows, period }: NodeLog,
-): NonNullable<Summary['nodes']>[number] | undefined {
+function nodeRow({ table, omitted }: Run, node: NodeLog): NonNullable<Summary['nodes']>[number] | undefined {
+  const { name, rows, period } = node;
   if (name === undefined) return undefined;
   const files = new Set<string>();
   let [errors, warnings] = [0, 0];
+  const add = (level: Level | undefined, count: number): void => {
+    if (level === 'warn') warnings += count;
+    else if (level === 'error' || level === 'fatal') errors += count;
+  };
+  for (const { log, count } of omitted.of(node)) add(log?.kind.level, count);
   for (const row of rows) {
-    const { level } = table.formOf(row);
-    if (level === 'warn') warnings++;
-    else if (level === 'error' || level === 'fatal') errors++;
+    add(table.formOf(row).level, 1);
     if (files.size < MAX_FILES_OF_NODE) files.add(table.fileOf(row).log.name);
   }
-  return { node: name, files: [...files], lines: rows.length, errors, warnings, ...timesOf(period) };
+  return {
+    node: name,
+    files: [...files],
+    lines: rows.length + Math.round(omitted.within(node)),
+    errors: Math.round(errors),
+    warnings: Math.round(warnings),
+    ...timesOf(period),
+  };
 }
 
 function timesOf(period: Period | undefined): Pick<Summary, 'start' | 'end'> {

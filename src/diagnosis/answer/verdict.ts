@@ -4,7 +4,6 @@ import { distinct } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount, truncateText } from '../../common/shorten.ts';
-
 import type { Verification } from '../../differences/verification/verify.ts';
 import { withoutSource } from '../../table/quote-record.ts';
 import type { FindingRow } from '../answer-schema.ts';
@@ -13,8 +12,9 @@ import type { Episode } from '../changes/episodes.ts';
 import type { Incident } from '../changes/incident.ts';
 import { isLastingRise, type Shift } from '../changes/shifts.ts';
 import { describeNormals } from '../memory/normals.ts';
+import { recordsOf } from '../run/omitted.ts';
 import { lastsToEnd } from '../run/run.ts';
-import { blindSpotOf, countsOf, describeAmount, gapsOf } from './coverage.ts';
+import { blindSpotOf, countsOf, describeAmount, describeReduction, gapsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { count, type RowWriter, valueWithUnit } from './row-writer.ts';
 
@@ -64,6 +64,7 @@ function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
     ...sentences,
     ...(isTold ? [] : [`First suspect: ${suspect}${reason}`]),
     ...describeNormals(diagnosis),
+    ...describeReduction(diagnosis),
   ]
     .map((sentence) => (sentence.endsWith('…') ? sentence : `${sentence}.`))
     .join(' ');
@@ -125,15 +126,18 @@ export function describeEpisode(diagnosis: Diagnosis, { lead, changes }: Episode
 
 function describeLead(diagnosis: Diagnosis, lead: Change, writer: RowWriter, maxChars: number): string {
   const { rows, log } = lead;
+  const { run } = diagnosis.setting;
+  const [records, all] = [recordsOf(run, rows), recordsOf(run, log.rows)];
   const names = writer.names(rows);
   const quote = withoutSource(writer.quote(firstRow(lead), maxChars));
   const isVaried =
-    rows.length > MAX_COMPARED || new Set(Array.from(rows, (row) => writer.quote(row))).size > 1;
+    records > Math.min(rows.length, MAX_COMPARED) ||
+    new Set(Array.from(rows, (row) => writer.quote(row))).size > 1;
   const many = isVaried
-    ? `${count(rows.length)} lines like "${quote}"`
+    ? `${writer.amount(rows)} lines like "${quote}"`
     : `"${quote}" ${count(rows.length)} times`;
   const total =
-    rows.length < log.rows.length ? ` (${count(log.rows.length - rows.length)} at other times)` : '';
+    records < all ? ` (${all > log.rows.length ? 'about ' : ''}${count(all - records)} at other times)` : '';
   return `${names ? `${names} logged` : 'The log has'} ${rows.length > 1 ? many : `"${quote}"`}${describeTime(diagnosis, lead, writer)}${total}`;
 }
 
@@ -160,7 +164,7 @@ function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, writer: RowWrit
   if (complaints.length === 0) return `No failure found in ${amount}: no errors or warnings`;
   const errors = complaints.filter(isError);
   const fresh = complaints.filter(({ behavior }) => behavior === 'new' || behavior === 'surge').sort(byStart);
-  const records = sumBy(errors, ({ log }) => log.rows.length);
+  const records = sumBy(errors, ({ log }) => recordsOf(diagnosis.setting.run, log.rows));
   const reasons = distinct(errors.map(({ behavior }) => HARMLESS[behavior] ?? `at ${behavior}`)).join(' or ');
   const ofErrors =
     records === 0
@@ -171,7 +175,7 @@ function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, writer: RowWrit
     startMs === undefined
       ? 'no new warnings'
       : `${counted(
-          sumBy(fresh, ({ rows }) => rows.length),
+          sumBy(fresh, ({ rows }) => recordsOf(diagnosis.setting.run, rows)),
           'minor new warning',
         )}, the first at ${writer.clock.at(startMs)}`;
   return `${records + fresh.length === 0 ? 'No failure found' : 'No incident'} in ${amount}: ${ofErrors}; ${ofWarnings}`;

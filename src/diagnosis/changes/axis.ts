@@ -1,9 +1,10 @@
 /** Cuts the time of a run into buckets, on which the kinds are compared with their own past. */
 
 import { partitionPoint } from '../../common/binary-search.ts';
-import { sum } from '../../common/counting.ts';
+import { increment, sum } from '../../common/counting.ts';
 import type { Table } from '../../table/table.ts';
-import { countBefore, type Rows, timedRows } from '../run/time-order.ts';
+import { type Batch, countIn } from '../run/omitted.ts';
+import { countBefore, periodOf, type Rows, timedRows } from '../run/time-order.ts';
 
 export const BUCKETS = 60;
 /** The greatest share of the axis that one idle stretch takes, so that a line from last week does not squeeze the rest. */
@@ -31,7 +32,8 @@ export class Axis {
   readonly #edges: number[] = [];
 
   /** @param rows all rows of the table */
-  constructor(table: Table, rows: Rows) {
+  /** @param isReduced whether records were omitted, so that a stretch without rows is not idle */
+  constructor(table: Table, rows: Rows, isReduced: boolean) {
     this.#table = table;
     const timed = timedRows(table, rows);
     const points = Math.min(timed.length, POINTS);
@@ -39,7 +41,7 @@ export class Axis {
       table.timeOf(timed[Math.round((i * (timed.length - 1)) / Math.max(1, points - 1))] ?? 0),
     );
     const steps = times.slice(1).map((timeMs, i) => timeMs - (times[i] ?? 0));
-    const lengths = withoutIdle(steps);
+    const lengths = isReduced ? steps : withoutIdle(steps);
     this.widthMs = sum(lengths) / BUCKETS;
     let covered = 0;
     for (const [i, length] of lengths.entries()) {
@@ -55,8 +57,38 @@ export class Axis {
     return partitionPoint(this.#edges.length, (i) => (this.#edges[i] ?? 0) <= timeMs);
   }
 
-  /** The buckets that hold any of the rows, in order. Rows without a time are in none. */
-  cellsOf(rows: Rows): Cell[] {
+  /**
+   * The buckets that hold any of the rows, in order. Rows without a time are in none.
+   * @param omitted records that count too, as far as they lie between the first and the last row
+   */
+  cellsOf(rows: Rows, omitted: readonly Batch[] = []): Cell[] {
+    const cells = this.#cellsOfRows(rows);
+    const period = omitted.length > 0 && periodOf(this.#table, rows);
+    if (!period) return cells;
+    const counts = new Map(cells.map(({ bucket, count }) => [bucket, count]));
+    const startOf = (bucket: number): number =>
+      this.#edges[bucket - 1] ?? (bucket > 0 ? Infinity : -Infinity);
+    for (const batch of omitted) {
+      for (let bucket = this.bucketAt(batch.startMs); bucket <= this.bucketAt(batch.endMs); bucket++) {
+        const startMs = Math.max(period.startMs, startOf(bucket));
+        increment(
+          counts,
+          bucket,
+          countIn(batch, { startMs, endMs: Math.min(period.endMs, startOf(bucket + 1)) }),
+        );
+      }
+    }
+    return [...counts]
+      .filter(([, count]) => count > 0)
+      .sort(([a], [b]) => a - b)
+      .map(([bucket, count]) => ({
+        bucket,
+        first: countBefore(this.#table, rows, startOf(bucket)),
+        count: Math.ceil(count),
+      }));
+  }
+
+  #cellsOfRows(rows: Rows): Cell[] {
     const timed = timedRows(this.#table, rows);
     const cells: Cell[] = [];
     for (let first = 0; first < timed.length; ) {

@@ -3,6 +3,7 @@
 import { increment } from '../../common/counting.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
 import { describeKind } from '../../table/kinds.ts';
+import { allRecords, recordsOf } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import type { Statement } from '../run/statement.ts';
 
@@ -18,7 +19,7 @@ export interface Baseline {
 
 export function baselineOf(healthy: Run, run: Run): Baseline {
   const counts = new Map<string, number>();
-  for (const { kind, rows } of healthy.kinds) increment(counts, describeKind(kind), rows.length);
+  for (const { kind, rows } of healthy.kinds) increment(counts, describeKind(kind), recordsOf(healthy, rows));
   for (const rows of healthy.rowsByForm)
     if (rows[0] !== undefined) increment(counts, formKey(healthy, rows[0]), rows.length);
   return {
@@ -26,14 +27,14 @@ export function baselineOf(healthy: Run, run: Run): Baseline {
     expected({ kind, rows }) {
       // The templates of two runs are mined apart, so that one line may have a wildcard in only one of them.
       const count = counts.get(describeKind(kind)) ?? counts.get(formKey(run, rows[0] ?? 0)) ?? 0;
-      return scaled(count, healthy.rows.length, run);
+      return scaled(count, allRecords(healthy), run);
     },
   };
 }
 
 /** A count in a healthy run of so many records, if that were as long as `run`. It is never less than the count. */
 export function scaled(count: number, records: number, run: Run): number {
-  return count * Math.max(1, run.rows.length / Math.max(1, records));
+  return count * Math.max(1, allRecords(run) / Math.max(1, records));
 }
 
 function formKey(run: Run, row: number): string {

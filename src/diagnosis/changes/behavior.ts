@@ -6,6 +6,7 @@ import { sumBy } from '../../common/counting.ts';
 import { ALL_TIME, spanOf } from '../../common/interval.ts';
 import { findShifts, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { COMPLAINT, ERROR } from '../run/gravity.ts';
+import { allRecords, recordsOf } from '../run/omitted.ts';
 import { type KindLog, nodesOf, type Run } from '../run/run.ts';
 import type { Phase } from '../run/statement.ts';
 import { periodOf, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
@@ -54,15 +55,15 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
   if (log.expectedBy !== undefined) return ['expected'];
   const inBaseline = baseline?.expected(log);
   const expected = inBaseline ?? 0;
-  const isUsual = rows.length <= MIN_FACTOR * expected;
-  const cells = axis.cellsOf(rows);
+  const isUsual = recordsOf(run, rows) <= MIN_FACTOR * expected;
+  const cells = axis.cellsOf(rows, run.omitted.of(log));
   const [first, last] = [cells[0], cells.at(-1)];
   if (first === undefined || last === undefined) return [isUsual ? 'usual' : 'untimed'];
   const phase = excusingPhase(setting, log);
   if (phase !== undefined) return [phase];
   if (isUsual) return ['usual'];
   if (inBaseline === 0) return ['new'];
-  if (log.gravity >= COMPLAINT && run.rows.length < MIN_HISTORY) return ['new'];
+  if (log.gravity >= COMPLAINT && allRecords(run) < MIN_HISTORY) return ['new'];
 
   const window = windowOf(setting, rows);
   if (window.length < MIN_WINDOW) return [log.gravity >= COMPLAINT ? 'new' : 'early'];
@@ -82,20 +83,20 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
     log.gravity >= COMPLAINT &&
     afterward.length > 0 &&
     afterward[0] !== rows[0] &&
-    !spansInput(axis.cellsOf(afterward), window)
+    !spansInput(axis.cellsOf(afterward, run.omitted.of(log)), window)
   )
     return ['surge', rowsWithin(run.table, rows, periodOf(run.table, afterward) ?? ALL_TIME)];
   // Any service rejects a request now and then.
   const isScattered =
     (log.kind.status ?? 500) < 500 &&
     last.bucket - first.bucket >= window.length / 3 &&
-    cells.length > rows.length / 2;
+    cells.length > recordsOf(run, rows) / 2;
   const spans = isScattered || spansInput(cells, window);
   if (!spans && later === 0) return [expected > 0 ? 'surge' : 'new'];
   const surge = findSurge(setting, rows, cells, window);
   if (surge !== undefined) return ['surge', surge];
   if (expected > 0) return ['surge'];
-  const isFlood = log.gravity >= ERROR && rows.length >= FLOOD * run.rows.length;
+  const isFlood = log.gravity >= ERROR && recordsOf(run, rows) >= FLOOD * allRecords(run);
   if (spans) return [log.isFailedWork || isFlood ? 'failing' : 'steady'];
   return [log.gravity >= COMPLAINT ? 'new' : 'early'];
 }
@@ -141,7 +142,7 @@ function spansInput(cells: readonly Cell[], { from, length }: Window): boolean {
 
 /** The records of the strongest rise after the warm-up. */
 function findSurge({ run }: Setting, rows: Rows, cells: readonly Cell[], window: Window): Rows | undefined {
-  if (rows.length < MIN_SURGE) return undefined;
+  if (recordsOf(run, rows) < MIN_SURGE) return undefined;
   const series = {
     cells: cells.map(({ bucket, count }) => ({
       from: bucket - window.from,

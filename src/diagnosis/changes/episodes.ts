@@ -54,12 +54,12 @@ function weightOf({ log, rows }: Change): number {
 }
 
 /** A change joins a group if it begins before the first bursts of that group's changes are over. */
-function groupByStart({ axis }: Setting, changes: readonly Change[]): Change[][] {
+function groupByStart({ run, axis }: Setting, changes: readonly Change[]): Change[][] {
   const groups: Change[][] = [];
   const [failing, untimed]: [Change[], Change[]] = [[], []];
   let reach = -Infinity;
   for (const change of changes) {
-    const buckets = axis.cellsOf(change.rows).map(({ bucket }) => bucket);
+    const buckets = axis.cellsOf(change.rows, run.omitted.of(change.log)).map(({ bucket }) => bucket);
     if (change.behavior === 'failing') failing.push(change);
     else if (buckets[0] === undefined) untimed.push(change);
     else {

@@ -8,6 +8,7 @@ import { limitFor } from '../../common/statistics/change-test.ts';
 import { timeliness } from '../../requests/suspects.ts';
 import { isAboutPeer } from '../run/form-signals.ts';
 import { WARNING } from '../run/gravity.ts';
+import { recordsOf } from '../run/omitted.ts';
 import { nodesOf, type Run } from '../run/run.ts';
 import type { Statement } from '../run/statement.ts';
 import { BUCKETS } from './axis.ts';
@@ -96,7 +97,10 @@ function isSerious(setting: Setting, change: Change): boolean {
   const isScattered =
     log.kind.status !== undefined && period && run.period && 2 * lengthOf(period) > lengthOf(run.period);
   if (behavior === 'failing' || (isScattered && behavior === 'new' && isError(change)))
-    return rows.length >= MIN_FAILING_SHARE * sumBy(nodesOf(run, rows), (node) => node.rows.length);
+    return (
+      recordsOf(run, rows) >=
+      MIN_FAILING_SHARE * sumBy(nodesOf(run, rows), (node) => node.rows.length + run.omitted.within(node))
+    );
   if (isError(change) || log.isFailedWork) return true;
   const isRepeated = rows.length >= MIN_REPEATS;
   if (log.gravity < WARNING) return isRepeated && statesOwnFault(run, change);
@@ -115,8 +119,8 @@ function statesOwnFault(run: Run, change: Change): boolean {
 }
 
 /** Whether records lie closer together than those of any of the kinds would if they were spread by chance. */
-function isBurst({ run, axis }: Setting, { rows }: Change): boolean {
-  const cells = axis.cellsOf(rows);
+function isBurst({ run, axis }: Setting, { rows, log }: Change): boolean {
+  const cells = axis.cellsOf(rows, run.omitted.of(log));
   const share = ((cells.at(-1)?.bucket ?? 0) - (cells[0]?.bucket ?? 0) + 1) / BUCKETS;
   // Each node may log a line once for the same harmless reason.
   const repeats = rows.length - nodesOf(run, rows).length;

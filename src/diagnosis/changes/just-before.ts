@@ -3,6 +3,7 @@
 import { firstOfEach } from '../../common/collections.ts';
 import { baseName } from '../../system/names.ts';
 import { COMPLAINT } from '../run/gravity.ts';
+import { recordsOf } from '../run/omitted.ts';
 import { type NodeLog, type Run, writersOf } from '../run/run.ts';
 import { countBefore, type Rows, rowsWithin } from '../run/time-order.ts';
 import type { Setting } from './behavior.ts';
@@ -45,7 +46,7 @@ export function findPrecursors(setting: Setting, changes: readonly Change[], ons
     if (first === undefined || isComplaint(change) || ROUTINE.has(change.behavior) || !hasHistory(first))
       return [];
     const writers = writersOf(run, rows);
-    const isRare = change.log.rows.length <= MAX_REPEATS * Math.max(1, writers.length);
+    const isRare = recordsOf(run, change.log.rows) <= MAX_REPEATS * Math.max(1, writers.length);
     const isFirst = change.behavior === 'new' && first === firstRow(change);
     if (!(isFirst || isRare) || instances.includes(run.nodeOf(first))) return [];
     return { type: 'rare', rows, notOn: silentReplicas(run, writers, change.log.rows, onsetMs) };
@@ -88,6 +89,8 @@ export function lineBeforeEach(run: Run, { rows }: Change): Precursor | undefine
   const [model = -1] = before;
   const isAlike = (row: number, i: number): boolean =>
     table.stream[row] === table.stream[rows[i] ?? 0] && table.form[row] === table.form[model];
+  // In reduced logs, the row before a record need not be the record before it.
+  if (run.omitted.records > 0) return undefined;
   if (rows.length < MIN_FAILURES || !before.every(isAlike) || run.kindOf(model).gravity >= COMPLAINT)
     return undefined;
   const agrees = (row: number, position: number): boolean =>

@@ -8,6 +8,7 @@ import { isSecretName } from '../../common/safety/mask-secrets.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { type NamedSlot, namedSlots } from '../../table/named-slots.ts';
+import { unbiasedRows } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import { countBefore, mergeRows, periodOf, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
 import { BUCKETS } from './axis.ts';
@@ -108,7 +109,11 @@ export function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): Series
   return [...groupBy(numbers, ({ label, unit }) => `${label} ${unit}`).values()].flatMap((own) => {
     const byForm = new Map(own.map((number) => [table.form[number.rows[0] ?? 0], number]));
     const lists = own.map(({ rows }) => rows);
-    const rows = timedRows(table, isWhole(lists) ? log.rows : mergeRows(table, lists));
+    const rows = unbiasedRows(
+      run,
+      log,
+      timedRows(table, isWhole(lists) ? log.rows : mergeRows(table, lists)),
+    );
     const numberAt = (row: number): number => {
       const { position = 0, factor = 1 } = byForm.get(table.form[row]) ?? {};
       return table.valueAt(row, position) * factor;

@@ -38,9 +38,12 @@ function stopOf({ run, axis, phaseOf }: Setting, log: KindLog): Stop | undefined
   const endMs = run.nodeOf(rows.at(-1) ?? 0).period?.endMs ?? 0;
   let [at, longest, second] = [0, 0, 0];
   for (let i = 0; i < rows.length; i++) {
-    const wait = (i + 1 < rows.length ? table.timeOf(rows[i + 1] ?? 0) : endMs) - table.timeOf(rows[i] ?? 0);
+    const fromMs = table.timeOf(rows[i] ?? 0);
+    const wait = (i + 1 < rows.length ? table.timeOf(rows[i + 1] ?? 0) : endMs) - fromMs;
+    // In reduced logs, a wait with omitted records is none.
+    if (wait <= second || run.omitted.within(log, { startMs: fromMs, endMs: fromMs + wait }) > 0) continue;
     if (wait > longest) [at, longest, second] = [i, wait, longest];
-    else if (wait > second) second = wait;
+    else second = wait;
   }
   const last = rows[at] ?? 0;
   const startMs = table.timeOf(last);

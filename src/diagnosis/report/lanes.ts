@@ -2,11 +2,12 @@
 
 import { groupBy } from '../../common/collections.ts';
 import { overlap, type Period } from '../../common/interval.ts';
-import { isProblem } from '../../logs/event.ts';
+import { isProblem, type Level } from '../../logs/event.ts';
 import type { Lane, Rates } from '../../pages/charts.ts';
 import type { Diagnosis } from '../answer/diagnosis.ts';
 import type { Downtime } from '../facts/cluster/downtimes.ts';
 import type { Life } from '../facts/cluster/lives.ts';
+import { countIn } from '../run/omitted.ts';
 import type { NodeLog, Run } from '../run/run.ts';
 import { rowsWithin } from '../run/time-order.ts';
 
@@ -77,14 +78,22 @@ function silenceState({ type, period }: Downtime): State[] {
   return type === 'silence' ? [{ state: 'silent', ...period }] : [];
 }
 
-function ratesOf({ table }: Run, node: NodeLog, view: Period): Rates {
+function ratesOf({ table, omitted }: Run, node: NodeLog, view: Period): Rates {
   const length = Math.min(RATE_BINS, Math.ceil((view.endMs - view.startMs) / MIN_BIN_MS));
   const binMs = (view.endMs - view.startMs) / length;
   const rates = { lines: new Array<number>(length).fill(0), problems: new Array<number>(length).fill(0) };
-  for (const row of rowsWithin(table, node.rows, view)) {
-    const bin = Math.min(length - 1, Math.floor((table.timeOf(row) - view.startMs) / binMs));
-    rates.lines[bin] = (rates.lines[bin] ?? 0) + 1;
-    if (isProblem(table.formOf(row).level)) rates.problems[bin] = (rates.problems[bin] ?? 0) + 1;
+  const binOf = (timeMs: number): number => Math.min(length - 1, Math.floor((timeMs - view.startMs) / binMs));
+  const add = (bin: number, level: Level | undefined, count: number): void => {
+    rates.lines[bin] = (rates.lines[bin] ?? 0) + count;
+    if (isProblem(level)) rates.problems[bin] = (rates.problems[bin] ?? 0) + count;
+  };
+  for (const row of rowsWithin(table, node.rows, view))
+    add(binOf(table.timeOf(row)), table.formOf(row).level, 1);
+  for (const batch of omitted.of(node)) {
+    for (let bin = Math.max(0, binOf(batch.startMs)); bin <= binOf(batch.endMs); bin++) {
+      const startMs = view.startMs + bin * binMs;
+      add(bin, batch.log?.kind.level, countIn(batch, { startMs, endMs: startMs + binMs }));
+    }
   }
-  return rates;
+  return { lines: rates.lines.map(Math.round), problems: rates.problems.map(Math.round) };
 }

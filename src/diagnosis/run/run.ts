@@ -12,6 +12,7 @@ import { TableAccess } from '../../table/table-access.ts';
 import { Clock } from './clock.ts';
 import { FormSignals } from './form-signals.ts';
 import { type Severity, severityOf } from './gravity.ts';
+import { type Omitted, readOmitted } from './omitted.ts';
 import { type Aside, setAside } from './set-aside.ts';
 import { inTimeOrder, periodOf, type Rows, splitRows, timedRows } from './time-order.ts';
 
@@ -49,6 +50,8 @@ export interface Run {
   readonly kinds: readonly KindLog[];
   readonly nodes: readonly NodeLog[];
   readonly signals: FormSignals;
+  /** What a reduced capture has only counts of. */
+  readonly omitted: Omitted;
   /** Undefined if no record has a time. */
   readonly period: Period | undefined;
   /** Whether most records have a time. */
@@ -102,6 +105,7 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
     kinds: kinds.groups,
     nodes: nodes.groups,
     signals,
+    omitted: await readOmitted({ table, context, aside, kindOf: kinds.groupOf, nodeOf: nodes.groupOf }),
     period: periodOf(table, rows),
     isTimed: 2 * timed >= rows.length,
     clock: new Clock(periodOf(table, rows.subarray(0, Math.ceil(timed / 2)))),

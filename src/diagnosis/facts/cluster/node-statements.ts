@@ -88,7 +88,8 @@ function describe(run: Run, downtime: Downtime): string {
       const when = isFinal
         ? `after ${clock.at(period.startMs)}, for the last`
         : `${clock.during(period)}, for`;
-      return `logged nothing ${when} ${duration(lengthOf(period))} (gaps just before: up to ${duration(usualMs)}), while others went on`;
+      const usual = run.omitted.records > 0 ? '' : ` (gaps just before: up to ${duration(usualMs)})`;
+      return `logged nothing ${when} ${duration(lengthOf(period))}${usual}, while others went on`;
     }
   }
 }

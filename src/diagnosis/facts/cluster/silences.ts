@@ -49,6 +49,7 @@ export function findSilences(run: Run, life: Life, phases: Phases): Silence[] {
     const endMs = isFinal ? (isOpen && run.period?.endMs) || startMs : table.timeOf(rows[at + 1] ?? 0);
     if (endMs - startMs < MIN_SILENCE_MS || phases.phaseOf(row) !== undefined) continue;
     const period = { startMs, endMs };
+    if (run.omitted.between(life.node, period) > 0) continue;
     const habit = habitBefore(run, life, at, lengthOf(period));
     if (habit === undefined || !othersWentOn(run, period) || (isFinal && !isRoutine(run, life, row)))
       continue;
@@ -59,8 +60,8 @@ export function findSilences(run: Run, life: Life, phases: Phases): Silence[] {
 
 /** Undefined if the node was not regular before. Its start, in which any process logs a lot, does not count. */
 function habitBefore(
-  { table }: Run,
-  { rows, start }: Life,
+  { table, omitted }: Run,
+  { node, rows, start }: Life,
   last: number,
   silenceMs: number,
 ): Pick<Silence, 'usualMs' | 'habitMs'> | undefined {
@@ -68,23 +69,30 @@ function habitBefore(
   const fromMs = Math.max(endMs - LOOK_BACK * silenceMs, start?.upMs ?? -Infinity);
   const first = Math.max(0, countBefore(table, rows, fromMs) - 1);
   const habitMs = endMs - table.timeOf(rows[first] ?? 0);
-  if (habitMs < HABIT.ms || last - first < HABIT.rows) return undefined;
+  const records = last - first + omitted.within(node, { startMs: endMs - habitMs, endMs });
+  if (habitMs < HABIT.ms || records < HABIT.rows) return undefined;
   const limitMs = Math.min(silenceMs, habitMs) / UNUSUAL;
   let longestMs = 0;
-  for (let at = last; at > first && longestMs <= limitMs; at--)
-    longestMs = Math.max(longestMs, table.timeOf(rows[at] ?? 0) - table.timeOf(rows[at - 1] ?? 0));
+  for (let at = last; at > first && longestMs <= limitMs; at--) {
+    const wait = { startMs: table.timeOf(rows[at - 1] ?? 0), endMs: table.timeOf(rows[at] ?? 0) };
+    // Omitted records divide a wait.
+    if (lengthOf(wait) > longestMs)
+      longestMs = Math.max(longestMs, lengthOf(wait) / (1 + omitted.between(node, wait)));
+  }
   return longestMs <= limitMs ? { usualMs: longestMs, habitMs } : undefined;
 }
 
-function othersWentOn({ table, rows }: Run, { startMs, endMs }: Period): boolean {
+function othersWentOn({ table, rows, nodes, omitted }: Run, { startMs, endMs }: Period): boolean {
   const marginMs = (endMs - startMs) / UNUSUAL;
+  const middle = { startMs: startMs + marginMs, endMs: endMs - marginMs };
   return (
-    rowsWithin(table, rows, { startMs: startMs + marginMs, endMs: endMs - marginMs }).length >= MIN_OTHER_ROWS
+    rowsWithin(table, rows, middle).length >= MIN_OTHER_ROWS ||
+    (omitted.records > 0 && nodes.some((node) => omitted.between(node, middle) >= MIN_OTHER_ROWS))
   );
 }
 
 function isRoutine(run: Run, { rows }: Life, row: number): boolean {
   const log = run.kindOf(row);
-  let count = 0;
+  let count = run.omitted.within(log);
   return rows.findLastIndex((other) => run.kindOf(other) === log && ++count >= MIN_ROUTINE) >= 0;
 }

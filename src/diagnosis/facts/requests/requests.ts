@@ -47,7 +47,11 @@ export async function observeRequests(
   const clock = new Clock(run.period ?? spans.store.period()[0]);
   const setting: Setting = { run, clock, baselineRequests, traced, gaps, hasTime, phaseOf };
   const ofSpans = await observeSpans(setting, spans);
-  const found = [ofSpans, await observeLines(setting, ofSpans.faults), observeEmptyResults(setting)];
+  // The lines of reduced logs favor failed and slow requests, so their shares say nothing.
+  const found =
+    run.omitted.records > 0
+      ? [ofSpans]
+      : [ofSpans, await observeLines(setting, ofSpans.faults), observeEmptyResults(setting)];
   const failedSpans = sumBy(spans.traces, ({ requests, isBaseline }) =>
     isBaseline ? 0 : sumBy(requests, ({ outcome }) => Number(outcome === 'failed')),
   );

@@ -3,7 +3,7 @@
 import { valueInContext } from '../../../requests/context.ts';
 import { kindOf } from '../../../requests/series.ts';
 import type { RequestSurvey } from '../../../requests/survey.ts';
-import { isSampled, largestFirst, medianOf, weightOf } from '../../../requests/weights.ts';
+import { hasExamples, isSampled, largestFirst, medianOf, weightOf } from '../../../requests/weights.ts';
 import { countRequests, type RequestFault } from './fault.ts';
 import type { Lead } from './leads.ts';
 
@@ -55,7 +55,7 @@ export function countSpans(
       problem === 'slow'
         ? { before: usual(operation).durationMs, during: medianOf(worst, ({ durationMs }) => durationMs) }
         : undefined,
-    isEstimate: isEstimate || isSampled(items),
+    isEstimate: isEstimate || isSampled(items) || hasExamples(items),
     place: { file: first.file, line: first.line },
   };
 }

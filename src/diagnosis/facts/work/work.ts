@@ -35,6 +35,8 @@ export async function observeWork(
   const { signal, deadlineMs = Infinity } = run.context;
   const outOfTime = { statements: [], anomalies: [], gaps: ['the time ran out before ids were followed'] };
   if (performance.now() > deadlineMs) return outOfTime;
+  // Among selected records, ids would seem to stop and counters to skip.
+  if (run.omitted.records > 0) return { statements: [], anomalies: [] };
   const lines = await Lines.read(run);
   const counters = new Counters(lines);
   const { families, skipped } = await followIds(lines, (layout) => counters.counterOf(layout) !== undefined);
