@@ -80,7 +80,7 @@ describe('a reduced capture', () => {
     async (aheadMs) => {
       const { verdict, summary, facts, changes } = await analyze(await capture({ aheadMs }));
       expect(summary.nodes.find(({ node }) => node === 'worker').lines).toBe(HOUR.length);
-      expect(verdict).toMatch(/^No failure found.*only counted 16,198 further records/);
+      expect(verdict).toMatch(/^No failure found.*only counted 16198 further records/);
       expect([facts, changes]).toEqual([undefined, undefined]);
     },
   );

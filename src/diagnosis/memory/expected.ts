@@ -33,7 +33,12 @@ const MIN_RATE = { records: 10, ms: 5_000 };
 export async function withExpected(run: Run, expectations: readonly Expectation[]): Promise<Run> {
   if (expectations.length === 0) return run;
   const { kinds, sourceOf } = await findSources(run, expectations);
-  const setting = { run, axis: new Axis(run.table, run.rows), baseline: undefined, phaseOf: () => undefined };
+  const setting = {
+    run,
+    axis: new Axis(run.table, run.rows, run.omitted.records > 0),
+    baseline: undefined,
+    phaseOf: () => undefined,
+  };
   const parts = new Map<KindLog, Map<string | undefined, KindLog>>();
   for (const log of kinds) {
     const own = [...groupBy(log.rows, sourceOf)].map(

@@ -19,6 +19,7 @@ import { type Baseline, scaled } from '../changes/baseline.ts';
 import { isComplaint } from '../changes/change.ts';
 import { regularForms, type Series, seriesOf } from '../changes/shifts.ts';
 import type { Observed } from '../observed.ts';
+import { recordsOf } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import { isPhase, type Statement } from '../run/statement.ts';
 import { allTemplates, detailOf, errorOf } from './templates.ts';
@@ -54,9 +55,9 @@ export function asBaseline(
         template: kind.template,
         level: kind.level,
         detail: detailOf(kind) || undefined,
-        count: all.length,
+        count: recordsOf(run, all),
         ...run.placeOf(all[0] ?? 0),
-        changes: change ? [{ change, count: rows.length }] : undefined,
+        changes: change ? [{ change, count: recordsOf(run, rows) }] : undefined,
       };
     });
   const durations = durationsOf(run, TIMED_FORMS)
