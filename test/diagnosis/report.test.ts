@@ -159,10 +159,10 @@ describe('the timeline', () => {
 
   it('tells a crash, a graceful shutdown and a silence apart', async () => {
     const folder = temporaryFolder();
-    const write = (node: string, gap: Record<number, string>) => {
+    const write = (node: string, gap: Record<number, string>, from = 100) => {
       const lines = Array.from({ length: 200 }, (_, second) => {
         const message =
-          gap[second] ?? (second > 100 && second < 130 ? undefined : `INFO served request ${second}`);
+          gap[second] ?? (second > from && second < from + 30 ? undefined : `INFO served request ${second}`);
         return message ? `${new Date(Date.UTC(2026, 10, 2, 10, 0, second)).toISOString()} ${message}\n` : '';
       });
       writeFileSync(join(folder, `${node}.log`), lines.join(''));
@@ -170,15 +170,11 @@ describe('the timeline', () => {
     const start = 'INFO Starting server version 1.2.3';
     write('crasher', { 0: start, 100: 'FATAL panic: out of range', 130: start });
     write('leaver', { 0: start, 100: 'INFO Received SIGTERM, shutting down', 130: start });
-    write('sleeper', {
-      0: start,
-      130: 'WARN Detected pause in JVM or host machine (eg GC): pause of approximately 29000ms',
-    });
-    write('witness', Object.fromEntries(Array.from({ length: 200 }, (_, second) => [second, 'INFO tick'])));
+    write('sleeper', { 0: start }, 40);
     const states = await statesOf({ paths: [folder] });
     expect(states.crasher).toContain('down 100-130');
     expect(states.leaver).toEqual(['running 0-100', 'stopped 100-130', 'running 130-199']);
-    expect(states.sleeper).toContain('silent 100-130');
+    expect(states.sleeper).toContain('silent 40-70');
   });
 
   it('counts every record once', async () => {

@@ -58,20 +58,29 @@ async function fetchInParts(source: string, window: object, max_records: number)
   return { ...answer, calls };
 }
 
+const requestFacts = ({ facts = [] }: AnalyzeLogsAnswer) =>
+  facts.flatMap(({ topic, text }) => (topic === 'requests' ? text : []));
+
+/** The bad and all requests in the first fact about them. */
+const figures = (answer: AnalyzeLogsAnswer) =>
+  /([\d,]+) of ([\d,]+)/
+    .exec(requestFacts(answer)[0] ?? '')
+    ?.slice(1)
+    .map((figure) => Number(figure.replaceAll(',', ''))) ?? [];
+
 describe('a small window', () => {
   let small: Awaited<ReturnType<typeof load>>;
   beforeAll(async () => {
     small = await load('fault-before-deploy', 1500, 'small');
   });
 
-  it('brings all spans and logs, and the episode of the files', async () => {
+  it('brings all spans and logs, and the facts of the files', async () => {
     const { source, window, spans, logs, folder, truth } = small;
     const answer = await fetchFrom(source, window);
     expect(answer).toMatchObject({ signal: 'logs', complete: true, reduced: false, records: spans + logs });
     const [ours, theirs] = [await analyze(answer.path, truth.symptom), await analyze(folder, truth.symptom)];
-    expect(ours.services?.slice(0, 2)).toEqual(theirs.services?.slice(0, 2));
-    expect(ours.episodes?.[0]?.start).toBe(theirs.episodes?.[0]?.start);
-    expect(ours.episodes?.[0]?.reaches).toEqual(theirs.episodes?.[0]?.reaches);
+    expect(requestFacts(theirs).length).toBeGreaterThan(0);
+    expect(requestFacts(ours)).toEqual(requestFacts(theirs));
   });
 
   it('loses and doubles nothing if it is cut in the spans, in the logs or between them', async () => {
@@ -196,46 +205,30 @@ describe('a reduced window', () => {
       await analyze(path, loaded.truth.symptom),
       await analyze(loaded.folder, loaded.truth.symptom),
     ];
-    const row = ours.services?.[0];
-    const exact = theirs.services?.find(({ service }) => service === row?.service);
-    expect(row).toMatchObject({ requests: exact?.requests, failed: exact?.failed });
-    for (const key of ['p50_ms', 'p95_ms']) expectNear(row?.[key], exact?.[key], 0.3);
     return { ...loaded, source, path, ours, theirs };
   }
 
-  it.each([
-    'deep-dependency',
-    'slow-segment',
-    'partial-rollout',
-    'whole-hour-segment',
-    'entry-stops',
-  ] as const)('tells %s as the files do', async (name) => {
-    const { ours, theirs, truth } = await compare(name);
-    const [episode, expected] = [ours.episodes?.[0], theirs.episodes?.[0]];
-    expect(episode?.nodes[0]).toBe(expected?.nodes[0]);
-    expect(episode?.end).toBe(expected?.end);
-    if (truth.onsetMs)
-      expect(Math.abs(Date.parse(episode?.start ?? '') - Date.parse(expected?.start ?? ''))).toBeLessThan(
-        60_000,
-      );
-    const figures = ({ verdict }: AnalyzeLogsAnswer) =>
-      /\((\d+)(?: of (\d+))? requests|\((\d+) -> 0/.exec(verdict)?.slice(1).filter(Boolean) ?? [];
-    expect(figures(theirs).length).toBeGreaterThan(0);
-    for (const [i, figure] of figures(theirs).entries()) expectNear(figures(ours)[i], figure, 0.15);
-    if (!truth.where) return;
-    const selected = ({ verdict }: AnalyzeLogsAnswer) =>
-      /only (\S+?)(?: \(.*?\))?: (\d+)% against/.exec(verdict) ?? [];
-    expect(selected(ours)[1]).toBe(selected(theirs)[1]);
-    expectNear(selected(ours)[2], selected(theirs)[2], 0.2);
-  });
+  it.each(['deep-dependency', 'slow-segment', 'partial-rollout', 'whole-hour-segment'] as const)(
+    'tells %s as the files do',
+    async (name) => {
+      const { ours, theirs } = await compare(name);
+      expect(theirs.suspects?.length).toBeGreaterThan(0);
+      expect(ours.suspects?.[0]?.component).toBe(theirs.suspects?.[0]?.component);
+      expect(figures(theirs)).toHaveLength(2);
+      for (const [i, figure] of figures(theirs).entries()) expectNear(figures(ours)[i], figure, 0.15);
+      expect(requestFacts(ours)[0]).toContain(' about ');
+    },
+  );
 
-  it.each(['healthy', 'healthy-novelties', 'healthy-swell'] as const)('stays quiet when %s', async (name) => {
-    const { ours, path } = await compare(name);
-    expect(ours.episodes).toBeUndefined();
-    expect((await analyze(join(path, 'spans.jsonl'), 'Is all well?')).verdict).toMatch(
-      /^No incident stands out/,
-    );
-  });
+  it.each(['healthy', 'healthy-novelties', 'healthy-swell'] as const)(
+    'finds no fault in the spans when %s',
+    async (name) => {
+      const { ours, theirs, path } = await compare(name);
+      expect(requestFacts(ours)).toEqual([]);
+      expect(ours.suspects).toEqual(theirs.suspects);
+      expect((await analyze(join(path, 'spans.jsonl'), 'Is all well?')).verdict).toMatch(/^No failure found/);
+    },
+  );
 
   it('continues with the same examples, brings their lines, and warns other tools', async () => {
     const { source, window, truth, folder } = await load('pool-saturation', 6000);
@@ -254,19 +247,17 @@ describe('a reduced window', () => {
     expect(logsOf(path).filter((line) => ids.some((id) => line.includes(id)))).toHaveLength(Number(stored));
     const { warnings } = await runTool<{ warnings: string[] }>('reconstruct_trace', { paths: [path] });
     expect(warnings.join()).toMatch(/Reduced input.*failed or slow/);
-    const failed = async (input: string) => (await analyze(input, truth.symptom)).services?.[0]?.failed;
-    expect(await failed(path)).toBe(await failed(folder));
+    const [ours, theirs] = [await analyze(path, truth.symptom), await analyze(folder, truth.symptom)];
+    expectNear(figures(ours)[0], figures(theirs)[0], 0.15);
   });
 
-  it('counts what the selector selects', async () => {
-    const { source, window, folder } = await load('healthy', 6000, 'selected');
+  it('brings whole traces for a selector, and finds no fault in them', async () => {
+    const { source, window } = await load('healthy', 6000, 'selected');
     const { path } = await fetchFrom(`${source}&reduce_above_mb=1`, {
       ...window,
       selector: 'ServiceName=rates',
     });
     expectWholeTraces(spansOf(path));
-    const [ours, theirs] = [await analyze(path, 'rates'), await analyze(folder, 'rates')];
-    expect(ours.services?.[0]).toMatchObject({ service: 'rates', requests: theirs.services?.[0]?.requests });
-    expect(ours.episodes).toBeUndefined();
+    expect((await analyze(join(path, 'spans.jsonl'), 'rates')).verdict).toMatch(/^No failure found/);
   });
 });

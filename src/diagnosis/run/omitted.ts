@@ -54,12 +54,19 @@ const JITTER_MS = 1_000;
 export class Omitted {
   /** 0 unless the logs are reduced. */
   readonly records: number;
+  /** The rows that stand for omitted records. */
+  readonly examples: ReadonlySet<number>;
   readonly #batches: ReadonlyMap<KindLog | NodeLog | undefined, readonly Batch[]>;
   readonly #gaps: ReadonlyMap<NodeLog, readonly Period[]>;
   readonly #countBefore = memoizeWeakly((owner: KindLog | NodeLog) => runningCount(this.of(owner)));
 
   /** @param gaps the longest periods in which a node logged nothing */
-  constructor(batches: readonly Batch[], gaps: ReadonlyMap<NodeLog, readonly Period[]>) {
+  constructor(
+    batches: readonly Batch[],
+    gaps: ReadonlyMap<NodeLog, readonly Period[]>,
+    examples: ReadonlySet<number>,
+  ) {
+    this.examples = examples;
     this.records = Math.round(sumBy(batches, ({ count }) => count));
     this.#batches = new Map<KindLog | NodeLog | undefined, Batch[]>([
       ...groupBy(batches, ({ log }) => log),
@@ -128,11 +135,11 @@ export function allRecords({ rows, omitted }: Run): number {
   return rows.length + omitted.records;
 }
 
-/** The rows of a kind from the times in which none of it was omitted. The others were chosen for being unusual. */
+/** The rows of a kind whose numbers are typical of their time. Among omitted records, a row that stands for none was chosen for being rare. */
 export function unbiasedRows({ table, omitted }: Run, log: KindLog, rows: Rows): Rows {
   if (omitted.of(log).length === 0) return rows;
   const isThinned = unionOf(omitted.of(log));
-  return rows.filter((row) => !isThinned(table.timeOf(row)));
+  return rows.filter((row) => omitted.examples.has(row) || !isThinned(table.timeOf(row)));
 }
 
 /** @throws UserError if the counts of a reduced capture cannot be read */
@@ -144,6 +151,7 @@ export async function readOmitted(run: Source): Promise<Omitted> {
   );
   const batches: Batch[] = [];
   const gaps = new Map<NodeLog, Period[]>();
+  const exampleRows = new Set<number>();
   for (const file of files) {
     let firstLine = 1;
     for (const step of counts.get(file.log.name) ?? []) {
@@ -156,6 +164,7 @@ export async function readOmitted(run: Source): Promise<Omitted> {
         const node = run.nodeOf(anchor);
         const examples = step.series.map((series) => ({ series, rows: rowsAt(series.lines) }));
         const offsetMs = offsetOf(run, examples);
+        for (const row of examples.flatMap(({ rows }) => rows)) exampleRows.add(row);
         for (const { series, rows } of examples)
           for (const batch of batchesOf(run, step, series, { rows, node, offsetMs })) batches.push(batch);
         const own = step.gaps.map(([from, to]) => ({ startMs: from + offsetMs, endMs: to + offsetMs }));
@@ -164,7 +173,7 @@ export async function readOmitted(run: Source): Promise<Omitted> {
       firstLine += step.lines;
     }
   }
-  return new Omitted(batches, gaps);
+  return new Omitted(batches, gaps, exampleRows);
 }
 
 /** The row that begins at a line of a file. */
