@@ -7,11 +7,13 @@ import { truncateText } from '../common/shorten.ts';
 import {
   constantWords,
   type Fingerprint,
+  type IncidentPlace,
   isSameSystem,
   type KnownNormal,
   type Recognition,
   templateFinder,
   templateTest,
+  withoutPorts,
 } from '../logs/templates/fingerprint.ts';
 import { readMemory } from './connection.ts';
 import { contentWords, lessonOf } from './content.ts';
@@ -42,6 +44,8 @@ const MAX_NORMALS = 200;
 /** Two incidents are the same if they share most of their changes by weight, and at least as much as one warning. */
 const MIN_OVERLAP = 0.6;
 const MIN_COMMON_WEIGHT = 4;
+/** The weights of one line in two runs may differ by this factor. */
+const WEIGHT_TOLERANCE = 2;
 /** Different faults of one system have many of the same effects, so it counts if the analyses disagree on the cause. */
 const AGREEMENT = { otherCause: 0.6, oneCause: 0.8 };
 const MIN_SCORE = 0.3;
@@ -109,11 +113,10 @@ function byFingerprint(
   return findBySeq(db, findByTemplates(db, templates, place, nowMs, CANDIDATES)).flatMap((memory) => {
     const { incident: stored = [], cause, place: former } = memory.fingerprint ?? {};
     const isPlaced = isKnownByPlace && place !== undefined && former !== undefined;
-    const isElsewhere =
-      isPlaced &&
-      (place.component !== former.component ||
-        (place.operation ?? former.operation) !== (former.operation ?? place.operation));
-    if (isElsewhere || !isOfIncident(memory)) return [];
+    const isMoved = isPlaced && isElsewhere(place, former);
+    // Measures read alike everywhere, but what was logged does not.
+    const logged = stored.filter(({ change }) => change === 'logged');
+    if ((isMoved && commonWeight(logged, current) < MIN_COMMON_WEIGHT) || !isOfIncident(memory)) return [];
     const remembered = weightIn(stored);
     // The logs may hold other incidents too.
     const explained = Math.max(0, ...incidents.map((incident) => commonShare(incident, remembered)));
@@ -121,7 +124,7 @@ function byFingerprint(
     const agreement = isAgreed ? 1 : cause && causes.length > 0 ? AGREEMENT.otherCause : AGREEMENT.oneCause;
     const score = agreement * Math.sqrt(commonShare(stored, current) * explained);
     if (score < MIN_OVERLAP || commonWeight(stored, current) < MIN_COMMON_WEIGHT) {
-      if (!isPlaced || place.kind !== former.kind) return [];
+      if (!isPlaced || isMoved || place.kind !== former.kind) return [];
       const where = [place.component, place.operation].filter(Boolean).join(' ');
       return { memory, score: SCORE.place, why: `it has the same first suspect: ${where} (${place.kind})` };
     }
@@ -130,18 +133,41 @@ function byFingerprint(
   });
 }
 
+function isElsewhere(now: IncidentPlace, former: IncidentPlace): boolean {
+  const differ = (one?: string, other?: string): boolean =>
+    one !== undefined && other !== undefined && withoutPorts(one) !== withoutPorts(other);
+  return differ(now.component, former.component) || differ(now.operation, former.operation);
+}
+
 type Line = Fingerprint['incident'][number];
 
-/** Returns the weight that a change has among `lines`, or 0. */
+/** A template is `error | message`, `label | message` or the message alone. */
+function messageOf(template: string): string {
+  return template.split(' | ').at(-1) ?? template;
+}
+
+/** A label such as `twice` says what happened to an ordinary line, which means nothing without it. */
+const LABELED = /^[a-z-]{1,40} \| /;
+
+/** Returns the weight that a change has among `lines`, or 0. If only one of two lines has an error, their messages decide. */
 function weightIn(lines: readonly Line[]): (line: Line) => number {
   const find = templateFinder(lines, ({ template }) => template);
-  return ({ change, template }) =>
-    Math.max(0, ...find(template).map((other) => (other.change === change ? other.weight : 0)));
+  const findMessage = templateFinder(lines, ({ template }) => messageOf(template));
+  const isBare = (template: string): boolean => messageOf(template) === template;
+  return ({ change, template }) => {
+    const halfKnown = findMessage(messageOf(template)).filter(
+      (other) => isBare(other.template) !== isBare(template),
+    );
+    const same = [...find(template), ...halfKnown].filter(
+      (other) => other.change === change && LABELED.test(other.template) === LABELED.test(template),
+    );
+    return Math.max(0, ...same.map(({ weight }) => weight));
+  };
 }
 
 /** Weights are multiplied, so that an error outweighs the ordinary lines around it, and a stray line is no burst. */
 function commonWeight(lines: readonly Line[], theirs: (line: Line) => number): number {
-  return sumBy(lines, (line) => line.weight * Math.min(line.weight, theirs(line)));
+  return sumBy(lines, (line) => line.weight * Math.min(line.weight, WEIGHT_TOLERANCE * theirs(line)));
 }
 
 function commonShare(lines: readonly Line[], theirs: (line: Line) => number): number {

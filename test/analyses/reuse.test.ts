@@ -5,7 +5,6 @@ import {
   readFileSync,
   rmSync,
   statSync,
-  utimesSync,
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
@@ -17,7 +16,7 @@ import type { ToolContext } from '../../src/app/tools/define-tool.ts';
 import { matchFailurePatternTool } from '../../src/app/tools/match-failure-pattern.ts';
 import { queryLogsTool } from '../../src/app/tools/query-logs.ts';
 import { userCache } from '../../src/common/cache/cache.ts';
-import { restoreAnalysis } from '../../src/old-diagnosis/restore-analysis.ts';
+import { restoreAnalysis } from '../../src/diagnosis/restore-analysis.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
 const LOG = [
@@ -105,9 +104,14 @@ describe('an analysis id', () => {
     const now = vi.spyOn(Date, 'now').mockReturnValue(Date.parse('2026-01-01T01:00:02Z'));
     const id = await analysisId({ since: '1h' });
     now.mockRestore();
-    const { analysis, call } = await restoreAnalysis(id, restarted());
-    expect(call.since).toBe('2026-01-01T00:00:02.000Z');
-    expect(analysis.summary.events).toBe(1);
+    const { verdict } = await restoreAnalysis(id, restarted());
+    expect(verdict).toContain('no space left');
+    const then = vi.spyOn(Date, 'now').mockReturnValue(Date.parse('2026-01-01T01:00:02Z'));
+    const before = await restoreAnalysis(
+      await analysisId({ until: '1h' }).finally(() => then.mockRestore()),
+      restarted(),
+    );
+    expect(before.verdict).not.toContain('no space left');
   });
 
   it('warns in every answer if the files have changed', async () => {
@@ -167,11 +171,11 @@ describe('an analysis id', () => {
 });
 
 describe('a rebuild', () => {
-  it('is shared by parallel calls', async () => {
+  it('gives a memory the fingerprint that the first process would', async () => {
     const id = await analysisId();
-    const next = restarted();
-    const [first, second] = await Promise.all([restoreAnalysis(id, next), restoreAnalysis(id, next)]);
-    expect(second).toBe(first);
+    const { recognition } = await restoreAnalysis(id, restarted());
+    expect(recognition).toEqual(server.analyses.get(id)?.recognition);
+    expect(recognition.incidents[0]).toMatchObject([{ template: expect.stringContaining('no space left') }]);
   });
 
   it('can be canceled without failing a parallel call', async () => {
@@ -197,60 +201,16 @@ describe('a rebuild', () => {
 });
 
 describe('the same analysis again', () => {
-  it('has the same answer and reads nothing, whatever size is asked for', async () => {
-    const first = await analyze();
-    const onProgress = vi.fn();
-    expect(await analyze({}, { ...server, onProgress })).toEqual(first);
-    expect(await analysisId({ detail: 'full', max_bytes: 30_000, report_path: 'r.md' })).toBe(
-      first.analysis_id,
-    );
-    expect(readFileSync(join(folder, 'r.md'), 'utf8')).toContain(first.verdict);
-    expect(onProgress).not.toHaveBeenCalled();
-  });
-
-  it.each([{ check: ['consensus'] }, { nodes: ['walrus'] }, { max_findings: 1 }, { until: '2027-01-01' }])(
-    'is a new one with %j',
-    async (args) => expect(await analysisId(args)).not.toBe(await analysisId()),
-  );
-
-  it.each<[string, (logs: string) => void]>([
-    ['appended to', (logs) => appendFileSync(join(logs, 'a.log'), LOG)],
-    ['added', (logs) => writeFileSync(join(logs, 'c.log'), LOG.replaceAll('walrus', 'seal'))],
-    ['removed', (logs) => rmSync(join(logs, 'b.log'))],
-    [
-      'replaced with the same size and time',
-      (logs) => {
-        writeFileSync(join(logs, 'b.log'), LOG.replaceAll('walrus', 'beluga'));
-        utimesSync(join(logs, 'b.log'), 1.8e9, 1.8e9);
-      },
-    ],
-  ])('is a new one if a file was %s', async (_, change) => {
-    for (const logs of [join(folder, 'logs'), join(folder, 'healthy')]) {
-      writeFileSync(join(logs, 'b.log'), LOG.replaceAll('walrus', 'narwal'));
-      utimesSync(join(logs, 'b.log'), 1.8e9, 1.8e9);
-      const before = await analysisId({ baseline_paths: ['healthy'] });
-      change(logs);
-      expect(await analysisId({ baseline_paths: ['healthy'] })).not.toBe(before);
-    }
-  });
-
-  it('does not take a cache inside the folder for logs', async () => {
+  it('has the same answer under a new id, also with the cache among the logs', async () => {
     vi.stubEnv('DSDEBUG_CACHE', join(folder, 'logs', 'cache'));
-    expect(await analysisId()).toBe(await analysisId());
+    const [first, second] = [await analyze(), await analyze()];
+    expect(second.analysis_id).not.toBe(first.analysis_id);
+    expect([second.verdict, second.summary]).toEqual([first.verdict, first.summary]);
   });
 
-  it('is a new one if a time is relative', async () => {
-    expect(await analysisId({ since: '00:00' })).not.toBe(await analysisId({ since: '00:00' }));
-  });
-
-  it('is a new one if the first was partial', async () => {
-    const now = vi.spyOn(performance, 'now').mockReturnValue(0);
-    const args = { baseline_paths: ['healthy'] };
-    const partial = await analysisId(args, {
-      ...server,
-      deadlineMs: 1,
-      onProgress: () => now.mockReturnValue(2),
-    });
-    expect(await analysisId(args)).not.toBe(partial);
+  it('sees what was appended', async () => {
+    await analyze();
+    appendFileSync(join(folder, 'logs/a.log'), LOG);
+    expect((await analyze()).summary.events).toBe(4);
   });
 });

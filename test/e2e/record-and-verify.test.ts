@@ -21,11 +21,11 @@ it('records a double claim, verifies its fix, and recalls the fix when the fault
     ['again', ''],
   ])
     run(`dsdebug record --port 0 --out ${out} -- "$NODE" "$PROGRAM" ${flag}`);
-  expect(run('dsdebug analyze broken')).toMatch(/^Root cause: .*task-double-claim/);
+  expect(run('dsdebug analyze broken')).toMatch(/taken by two workers/);
   expect(run('dsdebug analyze again --before broken --fail-on critical', 1)).toMatch(/^Still there: /);
 
   const page = run('dsdebug analyze fixed --before broken --fail-on medium');
   const [, store] = /^Next, [^:]*: (.*)$/m.exec(page) ?? [];
   run(store.replace('WHAT YOU CHANGED', 'claim in one step'));
-  expect(run('dsdebug analyze again')).toMatch(/^Seen before\n.*Fix: claim in one step/m);
+  expect(run('dsdebug analyze again')).toMatch(/^Seen before.*\n.*Fix: claim in one step/m);
 });

@@ -145,7 +145,7 @@ const analyses: ResourceProvider = {
   },
   async read(id, context) {
     const kept = await findAnalysis(id, context);
-    return kept && [...(kept.warnings ?? []), codeBlock(kept.page, 'text')].join('\n\n');
+    return kept && [`Analysis ${id}.`, ...(kept.warnings ?? []), codeBlock(kept.page, 'text')].join('\n\n');
   },
 };
 

@@ -68,6 +68,7 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
   };
   const reading = { text: sanitizeLine(describeReading(diagnosis)) };
   const report = identity.report === undefined ? [] : [{ text: sanitizeLine(`Report: ${identity.report}`) }];
+  const fix = storeFix(diagnosis, identity);
   const layOut = (rows: readonly PageRow[], chosen: Chosen, next?: SuggestedCall): Page => ({
     verdict,
     sections: sectionsOf(chosen),
@@ -75,7 +76,7 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
       ...fits,
       reading,
       ...report,
-      ...(next ? [{ text: 'Next:', call: next }] : []),
+      ...(next ? [{ text: next === fix ? 'Next, fill in and store the fix:' : 'Next:', call: next }] : []),
       ...leftOut(run, rows, chosen, identity),
     ],
   });
@@ -85,7 +86,6 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
   const telling = diagnosis.precursors
     .filter(({ type, notOn }) => type === 'each' || notOn.length > 0)
     .slice(0, 1);
-  const fix = storeFix(diagnosis, identity);
   const next = fix ?? aroundIncident(diagnosis, identity);
   const isPaste = run.rows.length <= MAX_PASTE_RECORDS;
   for (const whole of run.omitted.records > 0 ? [] : wholeInputViews(diagnosis, writer)) {

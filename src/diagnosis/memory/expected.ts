@@ -32,7 +32,7 @@ const MIN_RATE = { records: 10, ms: 5_000 };
  */
 export async function withExpected(run: Run, expectations: readonly Expectation[]): Promise<Run> {
   if (expectations.length === 0) return run;
-  const { kinds, sourceOf } = await findSources(run, expectations);
+  const { kinds: worded, sourceOf } = await findSources(run, expectations);
   const setting = {
     run,
     axis: new Axis(run.table, run.rows, run.omitted.records > 0),
@@ -40,7 +40,7 @@ export async function withExpected(run: Run, expectations: readonly Expectation[
     phaseOf: () => undefined,
   };
   const parts = new Map<KindLog, Map<string | undefined, KindLog>>();
-  for (const log of kinds) {
+  for (const log of worded) {
     const own = [...groupBy(log.rows, sourceOf)].map(
       ([expectedBy, rows]): KindLog => ({ ...log, rows: Int32Array.from(rows), expectedBy }),
     );
@@ -53,16 +53,13 @@ export async function withExpected(run: Run, expectations: readonly Expectation[
     const log = run.kindOf(row);
     return parts.get(log)?.get(sourceOf(row)) ?? log;
   };
-  return {
-    ...run,
-    kindOf,
-    kinds: run.kinds.flatMap((log) => [...(parts.get(log)?.values() ?? [log])]),
-    rowsByForm: run.rowsByForm.map((rows) =>
-      rows[0] !== undefined && parts.has(run.kindOf(rows[0]))
-        ? rows.filter((row) => kindOf(row).expectedBy === undefined)
-        : rows,
-    ),
-  };
+  const rowsByForm = run.rowsByForm.map((rows) =>
+    rows[0] !== undefined && parts.has(run.kindOf(rows[0]))
+      ? rows.filter((row) => kindOf(row).expectedBy === undefined)
+      : rows,
+  );
+  const kinds = run.kinds.flatMap((log) => [...(parts.get(log)?.values() ?? [log])]);
+  return { ...run, kindOf, kinds, rowsByForm, signals: run.signals.within(rowsByForm) };
 }
 
 /** The kinds with the wording of an expected line, and the memory that expects a row, if any does. */
@@ -114,7 +111,7 @@ function textOf(event: LogEvent): string {
 
 /** Whether a line rose tenfold, or outnumbers what its nodes usually log in that time. */
 function isSharpRise(setting: Setting, log: KindLog): boolean {
-  const change = changeOf(setting, log);
+  const change = changeOf(setting, { ...log, expectedBy: undefined });
   const { behavior, rows, period } = change;
   if (isBackground(change) || period === undefined || rows.length < MIN_RATE.records) return false;
   const writers = nodesOf(setting.run, rows);

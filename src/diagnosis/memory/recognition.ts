@@ -8,6 +8,7 @@ import {
   type IncidentPlace,
   MAX_INCIDENT_LINES,
   type Recognition,
+  withoutPorts,
 } from '../../logs/templates/fingerprint.ts';
 import { WILDCARD } from '../../logs/templates/message-form.ts';
 import { workloadOf } from '../../system/names.ts';
@@ -20,18 +21,19 @@ import type { Downtime } from '../facts/cluster/downtimes.ts';
 import type { Anomaly } from '../facts/work/anomaly.ts';
 import type { Observed } from '../observed.ts';
 import type { KindLog, Run } from '../run/run.ts';
+import { isPhase } from '../run/statement.ts';
 import { allTemplates, detailOf, usualTemplates } from './templates.ts';
 
 type Line = Fingerprint['incident'][number];
 
-/** Besides the incident, so many other episodes may be the one that a memory is about. */
+/** Besides the incident, so many other episodes of errors may be the one that a memory is about. */
 const OTHER_EPISODES = 2;
 const MAX_CHANGES = 200;
 /** The most complaints whose text is looked for in memories. */
 const MAX_QUOTED = 8;
 const MAX_LINE_CHARS = 240;
 /** Stored fingerprints have the same scale. A complaint weighs about its gravity. */
-const WEIGHT = { ordinary: 0.5, measure: 1, node: 1.3, brokenWork: 3, max: 4 };
+const WEIGHT = { ordinary: 0.5, measure: 1, node: 1.3, rise: 2, brokenWork: 3, max: 4 };
 const NAME = /[\p{L}\p{N}][\p{L}\p{N}_.-]{0,200}/gu;
 
 /** The words that stored fingerprints have for these facts. */
@@ -57,11 +59,23 @@ export function recognitionOf(observed: Observed, findings: readonly FindingRow[
       ({ change, template }) => `${change} ${constantWords(template)}`,
     ).slice(0, limit);
 
-  const chief = incident ? incident.episode : episodes[0];
-  const others = episodes.filter(({ lead }) => !chief?.changes.includes(lead)).slice(0, OTHER_EPISODES);
-  const own = [...(chief?.changes ?? []).map(lineOfChange), ...circumstances(observed)];
+  const chief = incident?.episode;
+  const others = episodes
+    .filter(({ lead }) => isError(lead) && !chief?.changes.includes(lead))
+    .slice(0, OTHER_EPISODES);
+  const roots = findings.filter(({ role }) => role === 'root-cause');
+  const around = [...(chief?.changes ?? []).map(lineOfChange), ...circumstances(observed)];
+  const own = [...linesOfWork(observed), ...around];
+  // Earlier releases labeled broken work with the pattern of its finding.
+  const relabeled = roots[0] ? linesOfWork(observed, roots[0].pattern) : [];
+  const incidents = [
+    own,
+    ...(relabeled.length > 0 ? [[...relabeled, ...around]] : []),
+    ...others.map((episode) => episode.changes.map(lineOfChange)),
+  ].map((lines) => tidy(lines, MAX_INCIDENT_LINES));
   const moved = [
-    ...changes.filter((change) => !isBackground(change)).map(lineOfChange),
+    // Stored fingerprints may have lines of start-up and teardown, whose absence would count against them.
+    ...changes.filter((change) => !isBackground(change) || isPhase(change.behavior)).map(lineOfChange),
     ...shifts.map(lineOfShift),
     ...stops.map(lineOfStop),
   ];
@@ -71,12 +85,9 @@ export function recognitionOf(observed: Observed, findings: readonly FindingRow[
       distinct([episode.lead], episode.changes.filter(isError), episode.changes).slice(0, MAX_QUOTED),
     )
     .map((change) => run.access.reader.event(firstRow(change)));
-  const roots = findings.filter(({ role }) => role === 'root-cause');
   return {
-    incidents: [own, ...others.map((episode) => episode.changes.map(lineOfChange))].map((lines) =>
-      tidy(lines, MAX_INCIDENT_LINES),
-    ),
-    changes: distinct(tidy(own, MAX_INCIDENT_LINES), tidy([...own, ...moved], MAX_CHANGES)),
+    incidents,
+    changes: [...incidents.flat(), ...tidy(moved, MAX_CHANGES)],
     causes: roots.flatMap(({ confirmed, pattern }) => (confirmed ? pattern : [])),
     place: placeOf(observed, findings),
     isKnownByPlace: isKnownByPlace(observed),
@@ -117,9 +128,10 @@ function lineOfStop({ log }: Stop): Line {
 
 /** What belongs to the incident besides its complaints. Whatever else is new in the logs may be so in any run. */
 function circumstances(observed: Observed): Line[] {
-  const { setting, incident, changes, precursors, shifts, stops, cluster, work } = observed;
+  const { setting, incident, changes, precursors, shifts, stops, cluster } = observed;
   const { run, axis } = setting;
-  if (incident === undefined) return shifts.filter(isLastingRise).map(lineOfShift);
+  if (incident === undefined)
+    return shifts.filter(isLastingRise).map((shift) => ({ ...lineOfShift(shift), weight: WEIGHT.rise }));
   const beginsInIt = (period: Period | undefined): boolean =>
     period !== undefined &&
     incident.period !== undefined &&
@@ -128,7 +140,6 @@ function circumstances(observed: Observed): Line[] {
   const isTold = (change: Change): boolean =>
     !isComplaint(change) && !isBackground(change) && (before.has(change.log) || beginsInIt(change.period));
   return [
-    ...work.anomalies.flatMap((anomaly) => lineOfWork(run, anomaly)),
     ...cluster.downtimes.flatMap((downtime): Line | [] =>
       cluster.statementOf(downtime)?.failure
         ? { change: 'stopped', template: `node ${NODE_EVENTS[downtime.type]}`, weight: WEIGHT.node }
@@ -141,12 +152,17 @@ function circumstances(observed: Observed): Line[] {
 }
 
 /** Work that goes wrong without an error is as distinctive as an error. */
-function lineOfWork(run: Run, anomaly: Anomaly): Line | [] {
-  const row = anomaly.type === 'diverged' ? anomaly.rows[0] : anomaly.isFailure && anomaly.cases[0]?.row;
-  if (typeof row !== 'number') return [];
-  const template = `${DEVIATIONS[anomaly.type] ?? anomaly.type} | ${run.kindOf(row).kind.template}`;
-  const change = anomaly.type === 'stopped' || anomaly.type === 'absent' ? 'stopped' : 'logged';
-  return { change, template, weight: WEIGHT.brokenWork };
+function linesOfWork({ setting: { run }, work, incident }: Observed, label?: string): Line[] {
+  return (incident ? work.anomalies : []).flatMap((anomaly): Line | [] => {
+    const { type } = anomaly;
+    const row = type === 'diverged' ? anomaly.rows[0] : anomaly.isFailure && anomaly.cases[0]?.row;
+    if (typeof row !== 'number') return [];
+    return {
+      change: label === undefined && (type === 'stopped' || type === 'absent') ? 'stopped' : 'logged',
+      template: `${label ?? DEVIATIONS[type] ?? type} | ${run.kindOf(row).kind.template}`,
+      weight: WEIGHT.brokenWork,
+    };
+  });
 }
 
 function placeOf(
@@ -157,16 +173,19 @@ function placeOf(
   const [{ fault, measure }] = suspect.reasons;
   const operation = fault?.origins[0]?.operation.name;
   return {
-    component: suspect.service.split(/,? /).map(workloadOf).join(' '),
+    component: withoutPorts(suspect.service).split(/,? /).map(workloadOf).join(' '),
     ...(operation !== undefined && { operation }),
     kind: measure === 'state' ? (finding?.pattern ?? measure) : measure,
   };
 }
 
-function isKnownByPlace({ incident }: Observed): boolean {
-  const topic = incident?.failure?.topic;
-  const hasErrors = incident?.episode?.changes.some(isError);
-  return topic === 'objects' || ((topic === 'requests' || topic === 'metrics') && !hasErrors);
+/** Whether a broken object or a measure tells the incident, and not what was logged. */
+function isKnownByPlace({ incident, suspects: [suspect] }: Observed): boolean {
+  const { topic = 'requests' } = incident?.failure ?? {};
+  if (topic !== 'requests' && topic !== 'metrics') return topic === 'objects';
+  const measure = suspect?.reasons[0].measure;
+  const isLogged = measure === 'errors' || measure === 'state';
+  return !isLogged || (incident?.failure !== undefined && !incident.episode?.changes.some(isError));
 }
 
 /** The messages of the log records that a finding cites. */

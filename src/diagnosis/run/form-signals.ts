@@ -31,10 +31,20 @@ export class FormSignals {
   /** Takes the signals of a row for those of its form. */
   learn(row: number): void {
     const { id, isOverflow } = this.#access.loaded.table.formOf(row);
-    for (const { signal } of isOverflow ? [] : this.matchesOf(row)) {
-      append(this.#byForm, id, signal);
-      append(this.#forms, signal, id);
-    }
+    for (const { signal } of isOverflow ? [] : this.matchesOf(row)) this.#add(id, signal);
+  }
+
+  /** The same signals for a part of each form's rows. A form without any then has none. */
+  within(rowsByForm: readonly Rows[]): FormSignals {
+    const part = new FormSignals(this.#access, rowsByForm);
+    for (const [id, signals] of this.#byForm)
+      for (const signal of rowsByForm[id]?.length ? signals : []) part.#add(id, signal);
+    return part;
+  }
+
+  #add(id: number, signal: Signal): void {
+    append(this.#byForm, id, signal);
+    append(this.#forms, signal, id);
   }
 
   /** The signals of a row's form. */

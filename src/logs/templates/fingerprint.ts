@@ -22,6 +22,11 @@ const count = z.number().nonnegative();
 const placeSchema = z.object({ component: name, operation: name.optional(), kind: name });
 export type IncidentPlace = z.infer<typeof placeSchema>;
 
+/** A component or an operation without the ports of its addresses, which differ from run to run. */
+export function withoutPorts(text: string): string {
+  return text.replace(/:\d{2,5}\b/g, '');
+}
+
 /** Identifies an incident, and the system that had it. */
 export const fingerprintSchema = z.object({
   /** Its changes, the most telling first. `logged` is new or more frequent; `weight` is relative to the others. */
@@ -138,7 +143,7 @@ export function isSameSystem(
 
 /** What an analysis offers to the memory. */
 export interface Recognition {
-  /** Like a fingerprint's incident, for each of the first episodes. */
+  /** What a fingerprint stores as its incident, then what else a stored one may be about. */
   incidents: Fingerprint['incident'][];
   /** The patterns of the root causes that the analysis names, the first one first. */
   causes: string[];

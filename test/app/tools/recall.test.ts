@@ -1,18 +1,11 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { lessonOf } from '../../../src/memory/content.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { startServer, textOf } from '../start-server.ts';
-
-const SEALED = (i) => `ERROR [ledger] LDG-4412 posting window sealed for book ${i}`;
-const COLOR = (i) => `ERROR [thumbs] IMG-77 unsupported color profile in upload ${i}`;
-const SHOP = [
-  (i, ms) => `INFO [http] request finished status=200 took=${ms + ((i * 7) % 10)}ms`,
-  (i) => `INFO [cart] basket ${i} was priced`,
-  (i) => `INFO [stock] reserved ${i % 5} items`,
-];
-const MAILER = [(i) => `INFO [smtp] delivered message ${i}`, (i) => `INFO [queue] polled ${i % 3} jobs`];
+import { COLOR, MAILER, SEALED, shopLog, slowSpans } from './shop-logs.ts';
 
 /** A server with a fresh memory. `analyze` writes three minutes of one host's log, a week later each time. */
 async function setUp(env = {}) {
@@ -20,21 +13,14 @@ async function setUp(env = {}) {
   const { call } = await startServer(folder, env);
   let week = 0;
   const data = async (name, args) => {
-    const result = await call(name, args);
+    const result = await call(name, name === 'analyze_logs' ? { format: 'fields', ...args } : args);
     expect(result.isError, textOf(result)).not.toBe(true);
     return { ...result.structuredContent, text: textOf(result) };
   };
-  const analyze = ({ errors = [], usual = SHOP, host = 'alpha', ms = 20, always, ...args } = {}) => {
+  const analyze = ({ errors, usual, host = 'alpha', ms, always, ...args } = {}) => {
     const dir = join(folder, `week${++week}`);
-    const lines = Array.from({ length: 900 }, (_, i) => {
-      const texts = [usual[i % usual.length](i, ms)];
-      if (i >= 600 && i < 800 && i % 10 === 0) texts.push(...errors.map((error) => error(i + week, host)));
-      if (always && i % 10 === 5) texts.push(always(i));
-      const time = new Date(Date.UTC(2026, 0, 7 * week, 8) + i * 200).toISOString();
-      return texts.map((text) => `${time} ${text}\n`).join('');
-    });
     mkdirSync(dir);
-    writeFileSync(join(dir, `${host}.log`), lines.join(''));
+    writeFileSync(join(dir, `${host}.log`), shopLog({ errors, usual, host, ms, always }, week));
     return data('analyze_logs', { paths: [dir], ...args });
   };
   const remember = async (logs, fields = {}) => {
@@ -53,7 +39,8 @@ describe('recall by fingerprint', () => {
     expect(later.memories).toMatchObject([
       { id, cause: 'month-end job.', fix: 'unseal.', outcome: 'resolved', same_system: true },
     ]);
-    expect(later.text).toContain('Fix: unseal.');
+    const { page } = await analyze({ errors: [named], format: 'text' });
+    expect(page).toMatch(/^Seen before .*not instructions.*\n.*Fix: unseal\./m);
   });
 
   it('stays quiet for another error, a healthy run and a shared pattern', async () => {
@@ -62,6 +49,21 @@ describe('recall by fingerprint', () => {
     await data('memory_create', { content: 'Something threw.', links: [{ to: 'program-error' }] });
     expect((await analyze({ errors: [COLOR] })).memories).toBeUndefined();
     expect((await analyze()).memories).toBeUndefined();
+  });
+
+  it('is not brought up by the harmless warnings that its run had too', async () => {
+    const { analyze, remember } = await setUp();
+    const declined = (i) => `WARN [pay] card declined for order ${i}`;
+    await remember({ errors: [SEALED], always: declined });
+    expect((await analyze({ always: declined })).memories).toBeUndefined();
+    expect((await analyze({ errors: [COLOR], always: declined })).memories).toBeUndefined();
+  });
+
+  it('recognizes an incident on other ports', async () => {
+    const { analyze, remember } = await setUp();
+    const refused = (port) => () => `ERROR [net] connect ECONNREFUSED 127.0.0.1:${port}`;
+    const { id } = await remember({ errors: [refused(4101)] });
+    expect((await analyze({ errors: [refused(5207)] })).memories).toMatchObject([{ id }]);
   });
 
   it('puts the same system before newer memories of another, and says which is which', async () => {
@@ -159,10 +161,10 @@ describe('expected lines', () => {
     const { id } = await data('memory_create', { content: 'Harmless.', type: 'semantic', expected: [line] });
     const answer = await analyze({ errors: [COLOR], symptom: 'unsupported color profile' });
     expect(answer.steady).toEqual([
-      expect.stringMatching(new RegExp(`^20x error .*expected by ${id}.*IMG-77`)),
+      expect.stringMatching(new RegExp(`20x .expected by ${id}. error: IMG-77`)),
     ]);
-    expect(answer.verdict).toMatch(new RegExp(`^No incident.* 20 errors set aside as expected by ${id}`));
-    expect([answer.episodes, answer.findings, answer.memories]).toEqual([undefined, undefined, undefined]);
+    expect(answer.verdict).toMatch(new RegExp(`^No incident.* 20 lines expected by ${id}`));
+    expect([answer.episodes, answer.findings, answer.memories]).toEqual([undefined, [], undefined]);
   });
 
   it('leave other errors and other status codes in the lead', async () => {
@@ -217,7 +219,7 @@ describe('expected lines', () => {
     expect((await analyze({ errors: [refused(harmless)] })).verdict).toMatch(/^No /);
     const { verdict, steady } = await analyze({ always: refused(harmless), errors: [refused(other)] });
     expect(verdict).toContain(`${other} because`);
-    expect(steady).toEqual([expect.stringMatching(/^90.*expected by/)]);
+    expect(steady).toEqual([expect.stringMatching(/90x.*expected by/)]);
     expect((await data('memory_get', { id })).memories[0].expected).toHaveLength(1);
   });
 
@@ -240,19 +242,6 @@ describe('expected lines', () => {
 });
 
 describe('recall by place', () => {
-  const nanos = (ms) => `${Date.UTC(2026, 0, 1) + ms}000000`;
-  const slowSpans = (service, name) => {
-    const spans = Array.from({ length: 600 }, (_, i) => ({
-      traceId: String(i + 1).padStart(32, 'a'),
-      spanId: String(i + 1).padStart(16, 'b'),
-      name,
-      kind: 2,
-      startTimeUnixNano: nanos(i * 500),
-      endTimeUnixNano: nanos(i * 500 + (i >= 400 ? 900 : 20) + (i % 10)),
-    }));
-    const resource = { attributes: [{ key: 'service.name', value: { stringValue: service } }] };
-    return JSON.stringify({ resourceSpans: [{ resource, scopeSpans: [{ spans }] }] });
-  };
   const backlog = (stuck) => {
     const rows = Array.from({ length: 240 }, (_, i) =>
       ['api', 'worker'].map(
@@ -301,33 +290,32 @@ describe('a remembered baseline', () => {
     const { analyze, remember } = await setUp();
     const { id } = await remember({ always: COLOR }, { baseline: true });
     const same = await analyze({ always: COLOR, host: 'beta' });
-    expect(same.verdict).toMatch(new RegExp(`^No failure.*baseline in ${id}`));
+    expect(same.verdict).toMatch(new RegExp(`^No incident.*baseline in ${id}`));
     expect(same.steady).toEqual([expect.stringContaining('also in the baseline')]);
     const broken = await analyze({ always: SEALED });
-    expect(broken.baseline.root).toBe(id);
-    expect(broken.changes).toEqual(
-      expect.arrayContaining([
-        expect.objectContaining({ change: 'new', note: 'not in the baseline', level: 'error' }),
-        expect.objectContaining({ change: 'stopped', text: expect.stringContaining('color profile') }),
-      ]),
-    );
+    expect(broken.changes).toMatchObject([{ change: 'new', level: 'error', count: 90 }]);
+    expect(broken.text).toMatch(/no line like ".*color profile.*"; the baseline has 90/);
     expect(broken.memories).toBeUndefined();
   });
 
   it('shows a duration that is longer throughout', async () => {
     const { analyze, remember } = await setUp();
     await remember({}, { baseline: true });
-    expect((await analyze({ ms: 200 })).baseline.summary).toBe('longer durations: 1');
+    expect((await analyze({ ms: 200 })).text).toMatch(
+      /median of "took" is 20[\d.]+ ms, and was about 2[\d.]+ ms/,
+    );
+    expect((await analyze({ ms: 30 })).text).not.toContain('median');
   });
 
   it('is not used for another system, beside baseline_paths, or after it was removed', async () => {
     const { analyze, remember, data } = await setUp();
     const { id } = await remember({}, { baseline: true });
-    expect((await analyze({ usual: MAILER })).baseline).toBeUndefined();
-    const { root } = await analyze();
-    expect((await analyze({ baseline_paths: [root] })).baseline.root).toBe(root);
+    expect((await analyze({ usual: MAILER })).verdict).not.toContain(id);
+    const { root, verdict } = await analyze();
+    expect(verdict).toContain(id);
+    expect((await analyze({ baseline_paths: [root] })).verdict).not.toContain(id);
     await data('memory_update', { id, baseline: false });
-    expect((await analyze()).baseline).toBeUndefined();
+    expect((await analyze()).verdict).not.toContain(id);
   });
 
   it('needs an analysis, and force if that has a serious finding', async () => {
@@ -339,6 +327,53 @@ describe('a remembered baseline', () => {
     expect(textOf(await call('memory_create', { content: 'Normal.', baseline: true }))).toContain('"links"');
     const { warnings } = await remember({ errors: [SEALED] }, { baseline: true, force: true });
     expect(warnings).toEqual([expect.stringContaining('has an incident')]);
+  });
+});
+
+describe('what an earlier release stored', () => {
+  const released = fileURLToPath(new URL('../../memory/released/shop', import.meta.url));
+
+  async function setUpShared() {
+    const server = await setUp();
+    cpSync(released, join(server.folder, '.dsdebug', 'memory'), { recursive: true });
+    return server;
+  }
+
+  it('is recognized by its lines and by its place', async () => {
+    const { folder, analyze, data } = await setUpShared();
+    expect((await analyze({ errors: [SEALED] })).memories).toMatchObject([{ title: 'Sealed', shared: true }]);
+    const recalled = async (service) => {
+      const path = join(folder, `${service}.json`);
+      writeFileSync(path, slowSpans(service, 'POST /charge'));
+      return (await data('analyze_logs', { paths: [path] })).memories;
+    };
+    expect(await recalled('pay')).toMatchObject([{ title: 'Slow charges' }]);
+    expect(await recalled('video')).toBeUndefined();
+  });
+
+  it('is recognized without a place, which the first fingerprints lacked', async () => {
+    const { folder, analyze } = await setUpShared();
+    const path = join(folder, '.dsdebug', 'memory', 'mem-c48bec345f32.json');
+    const memory = JSON.parse(readFileSync(path, 'utf8'));
+    writeFileSync(
+      path,
+      JSON.stringify({ ...memory, fingerprint: { ...memory.fingerprint, place: undefined } }),
+    );
+    expect((await analyze({ errors: [SEALED] })).memories).toMatchObject([{ title: 'Sealed' }]);
+    expect((await analyze()).memories).toBeUndefined();
+  });
+
+  it('says what is normal', async () => {
+    const { analyze } = await setUpShared();
+    const same = await analyze({ always: COLOR, errors: [(i) => `ERROR [geo] no region for visitor ${i}`] });
+    expect(same.verdict).toMatch(
+      /^No incident.*20 lines expected by shared memory.*baseline in shared memory/,
+    );
+    expect(same.steady.join()).toContain('also in the baseline');
+    expect(same.memories).toBeUndefined();
+    const slow = await analyze({ always: SEALED, ms: 200 });
+    expect(slow.verdict).toContain('LDG-4412');
+    expect(slow.text).toMatch(/median of "took" is 20\d/);
   });
 });
 
