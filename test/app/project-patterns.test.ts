@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { loadProjectPatterns } from '../../src/catalog/project/load-patterns.ts';
-import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
+import { diagnoseFiles } from '../diagnosis/diagnose-files.ts';
 import { runCommand } from './run-command.ts';
 import { startServer } from './start-server.ts';
 
@@ -33,8 +33,8 @@ function project(patterns: Record<string, string>, text = burst(SEALED)): string
   return folder;
 }
 
-async function analyze(baseFolder: string, request = {}, context = {}) {
-  return (await analyzeLogs({ paths: ['ledger.log'], ...request }, { baseFolder, ...context })).analysis;
+async function analyze(baseFolder: string, request = {}) {
+  return { findings: [], ...(await diagnoseFiles({}, { paths: ['ledger.log'], ...request }, { baseFolder })) };
 }
 
 describe('the files of project patterns', () => {
@@ -140,14 +140,12 @@ describe('a project pattern in an analysis', () => {
   });
 
   it.each([
-    ['LDG-4412', undefined],
-    ['LDG-4412', 0],
-    ['"/LDG-44(12|13)\\\\b/"', 0],
-  ])('tells %s from other numbers in info lines (indexed from %s bytes)', async (match, minIndexedBytes) => {
+'LDG-4412', '"/LDG-44(12|13)\\\\b/"',
+  ])('tells %s from other numbers in info lines', async (match) => {
     const text = log(
       (second) => `INFO result LDG-${second === 700 || second === 702 ? 4412 : 1000 + second}`,
     );
-    const { findings } = await analyze(project({ 'a.yaml': pattern(match) }, text), {}, { minIndexedBytes });
+    const { findings } = await analyze(project({ 'a.yaml': pattern(match) }, text));
     expect(findings).toMatchObject([{ pattern: 'ledger-sealed', role: 'root-cause', evidence_count: 2 }]);
     expect(findings[0].confirmed).toBeUndefined();
   });
@@ -199,8 +197,8 @@ describe('a project pattern in an analysis', () => {
   );
 
   it('is not reported outside the requested time', async () => {
-    const sinceMs = Date.UTC(2025, 2, 1, 10, 13);
-    expect((await analyze(project({ 'a.yaml': pattern() }), { sinceMs })).findings).toEqual([]);
+    const since = '2025-03-01T10:13:00Z';
+    expect((await analyze(project({ 'a.yaml': pattern() }), { since })).findings).toEqual([]);
   });
 
   it('is found without timestamps', async () => {
@@ -217,10 +215,10 @@ describe('a project pattern in a server', () => {
     const server = await startServer(folder);
     const call = async (tool, args) => (await server.call(tool, args)).structuredContent;
     const first = async (args) => (await call('match_failure_pattern', args)).matches?.[0];
-    expect((await call('analyze_logs', { paths: ['ledger.log'] })).findings[0].pattern).toBe('program-error');
+    expect((await call('analyze_logs', { paths: ['ledger.log'], format: 'fields' })).findings[0].pattern).toBe('program-error');
 
     writeFileSync(join(folder, '.dsdebug/patterns/a.yaml'), pattern());
-    const { findings, analysis_id } = await call('analyze_logs', { paths: ['ledger.log'] });
+    const { findings, analysis_id } = await call('analyze_logs', { paths: ['ledger.log'], format: 'fields' });
     expect(findings[0].pattern).toBe('ledger-sealed');
     for (const [args, where] of [
       [{ analysis_id }, 'F1'],

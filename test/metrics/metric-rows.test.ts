@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answerFor } from '../old-diagnosis/changes/answer-for.ts';
+import { diagnoseFiles } from '../diagnosis/diagnose-files.ts';
 import { call, START_MS, serve, spansOf } from '../requests/table/build-spans.ts';
 
 const POINTS = 48;
@@ -21,7 +21,7 @@ const flat = (value) => () => value;
 
 describe('metrics alone', () => {
   it('follow the calls of a graph to a throttled store', async () => {
-    const answer = await answerFor({
+    const answer = await diagnoseFiles({
       'm.csv': tableOf({
         'web:latency_ms': step(30, 400),
         'cart:latency_ms': step(5, 350),
@@ -39,7 +39,7 @@ describe('metrics alone', () => {
 
   it('show a latency that ramps smoothly to a plateau after a cold start', async () => {
     const ramp = (i) => Math.max(5, 150 - 50 * i, Math.min(240, 60 * (i - 18), 60 * (44 - i)));
-    const { suspects } = await answerFor({
+    const { suspects } = await diagnoseFiles({
       'm.csv': tableOf({ 'cart:p90latency': ramp, 'web:p90latency': flat(9) }),
     });
     expect(suspects).toMatchObject([{ component: 'cart' }]);
@@ -50,7 +50,7 @@ describe('metrics alone', () => {
     ['a recovery', step(300, 5)],
     ['a latency that ends with its requests', step(5, Number.NaN)],
   ])('are quiet about %s', async (_, latency) => {
-    const answer = await answerFor({
+    const answer = await diagnoseFiles({
       'm.csv': tableOf({ 'cart:latency_ms': latency, 'cart:cpu': flat(3), 'cart:rps': flat(9) }),
     });
     expect([answer.episodes, answer.suspects, answer.changes]).toEqual([undefined, undefined, undefined]);
@@ -58,7 +58,7 @@ describe('metrics alone', () => {
 });
 
 it('shows beside spans what moved at the onset on the suspect, saturation first', async () => {
-  const answer = await answerFor({
+  const answer = await diagnoseFiles({
     'spans.json': spansOf(240, (_, isLate) =>
       serve('web', '/', { parts: [call('web', serve('cart', '/', { ms: isLate ? 700 : 3 }))] }),
     ),

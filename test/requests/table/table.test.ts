@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { answerFor } from '../../old-diagnosis/changes/answer-for.ts';
+import { diagnoseFiles } from '../../diagnosis/diagnose-files.ts';
 import { answerOf } from '../../traces/fixtures.ts';
 import { call, KIND, linesOf, query, serve, span, spansOf } from './build-spans.ts';
 
 const analyze = (rootOf, options = {}, files = {}) =>
-  answerFor({ 'spans.json': spansOf(240, rootOf), ...files }, options);
+  diagnoseFiles({ 'spans.json': spansOf(240, rootOf), ...files }, options);
 const web = (...parts) => serve('web', '/home', { parts });
 const componentsOf = ({ suspects = [] }) => suspects.map(({ component }) => component);
 
@@ -239,7 +239,7 @@ describe('groups', () => {
       },
     ],
   ])('show answers that collapse for one tenant, in %s', async (_, files) => {
-    const { suspects } = await answerFor(files);
+    const { suspects } = await diagnoseFiles(files);
     expect(suspects).toMatchObject([{ component: 'search' }]);
     expect(suspects[0].why[0]).toMatch(/succeed with results=0 \(usually 1\d\).* only where tenant=acme$/);
   });
@@ -283,7 +283,7 @@ describe('an error in logs alone', () => {
     ['cannot reach the end of the basket', 'checkout'],
     ['call to refresh failed', 'checkout'],
   ])('"%s" counts against %s', async (error, component) => {
-    expect(componentsOf(await answerFor(logsWith(error)))[0]).toBe(component);
+    expect(componentsOf(await diagnoseFiles(logsWith(error)))[0]).toBe(component);
   });
 });
 

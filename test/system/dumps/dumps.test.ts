@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { AnalysisAnswer } from '../../../src/old-diagnosis/answer/answer-schema.ts';
+import type { AnalysisAnswer } from '../../../src/diagnosis/answer-schema.ts';
 import { runCommand } from '../../app/run-command.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'dumps-'));

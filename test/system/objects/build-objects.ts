@@ -102,7 +102,12 @@ export const env = (values) => ({ env: Object.entries(values).map(([name, value]
 export const listOf = (items) =>
   JSON.stringify({ apiVersion: 'v1', kind: 'List', metadata: { capturedAt: ago(0) }, items }, null, 2);
 
-export const analyzeState = (items, files = {}) => diagnoseFiles({ 'state.json': listOf(items), ...files });
+/** The fields of an analysis, with the lists that an answer leaves out when they are empty. */
+export async function analyzeFiles(files, args = {}) {
+  return { findings: [], objects: [], suspects: [], episodes: [], ...(await diagnoseFiles(files, args)) };
+}
+
+export const analyzeState = (items, files = {}) => analyzeFiles({ 'state.json': listOf(items), ...files });
 
 /** A line every two seconds over the last ten minutes. In the last two it is `error`, if one is given. */
 export const logOf = (error) =>

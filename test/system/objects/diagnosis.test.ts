@@ -4,10 +4,9 @@ import { dump } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
 import { runCommand } from '../../app/run-command.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
-import { analyzeFiles } from '../../old-diagnosis/analyze-files.ts';
-import { answerFor } from '../../old-diagnosis/changes/answer-for.ts';
 import {
   ago,
+  analyzeFiles,
   analyzeState,
   CRASHING,
   env,
@@ -159,14 +158,14 @@ it('makes one row of many objects with one reason, in an answer of the usual siz
   const denied = (name) =>
     pod(`${name}-0`, { state: waiting('ErrImagePull', `pull access denied for ${name}`) });
   const names = Array.from({ length: 300 }, (_, i) => `app${i}x`);
-  const answer = await answerFor(
+  const answer = await analyzeFiles(
     {
       'state.json': listOf([
         pod('db-0', { state: waiting('ErrImagePull', 'timeout') }),
         ...names.map(denied),
       ]),
     },
-    { maxBytes: 8_000 },
+    { max_bytes: 8_000 },
   );
   expect(answer.objects?.map((row) => row.object)).toEqual([
     'Pod shop/app0x-0 and 299 more',

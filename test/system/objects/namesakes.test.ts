@@ -1,8 +1,7 @@
 // Objects with one name: in several clusters, with several uids, or printed several times.
 
 import { expect, it } from 'vitest';
-import { analyzeFiles } from '../../old-diagnosis/analyze-files.ts';
-import { CRASHING, env, listOf, node, pod, RUNNING, service } from './build-objects.ts';
+import { analyzeFiles, CRASHING, env, listOf, node, pod, RUNNING, service } from './build-objects.ts';
 
 const db = (uid, state = RUNNING) => pod('db-0', { state, metadata: { uid } });
 const table = (row) =>

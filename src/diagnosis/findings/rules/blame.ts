@@ -46,29 +46,38 @@ function showsRelay({ raw, message }: LogEvent, { signal, start, end, lineOffset
 
 export function culpritsOf(reports: readonly Report[], rule: Stated['culprit']): string[] {
   switch (rule) {
-    case 'writer': {
-      // Of two nodes that state it, one that names the other only reports it.
-      const writers = new Set(reports.map(({ writer }) => writer));
-      const own = reports.filter(({ isRelayed, peer }) => !isRelayed && !(peer && writers.has(peer)));
-      return own.length > 0
-        ? distinct(own.flatMap(({ writer }) => writer ?? []))
-        : culpritsOf(reports, 'peer');
-    }
+    case 'writer':
+      return ownWriters(reports) ?? namedPeers(reports);
     case 'peer':
-      return mostConnected(reports.map(({ peer, writer }) => [peer, writer]));
-    case 'common': {
-      const pairs = reports.filter(({ peer }) => peer !== undefined);
-      const common = mostConnected(
-        pairs.flatMap(({ peer, writer }): Pair[] => [
-          [peer, writer],
-          [writer, peer],
-        ]),
-      );
-      return common.length === 1 ? common : culpritsOf(reports, 'peer');
-    }
+      return namedPeers(reports);
+    case 'common':
+      return commonParty(reports);
     case 'none':
       return [];
   }
+}
+
+/** Of two nodes that state a fault, one that names the other only reports it. Undefined if all only report it. */
+function ownWriters(reports: readonly Report[]): string[] | undefined {
+  const writers = new Set(reports.map(({ writer }) => writer));
+  const own = reports.filter(({ isRelayed, peer }) => !isRelayed && !(peer && writers.has(peer)));
+  return own.length > 0 ? distinct(own.flatMap(({ writer }) => writer ?? [])) : undefined;
+}
+
+/** A peer that says the same of another is not where the fault is. */
+function namedPeers(reports: readonly Report[]): string[] {
+  const writers = new Set(reports.map(({ writer }) => writer));
+  const ends = reports.filter(({ peer }) => !writers.has(peer));
+  return mostConnected(ends.map(({ peer, writer }) => [peer, writer]));
+}
+
+/** Between only two nodes it is the one that is named, unless both complain. */
+function commonParty(reports: readonly Report[]): string[] {
+  const pairs = reports.flatMap(({ peer, writer }): Pair[] =>
+    peer === undefined ? [] : [[peer, writer], [writer, peer]],
+  );
+  const common = mostConnected(pairs);
+  return common.length === 1 ? common : namedPeers(reports);
 }
 
 type Pair = readonly [node: string | undefined, other: string | undefined];

@@ -18,7 +18,7 @@ const UNSPECIFIC: readonly Signal[] = ['request-failed', 'write-failed', 'retry'
 
 /** One for each episode whose first error is unexplained, or that has a plain error of a program. */
 export function programErrors(observed: Observed): Finding[] {
-  const { run } = observed.setting;
+  const { run, phaseOf } = observed.setting;
   const taken = matchedByProject(observed);
   const signalsOf = (change: Change): readonly Signal[] => run.signals.of(firstRow(change));
   const isUnexplained = (change: Change): boolean =>
@@ -34,11 +34,13 @@ export function programErrors(observed: Observed): Finding[] {
     const facts = fromRows(run, error.rows);
     const { exception, level } = error.log.kind;
     const isPlain = isOfProgram(error) || exception !== undefined || level === 'fatal';
+    const isOfIncident =
+ observed.incident?.episode?.changes.includes(error) && error.rows.some((row) => phaseOf(row) === undefined);
     return {
       ...facts,
       pattern: 'program-error',
       title: `${nameAll(facts.nodes, 'a process')} logged "${quoteRow(run, firstRow(error))}"`,
-      severity: isPlain && observed.incident?.episode?.changes.includes(error) ? 'high' : 'medium',
+      severity: isPlain && isOfIncident ? 'high' : 'medium',
       confidence: isPlain ? CONFIDENCE.stated : CONFIDENCE.lead,
       culprits: facts.nodes,
     };

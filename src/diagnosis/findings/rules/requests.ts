@@ -80,7 +80,7 @@ export function retryStorms(observed: Observed): Finding[] {
       title: `${nameAll(facts.nodes, 'a process')} logged ${rows.length} retries${during(run, period)}`,
       severity: severityAt(observed, period, 'high'),
       confidence: CONFIDENCE.stated,
-      culprits: [],
+      culprits: facts.nodes,
     },
   ];
 }

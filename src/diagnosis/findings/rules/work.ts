@@ -39,7 +39,7 @@ export function workFaults({ setting: { run }, work }: Observed): Finding[] {
 function patternsOf(run: Run, anomaly: Anomaly): [PatternId, PatternId?] {
   switch (anomaly.type) {
     case 'stopped':
-      return anomaly.cases.some(({ story }) => means(story.field, 'task'))
+      return anomaly.cases.some(({ story }) => means(story.field, 'task') && !means(story.field, 'deliverable'))
         ? ['orphaned-task', 'message-loss']
         : ['message-loss'];
     case 'repeated':
@@ -67,10 +67,21 @@ function patternsOf(run: Run, anomaly: Anomaly): [PatternId, PatternId?] {
   }
 }
 
-/** Only a member that stays out, or a replica that differs from all others, is plainly at fault. */
+/** A member that stays out, a replica that differs from all others, or the only node that does something twice. */
 function culpritsOf(run: Run, anomaly: Anomaly): string[] {
-  if (anomaly.type === 'absent') return [anomaly.actor];
-  return anomaly.type === 'diverged' && anomaly.odd !== undefined ? writersOf(run, [anomaly.odd]) : [];
+  switch (anomaly.type) {
+    case 'absent':
+      return [anomaly.actor];
+    case 'diverged':
+      return anomaly.odd === undefined ? [] : writersOf(run, [anomaly.odd]);
+    case 'repeated':
+    case 'same-version': {
+      const writers = writersOf(run, rowsOf(anomaly));
+      return writers.length === 1 ? writers : [];
+    }
+    default:
+      return [];
+  }
 }
 
 function rowsOf(anomaly: Anomaly): readonly number[] {
