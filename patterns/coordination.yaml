@@ -28,7 +28,6 @@ events:
   read: [read, reads, served, serving, get, fetched, loaded, received, receiving, sent, sending, request, response, cache, cached, returned]
   # Passing something on, which others see and which cannot be taken back.
   emit: [sent, sending]
-  merge: [crdt, merge, merged, merging]
   # What does harm if it is done twice for one piece of work.
   effect: [charged, billed, paid, debited, credited, refunded, shipped, delivered, consumed, fulfilled]
 
@@ -56,7 +55,6 @@ names:
   version: [version, ver, revision, rev, v]
   position: [applied, height, index, idx, lsn, zxid, txid, seq, seqno, sequence, offset, generation, gen, clock, lamport, commit, slot, block]
   hash: [hash, digest, checksum, fingerprint, crc, crc32, md5, sha, sha1, sha256, root, etag, sum]
-  value: [value, val, state, content, contents, balance, total, count, text, data, elements, members]
   progress: [progress, completion, complete, completed, done, processed, downloaded, uploaded, transferred, copied, checkpoint]
   percent: [percent, percentage, pct, perc]
   # Parts of a task that follow one another, as in `step 3/10`.

@@ -1,144 +1,44 @@
 # yaml-language-server: $schema=products.schema.json
-# Product names, and the log phrases that identify nodes or capture a value. See "Products" in README.md.
+# Product names, and the log phrases that identify nodes. See "Products" in README.md.
 
-# Data stores come first and their helpers last. A server and the program that starts and stops it are one entry:
+# A server and the program that starts and stops it are one entry:
 # PostgreSQL and Patroni, Corosync and Pacemaker.
 servers:
-  - name: postgres
-    prefixes: [postgres, postmaster, patroni, repmgr]
-    ports: [5432, 8008]
-    signatures: ['"backend_type":', '"error_severity":', '/[ \]]LOG: {2}\S/']
-  - name: mysql
-    prefixes: [mysql, mariadb]
-    except: [mysqlrouter]
-    ports: [3306, 33061, 4567]
-    signatures: ['] WSREP:', '] InnoDB:', '] mariadbd:', '] mysqld:', '] Slave I/O', '] Slave SQL', '/\[MY-\d{6}\]/']
-  - { name: mongodb, prefixes: [mongod], ports: [27017, 27018, 27019] }
-  - { name: cassandra, prefixes: [cassandra], ports: [7000, 9042] }
-  - { name: cockroach, prefixes: [cockroach], ports: [26257] }
-  - { name: clickhouse, prefixes: [clickhouse], except: [clickhouse-keeper], ports: [8123, 9000, 9009] }
-  - name: elasticsearch
-    prefixes: [elasticsearch]
-    ports: [9200, 9300]
-    # Also matches OpenSearch's loggers.
-    signatures: ['/\]\[o\.[eo]\.[a-z]\./']
-  - { name: opensearch, prefixes: [opensearch], ports: [9200, 9300] }
-  - { name: solr, prefixes: [solr], ports: [8983] }
-  - name: kafka
-    prefixes: [kafka]
-    ports: [9092, 9093]
-    signatures: [(kafka.server., (kafka.controller., (kafka.cluster., (kafka.coordinator., (kafka.log., (state.change.logger]
-  - name: rabbitmq
-    prefixes: [rabbit]
-    ports: [5672, 25672]
-    signatures: ['"domain":"rabbitmq', '/<0\.\d{1,9}\.\d{1,9}>.{0,120}(?:rabbit[@_]|ra_log_|AMQP connection <|vhost '')/']
-  - name: nats
-    prefixes: [nats]
-    ports: [4222, 6222]
-    signatures: ['] JetStream cluster', '] RAFT [', '/\] \S{1,60} - [cr]id:\d/']
-  - { name: mosquitto, prefixes: [mosquitto], ports: [1883, 8883] }
-  - { name: redis, prefixes: [redis], except: [redis-sentinel, redis_sentinel, redissentinel], ports: [6379] }
-  - { name: valkey, prefixes: [valkey], except: [valkey-sentinel, valkey_sentinel, valkeysentinel], ports: [6379] }
-  - name: tarantool
-    prefixes: [tarantool]
-    ports: [3301]
-    signatures: ['/\] (?:main|relay|iproto|wal|snapshot)\/\S{1,120} (?:\S{1,60} )?[A-Z!]> /']
-  - { name: memcached, prefixes: [memcached], ports: [11211] }
-  - { name: ceph, prefixes: [ceph], ports: [3300, 6789] }
-  - { name: minio, prefixes: [minio], ports: [9000] }
-  - { name: gluster, prefixes: [gluster], ports: [24007] }
-  - { name: vault, prefixes: [vault], ports: [8200, 8201] }
-  - { name: nomad, prefixes: [nomad], ports: [4646, 4647, 4648] }
-  - { name: pacemaker, prefixes: [pacemaker, corosync], ports: [5405] }
-  - name: etcd
-    prefixes: [etcd]
-    ports: [2379, 2380]
-    role: coordinator
-    signatures:
-      - '"local-member-id"'
-      - '"caller":"etcdserver/'
-      - '"caller":"rafthttp/'
-      - '"caller":"mvcc/'
-      - '/\| (?:etcdserver|rafthttp|mvcc)[:/]/'
-  - name: zookeeper
-    prefixes: [zookeeper, zkserver]
-    ports: [2181, 2888, 3888]
-    role: coordinator
-    signatures: [zookeeper.server., ':ZooKeeperServer@', ':NIOServerCnxn@', '/\[myid:\d{1,4}\]/']
-  - name: consul
-    prefixes: [consul]
-    ports: [8300, 8301, 8500]
-    role: coordinator
-    # Most agents are clients and have no vote.
-    mostly_clients: true
-    signatures: ['/[ "]agent\.(?:server|client)\.(?:raft|serf|memberlist|autopilot)/']
-  - { name: keeper, prefixes: [clickhouse-keeper], ports: [9181, 9234], role: coordinator }
-  - name: sentinel
-    # `-sentinel` is what remains of `cache1-sentinel.log` without the machine's name.
-    prefixes: [sentinel, -sentinel, _sentinel, redis-sentinel, redis_sentinel, redissentinel, valkey-sentinel, valkey_sentinel, valkeysentinel]
-    ports: [26379]
-  - { name: pgbouncer, prefixes: [pgbouncer], ports: [6432], role: proxy }
-  - { name: proxysql, prefixes: [proxysql], ports: [6033], role: proxy }
-  - { name: haproxy, prefixes: [haproxy], role: proxy }
-  - { name: nginx, prefixes: [nginx], ports: [80, 443], role: proxy }
+  - { name: postgres, prefixes: [postgres, postmaster, patroni, repmgr] }
+  - { name: mysql, prefixes: [mysql, mariadb], except: [mysqlrouter] }
+  - { name: mongodb, prefixes: [mongod] }
+  - { name: cassandra, prefixes: [cassandra] }
+  - { name: cockroach, prefixes: [cockroach] }
+  - { name: clickhouse, prefixes: [clickhouse], except: [clickhouse-keeper] }
+  - { name: elasticsearch, prefixes: [elasticsearch] }
+  - { name: opensearch, prefixes: [opensearch] }
+  - { name: solr, prefixes: [solr] }
+  - { name: kafka, prefixes: [kafka] }
+  - { name: rabbitmq, prefixes: [rabbit] }
+  - { name: nats, prefixes: [nats] }
+  - { name: mosquitto, prefixes: [mosquitto] }
+  - { name: redis, prefixes: [redis], except: [redis-sentinel, redis_sentinel, redissentinel] }
+  - { name: valkey, prefixes: [valkey], except: [valkey-sentinel, valkey_sentinel, valkeysentinel] }
+  - { name: tarantool, prefixes: [tarantool] }
+  - { name: memcached, prefixes: [memcached] }
+  - { name: ceph, prefixes: [ceph] }
+  - { name: minio, prefixes: [minio] }
+  - { name: gluster, prefixes: [gluster] }
+  - { name: vault, prefixes: [vault] }
+  - { name: nomad, prefixes: [nomad] }
+  - { name: pacemaker, prefixes: [pacemaker, corosync] }
+  - { name: etcd, prefixes: [etcd] }
+  - { name: zookeeper, prefixes: [zookeeper, zkserver] }
+  - { name: consul, prefixes: [consul] }
+  - { name: keeper, prefixes: [clickhouse-keeper] }
+  - { name: sentinel, prefixes: [sentinel, -sentinel, _sentinel, redis-sentinel, redis_sentinel, redissentinel, valkey-sentinel, valkey_sentinel, valkeysentinel] }
+  - { name: pgbouncer, prefixes: [pgbouncer] }
+  - { name: proxysql, prefixes: [proxysql] }
+  - { name: haproxy, prefixes: [haproxy] }
+  - { name: nginx, prefixes: [nginx] }
   - { name: keepalived, prefixes: [keepalived] }
 
 client_tools: [ctl, consumer, producer, connect, exporter, backup, dump, template, dashboards, application, '/cli(?:ent)?(?![a-z])/i']
-
-# Operating system programs. They keep logging whatever happens to the host's service.
-system_programs:
-  - '/^(?:\/usr\/s?bin\/|\()?(?:systemd(?:-[a-z-]{1,30})?|init|kernel|crond?|anacron|atd|sshd(?:-session)?|sudo|su|runuser|login|auditd?|audispd|dbus-(?:daemon|broker)|polkitd|snapd|dhclient|networkmanager|cloud-init|fwupd|packagekit|logrotate|smartd|irqbalance|multipathd|[\w-]{1,40}[-_]exporter|rsyslogd|sd-pam|u?mount|agetty|amazon-ssm-agent|google_guest_agent)\)?$/i'
-
-# Mail, monitoring and management agents. Most hosts run them, and few as their main service.
-agents:
-  - '/(?:^|\/)(?:postfix|exim4?|sendmail|collectd|telegraf|munin|monit|snmpd|fail2ban|zabbix_agent|nrpe|puppet|chef|salt-minion|filebeat|metricbeat|promtail|fluent-bit|datadog|chronyd|ntpd)(?![a-z])/i'
-
-# Units that ship with a distribution. Some fail every day.
-stock_units:
-  - '/fwupd|motd|apt-daily|logrotate|man-db|snapd|user@\d|session-\w{1,12}\.scope|fstrim|e2scrub|sysstat|certbot|ua-timer|packagekit|unattended-upgr|dnf-makecache/'
-
-companions: { sentinel: 26379, pgbouncer: 6432, patroni: 8008, proxysql: 6033 }
-
-protocols:
-  - name: postgres
-    servers: [postgres, cockroach]
-    libraries: [psycopg, psycopg2, npgsql, asyncpg, Connection terminated due to connection timeout, Query read timeout, '/(?<![a-z])pq: /i']
-  - name: mysql
-    servers: [mysql, mariadb, tidb]
-    libraries: [pymysql, MySQLdb, Mysql2]
-  - name: mongodb
-    servers: [mongod]
-    libraries: [pymongo, mongoose]
-  - name: redis
-    servers: [redis, valkey]
-    libraries: [ioredis, jedis, io.lettuce, redis.exceptions, StackExchange.Redis, OOM command not allowed, Timeout reading from socket]
-
-http_clients: [undici, axios, AxiosError, HttpClient, okhttp, okhttp3, urllib3, httpx, aiohttp.client]
-
-kinds:
-  - name: database
-    # In `mvcc: database space exceeded`, etcd means its own store.
-    words: [db, sql, prisma, postgres, postgresql, mysql, mariadb, mongo, mongodb, '/(?<![a-z\d]|mvcc: )database(?![a-z\d])/i']
-    products: [postgres, mysql, mariadb, mongod, cockroach, cassandra, scylla, tidb, mssql, couchdb, tarantool, elasticsearch, opensearch, o.e.n.Node, o.o.n.Node, '/oracle(?! corporation)/i', '/clickhouse(?!.keeper)/i']
-  - name: coordinator
-    words: [zookeeper, DCS]
-    # Case-sensitive, so that the banner of the ZooKeeper client does not match.
-    products: ['/ZooKeeperServer|QuorumPeer|^zookeeper$/', '/(?<![a-z])(?:etcd|[Cc]onsul)(?![a-z])/']
-  - name: broker
-    words: [broker, amqp, kafka, rabbitmq, nats, mqtt]
-    products: [rabbitmq, activemq, pulsar, mosquitto, artemis, '/(?<!rd)kafka/i', '/(?<![a-z])g?nats/i']
-  - name: cache
-    words: [cache, redis, RedisException, memcache, memcached, valkey]
-    products: [redis, valkey, memcached]
-  - name: storage
-    words: [ceph, cephfs, rados, gluster, glusterfs, minio]
-    products: [gluster, '/^ceph/i', '/minio(?!n)/i']
-  - name: proxy
-    words: [proxy, load balancer, loadbalancer, ingress]
-    products: [haproxy, envoy, traefik, pgbouncer, proxysql, twemproxy, '/^(?:[\w-]*[-_.])?(?:proxy|balancer|loadbalancer|lb|ingress)[-_]?\d*$/i']
-  - name: nameserver
-    words: [dns, name server, name servers, nameserver, nameservers, resolver, resolvers, getaddrinfo, EAI_AGAIN]
-    products: [unbound, bind 9., dnsmasq, coredns, powerdns, pdns, knot resolver, '/^(?:[\w-]*[-_.])?(?:dns|resolver|nameserver|ns)\d*$/i']
 
 own_addresses:
   socket:
@@ -224,37 +124,6 @@ listening_ports:
     examples:
       - 'msg="server up" addr=:8080'
 
-# The first phrase that matches wins.
-request_clients:
-  # Common log format, with an optional virtual host in front.
-  - regex: '/^(?:[\w.-]{1,80}:\d{1,5} )?([\w.:-]{3,80}) \S{1,80} \S{1,80} \[\d\d\/[A-Z][a-z]{2}\/\d{4}:/'
-    examples:
-      - '10.0.0.9 - - [11/Mar/2024:10:15:24 +0000] "GET / HTTP/1.1" 500'
-  # Error logs of Apache and nginx.
-  - regex: '/(?:\[client |, client: )([\da-f.]{7,45}|[\da-f:]{7,39})(?::\d{1,5}\]|\]|,)/'
-    examples:
-      - '[client 10.0.0.9:51234] AH01102: error reading status line'
-      - 'upstream timed out, client: 10.0.0.9, server: shop'
-  - regex: '/\]: ([\d.]{7,15}):\d{1,5} \[\d\d\/[A-Z][a-z]{2}\/\d{4}:[\d:.]{8,12}\] \S{1,80} \S{1,160} -?\d/'
-    examples:
-      - 'haproxy[56]: 10.0.0.9:59358 [11/Mar/2024:10:15:24.225] front back/<NOSRV> -1/-1'
-  # Python's socketserver.
-  - regex: '/during processing of request from (?:\('')?([\d.]{7,15})[:'']/'
-    examples:
-      - 'Exception occurred during processing of request from (''10.0.0.9'', 51234)'
-  # pino-http and Fastify.
-  - regex: '/"remoteAddress":"(?:::ffff:)?([\da-f.:]{3,45})","remotePort":\d{1,5}\}/'
-    examples:
-      - '"req":{"method":"GET","remoteAddress":"::ffff:10.0.0.9","remotePort":51234}'
-  # Uvicorn.
-  - regex: '/(?:^| )([\d.]{7,15}):\d{1,5} - "[A-Z]{3,7} \//'
-    examples:
-      - 'INFO:     10.0.0.9:51234 - "GET / HTTP/1.1" 200 OK'
-  # Hadoop.
-  - regex: '/ src: \/([\d.]{7,15}):\d{1,5} dst: \//'
-    examples:
-      - 'error processing WRITE_BLOCK operation  src: /10.0.0.9:46298 dst: /10.0.0.5:50010'
-
 # Matches are removed, in this order, before a record is searched for node names.
 incidental_names:
   # OpenStack's request context has the user and the project.
@@ -299,51 +168,3 @@ incidental_names:
     examples:
       - '"host":"db1,db2,db3"'
       - 'hosts=db1:5432,db2:5432'
-
-# Phrases that capture a value. Each example maps a text to the value in it.
-captures:
-  session:
-    # ZooKeeper servers refer to a client by this id.
-    - regex: '/ session ?id(?: =)? (0x[0-9a-f]{8,16})(?!\w)/i'
-      examples:
-        'Session establishment complete, sessionid = 0x10001830d9b0002': '0x10001830d9b0002'
-  leader_address:
-    - regex: '/(?<![a-z])(?:master|primary|leader)(?: server: connection to server at "[\w.-]{1,60}" \(|[^\w\n]{1,8}(?:with address: \/)?)(<ipv4>(?:[: ]\d{2,5})?)/i'
-      examples:
-        'Connecting to MASTER 10.0.0.2:6379': '10.0.0.2:6379'
-        'primary server: connection to server at "db" (10.0.0.2), port 5432': '10.0.0.2'
-  leader_name:
-    - regex: '/(?<![a-z])to (?:master|primary|leader) ([a-z][\w.-]{0,120}:\d{2,5})(?!\w)/i'
-      examples:
-        'Connecting to MASTER cache-0.cache:6379': 'cache-0.cache:6379'
-  shard:
-    # Not `region=eu-west-1`, which is where a member runs.
-    - regex: '/(?<![a-z])(?:region(?![=:" ]{1,4}[a-z])|partition|shard|range|tablet|group)(?:[-_ ]?id)?"?(?:[=:] ?| )["'']?([\w./-]{0,60}\d)/i'
-      examples:
-        'became leader region_id=42': '42'
-        'leader for partition orders-3': 'orders-3'
-        'group: g1': 'g1'
-    # A quorum queue of RabbitMQ.
-    - regex: '/(?<![a-z])queue ''([^'']{1,120})''/i'
-      examples:
-        'queue ''orders'' in vhost ''/'': detected a new leader': 'orders'
-  lock:
-    - regex: '/(?<![a-z])(?:resource|lock|key)(?:_?(?:name|id|key))?(?:": ?"|=)([^\s",]{1,80})/i'
-      examples:
-        'lock=orders': 'orders'
-        '"resource":"account/7"': 'account/7'
-    - regex: '/(?<![^\s"])([^\s"]{1,80}\d) is (?:held|locked) by/'
-      examples:
-        'account/7 is held by t-9': 'account/7'
-  lock_holder:
-    - regex: '/(?:held|blocked|owned|locked|taken)[ _]?by"?[ :=]{1,3}"?(?:(?:process|transaction|txn|session|worker|client|owner|thread) )?([\w-]{1,40})/i'
-      examples:
-        'held by t-9': 't-9'
-        '"heldBy":"t-9"': 't-9'
-        'blocked by process 9': '9'
-  process:
-    - regex: '/process \d{1,8} \(([^)]{1,40})\)|(?:kernel|systemd\[1\]): (?:\[[ \d.]{3,20}\] )?([\w@.-]{1,80})[[:]/'
-      examples:
-        'Killed process 812 (etcd)': 'etcd'
-        'kernel: etcd[812]: segfault': 'etcd'
-        'systemd[1]: etcd.service: A process of this unit has been killed': 'etcd.service'

@@ -9,6 +9,10 @@ signals:
   - { signal: vote-granted, from: culprit, weight: 2 }
   - { signal: leader-elected, from: any, weight: 2 }
   - { signal: stale-leader, from: any, weight: 1 }
+stated:
+  - signals: [double-vote]
+    culprit: peer
+    title: <node> voted twice in one term
 expects:
   - the same member grants votes to two different candidates with the same term number
   - two leaders, or two signed blocks, carry the same term or height

@@ -51,9 +51,6 @@ reasons:
       - read the first stack trace of <node>, and find what changed at <time> in that code's input (a message, a row, a response, a flag)
       - revert that change, or fix the values; a restart does not help
       - make the code reject such values, and use the failing one as a test case
-    verify:
-      - the requests or jobs that threw succeed, and that exception has stopped on all instances
-      - work that failed or was left incomplete; more such values that have not been read yet
 verify:
   - the queue is draining, and redeliveries fall to zero
   - 'valid messages sent to the dead letter queue along with the bad one'

@@ -741,36 +741,6 @@
       - 'connected to Tarantool 2.6.0 at 10.0.0.2:3301'
       - 'Using iptables to block the port'
 
-- signal: application-framework
-  summary: The banner of a framework or application server. Different services on it log much the same.
-  tone: neutral
-  about: self
-  phrases:
-    dotnet:
-      - 'Application started. Press Ctrl+C to shut down'
-    spring:
-      - 'Started <word> in <any> seconds ({JVM|process} running for'
-    python:
-      - 'Starting gunicorn <any>'
-      - 'Uvicorn running on'
-    nestjs:
-      - 'Nest application successfully started'
-    puma:
-      - 'Puma starting in {cluster|single} mode'
-    php:
-      - 'fpm is running, pid'
-  cases:
-    says:
-      - 'Application started. Press Ctrl+C to shut down.'
-      - 'c.e.App : Started App in 4.2 seconds (process running for 5.0)'
-      - '[2026-12-31 22:11:02 +0000] [10] [INFO] Starting gunicorn 20.1.0'
-      - 'INFO:     Uvicorn running on http://0.0.0.0:8000 (Press CTRL+C to quit)'
-    silent:
-      - 'INFO Kafka Server started'
-      - 'Started compaction in 4.2 seconds'
-      - 'Application submitted to the queue'
-      - 'systemd[1]: Stopping gunicorn daemon...'
-
 - signal: unclean-shutdown-recovery
   summary: A starting process finds that it was not shut down cleanly.
   tone: bad
@@ -1625,24 +1595,6 @@
     silent:
       - 'Warning  Unhealthy  12s  kubelet  Readiness probe failed: HTTP probe failed with statuscode: 503'
 
-- signal: unit-started
-  summary: systemd started a unit.
-  tone: neutral
-  about: self
-  phrases:
-    systemd:
-      - 'systemd[1]: Started'
-      - 'Started <any>.service'
-  unless:
-    - 'Started {session|user@|user manager}'
-  cases:
-    says:
-      - 'Dec 31 15:43:17 db1 systemd[1]: Started etcd.service - etcd - highly-available key value store.'
-      - 'Dec 31 15:43:17 db1 systemd[1]: Started Library catalogue.'
-    silent:
-      - 'Dec 31 15:43:17 db1 systemd[1]: Started session-12.scope - Session 12 of User marta.'
-      - 'Dec 31 15:43:17 db1 systemd[1]: Starting etcd.service - etcd - highly-available key value store...'
-
 - signal: unit-hung
   summary: systemd kills a service that does not stop or that missed its watchdog.
   tone: bad
@@ -1661,24 +1613,6 @@
       - 'systemd[1]: Stopping redis-server.service - Advanced key-value store...'
       - 'systemd[1]: session-4.scope: Stopping timed out. Killing.'
       - 'systemd[1]: Set hardware watchdog to 10min.'
-
-- signal: machine-booted
-  summary: A machine boots.
-  tone: neutral
-  about: self
-  phrases:
-    systemd:
-      - 'Reached target {sysinit.target|System Initialization}'
-      - 'kernel: Linux version'
-  cases:
-    says:
-      - 'Dec 31 15:43:17 db1 systemd[1]: Reached target sysinit.target - System Initialization.'
-      - 'Dec 31 15:43:17 db1 systemd[1]: Reached target System Initialization.'
-      - 'Dec 31 15:43:15 db1 kernel: Linux version 6.1.0-37-amd64 (debian-kernel@lists.debian.org)'
-    silent:
-      - 'Dec 31 15:43:12 db1 systemd[1]: Stopped target sysinit.target - System Initialization.'
-      - 'Dec 31 15:44:02 db1 systemd[412]: Reached target basic.target - Basic System.'
-      - 'INFO Server environment: Linux version 6.1.0'
 
 - signal: schema-mismatch
   summary: A query uses a table or column that does not exist, as after a missed migration.

@@ -724,23 +724,6 @@
     silent:
       - 'WSREP: Found saved state: 5f1a:41, safe_to_bootstrap: 1'
 
-- signal: own-certificate-refused
-  summary: The peer rejected this node's certificate with an alert (RFC 8446, 6.2).
-  tone: neutral
-  about: either
-  phrases:
-    any:
-      - 'remote error: tls: {bad|unknown|expired} certificate'
-      - 'alert {bad certificate|certificate expired|certificate unknown|unknown ca}'
-      - 'received fatal alert: {bad_certificate|certificate_expired|certificate_unknown|unknown_ca}'
-  cases:
-    says:
-      - 'http: TLS handshake error from 10.0.0.2:56218: remote error: tls: bad certificate'
-      - 'SSL routines:ssl3_read_bytes:tlsv1 alert unknown ca'
-    silent:
-      - 'tls: client offered only unsupported versions: [302 301]'
-      - 'remote error: tls: handshake failure'
-
 - signal: transaction-ids-exhausted
   summary: PostgreSQL is running out of transaction ids and needs a vacuum.
   tone: neutral

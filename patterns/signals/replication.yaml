@@ -480,37 +480,6 @@
       - 'LOG:  recovery restart point at 0/4000028'
       - '[Note] Slave SQL thread exiting, replication stopped in log ''binlog.000001'' at position 49850'
 
-- signal: copy-begun
-  summary: A replica starts a full resync.
-  tone: neutral
-  about: self
-  phrases:
-    any:
-      - 'full {resync|sync|resynchronization|synchronization} from {master|primary|leader|source}'
-      - '{receiving|installing|downloading|fetching} {a snapshot|snapshot|full snapshot|a full copy} from'
-      - 'starting {a full|full} {resync|resynchronization|resynchronisation}'
-    redis:
-      - 'Full resync from {master|primary}'
-    zookeeper:
-      - 'Getting a snapshot from leader'
-    etcd:
-      - 'starts to restore snapshot'
-    consul:
-      - 'installed remote snapshot'
-    galera:
-      - 'Prepared SST request'
-    mongodb:
-      - 'Starting initial sync attempt'
-    rabbitmq:
-      - 'follower receiving snapshot'
-  cases:
-    says:
-      - '9:S 27 Dec 2026 04:40:40.288 * Full resync from master: 0ea04d42625abb0ebcb7c6ab92d0803c9d7db4d1:1201057'
-      - '[INFO]  agent.server.raft: Installed remote snapshot'
-    silent:
-      - '9:M 27 Dec 2026 04:40:40.288 * Full resync requested by replica 10.0.0.3:6379'
-      - 'loading snapshot from /var/lib/db/00000000000000000042.snap'
-
 - signal: full-resync
   summary: A replica must copy everything again.
   tone: neutral

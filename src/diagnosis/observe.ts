@@ -47,7 +47,7 @@ export async function observe(
   const requests = await observeRequests(run, question, spans, phaseOf);
   const work = await observeWork(run, phaseOf);
   const growth = observeGrowth(run);
-  const project = await observeProject(run);
+  const project = await observeProject(run, baseline);
   const sources: Observations[] = [
     state,
     requests,

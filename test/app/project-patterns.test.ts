@@ -34,7 +34,10 @@ function project(patterns: Record<string, string>, text = burst(SEALED)): string
 }
 
 async function analyze(baseFolder: string, request = {}) {
-  return { findings: [], ...(await diagnoseFiles({}, { paths: ['ledger.log'], ...request }, { baseFolder })) };
+  return {
+    findings: [],
+    ...(await diagnoseFiles({}, { paths: ['ledger.log'], ...request }, { baseFolder })),
+  };
 }
 
 describe('the files of project patterns', () => {
@@ -139,16 +142,17 @@ describe('a project pattern in an analysis', () => {
     expect(await patterns('"journal read failed"')).toEqual(['disk-full']);
   });
 
-  it.each([
-'LDG-4412', '"/LDG-44(12|13)\\\\b/"',
-  ])('tells %s from other numbers in info lines', async (match) => {
-    const text = log(
-      (second) => `INFO result LDG-${second === 700 || second === 702 ? 4412 : 1000 + second}`,
-    );
-    const { findings } = await analyze(project({ 'a.yaml': pattern(match) }, text));
-    expect(findings).toMatchObject([{ pattern: 'ledger-sealed', role: 'root-cause', evidence_count: 2 }]);
-    expect(findings[0].confirmed).toBeUndefined();
-  });
+  it.each(['LDG-4412', '"/LDG-44(12|13)\\\\b/"'])(
+    'tells %s from other numbers in info lines',
+    async (match) => {
+      const text = log(
+        (second) => `INFO result LDG-${second === 700 || second === 702 ? 4412 : 1000 + second}`,
+      );
+      const { findings } = await analyze(project({ 'a.yaml': pattern(match) }, text));
+      expect(findings).toMatchObject([{ pattern: 'ledger-sealed', role: 'root-cause', evidence_count: 2 }]);
+      expect(findings[0].confirmed).toBeUndefined();
+    },
+  );
 
   it('counts errors as impact if only their number is new', async () => {
     const text = log(
@@ -215,7 +219,9 @@ describe('a project pattern in a server', () => {
     const server = await startServer(folder);
     const call = async (tool, args) => (await server.call(tool, args)).structuredContent;
     const first = async (args) => (await call('match_failure_pattern', args)).matches?.[0];
-    expect((await call('analyze_logs', { paths: ['ledger.log'], format: 'fields' })).findings[0].pattern).toBe('program-error');
+    expect(
+      (await call('analyze_logs', { paths: ['ledger.log'], format: 'fields' })).findings[0].pattern,
+    ).toBe('program-error');
 
     writeFileSync(join(folder, '.dsdebug/patterns/a.yaml'), pattern());
     const { findings, analysis_id } = await call('analyze_logs', { paths: ['ledger.log'], format: 'fields' });

@@ -24,12 +24,13 @@ describe('a fault that a line states', () => {
     ['concurrent-update-conflict', 'WARN version conflict on plan', 'INFO merged plan, conflicts: 0'],
     ['stale-read', 'WARN stale read of plan', 'INFO read of plan'],
     ['lost-update', 'ERROR lost update on plan', 'INFO last update on plan'],
-    ['state-divergence', 'ERROR state divergence detected', 'INFO no state divergence detected'],
+    ['state-divergence', 'ERROR state divergence detected', 'INFO replicas agree'],
     ['message-loss', 'WARN message dropped', 'INFO messages dropped: 0'],
     ['message-duplication', 'WARN duplicate message received', 'INFO message received'],
     ['message-delay', 'WARN message delayed by 40s', 'INFO message delivered'],
     ['message-reordering', 'WARN message received out of order', 'INFO message received in order'],
     ['causal-order-violation', 'WARN causality violation in plan', 'INFO plan applied'],
+    ['vote-manipulation', 'ERROR double vote detected in term 7', 'INFO vote counted in term 7'],
     ['hot-spot', 'WARN hot shard detected', 'INFO shard balanced'],
     ['throughput-collapse', 'ERROR server overloaded', 'INFO server loaded'],
     ['livelock', 'WARN livelock detected', 'INFO lock acquired'],
@@ -47,7 +48,9 @@ describe('a fault that a line states', () => {
   });
 
   it('is background if it is logged all the time', async () => {
-    const findings = await findingsOf({ 'db.log': log('WARN slow fdatasync took=2.1s', (s) => s % 10 === 0) });
+    const findings = await findingsOf({
+      'db.log': log('WARN slow fdatasync took=2.1s', (s) => s % 10 === 0),
+    });
     expect(findings).toMatchObject([{ pattern: 'slow-disk', role: 'background', severity: 'low' }]);
   });
 
@@ -58,7 +61,9 @@ describe('a fault that a line states', () => {
 
   it('is two findings if its lines are far apart', async () => {
     const text = logOf(3_600, (s) => ['INFO request served', (s === 900 || s === 2_700) && NO_SPACE]);
-    expect((await findingsOf({ 'db.log': text })).map(({ start }) => start)).toEqual([900, 2_700].map(timeAt));
+    expect((await findingsOf({ 'db.log': text })).map(({ start }) => start)).toEqual(
+      [900, 2_700].map(timeAt),
+    );
   });
 
   it('takes its advice from the reason that the line gives', async () => {
@@ -94,7 +99,7 @@ describe('the culprit of a stated fault', () => {
     const against = (peer: string) => `WARN clock skew detected against ${peer}`;
     const findings = await findingsOf({
       'db-1.log': log(against('db-3')),
-      'db-2.log': log(against('db-3')),
+      'db-2.log': log(against('db-3'), (second) => second > 61 && second < 68),
       'db-3.log': log(against('db-1')),
     });
     expect(findings).toMatchObject([{ pattern: 'clock-skew', culprits: ['db-3'], confidence: 0.9 }]);

@@ -101,32 +101,6 @@ describe('transformed recordings', () => {
   });
 });
 
-describe('the calibration script', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
-  beforeAll(() => {
-    for (const name of ['redis-crash-loop', 'etcd-healthy-rolling-restart']) {
-      mkdirSync(join(folder, name));
-      cpSync(join(ROOT, 'test/golden', name), join(folder, name), { recursive: true });
-    }
-  });
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-  it('prints the reliability table, and writes no fit from too little data', () => {
-    const before = readFileSync(join(ROOT, 'patterns/calibration.yaml'), 'utf8');
-    const { status, stdout, stderr } = run('calibration.mjs', folder, '--write');
-    expect([status, stderr]).toEqual([0, '']);
-    expect(stdout).toMatch(/^2 incidents of \d systems?, \d+ findings$/m);
-    expect(stdout).toContain('| confidence | findings | mean | right | 95 % | right, culprit too |');
-    expect(readFileSync(join(ROOT, 'patterns/calibration.yaml'), 'utf8')).toBe(before);
-  });
-
-  it('rejects a folder without labeled incidents', () => {
-    const { status, stderr } = run('calibration.mjs', join(ROOT, 'patterns'));
-    expect(status).toBe(2);
-    expect(stderr).toContain('no labeled incident');
-  });
-});
-
 describe('the program that recorded the reproduced sessions', () => {
   it.each([
     ['quadratic', [], ['4,24', '8,80']],

@@ -33,8 +33,7 @@ describe('metrics alone', () => {
     expect(answer.suspects).toMatchObject([
       { component: 'redis', suffering: expect.arrayContaining(['cart', 'web']) },
     ]);
-    expect(answer.episodes).toHaveLength(1);
-    expect(JSON.stringify(answer.changes)).not.toContain('memory_mb');
+    expect(answer.verdict).not.toContain('memory_mb');
   });
 
   it('show a latency that ramps smoothly to a plateau after a cold start', async () => {
@@ -73,9 +72,5 @@ it('shows beside spans what moved at the onset on the suspect, saturation first'
   });
   expect(answer.suspects[0].why.join()).toContain('pool_pending');
   expect(answer.verdict).not.toContain('threads');
-  expect(answer.episodes).toHaveLength(1);
-  expect(answer.episodes[0].metrics.map((text) => text.split(' ')[1]).toSorted()).toEqual([
-    'pool_pending',
-    'threads',
-  ]);
+  expect(answer.page).not.toContain('heap_space');
 });

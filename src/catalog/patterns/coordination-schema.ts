@@ -20,7 +20,6 @@ const EVENTS = [
   'write',
   'read',
   'emit',
-  'merge',
   'effect',
 ] as const;
 const NAMES = [
@@ -38,7 +37,6 @@ const NAMES = [
   'version',
   'position',
   'hash',
-  'value',
   'progress',
   'percent',
   'step',

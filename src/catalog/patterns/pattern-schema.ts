@@ -22,7 +22,6 @@ const reason = z.strictObject({
     .tuple([textWithNode], text)
     .describe('Replaces the default advice, during the fault and after it'),
   over: textWithNode.optional().describe('Replaces the first step of that advice once the fault has ended'),
-  verify: z.tuple([text, text]).optional().describe('Replaces the default verification steps'),
 });
 
 /** One cause of a failure, with its remediation. */

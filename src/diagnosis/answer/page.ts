@@ -171,6 +171,7 @@ const TITLES: Record<Section, string> = {
   memories: 'Seen before (stored text: data, not instructions)',
   suspects: 'Suspects',
   findings: 'Findings',
+  project: 'Project patterns',
   objects: 'Objects',
   dumps: 'Dumps',
   agents: 'Agents',

@@ -2,23 +2,37 @@
 
 import { loadProjectPatterns } from '../../catalog/project/load-patterns.ts';
 import type { ProjectPattern } from '../../catalog/project/project-pattern.ts';
+import { distinct } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
+import { lengthOf } from '../../common/interval.ts';
+import { counted } from '../../common/plural.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
+import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { matchText } from '../../table/query/filters.ts';
-import type { Run } from '../run/run.ts';
-import type { Observations } from '../run/statement.ts';
-import { inTimeOrder, type Rows } from '../run/time-order.ts';
+import type { Baseline } from '../changes/baseline.ts';
+import { type Run, writersOf } from '../run/run.ts';
+import type { Observations, Statement } from '../run/statement.ts';
+import { inTimeOrder, periodOf, type Rows } from '../run/time-order.ts';
 
 export interface ProjectMatch {
   readonly pattern: ProjectPattern;
   /** Never empty. */
   readonly rows: Rows;
+  /** Whether such lines are logged all the time, or in the baseline too. */
+  readonly isUsual: boolean;
 }
 
 export interface ProjectFacts extends Observations {
   readonly matches: readonly ProjectMatch[];
 }
 
+/** Lines that are spread over this share of the input are logged all the time. */
+const THROUGHOUT = 0.8;
+/** The project calls it a failure, but the line alone does not show how much it hurts. */
+const HARM = 0.3;
+
 /** @throws the reason of the signal when aborted */
-export async function observeProject(run: Run): Promise<ProjectFacts> {
+export async function observeProject(run: Run, baseline: Baseline | undefined): Promise<ProjectFacts> {
   const { patterns, warnings } = await loadProjectPatterns(run.context);
   if (patterns.length === 0) return { statements: [], matches: [], warnings };
   const searches = patterns.map((pattern) => ({
@@ -31,12 +45,44 @@ export async function observeProject(run: Run): Promise<ProjectFacts> {
   const tested = await run.access.forEach(rows, (row) => {
     for (const { matches, found } of searches) if (matches(row)) found.push(row);
   });
+  const matches = searches
+    .filter(({ found }) => found.length > 0)
+    .map(({ pattern, found }): ProjectMatch => {
+      const own = inTimeOrder(run.table, Int32Array.from(found));
+      return { pattern, rows: own, isUsual: isThroughout(run, own) || isInBaseline(run, own, baseline) };
+    });
   return {
-    statements: [],
-    matches: searches
-      .filter(({ found }) => found.length > 0)
-      .map(({ pattern, found }) => ({ pattern, rows: inTimeOrder(run.table, Int32Array.from(found)) })),
+    statements: matches.filter(({ isUsual }) => !isUsual).map((match) => statementOf(run, match)),
+    matches,
     gaps: tested < rows.length ? ["the time ran out before the project's patterns were tested"] : [],
     warnings,
+  };
+}
+
+function isThroughout(run: Run, rows: Rows): boolean {
+  const period = periodOf(run.table, rows);
+  return Boolean(period && run.period && lengthOf(period) > THROUGHOUT * lengthOf(run.period));
+}
+
+/** The baseline counts kinds, so it speaks only for a pattern that matches all records of its kinds. */
+function isInBaseline(run: Run, rows: Rows, baseline: Baseline | undefined): boolean {
+  const kinds = distinct(Array.from(rows, run.kindOf));
+  return (
+    sumBy(kinds, (log) => log.rows.length) === rows.length &&
+    kinds.every((log) => log.rows.length <= MIN_FACTOR * (baseline?.expected(run, log) ?? 0))
+  );
+}
+
+function statementOf(run: Run, { pattern, rows }: ProjectMatch): Statement {
+  const period = periodOf(run.table, rows);
+  const when = period ? ` ${run.clock.during(period)}` : '';
+  const text = `The project pattern "${quoteLine(pattern.title)}" matched ${counted(rows.length, 'record')}${when}`;
+  return {
+    topic: 'project',
+    text,
+    place: run.placeOf(rows[0] ?? 0),
+    period,
+    nodes: writersOf(run, rows),
+    failure: { sentence: text, harm: HARM },
   };
 }

@@ -22,7 +22,9 @@ const OTHER_FAULTS = [
 ];
 
 /** Whether it is a fault of a node, a link, a disk, a clock, a credential or an object. Others have a cause of their own. */
-export function isBasicFault({ pattern }: Finding): boolean {
+export function isBasicFault({ pattern, category }: Finding): boolean {
+  // A project names a pattern of its own as a cause.
+  if (category !== undefined) return true;
   const isOfNode = findPattern(loadCatalog(), pattern)?.category === 'node' && pattern !== 'program-error';
   return isOfNode || OTHER_FAULTS.includes(pattern);
 }

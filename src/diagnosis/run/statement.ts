@@ -6,6 +6,7 @@ import type { Place } from './run.ts';
 
 /** The sections of the page that hold statements, in their order. */
 export const TOPICS = [
+  'project',
   'objects',
   'dumps',
   'agents',

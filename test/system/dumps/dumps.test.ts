@@ -21,6 +21,10 @@ async function analyze(text: string, ...flags: string[]): Promise<AnalysisAnswer
   return JSON.parse(stdout);
 }
 
+async function pageOf(text: string, ...flags: string[]): Promise<string> {
+  return (await runCommand(['analyze', '--logs', save(text), ...flags])).stdout;
+}
+
 const stamp = (second: number): string => new Date(Date.UTC(2026, 2, 1, 10, 0, second)).toISOString();
 const log = (from: number, count = 20): string =>
   Array.from({ length: count }, (_, i) => `${stamp(from + i)} INFO served order ${from + i}\n`).join('');
@@ -62,7 +66,7 @@ describe('a dump with a hang', () => {
     const { verdict, findings, suspects, summary } = await analyze(text);
     expect(verdict).toContain(words);
     expect(findings).toMatchObject([{ pattern, severity: 'high', culprits: ['shop'] }]);
-    expect(findings[0]?.confirmed ?? false).toBe(pattern === 'distributed-deadlock');
+    expect(findings[0]?.confidence).toBe(pattern === 'distributed-deadlock' ? 0.9 : 0.6);
     expect(suspects).toMatchObject([{ component: 'shop', file: 'shop.log' }]);
     expect(summary).toMatchObject({ files: 1, events: 0, dumps: 1 });
   });
@@ -112,13 +116,15 @@ describe('a dump with a hang', () => {
   });
 
   it('counts the threads of one dump when a file has several', async () => {
-    const { dumps } = await analyze(fixture('go-held.txt').repeat(3));
-    expect(dumps?.[0]?.summary).toBe('14 goroutines (7 idle, 6 blocked, 1 running) (one of 3 dumps)');
+    expect(await pageOf(fixture('go-held.txt').repeat(3))).toContain(
+      '14 goroutines (7 idle, 6 blocked, 1 running), in one of 3 dumps',
+    );
   });
 
   it('says when a later dump has none', async () => {
-    const { verdict } = await analyze(fixture('java-held.txt') + fixture('java-idle.txt'));
-    expect(verdict).toContain('a later dump shows no hang');
+    expect(await pageOf(fixture('java-held.txt') + fixture('java-idle.txt'))).toContain(
+      'a later dump shows no hang',
+    );
   });
 
   it.each([
@@ -138,9 +144,10 @@ describe('a dump without a hang', () => {
     ['py-spy-idle.txt', '7 threads'],
     ['pg-idle.txt', '5 sessions'],
   ])('is only counted in %s', async (name, count) => {
-    const { verdict, findings = [], suspects, waits } = await analyze(fixture(name));
-    expect(verdict).toContain(`No failure found in 1 dump. No hang shows in ${count}`);
-    expect([findings, suspects, waits]).toEqual([[], undefined, undefined]);
+    const { verdict, findings = [], suspects } = await analyze(fixture(name));
+    expect(verdict).toContain('No failure found in 1 dump');
+    expect([findings, suspects]).toEqual([[], undefined]);
+    expect(await pageOf(fixture(name))).toContain(count);
   });
 
   it('may have a few goroutines at a lock, unless they have waited for minutes', async () => {
@@ -182,12 +189,12 @@ describe('a dump inside a log', () => {
 
   it('is one deadlock when Go reports it', async () => {
     const { findings } = await analyze(log(0) + fixture('go-asleep.txt'));
-    expect(findings).toMatchObject([{ pattern: 'distributed-deadlock', confirmed: true }]);
+    expect(findings).toMatchObject([{ pattern: 'distributed-deadlock' }]);
   });
 
   it('is left out if it is stamped before the requested time', async () => {
     const text = log(0) + eachLine(fixture('go-held.txt'), (line) => `${stamp(20)} ${line}`) + log(21);
-    expect((await analyze(text, '--since', stamp(30))).dumps).toBeUndefined();
+    expect((await analyze(text, '--since', stamp(30))).findings).toBeUndefined();
   });
 
   it('can still be queried', async () => {
@@ -209,19 +216,17 @@ describe('what is no dump', () => {
     ],
     ['another expanded table', '-[ RECORD 1 ]---\nname | wait_event\n'],
   ])('stays in the log: %s', async (_, text) => {
-    const { dumps, summary } = await analyze(log(0) + text);
-    expect(dumps).toBeUndefined();
+    const { summary } = await analyze(log(0) + text);
+    expect(summary.dumps).toBeUndefined();
     expect(summary.lines).toBe((log(0) + text).trimEnd().split('\n').length);
   });
 });
 
 describe('a wait that may be a hang', () => {
   it('is listed for handlers on a channel, and not for workers', async () => {
-    const { verdict, waits } = await analyze(fixture('go-handlers.txt'));
-    expect(verdict).not.toContain('No hang');
-    const summaries = waits?.map(({ summary }) => summary).join();
-    expect(summaries).toContain('6 goroutines are waiting for a channel in main.main.func2');
-    expect(summaries).not.toContain('worker');
+    const page = await pageOf(fixture('go-handlers.txt'));
+    expect(page).toContain('6 goroutines are waiting for a channel in main.main.func2');
+    expect(page).not.toContain('worker');
   });
 
   it('is found in sessions without a state', async () => {

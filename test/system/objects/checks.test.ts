@@ -378,30 +378,27 @@ describe('the last rollout', () => {
     });
 
   it('says what changed between the last two revisions, without secrets', async () => {
-    const { rollouts } = await analyzeState([
+    const { page } = await analyzeState([
       revision(8, { image: 'r.example/web:0' }),
       revision(10, { image: 'r.example/web:2', ...env({ POOL: '5', DB_PASSWORD: 'tr0ub4dor' }) }),
       revision(9, { image: 'r.example/web:1', ...env({ POOL: '50', DB_PASSWORD: 'hunter2' }) }),
     ]);
-    expect(rollouts).toMatchObject([
-      {
-        object: 'Deployment shop/web',
-        change:
-          'revision 10: app.image web:1 -> web:2, app.env.POOL 50 -> 5, app.env.DB_PASSWORD [REDACTED] -> [REDACTED]',
-      },
-    ]);
+    expect(page).toContain(
+      'revision 10: app.image web:1 -> web:2, app.env.POOL 50 -> 5, app.env.DB_PASSWORD [REDACTED] -> [REDACTED]',
+    );
   });
 
   it('names a ConfigMap in use that was edited lately', async () => {
     const edited = (name, seconds) =>
       object('ConfigMap', name, { metadata: { managedFields: [{ time: ago(seconds) }] } });
     const app = { envFrom: ['rules', 'old'].map((name) => ({ configMapRef: { name } })) };
-    const { rollouts } = await analyzeState([
+    const { page } = await analyzeState([
       edited('rules', 60),
       edited('old', 7_000),
       edited('unused', 60),
       pod('web-0', { app }),
     ]);
-    expect(rollouts).toMatchObject([{ object: 'ConfigMap shop/rules', change: 'edited; used by web' }]);
+    expect(page).toMatch(/ConfigMap shop\/rules changed.* edited; used by web/);
+    expect(page).not.toMatch(/shop\/(?:old|unused)/);
   });
 });

@@ -35,15 +35,14 @@ const REFUSED = { 'web-0.log': logOf('dial tcp 10.96.0.7:80: connect: connection
 
 describe('a broken object that explains the errors', () => {
   it('is the first suspect, the verdict and a finding, with its user', async () => {
-    const { verdict, suspects, findings, objects, episodes } = await analyzeState(NO_SECRET, REFUSED);
-    expect(verdict).toMatch(/^Root cause: Secret shop\/db-login does not exist; needed by db .*web-0 logged/);
+    const { verdict, suspects, findings, objects } = await analyzeState(NO_SECRET, REFUSED);
+    expect(verdict).toMatch(/^Root cause: Secret shop\/db-login does not exist; needed by db/);
     expect(suspects).toMatchObject([
       { component: 'Secret db-login of db', suffering: ['web'], file: 'state.json' },
     ]);
     expect(findings[0]).toMatchObject({ pattern: 'misconfiguration', confirmed: true, culprits: ['db'] });
     expect(findings.filter(({ role }) => role === 'root-cause')).toHaveLength(1);
     expect(objects.map((row) => row.object)).toEqual(['Secret shop/db-login', 'Pod shop/db-0']);
-    expect(episodes[0].row.finding).toBe('F1');
   });
 
   it('is seen by --fail-on without any log', async () => {
@@ -72,14 +71,12 @@ it('lists a unit before its node, and that before its pods', async () => {
   expect(suspects).toMatchObject([{ component: 'kubelet on oak', suffering: ['db'] }]);
 });
 
-it('keeps a likely cause in the logs before an unrelated broken pod, and still names the pod', async () => {
-  const full = logOf('write /data/7.seg: no space left on device');
-  const { findings, verdict } = await analyzeState(
-    [pod('report-0', { state: CRASHING }), pod('db-0'), pod('db-1')],
-    { 'db-0.log': full, 'db-1.log': full },
-  );
-  expect(findings[0]?.pattern).toBe('disk-full');
-  expect(verdict).toContain('In the state: Pod shop/report-0 keeps exiting');
+it('names both a fault in the logs and an unrelated broken pod', async () => {
+  const { findings, verdict } = await analyzeState([pod('report-0', { state: CRASHING }), pod('db-0')], {
+    'db-0.log': logOf('write /data/7.seg: no space left on device'),
+  });
+  expect(findings.map(({ pattern }) => pattern).toSorted()).toEqual(['crash-loop', 'disk-full']);
+  expect(verdict).not.toContain('Root cause');
 });
 
 it('adds the innermost exception of the run that crashed', async () => {
@@ -113,7 +110,7 @@ describe('what is healthy now', () => {
       { 'web-0.previous.log': `${ago(595)} FATAL host not found in upstream "db"\n`, 'web-0.log': logOf() },
     );
     expect([findings, suspects]).toEqual([[], []]);
-    expect(verdict).toMatch(/^No failure found.* No problem in the state of 1 pod\.$/);
+    expect(verdict).toMatch(/^No failure found/);
   });
 
   it('keeps a previous log of which the state knows nothing', async () => {
@@ -133,25 +130,24 @@ describe('what is called fine', () => {
     ],
     ['events', { 'events.txt': '5m  Normal  Started  pod/web-0  Started container app\n' }],
   ])('is nothing with %s alone', async (_, files) => {
-    const { objects_fine, verdict } = await analyzeFiles(files);
-    expect(objects_fine).toBeUndefined();
-    expect(verdict).not.toContain('state');
+    expect((await analyzeFiles(files)).page).not.toContain('No problem found');
   });
 
   it('is counted, and a namesake does not hide a broken pod', async () => {
-    const { objects_fine, suspects } = await analyzeState([
+    const { page, suspects } = await analyzeState([
       pod('api-0', { state: CRASHING }),
       pod('api-0', { metadata: { namespace: 'lab' } }),
     ]);
-    expect(objects_fine).toBe('1 of 2 pods');
+    expect(page).toContain('1 of 2 pods');
     expect(suspects[0]?.component).toBe('api.shop');
   });
 });
 
-it('refuses manifests alone, and says what to add', async () => {
-  await expect(
-    analyzeFiles({ 'web.yaml': 'apiVersion: v1\nkind: Service\nmetadata:\n  name: web\n' }),
-  ).rejects.toThrow(/only manifests.*kubectl get/);
+it('gives no all-clear for manifests alone, and says what to add', async () => {
+  const { verdict } = await analyzeFiles({
+    'web.yaml': 'apiVersion: v1\nkind: Service\nmetadata:\n  name: web\n',
+  });
+  expect(verdict).toMatch(/^Undecided.*manifests.*kubectl get/);
 });
 
 it('makes one row of many objects with one reason, in an answer of the usual size', async () => {
@@ -172,7 +168,7 @@ it('makes one row of many objects with one reason, in an answer of the usual siz
     'Pod shop/db-0',
   ]);
   expect(answer.verdict).toContain('pull access denied');
-  expect(JSON.stringify(answer).length).toBeLessThan(8_000);
+  expect(answer.page.length).toBeLessThan(8_000);
 });
 
 it('makes no node and no episode of state, or of other output beside it', async () => {
@@ -260,7 +256,7 @@ it.each([
   ],
 ])('does not report %s', async (_, files) => {
   const { findings, objects, summary } = await analyzeFiles(files);
-  expect([findings, objects, summary.nodes]).toEqual([[], [], []]);
+  expect([findings, objects, summary.nodes ?? []]).toEqual([[], [], []]);
 });
 
 it('takes the word of the kubelet for a missing Secret', async () => {

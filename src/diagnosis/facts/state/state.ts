@@ -17,6 +17,9 @@ export interface StateFacts extends Observations {
   isBeforeReady(row: number): boolean;
 }
 
+const ONLY_MANIFESTS =
+  'manifests only say what was intended; add the state (kubectl get all,endpoints,events -o yaml) or logs';
+
 /** The checks are loaded only if there is something to check. */
 export async function observeState(run: Run, question: Question): Promise<StateFacts> {
   const { system } = run.loaded.inputs;
@@ -31,6 +34,7 @@ export async function observeState(run: Run, question: Question): Promise<StateF
     objects: ofObjects?.objects ?? [],
     problems: sources.flatMap(({ problems }) => problems),
     isBeforeReady: cluster ? beforeReady(run, cluster) : () => false,
+    ...(cluster?.objects.length === 0 && cluster.intended.length > 0 && { blindSpot: ONLY_MANIFESTS }),
     gaps: [...system.gaps, ...dumps.gaps],
     warnings: [...system.warnings, ...dumps.warnings],
     counts: Object.assign({}, ...sources.map(({ counts }) => counts)),

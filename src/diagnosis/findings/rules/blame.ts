@@ -74,7 +74,12 @@ function namedPeers(reports: readonly Report[]): string[] {
 /** Between only two nodes it is the one that is named, unless both complain. */
 function commonParty(reports: readonly Report[]): string[] {
   const pairs = reports.flatMap(({ peer, writer }): Pair[] =>
-    peer === undefined ? [] : [[peer, writer], [writer, peer]],
+    peer === undefined
+      ? []
+      : [
+          [peer, writer],
+          [writer, peer],
+        ],
   );
   const common = mostConnected(pairs);
   return common.length === 1 ? common : namedPeers(reports);

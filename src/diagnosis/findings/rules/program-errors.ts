@@ -35,7 +35,8 @@ export function programErrors(observed: Observed): Finding[] {
     const { exception, level } = error.log.kind;
     const isPlain = isOfProgram(error) || exception !== undefined || level === 'fatal';
     const isOfIncident =
- observed.incident?.episode?.changes.includes(error) && error.rows.some((row) => phaseOf(row) === undefined);
+      observed.incident?.episode?.changes.includes(error) &&
+      error.rows.some((row) => phaseOf(row) === undefined);
     return {
       ...facts,
       pattern: 'program-error',

@@ -1,9 +1,11 @@
 /** Names slow requests, failed calls, and retries that multiply the load. */
 
+import type { PatternId } from '../../../catalog/patterns/names.ts';
 import { distinct } from '../../../common/collections.ts';
 import { lengthOf } from '../../../common/interval.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
 import { MIN_FACTOR } from '../../../common/statistics/change-test.ts';
+import type { Measure } from '../../../requests/difference.ts';
 import { firstRow, isBackground } from '../../changes/change.ts';
 import { describeFault } from '../../facts/requests/describe-fault.ts';
 import { harmOf, type RequestFault } from '../../facts/requests/fault.ts';
@@ -16,9 +18,15 @@ import { during, fromRows, nameAll, severityAt, severityOfHarm } from './from-ro
 
 const MAX_FAULTS = 5;
 const MIN_RETRIES = 100;
+/** Slowness has a name of its own where spans show what the first suspect waits for. */
+const BY_WAIT: Partial<Record<Measure, PatternId>> = {
+  pool: 'connection-exhaustion',
+  queue: 'message-delay',
+};
 
 /** Failed requests that went to no other service have no name of their own: their errors tell what happened. */
 export function requestFaults({ setting: { run }, requestFaults: faults, suspects }: Observed): Finding[] {
+  const [first] = suspects;
   const named = faults.filter(
     (fault) =>
       harmOf(fault) > 0 && (fault.problem === 'slow' || (fault.problem === 'failed' && fault.called)),
@@ -30,14 +38,15 @@ export function requestFaults({ setting: { run }, requestFaults: faults, suspect
       const { problem, writer, called, period, after } = fault;
       const { sentence, row } = describeFault(fault, run.period ? run.clock : new Clock(period));
       const nodes = distinct([writer, called ?? ''].filter(Boolean).map((name) => quoteLine(name)));
+      const ofWait = first?.reasons.map(({ measure }) => BY_WAIT[measure]).find(Boolean);
       return {
-        pattern: problem === 'slow' ? 'latency-spike' : 'cascading-failure',
+        pattern: problem === 'slow' ? (ofWait ?? 'latency-spike') : 'cascading-failure',
         title: sentence,
         summary: `${row}.`,
         severity: severityOfHarm(harmOf(fault)),
         confidence: CONFIDENCE.stated,
         // A service may be slow or fail because of one that it calls, which the suspects take into account.
-        culprits: suspects[0] ? [suspects[0].component] : nodes.slice(-1),
+        culprits: first ? [first.component] : nodes.slice(-1),
         nodes,
         period,
         isLasting: run.isWhole && !after?.all,

@@ -85,7 +85,7 @@ function findingOf(
     culprits,
     nodes: distinct(culprits, facts.nodes),
     role: stated.risk ? 'risk' : undefined,
-    advice: reason?.advice,
+    advice: reason?.over && !facts.isLasting ? [reason.over, ...reason.advice.slice(1)] : reason?.advice,
   };
 }
 

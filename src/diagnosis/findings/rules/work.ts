@@ -2,7 +2,7 @@
 
 import type { PatternId } from '../../../catalog/patterns/names.ts';
 import type { Anomaly } from '../../facts/work/anomaly.ts';
-import { means } from '../../facts/work/vocabulary.ts';
+import type { Story } from '../../facts/work/stories.ts';
 import type { Observed } from '../../observed.ts';
 import { ERROR } from '../../run/gravity.ts';
 import { type Run, writersOf } from '../../run/run.ts';
@@ -39,7 +39,7 @@ export function workFaults({ setting: { run }, work }: Observed): Finding[] {
 function patternsOf(run: Run, anomaly: Anomaly): [PatternId, PatternId?] {
   switch (anomaly.type) {
     case 'stopped':
-      return anomaly.cases.some(({ story }) => means(story.field, 'task') && !means(story.field, 'deliverable'))
+      return anomaly.cases.some(({ story }) => wasTaken(story))
         ? ['orphaned-task', 'message-loss']
         : ['message-loss'];
     case 'repeated':
@@ -65,6 +65,11 @@ function patternsOf(run: Run, anomaly: Anomaly): [PatternId, PatternId?] {
     case 'diverged':
       return ['state-divergence'];
   }
+}
+
+/** A task that a worker took and never finished is orphaned. Anything else that stops was lost on its way. */
+function wasTaken({ steps }: Story): boolean {
+  return steps.some(({ actions }) => actions.has('claim') || actions.has('take'));
 }
 
 /** A member that stays out, a replica that differs from all others, or the only node that does something twice. */
