@@ -1822,23 +1822,6 @@
       - 'kernel: ata2: SATA link down (SStatus 0 SControl 300)'
       - 'Keepalived_vrrp[63]: Netlink reports eth0 up'
 
-- signal: link-up
-  summary: A network interface of this machine has its link again.
-  tone: good
-  about: self
-  phrases:
-    linux:
-      - 'NIC Link is Up'
-      - 'Netlink reports <any> up'
-      - 'link status definitely up'
-  cases:
-    says:
-      - 'Keepalived_vrrp[63]: Netlink reports eth0 up'
-      - 'kernel: ixgbe 0000:01:00.0 eno1: NIC Link is Up 10 Gbps, Flow Control: RX/TX'
-    silent:
-      - 'kernel: ata1: SATA link up 6.0 Gbps (SStatus 133 SControl 300)'
-      - 'Keepalived_vrrp[63]: Netlink reports eth0 down'
-
 - signal: partition-detected
   summary: The system itself reports a network partition.
   tone: bad

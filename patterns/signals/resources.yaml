@@ -262,31 +262,6 @@
       - '10:00:06 store: segment 41 is full, next is 42'
       - 'node_lifecycle_controller.go:952] "Node hasn''t been updated" node="db-2" currentCondition="&NodeCondition{Type:DiskPressure,Status:Unknown,Reason:NodeStatusUnknown,}"'
 
-- signal: space-relieved
-  summary: A disk that was full has room again.
-  tone: good
-  about: self
-  phrases:
-    any:
-      - 'disk space is {sufficient|available again}'
-      - 'disk ... {alarm cleared|no longer exceeded|no longer full}'
-      - 'can write again'
-    ceph:
-      - 'Health check cleared: {OSD_FULL|MON_DISK_CRIT}'
-    elasticsearch:
-      - 'releasing read-only-allow-delete block'
-    kubernetes:
-      - 'NodeHasNoDiskPressure'
-  unless:
-    - '{ensure|until|before} ... {disk space is|can write again}'
-  cases:
-    says:
-      - '[info] <0.379.0> Free disk space is sufficient. Free bytes: 167522304. Limit: 60000000'
-      - 'AOF write error looks solved, Redis can write again.'
-    silent:
-      - '[info] <0.379.0> Free disk space is insufficient. Free bytes: 4096. Limit: 60000000'
-      - 'write failed; make sure that disk space is sufficient'
-
 - signal: device-failed
   summary: The operating system answers an access to a file with an I/O error, or finds its file system read-only.
   tone: bad
@@ -870,30 +845,6 @@
       - '10:00:06 cache: cache is full, oldest entries go'
       - 'node_lifecycle_controller.go:952] "Node hasn''t been updated" node="db-2" currentCondition="&NodeCondition{Type:MemoryPressure,Status:Unknown,Reason:NodeStatusUnknown,}"'
 
-- signal: memory-relieved
-  summary: Memory pressure has ended.
-  tone: good
-  about: self
-  phrases:
-    any:
-      - 'memory pressure relieved'
-      - 'memory pressure has ended'
-      - 'memory usage back to normal'
-      - 'memory usage is back'
-    rabbitmq:
-      - 'memory resource limit alarm cleared'
-      - 'vm_memory_high_watermark clear'
-      - 'connection.unblocked'
-    kubernetes:
-      - 'NodeHasSufficientMemory'
-  cases:
-    says:
-      - '[warning] <0.287.0> memory resource limit alarm cleared on node rabbit@mq2'
-      - '[info] <0.297.0> vm_memory_high_watermark clear. Memory used:171712512 allowed:230000000'
-    silent:
-      - '[warning] <0.287.0> memory resource limit alarm set on node rabbit@mq2.'
-      - 'memory used 20 MB'
-
 - signal: connections-exhausted
   summary: A server or process has no connections, descriptors or threads left.
   tone: bad
@@ -1465,35 +1416,6 @@
       - '10:00:06 gate: fail-fast: true'
       - '10:00:06 store: level0_slowdown_writes_trigger 20'
       - '10:00:06 gate: at most 100 requests at a time'
-
-- signal: overload-relieved
-  summary: A component takes work again after an overload.
-  tone: good
-  about: self
-  phrases:
-    any:
-      - 'no longer overloaded'
-      - 'overload has ended'
-      - 'backpressure released'
-      - 'backpressure relieved'
-      - 'resuming normal operation'
-      - 'queue drained'
-      - 'accepting {requests|connections} again'
-    rabbitmq:
-      - 'file descriptor limit alarm cleared'
-      - 'alarm cleared across the cluster'
-      - 'connection.unblocked'
-    elasticsearch:
-      - 'stop throttling indexing'
-    envoy:
-      - 'is now inactive'
-  cases:
-    says:
-      - '[warning] <0.287.0> memory resource limit alarm cleared across the cluster'
-      - '[es1] [logs] stop throttling indexing: numMergesInFlight=8, maxNumMerges=9'
-    silent:
-      - 'server overloaded, rejecting'
-      - 'backpressure applied'
 
 - signal: cpu-starvation
   summary: A process gets too little CPU.

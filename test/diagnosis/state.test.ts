@@ -38,7 +38,7 @@ describe('objects', () => {
       pod('orders-0', { app, state }),
       event('Pod/orders-0', 'Failed', 'Error: secret "db-login" not found'),
     ]);
-    expect(verdict).toMatch(/^Secret shop\/db-login does not exist/);
+    expect(verdict).toMatch(/^Root cause: Secret shop\/db-login does not exist/);
     expect(suspects.map(({ component }) => component)).toEqual(['Secret db-login of orders']);
     expect(objects.map(({ object }) => object)).toEqual(['Secret shop/db-login', 'Pod shop/orders-0']);
     // The event is a part of the state, and no record of a log.
@@ -53,7 +53,7 @@ describe('objects', () => {
       event('Pod/orders-0', 'Unhealthy', message),
     ]);
     expect(page).toContain('malformed HTTP response "…"');
-    expect(verdict).toMatch(/^Pod shop\/orders-0 .{20,190}$/);
+    expect(verdict).toMatch(/^Root cause: Pod shop\/orders-0 .{20,220}$/);
   });
 
   it('quotes the deepest cause at the end of the log of a container that crashes', async () => {

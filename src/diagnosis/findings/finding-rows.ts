@@ -48,7 +48,10 @@ function evidenceRow(run: Run, item: Finding['evidence'][number]): FindingRow['e
 }
 
 function adviceFor({ clock }: Run, { pattern, advice: own, period, isLasting, culprits }: Finding): string[] {
-  const { advice, mitigations = [] } = findPattern(loadCatalog(), pattern) ?? {};
+  const entry = findPattern(loadCatalog(), pattern);
+  // The advice of a project is quoted as it is written.
+  if (entry === undefined) return [...(own ?? [])];
+  const { advice, mitigations } = entry;
   const general = advice && (isLasting || !period ? [advice.lasting, ...mitigations.slice(1)] : advice.over);
   return (own ?? general ?? mitigations)
     .slice(0, MAX_ADVICE)

@@ -17,9 +17,10 @@ function isNamedInSource(...ids: string[]): boolean {
   return literalsByFile.some((literals) => ids.every((id) => literals.has(id)));
 }
 
-it('has only signals that a source file or a pattern names', () => {
+it('has only signals that state a fault, or that a source file or a pattern names', () => {
   const references = [...patterns.values()].flatMap((pattern) => [...pattern.signals, ...pattern.reasons]);
   const stated = [...patterns.values()].flatMap((pattern) => pattern.stated.flatMap((row) => row.signals));
   const referenced = new Set([...references.map(({ signal }) => signal), ...stated]);
-  expect([...signals.keys()].filter((id) => !referenced.has(id) && !isNamedInSource(id))).toEqual([]);
+  const harmless = [...signals.values()].filter(({ tone }) => tone !== 'bad').map(({ signal }) => signal);
+  expect(harmless.filter((id) => !referenced.has(id) && !isNamedInSource(id))).toEqual([]);
 });

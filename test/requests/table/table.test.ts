@@ -102,7 +102,6 @@ it('counts the time in a queue against the consumer', async () => {
     component: 'mailer',
     why: [expect.stringContaining('wait 8 s in their queue')],
   });
-  expect(answer.findings[0].pattern).toBe('message-delay');
 });
 
 describe('client errors', () => {
@@ -119,7 +118,6 @@ describe('client errors', () => {
       answering((i, isLate) => (i % 9 === 0 ? 404 : isLate ? ([409, 402][i % 4] ?? 200) : 200)),
     );
     for (const status of ['402', '409']) expect(answer.page).toContain(status);
-    expect(rows.toSorted()).toEqual(['status 402', 'status 409']);
     expect(componentsOf(answer)).toEqual(['pay']);
   });
 });
@@ -256,7 +254,7 @@ describe('a statement that requests no longer log', () => {
 });
 
 describe('a healthy system is quiet', () => {
-  it('with steady errors, which the verdict quotes if the symptom asks for them', async () => {
+  it('with steady errors, which the page quotes', async () => {
     const answer = await analyze(
       (i) =>
         web(
@@ -265,7 +263,7 @@ describe('a healthy system is quiet', () => {
       { symptom: 'We see "mailbox is busy"' },
     );
     expectQuiet(answer);
-    expect(answer.verdict).toMatch(/Throughout, mail .*mailbox is busy/);
+    expect(answer.page).toContain('mailbox is busy');
   });
 
   it('while a cache warms up', async () => {

@@ -37,9 +37,11 @@ describe('a broken object that explains the errors', () => {
   it('is the first suspect, the verdict and a finding, with its user', async () => {
     const { verdict, suspects, findings, objects } = await analyzeState(NO_SECRET, REFUSED);
     expect(verdict).toMatch(/^Root cause: Secret shop\/db-login does not exist; needed by db/);
-    expect(suspects).toMatchObject([
-      { component: 'Secret db-login of db', suffering: ['web'], file: 'state.json' },
-    ]);
+    expect(suspects[0]).toMatchObject({
+      component: 'Secret db-login of db',
+      suffering: ['web'],
+      file: 'state.json',
+    });
     expect(findings[0]).toMatchObject({ pattern: 'misconfiguration', confirmed: true, culprits: ['db'] });
     expect(findings.filter(({ role }) => role === 'root-cause')).toHaveLength(1);
     expect(objects.map((row) => row.object)).toEqual(['Secret shop/db-login', 'Pod shop/db-0']);

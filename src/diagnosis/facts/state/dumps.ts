@@ -1,10 +1,12 @@
 /** Words what the dumps of each process show: its hang, its threads by state, and the groups that wait. */
 
 import { soleItem } from '../../../common/collections.ts';
+import { contains } from '../../../common/interval.ts';
 import type { Difference } from '../../../requests/difference.ts';
 import { countStates, describeGroup, waitingGroups } from '../../../system/dumps/hangs.ts';
 import { type DumpedProcess, processesOf } from '../../../system/dumps/processes.ts';
 import { isFirm } from '../../../system/objects/find-problems.ts';
+import type { Question } from '../../run/question.ts';
 import { type Place, type Run, writersOf } from '../../run/run.ts';
 import type { Observations, Statement } from '../../run/statement.ts';
 import { shortSentence } from '../short-sentence.ts';
@@ -18,8 +20,10 @@ const HARM = { stated: 1, likely: 0.7, weak: 0.15, leftover: 0.15 };
 /** Of each process. */
 const MAX_GROUPS = 4;
 
-export function observeDumps(run: Run): Observations & { problems: NamedProblem[] } {
-  const { dumps } = run.aside.dumps;
+export function observeDumps(run: Run, { period }: Question): Observations & { problems: NamedProblem[] } {
+  const dumps = run.aside.dumps.dumps.filter(
+    ({ timeMs }) => timeMs === undefined || contains(period, timeMs),
+  );
   const processes = processesOf(dumps, (file) => soleWriter(run, file));
   return {
     statements: [

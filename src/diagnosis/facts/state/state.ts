@@ -25,7 +25,8 @@ export async function observeState(run: Run, question: Question): Promise<StateF
   const { system } = run.loaded.inputs;
   const { dumps } = run.aside;
   const { cluster } = system;
-  const ofDumps = dumps.dumps.length > 0 ? (await import('./dumps.ts')).observeDumps(run) : undefined;
+  const ofDumps =
+    dumps.dumps.length > 0 ? (await import('./dumps.ts')).observeDumps(run, question) : undefined;
   const ofObjects = cluster && (await import('./objects.ts')).observeObjects(run, cluster, question);
   const sources = [ofDumps ?? [], ofObjects ?? []].flat();
   return {

@@ -3,7 +3,7 @@
 import { adviceOf } from '../../../catalog/project/advice.ts';
 import { quoteEvidence, quoteLine } from '../../../common/safety/quote-line.ts';
 import { firstRow } from '../../changes/change.ts';
-import type { ProjectMatch } from '../../facts/project.ts';
+import type { ProjectMatch } from '../../changes/project.ts';
 import type { Observed } from '../../observed.ts';
 import type { Run } from '../../run/run.ts';
 import { CONFIDENCE, type Finding } from '../finding.ts';

@@ -9,10 +9,10 @@ import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { matchText } from '../../table/query/filters.ts';
-import type { Baseline } from '../changes/baseline.ts';
 import { type Run, writersOf } from '../run/run.ts';
 import type { Observations, Statement } from '../run/statement.ts';
 import { inTimeOrder, periodOf, type Rows } from '../run/time-order.ts';
+import type { Baseline } from './baseline.ts';
 
 export interface ProjectMatch {
   readonly pattern: ProjectPattern;
@@ -69,7 +69,7 @@ function isInBaseline(run: Run, rows: Rows, baseline: Baseline | undefined): boo
   const kinds = distinct(Array.from(rows, run.kindOf));
   return (
     sumBy(kinds, (log) => log.rows.length) === rows.length &&
-    kinds.every((log) => log.rows.length <= MIN_FACTOR * (baseline?.expected(run, log) ?? 0))
+    kinds.every((log) => log.rows.length <= MIN_FACTOR * (baseline?.expected(log) ?? 0))
   );
 }
 

@@ -3,10 +3,10 @@
 import { firstOfEach, groupBy } from '../../common/collections.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { wordsOfName } from '../../logs/fields/names.ts';
-import { regularForms, type Series, seriesOf } from '../changes/shifts.ts';
 import type { Run } from '../run/run.ts';
 import type { Observations, Statement } from '../run/statement.ts';
 import { periodOf, type Rows } from '../run/time-order.ts';
+import { regularForms, type Series, seriesOf } from './shifts.ts';
 
 export interface Growth {
   /** The records of one node that have the number. */
