@@ -17,17 +17,3 @@ export function partitionPoint(length: number, passes: (index: number) => boolea
 export function countBelow(sorted: ArrayLike<number>, value: number): number {
   return partitionPoint(sorted.length, (i) => (sorted[i] ?? 0) < value);
 }
-
-/** Halves an interval of real numbers until it is at most `width` long. `isAbove` says which half has the target. */
-export function narrowInterval(
-  [low, high]: readonly [number, number],
-  width: number,
-  isAbove: (low: number, middle: number, high: number) => boolean,
-): { low: number; high: number } {
-  while (high - low > width) {
-    const middle = (low + high) / 2;
-    if (isAbove(low, middle, high)) low = middle;
-    else high = middle;
-  }
-  return { low, high };
-}

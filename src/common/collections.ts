@@ -89,27 +89,6 @@ export function soleItem<T>(items: readonly T[]): T | undefined {
   return items.every((item) => item === first) ? first : undefined;
 }
 
-/**
- * The connected components of a graph, each in the order of `all` (union-find: Galler and Fischer 1964).
- * @param links groups of connected items; an item that is not in `all` still connects its neighbors
- */
-export function connectedComponents<T>(all: readonly T[], links: Iterable<readonly T[]>): T[][] {
-  const parents = new Map<T, T>();
-  const rootOf = (one: T): T => {
-    let root = one;
-    for (let next = parents.get(root); next !== undefined; next = parents.get(root)) {
-      // Path splitting keeps the trees shallow.
-      parents.set(root, parents.get(next) ?? next);
-      root = next;
-    }
-    return root;
-  };
-  for (const [first, ...others] of links)
-    for (const other of others)
-      if (first !== undefined && rootOf(other) !== rootOf(first)) parents.set(rootOf(other), rootOf(first));
-  return [...groupBy(all, rootOf).values()];
-}
-
 /** Some properties of an object, in the order of `keys`. */
 export function pick<T, Key extends keyof T>(from: T, keys: readonly Key[]): Pick<T, Key> {
   return Object.fromEntries(keys.map((key) => [key, from[key]])) as Pick<T, Key>;

@@ -1,8 +1,5 @@
 /** Shares, rates, durations and times of day as answers word them. */
 
-/** A shorter period gives no rate. */
-const MIN_PERIOD_MS = 1_000;
-
 function twoDigits(value: number): number {
   return value >= 100 ? Math.round(value) : Number(value.toPrecision(2));
 }
@@ -10,10 +7,6 @@ function twoDigits(value: number): number {
 /** `0.4%`, `38%`. Only the whole is `100%`. */
 export function percent(share: number): string {
   return `${share < 1 ? Math.min(99, twoDigits(100 * share)) : twoDigits(100 * share)}%`;
-}
-
-export function perMinute(count: number, ms: number): string {
-  return String(Number(((count * 60_000) / Math.max(MIN_PERIOD_MS, ms)).toPrecision(2)));
 }
 
 /** `0.4 ms`, `280 ms`, `2.4 s`, `92 s`, `3 min 20 s`, `45 min`, `2.5 h`. */
@@ -28,9 +21,4 @@ export function duration(ms: number): string {
 /** The time of day in UTC, to the second: `16:32:26`. */
 export function clock(ms: number): string {
   return new Date(ms).toISOString().slice(11, 19);
-}
-
-/** An ISO time without its date if that is `day`: `16:32:26.762`. */
-export function withoutDay(time: string, day: string | undefined): string {
-  return day !== undefined && time.startsWith(`${day}T`) && time.endsWith('Z') ? time.slice(11, -1) : time;
 }

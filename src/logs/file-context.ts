@@ -12,7 +12,7 @@ import { TimestampParser } from './times/timestamp-parser.ts';
 /** Lines that stand in for the head or the tail of a file that cannot be read at an offset. */
 export const END_LINES = 300;
 /** The most that is read in search of a file's first lines. A compressed file may hold gigabytes without one. */
-export const MAX_PROBED_BYTES = 16 * 2 ** 20;
+const MAX_PROBED_BYTES = 16 * 2 ** 20;
 
 /**
  * Creates the parsing context of a log. Its margin and missing years are inferred from its tail.

@@ -18,7 +18,7 @@ interface Line {
 }
 
 /** The start or end of a Markdown code block. */
-export const FENCE = /^```[\w-]{0,20}\s*$/;
+const FENCE = /^```[\w-]{0,20}\s*$/;
 
 /**
  * Prepares a file's lines for parsing. It removes the margin, finds the header of a table or a W3C log, joins the lines

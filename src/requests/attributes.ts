@@ -19,7 +19,7 @@ export interface Attribute {
 
 const MAX_NAMES = 4_000;
 /** Further values of a name are ids. Further numbers are rounded instead. */
-export const MAX_VALUES = 5_000;
+const MAX_VALUES = 5_000;
 const MAX_CHARS = 300;
 
 const VERSION =
@@ -80,10 +80,6 @@ export class AttributeTable {
 /** Whether an attribute says how a request ended, which cannot be why it did. */
 export function isOutcome({ role }: Pick<Attribute, 'role'>): boolean {
   return role === 'outcome' || role === 'size';
-}
-
-export function isVersionName(name: string): boolean {
-  return VERSION.test(name);
 }
 
 /** Undefined for a name that tells no kinds of work apart. */

@@ -367,7 +367,7 @@ function mainOperation({ origins }: Pick<BadRequests, 'origins'>): Operation {
 }
 
 /** The first of some failed requests that has their most frequent wording. */
-export function mainError(origins: BadRequests['origins']): Request {
+function mainError(origins: BadRequests['origins']): Request {
   return largestFirst(origins, kindOf)[0]?.[1][0] ?? origins[0];
 }
 

@@ -1,4 +1,4 @@
-import type { Bucket } from '../common/statistics/usual-rate.ts';
+import type { Period } from '../common/interval.ts';
 import type { Attribute } from './attributes.ts';
 
 /** One kind of work of one service. Requests of the same kind share the object. */
@@ -39,7 +39,7 @@ export interface Request {
   /** Set if it is from a random sample: how many requests it stands for. */
   readonly weight?: number;
   /** Set if it is an example from a reduced capture: the requests like it, itself included. See `weights.ts`. */
-  readonly standsFor?: (Bucket & { readonly kind: string }) | undefined;
+  readonly standsFor?: (Period & { readonly count: number; readonly kind: string }) | undefined;
 }
 
 /** The requests that one request from outside gave rise to. A line of a log is a trace by itself. */

@@ -1,9 +1,8 @@
 /** The releases that began to serve requests, from the versions that the requests carry. */
 
-import { distinct, groupBy } from '../common/collections.ts';
+import { groupBy } from '../common/collections.ts';
 import { limitFor } from '../common/statistics/change-test.ts';
 import type { Attribute } from './attributes.ts';
-import { instanceOf } from './context.ts';
 import { inOrder, type Request } from './request.ts';
 import { countOf, largestFirst } from './weights.ts';
 
@@ -14,11 +13,6 @@ export interface Rollout {
   /** The most common version before it. */
   readonly previous: string;
   readonly count: number;
-  /** The time of its last request, if other versions go on without it. */
-  readonly withdrawnMs: number | undefined;
-  /** The instances that have it, and how many served requests while it did. */
-  readonly instances: readonly string[];
-  readonly among: number;
 }
 
 /** A version is new if too many requests without it precede it for its later share. */
@@ -40,17 +34,11 @@ export function findRollouts(requests: readonly Request[]): Rollout[] {
         count * share >= limitFor(services.size);
       const [previous] = largestFirst(all.slice(0, from), versionOf)[0] ?? [];
       if (previous === undefined || !isAbsentFrom(from)) return [];
-      const instancesOf = (some: readonly Request[]): string[] =>
-        distinct(some.flatMap((one) => instanceOf(one) ?? []));
       return {
         first,
         version,
         previous: previous.value,
         count: countOf(own),
-        withdrawnMs: isAbsentFrom(all.length - to) ? own.at(-1)?.timeMs : undefined,
-        instances: instancesOf(own),
-        // Those that it replaced no longer count.
-        among: distinct(instancesOf(own), instancesOf(all.slice(Math.floor((from + to) / 2), to))).length,
       };
     });
   });

@@ -305,7 +305,7 @@ export function segmentSeries(wholes: readonly MarkedSeries[]): MarkedSeries[] {
 }
 
 /** The positions of the requests that have each of some attributes, in order. */
-export function segmentsAmong(
+function segmentsAmong(
   requests: readonly Request[],
   wanted: Pick<ReadonlySet<Attribute>, 'has' | 'size'>,
 ): Map<Attribute, number[]> {

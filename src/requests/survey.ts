@@ -7,9 +7,8 @@ import { type BadRequests, findBadRequests } from './bad-requests.ts';
 import { valueInContext } from './context.ts';
 import { inOrder, isServed, type Operation, type Request, type Trace } from './request.ts';
 import { findRollouts, type Rollout } from './rollouts.ts';
-import { FACTORS, kindOf, slowFrom, type Usual, usualDurations } from './series.ts';
+import { FACTORS, slowFrom, type Usual, usualDurations } from './series.ts';
 import { type Selector, splitByAttributes } from './split.ts';
-import { findTrafficShifts, type TrafficShift } from './traffic.ts';
 import { weightOf } from './weights.ts';
 
 export interface RequestSurvey {
@@ -22,15 +21,12 @@ export interface RequestSurvey {
   readonly span: Period;
   readonly usual: Usual;
   readonly faults: readonly BadRequests[];
-  readonly traffic: readonly TrafficShift[];
   readonly rollouts: readonly Rollout[];
-  /** The failures that are part of no fault, by service and text, each list in order. */
-  readonly otherErrors: readonly (readonly Request[])[];
   readonly laggards: readonly Laggards[];
 }
 
 /** The requests of a service with some attribute, such as an instance or a tenant, that are slow all the time. */
-export interface Laggards {
+interface Laggards {
   readonly slow: readonly Request[];
   readonly selector: Selector;
 }
@@ -52,10 +48,6 @@ export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean 
   const usual = usualDurations(byOperation);
   const faults = findBadRequests(byOperation, usual, hasTime);
   const told = new Set(faults.flatMap(({ origins }) => origins));
-  const failed = requests.filter(
-    (one) => one.outcome === 'failed' && one.error !== undefined && !told.has(one) && !cut.has(one.trace),
-  );
-  const kinds = groupBy(failed.sort(inOrder), (one) => `${one.operation.service} ${kindOf(one)}`);
   return {
     requests,
     byOperation,
@@ -63,9 +55,7 @@ export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean 
     span,
     usual,
     faults,
-    traffic: hasTime() ? findTrafficShifts(byOperation, span) : [],
     rollouts: findRollouts(requests),
-    otherErrors: [...kinds.values()],
     laggards: findLaggards(
       requests.filter((one) => !told.has(one) && !one.trace.isBaseline),
       usual,

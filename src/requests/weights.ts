@@ -47,11 +47,6 @@ export function weightIn(
   return (standsFor.count * Math.max(0, sharedMs)) / (standsFor.endMs - standsFor.startMs + 1);
 }
 
-/** All time up to a moment, without it. Spans have microseconds. */
-export function before(timeMs: number): Period {
-  return { startMs: -Infinity, endMs: timeMs - 0.0005 };
-}
-
 /**
  * The number of requests that are one observation (Kish 1965). Tests divide their counts by it, since an example
  * that stands for a thousand is still one piece of evidence.
@@ -67,7 +62,7 @@ export function unitOf(picked: readonly Request[], all?: readonly Request[]): nu
 }
 
 /** The quantiles of a value, by nearest rank. They are NaN without requests. */
-export function quantilesOf(
+function quantilesOf(
   requests: readonly Request[],
   read: (request: Request) => number,
   weigh = weightOf,

@@ -16,11 +16,6 @@ export function isPod(name: string): boolean {
   return workloadOf(name) !== name;
 }
 
-/** `orders-7f9c8d6b5` for `orders-7f9c8d6b5-x2k4q`. The pods of one release share it. */
-export function replicaSetOf(pod: string): string {
-  return pod.slice(0, pod.lastIndexOf('-'));
-}
-
 /** The numbered first label of a qualified host name. */
 const NUMBERED_HOST = /^([a-z][\w-]{0,60}?)[-_]?\d{1,4}(?=\.[a-z][\w-]{0,62}\.[a-z])/i;
 

@@ -26,7 +26,7 @@ export const OTHER_TEMPLATE = '(other)';
 
 /** The template of each form, by its id. A form without rows has none. */
 export const templatesOf: (loaded: LoadedTable) => readonly string[] = memoizeWeakly(
-  ({ table }: LoadedTable) => mineTemplates(table.forms, table.occurrences('form').counts),
+  ({ table }: LoadedTable) => mineTemplates(table.forms, table.occurrences('form')),
 );
 
 /** The kind of each form, by its id. Forms of one kind share the object. */
@@ -41,7 +41,7 @@ export const kindsOf: (loaded: LoadedTable) => readonly Kind[] = memoizeWeakly((
 export function commonKindsOf(tables: readonly LoadedTable[]): (readonly Kind[])[] {
   if (tables.length === 1) return tables.map(kindsOf);
   const forms = tables.flatMap(({ table }) => table.forms);
-  const counts = tables.flatMap(({ table }) => [...table.occurrences('form').counts]);
+  const counts = tables.flatMap(({ table }) => [...table.occurrences('form')]);
   const kinds = toKinds(forms, mineTemplates(forms, counts));
   return tables.map(({ table }) => kinds.splice(0, table.forms.length));
 }

@@ -74,12 +74,6 @@ export interface TableFile {
   report: FileReport | undefined;
 }
 
-/** How many rows have some value in a column, and the first of them. Both are indexed by the value. */
-export interface Occurrences {
-  counts: Uint32Array;
-  firstRows: Uint32Array;
-}
-
 /** Columns start at the size that these typical densities suggest. Memory that is never written costs nothing. */
 const BYTES_PER_ROW = 60;
 const BYTES_PER_VALUE = 10;
@@ -164,16 +158,15 @@ export class Table {
   }
 
   /** Counts the rows by form or by stream. A form or a stream may have none. */
-  occurrences(column: 'form' | 'stream'): Occurrences {
+  occurrences(column: 'form' | 'stream'): Uint32Array {
     const ids = this[column];
     const size = column === 'form' ? this.forms.length : this.streams.length;
-    const [counts, firstRows] = [new Uint32Array(size), new Uint32Array(size)];
-    for (let row = this.rows - 1; row >= 0; row--) {
+    const counts = new Uint32Array(size);
+    for (let row = 0; row < this.rows; row++) {
       const id = ids[row] ?? 0;
       counts[id] = (counts[id] ?? 0) + 1;
-      firstRows[id] = row;
     }
-    return { counts, firstRows };
+    return counts;
   }
 
   /** The earliest and the latest time of some rows. Undefined if none has a time. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { countBelow, narrowInterval, partitionPoint } from '../../src/common/binary-search.ts';
+import { countBelow, partitionPoint } from '../../src/common/binary-search.ts';
 
 describe('binary search', () => {
   it('finds every boundary, and tests only valid indexes', () => {
@@ -23,11 +23,5 @@ describe('binary search', () => {
         );
       }),
     );
-  });
-
-  it('narrows an interval around a target, unless it is narrow already', () => {
-    const towardThree = (_: number, middle: number) => middle < 3;
-    expect(narrowInterval([0, 10], 1, towardThree)).toEqual({ low: 2.5, high: 3.125 });
-    expect(narrowInterval([0, 10], 10, towardThree)).toEqual({ low: 0, high: 10 });
   });
 });

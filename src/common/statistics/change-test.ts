@@ -41,7 +41,7 @@ const FALSE_ALARM_RATE = 0.01;
 /** With enough records any difference is significant, so a rate must also differ by this factor. */
 export const MIN_FACTOR = 3;
 /** What happens more often than this in one log is the way in which the series behaves. */
-export const MAX_SHIFTS = 8;
+const MAX_SHIFTS = 8;
 const MAX_BINS = 60;
 /**
  * A swell fills more than `share` of the axis and stays within `factor` of the usual rate. Over the part `edge` of its
@@ -265,7 +265,7 @@ function stepsOf(cells: readonly Cell[]): number[] {
 }
 
 /** Whether cells begin with a constant period. */
-export function hasPeriod(cells: readonly Cell[]): boolean {
+function hasPeriod(cells: readonly Cell[]): boolean {
   return isNearlyConstant(stepsOf(cells));
 }
 
@@ -274,35 +274,10 @@ function isOnTimer({ cells, moment }: EventSeries): boolean {
 }
 
 /** Whether intervals begin with a constant period, and none is missing at either end of the axis. */
-export function isCycle(intervals: readonly Cell[], length: number): boolean {
+function isCycle(intervals: readonly Cell[], length: number): boolean {
   const steps = stepsOf(intervals);
   const edge = Math.max(intervals[0]?.from ?? 0, length - (intervals.at(-1)?.from ?? 0));
   return isNearlyConstant(steps) && edge <= median(steps) * (1 + PERIOD.tolerance);
-}
-
-/** Clumps fill at most this share of the time. */
-const MAX_CLUMPED_SHARE = 1 / 3;
-
-/** Joins the records of each clump, if clumps are how the series behaves: they are many, or they have a period. */
-export function inClumps(series: EventSeries): EventSeries {
-  const { cells, length } = series;
-  const clumps = joinNear(cells, length / cells.length / 3);
-  const duration = sumBy(clumps, ({ from, to }) => to - from);
-  const isHabit = clumps.length > MAX_SHIFTS && duration <= length * MAX_CLUMPED_SHARE;
-  if (!isHabit && !isCycle(clumps, length)) return series;
-  const moment = Math.max(series.moment ?? 0, median(clumps.map(({ from, to }) => to - from)));
-  return { cells: clumps, length, moment, isClumped: true };
-}
-
-/** Joins the cells that follow each other within a distance. */
-export function joinNear(cells: readonly Cell[], distance: number): Cell[] {
-  const joined: Cell[] = [];
-  for (const cell of cells) {
-    const last = joined.at(-1);
-    if (last !== undefined && cell.from - last.to < distance) joined[joined.length - 1] = join(last, cell);
-    else joined.push(cell);
-  }
-  return joined;
 }
 
 function join(first: Cell, second: Cell): Cell {

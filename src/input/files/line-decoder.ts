@@ -20,7 +20,7 @@ interface LineTally {
 /** The lines that could not be decoded as they are. */
 export type LineProblems = Record<'truncated' | 'truncatedJson' | 'invalid' | 'holed', LineTally>;
 
-export function noLineProblems(): LineProblems {
+function noLineProblems(): LineProblems {
   const none = (): LineTally => ({ count: 0, first: 0 });
   return { truncated: none(), truncatedJson: none(), invalid: none(), holed: none() };
 }

@@ -48,7 +48,7 @@ const RESERVED =
   /^(?:(?:agent|cloud|code|container|deployment|host|input|instance|os|process|service|thread)\.(?!exit)|event\.(?:created|dataset|ingested|kind|module|original|timezone)|logging\.googleapis\.com)/;
 
 /** The attributes of a record: its members other than the message and the metadata of its collection. */
-export function attributesOf(
+function attributesOf(
   { fields, message }: Pick<LogEvent, 'fields' | 'message'>,
   enters?: (object: Field) => boolean,
 ): Field[] {

@@ -46,11 +46,6 @@ const UNIT_MS = new Map<string, number>([
 /** Durations without a unit. They are assumed to be in milliseconds. */
 const DURATION_WORDS = new Set('duration elapsed latency took rtt ping runtime'.split(' '));
 
-/** Whether a name denotes a duration but gives no unit. */
-export function isBareDuration(name: string): boolean {
-  return DURATION_WORDS.has(name.toLowerCase());
-}
-
 /** Gauges: amounts that are held and that fall again in a healthy system. */
 const GAUGE_WORDS = new Set(
   (
@@ -167,21 +162,6 @@ export function isGaugeName(name: string): boolean {
   return nameInfo(name).isGauge;
 }
 
-/** Whether a name or an id denotes a connection or a session: `sessionId`, `conn42`. */
-export function isConnectionName(name: string): boolean {
-  return wordsOfName(name.replace(/\d/g, ' ')).some((word) => CONNECTION_WORDS.has(word));
-}
-
-/** Whether a name denotes completed work. */
-export function isProgressName(name: string): boolean {
-  return nameInfo(name).isProgress;
-}
-
-/** Whether a name denotes a key that load is distributed over, such as a shard, item or customer. */
-export function isShardKeyName(name: string): boolean {
-  return nameInfo(name).isShardKey;
-}
-
 /** Whether a name denotes the id of a message, request or task: `messageId`, `job`, `xid`. */
 export function isIdName(name: string): boolean {
   return nameInfo(name).isId;
@@ -199,42 +179,6 @@ export function mayNameClock(text: string): boolean {
   return /clock|v(?:ector|c|v)|frontier/i.test(text);
 }
 
-const FAILURE_WORDS = new Set('failed failures fails errors err errs timeouts'.split(' '));
-
-/** Whether a name denotes failed work. */
-export function isFailureName(name: string): boolean {
-  return wordsOfName(name).some((word) => FAILURE_WORDS.has(word));
-}
-
-const BACKLOG_WORDS = new Set(
-  'queue queued queuesize backlog pending lag behind depth unacked ready'.split(' '),
-);
-const HANDLE_WORDS = new Set('connections conns sockets fds descriptors handles'.split(' '));
-/** Cumulative totals, which always grow. */
-const TOTAL_WORDS = new Set('total cumulative received accepted opened closed created'.split(' '));
-
-/** What a gauge measures according to its name: waiting work, or open connections and files. */
-export function gaugeKind(name: string): 'backlog' | 'handles' | undefined {
-  const words = wordsOfName(name);
-  if (words.some((word) => TOTAL_WORDS.has(word))) return undefined;
-  if (words.some((word) => HANDLE_WORDS.has(word))) return 'handles';
-  return words.some((word) => BACKLOG_WORDS.has(word)) ? 'backlog' : undefined;
-}
-
-const WAIT_WORDS = new Set('age wait waited waiting queue queued lag delay'.split(' '));
-
-/** Whether a name denotes waiting time and not processing time. */
-export function isWaitName(name: string): boolean {
-  return wordsOfName(name).some((word) => WAIT_WORDS.has(word));
-}
-
-const TOPOLOGY_WORDS = new Set('partition shard replica region tablet topic node peer member'.split(' '));
-
-/** Whether a name denotes a partition or cluster member. Such ids are long-lived and every node mentions them. */
-export function isTopologyName(name: string): boolean {
-  return wordsOfName(name).some((word) => TOPOLOGY_WORDS.has(word));
-}
-
 const WORK_WORDS = new Set('order job task message msg event'.split(' '));
 
 /** Whether a name denotes a work item: `order` or `jobId`, but not `jobCount`. */
@@ -244,8 +188,3 @@ export function isWorkName(name: string): boolean {
 
 const REQUEST =
   /(?:^|[^a-z])(?:rid|req(?:uest)?s?[-_. ]?(?:id|uid|no)?)(?:$|[^a-z])|request|trace|correlation|session|conn/i;
-
-/** Whether a name denotes a request, which its caller retries if no response arrives. */
-export function isRequestName(name: string): boolean {
-  return nameInfo(name).isRequest;
-}

@@ -16,7 +16,7 @@ import { findTraceIds } from './trace-ids.ts';
 import { type SplitText, splitWords } from './words.ts';
 
 /** A number with its unit, or a word. */
-export interface NamedValue {
+interface NamedValue {
   /** The dotted name of an attribute, or the key or words before a value in the message. */
   name: string;
   value: Quantity | string;
@@ -25,7 +25,7 @@ export interface NamedValue {
 }
 
 /** The numbers and id-like words in a text. */
-export function valuesInText(text: SplitText): NamedValue[] {
+function valuesInText(text: SplitText): NamedValue[] {
   const values: NamedValue[] = [];
   scanFields(text, {
     number: (name, value, unit) => values.push({ name, value: { value, unit }, field: undefined }),

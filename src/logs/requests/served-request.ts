@@ -6,15 +6,6 @@ export const METHOD = '(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)';
 /** Why a proxy got no response that it could forward. */
 export type Failure = 'refused' | 'unreachable' | 'timeout' | 'none-healthy' | 'overflow';
 
-/** These share no word, so that the tests for changes take them for different errors. */
-export const FAILURE_TEXTS: Readonly<Record<Failure, string>> = {
-  refused: 'connection refused or closed',
-  unreachable: 'unreachable',
-  timeout: 'timed out',
-  'none-healthy': 'no healthy server',
-  overflow: 'queue overflow',
-};
-
 /** A request that the writer of a record served, proxied or made. */
 export interface ServedRequest {
   /** The status that the client received; 0 if none. Undefined if the record has only a duration. */
@@ -83,14 +74,4 @@ export function firstServer(tried: string): string | undefined {
   const comma = tried.indexOf(',');
   const first = tried.slice(scheme < 0 ? 0 : scheme + 3, comma < 0 ? undefined : comma);
   return first === '' || first === '-' ? undefined : first;
-}
-
-/** The method and the target of a request (RFC 9112, 3), as access logs write them. */
-const REQUEST_LINE = /(?<![\w-])(?:GET|HEAD|POST|PUT|PATCH|DELETE) (?:\/|https?:\/\/)/;
-/** The start of the Common Log Format: client, identity and user. It also matches malformed requests. */
-const COMMON_LOG_START = /^\S{1,255} - \S{1,64} \[/;
-
-/** Whether a record logs an HTTP request. Such records are routine traffic, whatever keywords they contain. */
-export function isRequest({ text }: { text: string }): boolean {
-  return REQUEST_LINE.test(text) || COMMON_LOG_START.test(text);
 }

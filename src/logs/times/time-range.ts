@@ -69,7 +69,7 @@ function enclosingSpan(spans: readonly Period[]): Period {
 }
 
 /** `from START to END` over all spans, of which there must be at least one. */
-export function describeSpans(spans: readonly Period[]): string {
+function describeSpans(spans: readonly Period[]): string {
   const { startMs, endMs } = enclosingSpan(spans);
   return `from ${iso(startMs)} to ${iso(endMs)}`;
 }

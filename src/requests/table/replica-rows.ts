@@ -13,7 +13,7 @@ const MIN_REQUESTS = 5;
 /** The last requests of each replica, which show its present value. */
 const LATEST = 20;
 /** A replica that differs does no harm by that alone, so it counts only beside harm. */
-export const REPLICA_HARM = 0.5;
+const REPLICA_HARM = 0.5;
 
 /** An attribute on which the replicas of a service agreed at first, and for which each has a constant value at the end. */
 export function replicaRows({ byOperation }: RequestSurvey): Difference[] {

@@ -11,7 +11,7 @@ export type Hang = Pick<Problem, 'pattern' | 'text' | 'evidence' | 'certainty'>;
 type Group = readonly [Thread, ...Thread[]];
 
 /** Chosen, not fitted: a busy process has a few threads at a lock at any moment, and none for a minute. */
-export const MIN_QUEUE = 5;
+const MIN_QUEUE = 5;
 const MIN_QUEUE_BEHIND_IDLE = 2;
 const LONG_WAIT_MS = 60_000;
 const SITE_CHARS = 90;

@@ -18,7 +18,7 @@ export async function explainEmpty(access: FieldAccess, tests: readonly NamedTes
   const steps = tests.map(({ name, passed }) => `${counted(passed, 'passes', 'pass')} ${name}`);
   const period = table.period();
   const range = period ? `runs from ${iso(period.startMs)} to ${iso(period.endMs)}` : 'has no timestamps';
-  const { counts } = table.occurrences('form');
+  const counts = table.occurrences('form');
   const levels = new Map<string, number>();
   for (const { id, level = 'none' } of table.forms)
     if (counts[id] !== 0) increment(levels, level, counts[id]);
@@ -56,7 +56,7 @@ async function rowsPassing(access: FieldAccess, tests: readonly NamedTest[]): Pr
 
 /** The names of the nodes, those with the most records first. */
 function nodesByCount({ table, nodes }: LoadedTable): string[] {
-  const { counts } = table.occurrences('stream');
+  const counts = table.occurrences('stream');
   const byNode = new Map<string, number>();
   for (const [stream, node] of nodes.byStream.entries())
     if (node !== undefined && counts[stream] !== 0) increment(byNode, node, counts[stream]);

@@ -57,7 +57,7 @@ const MAX_TARGETS = 5_000;
 export function createFormOpener(access: TableAccess): (row: number) => FormReader | undefined {
   const { table } = access.loaded;
   const shared: Shared = { access, targets: MAX_TARGETS };
-  const { counts } = table.occurrences('form');
+  const counts = table.occurrences('form');
   const membersOf = memoize((slots: readonly Slot[]) =>
     slots.flatMap(({ member, isNumber }) => (member === undefined ? [] : `${member} ${isNumber}`)).join('\n'),
   );

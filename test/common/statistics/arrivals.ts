@@ -31,7 +31,7 @@ export class Arrivals {
   }
 }
 
-export const END = 1800;
+const END = 1800;
 const RUNS = 60;
 
 /** The share of seeded runs in which something holds. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isGaugeName, isProgressName, roleOfField, wordsOfName } from '../../../src/logs/fields/names.ts';
+import { isGaugeName, roleOfField, wordsOfName } from '../../../src/logs/fields/names.ts';
 
 describe('field names', () => {
   it.each<[string, string[]]>([
@@ -25,11 +25,9 @@ describe('field names', () => {
     expect(roleOfField(name)).toEqual(role);
   });
 
-  it('distinguishes gauges and progress counters from other numbers', () => {
+  it('distinguishes gauges from other numbers', () => {
     expect(['heapUsedMb', 'queueDepth', 'open'].every(isGaugeName)).toBe(true);
     expect(['requests', 'attempts'].some(isGaugeName)).toBe(false);
-    expect(['completed', 'ackedCount'].every(isProgressName)).toBe(true);
-    expect(['failed', 'attempts'].some(isProgressName)).toBe(false);
   });
 });
 

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { findLayout } from '../../../src/logs/requests/access-logs.ts';
 import { createRequestReader } from '../../../src/logs/requests/request-reader.ts';
-import { isRequest } from '../../../src/logs/requests/served-request.ts';
 
 function requestIn(line: string) {
   const [event] = eventsOfText(line).events;
@@ -140,25 +139,4 @@ describe('the short line of a web framework', () => {
     'GET /books 500 rows',
     'import Completed 500 of them',
   ])('is not: %s', (line) => expect(statusIn(line)).toBeUndefined());
-});
-
-it.each(['10.0.0.9 - - "GET /cart HTTP/1.1" 200', 'TCP_MISS/200 14019 GET http://www/68.txt'])(
-  'takes %s for a request',
-  (text) => {
-    expect(isRequest({ text })).toBe(true);
-  },
-);
-
-it.each(['TARGET /srv/data is mounted', 'GET requests are cached'])(
-  'does not take %s for a request',
-  (text) => {
-    expect(isRequest({ text })).toBe(false);
-  },
-);
-
-it.each([
-  ['2001:db8::9 - - [15/Jan/2024 10:30:45] code 400, message Bad request syntax', true],
-  ['2024-01-15 10:30:45,123 - INFO [main] closed for today', false],
-])('recognizes a malformed request by its leading client address: %s', (text, is) => {
-  expect(isRequest({ text })).toBe(is);
 });

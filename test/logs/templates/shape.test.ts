@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { keepTokens, shapeOf } from '../../../src/logs/templates/shape.ts';
+import { shapeOf } from '../../../src/logs/templates/shape.ts';
 
 describe('shapeOf', () => {
   it.each([
@@ -26,34 +26,6 @@ describe('shapeOf', () => {
     ['a word above ASCII', 'Knoten fällt aus', 'Knoten fallt aus'],
   ])('differs when %s differs', (_what, one, other) => {
     expect(shapeOf(one)).not.toBe(shapeOf(other));
-  });
-
-  it('distinguishes kept tokens from other numbers and from each other', () => {
-    const keep = keepTokens(['40p01', 'er_dup_1062']);
-    const shapes = ['SQLSTATE 40P01', 'SQLSTATE 57014', 'SQLSTATE er_dup_1062'].map((text) =>
-      shapeOf(text, keep),
-    );
-    expect(new Set(shapes).size).toBe(3);
-    expect(shapeOf('SQLSTATE 57014', keep)).toBe(shapeOf('SQLSTATE 23505', keep));
-  });
-
-  it.each(['40p01', '40P01'])('recognizes the kept token %s in any case', (written) => {
-    const keep = keepTokens(['40p01']);
-    expect(shapeOf(`code ${written}`, keep)).not.toBe(shapeOf('code 99999', keep));
-  });
-
-  it('keeps only the parts with digits of a kept phrase', () => {
-    const keep = keepTokens(['http/1.1', 'plain']);
-    expect(shapeOf('GET 1.1', keep)).not.toBe(shapeOf('GET 1.0', keep));
-  });
-
-  it.each(['status 503', '503 unavailable'])('keeps the number of `%s` only next to its word', (phrase) => {
-    const keep = keepTokens([phrase]);
-    const differ = (text: string) => shapeOf(text, keep) !== shapeOf(text.replace('503', '207'), keep);
-    expect(differ(`answered: ${phrase}`)).toBe(true);
-    expect(differ(`answered: ${phrase.toUpperCase().replace(' ', '": ')}`)).toBe(true);
-    expect(differ('read 503 bytes')).toBe(false);
-    expect(differ('503')).toBe(false);
   });
 
   it('is an integer that a Map can hold exactly', () => {

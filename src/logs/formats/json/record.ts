@@ -49,7 +49,7 @@ export function partsOfEnvelope(
   };
 }
 
-export function parsePid(value: unknown): number | undefined {
+function parsePid(value: unknown): number | undefined {
   const pid = typeof value === 'string' && /^\d{1,10}$/.test(value) ? Number(value) : value;
   return typeof pid === 'number' && Number.isInteger(pid) ? pid : undefined;
 }
@@ -130,7 +130,7 @@ const WINDOWS_LEVELS: readonly Level[] = ['info', 'fatal', 'error', 'warn', 'inf
 const isWindowsEvent = (object: JsonObject): boolean =>
   Object.keys(object).some((key) => /^provider_?name$/i.test(key));
 
-export function levelOfMembers(members: Members, object: JsonObject): Level | undefined {
+function levelOfMembers(members: Members, object: JsonObject): Level | undefined {
   const found = members.level;
   if (found === undefined) return '@t' in object ? 'info' : undefined;
   const { key } = found;

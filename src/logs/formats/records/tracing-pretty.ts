@@ -4,7 +4,7 @@ import type { LogEvent } from '../../event.ts';
  * The pretty format of Rust's `tracing`. The first line ends with the module, and message and fields follow
  * indented. It is recognized only when the record is complete, so it is not in the registry.
  */
-export const TRACING_PRETTY = 'tracing-pretty';
+const TRACING_PRETTY = 'tracing-pretty';
 
 /** `raft::node::election` or `my_crate`, but not `pg_controldata:`, which introduces a command's output. */
 const MODULE = /^[a-z][a-z\d]{0,60}(?:_|::)[\w:]{0,200}\w$/;

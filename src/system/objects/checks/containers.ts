@@ -226,7 +226,7 @@ function describeExit(
   { name }: ContainerStatus,
   exit: Run,
   { cluster, lastErrors }: Scene,
-): Finding & { isKilled: boolean } {
+): Finding {
   const events = cluster.eventsOf(pod);
   const failure = lastWarning(events, 'Failed');
   const isOom = exit.reason === 'OOMKilled' || /OOM-killed/.test(exit.message ?? failure?.message ?? '');
@@ -268,7 +268,6 @@ function describeExit(
       : probe?.evidence[0]
         ? lines(probe.evidence[0], ...probe.evidence.slice(1), stated)
         : lines(stated, neverRan && failure?.place),
-    isKilled: kill !== undefined,
   };
 }
 
