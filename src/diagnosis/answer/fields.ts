@@ -107,8 +107,10 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
     };
   };
   while (jsonBytes(build()) > maxBytes) {
+    // No list loses its first row while another has a second.
+    const least = entries.some(({ rows }) => rows.length > 1) ? 1 : 0;
     const longest = maxBy(
-      entries.filter(({ rows }) => rows.length > 0),
+      entries.filter(({ rows }) => rows.length > least),
       ({ name, rows }) => jsonBytes(rows) / (WEIGHTS[name] ?? 1),
     );
     if (longest === undefined) break;

@@ -164,7 +164,7 @@ describe('expected lines', () => {
       expect.stringMatching(new RegExp(`20x .expected by ${id}. error: IMG-77`)),
     ]);
     expect(answer.verdict).toMatch(new RegExp(`^No incident.* 20 lines expected by ${id}`));
-    expect([answer.episodes, answer.findings, answer.memories]).toEqual([undefined, [], undefined]);
+    expect([answer.episodes, answer.findings, answer.memories]).toEqual([undefined, undefined, undefined]);
   });
 
   it('leave other errors and other status codes in the lead', async () => {
