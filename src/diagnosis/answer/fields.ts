@@ -24,7 +24,7 @@ const MAX_ROWS = 150;
 const MAX_EPISODES = 10;
 /** Each list's share of the room. One that is not named has 1. */
 const WEIGHTS: Readonly<Record<string, number>> = {
-  findings: 9,
+  findings: 24,
   changes: 6,
   facts: 3,
   objects: 3,

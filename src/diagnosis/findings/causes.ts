@@ -37,6 +37,24 @@ export function byStart(a: Finding, b: Finding): number {
   return (a.period?.startMs ?? 0) - (b.period?.startMs ?? 0);
 }
 
+/** The faults of a node, a link or a disk that the catalog files outside its category `node`. */
+const OTHER_FAULTS = [
+  'network-partition',
+  'asymmetric-partition',
+  'process-pause',
+  'memory-exhaustion',
+  'disk-full',
+  'slow-disk',
+];
+
+/** Whether it is a fault of a node, a link, a disk, a clock, a credential or an object. Others have a cause of their own. */
+export function isBasicFault({ pattern, category }: Finding): boolean {
+  // A project names a pattern of its own as a cause.
+  if (category !== undefined) return true;
+  const isOfNode = findPattern(loadCatalog(), pattern)?.category === 'node' && pattern !== 'program-error';
+  return isOfNode || OTHER_FAULTS.includes(pattern);
+}
+
 /** Whether nearly any fault can lead to it. */
 export function isSymptom({ pattern }: Finding): boolean {
   return findPattern(loadCatalog(), pattern)?.role === 'symptom' || pattern === 'cascading-failure';
@@ -65,7 +83,7 @@ function canCause(cause: Finding, effect: Finding): boolean {
   if (from === undefined)
     return isSymptom(effect) || ['node-crash', 'crash-loop', 'program-error'].includes(to.id);
   if (from.causes.includes(to.id)) return true;
-  return !isSymptom(cause) && (isSymptom(effect) || to.id === 'program-error');
+  return isBasicFault(cause) && (isSymptom(effect) || to.id === 'program-error');
 }
 
 function isInTime({ period, isLasting }: Finding, { period: effect }: Finding): boolean {
@@ -82,7 +100,7 @@ function isInReach(run: Run, cause: Finding, effect: Finding): boolean {
   const reached = reachOf(run, cause);
   const nodes = [...effect.culprits, ...effect.nodes];
   // Callers seldom name whom they wait for, so the time alone ties a symptom to a fault.
-  return nodes.length === 0 || nodes.some(reached) || (isSymptom(effect) && !isSymptom(cause));
+  return nodes.length === 0 || nodes.some(reached) || (isSymptom(effect) && isBasicFault(cause));
 }
 
 /** Returns a test for the nodes that a finding affects, their replicas and their callers. */

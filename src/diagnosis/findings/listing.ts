@@ -2,6 +2,7 @@
 
 import { distinct } from '../../common/collections.ts';
 import { unknownValue } from '../../common/nearest-name.ts';
+import { truncateText } from '../../common/shorten.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { FindingRow } from '../answer-schema.ts';
 import type { AnalyzeArguments } from '../arguments.ts';
@@ -16,8 +17,9 @@ export interface Listing {
   readonly isFull: boolean;
 }
 
-/** The lines of evidence in a concise answer. */
-const EVIDENCE = { first: 3, others: 1 };
+/** The lines of evidence of the first finding in a concise answer. */
+const FIRST_EVIDENCE = 3;
+const OTHER_QUOTE_CHARS = 180;
 
 /** @throws UserError if `nodes` has a name that stands for nothing in the input */
 export function listFindings(
@@ -37,14 +39,11 @@ export function listFindings(
   return { rows: rows.slice(0, limit), total: chosen.length, isFull };
 }
 
-/** Advice is for a cause, and not for what follows from it. */
+/** Only the first finding has advice. Each of the others has one line of evidence. */
 function concise(finding: FindingRow, index: number): FindingRow {
-  if (index === 0) return { ...finding, evidence: finding.evidence.slice(0, EVIDENCE.first) };
-  return {
-    ...finding,
-    evidence: finding.evidence.slice(0, EVIDENCE.others),
-    recommendations: finding.role === 'consequence' ? undefined : finding.recommendations?.slice(0, 1),
-  };
+  if (index === 0) return { ...finding, evidence: finding.evidence.slice(0, FIRST_EVIDENCE) };
+  const evidence = finding.evidence.slice(0, 1).map((line) => ({ ...line, text: truncateText(line.text, OTHER_QUOTE_CHARS) }));
+  return { ...finding, evidence, recommendations: undefined };
 }
 
 /** A name may also be that of an object, a service or a server that has no log. */

@@ -30,7 +30,8 @@ function isSameFault(a: Finding, b: Finding): boolean {
     a.culprits.length === 0 || b.culprits.length === 0
       ? a.nodes.some((node) => b.nodes.includes(node))
       : a.culprits.some((node) => b.culprits.includes(node));
-  return a.role === b.role && isSameTime && isSamePlace;
+  // Each error that has no name is a finding of its own.
+  return a.pattern !== 'program-error' && a.role === b.role && isSameTime && isSamePlace;
 }
 
 function join(run: Run, first: Finding, second: Finding): Finding {

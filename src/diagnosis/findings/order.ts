@@ -3,9 +3,8 @@
 import { SEVERITIES } from '../../catalog/patterns/categories.ts';
 import { overlap } from '../../common/interval.ts';
 import type { Observed } from '../observed.ts';
-import { AFTERMATH_MS, byStart, type Causes, isSymptom } from './causes.ts';
+import { AFTERMATH_MS, byStart, type Causes, isBasicFault, isSymptom } from './causes.ts';
 import { CONFIDENCE, type Finding } from './finding.ts';
-import { isBasicFault } from './root-cause.ts';
 
 /** The likeliest root cause first. Each question decides only where the earlier ones do not. */
 export function orderFindings({ incident }: Observed, causes: Causes): Finding[] {
@@ -14,6 +13,7 @@ export function orderFindings({ incident }: Observed, causes: Causes): Finding[]
     (finding) => causes.get(finding)?.length === 0,
     ({ period }) => !period || !incident?.period || overlap(period, incident.period, AFTERMATH_MS),
     ({ confidence }) => confidence > CONFIDENCE.lead,
+    ({ severity }) => severity === 'critical' || severity === 'high',
     (finding) => !isSymptom(finding) && finding.pattern !== 'program-error',
     ({ confidence }) => confidence,
     isBasicFault,

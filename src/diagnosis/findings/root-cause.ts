@@ -1,33 +1,13 @@
 /** Decides whether the verdict may call a finding the root cause. */
 
-import { findPattern } from '../../catalog/patterns/catalog.ts';
-import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { sumBy } from '../../common/counting.ts';
 import { contains, type Period, spanOf } from '../../common/interval.ts';
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import type { Observed } from '../observed.ts';
 import { isAboutPeer } from '../run/form-signals.ts';
 import { writersOf } from '../run/run.ts';
-import { AFTERMATH_MS, ancestorsOf, type Causes, NOTICE_MS, reachOf } from './causes.ts';
+import { AFTERMATH_MS, ancestorsOf, type Causes, isBasicFault, NOTICE_MS, reachOf } from './causes.ts';
 import { CONFIDENCE, type Finding } from './finding.ts';
-
-/** The faults of a node, a link or a disk that the catalog files outside its category `node`. */
-const OTHER_FAULTS = [
-  'network-partition',
-  'asymmetric-partition',
-  'process-pause',
-  'memory-exhaustion',
-  'disk-full',
-  'slow-disk',
-];
-
-/** Whether it is a fault of a node, a link, a disk, a clock, a credential or an object. Others have a cause of their own. */
-export function isBasicFault({ pattern, category }: Finding): boolean {
-  // A project names a pattern of its own as a cause.
-  if (category !== undefined) return true;
-  const isOfNode = findPattern(loadCatalog(), pattern)?.category === 'node' && pattern !== 'program-error';
-  return isOfNode || OTHER_FAULTS.includes(pattern);
-}
 
 /** It is a basic fault on which two sources agree, it came first, and most of the new errors follow from it. */
 export function isRootCause(observed: Observed, finding: Finding, causes: Causes): boolean {
@@ -36,12 +16,14 @@ export function isRootCause(observed: Observed, finding: Finding, causes: Causes
   const all = [...causes.keys()];
   const story = all.filter((other) => ancestorsOf(other, causes).has(finding));
   const period = periodOf(story);
+  // Another basic fault of the same moment is a rival. Of the rest, only what began earlier is.
   const isRival = (other: Finding): boolean =>
     other !== finding &&
     isRoot(other) &&
-    isBasicFault(other) &&
     other.confidence >= CONFIDENCE.stated &&
-    (other.period?.startMs ?? -Infinity) <= (finding.period?.startMs ?? Infinity) + NOTICE_MS;
+    (isBasicFault(other)
+      ? (other.period?.startMs ?? -Infinity) <= (finding.period?.startMs ?? Infinity) + NOTICE_MS
+      : (other.period?.startMs ?? Infinity) < (finding.period?.startMs ?? -Infinity) - NOTICE_MS);
   const onsetMs = observed.incident?.period?.startMs;
   if (all.some(isRival) || (onsetMs !== undefined && !contains(period, onsetMs))) return false;
 

@@ -1,13 +1,13 @@
 /** Names the loss of a node by how its connections failed, and by what its own log shows for that time. */
 
 import { distinct } from '../../../common/collections.ts';
-import type { Period } from '../../../common/interval.ts';
+import { lengthOf, overlap, type Period } from '../../../common/interval.ts';
 import { listAndCount } from '../../../common/shorten.ts';
 import type { Problem } from '../../facts/cluster/complaints.ts';
 import { isReporterCutOff } from '../../facts/cluster/differences.ts';
 import { MIN_FLAPS, NAMES_SHOWN } from '../../facts/cluster/link-statements.ts';
 import { type Loss, reportersOf } from '../../facts/cluster/losses.ts';
-import { bystandersOf, type Split } from '../../facts/cluster/splits.ts';
+import type { Split } from '../../facts/cluster/splits.ts';
 import type { Observed } from '../../observed.ts';
 import { lastsToEnd, type Run } from '../../run/run.ts';
 import { rowsWithin } from '../../run/time-order.ts';
@@ -29,11 +29,12 @@ export function nameLosses({ cluster, setting: { run } }: Observed): Finding[] {
       return (type !== 'silence' && !hasWithdrawn && loss) || [];
     }),
   ]);
+  const silent = new Set(downtimes.flatMap(({ type, loss }) => (type === 'silence' && loss) || []));
   const failures = losses.filter((loss) => cluster.statementOf(loss)?.failure);
   return [
     ...wide.map((split) => ofSplit(run, split, cluster.statementOf(split)?.failure?.sentence ?? '')),
     ...failures.flatMap((loss) => {
-      const name = !named.has(loss) && nameOf(run, loss, failures);
+      const name = !named.has(loss) && nameOf(run, loss, failures, silent.has(loss));
       const statement = cluster.statementOf(loss);
       if (!name || !statement?.failure) return [];
       const { peer, answers, rows } = loss;
@@ -88,7 +89,8 @@ function ofSplit(run: Run, { sides, losses, period }: Split, sentence: string): 
   };
 }
 
-function nameOf(run: Run, loss: Loss, losses: readonly Loss[]): Name | undefined {
+/** @param brokeHabit whether the peer logged regularly until it was lost */
+function nameOf(run: Run, loss: Loss, losses: readonly Loss[], brokeHabit: boolean): Name | undefined {
   const { answers, meanwhile, times } = loss;
   // Such a line states its own fault.
   if (has(loss, 'tls') || (has(loss, 'dns') && !has(loss, 'refused', 'no route'))) return undefined;
@@ -99,13 +101,32 @@ function nameOf(run: Run, loss: Loss, losses: readonly Loss[]): Name | undefined
       confidence: answers.length > 0 || reportersOf(loss).length > 1 ? CONFIDENCE.agreed : CONFIDENCE.stated,
       ...(isCutOff && { culprits: reportersOf(loss) }),
     };
-  if (isCutOff && answers.length === 0 && !has(loss, 'refused')) {
-    const confidence = has(loss, 'no route', 'connect timeout') ? CONFIDENCE.stated : CONFIDENCE.lead;
-    return { pattern: 'network-partition', confidence, culprits: reportersOf(loss) };
+  if (answers.length === 0 && !has(loss, 'refused')) {
+    const cutOff = { pattern: 'network-partition', culprits: reportersOf(loss) };
+    if (isCutOff && has(loss, 'no route', 'connect timeout')) return { ...cutOff, confidence: CONFIDENCE.stated };
+    if (losses.some((other) => isLostItself(loss, other))) return undefined;
+    if (isCutOff && meanwhile?.did !== 'nothing') return { ...cutOff, confidence: CONFIDENCE.lead };
   }
-  if (meanwhile?.did === 'nothing') return ofSilentPeer(run, loss, meanwhile);
+  if (meanwhile?.did === 'nothing') return ofSilentPeer(run, loss, meanwhile, brokeHabit);
   if (answers.length > 0) return ofMutualLoss(run, loss, losses);
   return meanwhile?.did === 'log' ? ofRunningPeer(run, loss) : ofUnseenPeer(loss);
+}
+
+/** What a node says of its peers while several have lost it, and it runs, is about its own link. */
+function isLostItself(loss: Loss, other: Loss): boolean {
+  return (
+    reportersOf(loss).includes(other.peer) &&
+    other.meanwhile?.did === 'log' &&
+    reportersOf(other).length > 1 &&
+    overlap(loss.period, other.period, NOTICE_MS)
+  );
+}
+
+/** Whether a replica of a lost node neither lost a peer at that time nor was lost. */
+function hasBystander({ nodes, loaded }: Run, { peer, period }: Loss, losses: readonly Loss[]): boolean {
+  const { map } = loaded.inputs;
+  const involved = losses.flatMap((loss) => (overlap(loss.period, period) ? [loss.peer, ...reportersOf(loss)] : []));
+  return nodes.some(({ name }) => name && !involved.includes(name) && map.serviceOf(name) === map.serviceOf(peer));
 }
 
 function has({ problems }: Loss, ...wanted: Problem[]): boolean {
@@ -113,7 +134,7 @@ function has({ problems }: Loss, ...wanted: Problem[]): boolean {
 }
 
 /** The host of a dead process refuses connections, that of a paused one accepts them, and one that is cut off does neither. */
-function ofSilentPeer(run: Run, loss: Loss, silence: { startMs: number; endMs: number | undefined }): Name {
+function ofSilentPeer(run: Run, loss: Loss, silence: { startMs: number; endMs: number | undefined }, brokeHabit: boolean): Name {
   const { startMs, endMs } = silence;
   const { stated, agreed } = CONFIDENCE;
   const { peer, period } = loss;
@@ -130,6 +151,9 @@ function ofSilentPeer(run: Run, loss: Loss, silence: { startMs: number; endMs: n
     return { pattern: 'node-crash', confidence: stated, alternative: 'process-pause' };
   if (has(loss, 'no route', 'connect timeout'))
     return { pattern: 'network-partition', confidence: stated, alternative: 'process-pause' };
+  // The silence of a quiet node says nothing, unless its open connections went unanswered.
+  if (!brokeHabit && !has(loss, 'read timeout'))
+    return { pattern: 'process-pause', confidence: stated, alternative: 'network-partition' };
   // To one caller alone, a server that is blocked by something else looks the same.
   const confidence = reportersOf(loss).length > 1 ? agreed : stated;
   const title = `${peer} stood still: it was lost at ${run.clock.at(period.startMs)}, and logged nothing ${run.clock.during({ startMs, endMs })}`;
@@ -142,6 +166,9 @@ function ofMutualLoss(run: Run, loss: Loss, losses: readonly Loss[]): Name {
   // A process that wakes up finds its connections closed, and only then complains.
   if (!has(loss, 'no route', 'connect timeout') && wasStill(run, loss))
     return { pattern: 'process-pause', confidence: CONFIDENCE.stated, alternative: 'network-partition' };
+  // Connections also close at both ends when a member is removed or replaced.
+  if (lengthOf(periodOf(loss)) < NOTICE_MS && meanwhile?.did !== 'restart')
+    return { pattern: 'network-partition', confidence: CONFIDENCE.lead };
   if (reporters.length > 1) {
     const when = isLasting(run, loss)
       ? `from ${run.clock.at(period.startMs)} on`
@@ -153,7 +180,7 @@ function ofMutualLoss(run: Run, loss: Loss, losses: readonly Loss[]): Name {
     return { pattern: 'network-partition', confidence: CONFIDENCE.stated, culprits: reporters };
   const culprits = [peer, ...reporters];
   // Where followers only talk to their leader, the loss of one link is all that an isolated follower shows.
-  return bystandersOf(run, loss, losses).length > 0
+  return hasBystander(run, loss, losses)
     ? {
         pattern: 'asymmetric-partition',
         confidence: CONFIDENCE.stated,
@@ -174,16 +201,13 @@ function wasStill({ table, nodes }: Run, { peer, period: { startMs } }: Loss): b
 function ofRunningPeer(run: Run, loss: Loss): Name | undefined {
   if (has(loss, 'refused') || !has(loss, 'no route', 'connect timeout', 'unreachable')) return undefined;
   const { map } = run.loaded.inputs;
-  const reporters = reportersOf(loss);
-  // A replica would have missed its peers, had it been cut off in both directions.
-  if (reporters.every((name) => map.serviceOf(name) === map.serviceOf(loss.peer)))
-    return {
-      pattern: 'asymmetric-partition',
-      confidence: CONFIDENCE.stated,
-      alternative: 'network-partition',
-    };
-  const isClear = reporters.length > 1 || has(loss, 'no route');
-  return { pattern: 'network-partition', confidence: isClear ? CONFIDENCE.stated : CONFIDENCE.lead };
+  const [reporter = '', ...others] = reportersOf(loss);
+  const [full, partial] = ['network-partition', 'asymmetric-partition'];
+  if (others.length > 0) return { pattern: full, confidence: CONFIDENCE.stated, alternative: partial };
+  // Had a replica been cut off, all the others would have lost it.
+  if (map.serviceOf(reporter) === map.serviceOf(loss.peer))
+    return { pattern: partial, confidence: CONFIDENCE.stated, alternative: full };
+  return { pattern: full, confidence: has(loss, 'no route') ? CONFIDENCE.stated : CONFIDENCE.lead };
 }
 
 /** Nothing is known of it but the complaints of others. */

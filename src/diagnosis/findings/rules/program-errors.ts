@@ -19,6 +19,7 @@ const UNSPECIFIC: readonly Signal[] = ['request-failed', 'write-failed', 'retry'
 /** One for each episode whose first error is unexplained, or that has a plain error of a program. */
 export function programErrors(observed: Observed): Finding[] {
   const { run, phaseOf } = observed.setting;
+  const { incident } = observed;
   const taken = matchedByProject(observed);
   const signalsOf = (change: Change): readonly Signal[] => run.signals.of(firstRow(change));
   const isUnexplained = (change: Change): boolean =>
@@ -35,13 +36,14 @@ export function programErrors(observed: Observed): Finding[] {
     const { exception, level } = error.log.kind;
     const isPlain = isOfProgram(error) || exception !== undefined || level === 'fatal';
     const isOfIncident =
-      observed.incident?.episode?.changes.includes(error) &&
-      error.rows.some((row) => phaseOf(row) === undefined);
+      incident?.episode?.changes.includes(error) && error.rows.some((row) => phaseOf(row) === undefined);
+    // Healthy systems log exceptions too.
+    const hasHarmed = incident?.failure !== undefined || level === 'fatal' || facts.isLasting;
     return {
       ...facts,
       pattern: 'program-error',
       title: `${nameAll(facts.nodes, 'a process')} logged "${quoteRow(run, firstRow(error))}"`,
-      severity: isPlain && isOfIncident ? 'high' : 'medium',
+      severity: isPlain && isOfIncident && hasHarmed ? 'high' : 'medium',
       confidence: isPlain ? CONFIDENCE.stated : CONFIDENCE.lead,
       culprits: facts.nodes,
     };

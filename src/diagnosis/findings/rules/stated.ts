@@ -8,6 +8,7 @@ import { type Change, isBackground } from '../../changes/change.ts';
 import { PeerFinder } from '../../facts/cluster/peer-finder.ts';
 import { isLogged } from '../../facts/cluster/signal-rows.ts';
 import type { Observed } from '../../observed.ts';
+import { ERROR } from '../../run/gravity.ts';
 import { mergeRows, type Rows, rowsWithin } from '../../run/time-order.ts';
 import { CONFIDENCE, type Finding } from '../finding.ts';
 import { culpritsOf, type Report, readReports } from './blame.ts';
@@ -76,12 +77,14 @@ function findingOf(
   const wording =
     (stated.culprit === 'writer' && reason?.title.replace('<title>', stated.title)) || stated.title;
   const isAgreed = culprits.some((culprit) => sourcesOn(observed, culprit, reports, facts.period) > 1);
+  // A warning without a time, in logs that have times, cannot be tied to a failure.
+  const isLoose = run.isTimed && facts.period === undefined && run.kindOf(rows[0] ?? 0).gravity < ERROR;
   return {
     ...facts,
     pattern: pattern.id,
     title: wording.replaceAll('<node>', () => subject) + during(run, facts.period),
-    severity: stated.risk ? 'low' : severityAt(observed, facts.period, pattern.severity),
-    confidence: isAgreed ? CONFIDENCE.agreed : CONFIDENCE.stated,
+    severity: stated.risk || isLoose ? 'low' : severityAt(observed, facts.period, pattern.severity),
+    confidence: CONFIDENCE[isLoose ? 'lead' : isAgreed ? 'agreed' : 'stated'],
     culprits,
     nodes: distinct(culprits, facts.nodes),
     role: stated.risk ? 'risk' : undefined,
