@@ -11,6 +11,11 @@ signals:
   - { signal: election-started, from: any, weight: 1 }
   - { signal: request-timeout, from: client, weight: 2 }
   - { signal: peer-unreachable, from: any, weight: 1 }
+stated:
+  - signals: [quorum-lost]
+    culprit: none
+    title: <node> reported that it has no quorum
+    min_lines: 2
 expects:
   - at least half of the voting members are down, silent or unreachable at the same time
   - the remaining members keep starting elections and none wins

@@ -16,6 +16,10 @@ signals:
   - { signal: replication-diverged, from: any, weight: 2 }
   - { signal: full-resync, from: culprit, weight: 1 }
   - { signal: partition-detected, from: any, weight: 1 }
+stated:
+  - signals: [rival-leaders]
+    culprit: none
+    title: <node> reported more than one leader
 expects:
   - a second node became primary before the first stepped down
   - the first keeps accepting writes, which clients on its side see as successful

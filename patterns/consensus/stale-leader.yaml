@@ -11,6 +11,15 @@ signals:
   - { signal: leader-stepped-down, from: culprit, weight: 2 }
   - { signal: pause-noted, from: culprit, weight: 1 }
   - { signal: stale-read, from: client, weight: 1 }
+stated:
+  - signals: [stale-leader]
+    culprit: none
+    title: <node> reported a deposed leader that still acts
+    min_lines: 3
+  - signals: [read-only-rejected]
+    culprit: none
+    title: <node> reported writes to a node that does not lead
+    min_lines: 10
 expects:
   - the old leader acts after the time of the new leader's election
   - it steps down as soon as it sees the higher term

@@ -15,6 +15,13 @@ signals:
   - { signal: leader-stepped-down, from: culprit, weight: 1 }
   - { signal: leader-lost, from: any, weight: 1 }
   - { signal: peer-reachable, from: any, weight: 1 }
+stated:
+  - signals: [partition-detected]
+    culprit: none
+    title: <node> reported a network partition
+  - signals: [link-down]
+    culprit: writer
+    title: a network interface of <node> went down
 expects:
   - both sides report the other as unreachable, and report it within one failure-detection time
   - the isolated node keeps logging during the partition

@@ -12,6 +12,10 @@ signals:
   - { signal: process-exited, from: any, weight: 2, times: 2 }
   - { signal: panic, from: culprit, weight: 2, times: 2 }
   - { signal: data-corruption, from: culprit, weight: 1 }
+stated:
+  - signals: [crash-loop-noted]
+    culprit: none
+    title: <node> reported a process that keeps restarting
 expects:
   - three or more starts of one process in a short time
   - each run ends with the same error

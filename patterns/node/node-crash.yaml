@@ -15,6 +15,10 @@ signals:
   - { signal: connection-refused, from: peer, weight: 2 }
   - { signal: connection-reset, from: peer, weight: 2 }
   - { signal: peer-unreachable, from: peer, weight: 1 }
+stated:
+  - signals: [process-killed]
+    culprit: none
+    title: <node> reported a process that was killed
 expects:
   - the node's log stops during normal work, with no shutdown message
   - peers see resets or end-of-file at once, and then "connection refused"

@@ -1034,6 +1034,8 @@
     puma:
       - 'Detected parent died, dying'
   unless:
+    # The crash file of a JVM lists its signal handlers.
+    - 'sa_flags'
     # The process outlives its task.
     - '{task|job} {threw|is being killed}'
     # It ends a request; the process serves the next.

@@ -1,6 +1,5 @@
-import { tmpdir } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
+import { analyzeLogs } from '../../src/index.ts';
 
 export interface Alarm {
   pattern: string;
@@ -10,11 +9,10 @@ export interface Alarm {
 
 /** The high and critical findings for a folder or file. */
 export async function alarmsIn(path: string): Promise<Alarm[]> {
-  const request = { paths: [path], max_findings: 10 };
-  const { analysis } = await analyzeLogs(request, { baseFolder: tmpdir() });
-  return analysis.findings
+  const { findings = [] } = await analyzeLogs({ paths: [path], max_bytes: 40_000 });
+  return findings
     .filter(({ severity }) => severity === 'critical' || severity === 'high')
-    .map(({ pattern, culprits, start }) => ({ pattern, culprits, start }));
+    .map(({ pattern, culprits = [], start }) => ({ pattern, culprits, start }));
 }
 
 const ofRecordings = new Map<string, Promise<Alarm[]>>();

@@ -32,7 +32,7 @@ export function namesOfFindings({ listing, alternative, verification }: Diagnosi
   const list = distinct(items.filter(Boolean));
   if (list.length === 0) return undefined;
   const more = list.length > NAMED.causes ? `; ${list.length - NAMED.causes} more with "detail": "full"` : '';
-  const tell = alternative && ids.has('F1') ? ` ${alternative.would_tell}` : '';
+  const tell = alternative && told[0]?.id === 'F1' && !told[0].confirmed ? ` ${alternative.would_tell}` : '';
   return `Fits: ${list.slice(0, NAMED.causes).join('; ')}${more}.${tell}`;
 }
 

@@ -70,8 +70,9 @@ const OF_ONE_NODE = [
 ];
 
 function explains(run: Run, cause: Finding, effect: Finding): boolean {
-  // A lead explains only other leads and symptoms.
-  if (cause.confidence === CONFIDENCE.lead && effect.confidence > CONFIDENCE.lead && !isSymptom(effect))
+  // What is less sure explains what is surer only if it is a basic fault, and more than a lead.
+  const isWeak = cause.confidence === CONFIDENCE.lead || !isBasicFault(cause);
+  if (isWeak && effect.confidence > cause.confidence && !(isSymptom(effect) && isBasicFault(cause)))
     return false;
   return canCause(cause, effect) && isInTime(cause, effect) && isInReach(run, cause, effect);
 }

@@ -39,11 +39,13 @@ export function listFindings(
   return { rows: rows.slice(0, limit), total: chosen.length, isFull };
 }
 
-/** Only the first finding has advice. Each of the others has one line of evidence. */
+/** Only the first finding has a summary and advice. Each of the others has one line of evidence. */
 function concise(finding: FindingRow, index: number): FindingRow {
   if (index === 0) return { ...finding, evidence: finding.evidence.slice(0, FIRST_EVIDENCE) };
-  const evidence = finding.evidence.slice(0, 1).map((line) => ({ ...line, text: truncateText(line.text, OTHER_QUOTE_CHARS) }));
-  return { ...finding, evidence, recommendations: undefined };
+  const evidence = finding.evidence
+    .slice(0, 1)
+    .map((line) => ({ ...line, text: truncateText(line.text, OTHER_QUOTE_CHARS) }));
+  return { ...finding, summary: '', evidence, recommendations: undefined };
 }
 
 /** A name may also be that of an object, a service or a server that has no log. */

@@ -11,7 +11,9 @@ const SLACK_MS = 30_000;
 
 /** Findings of one pattern, culprit and time become one, in the words of the surest. */
 export function mergeFindings(run: Run, findings: readonly Finding[]): Finding[] {
-  const surestFirst = findings.toSorted((a, b) => b.confidence - a.confidence);
+  const surestFirst = findings.toSorted(
+    (a, b) => b.confidence - a.confidence || b.culprits.length - a.culprits.length,
+  );
   return [...groupBy(surestFirst, ({ pattern }) => pattern).values()].flatMap((own) => {
     const merged: Finding[] = [];
     for (const finding of own) {
@@ -50,6 +52,7 @@ function join(run: Run, first: Finding, second: Finding): Finding {
     severity: SEVERITIES.find((level) => level === first.severity || level === second.severity) ?? 'info',
     confidence: agree ? CONFIDENCE.agreed : first.confidence,
     alternative: agree ? undefined : first.alternative,
+    culprits: first.culprits.length > 0 ? first.culprits : second.culprits,
     nodes: distinct(first.nodes, second.nodes),
     period: periods.length > 0 ? spanOf(periods) : undefined,
     isLasting: first.isLasting || second.isLasting,

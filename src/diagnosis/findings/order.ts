@@ -15,8 +15,9 @@ export function orderFindings({ incident }: Observed, causes: Causes): Finding[]
     ({ confidence }) => confidence > CONFIDENCE.lead,
     ({ severity }) => severity === 'critical' || severity === 'high',
     (finding) => !isSymptom(finding) && finding.pattern !== 'program-error',
-    ({ confidence }) => confidence,
     isBasicFault,
+    ({ confidence }) => confidence,
+    ({ culprits }) => culprits.length > 0,
     ({ severity }) => -SEVERITIES.indexOf(severity),
   ];
   return [...causes.keys()].sort(

@@ -5,7 +5,7 @@ import { pythonErrorOffset, startsPythonTrace } from './traces/python.ts';
 
 /** First lines of crash output from Go, Rust, Java, Python, PHP, Erlang, V8, C++, sanitizers and shells. */
 const FATAL =
-  /^(?:panic: |fatal error: |FATAL ERROR: |Fatal Python error: |thread '[^']*' (?:\(\d+\) )?panicked at |terminate called |Segmentation fault|Killed$|\*\*\* (?:stack smashing|Error in)|PHP Fatal error: |Unhandled [Ee]xception|# A fatal error has been detected|#\s+There is insufficient memory|\[signal SIG|SIG[A-Z]{3,6}: |Runtime terminating during boot|Error occurred during initialization of (?:VM|boot layer)|Error: (?:Could not find or load main class|Unable to access jarfile) )/;
+  /^(?:panic: |fatal error: |FATAL ERROR: |Fatal Python error: |thread '[^']*' (?:\(\d+\) )?panicked at |terminate called |Segmentation fault|Killed$|\*\*\* (?:stack smashing|Error in)|PHP Fatal error: |Unhandled [Ee]xception|# A fatal error has been detected|#\s+There is insufficient memory|\[signal SIG|SIG[A-Z]{3,6}: (?!.{0,200}mask(?:\[0\])?=)|Runtime terminating during boot|Error occurred during initialization of (?:VM|boot layer)|Error: (?:Could not find or load main class|Unable to access jarfile) )/;
 const ERROR = /^(?:Exception in thread "|Uncaught |unhandledRejection|Unhandled promise rejection)/;
 /**
  * Node prints the location of the throw first. Text that it parsed for the program, such as JSON, has no

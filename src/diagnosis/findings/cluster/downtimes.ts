@@ -45,7 +45,12 @@ function nameOf(run: Run, downtime: Downtime): Name | undefined {
     const last = type === 'loop' ? downtime.lives.at(-1)?.next : undefined;
     const isLasting = last?.end?.how === 'exit' || (run.isWhole && isNearEnd(run, downtime));
     // Exits without starts may be those of a part of the process.
-    return { pattern: 'crash-loop', severity: 'high', confidence: last ? confidence : CONFIDENCE.stated, isLasting };
+    return {
+      pattern: 'crash-loop',
+      severity: 'high',
+      confidence: last ? confidence : CONFIDENCE.stated,
+      isLasting,
+    };
   }
   const { end, next } = downtime.life;
   const isLasting = next === undefined;

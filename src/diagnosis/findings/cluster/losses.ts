@@ -63,8 +63,9 @@ export function firstComplaints({ spells }: Pick<Loss, 'spells'>): number[] {
   return spells.flatMap(({ rows }) => rows[0] ?? []);
 }
 
-function periodOf({ period, returnMs = period.endMs }: Loss): Period {
-  return { startMs: period.startMs, endMs: Math.max(period.endMs, returnMs) };
+/** It ends with the last complaint, or when the last reporter says that it has the peer back. */
+function periodOf({ period, spells }: Loss): Period {
+  return { ...period, endMs: spells.reduce((ms, { returnMs = ms }) => Math.max(ms, returnMs), period.endMs) };
 }
 
 function isLasting(run: Run, { returnMs, rows, meanwhile }: Loss): boolean {
@@ -103,7 +104,8 @@ function nameOf(run: Run, loss: Loss, losses: readonly Loss[], brokeHabit: boole
     };
   if (answers.length === 0 && !has(loss, 'refused')) {
     const cutOff = { pattern: 'network-partition', culprits: reportersOf(loss) };
-    if (isCutOff && has(loss, 'no route', 'connect timeout')) return { ...cutOff, confidence: CONFIDENCE.stated };
+    if (isCutOff && has(loss, 'no route', 'connect timeout'))
+      return { ...cutOff, confidence: CONFIDENCE.stated };
     if (losses.some((other) => isLostItself(loss, other))) return undefined;
     if (isCutOff && meanwhile?.did !== 'nothing') return { ...cutOff, confidence: CONFIDENCE.lead };
   }
@@ -125,8 +127,12 @@ function isLostItself(loss: Loss, other: Loss): boolean {
 /** Whether a replica of a lost node neither lost a peer at that time nor was lost. */
 function hasBystander({ nodes, loaded }: Run, { peer, period }: Loss, losses: readonly Loss[]): boolean {
   const { map } = loaded.inputs;
-  const involved = losses.flatMap((loss) => (overlap(loss.period, period) ? [loss.peer, ...reportersOf(loss)] : []));
-  return nodes.some(({ name }) => name && !involved.includes(name) && map.serviceOf(name) === map.serviceOf(peer));
+  const involved = losses.flatMap((loss) =>
+    overlap(loss.period, period) ? [loss.peer, ...reportersOf(loss)] : [],
+  );
+  return nodes.some(
+    ({ name }) => name && !involved.includes(name) && map.serviceOf(name) === map.serviceOf(peer),
+  );
 }
 
 function has({ problems }: Loss, ...wanted: Problem[]): boolean {
@@ -134,15 +140,20 @@ function has({ problems }: Loss, ...wanted: Problem[]): boolean {
 }
 
 /** The host of a dead process refuses connections, that of a paused one accepts them, and one that is cut off does neither. */
-function ofSilentPeer(run: Run, loss: Loss, silence: { startMs: number; endMs: number | undefined }, brokeHabit: boolean): Name {
+function ofSilentPeer(
+  run: Run,
+  loss: Loss,
+  silence: { startMs: number; endMs: number | undefined },
+  brokeHabit: boolean,
+): Name {
   const { startMs, endMs } = silence;
-  const { stated, agreed } = CONFIDENCE;
+  const { lead, stated, agreed } = CONFIDENCE;
   const { peer, period } = loss;
   if (endMs === undefined) {
     const title = `${peer} logged nothing after ${run.clock.at(startMs)}, and was lost at ${run.clock.at(period.startMs)}`;
     if (has(loss, 'refused')) return { pattern: 'node-crash', confidence: agreed, title };
     if (loss.returnMs !== undefined)
-      return { pattern: 'process-pause', confidence: CONFIDENCE.lead, alternative: 'network-partition' };
+      return { pattern: 'process-pause', confidence: lead, alternative: 'network-partition' };
     return has(loss, 'no route', 'connect timeout')
       ? { pattern: 'network-partition', confidence: stated, alternative: 'node-crash' }
       : { pattern: 'node-crash', confidence: stated, alternative: 'process-pause', title };
@@ -151,11 +162,16 @@ function ofSilentPeer(run: Run, loss: Loss, silence: { startMs: number; endMs: n
     return { pattern: 'node-crash', confidence: stated, alternative: 'process-pause' };
   if (has(loss, 'no route', 'connect timeout'))
     return { pattern: 'network-partition', confidence: stated, alternative: 'process-pause' };
+  // To one caller alone, a server that is blocked by something else looks the same.
+  const isWitnessed = reportersOf(loss).length > 1;
   // The silence of a quiet node says nothing, unless its open connections went unanswered.
   if (!brokeHabit && !has(loss, 'read timeout'))
-    return { pattern: 'process-pause', confidence: stated, alternative: 'network-partition' };
-  // To one caller alone, a server that is blocked by something else looks the same.
-  const confidence = reportersOf(loss).length > 1 ? agreed : stated;
+    return {
+      pattern: 'process-pause',
+      confidence: isWitnessed ? stated : lead,
+      alternative: 'network-partition',
+    };
+  const confidence = isWitnessed ? agreed : stated;
   const title = `${peer} stood still: it was lost at ${run.clock.at(period.startMs)}, and logged nothing ${run.clock.during({ startMs, endMs })}`;
   return { pattern: 'process-pause', confidence, title };
 }
