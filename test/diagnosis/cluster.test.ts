@@ -27,11 +27,11 @@ const leads = (term: number) => `INFO became leader at term ${term}`;
 
 describe('nodes', () => {
   it('tells a restart without a shutdown, and suspects the node instead of its caller', async () => {
-    const { verdict, suspects, timeline } = await diagnoseFiles({
+    const { page, suspects, timeline } = await diagnoseFiles({
       'db.log': node({ 120: START }, [100, 120]),
       'api.log': node(during(100, 119, refused('db'))),
     });
-    expect(verdict).toContain('db restarted at 08:02:00 without logging a shutdown');
+    expect(page).toContain('db restarted at 08:02:00 without logging a shutdown');
     expect(suspects?.map(({ component }) => component)).toEqual(['db']);
     expect(timeline).toContainEqual(
       expect.objectContaining({ node: 'db', event: 'started again without a shutdown' }),

@@ -139,11 +139,11 @@ describe('leaders', () => {
   });
 
   it('names a lost quorum when two of three members are down, but not one', async () => {
-    const down = node({ 130: START }, [100, 130]);
+    const down = () => node({ 130: START }, [100, 130]);
     const first = (...peers: string[]) => node({ 2: leads(2), ...during(100, 129, peers.map(refused)) });
-    const two = await namesIn({ 'db1.log': first('db2', 'db3'), 'db2.log': down, 'db3.log': down });
+    const two = await namesIn({ 'db1.log': first('db2', 'db3'), 'db2.log': down(), 'db3.log': down() });
     expect(two).toContain('quorum-loss db2,db3 0.6');
-    expect(await namesIn({ 'db1.log': first('db3'), 'db2.log': node(), 'db3.log': down })).toEqual([
+    expect(await namesIn({ 'db1.log': first('db3'), 'db2.log': node(), 'db3.log': down() })).toEqual([
       'node-crash db3 0.9',
     ]);
   });

@@ -11,12 +11,16 @@ export const refused = (peer: string) => `ERROR dial tcp ${peer}:7000: connect: 
 export const noRoute = (peer: string) => `WARN dial tcp ${peer}:7000: connect: no route to host`;
 export const leads = (term: number) => `INFO became leader at term ${term}`;
 
+let logs = 0;
+
 /** A node that starts, and then logs once a second, except from `down[0]` to before `down[1]`. */
 export function node(lines: Lines = {}, [from, to]: [number, number] = [0, 0], seconds = 300): string {
+  // Equal files would be taken for copies of one.
+  const first = 1000 * logs++;
   const all: Lines = { 0: START, ...lines };
   return logOf(
     seconds,
-    (second) => all[second] ?? ((second < from || second >= to) && `INFO applied entry ${second}`),
+    (second) => all[second] ?? ((second < from || second >= to) && `INFO applied entry ${first + second}`),
   );
 }
 

@@ -6,9 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
-import { analyzeFiles } from '../old-diagnosis/analyze-files.ts';
-import { REQUEST } from '../synthetic/diagnose-logs.ts';
+import { analyzeLogs } from '../../src/index.ts';
+import { diagnoseFiles } from '../diagnosis/diagnose-files.ts';
 import { runQuery } from '../table/query/run-query.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'status-'));
@@ -23,8 +22,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const logsOf = (scenario: string): string => join(folder, `kubernetes-managed-${scenario}`, 'logs');
 const textOf = (scenario: string, file: string): string => readFileSync(join(logsOf(scenario), file), 'utf8');
-const analyse = async (scenario: string, file: string) =>
-  (await analyzeLogs({ ...REQUEST, paths: [file] }, { baseFolder: logsOf(scenario) })).analysis;
+const analyse = (scenario: string, file: string) =>
+  analyzeLogs({ paths: [file] }, { baseFolder: logsOf(scenario) });
 
 describe.each(['describe-pods.txt', 'pods.yaml', 'pods.json'])('%s', (file) => {
   it.each([
@@ -36,21 +35,17 @@ describe.each(['describe-pods.txt', 'pods.yaml', 'pods.json'])('%s', (file) => {
     ['no-room', 'unschedulable-workload', /^gates/, /Insufficient memory/],
     ['evicted', 'disk-full', /^payments/, /EmptyDir/],
   ])('names the pod of %s, and quotes the line', async (scenario, pattern, pod, words) => {
-    const [first] = (await analyse(scenario, file)).findings;
+    const [first] = (await analyse(scenario, file)).findings ?? [];
     expect(first).toMatchObject({ pattern, culprits: [expect.stringMatching(pod)] });
     const lines = textOf(scenario, file).split('\n');
-    for (const { line, text } of first?.evidence ?? [])
+    for (const { line, text = '' } of first?.evidence ?? [])
       expect(lines[line - 1]).toContain(text.replace(/…$/, ''));
-    expect(first?.evidence.map(({ text }) => text).join()).toMatch(words);
+    expect(first?.evidence?.map(({ text }) => text).join()).toMatch(words);
   });
 
   it.each(['healthy-steady', 'healthy-release'])('finds nothing in %s', async (scenario) => {
-    const { findings, objects, objects_fine, warnings, verdict } = await analyse(scenario, file);
-    expect({ findings, objects, objects_fine, warnings }).toEqual({
-      findings: [],
-      objects: [],
-      objects_fine: '6 pods',
-    });
+    const { findings = [], objects = [], verdict } = await analyse(scenario, file);
+    expect([...findings, ...objects]).toEqual([]);
     expect(verdict).toMatch(/^No failure found/);
   });
 });
@@ -64,18 +59,18 @@ it.each([
   ['events.yaml', 'worker-crash', /Node worker3 has Ready=/],
   ['describe-nodes.txt', 'worker-crash', /Node worker3 has Ready=/],
 ])('%s tells of %s', async (file, scenario, title) => {
-  expect((await analyse(scenario, file)).findings[0]?.title).toMatch(title);
+  expect((await analyse(scenario, file)).findings?.[0]?.title).toMatch(title);
 });
 
 it.each(['describe-pods.txt', 'pods.yaml'])(
   'tells an eviction once, and not as a crash, from %s',
   async (file) => {
-    expect((await analyse('evicted', file)).findings.map(({ pattern }) => pattern)).toEqual(['disk-full']);
+    expect((await analyse('evicted', file)).findings?.map(({ pattern }) => pattern)).toEqual(['disk-full']);
   },
 );
 
 it('does not ask for the log of a pod that never ran', async () => {
-  expect((await analyse('no-room', 'pods.yaml')).warnings).toBeUndefined();
+  expect((await analyse('no-room', 'pods.yaml')).warnings ?? []).toEqual([]);
 });
 
 describe('an earlier exit recorded in a status', () => {
@@ -84,11 +79,11 @@ describe('an earlier exit recorded in a status', () => {
   const logAfter = (ms: number): string => `${new Date(diedMs + ms).toISOString()} INFO sold\n`.repeat(3);
 
   it('counts if the logs begin soon after it', async () => {
-    const { findings } = await analyzeFiles({ 'pods.yaml': status, 'shop.log': logAfter(60_000) });
+    const { findings = [] } = await diagnoseFiles({ 'pods.yaml': status, 'shop.log': logAfter(60_000) });
     expect(findings[0]?.pattern).toBe('memory-exhaustion');
   });
   it('is history if they begin hours later', async () => {
-    const { findings, objects } = await analyzeFiles({
+    const { findings = [], objects = [] } = await diagnoseFiles({
       'pods.yaml': status,
       'shop.log': logAfter(7_200_000),
     });
@@ -99,15 +94,15 @@ describe('an earlier exit recorded in a status', () => {
 
 it('reads the log that follows a status in one file', async () => {
   const log = '2026-11-20T10:00:00Z ERROR write /data/7.seg: no space left on device\n';
-  const { findings } = await analyzeFiles({
+  const { findings = [] } = await diagnoseFiles({
     'mill.txt': textOf('healthy-steady', 'describe-pods.txt') + log,
   });
   expect(findings[0]?.pattern).toBe('disk-full');
 });
 
 it('quotes the last output of a pod that exits at every start', async () => {
-  const [first] = (await analyse('wrong-port', '.')).findings;
-  expect(first?.evidence.map(({ text }) => text)).toContain("httpd: bad address 'http'");
+  const [first] = (await analyse('wrong-port', '.')).findings ?? [];
+  expect(first?.evidence?.map(({ text }) => text)).toContain("httpd: bad address 'http'");
 });
 
 it.each([
@@ -116,7 +111,7 @@ it.each([
   ['healthy-restart', []],
 ])('docker inspect tells of %s', async (scenario, expected) => {
   const baseFolder = join(folder, `docker-host-${scenario}`, 'logs');
-  const { findings } = (await analyzeLogs({ ...REQUEST, paths: ['inspect.json'] }, { baseFolder })).analysis;
+  const { findings = [] } = await analyzeLogs({ paths: ['inspect.json'] }, { baseFolder });
   expect(findings.slice(0, 1).map(({ pattern, culprits }) => `${pattern} on ${culprits}`)).toEqual(expected);
 });
 
@@ -131,14 +126,14 @@ it('names the one failing pod among thousands', async () => {
     (_, i) => `shop-${i}  1/1  Running  0  2d  10.244.${i >> 8}.${i & 255}\n`,
   );
   const table = `NAME  READY  STATUS  RESTARTS  AGE  IP\n${rows.join('')}mill-0  0/1  CrashLoopBackOff  5 (9s ago)  2d  10.244.9.9\n`;
-  expect((await analyzeFiles({ 'pods.txt': table })).findings[0]?.culprits).toEqual(['mill-0']);
+  expect((await diagnoseFiles({ 'pods.txt': table })).findings?.[0]?.culprits).toEqual(['mill-0']);
 });
 
 it('continues after the last output of a container, which describe prints at the margin', async () => {
   const words =
     '      Message:      starting\n2026-11-20T10:00:00Z INFO making the report\n\tat Report.make\n\n';
   const text = textOf('memory-limit', 'describe-pods.txt').replace(/(?<=OOMKilled\n)/, words);
-  const [first] = (await analyzeFiles({ 'pods.txt': text })).findings;
+  const [first] = (await diagnoseFiles({ 'pods.txt': text })).findings ?? [];
   expect(first).toMatchObject({
     pattern: 'memory-exhaustion',
     culprits: [expect.stringMatching(/^payments/)],

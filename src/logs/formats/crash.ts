@@ -42,6 +42,8 @@ export function readTrace(text: string): LogEvent | undefined {
 
 /** The error line of a Node report, which comes after the location of the throw. */
 const NODE_ERROR = /^(?:\[?\w*(?:Error|Exception)\b|Uncaught )/;
+/** The signal or assertion that ended a JVM. */
+const JVM_ERROR = /^#\s{1,4}(?:SIG[A-Z]|EXCEPTION_|Internal Error)/;
 /** Rust and C++ print where or what was thrown first, and the reason on the next line. */
 const REASON_FOLLOWS = /^(?:thread '.{1,300} panicked at \S{1,300}:$|terminate called after throwing )/;
 const TRAILER = /^(?:$|note: |stack backtrace:|Aborted)/;
@@ -86,6 +88,11 @@ function isOutermost(lines: readonly string[], at: number): boolean {
 function errorOffset(lines: readonly string[], from: number): number {
   const first = lines[from] ?? '';
   if (startsPythonTrace(first)) return Math.max(from, pythonErrorOffset(lines));
+  if (first[0] === '#')
+    return Math.max(
+      from,
+      lines.findIndex((line) => JVM_ERROR.test(line)),
+    );
   if (NODE.test(first))
     return Math.max(
       from,
@@ -102,17 +109,24 @@ export function repeatsCrash(record: LogEvent, text: string): boolean {
 }
 
 function continuesCrash(record: LogEvent, text: string): boolean {
+  // Each line of a JVM's report begins with `#`.
+  if (text[0] === '#' && (record.own ?? record).raw[0] === '#') return !repeatsCrash(record, text);
   return isSpace(codeAt(text, 0)) || (readCrash(text) !== undefined && !repeatsCrash(record, text));
 }
 
 /** What a runtime prints, without a log header, when a process crashes. */
 export const crashFormat: LogFormat = {
   name: 'crash',
-  lead: /^(?:[A-Za-z][A-Za-z]|\/|<a)/,
+  lead: /^(?:[A-Za-z][A-Za-z]|\/|<a|# )/,
   parse: readCrash,
   takesLine: continuesCrash,
   finish: finishCrash,
   samples: [
+    {
+      text: '# A fatal error has been detected by the Java Runtime Environment:\n#\n#  SIGBUS (0x7) at pc=0x1',
+      level: 'fatal',
+      message: '#  SIGBUS (0x7) at pc=0x1',
+    },
     { text: 'panic: nil map\n\ngoroutine 1 [running]:', level: 'fatal', message: 'panic: nil map' },
     {
       text: '/srv/api.js:12\n  throw error;\n  ^\nTypeError: boom',
