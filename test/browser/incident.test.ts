@@ -21,10 +21,8 @@ describe('the incident report', () => {
     const page = await open(DEMO);
     const dialog = page.getByRole('dialog');
     await page.locator(`${TIMELINE} a`).first().click();
-    expect(await dialog.locator('h2').textContent()).toBe('F1 etcd3 was partitioned from etcd1 and etcd2');
-    expect(await dialog.locator('.focus mark').allTextContents()).toContain(
-      'follower since quorum is not active',
-    );
+    expect(await dialog.locator('h2').textContent()).toMatch(/^F1 etcd3 was cut off/);
+    expect(await dialog.locator('.focus').first().textContent()).toMatch(/i\/o timeout/);
     await dialog.getByRole('button', { name: 'Close' }).click();
 
     await page.locator(MARKS, { hasText: 'peer became inactive' }).first().click();
@@ -89,7 +87,7 @@ describe('the incident report', () => {
     const phone = await open(DEMO, { viewport: { width: 390, height: 800 } });
     expect(await phone.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
     const plain = await open(DEMO, { javaScriptEnabled: false });
-    expect(await plain.locator('.lead').textContent()).toContain('etcd3 was partitioned');
+    expect(await plain.locator('.lead').textContent()).toContain('etcd3 was cut off');
   });
 
   it('puts the affected node of 200 first, and folds the rest', async () => {

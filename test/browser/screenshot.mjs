@@ -15,7 +15,7 @@ try {
     paths: ['sessions/etcd-leader-cut-off/logs'],
     report_path: join(folder, 'report.html'),
   });
-  const page = await browser.newPage({ viewport: { width: 1100, height: 1000 }, deviceScaleFactor: 1.5 });
+  const page = await browser.newPage({ viewport: { width: 1100, height: 1200 }, deviceScaleFactor: 1.5 });
   await page.goto(pathToFileURL(report).href);
   const top = (await page.locator('.lead').boundingBox()).y - 8;
   const chart = await page.locator('[data-chart="timeline"]').boundingBox();
