@@ -117,7 +117,7 @@ describe('a reduced fetch from two shards', () => {
     ['takes scattered slow calls for normal', 'tail', (i: number) => i % 211 === 100, []],
   ])('%s', async (_name, table, isSlow, changes) => {
     const calls = Array.from({ length: 7_200 }, (_, i) => {
-      const tookMs = (isSlow(i) ? 2_000 : 20) + ((i * 7) % 13);
+      const tookMs = (isSlow(i) ? 2_000 : 20) + ((i * i) % 13);
       return row(
         'api',
         i * 500,

@@ -226,7 +226,9 @@ describe('a reduced window', () => {
       const { ours, theirs, path } = await compare(name);
       expect(requestFacts(ours)).toEqual([]);
       expect(ours.suspects).toEqual(theirs.suspects);
-      expect((await analyze(join(path, 'spans.jsonl'), 'Is all well?')).verdict).toMatch(/^No failure found/);
+      expect((await analyze(join(path, 'spans.jsonl'), 'Is all well?')).verdict).toMatch(
+        /^No (failure|incident).*The spans are examples/,
+      );
     },
   );
 
@@ -258,6 +260,8 @@ describe('a reduced window', () => {
       selector: 'ServiceName=rates',
     });
     expectWholeTraces(spansOf(path));
-    expect((await analyze(join(path, 'spans.jsonl'), 'rates')).verdict).toMatch(/^No failure found/);
+    expect((await analyze(join(path, 'spans.jsonl'), 'rates')).verdict).toMatch(
+      /^No (failure|incident).*The spans are examples/,
+    );
   });
 });

@@ -33,9 +33,13 @@ export function gapsOf({ setting: { run }, sources, incident }: Observed): strin
   ];
 }
 
-/** A sentence on what the counts of an answer mean if its logs are reduced. None otherwise. */
+/** A sentence on what the counts of an answer mean if its input is a reduced capture. None otherwise. */
 export function describeReduction({ setting: { run } }: Observed): string[] {
-  if (run.omitted.records === 0) return [];
+  if (run.omitted.records === 0) {
+    // Only its spans were reduced.
+    const isReduced = run.loaded.inputs.warnings.some((warning) => warning.startsWith('Reduced input:'));
+    return isReduced ? ['The spans are examples: only counts marked "about" are of all requests'] : [];
+  }
   return [
     `The source only counted ${counted(run.omitted.records, 'further record')}: counts marked "about" include them, others may not, and ids and request lines were not checked`,
   ];
