@@ -35,6 +35,18 @@ const RUNS: Record<string, (isFaulty: boolean) => Files> = {
         log((s) => `applied version=${s} hash=${isFaulty && n === 3 && s > 50 ? 'ff' : 'ab'}12cd${100 + s}`),
       ]),
     ),
+  'byzantine-silent-failure': (isFaulty) => {
+    const vote = (s: number) => s > 0 && `vote cast on ticket T-${s - 1}`;
+    return {
+      'chair.log': log((s) => `opened ticket T-${s}`),
+      'voter-1.log': log(vote),
+      'voter-2.log': log((s) => vote(s) || 'ready'),
+      'voter-3.log': log((s) => !(isFaulty && s > 60) && (vote(s) || 'here')),
+    };
+  },
+  'orphaned-task': (isFaulty) => ({
+    'worker.log': log((s) => [`claimed task=t-${s}`, !(isFaulty && inFault(s)) && `completed task=t-${s}`]),
+  }),
   'latency-spike': (isFaulty) => ({
     'api.log': log((s) =>
       [1, 2].map((n) => `GET /items status=200 duration_ms=${(isFaulty && inFault(s) ? 2_000 : 20) + n}`),

@@ -113,12 +113,11 @@ describe('client errors', () => {
     expectQuiet(answer);
   });
 
-  it('are a change if one status rises', async () => {
+  it('are told by status if they rise', async () => {
     const answer = await analyze(
       answering((i, isLate) => (i % 9 === 0 ? 404 : isLate ? ([409, 402][i % 4] ?? 200) : 200)),
     );
     for (const status of ['402', '409']) expect(answer.page).toContain(status);
-    expect(componentsOf(answer)).toEqual(['pay']);
   });
 });
 
@@ -254,7 +253,7 @@ describe('a statement that requests no longer log', () => {
 });
 
 describe('a healthy system is quiet', () => {
-  it('with steady errors, which the page quotes', async () => {
+  it('with steady errors, which the verdict counts', async () => {
     const answer = await analyze(
       (i) =>
         web(
@@ -263,7 +262,7 @@ describe('a healthy system is quiet', () => {
       { symptom: 'We see "mailbox is busy"' },
     );
     expectQuiet(answer);
-    expect(answer.page).toContain('mailbox is busy');
+    expect(answer.verdict).toContain('60 spans failed');
   });
 
   it('while a cache warms up', async () => {

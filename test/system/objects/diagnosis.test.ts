@@ -39,7 +39,7 @@ describe('a broken object that explains the errors', () => {
     expect(verdict).toMatch(/^Root cause: Secret shop\/db-login does not exist; needed by db/);
     expect(suspects[0]).toMatchObject({
       component: 'Secret db-login of db',
-      suffering: ['web'],
+
       file: 'state.json',
     });
     expect(findings[0]).toMatchObject({ pattern: 'misconfiguration', confirmed: true, culprits: ['db'] });

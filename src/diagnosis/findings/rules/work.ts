@@ -3,6 +3,7 @@
 import type { PatternId } from '../../../catalog/patterns/names.ts';
 import type { Anomaly } from '../../facts/work/anomaly.ts';
 import type { Story } from '../../facts/work/stories.ts';
+import type { Action } from '../../facts/work/vocabulary.ts';
 import type { Observed } from '../../observed.ts';
 import { ERROR } from '../../run/gravity.ts';
 import { type Run, writersOf } from '../../run/run.ts';
@@ -69,7 +70,9 @@ function patternsOf(run: Run, anomaly: Anomaly): [PatternId, PatternId?] {
 
 /** A task that a worker took and never finished is orphaned. Anything else that stops was lost on its way. */
 function wasTaken({ steps }: Story): boolean {
-  return steps.some(({ actions }) => actions.has('claim') || actions.has('take'));
+  const did = (...wanted: Action[]): boolean =>
+    steps.some(({ actions }) => wanted.some((action) => actions.has(action)));
+  return did('claim', 'take') && !did('finish', 'emit');
 }
 
 /** A member that stays out, a replica that differs from all others, or the only node that does something twice. */
