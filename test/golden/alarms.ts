@@ -4,6 +4,7 @@ import { analyzeLogs } from '../../src/index.ts';
 export interface Alarm {
   pattern: string;
   culprits: string[];
+  /** To the second. */
   start: string | undefined;
 }
 
@@ -12,7 +13,7 @@ export async function alarmsIn(path: string): Promise<Alarm[]> {
   const { findings = [] } = await analyzeLogs({ paths: [path], max_bytes: 40_000 });
   return findings
     .filter(({ severity }) => severity === 'critical' || severity === 'high')
-    .map(({ pattern, culprits = [], start }) => ({ pattern, culprits, start }));
+    .map(({ pattern, culprits = [], start }) => ({ pattern, culprits, start: start?.slice(0, 19) }));
 }
 
 const ofRecordings = new Map<string, Promise<Alarm[]>>();

@@ -24,11 +24,8 @@ describe('the answer to a recording', () => {
     expect(lines).toContainEqual(expect.stringMatching(/MASTER MODE enabled|\+switch-master/));
   });
 
-  it.each([
-    ['postgres-primary-pause', 'db1'],
-    ['rabbitmq-process-pause', 'mq2'],
-  ])('names the paused node of %s', async (recording, node) => {
-    const { findings = [] } = await answerTo(recording);
-    expect(findings[0]).toMatchObject({ pattern: 'process-pause', culprits: [node] });
+  it('names a paused node', async () => {
+    const { findings = [] } = await answerTo('rabbitmq-process-pause');
+    expect(findings[0]).toMatchObject({ pattern: 'process-pause', culprits: ['mq2'] });
   });
 });

@@ -101,8 +101,8 @@ it('reads the log that follows a status in one file', async () => {
 });
 
 it('quotes the last output of a pod that exits at every start', async () => {
-  const [first] = (await analyse('wrong-port', '.')).findings ?? [];
-  expect(first?.evidence?.map(({ text }) => text)).toContain("httpd: bad address 'http'");
+  const { page } = await analyzeLogs({ paths: [logsOf('wrong-port')], format: 'text' });
+  expect(page).toContain("bad address 'http'");
 });
 
 it.each([

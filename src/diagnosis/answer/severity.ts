@@ -4,6 +4,7 @@ import { SEVERITIES, type Severity } from '../../catalog/patterns/categories.ts'
 import { sumBy } from '../../common/counting.ts';
 import type { FindingRow } from '../answer-schema.ts';
 import { isError } from '../changes/change.ts';
+import type { Episode } from '../changes/episodes.ts';
 import type { Incident } from '../changes/incident.ts';
 import type { Diagnosis } from './diagnosis.ts';
 
@@ -15,16 +16,21 @@ const OUTAGE = { harm: 0.7, errors: 20 };
  * @param earlier the findings of a run that it was compared with. Only what is new since then counts.
  */
 export function severityOfRun(
-  { findings, incident, verification }: Diagnosis,
+  { findings, incident, episodes, verification }: Diagnosis,
   earlier: readonly FindingRow[],
 ): Severity | undefined {
   const fresh = findings.filter(({ pattern }) => !earlier.some((old) => old.pattern === pattern));
   const isNew = verification === undefined || verification.worse.length > 0;
-  const all = [...fresh.map(({ severity }) => severity), incident && isNew && severityOfIncident(incident)];
+  const all = [
+    ...fresh.map(({ severity }) => severity),
+    incident && isNew && severityOfIncident(incident, episodes),
+  ];
   return SEVERITIES.find((severity) => all.includes(severity));
 }
 
-function severityOfIncident({ failure, episode }: Incident): Severity {
-  const errors = sumBy(episode?.changes.filter(isError) ?? [], ({ rows }) => rows.length);
-  return (failure?.failure?.harm ?? 0) >= OUTAGE.harm || errors >= OUTAGE.errors ? 'high' : 'medium';
+/** Any episode counts, since the symptom decides which of them the verdict tells. */
+function severityOfIncident({ failure }: Incident, episodes: readonly Episode[]): Severity {
+  const isFlood = ({ changes }: Episode): boolean =>
+    sumBy(changes.filter(isError), ({ rows }) => rows.length) >= OUTAGE.errors;
+  return (failure?.failure?.harm ?? 0) >= OUTAGE.harm || episodes.some(isFlood) ? 'high' : 'medium';
 }

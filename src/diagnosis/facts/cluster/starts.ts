@@ -202,8 +202,8 @@ class StartFinder {
 
   /** For software whose banner the catalog lacks: the first line of the log comes again after an end and a silence. */
   #reopenings(): Start[] {
-    const { rows } = this.#kind(0);
-    if (this.#marks.length === 0 || rows.length > (MAX_RARE + 1) * this.#run.nodes.length) return [];
+    if (this.#marks.length === 0 || this.#kind(0).rows.length > (MAX_RARE + 1) * this.#run.nodes.length)
+      return [];
     const starts: Start[] = [];
     for (let sign = 1; sign < this.#rows.length; sign++) {
       if (this.#kind(sign) !== this.#kind(0)) continue;
