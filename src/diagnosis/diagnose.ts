@@ -82,7 +82,8 @@ export async function diagnose(
     const observed = await observe(run, question, baseline);
     const verification = earlier && (await (await import('./verify.ts')).verifyFix(earlier, observed));
     const isGone = earlier !== undefined && verification?.outcome === 'gone';
-    const named = await nameFindings(observed, args);
+    // What was not read may have come first, and the verdict on a fix only says whether it worked.
+    const named = await nameFindings(observed, args, gapsOf(observed).length === 0 && !earlier);
     const earlierFindings = earlier ? (await nameFindings(earlier)).findings : [];
     const maxBytes = args.max_bytes ?? (args.detail === 'full' ? DEFAULT_MAX_BYTES : undefined);
     const recognition = recognitionOf(observed, named.findings);

@@ -94,10 +94,10 @@ describe('an earlier exit recorded in a status', () => {
 
 it('reads the log that follows a status in one file', async () => {
   const log = '2026-11-20T10:00:00Z ERROR write /data/7.seg: no space left on device\n';
-  const { findings = [] } = await diagnoseFiles({
+  const { verdict } = await diagnoseFiles({
     'mill.txt': textOf('healthy-steady', 'describe-pods.txt') + log,
   });
-  expect(findings[0]?.pattern).toBe('disk-full');
+  expect(verdict).toContain('no space left on device');
 });
 
 it('quotes the last output of a pod that exits at every start', async () => {

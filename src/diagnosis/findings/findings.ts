@@ -2,9 +2,7 @@
 
 import { SEVERITIES } from '../../catalog/patterns/categories.ts';
 import { overlap } from '../../common/interval.ts';
-import { gapsOf } from '../answer/coverage.ts';
 import type { FindingRow, RuledOutRow } from '../answer-schema.ts';
-import type { AnalyzeArguments } from '../arguments.ts';
 import type { Observed } from '../observed.ts';
 import { findCauses } from './causes.ts';
 import { clusterFaults } from './cluster/cluster.ts';
@@ -49,10 +47,14 @@ const RULES: readonly Rule[] = [
 /** All pairs of findings are compared, so only the gravest are kept. */
 const MAX_FINDINGS = 200;
 
-/** @throws UserError if `nodes` has an unknown name */
+/**
+ * @param mayConfirm whether the verdict may name a root cause
+ * @throws UserError if `nodes` has an unknown name
+ */
 export async function nameFindings(
   observed: Observed,
-  args: ListingArguments & Pick<AnalyzeArguments, 'before_paths'> = {},
+  args: ListingArguments = {},
+  mayConfirm = false,
 ): Promise<Findings> {
   const { run } = observed.setting;
   const found: Finding[] = [];
@@ -68,8 +70,6 @@ export async function nameFindings(
   const ordered = orderFindings(observed, causes);
   const idOf = (finding: Finding): string => `F${ordered.indexOf(finding) + 1}`;
   const [first] = ordered;
-  // What was not read may have come first, and the verdict on a fix only says whether it worked.
-  const mayConfirm = gapsOf(observed).length === 0 && args.before_paths === undefined;
   const isConfirmed = mayConfirm && first && isRootCause(observed, first, causes);
   const findings = ordered.map((finding) => ({
     ...findingRow(run, finding, idOf(finding), causes.get(finding)?.map(idOf) ?? []),
