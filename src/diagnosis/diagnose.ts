@@ -8,6 +8,7 @@ import { pipeName } from '../input/files/streams.ts';
 import { fileVersions } from '../logs/file-versions.ts';
 import type { KnownNormal } from '../logs/templates/fingerprint.ts';
 import { checkTimezone, parseRequestedRange } from '../logs/times/parse-time.ts';
+import { absoluteArguments } from '../logs/times/time-range.ts';
 import { type LoadedTable, type TableContext, withTable } from '../table/load-table.ts';
 import type { Inputs, TableRequest } from '../table/open-inputs.ts';
 import { withMixedLogs } from '../table/other-telemetry.ts';
@@ -97,7 +98,13 @@ export async function diagnose(
     };
     const call = { paths, args, timezone, range, inputs: loaded.inputs, versions };
     const analyzed = await register(call, context, knownId);
-    const identity = { id: analyzed.id, root: analyzed.root, isPiped: paths.some(pipeName), report };
+    const identity = {
+      id: analyzed.id,
+      root: analyzed.root,
+      isPiped: paths.some(pipeName),
+      report,
+      args: { ...args, paths: [...paths], ...absoluteArguments(range) },
+    };
     if (report !== undefined) {
       const { writeReport } = await import('./report/write-report.ts');
       await writeReport(report, diagnosis, identity, { ...args, paths });

@@ -139,10 +139,13 @@ describe('hostile names and lines', () => {
 
   it('are quoted as they are, beside suggested commands that run in a shell', async () => {
     const folder = hostileFolder();
+    // A page that shows all of a short input suggests no command.
+    const time = new Date(Date.UTC(2026, 10, 3, 13, 1)).toISOString();
+    appendFileSync(join(folder, FILE), jsonLines(Array(600).fill({ time, level: 'info', host: 'db1', msg: 'idle' })));
     const { stdout } = await run(folder, 'analyze', `--logs=${FILE}`);
-    expect(stdout).toContain(` ${SHOWN_NAME}: flushed segment 31 `);
+    expect(stdout).toContain(` ${SHOWN_NAME}: write failed: `);
     expect(stdout).toContain(`No space left on device ${CALL} \`<img src=y> [a](https://a.example)`);
-    const commands = [...stdout.matchAll(/^Next, [^:]*: dsdebug (.*)/gm)];
+    const commands = [...stdout.matchAll(/^Next: dsdebug (.*)/gm)];
     expect(commands).toHaveLength(1);
     for (const [, words] of commands) {
       const result = await run(folder, ...shellWords(`${words} --json`, folder));

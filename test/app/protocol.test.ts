@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -81,7 +81,8 @@ describe('the server', () => {
     const { call } = await startServer(folder);
     for (const report_path of ['report.html', 'report.html', 'report.md']) {
       const result = await call('analyze_logs', { paths: ['app.log'], report_path });
-      expect(result.structuredContent).toMatchObject({ report: join(folder, report_path) });
+      expect(result.structuredContent?.page).toContain(`Report: ${join(folder, report_path)}`);
+      expect(readFileSync(join(folder, report_path), 'utf8')).toContain('disk full');
     }
     for (const report_path of [
       'notes.md',
@@ -137,9 +138,11 @@ describe('the server', () => {
     }
     const { call } = await startServer(folder);
     for (const [name, args, maxBytes] of [
-      ['analyze_logs', {}, 16_000],
-      ['analyze_logs', { max_bytes: 3000 }, 3000],
-      ['analyze_logs', { detail: 'full', max_bytes: 90_000 }, 40_000],
+      ['analyze_logs', {}, 4000],
+      ['analyze_logs', { max_bytes: 2000 }, 2000],
+      ['analyze_logs', { format: 'fields' }, 8000],
+      ['analyze_logs', { format: 'fields', max_bytes: 2000 }, 2000],
+      ['analyze_logs', { format: 'fields', detail: 'full', max_bytes: 90_000 }, 40_000],
       ['query_logs', { limit: 500 }, 16_000],
       ['query_logs', { limit: 500, max_bytes: 4000 }, 4000],
       ['query_logs', { group_by: 'node', limit: 500, max_bytes: 2000 }, 2000],
@@ -147,7 +150,9 @@ describe('the server', () => {
       const result = await call(name, { paths: ['.'], ...args });
       expect(result.isError, textOf(result)).not.toBe(true);
       expect(bytes(result.structuredContent)).toBeLessThanOrEqual(maxBytes);
-      if (maxBytes < 40_000) expect(result.structuredContent?.omissions).toBeDefined();
+      const { page, omissions } = result.structuredContent ?? {};
+      if (page !== undefined) expect(page).toMatch(/^Left out: /m);
+      else if (maxBytes < 40_000) expect(omissions).toBeDefined();
     }
   });
 });
@@ -203,24 +208,40 @@ describe('a call without arguments', () => {
 });
 
 describe('a long call', () => {
-  // The first half of the progress is indexing. An analysis has read no record by then.
-  it.each([
-    ['analyze_logs', 0.55],
-    ['query_logs', 0],
-  ])('returns a partial answer when the time budget runs out: %s', async (name, share) => {
-    const { client } = await startServer(bigLog(3));
-    // The clock moves only with the progress, and is past the deadline once that exceeds the share.
+  /** Calls a tool on a large log, with a clock that is past the deadline once some of it has been read. */
+  async function callLate(name: string, args: object = {}) {
+    const { client, call } = await startServer(bigLog(10));
     let nowMs = 0;
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
     onTestFinished(() => clock.mockRestore());
-    const onprogress = ({ progress, total }) => {
-      nowMs += progress > total * share ? NO_LIMIT_MS : 1000;
+    const onprogress = ({ progress }) => {
+      nowMs += progress > 0 ? NO_LIMIT_MS : 1000;
     };
-    const result = await client.callTool({ name, arguments: { paths: ['big.log'] } }, undefined, {
+    const result = await client.callTool({ name, arguments: { paths: ['big.log'], ...args } }, undefined, {
       onprogress,
       timeout: NO_LIMIT_MS,
     });
     expect(result.isError, textOf(result)).not.toBe(true);
-    expect(JSON.stringify(result.structuredContent?.omissions)).toContain('time budget');
+    return { answer: result.structuredContent, call };
+  }
+
+  it('of query_logs says that the time budget ran out', async () => {
+    expect(JSON.stringify((await callLate('query_logs')).answer.omissions)).toContain('time budget');
+  });
+
+  it('of analyze_logs begins its page with that, and the same call reads on', async () => {
+    const { answer, call } = await callLate('analyze_logs');
+    expect(answer.page).toMatch(/^Partial result: the time budget ran out, so big\.log .*repeat the call/);
+    expect(textOf(await call('analyze_logs', { paths: ['big.log'] }))).toMatch(/^No failure/);
+  });
+
+  it('of analyze_logs gives the call that reads on among its fields', async () => {
+    const { answer, call } = await callLate('analyze_logs', { format: 'fields' });
+    expect(answer.verdict).toMatch(/^Partial result: the time budget ran out/);
+    const [{ what, see }] = answer.omissions;
+    expect(what).toContain('time budget');
+    const whole = (await call(see.tool, see.arguments)).structuredContent;
+    expect(whole.verdict).toMatch(/^No failure/);
+    expect(whole.summary.events).toBeGreaterThan(answer.summary.events);
   });
 });

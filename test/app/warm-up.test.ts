@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { warmUp } from '../../src/app/service/warm-up.ts';
-import { analyzeLogs } from '../../src/old-diagnosis/analyze-logs.ts';
+import { analyzeLogs } from '../../src/index.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { within } from './surroundings.ts';
 
@@ -11,7 +11,7 @@ describe('a warm-up', () => {
   it('writes nothing and changes no later analysis', async () => {
     const baseFolder = fileURLToPath(new URL('../../sessions/etcd-disk-full', import.meta.url));
     const analyze = async (): Promise<object> => {
-      const { analysis } = await analyzeLogs({ paths: ['logs'], max_findings: 10 }, { baseFolder });
+      const analysis = await analyzeLogs({ paths: ['logs'] }, { baseFolder });
       return JSON.parse(JSON.stringify(analysis).replaceAll(analysis.analysis_id, 'id'));
     };
     const before = await analyze();

@@ -50,7 +50,9 @@ describe('dsdebug record', () => {
     expect(stderr).toMatch(/recorded 10 spans, 10 log records, 2 metrics, .*\nNext: dsdebug analyze run\n$/);
     expect(stderr).not.toContain('Recording:');
     const analysis = (await runCommand(['analyze', 'run'], { cwd })).stdout;
-    expect(analysis).toMatch(/11 records, 10 spans, \d+ metric series .* Nodes: stock[;.]/);
+    expect(analysis).toMatch(/^Read 11 records, 10 spans, \d+ metric series/m);
+    const { summary } = JSON.parse((await runCommand(['analyze', 'run', '--json'], { cwd })).stdout);
+    expect(summary.nodes).toMatchObject([{ node: 'stock' }]);
     expect(analysis).toContain('stock table missing');
     const traces = readFileSync(join(cwd, 'run/traces.jsonl'), 'utf8');
     for (const value of [/"intValue":"?-9/, /"doubleValue":0.5/, /"boolValue":false/, /"stringValue":"é"/])

@@ -26,6 +26,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const NAME = 'distributed-systems-debugging';
 const { version } = readJson(join(ROOT, 'package.json'));
 const LOGS = join(ROOT, 'sessions/etcd-leader-cut-off/logs');
+const DIAGNOSIS = /^Root cause: etcd3 .*\(network-partition\)/;
 const NOT_SOURCE = new Set(['.git', 'node_modules', 'dist', 'build', 'coverage']);
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'dsdebug-install-')));
@@ -70,7 +71,7 @@ async function connect(command, args, cwd = folder) {
 
 async function expectDiagnosis(client) {
   const { structuredContent } = await client.callTool({ name: 'analyze_logs', arguments: { paths: [LOGS] } });
-  expect(structuredContent.findings[0]).toMatchObject({ pattern: 'network-partition', culprits: ['etcd3'] });
+  expect(structuredContent.page).toMatch(DIAGNOSIS);
 }
 
 beforeAll(async () => {
@@ -122,7 +123,7 @@ describe('the tarball', () => {
 
   it('installs a command and a server that can read all its resources', async () => {
     const dsdebug = join(prefix, 'bin/dsdebug');
-    expect(await run(folder, dsdebug, 'analyze', '--logs', LOGS)).toContain('network-partition on etcd3');
+    expect(await run(folder, dsdebug, 'analyze', '--logs', LOGS)).toMatch(DIAGNOSIS);
     const client = await connect(dsdebug, ['serve', LOGS]);
     const { resources } = await client.listResources();
     expect(resources.length).toBeGreaterThan(10);

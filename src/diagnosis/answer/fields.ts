@@ -4,7 +4,9 @@ import { maxBy } from '../../common/collections.ts';
 import { contains, type Period } from '../../common/interval.ts';
 import { formatTime } from '../../common/iso.ts';
 import type { Omission } from '../../common/omission.ts';
+import type { SuggestedCall } from '../../common/safety/markup.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
+import { MAX_ANSWER_BYTES } from '../../common/size/fit-to-size.ts';
 import type { ChangeRow, DiagnosisAnswer, FindingRow } from '../answer-schema.ts';
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import { byRelevance } from '../changes/relevance.ts';
@@ -14,7 +16,7 @@ import { lastsToEnd, writersOf } from '../run/run.ts';
 import { mergeRows, type Rows } from '../run/time-order.ts';
 import { countsOf, warningsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
-import { type Identity, listKinds } from './follow-ups.ts';
+import { analyzeAgain, type Identity, listKinds } from './follow-ups.ts';
 import { RowWriter, valueWithUnit } from './row-writer.ts';
 import { summaryOf } from './summary.ts';
 import { describeEpisode, verdictOf } from './verdict.ts';
@@ -90,6 +92,8 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
   };
   const { failedSpans: _, ...counts } = countsOf(diagnosis);
   const see = listKinds(changes, identity);
+  const unlisted = unlistedOf(diagnosis, identity);
+  const larger = largerCall(diagnosis, identity, maxBytes);
   const build = (): DiagnosisAnswer => {
     const { formats: ownFormats, nodes: ownNodes, ...others } = lists;
     const omissions = entries.flatMap(({ name, rows, count }): Omission | [] =>
@@ -97,13 +101,16 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
         ? { what: name, count: count - rows.length, ...(name === 'changes' && see && { see }) }
         : [],
     );
+    // One larger answer shows more of every list, so its call is given once.
+    const first = omissions.find((omission) => omission.see === undefined);
+    if (first && larger) first.see = larger;
     return {
       ...head,
       ...others,
       changes: others.changes.toSorted((a, b) => (a.time ?? '').localeCompare(b.time ?? '')),
       timeline: others.timeline.toSorted((a, b) => a.time.localeCompare(b.time)),
       summary: { ...summary, ...counts, formats: ownFormats, nodes: ownNodes },
-      omissions,
+      omissions: [...unlisted, ...omissions],
     };
   };
   while (jsonBytes(build()) > maxBytes) {
@@ -117,6 +124,34 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
     longest.rows.splice(-Math.ceil(longest.rows.length / 10));
   }
   return build();
+}
+
+/** What no larger answer would show: the files that were not read in time, and the findings that were not asked for. */
+function unlistedOf({ setting, findings, listing }: Diagnosis, identity: Identity): Omission[] {
+  const { isUnfinished, unread } = setting.run.loaded;
+  return [
+    {
+      what: 'files that the time budget left unfinished',
+      count: isUnfinished ? unread.length : 0,
+      see: analyzeAgain(identity),
+    },
+    {
+      what: 'findings outside the areas or nodes asked for',
+      count: findings.length - listing.total,
+      see: analyzeAgain(identity, { check: undefined, nodes: undefined }),
+    },
+  ].filter(({ count }) => count > 0);
+}
+
+/** The call with the most room and all findings. Undefined if this is that call. */
+function largerCall({ listing }: Diagnosis, identity: Identity, maxBytes: number): SuggestedCall | undefined {
+  const limit = identity.args?.max_findings ?? 0;
+  if (maxBytes >= MAX_ANSWER_BYTES && listing.isFull && listing.total <= limit) return undefined;
+  return analyzeAgain(identity, {
+    detail: 'full',
+    max_bytes: MAX_ANSWER_BYTES,
+    max_findings: Math.max(limit, listing.total),
+  });
 }
 
 function episodeRows(diagnosis: Diagnosis, writer: RowWriter): NonNullable<DiagnosisAnswer['episodes']> {

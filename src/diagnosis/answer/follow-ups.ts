@@ -2,9 +2,14 @@
 
 import { distinct } from '../../common/collections.ts';
 import type { SuggestedCall } from '../../common/safety/markup.ts';
+import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { isProblem } from '../../logs/event.ts';
+import type { AnalyzeArguments } from '../arguments.ts';
 import { type Change, firstRow, isError } from '../changes/change.ts';
 import type { Diagnosis } from './diagnosis.ts';
+
+/** A longer call would take the room of what it is meant to show. */
+const MAX_CALL_BYTES = 500;
 
 /** How later calls refer to an analysis. */
 export interface Identity {
@@ -15,6 +20,20 @@ export interface Identity {
   readonly root: string;
   /** The path of the report that the call writes. */
   readonly report?: string | undefined;
+  /** The arguments that select the same records at any later time. */
+  readonly args?: Partial<AnalyzeArguments>;
+}
+
+/** The call that made the analysis, with some arguments changed. It writes no report. */
+export function analyzeAgain(
+  { args, isPiped }: Identity,
+  changed: Partial<AnalyzeArguments> = {},
+): SuggestedCall | undefined {
+  if (args === undefined || isPiped) return undefined;
+  const all = { ...args, text: undefined, report_path: undefined, ...changed };
+  const given = Object.entries(all).filter(([, value]) => value !== undefined);
+  const call = { tool: 'analyze_logs', arguments: Object.fromEntries(given) };
+  return jsonBytes(call) <= MAX_CALL_BYTES ? call : undefined;
 }
 
 /** The call that shows the lines around the first sign of the incident. */

@@ -22,7 +22,8 @@ export function findingRow(run: Run, finding: Finding, id: string, causeIds: str
     pattern,
     category: finding.category ?? findPattern(loadCatalog(), pattern)?.category ?? 'node',
     severity: finding.severity,
-    confidence: finding.confidence,
+    // What was not read may contradict it.
+    confidence: Math.min(finding.confidence, run.loaded.unread.length > 0 ? CONFIDENCE.stated : 1),
     title: finding.title,
     summary: finding.summary,
     role: finding.role ?? (causeIds.length > 0 ? 'consequence' : 'root-cause'),

@@ -1,7 +1,7 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, expectTypeOf, it, onTestFinished } from 'vitest';
+import { describe, expect, expectTypeOf, it, onTestFinished, vi } from 'vitest';
 import {
   type AnalyzeLogsAnswer,
   type AnalyzeLogsPage,
@@ -17,6 +17,7 @@ import {
 } from '../../../src/index.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { temporaryMemory } from '../../memory/temporary-memory.ts';
+import { bigLog } from '../big-log.ts';
 import { expectValidAnswer } from '../tools/valid-answer.ts';
 
 const baseFolder = fileURLToPath(new URL('../../../sessions/etcd-leader-cut-off', import.meta.url));
@@ -38,7 +39,7 @@ describe('the library', () => {
     expectValidAnswer('analyze_logs', answer);
     expectTypeOf(answer).toEqualTypeOf<AnalyzeLogsPage>();
     expect(Object.keys(answer)).toEqual(['verdict', 'analysis_id', 'root', 'page']);
-    expect(answer.page).toContain('\nSuspects\n1 etcd3');
+    expect(answer.page).toContain('\nSuspects\netcd3');
   });
 
   it('masks secrets and omits empty values', async () => {
@@ -92,19 +93,31 @@ describe('the library', () => {
     expect(String(error)).toMatch(message);
   });
 
-  /** No earlier call had these arguments, so the logs have to be read. */
-  const unanswered = { paths, until: '2100-01-01' };
-
   it('rejects with the reason of a signal that is aborted during the call', async () => {
     const controller = new AbortController();
     const reason = new Error('enough');
     const onProgress = () => controller.abort(reason);
-    const call = analyzeLogs(unanswered, { baseFolder, signal: controller.signal, onProgress });
+    const call = analyzeLogs({ paths: [bigLog(1)] }, { signal: controller.signal, onProgress });
     await expect(call).rejects.toBe(reason);
   });
 
-  it('stops reading when the time budget is spent', async () => {
-    await expect(analyzeLogs(unanswered, { baseFolder, timeBudgetMs: 0 })).rejects.toThrow(/time budget/);
+  it('stops reading when the time budget is spent, and is not sure of a cause until all is read', async () => {
+    const copy = temporaryFolder();
+    cpSync(join(baseFolder, 'logs'), copy, { recursive: true });
+    // It is read last, so that the fault is in the part that was read.
+    writeFileSync(join(copy, 'web.log'), '2026-11-03T13:00:00Z INFO started\n');
+    let nowMs = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+    onTestFinished(() => clock.mockRestore());
+    const onProgress = (done: number, total: number) => {
+      if (total - done < 100) nowMs = 1001;
+    };
+    const part = await analyzeLogs({ paths: [copy] }, { timeBudgetMs: 1000, onProgress });
+    expect(part.verdict).toMatch(/^Partial result: the time budget ran out, so .*web\.log/);
+    expect(part.verdict).not.toMatch(/root cause/i);
+    expect(part.findings?.[0]).toMatchObject({ pattern: 'network-partition', confidence: 0.6 });
+    const whole = await analyzeLogs({ paths: [copy] });
+    expect(whole.findings?.[0]).toMatchObject({ pattern: 'network-partition', confidence: 0.9 });
   });
 });
 

@@ -93,10 +93,10 @@ describe('a damaged or unusual file', () => {
   });
 
   it('does not affect the others: each readable file is analyzed once', async () => {
-    const result = await server.call('analyze_logs', { paths: ['.'], detail: 'full', max_bytes: 40_000 });
+    const result = await server.call('analyze_logs', { paths: ['.'], format: 'fields', max_bytes: 40_000 });
     expect(result.isError).not.toBe(true);
-    const text = textOf(result);
-    for (const [name, , records] of FILES) if (records > 0) expect(text).toContain(name);
+    const summary = JSON.stringify(result.structuredContent?.summary);
+    for (const [name, , records] of FILES) if (records > 0) expect(summary).toContain(name);
     const warnings = JSON.stringify(result.structuredContent?.warnings);
     for (const [name, , , warning] of FILES) if (warning !== undefined) expect(warnings).toContain(name);
     expect(result.structuredContent?.summary).toMatchObject({ files: FILES.length + 1 });

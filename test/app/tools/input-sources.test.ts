@@ -88,7 +88,8 @@ describe('over MCP', () => {
   async function serve(folder = temporaryFolder()) {
     const server = await startServer(folder);
     const ask = async (tool: string, args: Record<string, unknown>) => {
-      const result = await server.call(tool, tool === 'query_logs' ? { format: 'records', ...args } : args);
+      const format = tool === 'query_logs' ? 'records' : 'fields';
+      const result = await server.call(tool, { format, ...args });
       expect(result.isError, textOf(result)).toBeUndefined();
       return JSON.parse(JSON.stringify(result.structuredContent));
     };

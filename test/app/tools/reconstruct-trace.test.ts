@@ -158,31 +158,6 @@ describe('reconstruct_trace', () => {
   });
 });
 
-describe('analyze_logs', () => {
-  it('proposes the trace of an evidence line', async () => {
-    const traceId = '4bf92f3577b34da6a3ce929d0e0e4736';
-    const line = (i: number) =>
-      JSON.stringify({
-        time: new Date(1_700_000_000_000 + i * 1000).toISOString(),
-        level: 'error',
-        service: 'orders',
-        traceId,
-        spanId: `00f067aa0ba902b${i}`,
-        msg: 'write failed: no space left on device',
-      });
-    const { server } = await serve({ 'orders.log': [1, 2, 3, 4].map(line).join('\n') });
-    const { structuredContent } = await server.call('analyze_logs', { paths: ['.'] });
-    const step = z.object({ tool: z.string(), arguments: z.record(z.string(), z.unknown()) });
-    const { findings } = z
-      .object({ findings: z.array(z.object({ next_steps: z.array(step) })) })
-      .parse(structuredContent);
-    const call = findings[0]?.next_steps.find(({ tool }) => tool === 'reconstruct_trace');
-    expect(call?.arguments).toEqual({ paths: ['.'], trace_id: traceId });
-    const result = await server.call('reconstruct_trace', call?.arguments ?? {});
-    expect(answerSchema.parse(result.structuredContent).trace?.span_count).toBe(4);
-  });
-});
-
 describe('dsdebug trace', () => {
   it('takes --visualize with and without a kind', async () => {
     const folder = temporaryFolder();

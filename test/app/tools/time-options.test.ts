@@ -5,8 +5,6 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createAnalysisStore } from '../../../src/analyses/analysis-store.ts';
-// The tools import this on first use, which would count against the first test's time limit.
-import '../../../src/old-diagnosis/analyze-logs.ts';
 import { analyzeLogsTool } from '../../../src/app/tools/analyze-logs.ts';
 import type { ToolSpec } from '../../../src/app/tools/define-tool.ts';
 import { queryLogsTool } from '../../../src/app/tools/query-logs.ts';

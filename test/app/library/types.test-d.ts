@@ -1,0 +1,23 @@
+// Compiled by `npm run test:full`, not run. Each wrong use follows its correct twin and must not compile.
+import { analyzeLogs, type Finding } from '../../../src/index.ts';
+
+declare function use<Value>(value: Value): void;
+
+const paths = ['logs'];
+const fields = await analyzeLogs({ paths, check: ['consensus'] }, { timeBudgetMs: 1000 });
+const page = await analyzeLogs({ paths, format: 'text' });
+
+use<Finding[] | undefined>(fields.findings);
+// @ts-expect-error: a page has no findings
+use(page.findings);
+
+use<string>(page.page);
+// @ts-expect-error: fields have no page
+use(fields.page);
+
+use(fields.findings?.[0]?.severity === 'critical');
+// @ts-expect-error: not a severity
+use(fields.findings?.[0]?.severity === 'fatal');
+
+// @ts-expect-error: not a category
+await analyzeLogs({ paths, check: ['consensos'] });
