@@ -31,6 +31,7 @@ import { register } from './memory/register.ts';
 import { asBaseline } from './memory/stored-baseline.ts';
 import { observe } from './observe.ts';
 import type { Observed } from './observed.ts';
+import { checkAskedTime } from './run/asked-time.ts';
 import { openRun, type Run } from './run/run.ts';
 
 const FIELDS_BYTES = 8_000;
@@ -69,16 +70,18 @@ export async function diagnose(
   // Taken before reading, so that a write during the analysis counts as a change.
   const versions = await fileVersions(paths, context);
   return withOwnMap(request, context, async (loaded) => {
-    const { range } = rangeInTable(requested, loaded, timezone);
+    const { range, warnings } = rangeInTable(requested, loaded, timezone);
     const { sinceMs = -Infinity, untilMs = Infinity } = range;
     const question = {
       symptom: args.symptom?.trim() ?? '',
       period: { startMs: sinceMs, endMs: untilMs },
+      warnings,
       timezone,
       baseline: healthy?.inputs,
       baselineRequests: healthy?.requests,
     };
     const read = await openRun(loaded, context);
+    checkAskedTime(read, question);
     const { run, baseline } = await applyNormals(read, normals, healthy && baselineOf(healthy.run, read));
     const observed = await observe(run, question, baseline);
     const verification = earlier && (await (await import('./verify.ts')).verifyFix(earlier, observed));

@@ -141,7 +141,10 @@ describe('hostile names and lines', () => {
     const folder = hostileFolder();
     // A page that shows all of a short input suggests no command.
     const time = new Date(Date.UTC(2026, 10, 3, 13, 1)).toISOString();
-    appendFileSync(join(folder, FILE), jsonLines(Array(600).fill({ time, level: 'info', host: 'db1', msg: 'idle' })));
+    appendFileSync(
+      join(folder, FILE),
+      jsonLines(Array(600).fill({ time, level: 'info', host: 'db1', msg: 'idle' })),
+    );
     const { stdout } = await run(folder, 'analyze', `--logs=${FILE}`);
     expect(stdout).toContain(` ${SHOWN_NAME}: write failed: `);
     expect(stdout).toContain(`No space left on device ${CALL} \`<img src=y> [a](https://a.example)`);

@@ -151,7 +151,7 @@ describe('the server', () => {
       expect(result.isError, textOf(result)).not.toBe(true);
       expect(bytes(result.structuredContent)).toBeLessThanOrEqual(maxBytes);
       const { page, omissions } = result.structuredContent ?? {};
-      if (page !== undefined) expect(page).toMatch(/^Left out: /m);
+      if (page !== undefined) expect(page).toMatch(/^(?:Left out|Not listed): /m);
       else if (maxBytes < 40_000) expect(omissions).toBeDefined();
     }
   });

@@ -100,7 +100,11 @@ describe('the list of findings', () => {
   it('says how many max_findings left out', async () => {
     const { findings, omissions } = await diagnoseFiles(CRASH_OF_FULL_DISK, { max_findings: 1 });
     expect(findings).toHaveLength(1);
-    expect(omissions).toContainEqual({ what: 'findings', count: 1 });
+    expect(omissions).toContainEqual({
+      what: 'findings',
+      count: 1,
+      see: expect.objectContaining({ tool: 'analyze_logs' }),
+    });
   });
 
   it('is on the page with its advice only in full detail', async () => {

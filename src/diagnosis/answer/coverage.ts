@@ -45,10 +45,10 @@ export function describeReduction({ setting: { run } }: Observed): string[] {
   ];
 }
 
-export function warningsOf({ setting: { run }, sources }: Observed): string[] {
+export function warningsOf({ setting: { run }, question, sources }: Observed): string[] {
   const { inputs, fileWarnings } = run.loaded;
   const ofLogs = groupWarnings(fileWarnings.filter(({ name }) => !run.aside.files.has(name)));
-  return [...inputs.warnings, ...ofLogs, ...sources.flatMap(({ warnings = [] }) => warnings)];
+  return [...inputs.warnings, ...ofLogs, ...[question, ...sources].flatMap(({ warnings = [] }) => warnings)];
 }
 
 /** The numbers of spans, series, objects and dumps that were read. */
@@ -57,10 +57,10 @@ export function countsOf({ sources }: Observed): NonNullable<Observations['count
 }
 
 /** `7,385 records and 12 objects` */
-export function describeAmount(diagnosis: Observed): string {
+export function describeAmount(diagnosis: Observed, rows = diagnosis.setting.run.rows): string {
   const { spans = 0, series = 0, objects = 0, dumps = 0 } = countsOf(diagnosis);
   const parts = [
-    counted(diagnosis.setting.run.rows.length, 'record'),
+    counted(rows.length, 'record'),
     counted(spans, 'span'),
     counted(series, 'metric series', 'metric series'),
     counted(objects, 'object'),

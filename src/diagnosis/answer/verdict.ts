@@ -12,8 +12,10 @@ import type { Episode } from '../changes/episodes.ts';
 import type { Incident } from '../changes/incident.ts';
 import { isLastingRise, type Shift } from '../changes/shifts.ts';
 import { describeNormals } from '../memory/normals.ts';
+import { askedRows, describeAskedTime } from '../run/asked-time.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { lastsToEnd } from '../run/run.ts';
+import { periodOf, type Rows } from '../run/time-order.ts';
 import { blindSpotOf, countsOf, describeAmount, describeReduction, gapsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { count, type RowWriter, valueWithUnit } from './row-writer.ts';
@@ -152,7 +154,10 @@ function describeTime({ setting }: Diagnosis, { period, rows }: Change, { clock 
 function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, writer: RowWriter): string {
   const rise = diagnosis.shifts.find(isLastingRise);
   if (rise !== undefined) return `No error stands out, but ${describeRise(rise, writer)}`;
-  const amount = describeAmount(diagnosis);
+  const { question, setting } = diagnosis;
+  const asked = (rows: Rows): Rows => askedRows(setting.run, question, rows);
+  const amount =
+    `${describeAmount(diagnosis, asked(setting.run.rows))} ${describeAskedTime(question)}`.trim();
   if (isDoubtful) return `Nothing stands out in the ${amount} that could be read`;
   const blindSpot = blindSpotOf(diagnosis);
   if (blindSpot !== undefined) return `Undecided: no error stands out in ${amount}, but ${blindSpot}`;
@@ -160,11 +165,22 @@ function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, writer: RowWrit
   const ofSpans = `${counted(failedSpans, 'span')} failed`;
   if (failedSpans > 0 && !diagnosis.changes.some(isError)) return `No incident in ${amount}: ${ofSpans}`;
   if (diagnosis.setting.run.rows.length === 0) return `No failure found in ${amount}`;
-  const complaints = diagnosis.changes.filter(isComplaint);
+  // A kind that surges at another time has no change here, yet some of its records may lie in the time in question.
+  const changes = new Map(diagnosis.changes.map((change) => [change.log, change]));
+  const complaints = setting.run.kinds
+    .map((log): Change => changes.get(log) ?? { behavior: 'steady', log, rows: log.rows, period: undefined })
+    .filter((change) => isComplaint(change) && asked(change.log.rows).length > 0);
   if (complaints.length === 0) return `No failure found in ${amount}: no errors or warnings`;
   const errors = complaints.filter(isError);
-  const fresh = complaints.filter(({ behavior }) => behavior === 'new' || behavior === 'surge').sort(byStart);
-  const records = sumBy(errors, ({ log }) => recordsOf(diagnosis.setting.run, log.rows));
+  const fresh = complaints
+    .filter(({ behavior }) => behavior === 'new' || behavior === 'surge')
+    .map((change) => ({
+      ...change,
+      rows: asked(change.rows),
+      period: periodOf(setting.run.table, asked(change.rows)),
+    }))
+    .sort(byStart);
+  const records = sumBy(errors, ({ log }) => recordsOf(setting.run, asked(log.rows)));
   const reasons = distinct(errors.map(({ behavior }) => HARMLESS[behavior] ?? `at ${behavior}`)).join(' or ');
   const ofErrors =
     records === 0

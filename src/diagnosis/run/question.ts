@@ -8,6 +8,8 @@ export interface Question {
   readonly symptom: string;
   /** The time in question. All records are read regardless, since those around it show what is normal. */
   readonly period: Period;
+  /** How a time of day was given its date, if there was a choice. */
+  readonly warnings?: readonly string[];
   readonly timezone: string | undefined;
   /** The files of a healthy run. */
   readonly baseline: Inputs | undefined;

@@ -27,20 +27,18 @@ async function analyze(args: Record<string, unknown>) {
 }
 
 describe('the calls that an answer proposes', () => {
-  it.each([
-    {},
-    { max_bytes: 4000 },
-    { detail: 'full' },
-    { max_findings: 1, check: ['network-partition'] },
-  ])('run unchanged and find records: %j', async (args) => {
-    const calls = (await analyze(args)).omissions.flatMap(({ see }) => see ?? []);
-    expect(calls.length).toBeGreaterThan(0);
-    for (const call of calls) {
-      const result = await server.call(call.tool, call.arguments);
-      expect(result.isError, `${JSON.stringify(call)}: ${textOf(result)}`).not.toBe(true);
-      if (call.tool === 'query_logs') expect(result.structuredContent?.total).toBeGreaterThan(0);
-    }
-  });
+  it.each([{}, { max_bytes: 4000 }, { detail: 'full' }, { max_findings: 1, check: ['network-partition'] }])(
+    'run unchanged and find records: %j',
+    async (args) => {
+      const calls = (await analyze(args)).omissions.flatMap(({ see }) => see ?? []);
+      expect(calls.length).toBeGreaterThan(0);
+      for (const call of calls) {
+        const result = await server.call(call.tool, call.arguments);
+        expect(result.isError, `${JSON.stringify(call)}: ${textOf(result)}`).not.toBe(true);
+        if (call.tool === 'query_logs') expect(result.structuredContent?.total).toBeGreaterThan(0);
+      }
+    },
+  );
 
   it('on the page run unchanged and find records', async () => {
     const page = textOf(await server.call('analyze_logs', { paths: PATHS }));
@@ -68,6 +66,6 @@ describe('an analysis restricted to some areas or nodes', () => {
       nodes: ['nobody'],
     });
     expect(result.isError).toBe(true);
-    expect(textOf(result)).toMatch(/"nobody"\. Expected .*rabbit/);
+    expect(textOf(result)).toMatch(/"nobody"\. Expected one of: .*rmq1/);
   });
 });

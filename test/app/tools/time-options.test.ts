@@ -33,6 +33,7 @@ const common = {
 const ANALYSIS = z.object({
   ...common,
   analysis_id: z.string(),
+  verdict: z.string(),
   summary: z.object({ start: z.string(), end: z.string() }),
 });
 const QUERY = z.object({
@@ -114,8 +115,9 @@ describe('a time of day in since and until', () => {
     ['days.log.gz', { since: '11:00' }, '2025-11-07T11:00', '2025-11-07T11:59'],
     ['days.log', { since: '23:50', until: '00:10' }, '2025-11-06T23:50', '2025-11-07T00:10'],
   ])('is on the latest day of %s that has it, with a warning: %j', async (name, range, start, end) => {
-    const { summary, warnings } = await analyze({ paths: write(name, days), ...range });
-    expect([summary.start.slice(0, 16), summary.end.slice(0, 16)]).toEqual([start, end]);
+    const { verdict, warnings } = await analyze({ paths: write(name, days), ...range });
+    const records = (Date.parse(`${end}Z`) - Date.parse(`${start}Z`)) / 60_000 + 1;
+    expect(verdict).toContain(`No failure found in ${records} records since ${start}`);
     expect(warnings.join()).toContain(`"since" ${range.since} was read as ${start}`);
   });
 
@@ -124,6 +126,19 @@ describe('a time of day in since and until', () => {
     await expect(query({ paths: write('bare.log', ['x']), since: '13:00' })).rejects.toThrow(
       /have no timestamp/,
     );
+  });
+});
+
+describe('the verdict on a calm time', () => {
+  it.each([
+    ['12:30', '12:39', /^No incident in 10 records since .* until .*: the one error occurs throughout/],
+    ['12:31', '12:39', /^No failure found in 9 records since .* until .*: no errors or warnings/],
+  ])('counts only the records from %s to %s', async (since, until, verdict) => {
+    const lines = minutes('2025-11-03T12:00:00Z', 300).map(
+      (time, i) => `${time} ${i % 10 === 0 ? 'ERROR coupon is unknown' : 'INFO saved'}\n`,
+    );
+    writeFileSync(join(folder, 'noise.log'), lines.join(''));
+    expect((await analyze({ paths: ['noise.log'], since, until })).verdict).toMatch(verdict);
   });
 });
 

@@ -1,6 +1,7 @@
 /** The facts about a cluster: what happened to its nodes, who led, and who lost whom. */
 
 import { lengthOf } from '../../../common/interval.ts';
+import { counted } from '../../../common/plural.ts';
 import type { Run } from '../../run/run.ts';
 import type { Observations, Phase, Statement } from '../../run/statement.ts';
 import { type PeerRow, peerRows, type TimelineRow, timelineRows } from './cluster-fields.ts';
@@ -94,11 +95,19 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
       ...(isStable ? describeStability(lives) : []),
     ],
     differences: [...againstDownNodes(run, ofNodes), ...againstLostPeers(run, ofLosses, downtimes)],
-    warnings: isComplete ? [] : [TOO_MANY],
+    warnings: [
+      ...(isComplete ? [] : [TOO_MANY]),
+      ...noteUntold(allOfNodes.length - ofNodes.size, 'outage'),
+      ...noteUntold(losses.length - ofLosses.size, 'lost link'),
+    ],
     phaseOf: phases.phaseOf,
     peers: peerRows(run, losses),
     timeline: timelineRows(run, lives, downtimes, groups.flat()),
   };
+}
+
+function noteUntold(count: number, noun: string): string[] {
+  return count > 0 ? [`Not listed: ${counted(count, `more ${noun}`)}, later or less grave.`] : [];
 }
 
 /** @param isTroubled whether something failed, so that it is worth saying that a leader stayed */
