@@ -79,7 +79,7 @@ export async function observe(
   const fit = symptomFit(question.symptom, run.kinds);
   const changes = run.kinds.map((log) => changeOf(setting, log)).filter(isAsked);
   const episodes = findEpisodes(setting, changes, fit);
-  const incident = findIncident(setting, statements, episodes);
+  const incident = findIncident(setting, statements, episodes, changes);
   const { episode, period } = incident ?? {};
   const precursors = [
     episode && lineBeforeEach(run, episode.lead),

@@ -18,6 +18,8 @@ const ACCESS_LOG_TIME =
 const ACCESS_LOG_FORMATS: ReadonlySet<string> = new Set(['access-log', 'aws-alb', 'aws-elb']);
 /** A member this long that the message contains is a copy of it; a shorter one may match by chance. */
 const MIN_COPY_CHARS = 20;
+const EXCEPTION_BEFORE = /[\w.$]{1,100}(?:Error|Exception): $/;
+const MAX_CLASS_CHARS = 112;
 
 /** The text of a record without its header and trace ids, masked and shortened. */
 export function compactText(event: LogEvent, maxChars: number = MAX_QUOTE_CHARS): string {
@@ -44,6 +46,9 @@ export function recordBody(event: LogEvent): string {
   }
   let start = line.endsWith(message) ? line.length - message.length : line.indexOf(message);
   if (start < 0) return event.own?.lacksFields === true ? message : structuredBody(event);
+  // The class of an exception is no header, although it stands where the name of a logger does.
+  const before = line.slice(Math.max(0, start - MAX_CLASS_CHARS), start);
+  if (/(?:Error|Exception): $/.test(before)) start -= EXCEPTION_BEFORE.exec(before)?.[0].length ?? 0;
   // A quoted message keeps its opening marks: `["became leader"] [term=12]`.
   while (start > 0 && '["'.includes(line.charAt(start - 1))) start--;
   return withoutTraceIds(line.slice(start));

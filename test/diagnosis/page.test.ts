@@ -411,3 +411,42 @@ describe('a flood of errors among many rare ones', () => {
     expect(verdict).toContain('"ledger is sealed" 50 times');
   });
 });
+
+describe('errors that trickle in all the time', () => {
+  const trickle = (second) => [
+    second % 70 === 5 && 'ERROR cache read failed',
+    second % 130 === 40 && 'ERROR mail bounced back to its sender',
+    [500, 700].includes(second) && 'ERROR unexpected end of input',
+  ];
+
+  it('are no incident, but are shown', async () => {
+    expect((await diagnoseFiles(apiWith(trickle))).page).toMatch(/^No incident[^]*unexpected end of input/);
+  });
+
+  it('do not hide a burst', async () => {
+    const files = apiWith((second) => [...trickle(second), second >= 600 && second < 610 && 'ERROR ledger is sealed']);
+    expect((await diagnoseFiles(files)).verdict).toContain('"ledger is sealed" 10 times');
+  });
+});
+
+describe('a clock', () => {
+  const nodes = (offset) =>
+    Object.fromEntries(
+      [0, 0, offset].map((own, i) => [
+        `db-${i + 1}.log`,
+        logOf(900, (second) => [
+          `INFO served ${3 * second + i} rows`,
+          (second - own) % 100 === 50 && `INFO applied snapshot ${second - own}`,
+        ]),
+      ]),
+    );
+
+  it('that is ahead is reported, and its times stay', async () => {
+    const { page } = await diagnoseFiles(nodes(30));
+    expect(page).toContain('db-3 logged 9 events 30 s later than other nodes did, so its clock may be ahead');
+  });
+
+  it('that is a second off is not', async () => {
+    expect((await diagnoseFiles(nodes(1))).page).not.toContain('clock');
+  });
+});

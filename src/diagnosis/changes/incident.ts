@@ -29,6 +29,7 @@ export interface Incident {
 const MIN_FAILING_SHARE = 0.02;
 /** From this many records on, a known fault counts even if each of them alone is slight. */
 const MIN_REPEATS = 5;
+const MIN_TRICKLING_KINDS = 3;
 /** A failure with less harm gives way to errors of another time. */
 const MIN_LEADING_HARM = 0.4;
 
@@ -43,6 +44,7 @@ export function findIncident(
   setting: Setting,
   statements: readonly Statement[],
   episodes: readonly Episode[],
+  changes: readonly Change[],
 ): Incident | undefined {
   const { run, axis } = setting;
   const endMs = run.period?.endMs ?? Infinity;
@@ -50,12 +52,15 @@ export function findIncident(
   const weightOf = (statement: Statement): number =>
     harmOf(statement) * Math.sqrt(timeliness(statement, { endMs }));
   const failure = maxBy(statements.filter(harmOf), weightOf);
-  const serious = episodes.filter(({ changes }) => changes.some((change) => isSerious(setting, change)));
+  const isStray = strayTest(setting, changes);
+  const serious = episodes.filter(({ changes: own }) =>
+    own.some((change) => isSerious(setting, change) && !isStray(change)),
+  );
   const [first] = serious;
   if (failure === undefined) return first && { failure, episode: first, period: first.period };
   const concurrent = episodes
     .flatMap(({ changes }) => changes)
-    .filter((change) => accompanies(setting, change, failure));
+    .filter((change) => accompanies(setting, change, failure) && !isStray(change));
   const episode = concurrent.some((change) => isSerious(setting, change))
     ? episodeOf(axis, concurrent.sort(byStart))
     : undefined;
@@ -70,6 +75,23 @@ export function findIncident(
     return { failure: undefined, episode: first, period: first.period };
   const periods = [failure.period, episode?.period].filter((period) => period !== undefined);
   return { failure, episode, period: periods.length > 0 ? spanOf(periods) : undefined };
+}
+
+/**
+ * Where errors of several kinds trickle in all the time, a few more tell no incident, unless they come in a burst, are
+ * fatal, or state a fault of their node at one moment.
+ */
+function strayTest(setting: Setting, changes: readonly Change[]): (change: Change) => boolean {
+  const { run, axis } = setting;
+  const bucketsOf = ({ log }: Change): number[] => axis.cellsOf(log.rows).map(({ bucket }) => bucket);
+  const isSparse = (change: Change): boolean =>
+    change.period !== undefined && recordsOf(run, change.log.rows) <= BUCKETS / 2 && !isBurst(setting, change);
+  const sparse = changes.filter((change) => isError(change) && isSparse(change));
+  const buckets = new Set(sparse.flatMap(bucketsOf));
+  const thirds = new Set([...buckets].map((bucket) => Math.floor((3 * bucket) / BUCKETS)));
+  if (sparse.length < MIN_TRICKLING_KINDS || thirds.size < 3 || buckets.size < BUCKETS / 4) return () => false;
+  return (change) =>
+    isSparse(change) && change.log.kind.level !== 'fatal' && !(statesOwnFault(run, change) && bucketsOf(change).length === 1);
 }
 
 /** Whether a complaint is there during a failure. Only a new error may have begun long before it. */

@@ -4,6 +4,7 @@ import { lengthOf } from '../../../common/interval.ts';
 import { counted } from '../../../common/plural.ts';
 import type { Run } from '../../run/run.ts';
 import type { Observations, Phase, Statement } from '../../run/statement.ts';
+import { describeClockOffsets } from './clock-offsets.ts';
 import { type PeerRow, peerRows, type TimelineRow, timelineRows } from './cluster-fields.ts';
 import { findLinks, mapCalls } from './complaints.ts';
 import { againstDownNodes, againstLostPeers } from './differences.ts';
@@ -91,6 +92,7 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
     statementOf: (fact) => described.get(fact),
     statements: [
       ...new Set(told.values()),
+      ...describeClockOffsets(run, phases),
       ...describePlanned(run, phases),
       ...(isStable ? describeStability(lives) : []),
     ],

@@ -1,0 +1,76 @@
+/** Nodes whose clocks seem to be off, because they log the same events as others by a constant time earlier or later. */
+
+import { append, groupBy, maxBy } from '../../../common/collections.ts';
+import { duration } from '../../../common/format-numbers.ts';
+import { lengthOf } from '../../../common/interval.ts';
+import { median } from '../../../common/statistics/quantile.ts';
+import { recordBody } from '../../../table/record-body.ts';
+import type { Run } from '../../run/run.ts';
+import type { Statement } from '../../run/statement.ts';
+import { timedRows } from '../../run/time-order.ts';
+import type { Phases } from './phases.ts';
+
+/** This many records of the rarest kinds are read. */
+const MAX_RECORDS = 1_500;
+/** The news of an event takes less than the first to reach a node, and varies by less than the second. */
+const [MIN_OFFSET_MS, TOLERANCE_MS] = [2_000, 500];
+/** The offset must show at this many moments, and at most of those that can show it. */
+const MIN_MOMENTS = 3;
+const MOMENT_MS = 5_000;
+const MAX_TOLD = 2;
+
+/** How much later than the other nodes one logged an event. */
+interface Lag {
+  readonly row: number;
+  readonly lagMs: number;
+}
+
+/** Times are only reported, never corrected. With two nodes either clock may be the wrong one, and the later is named. */
+export function describeClockOffsets(run: Run, { phaseOf }: Phases): Statement[] {
+  const { table } = run;
+  const lags = new Map<string, Lag[]>();
+  for (const rows of sharedEvents(run, (row) => phaseOf(row) === undefined)) {
+    const times = rows.map((row) => table.timeOf(row));
+    const usualMs = rows.length > 2 ? median(times) : Math.min(...times);
+    for (const row of rows)
+      append(lags, run.nodeOf(row).name ?? '', { row, lagMs: table.timeOf(row) - usualMs });
+  }
+  const statements = [...lags].flatMap(([node, own]): Statement | [] => {
+    const like = ({ lagMs }: Lag): Lag[] =>
+      own.filter((other) => Math.abs(other.lagMs - lagMs) <= TOLERANCE_MS);
+    const [first, ...others] = maxBy(own.map(like), ({ length }) => length) ?? [];
+    if (first === undefined || Math.abs(first.lagMs) < MIN_OFFSET_MS) return [];
+    // Two runs of one job also log the same events, one after the other.
+    const { period } = run.nodeOf(first.row);
+    if (period === undefined || 2 * Math.abs(first.lagMs) > lengthOf(period)) return [];
+    const agreeing = [first, ...others];
+    const moments = new Set(agreeing.map(({ row }) => Math.floor(table.timeOf(row) / MOMENT_MS)));
+    if (moments.size < MIN_MOMENTS || 2 * agreeing.length <= own.length) return [];
+    const [when, clock] = first.lagMs > 0 ? ['later', 'ahead'] : ['earlier', 'behind'];
+    const text = `${node} logged ${agreeing.length} events ${duration(Math.abs(first.lagMs))} ${when} than other nodes did, so its clock may be ${clock}; times are as logged`;
+    return { topic: 'nodes', text, place: run.placeOf(first.row), period: undefined, nodes: [node] };
+  });
+  return statements.slice(0, MAX_TOLD);
+}
+
+/** The rows of each text that has a number or an id, and that several nodes log once each. */
+function sharedEvents(run: Run, isCounted: (row: number) => boolean): number[][] {
+  const kinds = run.kinds
+    .filter(
+      ({ rows }) =>
+        rows.length <= MAX_RECORDS && rows.some((row) => run.nodeOf(row) !== run.nodeOf(rows[0] ?? 0)),
+    )
+    .sort((a, b) => a.rows.length - b.rows.length);
+  const rows: number[] = [];
+  for (const kind of kinds)
+    if (rows.length + kind.rows.length <= MAX_RECORDS) rows.push(...timedRows(run.table, kind.rows));
+  const byText = groupBy(
+    rows.sort((a, b) => a - b),
+    (row) => recordBody(run.access.reader.event(row)),
+  );
+  return [...byText].flatMap(([text, own]) => {
+    const nodes = new Set(own.map((row) => run.nodeOf(row).name));
+    const isShared = own.length > 1 && nodes.size === own.length && !nodes.has(undefined);
+    return isShared && /\d/.test(text) && own.every(isCounted) ? [own] : [];
+  });
+}
