@@ -34,7 +34,6 @@ import type { Observed } from './observed.ts';
 import { checkAskedTime } from './run/asked-time.ts';
 import { openRun, type Run } from './run/run.ts';
 
-const FIELDS_BYTES = 8_000;
 const REPORT_RULES = { parameter: 'report_path', endings: ['.md', '.html'] };
 
 /**
@@ -92,7 +91,7 @@ export async function diagnose(
     const maxBytes = args.max_bytes ?? (args.detail === 'full' ? DEFAULT_MAX_BYTES : undefined);
     const recognition = recognitionOf(observed, named.findings);
     const query = { recognition, phrasings: [question.symptom] };
-    const memories = await context.recallMemories?.(query, maxBytes ?? FIELDS_BYTES);
+    const memories = await context.recallMemories?.(query, maxBytes ?? DEFAULT_MAX_BYTES);
     const diagnosis = {
       ...observed,
       ...named,
@@ -116,7 +115,7 @@ export async function diagnose(
     const answer =
       args.format === 'text'
         ? pageAnswer(page, identity)
-        : buildFields(diagnosis, identity, maxBytes ?? FIELDS_BYTES);
+        : buildFields(diagnosis, identity, maxBytes ?? DEFAULT_MAX_BYTES);
     const kept: KeptAnalysis = {
       ...analyzed,
       verdict: page.verdict,

@@ -420,11 +420,14 @@ describe('errors that trickle in all the time', () => {
   ];
 
   it('are no incident, but are shown', async () => {
-    expect((await diagnoseFiles(apiWith(trickle))).page).toMatch(/^No incident[^]*unexpected end of input/);
+    expect((await diagnoseFiles(apiWith(trickle))).page).toMatch(/^No incident.*unexpected end of input/s);
   });
 
   it('do not hide a burst', async () => {
-    const files = apiWith((second) => [...trickle(second), second >= 600 && second < 610 && 'ERROR ledger is sealed']);
+    const files = apiWith((second) => [
+      ...trickle(second),
+      second >= 600 && second < 610 && 'ERROR ledger is sealed',
+    ]);
     expect((await diagnoseFiles(files)).verdict).toContain('"ledger is sealed" 10 times');
   });
 });

@@ -78,20 +78,22 @@ export function findIncident(
 }
 
 /**
- * Where errors of several kinds trickle in all the time, a few more tell no incident, unless they come in a burst, are
- * fatal, or state a fault of their node at one moment.
+ * Where errors of several kinds trickle in all the time, a few more tell no incident, unless they come in a burst or are
+ * fatal.
  */
 function strayTest(setting: Setting, changes: readonly Change[]): (change: Change) => boolean {
   const { run, axis } = setting;
   const bucketsOf = ({ log }: Change): number[] => axis.cellsOf(log.rows).map(({ bucket }) => bucket);
   const isSparse = (change: Change): boolean =>
-    change.period !== undefined && recordsOf(run, change.log.rows) <= BUCKETS / 2 && !isBurst(setting, change);
+    change.period !== undefined &&
+    recordsOf(run, change.log.rows) <= BUCKETS / 2 &&
+    !isBurst(setting, change);
   const sparse = changes.filter((change) => isError(change) && isSparse(change));
   const buckets = new Set(sparse.flatMap(bucketsOf));
   const thirds = new Set([...buckets].map((bucket) => Math.floor((3 * bucket) / BUCKETS)));
-  if (sparse.length < MIN_TRICKLING_KINDS || thirds.size < 3 || buckets.size < BUCKETS / 4) return () => false;
-  return (change) =>
-    isSparse(change) && change.log.kind.level !== 'fatal' && !(statesOwnFault(run, change) && bucketsOf(change).length === 1);
+  if (sparse.length < MIN_TRICKLING_KINDS || thirds.size < 3 || buckets.size < BUCKETS / 4)
+    return () => false;
+  return (change) => isSparse(change) && change.log.kind.level !== 'fatal';
 }
 
 /** Whether a complaint is there during a failure. Only a new error may have begun long before it. */
