@@ -7,7 +7,6 @@ import { z } from 'zod';
 import { TOOLS } from '../src/app/tools/index.ts';
 import { parseInput } from '../src/app/tools/parse-input.ts';
 import { CATEGORIES } from '../src/catalog/patterns/categories.ts';
-import { DETECTORS } from '../src/old-diagnosis/causes/detectors/registry.ts';
 import { fencedBlocks, prose } from './fenced-blocks.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
@@ -45,6 +44,11 @@ function namesIn(folder: string, end: string): string[] {
 function foldersOf(folder: string): string[] {
   const entries = readdirSync(join(ROOT, folder), { withFileTypes: true });
   return entries.filter((entry) => entry.isDirectory()).map((entry) => join(folder, entry.name));
+}
+
+function sourcesOf(folder: string): string[] {
+  const names = readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' });
+  return names.filter((name) => name.endsWith('.ts')).map((name) => read(join(folder, name)));
 }
 
 /** The anchor that GitHub gives a heading. */
@@ -111,9 +115,12 @@ describe('the manual', () => {
     expect(namesIn('docs', '.md').filter((name) => !README.includes(`](docs/${name})`))).toEqual([]);
   });
 
-  it('says which patterns no detector reports', () => {
-    const reported = ['program-error', ...DETECTORS.flatMap(({ patterns }) => patterns)];
-    const unnamed = PATTERNS.map(({ slug }) => slug).filter((slug) => !reported.includes(slug));
+  it('says which patterns no finding names', () => {
+    const code = ['src/diagnosis/findings', 'src/system'].flatMap(sourcesOf).join('\n');
+    const unnamed = PATTERNS.filter(
+      ({ category, slug }) =>
+        !code.includes(`'${slug}'`) && !/^stated:/m.test(read(`patterns/${category}/${slug}.yaml`)),
+    ).map(({ slug }) => slug);
     expect(CATALOG_PAGE).toContain(`only their effects: ${unnamed.sort().join(', ')}.`);
   });
 
@@ -131,9 +138,10 @@ describe('the manual', () => {
   });
 
   it('lists the environment variables that are read', () => {
-    const sources = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' });
-    const code = sources.filter((name) => name.endsWith('.ts')).map((name) => read(join('src', name)));
-    const used = code.join('\n').match(/(?<=env\.)DSDEBUG_\w+/g) ?? [];
+    const used =
+      sourcesOf('src')
+        .join('\n')
+        .match(/(?<=env\.)DSDEBUG_\w+/g) ?? [];
     expect(firstCells(TOOLS_PAGE, 'Environment').sort()).toEqual([...new Set(used)].sort());
   });
 
