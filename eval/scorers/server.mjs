@@ -4,6 +4,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { startClient } from '../bench/mcp-client.mjs';
 
+/** Over MCP these tools answer with text by default, and the scorers read fields. */
+const AS_DATA = { analyze_logs: { format: 'fields' }, query_logs: { format: 'records' } };
+
 /** Starts the server in a built project's `mcp.json`, with an empty memory and cache. It may read `folders`. */
 export async function startServer(projectDir, folders = [], env = {}) {
   const [{ command, args }] = Object.values(
@@ -17,7 +20,7 @@ export async function startServer(projectDir, folders = [], env = {}) {
     request: async (method, params) => (await client.request(method, params)).answer.result,
     /** Calls a tool. `data` is its structuredContent, and `text` its Markdown. */
     async call(name, toolArgs) {
-      const { result, ms, bytes } = await client.call(name, toolArgs);
+      const { result, ms, bytes } = await client.call(name, { ...AS_DATA[name], ...toolArgs });
       if (result === undefined) throw new Error(`${name}: the server answered with a protocol error`);
       const text = result.content.flatMap((part) => part.text ?? []).join('\n');
       return { result, data: result.structuredContent, text, ms, bytes };
