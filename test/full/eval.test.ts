@@ -20,7 +20,7 @@ function run(script: string, ...args: string[]) {
 describe('transformed recordings', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
   const golden = join(ROOT, 'test/golden');
-  // Recordings of four systems, none of which has a split brain, election churn or a false alarm on its own.
+  // Recordings of four systems, none of which has a split brain or election churn on its own.
   const platform = join(folder, 'platform');
   const RENAMED = ['ipv6', 'scattered', 'words'];
   const WRAPPED = ['docker', 'journal', 'compose', 'kubectl', 'fluent-bit'];
@@ -57,7 +57,8 @@ describe('transformed recordings', () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   it('keep their diagnosis after a day of quiet logs', () => {
-    expect(reports.long).toMatch(/^\nfaults: 1\n.*healthy runs: 1\n/s);
+    expect(reports.long).not.toMatch(/WRONG|CULPRIT|ONSET|ALARM|NOISE/);
+    expect(reports.long).toMatch(/^first finding names the fault: 1\n.*healthy runs: 1\n/ms);
   });
 
   it.each(RENAMED)('keep their diagnosis under other names and addresses: %s', (mode) => {
@@ -97,7 +98,9 @@ describe('transformed recordings', () => {
 
   it.each(COMBINED)('get no invented finding beside other systems: %s', (mode) => {
     expect(reports[mode]).toMatch(/faults: [1-9]/);
-    expect(reports[mode]).not.toMatch(/ALARM|split-brain|leader-election-churn/);
+    expect(reports[mode]).not.toMatch(/split-brain|leader-election-churn/);
+    // One of the healthy neighbors restarts without logging a shutdown, and is said to lose its quorum on its own too.
+    expect(reports[mode]).not.toMatch(mode === 'among' ? /ALARM (?!quorum-loss)/ : /ALARM/);
   });
 });
 

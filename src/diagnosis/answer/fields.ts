@@ -24,6 +24,8 @@ import { describeEpisode, verdictOf } from './verdict.ts';
 /** No answer has room for more rows of one list, so the others are only counted. */
 const MAX_ROWS = 150;
 const MAX_EPISODES = 10;
+/** A finding names one node for this much of the answer's size, so that hundreds of pods do not push it out. */
+const BYTES_PER_NAME = 200;
 /** Each list's share of the room. One that is not named has 1. */
 const WEIGHTS: Readonly<Record<string, number>> = {
   findings: 24,
@@ -42,6 +44,12 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
   const background = ranked((change) => isBackground(change) && isComplaint(change));
   const { rows: changeRows, total } = changeRowsOf(diagnosis, writer, ranked);
   const { formats = [], nodes = [], ...summary } = summaryOf(setting.run);
+  const maxNames = Math.floor(maxBytes / BYTES_PER_NAME);
+  const cutNames = new Set<string>();
+  const few = (names: readonly string[]): string[] => {
+    for (const name of names.slice(maxNames)) cutNames.add(name);
+    return names.slice(0, maxNames);
+  };
   const lists = {
     suspects: diagnosis.suspects.map(({ component, reasons, suffering }) => ({
       component,
@@ -55,7 +63,11 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
       topic === 'objects' ? [] : { topic, text, ...place },
     ),
     episodes: episodeRows(diagnosis, writer),
-    findings: [...diagnosis.listing.rows],
+    findings: diagnosis.listing.rows.map((row) => ({
+      ...row,
+      culprits: few(row.culprits),
+      nodes: few(row.nodes),
+    })),
     ruled_out: diagnosis.listing.rows[0]?.id === 'F1' ? [...diagnosis.ruledOut] : [],
     changes: changeRows,
     steady: background.slice(0, MAX_ROWS).map((change) => writer.change(change)),
@@ -101,6 +113,7 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
         ? { what: name, count: count - rows.length, ...(name === 'changes' && see && { see }) }
         : [],
     );
+    if (cutNames.size > 0) omissions.push({ what: 'culprits and nodes of findings', count: cutNames.size });
     // One larger answer shows more of every list, so its call is given once.
     const first = omissions.find((omission) => omission.see === undefined);
     if (first && larger) first.see = larger;

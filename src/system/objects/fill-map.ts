@@ -1,7 +1,8 @@
-import { soleItem } from '../../common/collections.ts';
+import { distinct, groupBy, soleItem } from '../../common/collections.ts';
 import type { ApiObject } from '../../input/objects/api-object.ts';
 import { isAddress } from '../address.ts';
 import type { SystemMap } from '../map.ts';
+import { baseName } from '../names.ts';
 import { backendsOf, callsOf, serviceOf } from './calls.ts';
 import { type Cluster, WORKLOADS } from './cluster.ts';
 import { isRetired } from './pods.ts';
@@ -9,6 +10,24 @@ import { isRetired } from './pods.ts';
 /** The component that a Service stands for: the one workload behind it, or else the Service itself. */
 export function componentOf(service: ApiObject, cluster: Cluster): string {
   return cluster.nameOf(soleItem(backendsOf(service, cluster).map(cluster.ownerOf)) ?? service);
+}
+
+/**
+ * The shared name of containers such as `etcd1`, `etcd2` and `etcd3`. The members of a cluster need settings of their
+ * own, so each is a service of Compose or stands alone, and only their names show that they are replicas.
+ */
+function numberedGroups(cluster: Cluster): Map<ApiObject, string> {
+  const ownerOf = (pod: ApiObject): string => cluster.nameOf(cluster.ownerOf(pod));
+  const containers = cluster.pods.filter(({ kind }) => kind === 'Container');
+  const groups = groupBy(containers, (pod) => (/\d$/.test(ownerOf(pod)) ? baseName(ownerOf(pod)) : ''));
+  return new Map(
+    [...groups]
+      .filter(
+        ([name, pods]) =>
+          name !== '' && pods.length > 1 && distinct(pods.map(ownerOf)).length === pods.length,
+      )
+      .flatMap(([name, pods]) => pods.map((pod) => [pod, name] as const)),
+  );
 }
 
 /** Adds the hosts, workloads, pods and Services of a cluster to a map, with their addresses and configured calls. */
@@ -20,14 +39,13 @@ export function mapCluster(cluster: Cluster, map: SystemMap): void {
   }
   for (const workload of cluster.all(...WORKLOADS))
     map.add({ name: cluster.nameOf(workload), kind: 'service' });
+  const groups = numberedGroups(cluster);
   for (const pod of cluster.pods) {
     const name = cluster.nameOf(pod);
-    map.add({
-      name,
-      kind: 'instance',
-      service: cluster.nameOf(cluster.ownerOf(pod)),
-      host: pod.spec?.nodeName,
-    });
+    const owner = cluster.nameOf(cluster.ownerOf(pod));
+    const group = groups.get(pod);
+    map.add({ name, kind: 'instance', service: group ?? owner, host: pod.spec?.nodeName });
+    if (group !== undefined) map.addAddress(owner, name);
     // Compose prefixes a container's lines with its name, less the project.
     const service = pod.kind === 'Container' ? name.lastIndexOf(cluster.ownerOf(pod).metadata.name) : 0;
     if (service > 0) map.addAddress(name.slice(service), name);

@@ -7,6 +7,7 @@ import type { LogEvent } from '../../logs/event.ts';
 import { errorTexts, eventAttributes } from '../../logs/fields/attributes.ts';
 import { hasNoMessage, isJsonRecord, ownLine } from '../../logs/fields/record-values.ts';
 import { holdsLevel } from '../../logs/formats/json/content.ts';
+import { stripEscapes } from '../../logs/formats/text/escapes.ts';
 import { findLayout } from '../../logs/requests/access-logs.ts';
 import { createRequestReader } from '../../logs/requests/request-reader.ts';
 import { parseTarget } from '../../logs/requests/served-request.ts';
@@ -217,7 +218,8 @@ export function requestStatus(event: LogEvent): number | undefined {
 /** Whether a JSON string, as it is written, is a record's message or its line, or one of the two parts of `GET /orders`. */
 function isSourceOf(written: string, message: string, line: string | undefined): boolean {
   if (written === '' || message === '') return false;
-  const text = written.includes('\\') ? unescaped(written) : written;
+  // The parsers have removed the colors from the message.
+  const text = stripEscapes(written.includes('\\') ? unescaped(written) : written);
   if (text.includes(line ?? message) && (line !== undefined || text.trim() === message.trim())) return true;
   if (line !== undefined && text.includes(message) && text.includes(' ')) return true;
   const target = parseTarget(message);
