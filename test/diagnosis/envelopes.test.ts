@@ -19,13 +19,13 @@ describe('an error in a JSON log of Docker', () => {
 
 it('takes numbered services of Compose for replicas', async () => {
   const container = (service: string) => ({
-    Id: service.padEnd(64, '0'),
+    Id: Buffer.from(service).toString('hex').padEnd(64, '0'),
+    Created: timeAt(0),
     Name: `/shop-${service}-1`,
     Image: 'sha256:1',
     RestartCount: 0,
     HostConfig: {},
     NetworkSettings: { Networks: {} },
-    Created: timeAt(0),
     State: { Status: 'running', Running: true, StartedAt: timeAt(0) },
     Config: {
       Image: 'shop',
@@ -36,7 +36,7 @@ it('takes numbered services of Compose for replicas', async () => {
     logOf(200, (second) => (second === start ? 'INFO became leader at term 2' : 'INFO idle'));
   const pageOf = async (one: string, other: string) => {
     const { page } = await diagnoseFiles({
-      'inspect.json': JSON.stringify([one, other].map(container)),
+      'inspect.json': JSON.stringify([one, other].map(container), undefined, 4),
       [`shop-${one}-1.log`]: leadsFrom(10),
       [`shop-${other}-1.log`]: leadsFrom(60),
     });

@@ -110,7 +110,9 @@ describe.each(['api/v3', 'the old API'])('jaeger through %s', (api) => {
     expect(Date.parse(sources[0].newest)).toBeGreaterThan(Date.parse(later.since));
     const { path } = await fetchFrom(source(), next_steps[0].arguments);
     expect(Object.keys(spansIn(path)[0])).toContain(api === 'api/v3' ? 'spanId' : 'spanID');
-    expect((await analyze(path)).verdict).toMatch(/orders .POST .charge failed.*payment.*15 of 15 requests/);
+    expect((await analyze(path)).verdict).toMatch(
+      /^POST .charge on orders failed 15 of 15 .*suspect: payment/,
+    );
   });
 
   it('fetches a trace by its id, outside the window too', async () => {

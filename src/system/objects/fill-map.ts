@@ -13,13 +13,13 @@ export function componentOf(service: ApiObject, cluster: Cluster): string {
 }
 
 /**
- * The shared name of containers such as `etcd1`, `etcd2` and `etcd3`. The members of a cluster need settings of their
+ * The shared name of containers or bare pods such as `etcd1`, `etcd2` and `etcd3`. The members of a cluster need settings of their
  * own, so each is a service of Compose or stands alone, and only their names show that they are replicas.
  */
 function numberedGroups(cluster: Cluster): Map<ApiObject, string> {
   const ownerOf = (pod: ApiObject): string => cluster.nameOf(cluster.ownerOf(pod));
-  const containers = cluster.pods.filter(({ kind }) => kind === 'Container');
-  const groups = groupBy(containers, (pod) => (/\d$/.test(ownerOf(pod)) ? baseName(ownerOf(pod)) : ''));
+  const single = cluster.pods.filter((pod) => pod.kind === 'Container' || cluster.ownerOf(pod) === pod);
+  const groups = groupBy(single, (pod) => (/\d$/.test(ownerOf(pod)) ? baseName(ownerOf(pod)) : ''));
   return new Map(
     [...groups]
       .filter(

@@ -170,7 +170,7 @@ it('makes one row of many objects with one reason, in an answer of the usual siz
     'Pod shop/db-0',
   ]);
   expect(answer.verdict).toContain('pull access denied');
-  expect(answer.findings?.[0]?.culprits).toContain('app0x-0');
+  expect(answer.findings?.[0]?.culprits).toContain('app0x');
   expect(answer.omissions).toContainEqual(
     expect.objectContaining({ what: 'culprits and nodes of findings' }),
   );
