@@ -1,7 +1,7 @@
 /** Names the variable words of a form, by the member or the words before each. */
 
 import { parseQuantity, type Quantity } from '../common/quantity.ts';
-import { ownLine } from '../logs/fields/record-values.ts';
+
 import { recordBody } from './record-body.ts';
 import type { TableAccess } from './table-access.ts';
 
@@ -29,18 +29,12 @@ const UNIT_BYTES = 14;
 /** Empty if the values of the row cannot be found in its text again. */
 export function namedSlots(access: TableAccess, row: number): NamedSlot[] {
   const { table, scanner } = access.loaded;
-  const { slots, isScanned } = table.formOf(row);
+  const { slots } = table.formOf(row);
   if (slots.length === 0) return [];
   const event = access.reader.event(row);
   const body = recordBody(event);
-  const isTheScanned = (text: string): boolean => {
-    const values = access.valuesIn(text);
-    return slots.every(({ index }, position) => values[index] === table.valueAt(row, position));
-  };
-  const texts = isScanned
-    ? [access.reader.firstLine(row)]
-    : [ownLine(event), JSON.stringify(event.fields ?? {})];
-  if (!texts.some(isTheScanned)) return [];
+  const values = access.scanAgain(row);
+  if (!slots.every(({ index }, position) => values[index] === table.valueAt(row, position))) return [];
   const bodyStart = scanner.bytes.indexOf(body.slice(0, NAME_BYTES));
   return slots.map(({ index, member, isNumber }, position) => {
     const [start = 0, end = 0] = [scanner.starts[index], scanner.ends[index]];

@@ -24,7 +24,9 @@ export interface Block {
 const WINDOW_BYTES = 64 * 1024;
 const NEAR_BYTES = 4 * 1024;
 /** The text of the blocks with several records that stay parsed. Time order alternates between the blocks of all files. */
-const MAX_PARSED_BYTES = 32 * MIB;
+const [MAX_PARSED_BYTES, LASTING_BYTES] = [40 * MIB, 28 * MIB];
+
+const MAX_PICKED = 2_000;
 
 interface OpenText {
   context: FormatContext;
@@ -40,6 +42,8 @@ export class RecordReader {
   /** By first row, the oldest first. */
   readonly #parsed = new Map<number, { events: (LogEvent | undefined)[]; bytes: number }>();
   #parsedBytes = 0;
+  /** The first records that were asked for from such blocks. Several stages ask for the same few of each form. */
+  readonly #picked = new Map<number, LogEvent>();
   #open: { file: TableFile; content: OpenContent } | undefined;
   #last: { row: number; event: LogEvent } | undefined;
 
@@ -57,7 +61,9 @@ export class RecordReader {
     const { level, format } = table.formOf(row);
     const { node, resource, origin, program } = table.streamOf(row);
     const block = this.blockOf(row);
-    const event = this.#parse(block)[row - block.firstRow] ?? this.#unparsed(row, format);
+    const event =
+      this.#picked.get(row) ?? this.#parse(block)[row - block.firstRow] ?? this.#unparsed(row, format);
+    if (block.endRow > block.firstRow + 1 && this.#picked.size < MAX_PICKED) this.#picked.set(row, event);
     const timeMs = table.timeOf(row);
     event.timeMs = Number.isNaN(timeMs) ? undefined : timeMs;
     Object.assign(event, { level, node, resource, origin, program });
@@ -154,12 +160,16 @@ export class RecordReader {
     return events;
   }
 
+  /** The first blocks stay, since a pass over more than fit would otherwise find none of the previous pass. */
   #keep(firstRow: number, events: (LogEvent | undefined)[], bytes: number): void {
     this.#parsedBytes += bytes;
-    for (const [row, oldest] of this.#parsed) {
+    let older = 0;
+    for (const [row, block] of this.#parsed) {
       if (this.#parsedBytes <= MAX_PARSED_BYTES) break;
+      older += block.bytes;
+      if (older <= LASTING_BYTES) continue;
       this.#parsed.delete(row);
-      this.#parsedBytes -= oldest.bytes;
+      this.#parsedBytes -= block.bytes;
     }
     this.#parsed.set(firstRow, { events, bytes });
   }

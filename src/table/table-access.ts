@@ -6,7 +6,7 @@ import type { LogEvent } from '../logs/event.ts';
 import { type LoadedTable, nodeOf } from './load-table.ts';
 import { RecordReader } from './record-reader.ts';
 import { RowRecord } from './row-record.ts';
-import { MAX_SCANNED_BYTES } from './scan/file-scan.ts';
+import { MAX_SCANNED_BYTES, scannedText } from './scan/file-scan.ts';
 
 /** A value of a form that a result depends on. */
 export interface Dependency {
@@ -65,6 +65,14 @@ export class TableAccess {
       signal?.throwIfAborted();
     }
     return done;
+  }
+
+  /** Scans the text of a row again, so that the scanner describes it. Returns its values. */
+  scanAgain(row: number): Float64Array {
+    const { reader, loaded } = this;
+    return this.valuesIn(
+      loaded.table.formOf(row).isScanned ? reader.firstLine(row) : scannedText(reader.event(row)),
+    );
   }
 
   /** The values that a row would have for a line. They are valid until the next call. */

@@ -9,6 +9,7 @@ import type { TableAccess } from './table-access.ts';
 const MAX_VALUES = 3;
 /** One record of each cell is read. A kind with more cells is not counted. */
 const MAX_CELLS = 64;
+const MAX_BATCHES = 8;
 
 /** The rows of one form that agree in all its few-valued slots. */
 interface Cell {
@@ -34,6 +35,11 @@ export function countWords(access: TableAccess, rows: readonly number[]): [word:
     if (cell.count++ === 0) cells.push(cell);
     if (form.isOverflow || cells.length > MAX_CELLS) return [];
   }
+  // A record of a batch is parsed with all others of it.
+  const batches = cells
+    .map(({ row }) => access.reader.blockOf(row))
+    .filter(({ firstRow, endRow }) => endRow > firstRow + 1);
+  if (new Set(batches.map(({ firstRow }) => firstRow)).size > MAX_BATCHES) return [];
   const lines = cells.map(({ row }) => {
     const own = new Set(positions.get(table.formOf(row))?.map((position) => table.valueAt(row, position)));
     // A word holds for the whole cell if it is fixed, or made of the cell's values.

@@ -26,6 +26,7 @@ const MAX_ROWS = 150;
 const MAX_EPISODES = 10;
 /** A finding names one node for this much of the answer's size, so that hundreds of pods do not push it out. */
 const BYTES_PER_NAME = 200;
+const MAX_STEADY = 12;
 /** Each list's share of the room. One that is not named has 1. */
 const WEIGHTS: Readonly<Record<string, number>> = {
   findings: 24,
@@ -70,7 +71,7 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
     })),
     ruled_out: diagnosis.listing.rows[0]?.id === 'F1' ? [...diagnosis.ruledOut] : [],
     changes: changeRows,
-    steady: background.slice(0, MAX_ROWS).map((change) => writer.change(change)),
+    steady: background.slice(0, MAX_STEADY).map((change) => writer.change(change)),
     peers: [...cluster.peers],
     timeline: [...cluster.timeline],
     warnings: warningsOf(diagnosis),

@@ -3,6 +3,7 @@
 import { firstOfEach, groupBy } from '../../common/collections.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { wordsOfName } from '../../logs/fields/names.ts';
+import { ownLine } from '../../logs/fields/record-values.ts';
 import type { Run } from '../run/run.ts';
 import type { Observations, Statement } from '../run/statement.ts';
 import { periodOf, type Rows } from '../run/time-order.ts';
@@ -36,7 +37,7 @@ const HARM = 0.2;
 
 export function observeGrowth(run: Run): GrowthFacts {
   const found = [...regularForms(run)]
-    .filter(([{ rows }]) => MENTIONS_MEMORY.test(run.access.reader.firstLine(rows[0] ?? 0)))
+    .filter(([{ rows }]) => MENTIONS_MEMORY.test(ownLine(run.access.reader.event(rows[0] ?? 0))))
     .flatMap(([log, forms]) => seriesOf(run, log, forms))
     .filter(isMemoryInUse)
     .flatMap((series) =>

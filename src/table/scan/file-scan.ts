@@ -223,11 +223,7 @@ export class FileScan implements LineSource {
   /** Scans the text of a parsed record, for its form and its values. */
   #formOf(event: LogEvent): Form {
     const { scanner, forms, times } = this.#shortcuts;
-    const line = ownLine(event);
-    // Of an indented object, the line is only that of its message.
-    const length = scratch.write(
-      isJsonRecord(event) && !line.includes('{"') ? JSON.stringify(event.fields) : line,
-    );
+    const length = scratch.write(scannedText(event));
     scanner.scan(scratch, 0, length, 0);
     if (forms.learnTextMembers(event)) scanner.scan(scratch, 0, length, 0);
     const { timeMs } = event;
@@ -253,4 +249,10 @@ export class FileScan implements LineSource {
 
 function isCleanLine(line: Buffer): boolean {
   return isUtf8(line) && !line.includes(0);
+}
+
+/** The text of a parsed record that gives its form and its values. Of an indented object, the line is only that of its message. */
+export function scannedText(event: LogEvent): string {
+  const line = ownLine(event);
+  return isJsonRecord(event) && !line.includes('{"') ? JSON.stringify(event.fields) : line;
 }

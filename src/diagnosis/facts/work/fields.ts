@@ -36,7 +36,7 @@ export function fieldsOf(run: Run, row: number, nameOf: (label: string) => Name)
   const { table, loaded } = run;
   const { bytes, starts, ends, values } = scanned(run, row);
   return table.formOf(row).slots.flatMap(({ index, member, isNumber }, position): Field | [] => {
-    // The first line of a record in a document or an envelope is not always what was scanned.
+    // The scanner may have learned since that one of the slots is a message.
     if (index >= loaded.scanner.slots || values[index] !== table.valueAt(row, position)) return [];
     const [start = 0, end = 0] = [starts[index], ends[index]];
     const before = member ? '' : bytes.toString('latin1', Math.max(0, start - CONTEXT_CHARS), start);
@@ -73,6 +73,6 @@ export function quoteAt(run: Run, row: number, { label, position }: Field): stri
 }
 
 function scanned({ access, loaded }: Run, row: number): Run['loaded']['scanner'] {
-  access.valuesIn(access.reader.firstLine(row));
+  access.scanAgain(row);
   return loaded.scanner;
 }
