@@ -140,7 +140,7 @@ describe('the server', () => {
     for (const [name, args, maxBytes] of [
       ['analyze_logs', {}, 4000],
       ['analyze_logs', { max_bytes: 2000 }, 2000],
-      ['analyze_logs', { format: 'fields' }, 8000],
+      ['analyze_logs', { format: 'fields' }, 16_000],
       ['analyze_logs', { format: 'fields', max_bytes: 2000 }, 2000],
       ['analyze_logs', { format: 'fields', detail: 'full', max_bytes: 90_000 }, 40_000],
       ['query_logs', { limit: 500 }, 16_000],

@@ -50,15 +50,13 @@ it('--symptom puts the episode that fits it first', async () => {
 });
 
 describe('the default answer', () => {
-  it('has at most 8,000 bytes, and gives more on request', async () => {
-    const short = await analyze(DEMO);
+  it('has at most 16,000 bytes, and gives more or less on request', async () => {
+    const usual = await analyze(DEMO);
+    const [short, long] = [await analyze(DEMO, '--max-bytes=8000'), await analyze(DEMO, '--max-bytes=40000')];
     expect(short.bytes).toBeLessThanOrEqual(8000);
+    expect(usual.bytes).toBeLessThanOrEqual(16_000);
     expect(short.findings[0].pattern).toBe('network-partition');
-    for (const option of ['--detail=full', '--max-bytes=16000']) {
-      const long = await analyze(DEMO, option);
-      expect(long.bytes).toBeGreaterThan(8000);
-      expect(long.bytes).toBeLessThanOrEqual(16_000);
-      expect(long.changes.length).toBeGreaterThan(short.changes.length);
-    }
+    expect(short.changes.length).toBeLessThan(usual.changes.length);
+    expect(long.changes.length).toBeGreaterThan(usual.changes.length);
   });
 });
