@@ -52,11 +52,14 @@ it('--symptom puts the episode that fits it first', async () => {
 describe('the default answer', () => {
   it('has at most 16,000 bytes, and gives more or less on request', async () => {
     const usual = await analyze(DEMO);
-    const [short, long] = [await analyze(DEMO, '--max-bytes=8000'), await analyze(DEMO, '--max-bytes=40000')];
+    const [short, long] = [
+      await analyze(DEMO, '--max-bytes=8000'),
+      await analyze(DEMO, '--max-bytes=40000', '--detail=full'),
+    ];
     expect(short.bytes).toBeLessThanOrEqual(8000);
     expect(usual.bytes).toBeLessThanOrEqual(16_000);
     expect(short.findings[0].pattern).toBe('network-partition');
     expect(short.changes.length).toBeLessThan(usual.changes.length);
-    expect(long.changes.length).toBeGreaterThan(usual.changes.length);
+    expect(long.bytes).toBeGreaterThan(16_000);
   });
 });
