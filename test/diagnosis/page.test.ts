@@ -453,3 +453,29 @@ describe('a clock', () => {
     expect((await diagnoseFiles(nodes(1))).page).not.toContain('clock');
   });
 });
+
+describe('a replica that stays up', () => {
+  const voters = (stopsAt) =>
+    Object.fromEntries(
+      [1, 2, 3].map((id) => [
+        `agent-${id}.log`,
+        logOf(300, (second) => [
+          second % 10 === id && 'INFO health check passed',
+          (id < 3 || second < stopsAt) && 'INFO vote cast',
+          id === 1 && second > 150 && second % 3 === 0 && 'WARN proposal timed out',
+        ]),
+      ]),
+    );
+
+  it('is named if it stops what its peers go on with', async () => {
+    const { page, findings } = await diagnoseFiles(voters(150));
+    expect(page).toContain('none after 08:02:29, 150x before on agent-3 (others go on): vote cast');
+    expect(findings).toContainEqual(
+      expect.objectContaining({ pattern: 'byzantine-silent-failure', culprits: ['agent-3'] }),
+    );
+  });
+
+  it('is not if it goes on too', async () => {
+    expect((await diagnoseFiles(voters(300))).page).not.toMatch(/others go on|byzantine/);
+  });
+});

@@ -31,7 +31,8 @@ export function namesOfFindings({ listing, alternative, verification }: Diagnosi
   });
   const list = distinct(items.filter(Boolean));
   if (list.length === 0) return undefined;
-  const more = list.length > NAMED.causes ? `; ${list.length - NAMED.causes} more with "detail": "full"` : '';
+  const more =
+    list.length > NAMED.causes ? `; ${list.length - NAMED.causes} more with "detail" set to full` : '';
   const tell = alternative && told[0]?.id === 'F1' && !told[0].confirmed ? ` ${alternative.would_tell}` : '';
   return `Fits: ${list.slice(0, NAMED.causes).join('; ')}${more}.${tell}`;
 }

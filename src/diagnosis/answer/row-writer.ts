@@ -108,13 +108,16 @@ export class RowWriter {
     return this.#row(head, this.quote(row, maxChars), row);
   }
 
-  stop({ rows, pause, hasResumed }: Stop): string {
+  stop({ rows, pause, hasResumed, isOfOne }: Stop): string {
     const row = rows.at(-1) ?? 0;
     const when = hasResumed
       ? `none between ${this.clock.at(pause.startMs)} and ${this.clock.at(pause.endMs)}`
       : `none after ${this.clock.at(pause.startMs)}`;
     return this.#row(
-      [`${when}, ${this.amount(rows)}x before`, this.#who(rows)],
+      [
+        `${when}, ${this.amount(rows)}x before`,
+        isOfOne ? `on ${this.names(rows)} (others go on)` : this.#who(rows),
+      ],
       this.quote(row, SHORT_CHARS),
       row,
     );

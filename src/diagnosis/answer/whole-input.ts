@@ -11,6 +11,7 @@ import type { RowWriter } from './row-writer.ts';
 
 /** More rows than this fit on no page of the usual size, and more records than this are no paste. */
 const MAX_ROWS = 80;
+const MAX_LINES_OF_KIND = 10;
 export const MAX_PASTE_RECORDS = 100;
 
 /** The ways to show the whole input, the fullest first: with only equal lines folded, and with a row for each kind. */
@@ -27,8 +28,10 @@ export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRo
   const byKind = changes
     .toSorted((a, b) => byStart(wholeOf(a), wholeOf(b)))
     .map((change) => (maxChars: number) => writer.wholeKind(change, maxChars));
+  const lines = setting.run.rows.length <= MAX_PASTE_RECORDS ? distinctLines(diagnosis, writer) : [];
+  // Many rows of each kind are a series of readings, and not an excerpt.
   const views =
-    setting.run.rows.length <= MAX_PASTE_RECORDS ? [distinctLines(diagnosis, writer), byKind] : [byKind];
+    lines.length > 0 && lines.length <= MAX_LINES_OF_KIND * byKind.length ? [lines, byKind] : [byKind];
   return views
     .filter(({ length }) => length <= MAX_ROWS)
     .map((texts) => texts.map((text, order) => ({ section: 'all', order, isEssential: true, text })));

@@ -1,9 +1,10 @@
 /** Regular lines that stop while their nodes go on logging. */
 
+import { groupBy, soleItem } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
 import { COMPLAINT } from '../run/gravity.ts';
 import type { KindLog } from '../run/run.ts';
-import { type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
+import { countBefore, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
 import { BUCKETS } from './axis.ts';
 import type { Setting } from './behavior.ts';
 
@@ -14,6 +15,8 @@ export interface Stop {
   /** From the last of them to the next record of the kind, or else to the last record of its node. */
   readonly pause: Period;
   readonly hasResumed: boolean;
+  /** Whether `rows` are those of one node, while the other writers of the kind go on with it. */
+  readonly isOfOne?: boolean;
 }
 
 /** So many records must precede a pause, and be missing in it. */
@@ -22,19 +25,50 @@ const MIN_RECORDS = 15;
 const MIN_FACTOR = 4;
 /** Both the pause and the time in which the kind was regular are at least this share of the input. */
 const MIN_SHARE = 0.1;
+/** Among fewer writers, none is the odd one. */
+const MIN_WRITERS = 3;
 
 /** The stops of a run, the one with the most missing records first. */
 export function findStops(setting: Setting): Stop[] {
   return setting.run.kinds
-    .flatMap(
-      (log) => (log.gravity < COMPLAINT && log.rows.length >= MIN_RECORDS && stopOf(setting, log)) || [],
-    )
+    .filter((log) => log.gravity < COMPLAINT && log.rows.length >= MIN_RECORDS)
+    .flatMap((log) => stopOf(setting, log, log.rows) ?? stopOfOne(setting, log) ?? [])
     .sort((a, b) => b.rows.length - a.rows.length);
 }
 
-function stopOf({ run, axis, phaseOf }: Setting, log: KindLog): Stop | undefined {
+/** The only one of several regular writers that stops. */
+function stopOfOne(setting: Setting, log: KindLog): Stop | undefined {
+  const { run } = setting;
+  // Omitted records are not counted by node.
+  if (
+    run.omitted.records > 0 ||
+    run.nodes.length < MIN_WRITERS ||
+    log.rows.length < MIN_WRITERS * MIN_RECORDS
+  )
+    return undefined;
+  const lists = [...groupBy(log.rows, (row) => run.table.stream[row]).values()].map((own) =>
+    Int32Array.from(own),
+  );
+  const stop = soleItem(lists.flatMap((rows) => stopOf(setting, log, rows) ?? []));
+  if (stop === undefined) return undefined;
+  const goesOn = (rows: Rows): boolean =>
+    countBefore(run.table, rows, stop.pause.startMs) >= MIN_RECORDS &&
+    rowsWithin(run.table, rows, stop.pause).length >= MIN_RECORDS;
+  const writer = run.nodeOf(stop.rows[0] ?? 0);
+  // A node may have several files.
+  const isElsewhere = rowsWithin(run.table, log.rows, {
+    ...stop.pause,
+    startMs: stop.pause.startMs + 1,
+    endMs: stop.pause.endMs - 1,
+  }).some((row) => run.nodeOf(row) === writer);
+  return !isElsewhere && lists.filter(goesOn).length >= MIN_WRITERS - 1
+    ? { ...stop, isOfOne: true }
+    : undefined;
+}
+
+function stopOf({ run, axis, phaseOf }: Setting, log: KindLog, all: Rows): Stop | undefined {
   const { table } = run;
-  const rows = timedRows(table, log.rows);
+  const rows = timedRows(table, all);
   const endMs = run.nodeOf(rows.at(-1) ?? 0).period?.endMs ?? 0;
   let [at, longest, second] = [0, 0, 0];
   for (let i = 0; i < rows.length; i++) {

@@ -12,6 +12,7 @@ import { type Listing, type ListingArguments, listFindings } from './listing.ts'
 import { mergeFindings } from './merge.ts';
 import { orderFindings } from './order.ts';
 import { isRootCause } from './root-cause.ts';
+import { dropouts } from './rules/dropouts.ts';
 import { memoryLeaks, risenNumbers } from './rules/numbers.ts';
 import { programErrors } from './rules/program-errors.ts';
 import { projectFaults } from './rules/project.ts';
@@ -41,6 +42,7 @@ const RULES: readonly Rule[] = [
   retryStorms,
   memoryLeaks,
   risenNumbers,
+  dropouts,
   programErrors,
 ];
 

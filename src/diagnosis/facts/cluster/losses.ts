@@ -122,7 +122,9 @@ function spellsOf(run: Run, link: Link, upMs: number, { phaseOf }: Phases): Spel
     }
     const nextMs = table.timeOf(complaints[at + 1] ?? -1) || Infinity;
     if (nextMs - timeMs < MARGIN_MS) continue;
-    const backMs = table.timeOf(returns[countBefore(table, returns, timeMs)] ?? -1);
+    const backMs = table.timeOf(
+      returns[countBefore(table, returns, Math.max(Math.min(timeMs, downMs + 1), timeMs - STALE_MS))] ?? -1,
+    );
     const returnMs = backMs < nextMs ? backMs : undefined;
     if (nextMs - timeMs <= MAX_PAUSE_MS) {
       if (returnMs === undefined || nextMs - returnMs < MARGIN_MS) continue;
