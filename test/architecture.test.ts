@@ -154,29 +154,6 @@ describe.each(Object.entries(LAYERS))('the parts of %s', (folder, rows) => {
   });
 });
 
-describe('layers', () => {
-  it('keep the old diagnosis and its index out of the code that replaces them', () => {
-    const wrong = files.filter(
-      (file) =>
-        /^(table|analyses|sql|diagnosis)\//.test(file.name) &&
-        file.imports.some((name) =>
-          /^(old-diagnosis|logs\/indexing)\//.test(resolveImport(file, name) ?? ''),
-        ),
-    );
-    expect(wrong.map((file) => file.name)).toEqual([]);
-  });
-
-  it('keep detectors independent: only the registry imports one', () => {
-    const detectors = files
-      .filter(({ text }) => /^export const \w+: Detector\b/m.test(text))
-      .map(({ name }) => name);
-    const importers = files.filter((file) =>
-      file.imports.some((name) => detectors.includes(resolveImport(file, name) ?? '')),
-    );
-    expect(importers.map(({ name }) => name)).toEqual(['old-diagnosis/causes/detectors/registry.ts']);
-  });
-});
-
 describe('imports', () => {
   it('name files that exist, with their extension', () => {
     const names = new Set(files.map((file) => file.name));

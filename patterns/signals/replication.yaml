@@ -561,7 +561,7 @@
     zookeeper:
       - 'Digests are not matching'
       - 'peer zxid is from different epoch'
-      - 'Cannot send TRUNC to peer'
+      
     glusterfs:
       - 'Version of Cksums <any> differ'
       - 'split-brain on'

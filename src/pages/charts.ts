@@ -31,24 +31,3 @@ export interface TimelineChart {
   spans: (Period & { label: string; tone: Tone; opens: string })[];
   marks: { lane: number; timeMs: number; change: string; isProblem: boolean; label: string; opens: string }[];
 }
-
-export interface Sparkline extends Period {
-  points: Points;
-  /** When the change lasted. */
-  during: Period;
-}
-
-/** A null value breaks the line. */
-export type Points = [timeMs: number, value: number | null][];
-
-/** Some requests over time. The rate is per minute, the share of bad ones in percent, and durations in milliseconds. */
-export type RequestSeries = Record<'rate' | 'share' | 'median' | 'p95', Points>;
-
-export interface RequestChart extends Period {
-  /** What a bad request is: `failed`, `rejected` or `slow`. */
-  problem: string;
-  /** All requests, or those that the attributes select and then the others. */
-  groups: RequestSeries[];
-  during: Period;
-  deploymentsMs: number[];
-}

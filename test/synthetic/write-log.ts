@@ -45,13 +45,6 @@ export function every(
   return lines.join('\n');
 }
 
-/** `12.5 warn "message" "key":"value"`: one JSON object per line, as zap writes it. */
-export const etcd = writer((iso, text) => {
-  const [, level, message, members] = /^(\w+) ("(?:[^"\\]|\\.)*") ?(.*)$/.exec(text) ?? [];
-  if (!message) throw new Error(`level, quoted message, members: ${text}`);
-  return `{"level":"${level}","ts":"${iso}","caller":"etcdserver/server.go:1","msg":${message}${members ? `,${members}` : ''}}`;
-});
-
 /** `12.5 error "message" "key":"value"`: a JSON service. */
 export const service = (name: string) =>
   writer((iso, text) => {

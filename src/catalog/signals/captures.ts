@@ -1,5 +1,5 @@
 import { COMMA, DOT, MINUS, SPACE } from '../../common/chars.ts';
-import { allMatches } from '../../common/text-search.ts';
+
 import { BYTES_PER_UNIT, MS_PER_UNIT } from '../../common/units.ts';
 import type { CaptureName } from '../patterns/phrase.ts';
 import { isAlphanumeric } from './canonical-line.ts';
@@ -211,30 +211,4 @@ function isDigit(code: number | undefined): boolean {
 
 function isUnitLetter(code: number | undefined): boolean {
   return code !== undefined && ((code >= 97 && code <= 122) || code === 0xb5 || code === 0x3bc);
-}
-
-const DURATION = /(?<![\w.])(\d{1,9}(?:\.\d{1,9})?) ?([a-zµ]{1,12})(?![\w])/g;
-/** `PT25.3S` (ISO 8601). */
-const ISO_SECONDS = /PT([\d.]{1,19})S/g;
-/** `6m40.2s` as Go writes it, and `PT6M40.2S`. */
-const MINUTES_AND_SECONDS = /(?<![\w.])(?:PT)?(\d{1,2})m(\d{1,2}(?:\.\d{1,9})?)s(?!\w)/gi;
-/** Hours and days are settings or ages, not delays. */
-const MAX_UNIT_MS = 60_000;
-
-/** The longest duration with a unit in a text, in milliseconds. Undefined if there is none. */
-export function longestDurationMs(text: string): number | undefined {
-  let longest: number | undefined;
-  const inSeconds = text
-    .replace(
-      MINUTES_AND_SECONDS,
-      (_, minutes, seconds) => `${(Number(minutes) * 60 + Number(seconds)).toFixed(3)}s`,
-    )
-    .replace(ISO_SECONDS, '$1s');
-  for (const [, number, unit = ''] of allMatches(inSeconds, DURATION)) {
-    const factor = MS_PER_UNIT.get(unit);
-    if (factor === undefined || factor > MAX_UNIT_MS) continue;
-    const ms = Number(number) * factor;
-    if (longest === undefined || ms > longest) longest = ms;
-  }
-  return longest;
 }

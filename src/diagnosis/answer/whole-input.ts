@@ -11,7 +11,7 @@ import type { RowWriter } from './row-writer.ts';
 
 /** More rows than this fit on no page of the usual size, and more records than this are no paste. */
 const MAX_ROWS = 80;
-const MAX_LINES_OF_KIND = 10;
+const MAX_LINES_OF_KIND = 11;
 export const MAX_PASTE_RECORDS = 100;
 
 /** The ways to show the whole input, the fullest first: with only equal lines folded, and with a row for each kind. */

@@ -9,7 +9,7 @@ import type { Observations, Statement } from '../run/statement.ts';
 import { periodOf, type Rows } from '../run/time-order.ts';
 import { regularForms, type Series, seriesOf } from './shifts.ts';
 
-export interface Growth {
+interface Growth {
   /** The records of one node that have the number. */
   readonly rows: Rows;
   readonly statement: Statement;

@@ -44,7 +44,10 @@ function periodOf(story: readonly Finding[]): Period {
   );
 }
 
-/** A complaint follows from a fault if it begins in its time, and is an affected node's or is about a peer. */
+/**
+ * A complaint follows from a fault if it begins in its time, and is an affected node's or is about a peer.
+ * A defect in a program's code has a cause of its own.
+ */
 function followsFrom(
   { setting: { run } }: Observed,
   story: readonly Finding[],
@@ -53,6 +56,7 @@ function followsFrom(
   const reaches = story.map((finding) => reachOf(run, finding));
   return (change) =>
     (change.period === undefined || contains(period, change.period.startMs)) &&
+    !run.signals.of(firstRow(change)).includes('program-error') &&
     (run.signals.of(firstRow(change)).some(isAboutPeer) ||
       writersOf(run, change.rows).some((node) => reaches.some((reached) => reached(node))));
 }

@@ -2,9 +2,8 @@
 
 import { z } from 'zod';
 import { groupBy, memoize, tally } from '../../common/collections.ts';
-import { maskSecrets } from '../../common/safety/mask-secrets.ts';
+
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
-import { WILDCARD } from './message-form.ts';
 
 export const MAX_INCIDENT_LINES = 24;
 export const MAX_SYSTEM_LINES = 40;
@@ -71,11 +70,6 @@ export const baselineSchema = z.object({
   faults: z.array(z.object({ pattern: name, node: name })).max(MAX_BASELINE_DURATIONS),
 });
 export type StoredBaseline = z.infer<typeof baselineSchema>;
-
-/** A template as it is after it was stored: cut, and with a wildcard for each secret. */
-export function asStored(template: string): string {
-  return maskSecrets(template.slice(0, MAX_TEMPLATE_CHARS)).replaceAll(REDACTED, WILDCARD);
-}
 
 const WORD = /[\p{L}\p{N}]+/gu;
 const DIGIT = /\p{N}/u;

@@ -2,7 +2,7 @@
 
 export const SEALED = (i) => `ERROR [ledger] LDG-4412 posting window sealed for book ${i}`;
 export const COLOR = (i) => `ERROR [thumbs] IMG-77 unsupported color profile in upload ${i}`;
-export const SHOP = [
+const SHOP = [
   (i, ms) => `INFO [http] request finished status=200 took=${ms + ((i * 7) % 10)}ms`,
   (i) => `INFO [cart] basket ${i} was priced`,
   (i) => `INFO [stock] reserved ${i % 5} items`,

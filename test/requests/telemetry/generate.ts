@@ -6,7 +6,7 @@ import { SCENARIOS, type Scenario, STEADY_ERRORS, type Truth } from './scenarios
 import { type Attributes, DATABASE_USERS, HOUR, MINUTE, type Pod, Random, Simulation } from './simulator.ts';
 
 export type ScenarioName = keyof typeof SCENARIOS;
-export const SCENARIO_NAMES = Object.keys(SCENARIOS) as ScenarioName[];
+
 export const START_MS = Date.parse('2026-10-13T14:00:00Z');
 
 export interface Options {

@@ -10,6 +10,8 @@ import { firstComplaints } from './losses.ts';
 
 type Name = Pick<Finding, 'pattern' | 'severity' | 'confidence' | 'isLasting'> & Partial<Finding>;
 
+const QUICK_RESTART_MS = 3_000;
+
 export function nameDowntimes({ cluster, setting: { run } }: Observed): Finding[] {
   return cluster.downtimes.flatMap((downtime) => {
     const { failure, text = '', nodes = [] } = cluster.statementOf(downtime) ?? {};
@@ -61,8 +63,13 @@ function nameOf(run: Run, downtime: Downtime): Name | undefined {
   } as const;
   // Whoever stopped it had a reason. A node that had lost its peers too may have stopped for that.
   if (end?.how === 'stop')
-    return loss?.answers.length ? undefined : { ...crash, confidence: CONFIDENCE.lead };
+    return loss?.answers.length
+      ? undefined
+      : { ...crash, severity: isLasting ? 'high' : 'medium', confidence: CONFIDENCE.lead };
   if (end !== undefined || loss === undefined) return { ...crash, confidence };
+  // Not every program logs its shutdown, and a restart on purpose is over at once.
+  if (period.endMs - loss.period.startMs < QUICK_RESTART_MS)
+    return { ...crash, severity: 'medium', confidence: CONFIDENCE.stated };
   const [lost, again] = [loss.period.startMs, period.endMs].map((ms) => run.clock.at(ms));
   const title = `${downtime.node.name ?? 'The process'} crashed: it was lost at ${lost} and started again at ${again}, without logging a shutdown`;
   return { ...crash, confidence, title };

@@ -76,9 +76,13 @@ function findingOf(
   // A reason words the fault of a node, which need not be the one that an error between two nodes names.
   const wording =
     (stated.culprit === 'writer' && reason?.title.replace('<title>', stated.title)) || stated.title;
-  const isAgreed = culprits.some((culprit) => sourcesOn(observed, culprit, reports, facts.period) > 1);
+  const isWarning = run.kindOf(rows[0] ?? 0).gravity < ERROR;
+  // A single warning may come before a failure by chance, so the failure does not confirm it.
+  const isAgreed =
+    !(isWarning && rows.length === 1) &&
+    culprits.some((culprit) => sourcesOn(observed, culprit, reports, facts.period) > 1);
   // A warning without a time, in logs that have times, cannot be tied to a failure.
-  const isLoose = run.isTimed && facts.period === undefined && run.kindOf(rows[0] ?? 0).gravity < ERROR;
+  const isLoose = run.isTimed && facts.period === undefined && isWarning;
   return {
     ...facts,
     pattern: pattern.id,
