@@ -560,8 +560,6 @@
       - 'stream state mismatch'
     zookeeper:
       - 'Digests are not matching'
-      - 'peer zxid is from different epoch'
-      
     glusterfs:
       - 'Version of Cksums <any> differ'
       - 'split-brain on'

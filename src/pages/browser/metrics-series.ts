@@ -5,7 +5,7 @@ import type { Interval, SeriesChart, Trace } from '../metrics-charts.ts';
 import { formatNumber } from './metrics-numbers.ts';
 import { element, legend } from './page.ts';
 
-export const COLORS = {
+const COLORS = {
   series: 'var(--blue)',
   baseline: 'var(--green)',
   band: 'color-mix(in srgb, var(--green) 20%, transparent)',
@@ -65,14 +65,14 @@ export function drawSeries(target: HTMLElement, chart: SeriesChart, width: numbe
 }
 
 /** The axis starts at zero, unless that would flatten the series. */
-export function domainOf(values: readonly number[]): Interval {
+function domainOf(values: readonly number[]): Interval {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   if (values.every((value) => value === 0)) return [0, 1];
   if (low === high) return [Math.min(0, 2 * low), Math.max(0, 2 * low)];
   return [low > 0 && low < 0.85 * high ? 0 : low, high];
 }
 
-export function drawTrace(
+function drawTrace(
   { clock, range, points }: Trace,
   { unit, level, band, peerLevel, thresholds = [] }: Partial<SeriesChart>,
   domain: Interval,
@@ -139,7 +139,7 @@ export function drawTrace(
 }
 
 /** The anomalous intervals, at least a few pixels wide, and the ends of the time in question. */
-export function eventMarks(
+function eventMarks(
   { anomalies, bounds }: Pick<SeriesChart, 'anomalies' | 'bounds'>,
   { range }: Pick<Trace, 'range'>,
   perPixel: number,
