@@ -69,7 +69,8 @@ export function compareSettings(
     const [{ owner }, item] = example;
     const text = compactText(store.sideOf(item).access.reader.event(rowOf(item)), MAX_LINE_CHARS);
 
-    const line = `${owner} ${text.replace(PAIR, '$1').replace(/\S*\d\S*/g, '')}`;
+    const words = text.replace(PAIR, '$1').split(' ');
+    const line = [owner, ...words.filter((word) => !/\d/.test(word))].join(' ');
     return Array.from(text.matchAll(PAIR), ([, key = '', value = '']) => ({
       id: `${line}\n${key}`,
       key,

@@ -1,6 +1,10 @@
 import { matchesAt } from '../../common/text-search.ts';
-import { COUNTED } from '../patterns/phrase-summary.ts';
 
+/**
+ * Endings of countable things: `timeouts`, `dropped`, `queue full`. After other words a zero is a value: `lost
+ * executor: 0`.
+ */
+const COUNTED = '(?:[a-z]{3}s|[a-z]ed|lost|down|full|lag|skew|order)';
 /** The value must end its clause. In `write failed: 0 bytes written` and `failed: no route` it begins the reason. */
 const VALUE_ENDS = String.raw`(?=\\?"|[,;)}\]]|\.? {0,8}$|\. | {1,8}[\w.]{1,40}[=:])`;
 const IS = String.raw`\\?"? ?[=:] ?(?:\\?")?`;

@@ -14,18 +14,11 @@ import type { SignalAttrs, SignalMatch } from './signal.ts';
 export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> &
   Partial<Pick<LogEvent, 'level' | 'own'>>;
 
-/** The phrases to try: many through an index, or a few one by one. */
-type Rules = PhraseIndex | readonly Rule[];
-
 /** A message of a few words and nothing else but closing punctuation. */
 const WHOLE_MESSAGE = /^([a-z ]{0,60}[a-z])[ .!…]{0,4}$/i;
 
 /** Matches records against the signals of the catalog. */
 export class SignalMatcher {
-  /** The lower-case words with digits that occur in phrases. The shape hash must keep them. */
-  readonly significantTokens: ReadonlySet<string>;
-  /** Signals with a phrase that captures attributes. For the others, `rematch` would only update the position. */
-  readonly capturing: ReadonlySet<Signal>;
   readonly #index: PhraseIndex;
   readonly #line = new CanonicalLine();
   readonly #finder = new PhraseFinder(this.#line);
@@ -34,13 +27,12 @@ export class SignalMatcher {
   #text = '';
   #lineOffset = 0;
   #matches: SignalMatch[] = [];
-  #found: Rule[] | undefined;
   readonly #canceled = new Set<Signal>();
   readonly #bad = new Set<Signal>();
   readonly #byMessage = new Map<string, Signal>();
 
   constructor({ signals, phraseSummary }: Pick<Catalog, 'signals' | 'phraseSummary'>) {
-    const { anchors, significantTokens, capturing } = phraseSummary ?? summarizePhrases(signals.values());
+    const { anchors } = phraseSummary ?? summarizePhrases(signals.values());
     const uses: PhraseUse[] = [];
     const addPhrase = (source: string, signal: Signal, cancels: boolean) =>
       uses.push({ source, signal, cancels, anchor: anchors[uses.length] ?? '' });
@@ -51,35 +43,19 @@ export class SignalMatcher {
       for (const source of entry.unless) addPhrase(source, entry.signal, true);
     }
     this.#index = new PhraseIndex(uses);
-    this.significantTokens = new Set(significantTokens);
-    this.capturing = new Set(capturing);
   }
 
-  /**
-   * The signals of a record, including its continuation lines: the first match of each, in order of position.
-   * @param found receives the matching phrases, once per line, for `rematch`.
-   */
-  match(event: MatchedRecord, found?: Rule[]): SignalMatch[] {
-    this.#found = found;
-    return this.#matchRecord(event, this.#index);
-  }
-
-  /** Like `match`, but tries only the phrases known to match the record's shape. */
-  rematch(event: MatchedRecord, rules: readonly Rule[]): SignalMatch[] {
-    this.#found = undefined;
-    return this.#matchRecord(event, rules);
-  }
-
-  #matchRecord(record: MatchedRecord, rules: Rules): SignalMatch[] {
+  /** The signals of a record, including its continuation lines: the first match of each, in order of position. */
+  match(record: MatchedRecord): SignalMatch[] {
     const event = record.own === undefined ? record : { ...record, ...record.own };
     this.#record = event;
     this.#matches = [];
     if (this.#canceled.size > 0) this.#canceled.clear();
-    this.#matchLine(event.raw, 0, rules);
+    this.#matchLine(event.raw, 0);
     const expanded = expandErrorCode(event);
-    if (expanded !== undefined) this.#matchLine(expanded, 0, rules);
-    if (event.rest !== undefined) this.#matchRest(event.raw, event.rest, rules);
-    if (rules instanceof PhraseIndex) this.#matchMessage(event);
+    if (expanded !== undefined) this.#matchLine(expanded, 0);
+    if (event.rest !== undefined) this.#matchRest(event.raw, event.rest);
+    this.#matchMessage(event);
     const matches = this.#matches;
     if (matches.length > 1) matches.sort(byPosition);
     return this.#canceled.size === 0 ? matches : matches.filter(({ signal }) => !this.#canceled.has(signal));
@@ -93,34 +69,26 @@ export class SignalMatcher {
     this.#matches.push({ signal, lineOffset: 0, start, end: start + words.length, attrs: {} });
   }
 
-  #matchRest(first: string, rest: readonly string[], rules: Rules): void {
+  #matchRest(first: string, rest: readonly string[]): void {
     let isQuoted = quotedDataStart(first) >= 0;
     for (let k = 0; k < rest.length; k++) {
       const line = rest[k] ?? '';
       if (!line.startsWith('\t')) isQuoted = quotedDataStart(line) >= 0;
       else if (isQuoted) continue;
       if (isSourceLine(line, rest[k - 1]) || isReplayed(line)) continue;
-      this.#matchLine(line, k + 1, rules);
+      this.#matchLine(line, k + 1);
     }
   }
 
-  #matchLine(text: string, lineOffset: number, rules: Rules): void {
+  #matchLine(text: string, lineOffset: number): void {
     this.#text = text;
     this.#lineOffset = lineOffset;
     this.#line.fill(text);
-    if (rules instanceof PhraseIndex) {
-      rules.search(this.#line, this.#finder, this.#onFound);
-      return;
-    }
-    for (let i = 0; i < rules.length; i++) {
-      const rule = rules[i];
-      if (rule !== undefined && this.#finder.find(rule)) this.#addMatch(rule);
-    }
+    this.#index.search(this.#line, this.#finder, this.#onFound);
   }
 
   /** Adds the finder's match. A repeated signal keeps its earliest position and gains the new attributes. */
   #addMatch(rule: Rule): void {
-    this.#found?.push(rule);
     if (rule.cancels) {
       this.#canceled.add(rule.signal);
       return;

@@ -1,7 +1,11 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { parsePhrase, phraseAnchor } from '../../../src/catalog/patterns/phrase.ts';
+import { matchingPhrases } from '../../../src/catalog/patterns/phrase-summary.ts';
 import { checkReferences, readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
-import type { Rule } from '../../../src/catalog/signals/phrase-index.ts';
+import { CanonicalLine } from '../../../src/catalog/signals/canonical-line.ts';
+import { PhraseFinder } from '../../../src/catalog/signals/phrase-finder.ts';
+import { PhraseIndex } from '../../../src/catalog/signals/phrase-index.ts';
 import { SignalMatcher } from '../../../src/catalog/signals/signal-matcher.ts';
 import { explainMiss } from '../signals/explain-miss.ts';
 import { recordOf } from '../signals/signals-fixture.ts';
@@ -13,27 +17,23 @@ it('has no dangling references', () => {
   expect(checkReferences(catalog)).toEqual([]);
 });
 
-it('gives the same matches on a rematch', () => {
-  const records = [...catalog.signals.values()].flatMap(({ cases }) => cases.says.map(recordOf));
-  for (const record of records) {
-    const found: Rule[] = [];
-    const matches = matcher.match(record, found);
-    expect(matcher.rematch(record, found)).toEqual(matches);
-  }
-});
-
-it('matches each literal phrase against its own text', () => {
-  const missed = [...catalog.signals.values()].flatMap(({ signal, phrases }) =>
-    Object.values(phrases)
-      .flat()
-      .filter((phrase) => {
-        const found: Rule[] = [];
-        matcher.match(recordOf(`(${phrase})`), found);
-        return (
-          !/[\\.<]/.test(phrase) && !found.some((rule) => rule.signal === signal && rule.source === phrase)
-        );
-      }),
+it('finds each literal phrase in its own text', () => {
+  const literal = [...catalog.signals.values()]
+    .flatMap((entry) => matchingPhrases(entry).map((source) => ({ source, signal: entry.signal })))
+    .filter(({ source }) => !/[\\.<]/.test(source));
+  const index = new PhraseIndex(
+    literal.map((use) => ({ ...use, cancels: false, anchor: phraseAnchor(parsePhrase(use.source)) })),
   );
+  const line = new CanonicalLine();
+  const finder = new PhraseFinder(line);
+  const missed = literal.filter(({ source, signal }) => {
+    let isFound = false;
+    line.fill(`(${source})`);
+    index.search(line, finder, (rule) => {
+      isFound ||= rule.signal === signal && rule.source === source;
+    });
+    return !isFound;
+  });
   expect(missed).toEqual([]);
 });
 

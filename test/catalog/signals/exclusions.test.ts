@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isInPath } from '../../../src/catalog/signals/exclusions.ts';
-import { keepTokens, shapeOf } from '../../../src/logs/templates/shape.ts';
+
 import { matcherOf, recordOf } from './signals-fixture.ts';
 
 const matcher = matcherOf({
@@ -47,12 +47,6 @@ describe('a failure phrase', () => {
 
   it('matches if only other words of the record are negated', () => {
     expect(matches('write failed after 3 s; events dropped: 0')).toBe(true);
-  });
-
-  it('has a different shape with a zero than with any other number', () => {
-    const kept = keepTokens(matcher.significantTokens);
-    expect(shapeOf('queue full = 0', kept)).not.toBe(shapeOf('queue full = 3', kept));
-    expect(shapeOf('queue full = 7', kept)).toBe(shapeOf('queue full = 3', kept));
   });
 });
 

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonicalText } from '../../../src/catalog/patterns/phrase.ts';
-import type { Rule } from '../../../src/catalog/signals/phrase-index.ts';
 import type { SignalMatch } from '../../../src/catalog/signals/signal.ts';
 import { expandErrorCode } from '../../../src/catalog/signals/signal-matcher.ts';
 import { matcherOf, recordOf } from './signals-fixture.ts';
@@ -136,40 +135,6 @@ describe('match', () => {
     );
     expect(matcherOf({ fact: ['err ... disk is full'] }).match(recordOf('disk is full'))).toEqual([]);
   });
-});
-
-describe('rematch', () => {
-  const rulesOf = (text: string, signal?: string): Rule[] => {
-    const found: Rule[] = [];
-    matcher.match(recordOf(text), found);
-    return signal === undefined ? found : found.filter((rule) => rule.signal === signal);
-  };
-
-  it('reads the values of another record by the phrases of the first', () => {
-    const rules = rulesOf('lost contact with n7: connection refused', 'peer-unreachable');
-    const record = recordOf('lost contact with n8: connection refused');
-    expect(matcher.rematch(record, rules)).toMatchObject([
-      { signal: 'peer-unreachable', attrs: { peer: 'n8' } },
-    ]);
-  });
-
-  it('looks for no other phrase', () => {
-    const record = recordOf('lost contact with n7: connection refused');
-    expect(matcher.rematch(record, [])).toEqual([]);
-    expect(matcher.rematch(record, rulesOf('status 503'))).toEqual([]);
-    expect(matcher.match(record)).toHaveLength(2);
-  });
-
-  it('honors unless', () => {
-    const rules = rulesOf('dry run: status 503');
-    expect(rules.map((rule) => rule.signal)).toContain('request-failed');
-    expect(matcher.rematch(recordOf('dry run: status 503'), rules)).toEqual([]);
-  });
-});
-
-it('lists exactly the words with digits in its phrases and the zeros that negate them', () => {
-  const { significantTokens } = matcherOf({ failure: ['E11000 duplicate', 'code 503', 'frames dropped'] });
-  expect([...significantTokens].sort()).toEqual(['0 frames', 'code 503', 'dropped 0', 'e11000']);
 });
 
 it('finds exactly the words that a plain search finds', () => {
