@@ -1364,9 +1364,6 @@
       - 'A process of this unit has been killed by the OOM killer'
     kubernetes:
       - 'System OOM encountered'
-      - 'exit code 137'
-      - 'exit status 137'
-      - 'exitCode: 137'
     hadoop:
       - 'Container killed by YARN for exceeding memory limits'
       - 'Container killed by YARN for exceeding physical memory limits'
@@ -1388,6 +1385,8 @@
       - 'memory headroom is 12 %'
       - 'setting oom_score_adj to -900 so that the oom-killer spares this process'
       - 'api-1 exited with code 137'
+      # 137 is any SIGKILL.
+      - 'Container killed on request. Exit code is 137. Container exited with a non-zero exit code 137'
 
 - signal: process-killed
   summary: A process was killed from outside.
@@ -1409,6 +1408,7 @@
       - 'exited with code 9'
       - 'exited with code 137'
       - 'exit code 137'
+      - 'exitCode: 137'
       - 'exit signal Killed'
       - 'code=killed, status=9/KILL'
       - 'code=killed, signal=KILL'
@@ -1434,6 +1434,7 @@
     - 'killed at line <n>: {MCP request|Found stopfile|Stop sync request}'
     - 'OnOutOfMemoryError=kill'
     - 'thread was killed'
+    - 'killed on request'
   cases:
     says:
       - 'systemd[1]: db.service: Main process exited, code=killed, status=9/KILL'
