@@ -479,3 +479,21 @@ describe('a replica that stays up', () => {
     expect((await diagnoseFiles(voters(300))).page).not.toMatch(/others go on|byzantine/);
   });
 });
+
+describe('a record in two files', () => {
+  const lines = (fraction) =>
+    [1, 2, 3].map((n) => `2026-11-03T08:00:0${n}${fraction}Z ERROR worker ${n} did not register\n`).join('');
+
+  it('counts once for one node', async () => {
+    const { verdict, page } = await diagnoseFiles({ 'pool.out': lines('.250'), 'pool.err': lines('.250') });
+    expect(verdict).toContain('pool logged 3 lines');
+    expect(page).toContain('Left out 3 records that the same node also has in another file');
+  });
+
+  it.each([
+    ['for two nodes', { 'east.log': lines('.250'), 'west.log': lines('.250') }],
+    ['with times in whole seconds', { 'pool.out': lines(''), 'pool.err': lines('') }],
+  ])('counts twice %s', async (_, files) => {
+    expect((await diagnoseFiles(files)).verdict).toContain('logged 6 lines');
+  });
+});

@@ -48,7 +48,13 @@ export function describeReduction({ setting: { run } }: Observed): string[] {
 export function warningsOf({ setting: { run }, question, sources }: Observed): string[] {
   const { inputs, fileWarnings } = run.loaded;
   const ofLogs = groupWarnings(fileWarnings.filter(({ name }) => !run.aside.files.has(name)));
-  return [...inputs.warnings, ...ofLogs, ...[question, ...sources].flatMap(({ warnings = [] }) => warnings)];
+  const copies = `Left out ${counted(run.copies, 'record')} that the same node also has in another file. Queries count them`;
+  return [
+    ...inputs.warnings,
+    ...ofLogs,
+    ...(run.copies > 0 ? [`${copies}.`] : []),
+    ...[question, ...sources].flatMap(({ warnings = [] }) => warnings),
+  ];
 }
 
 /** The numbers of spans, series, objects and dumps that were read. */

@@ -10,6 +10,7 @@ import type { LoadedTable } from '../../table/load-table.ts';
 import type { Table } from '../../table/table.ts';
 import { TableAccess } from '../../table/table-access.ts';
 import { Clock } from './clock.ts';
+import { withoutCopies } from './copies.ts';
 import { FormSignals } from './form-signals.ts';
 import { type Severity, severityOf } from './gravity.ts';
 import { type Omitted, readOmitted } from './omitted.ts';
@@ -44,6 +45,8 @@ export interface Run {
   readonly context: RunContext;
   /** The records of logs. The table also has the lines of dumps, objects and metrics, which are left out. */
   readonly rows: Rows;
+  /** How many further records were left out as copies of these. */
+  readonly copies: number;
   readonly aside: Aside;
   /** By the id of the form. */
   readonly rowsByForm: readonly Rows[];
@@ -69,7 +72,7 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
   const { table } = loaded;
   const access = new TableAccess(loaded, context);
   const { rows: logged, aside } = await setAside(loaded, context);
-  const rows = inTimeOrder(table, logged);
+  const rows = withoutCopies(access, inTimeOrder(table, logged));
   const formIds = Int32Array.from(table.forms.keys());
   const rowsByForm = splitRows(rows, table.form, formIds, formIds.length);
   const signals = new FormSignals(access, rowsByForm);
@@ -100,6 +103,7 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
     access,
     context,
     rows,
+    copies: logged.length - rows.length,
     aside,
     rowsByForm,
     kinds: kinds.groups,

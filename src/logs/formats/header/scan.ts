@@ -128,6 +128,8 @@ function headerContinues(s: HeaderState, at: number, number: boolean): boolean {
   const c = codeAt(text, at);
   if (c === OPEN_BRACKET || c === LESS) return s.level === undefined || c === OPEN_BRACKET;
   if (c === MINUS) return codeAt(text, at + 1) === MINUS || !s.timed;
+  // The ids of a process and a thread may end the bracket that began with the time.
+  if (s.open && isDigit(c) && codeAt(text, digitsEnd(text, at)) === CLOSE_BRACKET) return true;
   if (s.level !== undefined) return false;
   if (isUpper(c) && isSpace(codeAt(text, at + 1)) && levelOfLetter(c) !== undefined) return true;
   if (number && isDigit(c)) {
