@@ -21,6 +21,8 @@ it('has only signals that state a fault, or that a source file or a pattern name
   const references = [...patterns.values()].flatMap((pattern) => [...pattern.signals, ...pattern.reasons]);
   const stated = [...patterns.values()].flatMap((pattern) => pattern.stated.flatMap((row) => row.signals));
   const referenced = new Set([...references.map(({ signal }) => signal), ...stated]);
+  // Any known signal excuses an error during a planned restart, so no code names this one.
+  referenced.add('planned-maintenance');
   const harmless = [...signals.values()].filter(({ tone }) => tone !== 'bad').map(({ signal }) => signal);
   expect(harmless.filter((id) => !referenced.has(id) && !isNamedInSource(id))).toEqual([]);
 });

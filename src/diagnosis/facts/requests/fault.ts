@@ -108,6 +108,8 @@ const MIN_REJECTED_SHARE = 0.25;
 const MIN_RISE = 0.25;
 /** The smallest delay that is a failure, and one that users notice. */
 const [MIN_DELAY_MS, NOTICEABLE_MS] = [100, 1_000];
+/** Half that delay is enough if the requests take this many times as long. */
+const STEEP_FACTOR = 10;
 /** The harm if hardly any request is bad, and if all are. Slowness stays below any errors unless users notice it. */
 const HARM = { failed: [0.4, 0.9], rejected: [0.3, 0.7], slow: [0.2, 0.6] } as const;
 
@@ -125,7 +127,8 @@ export function harmOf({ problem, before, during, apart, times, baseline }: Requ
     return 0;
   if (problem === 'rejected') return shareOf(apart?.inside ?? during) >= MIN_REJECTED_SHARE ? harm : 0;
   if (times === undefined) return harm;
-  return times.during - times.before >= MIN_DELAY_MS ? harm * noticeability(times) : 0;
+  const minDelayMs = times.during >= STEEP_FACTOR * times.before ? MIN_DELAY_MS / 2 : MIN_DELAY_MS;
+  return times.during - times.before >= minDelayMs ? harm * noticeability(times) : 0;
 }
 
 /** From 0 to 1: how much users notice that a request takes longer. */
