@@ -56,7 +56,7 @@ export function isBasicFault({ pattern, category }: Finding): boolean {
 }
 
 /** Whether nearly any fault can lead to it. */
-export function isSymptom({ pattern }: Finding): boolean {
+export function isSymptom({ pattern }: Pick<Finding, 'pattern'>): boolean {
   return findPattern(loadCatalog(), pattern)?.role === 'symptom' || pattern === 'cascading-failure';
 }
 

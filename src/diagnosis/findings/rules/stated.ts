@@ -10,6 +10,7 @@ import { isLogged } from '../../facts/cluster/signal-rows.ts';
 import type { Observed } from '../../observed.ts';
 import { ERROR } from '../../run/gravity.ts';
 import { mergeRows, type Rows, rowsWithin } from '../../run/time-order.ts';
+import { isSymptom } from '../causes.ts';
 import { CONFIDENCE, type Finding } from '../finding.ts';
 import { culpritsOf, type Report, readReports } from './blame.ts';
 import { coincide, during, fromRows, nameAll, severityAt } from './from-rows.ts';
@@ -19,6 +20,8 @@ import { matchedByProject } from './project.ts';
 const APART = { ms: 300_000, buckets: 5 };
 /** Of one stated fault, the spells with the most lines are kept. */
 const MAX_SPELLS = 4;
+
+const MANY_LINES = 20;
 
 export function statedFaults(observed: Observed): Finding[] {
   const { run } = observed.setting;
@@ -83,11 +86,19 @@ function findingOf(
     culprits.some((culprit) => sourcesOn(observed, culprit, reports, facts.period) > 1);
   // A warning without a time, in logs that have times, cannot be tied to a failure.
   const isLoose = run.isTimed && facts.period === undefined && isWarning;
+  // Any system has a few failed calls. They did harm if they are many, or if a fact shows it.
+  const isSlight =
+    isSymptom({ pattern: pattern.id }) &&
+    observed.incident?.failure === undefined &&
+    rows.length < MANY_LINES;
   return {
     ...facts,
     pattern: pattern.id,
     title: wording.replaceAll('<node>', () => subject) + during(run, facts.period),
-    severity: stated.risk || isLoose ? 'low' : severityAt(observed, facts.period, pattern.severity),
+    severity:
+      stated.risk || isLoose
+        ? 'low'
+        : severityAt(observed, facts.period, isSlight ? 'medium' : pattern.severity),
     confidence: CONFIDENCE[isLoose ? 'lead' : isAgreed ? 'agreed' : 'stated'],
     culprits,
     nodes: distinct(culprits, facts.nodes),
