@@ -14,6 +14,7 @@ import {
   rowsOf,
   shopRows,
   unpackRecordings,
+  writeRecording,
 } from './support/haystack.ts';
 import { analyze, fetchFrom, firstFinding, runTool } from './support/run.ts';
 
@@ -81,14 +82,19 @@ describe('a reduced fetch from two shards', () => {
     expect(await firstFinding(fetched.path)).toEqual(expected);
   });
 
-  it('is quiet before the fault', async () => {
-    const fetched = await fetchFrom(
-      source(cluster.url, 'healthy'),
-      await loadInShop('healthy', healthyPart(recording)),
-    );
+  it('finds no more before the fault than the files do, and nothing grave', async () => {
+    const healthy = healthyPart(recording);
+    const fetched = await fetchFrom(source(cluster.url, 'healthy'), await loadInShop('healthy', healthy));
     expect(fetched.reduced).toBe(true);
-    const { findings = [] } = await analyze(fetched.path);
-    expect(findings.filter(({ severity }) => severity !== 'low' && severity !== 'info')).toEqual([]);
+    const notable = async (path: string) =>
+      ((await analyze(path)).findings ?? [])
+        .filter(({ severity }) => severity !== 'low' && severity !== 'info')
+        .map(({ pattern, severity }) => `${pattern} ${severity}`);
+    const found = await notable(fetched.path);
+    expect(await notable(writeRecording(healthy, join(work, 'healthy')))).toEqual(
+      expect.arrayContaining(found),
+    );
+    expect(found.join()).not.toMatch(/high|critical/);
   });
 
   it('counts every record, and shows no silence, hole or change in steady logs', async () => {

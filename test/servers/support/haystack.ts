@@ -108,7 +108,7 @@ export function healthyPart(recording: Recording): Recording {
   };
 }
 
-/** Writes one file for each node, and returns the folder. @public for the benchmark */
+/** Writes one file for each node, and returns the folder. */
 export function writeRecording({ logs, modifiedMs }: Recording, folder: string): string {
   mkdirSync(folder, { recursive: true });
   for (const [node, records] of logs) {
