@@ -4,6 +4,7 @@ import { loadCatalog } from '../../../catalog/patterns/load-catalog.ts';
 import type { PatternEntry, Reason, Stated } from '../../../catalog/patterns/pattern-schema.ts';
 import { distinct } from '../../../common/collections.ts';
 import { ALL_TIME, type Period } from '../../../common/interval.ts';
+import { MIN_HISTORY } from '../../changes/behavior.ts';
 import { type Change, isBackground } from '../../changes/change.ts';
 import { PeerFinder } from '../../facts/cluster/peer-finder.ts';
 import { isLogged } from '../../facts/cluster/signal-rows.ts';
@@ -86,11 +87,11 @@ function findingOf(
     culprits.some((culprit) => sourcesOn(observed, culprit, reports, facts.period) > 1);
   // A warning without a time, in logs that have times, cannot be tied to a failure.
   const isLoose = run.isTimed && facts.period === undefined && isWarning;
-  // Any system has a few failed calls. They did harm if they are many, or if a fact shows it.
+  // Any system has warnings that pass, and a few failed calls. Only a fact shows that they did harm.
   const isSlight =
-    isSymptom({ pattern: pattern.id }) &&
-    observed.incident?.failure === undefined &&
-    rows.length < MANY_LINES;
+    ((isWarning && !facts.isLasting && run.rows.length >= MIN_HISTORY) ||
+      (isSymptom({ pattern: pattern.id }) && rows.length < MANY_LINES)) &&
+    !observed.statements.some(({ failure, period }) => failure && coincide(period, facts.period));
   return {
     ...facts,
     pattern: pattern.id,
