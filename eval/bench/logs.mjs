@@ -68,13 +68,13 @@ function withDsdebug(logs, home, use) {
   return withServer([CLI, 'serve', logs], env, use);
 }
 
-/** Names the first finding, and says what is wrong with the analysis. */
-function checkAnalysis({ findings: [first] = [], summary }, unit, count, culprit) {
-  const finding = first === undefined ? 'no finding' : `${first.pattern} on ${first.culprits ?? 'no node'}`;
+/** Names the first suspect, and says what is wrong with the analysis. */
+function checkAnalysis({ suspects: [first] = [], summary }, unit, count, culprit) {
   if (summary[unit] !== count)
     return { isWrong: true, result: `WRONG: read ${summary[unit]} of ${count} ${unit}` };
-  const isWrong = String(first?.culprits) !== culprit;
-  return { isWrong, result: `${finding}: ${isWrong ? `WRONG, the fault is on ${culprit}` : 'correct'}` };
+  const suspect = first?.component ?? 'no suspect';
+  const isWrong = suspect !== culprit;
+  return { isWrong, result: `${suspect}: ${isWrong ? `WRONG, the fault is on ${culprit}` : 'correct'}` };
 }
 
 async function dsdebugRows(logs, work) {
@@ -87,7 +87,7 @@ async function dsdebugRows(logs, work) {
     return answer;
   };
   const analyze = (server, task, name) =>
-    measure(server, task, 'analyze_logs', { paths: [join(logs, name)] }, (answer) =>
+    measure(server, task, 'analyze_logs', { paths: [join(logs, name)], format: 'fields' }, (answer) =>
       checkAnalysis(answer, 'lines', lines[name], culprit),
     );
   const query = (server, task, input) =>
@@ -108,7 +108,7 @@ async function dsdebugRows(logs, work) {
           server,
           task + suffix,
           'analyze_logs',
-          { paths: [join(folder, paths)] },
+          { paths: [join(folder, paths)], format: 'fields' },
           ({ summary }) => ({
             result: `${(summary.bytes / 2 ** 20).toFixed(1)} MiB in ${summary.files} files`,
           }),
@@ -152,7 +152,7 @@ async function otlpRows(logs, work) {
   ]) {
     progress(`dsdebug: ${task}`);
     const { answer, ...cost } = await withDsdebug(logs, join(work, name), ({ call }) =>
-      call('analyze_logs', { paths: [join(logs, name)] }),
+      call('analyze_logs', { paths: [join(logs, name)], format: 'fields' }),
     );
     rows.push({ program: 'dsdebug', task, ...cost, ...checkAnalysis(answer, 'spans', spans, culprit) });
   }
