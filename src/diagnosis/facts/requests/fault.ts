@@ -106,6 +106,8 @@ const MIN_BAD = { failed: 3, rejected: 10, slow: 10 };
 const MIN_REJECTED_SHARE = 0.25;
 /** A share that is too high in the baseline to multiply must exceed it by this much. */
 const MIN_RISE = 0.25;
+/** A share has not risen unless it is this many times the earlier one. */
+const MIN_GROWTH = 1.5;
 /** The smallest delay that is a failure, and one that users notice. */
 const [MIN_DELAY_MS, NOTICEABLE_MS] = [100, 1_000];
 /** Half that delay is enough if the requests take this many times as long. */
@@ -116,7 +118,7 @@ const HARM = { failed: [0.4, 0.9], rejected: [0.3, 0.7], slow: [0.2, 0.6] } as c
 /** What has no onset may be how the system works, unless it sets some requests apart. It keeps this much of its harm. */
 const STEADY = 0.6;
 
-/** From 0 to 1, as in `Failure`. 0 if the fault is too small to be one, or about as frequent in the baseline. */
+/** From 0 to 1, as in `Failure`. 0 if the fault is too small to be one, or about as frequent earlier or in the baseline. */
 export function harmOf({ problem, before, during, apart, times, baseline }: RequestFault): number {
   const [least, most] = HARM[problem];
   // Two good requests are added, so that a few bad ones weigh less than many.
@@ -124,6 +126,13 @@ export function harmOf({ problem, before, during, apart, times, baseline }: Requ
   const harm = (least + (most - least) * share) * (before?.all || apart || baseline ? 1 : STEADY);
   if (during.bad < MIN_BAD[problem]) return 0;
   if (baseline && shareOf(during) < Math.min(MIN_FACTOR * shareOf(baseline), shareOf(baseline) + MIN_RISE))
+    return 0;
+  // A sample can show a rise that the full counts do not.
+  if (
+    before?.all &&
+    shareOf(during) < MIN_GROWTH * shareOf(before) &&
+    shareOf(during) < shareOf(before) + MIN_RISE
+  )
     return 0;
   if (problem === 'rejected') return shareOf(apart?.inside ?? during) >= MIN_REJECTED_SHARE ? harm : 0;
   if (times === undefined) return harm;
