@@ -497,3 +497,10 @@ describe('a record in two files', () => {
     expect((await diagnoseFiles(files)).verdict).toContain('logged 6 lines');
   });
 });
+
+it('shows a counter that starts to grow after it was zero', async () => {
+  const { page } = await diagnoseFiles({
+    'app.log': logOf(600, (second) => `INFO stats events dropped: ${second < 400 ? 0 : second - 300}`),
+  });
+  expect(page).toMatch(/08:06:40-08:09:59 200x: median of "dropped" \d+ \(0 before\)/);
+});

@@ -6,8 +6,8 @@ import { type MatchRequest, matchPatterns } from '../matching/match-patterns.ts'
 import type { Matcher } from '../matching/matcher.ts';
 import { MAX_LOG_CHARS, MAX_SYMPTOM_CHARS } from '../matching/score.ts';
 import { findPattern } from '../patterns/catalog.ts';
-import { adviceOf } from './advice.ts';
 import type { ProjectPattern } from './project-pattern.ts';
+import { adviceOf } from './project-pattern.ts';
 
 /** The score of a text that the project itself names. It ranks with the catalog's best match if that is higher. */
 const QUOTED_SCORE = 0.9;

@@ -87,3 +87,8 @@ function whyUnlikely(entry: string, { instructions }: TextSearch): string | unde
     ? 'has ^ or $ inside the text. Escape it with a backslash'
     : undefined;
 }
+
+/** Its advice, marked as the project's text. None if it has none. */
+export function adviceOf({ advice }: ProjectPattern): string[] {
+  return advice === undefined ? [] : [`the project's pattern file says: "${advice}"`];
+}

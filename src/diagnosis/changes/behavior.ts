@@ -3,7 +3,7 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import { ALL_TIME, spanOf } from '../../common/interval.ts';
+import { ALL_TIME, lengthOf, spanOf } from '../../common/interval.ts';
 import { findShifts, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { COMPLAINT, ERROR } from '../run/gravity.ts';
 import { allRecords, recordsOf } from '../run/omitted.ts';
@@ -91,7 +91,7 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
     (log.kind.status ?? 500) < 500 &&
     last.bucket - first.bucket >= window.length / 3 &&
     cells.length > recordsOf(run, rows) / 2;
-  const spans = isScattered || spansInput(cells, window);
+  const spans = isScattered || (spansInput(cells, window) && !isBrief(run, rows));
   if (!spans && later === 0) return [expected > 0 ? 'surge' : 'new'];
   const surge = findSurge(setting, rows, cells, window);
   if (surge !== undefined) return ['surge', surge];
@@ -138,6 +138,13 @@ function spansInput(cells: readonly Cell[], { from, length }: Window): boolean {
   if (cells.length < 3 || last - first < BUCKETS / 2) return false;
   const usual = Math.max(WARM_UP * length, UNUSUAL_WAIT * Math.max(...waitsBetween(cells)));
   return first - from <= usual && from + length - 1 - last <= usual;
+}
+
+/** Whether a few records cover less than half of the time. The axis shortens quiet stretches, so they may still span it. */
+function isBrief(run: Run, rows: Rows): boolean {
+  const own = periodOf(run.table, rows);
+  if (own === undefined || run.period === undefined || recordsOf(run, rows) >= MIN_SURGE) return false;
+  return 2 * lengthOf(own) < lengthOf(run.period);
 }
 
 /** The records of the strongest rise after the warm-up. */

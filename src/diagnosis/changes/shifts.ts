@@ -45,8 +45,11 @@ const MIN_Z = 6;
 const LARGE_FACTOR = 10;
 /** The variance of the logarithms that is assumed of a number that has not varied so far. */
 const MIN_VARIANCE = 0.05;
-/** A number that grows this often, and this many times as often as it falls, is a counter or an id unless it is a gauge. */
-const COUNTER = { rises: 8, perFall: 4 };
+/**
+ * A number that grows this often, and this many times as often as it falls, is a counter or an id unless it is a gauge.
+ * Its growth is a change only if it was zero in this share of its records.
+ */
+const COUNTER = { rises: 8, perFall: 4, shareAtZero: 0.25 };
 
 /** The largest shift of each kind, the largest first. */
 export function findShifts(setting: Setting): Shift[] {
@@ -153,7 +156,7 @@ function oddInterval(
 ): { from: number; to: number } | undefined {
   const [sums, counts] = [new Array<number>(BUCKETS).fill(0), new Array<number>(BUCKETS).fill(0)];
   const previous = new Map<number | undefined, number>();
-  let [squares, rises, falls] = [0, 0, 0];
+  let [squares, rises, falls, zeros] = [0, 0, 0, 0];
   for (let i = 0; i < rows.length; i += Math.ceil(rows.length / TESTED_RECORDS)) {
     const row = rows[i] ?? 0;
     const size = Math.log1p(Math.abs(numberAt(row)));
@@ -161,6 +164,7 @@ function oddInterval(
     sums[bucket] = (sums[bucket] ?? 0) + size;
     counts[bucket] = (counts[bucket] ?? 0) + 1;
     squares += size * size;
+    if (size === 0) zeros++;
     const last = previous.get(run.table.stream[row]) ?? size;
     if (size > last) rises++;
     else if (size < last) falls++;
@@ -168,7 +172,8 @@ function oddInterval(
   }
   const all = sum(counts);
   const mean = sum(sums) / all;
-  if (rises >= Math.max(COUNTER.rises, COUNTER.perFall * falls) && !isGauge(label)) return undefined;
+  const isCounter = rises >= Math.max(COUNTER.rises, COUNTER.perFall * falls) && !isGauge(label);
+  if (isCounter && zeros < COUNTER.shareAtZero * all) return undefined;
   // `gain` is the part of the sum of squares that the interval explains.
   let best = { gain: 0, from: 0, to: 0 };
   for (let from = counts.findIndex(Boolean) + 1; from < BUCKETS; from++) {

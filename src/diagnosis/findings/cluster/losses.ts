@@ -172,7 +172,7 @@ function ofSilentPeer(
       alternative: 'network-partition',
     };
   const confidence = isWitnessed ? agreed : stated;
-  const title = `${peer} stood still: it was lost at ${run.clock.at(period.startMs)}, and logged nothing ${run.clock.during({ startMs, endMs })}`;
+  const title = `${peer} paused: it was lost at ${run.clock.at(period.startMs)}, and logged nothing ${run.clock.during({ startMs, endMs })}`;
   return { pattern: 'process-pause', confidence, title };
 }
 

@@ -1,6 +1,6 @@
 /** The findings of a project's own patterns. They take the place of the catalog's on the same lines. */
 
-import { adviceOf } from '../../../catalog/project/advice.ts';
+import { adviceOf } from '../../../catalog/project/project-pattern.ts';
 import { quoteEvidence, quoteLine } from '../../../common/safety/quote-line.ts';
 import { firstRow } from '../../changes/change.ts';
 import type { ProjectMatch } from '../../changes/project.ts';
