@@ -91,9 +91,13 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   ],
   [/^undici$/, /^input\/sources\/http\.ts$/, 'all requests go through one client'],
   [/^protobufjs\b/, /^input\/otlp\/protobuf\.ts$/, 'protobuf is decoded in one place'],
-  [/^node:http$/, /^input\/recording\/receiver\.ts$/, 'only a recording listens'],
+  [/^node:http2?$/, /^input\/recording\/receiver\//, 'only a recording listens'],
   [/^node:(https|dgram|tls)$/, /^$/, 'all requests go through one client'],
-  [/^node:net$/, /^system\/address\.ts$/, 'used only to parse addresses'],
+  [
+    /^node:net$/,
+    /^(system\/address|input\/recording\/(service|receiver\/shared-port))\.ts$/,
+    'only a recording uses sockets',
+  ],
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],
 ];
 const MAX_LINES = 500;

@@ -32,6 +32,7 @@ import { asBaseline } from './memory/stored-baseline.ts';
 import { observe } from './observe.ts';
 import type { Observed } from './observed.ts';
 import { checkAskedTime } from './run/asked-time.ts';
+import { failedCommands } from './run/recordings.ts';
 import { openRun, type Run } from './run/run.ts';
 
 const REPORT_RULES = { parameter: 'report_path', endings: ['.md', '.html'] };
@@ -122,7 +123,7 @@ export async function diagnose(
       page: renderPage(page),
       findings: diagnosis.findings,
       severity: severityOfRun(diagnosis, earlierFindings),
-      hasFailedCommand: loaded.inputs.failures.length > 0,
+      hasFailedCommand: failedCommands(observed.setting.run).length > 0,
       hasIncident: diagnosis.incident !== undefined,
       gaps: gapsOf(diagnosis),
       isGone,

@@ -16,6 +16,7 @@ import { symptomFit } from './changes/wording.ts';
 import { observeDifferences } from './comparisons.ts';
 import { observeCluster } from './facts/cluster/cluster.ts';
 import { observeMetrics } from './facts/metrics/metrics.ts';
+import { observeProcesses } from './facts/processes.ts';
 import { readSpans } from './facts/requests/read-spans.ts';
 import { observeRequests } from './facts/requests/requests.ts';
 import { observeState } from './facts/state/state.ts';
@@ -48,7 +49,9 @@ export async function observe(
   const work = await observeWork(run, phaseOf);
   const growth = observeGrowth(run);
   const project = await observeProject(run, baseline);
+  const processes = observeProcesses(run);
   const sources: Observations[] = [
+    processes,
     state,
     requests,
     cluster,
@@ -108,6 +111,7 @@ export async function observe(
     episodes,
     precursors,
     sources,
+    processes,
     cluster,
     state,
     work,

@@ -10,6 +10,7 @@ import type { Interest } from './changes/relevance.ts';
 import type { Shift } from './changes/shifts.ts';
 import type { Stop } from './changes/stops.ts';
 import type { ClusterFacts } from './facts/cluster/cluster.ts';
+import type { ProcessFacts } from './facts/processes.ts';
 import type { RequestFault } from './facts/requests/fault.ts';
 import type { StateFacts } from './facts/state/state.ts';
 import type { WorkObservations } from './facts/work/work.ts';
@@ -32,6 +33,7 @@ export interface Observed {
   readonly episodes: readonly Episode[];
   readonly precursors: readonly Precursor[];
   readonly sources: readonly Observations[];
+  readonly processes: ProcessFacts;
   readonly cluster: ClusterFacts;
   readonly state: StateFacts;
   readonly work: WorkObservations;

@@ -17,6 +17,7 @@ import { checkCluster } from './facts/state/faults.ts';
 import type { Anomaly } from './facts/work/anomaly.ts';
 import type { Observed } from './observed.ts';
 import { ERROR, WARNING } from './run/gravity.ts';
+import { failedCommands } from './run/recordings.ts';
 import { writersOf } from './run/run.ts';
 import { isPhase, type Statement } from './run/statement.ts';
 
@@ -37,7 +38,7 @@ export async function verifyFix(earlier: Observed, later: Observed): Promise<Ver
     runOf: (side) => side,
   });
   const doubts = [
-    ...run.loaded.inputs.failures.map((failure) => `the ${failure}`),
+    ...failedCommands(run).map((failure) => `the ${failure}`),
     ...gapsOf(later).map((gap) => `this run was read only in part: ${gap}`),
     ...gapsOf(earlier).map((gap) => `the earlier run was read only in part: ${gap}`),
     ...(old.omitted.records + run.omitted.records > 0

@@ -1,4 +1,4 @@
-import { join, relative, sep } from 'node:path';
+import { basename, dirname, join, relative, sep } from 'node:path';
 import { groupBy } from '../common/collections.ts';
 import { counted } from '../common/plural.ts';
 import { GroupedWarnings } from '../common/problems.ts';
@@ -88,8 +88,8 @@ export interface FoundFiles {
   captures: Capture[];
   /** What the captures and recordings lack, as clauses. Any makes a result partial. */
   gaps: string[];
-  /** The recorded commands that failed or were killed, as clauses. */
-  failures: string[];
+  /** The recordings that the files belong to. */
+  recordings: RecordingState[];
   warnings: string[];
   /** The number of possible logs that were left out: unreadable, not allowed, or beyond the limit. */
   unread: number;
@@ -153,7 +153,10 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   const rooted = [...texts, ...others.keys()];
   const origins = rooted.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
   const recordings = readRecordings(opener.texts, origins, mayRead);
-  if (!hasContent && !(options.mayBeEmpty && texts.length + problems.reasons.size > 0)) {
+  // That a run of a repeated command printed nothing may be what sets it apart.
+  const mayBeEmpty =
+    options.mayBeEmpty || (purpose !== 'metrics' && recordings.some(({ isRepeat }) => isRepeat));
+  if (!hasContent && !(mayBeEmpty && texts.length + problems.reasons.size > 0)) {
     const wanted = purpose === 'metrics' ? 'metrics' : 'logs';
     throw nothingToRead(paths, { texts, recordings }, collected, problems, wanted);
   }
@@ -167,12 +170,13 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   const { captures, gaps, warnings } = await readCaptures(origins, mayRead);
   const recordingGaps = recordings.flatMap(({ gap }) => gap ?? []);
   const files = inReadingOrder(texts, nameOf, states);
+  joinRepeats(files, recordings);
   const repeats = purpose === 'metrics' ? [] : await countExportedOnce(files, options);
   return {
     root,
     captures,
     gaps: [...gaps, ...recordingGaps],
-    failures: recordings.flatMap(({ failure }) => failure ?? []),
+    recordings,
     files,
     others: Array.from(others, ([text, kind]) => {
       const name = nameOf(text.path);
@@ -191,6 +195,12 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
       ...repeats,
     ],
   };
+}
+
+/** The folders of a repeated command are stretches of time, not nodes: their files of one name are one log. */
+function joinRepeats(files: readonly LogFile[], recordings: readonly RecordingState[]): void {
+  const runs = new Set(recordings.flatMap(({ folder, isRepeat }) => (isRepeat ? folder : [])));
+  for (const file of files) if (runs.has(dirname(file.path))) file.source = basename(file.path);
 }
 
 function asLogFile({ path, content, bytes, modifiedMs }: TextFile, name: string): LogFile {

@@ -30,7 +30,7 @@ export interface TableRequest {
 export interface Inputs
   extends Pick<
     FoundFiles,
-    'root' | 'files' | 'others' | 'skipped' | 'warnings' | 'gaps' | 'failures' | 'unread' | 'isLate'
+    'root' | 'files' | 'others' | 'skipped' | 'warnings' | 'gaps' | 'recordings' | 'unread' | 'isLate'
   > {
   /** What the objects among the files state about the system. */
   map: SystemMap;
@@ -43,7 +43,7 @@ const NOTHING_ELSE = {
   skipped: [],
   warnings: [],
   gaps: [],
-  failures: [],
+  recordings: [],
   unread: 0,
   isLate: false,
 };

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -6,13 +5,32 @@ import { expect, it } from 'vitest';
 import { findDifferences } from '../../src/index.ts';
 import { expectValidAnswer } from '../app/tools/valid-answer.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { spawnCommand } from './built-program.ts';
 
-const REPEAT = fileURLToPath(new URL('../../sessions/flaky-export-test/repeat.mjs', import.meta.url));
+const TEST = fileURLToPath(new URL('../../sessions/flaky-export-test/export-test.mjs', import.meta.url));
 
-// Timing decides each run. The program goes on until it has enough of both outcomes, so load only makes it longer.
+// Timing decides each run. About half fail, so both outcomes have enough runs for the test.
 it('finds the race of a flaky test, and nothing between runs that passed', async () => {
   const baseFolder = temporaryFolder();
-  execFileSync(process.execPath, [REPEAT, baseFolder]);
+  const follow = ['--follow', 'logs/test.log', '--follow', 'logs/store.log'];
+  const cwd = temporaryFolder();
+  spawnCommand(
+    [
+      'record',
+      '--port',
+      '0',
+      '--out',
+      baseFolder,
+      '--repeat',
+      '50',
+      ...follow,
+      '--',
+      process.execPath,
+      TEST,
+      'logs',
+    ],
+    { cwd },
+  );
   const [failed, passed] = ['failed', 'passed'].map((outcome) =>
     readdirSync(join(baseFolder, outcome)).map((run) => `${outcome}/${run}`),
   );

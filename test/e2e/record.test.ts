@@ -1,66 +1,53 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { runCommand } from '../app/run-command.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { exportOf, span } from '../input/otlp/messages.ts';
 import { CLI, spawnCommand } from './built-program.ts';
+import { isRunning, manifestIn, RECORD, startRecording } from './recording.ts';
 
 const PROGRAM = fileURLToPath(new URL('../input/recording/sdk-program.mjs', import.meta.url));
-const RECORD = ['record', '--out', 'run', '--port', '0'];
 const isLinux = process.platform === 'linux';
 
-/** Starts a recording, and returns once it has printed something to stdout. */
-async function start(...command: string[]) {
-  const cwd = temporaryFolder();
-  const child = spawn(process.execPath, [CLI, ...RECORD, '--', ...command], { cwd });
-  onTestFinished(() => void child.kill('SIGKILL'));
-  let stderr = '';
-  child.stderr.on('data', (chunk) => {
-    stderr += chunk;
-  });
-  const ended = once(child, 'close').then(([status]) => ({ status, stderr }));
-  return { cwd, child, ended, first: String(await once(child.stdout, 'data')) };
-}
-
-const manifestIn = (cwd: string) => JSON.parse(readFileSync(join(cwd, 'run/dsdebug-recording.json'), 'utf8'));
-
-function isRunning(pid: string): boolean {
-  try {
-    return !readFileSync(`/proc/${pid.trim()}/stat`, 'utf8').includes(') Z ');
-  } catch {
-    return false;
-  }
-}
+const start = async (...command: string[]) => {
+  const recording = startRecording(['--', ...command]);
+  return { ...recording, first: String(await once(recording.child.stdout, 'data')) };
+};
 
 describe('dsdebug record', () => {
-  it.each(['http', 'proto'])('records all signals of the SDK with its %s exporters', async (encoding) => {
-    const cwd = temporaryFolder();
-    // The longer interval leaves only the export at shutdown, however slow the machine is.
-    const env = { OTEL_METRIC_EXPORT_INTERVAL: '600000', OTEL_EXPORTER_OTLP_COMPRESSION: 'gzip' };
-    const { status, stdout, stderr } = spawnCommand(
-      [...RECORD, '--', process.execPath, PROGRAM, encoding, 'crash'],
-      { cwd, env },
-    );
-    expect([status, stdout]).toEqual([1, expect.stringContaining('lookup failed')]);
-    expect(stderr).toMatch(/recorded 10 spans, 10 log records, 2 metrics, .*\nNext: dsdebug analyze run\n$/);
-    expect(stderr).not.toContain('Recording:');
-    const analysis = (await runCommand(['analyze', 'run'], { cwd })).stdout;
-    expect(analysis).toMatch(/^Read 11 records, 10 spans, \d+ metric series/m);
-    const { summary } = JSON.parse((await runCommand(['analyze', 'run', '--json'], { cwd })).stdout);
-    expect(summary.nodes).toMatchObject([{ node: 'stock' }]);
-    expect(analysis).toContain('stock table missing');
-    const traces = readFileSync(join(cwd, 'run/traces.jsonl'), 'utf8');
-    for (const value of [/"intValue":"?-9/, /"doubleValue":0.5/, /"boolValue":false/, /"stringValue":"é"/])
-      expect(traces).toMatch(value);
-    expect(readFileSync(join(cwd, 'run/metrics.jsonl'), 'utf8').replaceAll('"', '')).toContain(
-      'bucketCounts:[1,5,4,0',
-    );
-  });
+  it.each(['http', 'proto', 'grpc'])(
+    'records all signals of the SDK with its %s exporters',
+    async (encoding) => {
+      const cwd = temporaryFolder();
+      // The longer interval leaves only the export at shutdown, however slow the machine is.
+      const env = { OTEL_METRIC_EXPORT_INTERVAL: '600000', OTEL_EXPORTER_OTLP_COMPRESSION: 'gzip' };
+      const { status, stdout, stderr } = spawnCommand(
+        [...RECORD, '--', process.execPath, PROGRAM, encoding, 'crash'],
+        { cwd, env },
+      );
+      expect([status, stdout]).toEqual([1, expect.stringContaining('lookup failed')]);
+      expect(stderr).toMatch(
+        /recorded 10 spans, 10 log records, 2 metrics, .*\nNext: dsdebug analyze run\n$/,
+      );
+      expect(stderr).not.toContain('Recording:');
+      const analysis = (await runCommand(['analyze', 'run'], { cwd })).stdout;
+      expect(analysis).toMatch(/^Read 11 records, 10 spans, \d+ metric series/m);
+      const { summary } = JSON.parse((await runCommand(['analyze', 'run', '--json'], { cwd })).stdout);
+      expect(summary.nodes).toMatchObject([{ node: 'stock' }]);
+      expect(analysis).toContain('stock table missing');
+      const traces = readFileSync(join(cwd, 'run/traces.jsonl'), 'utf8');
+      for (const value of [/"intValue":"?-9/, /"doubleValue":0.5/, /"boolValue":false/, /"stringValue":"é"/])
+        expect(traces).toMatch(value);
+      expect(readFileSync(join(cwd, 'run/metrics.jsonl'), 'utf8').replaceAll('"', '')).toContain(
+        'bucketCounts:[1,5,4,0',
+      );
+    },
+  );
 
   it('makes each container of Compose a node, with times', async () => {
     const cwd = temporaryFolder();
@@ -147,7 +134,10 @@ describe('dsdebug record', () => {
     expect(manifestIn(cwd)).toEqual({
       format: 1,
       command: ['echo', 'postgres://app:[REDACTED]@db/shop'],
+      command_log: 'echo.log',
       started_at: time,
+      command_started_at: time,
+      command_ended_at: time,
       ended_at: time,
       exit_status: 0,
       complete: true,
@@ -186,6 +176,14 @@ describe('dsdebug record', () => {
     [['--out', 'file'], 'it is a file'],
     [['--port', '70000'], '--port must be a whole number from 0 to 65535'],
     [['--host', ''], '--host is empty'],
+    [['--service', 'api'], '--service must be NAME=COMMAND'],
+    [['--service', '../api=true'], '--service must be NAME=COMMAND'],
+    [['--service', 'api=true', '--service', 'API=true'], 'names API twice'],
+    [['--ready', 'db=5432'], 'there is no --service db=COMMAND'],
+    [['--repeat', '3'], '--repeat needs a command'],
+    [['--repeat', '0', '--', 'true'], '--repeat must be a whole number from 1'],
+    [['--follow', '.'], 'it is not a regular file'],
+    [['--follow', 'run/app.log'], 'in the folder of --out'],
     [['--', './missing'], 'cannot run "./missing": no such program'],
   ])('refuses %j', async (args, message) => {
     const { status, stderr } = await runCommand([...RECORD, ...args], { cwd: temporaryFolder({ file: '' }) });

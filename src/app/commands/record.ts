@@ -1,35 +1,44 @@
-import { UserError } from '../../common/user-error.ts';
 import { defineCommand } from './define-command.ts';
-
-const MAX_PORT = 65_535;
 
 export const command = defineCommand({
   name: 'record',
-  summary: "Record a run: receive OTLP over HTTP, and save it with the command's output",
+  summary: 'Record a command and its services, once or many times: their output, log files and OTLP',
   usage: '[options] [-- COMMAND...]',
   options: {
     out: { type: 'string', value: 'FOLDER', help: 'A new or empty folder (default: recording-DATE-TIME)' },
-    port: { type: 'string', value: 'N', help: 'Port to listen on; 0 picks a free one (default: 4318)' },
+    port: {
+      type: 'string',
+      value: 'N',
+      help: 'Port for OTLP over HTTP and gRPC; 0 picks a free one (default: 4318)',
+    },
     host: { type: 'string', value: 'ADDRESS', help: 'Address to listen on (default: 127.0.0.1)' },
+    service: {
+      type: 'string',
+      value: 'NAME=COMMAND',
+      help: 'Run this in the shell beside the command, into NAME.log; repeatable, started in order',
+    },
+    ready: {
+      type: 'string',
+      value: 'NAME=PORT|TEXT',
+      help: 'Wait until the service opens this port or prints this text (default: until its output pauses)',
+    },
+    'ready-timeout': {
+      type: 'string',
+      value: 'SECONDS',
+      help: 'How long to wait for each --ready (default: 60)',
+    },
+    follow: { type: 'string', value: 'FILE', help: 'Save what is appended to this log file; repeatable' },
+    repeat: {
+      type: 'string',
+      value: 'N',
+      help: 'Run the command N times, into failed/run-NN and passed/run-NN, and print their differences',
+    },
   },
   async run(input, terminal) {
-    const port = input.text('port') ?? '4318';
-    if (!/^\d{1,5}$/.test(port) || Number(port) > MAX_PORT)
-      throw new UserError(`--port must be a whole number from 0 to ${MAX_PORT}, but got "${port}"`);
-    // An empty address would mean all interfaces.
-    for (const name of ['out', 'host'])
-      if (input.text(name)?.trim() === '')
-        throw new UserError(`--${name} is empty; give a value or leave it out`);
-    const now = new Date().toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
-    const { record } = await import('./run-recording.ts');
-    return record(
-      {
-        out: input.text('out') ?? `recording-${now}`,
-        host: input.text('host') ?? '127.0.0.1',
-        port: Number(port),
-        command: input.positionals,
-      },
-      terminal,
-    );
+    const [{ readSettings }, { record }] = await Promise.all([
+      import('./record/settings.ts'),
+      import('./record/run-recording.ts'),
+    ]);
+    return record(readSettings(input), terminal);
   },
 });

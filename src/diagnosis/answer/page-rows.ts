@@ -142,7 +142,8 @@ function statementRow(
   { incident }: Diagnosis,
 ): PageRow {
   const isEssential =
-    incident !== undefined && order < (topic === 'objects' ? FIRST.objects : FIRST.statements);
+    (incident !== undefined || topic === 'processes') &&
+    order < (topic === 'objects' ? FIRST.objects : FIRST.statements);
   return { section: topic, order, isEssential, noun: 'fact', text: () => cite(text, place) };
 }
 

@@ -172,6 +172,7 @@ const TITLES: Record<Section, string> = {
   suspects: 'Suspects',
   findings: 'Findings',
   project: 'Project patterns',
+  processes: 'Processes',
   objects: 'Objects',
   dumps: 'Dumps',
   agents: 'Agents',

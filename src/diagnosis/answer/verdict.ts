@@ -3,7 +3,7 @@
 import { distinct } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
-import { listAndCount, truncateText } from '../../common/shorten.ts';
+import { truncateText } from '../../common/shorten.ts';
 import type { Verification } from '../../differences/verification/verify.ts';
 import { withoutSource } from '../../table/quote-record.ts';
 import type { FindingRow } from '../answer-schema.ts';
@@ -14,6 +14,7 @@ import { isLastingRise, type Shift } from '../changes/shifts.ts';
 import { describeNormals } from '../memory/normals.ts';
 import { askedRows, describeAskedTime } from '../run/asked-time.ts';
 import { recordsOf } from '../run/omitted.ts';
+import { failedCommands } from '../run/recordings.ts';
 import { lastsToEnd } from '../run/run.ts';
 import { periodOf, type Rows } from '../run/time-order.ts';
 import { blindSpotOf, countsOf, describeAmount, describeReduction, gapsOf } from './coverage.ts';
@@ -40,11 +41,12 @@ function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
   const { incident, suspects, setting } = diagnosis;
   const gaps = gapsOf(diagnosis);
   if (diagnosis.verification) return verdictOfFix(diagnosis.verification, gaps);
-  const { failures } = setting.run.loaded.inputs;
+  const failures = failedCommands(setting.run);
   const cause = diagnosis.findings.find(({ confirmed }) => confirmed);
   const sentences = [
     gaps.length > 0 && `Partial result: ${gaps.slice(0, GAPS_NAMED).join('; ')}`,
-    failures.length > 0 && `The ${listAndCount(failures, 1)}`,
+    failures.length > 0 &&
+      `The ${failures[0]}${failures.length > 1 ? `, and ${counted(failures.length - 1, 'other')} failed too` : ''}`,
     ...(incident
       ? withinRoom(
           cause ? describeCause(diagnosis, cause, writer) : describeIncident(diagnosis, incident, writer),

@@ -17,6 +17,7 @@ import { memoryLeaks, risenNumbers } from './rules/numbers.ts';
 import { programErrors } from './rules/program-errors.ts';
 import { projectFaults } from './rules/project.ts';
 import { requestFaults, retryStorms } from './rules/requests.ts';
+import { serviceExits } from './rules/service-exits.ts';
 import { snapshotFaults } from './rules/snapshots.ts';
 import { statedFaults } from './rules/stated.ts';
 import { workFaults } from './rules/work.ts';
@@ -33,6 +34,7 @@ export interface Findings {
 }
 
 const RULES: readonly Rule[] = [
+  serviceExits,
   clusterFaults,
   projectFaults,
   snapshotFaults,

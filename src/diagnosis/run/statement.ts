@@ -7,6 +7,7 @@ import type { Place } from './run.ts';
 /** The sections of the page that hold statements, in their order. */
 export const TOPICS = [
   'project',
+  'processes',
   'objects',
   'dumps',
   'agents',

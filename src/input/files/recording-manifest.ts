@@ -2,7 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { isObject } from '../../common/json.ts';
+import type { Period } from '../../common/interval.ts';
+import { asNumber, asString, elementsOf, isObject, type JsonObject, objectsIn } from '../../common/json.ts';
 import { fileContent, type Located, type OpenContent, openContent, readPart } from './content.ts';
 
 export const RECORDING_MANIFEST = 'dsdebug-recording.json';
@@ -10,26 +11,75 @@ export const GIT_IGNORE = '.gitignore';
 /** Above the longest command line. */
 const MAX_MANIFEST_BYTES = 16 * 2 ** 20;
 
-export interface RecordingManifest {
+/** How a process ended. */
+export interface Ending {
+  /** As a shell reports it: 128 plus its number for a signal. */
+  exit_status?: number;
+  /** The signal that killed it. */
+  signal?: string;
+}
+
+export interface ServiceRecord extends Ending {
+  /** Its output is in `NAME.log`. */
+  name: string;
+  /** With secrets masked. */
+  command: string;
+  /** Absent if it was running when the recording ended. */
+  ended_at?: string;
+  /** Set if the recorder ended it. */
+  stopped?: true;
+}
+
+/** Its `Ending` is that of the command. */
+export interface RecordingManifest extends Ending {
   format: 1;
   /** With secrets masked. Empty if only OTLP was received. */
   command: readonly string[];
+  /** The file of the command's output. */
+  command_log?: string;
   started_at: string;
+  command_started_at?: string;
+  command_ended_at?: string;
+  /** When the recorder got its first signal. */
+  interrupted_at?: string;
   ended_at?: string;
-  /** As a shell reports it: 128 plus its number for a signal. */
-  exit_status?: number;
-  /** The signal that killed the command. */
-  signal?: string;
+  services?: readonly ServiceRecord[];
+  /** The number of a repeated command's run; 0 for the time outside the runs. */
+  run?: number;
   /** False until the recorder has ended without losing anything. */
   complete: boolean;
 }
 
-/** What is wrong with a recording, as clauses. */
+/** The command or a service of a recording. */
+export interface ProcessState extends Ending {
+  readonly name: string;
+  /** The path of its output. */
+  readonly log: string;
+  /** Undefined if it was still running. */
+  readonly endMs: number | undefined;
+  readonly wasStopped: boolean;
+}
+
+/** What a manifest tells an analysis. */
 export interface RecordingState {
-  /** Why it may lack a part of the run. */
-  gap?: string;
+  readonly folder: string;
+  /** Why it may lack a part of the run, as a clause. */
+  readonly gap?: string;
   /** How its command ended, unless it succeeded. It follows an article. */
-  failure?: string;
+  readonly failure?: string;
+  /** When its services were taken for ready and the command was started. */
+  readonly readyMs?: number;
+  /** From the end of the command, or from Ctrl-C, to the end of the recording. */
+  readonly teardown?: Period;
+  /** Whether it is one folder of a repeated command. */
+  readonly isRepeat?: boolean;
+  readonly command?: ProcessState;
+  readonly services?: readonly ProcessState[];
+}
+
+/** `exited with status 3` */
+export function describeEnding({ exit_status: status, signal }: Ending): string {
+  return signal === undefined ? `exited with status ${status}` : `was killed by ${signal}`;
 }
 
 /** Whether a file describes a recording or its folder, and so is no input. */
@@ -57,17 +107,51 @@ export function readRecordings(
 }
 
 function describe(file: Located): RecordingState {
-  const name = basename(dirname(file.path));
+  const folder = dirname(file.path);
+  const name = basename(folder);
   const manifest = parse(file);
   if (!isObject(manifest) || manifest.format !== 1)
-    return { gap: `the manifest in ${name} cannot be read, so the recording may be incomplete` };
-  const { complete, ended_at: end, exit_status: status = 0, signal } = manifest;
+    return { folder, gap: `the manifest in ${name} cannot be read, so the recording may be incomplete` };
+  const { complete, ended_at: end, exit_status: status, signal } = manifest;
   const why = end === undefined ? 'its recorder was killed or is still running' : 'some data was not saved';
-  const ending = signal === undefined ? `failed with exit status ${status}` : `was killed by ${signal}`;
-  return {
-    ...(complete !== true && { gap: `the recording in ${name} is incomplete (${why})` }),
-    ...(status !== 0 && { failure: `command recorded in ${name} ${ending}` }),
+  const isDue = end !== undefined && elementsOf(manifest.command).length > 0;
+  const failed = signal === undefined ? `failed with exit status ${status}` : `was killed by ${signal}`;
+  const failure = status === undefined ? isDue && 'was never started' : status !== 0 && failed;
+  const [commandMs, interruptedMs] = [timeOf(manifest.command_ended_at), timeOf(manifest.interrupted_at)];
+  const teardown = {
+    startMs: Math.min(commandMs ?? Infinity, interruptedMs ?? Infinity),
+    endMs: timeOf(end) ?? 0,
   };
+  const log = asString(manifest.command_log);
+  const readyMs = manifest.services ? timeOf(manifest.command_started_at) : undefined;
+  return {
+    folder,
+    ...(complete !== true && { gap: `the recording in ${name} is incomplete (${why})` }),
+    ...(failure && { failure: `command recorded in ${name} ${failure}` }),
+    isRepeat: manifest.run !== undefined,
+    ...(readyMs !== undefined && { readyMs }),
+    ...(teardown.startMs <= teardown.endMs && { teardown }),
+    ...(log && {
+      command: processOf(folder, basename(log, '.log'), { ...manifest, ended_at: manifest.command_ended_at }),
+    }),
+    services: objectsIn(manifest.services).map((service) => processOf(folder, String(service.name), service)),
+  };
+}
+
+function processOf(folder: string, name: string, record: JsonObject): ProcessState {
+  const [status, signal] = [asNumber(record.exit_status), asString(record.signal)];
+  return {
+    name,
+    log: join(folder, `${name}.log`),
+    endMs: timeOf(record.ended_at),
+    wasStopped: record.stopped === true,
+    ...(status !== undefined && { exit_status: status }),
+    ...(signal !== undefined && { signal }),
+  };
+}
+
+function timeOf(text: unknown): number | undefined {
+  return Date.parse(String(text)) || undefined;
 }
 
 /** Undefined if the file cannot be read or is not JSON. */

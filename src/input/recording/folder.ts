@@ -1,113 +1,126 @@
-import {
-  closeSync,
-  ftruncateSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  writeFileSync,
-  writeSync,
-} from 'node:fs';
-import { join } from 'node:path';
-import { errorCode, errorReason } from '../../common/problems.ts';
+import { closeSync, ftruncateSync, mkdirSync, openSync, renameSync, writeFileSync, writeSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { errorReason } from '../../common/problems.ts';
 import { maskArguments, maskSecrets } from '../../common/safety/mask-secrets.ts';
-import { UserError } from '../../common/user-error.ts';
-import { GIT_IGNORE, RECORDING_MANIFEST, type RecordingManifest } from '../files/recording-manifest.ts';
+import { RECORDING_MANIFEST, type RecordingManifest } from '../files/recording-manifest.ts';
 
-/** What git ignores in a folder that the user made, and may later use for other files. */
-const OWN_FILES = `/${GIT_IGNORE}\n/${RECORDING_MANIFEST}\n/*.log\n/*.jsonl\n`;
+/** What the manifest says about the processes. */
+export type Outcome = Omit<RecordingManifest, 'format' | 'command' | 'started_at' | 'ended_at' | 'complete'>;
 
 /**
- * The files of a recording. Lines go straight to the operating system, so all that was appended survives if this
- * process is killed.
+ * The files of one recording. Lines go straight to the operating system, so all that was appended survives if this
+ * process is killed. The folder is created with its first file.
  */
 export class RecordingFolder {
-  /** Whether a write has failed. */
-  isIncomplete = false;
-  readonly #path: string;
+  hasFailedWrite = false;
+  /** Whether an export was refused. A retry cannot be told from a new export, so it does not undo this. */
+  hasLostExports = false;
+  readonly startMs: number = Date.now();
+  #path: string;
   readonly #onProblem: (problem: string) => void;
-  readonly #files = new Map<string, { fd: number; bytes: number }>();
-  readonly #isNew: boolean;
+  /** A file has no descriptor once the recording is finished. */
+  readonly #files = new Map<string, { fd: number | undefined; bytes: number }>();
   #manifest: RecordingManifest | undefined;
 
-  /** Creates the folder if it is missing. @throws UserError if it cannot be used or is not empty */
   constructor(path: string, onProblem: (problem: string) => void) {
     this.#path = path;
     this.#onProblem = onProblem;
-    let names: string[];
-    try {
-      this.#isNew = mkdirSync(path, { recursive: true, mode: 0o700 }) !== undefined;
-      names = readdirSync(path);
-    } catch (error) {
-      const reason = errorCode(error) === 'EEXIST' ? 'it is a file' : errorReason(error);
-      throw new UserError(`cannot record into ${path}: ${reason}. Pass a new or empty folder as --out.`);
-    }
-    if (names.length > 0)
-      throw new UserError(
-        `${path} is not empty, and two runs in one folder would be analyzed as one. Pass a new or empty folder as --out.`,
-      );
+  }
+
+  get path(): string {
+    return this.#path;
   }
 
   get isEmpty(): boolean {
     return [...this.#files.values()].every(({ bytes }) => bytes === 0);
   }
 
-  /** Hides the folder from git, and marks the recording as incomplete until `finish`. */
+  /** Marks the recording as incomplete until `finish`. */
   begin(command: readonly string[]): void {
-    this.#manifest = {
+    if (this.#manifest) return;
+    this.#writeManifest({
       format: 1,
       command: maskArguments(command).map((word) => maskSecrets(word)),
-      started_at: new Date().toISOString(),
+      started_at: new Date(this.startMs).toISOString(),
       complete: false,
-    };
-    this.#write(GIT_IGNORE, this.#isNew ? '*\n' : OWN_FILES);
-    this.#write(RECORDING_MANIFEST, `${JSON.stringify(this.#manifest, null, 2)}\n`);
+    });
   }
 
-  /** Says how the run ended. A write that is cut short leaves invalid JSON, which also counts as incomplete. */
-  finish(end: Pick<RecordingManifest, 'exit_status' | 'signal' | 'complete'>): void {
-    const manifest = { ...this.#manifest, ended_at: new Date().toISOString(), ...end };
-    this.#write(RECORDING_MANIFEST, `${JSON.stringify(manifest, null, 2)}\n`);
+  /** Says how the run ended, if it began. A write that is cut short leaves invalid JSON, which also counts as incomplete. */
+  finish(outcome: Outcome): void {
+    this.#closeFiles();
+    const complete = !this.hasFailedWrite && !this.hasLostExports;
+    if (this.#manifest)
+      this.#writeManifest({ ...this.#manifest, ended_at: new Date().toISOString(), ...outcome, complete });
+  }
+
+  moveTo(path: string): void {
+    this.#attempt(path, () => {
+      mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+      renameSync(this.#path, path);
+      this.#path = path;
+    });
   }
 
   /** Appends complete lines to a file, all or none. @returns the problem if they were not written */
-  append(name: string, lines: string): string | undefined {
-    let file = this.#files.get(name);
+  append(name: string, lines: string | Buffer): string | undefined {
+    const problem = this.#attempt(name, () => this.#append(name, Buffer.from(lines)));
+    // An export may arrive after its run is finished.
+    if (this.#manifest?.ended_at !== undefined) {
+      this.#closeFiles();
+      if (problem !== undefined) this.#writeManifest({ ...this.#manifest, complete: false });
+    }
+    return problem;
+  }
+
+  #append(name: string, bytes: Buffer): void {
+    const file = this.#files.get(name) ?? { fd: undefined, bytes: 0 };
+    file.fd ??= openSync(this.#pathOf(name), this.#files.has(name) ? 'r+' : 'wx', 0o600);
+    this.#files.set(name, file);
     try {
-      file ??= { fd: openSync(join(this.#path, name), 'wx', 0o600), bytes: 0 };
-      this.#files.set(name, file);
-      const bytes = Buffer.from(lines);
       for (let done = 0; done < bytes.length; )
         done += writeSync(file.fd, bytes, done, bytes.length - done, file.bytes + done);
-      file.bytes += bytes.length;
+    } catch (error) {
+      // If this fails too, the next write starts at the same position, and readers skip a partial last line.
+      ftruncateSync(file.fd, file.bytes);
+      throw error;
+    }
+    file.bytes += bytes.length;
+  }
+
+  #closeFiles(): void {
+    for (const file of this.#files.values()) {
+      if (file.fd !== undefined) closeSync(file.fd);
+      file.fd = undefined;
+    }
+  }
+
+  #writeManifest(manifest: RecordingManifest): void {
+    this.#manifest = manifest;
+    this.#attempt(RECORDING_MANIFEST, () =>
+      writeFileSync(this.#pathOf(RECORDING_MANIFEST), `${JSON.stringify(manifest, null, 2)}\n`, {
+        mode: 0o600,
+      }),
+    );
+  }
+
+  #pathOf(name: string): string {
+    mkdirSync(this.#path, { recursive: true, mode: 0o700 });
+    return join(this.#path, name);
+  }
+
+  /** @returns the problem if the write fails */
+  #attempt(name: string, write: () => void): string | undefined {
+    try {
+      write();
       return undefined;
     } catch (error) {
-      try {
-        if (file !== undefined) ftruncateSync(file.fd, file.bytes);
-      } catch {
-        // The next write starts at the same position, and readers skip a partial last line.
-      }
-      return this.#fail(name, error);
+      const problem = `cannot write ${name}: ${errorReason(error)}`;
+      this.hasFailedWrite = true;
+      this.#onProblem(
+        `${problem}. The recording is incomplete: free some space, or pass another folder as --out.`,
+      );
+      return problem;
     }
-  }
-
-  close(): void {
-    for (const { fd } of this.#files.values()) closeSync(fd);
-  }
-
-  #write(name: string, text: string): void {
-    try {
-      writeFileSync(join(this.#path, name), text, { mode: 0o600 });
-    } catch (error) {
-      this.#fail(name, error);
-    }
-  }
-
-  #fail(name: string, error: unknown): string {
-    const problem = `cannot write ${name}: ${errorReason(error)}`;
-    this.isIncomplete = true;
-    this.#onProblem(
-      `${problem}. The recording is incomplete: free some space, or pass another folder as --out.`,
-    );
-    return problem;
   }
 }

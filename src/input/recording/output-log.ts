@@ -3,7 +3,7 @@ import { StringDecoder } from 'node:string_decoder';
 import { stripVTControlCharacters } from 'node:util';
 import { MIB } from '../../common/quantity.ts';
 import { formatNanos, toNanos } from '../captures/log-entry.ts';
-import type { RecordingFolder } from './folder.ts';
+import type { Sink } from './folders.ts';
 
 /** A longer line is split. */
 const MAX_LINE_CHARS = MIB;
@@ -20,18 +20,18 @@ const LAUNCHER =
  * of a Compose container go to a log of its name.
  */
 export class OutputLog {
-  lines = 0;
-  readonly #folder: RecordingFolder;
-  readonly #name: string;
+  readonly name: string;
+  readonly #sink: Sink;
   readonly #isCompose: boolean;
+  readonly #onLine: ((line: string) => void) | undefined;
   readonly #services = new Set<string>();
 
-  constructor(folder: RecordingFolder, command: readonly string[]) {
-    this.#folder = folder;
-    this.#isCompose = command
-      .slice(0, 3)
-      .some((word) => /^(?:docker-|podman-)?compose$/.test(basename(word)));
-    this.#name = this.#isCompose ? 'compose' : programName(command);
+  /** @param name of the log, without its extension */
+  constructor(sink: Sink, name: string, command: readonly string[], onLine?: (line: string) => void) {
+    this.name = name;
+    this.#sink = sink;
+    this.#isCompose = isCompose(command);
+    this.#onLine = onLine;
   }
 
   /** A receiver for one stream, whose lines are kept apart from those of the other until they are complete. */
@@ -47,18 +47,18 @@ export class OutputLog {
         const end = last.length > MAX_LINE_CHARS ? last.length : last.lastIndexOf('\r', last.length - 2);
         if (end > 0) lines.push(last.slice(0, end));
         partial = last.slice(Math.max(0, end));
-        this.#save(lines);
+        this.save(lines);
       },
-      end: () => this.#save([partial + decoder.end()].filter((line) => line !== '')),
+      end: () => this.save([partial + decoder.end()].filter((line) => line !== '')),
     };
   }
 
-  #save(lines: readonly string[]): void {
+  save(lines: readonly string[]): void {
     const stamp = formatNanos(toNanos(Date.now()));
     const texts = new Map<string, string>();
     for (const written of lines) {
       // Only the first part of a container's line has its name.
-      let name = this.#name;
+      let name = this.name;
       for (const line of redrawnParts(written)) {
         if (line.startsWith(ATTACHING))
           for (const name of line.slice(ATTACHING.length).split(', ')) this.#addService(name);
@@ -70,10 +70,10 @@ export class OutputLog {
         if (isService) name = service;
         const text = isService && prefix !== service ? line.slice(prefix.length) : line;
         texts.set(name, `${texts.get(name) ?? ''}${stamp} ${text}\n`);
-        this.lines++;
+        this.#onLine?.(line);
       }
     }
-    for (const [name, text] of texts) this.#folder.append(`${name}.log`, text);
+    for (const [name, text] of texts) this.#sink.appendLog(name, text);
   }
 
   #addService(name: string): void {
@@ -87,8 +87,13 @@ function redrawnParts(line: string): string[] {
   return parts.length > 0 ? parts : [''];
 }
 
+function isCompose(command: readonly string[]): boolean {
+  return command.slice(0, 3).some((word) => /^(?:docker-|podman-)?compose$/.test(basename(word)));
+}
+
 /** `server` for `node src/server.js`, and `e2e` for `npm run e2e`. */
-function programName(command: readonly string[]): string {
+export function programName(command: readonly string[]): string {
+  if (isCompose(command)) return 'compose';
   const word = command.find((each) => !LAUNCHER.test(basename(each))) ?? '';
   const name = basename(word, extname(word)).replaceAll(':', '-');
   return !word.includes(' ') && /^\w[\w-]{0,63}$/.test(name) ? name : 'output';

@@ -1,4 +1,4 @@
-import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -7,7 +7,7 @@ import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorCode, errorReason } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { RecordingManifest } from '../files/recording-manifest.ts';
+import type { Ending } from '../files/recording-manifest.ts';
 
 /** Descendants inherit this variable, which identifies those that leave the process group. */
 const MARK = 'DSDEBUG_RECORDING';
@@ -15,10 +15,9 @@ const GRACE_SECONDS = 5;
 const POLL_MS = 25;
 /** Ends the process group `$1` once its standard input closes, which happens even if this process is killed. */
 const WATCHER = `read _; kill -TERM -$1 && sleep ${GRACE_SECONDS} && kill -KILL -$1`;
+/** With this, a shell that is stopped waits for its running program, and exits with that program's status. */
+const WAIT_FOR_CHILD = 'trap exit TERM; ';
 const HAS_GROUPS = process.platform !== 'win32';
-
-/** How a command ended. */
-export type Ending = Pick<RecordingManifest, 'exit_status' | 'signal'>;
 
 /** A command and all processes that it starts. */
 export interface ProcessTree {
@@ -31,17 +30,26 @@ export interface ProcessTree {
   stop(): Promise<boolean>;
 }
 
-/** Starts a command without a shell, in a process group of its own. @throws UserError if it cannot be started */
+/**
+ * Starts a command in a process group of its own.
+ * @param command a program and its arguments, or a line for the shell
+ * @param stdin `pipe` is an input that stays open and empty
+ * @throws UserError if it cannot be started
+ */
 export async function startTree(
-  [program = '', ...args]: readonly string[],
+  command: readonly string[] | string,
   env: NodeJS.ProcessEnv,
+  stdin: 'inherit' | 'ignore' | 'pipe',
 ): Promise<ProcessTree> {
+  const shell = typeof command === 'string';
+  const [program = '', ...args] = shell ? [HAS_GROUPS ? WAIT_FOR_CHILD + command : command] : command;
   const mark = randomUUID();
-  let child: ChildProcessByStdio<null, Readable, Readable>;
+  let child: ChildProcess;
   try {
     child = spawn(program, args, {
       env: { ...env, [MARK]: mark },
-      stdio: ['inherit', 'pipe', 'pipe'],
+      stdio: [stdin, 'pipe', 'pipe'],
+      shell,
       detached: HAS_GROUPS,
     });
     await once(child, 'spawn');
@@ -52,7 +60,7 @@ export async function startTree(
     );
   }
   const { pid, stdout, stderr } = child;
-  if (pid === undefined) throw new Error('the command has no process id');
+  if (pid === undefined || !stdout || !stderr) throw new Error('the command has no process id or no output');
   const group = HAS_GROUPS ? -pid : pid;
   const startTicks = readStat('self')?.startTicks;
   const watcher = HAS_GROUPS
@@ -84,6 +92,7 @@ export async function startTree(
         while (running().length > 0 && performance.now() < untilMs) await sleep(POLL_MS);
       }
       watcher?.kill('SIGKILL');
+      child.stdin?.destroy();
       return found.length > 0;
     },
   };

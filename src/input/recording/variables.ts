@@ -5,6 +5,7 @@ import { SIGNALS } from '../otlp/schema.ts';
 type Environment = Readonly<Record<string, string | undefined>>;
 
 const PREFIX = 'OTEL_EXPORTER_OTLP_';
+const INSTANCE_ID = 'service.instance.id';
 const LOOPBACK = new Set(['localhost', '127.0.0.1', '[::1]']);
 
 /** The variables to add to an environment. For OpenTelemetry, an empty variable is not set. */
@@ -24,23 +25,25 @@ export function exporterVariables(endpoint: string, env: Environment): Record<st
   return Object.fromEntries(Object.entries(wanted).filter(([name]) => !env[name]));
 }
 
+/** The variable that makes the telemetry of a service carry its name as `service.instance.id`. */
+export function instanceVariable(name: string, env: Environment): Record<string, string> {
+  const others = (env.OTEL_RESOURCE_ATTRIBUTES ?? '')
+    .split(',')
+    .filter((pair) => !['', INSTANCE_ID].includes(pair.split('=')[0]?.trim() ?? ''));
+  return { OTEL_RESOURCE_ATTRIBUTES: [...others, `${INSTANCE_ID}=${name}`].join(',') };
+}
+
 /** Warns of the user's variables that keep a signal from arriving. An endpoint may hold a password, so none is quoted. */
 export function exporterWarnings(endpoint: string, env: Environment): string[] {
   const lost = new Map<string, string[]>();
   for (const signal of SIGNALS) {
     const upper = signal.toUpperCase();
-    const setting = (name: string): string =>
-      env[`${PREFIX}${upper}_${name}`] ? `${PREFIX}${upper}_${name}` : PREFIX + name;
-    const [address, protocol, exporter] = [
-      setting('ENDPOINT'),
-      setting('PROTOCOL'),
-      `OTEL_${upper}_EXPORTER`,
-    ];
+    const address = env[`${PREFIX}${upper}_ENDPOINT`] ? `${PREFIX}${upper}_ENDPOINT` : `${PREFIX}ENDPOINT`;
+    const exporter = `OTEL_${upper}_EXPORTER`;
     const causes = [
       env.OTEL_SDK_DISABLED?.toLowerCase() === 'true' && 'OTEL_SDK_DISABLED is true',
       !(env[exporter] || 'otlp').includes('otlp') && `${exporter} does not include otlp`,
       !isSameServer(env[address] || endpoint, endpoint) && `${address} is not ${endpoint}`,
-      env[protocol] === 'grpc' && `${protocol} is grpc, but only HTTP is received`,
     ];
     for (const cause of causes) if (cause) lost.set(cause, [...(lost.get(cause) ?? []), signal]);
   }

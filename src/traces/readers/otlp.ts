@@ -1,6 +1,7 @@
 import { decodeBase64Id } from '../../common/base64.ts';
 import { memoizeWeakly } from '../../common/collections.ts';
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
+import { workloadOf } from '../../system/names.ts';
 import { createSpan, type ServiceName, type Span } from '../span.ts';
 import { detectOtherUnit, nanosToMicros, parseSpanKind, peerOf, readAttributes } from './span-fields.ts';
 
@@ -66,8 +67,11 @@ export function readResource(resource: unknown): ServiceName | undefined {
 }
 
 const namesOf = memoizeWeakly(({ attributes }: JsonObject): ServiceName[] => {
-  const { service, host } = readAttributes(attributes);
-  return service === undefined ? [] : [{ service, host, attributes }];
+  const { service, instance, host } = readAttributes(attributes);
+  if (service === undefined) return [];
+  // The SDKs' default is the same for all programs of a language.
+  const name = service.startsWith('unknown_service') ? workloadOf(instance ?? service) : service;
+  return [{ service: name, host: instance ?? host, attributes }];
 });
 
 function exceptionMessage(events: unknown): string | undefined {

@@ -1,6 +1,7 @@
 import { asNumber, asString, isObject, type JsonObject } from '../../common/json.ts';
 import type { Attribute, AttributeTable } from '../../requests/attributes.ts';
 import { joinHostPort } from '../../system/address.ts';
+import { isOpaqueId } from '../../system/names.ts';
 import type { SpanKind } from '../span.ts';
 
 type End = 'server' | 'far' | 'near';
@@ -15,6 +16,8 @@ interface KnownAttributes {
   /** The server of the call, by the current conventions; by the old ones the far and the near end. */
   addresses: Partial<Record<`${End}${'Host' | 'Port'}` | 'url', string | undefined>>;
   host: string | undefined;
+  /** Its pod, or else a `service.instance.id` that is a name and no generated id. */
+  instance: string | undefined;
   service: string | undefined;
   kind: SpanKind | undefined;
 }
@@ -26,6 +29,7 @@ export const noAttributes = (): KnownAttributes => ({
   software: undefined,
   addresses: {},
   host: undefined,
+  instance: undefined,
   service: undefined,
   kind: undefined,
 });
@@ -111,8 +115,20 @@ const HANDLERS = new Map<string, Handler>([
     },
   ],
   ['host.name', readHost],
-  ['k8s.pod.name', readHost],
-  ['service.instance.id', readHost],
+  [
+    'k8s.pod.name',
+    (known, value) => {
+      known.instance = asString(value);
+      readHost(known, value);
+    },
+  ],
+  [
+    'service.instance.id',
+    (known, value) => {
+      if (!isOpaqueId(String(value))) known.instance ??= asString(value);
+      readHost(known, value);
+    },
+  ],
   ['hostname', readHost],
   ['ip', readHost],
 ]);

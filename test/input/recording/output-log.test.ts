@@ -1,18 +1,18 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { RecordingFolder } from '../../../src/input/recording/folder.ts';
-import { OutputLog } from '../../../src/input/recording/output-log.ts';
+import { Folders } from '../../../src/input/recording/folders.ts';
+import { OutputLog, programName } from '../../../src/input/recording/output-log.ts';
 import { temporaryFolder } from '../files/temporary-folder.ts';
 
 /** The files for some output that arrives byte by byte, with `T` for each time. */
 function save(command: string, text: string): Record<string, string> {
   const out = temporaryFolder();
-  const folder = new RecordingFolder(out, () => {});
-  const stream = new OutputLog(folder, command.split(' ')).stream();
+  const folders = new Folders(out, false, () => {});
+  const stream = new OutputLog(folders, programName(command.split(' ')), command.split(' ')).stream();
   for (const byte of Buffer.from(text)) stream.write(Buffer.of(byte));
   stream.end();
-  folder.close();
+  folders.base.finish({});
   const read = (name: string): string => readFileSync(join(out, name), 'utf8').replace(/^\S{29}Z/gm, 'T');
   return Object.fromEntries(readdirSync(out).map((name) => [name, read(name)]));
 }
@@ -29,9 +29,9 @@ it('keeps empty lines, and adds none for carriage returns', () => {
 
 it('saves redrawn text before its line ends, in the log of its container', () => {
   const out = temporaryFolder();
-  const folder = new RecordingFolder(out, () => {});
-  new OutputLog(folder, ['app']).stream().write(Buffer.from('api-1  | disk full\r10%\r20%'));
-  folder.close();
+  const folders = new Folders(out, false, () => {});
+  new OutputLog(folders, 'app', ['app']).stream().write(Buffer.from('api-1  | disk full\r10%\r20%'));
+  folders.base.finish({});
   expect(readFileSync(join(out, 'api-1.log'), 'utf8')).toMatch(/^\S+ disk full\n\S+ 10%\n$/);
 });
 

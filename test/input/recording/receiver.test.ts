@@ -1,36 +1,33 @@
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { request } from 'node:http';
-import { connect } from 'node:http2';
 import { join } from 'node:path';
+import { connect } from 'node:tls';
 import { gzipSync } from 'node:zlib';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { MAX_BODY_BYTES, MAX_OBJECTS } from '../../../src/input/recording/export-body.ts';
-import { RecordingFolder } from '../../../src/input/recording/folder.ts';
-import { Receiver } from '../../../src/input/recording/receiver.ts';
-import { temporaryFolder } from '../files/temporary-folder.ts';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+
+import { MAX_OBJECTS } from '../../../src/input/recording/receiver/export-body.ts';
+import { Receiver } from '../../../src/input/recording/receiver/receiver.ts';
+import { MAX_BODY_BYTES } from '../../../src/input/recording/receiver/refusal.ts';
+
 import { exportOf, field, log, span } from '../otlp/messages.ts';
+import { startReceiver } from './start-receiver.ts';
 
 const JSON_TYPE = { 'content-type': 'application/json; charset=utf-8' };
 const PROTOBUF = { 'content-type': 'application/x-protobuf' };
 const GZIP = { ...PROTOBUF, 'content-encoding': 'gzip' };
 const SPANS = exportOf([span(1), span(2)]);
 
-async function start() {
-  const out = temporaryFolder();
-  const problems: string[] = [];
-  const report = (problem: string): void => void problems.push(problem);
-  const folder = new RecordingFolder(out, report);
-  const receiver = new Receiver(folder, report);
-  const endpoint = await receiver.listen('127.0.0.1', 0);
-  onTestFinished(() => receiver.close().then(() => folder.close()));
+async function start(isRepeated = false) {
+  const started = await startReceiver(isRepeated);
+  const { endpoint } = started;
   const post = (
     headers: Record<string, string>,
     body: Buffer | string,
     path = '/v1/traces',
     method = 'POST',
   ) => fetch(endpoint + path, { method, headers, body: new Uint8Array(Buffer.from(body)) });
-  return { out, problems, folder, receiver, endpoint, post };
+  return { ...started, post };
 }
 
 describe('the receiver', () => {
@@ -76,9 +73,9 @@ describe('the receiver', () => {
     ['Content-Type', 415, { 'content-type': 'text/plain' }, '{}'],
     ['Content-Encoding', 415, { ...PROTOBUF, 'content-encoding': 'br' }, SPANS],
   ])('says "%s" with status %i, and goes on', async (message, status, ...request) => {
-    const { out, problems, receiver, post } = await start();
+    const { out, problems, folders, post } = await start();
     const answer = await post(...request);
-    expect(receiver.hasLostExports).toBe(![403, 404, 405].includes(status));
+    expect(folders.base.hasLostExports).toBe(![403, 404, 405].includes(status));
     expect([answer.status, await answer.text()]).toEqual([status, expect.stringContaining(message)]);
     expect(answer.headers.has('access-control-allow-origin')).toBe(false);
     expect([problems, readdirSync(out)]).toEqual([[expect.stringContaining(message)], []]);
@@ -119,22 +116,46 @@ describe('the receiver', () => {
   });
 
   it('asks for a retry when it cannot write', async () => {
-    const { out, folder, receiver, post } = await start();
+    const { out, folders, receiver, post } = await start();
     mkdirSync(join(out, 'traces.jsonl'));
     const answer = await post(PROTOBUF, SPANS);
     expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5']);
-    expect([folder.isIncomplete, receiver.counts.traces]).toEqual([true, 0]);
+    expect([folders.base.hasFailedWrite, receiver.counts.traces]).toEqual([true, 0]);
   });
 
-  it('reports a sender that uses gRPC', async () => {
-    const { endpoint, problems } = await start();
-    await new Promise((resolve) => connect(endpoint).on('error', resolve).on('close', resolve));
-    expect(problems).toContainEqual(expect.stringContaining('gRPC'));
+  it('reports a sender that uses TLS', async () => {
+    const { endpoint, problems, folders } = await start();
+    await once(connect(Number(new URL(endpoint).port), '127.0.0.1'), 'error');
+    expect([problems, folders.base.hasLostExports]).toEqual([[expect.stringContaining('TLS')], true]);
+  });
+
+  it('puts each span of a late export into the run in which it began', async () => {
+    const { out, folders, post } = await start(true);
+    onTestFinished(() => void vi.useRealTimers());
+    const startMs = Date.now();
+    for (const run of [1, 2]) {
+      vi.setSystemTime(startMs + run * 1_000);
+      const folder = folders.startRun();
+      folder.begin(['test']);
+      if (run === 2) break;
+      folder.finish({});
+      folder.moveTo(join(out, 'run-1'));
+    }
+    const times = { before: startMs + 500, first: startMs + 1_500, second: startMs + 2_500, frozen: 1_000 };
+    const spans = Object.entries(times).map(([name, ms]) => ({ name, startTimeUnixNano: `${ms}000000` }));
+    const resource = { attributes: [{ key: 'service.name', value: { stringValue: 'api' } }] };
+    await post(JSON_TYPE, JSON.stringify({ resourceSpans: [{ resource, scopeSpans: [{ spans }] }] }));
+    const saved = (folder: string) => JSON.parse(readFileSync(join(out, folder, 'traces.jsonl'), 'utf8'));
+    expect(['services', 'run-1', 'unfinished'].map(saved)).toEqual(
+      [[spans[0]], [spans[1]], spans.slice(2)].map((own) => ({
+        resourceSpans: [{ resource, scopeSpans: [{ spans: own }] }],
+      })),
+    );
   });
 
   it('names a port that is in use', async () => {
-    const { endpoint, folder } = await start();
-    const second = new Receiver(folder, () => {}).listen('127.0.0.1', Number(new URL(endpoint).port));
+    const { endpoint, folders } = await start();
+    const second = new Receiver(folders, () => {}).listen('127.0.0.1', Number(new URL(endpoint).port));
     await expect(second).rejects.toThrow(/is in use.*--port 0/);
   });
 });

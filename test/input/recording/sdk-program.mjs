@@ -1,5 +1,5 @@
 // A service with the OpenTelemetry SDK, configured only by the environment. It handles ten requests, of which three
-// fail, and prints each log record that it exports. Usage: sdk-program.mjs http|proto [crash]
+// fail, and prints each log record that it exports. Usage: sdk-program.mjs http|proto|grpc [crash]
 import { resourceFromAttributes } from '@opentelemetry/resources';
 import { BatchLogRecordProcessor, LoggerProvider } from '@opentelemetry/sdk-logs';
 import { MeterProvider, PeriodicExportingMetricReader } from '@opentelemetry/sdk-metrics';
@@ -7,17 +7,23 @@ import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trac
 
 const [encoding, ending] = process.argv.slice(2);
 const [{ OTLPTraceExporter }, { OTLPLogExporter }, { OTLPMetricExporter }] = await Promise.all(
-  encoding === 'proto'
-    ? [
-        import('@opentelemetry/exporter-trace-otlp-proto'),
-        import('@opentelemetry/exporter-logs-otlp-proto'),
-        import('@opentelemetry/exporter-metrics-otlp-proto'),
-      ]
-    : [
-        import('@opentelemetry/exporter-trace-otlp-http'),
-        import('@opentelemetry/exporter-logs-otlp-http'),
-        import('@opentelemetry/exporter-metrics-otlp-http'),
-      ],
+  {
+    proto: () => [
+      import('@opentelemetry/exporter-trace-otlp-proto'),
+      import('@opentelemetry/exporter-logs-otlp-proto'),
+      import('@opentelemetry/exporter-metrics-otlp-proto'),
+    ],
+    http: () => [
+      import('@opentelemetry/exporter-trace-otlp-http'),
+      import('@opentelemetry/exporter-logs-otlp-http'),
+      import('@opentelemetry/exporter-metrics-otlp-http'),
+    ],
+    grpc: () => [
+      import('@opentelemetry/exporter-trace-otlp-grpc'),
+      import('@opentelemetry/exporter-logs-otlp-grpc'),
+      import('@opentelemetry/exporter-metrics-otlp-grpc'),
+    ],
+  }[encoding](),
 );
 const resource = resourceFromAttributes({ 'service.name': 'stock' });
 const traces = new BasicTracerProvider({

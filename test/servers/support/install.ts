@@ -57,12 +57,12 @@ export function debianEnv(root: string): Record<string, string> {
   return { LD_LIBRARY_PATH: folders.map((folder) => join(root, folder)).join(':') };
 }
 
-/** Installs a package of conda-forge, such as `etcd` or `opensearch=3`. Programs are in `bin`. */
-export function fromConda(spec: string): string {
-  return once(`conda-${spec}`, (folder) => {
+/** Installs packages of conda-forge, such as `etcd` or `opensearch=3`. Programs are in `bin`. */
+export function fromConda(...specs: string[]): string {
+  return once(`conda-${specs.join('-')}`, (folder) => {
     run(
       'micromamba',
-      ['create', '-y', '-q', '--override-channels', '-c', 'conda-forge', '-p', folder, spec],
+      ['create', '-y', '-q', '--override-channels', '-c', 'conda-forge', '-p', folder, ...specs],
       TOOLS,
     );
   });

@@ -3,6 +3,7 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import type { Period } from '../../../common/interval.ts';
 import { ERROR } from '../../run/gravity.ts';
+import { repeatedLogs, stagesOf } from '../../run/recordings.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
 import { periodOf, type Rows, rowsWithin, timedRows } from '../../run/time-order.ts';
 import type { PeerFinder } from './peer-finder.ts';
@@ -57,9 +58,11 @@ export async function findLives(run: Run, peers: PeerFinder): Promise<Life[]> {
   const lives: Life[] = [];
   const hasState = run.table.files.some(({ log }) => log.state);
   const findStarts = startFinder(run);
+  const repeated = repeatedLogs(run);
   await run.access.forEach({ first: 0, end: run.nodes.length }, (index) => {
     const node = run.nodes[index];
-    if (node === undefined) return;
+    // The runs of a repeated command are no restarts.
+    if (node === undefined || repeated.has(run.table.fileOf(node.rows[0] ?? 0).log.path)) return;
     const timed = timedRows(run.table, node.rows);
     const all = hasState ? timed.filter((row) => isLogged(run, row)) : timed;
     lives.push(...livesOf(run, node, all, findStarts(all), peers));
@@ -105,7 +108,11 @@ function endOf(run: Run, rows: Rows, { endMs }: Period, peers: PeerFinder): End 
   const row = exit ?? stop;
   return row === undefined
     ? undefined
-    : { how: row === exit ? 'exit' : 'stop', row, timeMs: table.timeOf(row) };
+    : {
+        how: row === exit && !stagesOf(run).isTeardown(row) ? 'exit' : 'stop',
+        row,
+        timeMs: table.timeOf(row),
+      };
 }
 
 function isReady(run: Run, row: number): boolean {

@@ -5,6 +5,7 @@ import { append, groupBy } from '../../../common/collections.ts';
 import { lengthOf, type Period, unionOf } from '../../../common/interval.ts';
 import { once } from '../../../common/once.ts';
 import { ERROR } from '../../run/gravity.ts';
+import { stagesOf } from '../../run/recordings.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
 import type { Phase } from '../../run/statement.ts';
 import { countBefore, rowsWithin, timedRows } from '../../run/time-order.ts';
@@ -63,12 +64,14 @@ export function findPhases(run: Run, lives: readonly Life[]): Phases {
   const around = restarts.flatMap(aroundRestart);
   const { stretches: teardown, stopped } = teardownOf(run, lives);
   const lookUp = lookUpIn(run, [...startUp, ...teardown, ...around, ...transfers(run)]);
+  const { isServing, isTeardown } = stagesOf(run);
   const fatal = new Set(
     lives.flatMap((life) => (life.end?.how === 'exit' && !stopped.includes(life) ? life.end.row : [])),
   );
   return {
     phaseOf(row) {
-      const phase = lookUp(row);
+      const phase = isTeardown(row) ? 'teardown' : lookUp(row);
+      if (phase === 'start-up' && isServing(row)) return undefined;
       return phase === undefined || fatal.has(row) || hasSignal(run, row, NEVER_EXPECTED) ? undefined : phase;
     },
     restarts,

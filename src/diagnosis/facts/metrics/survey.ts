@@ -1,5 +1,6 @@
 /** Reads the series of a run and of its baseline, and runs the detectors of `analyze_metrics` on them. */
 
+import { soleItem } from '../../../common/collections.ts';
 import { contains, type Period, spanOf } from '../../../common/interval.ts';
 import { counted } from '../../../common/plural.ts';
 import { MAX_ANSWER_BYTES } from '../../../common/size/fit-to-size.ts';
@@ -10,6 +11,7 @@ import type { Anomaly } from '../../../metrics/detect/anomalies.ts';
 import { type Metrics, readMetricsFiles } from '../../../metrics/read/read-metrics.ts';
 import type { Difference } from '../../../requests/difference.ts';
 import type { Question } from '../../run/question.ts';
+import { teardownsOf } from '../../run/recordings.ts';
 import type { Run } from '../../run/run.ts';
 import type { Observations } from '../../run/statement.ts';
 
@@ -56,12 +58,20 @@ export async function surveyMetrics(
   if (metrics === undefined || metrics.series.length === 0) return { gaps, warnings };
   const counts = { series: metrics.series.length };
   const dated = metrics.series.filter(({ clock, times }) => clock === 'epoch' && times.length > 0);
-  if (dated.length > 0 && !dated.some(({ times }) => times.some((timeMs) => contains(asked, timeMs))))
+  const hasPointIn = (period: Period): boolean =>
+    dated.some(({ times }) => times.some((timeMs) => contains(period, timeMs)));
+  if (dated.length > 0 && !hasPointIn(asked))
     return { gaps, warnings: [...warnings, 'No metric has a point between "since" and "until".'], counts };
 
+  // Rates fall to zero when the command of a recording has ended.
+  const untilTeardown = {
+    ...asked,
+    endMs: Math.min(asked.endMs, soleItem(teardownsOf(inputs))?.startMs ?? Infinity),
+  };
+  const { endMs } = hasPointIn(untilTeardown) ? untilTeardown : asked;
   const window = {
     sinceMs: dated.length > 0 && Number.isFinite(asked.startMs) ? asked.startMs : undefined,
-    untilMs: dated.length > 0 && Number.isFinite(asked.endMs) ? asked.endMs : undefined,
+    untilMs: dated.length > 0 && Number.isFinite(endMs) ? endMs : undefined,
   };
   const { evidence, table } = await analyzeSeries(
     metrics,

@@ -1,6 +1,7 @@
 /** Reads the spans among the inputs of a run and of its baseline. A file that cannot be used is a warning. */
 
 import { memoize } from '../../../common/collections.ts';
+import { unionOf } from '../../../common/interval.ts';
 import { counted } from '../../../common/plural.ts';
 import { listAndCount } from '../../../common/shorten.ts';
 import { AttributeTable } from '../../../requests/attributes.ts';
@@ -15,6 +16,7 @@ import { traceOf } from '../../../traces/span-requests.ts';
 import { SpanStore } from '../../../traces/span-store.ts';
 import { buildTree } from '../../../traces/tree.ts';
 import type { Question } from '../../run/question.ts';
+import { teardownsOf } from '../../run/recordings.ts';
 import type { Run } from '../../run/run.ts';
 
 export interface Spans {
@@ -65,24 +67,26 @@ export async function readSpans(
   const traces = stores.flatMap((own) => {
     // The other run may have added addresses since these spans were mapped.
     own.namePeer = memoize((peer: string) => inputs.map.nameOf(peer));
-    return tracesOf(own, operations, own !== store, own === store ? period.endMs : Infinity);
+    const isTeardown = unionOf(teardownsOf(own === store ? inputs : (baseline ?? inputs)));
+    const untilMs = own === store ? period.endMs : Infinity;
+    return tracesOf(own, operations, own !== store, (timeMs) => timeMs <= untilMs && !isTeardown(timeMs));
   });
   return { store, traces, gaps, warnings };
 }
 
-/** The traces that begin no later than `untilMs`. */
+/** The traces that begin at a time that counts. */
 function tracesOf(
   store: SpanStore,
   operations: OperationTable,
   isBaseline: boolean,
-  untilMs: number,
+  counts: (timeMs: number) => boolean,
 ): Trace[] {
   const weights = new ExampleWeights();
   const traces = store.traceNumbers().flatMap((number) => {
     const spans = store.getSpans(number);
     if (spans[0]?.step?.isConversation) return [];
     const trace = traceOf(buildTree(spans), operations, isBaseline, weights);
-    return (trace.requests[0]?.timeMs ?? Number.NaN) <= untilMs ? trace : [];
+    return counts(trace.requests[0]?.timeMs ?? Number.NaN) ? trace : [];
   });
   weights.finish();
   return traces;

@@ -31,7 +31,9 @@ export function declaredInstance(members: Members, object: JsonObject): Instance
     };
   }
   // A stream is replaced with every restart, so it names a writer only if nothing else does.
-  const named = better(host, isStream(node) && (host ?? service ?? containerName) ? undefined : node);
+  const best = better(host, isStream(node) && (host ?? service ?? containerName) ? undefined : node);
+  // Several instances may share a host.
+  const named = node?.name === 'service.instance.id' && !isOpaque(node) ? node : best;
   const place = shortName(named);
   if (isMachineLog && containerName === undefined)
     return { node: place ?? serviceName(members), resource: undefined };

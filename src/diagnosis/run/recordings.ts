@@ -1,0 +1,62 @@
+/** What the manifests of `dsdebug record` say about a run. */
+
+import { dirname } from 'node:path';
+import { memoizeWeakly } from '../../common/collections.ts';
+import type { Period } from '../../common/interval.ts';
+import type { ProcessState } from '../../input/files/recording-manifest.ts';
+import type { Inputs } from '../../table/open-inputs.ts';
+import type { Run } from './run.ts';
+
+/** The recorded commands that failed or were killed, as clauses that follow an article. */
+export function failedCommands({ loaded }: Run): string[] {
+  return loaded.inputs.recordings.flatMap(({ failure }) => failure ?? []);
+}
+
+/** Whether a service ended with an error before the recorder stopped it. */
+export function hasCrashed({ exit_status: status = 0, wasStopped }: ProcessState): boolean {
+  return status !== 0 && !wasStopped;
+}
+
+/** The paths of the output of a command that was run several times. */
+export function repeatedLogs({ loaded }: Run): Set<string> {
+  return new Set(
+    loaded.inputs.recordings.flatMap(({ isRepeat, command }) => (isRepeat && command?.log) || []),
+  );
+}
+
+export function teardownsOf({ recordings }: Inputs): Period[] {
+  return recordings.flatMap(({ teardown }) => teardown ?? []);
+}
+
+/** Where a record lies in its recording. */
+interface Stages {
+  /** Whether a service logged it after the command had started, so that it is no part of a start-up. */
+  isServing(row: number): boolean;
+  /**
+   * Whether it comes after the command's end. The log of a service that crashed has no teardown: its caller may have
+   * failed and exited before its last lines were read.
+   */
+  isTeardown(row: number): boolean;
+}
+
+export const stagesOf: (run: Run) => Stages = memoizeWeakly(({ table, loaded }: Run): Stages => {
+  const byFolder = new Map(loaded.inputs.recordings.map((recording) => [recording.folder, recording]));
+  const byStream = table.streams.map(({ file: { log } }) => {
+    const { readyMs, teardown, command, services = [] } = byFolder.get(dirname(log.path)) ?? {};
+    return {
+      readyMs: log.path === command?.log ? undefined : readyMs,
+      teardown: services.some((service) => service.log === log.path && hasCrashed(service))
+        ? undefined
+        : teardown,
+    };
+  });
+  return {
+    isServing: (row) => table.timeOf(row) >= (byStream[table.stream[row] ?? -1]?.readyMs ?? Infinity),
+    isTeardown(row) {
+      const teardown = byStream[table.stream[row] ?? -1]?.teardown;
+      return (
+        teardown !== undefined && table.timeOf(row) > teardown.startMs && table.timeOf(row) <= teardown.endMs
+      );
+    },
+  };
+});

@@ -1,0 +1,111 @@
+/** The folder given as `--out`: one recording, or one for each run of a repeated command. */
+
+import { mkdirSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { partitionPoint } from '../../common/binary-search.ts';
+import { errorCode, errorReason } from '../../common/problems.ts';
+import { UserError } from '../../common/user-error.ts';
+import { GIT_IGNORE, RECORDING_MANIFEST } from '../files/recording-manifest.ts';
+import { RecordingFolder } from './folder.ts';
+
+/** The subfolders of a repeated command. `services` has what they log before the first run and after the last. */
+export const SUBFOLDERS = {
+  failed: 'failed',
+  passed: 'passed',
+  unfinished: 'unfinished',
+  services: 'services',
+} as const;
+
+/** Takes the lines of logs. */
+export interface Sink {
+  /** @param name of the log, without its extension */
+  appendLog(name: string, lines: string | Buffer): void;
+}
+
+export class Folders implements Sink {
+  /** The lines of output and of followed files. */
+  lines = 0;
+  /** Gets what arrives now. */
+  current: RecordingFolder;
+  /** The one recording, or with repeats that of the time outside the runs. */
+  readonly base: RecordingFolder;
+  readonly #runs: RecordingFolder[] = [];
+  readonly #path: string;
+  readonly #ignored: readonly string[];
+  readonly #onProblem: (problem: string) => void;
+  #isHidden = false;
+  /** When the last run ended. */
+  #endMs = Infinity;
+
+  /** Creates the folder if it is missing. @throws UserError if it cannot be used or is not empty */
+  constructor(path: string, isRepeated: boolean, onProblem: (problem: string) => void) {
+    this.#path = path;
+    this.#onProblem = onProblem;
+    const own = isRepeated ? Object.values(SUBFOLDERS) : [RECORDING_MANIFEST, '*.log', '*.jsonl'];
+    // A folder that the user made may later get other files.
+    this.#ignored = createEmpty(path) ? ['*'] : [GIT_IGNORE, ...own].map((name) => `/${name}`);
+    this.base = new RecordingFolder(isRepeated ? join(path, SUBFOLDERS.services) : path, onProblem);
+    this.current = this.base;
+  }
+
+  get all(): readonly RecordingFolder[] {
+    return [this.base, ...this.#runs];
+  }
+
+  get hasEarlierRuns(): boolean {
+    return this.#runs.length > 0;
+  }
+
+  /** Hides all from git, and writes the first manifest of the current folder. */
+  begin(command: readonly string[]): void {
+    if (!this.#isHidden) {
+      const root = new RecordingFolder(this.#path, this.#onProblem);
+      root.append(GIT_IGNORE, `${this.#ignored.join('\n')}\n`);
+      root.finish({});
+      this.#isHidden = true;
+    }
+    this.current.begin(command);
+  }
+
+  appendLog(name: string, lines: string | Buffer): void {
+    for (let at = lines.indexOf('\n'); at >= 0; at = lines.indexOf('\n', at + 1)) this.lines++;
+    this.current.append(`${name}.log`, lines);
+  }
+
+  /** Makes a new folder the current one. It is `unfinished` until it is moved. */
+  startRun(): RecordingFolder {
+    this.current = new RecordingFolder(join(this.#path, SUBFOLDERS.unfinished), this.#onProblem);
+    this.#runs.push(this.current);
+    return this.current;
+  }
+
+  endRuns(): void {
+    this.current = this.base;
+    this.#endMs = Date.now();
+  }
+
+  /** The folder that was current at a time. For a time outside the recording, as of a fake clock, the current one. */
+  at(timeMs: number): RecordingFolder {
+    if (!(timeMs >= this.base.startMs && timeMs < this.#endMs)) return this.current;
+    const runs = this.#runs;
+    return runs[partitionPoint(runs.length, (i) => (runs[i]?.startMs ?? 0) <= timeMs) - 1] ?? this.base;
+  }
+}
+
+/** @returns whether the folder is new @throws UserError if it cannot be used or is not empty */
+function createEmpty(path: string): boolean {
+  let isNew: boolean;
+  let names: string[];
+  try {
+    isNew = mkdirSync(path, { recursive: true, mode: 0o700 }) !== undefined;
+    names = readdirSync(path);
+  } catch (error) {
+    const reason = errorCode(error) === 'EEXIST' ? 'it is a file' : errorReason(error);
+    throw new UserError(`cannot record into ${path}: ${reason}. Pass a new or empty folder as --out.`);
+  }
+  if (names.length > 0)
+    throw new UserError(
+      `${path} is not empty, and two runs in one folder would be analyzed as one. Pass a new or empty folder as --out.`,
+    );
+  return isNew;
+}

@@ -1,0 +1,36 @@
+/** What differs between OTLP over HTTP and over gRPC. */
+
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2';
+import type { Signal } from '../../otlp/schema.ts';
+import type { Refusal } from './refusal.ts';
+
+export type Request = IncomingMessage | Http2ServerRequest;
+export type Response = ServerResponse | Http2ServerResponse;
+
+/** An export as it was sent. */
+export interface Payload {
+  readonly bytes: Buffer;
+  readonly isJson: boolean;
+  readonly isGzip: boolean;
+}
+
+export interface Protocol {
+  /** The bytes of a body that are not part of its export. */
+  readonly prefixBytes: number;
+  /** @throws Refusal if the path, the method or a header is not that of an export */
+  signalOf(request: Request): Signal;
+  /** The size that the sender announces for its export, or NaN. @param start the first chunk of the body */
+  declaredBytes(request: Request, start: Buffer): number;
+  /** @throws Refusal if the body is not framed as the protocol requires */
+  payloadOf(request: Request, body: Buffer): Payload;
+  /** Acknowledges the export, unless there is a refusal. */
+  reply(request: Request, response: Response, refusal?: Refusal): void;
+  /** The status of a refusal as the sender sees it. */
+  statusName(refusal: Refusal): string;
+}
+
+/** The Content-Type without its parameters. */
+export function mediaType({ headers }: Request): string {
+  return headers['content-type']?.split(';')[0]?.trim().toLowerCase() ?? '';
+}

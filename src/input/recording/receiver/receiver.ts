@@ -1,0 +1,131 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { errorMessage } from '../../../common/problems.ts';
+import type { Signal } from '../../otlp/schema.ts';
+import type { Folders } from '../folders.ts';
+import { readExport, splitExport } from './export-body.ts';
+import { GRPC, isGrpc } from './grpc.ts';
+import { HTTP } from './http.ts';
+import type { Protocol, Request, Response } from './protocol.ts';
+import { MAX_BODY_BYTES, Refusal, tooLarge } from './refusal.ts';
+import { listen, type SharedPort } from './shared-port.ts';
+
+/** The limit on all bodies that are arriving at one time. */
+const MAX_HELD_BYTES = 4 * MAX_BODY_BYTES;
+/** The statuses of requests that are not exports, so that refusing them loses nothing. */
+const NOT_AN_EXPORT = new Set([403, 404, 405]);
+/** Longer than the interval at which spans and logs are exported. */
+const QUIET_MS = 500;
+const MAX_WAIT_MS = 3_000;
+const POLL_MS = 25;
+const NO_TLS =
+  'a sender used TLS, which is not received. Give its exporter an http:// endpoint, or set its option "insecure".';
+
+/** Receives OTLP over HTTP and gRPC, and acknowledges an export once it is a line of its signal's file. */
+export class Receiver {
+  /** The spans, log records and metrics that were written. */
+  readonly counts: Record<Signal, number> = { traces: 0, logs: 0, metrics: 0 };
+  refused = 0;
+  readonly #folders: Folders;
+  readonly #onProblem: (problem: string) => void;
+  #port: SharedPort | undefined;
+  #pending = 0;
+  #heldBytes = 0;
+  /** When spans or logs last arrived. Metrics keep coming while their process is idle. */
+  #lastMs = 0;
+
+  constructor(folders: Folders, onProblem: (problem: string) => void) {
+    this.#folders = folders;
+    this.#onProblem = onProblem;
+  }
+
+  get hasReceived(): boolean {
+    return Object.values(this.counts).some((count) => count > 0);
+  }
+
+  /** @returns the endpoint for senders on this machine @throws UserError if the address cannot be used */
+  async listen(host: string, port: number): Promise<string> {
+    this.#port = await listen(host, port, {
+      onRequest: (request, response) => void this.#answer(request, response),
+      onTls: () => this.#countRefusal(true, NO_TLS),
+    });
+    return this.#port.endpoint;
+  }
+
+  /** Waits until no spans or logs have arrived for a moment, or for a few seconds if they keep coming. */
+  async settle(): Promise<void> {
+    const startMs = performance.now();
+    const isBusy = (): boolean =>
+      this.#pending > 0 || performance.now() < Math.max(startMs, this.#lastMs) + QUIET_MS;
+    while (isBusy() && performance.now() < startMs + MAX_WAIT_MS) await sleep(POLL_MS);
+  }
+
+  async close(): Promise<void> {
+    await this.#port?.close();
+  }
+
+  async #answer(request: Request, response: Response): Promise<void> {
+    const protocol = isGrpc(request) ? GRPC : HTTP;
+    let refusal: Refusal | undefined;
+    this.#pending++;
+    try {
+      await this.#save(request, protocol);
+    } catch (error) {
+      refusal = error instanceof Refusal ? error : new Refusal(500, errorMessage(error));
+      const problem = `refused a request (${protocol.statusName(refusal)}): ${refusal.message}`;
+      // The folder reports its own problems.
+      this.#countRefusal(!NOT_AN_EXPORT.has(refusal.status), refusal.status === 503 ? undefined : problem);
+    }
+    this.#pending--;
+    protocol.reply(request, response, refusal);
+  }
+
+  #countRefusal(isExport: boolean, problem: string | undefined): void {
+    this.refused++;
+    if (isExport) this.#folders.current.hasLostExports = true;
+    if (problem !== undefined) this.#onProblem(problem);
+  }
+
+  async #save(request: Request, protocol: Protocol): Promise<void> {
+    const signal = protocol.signalOf(request);
+    const whole = readExport(protocol.payloadOf(request, await this.#readBody(request, protocol)), signal);
+    const folders = this.#folders;
+    const parts = folders.hasEarlierRuns
+      ? splitExport(whole, signal, (timeMs) => folders.at(timeMs))
+      : new Map([[folders.current, whole]]);
+    for (const [folder, { line, items }] of parts) {
+      const problem = items === 0 ? undefined : folder.append(`${signal}.jsonl`, `${line}\n`);
+      if (problem !== undefined) throw new Refusal(503, problem);
+      this.counts[signal] += items;
+    }
+    if (signal !== 'metrics') this.#lastMs = performance.now();
+  }
+
+  async #readBody(request: Request, protocol: Protocol): Promise<Buffer> {
+    const checkSize = (bytes: number): void => {
+      if (bytes > MAX_BODY_BYTES) throw tooLarge('the body');
+    };
+    checkSize(protocol.declaredBytes(request, Buffer.alloc(0)));
+    const chunks: Buffer[] = [];
+    let bytes = 0;
+    try {
+      for await (const chunk of request.iterator({ destroyOnReturn: false })) {
+        bytes += chunk.length;
+        this.#heldBytes += chunk.length;
+        if (chunks.push(chunk) === 1) checkSize(protocol.declaredBytes(request, chunk));
+        checkSize(bytes - protocol.prefixBytes);
+        if (this.#heldBytes > MAX_HELD_BYTES)
+          throw new Refusal(429, 'too much is arriving at once. Retry, or send smaller batches.');
+      }
+      // In HTTP/2 a stream that is reset ends like any other.
+      if (!request.aborted) return Buffer.concat(chunks);
+    } catch (error) {
+      if (error instanceof Refusal) throw error;
+    } finally {
+      this.#heldBytes -= bytes;
+    }
+    throw new Refusal(
+      400,
+      'the connection ended inside the body. Let the sender shut down its SDK before it exits.',
+    );
+  }
+}
