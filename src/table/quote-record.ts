@@ -104,8 +104,6 @@ const MAX_FURTHER_LINES = 40;
 export function furtherLines(event: LogEvent): string[] {
   const { rest = [] } = event.own ?? event;
   const lines = rest.filter((line) => /[\p{L}\d]/u.test(line) && !isFrame(line));
-  // A record that begins with an empty line has its second as the message.
-  if (lines[0]?.trim() === event.message.trim()) lines.shift();
   return lines.slice(0, MAX_FURTHER_LINES).map((line) => quoteLine(line).trim());
 }
 

@@ -36,7 +36,7 @@ describe('the analysis of a recording', () => {
     const { verdict, page, suspects } = await diagnose();
     expect([verdict, suspects]).toEqual([expect.stringMatching(/^No incident.* at teardown/), undefined]);
     expect(page).toContain(
-      'the command (pytest) exited with status 0 at 08:01:00; api exited with status 1 when stopped by the recorder',
+      'the command (pytest.log) exited with status 0 at 08:01:00; api exited with status 1 when stopped by the recorder',
     );
   });
 
@@ -66,6 +66,15 @@ describe('the analysis of a recording', () => {
       /^No incident.* at start-up/,
     );
     expect((await diagnose({}, api)).verdict).toMatch(/^api logged .*connection refused/);
+  });
+
+  it("reads a test runner's progress and empty lines as plain output", async () => {
+    const lines = ['F        [100%]', '', '1 failed'].map(
+      (line) => `${timeAt(5).replace('Z', '000000Z')} ${line}\n`,
+    );
+    const { page } = await diagnoseFiles({ 'pytest.log': lines.join('') });
+    expect(page).toContain('Read 2 records');
+    expect(page).not.toMatch(/fatal|000000Z/);
   });
 
   it('takes the runs of a repeated command for neither nodes nor restarts', async () => {

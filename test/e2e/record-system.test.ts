@@ -76,7 +76,7 @@ describe.runIf(process.platform === 'linux')('dsdebug record --service', () => {
   it('takes a service that exits with 0 for no failure', async () => {
     const page = await (await record(service('migrate', 'echo up'), 'echo done')).analyze();
     expect(page).toMatch(
-      /^No failure[\s\S]*the command \(output\) exited with status 0 at .*; migrate exited with status 0 at/,
+      /^No failure[\s\S]*the command \(output.log\) exited with status 0 at .*; migrate exited with status 0 at/,
     );
   });
 
@@ -165,6 +165,14 @@ describe.runIf(process.platform === 'linux')('dsdebug record --repeat', () => {
       `${COUNT} [ $((n % 3)) != 0 ] || { echo no such row; exit 1; }`,
     );
     expect(stdout).toMatch(/between 4 bad runs and 8 good ones.*no such row/);
+  });
+
+  it('gives no all-clear if no run began', async () => {
+    const { analyze } = await record(
+      [...service('api', 'echo up'), '--service=db=exit 1', '--ready=db=up', '--repeat', '3'],
+      'true',
+    );
+    expect(await analyze()).toMatch(/^The command recorded in services was never started/);
   });
 
   it('says from which run on a service was down', async () => {

@@ -94,6 +94,7 @@ describe('dsdebug record', () => {
   it.runIf(isLinux).each([
     ['in the background', 'sleep 600 & echo $!'],
     ['in its own session', 'setsid sleep 600 & echo $!'],
+    ['without the group and the environment', 'setsid env -i sleep 600 & echo $!'],
     ['that ignores SIGTERM', 'trap "" TERM; sleep 600 & echo $!'],
   ])('ends a grandchild %s', async (_, script) => {
     const { ended, first } = await start('sh', '-c', script);

@@ -16,6 +16,7 @@ import type { Stop } from '../changes/stops.ts';
 import type { Clock } from '../run/clock.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { type Place, type Run, writersOf } from '../run/run.ts';
+import type { Phase } from '../run/statement.ts';
 import { periodOf, type Rows } from '../run/time-order.ts';
 
 const NAMES_SHOWN = 3;
@@ -66,12 +67,12 @@ export class RowWriter {
   }
 
   /** Records with the same text, and all its lines but the frames of a stack trace. */
-  equalRecords(rows: Rows): string {
+  equalRecords(rows: Rows, phase: Phase | undefined): string {
     const row = firstRow({ rows });
     const quote = this.quote(row);
     const event = this.#run.access.reader.event(row);
     const further = parseStackTrace(event) ? [] : furtherLines(event).filter((line) => !quote.includes(line));
-    return this.#records(rows, [quote, ...further].join(' | '));
+    return this.#records(rows, [quote, ...further].join(' | '), phase && NOTES[phase]);
   }
 
   #records(rows: Rows, text: string, note?: string): string {

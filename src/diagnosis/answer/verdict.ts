@@ -46,7 +46,7 @@ function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
   const sentences = [
     gaps.length > 0 && `Partial result: ${gaps.slice(0, GAPS_NAMED).join('; ')}`,
     failures.length > 0 &&
-      `The ${failures[0]}${failures.length > 1 ? `, and ${counted(failures.length - 1, 'other')} failed too` : ''}`,
+      `The ${failures[0]}${failures.length > 1 ? `, and ${counted(failures.length - 1, 'other')} did not succeed` : ''}`,
     ...(incident
       ? withinRoom(
           cause ? describeCause(diagnosis, cause, writer) : describeIncident(diagnosis, incident, writer),

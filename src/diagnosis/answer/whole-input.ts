@@ -4,6 +4,7 @@ import { groupBy } from '../../common/collections.ts';
 import { furtherLines } from '../../table/quote-record.ts';
 import { compactText } from '../../table/record-body.ts';
 import { byStart, type Change } from '../changes/change.ts';
+import { stagesOf } from '../run/recordings.ts';
 import { periodOf } from '../run/time-order.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
@@ -42,5 +43,9 @@ function distinctLines({ setting: { run } }: Diagnosis, writer: RowWriter): Page
     const event = run.access.reader.event(row);
     return [event.level, compactText(event), ...furtherLines(event)].join('\n');
   });
-  return [...equal.values()].map((rows) => () => writer.equalRecords(Int32Array.from(rows)));
+  const { isTeardown } = stagesOf(run);
+  return [...equal.values()].map(
+    (rows) => () =>
+      writer.equalRecords(Int32Array.from(rows), rows.every(isTeardown) ? 'teardown' : undefined),
+  );
 }

@@ -96,7 +96,7 @@ export function lineBeforeEach(run: Run, { rows }: Change): Precursor | undefine
   const agrees = (row: number, position: number): boolean =>
     table.valueAt(row, position) === table.valueAt(model, position);
   const form = table.formOf(model);
-  if (form.message.trim() === '') return undefined;
+
   const shared = [...form.slots.keys()].filter((position) => before.every((row) => agrees(row, position)));
   const all =
     run.rowsByForm[form.id]?.filter((row) => shared.every((position) => agrees(row, position))) ?? before;

@@ -39,7 +39,8 @@ export function observeProcesses(run: Run): ProcessFacts {
   const others = services.filter((service) => !hasCrashed(service));
   const ofOthers = Array.from(
     groupBy(others, (service) => describeService(run, service)),
-    ([what, same]) => `${listAndCount(same, NAMES_SHOWN, ({ name }) => quoteLine(name))} ${what}`,
+    ([what, same]) =>
+      `${listAndCount(same, NAMES_SHOWN, ({ name }) => quoteLine(name))} ${same.length > 1 ? what.replace(/^was /, 'were ') : what}`,
   );
   const text = [describeCommands(run, commands), ...ofOthers].filter(Boolean).join('; ');
   const rest: Statement = { topic: 'processes', text, place: undefined, period: undefined, nodes: [] };
@@ -81,7 +82,7 @@ function crashOf(run: Run, service: ProcessState): Crash {
 function describeCommands({ clock }: Run, commands: readonly ProcessState[]): string {
   const only = soleItem(commands);
   if (only?.endMs !== undefined)
-    return `the command (${quoteLine(only.name)}) ${describeEnding(only)} at ${clock.at(only.endMs)}`;
+    return `the command (${quoteLine(only.name)}.log) ${describeEnding(only)} at ${clock.at(only.endMs)}`;
   const counts = Array.from(
     tally(commands.map(describeEnding)),
     ([how, runs]) => `${how} in ${counted(runs, 'run')}`,

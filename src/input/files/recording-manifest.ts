@@ -114,7 +114,7 @@ function describe(file: Located): RecordingState {
     return { folder, gap: `the manifest in ${name} cannot be read, so the recording may be incomplete` };
   const { complete, ended_at: end, exit_status: status, signal } = manifest;
   const why = end === undefined ? 'its recorder was killed or is still running' : 'some data was not saved';
-  const isDue = end !== undefined && elementsOf(manifest.command).length > 0;
+  const isDue = end !== undefined && manifest.run === undefined && elementsOf(manifest.command).length > 0;
   const failed = signal === undefined ? `failed with exit status ${status}` : `was killed by ${signal}`;
   const failure = status === undefined ? isDue && 'was never started' : status !== 0 && failed;
   const [commandMs, interruptedMs] = [timeOf(manifest.command_ended_at), timeOf(manifest.interrupted_at)];

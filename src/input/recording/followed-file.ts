@@ -31,8 +31,8 @@ export class FollowedFile {
   wasFound = false;
   readonly #name: string;
   readonly #sink: Sink;
-  /** The rotated files that were there before, or that were saved. */
-  readonly #known: Set<string>;
+  /** The rotated files that were there before, or that were saved, with the time of their last change. */
+  readonly #known: Map<string, number>;
   #current: Cursor | undefined;
   /** A writer goes on in a file that was renamed until it is told to reopen its log. */
   #previous: Cursor | undefined;
@@ -44,14 +44,14 @@ export class FollowedFile {
     this.#sink = sink;
     try {
       this.#current = this.#open(path);
-      this.#known = new Set(this.#rotated().map(({ stats }) => idOf(stats)));
+      this.#known = new Map(this.#rotated().map(({ stats }) => [idOf(stats), stats.mtimeMs]));
     } catch (error) {
       throw new UserError(`cannot follow ${path}: ${errorReason(error)}. Pass a log file as --follow.`);
     }
     if (this.#current) moveTo(this.#current, fstatSync(this.#current.fd).size);
   }
 
-  /** Saves the whole lines that were appended since the last call. */
+  /** Saves the whole lines that were appended since the last call. @throws if some may be missing */
   poll(): void {
     if (this.#previous) this.#save(this.#previous);
     const cursor = this.#current;
@@ -59,7 +59,7 @@ export class FollowedFile {
     const isIntact = cursor !== undefined && hasTail(cursor.fd, cursor);
     const isSame = isIntact && (stats === undefined || idOf(stats) === cursor.id);
     // A file of which nothing was read yet does not show that it was emptied.
-    if (isSame && cursor.position === 0) this.#saveMissed(undefined);
+    if (isSame && cursor.position === 0) this.#saveMissed(cursor);
     if (isIntact) this.#save(cursor);
     if (isSame) return;
     const next = this.#open(this.path);
@@ -68,8 +68,10 @@ export class FollowedFile {
     this.#previous = isIntact ? cursor : undefined;
     if (cursor && !isIntact) closeSync(cursor.fd);
     this.#current = next;
-    this.#saveMissed(isIntact ? undefined : cursor);
+    const missed = this.#saveMissed(isIntact ? undefined : cursor);
     this.#save(next);
+    if (missed > 0 && isIntact && fstatSync(cursor.fd).nlink === 0)
+      throw new Error('it is rotated so fast that files may be deleted before they are read');
   }
 
   close(): void {
@@ -79,22 +81,35 @@ export class FollowedFile {
 
   /**
    * Saves the files that were rotated since the last poll, the oldest first.
-   * @param truncated of the file before it was emptied. Its copy has the lines that were appended just before.
+   * @param truncated of a file that may have been emptied. Its copy has the lines that were appended just before.
+   * @returns their number
    */
-  #saveMissed(truncated: Cursor | undefined): void {
-    const isNew = (id: string): boolean =>
-      !this.#known.has(id) && id !== this.#previous?.id && id !== this.#current?.id;
-    for (const { path, stats } of this.#rotated().sort((a, b) => a.stats.mtimeMs - b.stats.mtimeMs)) {
-      const cursor = isNew(idOf(stats)) ? this.#open(path) : undefined;
-      if (cursor === undefined) continue;
-      moveTo(cursor, fstatSync(cursor.fd).size);
+  #saveMissed(truncated: Cursor | undefined): number {
+    const open = [this.#previous?.id, this.#current?.id];
+    const bornMs = this.#current ? fstatSync(this.#current.fd).birthtimeMs : Infinity;
+    // A copy may overwrite the one before it. A renamed file that is younger than the current one has its turn later.
+    const isMissed = (stats: Stats): boolean =>
+      !open.includes(idOf(stats)) &&
+      (truncated
+        ? this.#known.get(idOf(stats)) !== stats.mtimeMs
+        : !this.#known.has(idOf(stats)) && stats.birthtimeMs <= bornMs);
+    const missed = this.#rotated().filter(({ stats }) => isMissed(stats));
+    // All are opened before any is read, since the next rotation renames them.
+    const cursors = missed
+      .sort((a, b) => a.stats.mtimeMs - b.stats.mtimeMs)
+      .flatMap(({ path }) => this.#open(path) ?? []);
+    for (const cursor of cursors) {
+      const stats = fstatSync(cursor.fd);
+      moveTo(cursor, stats.size);
       // A copy is made before the log is emptied, and until then the log has its lines too.
-      if (!isNew(cursor.id) || (this.#current && hasTail(this.#current.fd, cursor))) closeSync(cursor.fd);
+      if (!isMissed(stats) || (truncated && this.#current && hasTail(this.#current.fd, cursor)))
+        closeSync(cursor.fd);
       else {
         moveTo(cursor, truncated && hasTail(cursor.fd, truncated) ? truncated.position : 0);
         this.#finish(cursor);
       }
     }
+    return cursors.length;
   }
 
   /** The uncompressed files beside the log that have its name with a number or a date. */
@@ -142,7 +157,7 @@ export class FollowedFile {
 
   #finish(cursor: Cursor): void {
     this.#save(cursor, true);
-    this.#known.add(cursor.id);
+    this.#known.set(cursor.id, fstatSync(cursor.fd).mtimeMs);
     closeSync(cursor.fd);
   }
 }

@@ -1,8 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
-import { constants } from 'node:os';
+import { closeSync, openSync, readdirSync, readFileSync, readlinkSync, unlinkSync } from 'node:fs';
+import { constants, tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorCode, errorReason } from '../../common/problems.ts';
@@ -11,6 +12,11 @@ import type { Ending } from '../files/recording-manifest.ts';
 
 /** Descendants inherit this variable, which identifies those that leave the process group. */
 const MARK = 'DSDEBUG_RECORDING';
+/**
+ * A daemon that sets its title overwrites its environment, so descendants also inherit an open file that has the mark as
+ * its name. Shell scripts use the descriptors up to 9.
+ */
+const MARK_FD = 19;
 const GRACE_SECONDS = 5;
 const POLL_MS = 25;
 /** Ends the process group `$1` once its standard input closes, which happens even if this process is killed. */
@@ -44,11 +50,13 @@ export async function startTree(
   const shell = typeof command === 'string';
   const [program = '', ...args] = shell ? [HAS_GROUPS ? WAIT_FOR_CHILD + command : command] : command;
   const mark = randomUUID();
+  const startTicks = readStat('self')?.startTicks;
+  const marker = startTicks === undefined ? undefined : openMarker(mark);
   let child: ChildProcess;
   try {
     child = spawn(program, args, {
       env: { ...env, [MARK]: mark },
-      stdio: [stdin, 'pipe', 'pipe'],
+      stdio: [stdin, 'pipe', 'pipe', ...Array<'ignore'>(MARK_FD - 3).fill('ignore'), marker ?? 'ignore'],
       shell,
       detached: HAS_GROUPS,
     });
@@ -58,11 +66,12 @@ export async function startTree(
     throw new UserError(
       `cannot run "${program}": ${reason}. Pass a program and its arguments after --, or sh -c '...' for shell syntax.`,
     );
+  } finally {
+    if (marker !== undefined) closeSync(marker);
   }
   const { pid, stdout, stderr } = child;
   if (pid === undefined || !stdout || !stderr) throw new Error('the command has no process id or no output');
   const group = HAS_GROUPS ? -pid : pid;
-  const startTicks = readStat('self')?.startTicks;
   const watcher = HAS_GROUPS
     ? spawn('/bin/sh', ['-c', WATCHER, 'sh', `${pid}`], {
         stdio: ['pipe', 'ignore', 'ignore'],
@@ -98,6 +107,26 @@ export async function startTree(
   };
 }
 
+/** Opens a new file that is deleted at once. Undefined if there is no folder for it, and only the variable marks. */
+function openMarker(mark: string): number | undefined {
+  const path = join(tmpdir(), mark);
+  try {
+    const fd = openSync(path, 'wx', 0o600);
+    unlinkSync(path);
+    return fd;
+  } catch {
+    return undefined;
+  }
+}
+
+function hasMarker(pid: string, mark: string): boolean {
+  try {
+    return readlinkSync(`/proc/${pid}/fd/${MARK_FD}`).includes(mark);
+  } catch {
+    return false;
+  }
+}
+
 /** False if there is no such process, or it belongs to another user. */
 function send(id: number, signal: NodeJS.Signals | 0): boolean {
   try {
@@ -113,7 +142,11 @@ function findDescendants(group: number, mark: string, sinceTicks: number): numbe
     .filter((name) => {
       const stat = /^\d+$/.test(name) ? readStat(name) : undefined;
       if (stat === undefined || stat.isZombie || stat.startTicks < sinceTicks) return false;
-      return stat.group === group || readProcess(name, 'environ').includes(`${MARK}=${mark}`);
+      return (
+        stat.group === group ||
+        hasMarker(name, mark) ||
+        readProcess(name, 'environ').includes(`${MARK}=${mark}`)
+      );
     })
     .map(Number);
 }

@@ -39,6 +39,7 @@ export class Recorder {
   readonly receiver: Receiver;
   /** What the processes get in addition to this one's environment. */
   variables: Record<string, string> = {};
+  hasRunCommand = false;
   readonly #settings: RecordingSettings;
   readonly #say: (message: string) => void;
   readonly #problems = new Set<string>();
@@ -93,7 +94,7 @@ export class Recorder {
       const service = new Service(spec, this.folders);
       await service.start(this.#environment(), this.#say);
       this.#services.push(service);
-      this.folders.begin(this.#settings.repeat === undefined ? this.#settings.command : []);
+      this.folders.begin(this.#settings.command);
       await service.waitUntilReady(this.#settings.readyTimeoutMs, this.interruption);
     }
     this.#readFollowed();
@@ -110,6 +111,7 @@ export class Recorder {
     const tree = await startTree(command, this.#environment(), show ? 'inherit' : 'ignore');
     // Not earlier, so that a command that cannot start leaves the folder empty for another try.
     this.folders.begin(command);
+    this.hasRunCommand = true;
     this.#command = recordOutput(tree, this.#log, show);
     if (this.interruption.aborted) tree.signal('SIGINT');
     const ending = await this.#command.exited;

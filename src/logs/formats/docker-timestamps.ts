@@ -20,6 +20,8 @@ function readStamped(text: string, end: number, context: FormatContext): ReadRes
   const timeMs = context.time.ms;
   const event = unwrap(text.slice(end + 1), 'stamped', { timeMs }, context);
   context.time.readAt(text, 0);
+  // An empty line is no record.
+  if (isStamp && text.length <= end + 1) context.continues = true;
   const isPlain = context.isTimedByEnvelope === true && /^(?:stamped|text)$/.test(event.format);
   const isCollected = context.selfTimed?.has('stamped') || isCrashOutput(event.message, context);
   if (!isPlain || context.continues || (isStamp && isCollected)) return event;

@@ -74,6 +74,29 @@ it.each([['old\n'], ['']])('takes the last lines of a truncated file from its co
   expect(close()).toBe('a\nlonger than all that was there\n');
 });
 
+it('reads a copy that overwrites the one before it', () => {
+  const { path, log, poll, close } = follow();
+  for (const round of [1, 2, 3]) {
+    log(`a${round}\n`);
+    copyFileSync(path, `${path}.1`);
+    utimesSync(`${path}.1`, round, round);
+    writeFileSync(path, `b${round}\n`);
+    poll();
+  }
+  expect(close()).toBe('a1\nb1\na2\nb2\na3\nb3\n');
+});
+
+it('says when files may have been rotated out of existence between two polls', () => {
+  const { path, log, poll } = follow();
+  for (const text of ['a\n', 'b\n', 'c\n']) {
+    log(text);
+    renameSync(path, `${path}.1`);
+  }
+  log('d\n');
+  expect(poll).toThrow('rotated so fast');
+  expect(poll()).toBe('a\nc\nd\n');
+});
+
 it('saves nothing twice if it polls between the copy and the truncation', () => {
   const { path, log, poll, close } = follow({ 'app.log': '' });
   log('a\n');

@@ -56,7 +56,8 @@ export class Repeats {
         const outcome = await recorder.runCommand();
         const isFinished = !interruption.aborted;
         // Where nothing is left that could send, the wait would take longer than many tests do.
-        if (hasServices || number === 1 || receiver.hasReceived) await receiver.settle();
+        if (hasServices || number === 1 || receiver.hasReceived)
+          await receiver.settle(number === this.#wanted || !isFinished);
         await recorder.endCommand();
         // A run counts in the comparison even if it printed nothing.
         folder.append(outcome.command_log ?? '', '');

@@ -41,11 +41,17 @@ export async function record(settings: RecordingSettings, terminal: Terminal): P
     await recorder.close();
     status.stop();
     for (const signal of SIGNALS) process.off(signal, onSignal);
-    recorder.folders.base.finish({ ...(repeats && { run: 0 }), ...outcome, ...recorder.outcome });
+    recorder.folders.base.finish({
+      ...(recorder.hasRunCommand && repeats && { run: 0 }),
+      ...outcome,
+      ...recorder.outcome,
+    });
   }
   say(`recorded ${describeCounts(recorder)}`);
   if (!recorder.receiver.hasReceived)
-    say('no OTLP arrived. For spans, a program needs an OpenTelemetry SDK with an OTLP exporter.');
+    say(
+      'no OTLP arrived. For spans, a program needs an OpenTelemetry SDK with an OTLP exporter, and must export before it ends.',
+    );
   const { all, base } = recorder.folders;
   const hasFailedWrite = all.some((folder) => folder.hasFailedWrite);
   if (hasFailedWrite) say('the recording is incomplete, because some of it could not be written');
@@ -64,7 +70,7 @@ async function runOnce(recorder: Recorder, status: StatusLine): Promise<CommandO
     // Unlike 'drain', the callback also follows a write that failed.
     process[name].write(chunk, done);
   });
-  await recorder.receiver.settle();
+  await recorder.receiver.settle(true);
   await recorder.endCommand();
   return outcome;
 }
@@ -82,7 +88,7 @@ async function waitForSignal(
       .join(''),
   );
   if (!recorder.interruption.aborted) await once(recorder.interruption, 'abort');
-  await recorder.receiver.settle();
+  await recorder.receiver.settle(true);
 }
 
 function describeCounts({ receiver: { counts, refused }, folders: { lines } }: Recorder): string {

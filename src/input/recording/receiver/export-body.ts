@@ -61,10 +61,22 @@ export function readExport({ bytes: sent, isJson, isGzip }: Payload, signal: Sig
 }
 
 /** The members that give the time of an item, the best first. Metrics have none here: they are sent as they are collected. */
-const TIME_KEYS = ['startTimeUnixNano', 'timeUnixNano', 'observedTimeUnixNano'].flatMap((name) => [
-  name,
-  snakeCase(name),
-]);
+const [START_KEYS = [], END_KEYS = []] = ['startTimeUnixNano', 'endTimeUnixNano'].map((ofSpan) =>
+  [ofSpan, 'timeUnixNano', 'observedTimeUnixNano'].flatMap((name) => [name, snakeCase(name)]),
+);
+
+function timeIn(item: JsonObject, keys: readonly string[]): number {
+  return Number(keys.map((name) => item[name]).find(Number)) / 1e6;
+}
+
+/** When the first span or log record of an export was ready to be sent. NaN if it has no time. */
+export function firstReadyMs({ request }: Export, signal: Signal): number {
+  const first = LISTS[signal].reduce(
+    (object, name) => membersOf(elementsOf(memberIn(object, name))[0]),
+    request,
+  );
+  return timeIn(first, END_KEYS);
+}
 
 /**
  * Divides an export by the times of its items. Each part keeps their resources and scopes.
@@ -75,8 +87,7 @@ export function splitExport<Key>(
   signal: Signal,
   keyOf: (timeMs: number) => Key,
 ): Map<Key, ExportLine> {
-  const keyOfItem = (item: JsonObject): Key =>
-    keyOf(Number(TIME_KEYS.map((name) => item[name]).find(Number)) / 1e6);
+  const keyOfItem = (item: JsonObject): Key => keyOf(timeIn(item, START_KEYS));
   const split = (object: JsonObject, [name, ...inner]: readonly string[]): [Key, JsonObject][] => {
     if (name === undefined) return [[keyOfItem(object), object]];
     const parts = elementsOf(memberIn(object, name)).flatMap((each) => split(membersOf(each), inner));

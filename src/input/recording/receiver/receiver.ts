@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { errorMessage } from '../../../common/problems.ts';
 import type { Signal } from '../../otlp/schema.ts';
 import type { Folders } from '../folders.ts';
-import { readExport, splitExport } from './export-body.ts';
+import { firstReadyMs, readExport, splitExport } from './export-body.ts';
 import { GRPC, isGrpc } from './grpc.ts';
 import { HTTP } from './http.ts';
 import type { Protocol, Request, Response } from './protocol.ts';
@@ -15,7 +15,10 @@ const MAX_HELD_BYTES = 4 * MAX_BODY_BYTES;
 const NOT_AN_EXPORT = new Set([403, 404, 405]);
 /** Longer than the interval at which spans and logs are exported. */
 const QUIET_MS = 500;
-const MAX_WAIT_MS = 3_000;
+/** How much longer exports that keep coming are waited for. */
+const MAX_BUSY_MS = 2_500;
+/** Just above the SDKs' default interval. A longer delay is that of a wrong clock. */
+const MAX_DELAY_MS = 5_500;
 const POLL_MS = 25;
 const NO_TLS =
   'a sender used TLS, which is not received. Give its exporter an http:// endpoint, or set its option "insecure".';
@@ -32,6 +35,8 @@ export class Receiver {
   #heldBytes = 0;
   /** When spans or logs last arrived. Metrics keep coming while their process is idle. */
   #lastMs = 0;
+  /** The longest that a sender has held back a span or a log record. */
+  #delayMs = 0;
 
   constructor(folders: Folders, onProblem: (problem: string) => void) {
     this.#folders = folders;
@@ -51,12 +56,16 @@ export class Receiver {
     return this.#port.endpoint;
   }
 
-  /** Waits until no spans or logs have arrived for a moment, or for a few seconds if they keep coming. */
-  async settle(): Promise<void> {
+  /**
+   * Waits until no spans or logs have arrived for a moment, or for a few seconds if they keep coming.
+   * @param isLast whether the senders are about to be stopped. One that has been slow then gets as long again.
+   */
+  async settle(isLast: boolean): Promise<void> {
     const startMs = performance.now();
+    const dueMs = (): number => startMs + QUIET_MS + (isLast ? Math.max(0, this.#delayMs - QUIET_MS / 2) : 0);
     const isBusy = (): boolean =>
-      this.#pending > 0 || performance.now() < Math.max(startMs, this.#lastMs) + QUIET_MS;
-    while (isBusy() && performance.now() < startMs + MAX_WAIT_MS) await sleep(POLL_MS);
+      this.#pending > 0 || performance.now() < Math.max(dueMs(), this.#lastMs + QUIET_MS);
+    while (isBusy() && performance.now() < dueMs() + MAX_BUSY_MS) await sleep(POLL_MS);
   }
 
   async close(): Promise<void> {
@@ -97,7 +106,10 @@ export class Receiver {
       if (problem !== undefined) throw new Refusal(503, problem);
       this.counts[signal] += items;
     }
-    if (signal !== 'metrics') this.#lastMs = performance.now();
+    if (signal === 'metrics') return;
+    this.#lastMs = performance.now();
+    const delayMs = Date.now() - firstReadyMs(whole, signal);
+    if (delayMs <= MAX_DELAY_MS) this.#delayMs = Math.max(this.#delayMs, delayMs);
   }
 
   async #readBody(request: Request, protocol: Protocol): Promise<Buffer> {

@@ -84,6 +84,8 @@ function takeLevelLetter(s: HeaderState, at: number, c: number, after: number): 
   }
   if (after !== SPACE && after !== PIPE) return -1;
   const next = codeAt(text, skipSpaces(text, at + 1));
+  // Without a message it is no header, but output such as a test runner's `F  [100%]`.
+  if (next === OPEN_BRACKET && text.indexOf(']', at) === text.length - 1) return -1;
   if (
     !s.numbered &&
     !isUpper(next) &&
