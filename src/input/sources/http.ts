@@ -26,8 +26,10 @@ const MAX_REDIRECTS = 3;
 const MAX_BODY_BYTES = 128 * 2 ** 20;
 const MAX_ERROR_BYTES = 64 * 2 ** 10;
 const RETRIED = new Set([429, 502, 503]);
+/** How a server may answer on a route that it has closed or does not have. */
+const NO_ROUTE = new Set([403, 404, 500]);
 const SILENCE = /^(?:ETIMEDOUT|UND_ERR_\w+_TIMEOUT)$/;
-const TENANT_HEADER = /tenant|orgid|accountid|projectid/;
+const TENANT_HEADER = /tenant|org-?id|accountid|projectid/;
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
 const TRANSIENT = /^(?:ECONNRESET|ECONNREFUSED|EPIPE|EAI_AGAIN|UND_ERR_(?:SOCKET|RES_\w+))$/;
 const LOOPBACK = /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/;
@@ -88,6 +90,8 @@ export class HttpClient {
   readonly #secrets: string[] = [];
   /** How long it was waited for since its last answer. */
   #silentMs = 0;
+  /** Unknown until one has answered. */
+  #route: 'own' | 'fallback' | undefined;
 
   constructor(endpoint: Endpoint, context: SourceContext) {
     this.#endpoint = endpoint;
@@ -124,14 +128,14 @@ export class HttpClient {
 
   /** The whole response. A response that breaks off is requested again. */
   async text(call: HttpRequest): Promise<string> {
-    const text = await this.#retry(call, (body) => readText(body, MAX_BODY_BYTES));
+    const text = await this.#onEitherRoute(call, (body) => readText(body, MAX_BODY_BYTES));
     if (isGrafanaPage(text)) throw new UserError(`The server's answer holds no data. ${GRAFANA_ADVICE}`);
     return text;
   }
 
   /** The response as it arrives. Throws if it breaks off. */
   async *stream(call: HttpRequest): AsyncGenerator<Buffer> {
-    const body = await this.#retry(call, async (opened) => opened);
+    const body = await this.#onEitherRoute(call, async (opened) => opened);
     try {
       yield* body;
     } catch (error) {
@@ -140,6 +144,32 @@ export class HttpClient {
     }
   }
 
+  /** Keeps to the first route that answers. If both refuse, the error is that of the endpoint's own. */
+  async #onEitherRoute<Result>(
+    call: HttpRequest,
+    read: (body: Readable) => Promise<Result>,
+  ): Promise<Result> {
+    const { fallback } = this.#endpoint;
+    const ask = async (route: 'own' | 'fallback'): Promise<Result> => {
+      const path =
+        fallback && route === 'fallback'
+          ? fallback.path + call.path.slice(fallback.implied.length)
+          : this.#base.pathname.replace(/\/$/, '') + call.path;
+      const result = await this.#retry({ ...call, path }, read);
+      this.#route ??= route;
+      return result;
+    };
+    if (fallback === undefined || this.#route !== undefined) return ask(this.#route ?? 'own');
+    const isRefusal = (error: unknown): boolean => error instanceof HttpError && NO_ROUTE.has(error.status);
+    return ask('own').catch((first: unknown) => {
+      if (!isRefusal(first)) throw first;
+      return ask('fallback').catch((second: unknown) => {
+        throw isRefusal(second) ? first : second;
+      });
+    });
+  }
+
+  /** @param call with the whole path */
   async #retry<Result>(call: HttpRequest, read: (body: Readable) => Promise<Result>): Promise<Result> {
     const signal = call.isCleanup ? AbortSignal.timeout(2000) : this.#context.signal;
     for (let attempt = 1; ; attempt++) {
@@ -206,7 +236,7 @@ export class HttpClient {
 
   #urlOf({ path, query = {} }: HttpRequest): URL {
     const url = new URL(this.#base);
-    url.pathname = `${url.pathname.replace(/\/$/, '')}${path}`;
+    url.pathname = path;
     for (const [name, values = []] of Object.entries(query))
       for (const value of [values].flat()) url.searchParams.append(name, value);
     return url;

@@ -24,6 +24,8 @@ export interface SourceConfig {
 export interface Endpoint {
   /** May have a path prefix, and `user:password@`, which wins over `user` and `password`. */
   url: string;
+  /** Another path on the same server, for when it refuses that of `url`. It adds `implied` to a request's path itself. */
+  fallback?: { path: string; implied: string } | undefined;
   user?: string | undefined;
   password?: string | undefined;
   /** Sent as `Authorization: SCHEME TOKEN`; wins over `user` and `password`. */

@@ -22,7 +22,7 @@ const LISTED = [
 ];
 
 /** A stand-in for Grafana under `/grafana`: its list of data sources, and its proxy, which drops the caller's login. */
-async function grafana(listed = LISTED) {
+async function grafana(listed = LISTED, routes = ['proxy']) {
   const records = [1, 2, 3].map((i) => ({
     labels: { app: 'cart' },
     timeNs: BigInt(startMs + i) * 1_000_000n,
@@ -43,7 +43,11 @@ async function grafana(listed = LISTED) {
       return response.writeHead(401).end(`{"message":"bad ${headers.authorization}"}`);
     if (url.pathname === '/grafana/api/datasources')
       return listed.map((one) => ({ ...one, url: elsewhere.url }));
-    const [, uid, path] = /^\/grafana\/api\/datasources\/proxy\/uid\/(\w+)(\/.*)$/.exec(url.pathname) ?? [];
+    const [, proxy, uid, rest] =
+      /^\/grafana\/api\/datasources\/(proxy\/)?uid\/(\w+)(?:\/resources)?(\/.*)$/.exec(url.pathname) ?? [];
+    const route = proxy ? 'proxy' : 'resources';
+    if (uid !== undefined && !routes.includes(route)) return response.writeHead(403).end(`no ${route}`);
+    const path = uid === 'l1' && !proxy ? `/loki/api/v1${rest}` : rest;
     if (uid === 'p2') return response.writeHead(302, { location: elsewhere.url }).end();
     if (uid === undefined) return response.writeHead(404).end(PAGE);
     const forwarded = Object.entries(headers).filter(([name]) => name.startsWith('x-')) as [string, string][];
@@ -85,6 +89,40 @@ describe('grafana', () => {
   ])('fetches %s %s', async (scope, selector, signal, records) => {
     const answer = await fetchFrom((await grafana()).source, { ...window, scope, selector });
     expect(answer).toMatchObject({ signal, records, complete: true });
+  });
+
+  it.each([
+    ['Logs', '{app="cart"}', 3],
+    ['Metrics', 'up', 1],
+  ])('reads %s as a resource where the proxy is closed', async (scope, selector, records) => {
+    const { source, requests } = await grafana(LISTED, ['resources']);
+    expect(await fetchFrom(source, { ...window, scope, selector })).toMatchObject({
+      records,
+      complete: true,
+    });
+    expect(requests.filter(({ url }) => url.pathname.includes('/proxy/'))).toHaveLength(1);
+  });
+
+  it('reports the refusal of the proxy if both routes are closed', async () => {
+    await expect(fetchFrom((await grafana(LISTED, [])).source, logs)).rejects.toThrow(/403: no proxy/);
+  });
+
+  it.each([
+    ['grafana-amazonprometheus-datasource', 'proxy'],
+    ['grafana-azureprometheus-datasource', 'resources'],
+  ])('reads %s by its %s', async (type, route) => {
+    const { source } = await grafana([{ uid: 'p1', name: 'Managed', type }], [route]);
+    const answer = await fetchFrom(source, { ...window, scope: 'prometheus', selector: 'up' });
+    expect(answer).toMatchObject({ signal: 'metrics', records: 1 });
+  });
+
+  it.each([true, false])('sends GRAFANA_ORG_ID only to the server that it is set for: %s', async (isOwn) => {
+    const { url, source, requests } = await grafana();
+    vi.stubEnv('GRAFANA_ORG_ID', '2');
+    vi.stubEnv('GRAFANA_URL', isOwn ? url : (await grafana()).url);
+    await fetchFrom(`${source}#token_env=GRAFANA_TOKEN`, logs);
+    const sent = new Set(requests.map(({ headers }) => headers['x-grafana-org-id']));
+    expect([...sent]).toEqual([isOwn ? '2' : undefined]);
   });
 
   it('needs no scope for its only data source, and continues a cut fetch', async () => {

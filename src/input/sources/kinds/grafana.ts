@@ -1,7 +1,7 @@
-/** Loki, Tempo and Prometheus behind Grafana's data source proxy, each read by its own client. */
+/** Loki, Tempo and Prometheus behind Grafana, each read by its own client. */
 
 import * as z from 'zod';
-import { groupBy } from '../../../common/collections.ts';
+import { groupBy, soleItem } from '../../../common/collections.ts';
 import { iso } from '../../../common/iso.ts';
 import { listAndCount } from '../../../common/shorten.ts';
 import { UserError } from '../../../common/user-error.ts';
@@ -25,11 +25,19 @@ import { lokiSource } from './loki/index.ts';
 import { prometheusSource } from './prometheus.ts';
 import { tempoSource } from './tempo.ts';
 
+/** Amazon's and Azure's Prometheus. Their plugins sign the requests, which the proxy leaves out. */
+const MANAGED = ['grafana-amazonprometheus-datasource', 'grafana-azureprometheus-datasource'];
 /** By the `type` of a data source. */
 const CLIENTS: ReadonlyMap<string, SourceKind> = new Map([
   ['loki', lokiSource],
   ['tempo', tempoSource],
   ['prometheus', prometheusSource],
+  ...MANAGED.map((type) => [type, prometheusSource] as const),
+]);
+/** What a plugin puts before the path of a request for its resources. Tempo's serves no searches or traces there. */
+const RESOURCE_PREFIXES: ReadonlyMap<SourceKind, string> = new Map([
+  [lokiSource, '/loki/api/v1'],
+  [prometheusSource, ''],
 ]);
 const NAMES_SHOWN = 12;
 /** A uid becomes a segment of a path. */
@@ -61,6 +69,7 @@ class Grafana implements Source {
     const variables = {
       ...standardVariables('GRAFANA', env),
       token: env.GRAFANA_SERVICE_ACCOUNT_TOKEN || env.GRAFANA_TOKEN,
+      headers: { 'x-grafana-org-id': env.GRAFANA_ORG_ID?.trim() },
       credentialVariables: 'GRAFANA_SERVICE_ACCOUNT_TOKEN or GRAFANA_TOKEN',
     };
     this.#config = config;
@@ -111,18 +120,30 @@ class Grafana implements Source {
     if (usable.length > 0) return { usable, warnings };
     throw new UserError(
       [
-        'Grafana lists no Loki, Tempo or Prometheus data source. Check the organization of the service account, and that it has the permission datasources:read.',
+        'Grafana lists no Loki, Tempo or Prometheus data source. Check the organization (GRAFANA_ORG_ID) of the account, and that it has the permission datasources:read.',
         ...warnings,
       ].join(' '),
     );
   }
 
-  /** The address is Grafana's own with a longer path. The `url` that Grafana lists for a data source is never used. */
-  #open({ uid, client }: DataSource): Source {
+  /**
+   * The address is Grafana's own with a longer path: that of its proxy or of the plugin's resources, since hosted
+   * Grafanas close one or the other. The `url` that Grafana lists for a data source is never used.
+   */
+  #open({ uid, type, client }: DataSource): Source {
     const url = new URL(this.#endpoint.url);
-    url.pathname = `${url.pathname.replace(/\/$/, '')}/api/datasources/proxy/uid/${uid}`;
+    const api = `${url.pathname.replace(/\/$/, '')}/api/datasources`;
+    const [proxy, resources] = [`${api}/proxy/uid/${uid}`, `${api}/uid/${uid}/resources`];
+    const [first, path] = MANAGED.includes(type) ? [resources, proxy] : [proxy, resources];
+    const implied = RESOURCE_PREFIXES.get(client);
+    url.pathname = first;
+    const endpoint = {
+      ...this.#endpoint,
+      url: url.href,
+      fallback: implied === undefined ? undefined : { path, implied },
+    };
     this.delegate = client;
-    return client.open({ ...this.#config, endpoint: { ...this.#endpoint, url: url.href } }, this.#context);
+    return client.open({ ...this.#config, endpoint }, this.#context);
   }
 }
 
@@ -133,10 +154,12 @@ function choose(usable: readonly DataSource[], scope: string | undefined): DataS
   const [first, second] = usable.filter(
     ({ name, type }) => wanted === undefined || wanted === type || wanted === name.toLowerCase(),
   );
-  const chosen = exact ?? (second ? undefined : first);
+  const managed =
+    wanted === 'prometheus' && !first ? usable.filter(({ type }) => MANAGED.includes(type)) : [];
+  const chosen = exact ?? (second ? undefined : first) ?? soleItem(managed);
   if (chosen) return chosen;
   throw new UnknownName(
-    first
+    first || managed.length > 0
       ? 'Several data sources fit. Give the name of one as "scope".'
       : `Grafana has no Loki, Tempo or Prometheus data source "${scope}".`,
   );
