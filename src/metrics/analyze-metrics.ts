@@ -29,7 +29,7 @@ import { MIN_BASELINE_POINTS } from './detect/episodes.ts';
 import { shapeOf } from './detect/shape.ts';
 import { matcherOf } from './find-series.ts';
 import { findOutliers, groupRows, percentilesOf } from './groups.ts';
-import { measuresHarm } from './metric-names.ts';
+import { isOfSdk, measuresHarm } from './metric-names.ts';
 import { anomalyRows, outlierRow } from './metric-rows.ts';
 import { type Metrics, type MetricsContext, readMetrics } from './read/read-metrics.ts';
 import type { Evidence } from './report/figures.ts';
@@ -143,14 +143,15 @@ export async function analyzeSeries(
     const time = signal.series.clock === 'epoch' ? request : {};
     const subject = toSubject(signal, time, references.get(signal));
     subjects.push(subject);
-    if (!looksForChanges) continue;
+    if (!looksForChanges || isOfSdk(signal.series)) continue;
     const change = findLevelChange(subject, alpha);
     // A search of the whole series always finds something that is nearly significant.
     if (change && (change.isSignificant || subject.baseline)) changes.push(change);
     interruptions.push(...findInterruptions(signal, time, dataEnds.get(signal.series.file) ?? 0, alpha));
   }
+  const tested = subjects.filter(({ signal }) => !isOfSdk(signal.series));
   if (baseline !== undefined || sinceMs !== undefined)
-    warnings.push(...checkBaseline(subjects, baseline && references));
+    warnings.push(...checkBaseline(tested, baseline && references));
 
   const found = [...changes, ...mergeInterruptions(interruptions, signals)];
   const rows = anomalyRows(found, signals);
@@ -164,7 +165,7 @@ export async function analyzeSeries(
   const anomalies = found.flatMap((one) =>
     one.isSignificant ? { ...one, values: shapeOf(one, request), row: rows.get(one) } : [],
   );
-  const outliers = looksForChanges ? findOutliers(subjects) : [];
+  const outliers = looksForChanges ? findOutliers(tested) : [];
   const table =
     anomalies.length + outliers.length === 0
       ? []
@@ -182,8 +183,8 @@ export async function analyzeSeries(
       ? [`time ran out before ${countedOf(unanalyzed, signals.length, 'series was', 'series were')} analyzed`]
       : []),
   ].join(', and ');
-  const tooShort = looksForChanges ? subjects.filter(isTooShort).length : 0;
-  const searched = looksForChanges ? subjects.length - tooShort : 0;
+  const tooShort = looksForChanges ? tested.filter(isTooShort).length : 0;
+  const searched = looksForChanges ? tested.length - tooShort : 0;
   const answer: MetricsAnswer = {
     verdict: writeVerdict({
       thresholds,
@@ -194,6 +195,7 @@ export async function analyzeSeries(
       outliers,
       searched,
       tooShort,
+      ofSdk: looksForChanges ? subjects.length - tested.length : 0,
       partial: partial || undefined,
     }),
     root: metrics.root,

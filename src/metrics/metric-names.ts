@@ -1,5 +1,6 @@
 /** What the name and unit of a metric say about it. Only generic words of monitoring count, no product's names. */
 
+import { GRPC_REJECTIONS, GRPC_SERVER_ERRORS, grpcCodeOf } from '../requests/rpc-status.ts';
 import type { Series } from './series.ts';
 
 /** The signals of the RED and USE methods. `success` is better when higher. */
@@ -63,13 +64,27 @@ const ERROR_LABEL = /^(?:error|exception)(?:[._]type)?$/i;
 /** The role of a series. A count of requests with a server's error status counts errors. */
 export function roleOfSeries({ metric, labels, derived }: Series): Role {
   const role = roleOf(metric);
-  const isOfErrors = Object.entries(labels).some(([name, value]) =>
+  const code = grpcCodeAmong(labels);
+  const hasErrorLabel = Object.entries(labels).some(([name, value]) =>
     STATUS_LABEL.test(name)
       ? /^5(?:\d\d|xx)$|error/i.test(value)
       : ERROR_LABEL.test(name) && !/^(?:none|false|4\d\d)$/i.test(value),
   );
+  const isOfErrors = GRPC_SERVER_ERRORS.has(code) || (hasErrorLabel && !GRPC_REJECTIONS.has(code));
   const isCount = !derived && (role === 'traffic' || role === 'other' || metric.endsWith('_count'));
   return isCount && isOfErrors ? 'errors' : isCount && role === 'latency' ? 'traffic' : role;
+}
+
+function grpcCodeAmong(labels: Series['labels']): number | undefined {
+  return Object.entries(labels).flatMap(([name, value]) => grpcCodeOf(name, value) ?? [])[0];
+}
+
+/** By the conventions, and as the Java SDK named them before. */
+const SDK_METRIC = /^(?:otel[._]sdk|otlp[._]exporter)[._]|^processed(?:Spans|Logs)/;
+
+/** Whether a series is what an OpenTelemetry SDK counts about itself, which says nothing about the service. */
+export function isOfSdk({ metric, labels }: Series): boolean {
+  return SDK_METRIC.test(metric) || (metric.startsWith('queueSize') && 'processorType' in labels);
 }
 
 /** What a resource metric measures. `waiting`: work that is held up, in a queue, for a pool or for the network. */
@@ -106,8 +121,9 @@ export const measuresHarm = (series: Series): boolean =>
 
 /** Whether a series is about requests that were rejected. Their latency harms nobody. */
 export function isOfRejections({ labels }: Series): boolean {
-  return Object.entries(labels).some(
-    ([name, value]) => STATUS_LABEL.test(name) && /^4(?:\d\d|xx)$/.test(value),
+  return (
+    GRPC_REJECTIONS.has(grpcCodeAmong(labels)) ||
+    Object.entries(labels).some(([name, value]) => STATUS_LABEL.test(name) && /^4(?:\d\d|xx)$/.test(value))
   );
 }
 

@@ -15,6 +15,8 @@ export interface Findings extends Pick<MetricsAnswer, 'thresholds' | 'scaling' |
   /** The number of series that were searched for changes, and of those that are too short for that. */
   readonly searched: number;
   readonly tooShort: number;
+  /** The series that were not searched because an SDK keeps them about itself. */
+  readonly ofSdk: number;
   /** Why the result is partial, if it is. */
   readonly partial: string | undefined;
 }
@@ -63,6 +65,7 @@ function describeChanges({
   suspects,
   searched,
   tooShort,
+  ofSdk,
   partial,
 }: Findings): string {
   const [[first], [outlier], [suspect]] = [anomalies, outliers, suspects];
@@ -83,6 +86,8 @@ function describeChanges({
     return `No series changed, but ${shortName(outlier.signal.series.id)} stands out: ${describeOutlier(outlier)}. ${weak(' for that node')}`;
   const short =
     tooShort > 0 ? `${counted(tooShort, 'series has', 'series have')} too few points to show a change.` : '';
+  if (searched + tooShort === 0 && ofSdk > 0)
+    return "The series are the OpenTelemetry SDK's own, which are not searched for changes.";
   if (searched === 0) return short;
   const scope = partial ? ' so far' : '';
   return [

@@ -3,16 +3,15 @@
 import type { Attribute } from '../requests/attributes.ts';
 import type { OperationTable } from '../requests/operations.ts';
 import type { Request, Trace } from '../requests/request.ts';
+import { GRPC_REJECTIONS, grpcCodeOf } from '../requests/rpc-status.ts';
 import type { ExampleWeights } from './example-weights.ts';
 import { classifyCall, localTimes } from './profile.ts';
 import { normalizeId, type Span } from './span.ts';
 import { children, type TraceTree } from './tree.ts';
 
 const NONE: readonly never[] = [];
-const STATUS = /^(?:http\.(?:response\.)?|rpc\.grpc\.)status_code$/;
+const HTTP_STATUS: ReadonlySet<string> = new Set(['http.status_code', 'http.response.status_code']);
 const ERROR_TYPE = /^(?:error|exception)\.(?:type|kind)$/;
-/** The gRPC codes that put the fault with the request: invalid, not found, exists, denied, and the like. */
-const GRPC_REJECTIONS = new Set([3, 5, 6, 7, 9, 11, 16]);
 const POOL_WAIT = /pool.{0,20}(?:connect|acquire|checkout|borrow|wait)|(?:get|acquire)[ ._]?conn/i;
 
 /** An error belongs to the deepest span that has it. Spans without a time are left out. */
@@ -84,12 +83,15 @@ function attributeOf({ details }: Span, name: RegExp): Attribute | undefined {
   return details?.attributes.find((one) => name.test(one.name));
 }
 
-function statusOf(span: Span): number {
-  return Number(span.details?.attributes.find(isStatus)?.value) || 0;
-}
-
-function isStatus({ name, role }: Attribute): boolean {
-  return role === 'outcome' && STATUS.test(name);
+/** gRPC's code comes before the HTTP status, which is 200 also for a call that failed. */
+function statusOf({ details }: Span): number {
+  let http = 0;
+  for (const { name, value } of details?.attributes ?? NONE) {
+    const code = grpcCodeOf(name, value);
+    if (code) return code;
+    if (HTTP_STATUS.has(name)) http ||= Number(value) || 0;
+  }
+  return http;
 }
 
 /** SDKs mark a client span as an error on any 4xx, although nothing failed. */

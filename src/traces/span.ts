@@ -58,6 +58,8 @@ export interface AgentStep {
   inputTokens: number;
   outputTokens: number;
   cachedTokens: number;
+  /** The id of the model's response that the tokens are for, or of an agent's last one. */
+  responseId?: string | undefined;
   /** Whether it comes from a transcript or an MCP log, whose steps are not the requests of a service. */
   isConversation: boolean;
   /** The subagent whose steps lie below this call, if it has no span of its own. */

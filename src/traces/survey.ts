@@ -28,7 +28,7 @@ export interface TraceSummary {
 
 /** Aggregates over all loaded traces, and a summary of each. */
 export interface Survey {
-  /** Zipkin records that were merged into other spans. */
+  /** Records that were copies or parts of other spans. */
   mergedRecords: number;
   summaries: TraceSummary[];
   /** Traces outside the requested time range. */

@@ -4,7 +4,7 @@ import { mergePartialSpans, normalizeId, type Span } from './span.ts';
 
 /** The spans of one trace as an index-based tree. The spans themselves are not modified. */
 export interface TraceTree {
-  /** Without exact duplicates. */
+  /** Without duplicates. */
   spans: readonly Span[];
   /** The times used in calculations, with missing values filled in and negative durations set to zero. */
   startUs: Float64Array;
@@ -21,7 +21,7 @@ export interface TraceTree {
   depth: Int32Array;
   /** Spans whose parent is named but missing. */
   orphans: number[];
-  /** How many records were merged into other spans. */
+  /** How many records were copies or parts of other spans. */
   mergedRecords: number;
   /** Defects found in the trace. */
   warnings: string[];
@@ -29,15 +29,15 @@ export interface TraceTree {
 
 /**
  * Builds the tree of a trace and tolerates bad data. A missing parent or a reference cycle creates a root. If both
- * sides of a call share an id (Zipkin), the server goes under the client. Exact duplicates count once. A span
+ * sides of a call share an id (Zipkin), the server goes under the client. Duplicates count once. A span
  * without a timestamp starts with its parent. There is no recursion, so any depth works.
  */
 export function buildTree(given: readonly Span[]): TraceTree {
   const warnings: string[] = [];
   const merged = mergePartialSpans(given);
-  const mergedRecords = given.length - merged.length;
   const { spans, byId, sharedParent } = index(merged, warnings);
   const count = spans.length;
+  const mergedRecords = given.length - count;
   const parent = new Int32Array(count).fill(-1);
   const orphans: number[] = [];
   for (let i = 0; i < count; i++) {
@@ -91,10 +91,14 @@ interface Indexed {
   sharedParent: Map<number, number>;
 }
 
+/** A copy is looked for among this many different spans of one id. */
+const MAX_NAMESAKES = 8;
+
 function index(given: readonly Span[], warnings: string[]): Indexed {
   const spans: Span[] = [];
   const byId = new Map<string, number>();
   const sharedParent = new Map<number, number>();
+  const sharingId = new Map<string, number[]>();
   let copies = 0;
   let clashes = 0;
   for (const span of given) {
@@ -105,12 +109,15 @@ function index(given: readonly Span[], warnings: string[]): Indexed {
       byId.set(id, spans.push(span) - 1);
       continue;
     }
-    if (isDuplicate(span, other)) {
+    const namesakes = sharingId.get(id) ?? [known];
+    const original = namesakes.find((one) => isDuplicate(span, spans[one] ?? other));
+    if (original !== undefined) {
       copies += 1;
-      if (span.error && !other.error) spans[known] = span;
+      if (span.error && !spans[original]?.error) spans[original] = span;
       continue;
     }
     const at = spans.push(span) - 1;
+    if (namesakes.length < MAX_NAMESAKES) sharingId.set(id, [...namesakes, at]);
     if (isServerHalf(span, other)) {
       // Spans that name this id as their parent belong under the server half.
       sharedParent.set(at, known);
@@ -128,12 +135,17 @@ function index(given: readonly Span[], warnings: string[]): Indexed {
 
 function isDuplicate(a: Span, b: Span): boolean {
   return (
-    a.startUs === b.startUs &&
-    a.durationUs === b.durationUs &&
+    isSameTime(a.startUs, b.startUs) &&
+    isSameTime(a.durationUs, b.durationUs) &&
     a.service === b.service &&
     a.operation === b.operation &&
     a.kind === b.kind
   );
+}
+
+/** Whether two exports state the same microseconds, or none. Exporters round nanoseconds in different ways. */
+export function isSameTime(aUs: number, bUs: number): boolean {
+  return Object.is(aUs, bUs) || Math.abs(aUs - bUs) <= 1;
 }
 
 function isServerHalf(server: Span, client: Span): boolean {

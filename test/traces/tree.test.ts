@@ -48,7 +48,7 @@ describe('the tree of a trace', () => {
   it('counts exact copies once and keeps different spans of one id', () => {
     const copies = treeOf({ id: 'a', at: 0, for: 5 }, { id: 'a', at: 0, for: 5 });
     expect(copies.spans).toHaveLength(1);
-    const clash = treeOf({ id: 'a', at: 0, for: 5 }, { id: 'a', at: 1, for: 5 });
+    const clash = treeOf({ id: 'a', at: 0, for: 5 }, { id: 'a', at: 2, for: 5 });
     expect(clash.spans).toHaveLength(2);
     expect(clash.warnings.join()).toContain('different spans');
   });

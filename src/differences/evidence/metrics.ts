@@ -6,6 +6,7 @@ import { iso } from '../../common/iso.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { concatenate } from '../../common/statistics/robust.ts';
 import { quantityOf, rounded } from '../../metrics/describe.ts';
+import { isOfSdk } from '../../metrics/metric-names.ts';
 import { type Series, serviceOf } from '../../metrics/series.ts';
 import { toSignal } from '../../metrics/signal.ts';
 import { baseName } from '../../system/names.ts';
@@ -20,7 +21,9 @@ import { QUOTE_CHARS } from './line-store.ts';
 export function metricKinds(sides: readonly (readonly Series[])[]): Kind[] {
   const signals = sides.flatMap((series, side) => {
     const fileOf = memoize((name: string): SourceFile => ({ side, name }));
-    return series.map((own) => ({ ...toSignal(own), file: fileOf(own.file), first: 0 }));
+    return series
+      .filter((own) => !isOfSdk(own))
+      .map((own) => ({ ...toSignal(own), file: fileOf(own.file), first: 0 }));
   });
   let points = 0;
   for (const signal of signals) [signal.first, points] = [points, points + signal.values.length];

@@ -10,6 +10,7 @@ import { quote } from './metrics-file.ts';
 import type { Origin } from './origins.ts';
 import { type Column, countConflicts, dropRepeats, joinColumns, spreadRepeats } from './points.ts';
 import type { Track } from './series-store.ts';
+import { withFirstStreams } from './streams.ts';
 import { baseUnit, convert, type Unit } from './units.ts';
 import { withImpliedZeros } from './zeros.ts';
 
@@ -46,7 +47,8 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
       ? []
       : join({ ...same[0], unit: units.get(unitKey(same[0])) ?? same[0].unit }, same, fileNode(same[0])),
   );
-  return toSeries(withImpliedZeros(summarizeHistograms(drafts).filter(({ points }) => points > 0)));
+  const summarized = summarizeHistograms(withFirstStreams(drafts));
+  return toSeries(withImpliedZeros(summarized.filter(({ points }) => points > 0)));
 }
 
 const unitKey = ({ identity, unit }: Part): string => `${identity.metric}\n${unit?.base}`;

@@ -1,11 +1,13 @@
+import { memoizeWeakly } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { elementsOf, type JsonObject, membersOf } from '../../common/json.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { Series } from '../series.ts';
 import { type JsonFormat, numberOf } from './json.ts';
 import { formatLabels, isOwnerKey, type Labels, ownerOf } from './labels.ts';
-import { type MetricsFile, NameCache } from './metrics-file.ts';
+import { type MetricsFile, NameCache, type Run } from './metrics-file.ts';
 import type { Track } from './series-store.ts';
+import { ExportGauges, MAX_STREAMS, STREAM, Streams } from './streams.ts';
 import { parseUnit } from './units.ts';
 
 const TYPES = ['gauge', 'sum', 'histogram', 'exponentialHistogram', 'summary'] as const;
@@ -24,15 +26,23 @@ const LISTS = new Map([
   ['metrics', 'metrics'],
 ]);
 
-/** The series of one metric with one set of attributes, by suffix and extra label. */
+/** The series of one metric with one set of attributes, by stream, suffix and extra label. */
 type Tracks = Map<string, Track | undefined>;
+
+/** Streams go on from one file to the next. */
+const streamsOf = memoizeWeakly((_run: Run) => new NameCache<Streams>());
 
 /** Reads OTLP metrics in their JSON encoding. Keys may be in camel case or snake case. */
 export class OtlpExport implements JsonFormat {
   readonly #input: MetricsFile;
   readonly #tracks = new NameCache<Tracks>();
+  readonly #streams = new Set<Streams>();
+  readonly #backlog = { points: 0 };
+  #gauges = new ExportGauges(this.#backlog);
   #resource: Labels | undefined;
   #resourceKey = '';
+  /** Empty if the resource names its instance, and so is the same in any file. */
+  #originKey = '';
   /** Metrics that precede their resource, or have none. */
   #waiting: unknown[] = [];
 
@@ -59,10 +69,14 @@ export class OtlpExport implements JsonFormat {
     if (place !== 'resource') return;
     if (this.#resource === undefined) this.#setResource({});
     this.#resource = undefined;
+    this.#gauges.end();
+    this.#gauges = new ExportGauges(this.#backlog);
   }
 
   /** @throws UserError if the file held no data point. */
   end(): void {
+    this.#gauges.end();
+    for (const streams of this.#streams) streams.flush(this.#backlog);
     if (!this.#input.hasSeries) throw new UserError('the OTLP export has no data points');
   }
 
@@ -70,6 +84,7 @@ export class OtlpExport implements JsonFormat {
     const attributes = [...attributesOf(membersOf(resource))];
     this.#resource = new Map(attributes.filter(([name]) => !BOILERPLATE.test(name)));
     this.#resourceKey = formatLabels(this.#resource);
+    this.#originKey = ownerOf(this.#resource).instance ? '' : `${this.#input.origin.files[0]?.name}\n`;
     for (const metric of this.#waiting.splice(0)) this.#readMetric(membersOf(metric));
   }
 
@@ -85,22 +100,47 @@ export class OtlpExport implements JsonFormat {
     for (const point of elementsOf(field(data, 'dataPoints')).map(membersOf)) {
       const timeMs = Math.round(numberOf(field(point, 'timeUnixNano')) / 1000) / 1000;
       if (!(timeMs > 0) || (numberOf(point.flags) & NO_RECORDED_VALUE) !== 0) continue;
-      const add = this.#adder(name, metric.unit, attributesOf(point), timeMs);
-      if (type === 'gauge' || type === 'sum')
-        add('', kind, numberOf(field(point, 'asDouble') ?? field(point, 'asInt')));
-      else readDistribution(point, kind, add);
-      this.#input.run.store.enforceBudget();
+      const startMs = Math.round(numberOf(field(point, 'startTimeUnixNano')) / 1000) / 1000;
+      const attributes = attributesOf(point);
+      const key = name + this.#resourceKey + JSON.stringify([...attributes]);
+      const series = { key, name, unitText: metric.unit, resource: this.#resource ?? new Map(), attributes };
+      const write = (stream: number): void => {
+        const add = this.#adder(series, stream, timeMs);
+        if (type === 'gauge' || type === 'sum')
+          add('', kind, numberOf(field(point, 'asDouble') ?? field(point, 'asInt')));
+        else readDistribution(point, kind, add);
+        this.#input.run.store.enforceBudget();
+      };
+      const streams = startMs > 0 ? this.#streamsOf(this.#originKey + key) : undefined;
+      if (streams === undefined) this.#gauges.add(write);
+      else if (isDelta) streams.addDelta({ startMs, timeMs, write });
+      else streams.addCumulative({ startMs, timeMs, write: this.#gauges.ledBy(write) }, this.#backlog);
     }
   }
 
-  #adder(name: string, unitText: unknown, attributes: Labels, timeMs: number): Add {
-    const key = name + this.#resourceKey + JSON.stringify([...attributes]);
+  #streamsOf(key: string): Streams | undefined {
+    const known = streamsOf(this.#input.run);
+    const streams = known.get(key) ?? (known.isFull ? undefined : known.set(key, new Streams()));
+    if (streams !== undefined) this.#streams.add(streams);
+    return streams;
+  }
+
+  #adder({ key, name, unitText, resource, attributes }: Written, stream: number, timeMs: number): Add {
+    if (stream >= MAX_STREAMS) {
+      if (!this.#input.run.isPartial)
+        this.#input.warn(
+          `only ${MAX_STREAMS} processes of a series were read; give each a service.instance.id`,
+        );
+      this.#input.run.isPartial = true;
+      return () => {};
+    }
     const tracks = this.#tracks.get(key) ?? this.#tracks.set(key, new Map());
     return (suffix, kind, value, label) => {
-      const part = suffix + (label?.[1] ?? '');
+      const part = `${stream}${suffix} ${label?.[1] ?? ''}`;
       if (!tracks.has(part)) {
         const own = label === undefined ? [...attributes] : [...attributes, label];
-        const labels = new Map([...(this.#resource ?? []), ...own]);
+        if (stream > 0) own.push([STREAM, String(stream + 1)]);
+        const labels = new Map([...resource, ...own]);
         const { instance, group } = ownerOf(labels);
         const owner = instance ?? group;
         const unit = typeof unitText === 'string' && suffix !== '_count' ? parseUnit(unitText) : undefined;
@@ -115,6 +155,15 @@ export class OtlpExport implements JsonFormat {
       if (track !== undefined) this.#input.run.store.add(track, timeMs, value);
     };
   }
+}
+
+/** A series as the export names it. */
+interface Written {
+  readonly key: string;
+  readonly name: string;
+  readonly unitText: unknown;
+  readonly resource: Labels;
+  readonly attributes: Labels;
 }
 
 type Add = (suffix: string, kind: Series['kind'], value: number, label?: readonly [string, string]) => void;

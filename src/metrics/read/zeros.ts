@@ -5,21 +5,22 @@ import { groupBy, maxBy } from '../../common/collections.ts';
 import { concatenate } from '../../common/statistics/robust.ts';
 import { usualInterval } from '../signal.ts';
 import type { Draft } from './identity.ts';
+import { STREAM } from './streams.ts';
 
 /** A first value this many times the largest gain of any sibling was counted up before the series was collected. */
 const MAX_FIRST_GAINS = 10;
 /** Bounds the memory that many sparse series take. */
 const MAX_ADDED_POINTS = 2_000_000;
 
-/** Gives a counter or delta zeros at the times of its siblings: the series of the same metric and owner. */
+/** Gives a counter or delta zeros at the times of its siblings: the series of the same metric, owner and stream. */
 export function withImpliedZeros(drafts: readonly Draft[]): Draft[] {
   const counts = drafts.filter(
     ({ kind, clock }) => (kind === 'counter' || kind === 'delta') && clock !== 'rows',
   );
   const filled = new Map<Draft, Draft>();
   let room = MAX_ADDED_POINTS;
-  for (const family of groupBy(counts, ({ kind, clock, metric, node, group }) =>
-    [kind, clock, metric, node, group].join('\n'),
+  for (const family of groupBy(counts, ({ kind, clock, metric, node, group, labels }) =>
+    [kind, clock, metric, node, group, labels.get(STREAM)].join('\n'),
   ).values()) {
     // Thinning has dropped points that were not zero.
     if (family.length < 2 || family.some(({ thinned }) => thinned)) continue;

@@ -1,6 +1,13 @@
 import { membersOf, objectsIn } from '../../common/json.ts';
-import { type ServiceName, type Span, type SpanRecord, UNKNOWN_SERVICE } from '../../traces/span.ts';
+import {
+  normalizeId,
+  type ServiceName,
+  type Span,
+  type SpanRecord,
+  UNKNOWN_SERVICE,
+} from '../../traces/span.ts';
 import { SpanStore } from '../../traces/span-store.ts';
+import { isSameTime } from '../../traces/tree.ts';
 import { StepRows } from './step-rows.ts';
 import type { TableWriter } from './table-writer.ts';
 import type { ValueMasker } from './value-masker.ts';
@@ -13,7 +20,8 @@ export class SpanRows extends SpanStore {
   readonly #masker: ValueMasker;
   #heldRows = 0;
   readonly #steps = new StepRows();
-  readonly #seen = new Set<string>();
+  /** The duration of each span that was written, by its identity and start. */
+  readonly #seen = new Map<string, number>();
   /** The spans whose service is named by an enclosing object that has not ended yet. */
   readonly #waiting: { span: Span; members: string }[] = [];
 
@@ -77,18 +85,20 @@ export class SpanRows extends SpanStore {
       this.#writer.checkRoom(++this.#heldRows);
   }
 
+  /** Remembers a span that is none. */
+  #isCopy({ traceId, spanId, kind, startUs, durationUs }: Span, service: string): boolean {
+    const identity = [normalizeId(traceId), normalizeId(spanId), kind, service].join();
+    const isCopy = [startUs, startUs - 1, startUs + 1].some((start) =>
+      isSameTime(this.#seen.get(`${identity} ${start}`) ?? Infinity, durationUs),
+    );
+    if (!isCopy) this.#seen.set(`${identity} ${startUs}`, durationUs);
+    return isCopy;
+  }
+
   #write(span: Span, owner: ServiceName, members: string): void {
     const node = owner.host ?? span.host ?? owner.service;
     if (!this.#writer.hasNode('spans', owner.service, node)) return;
-    const identity = [
-      span.traceId,
-      span.spanId,
-      span.startUs,
-      span.durationUs,
-      span.kind,
-      owner.service,
-    ].join();
-    if (!span.isPartial && this.#seen.size === this.#seen.add(identity).size) {
+    if (!span.isPartial && this.#isCopy(span, owner.service)) {
       this.copies++;
       return;
     }

@@ -84,6 +84,7 @@ export function readStep(span: Span, { value, file, line }: SpanRecord): AgentSt
     inputTokens: inputTokens ?? 0,
     outputTokens: outputTokens ?? 0,
     cachedTokens: asNumber(get('cachedTokens')) ?? 0,
+    responseId: asString(all.get('gen_ai.response.id')),
     isConversation: CONVERSATIONS.has(value.format),
     ...(isClaude && { callee: asString(own.callee), isExecution: span.operation === CLAUDE_EXECUTION }),
     file,

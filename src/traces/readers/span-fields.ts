@@ -1,5 +1,6 @@
 import { asNumber, asString, isObject, type JsonObject } from '../../common/json.ts';
 import type { Attribute, AttributeTable } from '../../requests/attributes.ts';
+import { GRPC_SERVER_ERRORS, grpcCodeOf, RPC_STATUS_NAMES } from '../../requests/rpc-status.ts';
 import { joinHostPort } from '../../system/address.ts';
 import { isOpaqueId } from '../../system/names.ts';
 import type { SpanKind } from '../span.ts';
@@ -33,9 +34,6 @@ export const noAttributes = (): KnownAttributes => ({
   service: undefined,
   kind: undefined,
 });
-
-/** The status codes that gRPC's semantic conventions count as server errors. */
-const GRPC_SERVER_ERRORS = new Set([2, 4, 12, 13, 14, 15]);
 
 type Handler = (known: KnownAttributes, value: unknown) => void;
 
@@ -82,12 +80,12 @@ const HANDLERS = new Map<string, Handler>([
   ['error.object', readMessage],
   ['http.status_code', readHttpStatus],
   ['http.response.status_code', readHttpStatus],
-  [
-    'rpc.grpc.status_code',
+  ...RPC_STATUS_NAMES.map((name): [string, Handler] => [
+    name,
     (known, value) => {
-      if (GRPC_SERVER_ERRORS.has(Number(value))) known.error = true;
+      if (GRPC_SERVER_ERRORS.has(grpcCodeOf(name, value))) known.error = true;
     },
-  ],
+  ]),
   ['peer.service', readPeer],
   ['service.peer.name', readPeer],
   ['server.address', readAddress('serverHost')],

@@ -16,8 +16,6 @@ const BESIDE_SPANS = 0.3;
 /** An anomaly with less harm is not told, unless it is one of errors. */
 const MIN_HARM = 0.25;
 const MAX_STATEMENTS = 5;
-/** What an OpenTelemetry SDK counts about itself says nothing about the service. */
-const SDK_METRIC = /^otel[._]sdk[._]/;
 /** Requests and objects say more about a failure than a metric does. */
 const MAX_FAILURE_HARM = 0.5;
 const FAILURES: readonly Difference['measure'][] = ['errors', 'time', 'transit', 'saturation'];
@@ -57,7 +55,7 @@ function readingsOf(
   return table.flatMap((row): Reading | [] => {
     const harm = harmOf(row, traced);
     const anomaly = byRow.get(row);
-    if (harm === 0 || SDK_METRIC.test(anomaly?.signal.series.metric ?? '')) return [];
+    if (harm === 0) return [];
     return { row: { ...row, harm, why: anomaly ? describe(anomaly, clock) : row.why }, anomaly };
   });
 }

@@ -24,6 +24,8 @@ export interface Spans {
   readonly store: SpanStore;
   /** Those of both runs, without conversations of agents. */
   readonly traces: readonly Trace[];
+  /** The number of spans of the run itself. One that was exported twice or in parts counts once. */
+  readonly count: number;
   readonly gaps: readonly string[];
   readonly warnings: readonly string[];
 }
@@ -64,30 +66,34 @@ export async function readSpans(
   if (store.sampling > 1) gaps.push(`1 in ${store.sampling} traces was tested, and only those are counted`);
   const stores = baseline && store.added > 0 ? [store, await read(baseline)] : [store];
   const operations = new OperationTable();
-  const traces = stores.flatMap((own) => {
+  const found = stores.map((own) => {
     // The other run may have added addresses since these spans were mapped.
     own.namePeer = memoize((peer: string) => inputs.map.nameOf(peer));
     const isTeardown = unionOf(teardownsOf(own === store ? inputs : (baseline ?? inputs)));
     const untilMs = own === store ? period.endMs : Infinity;
     return tracesOf(own, operations, own !== store, (timeMs) => timeMs <= untilMs && !isTeardown(timeMs));
   });
-  return { store, traces, gaps, warnings };
+  const count = store.added - (found[0]?.mergedRecords ?? 0);
+  return { store, traces: found.flatMap(({ traces }) => traces), count, gaps, warnings };
 }
 
-/** The traces that begin at a time that counts. */
+/** The traces that begin at a time that counts, and the number of records that were no spans of their own. */
 function tracesOf(
   store: SpanStore,
   operations: OperationTable,
   isBaseline: boolean,
   counts: (timeMs: number) => boolean,
-): Trace[] {
+): { traces: Trace[]; mergedRecords: number } {
+  let mergedRecords = 0;
   const weights = new ExampleWeights();
   const traces = store.traceNumbers().flatMap((number) => {
     const spans = store.getSpans(number);
     if (spans[0]?.step?.isConversation) return [];
-    const trace = traceOf(buildTree(spans), operations, isBaseline, weights);
+    const tree = buildTree(spans);
+    mergedRecords += tree.mergedRecords;
+    const trace = traceOf(tree, operations, isBaseline, weights);
     return counts(trace.requests[0]?.timeMs ?? Number.NaN) ? trace : [];
   });
   weights.finish();
-  return traces;
+  return { traces, mergedRecords };
 }

@@ -64,7 +64,7 @@ export async function observeRequests(
     differences: found.flatMap(({ differences }) => differences),
     gaps: [...gaps],
     warnings: spans.warnings,
-    counts: { spans: spans.store.added, failedSpans },
+    counts: { spans: spans.count, failedSpans },
     faults: found.flatMap(({ faults }) => faults),
     agents,
     traced,

@@ -1,0 +1,99 @@
+import { describe, expect, it } from 'vitest';
+import { ask, jsonLines } from '../traces/agents/fixtures.ts';
+
+const nanos = (second: number): string => `${Date.UTC(2026, 2, 1) + Math.round(second * 1000)}000000`;
+const attributes = (labels: object) =>
+  Object.entries(labels).map(([key, stringValue]) => ({ key, value: { stringValue } }));
+const sum = (name: string, start: number, time: number, value: number, temporality = 2, labels = {}) => ({
+  name,
+  sum: {
+    aggregationTemporality: temporality,
+    isMonotonic: true,
+    dataPoints: [
+      {
+        startTimeUnixNano: nanos(start),
+        timeUnixNano: nanos(time),
+        asInt: value,
+        attributes: attributes(labels),
+      },
+    ],
+  },
+});
+
+/** The exports of a process, one each second. */
+const worker = (start: number, seconds: number, metricsAt: (time: number, age: number) => object[]) =>
+  Array.from({ length: seconds }, (_, i) => ({
+    time: start + i + 1,
+    metrics: metricsAt(start + i + 1, i + 1),
+  }));
+const counting = (start: number, seconds: number, rate: number) =>
+  worker(start, seconds, (time, age) => [sum('orders', start, time, age * rate)]);
+
+function analyze(...workers: ReturnType<typeof worker>[]) {
+  const resource = { attributes: attributes({ 'service.name': 'cart' }) };
+  const exports = workers
+    .flat()
+    .sort((a, b) => a.time - b.time)
+    .map(({ metrics }) => ({ resourceMetrics: [{ resource, scopeMetrics: [{ metrics }] }] }));
+  return ask('analyze_metrics', { 'metrics.jsonl': jsonLines(exports) });
+}
+const medians = ({ series }) => Object.fromEntries(series.map((row) => [row.series, row.p50]));
+
+describe('processes that share a resource', () => {
+  it('get a series each, for counters, deltas, histograms and gauges', async () => {
+    const process = (start: number, n: number) =>
+      worker(start, 30, (time, age) => {
+        const times = { startTimeUnixNano: nanos(start), timeUnixNano: nanos(time) };
+        const point = { ...times, count: age, sum: age * n, explicitBounds: [50], bucketCounts: [age, 0] };
+        return [
+          { name: 'rss', gauge: { dataPoints: [{ timeUnixNano: nanos(time), asInt: n }] } },
+          sum('orders', start, time, age * n),
+          sum('jobs', time - 1, time, n, 1),
+          { name: 'wait', histogram: { aggregationTemporality: 2, dataPoints: [point] } },
+        ];
+      });
+    const answer = await analyze(process(0, 10), process(0.3, 30));
+    expect(answer.verdict).toMatch(/^No anomaly/);
+    for (const metric of ['orders', 'jobs', 'rss', 'wait_mean'])
+      expect(medians(answer)).toMatchObject({
+        [`cart:${metric}{otel.stream="1"}`]: 10,
+        [`cart:${metric}{otel.stream="2"}`]: 30,
+      });
+  });
+
+  it('have one reset where one of them restarts', async () => {
+    const answer = await analyze(counting(0, 40, 10), counting(0.3, 20, 30), counting(21.1, 19, 30));
+    expect(answer.anomalies).toMatchObject([{ series: 'cart:orders{otel.stream="2"}', change: 'reset' }]);
+    expect(answer.series).toHaveLength(2);
+  });
+
+  it('are one series if they follow each other, or if the start time wavers', async () => {
+    expect(medians(await analyze(counting(0, 20, 10), counting(21, 20, 10)))).toEqual({ 'cart:orders': 10 });
+    const wavering = worker(0, 30, (time, age) => [sum('orders', age / 1000, time, age * 10)]);
+    expect(medians(await analyze(wavering))).toEqual({ 'cart:orders': 10 });
+  });
+});
+
+describe('a counter that leaps', () => {
+  const leaping = (name: string, labels = {}) =>
+    worker(0, 60, (time, age) => [sum(name, 0, time, age + 50 * Math.max(0, age - 40), 2, labels)]);
+
+  it.each([
+    ['otel.sdk.span.started', 0],
+    ['hotel.sdk.calls', 1],
+  ])('is as %s %i changes', async (name, changes) => {
+    expect((await analyze(counting(0, 60, 10), leaping(name))).anomalies ?? []).toHaveLength(changes);
+  });
+
+  it.each([
+    [{ 'rpc.response.status_code': 'UNAVAILABLE' }, true],
+    [{ 'rpc.grpc.status_code': '14' }, true],
+    [{ 'rpc.response.status_code': 'NOT_FOUND', 'error.type': 'NOT_FOUND' }, false],
+  ])('with %j counts errors: %s', async (labels, isSuspect) => {
+    const latency = worker(0, 60, (time) => [
+      { name: 'latency', gauge: { dataPoints: [{ timeUnixNano: nanos(time), asInt: 5 }] } },
+    ]);
+    const { verdict } = await analyze(latency, leaping('rpc.server.calls', labels));
+    expect(verdict.includes('First suspect: cart')).toBe(isSuspect);
+  });
+});
