@@ -185,6 +185,7 @@ function faultsOfFact(statement: Statement, earlier: Observed, later: Observed):
   if (CLUSTER_TOPICS.includes(topic)) return [{ type: 'nodes', what, nodes, period }];
   if (topic === 'metrics') return [{ type: 'metric', service: nodes[0] ?? '', text, period }];
   if (topic === 'dumps') {
+    if (later.state.blindSpot !== undefined) return sign('not exercised', later.state.blindSpot);
     const names = later.statements.flatMap((other) =>
       other.topic === 'dumps' ? other.nodes.map(workloadOf) : [],
     );

@@ -111,6 +111,9 @@ export function notesOf(diagnosis: Observed): string[] {
 export function blindSpotOf({ setting: { run }, sources }: Observed): string | undefined {
   const half = run.rows.length / 2;
   if (half === 0) return sources.find(({ blindSpot }) => blindSpot)?.blindSpot;
+  // A hang logs nothing, so quiet logs do not make up for a dump that could hide one.
+  const ofDumps = sources.find(({ counts }) => counts?.dumps)?.blindSpot;
+  if (ofDumps !== undefined) return ofDumps;
   if (sources.some(({ counts = {} }) => (counts.spans ?? 0) + (counts.series ?? 0) > half)) return undefined;
   if (!run.isTimed) return 'most records have no time, so no change can be seen in them';
   const isData = (rows: Rows): boolean => {

@@ -55,7 +55,7 @@ export interface Observations {
   /** What it left unread or untested, as clauses. Any makes the result partial. */
   readonly gaps?: readonly string[];
   readonly warnings?: readonly string[];
-  /** Why it could not have found a failure, as a clause. It rules out an all-clear if there are no logs. */
+  /** Why it could not have found a failure, as a clause. It rules out an all-clear if there are no logs, or if it is about a dump. */
   readonly blindSpot?: string;
   /** What it read besides records, such as `{ spans: 1200 }`. */
   readonly counts?: Partial<Record<'spans' | 'failedSpans' | 'series' | 'objects' | 'dumps', number>>;

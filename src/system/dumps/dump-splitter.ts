@@ -5,10 +5,11 @@ import type { Place } from '../../input/objects/api-object.ts';
 import type { Dump, DumpFormat, DumpReader } from './dump.ts';
 import { goDump, goProfile } from './go.ts';
 import { javaDump } from './java.ts';
+import { javaJsonDump } from './java-json.ts';
 import { postgresDump } from './postgres.ts';
 import { pythonDump } from './python.ts';
 
-const FORMATS: readonly DumpFormat[] = [goDump, goProfile, javaDump, pythonDump, postgresDump];
+const FORMATS: readonly DumpFormat[] = [goDump, goProfile, javaJsonDump, javaDump, pythonDump, postgresDump];
 
 /** What Compose, `kubectl logs --prefix` and syslog put before a line. One group names the writer. */
 const LABEL =
@@ -17,12 +18,21 @@ const LABEL =
 const STAMP = /^(\d{4}-\d\d-\d\dT[\d:.]{8,18}(?:Z|[+-]\d\d:\d\d))(?: std(?:out|err) [FP])?(?: |$)/;
 const ASLEEP = 'fatal error: all goroutines are asleep';
 /** The stacks that follow these lines are part of a crash report. */
-const CRASH = /^(?:panic: (?!test timed out)|fatal error: |Fatal Python error: |SIG(?:SEGV|BUS|ILL|FPE): )/;
+const CRASH =
+  /^(?:panic: (?!test timed out)|fatal error: |Fatal Python error: |Windows fatal exception: |SIG(?:SEGV|BUS|ILL|FPE|TRAP|SYS): )/;
+/** Between that line and the goroutines, Go prints any amount of its own stack and of memory. */
+const CRASH_DETAIL = /^(?:\s|0x[\da-f]{8}|\S{1,500}\([^()]{0,1000}\)$)/;
+/** With `GOTRACEBACK=crash`, Go signals each of its threads, and prints the stacks again below this many lines. */
+const SIGNAL_LINES = 3;
+/** The line above a dump of HotSpot. */
+const LOCAL_TIME = /^(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d)$/;
 /** What surrounds a dump that was saved or pasted. It does not make the file a log. */
 const FRAMING =
-  /^(?:```|\$ |\w{1,63}=[#>] |\d{1,10}:$|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$|SIGQUIT: |PC=0x|exit status \d|Timeout \(\d|Time: \d|fatal error: all goroutines)/;
+  /^(?:```|\$ |\w{1,63}=[#>] |\d{1,10}:?$|\d\d(?:\.\d{1,3}){0,4}[+-][\w.+-]{1,80}$|\{$|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$|SIGQUIT: |PC=0x|exit status \d|Timeout \(\d|Time: \d|fatal error: all goroutines|Attaching to process|Debugger attached|Server compiler|JVM version is|Deadlock Detection:|No deadlocks found)/;
 /** A dump is over after this many other lines of its writer in a row. */
 const MAX_GAP_LINES = 50;
+/** `Thread.dump_to_file` puts a version and a blank line between its time and the first thread. */
+const MAX_HEADING_LINES = 3;
 
 interface OpenDump extends Omit<Dump, 'threads' | 'noun'> {
   readonly reader: DumpReader;
@@ -37,6 +47,8 @@ interface Stream {
   gap: number;
   /** The line that says why the runtime prints its stacks. */
   reason?: Place | undefined;
+  /** A line that holds only a time, as those above Java's dumps do. */
+  dated?: { line: number; timeMs?: number; localMs?: number };
 }
 
 export class DumpSplitter {
@@ -58,7 +70,10 @@ export class DumpSplitter {
     this.#streams.set(label, stream);
     const trimmed = text.trim();
     const place = { file: this.#file, line, text: written.includes(trimmed) ? trimmed : written };
+    const [, day, clock] = LOCAL_TIME.exec(trimmed) ?? [];
+    if (day !== undefined) stream.dated = { line, localMs: Date.parse(`${day}T${clock}Z`) };
     if (trimmed === '') {
+      if (time !== undefined) stream.dated = { line, timeMs: Date.parse(time) };
       if (stream.gap === 0) stream.open?.lines.push(line);
       return;
     }
@@ -74,6 +89,7 @@ export class DumpSplitter {
       return;
     }
     this.hasLog ||= !FRAMING.test(trimmed);
+    if (stream.reason && CRASH_DETAIL.test(text)) return;
     if (++stream.gap > MAX_GAP_LINES) this.#close(stream);
   };
 
@@ -85,16 +101,23 @@ export class DumpSplitter {
     let reader: DumpReader | undefined;
     for (const format of FORMATS) reader ??= format(text.trim());
     if (reader === undefined) return false;
-    const { reason } = stream;
+    const { reason, open, gap, dated } = stream;
+    const heading = dated && place.line - dated.line <= MAX_HEADING_LINES ? dated : undefined;
     this.#close(stream);
     const deadlock = reason?.text.startsWith(ASLEEP) ? reason : undefined;
     const isCrash =
-      reason !== undefined && !deadlock && !/^(?:"|Full )/.test(text) && reader.noun !== 'session';
+      reader.noun === 'goroutine' && open?.isCrash
+        ? gap <= SIGNAL_LINES
+        : reason !== undefined &&
+          !deadlock &&
+          !/^\s{0,9}(?:["#{]|Full )/.test(text) &&
+          reader.noun !== 'session';
     stream.open = {
       reader,
       place,
       label,
-      timeMs: Date.parse(time ?? '') || undefined,
+      timeMs: Date.parse(time ?? '') || heading?.timeMs || undefined,
+      localMs: heading?.localMs || undefined,
       deadlock,
       lines: [],
       isCrash,
@@ -110,7 +133,7 @@ export class DumpSplitter {
     const threads = isCrash ? [] : reader.finish();
     this.hasLog ||= threads.length === 0;
     if (threads.length === 0) return;
-    this.dumps.push({ ...head, noun: reader.noun, threads });
+    this.dumps.push({ ...head, ...reader.details?.(), noun: reader.noun, threads });
     for (const line of lines) this.lines.add(line);
   }
 }

@@ -42,6 +42,8 @@ export interface DumpReader {
   take(text: string, place: Place, isAfterGap: boolean): boolean;
   /** Empty if the lines turn out to be no dump. */
   finish(): Thread[];
+  /** What the dump says about itself. */
+  details?(): Partial<Pick<Dump, 'timeMs' | 'flaw'>>;
 }
 
 /** Returns a reader if a dump can begin with a line. The reader is then given that line. */
@@ -54,6 +56,10 @@ export interface Dump {
   /** The container or host in the prefix of its lines, and the time there. */
   readonly label: string | undefined;
   readonly timeMs: number | undefined;
+  /** The time that HotSpot prints above it, which has no zone, read as if it were UTC. */
+  readonly localMs: number | undefined;
+  /** Why it may lack threads, as a predicate: `is cut off`. */
+  readonly flaw?: string;
   /** The line in which the runtime says that no thread can go on. */
   readonly deadlock: Place | undefined;
 }

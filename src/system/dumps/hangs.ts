@@ -18,20 +18,43 @@ const SITE_CHARS = 90;
 const MAX_NAMED = 3;
 
 /** The groups of threads with equal stacks that may wait in application code: the blocked first, then the largest. */
-export function waitingGroups({ threads }: Dump): Group[] {
+export function waitingGroups(dump: Dump): Group[] {
+  const { threads } = dump;
   const waiting = threads.filter(
     ({ state, frames }) =>
       state === 'blocked' ||
       ((state === 'waiting' || state === 'unknown') && frames.some((one) => one.isApplication)),
   );
-  const groups = groupsOf(waiting, ({ state, frames, holders }) =>
-    [state, holders?.[0]?.place.line, ...frames.map(({ text, form = text }) => form)].join('\n'),
-  );
+  const groups = groupsOf(waiting, ({ state, frames, holders }) => {
+    // Threads that stand at one line may wait for one lock, however they got there.
+    const stack =
+      state === 'unknown' ? frames.slice(0, frames.findIndex((one) => one.isApplication) + 1) : frames;
+    return [state, holders?.[0]?.place.line, ...stack.map(({ text, form = text }) => form)].join('\n');
+  });
   // Beside a queue, a single thread may be the one that holds it up.
-  const hasQueue = (groups[0]?.length ?? 0) >= MIN_QUEUE;
+  const showsSingles = (groups[0]?.length ?? 0) >= MIN_QUEUE || countUnclear(dump) > 0;
   return groups
-    .filter((group) => hasQueue || group.length > 1 || group[0].state !== 'unknown')
+    .filter((group) => showsSingles || group.length > 1 || group[0].state !== 'unknown')
     .sort((a, b) => Number(b[0].state === 'blocked') - Number(a[0].state === 'blocked'));
+}
+
+/** Why a dump could hide a hang, as a predicate: `is cut off`. */
+export function flawOf(dump: Dump): string | undefined {
+  const count = countUnclear(dump);
+  return (
+    dump.flaw ??
+    (count > 0
+      ? `does not tell whether ${counted(count, dump.noun)} ${plural(count, 'is', 'are')} blocked`
+      : undefined)
+  );
+}
+
+/** The threads of unknown state in application code. One among others does not count: it makes no cycle or queue. */
+function countUnclear({ threads }: Dump): number {
+  const { length } = threads.filter(
+    ({ state, frames }) => state === 'unknown' && frames.some((one) => one.isApplication),
+  );
+  return length > 1 || threads.length === 1 ? length : 0;
 }
 
 /** `6 threads are blocked on a monitor in Shop.lookup (Shop.java:13), behind thread "reload"`. */

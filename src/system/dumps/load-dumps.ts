@@ -28,6 +28,11 @@ export interface LoadedDumps {
  */
 const MARKERS: readonly (readonly [text: string, around?: RegExp])[] = [
   ['java.lang.Thread.State: '],
+  [' Id=', / Id=\d{1,19} (?:RUNNABLE|BLOCKED|WAITING|TIMED_WAITING)/],
+  ['"threadDump"'],
+  // `Thread.dump_to_file` as text has no words of its own, but every virtual machine has this thread.
+  ['$ReferenceHandler.run('],
+  ['" virtual'],
   ['(most recent call first)'],
   ['(idle)', /Thread \w{1,20} \(idle/],
   ['(active', /Thread \w{1,20} \(active/],

@@ -3,7 +3,7 @@
 import { groupBy } from '../../common/collections.ts';
 import type { Fault } from '../objects/find-problems.ts';
 import { type Dump, fileName } from './dump.ts';
-import { findHang } from './hangs.ts';
+import { findHang, flawOf } from './hangs.ts';
 
 /** The kind of the object of a hang. */
 export const PROCESS = 'Process';
@@ -32,7 +32,7 @@ export function processesOf(
     const { dump, hang } = chosen;
     const name = writerOf(dump.place.file) ?? dump.label ?? nameOfFile(dump.place.file);
     // A deadlock ends only if something is killed, so it counts even then.
-    const isOver = chosen !== judged.at(-1);
+    const isOver = judged.slice(judged.indexOf(chosen) + 1).some((later) => !flawOf(later.dump));
     const problem = hang && {
       ...hang,
       ...(isOver && { text: `${hang.text.replace(/^has/, 'had')}; a later dump shows no hang` }),

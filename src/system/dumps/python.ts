@@ -5,7 +5,7 @@ import { applyRules, type DumpReader, fileName, type Thread, type WaitRule } fro
 const FAULTHANDLER =
   /^(?:(?:Current t|T)hread (0x[\da-f]{1,16}) (?:\[(.{1,100})\] )?|Stack )\(most recent call first\):$/;
 const FAULTHANDLER_FRAME = /^File "(.{1,500})", line (\d{1,7}) in (\S{1,200})$/;
-const PY_SPY = /^Thread (\w{1,20}) \((idle|active)(?:\+gil)?\)(?:: "(.{0,300})")?$/;
+const PY_SPY = /^Thread (\w{1,20}) \((idle|active)(?:\+gil)?\)(?:: "(.{0,20000})")?$/;
 const PY_SPY_FRAME = /^(\S{1,200}) \(([^():]{1,500}|[A-Z]:[^():]{1,500}):(\d{1,7})\)$/;
 const PY_SPY_START = /^(?:Process \d{1,10}: \S|Python v\d)/;
 /** py-spy shortens paths, so the modules in which threads wait are known by name too. */

@@ -1,15 +1,18 @@
 /** Words what the dumps of each process show: its hang, its threads by state, and the groups that wait. */
 
 import { soleItem } from '../../../common/collections.ts';
-import { contains } from '../../../common/interval.ts';
+import { overlap } from '../../../common/interval.ts';
+import { counted } from '../../../common/plural.ts';
 import type { Difference } from '../../../requests/difference.ts';
-import { countStates, describeGroup, waitingGroups } from '../../../system/dumps/hangs.ts';
+import { countStates, describeGroup, flawOf, waitingGroups } from '../../../system/dumps/hangs.ts';
 import { type DumpedProcess, processesOf } from '../../../system/dumps/processes.ts';
 import { isFirm } from '../../../system/objects/find-problems.ts';
+import { describeAskedTime } from '../../run/asked-time.ts';
 import type { Question } from '../../run/question.ts';
 import { type Place, type Run, writersOf } from '../../run/run.ts';
 import type { Observations, Statement } from '../../run/statement.ts';
 import { shortSentence } from '../short-sentence.ts';
+import { dumpPeriods } from './dump-times.ts';
 import type { NamedProblem } from './named-problem.ts';
 
 /**
@@ -20,11 +23,13 @@ const HARM = { stated: 1, likely: 0.7, weak: 0.15, leftover: 0.15 };
 /** Of each process. */
 const MAX_GROUPS = 4;
 
-export function observeDumps(run: Run, { period }: Question): Observations & { problems: NamedProblem[] } {
-  const dumps = run.aside.dumps.dumps.filter(
-    ({ timeMs }) => timeMs === undefined || contains(period, timeMs),
-  );
+export function observeDumps(run: Run, question: Question): Observations & { problems: NamedProblem[] } {
+  const all = run.aside.dumps.dumps;
+  const periodOf = describeAskedTime(question) === '' ? undefined : dumpPeriods(run, question.timezone);
+  const dumps = periodOf ? all.filter((dump) => overlap(periodOf(dump), question.period)) : all;
+  const outside = `Left out ${counted(all.length - dumps.length, 'dump')} from outside "since" and "until". For a time without a zone, check "timezone".`;
   const processes = processesOf(dumps, (file) => soleWriter(run, file));
+  const blindSpot = dumps.length === 0 ? 'no dump is from that time' : processes.flatMap(blindSpotOf)[0];
   return {
     statements: [
       ...processes.flatMap(hangStatement),
@@ -33,8 +38,15 @@ export function observeDumps(run: Run, { period }: Question): Observations & { p
     ],
     differences: processes.flatMap((process) => differenceOf(run, process)),
     problems: processes.flatMap(problemOf),
+    warnings: dumps.length < all.length ? [outside] : [],
+    ...(blindSpot !== undefined && { blindSpot }),
     counts: { dumps: dumps.length },
   };
+}
+
+function blindSpotOf({ name, dump }: DumpedProcess): string | [] {
+  const flaw = flawOf(dump);
+  return flaw === undefined ? [] : `the dump of ${name} ${flaw}`;
 }
 
 /** The only node that logs to a file. */
@@ -68,7 +80,8 @@ function problemOf({ name, fault }: DumpedProcess): NamedProblem | [] {
 function statesStatement(process: DumpedProcess): Statement {
   const { name, dump, dumpCount } = process;
   const among = dumpCount > 1 ? `, in one of ${dumpCount} dumps` : '';
-  return statementOf(process, `${name}: ${countStates([dump])}${among}`, dump.place);
+  const flaw = dump.flaw === undefined ? '' : `; the dump ${dump.flaw}`;
+  return statementOf(process, `${name}: ${countStates([dump])}${among}${flaw}`, dump.place);
 }
 
 /** The group that a hang already cites is not repeated. */

@@ -35,9 +35,10 @@ export async function observeState(run: Run, question: Question): Promise<StateF
     objects: ofObjects?.objects ?? [],
     problems: sources.flatMap(({ problems }) => problems),
     isBeforeReady: cluster ? beforeReady(run, cluster) : () => false,
+    ...(ofDumps?.blindSpot !== undefined && { blindSpot: ofDumps.blindSpot }),
     ...(cluster?.objects.length === 0 && cluster.intended.length > 0 && { blindSpot: ONLY_MANIFESTS }),
     gaps: [...system.gaps, ...dumps.gaps],
-    warnings: [...system.warnings, ...dumps.warnings],
+    warnings: [...system.warnings, ...dumps.warnings, ...(ofDumps?.warnings ?? [])],
     counts: Object.assign({}, ...sources.map(({ counts }) => counts)),
   };
 }
