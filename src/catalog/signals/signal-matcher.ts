@@ -16,6 +16,8 @@ export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> &
 
 /** A message of a few words and nothing else but closing punctuation. */
 const WHOLE_MESSAGE = /^([a-z ]{0,60}[a-z])[ .!…]{0,4}$/i;
+/** A line above or below a heading. */
+const RULE = /^-{4,200}$/;
 
 /** Matches records against the signals of the catalog. */
 export class SignalMatcher {
@@ -75,6 +77,9 @@ export class SignalMatcher {
       const line = rest[k] ?? '';
       if (!line.startsWith('\t')) isQuoted = quotedDataStart(line) >= 0;
       else if (isQuoted) continue;
+      // The heading of an empty section states nothing: its underline is followed by the next heading's overline.
+      if (RULE.test(rest[k + 1] ?? '') && RULE.test(rest[k + 2] ?? '') && RULE.test(rest[k - 1] ?? ''))
+        continue;
       if (isSourceLine(line, rest[k - 1]) || isReplayed(line)) continue;
       this.#matchLine(line, k + 1);
     }

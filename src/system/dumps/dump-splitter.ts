@@ -28,7 +28,7 @@ const SIGNAL_LINES = 3;
 const LOCAL_TIME = /^(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d)$/;
 /** What surrounds a dump that was saved or pasted. It does not make the file a log. */
 const FRAMING =
-  /^(?:```|\$ |\w{1,63}=[#>] |\d{1,10}:?$|\d\d(?:\.\d{1,3}){0,4}[+-][\w.+-]{1,80}$|\{$|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$|SIGQUIT: |PC=0x|exit status \d|Timeout \(\d|Time: \d|fatal error: all goroutines|Attaching to process|Debugger attached|Server compiler|JVM version is|Deadlock Detection:|No deadlocks found)/;
+  /^(?:```|\$ |\w{1,63}=[#>] |\d{1,10}:?$|\d\d(?:\.\d{1,3}){0,4}[+-][\w.+-]{1,80}$|\{$|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$|SIGQUIT: |PC=0x|exit status \d|Timeout \(\d|Time: \d|fatal error: all goroutines)/;
 /** A dump is over after this many other lines of its writer in a row. */
 const MAX_GAP_LINES = 50;
 /** `Thread.dump_to_file` puts a version and a blank line between its time and the first thread. */
