@@ -1,6 +1,8 @@
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { analyzeFiles } from '../system/objects/build-objects.ts';
 import { type PodSpec, startKubernetes } from './support/kubernetes.ts';
 import { fetchFrom } from './support/run.ts';
 
@@ -15,6 +17,9 @@ const KINDS = {
   daemonsets: 'DaemonSet',
   deployments: 'Deployment',
   endpoints: 'Endpoints',
+  endpointslices: 'EndpointSlice',
+  horizontalpodautoscalers: 'HorizontalPodAutoscaler',
+  ingresses: 'Ingress',
   jobs: 'Job',
   networkpolicies: 'NetworkPolicy',
   persistentvolumeclaims: 'PersistentVolumeClaim',
@@ -24,7 +29,13 @@ const KINDS = {
   services: 'Service',
   statefulsets: 'StatefulSet',
 };
-const GROUPS = { jobs: 'batch', networkpolicies: 'networking.k8s.io' };
+const GROUPS = {
+  endpointslices: 'discovery.k8s.io',
+  horizontalpodautoscalers: 'autoscaling',
+  ingresses: 'networking.k8s.io',
+  jobs: 'batch',
+  networkpolicies: 'networking.k8s.io',
+};
 
 let cluster: Awaited<ReturnType<typeof startKubernetes>>;
 
@@ -166,7 +177,15 @@ describe('the objects of a namespace', () => {
       expect(list.kind).toBe(`${kind}List`);
       expect(Date.parse(list.metadata.capturedAt)).toBeGreaterThan(START_MS);
       expect(list.metadata.partial).toBe(plural === 'replicasets' || undefined);
-      expect(list.items.length === 0).toBe(['statefulsets', 'controllerrevisions'].includes(plural));
+      expect(list.items.length === 0).toBe(
+        [
+          'statefulsets',
+          'controllerrevisions',
+          'endpointslices',
+          'horizontalpodautoscalers',
+          'ingresses',
+        ].includes(plural),
+      );
     }
     expect(shop.list('shop/endpoints').items[0].subsets).toEqual([
       { notReadyAddresses: [{ ip: '10.244.0.5' }] },
@@ -318,4 +337,100 @@ it('lists the kinds that the user may not read as missing, and fetches the rest'
       .filter((name) => name.startsWith('objects/'))
       .sort(),
   ).toEqual(allowed.map((plural) => `objects/data/${plural}.json`));
+});
+
+describe('what leads requests to pods', () => {
+  const GATEWAY_API = 'gateway.networking.k8s.io';
+  const kubectl = (command: string) =>
+    execFileSync(cluster.kubectl, [...command.split(' '), '--namespace=edge'], { encoding: 'utf8' });
+  const rowsOf = async (files: Record<string, string>) =>
+    (await analyzeFiles(files)).objects.map(({ object, problem }) => `${object} ${problem}`);
+  const ROUTE = 'HTTPRoute edge/door has ResolvedRefs=False: BackendNotFound: no Service wbe';
+  const SCALER =
+    'HorizontalPodAutoscaler edge/web has ScalingActive=False: FailedGetResourceMetric: no metrics';
+  const POLICY = 'NetworkPolicy edge/tight allows no call from web-0 to DNS (53/UDP)';
+  const failing = (type: string, reason: string, message: string) => ({
+    conditions: [{ type, status: 'False', reason, message, lastTransitionTime: at(5) }],
+  });
+
+  beforeAll(async () => {
+    await cluster.addPod('edge', pod('web', { env: env({ API_URL: 'http://api:80' }) }));
+    await cluster.addPod('edge', pod('api'));
+    await create('edge', 'services', 'api', {
+      spec: { selector: { app: 'api' }, ports: [{ name: 'http', port: 80 }] },
+    });
+    await create('edge', 'endpointslices', 'api-1', {
+      metadata: { labels: { 'kubernetes.io/service-name': 'api' } },
+      ...({ addressType: 'IPv4' } as object),
+      endpoints: [{ addresses: ['10.244.0.9'] }],
+    });
+    await create('edge', 'ingresses', 'door', {
+      spec: { defaultBackend: { service: { name: 'api', port: { name: 'web' } } } },
+    });
+    const system = { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'kube-system' } } };
+    await create('edge', 'networkpolicies', 'tight', {
+      spec: {
+        podSelector: { matchExpressions: [{ key: 'app', operator: 'In', values: ['web', 'mail'] }] },
+        policyTypes: ['Egress'],
+        egress: [
+          { to: [{ podSelector: { matchLabels: { app: 'api' } } }], ports: [{ port: 70, endPort: 90 }] },
+          { to: [system], ports: [{ port: 53 }] },
+        ],
+      },
+    });
+    await create('edge', 'horizontalpodautoscalers', 'web', {
+      spec: { maxReplicas: 2, scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' } },
+    });
+    await cluster.api('PATCH', '/apis/autoscaling/v2/namespaces/edge/horizontalpodautoscalers/web/status', {
+      status: failing('ScalingActive', 'FailedGetResourceMetric', 'no metrics'),
+    });
+    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+    await cluster.api('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
+      metadata: {
+        name: `httproutes.${GATEWAY_API}`,
+        annotations: { 'api-approved.kubernetes.io': 'unapproved' },
+      },
+      spec: {
+        group: GATEWAY_API,
+        scope: 'Namespaced',
+        names: { plural: 'httproutes', kind: 'HTTPRoute' },
+        versions: [{ name: 'v1', served: true, storage: true, schema }],
+      },
+    });
+    const route = {
+      apiVersion: `${GATEWAY_API}/v1`,
+      kind: 'HTTPRoute',
+      metadata: { name: 'door' },
+      status: { parents: [failing('ResolvedRefs', 'BackendNotFound', 'no Service wbe')] },
+    };
+    await vi.waitFor(
+      () => cluster.api('POST', `/apis/${GATEWAY_API}/v1/namespaces/edge/httproutes`, route),
+      30_000,
+    );
+    await vi.waitFor(() => kubectl('get httproutes'), 30_000);
+  });
+
+  it('is fetched and checked, and a kind that is not installed is no gap', async () => {
+    const { answer, files, list } = await capture('edge');
+    expect(answer.complete).toBe(true);
+    expect(files['objects/edge/gateways.json']).toBeUndefined();
+    expect(list('edge/endpointslices').items[0].endpoints).toMatchObject([{ addresses: ['10.244.0.9'] }]);
+    const saved = Object.entries(files).filter(([name]) => name.startsWith('objects/edge'));
+    expect(await rowsOf(Object.fromEntries(saved))).toEqual(
+      expect.arrayContaining([
+        ROUTE,
+        SCALER,
+        POLICY,
+        'Ingress edge/door routes to port web of Service api, which has only 80, http',
+      ]),
+    );
+  });
+
+  it('is read from what kubectl describes', async () => {
+    const kinds = ['pods', 'services', 'networkpolicies', 'hpa', 'httproutes'];
+    const files = Object.fromEntries(kinds.map((kind) => [`${kind}.txt`, kubectl(`describe ${kind}`)]));
+    expect(await rowsOf(files), files['networkpolicies.txt']).toEqual(
+      expect.arrayContaining([ROUTE, SCALER, POLICY]),
+    );
+  });
 });

@@ -38,13 +38,13 @@ const probe = group({
 const container = z.looseObject({
   name: z.string(),
   image: text,
-  ports: list({ name: text, containerPort: z.number(), protocol: text }),
+  ports: list({ name: text, containerPort: z.number(), hostPort: count, protocol: text }),
   env: list({
     name: z.string(),
     value: word,
     valueFrom: group({ secretKeyRef: reference, configMapKeyRef: reference }),
   }),
-  envFrom: list({ secretRef: reference, configMapRef: reference }),
+  envFrom: list({ prefix: text, secretRef: reference, configMapRef: reference }),
   resources: group({ requests: pairs, limits: pairs }),
   livenessProbe: probe,
   readinessProbe: probe,
@@ -66,7 +66,10 @@ const podFields = {
   nodeName: text,
   nodeSelector: pairs,
   schedulerName: text,
+  schedulingGates: list({ name: text }),
   hostNetwork: flag,
+  dnsPolicy: text,
+  dnsConfig: lenient(z.looseObject({ nameservers: texts, searches: texts })),
 };
 const template = group({
   metadata: group({ labels: pairs, annotations: pairs }),
@@ -78,6 +81,7 @@ const policyPeers = list({
   namespaceSelector: labelSelector,
   ipBlock: z.unknown().optional(),
 });
+const policyPorts = list({ port: word, endPort: count, protocol: text });
 const backend = group({ service: group({ name: text, port: group({ name: text, number: count }) }) });
 
 const spec = z.object({
@@ -96,10 +100,13 @@ const spec = z.object({
   ports: list({ name: text, port: z.number(), targetPort: word, protocol: text }),
   unschedulable: flag,
   storageClassName: text,
+  volumeName: text,
+  resources: group({ requests: pairs }),
+  claimRef: group({ name: text, namespace: text }),
   podSelector: labelSelector,
   policyTypes: texts,
-  ingress: list({ from: policyPeers }),
-  egress: list({ to: policyPeers }),
+  ingress: list({ from: policyPeers, ports: policyPorts }),
+  egress: list({ to: policyPeers, ports: policyPorts }),
   defaultBackend: backend,
   rules: list({ http: group({ paths: list({ backend }) }) }),
 });
@@ -114,19 +121,28 @@ const containerStatuses = list({
   lastState: state,
 });
 
+const conditions = list({
+  type: z.string(),
+  status: word,
+  reason: text,
+  message: text,
+  observedGeneration: count,
+  lastTransitionTime: text,
+  lastHeartbeatTime: text,
+});
+
 const status = z.object({
   phase: text,
   reason: text,
   message: text,
   startTime: text,
-  conditions: list({
-    type: z.string(),
-    status: word,
-    reason: text,
-    message: text,
-    lastTransitionTime: text,
-    lastHeartbeatTime: text,
-  }),
+  observedGeneration: count,
+  conditions,
+  /** The Gateway API has conditions for each parent of a route, listener of a gateway and ancestor of a policy. */
+  parents: list({ conditions }),
+  listeners: list({ conditions }),
+  ancestors: list({ conditions }),
+  lastSuccessfulTime: text,
   containerStatuses,
   initContainerStatuses: containerStatuses,
   podIP: text,
@@ -148,6 +164,7 @@ export const apiObject = z.object({
     namespace: word,
     uid: text,
     resourceVersion: word,
+    generation: count,
     labels: pairs,
     annotations: pairs,
     creationTimestamp: text,
@@ -164,6 +181,7 @@ export const apiObject = z.object({
   subsets: list({ addresses, notReadyAddresses: addresses, ports: list({ name: text, port: count }) }),
   endpoints: list({ addresses: texts, conditions: group({ ready: flag }) }),
   revision: count,
+  volumeBindingMode: text,
 });
 
 export type ApiShape = z.output<typeof apiObject>;
@@ -225,6 +243,8 @@ export interface Listing {
   readonly kind: string;
   readonly namespace: string | undefined;
   readonly file: string;
+  /** Its command is known, and had no selector. */
+  readonly isUnfiltered?: boolean;
 }
 
 /** What was read from some state. Readers add to it. */
@@ -246,7 +266,7 @@ export function emptySnapshot(): Snapshot {
 export interface Hints {
   readonly kind?: string | undefined;
   readonly namespace?: string | undefined;
-  /** The command selected only some objects. */
+  /** Whether the command selected only some objects. Undefined if the command is unknown. */
   readonly isPartial?: boolean;
 }
 
@@ -284,4 +304,20 @@ export function parseLabels(written = ''): Record<string, string> {
   return Object.fromEntries(
     found.flatMap(([key, value]) => (key && value !== undefined ? [[key, value]] : [])),
   );
+}
+
+/** Groups: `!`, key, operator, and the values of a set or a single value. */
+const REQUIREMENT =
+  /(?:^|,)(!?)([\w./-]{1,317})(?: (in|notin) \(([^()]{0,2000})\)|(!?=)([\w.-]{0,63}))?(?=,|$)/g;
+
+/** A selector as kubectl prints it: `app=web,tier in (a,b),!canary`. */
+export function parseSelector(written = ''): LabelSelector {
+  const matchLabels: Record<string, string> = {};
+  const matchExpressions: NonNullable<LabelSelector['matchExpressions']> = [];
+  for (const [, not, key = '', ofSet, set, sign, value = ''] of written.matchAll(REQUIREMENT)) {
+    const operator = ofSet === 'in' ? 'In' : ofSet || sign ? 'NotIn' : not ? 'DoesNotExist' : 'Exists';
+    if (sign === '=') matchLabels[key] = value;
+    else matchExpressions.push({ key, operator, values: set?.split(',') ?? [value] });
+  }
+  return { matchLabels, matchExpressions };
 }

@@ -10,12 +10,14 @@ import {
   type PodSpec,
   type Probe,
   parseLabels,
+  parseSelector,
   type Snapshot,
+  type Spec,
 } from './api-object.ts';
 import { splitAt } from './documents.ts';
 import { qualifiedKind } from './kinds.ts';
 import { DESCRIBE_START } from './layouts.ts';
-import { ago, subsetsOf } from './tables.ts';
+import { ago, subsetsOf, volume } from './tables.ts';
 
 /** A line with the lines that are indented below it. */
 class Entry {
@@ -81,6 +83,7 @@ const SIGNATURES = Object.entries({
   DaemonSet: 'Desired Number of Nodes Scheduled',
   StatefulSet: 'Update Strategy',
   CronJob: 'Schedule',
+  HorizontalPodAutoscaler: 'Max replicas',
   Job: 'Parallelism',
   ReplicaSet: 'Pods Status',
   Pod: 'Containers',
@@ -127,12 +130,16 @@ export function readDescriptions(passage: Passage, hints: Hints, into: Snapshot)
       namespace,
       labels: parseLabels(top.at('Labels').all.join(' ')),
       annotations: revision === undefined ? undefined : { 'deployment.kubernetes.io/revision': revision },
+      generation: numberIn(top.at('Metadata').get('Generation'), LEADING_NUMBER),
       creationTimestamp: top.get('CreationTimestamp') ?? top.get('Start Time'),
       deletionTimestamp: top.get('Status')?.startsWith('Terminating') ? 'unknown' : undefined,
       ownerReferences: owner && ownerName ? [{ kind: owner, name: ownerName }] : undefined,
     };
     const fields = (Object.hasOwn(FIELDS, kind) ? FIELDS[kind]?.(top) : undefined) ?? {
-      status: { conditions: customConditions(top.at('Status')) },
+      status: {
+        conditions: customConditions(top.at('Status')),
+        observedGeneration: numberIn(top.at('Status').get('Observed Generation'), LEADING_NUMBER),
+      },
     };
     into.objects.push({ kind, metadata, ...fields, form: 'describe', passages: [part] });
     // People describe the objects that they suspect, so only several pods are taken for all there are.
@@ -192,6 +199,7 @@ const FIELDS: Readonly<Record<string, (top: Entry) => Partial<ApiShape>>> = {
   StatefulSet: workload,
   DaemonSet: workload,
   Job: workload,
+  HorizontalPodAutoscaler: (top) => ({ status: { conditions: conditions(top) } }),
   Service: service,
   Endpoints: (top) => ({
     subsets: top
@@ -199,9 +207,11 @@ const FIELDS: Readonly<Record<string, (top: Entry) => Partial<ApiShape>>> = {
       .entries.flatMap(({ key, value }) => (key === 'Addresses' ? subsetsOf(value) : [])),
   }),
   PersistentVolumeClaim: (top) => ({
-    spec: { storageClassName: top.get('StorageClass') },
+    spec: { storageClassName: top.get('StorageClass'), volumeName: top.get('Volume') },
     status: { phase: top.get('Status') },
   }),
+  PersistentVolume: (top) => volume(top.get('Status'), top.get('StorageClass'), top.get('Claim')),
+  StorageClass: (top) => ({ volumeBindingMode: top.get('VolumeBindingMode') }),
   ResourceQuota: (top) => {
     const rows = top.entries.map(({ text }) => text.split(/\s+/)).filter(([, used = '']) => /^\d/.test(used));
     const column = (i: number): Record<string, string> =>
@@ -222,24 +232,41 @@ const FIELDS: Readonly<Record<string, (top: Entry) => Partial<ApiShape>>> = {
   }),
   NetworkPolicy: (top) => {
     const spec = top.at('Spec');
-    // Other rules are not read, and count as allowing everything.
-    const rules = (way: string): [] | [object] =>
-      spec.at(`Allowing ${way} traffic`).entries[0]?.text.startsWith('<none>') ? [] : [{}];
-    const podSelector = { matchLabels: parseLabels(spec.get('PodSelector')) };
     return {
       spec: {
-        podSelector,
+        podSelector: parseSelector(spec.get('PodSelector')),
         policyTypes: spec.get('Policy Types')?.split(', '),
-        ingress: rules('ingress'),
-        egress: rules('egress'),
+        ingress: policyRules(spec.at('Allowing ingress traffic')),
+        egress: policyRules(spec.at('Allowing egress traffic')),
       },
     };
   },
 };
 
+type PolicyRule = Required<NonNullable<Spec['ingress']>[number] & NonNullable<Spec['egress']>[number]>;
+
+/** The rules of one direction, which a line of dashes separates. `<any>` leaves a list empty, which admits all. */
+function policyRules({ entries }: Entry): PolicyRule[] {
+  const rules: PolicyRule[] = [];
+  for (const [i, entry] of entries.entries()) {
+    if (entry.key === '') continue;
+    if (!entries[i - 1]?.key) rules.push({ ports: [], from: [], to: [] });
+    const [, port, end, protocol] =
+      /^(\d{1,5}|[\w-]{1,15})(?:-(\d{1,5}))?\/(\w{3,4})$/.exec(entry.value) ?? [];
+    if (port) rules.at(-1)?.ports?.push({ port, endPort: Number(end) || undefined, protocol });
+    if (entry.entries.length === 0) continue;
+    const [podSelector, namespaceSelector] = ['PodSelector', 'NamespaceSelector'].map((key) =>
+      entry.at(key) === NONE ? undefined : parseSelector(entry.get(key)),
+    );
+    const peer = { podSelector, namespaceSelector, ipBlock: entry.at('IPBlock').get('CIDR') };
+    rules.at(-1)?.[entry.key === 'From' ? 'from' : 'to']?.push(peer);
+  }
+  return rules;
+}
+
 function workload(top: Entry): Partial<ApiShape> {
   const [template, replicas] = [top.at('Pod Template'), top.get('Replicas')];
-  const selector = { matchLabels: parseLabels(top.get('Selector')) };
+  const selector = parseSelector(top.get('Selector'));
   const metadata = { labels: parseLabels(template.at('Labels').all.join(' ')) };
   return {
     spec: {
@@ -302,15 +329,20 @@ function conditions(top: Entry): Condition[] | undefined {
   );
 }
 
-/** The conditions of a custom resource. Their fields are printed in alphabetical order, so `Type` ends each. */
-function customConditions(status: Entry): Condition[] {
-  const { entries } = status.at('Conditions');
-  return entries.flatMap(({ key, value }, i) => {
-    const own = entries.slice(entries.slice(0, i).findLastIndex((one) => one.key === 'Type') + 1, i);
-    const get = (name: string): string | undefined => own.find((one) => one.key === name)?.value;
-    return key === 'Type'
-      ? { type: value, status: get('Status'), reason: get('Reason'), message: get('Message') }
-      : [];
+/**
+ * The conditions of a custom resource, with those of its parts. Their fields are printed in alphabetical order, so
+ * `Type` ends each.
+ */
+function customConditions(parent: Entry): Condition[] {
+  if (parent.key !== 'Conditions') return parent.entries.flatMap(customConditions);
+  const own = new Map<string, string>();
+  return parent.entries.flatMap(({ key, value }): Condition | [] => {
+    own.set(key, value);
+    if (key !== 'Type') return [];
+    const [status, reason, message] = ['Status', 'Reason', 'Message'].map((name) => own.get(name));
+    const observedGeneration = numberIn(own.get('Observed Generation'), LEADING_NUMBER);
+    own.clear();
+    return { type: value, status, reason, message, observedGeneration };
   });
 }
 
@@ -342,6 +374,7 @@ function container(entry: Entry): Container {
       /(?<!\d)(\d{1,5})\/([A-Z]{3,4})(?: \(([\w-]{1,15})\))?/g,
     ),
   ];
+  const hostPorts = (entry.get('Host Ports') ?? entry.get('Host Port'))?.split(', ') ?? [];
   const words = (key: string): string[] | undefined =>
     entry.at(key) === NONE ? undefined : entry.at(key).all.slice(1);
   return {
@@ -349,7 +382,12 @@ function container(entry: Entry): Container {
     image: entry.get('Image'),
     command: words('Command'),
     args: words('Args'),
-    ports: ports.map(([, port, protocol, name]) => ({ containerPort: Number(port), protocol, name })),
+    ports: ports.map(([, port, protocol, name], i) => ({
+      containerPort: Number(port),
+      hostPort: numberIn(hostPorts[i], LEADING_NUMBER) || undefined,
+      protocol,
+      name,
+    })),
     resources: { requests: entry.at('Requests').members, limits: entry.at('Limits').members },
     livenessProbe: probe(entry.get('Liveness')),
     readinessProbe: probe(entry.get('Readiness')),
@@ -366,7 +404,8 @@ function container(entry: Entry): Container {
     envFrom: entry.at('Environment Variables from').entries.map(({ text }) => {
       const [name, kind] = text.split(/\s+/);
       const reference = { name, optional: text.endsWith('true') };
-      return kind === 'Secret' ? { secretRef: reference } : { configMapRef: reference };
+      const prefix = / with prefix '([^']{1,253})'/.exec(text)?.[1];
+      return kind === 'Secret' ? { prefix, secretRef: reference } : { prefix, configMapRef: reference };
     }),
   };
 }

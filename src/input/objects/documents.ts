@@ -1,6 +1,6 @@
 /** Reads objects from JSON and YAML: one object, a list, a bare array, or several documents. */
 
-import { load } from 'js-yaml';
+import { CORE_SCHEMA, load, mergeTag } from 'js-yaml';
 import { asString, elementsOf, isObject, type JsonObject, membersOf, parseJson } from '../../common/json.ts';
 import { apiObject, type Hints, type Moment, type Passage, type Snapshot, timeOf } from './api-object.ts';
 import { dockerObject } from './docker.ts';
@@ -14,7 +14,10 @@ export function readDocuments(passage: Passage, syntax: Syntax, hints: Hints, in
   for (const document of syntax === 'yaml' ? splitAt(passage, (text) => text.startsWith('---')) : [passage]) {
     const { envelope, items } = splitItems(document, syntax);
     const damaged = into.damage.length;
-    const whole = parse(envelope, syntax, into);
+    // An alias may refer to an anchor in another item, so such a document is parsed in one piece.
+    const hasAlias = syntax === 'yaml' && items.length > 0 && document.lines.some((text) => ALIAS.test(text));
+    const joined = hasAlias ? parseYaml(document.lines.join('\n')) : undefined;
+    const whole = joined ?? parse(envelope, syntax, into);
     const isList = items.length > 0 || Array.isArray(whole) || 'items' in membersOf(whole);
     if (!isList) {
       addObject(whole, document, hints.kind, into);
@@ -23,16 +26,19 @@ export function readDocuments(passage: Passage, syntax: Syntax, hints: Hints, in
     const { kind: listKind, metadata, items: inline } = membersOf(whole);
     const kind = asString(listKind)?.replace(/List$/, '') || hints.kind;
     const before = into.objects.length;
-    for (const value of elementsOf(inline ?? whole)) addObject(value, document, kind, into);
-    for (const item of items) addObject(elementsOf(parse(item, syntax, into, true))[0], item, kind, into);
+    for (const [i, value] of elementsOf(inline ?? whole).entries())
+      addObject(value, items[i] ?? document, kind, into);
+    for (const item of joined ? [] : items)
+      addObject(elementsOf(parse(item, syntax, into, true))[0], item, kind, into);
     const { partial, capturedAt, continue: nextPage } = membersOf(metadata);
     into.takenMs.push(...[timeOf(asString(capturedAt)) ?? []].flat());
     if (partial || nextPage || hints.isPartial || into.damage.length > damaged) continue;
     const observed = into.objects.slice(before).filter(({ form }) => form === 'api');
     const scopes = new Map(observed.map((one) => [`${one.kind} ${one.metadata.namespace}`, one]));
     const { file } = passage;
+    const isUnfiltered = capturedAt !== undefined || hints.isPartial === false;
     for (const one of scopes.values())
-      into.listings.push({ kind: one.kind, namespace: one.metadata.namespace, file });
+      into.listings.push({ kind: one.kind, namespace: one.metadata.namespace, file, isUnfiltered });
     if (kind && into.objects.length === before)
       into.listings.push({ kind, namespace: hints.namespace, file });
   }
@@ -45,7 +51,8 @@ export function splitAt({ file, line, lines }: Passage, begins: (text: string) =
   return starts.map((from, i) => ({ file, line: line + from, lines: lines.slice(from, starts[i + 1]) }));
 }
 
-const LIST_START = { json: /^\[$|^[ \t]{1,4}"items": ?\[$/, yaml: /^items: ?$/ };
+const LIST_START = { json: /^\[$|^[ \t]{1,4}"items": ?\[$/, yaml: /^items:(?:[ \t]{1,80}(?:#.{0,1000})?)?$/ };
+const ALIAS = /(?:[:,-] |\[)\*[\w-]/;
 const ITEM_START = { json: /^\s{0,16}\{$/, yaml: /^ {0,8}- / };
 
 /** Separates the items of an indented list from the rest of its document, so that each keeps its lines. */
@@ -82,14 +89,29 @@ function parseYaml(text: string): unknown {
   try {
     // With `json`, the last of two equal keys counts, as it does for kubectl.
     // A bundle's mark for a redacted value would be read as an alias.
-    return load(text.replaceAll('***HIDDEN***', 'HIDDEN'), { json: true, maxAliases: MAX_ALIASES });
+    const value = load(text.replaceAll('***HIDDEN***', 'HIDDEN'), { json: true, schema: WITH_MERGE_KEYS });
+    return !text.includes('*') || sizeOf(value, new Map()) <= text.length * MAX_VALUES_PER_CHAR
+      ? value
+      : undefined;
   } catch {
     return undefined;
   }
 }
 
-/** Few aliases can expand to a tree of any size. Manifests use them for labels and environments. */
-const MAX_ALIASES = 20;
+const WITH_MERGE_KEYS = CORE_SCHEMA.withTags(mergeTag);
+/** A few aliases can expand to a tree of any size. */
+const MAX_VALUES_PER_CHAR = 10;
+
+/** The number of values in a tree with its aliases expanded. Infinite if it contains itself. */
+function sizeOf(value: unknown, sizes: Map<object, number>): number {
+  if (typeof value !== 'object' || value === null) return 1;
+  const known = sizes.get(value);
+  if (known !== undefined) return known;
+  sizes.set(value, Infinity);
+  const size = Object.values(value).reduce((sum: number, member) => sum + sizeOf(member, sizes), 1);
+  sizes.set(value, size);
+  return size;
+}
 
 function addObject(value: unknown, passage: Passage, listKind: string | undefined, into: Snapshot): void {
   if (!isObject(value)) return;

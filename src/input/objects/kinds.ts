@@ -18,6 +18,7 @@ const SHORT_NAMES: Readonly<Record<string, readonly string[]>> = {
   ControllerRevision: [],
   Job: [],
   CronJob: ['cj'],
+  HorizontalPodAutoscaler: ['hpa'],
   ConfigMap: ['cm'],
   Secret: [],
   ServiceAccount: ['sa'],

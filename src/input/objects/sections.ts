@@ -19,12 +19,14 @@ const PROMPT =
 const PRINTS_LOG = /(?:^| )(?:logs|journalctl|cat|tail|stern)(?: |$)/;
 /** What scripts and people put between outputs. */
 const TITLE =
-  /^(?:\s{0,80}$|#|[=*-]{3}|```|No resources found|Error from server|error: |Warning: |[A-Z][\w ]{1,20}: [\w.-]{1,63}$)/;
+  /^(?:\s{0,80}(?:$|#)|%YAML |[=*-]{3}|```|No resources found|Error from server|error: |Warning: |[A-Z][\w ]{1,20}: [\w.-]{1,63}$)/;
 const CLOCK = /\d\d:\d\d:\d\d/;
 /** The markers that `kubectl cluster-info dump` puts around each log. */
 const LOG_MARKER = /^==== (START|END) logs for container /;
 
-const YAML_START = /^(?:- )?(?:api(?:V|_v)ersion|kind|metadata): ?(?:"?[\w./-]{1,100}"?)?$|^items:$/;
+/** A first key, with its value or anchor and any comment. */
+const YAML_START =
+  /^(?:- (?:&[\w-]{1,60} )?)?(?:(?:api(?:V|_v)ersion|kind|metadata): {0,8}(?:["'&]?[\w./-]{1,100}["']?)?|items:)(?:[ \t]{1,80}(?:#.{0,1000})?)?$/;
 const YAML_LINE = /^(?:[\s#]|$|- |---|[a-z]\w{0,60}:(?: |$))/;
 const DESCRIBE_LINE = /^(?:\s|$|Name: )/;
 /** An event's message may go on at the margin for this many lines, before the next event shows that it was no log. */
@@ -96,7 +98,7 @@ function commandHints(command: string): Hints {
     isPartial:
       name !== undefined ||
       kind.includes('/') ||
-      words.some((word) => /^(?:-l|--selector|--field-selector)$/.test(word)),
+      words.some((word) => /^(?:-l|--selector$|--field-selector$)/.test(word)),
   };
 }
 

@@ -8,6 +8,7 @@ import {
   type Passage,
   parseAge,
   parseLabels,
+  parseSelector,
   type Snapshot,
   type Status,
 } from './api-object.ts';
@@ -87,7 +88,9 @@ export function readTable(passage: Passage, hints: Hints, into: Snapshot): void 
       changedAgoMs: parseAge(row.RESTARTS?.split('(')[1]),
     });
   }
-  if (!hints.isPartial) for (const [namespace, kind] of scopes) into.listings.push({ kind, namespace, file });
+  if (hints.isPartial) return;
+  for (const [namespace, kind] of scopes)
+    into.listings.push({ kind, namespace, file, isUnfiltered: hints.isPartial === false });
 }
 
 /** Splits at wide gaps, or by the positions in the header if a cell is empty. */
@@ -103,9 +106,10 @@ function cellsOf(text: string, columns: readonly { name: string; index: number }
   );
 }
 
-const replicas = ({ READY = '' }: Row): Partial<ApiShape> => {
+const replicas = ({ READY = '', SELECTOR }: Row): Partial<ApiShape> => {
   const [ready, wanted] = READY.split('/').map(Number);
-  return { spec: { replicas: wanted }, status: { readyReplicas: ready } };
+  const selector = SELECTOR ? parseSelector(SELECTOR) : undefined;
+  return { spec: { replicas: wanted, selector }, status: { readyReplicas: ready } };
 };
 
 const FIELDS: Readonly<Record<string, (row: Row) => Partial<ApiShape>>> = {
@@ -131,16 +135,21 @@ const FIELDS: Readonly<Record<string, (row: Row) => Partial<ApiShape>>> = {
   Deployment: replicas,
   StatefulSet: replicas,
   ReplicaSet: ({ DESIRED, READY }) => replicas({ READY: `${READY}/${DESIRED}` }),
-  DaemonSet: ({ DESIRED, READY }) => ({
+  DaemonSet: ({ DESIRED, READY, SELECTOR }) => ({
+    spec: { selector: SELECTOR ? parseSelector(SELECTOR) : undefined },
     status: { desiredNumberScheduled: Number(DESIRED), numberReady: Number(READY) },
   }),
   Job: ({ STATUS }) => ({
-    status: { conditions: STATUS === 'Failed' ? [{ type: STATUS, status: 'True' }] : [] },
+    status: {
+      conditions: STATUS === 'Failed' || STATUS === 'Complete' ? [{ type: STATUS, status: 'True' }] : [],
+    },
   }),
   PersistentVolumeClaim: (row) => ({
-    spec: { storageClassName: row.STORAGECLASS },
+    spec: { storageClassName: row.STORAGECLASS, volumeName: row.VOLUME },
     status: { phase: row.STATUS },
   }),
+  PersistentVolume: (row) => volume(row.STATUS, row.STORAGECLASS, row.CLAIM),
+  StorageClass: (row) => ({ volumeBindingMode: row.VOLUMEBINDINGMODE }),
   ResourceQuota: ({ REQUEST = '', LIMIT = '' }) => {
     const uses = [...`${REQUEST} ${LIMIT}`.matchAll(/(?<!\S)(\S{1,200}): (\w{1,20})\/(\w{1,20})/g)];
     const column = (i: number): Record<string, string> =>
@@ -148,6 +157,12 @@ const FIELDS: Readonly<Record<string, (row: Row) => Partial<ApiShape>>> = {
     return { status: { used: column(2), hard: column(3) } };
   },
 };
+
+/** A PersistentVolume. @param claim as `shop/data` */
+export function volume(phase?: string, storageClassName?: string, claim?: string): Partial<ApiShape> {
+  const [namespace, name] = claim?.split('/') ?? [];
+  return { spec: { storageClassName, claimRef: name ? { namespace, name } : undefined }, status: { phase } };
+}
 
 /** The endpoints in `10.0.0.1:80,10.0.0.2:80 + 3 more...`. */
 export function subsetsOf(written: string | undefined): NonNullable<ApiShape['subsets']> {
@@ -164,12 +179,17 @@ export function subsetsOf(written: string | undefined): NonNullable<ApiShape['su
 /** The values of the STATUS column that say how a container ended, and those that are the reason of the pod itself. */
 const ENDED = /^(?:Error|OOMKilled|ContainerCannotRun|StartError|ExitCode:|Signal:)/;
 const OF_POD =
-  /^(?:Evicted|OutOf|NodeAffinity|UnexpectedAdmissionError|ContainerStatusUnknown|DeadlineExceeded)/;
+  /^(?:Evicted|OutOf|NodeAffinity|UnexpectedAdmissionError|ContainerStatusUnknown|DeadlineExceeded|(?:Node)?Shutdown|Terminated|Preempting)/;
 
 /** The status that kubectl summarized in the columns. All containers become one without a name. */
 function podStatus({ READY = '', STATUS = '', RESTARTS = '' }: Row): Status {
   if (STATUS === 'Completed' || STATUS === 'Terminating') return { phase: 'Succeeded' };
   if (STATUS === 'Pending') return { phase: STATUS };
+  if (STATUS === 'SchedulingGated')
+    return { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: STATUS }] };
+  // One container has completed while another runs.
+  if (STATUS === 'NotReady')
+    return { phase: 'Running', conditions: [{ type: 'Ready', status: 'False', reason: STATUS }] };
   if (OF_POD.test(STATUS)) return { phase: 'Failed', reason: STATUS };
   const [ready, all] = READY.split('/');
   const reason = STATUS.replace(/^Init:(?=\D)/, '');

@@ -31,6 +31,8 @@ const ENDPOINT =
   /^([a-z][\w+:-]{1,30}:\/\/{1,2})?(?:[^@/\s]{1,300}@)?([a-z\d][a-z\d.-]{0,252})(?::(\d{2,5}))?(?:[/?;]|$)/i;
 /** The names of variables that hold a host without a port. */
 const HOST_VARIABLE = /(?:HOST|HOSTNAME|ADDR|ADDRESS|SERVER|ENDPOINT)$/i;
+/** The names of variables whose `name:16` is an image with its tag, or a host that need not be called. */
+const NO_CALL_VARIABLE = /(?:^|_)(?:IMAGES?|IMG|NO_PROXY)(?:_(?:NAME|REF|TAG))?$|^RELATED_IMAGE_/i;
 /** Schemes whose host is a bucket or nothing. */
 const NOT_A_HOST = /^(?:s3a?|gs|file|unix|sqlite|az|oss):/i;
 const OWN_HOST = /^(?:localhost|127\.\d|0\.0\.0\.0|\d{1,10}$)/;
@@ -46,6 +48,7 @@ export const callsOf = memoizeWeakly((cluster: Cluster): Call[] => {
       : pod;
   const covered = new Set(pods.map(cluster.ownerOf));
   const namespaces = new Set(cluster.all('Service').map(({ metadata }) => metadata.namespace));
+  const images = new Set(pods.flatMap(containersOf).map(({ image }) => image));
   return [
     ...firstOfEach(pods, revisionOf),
     ...cluster.all(...WORKLOADS).filter((one) => !covered.has(one)),
@@ -59,6 +62,7 @@ export const callsOf = memoizeWeakly((cluster: Cluster): Call[] => {
           ? !NOT_A_HOST.test(scheme)
           : port !== undefined || (HOST_VARIABLE.test(variable) && part === written);
         if (written === undefined || !isHost || OWN_HOST.test(written)) return [];
+        if (!scheme && (NO_CALL_VARIABLE.test(variable) || (port && images.has(part)))) return [];
         const host = written.toLowerCase();
         const [, name, stated, suffix] = SERVICE_NAME.exec(host) ?? [];
         const namespace = stated && inClusterOf(caller, stated);
@@ -92,20 +96,19 @@ function variablesOf(caller: ApiObject, cluster: Cluster): Variable[] {
     ]);
     return [...new Map(all.filter(({ value }) => value !== '').map((one) => [one.name, one])).values()];
   };
-  return containersOf(caller).flatMap(({ env = [], envFrom = [] }) => [
-    ...envFrom.flatMap(({ secretRef, configMapRef }) => [
-      ...dataOf('Secret', secretRef?.name),
-      ...dataOf('ConfigMap', configMapRef?.name),
-    ]),
-    ...env.flatMap(({ name, value, valueFrom: { secretKeyRef, configMapKeyRef } = {} }) => {
-      if (value !== undefined) return { name, value, origin: caller };
+  return containersOf(caller).flatMap(({ env = [], envFrom = [] }) => {
+    // Of two definitions of a name, the later counts, and `env` comes last.
+    const byName = new Map<string, Variable>();
+    for (const { prefix = '', secretRef, configMapRef } of envFrom)
+      for (const one of [...dataOf('Secret', secretRef?.name), ...dataOf('ConfigMap', configMapRef?.name)])
+        byName.set(prefix + one.name, { ...one, name: prefix + one.name });
+    for (const { name, value = '', valueFrom: { secretKeyRef, configMapKeyRef } = {} } of env) {
       const from = secretKeyRef ?? configMapKeyRef;
-      const found = dataOf(secretKeyRef ? 'Secret' : 'ConfigMap', from?.name).find(
-        (one) => one.name === from?.key,
-      );
-      return found ? { ...found, name } : [];
-    }),
-  ]);
+      const data = dataOf(secretKeyRef ? 'Secret' : 'ConfigMap', from?.name);
+      byName.set(name, { value, origin: caller, ...data.find((one) => one.name === from?.key), name });
+    }
+    return [...byName.values()];
+  });
 }
 
 /** The Service that a call goes to, if it exists. */

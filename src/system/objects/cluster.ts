@@ -39,6 +39,7 @@ export class Cluster {
   readonly #intended: ReadonlyMap<string, ApiObject>;
   readonly #events: ReadonlyMap<string, readonly ClusterEvent[]>;
   readonly #listed: ReadonlySet<string>;
+  readonly #unfiltered: ReadonlySet<string>;
   /** How many objects have each kind and name. */
   readonly #namesakes: ReadonlyMap<string, number>;
   readonly #podsOf: ReadonlyMap<ApiObject, readonly ApiObject[]>;
@@ -47,7 +48,7 @@ export class Cluster {
   /** @param logsEndMs when the logs beside the state end */
   constructor(snapshot: Snapshot, logsEndMs?: number) {
     const namespaceOf = namespaceFinder(snapshot);
-    const printed = snapshot.objects.map((one) => withPlace(one, namespaceOf, snapshot));
+    const printed = snapshot.objects.map((one) => withPlace(withoutIgnored(one), namespaceOf, snapshot));
     const folders = new ClusterFolders([...groupBy(printed, identityOf).values()]);
     const placed = printed.map((one) => folders.qualify(one));
     this.intended = placed.filter(({ form }) => form === 'manifest');
@@ -73,14 +74,13 @@ export class Cluster {
       .sort((a, b) => (a.lastMs ?? 0) - (b.lastMs ?? 0));
     this.#events = groupBy(events, ({ kind, namespace, name }) => keyOf(kind, namespace, name));
     const namespaces = new Set(printed.map(({ metadata }) => metadata.namespace));
-    this.#listed = new Set(
-      snapshot.listings.map((one) =>
-        keyOf(
-          one.kind,
-          folders.namespace(one.kind, listedNamespace(one, namespaces) ?? namespaceOf(one.file), one.file),
-        ),
-      ),
-    );
+    const scopeOf = (one: Listing): string =>
+      keyOf(
+        one.kind,
+        folders.namespace(one.kind, listedNamespace(one, namespaces) ?? namespaceOf(one.file), one.file),
+      );
+    this.#listed = new Set(snapshot.listings.map(scopeOf));
+    this.#unfiltered = new Set(snapshot.listings.filter(({ isUnfiltered }) => isUnfiltered).map(scopeOf));
     const unknown = [...this.#events].filter(
       ([key, [first]]) => first && !objects.has(key) && !this.isListed(first.kind, first.namespace),
     );
@@ -128,6 +128,21 @@ export class Cluster {
   isListed(kind: string, namespace: string | undefined): boolean {
     return this.#listed.has(keyOf(kind, namespace));
   }
+
+  /** Whether a list may come from a label selector: its command is unknown, and all its objects share a label. */
+  mayBeFiltered(kind: string, namespace: string | undefined): boolean {
+    return !this.#unfiltered.has(keyOf(kind, namespace)) && this.#sharingLabel(kind).has(namespace);
+  }
+
+  readonly #sharingLabel = memoize((kind: string) => {
+    const lists = [...groupBy(this.all(kind), ({ metadata }) => metadata.namespace)];
+    const sharing = lists.filter(([, all]) =>
+      Object.entries(all[0]?.metadata.labels ?? {}).some(([key, value]) =>
+        all.every(({ metadata }) => metadata.labels?.[key] === value),
+      ),
+    );
+    return new Set(sharing.map(([namespace]) => namespace));
+  });
 
   /** Whether an object is known not to exist: its kind was listed for its namespace, without it. */
   isMissing(kind: string, namespace: string | undefined, name: string): boolean {
@@ -311,6 +326,11 @@ function listedNamespace(
       .split('/')
       .findLast((part) => known.has(part))
   );
+}
+
+/** An ExternalName Service is only an alias in DNS, so its selector and ports have no effect. */
+function withoutIgnored(object: ApiObject): ApiObject {
+  return object.spec?.type === 'ExternalName' ? { ...object, spec: { type: object.spec.type } } : object;
 }
 
 /** An object with its namespace, and a unit with its host. */

@@ -3,26 +3,21 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { andMore } from '../../common/shorten.ts';
 import type { ApiObject } from '../../input/objects/api-object.ts';
+import { unboundClaim } from './checks/claims.ts';
+import { failedCondition, lastingWarning } from './checks/conditions.ts';
+import { crashing, evicted, notReady, restarted, sharedDependency, waiting } from './checks/containers.ts';
+import { failuresOnOneNode, nodeCondition, nodeRestarted, nodeReturned, unitDown } from './checks/hosts.ts';
+import { blockedByPolicy, ownResolver } from './checks/network.ts';
+import { missingFromCluster, missingReference } from './checks/references.ts';
+import { unscheduled } from './checks/scheduling.ts';
 import {
-  crashing,
-  evicted,
-  notReady,
-  restarted,
-  sharedDependency,
-  unscheduled,
-  waiting,
-} from './checks/containers.ts';
-import { failuresOnOneNode, nodeCondition, nodeReturned, unitDown } from './checks/hosts.ts';
-import { missingFromCluster, missingReference, unboundClaim } from './checks/references.ts';
-import {
-  blockedByPolicy,
   calledAtWrongPort,
   missingBackend,
   selectorWithoutPods,
   wrongAddress,
   wrongTargetPort,
 } from './checks/services.ts';
-import { failedCondition, lastingWarning, podsNotCreated, scaledToZero } from './checks/workloads.ts';
+import { podsNotCreated, scaledToZero } from './checks/workloads.ts';
 import { type Check, DEPTHS, type Problem, type Scene } from './problem.ts';
 
 const CHECKS: readonly Check[] = [
@@ -36,6 +31,7 @@ const CHECKS: readonly Check[] = [
   missingBackend,
   blockedByPolicy,
   wrongAddress,
+  ownResolver,
   calledAtWrongPort,
   podsNotCreated,
   scaledToZero,
@@ -50,6 +46,7 @@ const CHECKS: readonly Check[] = [
   lastingWarning,
   restarted,
   nodeReturned,
+  nodeRestarted,
 ];
 
 /** The problems of one or more objects that have the same reason. Its own fields are those of the first. */
@@ -84,6 +81,8 @@ export function findFaults(scene: Scene, matters: (problem: Problem) => boolean)
       keys: [
         Number(!isFirm(one)),
         depthOf(one),
+        // A node's past explains that of its pods.
+        Number(one.depth === 'past' && one.object.kind !== 'Node'),
         callsBroken(one),
         isApplication(one),
         -servicesOf(one).length,

@@ -56,6 +56,7 @@ const STATES: Readonly<Record<string, Readonly<Record<string, State>>>> = {
   DaemonSet: CONTROLLER,
   Job: {
     ...CONTROLLER,
+    Completed: () => ({ status: { conditions: [{ type: 'Complete', status: 'True' }] } }),
     BackoffLimitExceeded: ({ reason, message }) => ({
       status: { conditions: [{ type: 'Failed', status: 'True', reason, message }] },
     }),

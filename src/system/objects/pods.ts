@@ -1,6 +1,6 @@
 /** What the status of a pod or a workload means. */
 
-import { memoize } from '../../common/collections.ts';
+import { groupBy, memoize, memoizeWeakly } from '../../common/collections.ts';
 import {
   type ApiObject,
   type Condition,
@@ -73,6 +73,28 @@ export function replicasOf({
   // The API omits a count of zero.
   const known = ready ?? (form === 'api' && status !== undefined ? 0 : undefined);
   return wanted === undefined || known === undefined ? undefined : { wanted, ready: known };
+}
+
+const completedJobs = memoizeWeakly((cluster: Cluster) =>
+  groupBy(
+    cluster.all('Job').filter((job) => conditionOf(job, 'Complete')?.status === 'True'),
+    cluster.ownerOf,
+  ),
+);
+
+/** Whether a Job or a pod belongs to a CronJob of which a later run has succeeded. Without times, names give the order. */
+export function hasLaterSuccess(run: ApiObject, cluster: Cluster): boolean {
+  const owner = cluster.ownerOf(run);
+  if (owner.kind !== 'CronJob') return false;
+  const createdMs = cluster.createdMs(run);
+  const isLater = (job: ApiObject): boolean =>
+    createdMs === undefined
+      ? job.metadata.name > run.metadata.name
+      : (cluster.createdMs(job) ?? -Infinity) > createdMs;
+  return (
+    (timeOf(owner.status?.lastSuccessfulTime) ?? -Infinity) > (createdMs ?? Infinity) ||
+    (completedJobs(cluster).get(owner) ?? []).some(isLater)
+  );
 }
 
 /** Exits within this time of a pod's creation belong to its start: what it needs may not be up yet. */

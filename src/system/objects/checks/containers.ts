@@ -1,10 +1,9 @@
-/** Checks of pods and their containers: unscheduled, waiting, crashing, evicted, not ready, or restarted. */
+/** Checks of pods and their containers: waiting, crashing, evicted, not ready, or restarted. */
 
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
 import { duration } from '../../../common/format-numbers.ts';
 import { iso } from '../../../common/iso.ts';
 import { counted } from '../../../common/plural.ts';
-import { listAndCount } from '../../../common/shorten.ts';
 import {
   type ApiObject,
   type ContainerStatus,
@@ -18,6 +17,7 @@ import {
   conditionOf,
   containersOf,
   FIRST_START_MS,
+  hasLaterSuccess,
   isDown,
   isReady,
   readyByMs,
@@ -27,7 +27,6 @@ import {
   brief,
   type Check,
   clauses,
-  describeLabels,
   lastWarning,
   lines,
   type Problem,
@@ -35,11 +34,12 @@ import {
   type Scene,
 } from '../problem.ts';
 import { changedMs } from '../snapshot-time.ts';
+import { rebootsOf } from './hosts.ts';
 
 type Finding = Pick<Problem, 'pattern' | 'text' | 'evidence'> & Partial<Problem>;
 
 /** Makes a check of each pod. */
-function ofPods(inspect: (pod: ApiObject, scene: Scene) => Finding | undefined): Check {
+export function ofPods(inspect: (pod: ApiObject, scene: Scene) => Finding | undefined): Check {
   return (scene) =>
     scene.cluster.pods.flatMap((pod): Problem | [] => {
       const found = inspect(pod, scene);
@@ -60,50 +60,17 @@ function ofPods(inspect: (pod: ApiObject, scene: Scene) => Finding | undefined):
 }
 
 /** Whether a pod is so young that it need not be ready yet. */
-function isStarting(pod: ApiObject, cluster: Cluster): boolean {
+export function isStarting(pod: ApiObject, cluster: Cluster): boolean {
   const { nowMs, basis } = cluster.clock;
   return (basis !== 'latest' || pod.form === 'table') && nowMs < (readyByMs(pod, cluster) ?? -Infinity);
 }
 
-/** A pod that has no node, with the scheduler's reason and the settings that this refers to. */
-export const unscheduled = ofPods((pod, { cluster }) => {
-  if (!isDown(pod) || pod.status?.phase !== 'Pending' || pod.spec?.nodeName || statusesOf(pod).length > 0)
-    return undefined;
-  const event = lastWarning(cluster.eventsOf(pod), 'FailedScheduling');
-  const condition = conditionOf(pod, 'PodScheduled');
-  const message = brief(condition?.message ?? event?.message);
-  const requests = containersOf(pod).flatMap(({ resources }) => Object.entries(resources?.requests ?? {}));
-  const lacking = requests.filter(([resource]) => message.includes(`Insufficient ${resource}`));
-  const selector = message.includes('selector') && describeLabels(pod.spec?.nodeSelector);
-  const cordoned = cluster
-    .all('Node')
-    .flatMap(({ spec, metadata }) => (spec?.unschedulable ? metadata.name : []));
-  const scheduler = pod.spec?.schedulerName ?? 'default-scheduler';
-  const silence =
-    pod.form === 'table' || condition
-      ? 'is Pending'
-      : `is Pending, and ${scheduler === 'default-scheduler' ? 'the scheduler' : `its scheduler ${scheduler}`} has reported nothing`;
-  return {
-    pattern: 'unschedulable-workload',
-    text: clauses(
-      '; ',
-      message ? `cannot be scheduled: ${message}` : silence,
-      lacking.length > 0 && `it requests ${lacking.map((pair) => pair.join(': ')).join(', ')}`,
-      selector && `it selects nodes with ${selector}`,
-      message.includes('unschedulable') && cordoned.length > 0 && `cordoned: ${listAndCount(cordoned, 3)}`,
-    ),
-    evidence: lines(
-      event?.place ?? quote(pod, condition?.message?.slice(0, 40), 'Pending'),
-      lacking[0] && quote(pod, ` ${lacking[0][1]}`, lacking[0][1]),
-    ),
-    certainty: message ? 'stated' : isStarting(pod, cluster) ? 'weak' : 'likely',
-    sinceMs: event?.firstMs ?? cluster.createdMs(pod),
-  };
-});
-
 /** The container that keeps a pod from being ready. Those behind a failing init container only wait for it. */
 function blockerOf(pod: ApiObject): ContainerStatus | undefined {
-  const unready = statusesOf(pod).filter(
+  const { containerStatuses: main = [] } = pod.status ?? {};
+  // The kubelet stops native sidecars after the main containers, so their exit codes then mean nothing.
+  const hasEnded = main.length > 0 && main.every(({ state }) => state?.terminated);
+  const unready = (hasEnded ? main : statusesOf(pod)).filter(
     ({ ready, state }) =>
       !ready &&
       !(
@@ -111,7 +78,8 @@ function blockerOf(pod: ApiObject): ContainerStatus | undefined {
         pod.status?.initContainerStatuses?.some((one) => one.state === state)
       ),
   );
-  return unready.find(({ state }) => state?.waiting?.reason !== 'PodInitializing') ?? unready[0];
+  const started = unready.filter(({ state }) => state?.waiting?.reason !== 'PodInitializing');
+  return started.find(({ state }) => state?.terminated?.exitCode !== 0) ?? started[0] ?? unready[0];
 }
 
 /** How the last run of a container that is down ended. Undefined if it is not down because it ended. */
@@ -292,6 +260,7 @@ export const crashing = ofPods((pod, scene) => {
   const owner = cluster.ownerOf(pod);
   const isSuperseded =
     conditionOf(owner, 'Complete')?.status === 'True' ||
+    hasLaterSuccess(pod, cluster) ||
     cluster
       .podsOf(owner)
       .some(
@@ -360,6 +329,15 @@ export const notReady = ofPods((pod, { cluster }) => {
   const [first = quote(pod, reason, 'Ready:  ', 'ready: false', '"ready": false'), ...more] =
     probe?.evidence ?? [];
   const isDocker = pod.kind === 'Container';
+  // A table does not show whether the container that completed was meant to.
+  if (reason === 'NotReady' && pod.form === 'table')
+    return {
+      depth: 'readiness',
+      pattern: 'program-error',
+      text: 'is NotReady: a container has completed while another runs',
+      evidence: [first],
+      certainty: 'weak',
+    };
   return {
     depth: 'readiness',
     pattern: reason === 'paused' ? 'process-pause' : probe ? 'misconfiguration' : 'program-error',
@@ -411,13 +389,28 @@ export const restarted = ofPods((pod, scene) => {
   if (sinceMs === undefined || (CLEAN_EXITS.has(exit.exitCode ?? 1) && !kill)) return undefined;
   const agoMs = cluster.clock.nowMs - sinceMs;
   if (sinceMs - (cluster.createdMs(pod) ?? -Infinity) < FIRST_START_MS && agoMs > STABLE_MS) return undefined;
+  // After a restart of its node, a pod comes up as it first did.
+  const reboot = rebootsOf(cluster).get(pod.spec?.nodeName);
+  const followsReboot =
+    reboot !== undefined && sinceMs >= reboot.firstMs && sinceMs - reboot.lastMs < FIRST_START_MS;
+  if (followsReboot && exit.reason === 'Unknown') return undefined;
   const { pattern, text, evidence } = describeExit(pod, container, exit, scene);
   const wasShort = sinceMs - (timeOf(exit.startedAt) ?? -Infinity) < STABLE_MS;
-  const isLoop = restartCount >= MIN_LOOP_RESTARTS && agoMs < STABLE_MS && (wasShort || kill !== undefined);
+  const isLoop =
+    !followsReboot &&
+    restartCount >= MIN_LOOP_RESTARTS &&
+    agoMs < STABLE_MS &&
+    (wasShort || kill !== undefined);
   const when = cluster.clock.basis !== 'latest' && `, last ${duration(agoMs)} before this state`;
   return {
     pattern: isLoop && pattern === 'node-crash' ? 'crash-loop' : pattern,
-    text: clauses('', `is ready now, after ${counted(restartCount, 'restart')}`, when, text),
+    text: clauses(
+      '',
+      `is ready now, after ${counted(restartCount, 'restart')}`,
+      when,
+      text,
+      followsReboot && '; that was just after its node restarted',
+    ),
     evidence,
     sinceMs,
     ...(!isLoop && {

@@ -1,14 +1,14 @@
 /** Checks of machines: their units and their conditions. */
 
 import type { PatternId } from '../../../catalog/patterns/names.ts';
-import { distinct, groupBy, soleItem } from '../../../common/collections.ts';
+import { distinct, groupBy, maxBy, memoizeWeakly, soleItem } from '../../../common/collections.ts';
 import { duration } from '../../../common/format-numbers.ts';
 import { listAndCount } from '../../../common/shorten.ts';
 import { type ApiObject, type Place, timeOf } from '../../../input/objects/api-object.ts';
 import { JOURNAL_LINE } from '../../../input/objects/layouts.ts';
 import { quote } from '../../../input/objects/quote.ts';
 import type { Cluster } from '../cluster.ts';
-import { conditionOf, isDown, isRetired } from '../pods.ts';
+import { conditionOf, isDown, isReady, isRetired, statusesOf } from '../pods.ts';
 import { brief, type Check, clauses, lines, type Problem, RECENT_MS } from '../problem.ts';
 import { changedMs } from '../snapshot-time.ts';
 
@@ -166,6 +166,46 @@ export const nodeReturned: Check = ({ cluster }) =>
       endMs,
     };
   });
+
+/** The runtime finds the containers of a node that restarted gone within this time. */
+const REBOOT_SPREAD_MS = 60_000;
+
+/** The last restart of each node: several of its pods ended together, for a reason that the runtime does not know. */
+export const rebootsOf = memoizeWeakly((cluster: Cluster) => {
+  const ends = cluster.all('Pod').flatMap((pod) => {
+    const lost = statusesOf(pod).find(({ lastState }) => lastState?.terminated?.reason === 'Unknown');
+    const timeMs = timeOf(lost?.lastState?.terminated?.finishedAt);
+    return timeMs === undefined || !pod.spec?.nodeName ? [] : { pod, timeMs };
+  });
+  return new Map(
+    [...groupBy(ends, ({ pod }) => pod.spec?.nodeName)].flatMap(([host, all]) => {
+      const lastMs = maxBy(all, ({ timeMs }) => timeMs)?.timeMs ?? 0;
+      const together = all.filter(({ timeMs }) => lastMs - timeMs <= REBOOT_SPREAD_MS);
+      const firstMs = maxBy(together, ({ timeMs }) => -timeMs)?.timeMs ?? 0;
+      return together.length > 1
+        ? [[host, { pods: together.map(({ pod }) => pod), firstMs, lastMs }] as const]
+        : [];
+    }),
+  );
+});
+
+export const nodeRestarted: Check = ({ cluster }) =>
+  [...rebootsOf(cluster)].flatMap(([name, { pods, firstMs, lastMs }]): Problem | [] =>
+    name === undefined || pods[0] === undefined
+      ? []
+      : {
+          depth: 'past',
+          pattern: 'node-crash',
+          object: cluster.get('Node', undefined, name) ?? { kind: 'Node', metadata: { name } },
+          text: `seems to have restarted: ${pods.length} of its pods ended together (Unknown), and ${pods.filter(isReady).length} of them are ready again`,
+          culprits: [name],
+          evidence: [quote(pods[0], 'Unknown')],
+          affects: [],
+          certainty: 'weak',
+          sinceMs: firstMs,
+          endMs: lastMs,
+        },
+  );
 
 const MIN_WORKLOADS = 3;
 const MAX_CHANCE = 0.05;

@@ -9,7 +9,7 @@ import { quote } from '../../../input/objects/quote.ts';
 import { callsOf } from '../calls.ts';
 import { type Cluster, WORKLOADS } from '../cluster.ts';
 import { containersOf, isRetired, isUnstarted, podSpecOf, replicasOf, statusesOf } from '../pods.ts';
-import { brief, type Check, clauses, describeLabels, lastWarning, lines, type Problem } from '../problem.ts';
+import { type Check, clauses, lastWarning, lines, type Problem } from '../problem.ts';
 
 /** Something that a pod needs in order to start. */
 interface Reference {
@@ -54,7 +54,7 @@ export function referencesOf(user: ApiObject): Reference[] {
 }
 
 /** The references of all pods and workloads, grouped by what they refer to. */
-function usesIn(cluster: Cluster): Reference[][] {
+export function usesIn(cluster: Cluster): Reference[][] {
   const users = [
     ...cluster.all('Pod').filter((pod) => !isRetired(pod)),
     ...cluster.all(...WORKLOADS).filter((one) => one.spec?.replicas !== 0),
@@ -67,7 +67,7 @@ function usesIn(cluster: Cluster): Reference[][] {
   ];
 }
 
-function ownersOf(users: readonly ApiObject[], cluster: Cluster): string[] {
+export function ownersOf(users: readonly ApiObject[], cluster: Cluster): string[] {
   return distinct(users.map((user) => cluster.nameOf(cluster.ownerOf(user))));
 }
 
@@ -103,13 +103,15 @@ export const missingReference: Check = ({ cluster }) =>
       .all(kind)
       .flatMap(({ metadata }) => (metadata.namespace === namespace ? metadata.name : []));
     const near = lacksKey ? nearestName(key, Object.keys(keys)) : nearestTypo(name, others);
+    const quota = kind === 'PersistentVolumeClaim' && storageQuota(name, namespace, cluster);
     return {
       depth: blocked.length > 0 ? 'reference' : 'other',
       pattern: 'misconfiguration',
       object: { kind, metadata: { name, namespace } },
       text:
         clauses(' ', lacksKey ? `has no key ${key}` : 'does not exist', near && `(nearest: ${near})`) +
-        `; needed by ${listAndCount(owners, 3)}${blocked.length > 0 ? '' : ' at the next start'}`,
+        `; needed by ${listAndCount(owners, 3)}${blocked.length > 0 ? '' : ' at the next start'}` +
+        (quota ? `; ${quota}` : ''),
       culprits: owners,
       evidence: [
         quote(blocked[0] ?? user, lacksKey ? key : undefined, `: ${name}`, `"${name}"`, `${name} `, name),
@@ -128,73 +130,35 @@ export function nearestTypo(name: string, names: readonly string[]): string | un
   return near !== undefined && editDistance(near, name) <= 2 ? near : undefined;
 }
 
-/** A claim without a volume. One that waits for its first consumer is bound once that is scheduled. */
-export const unboundClaim: Check = ({ cluster }) => {
-  const claims = cluster
-    .all('PersistentVolumeClaim')
-    .filter(({ status }) => status?.phase === 'Pending' || status?.phase === 'Lost');
-  const uses =
-    claims.length === 0
-      ? []
-      : usesIn(cluster)
-          .flat()
-          .filter(({ kind }) => kind === 'PersistentVolumeClaim');
-  return claims.flatMap((claim): Problem | [] => {
-    const {
-      metadata: { name, namespace },
-      spec,
-      status,
-    } = claim;
-    const events = cluster.eventsOf(claim);
-    const event = lastWarning(events) ?? events.at(-1);
-    const storageClass = spec?.storageClassName;
-    const lacksClass = !!storageClass && cluster.isMissing('StorageClass', undefined, storageClass);
-    if (event?.reason === 'WaitForFirstConsumer' && !lacksClass) return [];
-    const users = uses.flatMap(({ user, name: used }) =>
-      used === name && user.metadata.namespace === namespace ? user : [],
-    );
-    const selecting = [claim, cluster.getIntended(claim.kind, namespace, name)].find(
-      (one) => one?.spec?.selector?.matchLabels,
-    );
-    const labels = selecting?.spec?.selector?.matchLabels;
-    const owners = ownersOf(users, cluster);
-    const isUnused = users.length === 0 && cluster.all('Pod').some((pod) => containersOf(pod).length > 0);
-    return {
-      depth: 'reference',
-      pattern: 'unschedulable-workload',
-      object: claim,
-      text: clauses(
-        '; ',
-        clauses(
-          ': ',
-          `is ${status?.phase}`,
-          event ? brief(event.message) : lacksClass && `StorageClass ${storageClass} does not exist`,
-        ),
-        labels && `it selects volumes with ${describeLabels(labels)}`,
-        owners.length > 0 && `needed by ${listAndCount(owners, 3)}`,
-      ),
-      culprits: owners.length > 0 ? owners : [name],
-      evidence: lines(
-        event?.place ?? quote(claim, status?.phase),
-        selecting &&
-          quote(selecting, ...Object.entries(labels ?? {}).map(([key, value]) => `${key}: ${value}`)),
-      ),
-      affects:
-        users.length > 0
-          ? users
-          : cluster
-              .all('Pod')
-              .filter(
-                (pod) =>
-                  isUnstarted(pod) &&
-                  !pod.spec?.nodeName &&
-                  name.includes(cluster.ownerOf(pod).metadata.name),
-              ),
-      certainty: isUnused ? 'leftover' : 'stated',
-      sinceMs: cluster.createdMs(claim),
-    };
-  });
-};
+const POWERS = 'KMGTPE';
+
+/** The number in a quantity such as `500m`, `2G` or `1.5Gi`. NaN if it is none. */
+function quantity(written = ''): number {
+  const [, digits, unit = '', binary] = /^([\d.]{1,30})([mkMGTPE]|K(?=i))?(i)?$/.exec(written) ?? [];
+  const power = unit === 'm' ? -1 : unit === '' ? 0 : POWERS.indexOf(unit.toUpperCase()) + 1;
+  return Number(digits) * (binary ? 1024 : 1000) ** power;
+}
+
+/** The quota that has no room for a claim which does not exist. Without the claim's manifest, any quota on storage. */
+function storageQuota(name: string, namespace: string | undefined, cluster: Cluster): string | undefined {
+  const { resources, storageClassName } =
+    cluster.getIntended('PersistentVolumeClaim', namespace, name)?.spec ?? {};
+  const size = resources?.requests?.storage;
+  const limited = ['requests.storage', `${storageClassName}.storageclass.storage.k8s.io/requests.storage`];
+  for (const { metadata, status: { hard = {}, used = {} } = {} } of cluster.all('ResourceQuota')) {
+    for (const resource of metadata.namespace === namespace ? limited : []) {
+      if (hard[resource] === undefined) continue;
+      const text = `ResourceQuota ${metadata.name} (${resource}: ${used[resource] ?? 0}/${hard[resource]})`;
+      if (size === undefined) return `${text} limits claims`;
+      if (quantity(used[resource] ?? '0') + quantity(size) > quantity(hard[resource]))
+        return `${text} has no room for the ${size} in its manifest`;
+    }
+  }
+  const full = usedUp(namespace, cluster).find(({ resource }) =>
+    /^(?:count\/)?persistentvolumeclaims$/.test(resource),
+  );
+  return full && `ResourceQuota ${full.quota.metadata.name} is used up (${full.text})`;
+}
 
 /** The resources of which the quotas of a namespace allow no more. */
 export function usedUp(
@@ -207,7 +171,7 @@ export function usedUp(
     .flatMap((quota) =>
       Object.entries(quota.status?.hard ?? {}).flatMap(([resource, hard]) => {
         const used = quota.status?.used?.[resource];
-        return used === hard || Number(used) > Number(hard)
+        return used === hard || quantity(used) >= quantity(hard)
           ? { quota, resource, text: `${resource}: ${used}/${hard}` }
           : [];
       }),

@@ -1,6 +1,6 @@
-/** Checks of the way from a caller to a pod: host names, Services, their selectors and ports, and network policies. */
+/** Checks of the way from a caller to a pod: host names, and Services with their selectors and ports. */
 
-import { distinct, firstOfEach, groupBy } from '../../../common/collections.ts';
+import { distinct, firstOfEach, groupBy, memoizeWeakly } from '../../../common/collections.ts';
 import { nearestName } from '../../../common/nearest-name.ts';
 import { listAndCount } from '../../../common/shorten.ts';
 import { allMatches } from '../../../common/text-search.ts';
@@ -9,11 +9,18 @@ import { quote } from '../../../input/objects/quote.ts';
 import { backendsOf, type Call, callsOf, placeOfCall, serviceOf } from '../calls.ts';
 import { type Cluster, matches, WORKLOADS } from '../cluster.ts';
 import { componentOf } from '../fill-map.ts';
-import { containersOf, isDown, isReady, isRetired } from '../pods.ts';
+import { containersOf, isDown, isReady, isRetired, podSpecOf } from '../pods.ts';
 import { type Check, clauses, describeLabels, type Problem } from '../problem.ts';
 import { nearestTypo } from './references.ts';
 
 type ServicePort = NonNullable<Spec['ports']>[number];
+
+const slicesByService = memoizeWeakly((cluster: Cluster) =>
+  groupBy(
+    cluster.all('EndpointSlice').filter(({ form }) => form === 'api'),
+    ({ metadata }) => `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`,
+  ),
+);
 
 /** Whether a Service has a ready endpoint with a port. Undefined if its endpoints were not read. */
 function hasEndpoints(service: ApiObject, cluster: Cluster): boolean | undefined {
@@ -21,18 +28,12 @@ function hasEndpoints(service: ApiObject, cluster: Cluster): boolean | undefined
   const endpoints = cluster.get('Endpoints', namespace, name);
   const subsets = endpoints ? (endpoints.subsets ?? []) : service.subsets;
   if (subsets) return subsets.some(({ addresses = [] }) => addresses.length > 0);
-  const slices = cluster
-    .all('EndpointSlice')
-    .filter(
-      ({ metadata, form }) =>
-        form === 'api' &&
-        metadata.namespace === namespace &&
-        metadata.labels?.['kubernetes.io/service-name'] === name,
-    );
-  return slices.length === 0
-    ? undefined
-    : slices.some((slice) => slice.endpoints?.some(({ conditions }) => conditions?.ready !== false));
+  return slicesByService(cluster)
+    .get(`${namespace}/${name}`)
+    ?.some((slice) => slice.endpoints?.some(({ conditions }) => conditions?.ready !== false));
 }
+
+const MAY_BE_FILTERED = 'the list may be filtered by a label';
 
 function ofService(
   service: ApiObject,
@@ -62,28 +63,34 @@ export const selectorWithoutPods: Check = ({ cluster }) =>
       ...cluster.all(...WORKLOADS),
       ...cluster.all('Pod').filter((pod) => !isRetired(pod)),
     ].filter(({ metadata }) => metadata.namespace === namespace);
-    const areLabelsKnown =
-      cluster.isListed('Pod', namespace) && local.every((one) => one.kind !== 'Pod' || one.metadata.labels);
-    if (
-      (hasEndpoints(service, cluster) ?? !areLabelsKnown) ||
-      local.some((one) => matches(selector, cluster.labelsOf(one)))
-    )
-      return [];
-    const namesake = local.find((one) => cluster.ownerOf(one).metadata.name === name);
-    if (namesake && !cluster.labelsOf(namesake) && !isReady(namesake)) return [];
+    const endpoints = hasEndpoints(service, cluster);
+    if (endpoints || local.some((one) => matches(selector, cluster.labelsOf(one)))) return [];
+    // A table shows at most the labels that a workload selects, so only another value of one rules a pod out.
+    const isRuledOut = (one: ApiObject): boolean =>
+      (one.kind === 'Pod' && one.metadata.labels !== undefined) ||
+      Object.entries(wanted).some(([key, value]) => (cluster.labelsOf(one)?.[key] ?? value) !== value);
+    const pods = local.filter(({ kind }) => kind === 'Pod');
+    const isCertain = endpoints === false || (cluster.isListed('Pod', namespace) && pods.every(isRuledOut));
+    const namesake = [...pods, ...local].find((one) => cluster.ownerOf(one).metadata.name === name);
+    if (!isCertain && !(namesake && isRuledOut(namesake))) return [];
+    // Pods that are not ready would explain the missing endpoints.
+    if (namesake && !isRuledOut(namesake) && !isReady(namesake)) return [];
+    const mayBeFiltered = endpoints === undefined && !namesake && cluster.mayBeFiltered('Pod', namespace);
     const labelsOf = (one: ApiObject): string =>
       describeLabels(
         Object.fromEntries(Object.entries(cluster.labelsOf(one) ?? {}).filter(([key]) => key in wanted)),
       );
     const near = nearestTypo(describeLabels(wanted), distinct(local.map(labelsOf)));
     const isCalled = callsOf(cluster).some((call) => serviceOf(call, cluster) === service);
+    const hint = mayBeFiltered ? MAY_BE_FILTERED : near && `nearest: ${near}`;
+    const certainty = namesake ? 'stated' : (near || isCalled) && !mayBeFiltered ? 'likely' : 'leftover';
     const actual = namesake && (labelsOf(namesake) || describeLabels(cluster.labelsOf(namesake)));
     return {
       ...ofService(service, cluster),
       text: clauses(
         '; ',
-        `selects ${describeLabels(wanted)}, which no pod has`,
-        actual ? `the pods of ${name} have ${actual}` : near && `nearest: ${near}`,
+        `selects ${describeLabels(wanted)}${isCertain ? `, which no ${mayBeFiltered ? 'listed ' : ''}pod has` : ''}`,
+        actual ? `the pods of ${name} have ${actual}` : hint,
       ),
       evidence: [
         quote(
@@ -96,7 +103,7 @@ export const selectorWithoutPods: Check = ({ cluster }) =>
           ]),
         ),
       ],
-      certainty: namesake ? 'stated' : near || isCalled ? 'likely' : 'leftover',
+      certainty: isCertain ? certainty : 'weak',
     };
   });
 
@@ -106,19 +113,20 @@ const SIDECAR = /^(?:istio|linkerd)-proxy$/;
 
 /**
  * A Service that sends to a port which its pods lack. A name must resolve. A number need not be declared, so it counts
- * only if the pods declare others and no port of the Service fits.
+ * only if the pods declare others and no port of the Service fits. A container that declares no port, or only one for
+ * metrics, may well listen on it.
  */
 export const wrongTargetPort: Check = ({ cluster }) =>
   cluster.all('Service').flatMap((service): Problem | [] => {
     const pods = backendsOf(service, cluster);
     const ports = service.spec?.ports ?? [];
-    const declared = pods
-      .flatMap(containersOf)
-      .flatMap(({ name, ports: own = [] }) => (SIDECAR.test(name) ? [] : own));
+    const containers = pods.flatMap(containersOf);
+    const all = containers.flatMap(({ ports: own = [] }) => own);
+    const declared = containers.flatMap(({ name, ports: own = [] }) => (SIDECAR.test(name) ? [] : own));
     const target = ({ targetPort, port }: ServicePort): string => targetPort ?? String(port);
     const isNamed = (port: ServicePort): boolean => !/^\d+$/.test(target(port));
     const fits = (port: ServicePort): boolean =>
-      declared.some(({ name, containerPort, protocol }) =>
+      all.some(({ name, containerPort, protocol }) =>
         [name, containerPort].some(
           (one) => portText(one, protocol) === portText(target(port), port.protocol),
         ),
@@ -140,6 +148,13 @@ export const wrongTargetPort: Check = ({ cluster }) =>
       ports.every((port) => !isNamed(port) && !fits(port) && isKnown(port));
     const wrong = named ?? (isOff ? ports[0] : undefined);
     if (wrong === undefined) return [];
+    const mayListen = pods
+      .flatMap((pod) => podSpecOf(pod).containers ?? [])
+      .some(
+        ({ name, ports: own = [], readinessProbe: { httpGet, tcpSocket, grpc } = {} }) =>
+          (!SIDECAR.test(name) && own.every((one) => one.name?.includes('metrics'))) ||
+          ((wrong.protocol ?? 'TCP') === 'TCP' && (httpGet ?? tcpSocket ?? grpc)?.port === target(wrong)),
+      );
     const offered = distinct(
       declared.map(({ name, containerPort, protocol }) =>
         clauses(' ', name, portText(containerPort, protocol)),
@@ -152,7 +167,7 @@ export const wrongTargetPort: Check = ({ cluster }) =>
         quote(service, 'TargetPort: ', `targetPort: ${target(wrong)}`, `"targetPort": `, target(wrong)),
         ...pods.slice(0, 1).map((pod) => quote(pod, 'containerPort', 'Port: ', 'Ports: ')),
       ],
-      certainty: named && ports.some(fits) ? 'weak' : named ? 'stated' : 'likely',
+      certainty: named && ports.some(fits) ? 'weak' : named ? 'stated' : mayListen ? 'leftover' : 'likely',
     };
   });
 
@@ -232,11 +247,13 @@ export const wrongAddress: Check = ({ cluster }) =>
       : elsewhere
         ? `there is one in namespace ${elsewhere.metadata.namespace}`
         : near && `nearest: ${near}`;
+    const mayBeFiltered = cluster.mayBeFiltered('Service', target.namespace);
+    const remark = clauses('; ', hint, mayBeFiltered && MAY_BE_FILTERED);
     return {
       ...ofCall(call, cluster),
-      text: clauses(' ', `has ${value}, which names no Service`, hint && `(${hint})`),
+      text: clauses(' ', `has ${value}, which names no Service`, remark && `(${remark})`),
       // A short name may be that of a host outside the cluster.
-      certainty: hint ? 'likely' : host.includes('.svc') ? 'weak' : 'leftover',
+      certainty: hint && !mayBeFiltered ? 'likely' : hint || host.includes('.svc') ? 'weak' : 'leftover',
       names: [target.name],
     };
   });
@@ -286,12 +303,18 @@ export const missingBackend: Check = ({ cluster }) =>
     ];
     return backends.flatMap((backend): Problem | [] => {
       const { name, port } = backend?.service ?? {};
-      if (name === undefined) return [];
-      const ports = cluster.get('Service', namespace, name)?.spec?.ports;
-      const lacksPort =
-        ports !== undefined && port?.number !== undefined && !ports.some((one) => one.port === port.number);
+      // For the AWS load balancer controller, such a backend names an action in an annotation.
+      if (name === undefined || port?.name === 'use-annotation') return [];
+      const service = cluster.get('Service', namespace, name);
+      // A table omits the names of ports.
+      const wanted = port?.number ?? (service?.form === 'table' ? undefined : port?.name);
+      const offered = service?.spec?.ports?.flatMap((one) => [one.port, one.name ?? []].flat());
+      const lacksPort = wanted !== undefined && offered?.includes(wanted) === false;
       if (!lacksPort && !cluster.isMissing('Service', namespace, name)) return [];
-      const text = `routes to ${lacksPort ? `port ${port?.number} of ` : ''}Service ${name}, which does not exist`;
+      const mayBeFiltered = !lacksPort && cluster.mayBeFiltered('Service', namespace);
+      const text = lacksPort
+        ? `routes to port ${wanted} of Service ${name}, which has only ${listAndCount(offered.map(String), 6)}`
+        : `routes to Service ${name}, which ${mayBeFiltered ? `is not listed (${MAY_BE_FILTERED})` : 'does not exist'}`;
       return {
         depth: 'service',
         pattern: 'misconfiguration',
@@ -300,65 +323,7 @@ export const missingBackend: Check = ({ cluster }) =>
         culprits: [name],
         evidence: [quote(ingress, name)],
         affects: [],
-        certainty: 'likely',
+        certainty: mayBeFiltered ? 'weak' : 'likely',
       };
     });
   });
-
-/**
- * A configured call that network policies forbid: some isolate one of its ends, and no rule of theirs can admit the
- * other. Rules with ports, address blocks or namespace selectors count as admitting it.
- */
-export const blockedByPolicy: Check = ({ cluster }) => {
-  const policies = cluster.all('NetworkPolicy').filter(({ form }) => form !== 'table');
-  const blocking = (pod: ApiObject, other: ApiObject, way: 'Ingress' | 'Egress'): ApiObject | undefined => {
-    const isolating = policies.filter(
-      ({ metadata, spec: { policyTypes = ['Ingress'], podSelector = {} } = {} }) =>
-        metadata.namespace === pod.metadata.namespace &&
-        policyTypes.includes(way) &&
-        matches(podSelector, cluster.labelsOf(pod)),
-    );
-    const rules = isolating.flatMap(
-      ({ spec }) =>
-        (way === 'Ingress' ? spec?.ingress?.map(({ from }) => from) : spec?.egress?.map(({ to }) => to)) ??
-        [],
-    );
-    const isAdmitted = rules.some(
-      (peers = []) =>
-        peers.length === 0 ||
-        peers.some(
-          ({ podSelector = {}, namespaceSelector, ipBlock }) =>
-            ipBlock ||
-            ((namespaceSelector || other.metadata.namespace === pod.metadata.namespace) &&
-              matches(podSelector, cluster.labelsOf(other))),
-        ),
-    );
-    return isAdmitted ? undefined : isolating[0];
-  };
-  const blocked = (policies.length === 0 ? [] : callsOf(cluster)).flatMap((call) => {
-    const service = serviceOf(call, cluster);
-    const [callee] = service ? backendsOf(service, cluster) : [];
-    const inbound = callee && blocking(callee, call.caller, 'Ingress');
-    const policy = inbound ?? (callee && blocking(call.caller, callee, 'Egress'));
-    const [from, to] = [call.caller, callee ?? call.caller].map((pod) =>
-      cluster.nameOf(cluster.ownerOf(pod)),
-    );
-    return policy && from && to && from !== to
-      ? { policy, call, text: `${from} to ${to}`, isolated: inbound ? to : from }
-      : [];
-  });
-  return [...groupBy(blocked, ({ policy }) => policy)].map(([policy, own]) => ({
-    depth: 'service',
-    pattern: 'network-partition',
-    object: policy,
-    text: `allows no call from ${listAndCount(distinct(own.map(({ text }) => text)), 3)}`,
-    culprits: distinct(own.map(({ isolated }) => isolated)),
-    evidence: [
-      quote(policy, 'podSelector', 'PodSelector'),
-      ...own.slice(0, 1).map(({ call }) => placeOfCall(call)),
-    ],
-    affects: [],
-    certainty: 'likely',
-    sinceMs: cluster.createdMs(policy),
-  }));
-};

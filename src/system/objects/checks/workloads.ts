@@ -1,4 +1,4 @@
-/** Checks of controllers: pods that they do not create, and conditions that they report. */
+/** Checks of controllers: pods that they do not create. */
 
 import { groupBy } from '../../../common/collections.ts';
 import { type ApiObject, timeOf } from '../../../input/objects/api-object.ts';
@@ -6,11 +6,11 @@ import { kindNamed } from '../../../input/objects/kinds.ts';
 import { quote } from '../../../input/objects/quote.ts';
 import { callsOf, serviceOf } from '../calls.ts';
 import { type Cluster, matches, WORKLOADS } from '../cluster.ts';
-import { conditionOf, FIRST_START_MS, isDown, isReady, isRetired, replicasOf } from '../pods.ts';
-import { brief, type Check, clauses, lastWarning, type Problem, RECENT_MS } from '../problem.ts';
+import { conditionOf, isDown, isRetired, replicasOf } from '../pods.ts';
+import { brief, type Check, clauses, lastWarning, type Problem } from '../problem.ts';
 import { usedUp } from './references.ts';
 
-function ofWorkload(
+export function ofWorkload(
   workload: ApiObject,
   cluster: Cluster,
 ): Pick<Problem, 'depth' | 'object' | 'culprits' | 'affects'> {
@@ -63,7 +63,8 @@ export const scaledToZero: Check = ({ cluster }) =>
     const service = cluster
       .all('Service')
       .find(
-        ({ metadata, spec: { selector } = {} }) =>
+        ({ metadata, spec: { selector, type } = {} }) =>
+          type !== 'ExternalName' &&
           metadata.namespace === namespace &&
           (selector
             ? matches(selector, cluster.labelsOf(workload)) &&
@@ -86,69 +87,5 @@ export const scaledToZero: Check = ({ cluster }) =>
       certainty: isCalled ? 'stated' : event ? 'likely' : 'leftover',
       names: [service.metadata.name, service.spec?.clusterIP ?? []].flat(),
       sinceMs: event?.lastMs,
-    };
-  });
-
-/** The conditions by which a Job, a Deployment and most custom resources say that they have failed. */
-const FAILURES = [
-  ['Failed', 'True'],
-  ['Progressing', 'False'],
-  ['Ready', 'False'],
-] as const;
-
-/** An object that reports a failure in its conditions, unless a pod of its own shows more. */
-export const failedCondition: Check = ({ cluster }) =>
-  cluster.objects.flatMap((object): Problem | [] => {
-    const { kind } = object;
-    if (['Pod', 'Container', 'Node'].includes(kind)) return [];
-    const failed = FAILURES.flatMap(([type, status]) => {
-      const condition = conditionOf(object, type);
-      // For other kinds, not progressing is the normal state.
-      return condition?.status === status && (type !== 'Progressing' || kind === 'Deployment')
-        ? condition
-        : [];
-    })[0];
-    if (failed === undefined || cluster.podsOf(cluster.ownerOf(object)).some(isDown)) return [];
-    const sinceMs = timeOf(failed.lastTransitionTime) ?? cluster.createdMs(object);
-    return {
-      ...ofWorkload(object, cluster),
-      depth: 'other',
-      pattern: 'program-error',
-      text: clauses(': ', `has ${failed.type}=${failed.status}`, failed.reason, brief(failed.message)),
-      evidence: [quote(object, failed.message?.slice(0, 40), failed.reason)],
-      certainty:
-        cluster.clock.nowMs - (sinceMs ?? Infinity) > RECENT_MS && cluster.pods.length > 0
-          ? 'leftover'
-          : 'likely',
-      sinceMs,
-    };
-  });
-
-/** A warning that was seen this shortly before the state was saved still goes on. */
-const LASTING_MS = 300_000;
-/** The kinds whose status says whether they are healthy, so that their events need not. */
-const WITH_STATUS = new Set(['Pod', 'Node', 'PersistentVolumeClaim', 'ReplicaSet', 'Job', ...WORKLOADS]);
-
-/** An object without a status that shows its health, whose last event is a recent warning . */
-export const lastingWarning: Check = ({ cluster }) =>
-  cluster.objects.flatMap((object): Problem | [] => {
-    const { kind, form, status } = object;
-    const hasStatus =
-      form === 'events'
-        ? isDown(object) || isRetired(object) || status?.conditions || status?.phase === 'Pending'
-        : WITH_STATUS.has(kind) || (kind === 'Container' && !isReady(object)) || conditionOf(object, 'Ready');
-    const event = hasStatus || !object.metadata.name ? undefined : cluster.eventsOf(object).at(-1);
-    const { firstMs = 0, lastMs = -Infinity } = event ?? {};
-    // A pod's probes also fail while it starts.
-    const isPastStart = kind !== 'Pod' || lastMs - firstMs > FIRST_START_MS;
-    if (!event?.isWarning || cluster.clock.nowMs - lastMs > LASTING_MS || !isPastStart) return [];
-    return {
-      ...ofWorkload(object, cluster),
-      depth: 'other',
-      pattern: 'program-error',
-      text: `last reported ${clauses(': ', event.reason, brief(event.message))}`,
-      evidence: [event.place],
-      certainty: 'weak',
-      sinceMs: event.firstMs,
     };
   });

@@ -30,6 +30,16 @@ const KINDS: readonly Kind[] = [
   ['networkpolicies', 'NetworkPolicy', 'networking.k8s.io/v1'],
   ['configmaps', 'ConfigMap', 'v1'],
 ];
+const GATEWAY_API = 'gateway.networking.k8s.io';
+/** What leads requests to pods, and scales them. */
+const TRAFFIC_KINDS: readonly Kind[] = [
+  ['endpointslices', 'EndpointSlice', 'discovery.k8s.io/v1'],
+  ['ingresses', 'Ingress', 'networking.k8s.io/v1'],
+  ['horizontalpodautoscalers', 'HorizontalPodAutoscaler', 'autoscaling/v2'],
+  ['gateways', 'Gateway', `${GATEWAY_API}/v1`],
+  ['httproutes', 'HTTPRoute', `${GATEWAY_API}/v1`],
+  ['grpcroutes', 'GRPCRoute', `${GATEWAY_API}/v1`],
+];
 const KEPT_REVISIONS = 2;
 /** With more namespaces, one list of the whole cluster is faster than a list of each. */
 const MAX_LISTED_SINGLY = 5;
@@ -52,7 +62,9 @@ export function objectLists(namespaces: readonly string[], mayListAll: boolean):
   return [
     // All nodes, since any of them may be the one that a pending pod does not fit.
     { kind: NODES, from: '', namespaces: [''] },
-    ...parts.flatMap((part) => KINDS.map((kind) => ({ kind, ...part }))),
+    ...[KINDS, TRAFFIC_KINDS].flatMap((kinds) =>
+      parts.flatMap((part) => kinds.map((kind) => ({ kind, ...part }))),
+    ),
   ];
 }
 
@@ -64,13 +76,19 @@ export async function readObjects(
   kubectl: Program,
   { kind, from, namespaces }: ObjectList,
 ): Promise<Required<Pick<Page, 'entries' | 'missing'>>> {
-  const [plural] = kind;
+  const [plural, , apiVersion] = kind;
+  // Other groups use the same names, as Istio does `gateways`.
+  const isCustom = apiVersion.startsWith(GATEWAY_API);
+  const resource = isCustom ? `${plural}.${GATEWAY_API}` : plural;
   // The times of a ConfigMap's changes are recorded only in its managed fields.
   const flags = [...namespaceFlags(from), ...(plural === 'configmaps' ? ['--show-managed-fields'] : [])];
   let items: JsonObject[];
   try {
-    items = await getItems(kubectl, [plural, ...flags], z.record(z.string(), z.unknown()));
+    items = await getItems(kubectl, [resource, ...flags], z.record(z.string(), z.unknown()));
   } catch (error) {
+    // A cluster without the definition has no such objects.
+    if (isCustom && errorMessage(error).includes("doesn't have a resource type"))
+      return { entries: [], missing: [] };
     if (!(error instanceof Refusal)) await kubectl.text(['version']);
     const what = from === '' || from === '*' ? plural : `${plural} in namespace ${from}`;
     return {

@@ -41,7 +41,7 @@ export function reduceObject(object: JsonObject, kind: string): JsonObject {
     const { template } = membersOf(membersOf(object.data).spec);
     return { ...head, revision: object.revision, data: maskMembers({ spec: { template } }) };
   }
-  return { ...head, ...maskMembers(pick(object, ['spec', 'status', 'subsets'])) };
+  return { ...head, ...maskMembers(pick(object, ['spec', 'status', 'subsets', 'endpoints', 'ports'])) };
 }
 
 function maskMembers(object: JsonObject): JsonObject {
