@@ -37,8 +37,8 @@ export interface PodSpec {
 }
 
 export async function startKubernetes() {
-  const [etcdRoot, serverRoot, clientRoot] = ['etcd', 'kubernetes-server', 'kubernetes-client'].map(
-    fromConda,
+  const [etcdRoot, serverRoot, clientRoot] = ['etcd', 'kubernetes-server', 'kubernetes-client'].map((name) =>
+    fromConda(name),
   );
   const folder = serverFolder('kubernetes');
   const [clientPort, peerPort, port] = [await freePort(), await freePort(), await freePort()];
