@@ -515,6 +515,7 @@ describe('rights', () => {
         'services',
       ],
       ...['endpoints', 'persistentvolumeclaims', 'resourcequotas', 'networkpolicies', 'configmaps', 'nodes'],
+      ...['endpointslices', 'ingresses', 'horizontalpodautoscalers'],
     ],
     verbs: ['list'],
   };
