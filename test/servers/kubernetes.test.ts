@@ -503,7 +503,7 @@ describe('rights', () => {
   const LOGS = { apiGroups: [''], resources: ['pods/log'], verbs: ['get'] };
   const EVENTS = { apiGroups: [''], resources: ['events'], verbs: ['list'] };
   const OBJECTS = {
-    apiGroups: ['', 'apps', 'batch', 'networking.k8s.io'],
+    apiGroups: ['', 'apps', 'batch', 'networking.k8s.io', 'discovery.k8s.io', 'autoscaling'],
     resources: [
       ...[
         'deployments',
