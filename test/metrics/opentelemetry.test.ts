@@ -61,6 +61,19 @@ describe('processes that share a resource', () => {
       });
   });
 
+  it('are left out with a warning if they share their start time too, unlike one that resets once', async () => {
+    const forked = (delay: number, rate: number) =>
+      worker(delay, 30, (time, age) => [sum('orders', 0, time, age * rate), sum('jobs', delay, time, age)]);
+    const answer = await analyze(forked(0, 10), forked(0.3, 30));
+    expect(answer.warnings).toEqual([expect.stringContaining('left out orders')]);
+    expect([answer.verdict, Object.keys(medians(answer)).join()]).toEqual([
+      expect.stringMatching(/^Partial/),
+      expect.not.stringContaining('orders'),
+    ]);
+    const reset = worker(0, 40, (time, age) => [sum('orders', 0, time, (age % 25) * 10)]);
+    expect(medians(await analyze(reset))).toEqual({ 'cart:orders': 10 });
+  });
+
   it('have one reset where one of them restarts', async () => {
     const answer = await analyze(counting(0, 40, 10), counting(0.3, 20, 30), counting(21.1, 19, 30));
     expect(answer.anomalies).toMatchObject([{ series: 'cart:orders{otel.stream="2"}', change: 'reset' }]);

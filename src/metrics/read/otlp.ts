@@ -1,6 +1,7 @@
-import { memoizeWeakly } from '../../common/collections.ts';
+import { distinct, memoizeWeakly } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { elementsOf, type JsonObject, membersOf } from '../../common/json.ts';
+import { listAndCount } from '../../common/shorten.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { Series } from '../series.ts';
 import { type JsonFormat, numberOf } from './json.ts';
@@ -15,6 +16,7 @@ const TYPES = ['gauge', 'sum', 'histogram', 'exponentialHistogram', 'summary'] a
 const BOILERPLATE =
   /^(?:telemetry\.|os\.|host\.(?:arch|cpu|ip|mac)|process\.(?:runtime|command|executable\.path|owner))/;
 const NO_RECORDED_VALUE = 1;
+const NAMES_SHOWN = 3;
 /** Buckets of this scale are 19% wide. Each costs a series. */
 const MAX_SCALE = 2;
 /** After this many metrics without a resource, none is expected. */
@@ -36,7 +38,7 @@ const streamsOf = memoizeWeakly((_run: Run) => new NameCache<Streams>());
 export class OtlpExport implements JsonFormat {
   readonly #input: MetricsFile;
   readonly #tracks = new NameCache<Tracks>();
-  readonly #streams = new Set<Streams>();
+  readonly #streams = new Map<Streams, Written>();
   readonly #backlog = { points: 0 };
   #gauges = new ExportGauges(this.#backlog);
   #resource: Labels | undefined;
@@ -76,7 +78,20 @@ export class OtlpExport implements JsonFormat {
   /** @throws UserError if the file held no data point. */
   end(): void {
     this.#gauges.end();
-    for (const streams of this.#streams) streams.flush(this.#backlog);
+    const mixed: string[] = [];
+    for (const [streams, { key, name }] of this.#streams) {
+      streams.flush(this.#backlog);
+      if (!streams.areMixed) continue;
+      for (const track of this.#tracks.get(key)?.values() ?? [])
+        if (track) this.#input.run.store.remove(track);
+      mixed.push(name);
+    }
+    if (mixed.length > 0) {
+      this.#input.warn(
+        `left out ${listAndCount(distinct(mixed), NAMES_SHOWN)}: processes with one resource and start time write different totals; give each a service.instance.id after the fork`,
+      );
+      this.#input.run.isPartial = true;
+    }
     if (!this.#input.hasSeries) throw new UserError('the OTLP export has no data points');
   }
 
@@ -111,17 +126,23 @@ export class OtlpExport implements JsonFormat {
         else readDistribution(point, kind, add);
         this.#input.run.store.enforceBudget();
       };
-      const streams = startMs > 0 ? this.#streamsOf(this.#originKey + key) : undefined;
+      const streams = startMs > 0 ? this.#streamsOf(series) : undefined;
       if (streams === undefined) this.#gauges.add(write);
       else if (isDelta) streams.addDelta({ startMs, timeMs, write });
-      else streams.addCumulative({ startMs, timeMs, write: this.#gauges.ledBy(write) }, this.#backlog);
+      else {
+        const total = isLevel
+          ? undefined
+          : numberOf(point.count ?? field(point, 'asDouble') ?? field(point, 'asInt'));
+        streams.addCumulative({ startMs, timeMs, total, write: this.#gauges.ledBy(write) }, this.#backlog);
+      }
     }
   }
 
-  #streamsOf(key: string): Streams | undefined {
+  #streamsOf(series: Written): Streams | undefined {
+    const key = this.#originKey + series.key;
     const known = streamsOf(this.#input.run);
     const streams = known.get(key) ?? (known.isFull ? undefined : known.set(key, new Streams()));
-    if (streams !== undefined) this.#streams.add(streams);
+    if (streams !== undefined) this.#streams.set(streams, series);
     return streams;
   }
 

@@ -39,6 +39,7 @@ export class SeriesStore {
   /** The number of points added. */
   added = 0;
   readonly #tracks = new Map<string, Track>();
+  readonly #removed = new Set<Track>();
   #held = 0;
   #isThinned = false;
 
@@ -73,6 +74,11 @@ export class SeriesStore {
     this.#held++;
   }
 
+  /** Leaves a series out of the result. */
+  remove(track: Track): void {
+    this.#removed.add(track);
+  }
+
   /** Thins if the budget is used up. Call it between rows, so that the columns of a table are thinned alike. */
   enforceBudget(): void {
     if (this.#held > this.limits.points) this.#thin();
@@ -81,7 +87,7 @@ export class SeriesStore {
   /** Ends the reading. */
   finish(): Track[] {
     if (this.#isThinned) this.#thin();
-    return [...this.#tracks.values()];
+    return [...this.#tracks.values()].filter((track) => !this.#removed.has(track));
   }
 
   #isSelected(identity: Identity, origin: Origin): boolean {

@@ -16,10 +16,14 @@ const POINTS_TO_DECIDE = 3;
 const MAX_WAITING = 20_000;
 /** The intervals of one process may overlap by this share, since their ends are separate readings of a clock. */
 const OVERLAP_SHARE = 0.1;
+/** Fewer falls of a total are the resets of an exporter that keeps its start time. */
+const MIXED = { falls: 3, share: 0.1 };
 
 interface StreamPoint {
   readonly startMs: number;
   readonly timeMs: number;
+  /** The value of a counter, or the count of a distribution. Undefined for a value that may fall. */
+  readonly total?: number | undefined;
   /** Stores the point in a stream, counted from 0. */
   readonly write: (stream: number) => void;
 }
@@ -34,12 +38,22 @@ interface Writer {
   readonly startMs: number;
   lastMs: number;
   points: number;
+  total?: number | undefined;
 }
 
 export class Streams {
   readonly #writers: Writer[] = [];
   /** The points of processes that have no stream yet, by start time, in the order of their first points. */
   readonly #waiting = new Map<number, StreamPoint[]>();
+
+  #points = 0;
+  /** How often a total fell while its start time stayed. */
+  #falls = 0;
+
+  /** Whether processes share a start time, as workers do that were forked after the first measurement. */
+  get areMixed(): boolean {
+    return this.#falls >= Math.max(MIXED.falls, MIXED.share * this.#points);
+  }
 
   /** Continues the stream that ends where the point starts, or else the first that it does not overlap. */
   addDelta({ startMs, timeMs, write }: StreamPoint): void {
@@ -87,9 +101,15 @@ export class Streams {
     return free >= 0 ? free : this.#writers.length;
   }
 
-  #write(stream: number, { timeMs, write }: StreamPoint): void {
+  #write(stream: number, { timeMs, total, write }: StreamPoint): void {
     const writer = this.#writers[stream];
     if (writer !== undefined) {
+      // Exports may arrive out of order.
+      if (timeMs >= writer.lastMs) {
+        if ((total ?? Number.NaN) < (writer.total ?? Number.NaN)) this.#falls++;
+        writer.total = total;
+      }
+      this.#points++;
       writer.lastMs = Math.max(writer.lastMs, timeMs);
       writer.points++;
     }
