@@ -13,7 +13,7 @@ import {
   type Status,
 } from './api-object.ts';
 import { listedContainer } from './docker.ts';
-import { kindNamed } from './kinds.ts';
+import { kindNamed, qualifiedKind } from './kinds.ts';
 import { DOCKER_HEADER, EVENT_ROW, KUBECTL_HEADER, POD_ROW } from './layouts.ts';
 
 /** The columns that identify each kind. The first that fits counts. */
@@ -35,6 +35,7 @@ const SIGNATURES: readonly (readonly [kind: string, ...columns: string[]])[] = [
   ['ConfigMap', 'DATA'],
   ['ServiceAccount', 'SECRETS'],
   ['NetworkPolicy', 'POD-SELECTOR'],
+  ['HorizontalPodAutoscaler', 'TARGETS', 'MINPODS'],
 ];
 
 /** The cells of a row by column. Empty cells and `<none>` are absent. */
@@ -74,14 +75,18 @@ export function readTable(passage: Passage, hints: Hints, into: Snapshot): void 
     // `kubectl get all` puts the kind before the name, and a default class has a remark after it.
     const [name, prefix = ''] = (row.NAME?.split(' ', 1)[0] ?? '').split('/').reverse();
     const isSet = /^\d+\/\d+$/.test(row.READY ?? '');
-    const kind = kindNamed(prefix) ?? tableKind ?? (isSet ? 'StatefulSet' : hints.kind);
+    // No built-in kind prints a condition under READY.
+    const isCustom = /^(?:True|False|Unknown)$/.test(row.READY ?? '');
+    const kind = isCustom
+      ? customKind(prefix)
+      : (kindNamed(prefix) ?? tableKind ?? (isSet ? 'StatefulSet' : hints.kind));
     if (!name || kind === undefined) continue;
     const namespace = row.NAMESPACE ?? hints.namespace;
     scopes.set(namespace, kind);
     into.objects.push({
       kind,
       metadata: { name, namespace, labels: row.LABELS ? parseLabels(row.LABELS) : undefined },
-      ...FIELDS[kind]?.(row),
+      ...(isCustom ? readiness(row) : FIELDS[kind]?.(row)),
       form: 'table',
       passages: [own],
       ageMs: parseAge(row.AGE),
@@ -91,6 +96,18 @@ export function readTable(passage: Passage, hints: Hints, into: Snapshot): void 
   if (hints.isPartial) return;
   for (const [namespace, kind] of scopes)
     into.listings.push({ kind, namespace, file, isUnfiltered: hints.isPartial === false });
+}
+
+/** `Certificate` for `certificate.cert-manager.io`. A table of a single kind does not name it. */
+function customKind(prefix: string): string {
+  const [word, ...group] = prefix.split('.');
+  return word
+    ? qualifiedKind(word.charAt(0).toUpperCase() + word.slice(1), `${group.join('.')}/`)
+    : 'Resource';
+}
+
+function readiness({ READY = '', REASON, STATUS }: Row): Partial<ApiShape> {
+  return { status: { conditions: [{ type: 'Ready', status: READY, reason: REASON ?? STATUS }] } };
 }
 
 /** Splits at wide gaps, or by the positions in the header if a cell is empty. */
@@ -149,6 +166,9 @@ const FIELDS: Readonly<Record<string, (row: Row) => Partial<ApiShape>>> = {
     status: { phase: row.STATUS },
   }),
   PersistentVolume: (row) => volume(row.STATUS, row.STORAGECLASS, row.CLAIM),
+  // An autoscaler has no metrics while its target is scaled to zero.
+  HorizontalPodAutoscaler: ({ TARGETS, REPLICAS }) =>
+    REPLICAS === '0' ? {} : { status: { message: TARGETS } },
   StorageClass: (row) => ({ volumeBindingMode: row.VOLUMEBINDINGMODE }),
   ResourceQuota: ({ REQUEST = '', LIMIT = '' }) => {
     const uses = [...`${REQUEST} ${LIMIT}`.matchAll(/(?<!\S)(\S{1,200}): (\w{1,20})\/(\w{1,20})/g)];

@@ -31,6 +31,9 @@ const ENDPOINT =
   /^([a-z][\w+:-]{1,30}:\/\/{1,2})?(?:[^@/\s]{1,300}@)?([a-z\d][a-z\d.-]{0,252})(?::(\d{2,5}))?(?:[/?;]|$)/i;
 /** The names of variables that hold a host without a port. */
 const HOST_VARIABLE = /(?:HOST|HOSTNAME|ADDR|ADDRESS|SERVER|ENDPOINT)$/i;
+/** The words by which the name of a variable says that its `name:16` is an address. */
+const ADDRESS_VARIABLE =
+  /HOST|ADDR|SERVER|SERVICE|ENDPOINT|UR[LI]|DSN|CONN|BROKER|PEER|NODES|SEED|PROXY|UPSTREAM|BACKEND|TARGET/i;
 /** The names of variables whose `name:16` is an image with its tag, or a host that need not be called. */
 const NO_CALL_VARIABLE = /(?:^|_)(?:IMAGES?|IMG|NO_PROXY)(?:_(?:NAME|REF|TAG))?$|^RELATED_IMAGE_/i;
 /** Schemes whose host is a bucket or nothing. */
@@ -71,7 +74,12 @@ export const callsOf = memoizeWeakly((cluster: Cluster): Call[] => {
           (namespace === undefined || suffix !== undefined || namespaces.has(namespace));
         const beside = variable.endsWith('HOST') ? values.get(`${variable.slice(0, -4)}PORT`) : undefined;
         const target = isInside ? { name, namespace: namespace ?? caller.metadata.namespace } : undefined;
-        return { caller, variable, host, port: Number(port ?? beside) || undefined, target, origin };
+        const call = { caller, variable, host, port: Number(port ?? beside) || undefined, target, origin };
+        // A bare `name:16` may be anything, unless its variable or the ports of a Service show an address.
+        const isBare =
+          part === `${written}:${port}` && !host.includes('.') && !ADDRESS_VARIABLE.test(variable);
+        const isOffered = serviceOf(call, cluster)?.spec?.ports?.some((one) => one.port === call.port);
+        return isBare && !isOffered ? [] : call;
       }),
     );
   });

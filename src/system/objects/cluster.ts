@@ -196,6 +196,7 @@ export class Cluster {
     const parent = name.slice(0, Math.max(0, name.lastIndexOf('-')));
     if (kind === 'ReplicaSet') return parent ? stub('Deployment', parent) : undefined;
     if (kind !== 'Pod') return SCHEDULED.test(name) ? stub('CronJob', parent) : undefined;
+    if (SCHEDULED.test(parent)) return stub('Job', parent);
     const known = ['ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']
       .map((one) => this.get(one, namespace, parent))
       .find(Boolean);
@@ -238,8 +239,8 @@ export class Cluster {
   }
 }
 
-/** The Job of a CronJob is named after the minute of its schedule. */
-const SCHEDULED = /-\d{8}$/;
+/** The Job of a CronJob is named after the minute of its schedule. The hash of a ReplicaSet never begins with 2 or 3. */
+const SCHEDULED = /-[23]\d{7}$/;
 /** A pod's first events can precede its start by this much. */
 const ROUNDING_MS = 60_000;
 

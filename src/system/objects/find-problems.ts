@@ -4,9 +4,16 @@ import { distinct, groupBy } from '../../common/collections.ts';
 import { andMore } from '../../common/shorten.ts';
 import type { ApiObject } from '../../input/objects/api-object.ts';
 import { unboundClaim } from './checks/claims.ts';
-import { failedCondition, lastingWarning } from './checks/conditions.ts';
+import { failedCondition, lastingWarning, unknownTargets } from './checks/conditions.ts';
 import { crashing, evicted, notReady, restarted, sharedDependency, waiting } from './checks/containers.ts';
-import { failuresOnOneNode, nodeCondition, nodeRestarted, nodeReturned, unitDown } from './checks/hosts.ts';
+import {
+  failuresOnOneNode,
+  nodeCondition,
+  nodeRestarted,
+  nodeReturned,
+  restartsOnOneNode,
+  unitDown,
+} from './checks/hosts.ts';
 import { blockedByPolicy, ownResolver } from './checks/network.ts';
 import { missingFromCluster, missingReference } from './checks/references.ts';
 import { unscheduled } from './checks/scheduling.ts';
@@ -43,10 +50,12 @@ const CHECKS: readonly Check[] = [
   evicted,
   notReady,
   failedCondition,
+  unknownTargets,
   lastingWarning,
   restarted,
   nodeReturned,
   nodeRestarted,
+  restartsOnOneNode,
 ];
 
 /** The problems of one or more objects that have the same reason. Its own fields are those of the first. */

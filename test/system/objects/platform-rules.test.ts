@@ -93,9 +93,9 @@ const RULES = [
   ],
   [
     'an image',
-    /BACKUP=db:16/,
-    [...DB, pod('web-0', { app: env({ BACKUP: 'db:16' }) })],
-    [...DB, pod('web-0', { app: env({ BACKUP_IMAGE: 'db:16' }) })],
+    /BACKUP_ADDR=db:16/,
+    [...DB, pod('web-0', { app: env({ BACKUP_ADDR: 'db:16' }) })],
+    [...DB, pod('web-0', { app: env({ SERVER_IMAGE: 'db:16', RUNNER: 'db:15' }) })],
   ],
   [
     'the ports of an ExternalName',
@@ -158,6 +158,12 @@ const RULES = [
     /has Degraded=True/,
     custom('Degraded', 'True'),
     custom('Degraded', 'False'),
+  ],
+  [
+    'an unknown condition',
+    /has Ready=Unknown: NoRevision/,
+    custom('Ready', 'Unknown', { reason: 'NoRevision' }),
+    custom('Ready', 'Unknown'),
   ],
   [
     'a negated condition',
@@ -245,6 +251,89 @@ describe('what is shown and not accused', () => {
     expect((await analyzeFiles({ 'state.txt': `$ kubectl get all -o json\n${state}` })).verdict).toMatch(
       ALARM,
     );
+  });
+});
+
+describe('a table', () => {
+  const PODS = 'NAME   READY   STATUS   RESTARTS   AGE   IP   NODE';
+  const read = (...rows) => analyzeFiles({ 'all.txt': `${rows.join('\n')}\n` });
+
+  it('blames a pending claim only for a pod that may wait for it', async () => {
+    const beside = (row) =>
+      read(PODS, row, '', 'NAME   STATUS   VOLUME   AGE', 'data-db-0   Pending   <none>   2d');
+    expect((await beside('db-0   0/1   Pending   0   2d')).verdict).toMatch(
+      /^Root cause: PersistentVolumeClaim/,
+    );
+    expect((await beside('web-0   0/1   Pending   0   2d')).verdict).not.toMatch(
+      /^Root cause: PersistentVolumeClaim/,
+    );
+    const gated = await beside('db-0   0/1   SchedulingGated   0   2d');
+    expect(gated.verdict).not.toMatch(ALARM);
+    expect(rowsOf(gated)).toContain('PersistentVolumeClaim data-db-0 is Pending');
+  });
+
+  it('shows that a CronJob has recovered', async () => {
+    const runs = (first, second) =>
+      read(
+        PODS,
+        `rep-29000001-x7k2p   0/1   ${first}   0   10m`,
+        `rep-29000006-b4n9q   0/1   ${second}   0   5m`,
+      );
+    expect((await runs('Error', 'Completed')).objects).toEqual([]);
+    expect((await runs('Completed', 'Error')).verdict).toMatch(ALARM);
+  });
+
+  it.each([
+    ['certificate.cert-manager.io/tls', 'Certificate'],
+    ['tls', 'Resource'],
+  ])('shows that %s is not ready', async (name, kind) => {
+    const rows = async (ready) => rowsOf(await read('NAME   READY   AGE', `${name}   ${ready}   2d`));
+    expect(await rows('False')).toEqual([`${kind} tls has Ready=False`]);
+    expect(await rows('True')).toEqual([]);
+  });
+
+  it('shows that an autoscaler lacks a metric', async () => {
+    const rows = async (used, replicas) =>
+      rowsOf(
+        await read(
+          'NAME   TARGETS   MINPODS   REPLICAS   AGE',
+          `web   cpu: ${used}/80%   1   ${replicas}   2d`,
+        ),
+      );
+    expect(await rows('<unknown>', 1)).toEqual([
+      'HorizontalPodAutoscaler web shows the targets cpu: <unknown>/80%',
+    ]);
+    expect(await rows('<unknown>', 0)).toEqual([]);
+    expect(await rows('5%', 1)).toEqual([]);
+  });
+
+  it('shows a node whose pods all restarted together', async () => {
+    const first = async (...ages) =>
+      rowsOf(
+        await read(
+          PODS,
+          ...ages.map((age, i) => `app${i}-0   1/1   Running   1 (${age} ago)   9d   <none>   oak`),
+        ),
+      )[0];
+    expect(await first('4m', '4m', '4m')).toMatch(/^Node oak may have restarted/);
+    expect(await first('4m', '4m', '20m')).toMatch(/^Pod/);
+  });
+});
+
+describe('a list of pods that may be filtered', () => {
+  it('has a row for a Service that selects none of them', async () => {
+    const read = (app) =>
+      analyzeFiles({
+        'state.json': JSON.stringify({
+          apiVersion: 'v1',
+          kind: 'List',
+          items: [pod('web-0'), service('door', { selector: { app } })],
+        }),
+      });
+    const answer = await read('webb');
+    expect(rowsOf(answer)[0]).toMatch(/selects app=webb, which no listed pod has.*may be filtered/);
+    expect(answer.verdict).not.toMatch(ALARM);
+    expect((await read('web')).objects).toEqual([]);
   });
 });
 

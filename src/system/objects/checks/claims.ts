@@ -5,7 +5,7 @@ import { listAndCount } from '../../../common/shorten.ts';
 import type { ApiObject } from '../../../input/objects/api-object.ts';
 import { quote } from '../../../input/objects/quote.ts';
 import { type Cluster, matches } from '../cluster.ts';
-import { containersOf, isUnstarted } from '../pods.ts';
+import { conditionOf, containersOf, isUnstarted } from '../pods.ts';
 import { brief, type Check, clauses, describeLabels, lastWarning, lines, type Problem } from '../problem.ts';
 import { ownersOf, usesIn } from './references.ts';
 
@@ -44,7 +44,10 @@ export const unboundClaim: Check = ({ cluster }) => {
       : usesIn(cluster)
           .flat()
           .filter(({ kind }) => kind === 'PersistentVolumeClaim');
-  const isAnyUnstarted = cluster.all('Pod').some(isUnstarted);
+  // A gated pod waits for its gate, whatever its claims do.
+  const unstarted = cluster
+    .all('Pod')
+    .filter((pod) => isUnstarted(pod) && conditionOf(pod, 'PodScheduled')?.reason !== 'SchedulingGated');
   return claims.flatMap((claim): Problem | [] => {
     const {
       metadata: { name, namespace },
@@ -61,12 +64,18 @@ export const unboundClaim: Check = ({ cluster }) => {
     if (isWaiting && status?.phase === 'Pending' && !lacksClass) return [];
     // A provisioner would create a volume, so the existing ones are not in its way.
     const taken = !event?.reason.includes('Provision') && takenVolumes(claim, cluster);
-    // Without a reason or a pod that waits, its class may be one that waits for a consumer.
-    const isUnexplained =
-      !event && !lacksClass && !spec?.volumeName && status?.phase === 'Pending' && !isAnyUnstarted;
     const users = uses.flatMap(({ user, name: used }) =>
       used === name && user.metadata.namespace === namespace ? user : [],
     );
+    // A table does not show the claims of a pod, so only the names can link them.
+    const waiting = unstarted.filter((pod) =>
+      users.length > 0
+        ? users.includes(pod)
+        : !pod.spec?.nodeName && name.includes(cluster.ownerOf(pod).metadata.name),
+    );
+    // Without a reason or a pod that waits for it, its class may be one that waits for a consumer.
+    const isUnexplained =
+      !event && !lacksClass && !spec?.volumeName && status?.phase === 'Pending' && waiting.length === 0;
     const selecting = [claim, cluster.getIntended(claim.kind, namespace, name)].find(
       (one) => one?.spec?.selector?.matchLabels,
     );
@@ -94,17 +103,7 @@ export const unboundClaim: Check = ({ cluster }) => {
         selecting &&
           quote(selecting, ...Object.entries(labels ?? {}).map(([key, value]) => `${key}: ${value}`)),
       ),
-      affects:
-        users.length > 0
-          ? users
-          : cluster
-              .all('Pod')
-              .filter(
-                (pod) =>
-                  isUnstarted(pod) &&
-                  !pod.spec?.nodeName &&
-                  name.includes(cluster.ownerOf(pod).metadata.name),
-              ),
+      affects: users.length > 0 ? users : waiting,
       certainty: isUnused ? 'leftover' : isUnexplained ? 'weak' : 'stated',
       sinceMs: cluster.createdMs(claim),
     };

@@ -27,9 +27,12 @@ function failureOf(object: ApiObject): Condition | undefined {
     // An autoscaler rests while its target is scaled to zero.
     if (type === 'ReplicaFailure' || reason === 'ScalingDisabled') return false;
     if (type === 'ScalingLimited') return reason === 'TooManyReplicas';
+    if (status === 'Unknown') return !!reason && BAD_IF_FALSE.test(type);
     return status === 'True' ? BAD_IF_TRUE.test(type) : status === 'False' && BAD_IF_FALSE.test(type);
   });
-  return maxBy(failures, ({ type }) => (type === 'Ready' ? 1 : type === 'ScalingLimited' ? -1 : 0));
+  return maxBy(failures, ({ type, status }) =>
+    status === 'Unknown' || type === 'ScalingLimited' ? -1 : Number(type === 'Ready'),
+  );
 }
 
 /** Says that a status was written for an earlier specification, if it was. */
@@ -55,6 +58,7 @@ export const failedCondition: Check = ({ cluster, errors }) =>
     // A failure that has lasted for long hardly explains the errors of today.
     const isAside = isOld && (errors.length > 0 || object.kind === 'Deployment');
     const stillWorks = failed?.type === 'ScalingLimited' || conditionOf(object, 'Ready')?.status === 'True';
+    const isDoubtful = stale || isAside || stillWorks || failed?.status === 'Unknown';
     const text =
       failed && clauses(': ', `has ${failed.type}=${failed.status}`, failed.reason, brief(failed.message));
     return {
@@ -63,8 +67,22 @@ export const failedCondition: Check = ({ cluster, errors }) =>
       pattern: 'program-error',
       text: clauses('; ', text ?? 'has a change that its controller has not handled', stale),
       evidence: [quote(object, failed?.message?.slice(0, 40), failed?.reason, 'observedGeneration')],
-      certainty: isOver ? 'leftover' : stale || isAside || stillWorks ? 'weak' : 'likely',
+      certainty: isOver ? 'leftover' : isDoubtful ? 'weak' : 'likely',
       sinceMs,
+    };
+  });
+
+/** An autoscaler whose table lacks a metric. The table does not say why, or whether it scales by the others. */
+export const unknownTargets: Check = ({ cluster }) =>
+  cluster.all('HorizontalPodAutoscaler').flatMap((object): Problem | [] => {
+    if (object.form !== 'table' || !object.status?.message?.includes('<unknown>')) return [];
+    return {
+      ...ofWorkload(object, cluster),
+      depth: 'other',
+      pattern: 'program-error',
+      text: `shows the targets ${brief(object.status.message)}`,
+      evidence: [quote(object, '<unknown>')],
+      certainty: 'weak',
     };
   });
 

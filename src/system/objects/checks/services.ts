@@ -83,7 +83,7 @@ export const selectorWithoutPods: Check = ({ cluster }) =>
     const near = nearestTypo(describeLabels(wanted), distinct(local.map(labelsOf)));
     const isCalled = callsOf(cluster).some((call) => serviceOf(call, cluster) === service);
     const hint = mayBeFiltered ? MAY_BE_FILTERED : near && `nearest: ${near}`;
-    const certainty = namesake ? 'stated' : (near || isCalled) && !mayBeFiltered ? 'likely' : 'leftover';
+    const certainty = namesake ? 'stated' : near || isCalled ? 'likely' : 'leftover';
     const actual = namesake && (labelsOf(namesake) || describeLabels(cluster.labelsOf(namesake)));
     return {
       ...ofService(service, cluster),
@@ -103,7 +103,7 @@ export const selectorWithoutPods: Check = ({ cluster }) =>
           ]),
         ),
       ],
-      certainty: isCertain ? certainty : 'weak',
+      certainty: isCertain && !mayBeFiltered ? certainty : 'weak',
     };
   });
 
