@@ -4,14 +4,14 @@ import { UserError } from '../common/user-error.ts';
 import { ANOMALY_PATTERNS } from './answer.ts';
 import type { AnomalyRow, HistoryAnswer, OperationRow } from './answer-schema.ts';
 import { type HistoryArguments, MODELS, type ModelName } from './arguments.ts';
-import { type Anomaly, Budget, type CheckResult } from './check.ts';
+import { CheckBudget, type CheckResult, type HistoryAnomaly } from './check.ts';
 import { checkBank, checkCounter, checkLongFork, checkSet } from './invariants.ts';
 import { checkLinearizability } from './linearizability/checker.ts';
-import { describeOperation, isFunction, type Operation, partition } from './operation.ts';
+import { type ClientOperation, describeOperation, isFunction, partition } from './operation.ts';
 import { loadHistory, pairEvents } from './read/load.ts';
 import { drawTimeline } from './render.ts';
 import { checkTransactions } from './transactions/checker.ts';
-import { formatValue, isList, isMap, type Value } from './value.ts';
+import { formatValue, type HistoryValue, isList, isMap } from './value.ts';
 
 /**
  * Checks whether a correct system could have produced a history of operations.
@@ -20,10 +20,10 @@ import { formatValue, isList, isMap, type Value } from './value.ts';
 export async function checkHistory(request: HistoryArguments, context: RunContext): Promise<HistoryAnswer> {
   const startMs = performance.now();
   const endMs = Math.min(startMs + request.timeout_ms, context.deadlineMs ?? Infinity);
-  const budget = new Budget(endMs, request.max_memory_mb * 2 ** 20, context.signal);
+  const budget = new CheckBudget(endMs, request.max_memory_mb * 2 ** 20, context.signal);
   const { root, file, events, warnings } = await loadHistory(request, context);
   const operations = pairEvents(events);
-  const choice: Choice =
+  const choice: ModelChoice =
     request.model === 'auto' ? chooseModel(operations) : { model: request.model, reason: '' };
   const check = await runCheck(operations, choice.model, request, budget);
   const notes = [...warnings, ...check.notes];
@@ -58,7 +58,7 @@ function summarize({ verdict, anomalies, progress }: CheckResult, model: string,
   return `${counted(operations, 'operation is', 'operations are')} consistent with the ${model} model`;
 }
 
-function anomalyRow({ type, summary, operations, count }: Anomaly): AnomalyRow {
+function anomalyRow({ type, summary, operations, count }: HistoryAnomaly): AnomalyRow {
   const pattern = ANOMALY_PATTERNS[type];
   return {
     type,
@@ -69,7 +69,7 @@ function anomalyRow({ type, summary, operations, count }: Anomaly): AnomalyRow {
   };
 }
 
-function operationRow(operation: Operation): OperationRow {
+function operationRow(operation: ClientOperation): OperationRow {
   const { line, endLine, process, outcome } = operation;
   return {
     line,
@@ -80,15 +80,15 @@ function operationRow(operation: Operation): OperationRow {
   };
 }
 
-interface Choice {
+interface ModelChoice {
   model: ModelName;
   reason: string;
 }
 
 /** Infers the model from the functions and values of a history. Throws a `UserError` if none fits. */
-function chooseModel(operations: readonly Operation[]): Choice {
+function chooseModel(operations: readonly ClientOperation[]): ModelChoice {
   const has = (name: string): boolean => operations.some(({ f }) => isFunction(f, name));
-  const chosen = (model: ModelName, reason: string): Choice => ({ model, reason });
+  const chosen = (model: ModelName, reason: string): ModelChoice => ({ model, reason });
   const parts = operations.flatMap(({ input }) => (isList(input) ? input.filter(isList) : []));
   const functions = new Set(parts.map(([f]) => f));
   if (functions.has('append')) return chosen('list-append', 'transactions append to lists');
@@ -99,7 +99,7 @@ function chooseModel(operations: readonly Operation[]): Choice {
   if (has('acquire') || has('release')) return chosen('mutex', 'operations acquire and release');
   if (has('enqueue') || has('dequeue')) return chosen('queue', 'operations enqueue and dequeue');
   const reads = operations.filter(({ f, outcome }) => outcome === 'ok' && isFunction(f, 'read'));
-  const readsReturn = (test: (value: Value) => boolean): boolean =>
+  const readsReturn = (test: (value: HistoryValue) => boolean): boolean =>
     reads.length > 0 && reads.every(({ output }) => output === null || test(output));
   if (has('transfer') || (!has('write') && !has('add') && readsReturn(isMap)))
     return chosen('bank', 'reads return account balances');
@@ -125,10 +125,10 @@ function chooseModel(operations: readonly Operation[]): Choice {
 
 /** Dispatches to the checker of a model. Throws a `UserError` for operations or options that it does not support. */
 async function runCheck(
-  operations: readonly Operation[],
+  operations: readonly ClientOperation[],
   model: ModelName,
   request: HistoryArguments,
-  budget: Budget,
+  budget: CheckBudget,
 ): Promise<CheckResult> {
   if (model === 'list-append' || model === 'rw-register')
     return checkTransactions(operations, model, request, budget);
@@ -150,21 +150,21 @@ async function runCheck(
 
 /** Checks each key separately and merges the results. */
 async function checkEachKey(
-  operations: readonly Operation[],
+  operations: readonly ClientOperation[],
   request: HistoryArguments,
-  check: (operations: readonly Operation[]) => Promise<CheckResult>,
+  check: (operations: readonly ClientOperation[]) => Promise<CheckResult>,
 ): Promise<CheckResult> {
   const parts = request.partition ? partition(operations) : [];
   if (parts.length < 2) return check(parts[0]?.operations ?? operations);
   const checks: CheckResult[] = [];
   for (const { key, operations } of parts) {
     const { anomalies, ...rest } = await check(operations);
-    const named = anomalies.map((one): Anomaly => ({ ...one, summary: `key ${key}: ${one.summary}` }));
+    const named = anomalies.map((found) => ({ ...found, summary: `key ${key}: ${found.summary}` }));
     checks.push({ ...rest, anomalies: named });
   }
   const verdicts = new Set(checks.map(({ verdict }) => verdict));
   const open = checks.find(({ progress }) => progress !== undefined)?.progress;
-  const counterexample = checks.find((one) => one.counterexample)?.counterexample;
+  const counterexample = checks.find((result) => result.counterexample)?.counterexample;
   return {
     verdict: verdicts.has('invalid') ? 'invalid' : verdicts.has('unknown') ? 'unknown' : 'valid',
     anomalies: checks.flatMap(({ anomalies }) => anomalies),

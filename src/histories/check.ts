@@ -1,25 +1,25 @@
 import { setImmediate } from 'node:timers/promises';
 import { increment } from '../common/counting.ts';
-import type { Operation } from './operation.ts';
+import type { ClientOperation } from './operation.ts';
 
-type Verdict = 'valid' | 'invalid' | 'unknown';
+type HistoryVerdict = 'valid' | 'invalid' | 'unknown';
 
 /** Behavior that a correct system does not show. */
-export interface Anomaly {
+export interface HistoryAnomaly {
   type: string;
   summary: string;
   /** The operations that demonstrate it, in invocation order. */
-  operations: readonly Operation[];
+  operations: readonly ClientOperation[];
   /** The total for this type, if it occurs more than once. */
   count?: number;
 }
 
 export interface CheckResult {
-  verdict: Verdict;
+  verdict: HistoryVerdict;
   /** Most severe first. */
-  anomalies: Anomaly[];
+  anomalies: HistoryAnomaly[];
   /** The smallest known set of operations that is contradictory regardless of the others. */
-  counterexample?: readonly Operation[];
+  counterexample?: readonly ClientOperation[];
   /** Why an unfinished check stopped, and how far it got. */
   progress?: string;
   /** Assumptions and limits of the check. */
@@ -34,11 +34,11 @@ const MAX_EXAMPLES = 3;
 
 /** Counts anomalies by type and keeps the first examples of each. */
 export class AnomalyList {
-  readonly #byType = new Map<string, Anomaly[]>();
+  readonly #byType = new Map<string, HistoryAnomaly[]>();
   readonly #counts = new Map<string, number>();
 
   /** @param summarize called only for the examples that are kept */
-  add(type: string, operations: readonly Operation[], summarize: () => string): void {
+  add(type: string, operations: readonly ClientOperation[], summarize: () => string): void {
     const kept = this.#byType.get(type) ?? [];
     this.#byType.set(type, kept);
     increment(this.#counts, type);
@@ -50,7 +50,7 @@ export class AnomalyList {
   }
 
   /** The examples of the selected types. The first example of each type carries the total count. */
-  select(includes: (type: string) => boolean): Anomaly[] {
+  select(includes: (type: string) => boolean): HistoryAnomaly[] {
     return [...this.#byType].flatMap(([type, [first, ...others]]) => {
       if (first === undefined || !includes(type)) return [];
       const count = this.#counts.get(type) ?? 1;
@@ -63,7 +63,7 @@ export class AnomalyList {
 const SLICE_MS = 40;
 
 /** The limits of a check: deadline, memory and cancellation. */
-export class Budget {
+export class CheckBudget {
   readonly endMs: number;
   readonly maxBytes: number;
   readonly #signal: AbortSignal | undefined;
@@ -90,8 +90,8 @@ export class Budget {
   }
 
   /** A budget that ends after `maxMs`, or with this one if that is sooner. */
-  limitTo(maxMs: number): Budget {
-    return new Budget(Math.min(this.endMs, performance.now() + maxMs), this.maxBytes, this.#signal);
+  limitTo(maxMs: number): CheckBudget {
+    return new CheckBudget(Math.min(this.endMs, performance.now() + maxMs), this.maxBytes, this.#signal);
   }
 
   /** Yields to the event loop. Throws the abort reason if the call was canceled. */

@@ -2,13 +2,13 @@ import { groupBy, tally } from '../common/collections.ts';
 import { highestFirst } from '../common/counting.ts';
 import { counted, plural } from '../common/plural.ts';
 import type { HistoryArguments } from './arguments.ts';
-import { AnomalyList, type Budget, type CheckResult } from './check.ts';
-import { describeClient, isFunction, type Operation, resolveFunction } from './operation.ts';
+import { AnomalyList, type CheckBudget, type CheckResult } from './check.ts';
+import { type ClientOperation, describeClient, isFunction, resolveFunction } from './operation.ts';
 import { externalReads, readTransactions } from './transactions/transaction.ts';
-import { formatValue, isList, isMap, jsonToValue, type Value, valueKey } from './value.ts';
+import { formatValue, type HistoryValue, isList, isMap, jsonToValue, valueKey } from './value.ts';
 
 /** Transfers between accounts: every read must return the same total, and no negative balance unless allowed. */
-export function checkBank(operations: readonly Operation[], request: HistoryArguments): CheckResult {
+export function checkBank(operations: readonly ClientOperation[], request: HistoryArguments): CheckResult {
   const anomalies = new AnomalyList();
   const reads = operations.flatMap((operation) => {
     const { f, outcome, output } = operation;
@@ -49,7 +49,7 @@ export function checkBank(operations: readonly Operation[], request: HistoryArgu
 }
 
 /** The sum of all balances. A plain number is the total itself. */
-function totalBalance(value: Value | undefined): number | undefined {
+function totalBalance(value: HistoryValue | undefined): number | undefined {
   if (typeof value === 'number') return value;
   if (!isMap(value)) return undefined;
   let total = 0;
@@ -71,8 +71,8 @@ interface Sums {
 }
 
 /** Every read of a counter must lie between the lowest and the highest value possible while it ran. */
-export function checkCounter(operations: readonly Operation[], request: HistoryArguments): CheckResult {
-  const events: { at: number; operation: Operation; ends: boolean }[] = [];
+export function checkCounter(operations: readonly ClientOperation[], request: HistoryArguments): CheckResult {
+  const events: { at: number; operation: ClientOperation; ends: boolean }[] = [];
   for (const operation of operations) {
     if (operation.outcome === 'fail') continue;
     events.push({ at: operation.calledAt, operation, ends: false });
@@ -81,7 +81,7 @@ export function checkCounter(operations: readonly Operation[], request: HistoryA
   events.sort((a, b) => a.at - b.at || Number(a.ends) - Number(b.ends));
   const anomalies = new AnomalyList();
   const sums: Sums = { addedByCalled: 0, addedByEnded: 0, subtractedByCalled: 0, subtractedByEnded: 0 };
-  const atCall = new Map<Operation, Sums>();
+  const atCall = new Map<ClientOperation, Sums>();
   const initial = typeof request.initial_value === 'number' ? request.initial_value : 0;
   let reads = 0;
   for (const { operation, ends } of events) {
@@ -109,7 +109,7 @@ export function checkCounter(operations: readonly Operation[], request: HistoryA
   return toResult(anomalies, reads);
 }
 
-function checkBounds(read: Operation, low: number, high: number, anomalies: AnomalyList): void {
+function checkBounds(read: ClientOperation, low: number, high: number, anomalies: AnomalyList): void {
   const { output } = read;
   if (typeof output !== 'number' || (output >= low && output <= high)) return;
   const who = `${describeClient(read)} read ${output}`;
@@ -123,8 +123,8 @@ function checkBounds(read: Operation, low: number, high: number, anomalies: Anom
 }
 
 interface GroupRead {
-  operation: Operation;
-  values: ReadonlyMap<string, Value>;
+  operation: ClientOperation;
+  values: ReadonlyMap<string, HistoryValue>;
   /** How many of the keys had a value. */
   written: number;
 }
@@ -134,10 +134,13 @@ interface GroupRead {
  * write that the other includes. Otherwise they observed two writes in different orders, which snapshot isolation
  * forbids.
  */
-export function checkLongFork(operations: readonly Operation[], request: HistoryArguments): CheckResult {
+export function checkLongFork(
+  operations: readonly ClientOperation[],
+  request: HistoryArguments,
+): CheckResult {
   const anomalies = new AnomalyList();
   const reads: GroupRead[] = [];
-  const writers = new Map<string, Operation>();
+  const writers = new Map<string, ClientOperation>();
   const rewritten: string[] = [];
   let others = 0;
   for (const transaction of readTransactions(operations, ['w', 'write'])) {
@@ -172,7 +175,7 @@ export function checkLongFork(operations: readonly Operation[], request: History
         writers.get(onlyLater),
         earlier.operation,
         later.operation,
-      ].filter((one) => one !== undefined);
+      ].filter((operation) => operation !== undefined);
       anomalies.add(
         'long-fork',
         involved.sort((a, b) => a.calledAt - b.calledAt),
@@ -198,12 +201,12 @@ export function checkLongFork(operations: readonly Operation[], request: History
   };
 }
 
-interface Element {
-  value: Value;
-  add: Operation;
+interface SetElement {
+  value: HistoryValue;
+  add: ClientOperation;
   /** The last-invoked read that contains it, and the last-invoked read that should have but does not. */
-  present?: Operation;
-  absent?: Operation;
+  present?: ClientOperation;
+  absent?: ClientOperation;
   /** When it was first known to exist: the completion of its add, or of a read that contains it. */
   knownAt: number;
 }
@@ -214,13 +217,14 @@ interface Element {
  * @param allowStale an element may be missing temporarily if it appears eventually
  */
 export async function checkSet(
-  operations: readonly Operation[],
+  operations: readonly ClientOperation[],
   allowStale: boolean,
-  budget: Budget,
+  budget: CheckBudget,
 ): Promise<CheckResult> {
   const anomalies = new AnomalyList();
-  const elements = new Map<string | number, Element>();
-  const reads: { operation: Operation; list: readonly Value[]; names: Set<string | number> }[] = [];
+  const elements = new Map<string | number, SetElement>();
+  const reads: { operation: ClientOperation; list: readonly HistoryValue[]; names: Set<string | number> }[] =
+    [];
   for (const operation of operations) {
     const { input, output, outcome, endedAt } = operation;
     if (resolveFunction(operation, ['add', 'read'], 'set') === 'add') {
@@ -259,8 +263,8 @@ export async function checkSet(
   }
   for (const { operation, names } of reads) {
     if (budget.shouldYield) await budget.pause();
-    let latest: Element | undefined;
-    let earliestMissing: Element | undefined;
+    let latest: SetElement | undefined;
+    let earliestMissing: SetElement | undefined;
     for (const [name, element] of elements) {
       if (names.has(name)) {
         if (element.add.calledAt > (latest?.add.calledAt ?? -1)) latest = element;
@@ -284,7 +288,7 @@ export async function checkSet(
 }
 
 function reportMissing(
-  { value, add, present, absent }: Element,
+  { value, add, present, absent }: SetElement,
   allowStale: boolean,
   anomalies: AnomalyList,
 ): void {
@@ -297,7 +301,12 @@ function reportMissing(
 }
 
 /** Reports a read that contains an element but lacks one whose add completed before that element's add began. */
-function reportReordered(read: Operation, missing: Element, present: Element, anomalies: AnomalyList): void {
+function reportReordered(
+  read: ClientOperation,
+  missing: SetElement,
+  present: SetElement,
+  anomalies: AnomalyList,
+): void {
   if (missing.add.endedAt >= present.add.calledAt || missing.add.endedAt < read.calledAt) return;
   anomalies.add(
     'causal-order-violation',
@@ -309,7 +318,7 @@ function reportReordered(read: Operation, missing: Element, present: Element, an
 
 /** Finds two reads of which neither is a subset of the other. No order of the adds explains both. */
 function findIncomparableReads(
-  reads: readonly { operation: Operation; names: ReadonlySet<string | number> }[],
+  reads: readonly { operation: ClientOperation; names: ReadonlySet<string | number> }[],
   anomalies: AnomalyList,
 ): void {
   const bySize = [...reads].sort((a, b) => a.names.size - b.names.size);

@@ -1,18 +1,18 @@
 import { groupBy } from '../common/collections.ts';
 import { quoteLine } from '../common/safety/quote-line.ts';
 import { UserError } from '../common/user-error.ts';
-import { formatValue, isList, type Value } from './value.ts';
+import { formatValue, type HistoryValue, isList } from './value.ts';
 
 /** Whether an operation took effect (`ok`), did not (`fail`), or may have (`info`). */
-export type Outcome = 'ok' | 'fail' | 'info';
+export type OperationOutcome = 'ok' | 'fail' | 'info';
 
 /** One record of a history: an invocation or a completion. */
 export interface HistoryEvent {
   process: string;
-  type: 'invoke' | Outcome;
+  type: 'invoke' | OperationOutcome;
   f: string;
-  key?: Value;
-  value: Value;
+  key?: HistoryValue;
+  value: HistoryValue;
   /** 1-based. */
   line: number;
   index?: number;
@@ -21,14 +21,14 @@ export interface HistoryEvent {
 }
 
 /** An invocation paired with its completion. */
-export interface Operation {
+export interface ClientOperation {
   process: string;
   f: string;
-  key?: Value;
-  input: Value;
+  key?: HistoryValue;
+  input: HistoryValue;
   /** The result. Equal to the input unless the outcome is `ok`. */
-  output: Value;
-  outcome: Outcome;
+  output: HistoryValue;
+  outcome: OperationOutcome;
   /** Positions in the event sequence. `endedAt` is `Infinity` if the outcome is unknown. */
   calledAt: number;
   endedAt: number;
@@ -39,7 +39,7 @@ export interface Operation {
 }
 
 /** Names the client of an operation in a message, with the line of its completion. */
-export function describeClient({ process, endLine, line }: Operation): string {
+export function describeClient({ process, endLine, line }: ClientOperation): string {
   return `process ${process} (line ${endLine ?? line})`;
 }
 
@@ -62,7 +62,7 @@ const ALIASES: Readonly<Record<string, readonly string[]>> = {
 
 /** The canonical name of an operation's function. Throws a `UserError` if the model has no such function. */
 export function resolveFunction<Name extends string>(
-  operation: Operation,
+  operation: ClientOperation,
   known: readonly Name[],
   model: string,
 ): Name {
@@ -86,7 +86,7 @@ const MAX_LIST_ELEMENTS = 4;
  * Formats an operation as `write 3`, `read -> 3`, `cas [1 2]` or `append x 1, r y [2 3]`, plus its key if it has
  * one.
  */
-export function describeOperation({ f, key, input, output, outcome }: Operation): string {
+export function describeOperation({ f, key, input, output, outcome }: ClientOperation): string {
   const value = outcome === 'ok' ? output : input;
   if (isList(value) && value.length > 0 && value.every((part) => isList(part) && part.length > 1)) {
     const parts = value.map((part) => (isList(part) ? part.map(abbreviate).join(' ') : ''));
@@ -102,7 +102,7 @@ export function describeOperation({ f, key, input, output, outcome }: Operation)
   );
 }
 
-function abbreviate(value: Value): string {
+function abbreviate(value: HistoryValue): string {
   if (!isList(value) || value.length <= MAX_LIST_ELEMENTS + 1) return formatValue(value);
   return `[…${value.length - MAX_LIST_ELEMENTS} ${value.slice(-MAX_LIST_ELEMENTS).map(formatValue).join(' ')}]`;
 }
@@ -110,7 +110,7 @@ function abbreviate(value: Value): string {
 /** The operations on one key. The key is undefined if the history has no keys. */
 export interface Partition {
   key: string | undefined;
-  operations: Operation[];
+  operations: ClientOperation[];
 }
 
 /**
@@ -118,15 +118,15 @@ export interface Partition {
  * `[key nil]` (Jepsen's independent keys) or the bare key, it is the first element of the pair. A history is
  * linearizable exactly if each key is (Herlihy and Wing, 1990).
  */
-export function partition(operations: readonly Operation[]): Partition[] {
+export function partition(operations: readonly ClientOperation[]): Partition[] {
   const keyed = hasKeyValuePairs(operations) ? operations.map(extractKey) : operations;
   const parts = groupBy(keyed, ({ key }) => (key === undefined ? undefined : formatValue(key)));
   return Array.from(parts, ([key, own]) => ({ key, operations: own }));
 }
 
-function hasKeyValuePairs(operations: readonly Operation[]): boolean {
-  const isPair = (value: Value): boolean => isList(value) && value.length === 2;
-  const isKeyQuery = (value: Value): boolean => (isList(value) ? value[1] === null : value !== null);
+function hasKeyValuePairs(operations: readonly ClientOperation[]): boolean {
+  const isPair = (value: HistoryValue): boolean => isList(value) && value.length === 2;
+  const isKeyQuery = (value: HistoryValue): boolean => (isList(value) ? value[1] === null : value !== null);
   const reads = operations.filter(({ f }) => isFunction(f, 'read'));
   return (
     reads.length > 0 &&
@@ -136,9 +136,9 @@ function hasKeyValuePairs(operations: readonly Operation[]): boolean {
   );
 }
 
-function extractKey(operation: Operation): Operation {
+function extractKey(operation: ClientOperation): ClientOperation {
   const { input, output } = operation;
-  const rest = (value: Value): Value => (isList(value) ? (value[1] ?? null) : value);
+  const rest = (value: HistoryValue): HistoryValue => (isList(value) ? (value[1] ?? null) : value);
   const [key, args] = isList(input) ? [input[0] ?? null, rest(input)] : [input, null];
   return { ...operation, key, input: args, output: rest(output) };
 }

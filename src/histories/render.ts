@@ -11,7 +11,7 @@ import {
 } from '../common/safety/markup.ts';
 import { truncateText } from '../common/shorten.ts';
 import type { HistoryAnswer, OperationRow } from './answer-schema.ts';
-import { describeOperation, type Operation } from './operation.ts';
+import { type ClientOperation, describeOperation } from './operation.ts';
 
 /** Renders the answer of `check_history` as compact Markdown with the same content as the JSON. */
 export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyle = PLAIN_STYLE): string {
@@ -60,22 +60,29 @@ const MAX_COLUMNS = 150;
  * invocations and completions, not durations. An operation that never completed is open to the right.
  * @param marked the operation to highlight
  */
-export function drawTimeline(operations: readonly Operation[], marked?: Operation): string | undefined {
+export function drawTimeline(
+  operations: readonly ClientOperation[],
+  marked?: ClientOperation,
+): string | undefined {
   if (operations.length < 2 || operations.length > MAX_OPERATIONS) return undefined;
   const diagrams = LABEL_WIDTHS.map((chars) => draw(operations, marked, chars));
   return diagrams.find((rows) => rows.every((row) => row.length <= MAX_COLUMNS))?.join('\n');
 }
 
-function draw(operations: readonly Operation[], marked: Operation | undefined, chars: number): string[] {
-  const label = (operation: Operation): string =>
+function draw(
+  operations: readonly ClientOperation[],
+  marked: ClientOperation | undefined,
+  chars: number,
+): string[] {
+  const label = (operation: ClientOperation): string =>
     ` ${truncateText(describeOperation(operation), chars)}${operation === marked ? ' <!>' : ''} `;
   const events = operations.flatMap((operation) => [
     { operation, at: operation.calledAt, ends: false },
     { operation, at: operation.endedAt, ends: true },
   ]);
   events.sort((a, b) => (a.at === b.at ? Number(a.ends) - Number(b.ends) : a.at - b.at));
-  const starts = new Map<Operation, number>();
-  const ends = new Map<Operation, number>();
+  const starts = new Map<ClientOperation, number>();
+  const ends = new Map<ClientOperation, number>();
   let column = 0;
   for (const { operation, ends: isEnd } of events) {
     const start = starts.get(operation);

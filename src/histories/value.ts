@@ -1,8 +1,14 @@
 /** A value read from EDN or JSON. Keywords, symbols and map keys are strings. */
-export type Value = null | boolean | number | string | readonly Value[] | ReadonlyMap<string, Value>;
+export type HistoryValue =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly HistoryValue[]
+  | ReadonlyMap<string, HistoryValue>;
 
 /** A string that is the same exactly for equal values. */
-export function canonicalize(value: Value): string {
+export function canonicalize(value: HistoryValue): string {
   if (typeof value === 'string') return JSON.stringify(value);
   if (value === null || typeof value !== 'object') return String(value);
   if (isList(value)) return `[${value.map(canonicalize).join(',')}]`;
@@ -11,7 +17,7 @@ export function canonicalize(value: Value): string {
 }
 
 /** Formats a value for messages: `3`, `abc`, `[1 2]`, `{x 1, y 2}`, `nil`. */
-export function formatValue(value: Value): string {
+export function formatValue(value: HistoryValue): string {
   if (value === null) return 'nil';
   if (value === '') return '""';
   if (typeof value !== 'object') return String(value);
@@ -19,16 +25,16 @@ export function formatValue(value: Value): string {
   return `{${[...value].map(([key, member]) => `${key} ${formatValue(member)}`).join(', ')}}`;
 }
 
-export function isList(value: Value | undefined): value is readonly Value[] {
+export function isList(value: HistoryValue | undefined): value is readonly HistoryValue[] {
   return Array.isArray(value);
 }
 
-export function isMap(value: Value | undefined): value is ReadonlyMap<string, Value> {
+export function isMap(value: HistoryValue | undefined): value is ReadonlyMap<string, HistoryValue> {
   return value instanceof Map;
 }
 
 /** Converts parsed JSON, such as a tool argument. Anything that is not JSON becomes null. */
-export function jsonToValue(json: unknown): Value {
+export function jsonToValue(json: unknown): HistoryValue {
   if (typeof json === 'string' || typeof json === 'boolean' || typeof json === 'number') return json;
   if (typeof json !== 'object' || json === null) return null;
   if (Array.isArray(json)) return json.map(jsonToValue);
@@ -36,6 +42,6 @@ export function jsonToValue(json: unknown): Value {
 }
 
 /** A `Map` key that is the same for equal values. */
-export function valueKey(value: Value): string | number {
+export function valueKey(value: HistoryValue): string | number {
   return typeof value === 'number' ? value : canonicalize(value);
 }

@@ -10,14 +10,14 @@ import { leadingRows } from '../common/size/choose-rows.ts';
 import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import type { DifferenceRow, StateAnswer } from './answer-schema.ts';
 import { describeDifference } from './describe.ts';
-import type { Difference } from './differences.ts';
+import type { StateDifference } from './differences.ts';
 import type { Value } from './value.ts';
 
 /** A comparison before it is cut to size. */
-export interface Comparison {
+export interface StateComparison {
   answer: StateAnswer;
   /** The requested page of differences, and the number of those after it. */
-  page: readonly Difference[];
+  page: readonly StateDifference[];
   later: number;
   /** The snapshots, which show whether a value is secret. */
   trees: readonly Value[];
@@ -45,7 +45,7 @@ const ABRIDGMENTS = LIST_LENGTHS.flatMap((length) => VALUE_CHARS.map((chars) => 
  * @param call the arguments of the call, for the follow-up calls
  */
 export function fitStateAnswer(
-  comparison: Comparison,
+  comparison: StateComparison,
   maxBytes: number,
   call: Readonly<Record<string, unknown>> & { offset?: number },
 ): StateAnswer {
@@ -70,7 +70,9 @@ export function fitStateAnswer(
   const field = commonField
     ? ` (${commonField.count} of all are in the field ${truncateText(commonField.name, 60)})`
     : '';
-  const describe = memoize((difference: Difference) => describeDifference(difference, answer.nodes, trees));
+  const describe = memoize((difference: StateDifference) =>
+    describeDifference(difference, answer.nodes, trees),
+  );
   const rows = Math.max(1, leadingRows(page, maxBytes, describe).length);
   return fitToSize<{ rows: number; abridgment?: Abridgment }, StateAnswer>(maxBytes, {
     caps: { rows },
@@ -109,8 +111,8 @@ export function fitStateAnswer(
 }
 
 function abridge(
-  difference: Difference,
-  { answer, trees }: Comparison,
+  difference: StateDifference,
+  { answer, trees }: StateComparison,
   { length, chars }: Abridgment,
   omitted: OmissionList,
 ): DifferenceRow {

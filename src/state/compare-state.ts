@@ -5,7 +5,7 @@ import type { RunContext } from '../common/run-context.ts';
 import { quoteLine } from '../common/safety/quote-line.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { UserError } from '../common/user-error.ts';
-import type { Comparison } from './answer.ts';
+import type { StateComparison } from './answer.ts';
 import type { StateAnswer } from './answer-schema.ts';
 import type { StateArguments } from './arguments.ts';
 import { describeTally } from './describe.ts';
@@ -18,7 +18,7 @@ import { findSnapshots } from './read/files.ts';
 import { FORMAT_NAMES } from './read/formats.ts';
 import { RELATIONS } from './relation.ts';
 import { RowKeys } from './rows.ts';
-import { Tally } from './tally.ts';
+import { DifferenceTally } from './tally.ts';
 import { findTextDifference } from './text-check.ts';
 
 /** Differences between two looks at the clock and the signal. */
@@ -28,7 +28,7 @@ const CHECK_EVERY = 256;
  * Compares one snapshot of each node.
  * @throws UserError if a path or pattern is invalid, or fewer than two snapshots are usable
  */
-export async function compareState(request: StateArguments, context: RunContext): Promise<Comparison> {
+export async function compareState(request: StateArguments, context: RunContext): Promise<StateComparison> {
   const ignore = new IgnorePatterns(request.ignore ?? []);
   const keys = new RowKeys(keyFields(request));
   const found = await findSnapshots(request.paths, context);
@@ -38,7 +38,7 @@ export async function compareState(request: StateArguments, context: RunContext)
 
   const { nodes, ignored } = identify(snapshots);
   const trees = snapshots.map(({ tree }) => tree);
-  const tally = new Tally(trees, request.offset + request.limit);
+  const tally = new DifferenceTally(trees, request.offset + request.limit);
   const isWalked = await walk(snapshots, ignored, tally, context);
   const limit = unread?.limit ?? (isWalked && !found.isLate ? undefined : 'time budget');
   const unusable = malformed.length + found.unusable;
@@ -122,7 +122,7 @@ function keyFields({ key = '' }: StateArguments): string[] {
 async function walk(
   snapshots: readonly Snapshot[],
   ignored: string[][],
-  tally: Tally,
+  tally: DifferenceTally,
   context: RunContext,
 ): Promise<boolean> {
   let count = 0;
@@ -139,7 +139,7 @@ async function walk(
   return true;
 }
 
-function verdictOf(tally: Tally, isPartial: boolean): StateAnswer['verdict'] {
+function verdictOf(tally: DifferenceTally, isPartial: boolean): StateAnswer['verdict'] {
   if (tally.total === 0) return isPartial ? 'unknown' : 'equal';
   return tally.totals.get('behind') === tally.total ? 'lagging' : 'diverged';
 }
@@ -163,7 +163,12 @@ function layoutWarnings(files: readonly string[]): string[] {
 }
 
 /** Points out arguments that had no effect, or that are missing. */
-function adviceOn(request: StateArguments, keys: RowKeys, ignore: IgnorePatterns, tally: Tally): string[] {
+function adviceOn(
+  request: StateArguments,
+  keys: RowKeys,
+  ignore: IgnorePatterns,
+  tally: DifferenceTally,
+): string[] {
   const advice = [
     ...(request.ignore ?? [])
       .filter((pattern) => !ignore.matched.has(pattern))

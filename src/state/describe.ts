@@ -3,13 +3,13 @@
 import { counted, plural } from '../common/plural.ts';
 import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
 import type { DifferenceRow, ValueRow } from './answer-schema.ts';
-import type { Difference } from './differences.ts';
+import type { StateDifference } from './differences.ts';
 import { formatPath } from './path.ts';
 import { type Caveat, RELATIONS, type Relation, writeTimeOf } from './relation.ts';
 import { numberByValue } from './scalars.ts';
 import { surroundingsAt } from './secrecy.ts';
 import { showValues } from './show-value.ts';
-import type { Tally } from './tally.ts';
+import type { DifferenceTally } from './tally.ts';
 import { isScalar, rowKeyOf, type Value } from './value.ts';
 import { formatVersion } from './version.ts';
 
@@ -28,7 +28,7 @@ const NAMES_SHOWN = 4;
 
 /** @param maxChars the limit for each path, value and version */
 export function describeDifference(
-  difference: Difference,
+  difference: StateDifference,
   nodes: readonly string[],
   trees: readonly Value[],
   maxChars: number = MAX_QUOTE_CHARS,
@@ -90,7 +90,7 @@ function isFilledList(value: Value | undefined): boolean {
 }
 
 /** Wall clocks cannot tell lag from concurrent writes, so they give a hint and no relation. */
-function describeTimes({ entries }: Difference, nodes: readonly string[]): string | undefined {
+function describeTimes({ entries }: StateDifference, nodes: readonly string[]): string | undefined {
   const times = entries.flatMap(({ node, value }) => {
     const written = writeTimeOf(value);
     return written ? { node, ...written } : [];
@@ -118,7 +118,7 @@ const MEANINGS: Readonly<Record<Relation, string>> = {
 };
 
 /** What the tally shows, as a sentence without its period. */
-export function describeTally(tally: Tally, nodes: readonly string[]): string {
+export function describeTally(tally: DifferenceTally, nodes: readonly string[]): string {
   if (tally.total === 0)
     return `${nodes.length === 2 ? 'Both' : `All ${nodes.length}`} snapshots hold the same state`;
   const lagging = [...tally.behind]

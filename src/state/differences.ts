@@ -1,8 +1,8 @@
 /** Walks the trees of all nodes at once and yields where they differ. The trees come from `share`. */
 import { isSecretName } from '../common/safety/mask-secrets.ts';
-import { type Role, roleOf } from './fields.ts';
-import type { Step } from './path.ts';
-import { type Caveat, type Judgment, judge, Scope, type Side, writeTimeOf } from './relation.ts';
+import { type FieldRole, roleOf } from './fields.ts';
+import type { PathStep } from './path.ts';
+import { type Caveat, type Judgment, judge, type NodeValue, VersionScope, writeTimeOf } from './relation.ts';
 import {
   canonicalText,
   type Fields,
@@ -21,32 +21,32 @@ import {
 } from './value.ts';
 import { countOf, findOrigin, findVersion, type Version } from './version.ts';
 
-export interface Difference extends Judgment {
-  path: readonly Step[];
+export interface StateDifference extends Judgment {
+  path: readonly PathStep[];
   /** Equal values are identical. */
-  sides: readonly Side[];
+  sides: readonly NodeValue[];
   /** The object that holds the value on each node, which may say when it was written. */
-  entries: readonly Side[];
+  entries: readonly NodeValue[];
 }
 
 /** Where the walk is. */
-interface Place {
-  path: readonly Step[];
-  scope: Scope | undefined;
-  entries: readonly Side[];
+interface WalkPosition {
+  path: readonly PathStep[];
+  scope: VersionScope | undefined;
+  entries: readonly NodeValue[];
   /** Members that are not compared as data, as paths from here. */
   skipped: readonly (readonly string[])[];
 }
 
-type Differences = Generator<Difference, void>;
+type Differences = Generator<StateDifference, void>;
 
 /** @param skipped paths of fields that only describe a snapshot */
-export function findDifferences(trees: readonly Value[], skipped: Place['skipped']): Differences {
+export function findDifferences(trees: readonly Value[], skipped: WalkPosition['skipped']): Differences {
   const sides = trees.map((value, node) => ({ node, value }));
   return visit(sides, { path: [], scope: undefined, entries: [], skipped });
 }
 
-function agree(sides: readonly Side[]): boolean {
+function agree(sides: readonly NodeValue[]): boolean {
   return sides.every(({ value }) => value === sides[0]?.value);
 }
 
@@ -58,7 +58,7 @@ function shapeOf(value: Value | undefined): string {
   return key === undefined ? 'object' : `rows ${key}`;
 }
 
-function* visit(sides: readonly Side[], place: Place): Differences {
+function* visit(sides: readonly NodeValue[], place: WalkPosition): Differences {
   if (agree(sides)) return;
   const shapes = new Set(sides.map(({ value }) => shapeOf(value)));
   // An empty list has no rows that would reveal its key.
@@ -72,7 +72,7 @@ function* visit(sides: readonly Side[], place: Place): Differences {
 }
 
 /** Scalars, values of different types, or an entry that some nodes lack. */
-function* visitMixed(sides: readonly Side[], place: Place): Differences {
+function* visitMixed(sides: readonly NodeValue[], place: WalkPosition): Differences {
   const { path } = place;
   const scope = scopeOf(sides, place);
   const entries = sides.some(({ value }) => isFields(value)) ? sides : place.entries;
@@ -94,11 +94,11 @@ function isSmall(value: Value | undefined): boolean {
   return Object.entries(value).every(([name, member]) => isScalar(member) || roleOf(name) === 'clock');
 }
 
-function* visitRows(sides: readonly Side[], place: Place): Differences {
+function* visitRows(sides: readonly NodeValue[], place: WalkPosition): Differences {
   const tables = sides.map(({ value }) => (isMapping(value) ? value : {}));
   const key = tables.map(rowKeyOf).find((name) => name !== undefined) ?? '';
   const origins = originsOfRows(sides, tables[0] ?? {});
-  const scope = origins ? new Scope(place.path, [], place.scope, origins) : place.scope;
+  const scope = origins ? new VersionScope(place.path, [], place.scope, origins) : place.scope;
   for (const id of namesToCompare(tables)) {
     const rows = membersOf(sides, id);
     if (!agree(rows))
@@ -107,7 +107,7 @@ function* visitRows(sides: readonly Side[], place: Place): Differences {
 }
 
 /** The id of the object on each node; undefined unless they differ. */
-function originsOf(sides: readonly Side[]): (string | undefined)[] | undefined {
+function originsOf(sides: readonly NodeValue[]): (string | undefined)[] | undefined {
   const origins: (string | undefined)[] = [];
   for (const { node, value } of sides) {
     const origin = findOrigin(value);
@@ -117,7 +117,7 @@ function originsOf(sides: readonly Side[]): (string | undefined)[] | undefined {
 }
 
 /** Lists in which all namesakes are different objects are from different systems: a missing row is not on its way. */
-function originsOfRows(sides: readonly Side[], first: Mapping): (string | undefined)[] | undefined {
+function originsOfRows(sides: readonly NodeValue[], first: Mapping): (string | undefined)[] | undefined {
   let origins: (string | undefined)[] | undefined;
   for (const id of namesOf(first)) {
     const rows = membersOf(sides, id);
@@ -128,16 +128,16 @@ function originsOfRows(sides: readonly Side[], first: Mapping): (string | undefi
   return origins;
 }
 
-function membersOf(sides: readonly Side[], name: string): Side[] {
+function membersOf(sides: readonly NodeValue[], name: string): NodeValue[] {
   return sides.map(({ node, value }) => ({ node, value: memberOf(value, name) }));
 }
 
 /** The scope inside an object: a new one if the object has a version on any node, or is not the same object. */
-function scopeOf(sides: readonly Side[], { path, scope }: Place): Scope | undefined {
+function scopeOf(sides: readonly NodeValue[], { path, scope }: WalkPosition): VersionScope | undefined {
   // The version in `metadata` is that of its parent.
   if (
     scope?.path.length === path.length - 1 &&
-    scope.versions.some((one) => one?.wrapper === path.at(-1) && one?.wrapper !== undefined)
+    scope.versions.some((version) => version?.wrapper !== undefined && version.wrapper === path.at(-1))
   )
     return scope;
   const versions: (Version | undefined)[] = [];
@@ -148,11 +148,11 @@ function scopeOf(sides: readonly Side[], { path, scope }: Place): Scope | undefi
   }
   const origins = [...found.keys()].some(findOrigin) ? originsOf(sides) : undefined;
   return origins || versions.some((version) => version !== undefined)
-    ? new Scope(path, versions, scope, origins)
+    ? new VersionScope(path, versions, scope, origins)
     : scope;
 }
 
-function* visitObjects(sides: readonly Side[], place: Place): Differences {
+function* visitObjects(sides: readonly NodeValue[], place: WalkPosition): Differences {
   const { path } = place;
   const scope = scopeOf(sides, place);
   const own = scope !== place.scope && scope !== undefined && areComparable(sides, scope) ? scope : undefined;
@@ -187,7 +187,7 @@ function* visitObjects(sides: readonly Side[], place: Place): Differences {
 }
 
 /** Whether all nodes have versions of one kind in the same fields. Otherwise those fields are compared as data. */
-function areComparable(sides: readonly Side[], scope: Scope): boolean {
+function areComparable(sides: readonly NodeValue[], scope: VersionScope): boolean {
   const first = sides[0]?.node ?? 0;
   const model = scope.versions[first];
   return sides.every(({ node }) => {
@@ -200,7 +200,7 @@ function areComparable(sides: readonly Side[], scope: Scope): boolean {
   });
 }
 
-function versionPaths(scope: Scope | undefined): string[][] {
+function versionPaths(scope: VersionScope | undefined): string[][] {
   return [...new Set(scope?.versions)].flatMap((version) =>
     (version?.fields ?? []).map(({ name }) =>
       version?.wrapper === undefined ? [name] : [version.wrapper, name],
@@ -210,10 +210,10 @@ function versionPaths(scope: Scope | undefined): string[][] {
 
 /** The fields of an entry are written together, so they are one difference. */
 function entryDifference(
-  sides: readonly Side[],
+  sides: readonly NodeValue[],
   names: readonly string[],
-  { path, scope, entries }: Place,
-): Difference {
+  { path, scope, entries }: WalkPosition,
+): StateDifference {
   const [name = ''] = names;
   if (names.length === 1) {
     const members = membersOf(sides, name);
@@ -231,7 +231,7 @@ function entryDifference(
 }
 
 /** Maps the value of each side, and makes equal results identical. */
-function project(sides: readonly Side[], select: (value: Value | undefined) => Value): Side[] {
+function project(sides: readonly NodeValue[], select: (value: Value | undefined) => Value): NodeValue[] {
   const results = new Map<Value | undefined, Value>();
   return sides.map(({ node, value }) => {
     if (!results.has(value)) {
@@ -242,14 +242,14 @@ function project(sides: readonly Side[], select: (value: Value | undefined) => V
   });
 }
 
-const PROGRESS: ReadonlySet<Role | undefined> = new Set(['applied', 'committed', 'logged', 'term']);
+const PROGRESS: ReadonlySet<FieldRole | undefined> = new Set(['applied', 'committed', 'logged', 'term']);
 
 /** Whether a field is a further position in a log, such as the commit index beside the applied index. */
-function isProgress(name: string, members: readonly Side[]): boolean {
+function isProgress(name: string, members: readonly NodeValue[]): boolean {
   return PROGRESS.has(roleOf(name)) && members.every(({ value }) => countOf(value) !== undefined);
 }
 
-function progressDifference(sides: readonly Side[], path: readonly Step[]): Difference {
+function progressDifference(sides: readonly NodeValue[], path: readonly PathStep[]): StateDifference {
   const counts = sides.map(({ value }) => countOf(value) ?? 0);
   const behind = sides
     .filter((_, i) => counts.some((count) => count > (counts[i] ?? 0)))
@@ -258,7 +258,7 @@ function progressDifference(sides: readonly Side[], path: readonly Step[]): Diff
 }
 
 /** Versions that differ. Where the data agrees, even concurrent clocks only mean that messages are under way. */
-function* versionDifference(sides: readonly Side[], scope: Scope): Differences {
+function* versionDifference(sides: readonly NodeValue[], scope: VersionScope): Differences {
   const first = sides[0]?.node ?? 0;
   const { fields = [], wrapper } = scope.versions[first] ?? {};
   if (sides.every(({ node }) => scope.order(first, node) === 'equal')) return;
@@ -294,7 +294,7 @@ const MAX_WHOLE_LIST = 8;
 const MAX_REORDERED = 20_000;
 
 /** Lists without ids. They are compared by position if they are equally long, else by the range in which they differ. */
-function* visitLists(sides: readonly Side[], place: Place): Differences {
+function* visitLists(sides: readonly NodeValue[], place: WalkPosition): Differences {
   const lists = [...new Set(sides.map(({ value }) => value))].filter((value) => Array.isArray(value));
   const [first = []] = lists;
   const shortest = Math.min(...lists.map((list) => list.length));
@@ -346,7 +346,7 @@ function* visitLists(sides: readonly Side[], place: Place): Differences {
 }
 
 /** For sets that each node prints in an order of its own, the members that not all have; else undefined. */
-function unsharedMembers(sides: readonly Side[], lists: readonly Value[][]): Side[] | undefined {
+function unsharedMembers(sides: readonly NodeValue[], lists: readonly Value[][]): NodeValue[] | undefined {
   // A secret is recognized by the item before it, so such a list stays together.
   if (!lists.every((list) => list.every((item) => isScalar(item) && !isSecretName(String(item)))))
     return undefined;

@@ -1,5 +1,5 @@
 /** What the usual names of fields mean. Case and separators do not count: `vectorClock` is `vector_clock`. */
-import { type Mapping, namesOf, Table, type Value } from './value.ts';
+import { LargeMapping, type Mapping, namesOf, type Value } from './value.ts';
 
 const ROLES = {
   /** Versions, from the most to the least telling. */
@@ -33,9 +33,9 @@ const ROLES = {
   wrapper: 'meta|metadata|header|info|raft|raftstate|status|replication|snapshot',
 };
 
-export type Role = keyof typeof ROLES;
+export type FieldRole = keyof typeof ROLES;
 
-const ROLE_NAMES = Object.keys(ROLES) as Role[];
+const ROLE_NAMES = Object.keys(ROLES) as FieldRole[];
 const ANY_ROLE = new RegExp(
   `^(?:${Object.values(ROLES)
     .map((names) => `(${names})`)
@@ -43,10 +43,10 @@ const ANY_ROLE = new RegExp(
 );
 const MAX_NAME_CHARS = 32;
 const MAX_REMEMBERED = 10_000;
-const remembered = new Map<string, Role | undefined>();
+const remembered = new Map<string, FieldRole | undefined>();
 
 /** The meaning of a field's name, if it has a usual one. */
-export function roleOf(name: string): Role | undefined {
+export function roleOf(name: string): FieldRole | undefined {
   if (remembered.has(name)) return remembered.get(name);
   if (name.length > MAX_NAME_CHARS || /\d/.test(name)) return undefined;
   const match = ANY_ROLE.exec(name.toLowerCase().replace(/[_\-@$ ]/g, ''));
@@ -59,7 +59,7 @@ export function roleOf(name: string): Role | undefined {
 /** A member whose name has a usual meaning. */
 export interface KnownField {
   name: string;
-  role: Role;
+  role: FieldRole;
   value: Value;
 }
 
@@ -68,16 +68,16 @@ const knownNames = new WeakMap<object, string[]>();
 /** The members of an object whose names have a usual meaning. The ids of rows have none. */
 export function knownFields(mapping: Mapping): KnownField[] {
   const fields: KnownField[] = [];
-  for (const name of mapping instanceof Table ? candidateNames(mapping) : namesOf(mapping)) {
+  for (const name of mapping instanceof LargeMapping ? candidateNames(mapping) : namesOf(mapping)) {
     const role = roleOf(name);
     if (role === undefined) continue;
-    const value = mapping instanceof Table ? mapping.get(name) : mapping[name];
+    const value = mapping instanceof LargeMapping ? mapping.get(name) : mapping[name];
     if (value !== undefined) fields.push({ name, role, value });
   }
   return fields;
 }
 
-function candidateNames({ key, base, changes }: Table): Set<string> {
+function candidateNames({ key, base, changes }: LargeMapping): Set<string> {
   if (key !== undefined) return new Set();
   const names = [base, changes].flatMap((members) => {
     const known = knownNames.get(members) ?? [...members.keys()].filter((name) => roleOf(name) !== undefined);

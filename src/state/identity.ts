@@ -17,7 +17,7 @@ export interface Snapshot {
   relaxed: ReadonlyMap<Relaxation, string>;
 }
 
-export interface Identity {
+export interface SnapshotNames {
   /** A distinct name for each snapshot. */
   nodes: string[];
   /** The paths of the fields that are not data. */
@@ -27,7 +27,7 @@ export interface Identity {
 const MAX_NAME_CHARS = 80;
 
 /** Only the top level and objects such as `meta` describe a snapshot. A `node` inside an entry is data. */
-export function identify(snapshots: readonly Snapshot[]): Identity {
+export function identify(snapshots: readonly Snapshot[]): SnapshotNames {
   const fields = new Map<string, KnownField & { path: string[] }>();
   // A client adds nothing to the names and values that it prints.
   for (const { tree } of snapshots.filter(({ pairOrder }) => pairOrder === undefined)) {

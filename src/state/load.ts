@@ -7,7 +7,7 @@ import type { RunContext } from '../common/run-context.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { AlternatingLists } from './alternating.ts';
 import { type Snapshot, SnapshotColumns } from './identity.ts';
-import { Normalizer, type Rules } from './normalize.ts';
+import { Normalizer, type NormalizingRules } from './normalize.ts';
 import type { IgnorePatterns } from './path.ts';
 import { readSnapshot, type SnapshotFile } from './read/files.ts';
 import { type Format, parseSnapshot } from './read/formats.ts';
@@ -17,16 +17,16 @@ import { arrangeLike, omitFields } from './shape.ts';
 import { share } from './share.ts';
 import { canonicalText, isFields, type Value } from './value.ts';
 
-type Limit = 'time budget' | 'memory limit';
+type ReadingLimit = 'time budget' | 'memory limit';
 
-export interface Loaded {
+export interface LoadedSnapshots {
   /** In the order of the files. */
   snapshots: Snapshot[];
   /** Why each unusable snapshot is unusable. */
   malformed: string[];
   warnings: string[];
   /** The files that were not read, and the limit that was reached. */
-  unread?: { files: SnapshotFile[]; limit: Limit };
+  unread?: { files: SnapshotFile[]; limit: ReadingLimit };
 }
 
 /** The share of the time budget for reading; the rest is for comparing. */
@@ -42,7 +42,7 @@ export async function loadSnapshots(
   keys: RowKeys,
   ignore: IgnorePatterns,
   context: RunContext,
-): Promise<Loaded> {
+): Promise<LoadedSnapshots> {
   const nowMs = performance.now();
   const deadlineMs = nowMs + ((context.deadlineMs ?? Infinity) - nowMs) * READING_SHARE;
   // Files of rows come last, because they adopt the layout of the others.
@@ -51,7 +51,7 @@ export async function loadSnapshots(
   const typing = typingOf(files);
   const lists = new AlternatingLists();
   let loader: Loader;
-  let loaded: Loaded;
+  let loaded: LoadedSnapshots;
   do {
     loader = new Loader({ keys, ignore, ...typing }, columns, lists, { ...context, deadlineMs });
     loaded = await loader.load(ordered);
@@ -65,7 +65,7 @@ export async function loadSnapshots(
   return loaded;
 }
 
-function typingOf(files: readonly SnapshotFile[]): Omit<Rules, 'keys' | 'ignore'> {
+function typingOf(files: readonly SnapshotFile[]): Omit<NormalizingRules, 'keys' | 'ignore'> {
   const formats = new Set(files.map(({ format }) => format));
   const mixes = (format: Format): boolean => formats.size > 1 && formats.has(format);
   const isUntyped = mixes('csv') || mixes('pairs') || mixes('reply');
@@ -83,8 +83,8 @@ function holdsRows({ format }: SnapshotFile): boolean {
 
 /** One pass over the files. */
 class Loader {
-  readonly #loaded: Loaded = { snapshots: [], malformed: [], warnings: [] };
-  readonly #rules: Rules;
+  readonly #loaded: LoadedSnapshots = { snapshots: [], malformed: [], warnings: [] };
+  readonly #rules: NormalizingRules;
   readonly #columns: SnapshotColumns;
   readonly #lists: AlternatingLists;
   readonly #context: RunContext;
@@ -93,7 +93,12 @@ class Loader {
   /** Whether any table has several rows. The first column of a single row, such as a count, is a value. */
   #hasRows = false;
 
-  constructor(rules: Rules, columns: SnapshotColumns, lists: AlternatingLists, context: RunContext) {
+  constructor(
+    rules: NormalizingRules,
+    columns: SnapshotColumns,
+    lists: AlternatingLists,
+    context: RunContext,
+  ) {
     this.#rules = rules;
     this.#columns = columns;
     this.#lists = lists;
@@ -109,7 +114,7 @@ class Loader {
     );
   }
 
-  async load(files: readonly SnapshotFile[]): Promise<Loaded> {
+  async load(files: readonly SnapshotFile[]): Promise<LoadedSnapshots> {
     const { deadlineMs = Infinity, onProgress } = this.#context;
     const totalBytes = sumBy(files, ({ bytes }) => bytes);
     this.#hasRows = files.some(({ hasRows }) => hasRows);
@@ -129,7 +134,7 @@ class Loader {
   }
 
   /** @returns the limit that kept the file from being read */
-  async #read(file: SnapshotFile): Promise<Limit | undefined> {
+  async #read(file: SnapshotFile): Promise<ReadingLimit | undefined> {
     try {
       const parsed = await this.#parse(file);
       if (parsed === undefined) return 'memory limit';

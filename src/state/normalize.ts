@@ -7,9 +7,9 @@ import { MalformedSnapshot } from './read/text.ts';
 import { indexRows, type RowKeys } from './rows.ts';
 import { numberByValue, typedScalar } from './scalars.ts';
 import { omitFields } from './shape.ts';
-import { type Fields, isFields, MAX_DEPTH, MAX_FIELDS, setField, Table, type Value } from './value.ts';
+import { type Fields, isFields, LargeMapping, MAX_DEPTH, MAX_FIELDS, setField, type Value } from './value.ts';
 
-export interface Rules {
+export interface NormalizingRules {
   keys: RowKeys;
   ignore: IgnorePatterns;
   /** Set if formats are mixed that spell numbers differently: `1.50` is then `1.5`. */
@@ -43,11 +43,11 @@ export class Normalizer {
   repeated: { key: string; id: string } | undefined;
   /** The rules for mixed formats that changed a value, each with the name of the first such field. */
   readonly relaxed = new Map<Relaxation, string>();
-  readonly #rules: Rules;
+  readonly #rules: NormalizingRules;
   readonly #isTable: boolean;
 
   /** @param isTable whether the first columns of the snapshot may identify its rows */
-  constructor(rules: Rules, isTable: boolean) {
+  constructor(rules: NormalizingRules, isTable: boolean) {
     this.#rules = rules;
     this.#isTable = isTable;
   }
@@ -70,7 +70,7 @@ export class Normalizer {
     if (depth > MAX_DEPTH) throw new MalformedSnapshot(`it is nested more than ${MAX_DEPTH} levels deep`);
     if (Array.isArray(value)) return this.#visitList(value, name, state, depth);
     const mapping = this.#rules.nestsNames ? nestDottedNames(value) : value;
-    if (mapping instanceof Table) return this.#visitMembers(mapping.base, undefined, state, depth);
+    if (mapping instanceof LargeMapping) return this.#visitMembers(mapping.base, undefined, state, depth);
     const names = Object.keys(mapping);
     if (names.length <= MAX_FIELDS) return this.#visitFields(mapping, names, state, depth);
     const members = new Members<Value>();
@@ -121,7 +121,12 @@ export class Normalizer {
     return dropped === undefined ? fields : omitFields(fields, (name) => dropped.includes(name));
   }
 
-  #visitMembers(members: Members<Value>, key: string | undefined, state: IgnoreState, depth: number): Table {
+  #visitMembers(
+    members: Members<Value>,
+    key: string | undefined,
+    state: IgnoreState,
+    depth: number,
+  ): LargeMapping {
     const mayChange = state.length > 0 || this.#rules.unifiesNumbers;
     members.forEach((value, name, position) => {
       if (!mayChange && isFinal(value)) return;
@@ -129,7 +134,7 @@ export class Normalizer {
       if (result === undefined) members.deleteAt(position);
       else members.values[position] = result;
     });
-    return new Table(members, key);
+    return new LargeMapping(members, key);
   }
 
   #visitList(list: Value[], name: string, state: IgnoreState, depth: number): Value {

@@ -4,7 +4,7 @@ import { matchesParts } from '../common/text-search.ts';
 import { UserError } from '../common/user-error.ts';
 
 /** A member's name, a position in a list, a range of positions, or the id of a row and the fields it is made of. */
-export type Step = string | number | { from: number; to: number } | { key: string; id: string };
+export type PathStep = string | number | { from: number; to: number } | { key: string; id: string };
 
 /** The member that holds the value of `a` if key=value text also sets `a.b`. Paths leave it out. */
 export const OWN_VALUE = '(value)';
@@ -13,7 +13,7 @@ const PLAIN_NAME = /^[^\s.[\]"*]+$/;
 const PLAIN_ID = /^[^[\]"*]*$/;
 
 /** Writes `users[id=7].emails[0]`, or `hosts["db.example"]` for a name with special characters. The root is `$`. */
-export function formatPath(path: readonly Step[]): string {
+export function formatPath(path: readonly PathStep[]): string {
   const parts = path.map((step, i) => {
     if (typeof step === 'number') return `[${step}]`;
     if (typeof step === 'string') {
@@ -27,18 +27,18 @@ export function formatPath(path: readonly Step[]): string {
 }
 
 /** One step of a pattern. It stands for any number of steps, or holds the literal parts between its wildcards. */
-type Matcher = 'any-depth' | readonly string[];
+type StepPattern = 'any-depth' | readonly string[];
 
 /** How far one pattern has matched. */
-interface Position {
+interface PatternPosition {
   readonly pattern: string;
   /** Both are undefined at the end of the pattern. */
-  readonly matcher?: Matcher;
-  readonly next?: Position;
+  readonly matcher?: StepPattern;
+  readonly next?: PatternPosition;
 }
 
 /** The patterns that can still match below a path. */
-export type IgnoreState = readonly Position[];
+export type IgnoreState = readonly PatternPosition[];
 
 const NOTHING: IgnoreState = [];
 const SEGMENT = /\.?(?:\[([^[\]"=]*=)?("(?:[^"\\]|\\.)*")\]|\[([^[\]"]*)\]|([^.[\]]+))/y;
@@ -51,7 +51,7 @@ export class IgnorePatterns {
   /** @throws UserError if a pattern is malformed */
   constructor(patterns: readonly string[]) {
     const positions = patterns.map((pattern) =>
-      parsePattern(pattern).reduceRight<Position>((next, matcher) => ({ pattern, matcher, next }), {
+      parsePattern(pattern).reduceRight<PatternPosition>((next, matcher) => ({ pattern, matcher, next }), {
         pattern,
       }),
     );
@@ -83,9 +83,9 @@ function union(a: IgnoreState, b: IgnoreState): IgnoreState {
 }
 
 function advance(state: IgnoreState, name: string): IgnoreState {
-  const below: Position[] = [];
+  const below: PatternPosition[] = [];
   for (const position of state) {
-    let at: Position | undefined = position;
+    let at: PatternPosition | undefined = position;
     for (; at?.matcher === 'any-depth'; at = at.next) if (!below.includes(at)) below.push(at);
     if (at?.matcher && at.next && matchesParts(at.matcher, name) && !below.includes(at.next))
       below.push(at.next);
@@ -93,10 +93,10 @@ function advance(state: IgnoreState, name: string): IgnoreState {
   return below;
 }
 
-function parsePattern(pattern: string): Matcher[] {
+function parsePattern(pattern: string): StepPattern[] {
   const isAnchored = /^\$[.[]/.test(pattern);
   const text = (isAnchored ? pattern.slice(1) : pattern).replace(/^\.\./, '**.');
-  const matchers: Matcher[] = [];
+  const matchers: StepPattern[] = [];
   for (let at = 0; at < text.length; at = SEGMENT.lastIndex) {
     SEGMENT.lastIndex = at;
     const [, key = '', quoted, bracketed, name] = SEGMENT.exec(text) ?? malformed(pattern);

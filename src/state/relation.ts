@@ -1,6 +1,6 @@
 /** Judges whether different values are lag, concurrent updates or a broken merge. */
 import { knownFields, timeOf } from './fields.ts';
-import type { Step } from './path.ts';
+import type { PathStep } from './path.ts';
 import { isFields, type Value } from './value.ts';
 import { compareVersions, type Order, type Version } from './version.ts';
 
@@ -9,16 +9,16 @@ export const RELATIONS = ['same-version', 'concurrent', 'unknown', 'behind'] as 
 export type Relation = (typeof RELATIONS)[number];
 
 /** What one node has at a path. Nodes are numbered in the order of their snapshots. */
-export interface Side {
+export interface NodeValue {
   node: number;
   value: Value | undefined;
 }
 
 /** The versions of one object on each node, within those of the objects around it. */
-export class Scope {
-  readonly path: readonly Step[];
+export class VersionScope {
+  readonly path: readonly PathStep[];
   readonly versions: readonly (Version | undefined)[];
-  readonly outer: Scope | undefined;
+  readonly outer: VersionScope | undefined;
   /** Whether a difference was judged by these versions, and therefore shows them. */
   isUsed = false;
   /** The versions of a snapshot judge many differences, so their orders are kept. */
@@ -27,9 +27,9 @@ export class Scope {
 
   /** @param origins the id of the object on each node, if these differ */
   constructor(
-    path: readonly Step[],
+    path: readonly PathStep[],
     versions: readonly (Version | undefined)[],
-    outer: Scope | undefined,
+    outer: VersionScope | undefined,
     origins: readonly (string | undefined)[] = [],
   ) {
     this.#origins = origins;
@@ -75,13 +75,13 @@ export interface Judgment {
   /** The nodes whose value is older than that of another node. */
   behind: number[];
   /** The versions that decided the relation. */
-  scope?: Scope | undefined;
+  scope?: VersionScope | undefined;
   caveat?: Caveat | undefined;
 }
 
-interface Evidence {
+interface PairJudgment {
   order: Order | undefined;
-  scope?: Scope | undefined;
+  scope?: VersionScope | undefined;
   caveat?: Caveat;
 }
 
@@ -94,12 +94,12 @@ const RELATION_OF_ORDER: Readonly<Record<Order, Relation>> = {
 
 /** Judges each pair of nodes that differ, and returns the most telling relation. */
 export function judge(
-  sides: readonly Side[],
-  scope: Scope | undefined,
-  differ: (a: Side, b: Side) => boolean = (a, b) => a.value !== b.value,
+  sides: readonly NodeValue[],
+  scope: VersionScope | undefined,
+  differ: (a: NodeValue, b: NodeValue) => boolean = (a, b) => a.value !== b.value,
 ): Judgment {
   const behind = new Set<number>();
-  let worst: Evidence = { order: undefined };
+  let worst: PairJudgment = { order: undefined };
   let worstRank: number = RELATIONS.length;
   for (const [i, a] of sides.entries()) {
     for (let j = i + 1; j < sides.length; j++) {
@@ -125,7 +125,7 @@ export function judge(
   };
 }
 
-function weigh(a: Side, b: Side, scope: Scope | undefined): Evidence {
+function weigh(a: NodeValue, b: NodeValue, scope: VersionScope | undefined): PairJudgment {
   if (scope?.areUnrelated(a.node, b.node)) return { order: undefined, caveat: 'unrelated' };
   if (a.value === undefined) return weighMissing(a, b, scope, 'before');
   if (b.value === undefined) return weighMissing(b, a, scope, 'after');
@@ -136,7 +136,7 @@ function weigh(a: Side, b: Side, scope: Scope | undefined): Evidence {
   return hasSeenAll ? { ...nearest, caveat: 'equal-snapshots' } : nearest;
 }
 
-function nearestOrder(a: number, b: number, innermost: Scope | undefined): Evidence {
+function nearestOrder(a: number, b: number, innermost: VersionScope | undefined): PairJudgment {
   for (let scope = innermost; scope !== undefined; scope = scope.outer) {
     const order = scope.order(a, b);
     if (order !== undefined) return { order, scope };
@@ -146,11 +146,11 @@ function nearestOrder(a: number, b: number, innermost: Scope | undefined): Evide
 
 /** @param lag the order that says that the node without the entry is behind */
 function weighMissing(
-  lacking: Side,
-  holder: Side,
-  scope: Scope | undefined,
+  lacking: NodeValue,
+  holder: NodeValue,
+  scope: VersionScope | undefined,
   lag: 'before' | 'after',
-): Evidence {
+): PairJudgment {
   const around =
     lag === 'before'
       ? nearestOrder(lacking.node, holder.node, scope)

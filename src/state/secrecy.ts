@@ -3,7 +3,7 @@ import { isSecretField, isSecretName } from '../common/safety/mask-secrets.ts';
 import { isCardField } from '../common/safety/secrets/cards.ts';
 import { holdsSecretData } from '../common/safety/secrets/kubernetes.ts';
 import { isSecretNeighbor, PAIR_NAME, PAIR_VALUE, pairName } from '../common/safety/secrets/neighbors.ts';
-import type { Step } from './path.ts';
+import type { PathStep } from './path.ts';
 import { isFields, isScalar, memberOf, type Value } from './value.ts';
 
 /** A place in the snapshots, with what the places around it say about it. */
@@ -18,12 +18,12 @@ export interface Surroundings {
   isSecret: boolean;
 }
 
-export function surroundingsAt(trees: readonly Value[], path: readonly Step[]): Surroundings {
+export function surroundingsAt(trees: readonly Value[], path: readonly PathStep[]): Surroundings {
   return path.reduce(enter, { values: trees, names: [], kinds: [], isSecret: false });
 }
 
 /** The surroundings one step further down. */
-export function enter(outer: Surroundings, step: Step): Surroundings {
+export function enter(outer: Surroundings, step: PathStep): Surroundings {
   const parents = [...new Set(outer.values)];
   if (typeof step === 'number' || (typeof step === 'object' && 'from' in step)) {
     const at = typeof step === 'number' ? step : step.from;

@@ -3,13 +3,13 @@ import { Members } from './members.ts';
 import {
   isEqual,
   isMapping,
+  LargeMapping,
   type Mapping,
   memberOf,
   namesToCompare,
   rowKeyOf,
   setField,
   sizeOf,
-  Table,
   type Value,
 } from './value.ts';
 
@@ -27,7 +27,7 @@ export function share(value: Value, earlier: readonly (Value | undefined)[]): Va
     .filter(isMapping)
     .filter((other) => rowKeyOf(other) === rowKeyOf(value));
   let shared: Mapping = value;
-  if (value instanceof Table) shared = shareTable(value, others);
+  if (value instanceof LargeMapping) shared = shareTable(value, others);
   else
     for (const [name, member] of Object.entries(value))
       setField(value, name, shareMember(member, name, others));
@@ -57,15 +57,15 @@ function shareList(list: Value[], others: readonly Value[][]): Value[] {
 }
 
 /** Expresses a table as changes to an earlier one, unless that is much smaller. */
-function shareTable(table: Table, others: readonly Mapping[]): Table {
-  const tables = others.filter((other) => other instanceof Table);
+function shareTable(table: LargeMapping, others: readonly Mapping[]): LargeMapping {
+  const tables = others.filter((other) => other instanceof LargeMapping);
   const base = tables.find((other) => other.base.size * 2 >= table.size)?.base;
   if (base === undefined) {
     const members = new Members<Value>();
     table.base.forEach((member, name) => {
       members.set(detach(name), shareMember(member, name, others));
     });
-    return new Table(members, table.key);
+    return new LargeMapping(members, table.key);
   }
   const changes = new Map<string, Value | undefined>();
   let inBase = 0;
@@ -79,7 +79,7 @@ function shareTable(table: Table, others: readonly Mapping[]): Table {
       if (table.base.get(name) === undefined) changes.set(name, undefined);
     });
   }
-  return new Table(base, table.key, changes, table.size);
+  return new LargeMapping(base, table.key, changes, table.size);
 }
 
 function hasSameMembers(a: Mapping, b: Mapping): boolean {

@@ -1,5 +1,5 @@
 import { increment } from '../common/counting.ts';
-import type { Difference } from './differences.ts';
+import type { StateDifference } from './differences.ts';
 import { RELATIONS, type Relation } from './relation.ts';
 import type { Value } from './value.ts';
 
@@ -7,7 +7,7 @@ import type { Value } from './value.ts';
 const MAX_FIELDS_COUNTED = 1000;
 
 /** Counts all differences, groups the nodes by them, and keeps the most telling ones. */
-export class Tally {
+export class DifferenceTally {
   readonly totals = new Map<Relation, number>();
   /** The number of differences in which each node is behind. */
   readonly behind = new Map<number, number>();
@@ -22,7 +22,7 @@ export class Tally {
   positional = 0;
   /** The group of each node, named after its first member. */
   #groups: number[];
-  readonly #byRank: Difference[][] = [...RELATIONS, 'version-only'].map(() => []);
+  readonly #byRank: StateDifference[][] = [...RELATIONS, 'version-only'].map(() => []);
   readonly #kept: number;
   /** Snapshots of a single row need no key. */
   readonly #hasRows: boolean;
@@ -34,7 +34,7 @@ export class Tally {
     this.#kept = kept;
   }
 
-  add(difference: Difference): void {
+  add(difference: StateDifference): void {
     const { relation, caveat, scope, path } = difference;
     this.#split(difference);
     const isVersion = caveat === 'version-only';
@@ -64,7 +64,7 @@ export class Tally {
   }
 
   /** The kept differences, most telling first. */
-  ranked(): Difference[] {
+  ranked(): StateDifference[] {
     return this.#byRank.flat().slice(0, this.#kept);
   }
 
@@ -76,7 +76,7 @@ export class Tally {
     return groups.sort((a, b) => b.length - a.length);
   }
 
-  #split({ sides }: Difference): void {
+  #split({ sides }: StateDifference): void {
     const before = this.#groups;
     const values: unknown[] = [];
     for (const { node, value } of sides) values[node] = value;

@@ -3,7 +3,7 @@ import { Members } from './members.ts';
 
 /** An integer beyond 2^53 is a bigint, and no other number is. A decimal that a float cannot hold is a string. */
 export type Scalar = null | boolean | number | bigint | string;
-export type Value = Scalar | Value[] | Fields | Table;
+export type Value = Scalar | Value[] | Fields | LargeMapping;
 
 /** A small object. Its keys are untrusted: use {@link memberOf} and {@link setField}. */
 export interface Fields {
@@ -11,12 +11,12 @@ export interface Fields {
 }
 
 /** Anything whose members have names and no order. */
-export type Mapping = Fields | Table;
+export type Mapping = Fields | LargeMapping;
 
 const NO_CHANGES: ReadonlyMap<string, Value | undefined> = new Map();
 
 /** A large object, or a list of rows by id. Tables of several snapshots can share a base and hold only their changes. */
-export class Table {
+export class LargeMapping {
   readonly base: Members<Value>;
   /** `undefined` removes a member of the base. */
   readonly changes: ReadonlyMap<string, Value | undefined>;
@@ -51,7 +51,7 @@ export function isMapping(value: Value | undefined): value is Mapping {
 }
 
 export function isFields(value: Value | undefined): value is Fields {
-  return isMapping(value) && !(value instanceof Table);
+  return isMapping(value) && !(value instanceof LargeMapping);
 }
 
 export function isScalar(value: Value | undefined): value is Scalar {
@@ -68,22 +68,22 @@ export function isCommandLine(value: Value | undefined): boolean {
 
 /** The fields that identify the rows of a list; undefined for any other value. */
 export function rowKeyOf(value: Value | undefined): string | undefined {
-  return value instanceof Table ? value.key : undefined;
+  return value instanceof LargeMapping ? value.key : undefined;
 }
 
 /** A member of a mapping; undefined if there is none, or if the value is no mapping. */
 export function memberOf(value: Value | undefined, name: string): Value | undefined {
   if (!isMapping(value)) return undefined;
-  if (value instanceof Table) return value.get(name);
+  if (value instanceof LargeMapping) return value.get(name);
   return Object.hasOwn(value, name) ? value[name] : undefined;
 }
 
 export function namesOf(mapping: Mapping): Iterable<string> {
-  return mapping instanceof Table ? mapping.names() : Object.keys(mapping);
+  return mapping instanceof LargeMapping ? mapping.names() : Object.keys(mapping);
 }
 
 export function sizeOf(mapping: Mapping): number {
-  return mapping instanceof Table ? mapping.size : Object.keys(mapping).length;
+  return mapping instanceof LargeMapping ? mapping.size : Object.keys(mapping).length;
 }
 
 /** Sets an own property, even one named `__proto__`. */
@@ -112,16 +112,19 @@ export class MappingBuilder {
   }
 
   build(): Mapping {
-    return this.#large === undefined ? this.#fields : new Table(this.#large);
+    return this.#large === undefined ? this.#fields : new LargeMapping(this.#large);
   }
 }
 
 /** The names whose members may differ between mappings. For tables with one base, these are just their changes. */
 export function* namesToCompare(mappings: readonly Mapping[]): Generator<string> {
   const seen = new Set<string>();
-  const bases = new Set(mappings.map((mapping) => (mapping instanceof Table ? mapping.base : mapping)));
+  const bases = new Set(
+    mappings.map((mapping) => (mapping instanceof LargeMapping ? mapping.base : mapping)),
+  );
   for (const mapping of new Set(mappings)) {
-    const names = bases.size === 1 && mapping instanceof Table ? mapping.changes.keys() : namesOf(mapping);
+    const names =
+      bases.size === 1 && mapping instanceof LargeMapping ? mapping.changes.keys() : namesOf(mapping);
     for (const name of names) if (seen.size < seen.add(name).size) yield name;
   }
 }
@@ -135,7 +138,7 @@ export function isEqual(a: Value | undefined, b: Value | undefined): boolean {
     return a.every((item, i) => isEqual(item, b[i]));
   }
   if (rowKeyOf(a) !== rowKeyOf(b)) return false;
-  if (!(a instanceof Table) && !(b instanceof Table)) return areEqualFields(a, b);
+  if (!(a instanceof LargeMapping) && !(b instanceof LargeMapping)) return areEqualFields(a, b);
   if (sizeOf(a) !== sizeOf(b)) return false;
   for (const name of namesOf(a)) if (!isEqual(memberOf(a, name), memberOf(b, name))) return false;
   return true;

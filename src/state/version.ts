@@ -1,5 +1,5 @@
 /** Finds the vector clock or version of an object, and orders versions. */
-import { type KnownField, knownFields, type Role } from './fields.ts';
+import { type FieldRole, type KnownField, knownFields } from './fields.ts';
 import {
   canonicalText,
   isFields,
@@ -13,7 +13,7 @@ import {
 
 type Count = number | bigint;
 
-type Reading =
+type VersionValue =
   /** One counter per node. A missing one is zero. */
   | { kind: 'vector'; counts: ReadonlyMap<string, Count> }
   /** Counters from the most significant on. Equal counters with different tags are branches, as in `3-a1f9`. */
@@ -22,7 +22,7 @@ type Reading =
   | { kind: 'log'; term: Count; index: Count };
 
 export interface Version {
-  reading: Reading;
+  reading: VersionValue;
   /** The fields that it was read from. */
   fields: readonly KnownField[];
   /** The member that holds those fields, if the object does not hold them itself. */
@@ -31,7 +31,7 @@ export interface Version {
 
 export type Order = 'before' | 'after' | 'equal' | 'concurrent';
 
-const PRIORITY: readonly Role[] = [
+const PRIORITY: readonly FieldRole[] = [
   'clock',
   'applied',
   'committed',
@@ -42,7 +42,7 @@ const PRIORITY: readonly Role[] = [
   'sequence',
   'epoch',
 ];
-const LOG_POSITIONS: ReadonlySet<Role> = new Set(['applied', 'committed', 'logged', 'index']);
+const LOG_POSITIONS: ReadonlySet<FieldRole> = new Set(['applied', 'committed', 'logged', 'index']);
 
 /** The version of an object, from its own fields or else from a member such as `metadata`. */
 export function findVersion(mapping: Mapping): Version | undefined {
@@ -110,7 +110,7 @@ export function countOf(value: Value | undefined): Count | undefined {
   return digits === undefined ? undefined : BigInt(digits);
 }
 
-function readVersion(value: Value): Reading | undefined {
+function readVersion(value: Value): VersionValue | undefined {
   const count = countOf(value);
   if (count !== undefined) return { kind: 'counter', counts: [count] };
   if (typeof value === 'string') return readText(value);
@@ -120,14 +120,14 @@ function readVersion(value: Value): Reading | undefined {
 
 const WALL_PART = /^(?:wall|physical)(?:_?time)?$/i;
 
-function readObject(mapping: Mapping): Reading | undefined {
+function readObject(mapping: Mapping): VersionValue | undefined {
   const names = [...namesOf(mapping)];
   // The version of a program says nothing about its data.
   if (names.includes('major')) return undefined;
   const wall = countOf(memberOf(mapping, names.find((name) => WALL_PART.test(name)) ?? 'wall'));
   const logical = countOf(memberOf(mapping, 'logical') ?? memberOf(mapping, 'counter'));
   // Other members, such as the writer, tell apart versions with equal counters.
-  const tagged = (counts: readonly Count[]): Reading => ({
+  const tagged = (counts: readonly Count[]): VersionValue => ({
     kind: 'counter',
     counts,
     tag: canonicalText(mapping),
@@ -137,7 +137,7 @@ function readObject(mapping: Mapping): Reading | undefined {
   const inner = versionIn(knownFields(mapping));
   if (inner?.fields.length === names.length) return inner.reading;
   if (inner?.reading.kind === 'counter') return tagged(inner.reading.counts);
-  const members = names.map((name): Component => [name, memberOf(mapping, name)]);
+  const members = names.map((name): ClockEntry => [name, memberOf(mapping, name)]);
   const isRows = members.every(([, member]) => isFields(member));
   const only = members.length === 1 ? members[0]?.[1] : undefined;
   return (
@@ -146,10 +146,10 @@ function readObject(mapping: Mapping): Reading | undefined {
   );
 }
 
-type Component = readonly [node: string, count: Value | undefined];
+type ClockEntry = readonly [node: string, count: Value | undefined];
 
 /** An item of a clock that is a list: `3`, `["a", 3]` or `{"node": "a", "counter": 3}`. */
-function readComponent(item: Value, position: number): Component {
+function readComponent(item: Value, position: number): ClockEntry {
   if (Array.isArray(item)) return [String(item[0]), item.length === 2 ? item[1] : undefined];
   if (!isFields(item)) return [String(position), item];
   const members = Object.entries(item);
@@ -158,7 +158,7 @@ function readComponent(item: Value, position: number): Component {
   return [String(node?.[1]), count?.[1]];
 }
 
-function readVector(components: readonly Component[]): Reading | undefined {
+function readVector(components: readonly ClockEntry[]): VersionValue | undefined {
   const counts = new Map<string, Count>();
   for (const [node, value] of components) {
     const count = countOf(value);
@@ -171,7 +171,7 @@ function readVector(components: readonly Component[]): Reading | undefined {
 const MAX_TEXT_CHARS = 10_000;
 
 /** `a:1,b:2`, `{"a": 1}`, `[1, 2]`, a GTID set without gaps, a PostgreSQL LSN or a CouchDB revision. */
-function readText(text: string): Reading | undefined {
+function readText(text: string): VersionValue | undefined {
   if (text.length > MAX_TEXT_CHARS || /^\d{4}-\d\d-\d\d|^\d\d?:\d\d(?::\d\d)?$/.test(text)) return undefined;
   const [, high, low] = /^([\dA-F]{1,8})\/([\dA-F]{1,8})$/i.exec(text) ?? [];
   if (high && low) return { kind: 'counter', counts: [Number.parseInt(high, 16), Number.parseInt(low, 16)] };
@@ -189,7 +189,7 @@ function readText(text: string): Reading | undefined {
     .filter((item) => item !== '');
   if (items.length < 2 && !/^[{[(<]|\w"? ?[:=]/.test(text)) return undefined;
   return readVector(
-    items.map((item, i): Component => {
+    items.map((item, i): ClockEntry => {
       const colon = item.lastIndexOf(':');
       return colon < 0 ? [String(i), item] : [item.slice(0, colon), item.slice(colon + 1).replace(/^1-/, '')];
     }),

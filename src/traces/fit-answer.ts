@@ -171,7 +171,9 @@ function selectLists(answer: TraceAnswer, select: Select): TraceAnswer {
   if (causality === undefined) return fitted;
   if (!('executions' in causality)) return { ...fitted, causality: truncate(causality, 0) };
   const all = causality.executions;
-  const executions = pick('executions', all, 8).map((one) => truncate(one, all.indexOf(one)));
+  const executions = pick('executions', all, 8).map((execution) =>
+    truncate(execution, all.indexOf(execution)),
+  );
   const [differences] = pick('differences', causality.differences ? [causality.differences] : [], 2);
   return { ...fitted, causality: { executions, ...(differences && { differences }) } };
 }

@@ -106,7 +106,7 @@ export async function loadTraces(
   for (const [index, file] of files.entries()) {
     context.signal?.throwIfAborted();
     if (options.skip?.has(file.name) === true || file.bytes === 0) continue;
-    if (!shouldStop()) await (options.onlySpans ? readOnlySpans : readOne)(file, loaded, reading);
+    if (!shouldStop()) await (options.onlySpans ? readOnlySpans : readSpansOrLog)(file, loaded, reading);
     if (stopped) {
       loaded.unread = files.slice(index);
       break;
@@ -130,7 +130,7 @@ export async function loadTraces(
 /** How the spans among the lines of a log may be written. */
 const INNER_LAYOUTS = ['printed', 'in-log', 'mcp-log'] as const;
 
-interface Reading {
+interface SpanReadOptions {
   conversations: Conversations;
   signal?: AbortSignal;
   onBytes: (bytes: number) => void;
@@ -140,7 +140,7 @@ interface Reading {
 }
 
 /** Reads a file as spans, as a log, or as both. Each reader reports whether it met content for the other. */
-async function readOne(file: LogFile, loaded: LoadedTraces, reading: Reading): Promise<void> {
+async function readSpansOrLog(file: LogFile, loaded: LoadedTraces, reading: SpanReadOptions): Promise<void> {
   const rereading = { ...reading, onBytes: () => {} };
   const layout = await detectSpanLayout(file, reading.signal);
   if (layout !== undefined) {
@@ -161,7 +161,7 @@ async function readOne(file: LogFile, loaded: LoadedTraces, reading: Reading): P
   loaded.warnings.push(...log.whyEmpty);
 }
 
-async function readOnlySpans(file: LogFile, loaded: LoadedTraces, reading: Reading): Promise<void> {
+async function readOnlySpans(file: LogFile, loaded: LoadedTraces, reading: SpanReadOptions): Promise<void> {
   const layout = await detectSpanLayout(file, reading.signal);
   for (const tried of layout === undefined ? INNER_LAYOUTS : [layout]) {
     const { spans, warnings } = await readSpans(file, tried, loaded, reading);
@@ -174,7 +174,7 @@ async function readSpans(
   file: LogFile,
   layout: SpanLayout,
   loaded: LoadedTraces,
-  reading: Reading,
+  reading: SpanReadOptions,
 ): Promise<SpanFileReport> {
   const report =
     layout === 'transcript' || layout === 'mcp-log'
@@ -189,7 +189,7 @@ async function readSpans(
 async function readLog(
   file: LogFile,
   loaded: LoadedTraces,
-  reading: Reading,
+  reading: SpanReadOptions,
   amongSpans: boolean,
 ): Promise<{ hasSpans: boolean; whyEmpty: string[] }> {
   let events = 0;

@@ -116,7 +116,7 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
   };
   const tested = survey.summaries.filter(({ isConversation }) => !isConversation);
   const numbers = tested.map(({ number }) => number);
-  const input = { loaded, numbers, spans: sumBy(tested, (one) => one.spans), requested };
+  const input = { loaded, numbers, spans: sumBy(tested, (summary) => summary.spans), requested };
   const suspects = findSuspects(input, survey, baseline, map);
   if (input.spans > MAX_TESTED_SPANS && numbers.length >= MIN_TRACES)
     omissions.push({
@@ -204,7 +204,7 @@ function loadWarnings(loaded: LoadedTraces): string[] {
     );
   if (logs.byRequest > 0)
     warnings.push(
-      `${counted(logs.byRequest, 'log record has', 'log records have')} no trace id; records with the same request or correlation id were grouped into one trace`,
+      `${counted(logs.byRequest, 'log record has', 'log records have')} no trace id; records with the same request or correlation id were grouped into summary trace`,
     );
   return warnings;
 }

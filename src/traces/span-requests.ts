@@ -80,7 +80,7 @@ function endOf({ timeMs, durationMs }: Request): number {
 }
 
 function attributeOf({ details }: Span, name: RegExp): Attribute | undefined {
-  return details?.attributes.find((one) => name.test(one.name));
+  return details?.attributes.find((attribute) => name.test(attribute.name));
 }
 
 /** gRPC's code comes before the HTTP status, which is 200 also for a call that failed. */

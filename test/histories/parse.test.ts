@@ -68,6 +68,16 @@ describe('a history', () => {
     expect(sorted.warnings).toBeUndefined();
   });
 
+  it.each([
+    (f: string, value: string) => `{:process 0, :type :ok, :f :${f}, :value ${value}}\n`,
+    (f: string, value: string) => `{"process":0,"type":"ok","f":"${f}","value":${value}}\n`,
+  ])('keeps every digit of a long integer (%#)', async (record) => {
+    const check = (read: string) =>
+      checkText(record('write', '9007199254740993') + record('read', read), { initial_value: 0 });
+    expect(await check('9007199254740993')).toMatchObject({ verdict: 'valid' });
+    expect(await check('9007199254740992')).toMatchObject({ verdict: 'invalid' });
+  });
+
   it('can be passed as records', async () => {
     const history = [
       { process: 0, type: 'ok', f: 'write', value: 1 },
@@ -84,6 +94,9 @@ describe('a history', () => {
     ['\n{:process 0, :f :read, :value 1}', /Line 2 has no valid 'type'/],
     ['{:process 0, :type :ok, :f :read, :value ]}', /unmatched/],
     [`${'['.repeat(3)}{:a ${'['.repeat(100_000)}`, /nested more than 200 deep/],
+    ['{"process": 0, "type": "ok", "f": read}', /Line 1 is neither EDN nor JSON/],
+    ['{:process 0, :type :ok, :f :read}\nstray', /Line 2 .*outside a record/],
+    ['0 :invoke :cas [1 2', /ends in the middle of a value/],
     ['0 :invoke :dance 1', /No model fits.*dance/],
   ])('is rejected with the reason if invalid: %.40s', async (text, message) => {
     await expect(checkText(text)).rejects.toThrow(message);
@@ -117,12 +130,13 @@ function write(
   { syntax, keys, capitals, space, lineEnd, prefix, header }: Form,
 ): string {
   const edn = (value: unknown): string => (typeof value === 'string' ? `:${value}` : String(value ?? 'nil'));
-  const lines = history.map((one) => {
-    if (syntax === 'log') return prefix + [one.process, one.type, one.f, one.value].map(edn).join(space);
+  const lines = history.map((record) => {
+    if (syntax === 'log')
+      return prefix + [record.process, record.type, record.f, record.value].map(edn).join(space);
     const members = keys.map((key) =>
       syntax === 'edn'
-        ? `:${key}${space}${edn(one[key])}`
-        : `"${capitals ? key.toUpperCase() : key}":${space}${JSON.stringify(one[key])}`,
+        ? `:${key}${space}${edn(record[key])}`
+        : `"${capitals ? key.toUpperCase() : key}":${space}${JSON.stringify(record[key])}`,
     );
     return `{${members.join(`,${space}`)}}`;
   });
@@ -134,7 +148,9 @@ describe('reading a history', () => {
     fc.assert(
       fc.property(events, form, (history, chosen) => {
         const read = parseHistory(write(history, chosen));
-        expect(read.events).toMatchObject(history.map((one) => ({ ...one, process: String(one.process) })));
+        expect(read.events).toMatchObject(
+          history.map((record) => ({ ...record, process: String(record.process) })),
+        );
         expect(read.warnings).toEqual([]);
       }),
       { seed: SEED, numRuns: 300 },

@@ -7,7 +7,7 @@ import { compareState } from '../../src/index.ts';
 import { parseJsonDocuments } from '../../src/state/read/json.ts';
 import { parseYamlDocuments } from '../../src/state/read/yaml.ts';
 import { parseYamlBlocks } from '../../src/state/read/yaml-blocks.ts';
-import { canonicalText, Table } from '../../src/state/value.ts';
+import { canonicalText, LargeMapping } from '../../src/state/value.ts';
 import { compareFiles, outline, writeFiles } from './compare-files.ts';
 
 const ROWS = [
@@ -93,7 +93,7 @@ describe('large JSON objects', () => {
 
   it('reads them member by member, as JSON.parse does', () => {
     const [value] = parseJsonDocuments(text);
-    expect(value.items).toBeInstanceOf(Table);
+    expect(value.items).toBeInstanceOf(LargeMapping);
     expect(canonicalText(value)).toBe(canonicalText(JSON.parse(text)));
   });
 

@@ -1,8 +1,8 @@
 import { countedOf } from '../../common/plural.ts';
 import type { HistoryArguments, ModelName } from '../arguments.ts';
-import type { Anomaly, Budget, CheckResult } from '../check.ts';
-import { isFunction, type Operation, type Partition, partition } from '../operation.ts';
-import { canonicalize, formatValue, isList, jsonToValue, type Value } from '../value.ts';
+import type { CheckBudget, CheckResult, HistoryAnomaly } from '../check.ts';
+import { type ClientOperation, isFunction, type Partition, partition } from '../operation.ts';
+import { canonicalize, formatValue, type HistoryValue, isList, jsonToValue } from '../value.ts';
 import { type Contradiction, explainContradiction, shrink } from './counterexample.ts';
 import {
   multiRegisterModel,
@@ -12,8 +12,8 @@ import {
   registerModel,
   setModel,
 } from './models.ts';
-import { buildSchedule, type Step, Transitions } from './schedule.ts';
-import { Search, type SearchResult } from './search.ts';
+import { buildSchedule, type ScheduledOperation, Transitions } from './schedule.ts';
+import { LinearizationSearch, type SearchOutcome } from './search.ts';
 
 type ObjectModelName = Exclude<
   ModelName,
@@ -22,18 +22,18 @@ type ObjectModelName = Exclude<
 
 /** Checks linearizability against the sequential model with the given name. */
 export async function checkLinearizability(
-  operations: readonly Operation[],
+  operations: readonly ClientOperation[],
   model: ObjectModelName,
   request: HistoryArguments,
-  budget: Budget,
+  budget: CheckBudget,
 ): Promise<CheckResult> {
   const { partition: byKey, nil_read } = request;
   const given = request.initial_value === undefined ? undefined : jsonToValue(request.initial_value);
-  const one = (name: string, object: ObjectModel): Promise<CheckResult> =>
+  const checkAs = (name: string, object: ObjectModel): Promise<CheckResult> =>
     checkObjects(operations, { name, byKey, createModel: () => object }, budget);
-  if (model === 'mutex') return one('lock', mutexModel);
-  if (model === 'queue') return one('queue', queueModel);
-  if (model === 'set') return one('set', setModel);
+  if (model === 'mutex') return checkAs('lock', mutexModel);
+  if (model === 'queue') return checkAs('queue', queueModel);
+  if (model === 'set') return checkAs('set', setModel);
   if (model === 'multi-register') {
     const registers = multiRegisterModel(given ?? null, nil_read !== 'absent');
     return checkObjects(
@@ -63,9 +63,9 @@ export async function checkLinearizability(
 }
 
 /** Infers the initial value: the only value that is read but never written, or else nil. */
-function inferInitialValue(operations: readonly Operation[]): Value {
+function inferInitialValue(operations: readonly ClientOperation[]): HistoryValue {
   const written = new Set<string>();
-  const read = new Map<string, Value>();
+  const read = new Map<string, HistoryValue>();
   for (const { f, input, output, outcome } of operations) {
     if (isFunction(f, 'append')) return null;
     if (isFunction(f, 'write')) written.add(canonicalize(input));
@@ -82,7 +82,7 @@ const MAX_EXPLAINED_KEYS = 5;
 
 interface ObjectsRequest {
   /** Creates the model of one object from all operations on it. */
-  createModel(operations: readonly Operation[]): ObjectModel;
+  createModel(operations: readonly ClientOperation[]): ObjectModel;
   /** The name of the object in messages. */
   name: string;
   /** Whether each key is a separate object. */
@@ -94,14 +94,14 @@ interface ObjectsRequest {
  * invocation and its completion.
  */
 async function checkObjects(
-  operations: readonly Operation[],
+  operations: readonly ClientOperation[],
   { createModel, name, byKey }: ObjectsRequest,
-  budget: Budget,
+  budget: CheckBudget,
 ): Promise<CheckResult> {
   const parts = byKey ? partition(operations) : [{ key: undefined, operations: [...operations] }];
   // Small partitions first, so that as many as possible are decided before the deadline.
   parts.sort((a, b) => a.operations.length - b.operations.length);
-  const anomalies: Anomaly[] = [];
+  const anomalies: HistoryAnomaly[] = [];
   const unfinished: string[] = [];
   let violations = 0;
   for (const part of parts) {
@@ -147,7 +147,7 @@ const SHRINK_MS = 1000;
 
 /** The result of the search on one object. */
 interface ObjectCheck {
-  end: SearchResult;
+  end: SearchOutcome;
   /** The length of the longest linearizable prefix found, and the number of operations to order. */
   ordered: number;
   total: number;
@@ -155,13 +155,13 @@ interface ObjectCheck {
 
 /** The operations on one object, prepared for the search. */
 class ObjectHistory {
-  readonly #steps: Step[];
+  readonly #steps: ScheduledOperation[];
   readonly #transitions: Transitions;
   readonly #initial: number;
-  #search: Search | undefined;
+  #search: LinearizationSearch | undefined;
 
   /** @param operations the operations that may have taken effect */
-  constructor(operations: readonly Operation[], model: ObjectModel) {
+  constructor(operations: readonly ClientOperation[], model: ObjectModel) {
     this.#transitions = new Transitions(model);
     this.#initial = this.#transitions.internState(model.initial);
     this.#steps = operations.map((operation) => {
@@ -178,12 +178,12 @@ class ObjectHistory {
   }
 
   /** Searches for a linearization. */
-  async check(budget: Budget): Promise<ObjectCheck> {
+  async check(budget: CheckBudget): Promise<ObjectCheck> {
     const schedule = buildSchedule(this.#steps);
     if (schedule === undefined) return { end: 'out-of-memory', ordered: 0, total: this.#steps.length };
-    const search = new Search(schedule, this.#transitions, this.#initial);
+    const search = new LinearizationSearch(schedule, this.#transitions, this.#initial);
     this.#search = search;
-    let end: SearchResult = 'timeout';
+    let end: SearchOutcome = 'timeout';
     while (end === 'timeout') {
       end = search.run(budget.sliceEndMs, budget.maxBytes);
       if (end === 'timeout' && budget.isExpired) break;
@@ -193,7 +193,7 @@ class ObjectHistory {
   }
 
   /** Builds a counterexample after {@link check} returned `impossible`. */
-  async explain(budget: Budget): Promise<Contradiction | undefined> {
+  async explain(budget: CheckBudget): Promise<Contradiction | undefined> {
     const search = this.#search;
     const stuck = search?.schedule.steps[search.reached];
     if (search === undefined || stuck === undefined) return undefined;

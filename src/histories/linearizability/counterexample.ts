@@ -1,8 +1,8 @@
-import type { Anomaly, Budget } from '../check.ts';
-import { describeClient, describeOperation, isFunction, type Operation } from '../operation.ts';
-import { canonicalize, formatValue, isList, type Value } from '../value.ts';
-import { buildSchedule, type Step, type Transitions } from './schedule.ts';
-import { Search } from './search.ts';
+import type { CheckBudget, HistoryAnomaly } from '../check.ts';
+import { type ClientOperation, describeClient, describeOperation, isFunction } from '../operation.ts';
+import { canonicalize, formatValue, type HistoryValue, isList } from '../value.ts';
+import { buildSchedule, type ScheduledOperation, type Transitions } from './schedule.ts';
+import { LinearizationSearch } from './search.ts';
 
 /** Time limit for testing one subset. */
 const TRIAL_MS = 100;
@@ -14,23 +14,25 @@ const TRIAL_MS = 100;
  * @param steps not linearizable up to the completion of `stuck`
  */
 export async function shrink(
-  steps: readonly Step[],
-  stuck: Step,
+  steps: readonly ScheduledOperation[],
+  stuck: ScheduledOperation,
   transitions: Transitions,
   initial: number,
-  budget: Budget,
-): Promise<Step[]> {
+  budget: CheckBudget,
+): Promise<ScheduledOperation[]> {
   const relevant = steps
     .filter(({ calledAt }) => calledAt < stuck.endedAt)
     .map((step) => (step.endedAt > stuck.endedAt ? { ...step, endedAt: Infinity } : step));
   let kept = relevant.filter(({ endedAt }) => endedAt !== Infinity).sort((a, b) => a.endedAt - b.endedAt);
-  const fails = (some: readonly Step[]): boolean => {
+  const fails = (some: readonly ScheduledOperation[]): boolean => {
     const needed = new Set(some);
     const trial = relevant.map((step) => (needed.has(step) ? step : { ...step, optional: true }));
     const untilMs = Math.min(budget.endMs, performance.now() + TRIAL_MS);
     const schedule = buildSchedule(trial);
     if (schedule === undefined) return false;
-    return new Search(schedule, transitions, initial).run(untilMs, budget.maxBytes) === 'impossible';
+    return (
+      new LinearizationSearch(schedule, transitions, initial).run(untilMs, budget.maxBytes) === 'impossible'
+    );
   };
   // Drop reads first: acknowledged writes make a clearer counterexample.
   const written = kept.filter((step) => !step.isReadOnly || step.operation === stuck.operation);
@@ -56,14 +58,14 @@ export async function shrink(
 /** Why a history has no linearization. */
 export interface Contradiction {
   /** The first operation that cannot be linearized. */
-  stuck: Operation;
+  stuck: ClientOperation;
   /** Some of the states that the object could have at that point. */
-  states: Value[];
+  states: HistoryValue[];
   /** The smallest contradictory set of operations found. It includes `stuck`. */
-  operations: Operation[];
+  operations: ClientOperation[];
 }
 
-type Finding = readonly [type: string, summary: string];
+type Explanation = readonly [type: string, summary: string];
 
 /**
  * Classifies and describes a linearizability violation.
@@ -72,14 +74,14 @@ type Finding = readonly [type: string, summary: string];
  */
 export function explainContradiction(
   contradiction: Contradiction,
-  all: readonly Operation[],
+  all: readonly ClientOperation[],
   object: string,
-): Anomaly {
+): HistoryAnomaly {
   const { stuck, operations } = contradiction;
   const who = describeClient(stuck);
   const states = contradiction.states.map(formatValue).join(' or ');
   const then = states === '' ? '' : `; ${object} was ${states} at that point`;
-  let finding: Finding = [
+  let finding: Explanation = [
     'not-linearizable',
     `${who} did ${describeOperation(stuck)}, which fits no valid order${then}`,
   ];
@@ -93,8 +95,15 @@ export function explainContradiction(
   return { type, summary, operations };
 }
 
-function explainDequeue(stuck: Operation, all: readonly Operation[], dequeued: string): Finding {
-  const has = (name: string, value: (operation: Operation) => Value): Operation | undefined =>
+function explainDequeue(
+  stuck: ClientOperation,
+  all: readonly ClientOperation[],
+  dequeued: string,
+): Explanation {
+  const has = (
+    name: string,
+    value: (operation: ClientOperation) => HistoryValue,
+  ): ClientOperation | undefined =>
     all.find(
       (operation) =>
         operation !== stuck &&
@@ -110,12 +119,12 @@ function explainDequeue(stuck: Operation, all: readonly Operation[], dequeued: s
 }
 
 function explainRead(
-  stuck: Operation,
-  operations: readonly Operation[],
-  all: readonly Operation[],
+  stuck: ClientOperation,
+  operations: readonly ClientOperation[],
+  all: readonly ClientOperation[],
   read: string,
   then: string,
-): Finding {
+): Explanation {
   const value = stuck.output;
   // A value built by appends or adds has no single writer.
   const hasSingleWriter = !all.some(({ f }) => isFunction(f, 'append') || isFunction(f, 'add'));
@@ -148,7 +157,7 @@ function explainRead(
 }
 
 /** Whether an operation writes a value, or appends a part of it. */
-function writesValue({ f, input }: Operation, value: Value): boolean {
+function writesValue({ f, input }: ClientOperation, value: HistoryValue): boolean {
   if (isFunction(f, 'append')) return value !== null && formatValue(value).includes(formatValue(input));
   const written =
     isFunction(f, 'cas') && isList(input) ? (input[1] ?? null) : isFunction(f, 'write') ? input : undefined;

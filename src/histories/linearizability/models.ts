@@ -1,29 +1,29 @@
 import { UserError } from '../../common/user-error.ts';
-import { isFunction, type Operation, resolveFunction } from '../operation.ts';
-import { canonicalize, formatValue, isList, isMap, type Value } from '../value.ts';
+import { type ClientOperation, isFunction, resolveFunction } from '../operation.ts';
+import { canonicalize, formatValue, type HistoryValue, isList, isMap } from '../value.ts';
 
 /** An operation as a model receives it: function, arguments and result. */
 export interface Action {
   f: string;
-  input: Value;
+  input: HistoryValue;
   /** Undefined if the result is unknown. */
-  output: Value | undefined;
+  output: HistoryValue | undefined;
 }
 
 /** The sequential specification of an object. */
 export interface ObjectModel {
-  initial: Value;
+  initial: HistoryValue;
   /** Translates an operation. Throws a `UserError` if the model does not support it. */
-  toAction(operation: Operation): Action;
+  toAction(operation: ClientOperation): Action;
   isReadOnly(action: Action): boolean;
   /** The state after an action, or undefined if the action is illegal in this state. */
-  apply(state: Value, action: Action): Value | undefined;
+  apply(state: HistoryValue, action: Action): HistoryValue | undefined;
 }
 
 const FUNCTIONS = ['read', 'write', 'cas', 'append', 'delete'] as const;
 
 interface RegisterOptions {
-  initial: Value;
+  initial: HistoryValue;
   /** A read of nil means an unknown result instead of an absent value. */
   nilIsUnknown: boolean;
   /** An empty string means an absent value, as in many key-value stores. */
@@ -32,7 +32,7 @@ interface RegisterOptions {
 
 /** A register, or one key of a store, with read, write, compare-and-set, append and delete. */
 export function registerModel({ initial, nilIsUnknown, emptyIsNil }: RegisterOptions): ObjectModel {
-  const normalize = (value: Value): Value => (value === '' && emptyIsNil ? null : value);
+  const normalize = (value: HistoryValue): HistoryValue => (value === '' && emptyIsNil ? null : value);
   return {
     initial: normalize(initial),
     toAction(operation) {
@@ -55,17 +55,17 @@ export function registerModel({ initial, nilIsUnknown, emptyIsNil }: RegisterOpt
   };
 }
 
-function equals(a: Value, b: Value): boolean {
+function equals(a: HistoryValue, b: HistoryValue): boolean {
   return a === b || (typeof a === 'object' && typeof b === 'object' && canonicalize(a) === canonicalize(b));
 }
 
-function appended(state: Value, more: Value): Value {
+function appended(state: HistoryValue, more: HistoryValue): HistoryValue {
   if (isList(state)) return [...state, more];
   return `${state === null ? '' : formatValue(state)}${formatValue(more)}`;
 }
 
 /** The arguments of a compare-and-set: `[old new]`, or a map with the usual names for the two. */
-function casArguments({ input, line }: Operation): Value {
+function casArguments({ input, line }: ClientOperation): HistoryValue {
   if (isList(input) && input.length === 2) return input;
   if (isMap(input)) {
     const [from, to] = [
@@ -83,18 +83,20 @@ function casArguments({ input, line }: Operation): Value {
  * Several registers that are read and written atomically: `[[:read :x 1] [:write :y 2]]`, or `{:x 1, :y 2}` with
  * the function read or write.
  */
-export function multiRegisterModel(initial: Value, nilIsUnknown: boolean): ObjectModel {
+export function multiRegisterModel(initial: HistoryValue, nilIsUnknown: boolean): ObjectModel {
   return {
     initial: isMap(initial) ? initial : new Map(),
     toAction({ f, input, output, outcome, line }) {
       const value = outcome === 'ok' ? output : input;
-      const parts = isMap(value) ? [...value].map(([key, member]): Value => [f, key, member]) : value;
+      const parts = isMap(value) ? [...value].map(([key, member]): HistoryValue => [f, key, member]) : value;
       if (!isList(parts)) {
         throw new UserError(
           `Line ${line}: ${formatValue(value).slice(0, 80)} does not name any register; expected [[:read :x 1] [:write :y 2]] or {:x 1}.`,
         );
       }
-      const microOps = parts.map((part): Value => (isList(part) && part.length === 2 ? [f, ...part] : part));
+      const microOps = parts.map(
+        (part): HistoryValue => (isList(part) && part.length === 2 ? [f, ...part] : part),
+      );
       return { f: 'txn', input: microOps, output: outcome === 'ok' ? true : undefined };
     },
     isReadOnly: ({ input }) =>
@@ -179,6 +181,6 @@ export const setModel: ObjectModel = {
   },
 };
 
-function toMembers(value: Value): Value {
+function toMembers(value: HistoryValue): HistoryValue {
   return new Map((isList(value) ? value : []).map((element) => [canonicalize(element), true]));
 }

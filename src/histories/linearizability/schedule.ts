@@ -1,6 +1,6 @@
 import { groupBy } from '../../common/collections.ts';
-import type { Operation } from '../operation.ts';
-import { canonicalize, type Value } from '../value.ts';
+import type { ClientOperation } from '../operation.ts';
+import { canonicalize, type HistoryValue } from '../value.ts';
 import type { Action, ObjectModel } from './models.ts';
 
 const IMPOSSIBLE = -1;
@@ -8,7 +8,7 @@ const IMPOSSIBLE = -1;
 /** Interns the states and actions of an object as integers, and memoizes the transitions. */
 export class Transitions {
   readonly #model: ObjectModel;
-  readonly #states: Value[] = [];
+  readonly #states: HistoryValue[] = [];
   readonly #stateIds = new Map<string, number>();
   readonly #actions: Action[] = [];
   readonly #actionIds = new Map<string, number>();
@@ -20,7 +20,7 @@ export class Transitions {
     this.#model = model;
   }
 
-  internState(value: Value): number {
+  internState(value: HistoryValue): number {
     const name = canonicalize(value);
     let id = this.#stateIds.get(name);
     if (id === undefined) {
@@ -32,7 +32,7 @@ export class Transitions {
     return id;
   }
 
-  stateValue(state: number): Value {
+  stateValue(state: number): HistoryValue {
     return this.#states[state] ?? null;
   }
 
@@ -64,8 +64,8 @@ export class Transitions {
 const MAX_PENDING = 20_000_000;
 
 /** An operation on one object, encoded for the search. */
-export interface Step {
-  operation: Operation;
+export interface ScheduledOperation {
+  operation: ClientOperation;
   /** From {@link Transitions}. */
   actionId: number;
   isReadOnly: boolean;
@@ -83,7 +83,7 @@ export interface Step {
  * small bit set.
  */
 export interface Schedule {
-  steps: readonly Step[];
+  steps: readonly ScheduledOperation[];
   lanes: Int32Array;
   laneCount: number;
   from: Int32Array;
@@ -94,7 +94,7 @@ export interface Schedule {
 }
 
 /** Returns undefined if too many steps are concurrent. */
-export function buildSchedule(all: readonly Step[]): Schedule | undefined {
+export function buildSchedule(all: readonly ScheduledOperation[]): Schedule | undefined {
   const needed = all.filter(
     ({ isReadOnly, optional, endedAt }) => !(isReadOnly && (optional || endedAt === Infinity)),
   );
@@ -137,11 +137,11 @@ export function buildSchedule(all: readonly Step[]): Schedule | undefined {
   };
 }
 
-function calledAt(steps: readonly Step[], index: number): number {
+function calledAt(steps: readonly ScheduledOperation[], index: number): number {
   return steps[index]?.calledAt ?? 0;
 }
 
-function groupIndeterminate(steps: readonly Step[]): Schedule['indeterminate'] {
+function groupIndeterminate(steps: readonly ScheduledOperation[]): Schedule['indeterminate'] {
   const indeterminate = steps.filter(({ endedAt }) => endedAt === Infinity);
   return [...groupBy(indeterminate, ({ actionId }) => actionId)].map(([actionId, same]) => ({
     actionId,

@@ -1,6 +1,6 @@
 import { IndeterminateCounts, type Schedule, type Transitions } from './schedule.ts';
 
-export type SearchResult = 'found' | 'impossible' | 'timeout' | 'out-of-memory';
+export type SearchOutcome = 'found' | 'impossible' | 'timeout' | 'out-of-memory';
 
 /** Offsets in a stack frame. The frame's last two slots follow the lanes. */
 const POSITION = 0;
@@ -15,7 +15,7 @@ const MAX_STATES = 6;
  * linearizability", 2017). A point in the search is the first step not yet linearized, the set of pending steps
  * that are, and the state. Reads are linearized as soon as they match the state, which excludes no solution.
  */
-export class Search {
+export class LinearizationSearch {
   readonly schedule: Schedule;
   readonly #transitions: Transitions;
   readonly #counts: IndeterminateCounts;
@@ -45,7 +45,7 @@ export class Search {
   }
 
   /** Runs until the result is known or the time or memory limit is reached. It can be resumed after a timeout. */
-  run(untilMs: number, maxBytes: number): SearchResult {
+  run(untilMs: number, maxBytes: number): SearchOutcome {
     const { steps } = this.schedule;
     for (let points = 1; this.#depth > 0; points++) {
       if (this.#at(this.#depth - 1, POSITION) === steps.length) return 'found';

@@ -4,8 +4,8 @@ import { UserError } from '../../common/user-error.ts';
 import { readLines } from '../../input/files/read-lines.ts';
 import { findFiles } from '../../logs/find-files.ts';
 import type { HistoryArguments } from '../arguments.ts';
-import type { HistoryEvent, Operation } from '../operation.ts';
-import { isList, type Value } from '../value.ts';
+import type { ClientOperation, HistoryEvent } from '../operation.ts';
+import { type HistoryValue, isList } from '../value.ts';
 import { parseHistory } from './parse.ts';
 
 /** A larger history does not fit in the memory of one process. */
@@ -76,17 +76,17 @@ export async function loadHistory(
  * invocation without a completion has an unknown outcome. A completion without an invocation still counts.
  * Jepsen's nemesis is skipped, as is any named process in a history with numbered clients.
  */
-export function pairEvents(events: readonly HistoryEvent[]): Operation[] {
+export function pairEvents(events: readonly HistoryEvent[]): ClientOperation[] {
   const numbered = events.some(({ process }) => isNumber(process));
-  const open = new Map<string, Operation[]>();
-  const operations: Operation[] = [];
+  const open = new Map<string, ClientOperation[]>();
+  const operations: ClientOperation[] = [];
   for (const [position, event] of events.entries()) {
     const { process, type, f, key, value, line } = event;
     if (process === 'nemesis' || (numbered && !isNumber(process) && process !== 'nil')) continue;
     const pending = open.get(process) ?? [];
     open.set(process, pending);
     if (type === 'invoke') {
-      const operation: Operation = {
+      const operation: ClientOperation = {
         process,
         f,
         ...(key !== undefined && { key }),
@@ -132,11 +132,11 @@ function isNumber(process: string): boolean {
 }
 
 /** Whether a completion has the function and the known arguments of an invocation. */
-function matchesInvocation({ f, input }: Operation, end: HistoryEvent): boolean {
+function matchesInvocation({ f, input }: ClientOperation, end: HistoryEvent): boolean {
   return f === end.f && matchesArguments(input, end.value);
 }
 
-function matchesArguments(input: Value, output: Value): boolean {
+function matchesArguments(input: HistoryValue, output: HistoryValue): boolean {
   if (input === null) return true;
   if (isList(input)) {
     return (

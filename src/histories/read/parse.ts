@@ -1,8 +1,8 @@
 import { countedOf, plural } from '../../common/plural.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { HistoryEvent, Outcome } from '../operation.ts';
-import { formatValue, isMap, type Value } from '../value.ts';
-import { ValueReader } from './value-reader.ts';
+import type { HistoryEvent } from '../operation.ts';
+import { formatValue, type HistoryValue, isMap } from '../value.ts';
+import { collectionEnd, parseValue, syntaxError } from './values.ts';
 
 const EXPECTED =
   'Expected Jepsen EDN ({:process 0, :type :invoke, :f :read, :value nil}), its log lines ("0  :invoke  :read  nil") or JSON lines with process, type (invoke, ok, fail, info), f and value';
@@ -34,20 +34,21 @@ function missingProcessWarning(events: readonly HistoryEvent[]): string | undefi
   return `${countedOf(missing.length, events.length, 'event')} ${plural(missing.length, 'has', 'have')} no process (first: line ${missing[0]?.line}) and ${plural(missing.length, 'was', 'were')} assigned to one extra client, which can change the verdict; add a process to every event`;
 }
 
+/** What may stand between records: blanks, the brackets of a list around them, a comment or a tag. */
+const BETWEEN_RECORDS = /[\s,[\]()]|;.*|#[\w./-]{1,200}/y;
+
 function readRecords(text: string): HistoryEvent[] {
-  const reader = new ValueReader(text, /^[\s\uFEFF[{(]*"/.test(text));
+  const isJson = /^[\s[{(]*"/.test(text);
   const events: HistoryEvent[] = [];
-  for (let next = reader.peek(); next !== undefined; next = reader.peek()) {
-    if (next === '[' || next === ']' || next === '(' || next === ')') {
-      reader.skip();
-      continue;
-    }
-    const { line } = reader;
-    const record = reader.read();
-    const event = isMap(record) ? readRecord(record, line) : 'type';
-    if (typeof event === 'string')
-      throw new UserError(`Line ${line} has no valid '${event}' field. ${EXPECTED}.`);
-    events.push(event);
+  let line = 1;
+  for (let at = 0; at < text.length; ) {
+    BETWEEN_RECORDS.lastIndex = at;
+    const skipped = BETWEEN_RECORDS.exec(text)?.[0];
+    if (skipped === undefined && text[at] !== '{') throw syntaxError(line, 'it has text outside a record');
+    const part = skipped ?? text.slice(at, collectionEnd(text, at, line));
+    if (skipped === undefined) events.push(readRecord(parseValue(part, isJson, line), line));
+    at += part.length;
+    line += part.split('\n').length - 1;
   }
   return events;
 }
@@ -86,22 +87,18 @@ const EVENT_TYPES: Readonly<Record<string, HistoryEvent['type']>> = {
   timeout: 'info',
   crash: 'info',
   indeterminate: 'info',
-} satisfies Record<string, 'invoke' | Outcome>;
+};
 
-/**
- * The event of a record, or the name of a missing field. Nemesis events are included; {@link pairEvents} drops
- * them.
- */
-function readRecord(
-  given: ReadonlyMap<string, Value>,
-  line: number,
-): HistoryEvent | 'process' | 'type' | 'f' {
-  const record = normalizeKeys(given);
+/** The event of a record. Nemesis events are included; `pairEvents` drops them. */
+function readRecord(given: HistoryValue, line: number): HistoryEvent {
+  const record = normalizeKeys(isMap(given) ? given : new Map());
   const type = eventType(readField(record, 'type'));
-  if (type === undefined) return 'type';
   const value = readField(record, 'value') ?? null;
   const f = readField(record, 'f') ?? (Array.isArray(value) ? 'txn' : undefined);
-  if (typeof f !== 'string') return 'f';
+  if (type === undefined || typeof f !== 'string')
+    throw new UserError(
+      `Line ${line} has no valid '${type === undefined ? 'type' : 'f'}' field. ${EXPECTED}.`,
+    );
   const key = readField(record, 'key');
   const index = readField(record, 'index');
   const time = parseTime(readField(record, 'time'));
@@ -118,19 +115,19 @@ function readRecord(
 }
 
 /** Numbers are kept as they are. ISO timestamps become milliseconds. */
-function parseTime(value: Value | undefined): number | undefined {
+function parseTime(value: HistoryValue | undefined): number | undefined {
   const time = typeof value === 'string' ? Date.parse(value) : value;
   return typeof time === 'number' && Number.isFinite(time) ? time : undefined;
 }
 
-function eventType(word: Value | undefined): HistoryEvent['type'] | undefined {
+function eventType(word: HistoryValue | undefined): HistoryEvent['type'] | undefined {
   const name = typeof word === 'string' ? word.trim().toLowerCase() : '';
   return Object.hasOwn(EVENT_TYPES, name) ? EVENT_TYPES[name] : undefined;
 }
 
 /** Adds each key in normalized form: lower case, without `_` or `-` between words. */
-function normalizeKeys(record: ReadonlyMap<string, Value>): ReadonlyMap<string, Value> {
-  let normalized: Map<string, Value> | undefined;
+function normalizeKeys(record: ReadonlyMap<string, HistoryValue>): ReadonlyMap<string, HistoryValue> {
+  let normalized: Map<string, HistoryValue> | undefined;
   for (const [key, value] of record) {
     if (!/[A-Z_-]/.test(key)) continue;
     normalized ??= new Map(record);
@@ -140,7 +137,10 @@ function normalizeKeys(record: ReadonlyMap<string, Value>): ReadonlyMap<string, 
   return normalized ?? record;
 }
 
-function readField(record: ReadonlyMap<string, Value>, name: keyof typeof FIELD_NAMES): Value | undefined {
+function readField(
+  record: ReadonlyMap<string, HistoryValue>,
+  name: keyof typeof FIELD_NAMES,
+): HistoryValue | undefined {
   for (const key of FIELD_NAMES[name]) {
     const value = record.get(key);
     if (value !== undefined) return value;
@@ -148,47 +148,23 @@ function readField(record: ReadonlyMap<string, Value>, name: keyof typeof FIELD_
   return undefined;
 }
 
-const MAX_LINE_CHARS = 1_000_000;
+const LOG_LINE = /(?<!\S)(\S{1,200})[ \t]{1,80}:(invoke|ok|fail|info)[ \t]{1,80}:(\S{1,200})[ \t]{0,80}/;
+const COLLECTION_START = /^(?:#[\w./-]{0,200} ?)?[[({]/;
+const SCALAR = /^(?:"[^"\\]*(?:\\.[^"\\]*)*"|[^\s[\]{}()]*)/;
 
-/** Reads Jepsen's log format, `4  :invoke  :cas  [2 4]`, after any prefix. Other lines are skipped. */
-function readLogLines(text: string): HistoryEvent[] {
-  const events: HistoryEvent[] = [];
-  let line = 0;
-  for (let start = 0; start < text.length; ) {
-    const newline = text.indexOf('\n', start);
-    const end = newline < 0 ? text.length : newline;
-    line += 1;
-    const event = end - start > MAX_LINE_CHARS ? undefined : readLine(text.slice(start, end), line);
-    if (event !== undefined) events.push(event);
-    start = end + 1;
-  }
-  return events;
-}
-
-function readLine(text: string, line: number): HistoryEvent | undefined {
-  for (let colon = text.indexOf(':'); colon >= 0; colon = text.indexOf(':', colon + 1)) {
-    if (!isBlank(text.charCodeAt(colon - 1))) continue;
-    const type = eventType(wordFrom(text, colon + 1));
-    if (type === undefined) continue;
-    const before = text.slice(0, colon).trimEnd();
-    const process = before.slice(Math.max(before.lastIndexOf(' '), before.lastIndexOf('\t')) + 1);
-    const rest = text.slice(colon + 1 + wordFrom(text, colon + 1).length).trim();
-    if (process === '' || !rest.startsWith(':')) return undefined;
-    const f = wordFrom(rest, 1);
-    const reader = new ValueReader(rest.slice(1 + f.length), false, line);
-    return { process, type, f, value: reader.peek() === undefined ? null : reader.read(), line };
-  }
-  return undefined;
-}
-
-function wordFrom(text: string, start: number): string {
-  let end = start;
-  while (end < text.length && !isBlank(text.charCodeAt(end))) end += 1;
-  return text.slice(start, end);
-}
-
-function isBlank(code: number): boolean {
-  return code === 0x20 || code === 0x09 || code === 0x0d;
+/** Reads Jepsen's log format, `4  :invoke  :cas  [2 4]`, between any prefix and an error. Other lines are skipped. */
+function readLogLines(history: string): HistoryEvent[] {
+  return history.split('\n').flatMap((text, i) => {
+    const match = LOG_LINE.exec(text);
+    const type = eventType(match?.[2]);
+    if (match === null || type === undefined) return [];
+    const [head, process = '', , f = ''] = match;
+    const [line, rest] = [i + 1, text.slice(match.index + head.length)];
+    const written = COLLECTION_START.test(rest)
+      ? rest.slice(0, collectionEnd(rest, 0, line))
+      : (SCALAR.exec(rest)?.[0] ?? '');
+    return { process, type, f, value: parseValue(written, false, line), line };
+  });
 }
 
 /** A backward jump by this share of the total duration indicates concatenated per-client histories. */

@@ -1,7 +1,7 @@
 import { listAndCount } from '../../common/shorten.ts';
 import type { HistoryArguments } from '../arguments.ts';
-import { type Anomaly, AnomalyList, type Budget, type CheckResult } from '../check.ts';
-import type { Operation } from '../operation.ts';
+import { AnomalyList, type CheckBudget, type CheckResult, type HistoryAnomaly } from '../check.ts';
+import type { ClientOperation } from '../operation.ts';
 import { CYCLES, explainCycle, findCycles, ORDERS } from './cycles.ts';
 import { Dependencies, PROCESS, processOrder, REALTIME, realtimeOrder } from './dependencies.ts';
 import { forbidden, ruledOut, STRICTEST } from './isolation-levels.ts';
@@ -34,10 +34,10 @@ const SEVERITY_ORDER = [
  * @throws UserError for a malformed transaction, or an unknown isolation level or anomaly name
  */
 export async function checkTransactions(
-  operations: readonly Operation[],
+  operations: readonly ClientOperation[],
   model: 'list-append' | 'rw-register',
   request: HistoryArguments,
-  budget: Budget,
+  budget: CheckBudget,
 ): Promise<CheckResult> {
   const levels = request.consistency_models ?? (request.anomalies === undefined ? [STRICTEST] : []);
   const forbiddenTypes = forbidden(levels, request.anomalies ?? []);
@@ -65,7 +65,7 @@ export async function checkTransactions(
       a.operations.length - b.operations.length,
   );
   const isEmpty = dependencies.all.length === 0;
-  const empty: Anomaly = {
+  const empty: HistoryAnomaly = {
     type: EMPTY,
     summary: 'no dependencies between transactions were found, so their isolation cannot be checked',
     operations: [],

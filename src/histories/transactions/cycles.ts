@@ -1,10 +1,10 @@
 import { groupBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
-import type { Anomaly, Budget } from '../check.ts';
-import type { Operation } from '../operation.ts';
+import type { CheckBudget, HistoryAnomaly } from '../check.ts';
+import type { ClientOperation } from '../operation.ts';
 import { formatValue } from '../value.ts';
 import { type Dependency, PROCESS, REALTIME, RW, WR, WW } from './dependencies.ts';
-import { type Edge, Graph } from './graph.ts';
+import { Graph, type GraphEdge } from './graph.ts';
 import type { Transaction } from './transaction.ts';
 
 /** Cycle types after Adya ("Weak consistency", 1999), most severe first. */
@@ -22,7 +22,7 @@ interface Cycle {
   dependencies: Dependency[];
 }
 
-interface Link extends Edge {
+interface DependencyEdge extends GraphEdge {
   by: Dependency;
 }
 
@@ -35,7 +35,7 @@ export async function findCycles(
   size: number,
   dependencies: readonly Dependency[],
   orders: number,
-  budget: Budget,
+  budget: CheckBudget,
 ): Promise<{ cycles: Cycle[]; isComplete: boolean }> {
   const component = new Graph(size, dependencies).components();
   const inside = dependencies.filter(({ from, to }) => component[from] === component[to]);
@@ -50,7 +50,7 @@ export async function findCycles(
 async function findComponentCycles(
   dependencies: readonly Dependency[],
   orders: number,
-  budget: Budget,
+  budget: CheckBudget,
 ): Promise<Cycle[]> {
   const numbers = new Map<number, number>();
   const localId = (node: number): number => {
@@ -58,7 +58,9 @@ async function findComponentCycles(
     numbers.set(node, known);
     return known;
   };
-  const links = dependencies.map((by): Link => ({ from: localId(by.from), to: localId(by.to), by }));
+  const links = dependencies.map(
+    (by): DependencyEdge => ({ from: localId(by.from), to: localId(by.to), by }),
+  );
   const size = numbers.size;
   const found: Cycle[] = [];
   const done = new Set<number>();
@@ -78,10 +80,10 @@ async function findComponentCycles(
 
 async function findCycleOfType(
   size: number,
-  links: readonly Link[],
+  links: readonly DependencyEdge[],
   kind: number,
   order: number,
-  budget: Budget,
+  budget: CheckBudget,
 ): Promise<Dependency[] | undefined> {
   const ordering = (order > 0 ? PROCESS : 0) | (order > 1 ? REALTIME : 0);
   const dependencies = links.filter(({ by }) => (by.kind & (ordering | WW | (kind > 0 ? WR : 0))) !== 0);
@@ -91,18 +93,18 @@ async function findCycleOfType(
   if (kind === 4) return cycleThrough(size, [...dependencies, ...antiDependencies], antiDependencies, budget);
   // Each transaction gets two nodes. The odd one is entered by anti-dependencies and has none leaving it, so no
   // two are adjacent.
-  const doubled = dependencies.flatMap(({ from, to, by }): Link[] => [
+  const doubled = dependencies.flatMap(({ from, to, by }): DependencyEdge[] => [
     { from: from * 2, to: to * 2, by },
     { from: from * 2 + 1, to: to * 2, by },
   ]);
   const nonAdjacent = antiDependencies.map(
-    ({ from, to, by }): Link => ({ from: from * 2, to: to * 2 + 1, by }),
+    ({ from, to, by }): DependencyEdge => ({ from: from * 2, to: to * 2 + 1, by }),
   );
   return cycleThrough(size * 2, [...doubled, ...nonAdjacent], nonAdjacent, budget);
 }
 
 /** A short cycle in the smallest component that has one. */
-function shortestCycle(size: number, links: readonly Link[]): Dependency[] | undefined {
+function shortestCycle(size: number, links: readonly DependencyEdge[]): Dependency[] | undefined {
   const graph = new Graph(size, links);
   const component = graph.components();
   const members = groupBy(component.keys(), (node) => component[node]);
@@ -122,18 +124,18 @@ function shortestCycle(size: number, links: readonly Link[]): Dependency[] | und
 /** A short cycle that starts with one of the links in `through`. */
 async function cycleThrough(
   size: number,
-  links: readonly Link[],
-  through: readonly Link[],
-  budget: Budget,
+  links: readonly DependencyEdge[],
+  through: readonly DependencyEdge[],
+  budget: CheckBudget,
 ): Promise<Dependency[] | undefined> {
   const graph = new Graph(size, links);
   const component = graph.components();
   const group = (node: number): number => component[node] ?? 0;
-  const back = new Map<number, Map<number, Link>>();
+  const back = new Map<number, Map<number, DependencyEdge>>();
   for (const link of through) {
     // A component reaches only components with lower numbers.
     if (group(link.to) < group(link.from)) continue;
-    const sources = back.get(link.to) ?? new Map<number, Link>();
+    const sources = back.get(link.to) ?? new Map<number, DependencyEdge>();
     sources.set(link.from, link);
     back.set(link.to, sources);
   }
@@ -169,10 +171,10 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
 const MAX_EXPLAINED_EDGES = 6;
 
 /** Describes a dependency cycle as an anomaly, with the reason for each edge. */
-export function explainCycle(cycle: Cycle, transactions: readonly Transaction[]): Anomaly {
+export function explainCycle(cycle: Cycle, transactions: readonly Transaction[]): HistoryAnomaly {
   const { type } = cycle;
   const dependencies = type.endsWith('-realtime') ? shortenCycle(cycle, transactions) : cycle.dependencies;
-  const getOperation = (id: number): Operation | undefined => transactions[id]?.operation;
+  const getOperation = (id: number): ClientOperation | undefined => transactions[id]?.operation;
   const steps = dependencies
     .slice(0, MAX_EXPLAINED_EDGES)
     .map((step) => describeDependency(step, getOperation));
@@ -222,7 +224,7 @@ function shortenCycle({ type, dependencies }: Cycle, transactions: readonly Tran
 
 function describeDependency(
   { from, to, kind, key = '', value = null }: Dependency,
-  getOperation: (id: number) => Operation | undefined,
+  getOperation: (id: number) => ClientOperation | undefined,
 ): string {
   const [before, after] = [from, to].map((id) => `line ${getOperation(id)?.line}`);
   const what = `${key} = ${formatValue(value)}`;

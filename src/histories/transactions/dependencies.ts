@@ -1,4 +1,4 @@
-import type { Value } from '../value.ts';
+import type { HistoryValue } from '../value.ts';
 import type { Transaction } from './transaction.ts';
 
 /**
@@ -18,7 +18,7 @@ export interface Dependency {
   kind: number;
   /** For a data dependency: the key, and the value that was written or not observed. */
   key?: string;
-  value?: Value;
+  value?: HistoryValue;
 }
 
 /** Dependencies between transactions, deduplicated by pair and type. */
@@ -32,7 +32,7 @@ export class Dependencies {
     this.#count = count;
   }
 
-  add(from: number, to: number, kind: number, key?: string, value?: Value): void {
+  add(from: number, to: number, kind: number, key?: string, value?: HistoryValue): void {
     if (from === to) return;
     const name = (from * this.#count + to) * 32 + kind;
     if (this.#known.has(name)) return;
@@ -48,12 +48,12 @@ export class Dependencies {
 }
 
 /** A transaction and an immediate successor, which began after it completed. */
-export type Pair = readonly [before: Transaction, after: Transaction];
+export type TransactionPair = readonly [before: Transaction, after: Transaction];
 
 /** Consecutive transactions of each client. */
-export function processOrder(transactions: readonly Transaction[]): Pair[] {
+export function processOrder(transactions: readonly Transaction[]): TransactionPair[] {
   const frontier = new Map<string, Transaction>();
-  const pairs: Pair[] = [];
+  const pairs: TransactionPair[] = [];
   for (const transaction of byCall(transactions)) {
     const { process, calledAt, outcome } = transaction.operation;
     // Without a process, the client is unknown.
@@ -66,12 +66,12 @@ export function processOrder(transactions: readonly Transaction[]): Pair[] {
 }
 
 /** The transitive reduction of the real-time order. */
-export function realtimeOrder(transactions: readonly Transaction[]): Pair[] {
+export function realtimeOrder(transactions: readonly Transaction[]): TransactionPair[] {
   const began = byCall(transactions.filter(({ operation }) => operation.outcome !== 'fail'));
   const ended = began
     .filter(({ operation }) => operation.outcome === 'ok')
     .sort((a, b) => a.operation.endedAt - b.operation.endedAt);
-  const pairs: Pair[] = [];
+  const pairs: TransactionPair[] = [];
   /** The frontier: completed transactions that no other completed transaction follows. */
   let frontier: Transaction[] = [];
   const before = new Map<Transaction, readonly Transaction[]>();

@@ -1,7 +1,7 @@
 import { groupIndexes } from '../../common/group-indexes.ts';
 
 /** An edge is identified by its index in the list that the graph was built from. */
-export interface Edge {
+export interface GraphEdge {
   from: number;
   to: number;
 }
@@ -14,7 +14,7 @@ export class Graph {
   readonly edges: Int32Array;
   readonly targets: Int32Array;
 
-  constructor(size: number, list: readonly Edge[]) {
+  constructor(size: number, list: readonly GraphEdge[]) {
     this.size = size;
     const sources = Int32Array.from(list.map(({ from }) => from));
     const { starts, members } = groupIndexes(sources, size);

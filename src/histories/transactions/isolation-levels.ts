@@ -5,26 +5,26 @@ import { CYCLES, ORDERS } from './cycles.ts';
 /** Reads of uncommitted data, and other contradictory reads. */
 const UNCOMMITTED = ['G1a', 'G1b', 'dirty-update', 'incompatible-order', 'future-read'];
 
-interface Level {
+interface IsolationLevel {
   /** How many of {@link CYCLES} it forbids. `also` lists the other forbidden anomalies. */
   cycles: number;
   also: readonly string[];
 }
 
-const READ_UNCOMMITTED: Level = { cycles: 1, also: ['duplicate-elements', 'cyclic-versions'] };
-const READ_COMMITTED: Level = { cycles: 2, also: [...READ_UNCOMMITTED.also, ...UNCOMMITTED] };
-const READ_ATOMIC: Level = { cycles: 2, also: [...READ_COMMITTED.also, 'internal'] };
-const CURSOR_STABILITY: Level = { cycles: 2, also: [...READ_COMMITTED.also, 'lost-update'] };
-const CONSISTENT_VIEW: Level = { ...CURSOR_STABILITY, cycles: 3 };
-const SNAPSHOT: Level = { cycles: 4, also: [...CURSOR_STABILITY.also, 'internal'] };
-const SERIALIZABLE: Level = { ...SNAPSHOT, cycles: 5 };
+const READ_UNCOMMITTED: IsolationLevel = { cycles: 1, also: ['duplicate-elements', 'cyclic-versions'] };
+const READ_COMMITTED: IsolationLevel = { cycles: 2, also: [...READ_UNCOMMITTED.also, ...UNCOMMITTED] };
+const READ_ATOMIC: IsolationLevel = { cycles: 2, also: [...READ_COMMITTED.also, 'internal'] };
+const CURSOR_STABILITY: IsolationLevel = { cycles: 2, also: [...READ_COMMITTED.also, 'lost-update'] };
+const CONSISTENT_VIEW: IsolationLevel = { ...CURSOR_STABILITY, cycles: 3 };
+const SNAPSHOT: IsolationLevel = { cycles: 4, also: [...CURSOR_STABILITY.also, 'internal'] };
+const SERIALIZABLE: IsolationLevel = { ...SNAPSHOT, cycles: 5 };
 
 /**
  * What each isolation level forbids, weakest first. After Adya, Liskov and O'Neil ("Generalized isolation level
  * definitions", 2000), Bailis et al. ("Highly available transactions", 2013) and Cerone and Gotsman ("Analysing
  * snapshot isolation", 2016).
  */
-const LEVELS: Readonly<Record<string, Level>> = {
+const LEVELS: Readonly<Record<string, IsolationLevel>> = {
   'read-uncommitted': READ_UNCOMMITTED,
   'read-committed': READ_COMMITTED,
   'monotonic-atomic-view': READ_COMMITTED,

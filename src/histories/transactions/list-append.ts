@@ -1,7 +1,7 @@
 import { append, firstOfEach, maxBy } from '../../common/collections.ts';
 import type { AnomalyList } from '../check.ts';
-import type { Operation } from '../operation.ts';
-import { formatValue, isList, type Value, valueKey } from '../value.ts';
+import type { ClientOperation } from '../operation.ts';
+import { formatValue, type HistoryValue, isList, valueKey } from '../value.ts';
 import { type Dependencies, RW, WR, WW } from './dependencies.ts';
 import {
   checkInternalLists,
@@ -14,7 +14,7 @@ import {
 /** A read of a list by a committed transaction. */
 interface ListRead {
   transaction: Transaction;
-  list: readonly Value[];
+  list: readonly HistoryValue[];
 }
 
 /**
@@ -49,7 +49,7 @@ export function analyzeListAppend(
 }
 
 /** The version order of a key is the longest list read. Every other read must be a prefix of it. */
-function versionOrder(key: string, reads: readonly ListRead[], anomalies: AnomalyList): Value[] {
+function versionOrder(key: string, reads: readonly ListRead[], anomalies: AnomalyList): HistoryValue[] {
   const longest = maxBy(reads, ({ list }) => list.length);
   if (longest === undefined) return [];
   const names = longest.list.map(valueKey);
@@ -57,7 +57,7 @@ function versionOrder(key: string, reads: readonly ListRead[], anomalies: Anomal
     const at = list.findIndex((element, i) => valueKey(element) !== names[i]);
     if (at < 0) continue;
     const both = [transaction.operation, longest.transaction.operation];
-    const shown = (elements: readonly Value[]): string => formatValue(elements.slice(0, at + 1));
+    const shown = (elements: readonly HistoryValue[]): string => formatValue(elements.slice(0, at + 1));
     anomalies.add(
       'incompatible-order',
       both,
@@ -111,13 +111,13 @@ function checkRead(
 /** Adds the dependencies implied by the version order of a key. Appends that were never read follow all that were. */
 function addDependencies(
   key: string,
-  order: readonly Value[],
+  order: readonly HistoryValue[],
   reads: readonly ListRead[],
   appended: ReadonlyMap<string | number, Writer>,
   dependencies: Dependencies,
 ): void {
   const positions = new Map(order.map((value, position) => [valueKey(value), position]));
-  const findWriter = (value: Value): Transaction | undefined => {
+  const findWriter = (value: HistoryValue): Transaction | undefined => {
     const by = appended.get(valueKey(value))?.transaction;
     return by?.operation.outcome === 'fail' ? undefined : by;
   };
@@ -127,7 +127,7 @@ function addDependencies(
       : [{ value, by: transaction }],
   );
   /** `after[i + 1]` holds the versions that directly follow position i; `after[0]` follows the empty list. */
-  let next: readonly { value: Value; by: Transaction }[] = unobserved;
+  let next: readonly { value: HistoryValue; by: Transaction }[] = unobserved;
   const after: (typeof next)[] = [];
   for (let position = order.length - 1; position >= -1; position--) {
     after[position + 1] = next;
@@ -150,11 +150,11 @@ function addDependencies(
 /** Finds committed appends on top of an aborted one. */
 function findDirtyUpdates(
   key: string,
-  order: readonly Value[],
+  order: readonly HistoryValue[],
   appended: ReadonlyMap<string | number, Writer>,
   anomalies: AnomalyList,
 ): void {
-  let aborted: Operation | undefined;
+  let aborted: ClientOperation | undefined;
   for (const value of order) {
     const operation = appended.get(valueKey(value))?.transaction.operation;
     if (operation?.outcome === 'fail') aborted = operation;

@@ -1,8 +1,16 @@
 import { groupBy } from '../../common/collections.ts';
 import type { HistoryArguments } from '../arguments.ts';
 import type { AnomalyList } from '../check.ts';
-import { formatValue, type Value, valueKey } from '../value.ts';
-import { type Dependencies, type Pair, processOrder, RW, realtimeOrder, WR, WW } from './dependencies.ts';
+import { formatValue, type HistoryValue, valueKey } from '../value.ts';
+import {
+  type Dependencies,
+  processOrder,
+  RW,
+  realtimeOrder,
+  type TransactionPair,
+  WR,
+  WW,
+} from './dependencies.ts';
 import { Graph } from './graph.ts';
 import {
   checkInternalRegisters,
@@ -78,14 +86,14 @@ export function analyzeRwRegister(
 /** What may be assumed about each individual register. */
 type KeyGuarantees = Pick<HistoryArguments, 'linearizable_keys' | 'sequential_keys' | 'wfr_keys'>;
 
-interface Version {
-  value: Value;
+interface RegisterVersion {
+  value: HistoryValue;
   writers: Transaction[];
   readers: Transaction[];
 }
 
 interface VersionOrder {
-  versions: Version[];
+  versions: RegisterVersion[];
   /** Indexes of an earlier and a later version. */
   edges: { from: number; to: number }[];
 }
@@ -107,9 +115,9 @@ function orderVersions(
   guarantees: KeyGuarantees,
   anomalies: AnomalyList,
 ): VersionOrder {
-  const versions: Version[] = [{ value: null, writers: [], readers: [] }];
+  const versions: RegisterVersion[] = [{ value: null, writers: [], readers: [] }];
   const numbers = new Map<string | number, number>([[valueKey(null), 0]]);
-  const internVersion = (value: Value): number => {
+  const internVersion = (value: HistoryValue): number => {
     const known = numbers.get(valueKey(value));
     if (known !== undefined) return known;
     numbers.set(valueKey(value), versions.length);
@@ -140,7 +148,7 @@ function orderVersions(
         anomalies,
       );
   };
-  const between = (pairs: readonly Pair[]): { from: number; to: number }[] =>
+  const between = (pairs: readonly TransactionPair[]): { from: number; to: number }[] =>
     pairs.flatMap(([before, after]) => {
       const [from, to] = [accesses.get(before)?.last, accesses.get(after)?.first];
       return from === undefined || to === undefined ? [] : [{ from, to }];
@@ -168,7 +176,7 @@ function findCycle(size: number, edges: readonly { from: number; to: number }[])
 function reportCycle(
   key: string,
   source: string,
-  versions: readonly Version[],
+  versions: readonly RegisterVersion[],
   anomalies: AnomalyList,
 ): void {
   const involved = new Set(versions.flatMap(({ writers, readers }) => [...writers, ...readers]));

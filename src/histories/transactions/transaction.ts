@@ -1,20 +1,20 @@
 import { UserError } from '../../common/user-error.ts';
 import type { AnomalyList } from '../check.ts';
-import type { Operation } from '../operation.ts';
-import { formatValue, isList, type Value, valueKey } from '../value.ts';
+import type { ClientOperation } from '../operation.ts';
+import { formatValue, type HistoryValue, isList, valueKey } from '../value.ts';
 
 /** A micro-operation: one read or write within a transaction. */
 interface MicroOp {
   f: 'read' | 'write';
   key: string;
   /** The value written, appended or read. */
-  value: Value;
+  value: HistoryValue;
 }
 
 export interface Transaction {
   /** Its index among all transactions. */
   id: number;
-  operation: Operation;
+  operation: ClientOperation;
   /** Only the writes if the outcome is not `ok`, because the results of its reads are unknown. */
   ops: MicroOp[];
 }
@@ -26,7 +26,10 @@ const READS = ['r', 'read'];
  * @param writes the function names that count as writes
  * @throws UserError for a value that is not a transaction
  */
-export function readTransactions(operations: readonly Operation[], writes: readonly string[]): Transaction[] {
+export function readTransactions(
+  operations: readonly ClientOperation[],
+  writes: readonly string[],
+): Transaction[] {
   return operations.map((operation, id) => {
     const { input, output, outcome, line } = operation;
     const value = outcome === 'ok' ? output : input;
@@ -47,15 +50,15 @@ export function readTransactions(operations: readonly Operation[], writes: reado
   });
 }
 
-function invalidTransaction(line: number, value: Value, writes: readonly string[]): UserError {
+function invalidTransaction(line: number, value: HistoryValue, writes: readonly string[]): UserError {
   return new UserError(
     `Line ${line}: ${formatValue(value).slice(0, 100)} is not a valid transaction step; expected a list such as [[:r :x nil] [:${writes[0]} :y 1]].`,
   );
 }
 
 /** The value that a transaction first read from each key, unless it had already written that key. */
-export function externalReads({ ops }: Transaction): Map<string, Value> {
-  const reads = new Map<string, Value>();
+export function externalReads({ ops }: Transaction): Map<string, HistoryValue> {
+  const reads = new Map<string, HistoryValue>();
   const touched = new Set<string>();
   for (const { f, key, value } of ops) {
     if (f === 'read' && !touched.has(key)) reads.set(key, value);
@@ -65,14 +68,14 @@ export function externalReads({ ops }: Transaction): Map<string, Value> {
 }
 
 /** The last value that a transaction wrote to each key. */
-export function externalWrites({ ops }: Transaction): Map<string, Value> {
+export function externalWrites({ ops }: Transaction): Map<string, HistoryValue> {
   return new Map(ops.flatMap(({ f, key, value }) => (f === 'write' ? [[key, value] as const] : [])));
 }
 
 /** The transaction that wrote a value. A failed writer gives way to one that did not fail. */
 export interface Writer {
   transaction: Transaction;
-  value: Value;
+  value: HistoryValue;
   /** Whether the same transaction wrote the key again later. */
   isOverwritten: boolean;
 }
@@ -119,7 +122,7 @@ export function indexWriters(transactions: readonly Transaction[]): {
  * overwrote the other without observing it.
  */
 export function findLostUpdates(transactions: readonly Transaction[], anomalies: AnomalyList): void {
-  const byState = new Map<string, { key: string; state: Value; updates: Transaction[] }>();
+  const byState = new Map<string, { key: string; state: HistoryValue; updates: Transaction[] }>();
   for (const transaction of transactions) {
     if (transaction.operation.outcome !== 'ok') continue;
     const written = new Set(transaction.ops.flatMap(({ f, key }) => (f === 'write' ? [key] : [])));
@@ -150,12 +153,12 @@ export function findLostUpdates(transactions: readonly Transaction[], anomalies:
  */
 export function checkInternalLists({ operation, ops }: Transaction, anomalies: AnomalyList): void {
   /** The expected suffix of each list, or the entire list once it has been read. */
-  const expected = new Map<string, { end: readonly Value[]; isComplete: boolean }>();
+  const expected = new Map<string, { end: readonly HistoryValue[]; isComplete: boolean }>();
   for (const [i, { f, key, value }] of ops.entries()) {
     const known = expected.get(key);
     if (f === 'write') {
       expected.set(key, { end: [...(known?.end ?? []), value], isComplete: known?.isComplete === true });
-      const contains = (list: Value): boolean =>
+      const contains = (list: HistoryValue): boolean =>
         isList(list) && list.some((element) => valueKey(element) === valueKey(value));
       if (ops.slice(0, i).some((part) => part.f === 'read' && part.key === key && contains(part.value)))
         anomalies.add(
@@ -178,7 +181,7 @@ export function checkInternalLists({ operation, ops }: Transaction, anomalies: A
 
 /** Checks internal consistency for registers: a read must return what the transaction last read or wrote. */
 export function checkInternalRegisters({ operation, ops }: Transaction, anomalies: AnomalyList): void {
-  const expected = new Map<string, Value>();
+  const expected = new Map<string, HistoryValue>();
   for (const { f, key, value } of ops) {
     const known = expected.get(key);
     if (f === 'read' && known !== undefined && valueKey(known) !== valueKey(value))
@@ -190,8 +193,8 @@ export function checkInternalRegisters({ operation, ops }: Transaction, anomalie
 function reportInternal(
   operation: Transaction['operation'],
   key: string,
-  got: Value,
-  known: Value,
+  got: HistoryValue,
+  known: HistoryValue,
   anomalies: AnomalyList,
 ): void {
   anomalies.add(

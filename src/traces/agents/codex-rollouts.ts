@@ -5,12 +5,12 @@ import {
   abandonCall,
   answerCall,
   type ConversationReader,
-  type Draft,
   describeRetries,
   isOpen,
   openCall,
-  type Place,
   preview,
+  type RecordPlace,
+  type SpanDraft,
   textOf,
 } from './conversation.ts';
 import { CACHED_TOKENS, INPUT_TOKENS, OUTPUT_TOKENS } from './step.ts';
@@ -28,10 +28,10 @@ const EXIT_CODE = /^(?:Exit code:|Process exited with code) (-?\d{1,10})$/m;
 const OUTPUT_START = '\nOutput:\n';
 
 export class RolloutReader implements ConversationReader {
-  readonly drafts: Draft[] = [];
+  readonly drafts: SpanDraft[] = [];
   #rollout: Rollout | undefined;
 
-  add(text: string, place: Place): boolean {
+  add(text: string, place: RecordPlace): boolean {
     const value = parseJson(text);
     if (value === undefined) return text.trim() === '';
     const record = membersOf(value);
@@ -42,7 +42,7 @@ export class RolloutReader implements ConversationReader {
       const id = asString(item.type === undefined ? item.id : item.thread_id) ?? place.file;
       this.#rollout = new Rollout(id, this.drafts, timeMs, place);
     }
-    for (const one of itemsOfEvent(item)) this.#rollout.add(one, timeMs, place);
+    for (const part of itemsOfEvent(item)) this.#rollout.add(part, timeMs, place);
     return true;
   }
 
@@ -73,25 +73,25 @@ function itemsOfEvent(event: JsonObject): JsonObject[] {
 class Rollout {
   readonly file: string;
   readonly #id: string;
-  readonly #drafts: Draft[];
-  readonly #root: Draft;
+  readonly #drafts: SpanDraft[];
+  readonly #root: SpanDraft;
   /** The calls that wait for a result. */
-  readonly #calls = new Map<unknown, Draft>();
-  #turn: Draft | undefined;
+  readonly #calls = new Map<unknown, SpanDraft>();
+  #turn: SpanDraft | undefined;
   /** The latest model call of the turn. */
-  #message: Draft | undefined;
+  #message: SpanDraft | undefined;
   /** Whether the model has been given something since then. */
   #hasInput = true;
   #model: string | undefined;
   #totalUsage = '';
   #retries = 0;
   #count = 0;
-  #place: Place;
+  #place: RecordPlace;
   #timeMs: number;
   /** The time of the latest prompt or result. */
   #inputMs = Number.NaN;
 
-  constructor(id: string, drafts: Draft[], timeMs: number, place: Place) {
+  constructor(id: string, drafts: SpanDraft[], timeMs: number, place: RecordPlace) {
     this.file = place.file;
     this.#id = id;
     this.#drafts = drafts;
@@ -100,7 +100,7 @@ class Rollout {
     this.#root = this.#draft('step', 'session', undefined);
   }
 
-  add(item: JsonObject, timeMs: number, place: Place): void {
+  add(item: JsonObject, timeMs: number, place: RecordPlace): void {
     const { type, role } = item;
     this.#place = place;
     this.#timeMs = timeMs;
@@ -118,8 +118,8 @@ class Rollout {
     if (this.#turn && type !== undefined && type !== 'task_started') this.#turn.endMs = timeMs;
   }
 
-  #draft(operation: string, subject: string | undefined, parent: Draft | undefined): Draft {
-    const draft: Draft = {
+  #draft(operation: string, subject: string | undefined, parent: SpanDraft | undefined): SpanDraft {
+    const draft: SpanDraft = {
       ...this.#place,
       traceId: this.#id,
       spanId: `${operation}-${++this.#count}`,
@@ -135,7 +135,7 @@ class Rollout {
     return draft;
   }
 
-  #run(): Draft {
+  #run(): SpanDraft {
     this.#turn ??= this.#draft('invoke_agent', 'main', this.#root);
     return this.#turn;
   }
@@ -149,7 +149,7 @@ class Rollout {
   }
 
   /** The model call that the current item belongs to. */
-  #currentMessage(): Draft {
+  #currentMessage(): SpanDraft {
     if (this.#message === undefined || this.#hasInput) {
       this.#message = this.#draft('chat', this.#model, this.#run());
       this.#message.startMs = this.#inputMs || this.#timeMs;

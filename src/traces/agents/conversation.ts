@@ -6,19 +6,19 @@ import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { SpanRecord } from '../span.ts';
 import { CALL_DIGEST, CALL_STATE, type StepParts, stepToOtlp } from './step.ts';
 
-export type Place = Pick<SpanRecord, 'file' | 'line'>;
+export type RecordPlace = Pick<SpanRecord, 'file' | 'line'>;
 
 /** A span whose end may not have been read yet. */
-export interface Draft extends StepParts, Place {
+export interface SpanDraft extends StepParts, RecordPlace {
   spanId: string;
   attributes: JsonObject;
 }
 
 /** Collects the lines of all files of one format. */
 export interface ConversationReader {
-  readonly drafts: readonly Draft[];
+  readonly drafts: readonly SpanDraft[];
   /** Returns false for a damaged line. */
-  add(text: string, place: Place): boolean;
+  add(text: string, place: RecordPlace): boolean;
   /** Completes the drafts after the last file, and returns warnings. */
   finish(): string[];
 }
@@ -52,12 +52,12 @@ export function openCall(input: unknown): JsonObject {
   };
 }
 
-export function isOpen({ attributes }: Draft): boolean {
+export function isOpen({ attributes }: SpanDraft): boolean {
   return attributes[CALL_STATE] === 'pending';
 }
 
 /** Records the result of a call. */
-export function answerCall(call: Draft, content: unknown, isError: boolean, endMs: number): void {
+export function answerCall(call: SpanDraft, content: unknown, isError: boolean, endMs: number): void {
   const { attributes } = call;
   const text = preview(textOf(content));
   attributes[CALL_STATE] = undefined;
@@ -68,7 +68,7 @@ export function answerCall(call: Draft, content: unknown, isError: boolean, endM
 }
 
 /** Records that an open call will get no result. */
-export function abandonCall(call: Draft, reason: string): void {
+export function abandonCall(call: SpanDraft, reason: string): void {
   call.attributes[CALL_STATE] = 'unanswered';
   call.error = reason;
 }
@@ -78,6 +78,6 @@ export function describeRetries(reason: string, attempts: number): string {
   return `${counted(attempts, 'attempt')} without an answer: ${reason}`;
 }
 
-export function toRecord(format: string, draft: Draft): SpanRecord {
+export function toRecord(format: string, draft: SpanDraft): SpanRecord {
   return { file: draft.file, line: draft.line, value: stepToOtlp(format, draft) };
 }

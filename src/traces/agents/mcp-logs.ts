@@ -7,10 +7,10 @@ import {
   abandonCall,
   answerCall,
   type ConversationReader,
-  type Draft,
   isOpen,
   openCall,
-  type Place,
+  type RecordPlace,
+  type SpanDraft,
 } from './conversation.ts';
 
 /** `mcp.log` repeats the lines of each server's log within this time. */
@@ -23,18 +23,18 @@ const FAILURE = /^id=\S{1,40} error|^\{"jsonrpc":"2\.0","id":[^,]{1,40},"error"|
 const TOOL = /^\{"method":"tools\/call","params":\{"name":"([^"]{1,200})"/;
 
 interface Connection {
-  root: Draft;
-  open: Map<string | undefined, Draft>;
+  root: SpanDraft;
+  open: Map<string | undefined, SpanDraft>;
 }
 
 export class McpLogReader implements ConversationReader {
-  readonly drafts: Draft[] = [];
+  readonly drafts: SpanDraft[] = [];
   /** By file and server. */
   readonly #connections = new Map<string, Connection>();
   /** By server, id and method. */
-  readonly #requests = new Map<string, Draft[]>();
+  readonly #requests = new Map<string, SpanDraft[]>();
 
-  add(text: string, place: Place): boolean {
+  add(text: string, place: RecordPlace): boolean {
     const line = readMcpLine(text);
     if (line === undefined) return true;
     const { server, timeMs, sender, method, payload } = line;
@@ -66,12 +66,12 @@ export class McpLogReader implements ConversationReader {
       connection?.open.delete(id);
     } else if (sender === 'client' && method && id !== undefined && !method.startsWith('notifications/')) {
       const request = `${server}\n${id}\n${method}`;
-      const isCopy = (one: Draft): boolean =>
-        one.file !== place.file && Math.abs(one.startMs - timeMs) < COPY_MS;
+      const isCopy = (earlier: SpanDraft): boolean =>
+        earlier.file !== place.file && Math.abs(earlier.startMs - timeMs) < COPY_MS;
       if (this.#requests.get(request)?.some(isCopy)) return true;
       connection ??= this.#connect(key, server, timeMs, place);
       const isTool = method === 'tools/call';
-      const draft: Draft = {
+      const draft: SpanDraft = {
         ...connection.root,
         ...place,
         spanId: `request-${id}`,
@@ -90,8 +90,8 @@ export class McpLogReader implements ConversationReader {
     return true;
   }
 
-  #connect(key: string, server: string, startMs: number, place: Place): Connection {
-    const root: Draft = {
+  #connect(key: string, server: string, startMs: number, place: RecordPlace): Connection {
+    const root: SpanDraft = {
       ...place,
       traceId: `${server}@${new Date(startMs).toISOString()}`,
       spanId: 'connection',
@@ -113,7 +113,7 @@ export class McpLogReader implements ConversationReader {
   }
 }
 
-function abandon(call: Draft, reason: string, endMs: number): void {
+function abandon(call: SpanDraft, reason: string, endMs: number): void {
   if (!isOpen(call)) return;
   abandonCall(call, reason);
   call.endMs = endMs;

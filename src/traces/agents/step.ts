@@ -61,10 +61,11 @@ export function readStep(span: Span, { value, file, line }: SpanRecord): AgentSt
   });
   if (!isStep) return undefined;
   const all = new Map<string, unknown>();
-  forEachAttribute(list, (key, one) => all.set(key, one));
+  forEachAttribute(list, (key, found) => all.set(key, found));
   const own = isClaude ? readClaudeSpan(span.operation, all) : {};
   const get = (name: keyof typeof NAMES): unknown =>
-    own[name] ?? NAMES[name].map((key) => all.get(key)).find((one) => one !== undefined && one !== null);
+    own[name] ??
+    NAMES[name].map((key) => all.get(key)).find((found) => found !== undefined && found !== null);
   const [inputTokens, outputTokens] = [asNumber(get('inputTokens')), asNumber(get('outputTokens'))];
   if (inputTokens !== undefined && !all.has(INPUT_TOKENS)) addAttribute(list, INPUT_TOKENS, inputTokens);
   if (outputTokens !== undefined && !all.has(OUTPUT_TOKENS)) addAttribute(list, OUTPUT_TOKENS, outputTokens);
@@ -136,7 +137,7 @@ export function stepToOtlp(format: string, parts: StepParts): JsonObject {
     startTimeUnixNano: nanos(parts.startMs),
     endTimeUnixNano: nanos(parts.endMs),
     status: error === undefined ? {} : { code: 2, message: error },
-    attributes: Object.fromEntries(Object.entries(attributes).filter(([, one]) => (one ?? '') !== '')),
+    attributes: Object.fromEntries(Object.entries(attributes).filter(([, found]) => (found ?? '') !== '')),
     resource: { attributes: { 'service.name': service } },
   };
 }

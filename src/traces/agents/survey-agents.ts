@@ -26,19 +26,19 @@ const MAX_DEPTH = 20;
 const NAME_CHARS = 80;
 const MESSAGE_CHARS = 160;
 
-type Step = Span & { step: AgentStep };
+type AgentSpan = Span & { step: AgentStep };
 
 interface AgentNode {
   row: AgentRow;
   children: Map<string, AgentNode>;
 }
 
-const isStep = (span: Span | undefined): span is Step => span?.step !== undefined;
-const toolKey = ({ service, step }: Step): string => `${service}\n${step.name}`;
+const isStep = (span: Span | undefined): span is AgentSpan => span?.step !== undefined;
+const toolKey = ({ service, step }: AgentSpan): string => `${service}\n${step.name}`;
 
 export class AgentSurvey {
   readonly #roots = new Map<string, AgentNode>();
-  readonly #found = new Map<string, { type: AgentProblem['type']; first: Step; count: number }>();
+  readonly #found = new Map<string, { type: AgentProblem['type']; first: AgentSpan; count: number }>();
   readonly #calls = new Map<string, number>();
 
   add(tree: TraceTree): void {
@@ -46,7 +46,7 @@ export class AgentSurvey {
     const nodes: (AgentNode | undefined)[] = [];
     /** The span of the run that each span belongs to. */
     const runs: number[] = [];
-    const calls: { span: Step; run: number }[] = [];
+    const calls: { span: AgentSpan; run: number }[] = [];
     for (const at of tree.order) {
       const [span, above] = [tree.spans[at], tree.parent[at] ?? -1];
       const outer = nodes[above];
@@ -84,7 +84,7 @@ export class AgentSurvey {
     return node;
   }
 
-  #addCall(span: Step, parent: Span | undefined): void {
+  #addCall(span: AgentSpan, parent: Span | undefined): void {
     this.#calls.set(toolKey(span), (this.#calls.get(toolKey(span)) ?? 0) + 1);
     const isOpen = !span.step.isConversation && !span.error && Number.isNaN(span.durationUs);
     const state =
@@ -94,10 +94,10 @@ export class AgentSurvey {
   }
 
   /** A call with a new input or result is progress, for its run and for the handoffs of the trace. */
-  #findRepeats(calls: readonly { span: Step; run: number }[]): void {
+  #findRepeats(calls: readonly { span: AgentSpan; run: number }[]): void {
     const HANDOFFS = -2;
     const seen = new Set<string>();
-    const streaks = new Map<number, Map<string, Step[]>>();
+    const streaks = new Map<number, Map<string, AgentSpan[]>>();
     const endStreak = (run: number): void => {
       for (const alike of streaks.get(run)?.values() ?? [])
         if (alike[0] && alike.length >= MIN_REPEATS) this.#note('repeated', alike[0], alike.length);
@@ -109,10 +109,10 @@ export class AgentSurvey {
       const key = `${owner}\n${toolKey(span)}\n${digest}`;
       const isComparable = role === 'handoff' || (digest !== undefined && state === undefined);
       if (role === 'tool' && !(isComparable && seen.has(key)))
-        for (const one of [run, HANDOFFS]) endStreak(one);
+        for (const ended of [run, HANDOFFS]) endStreak(ended);
       if (!isComparable) continue;
       seen.add(key);
-      const streak = streaks.get(owner) ?? new Map<string, Step[]>();
+      const streak = streaks.get(owner) ?? new Map<string, AgentSpan[]>();
       streaks.set(owner, streak);
       append(streak, key, span);
     }
@@ -120,7 +120,7 @@ export class AgentSurvey {
   }
 
   /** Repeats give their longest streak, and other problems their total. */
-  #note(type: AgentProblem['type'], first: Step, count = 1): void {
+  #note(type: AgentProblem['type'], first: AgentSpan, count = 1): void {
     const key = `${type}\n${toolKey(first)}`;
     const known = this.#found.get(key);
     if (known && type !== 'repeated') known.count += count;
@@ -158,7 +158,7 @@ export class AgentSurvey {
 }
 
 /** A tool call with the error of its execution, where that is a span of its own. */
-function withExecution(call: Step, tree: TraceTree, at: number): Step {
+function withExecution(call: AgentSpan, tree: TraceTree, at: number): AgentSpan {
   for (const child of children(tree, at)) {
     const span = tree.spans[child];
     if (span?.error && span.step?.isExecution) return { ...call, error: true, message: span.message };
@@ -173,7 +173,7 @@ function isPropagated(tree: TraceTree, at: number): boolean {
   return children(tree, at).some((child) => tree.spans[child]?.message === span.message);
 }
 
-function summarize(type: AgentProblem['type'], span: Step, count: number, calls: number): string {
+function summarize(type: AgentProblem['type'], span: AgentSpan, count: number, calls: number): string {
   const [agent, name] = [span.service, span.step.name].map((text) => quoteLine(text, NAME_CHARS));
   const what = `${counted(count, 'call')} of ${name}`;
   switch (type) {

@@ -17,12 +17,12 @@ import {
   abandonCall,
   answerCall,
   type ConversationReader,
-  type Draft,
   describeRetries,
   isOpen,
   openCall,
-  type Place,
   preview,
+  type RecordPlace,
+  type SpanDraft,
   textOf,
 } from './conversation.ts';
 import { CACHED_TOKENS, INPUT_TOKENS, OUTPUT_TOKENS } from './step.ts';
@@ -30,30 +30,30 @@ import { CACHED_TOKENS, INPUT_TOKENS, OUTPUT_TOKENS } from './step.ts';
 const MAIN = 'main';
 
 /** The work of the main agent on one prompt, or that of a subagent. */
-interface Run {
-  span: Draft;
-  steps: Draft[];
+interface AgentRun {
+  span: SpanDraft;
+  steps: SpanDraft[];
   /** The time of its latest record. */
   lastMs: number;
   /** The digest of its first prompt. */
   prompt: string | undefined;
   isOver: boolean;
   /** The failed attempts at a model call since the last answer. */
-  retries?: { count: number; reason: string; startMs: number; place: Place } | undefined;
+  retries?: { count: number; reason: string; startMs: number; place: RecordPlace } | undefined;
 }
 
 export class TranscriptReader implements ConversationReader {
-  readonly drafts: Draft[] = [];
-  readonly #sessions = new Map<string, Session>();
+  readonly drafts: SpanDraft[] = [];
+  readonly #sessions = new Map<string, TranscriptSession>();
   #last = { file: '', id: '' };
 
-  add(text: string, place: Place): boolean {
+  add(text: string, place: RecordPlace): boolean {
     const value = parseJson(text);
     for (const record of objectsIn(Array.isArray(value) ? value : [value])) {
       const known = this.#last.file === place.file ? this.#last.id : place.file;
       const id = asString(record.sessionId ?? record.session_id) ?? known;
       this.#last = { file: place.file, id };
-      const session = this.#sessions.get(id) ?? new Session(id, this.drafts);
+      const session = this.#sessions.get(id) ?? new TranscriptSession(id, this.drafts);
       this.#sessions.set(id, session);
       session.add(record, place);
     }
@@ -70,27 +70,30 @@ export class TranscriptReader implements ConversationReader {
   }
 }
 
-class Session {
+class TranscriptSession {
   readonly #id: string;
-  readonly #drafts: Draft[];
-  #root: Draft | undefined;
-  readonly #runs: Run[] = [];
+  readonly #drafts: SpanDraft[];
+  #root: SpanDraft | undefined;
+  readonly #runs: AgentRun[] = [];
   /** The latest run of each thread: `main`, an agent's id, or the id of the call that started it. */
-  readonly #threads = new Map<string, Run>();
+  readonly #threads = new Map<string, AgentRun>();
   readonly #threadOfRecord = new Map<unknown, string>();
   /** Messages and calls by id. */
-  readonly #steps = new Map<unknown, Draft>();
+  readonly #steps = new Map<unknown, SpanDraft>();
   /** The calls that start a subagent, by id. */
-  readonly #delegations = new Map<unknown, { agent: string; prompt: string; call: Draft }>();
+  readonly #delegations = new Map<unknown, { agent: string; prompt: string; call: SpanDraft }>();
   readonly #callOfAgent = new Map<unknown, unknown>();
-  readonly #failedTasks = new Map<string, FailedTask & { run: Run; timeMs: number; place: Place }>();
+  readonly #failedTasks = new Map<
+    string,
+    FailedTask & { run: AgentRun; timeMs: number; place: RecordPlace }
+  >();
 
-  constructor(id: string, drafts: Draft[]) {
+  constructor(id: string, drafts: SpanDraft[]) {
     this.#id = id;
     this.#drafts = drafts;
   }
 
-  add(record: JsonObject, place: Place): void {
+  add(record: JsonObject, place: RecordPlace): void {
     const { type, uuid } = record;
     if (this.#threadOfRecord.has(uuid)) return;
     const thread = this.#threadOf(record);
@@ -140,13 +143,16 @@ class Session {
     return asString(agentId) ?? (inherited === MAIN ? undefined : inherited) ?? asString(uuid) ?? 'sidechain';
   }
 
-  #draft(parts: Pick<Draft, 'spanId' | 'operation' | 'startMs'> & Partial<Draft>, place: Place): Draft {
+  #draft(
+    parts: Pick<SpanDraft, 'spanId' | 'operation' | 'startMs'> & Partial<SpanDraft>,
+    place: RecordPlace,
+  ): SpanDraft {
     const draft = { traceId: this.#id, endMs: Number.NaN, service: MAIN, attributes: {}, ...place, ...parts };
     this.#drafts.push(draft);
     return draft;
   }
 
-  #startRun(thread: string, startMs: number, place: Place): Run {
+  #startRun(thread: string, startMs: number, place: RecordPlace): AgentRun {
     this.#root ??= this.#draft({ spanId: 'session', operation: 'step', subject: 'session', startMs }, place);
     const [spanId, subject] =
       thread === MAIN ? [`turn-${this.#runs.length + 1}`, MAIN] : [`agent-${thread}`, 'subagent'];
@@ -154,17 +160,17 @@ class Session {
       { spanId, parentSpanId: 'session', operation: 'invoke_agent', subject, startMs },
       place,
     );
-    const run: Run = { span, steps: [], lastMs: startMs, prompt: undefined, isOver: false };
+    const run: AgentRun = { span, steps: [], lastMs: startMs, prompt: undefined, isOver: false };
     this.#runs.push(run);
     this.#threads.set(thread, run);
     return run;
   }
 
   #addStep(
-    run: Run,
-    parts: Pick<Draft, 'spanId' | 'operation' | 'startMs'> & Partial<Draft>,
-    place: Place,
-  ): Draft {
+    run: AgentRun,
+    parts: Pick<SpanDraft, 'spanId' | 'operation' | 'startMs'> & Partial<SpanDraft>,
+    place: RecordPlace,
+  ): SpanDraft {
     const step = this.#draft({ ...parts, parentSpanId: run.span.spanId }, place);
     this.#steps.set(step.spanId, step);
     run.steps.push(step);
@@ -172,7 +178,7 @@ class Session {
   }
 
   /** Each block of a message has a line of its own, which repeats the usage so far. */
-  #addMessage(run: Run, record: JsonObject, timeMs: number, place: Place): void {
+  #addMessage(run: AgentRun, record: JsonObject, timeMs: number, place: RecordPlace): void {
     const { id, model, usage, content } = membersOf(record.message);
     const hasFailed = record.isApiErrorMessage === true || typeof record.error === 'string';
     if (model === '<synthetic>' && !hasFailed) return;
@@ -235,7 +241,7 @@ class Session {
   }
 
   /** Retries that got an answer in the end are part of that model call. */
-  #addRetries({ retries, span, lastMs: endMs }: Run): Draft | undefined {
+  #addRetries({ retries, span, lastMs: endMs }: AgentRun): SpanDraft | undefined {
     if (retries === undefined) return undefined;
     const { count, reason, startMs, place } = retries;
     const ids = { spanId: `retries-${span.spanId}`, parentSpanId: span.spanId };
@@ -259,14 +265,14 @@ class Session {
     }
   }
 
-  #wentOnAfter(run: Run): boolean {
+  #wentOnAfter(run: AgentRun): boolean {
     return this.#runs.findLast(({ span, steps }) => span.subject === MAIN && steps.length > 0) !== run;
   }
 
   /** Puts each subagent under the call that names it, or else under one with its prompt. Returns the other calls. */
-  #linkSubagents(): Draft[] {
+  #linkSubagents(): SpanDraft[] {
     const unclaimed = new Map(this.#delegations);
-    const link = (run: Run, id: unknown): boolean => {
+    const link = (run: AgentRun, id: unknown): boolean => {
       const call = this.#steps.get(id);
       if (call === undefined) return false;
       run.span.parentSpanId = call.spanId;
@@ -292,13 +298,13 @@ class Session {
 }
 
 /** Streamed messages give their output tokens before they end, so the last one gets the rest of the run's total. */
-function endRun(run: Run, { subtype, is_error: isError, usage }: JsonObject): void {
+function endRun(run: AgentRun, { subtype, is_error: isError, usage }: JsonObject): void {
   run.isOver = true;
   const reason = asString(subtype) ?? '';
   if (reason.startsWith('error')) run.span.error = reason;
   else if (isError === true) run.span.error = 'the result is an error';
   else run.retries = undefined;
-  const tokensOf = ({ attributes }: Draft): number => asNumber(attributes[OUTPUT_TOKENS]) ?? 0;
+  const tokensOf = ({ attributes }: SpanDraft): number => asNumber(attributes[OUTPUT_TOKENS]) ?? 0;
   const rest = (asNumber(membersOf(usage).output_tokens) ?? 0) - sumBy(run.steps, tokensOf);
   const last = run.steps.findLast(({ operation }) => operation === 'chat');
   if (last && rest > 0) last.attributes[OUTPUT_TOKENS] = tokensOf(last) + rest;

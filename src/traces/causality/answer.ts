@@ -20,7 +20,9 @@ export interface ExecutionAnswer {
 }
 
 /** The analysis of logs with vector clocks. */
-export type CausalityAnswer = ExecutionAnswer | { executions: ExecutionAnswer[]; differences?: Difference };
+export type CausalityAnswer =
+  | ExecutionAnswer
+  | { executions: ExecutionAnswer[]; differences?: ExecutionDifferences };
 
 /** Analyzes each execution. If there are several, the first two are also compared. */
 export function analyzeExecutions(executions: readonly Execution[]): {
@@ -57,7 +59,7 @@ function summarizeExecution(order: CausalOrder, execution: Execution | undefined
   };
 }
 
-interface Difference {
+interface ExecutionDifferences {
   between: [string, string];
   hosts_only_in_first?: string[];
   hosts_only_in_second?: string[];
@@ -68,7 +70,7 @@ interface Difference {
 const MAX_DIFFERENCES = 15;
 
 /** Compares two executions by hosts and by event text, ignoring numbers. Results are in log order. */
-function compareExecutions(first: Execution, second: Execution): Difference {
+function compareExecutions(first: Execution, second: Execution): ExecutionDifferences {
   const [a, b] = [tally(first), tally(second)];
   const hostSet = (execution: Execution): Set<string> => new Set(execution.events.map(({ host }) => host));
   const [hostsA, hostsB] = [hostSet(first), hostSet(second)];
@@ -81,14 +83,14 @@ function compareExecutions(first: Execution, second: Execution): Difference {
   };
 }
 
-interface Tally {
+interface EventCount {
   host: string;
   event: string;
   count: number;
 }
 
-function tally(execution: Execution): Map<string, Tally> {
-  const counts = new Map<string, Tally>();
+function tally(execution: Execution): Map<string, EventCount> {
+  const counts = new Map<string, EventCount>();
   for (const { host, text } of execution.events) {
     const key = `${host}\n${text.replace(/\d+/g, '#')}`;
     const known = counts.get(key);
@@ -98,11 +100,14 @@ function tally(execution: Execution): Map<string, Tally> {
   return counts;
 }
 
-function surplus(these: ReadonlyMap<string, Tally>, those: ReadonlyMap<string, Tally>): Tally[] {
-  const more: Tally[] = [];
-  for (const [key, one] of these) {
-    const count = one.count - (those.get(key)?.count ?? 0);
-    if (count > 0) more.push({ ...one, count });
+function surplus(
+  these: ReadonlyMap<string, EventCount>,
+  those: ReadonlyMap<string, EventCount>,
+): EventCount[] {
+  const more: EventCount[] = [];
+  for (const [key, seen] of these) {
+    const count = seen.count - (those.get(key)?.count ?? 0);
+    if (count > 0) more.push({ ...seen, count });
   }
   return more.slice(0, MAX_DIFFERENCES);
 }

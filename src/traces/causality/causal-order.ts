@@ -163,14 +163,14 @@ function findMessages(
         if (from === undefined) increment(unsent, other);
         else learned.push({ from, host: other, count });
       }
-      for (const one of learned) {
+      for (const source of learned) {
         // An event learned of through a third host is not a separate message.
         const through = learned.some(
-          (other) => other !== one && (events[other.from]?.clock.get(one.host) ?? 0) >= one.count,
+          (other) => other !== source && (events[other.from]?.clock.get(source.host) ?? 0) >= source.count,
         );
         if (through) continue;
-        messages.push({ from: one.from, to: at });
-        checkMerge(events[one.from], event, violations);
+        messages.push({ from: source.from, to: at });
+        checkMerge(events[source.from], event, violations);
       }
       before = event.clock;
     }

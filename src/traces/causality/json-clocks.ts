@@ -67,7 +67,7 @@ export class JsonClocks {
       this.#events.length = start;
       if (/vec|vclock/i.test(key))
         this.#warnings.push(
-          `${file.name}: '${key}' was not read as a vector clock. Expected counters by node, such as {"a":1,"b":2}, and a field such as "node" that names one of them; set "parser" for other formats`,
+          `${file.name}: '${key}' was not read as a vector clock. Expected counters by node, such as {"a":1,"b":2}, and a field such as "node" that names name of them; set "parser" for other formats`,
         );
     }
     this.#file = { start: this.#events.length, records: 0, attributed: 0, key: '' };
@@ -116,8 +116,8 @@ function findHost(members: JsonObject, clock: JsonObject, service: string): stri
     .filter((key) => isEntry(asString(members[key])) && !PEER_KEY.test(key))
     .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
   const key =
-    HOST_KEYS.find((one) => keys.includes(one)) ??
-    keys.find((one) => HOST_KEY.test(one)) ??
+    HOST_KEYS.find((name) => keys.includes(name)) ??
+    keys.find((name) => HOST_KEY.test(name)) ??
     (isEntry(service) || keys.length > 1 ? undefined : keys[0]);
   if (key !== undefined) return asString(members[key]);
   return isEntry(service) ? service : undefined;

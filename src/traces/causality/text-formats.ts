@@ -79,7 +79,7 @@ export function parseBuiltInFormat(text: string): Execution {
   const lines = splitLines(text);
   if (lines.some((line) => TLC_CLOCK.test(line))) return parseTlc(lines);
   const hostLines = lines.map((line) => parseHostLine(line));
-  const found = hostLines.filter((one) => one !== undefined).length;
+  const found = hostLines.filter((hostLine) => hostLine !== undefined).length;
   if (found >= MIN_LINES) return parsePairs(lines, hostLines);
   const execution: Execution = { label: '', events: [], unreadable: 0 };
   for (const [i, line] of lines.entries()) {
@@ -92,7 +92,7 @@ export function parseBuiltInFormat(text: string): Execution {
 /** Parses two-line events. The first event decides whether the text is above or below the host line. */
 function parsePairs(lines: readonly string[], hostLines: readonly (HostLine | undefined)[]): Execution {
   const execution: Execution = { label: '', events: [], unreadable: 0 };
-  const first = hostLines.findIndex((one) => one !== undefined);
+  const first = hostLines.findIndex((hostLine) => hostLine !== undefined);
   const eventAbove = lines.slice(0, first).some((line) => line.trim() !== '');
   for (const [i, hostLine] of hostLines.entries()) {
     if (hostLine === undefined) {

@@ -22,10 +22,10 @@ export function serviceMap(
   const services = placeServices(drawn).map((place, i) => ({ ...place, opens: `service-${i}` }));
   const index = new Map(services.map(({ name }, i) => [name, i]));
   const data: ServiceMapChart = {
-    services: services.map((one) => ({
-      ...one,
-      name: label(one.name),
-      ...(one.name === suspects[0] && { role: 'first suspect' }),
+    services: services.map((service) => ({
+      ...service,
+      name: label(service.name),
+      ...(service.name === suspects[0] && { role: 'first suspect' }),
     })),
     edges: drawn.map((edge) => ({
       from: index.get(edge.from) ?? 0,
