@@ -46,7 +46,7 @@ const LAYERS = {
     ['arguments.ts', 'tables.ts', 'values.ts'],
   ],
   catalog: [['project'], ['matching'], ['signals'], ['patterns']],
-  input: [['sources', 'recording'], ['captures', 'objects'], ['files', 'json'], ['otlp']],
+  input: [['sources', 'recording'], ['captures', 'objects'], ['files', 'json', 'tables'], ['otlp']],
 };
 /** The entry points: the command line, the library, worker threads, the SQL process, and the build step that compiles the catalog. */
 const ENTRY_POINTS = [

@@ -1,10 +1,11 @@
 import { HASH, skipSpaces } from '../common/chars.ts';
 import { isValueLine, maskAboveName, SecretPairs } from '../common/safety/secrets/secret-names.ts';
+import type { RowJoiner } from '../input/tables/rows.ts';
 import type { FormatContext } from './formats/format.ts';
 import { closesBlock, openingIndent, opensDocument } from './formats/records/json-block.ts';
 import type { TableHeader } from './formats/tables/columns.ts';
 import { findHeader, isHeadComplete, unknownTableWarning } from './formats/tables/header.ts';
-import { maskSecretCells, type RowJoiner, tableRows } from './formats/tables/rows.ts';
+import { maskSecretCells, tableRows } from './formats/tables/rows.ts';
 import { isW3cDirective, parseW3cHeader } from './formats/tables/w3c.ts';
 
 /** Receives a line or a joined table row, with the number of its first line. */

@@ -4,7 +4,7 @@
  */
 import { isDigit } from '../common/chars.ts';
 import type { RunContext } from '../common/run-context.ts';
-import { findLayout } from './read/csv.ts';
+import { previewTable } from './read/csv.ts';
 import { readSnapshot, type SnapshotFile } from './read/files.ts';
 import { MalformedSnapshot } from './read/text.ts';
 
@@ -64,7 +64,7 @@ function countWords(
     sums[bucket] = (sums[bucket] ?? 0) + hash;
     lines[bucket] ||= line;
   });
-  const layout = format === 'csv' ? findLayout(text) : undefined;
+  const layout = format === 'csv' ? previewTable(text) : undefined;
   const frame =
     layout === undefined || layout.isAligned ? '' : `${lineCount} ${hasHeader && layout.rows[0]?.toSorted()}`;
   return { file: name, sums, lines, frame };

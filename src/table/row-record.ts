@@ -1,9 +1,9 @@
 import { isMaskedByContext, isSecretField } from '../common/safety/mask-secrets.ts';
 import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
 import { REDACTED } from '../common/safety/secrets/redaction.ts';
+import { continueCell, opensCell } from '../input/tables/cells.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { type FieldValue, jsonMember, ownLine, RecordValues } from '../logs/fields/record-values.ts';
-import { continueCell, opensCell } from '../logs/formats/tables/cells.ts';
 import type { TableHeader } from '../logs/formats/tables/columns.ts';
 import { cellsOfRow } from '../logs/formats/tables/rows.ts';
 

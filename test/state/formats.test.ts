@@ -1,13 +1,10 @@
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
 import { dump } from 'js-yaml';
 import { create } from 'tar';
 import { describe, expect, it } from 'vitest';
 import { compareState } from '../../src/index.ts';
 import { parseJsonDocuments } from '../../src/state/read/json.ts';
-import { parseYamlDocuments } from '../../src/state/read/yaml.ts';
-import { parseYamlBlocks } from '../../src/state/read/yaml-blocks.ts';
-import { canonicalText, LargeMapping } from '../../src/state/value.ts';
+import { canonicalText } from '../../src/state/value.ts';
 import { compareFiles, outline, writeFiles } from './compare-files.ts';
 
 const ROWS = [
@@ -91,9 +88,8 @@ describe('large JSON objects', () => {
   const items = Object.fromEntries(members);
   const text = JSON.stringify({ a: 1, items, rows: members, z: {} }, null, 1);
 
-  it('reads them member by member, as JSON.parse does', () => {
+  it('reads them as JSON.parse does', () => {
     const [value] = parseJsonDocuments(text);
-    expect(value.items).toBeInstanceOf(LargeMapping);
     expect(canonicalText(value)).toBe(canonicalText(JSON.parse(text)));
   });
 
@@ -153,88 +149,5 @@ describe('unusable snapshots', () => {
       expect.stringMatching(/^n1\/app.log: .*skipped/),
       expect.stringContaining('*/x.json'),
     ]);
-  });
-});
-
-describe('the fast path for YAML', () => {
-  const texts = (documents) => documents.filter((document) => document !== null).map(canonicalText);
-  /** Whether the fast path took the text. If so, it must agree with the full parser. */
-  const check = (text) => {
-    const fast = parseYamlBlocks(text);
-    if (fast !== undefined) expect(texts(fast), text).toEqual(texts(parseYamlDocuments(text)));
-    return fast !== undefined;
-  };
-
-  it('agrees with the full parser on dumped data, and takes most of it', () => {
-    const word = fc.oneof(
-      fc.string({ maxLength: 6 }),
-      fc.constantFrom('a', 'b c', '1.0', 'null', 'x\ny\n', 'a:b', 'w '.repeat(60)),
-    );
-    const { tree } = fc.letrec((tie) => ({
-      tree: fc.dictionary(word, tie('value'), { minKeys: 1, maxKeys: 3, noNullPrototype: true }),
-      value: fc.oneof(
-        { maxDepth: 3 },
-        fc.oneof(word, fc.integer(), fc.constant(null)),
-        tie('tree'),
-        fc.array(tie('value'), { maxLength: 3 }),
-      ),
-    }));
-    const dumps = fc
-      .sample(tree, { numRuns: 200, seed: 1 })
-      .flatMap((value) => [
-        dump(value),
-        dump(value, { seqNoIndent: true, flowLevel: 2 }).replaceAll('\n', '\r\n'),
-        dump(value, { indent: 4, quoteStyle: 'double' }),
-      ]);
-    expect(dumps.filter(check).length).toBeGreaterThan(dumps.length / 2);
-  });
-
-  it('agrees with the full parser on arbitrary lines', () => {
-    const start = fc.constantFrom(
-      'a:',
-      'b: ',
-      'c : ',
-      '"d": ',
-      '1.0: ',
-      '- ',
-      '-',
-      '- - ',
-      '- e: ',
-      '',
-      '# f',
-      '---',
-      '? ',
-      '<<: ',
-    );
-    const rest = fc.constantFrom(
-      '',
-      '',
-      'x',
-      '1',
-      '~',
-      'x #y',
-      'x: y',
-      '|',
-      '|+',
-      '>-',
-      '[1, a]',
-      '{a: 1}',
-      '[',
-      ']',
-      '"q',
-      "'q'",
-      '&r 1',
-      '*r',
-      '&r',
-      '!t',
-    );
-    const line = fc
-      .tuple(fc.constantFrom('', '', ' ', '  ', '    '), start, rest)
-      .map((parts) => parts.join(''));
-    const samples = fc.sample(fc.array(line, { minLength: 1, maxLength: 4 }), {
-      numRuns: 5000,
-      seed: 1,
-    });
-    expect(samples.filter((lines) => check(lines.join('\n'))).length).toBeGreaterThan(250);
   });
 });

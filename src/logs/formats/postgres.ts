@@ -1,7 +1,7 @@
 import { codeAt, isDigit, isUpper, trimEnd } from '../../common/chars.ts';
+import { splitCells } from '../../input/tables/cells.ts';
 import type { Level } from '../event.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { splitCells } from './tables/cells.ts';
 
 const SEVERITIES: ReadonlyMap<string, Level> = new Map([
   ['LOG', 'info'],

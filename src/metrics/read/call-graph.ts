@@ -1,7 +1,8 @@
 /** Reads who calls whom from an adjacency matrix, a list of edges, or Jaeger's dependencies. */
 
 import { asString, membersOf, objectsIn, parseJson } from '../../common/json.ts';
-import { splitCells } from '../../logs/formats/tables/cells.ts';
+import { splitValues } from '../../input/tables/cells.ts';
+import { splitHeader } from '../../input/tables/delimiter.ts';
 import type { MetricsFile } from './metrics-file.ts';
 import { isQuantity } from './numbers.ts';
 import { isTimeText } from './tables/time-column.ts';
@@ -24,7 +25,7 @@ export function isCallGraph(head: string): boolean {
   const callsOf = rows.length > 0 ? rowReader(lines[0] ?? '') : undefined;
   if (callsOf === undefined || !rows.every((row) => callsOf(row))) return false;
   // A matrix of distances or correlations is full.
-  const width = (lines[0] ?? '').split(/[\t,;]/).length;
+  const width = splitHeader(lines[0] ?? '')?.names.length ?? 0;
   return rows.flatMap((row) => callsOf(row) ?? []).length <= rows.length * Math.max(1, (width - 1) / 2);
 }
 
@@ -51,10 +52,8 @@ export async function readCallGraph(input: MetricsFile, head: string): Promise<C
 
 /** Returns a function that gives the calls in a row under a header, or undefined if the row does not fit. */
 function rowReader(header: string): ((row: string) => Call[] | undefined) | undefined {
-  const separator = /[\t,;]/.exec(header)?.[0];
-  if (separator === undefined) return undefined;
-  const cellsOf = (row: string): string[] => splitCells(row, separator).map(({ value }) => value);
-  const names = cellsOf(header);
+  const { delimiter, names = [] } = splitHeader(header) ?? {};
+  if (delimiter === undefined) return undefined;
   const [from = -1, to = -1, count = -1] = [CALLER, CALLEE, COUNT].map((pattern) =>
     names.findIndex((name) => pattern.test(name)),
   );
@@ -62,7 +61,7 @@ function rowReader(header: string): ((row: string) => Call[] | undefined) | unde
   const isName = (cell: string): boolean =>
     /[a-z]|\.\d{1,3}\./i.test(cell) && !isQuantity(cell) && !isTimeText(cell);
   return (row) => {
-    const cells = cellsOf(row);
+    const cells = splitValues(row, delimiter);
     const [caller = '', callee = ''] = [cells[isList ? from : 0], cells[to]];
     if (cells.length !== names.length || !isName(caller)) return undefined;
     if (isList)

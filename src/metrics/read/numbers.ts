@@ -1,17 +1,13 @@
 import { DOT, MINUS } from '../../common/chars.ts';
 import { parseDurationMs } from '../../common/quantity.ts';
+import { type DecimalMark, readDigits } from '../../input/tables/numbers.ts';
 import { knownUnit, parseUnit, type Unit } from './units.ts';
-
-export type DecimalMark = '.' | ',';
 
 const MISSING =
   /^(?:|[-–—?.:]+|n\/?a|n\.a\.|[+-]?nan|null|nil|none|undefined|no data|no value|missing|<(?:unknown|none)>|-- \/ --|#[\p{L}\d/!?_ ]{1,14}|#+)$/iu;
 const INFINITE = /^[+-]?(?:inf(?:inity)?|∞)$/i;
 /** A sign, digits with marks between them, and an exponent. */
 const NUMBER = /^([+-]?)[$€£]?(\d+(?:[.,' ]\d+)*\.?|[.,]\d+)(e[+-]?\d+)?/i;
-/** With one mark and three digits after it, the mark may be either. */
-const AMBIGUOUS = /^[1-9]\d{0,2}[.,]\d{3}$/;
-const GROUPED = /^[1-9]\d{0,2}(?:([.,' ])(?:\d{2}\1){0,6}\d{3}(?:\1\d{3})*)$/;
 const MAX_CELL_CHARS = 64;
 const MAX_CACHED_UNITS = 256;
 
@@ -64,8 +60,9 @@ export class NumberReader {
       this.unit = this.#unitOf(suffix);
       if (this.unit === undefined) return this.#readDuration(text);
     }
-    const plain = this.#withoutGroups(digits, exponent === '' ? decimal : undefined);
-    return plain === undefined ? undefined : Number(sign + plain + exponent);
+    const plain = readDigits(digits, exponent === '' ? decimal : undefined);
+    this.mark = plain?.mark;
+    return plain && Number(sign + plain.digits + exponent);
   }
 
   /** `1m30s` */
@@ -81,27 +78,6 @@ export class NumberReader {
       this.#units.set(suffix, parseUnit(suffix));
     }
     return this.#units.get(suffix);
-  }
-
-  /** The digits with a decimal point and no grouping. Without `decimal`, a single mark is the decimal one. */
-  #withoutGroups(digits: string, decimal: DecimalMark | undefined): string | undefined {
-    if (decimal !== undefined && AMBIGUOUS.test(digits)) {
-      this.mark = 'either';
-      return digits.replace(/[.,]/, (mark) => (mark === decimal ? '.' : ''));
-    }
-    const group = decimal === undefined ? undefined : GROUPED.exec(digits)?.[1];
-    if (group !== undefined) {
-      if (group === '.' || group === ',') this.mark = group === '.' ? ',' : '.';
-      return digits.replaceAll(group, '');
-    }
-    const at = Math.max(digits.lastIndexOf('.'), digits.lastIndexOf(','));
-    if (at < 0) return /^\d+$/.test(digits) ? digits : undefined;
-    const [whole, fraction] = [digits.slice(0, at), digits.slice(at + 1)];
-    const mark = digits[at] === ',' ? ',' : '.';
-    if (!/^\d*$/.test(fraction) || whole.includes(mark)) return undefined;
-    if (!/^\d*$/.test(whole) && !GROUPED.test(whole)) return undefined;
-    this.mark = mark;
-    return `${whole.replace(/\D/g, '')}.${fraction}`;
   }
 }
 

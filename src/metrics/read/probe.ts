@@ -4,12 +4,12 @@ import type { Located } from '../../input/files/content.ts';
 import { toUtf8 } from '../../input/files/encoding.ts';
 import { readHead } from '../../input/files/inspect-file.ts';
 import { END_BYTES, fileTail, tryReading } from '../../logs/formats/probe/file-ends.ts';
-import { splitCells } from '../../logs/formats/tables/cells.ts';
 import { isCallGraph } from './call-graph.ts';
-import { isNodeName, normalKey } from './labels.ts';
-import { isMissing, isQuantity, splitPair } from './numbers.ts';
+import { normalKey } from './labels.ts';
+import { isMissing, isQuantity } from './numbers.ts';
 import { Preview } from './preview.ts';
-import { isTimeText } from './tables/time-column.ts';
+import { findHeader, trimmedRows } from './tables/header.ts';
+import { isTimeName, isTimeText } from './tables/time-column.ts';
 
 const LINES = 40;
 const METADATA =
@@ -27,7 +27,7 @@ const QUERY_RESULT =
 export function metricsFormat(head: string): 'prometheus-text' | 'prometheus-json' | 'otlp' | undefined {
   if (OTLP.test(head)) return 'otlp';
   if (QUERY_ANSWER.test(head)) return QUERY_RESULT.test(head) ? 'prometheus-json' : undefined;
-  const lines = firstLines(head);
+  const lines = firstLines(head).map((line) => line.trim());
   const body = lines.filter((line) => !line.startsWith('#'));
   const samples = body.filter(isSample);
   if (lines.some((line) => METADATA.test(line)))
@@ -61,8 +61,8 @@ function firstLines(head: string): string[] {
   const lines = head.split('\n', LINES * 2);
   if (lines.length > 1 && lines.length < LINES * 2 && head.length >= END_BYTES / 2) lines.pop();
   return lines
-    .map((line) => line.trim())
-    .filter((line) => line !== '')
+    .map((line) => line.replace(/\r$/, ''))
+    .filter((line) => line.trim() !== '')
     .slice(0, LINES);
 }
 
@@ -71,9 +71,6 @@ const WIDE_HEAD_BYTES = 1024 * 1024;
 const CLOCK_NEAR_START = /^[^#{]{0,40}\d:\d\d:\d/;
 const MIN_ROWS = 2;
 const MAX_TITLE_LINES = 8;
-const NUMBER = /^[+-]?[\d.][\d.,' \u00a0\u202f]{0,30}(?:e[+-]?\d+)? ?(?:%|[a-zµ/]{1,6})?$/i;
-const TIME =
-  /^(?:\d{1,4}[-/.]\d\d?[-/.]\d{1,4}|\d\d? \w{3,9} \d{4}|\w{3,9} \d\d?, \d{4}|\d\d?:\d\d)[\d\s:.,TZ+-]{0,30}(?:[A-Z]{2,4})?(?: m=[+-][\d.]{1,24})?$/;
 /** Columns of logs, requests and spans. Their values may well be numbers. */
 const LOG_COLUMN =
   /^(?:@?message|msg|log|line|content|level|severity|priority|event(?:_?(?:id|code))?|(?:http_|response_?)?(?:status|code)(?:_?code)?|exit_?code|errno|error_?code|(?:trace|span|request)_?id|(?:src|dst)_?port)$/;
@@ -106,8 +103,7 @@ export function isMetricsFile(file: Located & { bytes: number }, head: string): 
   const lines = firstLines(Buffer.from(head, 'latin1').toString());
   const isWide =
     head.length >= END_BYTES / 2 && lines.length <= MAX_TITLE_LINES && /^[^{[]{1,200}[,;\t]/.test(head);
-  const rows = isWide ? firstLines(wideHead(file)) : lines;
-  return [',', ';', '\t'].some((separator) => isNumberTable(rows, separator));
+  return !/^\s*[{[]/.test(head) && isNumberTable(isWide ? firstLines(wideHead(file)) : lines);
 }
 
 /** Whether a file is the output of a tool, or JSON, whose rows all are measurements. */
@@ -148,13 +144,7 @@ function isMeasurementRow({ table, time, cells }: Preview['rows'][number]): bool
   if (table.isHeadless && keys.includes('instance') && cells.some((cell) => /^\d+$/.test(cell))) return false;
   return cells.every((cell, i) => {
     const key = keys[i] ?? '';
-    return (
-      isQuantity(cell) ||
-      isMissing(cell) ||
-      isTimeText(cell) ||
-      LABEL_COLUMN.test(key) ||
-      (hasResources && DETAIL_COLUMN.test(key))
-    );
+    return isMeasurement(cell) || LABEL_COLUMN.test(key) || (hasResources && DETAIL_COLUMN.test(key));
   });
 }
 
@@ -162,40 +152,27 @@ function wideHead(file: Located): string {
   return tryReading(file, (content) => toUtf8(readHead(content, WIDE_HEAD_BYTES).head).toString()) ?? '';
 }
 
-function isNumberTable(lines: readonly string[], separator: string): boolean {
-  const cellsOf = (line: string): string[] => splitCells(line, separator, 100).map(({ value }) => value);
-  const isValue = (cell: string): boolean =>
-    NUMBER.test(cell) || TIME.test(cell) || splitPair(cell) !== undefined;
-  const isName = (cell: string): boolean =>
-    ((isNodeName(cell) && cell.includes('.')) || !isValue(cell)) && !/\d:\d\d:\d/.test(cell);
-  const top = lines
-    .slice(0, MAX_TITLE_LINES + 2)
-    .map((line) => (line.includes(separator) ? cellsOf(line) : []));
-  const at = top.findIndex(
-    (cells, i) =>
-      cells.length > 1 &&
-      cells.every(isName) &&
-      top[i + 1]?.length === cells.length &&
-      top[i + 1]?.some(isValue),
-  );
-  // Lines with a time of day above the header are log records, unless there is just one: the time of the export.
-  if (at < 0 || lines.slice(0, at).filter((line) => /\d:\d\d:\d/.test(line)).length > 1) return false;
-  const keys = (top[at] ?? []).map((name) => name.toLowerCase().replace(/[\s.-]+/g, '_'));
+/** Whether lines are CSV with a header, some numbers, and no other text than well-known labels. */
+function isNumberTable(lines: readonly string[]): boolean {
+  const header = findHeader(lines);
+  if (header?.names === undefined || header.width < 2 || header.dataLine > MAX_TITLE_LINES + 3) return false;
+  // Lines with a time of day above the rows are log records, unless there is just one: the time of the export.
+  if (lines.slice(0, header.dataLine - 1).filter((line) => /\d:\d\d:\d/.test(line)).length > 1) return false;
+  const keys = header.names.map(normalKey);
   if (keys.some((key) => LOG_COLUMN.test(key))) return false;
-  const rows = lines.slice(at + 1).map(cellsOf);
-  const isMeasurement = (cells: readonly string[]): boolean =>
-    cells.length === keys.length &&
-    cells.every((cell, i) => isValue(cell) || isMissing(cell) || LABEL_COLUMN.test(keys[i] ?? ''));
+  const rows = trimmedRows(lines.slice(header.dataLine - 1), header.delimiter).map(({ cells }) => cells);
+  const isLabel = keys.map((key) => LABEL_COLUMN.test(key));
+  const fitting = rows.filter(
+    (cells) => cells.length === keys.length && cells.every((cell, i) => isLabel[i] || isMeasurement(cell)),
+  );
   const hasNumbers = rows.some((cells) =>
-    cells.some(
-      (cell, i) =>
-        NUMBER.test(cell) &&
-        !TIME.test(cell) &&
-        !/^(?:time|timestamp|ts)$/.test(keys[i] ?? '') &&
-        !LABEL_COLUMN.test(keys[i] ?? ''),
-    ),
+    cells.some((cell, i) => isQuantity(cell) && !isLabel[i] && !isTimeName(keys[i] ?? '')),
   );
   // One row may be a total, be cut off or have a typing error.
-  const fitting = rows.filter(isMeasurement).length;
-  return hasNumbers && fitting >= Math.max(MIN_ROWS, rows.length - 1);
+  return hasNumbers && fitting.length >= Math.max(MIN_ROWS, rows.length - 1);
+}
+
+/** Whether a cell is a number or a time, or stands for a missing one. */
+function isMeasurement(cell: string): boolean {
+  return isQuantity(cell) || isMissing(cell) || isTimeText(cell);
 }

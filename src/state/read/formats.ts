@@ -1,14 +1,13 @@
 /** Detects the format of a snapshot and parses it. */
 import { liftHeader } from '../shape.ts';
 import type { Value } from '../value.ts';
-import { findHeaders, findLayout, parseCsv, RECORD_HEADING } from './csv.ts';
+import { findHeaders, parseCsv, previewTable, RECORD_HEADING } from './csv.ts';
 import { parseJsonDocuments } from './json.ts';
 import { decodeResponse } from './key-value-stores.ts';
 import { COMMENT, parsePairs, SECTION } from './pairs.ts';
 import { ETCD_FIELDS, NUMBERED_REPLY, parseQuotedItems, parseReply } from './replies.ts';
 import { MalformedSnapshot } from './text.ts';
 import { parseYamlDocuments } from './yaml.ts';
-import { parseYamlBlocks } from './yaml-blocks.ts';
 
 export type Format = 'json' | 'json-lines' | 'yaml' | 'csv' | 'pairs' | 'reply';
 
@@ -76,11 +75,11 @@ export function detectDialects(files: readonly { name: string; head: string }[])
     const isPlain = files.map(
       ({ head }, i) => named[i] === undefined && formats[i] !== 'json' && !/^\s*\S+ {2,}\S/.test(head),
     );
-    const plain = filled.every((head) => findLayout(head).share === 1) ? 'csv' : 'reply';
+    const plain = filled.every((head) => previewTable(head).share === 1) ? 'csv' : 'reply';
     if (isPlain.filter(Boolean).length > 1)
       formats = formats.map((format, i) => (isPlain[i] ? plain : format));
   }
-  const layouts = files.map(({ head }, i) => findLayout(formats[i] === 'csv' ? head : ''));
+  const layouts = files.map(({ head }, i) => previewTable(formats[i] === 'csv' ? head : ''));
   const headers = findHeaders(
     layouts,
     formats.some((format) => format !== undefined && format !== 'csv'),
@@ -113,7 +112,7 @@ function detectFormat(head: string): Format | undefined {
   const names = new Set(lines.map((line) => /^[^=:]{1,200}[=:]/.exec(line)?.[0]));
   if (/^[A-Za-z_][\w.-]{0,200}:\S/.test(first) && names.size === lines.length && !names.has(undefined))
     return 'pairs';
-  const { isAligned, share } = findLayout(head);
+  const { isAligned, share } = previewTable(head);
   return isAligned || (lines.length > 1 && share >= MIN_EVEN_ROWS && !/^\/[^\s,;|]*$/.test(first))
     ? 'csv'
     : undefined;
@@ -131,9 +130,9 @@ function parseText(text: string, { format, hasHeader = true }: Dialect): Value {
   if (format === 'csv') return parseCsv(text, hasHeader);
   if (format === 'reply') return parseReply(text);
   if (format === 'pairs') return parsePairs(text);
-  const documents = (
-    format === 'yaml' ? (parseYamlBlocks(text) ?? parseYamlDocuments(text)) : parseJsonDocuments(text)
-  ).filter((document) => document !== null);
+  const documents = (format === 'yaml' ? parseYamlDocuments(text) : parseJsonDocuments(text)).filter(
+    (document) => document !== null,
+  );
   const [first] = documents;
   if (first === undefined) throw new MalformedSnapshot('it holds no data');
   if (documents.length > 1 || (format === 'json-lines' && !Array.isArray(first)))

@@ -9,32 +9,30 @@ const LITERAL = /true|false|null|NaN|-?Infinity|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE
 const TOKENS = { value: 'a value', name: 'a name in double quotes', colon: 'a colon' };
 
 /** An open object or array. */
-interface Level {
+interface OpenValue {
   readonly depth: number;
   readonly close: string;
 }
 
 /**
- * The texts of concatenated documents. Checks the syntax, because the errors of `JSON.parse` may have no position and
- * may quote a secret.
+ * Finds the first syntax error in concatenated documents. The errors of `JSON.parse` may have no position and may
+ * quote a secret.
  * @throws MalformedSnapshot
  */
-export function splitDocuments(text: string): string[] {
+export function throwSyntaxError(text: string): never {
   // The line feed ends a last word or string, so that it is checked like any other.
   const bytes = Buffer.from(`${text}\n`);
-  const starts: number[] = [];
   const before = (): string => bytes.toString('utf8', 0, reader.offset).slice(0, text.length);
   const fail = (at: number, expected: string): never => {
     const problem =
       at < text.length ? `expected ${expected}` : 'the text ends early; the file may be truncated';
     throw new MalformedSnapshot(`invalid JSON at ${describePosition(text, at)}: ${problem}`);
   };
-  const begin = ({ depth, close }: Level): void => {
-    if (depth === 0) starts.push(reader.offset);
+  const begin = ({ depth, close }: OpenValue): void => {
     if (depth > MAX_DEPTH)
       fail((close === '}' ? before().trimEnd() : before()).length, `at most ${MAX_DEPTH} levels of nesting`);
   };
-  const explain = ({ depth, close }: Level, fault: JsonFault, token: JsonToken): void => {
+  const explain = ({ depth, close }: OpenValue, fault: JsonFault, token: JsonToken): void => {
     const at = before().length;
     const comma = depth === 0 ? TOKENS.value : `a comma or ${close}`;
     if (fault !== 'punctuation' && text[at] === '"') {
@@ -46,7 +44,7 @@ export function splitDocuments(text: string): string[] {
     if (fault === 'scalar' && LITERAL.test(text)) fail(LITERAL.lastIndex, comma);
     fail(at, token === 'comma' ? comma : TOKENS[token]);
   };
-  const reader = new JsonReader<Level>(
+  const reader = new JsonReader<OpenValue>(
     {
       root: { depth: 0, close: '' },
       enter: (parent, _, isArray) => {
@@ -64,5 +62,5 @@ export function splitDocuments(text: string): string[] {
   );
   reader.push(bytes);
   reader.end();
-  return starts.map((start, i) => bytes.toString('utf8', start, starts[i + 1]));
+  throw new MalformedSnapshot('invalid JSON');
 }

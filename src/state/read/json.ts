@@ -1,11 +1,11 @@
 /** JSON and JSON lines, with exact numbers and the position of a syntax error. */
 
 import { randomUUID } from 'node:crypto';
-import { endOfValue, quoteNonFinite, replaceOutsideStrings } from '../../input/json/text.ts';
+import { JsonReader } from '../../input/json/reader.ts';
+import { quoteNonFinite, replaceOutsideStrings } from '../../input/json/text.ts';
 import { exactNumber, typedScalar } from '../scalars.ts';
-import { isFields, MAX_DEPTH, MappingBuilder, setField, type Value } from '../value.ts';
-import { splitDocuments } from './json-syntax.ts';
-import { forEachLine } from './text.ts';
+import { isFields, MAX_DEPTH, setField, type Value } from '../value.ts';
+import { throwSyntaxError } from './json-syntax.ts';
 
 /** `JSON.parse` would round long numbers, so they pass through it as strings that start with this. */
 const NUMBER_MARK = `${randomUUID().slice(0, 13)}:`;
@@ -53,67 +53,23 @@ function restoreNumbers(value: Value, depth: number): Value {
  * @throws MalformedSnapshot
  */
 export function parseJsonDocuments(text: string): Value[] {
-  const value = parseLargeObject(text) ?? tryJson(text);
-  if (value !== undefined) return [value];
-  return parseLines(text) ?? splitDocuments(text).map((document) => tryJson(document) ?? null);
-}
-
-/** Objects beyond this size are parsed member by member. */
-const LARGE_CHARS = 256 * 1024;
-const MAX_LARGE_DEPTH = 8;
-const NAME = /[ \t\r\n]*("[^"\\\0-\x1f]*(?:\\.[^"\\]*){0,100}")[ \t\r\n]*:[ \t\r\n]*/y;
-
-/**
- * `JSON.parse` takes twice as long for an object with very many names as for its members one by one. The text is in
- * memory, so slicing it is faster than streaming it through `JsonReader`. Undefined if the text is small, or not one
- * valid object.
- */
-function parseLargeObject(text: string): Value | undefined {
-  let at = 0;
-  const skipSpace = (): void => {
-    while (isJsonSpace(text.charCodeAt(at))) at++;
-  };
-  const readObject = (depth: number): Value | undefined => {
-    const builder = new MappingBuilder();
-    do {
-      NAME.lastIndex = at + 1;
-      const quoted = NAME.exec(text)?.[1] ?? '';
-      const name = quoted.includes('\\') || quoted === '' ? tryJson(quoted) : quoted.slice(1, -1);
-      if (typeof name !== 'string') return undefined;
-      at = NAME.lastIndex;
-      const maySplit = text[at] === '{' && depth < MAX_LARGE_DEPTH;
-      const end = endOfValue(text, at, maySplit ? at + LARGE_CHARS : text.length);
-      const value =
-        end === undefined ? (maySplit ? readObject(depth + 1) : undefined) : tryJson(text.slice(at, end));
-      if (value === undefined) return undefined;
-      builder.set(name, value);
-      at = end ?? at;
-      skipSpace();
-    } while (text[at] === ',');
-    return text[at++] === '}' ? builder.build() : undefined;
-  };
-  skipSpace();
-  const value = text.length > LARGE_CHARS && text[at] === '{' ? readObject(0) : undefined;
-  skipSpace();
-  return at === text.length ? value : undefined;
-}
-
-function isJsonSpace(code: number): boolean {
-  return code === 32 || code === 10 || code === 13 || code === 9;
-}
-
-/** Undefined unless each line that is not blank is a document. */
-function parseLines(text: string): Value[] | undefined {
-  const values: Value[] = [];
-  let isValid = true;
-  forEachLine(text, (line) => {
-    if (line.trim() === '') return true;
-    const value = tryJson(line);
-    if (value === undefined) isValid = false;
-    else values.push(value);
-    return isValid;
-  });
-  return isValid ? values : undefined;
+  const whole = tryJson(text);
+  if (whole !== undefined) return [whole];
+  const documents: Value[] = [];
+  const reader = new JsonReader<undefined>(
+    {
+      root: undefined,
+      enter: () => undefined,
+      value: (_place, _key, value) => documents.push(value as Value),
+      leave: () => {},
+      fault: () => throwSyntaxError(text),
+    },
+    { maxValueBytes: Infinity, parse: tryJson },
+  );
+  // The line feed ends a last word or string.
+  reader.push(Buffer.from(`${text}\n`));
+  reader.end();
+  return documents;
 }
 
 /** The value of a CSV cell or of the text after `=`: a number, a boolean, embedded JSON or the text itself. */

@@ -13,7 +13,7 @@ import {
   seqTag,
   YAMLException,
 } from 'js-yaml';
-import { smallCount, typedScalar } from '../scalars.ts';
+import { typedScalar } from '../scalars.ts';
 import { MAX_DEPTH, MappingBuilder, type Value } from '../value.ts';
 import { MalformedSnapshot } from './text.ts';
 
@@ -45,9 +45,7 @@ const MAX_EXPANSION = 1_000_000;
  */
 export function parseYamlDocuments(text: string): Value[] {
   if (text.length > MAX_CHARS)
-    throw new MalformedSnapshot(
-      'YAML of more than 64 MiB must be plain nested blocks without errors, aliases or tabs: convert it to JSON',
-    );
+    throw new MalformedSnapshot('it is YAML of more than 64 MiB: convert it to JSON');
   let documents: unknown[];
   try {
     documents = loadAll(text, {
@@ -74,15 +72,4 @@ export function parseYamlDocuments(text: string): Value[] {
     return builder.build();
   };
   return documents.map((document) => copy(document, 0));
-}
-
-/** The value of a scalar without quotes. */
-export function plainScalar(text: string): Value {
-  // Only `null`, `true` and `false` start with a letter and are not strings.
-  if (text.length > 5 && text.charCodeAt(0) > 64) return text;
-  const count = smallCount(text);
-  if (count !== undefined) return count;
-  const { value } = SCHEMA.resolveImplicitScalarTag(text);
-  if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean') return value;
-  return value === null ? null : text;
 }

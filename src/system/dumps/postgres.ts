@@ -1,10 +1,13 @@
 /** Reads `pg_stat_activity` as `psql` prints it (aligned, unaligned or expanded) or as CSV. */
 
 import type { Place } from '../../input/objects/api-object.ts';
-import { splitCells } from '../../logs/formats/tables/cells.ts';
+import { opensCell, splitValues } from '../../input/tables/cells.ts';
+import { splitHeader } from '../../input/tables/delimiter.ts';
+import { readDigits } from '../../input/tables/numbers.ts';
+import { isRowCount } from '../../input/tables/rows.ts';
 import type { DumpReader, Thread } from './dump.ts';
 
-interface Row {
+interface SessionRow {
   place: Place;
   readonly cells: Map<string, string>;
 }
@@ -12,7 +15,6 @@ interface Row {
 const RECORD = /^-\[ RECORD (\d{1,7}) \]/;
 const FIELD = /^(\w{0,63}) {0,63}\|(.{0,8192})/;
 const RULE = /^[-+|─┼]{5}/;
-const FOOTER = /^\(\d{1,7} rows?\)$/;
 const BLOCKERS = /^(?:pg_)?block(?:ing|ed|er)/;
 const LITERAL = /'[^']{0,1024}'|(?<![\w$])\d{1,20}/g;
 /** A quote that is never closed must not take the rest of a file. */
@@ -21,28 +23,26 @@ const MAX_ROW_CHARS = 65_536;
 export function postgresDump(first: string): DumpReader | undefined {
   if (RECORD.test(first)) return expandedTable();
   if (!/wait[_ ]event/i.test(first)) return undefined;
-  for (const separator of ['|', '│', ',', ';', '\t']) {
-    const names = cellsOf(first, separator).map((name) => name.toLowerCase().replaceAll(' ', '_'));
-    if (isActivity(names)) return table(names, separator);
-  }
-  return undefined;
+  const header = splitHeader(first, '│');
+  const names = header?.names.map((name) => name.toLowerCase().replaceAll(' ', '_')) ?? [];
+  return header && isActivity(names) ? table(names, header.delimiter) : undefined;
 }
 
 function isActivity(names: readonly string[]): boolean {
   return names.includes('pid') && names.some((name) => name.startsWith('wait_event'));
 }
 
+/** psql does not quote the cells between bars. */
 function cellsOf(row: string, separator: string): string[] {
-  const cells = isBar(separator)
-    ? row.split(separator)
-    : splitCells(row, separator).map(({ value }) => value);
-  return cells.map((cell) => cell.trim());
+  return isBar(separator) ? row.split(separator).map((cell) => cell.trim()) : splitValues(row, separator);
 }
 
 /** A whole number as a spreadsheet or a database client may format it: `13,892`, `13892.0`, `1.3892E+04`. */
-function plainNumber(cell: string): string {
-  if (/^\d{1,3}(?:[,.\s]\d{3}){1,3}$/.test(cell)) return cell.replace(/\D/g, '');
-  return cell === '' ? cell : String(Number(cell));
+function wholeNumber(cell: string): string {
+  if (cell === '') return cell;
+  // Any mark before three digits groups them, since the number has no fraction.
+  const plain = readDigits(cell.replace(/\s/g, ' '), cell.includes(',') ? '.' : ',');
+  return String(Number(plain?.digits ?? cell));
 }
 
 function isBar(separator: string): boolean {
@@ -50,7 +50,7 @@ function isBar(separator: string): boolean {
 }
 
 function table(names: readonly string[], separator: string): DumpReader {
-  const rows: Row[] = [];
+  const rows: SessionRow[] = [];
   const query = names.indexOf('query');
   let stage: 'header' | 'rows' | 'end' = 'header';
   let open: { text: string; place: Place } | undefined;
@@ -58,7 +58,7 @@ function table(names: readonly string[], separator: string): DumpReader {
     noun: 'session',
     take(written, at) {
       if (stage === 'end') return false;
-      const isFooter = !open && FOOTER.test(written.trim());
+      const isFooter = !open && isRowCount(written.trim());
       if (stage === 'header' || isFooter || (!open && RULE.test(written.trim()))) {
         stage = isFooter ? 'end' : 'rows';
         return true;
@@ -66,7 +66,7 @@ function table(names: readonly string[], separator: string): DumpReader {
       const { text, place } = open
         ? { ...open, text: `${open.text} ${written}` }
         : { text: written, place: at };
-      const isOpen = !isBar(separator) && text.split('"').length % 2 === 0 && text.length < MAX_ROW_CHARS;
+      const isOpen = !isBar(separator) && text.length < MAX_ROW_CHARS && opensCell(text, separator);
       open = isOpen ? { text, place } : undefined;
       if (open) return true;
       const values = cellsOf(text, separator);
@@ -76,7 +76,7 @@ function table(names: readonly string[], separator: string): DumpReader {
         values.splice(query, extra + 1, values.slice(query, query + extra + 1).join(separator));
       const cells = new Map(names.map((name, i) => [name, values[i] ?? '']));
       if (values.length < Math.max(2, names.length - 1)) return false;
-      const pid = plainNumber(cells.get('pid') ?? '');
+      const pid = wholeNumber(cells.get('pid') ?? '');
       if (pid === '') continueQuery(rows.at(-1), cells.get('query'));
       else if (/^\d{1,10}$/.test(pid)) rows.push({ place, cells: cells.set('pid', pid) });
       else return false;
@@ -87,7 +87,7 @@ function table(names: readonly string[], separator: string): DumpReader {
 }
 
 function expandedTable(): DumpReader {
-  const rows: Row[] = [];
+  const rows: SessionRow[] = [];
   let last = '';
   return {
     noun: 'session',
@@ -108,13 +108,13 @@ function expandedTable(): DumpReader {
 }
 
 /** psql ends each line of a value but the last with a plus sign. */
-function continueQuery(row: Row | undefined, more = ''): void {
+function continueQuery(row: SessionRow | undefined, more = ''): void {
   const query = row?.cells.get('query') ?? '';
   if (/[+↵]$/.test(query)) row?.cells.set('query', `${query.slice(0, -1).trimEnd()} ${more}`);
 }
 
-function sessionsOf(rows: readonly Row[]): Thread[] {
-  const startOf = (row: Row | undefined): number => Date.parse(row?.cells.get('query_start') ?? '');
+function sessionsOf(rows: readonly SessionRow[]): Thread[] {
+  const startOf = (row: SessionRow | undefined): number => Date.parse(row?.cells.get('query_start') ?? '');
   const nowMs = startOf(
     rows.find(
       ({ cells }) => cells.get('state') === 'active' && cells.get('query')?.includes('pg_stat_activity'),

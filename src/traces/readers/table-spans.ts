@@ -2,8 +2,8 @@
 
 import { isObject, type JsonObject, parseJson } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
-import { splitCells } from '../../logs/formats/tables/cells.ts';
-import { isEmptyRow, RowJoiner } from '../../logs/formats/tables/rows.ts';
+import { splitCells } from '../../input/tables/cells.ts';
+import { isEmptyRow, RowJoiner } from '../../input/tables/rows.ts';
 import { findSpanHeader, type SpanColumn, type SpanHeader } from '../../logs/formats/tables/span-columns.ts';
 import { epochTextToMs, epochToMs } from '../../logs/times/epoch.ts';
 import { TimestampParser } from '../../logs/times/timestamp-parser.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { respellNumber } from '../../../src/input/tables/numbers.ts';
 import { RecordValues } from '../../../src/logs/fields/record-values.ts';
-import { plainNumber } from '../../../src/logs/formats/tables/cells.ts';
 import { findHeader } from '../../../src/logs/formats/tables/header.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { readFile } from './read-file.ts';
@@ -78,7 +78,7 @@ describe('a table', () => {
     ['502 200', ',', '502 200'],
     ['10.100.200.250', ';', '10.100.200.250'],
   ])('has %s, between %j, as %s', (value, separator, plain) => {
-    expect(plainNumber(value, separator)).toBe(plain);
+    expect(respellNumber(value, separator)).toBe(plain);
   });
 
   it('may leave its last column unnamed if that holds messages', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { rowSplitter } from '../../../src/input/tables/rows.ts';
 import { NumberReader, plainNumber } from '../../../src/metrics/read/numbers.ts';
-import { rowSplitter } from '../../../src/metrics/read/tables/rows.ts';
 
 describe('plainNumber', () => {
   it('reads numbers as Number does', () => {

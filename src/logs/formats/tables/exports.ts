@@ -1,4 +1,5 @@
 import { isObject, type JsonObject } from '../../../common/json.ts';
+import type { Cell } from '../../../input/tables/cells.ts';
 import type { LogEvent } from '../../event.ts';
 import { isErrorName } from '../../fields/attributes.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
@@ -6,7 +7,6 @@ import { attributesIn, unwrapMember } from '../json/envelopes.ts';
 import { prefixOfContainer } from '../json/keys.ts';
 import { parseJsonLine } from '../json/parse.ts';
 import { partsOfEnvelope, recordOfMembers, timeOfValue } from '../json/record.ts';
-import type { Cell } from './cells.ts';
 import type { TableHeader } from './columns.ts';
 import { cellsOfRow } from './rows.ts';
 

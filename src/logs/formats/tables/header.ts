@@ -1,9 +1,11 @@
 import { listFirst } from '../../../common/shorten.ts';
+import { splitCells } from '../../../input/tables/cells.ts';
+import { declaredDelimiter, splitHeader } from '../../../input/tables/delimiter.ts';
+import { isEmptyRow } from '../../../input/tables/rows.ts';
 import { TimestampParser } from '../../times/timestamp-parser.ts';
 import { readLine } from '../registry.ts';
-import { splitCells } from './cells.ts';
 import { createHeader, type TableHeader } from './columns.ts';
-import { cellsOfRow, isEmptyRow, tableRows } from './rows.ts';
+import { cellsOfRow, tableRows } from './rows.ts';
 
 /** The header row is looked for in this many lines at the start of a file. */
 const HEAD_LINES = 32;
@@ -11,9 +13,6 @@ const HEAD_LINES = 32;
 const MAX_HEAD_LINE_CHARS = 2 ** 20;
 
 const MAX_HEADER_CHARS = 16_384;
-const SEPARATORS = ['\t', ',', ';', '|'];
-/** Excel's way to declare the separator. Saving the file again may quote or pad the line. */
-const DECLARED_SEPARATOR = /^"?sep=([^\w"])"?[\s,;|]*$/i;
 /** A clock, a key with a value, or a JSON object: none occurs in a header row. */
 const DATA = /\d:\d|=|: |^\{/;
 const NAME = /^(?![\d+-])[^\n]{0,120}$/;
@@ -33,9 +32,8 @@ export function isHeadComplete(lines: readonly string[]): boolean {
  * A header without a time or a message column counts only if the rows below it have the same number of cells.
  */
 export function findHeader(lines: readonly string[], fileName: string): TableHeader | undefined {
-  const declared = DECLARED_SEPARATOR.exec(lines[0] ?? '')?.[1];
-  const separators = declared === undefined ? SEPARATORS : [declared, ...SEPARATORS];
-  const candidates = lines.flatMap((text, index) => parseHeader(text, separators, index + 1) ?? []);
+  const declared = declaredDelimiter(lines[0] ?? '');
+  const candidates = lines.flatMap((text, index) => parseHeader(text, declared, index + 1) ?? []);
   const isTableFile = TABLE_FILE.test(fileName);
   const header =
     candidates.find(({ kind }) => kind === 'export') ??
@@ -65,17 +63,13 @@ function withContent(header: TableHeader, lines: readonly string[]): TableHeader
   return createHeader(header.names, header.separator, header.line, rows);
 }
 
-/** Reads a line as a header, with the separator that gives the most names. */
-function parseHeader(text: string, separators: readonly string[], line: number): TableHeader | undefined {
+/** Reads a line as a header. Undefined if it has fewer than two names, or a cell that is no name. */
+function parseHeader(text: string, declared: string | undefined, line: number): TableHeader | undefined {
   if (text.length > MAX_HEADER_CHARS || DATA.test(text)) return undefined;
-  let best: { names: string[]; separator: string } | undefined;
-  for (const separator of separators) {
-    const names = splitCells(text, separator).map(({ value }) => value.trim());
-    if (names.length > (best?.names.length ?? 1)) best = { names, separator };
-  }
+  const best = splitHeader(text, declared);
   if (best === undefined || !best.names.every((name) => NAME.test(name))) return undefined;
   if (best.names.filter((name) => name !== '').length < 2) return undefined;
-  return createHeader(best.names, best.separator, line);
+  return createHeader(best.names, best.delimiter, line);
 }
 
 const PLAIN_NAME = /^(?:[\p{L}@_#][\p{L}\p{N} _.@()/%-]{0,40})?$/u;

@@ -1,6 +1,6 @@
 /** Recognizes a table of spans by its header. */
 
-import { splitCells } from './cells.ts';
+import { splitHeader } from '../../../input/tables/delimiter.ts';
 
 /** The names of each column in lower case and without punctuation, the most specific first. */
 const NAMES = {
@@ -48,12 +48,8 @@ export interface SpanHeader {
 /** Reads the first line of a text. Undefined unless it names both ids, a start, and an end or a duration. */
 export function findSpanHeader(head: string): SpanHeader | undefined {
   const [line = ''] = head.split(/[\r\n]/, 1);
-  const separator = /^[^{[]{0,2000}trace/i.test(line) ? /[\t,;|]/.exec(line)?.[0] : undefined;
-  if (separator === undefined) return undefined;
-  return spanHeaderOf(
-    splitCells(line, separator).map(({ value }) => value),
-    separator,
-  );
+  const header = /^[^{[]{0,2000}trace/i.test(line) ? splitHeader(line) : undefined;
+  return header && spanHeaderOf(header.names, header.delimiter);
 }
 
 /** Like `findSpanHeader`, for the names of the columns. */

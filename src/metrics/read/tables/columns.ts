@@ -1,9 +1,10 @@
 import { sumBy } from '../../../common/counting.ts';
 import { listFirst } from '../../../common/shorten.ts';
 import { UserError } from '../../../common/user-error.ts';
+import type { DecimalMark } from '../../../input/tables/numbers.ts';
 import { isOwnerKey, normalKey } from '../labels.ts';
 import { quote } from '../metrics-file.ts';
-import { type DecimalMark, isMissing, NumberReader } from '../numbers.ts';
+import { isMissing, NumberReader } from '../numbers.ts';
 import type { Field } from './conventions.ts';
 import type { Header } from './header.ts';
 import { findTimeColumn, type SampledColumn, type TimeColumn } from './time-column.ts';

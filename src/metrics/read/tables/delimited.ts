@@ -1,7 +1,7 @@
+import { rowSplitter } from '../../../input/tables/rows.ts';
 import type { MetricsFile } from '../metrics-file.ts';
 import { type Table, tableOf } from '../row-sink.ts';
 import { nextHeader, type TableLayout } from './layout.ts';
-import { rowSplitter } from './rows.ts';
 import { TableReader } from './table.ts';
 import { TableSet } from './table-set.ts';
 

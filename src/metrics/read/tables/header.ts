@@ -1,13 +1,11 @@
 import { maxBy, tally } from '../../../common/collections.ts';
+import { declaredDelimiter, findDelimiter } from '../../../input/tables/delimiter.ts';
+import { type SplitRow, splitRows } from '../../../input/tables/rows.ts';
 import { isOwnerKey } from '../labels.ts';
 import { isMissing, isQuantity } from '../numbers.ts';
 import { knownUnit, parseUnit } from '../units.ts';
-import { type Row, splitRows } from './rows.ts';
 import { isTimeText } from './time-column.ts';
 
-const DELIMITERS = ['\t', ';', ',', '|'];
-/** Excel's way to declare the delimiter. Saving the file again may quote or pad the line. */
-const DECLARED_DELIMITER = /^"?sep=([^\w"])"?[\s,;|]*$/i;
 /** The header is looked for in this many lines. */
 const HEAD_LINES = 100;
 /** A table of thousands of columns is recognized by its first ones. */
@@ -44,15 +42,39 @@ export function isSummaryRow(cells: readonly string[]): boolean {
 /** Finds the delimiter and the header below any title rows. Undefined if no column holds numbers or times. */
 export function findHeader(lines: readonly string[]): Header | undefined {
   const head = lines.slice(0, HEAD_LINES);
-  const declared = DECLARED_DELIMITER.exec(head[0] ?? '')?.[1];
-  if (declared !== undefined) head[0] = '';
-  const readings = (declared === undefined ? DELIMITERS : [declared]).flatMap(
-    (delimiter) => readHeader(splitRows(head, delimiter), delimiter) ?? [],
-  );
-  return maxBy(readings, ({ score }) => score)?.header;
+  const { delimiter, width } = findDelimiter(head);
+  if (declaredDelimiter(head[0] ?? '') !== undefined) head[0] = '';
+  const header = readHeader(trimmedRows(head, delimiter), delimiter);
+  if (header?.names !== undefined || delimiter !== ',' || width === 1) return header;
+  // The commas in a single column are part of its numbers.
+  const single = readHeader(trimmedRows(head, '\t'), '\t');
+  return single?.names === undefined ? header : single;
 }
 
-function readHeader(rows: readonly Row[], delimiter: string): { header: Header; score: number } | undefined {
+/** The rows of some lines, trimmed, without the empty ones. */
+export function trimmedRows(lines: readonly string[], delimiter: string): SplitRow[] {
+  return splitRows(lines, delimiter).map(({ line, cells }) => ({
+    line,
+    cells: rejoinLabels(cells, delimiter).map((cell) => cell.trim()),
+  }));
+}
+
+/** Joins the parts of an unquoted `metric{a="1",b="2"}`. */
+export function rejoinLabels(parts: readonly string[], delimiter: string): string[] {
+  const cells: string[] = [];
+  let open = -1;
+  for (const part of parts) {
+    cells.push(part);
+    if (part.lastIndexOf('{') > part.lastIndexOf('}')) open = cells.length - 1;
+    else if (open >= 0 && part.includes('}')) {
+      cells.push(cells.splice(open).join(delimiter));
+      open = -1;
+    }
+  }
+  return cells;
+}
+
+function readHeader(rows: readonly SplitRow[], delimiter: string): Header | undefined {
   const kinds = rows.map(({ cells }) => cells.slice(0, HEAD_COLUMNS).map(kindOf));
   const withValues = rows.filter((_, i) => kinds[i]?.includes('value'));
   const width = maxBy(
@@ -61,7 +83,7 @@ function readHeader(rows: readonly Row[], delimiter: string): { header: Header; 
   )?.[0];
   if (width === undefined) return undefined;
   const levels = readLevels(rows, kinds, delimiter, width);
-  if (levels !== undefined) return { header: levels, score: width };
+  if (levels !== undefined) return levels;
   const body = kinds.filter((row, i) => rows[i]?.cells.length === width && row.includes('value'));
   const valueColumns = [...(body[0] ?? []).keys()].filter((column) => {
     const count = (kind: CellKind): number => body.filter((row) => row[column] === kind).length;
@@ -85,13 +107,11 @@ function readHeader(rows: readonly Row[], delimiter: string): { header: Header; 
   const row = rows[best];
   // Title rows and dirty cells are no header: that has a name for most columns, or is the first of a heat map.
   const filled = row?.cells.filter((cell) => cell !== '').length ?? 0;
-  if (row === undefined || filled * 2 < width) {
-    const header = { delimiter, names: undefined, units: [], width, dataLine: withValues[0]?.line ?? 1 };
-    return { header, score: (valueColumns.length * body.length) / rows.length / 1000 };
-  }
+  if (row === undefined || filled * 2 < width)
+    return { delimiter, names: undefined, units: [], width, dataLine: withValues[0]?.line ?? 1 };
   const below = rows[best + 1];
   const units = below !== undefined && isUnitRow(below.cells) ? below.cells.map(withoutBrackets) : [];
-  const header = {
+  return {
     delimiter,
     names: withGroups(row.cells, rows[best - 1]?.cells ?? []),
     units,
@@ -99,8 +119,6 @@ function readHeader(rows: readonly Row[], delimiter: string): { header: Header; 
     dataLine:
       (units.length > 0 ? (below?.line ?? 0) : row.line + row.cells.join('').split('\n').length - 1) + 1,
   };
-  const fit = Math.min(width, header.width) / Math.max(width, header.width);
-  return { header, score: (countIn(best, 'text') * fit * body.length) / rows.length };
 }
 
 /**
@@ -108,7 +126,7 @@ function readHeader(rows: readonly Row[], delimiter: string): { header: Header; 
  * has a name. The first level is the owner, unless another is named like one. The others form the metric.
  */
 function readLevels(
-  rows: readonly Row[],
+  rows: readonly SplitRow[],
   kinds: readonly CellKind[][],
   delimiter: string,
   width: number,

@@ -1,11 +1,11 @@
 import { UserError } from '../../../common/user-error.ts';
+import { rowSplitter } from '../../../input/tables/rows.ts';
 import type { DateOrder } from '../../../logs/times/numeric-date.ts';
 import { type MetricsFile, quote } from '../metrics-file.ts';
 import { isQuantity } from '../numbers.ts';
 import { type Columns, classifyColumns } from './columns.ts';
 import { applyFields, type Field, findFields } from './conventions.ts';
-import { findHeader, type Header, isSummaryRow } from './header.ts';
-import { rowSplitter, splitRows } from './rows.ts';
+import { findHeader, type Header, isSummaryRow, trimmedRows } from './header.ts';
 import { DateOrderSurvey, isTimeName, type TimeOptions } from './time-column.ts';
 
 /** The layout is inferred from this much of the start of a file, and at least from a few lines. */
@@ -44,7 +44,7 @@ export async function findLayout(input: MetricsFile): Promise<TableLayout> {
   lines.length = endOfFirstTable(lines);
   const header = findHeader(lines);
   if (header === undefined || header.width > MAX_COLUMNS) throw notATable(lines);
-  const rows = splitRows(lines, header.delimiter).filter(
+  const rows = trimmedRows(lines, header.delimiter).filter(
     ({ line, cells }) => line >= header.dataLine && !isSummaryRow(cells) && !repeatsHeader(cells, header),
   );
   const fitting = rows.filter(({ cells }) => !hasExtraCells(cells, header));

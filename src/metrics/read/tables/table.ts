@@ -5,9 +5,8 @@ import type { Origin } from '../origins.ts';
 import type { Track } from '../series-store.ts';
 import { baseUnit, convert, type Unit } from '../units.ts';
 import { applyFields } from './conventions.ts';
-import { isSummaryRow } from './header.ts';
+import { isSummaryRow, rejoinLabels } from './header.ts';
 import { hasExtraCells, repeatsHeader, type TableLayout } from './layout.ts';
-import { rejoinLabels } from './rows.ts';
 import { SeriesNames } from './series-names.ts';
 import { TimeReader } from './time-column.ts';
 

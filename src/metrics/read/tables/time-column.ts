@@ -1,9 +1,10 @@
+import type { DecimalMark } from '../../../input/tables/numbers.ts';
 import { DAY_MS } from '../../../logs/times/calendar.ts';
 import { epochToMs } from '../../../logs/times/epoch.ts';
 import { DateEvidence, type DateOrder } from '../../../logs/times/numeric-date.ts';
 import { TimestampParser } from '../../../logs/times/timestamp-parser.ts';
 import { normalKey } from '../labels.ts';
-import { type DecimalMark, isMissing, NumberReader, plainNumber } from '../numbers.ts';
+import { isMissing, NumberReader, plainNumber } from '../numbers.ts';
 import { knownUnit, splitUnit, type Unit, unitOfName } from '../units.ts';
 
 const TIME_NAME =
