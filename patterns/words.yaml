@@ -6,6 +6,32 @@ negators: [no, not, never, without, cannot, nobody, none, neither, nor, nothing,
 fillers: [ten, fifteen, twenty, thirty, sixty, hundred, thousand, first, next, time, times, minute, minutes, hour, hours, day, days, three, four, five, six, through, everything, yet, back, problem, whole, part, bit, well, soon, right, set, however, though, small, large, big, between, against, among, around, within, a, an, the, and, or, of, to, in, on, at, by, for, with, from, into, is, are, was, were, be, been, being, am, it, its, this, that, these, those, there, here, as, than, then, so, such, we, you, he, she, they, them, their, his, her, our, your, my, i, me, us, who, whom, which, what, how, where, why, has, have, had, do, does, did, done, will, would, can, could, may, might, shall, should, must, just, very, quite, also, too, even, only, some, any, every, all, each, other, another, more, most, much, many, few, several, still, about, over, under, up, down, out, off, if, but, because, although, though, while, when, whenever, after, before, during, until, since, via, per, get, gets, got, getting, go, goes, going, went, come, comes, came, coming, take, takes, took, taken, taking, make, makes, made, making, one, thing, things, way, like, same, new, now, case, example, e, g, own, let, say, says, said, use, uses, used, using, be, s, t]
 # Words that begin a feature request. Words that are also nouns (`update`, `change`, `log`) count only with the following word.
 requests: [which, would, i d, it d, how long, how many, how does, how is, how are, does it, do clients, do messages, are messages, can two, can i, can we, can you, can the, can someone, could you, could someone, would you, should i, should we, are there, do i, do we, which of, when should, where do, where can, how would, what does, what are, i would, i propose, i suggest, i wonder, i miss, we would, just wondering, idea, translation of, an option, an official, a filter, support, being able, add, adds, adding, allow, allows, make, define, improve, implement, introduce, expose, provide, extend, refactor, rename, clarify, evaluate, describe, explain, mention, document, support for, support the, update the, update docs, update documentation, update readme, change the, change default, log the, log an, log all, log actual, reduce the, reduce log, reduce common, quiet default, silence the, use a, use the, let users, let us, feature request, feature, proposal, enhancement, it would, would it, could we, can we, consider adding, please add, please provide, please support, please make, please let, please document, is there, is it, how do, how to, how can, what happens, what would, does the, do you, do not, ensure, ensures, investigate how, link to, show the, print the, bump, upgrade to, provide a, feat, docs, doc, chore, improvement, rfc, this adds, this allows, this makes, this pr, this change, this commit, this patch, as operator, updates the]
+# What follows these words is guessed or excluded, and so is no evidence: "maybe the disk", "we ruled out DNS".
+guesses:
+  - '{maybe|perhaps|probably|possibly|presumably|likely|supposedly}'
+  - '{i|we} {suspect|suspected|think|thought|guess|assume|assumed|believe|suppose|bet|wonder|fear|doubt|blame|blamed}'
+  - '{colleague|colleagues|team|ops|support|vendor} {suspect|suspects|think|thinks|blame|blames}'
+  - "{i|we} {do not|don't} {think|believe}"
+  - '{my|our|first|best|current|working} {guess|theory|suspicion|hunch|hypothesis|bet}'
+  - '{could|might|can} {it|this|that} be'
+  - '{is this|is it} {a|an|the|caused|due|related}'
+  - '{looks|smells|sounds|feels|seems} like {a|an}'
+  - '{not sure|unsure|wondering} {if|whether}'
+  - '{i|we|have|already} {ruled out|excluded}'
+  - "{it is|it's|this is} not {a|an|the}"
+  - "{it|this} isn't {a|an|the}"
+  - '{not|never} {caused by|due to|related to}'
+  - '{nothing to do with|unrelated to|no sign of|no signs of|no evidence of}'
+# A clause with these words is no evidence as a whole: "the network is fine", "DNS might be involved".
+dismissals:
+  - '{is|are|was|were|looks|look|seems|seem|works|work} {fine|ok|okay|normal|correct}'
+  - '{ruled out|checks out|check out fine}'
+  - "{not|isn't|aren't|wasn't} {the|our} {problem|cause|issue|reason|culprit}"
+  - "{not|isn't|aren't|wasn't} {full|exhausted|expired|overloaded|saturated}"
+  - '{network|disk|disks|dns|hardware} {is|are|looks|look} {healthy|stable|good}'
+  - '{firewall|firewalls|selinux|apparmor} {is|are|was|were} {off|disabled|open|stopped|turned off}'
+  - '{plenty of|enough free|lots of free}'
+  - '{might be|may be the|could be the|could be a|may be a|is suspected to|is my guess|is our guess}'
 # Concepts that identify a failure on their own; a single word from any other concept is weak evidence.
 telling: [split-brain, deadlock, livelock, poison, stampede, metastable, undead, mixed-versions, crash-loop, oom, disk-full, herd, double-sign, duplicate, reorder, partitioned, flap, leak, two-clusters, no-quorum, zombie, cascade, hot, backoff, expired-cert, causal, byzantine, log-level, request-for, user-interface, documentation, question, build]
 # How a log line says that something did not work. Each entry is the start of a word: `refus` finds `refused` and `refusing`.

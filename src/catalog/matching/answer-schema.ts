@@ -21,10 +21,12 @@ export const matchFailurePatternOutput = z.object({
     pattern: string,
     name: string,
     category: string,
-    /** 0..1. Below 0.6 for an effect, and while errors are `unexplained`. */
+    /** 0..1. Below 0.6 without a quoted error, a log line or a finding, for an effect, and while errors are `unexplained`. */
     score: number,
     /** Verbatim quotes and their source: `symptoms`, `logs:12`, or the id of a finding. */
     matched: table({ signal: string, quote: text, where: string }),
+    /** With the verdict `weak`: the one check that tells it from the next candidate. */
+    check: optionalString,
     /** What to collect to confirm or refute it. */
     missing: strings,
     /** Observations that would contradict the pattern. */
@@ -37,6 +39,8 @@ export const matchFailurePatternOutput = z.object({
     /** The first errors of the excerpt that the pattern does not explain, if they limit its score. */
     unexplained: rows({ quote: string, where: string }),
   }),
+  /** The first guesses and excluded causes in `symptoms`, which were not counted. */
+  not_evidence: strings,
   /** What to try where nothing matched. */
   hint: optionalString,
   warnings: strings,

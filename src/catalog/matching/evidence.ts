@@ -14,6 +14,8 @@ export interface Evidence {
   quote: string;
   /** `symptoms`, `logs:12` (line from 1), or the id of a finding. */
   where: string;
+  /** It is the user's own wording, not something that a program printed. */
+  isWording?: true;
   /** It names the pattern outright: a log signal of the largest weight, or a root cause of an analysis. */
   identifies?: 'signal' | 'finding';
 }

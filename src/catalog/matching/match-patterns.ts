@@ -1,37 +1,40 @@
 import { firstOfEach } from '../../common/collections.ts';
 import type { Omission } from '../../common/omission.ts';
 import { plural } from '../../common/plural.ts';
-import { quoteEvidence } from '../../common/safety/quote-line.ts';
+import { quoteEvidence, quoteLine } from '../../common/safety/quote-line.ts';
 import { findPattern } from '../patterns/catalog.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import { fitMatches } from './answer.ts';
 import type { MatchAnswer, PatternMatch } from './answer-schema.ts';
 import type { MatchArguments } from './arguments.ts';
+import { distinguishingCheck } from './checks.ts';
 import type { Matcher } from './matcher.ts';
-import { type Passage, readText } from './read-text.ts';
 import {
   MAX_LOG_CHARS,
   MAX_MESSAGES,
   MAX_SYMPTOM_CHARS,
   type MatchInput,
+  MIN_CLEAR_SCORE,
+  MIN_WEAK_SCORE,
   type ScoredPattern,
   scoreRequest,
 } from './score.ts';
 
 export type MatchRequest = MatchArguments & MatchInput;
 
-/** Minimum scores for the verdict `match`, for the verdict `weak`, and for being listed at all. */
-const MIN_CLEAR_SCORE = 0.6;
-const MIN_WEAK_SCORE = 0.4;
+/** A pattern with a lower score is not listed. */
 const MIN_LISTED_SCORE = 0.01;
 /** Maximum number of patterns listed if the verdict is `none`. */
 const MAX_UNMATCHED = 3;
+/** Limits on the guesses and excluded causes that the answer repeats. */
+const MAX_SET_ASIDE = 3;
+const MAX_SET_ASIDE_CHARS = 80;
 const HINT =
   'If there is a problem, describe what fails, who is affected, when it started and what changed before it. Or pass error lines from all nodes as "logs". For log files, call analyze_logs.';
 
 /** Ranks the catalog's failure patterns by the evidence in symptoms, a log excerpt and findings. */
 export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAnswer {
-  const { scored, passages, records } = scoreRequest(matcher, request);
+  const { scored, setAside, records } = scoreRequest(matcher, request);
   const { category } = request;
   const ranked = scored.filter(
     ({ pattern, score }) =>
@@ -40,17 +43,32 @@ export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAns
   );
   const verdict = chooseVerdict(ranked);
   const shown = ranked.slice(0, verdict === 'none' ? Math.min(MAX_UNMATCHED, request.limit) : request.limit);
-  const matches = shown.map((each) => explain(matcher, each, shown, passages));
+  const entries = ranked.map(({ pattern }) => entryOf(matcher, pattern));
+  const matches = shown.map((each, rank): PatternMatch => {
+    const match = summarizeIfUnmatched(explain(entryOf(matcher, each.pattern), each, shown));
+    if (verdict !== 'weak') return match;
+    const rival = entries[rank + 1] ?? entries[rank - 1];
+    return { ...match, check: distinguishingCheck(matcher.words, entryOf(matcher, each.pattern), rival) };
+  });
   const omissions = truncationNotes(request, records);
   return fitMatches(
     {
       verdict,
       ...(verdict === 'none' && { hint: HINT }),
-      ...(matches.length > 0 && { matches: matches.map(summarizeIfUnmatched) }),
+      ...(matches.length > 0 && { matches }),
+      ...(setAside.length > 0 && {
+        not_evidence: setAside.slice(0, MAX_SET_ASIDE).map((text) => quoteLine(text, MAX_SET_ASIDE_CHARS)),
+      }),
       ...(omissions.length > 0 && { omissions }),
     },
     request.max_bytes,
   );
+}
+
+function entryOf({ catalog }: Matcher, pattern: string): PatternEntry {
+  const entry = findPattern(catalog, pattern);
+  if (entry === undefined) throw new Error(`no pattern ${pattern} in the catalog`);
+  return entry;
 }
 
 function chooseVerdict([first]: readonly ScoredPattern[]): MatchAnswer['verdict'] {
@@ -89,22 +107,16 @@ function truncationNotes({ symptoms = '', logs = '' }: MatchInput, records: numb
 const MAX_MATCHED = 4;
 const MAX_UNEXPLAINED = 2;
 const MAX_COLLECT = 3;
-const MAX_EXPECTED = 2;
 const MAX_CONTRADICTIONS = 2;
 const MAX_NEIGHBORS = 2;
 const MAX_INCIDENTS = 2;
-/** The share of an expectation's information that the text must contain for it to count as observed. */
-const MIN_OBSERVED_SHARE = 0.6;
 
 /** Describes a scored pattern: what matched, what is missing, what would rule it out and what to do. */
 function explain(
-  matcher: Matcher,
+  entry: PatternEntry,
   { pattern, score, evidence, effectOf, unexplained }: ScoredPattern,
   shown: readonly ScoredPattern[],
-  passages: readonly Passage[],
 ): PatternMatch {
-  const entry = findPattern(matcher.catalog, pattern);
-  if (entry === undefined) throw new Error(`no pattern ${pattern} in the catalog`);
   const others = new Set(shown.map((each) => each.pattern));
   const errors = unexplained
     .slice(0, MAX_UNEXPLAINED)
@@ -117,13 +129,7 @@ function explain(
     matched: topQuotes(evidence),
     ...(effectOf && { effect: describeEffect(effectOf) }),
     ...(errors.length > 0 && { unexplained: errors }),
-    missing: [
-      ...entry.collect.slice(0, MAX_COLLECT),
-      ...entry.expects
-        .filter((text) => !isObserved(matcher, text, passages))
-        .slice(0, MAX_EXPECTED)
-        .map((text) => `expected with this pattern: ${text}`),
-    ],
+    missing: entry.collect.slice(0, MAX_COLLECT),
     rules_out: [...entry.contradicts.slice(0, MAX_CONTRADICTIONS), ...distinctions(entry, others)],
     mitigations: entry.mitigations,
     incidents: entry.incidents.slice(0, MAX_INCIDENTS),
@@ -147,18 +153,4 @@ function distinctions(entry: PatternEntry, others: ReadonlySet<string>): string[
   const near = entry.confusable.filter(({ pattern }) => others.has(pattern));
   const chosen = near.length > 0 ? near.slice(0, MAX_NEIGHBORS) : entry.confusable.slice(0, 1);
   return chosen.map(({ pattern, tell }) => `${pattern}: ${tell}`);
-}
-
-function isObserved(matcher: Matcher, expectation: string, passages: readonly Passage[]): boolean {
-  let all = 0;
-  let found = 0;
-  for (const { units } of readText(expectation, matcher.vocabulary)) {
-    for (const { features } of units) {
-      const weight = Math.max(...features.map((feature) => matcher.symptoms.information(feature)));
-      all += weight;
-      if (features.some((feature) => passages.some((passage) => passage.features.has(feature))))
-        found += weight;
-    }
-  }
-  return all > 0 && found / all >= MIN_OBSERVED_SHARE;
 }

@@ -1,6 +1,7 @@
 import type { Catalog } from '../patterns/catalog.ts';
 import { loadCatalog } from '../patterns/load-catalog.ts';
 import { SignalMatcher } from '../signals/signal-matcher.ts';
+import { DescriptionReader } from './description.ts';
 import { type SignalWeights, weighSignals } from './evidence.ts';
 import { SymptomIndex } from './symptom-index.ts';
 import { Vocabulary } from './vocabulary.ts';
@@ -10,6 +11,7 @@ import { WordFit } from './word-fit.ts';
 export interface Matcher {
   catalog: Catalog;
   vocabulary: Vocabulary;
+  descriptions: DescriptionReader;
   symptoms: SymptomIndex;
   words: WordFit;
   signals: SignalMatcher;
@@ -22,6 +24,7 @@ export function createMatcher(catalog: Catalog): Matcher {
   return {
     catalog,
     vocabulary,
+    descriptions: new DescriptionReader(catalog.words),
     symptoms: new SymptomIndex(catalog.patterns.values(), catalog.ordinary, vocabulary),
     words: new WordFit(catalog, vocabulary),
     signals: new SignalMatcher(catalog),

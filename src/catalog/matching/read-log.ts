@@ -70,16 +70,11 @@ function rawLine(event: LogEvent, offset: number): string {
   return offset === 0 ? event.raw : (event.rest?.[offset - 1] ?? event.raw);
 }
 
-/** Matches log signals in the sentences of a description, which may quote an error. */
-export function findQuotedSignals(
-  text: string,
-  passages: readonly { start: number; end: number }[],
-  matcher: SignalMatcher,
-): SignalHit[] {
-  return passages.flatMap(({ start, end }, index) => {
-    const sentence = text.slice(start, end);
-    return matcher
-      .match({ raw: sentence, rest: undefined, message: sentence })
-      .map(({ signal }) => ({ signal, line: index + 1, text: sentence, stream: '' }));
-  });
+/** Matches log signals in parts of a description, as if each were a record. */
+export function findSignals(texts: readonly string[], matcher: SignalMatcher): SignalHit[] {
+  return texts.flatMap((text, index) =>
+    matcher
+      .match({ raw: text, rest: undefined, message: text })
+      .map(({ signal }) => ({ signal, line: index + 1, text, stream: '' })),
+  );
 }

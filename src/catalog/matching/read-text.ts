@@ -6,11 +6,14 @@ export interface Unit {
   features: readonly string[];
 }
 
-/** A sentence or line, reduced to its features. */
-export interface Passage {
-  /** Offsets in the text. */
+/** Offsets in a text; `end` is exclusive. */
+export interface TextRange {
   start: number;
   end: number;
+}
+
+/** A sentence or line, reduced to its features. */
+export interface Passage extends TextRange {
   units: readonly Unit[];
   features: ReadonlySet<string>;
   /** Whether it requests a software change (`Add a limit of retries`) instead of reporting an event. */
@@ -48,13 +51,13 @@ export function readText(text: string, vocabulary: Vocabulary): Passage[] {
 }
 
 /** A sentence ends at a line break, or at `.`, `?`, `!` or `;` followed by whitespace. */
-function splitSentences(text: string): { start: number; end: number }[] {
-  const spans: { start: number; end: number }[] = [];
+export function splitSentences(text: string): TextRange[] {
+  const sentences: TextRange[] = [];
   let start = 0;
   const close = (end: number): void => {
     let from = start;
     while (from < end && isSpace(text.charCodeAt(from))) from++;
-    if (end > from) spans.push({ start: from, end });
+    if (end > from) sentences.push({ start: from, end });
     start = end;
   };
   for (let i = 0; i < text.length; i++) {
@@ -65,7 +68,7 @@ function splitSentences(text: string): { start: number; end: number }[] {
     if (ends || (i - start >= MAX_PASSAGE_CHARS && isSpace(code))) close(i + 1);
   }
   close(text.length);
-  return spans;
+  return sentences;
 }
 
 function isSpace(code: number): boolean {

@@ -11,8 +11,8 @@ import {
   signalEvidence,
 } from './evidence.ts';
 import type { Matcher } from './matcher.ts';
-import { findQuotedSignals, type LoggedError, readLog, type SignalHit } from './read-log.ts';
-import { type Passage, readText } from './read-text.ts';
+import { findSignals, type LoggedError, readLog, type SignalHit } from './read-log.ts';
+import { readText } from './read-text.ts';
 import { symptomEvidence } from './symptom-evidence.ts';
 
 /** Longer input is truncated. */
@@ -24,8 +24,8 @@ export const MAX_MESSAGES = 300;
 const EXCERPT_FIT_FACTOR = 0.7;
 /** Only this prefix of a message is used for word similarity. */
 const MAX_MESSAGE_CHARS = 600;
-/** Discount for log signals that are found in a description. */
-const QUOTED_SIGNAL_FACTOR = 0.4;
+/** Discount for log phrases that a description uses without quoting them. */
+const UNQUOTED_SIGNAL_FACTOR = 0.4;
 
 /** The input to match. At least one field is required. */
 export interface MatchInput extends Pick<MatchArguments, 'symptoms' | 'logs'> {
@@ -33,14 +33,18 @@ export interface MatchInput extends Pick<MatchArguments, 'symptoms' | 'logs'> {
 }
 
 /**
- * Collects all evidence and scores the patterns. Also returns the parsed description and the excerpt's record count.
+ * Collects all evidence and scores the patterns. Also returns what was set aside, and the excerpt's record count.
  */
 export function scoreRequest(
   matcher: Matcher,
   { symptoms = '', logs = '', findings = [] }: MatchInput,
-): { scored: ScoredPattern[]; passages: Passage[]; records: number } {
+): { scored: ScoredPattern[]; setAside: string[]; records: number } {
   const { signals, signalWeights, words, vocabulary, catalog } = matcher;
-  const description = symptoms.slice(0, MAX_SYMPTOM_CHARS);
+  const {
+    observed: description,
+    setAside,
+    quotations,
+  } = matcher.descriptions.read(symptoms.slice(0, MAX_SYMPTOM_CHARS));
   const passages = readText(description, vocabulary);
   const log = readLog(
     logs.slice(0, MAX_LOG_CHARS),
@@ -48,12 +52,20 @@ export function scoreRequest(
     (signal) => catalog.signals.get(signal)?.tone === 'bad',
   );
   const reports = passages.filter(({ isRequest }) => !isRequest);
-  const quoted = findQuotedSignals(description, reports, signals);
-  const inDescription = signalEvidence(quoted, signalWeights, catalog.signals, () => 'symptoms');
+  const quoted = findSignals(reports.length > 0 ? quotations : [], signals);
+  const unquoted = findSignals(
+    reports.map(({ start, end }) => description.slice(start, end)),
+    signals,
+  ).filter(({ signal }) => !quoted.some((hit) => hit.signal === signal));
+  const inDescription = (hits: SignalHit[]) =>
+    signalEvidence(hits, signalWeights, catalog.signals, () => 'symptoms');
   const inLog = ({ line }: SignalHit): string => `logs:${line}`;
   const evidence: Evidence[] = [
     ...symptomEvidence(matcher, description, passages),
-    ...inDescription.map((each) => ({ ...each, weight: each.weight * QUOTED_SIGNAL_FACTOR })),
+    ...inDescription(quoted),
+    ...inDescription(unquoted).map(
+      (each): Evidence => ({ ...each, weight: each.weight * UNQUOTED_SIGNAL_FACTOR, isWording: true }),
+    ),
     ...signalEvidence(log.hits, signalWeights, catalog.signals, inLog, log.hasWarnings || reports.length > 0),
     ...sequenceEvidence(log.hits, inLog),
     ...findingEvidence(findings),
@@ -64,7 +76,7 @@ export function scoreRequest(
     increment(fits, pattern, fit * EXCERPT_FIT_FACTOR);
   const requestShare = passages.length === 0 ? 0 : 1 - reports.length / passages.length;
   const scored = scorePatterns(catalog, evidence, fits, requestShare, log.errors);
-  return { scored, passages, records: log.records };
+  return { scored, setAside, records: log.records };
 }
 
 export interface ScoredPattern {
@@ -94,20 +106,26 @@ const HALVING_GAP = 5;
  */
 const FAILURE = { evidence: 0.66, ordinary: -1, ordinaryFit: -0.25, requestShare: -3, intercept: -0.8 };
 
+/** Minimum scores for the verdicts `match` and `weak`. */
+export const MIN_CLEAR_SCORE = 0.6;
+export const MIN_WEAK_SCORE = 0.4;
 /** The highest score of a pattern that is in doubt: just short of a clear match. */
-const DOUBTFUL_SCORE = 0.55;
+const MAX_DOUBTFUL_SCORE = 0.55;
 /**
  * Evidence is specific if it is worth this many units of information, and this share of the best supported
  * pattern's. Below that share, the first pattern was right in only 9 of 15 labeled reports.
  */
 const SPECIFIC = { units: 2, share: 0.75 };
-/** How far a cause that no line or finding names outright may trail the top pattern, in units of information. */
-const MAX_CAUSE_GAP = 1;
+/**
+ * A cause that no line or finding names outright ranks above its effect if it has this share of the best supported
+ * pattern's evidence, and trails the top pattern by at most `gap` units. Reports dwell on effects, so it needs less.
+ */
+const CAUSE = { share: 0.5, gap: 3 };
 
 /**
  * Sums the evidence for each pattern. A pattern with evidence of its own gains from a matched consequence, which
  * puts a full disk above the crash it caused. The score is the probability that something failed and that it was
- * this pattern. Similar wording can rank a pattern first, but only recognized symptoms, signals or findings make it
+ * this pattern. The user's words can rank a pattern first, but only a quoted error, a log line or a finding makes it
  * a clear match. An effect ranks below its supported causes. It is no clear match, and neither is a pattern that
  * leaves the excerpt's errors unexplained.
  * @param fits see `WordFit.fit`; a pattern with neither a fit nor evidence is left out
@@ -137,14 +155,16 @@ export function scorePatterns(
   const typical = totals[TYPICAL_RANK - 1]?.[1] ?? 0;
   const max = maxValue(catalog.patterns.keys(), sums);
   const doubt = ordinaryLogOdds(catalog, sums, fits) - FAILURE.requestShare * requestShare;
-  const isSpecific = (id: string) => (sums.get(id) ?? 0) >= Math.max(SPECIFIC.units, SPECIFIC.share * max);
+  const hasShare = (id: string, share: number) =>
+    (sums.get(id) ?? 0) >= Math.max(SPECIFIC.units, share * max);
   // A line that states the top pattern does not also prove another, unless the top one is only a typical effect.
   const stated = findPattern(catalog, top)?.typical_effect ? [] : (byPattern.get(top) ?? []);
   const isProof = ({ identifies, weight, where }: Evidence) =>
     identifies && weight >= SPECIFIC.units && !stated.some((each) => each.where === where);
   const supported = totals
     .filter(
-      ([id, total]) => byPattern.get(id)?.some(isProof) || (isSpecific(id) && first - total <= MAX_CAUSE_GAP),
+      ([id, total]) =>
+        byPattern.get(id)?.some(isProof) || (hasShare(id, CAUSE.share) && first - total <= CAUSE.gap),
     )
     .map(([id]) => id);
   const scored = totals.map(([pattern, total]): ScoredPattern => {
@@ -153,12 +173,23 @@ export function scorePatterns(
     const own = (byPattern.get(pattern) ?? []).sort((a, b) => b.weight - a.weight);
     const effectOf = findCauses(catalog, pattern, own, supported);
     const unexplained = findUnexplained(catalog, pattern, errors);
-    const limit =
-      isSpecific(pattern) && effectOf === undefined && unexplained.length === 0 ? 1 : DOUBTFUL_SCORE;
-    const score = Math.min(limit, failed * led * 0.5 ** ((first - total) / HALVING_GAP));
+    const printed = own.reduce((sum, { weight, isWording }) => sum + (isWording ? 0 : weight), 0);
+    const isClear =
+      printed >= SPECIFIC.units &&
+      hasShare(pattern, SPECIFIC.share) &&
+      effectOf === undefined &&
+      unexplained.length === 0;
+    const likelihood = failed * led * 0.5 ** ((first - total) / HALVING_GAP);
+    const score = isClear ? likelihood : doubtful(likelihood);
     return { pattern, score, evidence: own, effectOf, unexplained };
   });
   return causesFirst(scored);
+}
+
+/** Compresses the scores from `MIN_WEAK_SCORE` to 1 into the range of a weak match, in the same order. */
+function doubtful(score: number): number {
+  const slope = (MAX_DOUBTFUL_SCORE - MIN_WEAK_SCORE) / (1 - MIN_WEAK_SCORE);
+  return Math.min(score, MIN_WEAK_SCORE + slope * (score - MIN_WEAK_SCORE));
 }
 
 /** Moves each cause above its effects, with at least their score, and makes the scores non-increasing. */

@@ -34,6 +34,7 @@ export function symptomEvidence(matcher: Matcher, text: string, passages: readon
     where: 'symptoms',
   })).map((each) => ({
     ...each,
+    isWording: true,
     weight:
       each.weight *
       (1 + EXPLAINED_GAIN * (explained.get(each.pattern) ?? 0)) *

@@ -50,6 +50,8 @@ export function readCatalog(folder: string): Catalog {
       negators: [],
       fillers: [],
       requests: [],
+      guesses: [],
+      dismissals: [],
       telling: [],
       failures: [],
       settings: [],
@@ -157,7 +159,7 @@ export function checkReferences(catalog: Catalog): string[] {
         problems.push(`${name}: ${key}: no pattern ${slug} in the catalog`);
     }
     pattern.stated.forEach(({ signals }, index) => {
-      for (const signal of signals.filter((one) => !catalog.signals.has(one)))
+      for (const signal of signals.filter((each) => !catalog.signals.has(each)))
         problems.push(`${name}: stated[${index}].signals: no signal ${signal} in signals/*.yaml`);
     });
   }

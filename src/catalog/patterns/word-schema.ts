@@ -10,12 +10,19 @@ const term = z
 
 const wordStart = z.string().regex(/^[a-z' ]{3,40}$/, 'must be lower-case words');
 
+const wording = z.string().regex(/^[a-z'{|} ]{3,300}$/, 'must be lower-case words, with choices as {a|b}');
+
 /** Content of `patterns/words.yaml`. */
 export const wordsFile = z
   .strictObject({
     negators: z.array(term).min(1).describe('Words that negate what follows'),
     fillers: z.array(term).min(1).describe('Stop words'),
     requests: z.array(term).min(1).describe('One or two words, as written, that begin a change request'),
+    guesses: z.array(wording).min(1).describe('Words after which a user names a guess or an excluded cause'),
+    dismissals: z
+      .array(wording)
+      .min(1)
+      .describe('Words that make their whole clause a guess or an excluded cause'),
     telling: z.array(slug).describe('Concepts that are enough to indicate a failure'),
     failures: z
       .array(wordStart)

@@ -45,7 +45,7 @@ export async function loadProjectPatterns(context: ProjectContext): Promise<Proj
       const { id } = pattern;
       const owner = loadCatalog().patterns.has(id)
         ? 'the catalog'
-        : patterns.find((one) => one.id === id)?.file;
+        : patterns.find((other) => other.id === id)?.file;
       if (owner === undefined) patterns.push(pattern);
       else problems.push(`${file}: id: "${id}" is already used by ${owner}. Choose another id.`);
     }

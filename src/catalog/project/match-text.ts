@@ -4,14 +4,12 @@ import { fitMatches } from '../matching/answer.ts';
 import type { MatchAnswer, PatternMatch } from '../matching/answer-schema.ts';
 import { type MatchRequest, matchPatterns } from '../matching/match-patterns.ts';
 import type { Matcher } from '../matching/matcher.ts';
-import { MAX_LOG_CHARS, MAX_SYMPTOM_CHARS } from '../matching/score.ts';
+import { MAX_LOG_CHARS, MAX_SYMPTOM_CHARS, MIN_CLEAR_SCORE } from '../matching/score.ts';
 import { findPattern } from '../patterns/catalog.ts';
-import type { ProjectPattern } from './project-pattern.ts';
-import { adviceOf } from './project-pattern.ts';
+import { adviceOf, type ProjectPattern } from './project-pattern.ts';
 
 /** The score of a text that the project itself names. It ranks with the catalog's best match if that is higher. */
 const QUOTED_SCORE = 0.9;
-const CLEAR_SCORE = 0.6;
 
 /** Like `matchPatterns`, with the patterns of a project among the matches. */
 export function matchWithProject(
@@ -20,13 +18,16 @@ export function matchWithProject(
   request: MatchRequest,
 ): MatchAnswer {
   const { symptoms = '', logs = '', findings = [], category, limit, max_bytes } = request;
-  const known = { ...request, findings: findings.filter((one) => findPattern(matcher.catalog, one.pattern)) };
+  const known = {
+    ...request,
+    findings: findings.filter(({ pattern }) => findPattern(matcher.catalog, pattern)),
+  };
   const lines = stripEscapes(logs.slice(0, MAX_LOG_CHARS)).split(/\r?\n/);
-  const sentences = symptoms.slice(0, MAX_SYMPTOM_CHARS).split(/\r?\n/);
+  const sentences = matcher.descriptions.read(symptoms.slice(0, MAX_SYMPTOM_CHARS)).observed.split(/\r?\n/);
   const own = patterns.flatMap((pattern): PatternMatch[] => {
     const { id, title, search, file } = pattern;
     const at = lines.findIndex(search.test);
-    const finding = findings.find((one) => one.pattern === id && one.role !== 'background');
+    const finding = findings.find((each) => each.pattern === id && each.role !== 'background');
     const quotes = [
       [`logs:${at + 1}`, lines[at]],
       ['symptoms', sentences.find(search.test)],
@@ -53,9 +54,9 @@ export function matchWithProject(
   if (own.length === 0) return matchPatterns(matcher, known);
   const { hint, ...answer } = matchPatterns(matcher, { ...known, max_bytes: Infinity });
   const others = answer.verdict === 'none' ? [] : (answer.matches ?? []);
-  for (const one of own)
-    if (one.score >= QUOTED_SCORE) one.score = Math.max(one.score, others[0]?.score ?? 0);
+  for (const match of own)
+    if (match.score >= QUOTED_SCORE) match.score = Math.max(match.score, others[0]?.score ?? 0);
   const matches = [...own, ...others].sort((a, b) => b.score - a.score).slice(0, limit);
-  const isClear = answer.verdict === 'match' || own.some(({ score }) => score >= CLEAR_SCORE);
+  const isClear = answer.verdict === 'match' || own.some(({ score }) => score >= MIN_CLEAR_SCORE);
   return fitMatches({ ...answer, verdict: isClear ? 'match' : 'weak', matches }, max_bytes);
 }

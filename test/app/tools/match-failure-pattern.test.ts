@@ -13,7 +13,7 @@ describe('match_failure_pattern', () => {
   it('answers symptoms, an excerpt and an analysis', async () => {
     const { call } = await startServer(GOLDEN);
     const result = await call('match_failure_pattern', { symptoms: 'two nodes both act as primary' });
-    expect(result.structuredContent).toMatchObject({ verdict: 'match' });
+    expect(result.structuredContent).toMatchObject({ verdict: 'weak' });
     expect(JSON.stringify(result.structuredContent)).toContain('"pattern":"split-brain"');
     expect(textOf(result)).toContain('split-brain');
 

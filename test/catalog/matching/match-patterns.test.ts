@@ -214,6 +214,68 @@ describe('renderMatches', () => {
   });
 });
 
+describe('words alone', () => {
+  it('give candidates, each with a check against the next', () => {
+    const { verdict, matches = [] } = match({ symptoms: 'writes vanish after failover, and two masters' });
+    expect(verdict).toBe('weak');
+    expect(matches.length).toBeGreaterThan(2);
+    for (const [rank, { score, check }] of matches.slice(0, -1).entries()) {
+      expect(score).toBeLessThan(0.6);
+      expect(check).toContain(`Against ${matches[rank + 1]?.pattern}: `);
+    }
+  });
+
+  it.each([
+    ['weak', 'Postgres has too many clients already.'],
+    ['match', 'Postgres says "sorry, too many clients already".'],
+    ['match', "It's failing with 'sorry, too many clients already'."],
+    ['match', 'Logins fail with FATAL: sorry, too many clients already'],
+    ['match', 'Logins fail.\n2026-03-01 10:00:01 sorry, too many clients already'],
+  ])('are told from a quoted error, for the verdict %s: %s', (verdict, symptoms) => {
+    const answer = match({ symptoms });
+    expect([answer.verdict, answer.matches?.[0]?.pattern]).toEqual([verdict, 'connection-exhaustion']);
+  });
+
+  it('do not become a match through an unrelated log line', () => {
+    const logs = '10:00:00 api INFO served 12 requests';
+    expect(match({ symptoms: 'two masters at the same time, both take writes', logs }).verdict).toBe('weak');
+  });
+});
+
+describe('what is guessed or ruled out', () => {
+  const SEEN = 'The same email was sent twice';
+  const ranking = (symptoms: string) =>
+    match({ symptoms }).matches?.map(({ pattern, score }) => [pattern, score]);
+
+  it.each([
+    ['; ', 'we suspect a full disk, or a split brain'],
+    [', ', 'maybe a network partition'],
+    ['. ', 'Could it be "no space left on device"'],
+    ['. ', 'We ruled out clock skew, DNS and memory leaks'],
+    [', ', 'the firewall is off'],
+    [', ', 'the disk isn’t full'],
+  ])('changes nothing, and is listed: %s%s', (separator, aside) => {
+    const symptoms = `${SEEN}${separator}${aside}.`;
+    expect(ranking(symptoms)).toEqual(ranking(`${SEEN}.`));
+    expect(match({ symptoms }).not_evidence).toEqual([aside]);
+  });
+
+  it.each([
+    ['Maybe it is DNS, but the same email was sent twice.', 'message-duplication'],
+    ['The network is fine and the disk is full.', 'disk-full'],
+    ['Two pods both think they are primary.', 'split-brain'],
+    ['It logs "write failed, probably fatal: no space left on device".', 'disk-full'],
+  ])('leaves the observation: %s', (symptoms, pattern) => {
+    expect(first({ symptoms })?.pattern).toBe(pattern);
+  });
+
+  it('matches nothing by itself, and is masked', () => {
+    const answer = match({ symptoms: 'I think it is a split brain with password=hunter2hunter2' });
+    expect(answer.verdict).toBe('none');
+    expect(answer.not_evidence?.[0]).toMatch(/^I think(?!.*hunter2)/);
+  });
+});
+
 describe('unexplained errors', () => {
   const LOOKUP = '10:00:00 api ERROR dial tcp: lookup db.internal: no such host';
   const LEDGER = '10:00:01 api ERROR ledger 7 is sealed';
@@ -229,7 +291,7 @@ describe('unexplained errors', () => {
   });
 
   it('limit a pattern that only the description supports', () => {
-    const symptoms = 'two masters at the same time, both take writes';
+    const symptoms = 'two masters at the same time, both take writes: "two masters detected"';
     expect(match({ symptoms }).verdict).toBe('match');
     expect(match({ symptoms, logs: LEDGER }).verdict).toBe('weak');
   });
