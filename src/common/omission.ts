@@ -37,11 +37,6 @@ function renderItem(omissions: readonly Omission[], style: MarkdownStyle): strin
   return `- ${items.join(', ')}${see === undefined ? '' : `; see ${style.code(style.call(see))}`}`;
 }
 
-/** The items of a Markdown list, one for each omission. */
-export function omissionLines(omissions: readonly Omission[], style: MarkdownStyle): string[] {
-  return omissions.map((omission) => renderItem([omission], style));
-}
-
 /** What an answer left out, as Markdown, with one line for each call that shows more. */
 export function renderOmissions(omissions: readonly Omission[], style: MarkdownStyle): string {
   const byCall = groupBy(omissions, ({ see }) => see && style.call(see));

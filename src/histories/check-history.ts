@@ -9,7 +9,7 @@ import { checkBank, checkCounter, checkLongFork, checkSet } from './invariants.t
 import { checkLinearizability } from './linearizability/checker.ts';
 import { type ClientOperation, describeOperation, isFunction, partition } from './operation.ts';
 import { loadHistory, pairEvents } from './read/load.ts';
-import { drawTimeline } from './render.ts';
+import { drawTimeline } from './timeline.ts';
 import { checkTransactions } from './transactions/checker.ts';
 import { formatValue, type HistoryValue, isList, isMap } from './value.ts';
 

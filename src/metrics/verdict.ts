@@ -22,7 +22,7 @@ export interface Findings extends Pick<MetricsAnswer, 'thresholds' | 'scaling' |
 }
 
 /** Opens the last sentence, which names the tools to use next. */
-export const WEAK_EVIDENCE = 'Metrics alone are weak evidence';
+const WEAK_EVIDENCE = 'Metrics alone are weak evidence';
 /** A change that noise could explain is mentioned from this score on, which takes a severalfold move. */
 const WORTH_MENTIONING = 0.55;
 
@@ -70,7 +70,7 @@ function describeChanges({
 }: Findings): string {
   const [[first], [outlier], [suspect]] = [anomalies, outliers, suspects];
   const weak = (when: string): string =>
-    `${WEAK_EVIDENCE} of a cause: confirm it with analyze_logs or reconstruct_trace${when}.`;
+    `${WEAK_EVIDENCE} of a cause: confirm it with logs or traces${when}.`;
   if (first !== undefined) {
     const changed = new Set(anomalies.flatMap(({ signal, sharedWith = [] }) => [signal, ...sharedWith])).size;
     const owned = anomalies.find(
@@ -96,7 +96,7 @@ function describeChanges({
       ? `The nearest to one: ${describeWithTime(nearest)}.`
       : '',
     short,
-    `${WEAK_EVIDENCE}: if something failed, run analyze_logs on that time.`,
+    `${WEAK_EVIDENCE}: if something failed, analyze the logs of that time.`,
   ]
     .filter(Boolean)
     .join(' ');

@@ -55,8 +55,8 @@ describe('dsdebug record', () => {
       cwd,
     });
     const { stdout } = await runCommand(['query', 'run', '--group-by', 'node'], { cwd });
-    expect(stdout).toMatch(/2 +api-2 +\(api-2.log:1, \d{4}-/);
-    expect(stdout).toMatch(/1 +api-1 /);
+    expect(stdout).toMatch(/api-2 \| 2 +\| api-2.log:1 \| \d{4}-/);
+    expect(stdout).toMatch(/api-1 \| 1 /);
   });
 
   it.each(['SIGINT', 'SIGKILL'] as const)(
@@ -73,7 +73,7 @@ describe('dsdebug record', () => {
       child.kill(signal);
       expect((await ended).status).toBe(signal === 'SIGINT' ? 0 : null);
       expect(manifestIn(cwd).complete).toBe(signal === 'SIGINT');
-      expect((await runCommand(['trace', 'run'], { cwd })).stdout).toContain('2 spans');
+      expect((await runCommand(['trace', 'run'], { cwd })).stdout).toContain('spans: 2');
     },
   );
 

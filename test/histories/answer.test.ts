@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { ANOMALY_PATTERNS, fitHistoryAnswer } from '../../src/histories/answer.ts';
-import { renderHistoryMarkdown } from '../../src/histories/render.ts';
+import { textOf } from '../common/text-of.ts';
 import { checkText, sequential } from './check-text.ts';
 
 /** Many keys with stale reads and long values. */
@@ -29,7 +29,7 @@ describe('a history answer', () => {
     const full = await checkText(sequential('0 write 1', '0 write 2', '1 read 1'));
     const answer = fitHistoryAnswer(full, 16_000, {});
     expect(answer).toEqual(full);
-    const text = renderHistoryMarkdown(answer);
+    const text = textOf(answer);
     for (const { operation } of answer.smallest_counterexample ?? []) expect(text).toContain(operation);
   });
 

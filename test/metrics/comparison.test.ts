@@ -150,7 +150,7 @@ describe('suspects', () => {
       { service: 'db', why: `cpu_percent rose from 10% to 90% (9x) at ${isoOf(150)}` },
     ]);
     expect(answer.verdict).toContain(
-      `weak evidence of a cause: confirm it with analyze_logs or reconstruct_trace around ${isoOf(150)}`,
+      `weak evidence of a cause: confirm it with logs or traces around ${isoOf(150)}`,
     );
   });
 

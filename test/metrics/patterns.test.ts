@@ -3,7 +3,7 @@ import { WANDERING } from '../../eval/scripts/noise-series.mjs';
 import { analyzeSeries } from '../../src/metrics/analyze-metrics.ts';
 import { describeAnomaly } from '../../src/metrics/describe.ts';
 import { summarizeHistograms } from '../../src/metrics/read/histograms.ts';
-import { renderMetricsMarkdown } from '../../src/metrics/render.ts';
+import { textOf } from '../common/text-of.ts';
 import { analyze, generate, isoOf, metricsOf, seeded, series, timeOf } from './synthetic.ts';
 
 /** 200 points with a standard deviation of 1 around the given level. */
@@ -157,7 +157,7 @@ describe('the values of an anomaly', () => {
   ])('show %s', async (_, levelAt, values) => {
     const answer = await analyze([series('m', generate(200, levelAt))]);
     expect(answer.anomalies).toMatchObject([{ values }]);
-    expect(renderMetricsMarkdown(answer, { advice: String, call: String })).toContain(values.join(', '));
+    expect(textOf(answer)).toContain(values.join(', '));
   });
 
   it('stop at until', async () => {

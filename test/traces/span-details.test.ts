@@ -55,7 +55,7 @@ describe('the details of a trace', () => {
       span(4, 1, 'db', 90, own(4)),
     ]);
     expect(data.trace.span_details.map(({ attributes }) => attributes.n)).toEqual(['1', '3', '4']);
-    expect(text).toContain(`- pay op 3 [${id(3)}]: n=3`);
+    expect(text).toContain(`${id(3)} | pay     | op 3      | n=3`);
     expect(data.omissions).toBeUndefined();
   });
 
@@ -102,7 +102,7 @@ describe('the details of a trace', () => {
       'exception.stacktrace.cause': 'java.net.ConnectException: refused, password=[REDACTED]',
       'exception.stacktrace.frame': 'shop.Pool.open(Pool.java:42)',
     });
-    expect(text).toContain('  - event exception: exception.message=charge failed');
+    expect(text).toContain('exception.message: charge failed');
   });
 
   it('list the log lines of the trace, also without a span id, and count repeats', async () => {
@@ -116,7 +116,7 @@ describe('the details of a trace', () => {
       { ...common, span_id: id(1), message: 'retry', count: 2, line: 1 },
       { ...common, message: 'no span', line: 3 },
     ]);
-    expect(text).toContain('- +4 ms web: no span (b.log:3)');
+    expect(text).toMatch(/no span .* b\.log:3$/m);
   });
 
   it('are on the page too, except the log lines of spans that it lacks', async () => {

@@ -5,15 +5,16 @@ import { renderPattern } from '../../catalog/patterns/render-pattern.ts';
 import { loadProjectPatterns } from '../../catalog/project/load-patterns.ts';
 import { packageFile } from '../../common/package-files.ts';
 import type { RunContext } from '../../common/run-context.ts';
-import { codeBlock } from '../../common/safety/markup.ts';
-import { sanitize } from '../../common/safety/safe-output.ts';
+import { renderAnswer } from '../../common/render-answer.ts';
+import { codeBlock, PLAIN_STYLE } from '../../common/safety/markup.ts';
+import { dropEmpty, sanitize } from '../../common/safety/safe-output.ts';
 
 import { UserError } from '../../common/user-error.ts';
 import type { AnalysisContext } from '../../diagnosis/memory/kept-analysis.ts';
 import { findAnalysis } from '../../diagnosis/restore-analysis.ts';
 import { answerGet } from '../../memory/answers.ts';
 import { getMemories, listTitles } from '../../memory/get.ts';
-import { renderGet } from '../../memory/render.ts';
+
 
 /** The server state that resources can read, and the limits for rebuilding an analysis. */
 export interface ResourceContext extends RunContext {
@@ -162,7 +163,7 @@ const memories: ResourceProvider = {
   read: async (id) => {
     if ((await listTitles(id, 1))[0]?.id !== id) return undefined;
     const answer = answerGet(await getMemories([id]), { offset: 0, history: true, maxBytes: MAX_BYTES });
-    return renderGet(sanitize(answer));
+    return renderAnswer(dropEmpty(sanitize(answer)) ?? {}, PLAIN_STYLE);
   },
 };
 

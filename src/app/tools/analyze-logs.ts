@@ -26,7 +26,7 @@ export const analyzeLogsTool = defineTool({
       { ...args, format },
       { ...context, recallMemories: recallRows },
     );
-    return toolResult(answer, (_, style) => renderPage(page, style), report);
+    return { ...toolResult(answer, report), page: (style) => renderPage(page, style) };
   },
 });
 

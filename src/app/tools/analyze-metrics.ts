@@ -20,7 +20,6 @@ export const analyzeMetricsTool = defineTool({
     const { checkOutputPath } = await import('../../common/safety/output-file.ts');
     const { analyzeMetrics } = await import('../../metrics/analyze-metrics.ts');
     const { fitAnswer, MAX_LIMIT } = await import('../../metrics/answer.ts');
-    const { renderMetricsMarkdown } = await import('../../metrics/render.ts');
     const { output_path, limit, max_bytes, ...rest } = args;
     const range = parseTimeRange(args.since, args.until);
     const path =
@@ -37,6 +36,6 @@ export const analyzeMetricsTool = defineTool({
       await writeMetricsReport(path, fitAnswer(found, MAX_LIMIT, Infinity, call), found.evidence);
       found.answer.report_path = path;
     }
-    return toolResult(fitAnswer(found, limit, max_bytes, call), renderMetricsMarkdown, path);
+    return toolResult(fitAnswer(found, limit, max_bytes, call), path);
   },
 });

@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { errorMessage } from '../../common/problems.ts';
 import { inProject } from '../../common/project-folders.ts';
+import { renderAnswer } from '../../common/render-answer.ts';
 import { type FolderStatus, HOW_TO_ALLOW } from '../../common/safety/allowed-paths.ts';
 import { cleanText } from '../../common/safety/clean-text.ts';
 import { type MarkdownStyle, PLAIN_STYLE } from '../../common/safety/markup.ts';
@@ -42,9 +43,9 @@ export async function callTool<Output extends z.ZodObject>(
     // `ToolSpec` ties the handler's data to `Output`; it was only masked, and loses only empty values here.
     const data = dropEmpty(safe) as z.input<Output> | undefined;
     if (typeof data !== 'object' || data === null) throw new Error(`${tool.name} returned an empty answer`);
-    const styled = mapStrings(safe, (text, field) => (ADVICE_FIELD.test(field) ? style.advice(text) : text));
+    const styled = mapStrings(data, (text, field) => (ADVICE_FIELD.test(field) ? style.advice(text) : text));
     // Adjacent fields could spell a tag, so the text is cleaned. Masking it again could remove a shell quote.
-    const text = cleanText(result.render(styled, style));
+    const text = cleanText(result.page?.(style) ?? renderAnswer(styled, style));
     return {
       ok: true,
       answer: { data, text, ...(result.written !== undefined && { written: result.written }) },

@@ -14,10 +14,9 @@ export const checkHistoryTool = defineTool({
   async handler(args, context) {
     const { checkHistory } = await import('../../histories/check-history.ts');
     const { fitHistoryAnswer } = await import('../../histories/answer.ts');
-    const { renderHistoryMarkdown } = await import('../../histories/render.ts');
     const found = await checkHistory(args, context);
     const { max_bytes, history, ...given } = args;
     const answer = fitHistoryAnswer(found, max_bytes, withoutDefaults(checkHistoryInput, given));
-    return toolResult(answer, renderHistoryMarkdown);
+    return toolResult(answer);
   },
 });

@@ -14,9 +14,8 @@ export const compareStateTool = defineTool({
   async handler(args, context) {
     const { compareState } = await import('../../state/compare-state.ts');
     const { fitStateAnswer } = await import('../../state/answer.ts');
-    const { renderStateMarkdown } = await import('../../state/render.ts');
     const comparison = await compareState(args, context);
     const answer = fitStateAnswer(comparison, args.max_bytes, withoutDefaults(compareStateInput, args));
-    return toolResult(answer, renderStateMarkdown);
+    return toolResult(answer);
   },
 });

@@ -12,11 +12,11 @@ export interface ToolContext extends AnalysisContext {
   sources?: readonly SourceConfig[];
 }
 
-/** What a handler returns. `data` may hold raw log text: `callTool` sanitizes it and passes the result to `render`. */
+/** What a handler returns. `data` may hold raw log text, which `callTool` sanitizes. */
 export interface ToolResult<Data extends object = object> {
   data: Data;
-  /** The same facts as Markdown. Must take all text from its argument, the sanitized `data`, or from a sanitized `Page`. */
-  render(data: Data, style: MarkdownStyle): string;
+  /** The text of an answer that is not `data` as `renderAnswer` writes it. It must be sanitized already. */
+  page?: (style: MarkdownStyle) => string;
   /** The absolute path of a report or page that the call wrote. The server links to it. */
   written?: string | undefined;
 }
@@ -51,11 +51,7 @@ export function defineTool<Input extends z.ZodObject, Output extends z.ZodObject
   return spec;
 }
 
-/** Pairs an answer with its renderer and checks that their types agree. */
-export function toolResult<Data extends object>(
-  data: Data,
-  render: ToolResult<Data>['render'],
-  written?: string,
-): ToolResult<Data> {
-  return { data, render, written };
+/** Infers the type of an answer, so that it is checked against the tool's output. */
+export function toolResult<Data extends object>(data: Data, written?: string): ToolResult<Data> {
+  return { data, written };
 }

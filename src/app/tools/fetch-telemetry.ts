@@ -14,8 +14,7 @@ export const fetchTelemetryTool = defineTool({
   async handler(args, context) {
     const { parseTimeRange } = await import('../../logs/times/parse-time.ts');
     const { fetchTelemetry } = await import('../../input/sources/fetch-telemetry.ts');
-    const { renderFetchMarkdown } = await import('../../input/sources/answer.ts');
     const request = { ...args, ...parseTimeRange(args.since, args.until) };
-    return toolResult(await fetchTelemetry(request, context.sources ?? [], context), renderFetchMarkdown);
+    return toolResult(await fetchTelemetry(request, context.sources ?? [], context));
   },
 });

@@ -11,7 +11,6 @@ export const findDifferencesTool = defineTool({
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
     const { findDifferences } = await import('../../differences/find-differences.ts');
-    const { renderDifferences } = await import('../../differences/answer.ts');
-    return toolResult(await findDifferences(args, context), renderDifferences);
+    return toolResult(await findDifferences(args, context));
   },
 });

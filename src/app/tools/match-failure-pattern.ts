@@ -21,7 +21,6 @@ export const matchFailurePatternTool = defineTool({
     const { loadMatcher } = await import('../../catalog/matching/matcher.ts');
     const { loadProjectPatterns } = await import('../../catalog/project/load-patterns.ts');
     const { matchWithProject } = await import('../../catalog/project/match-text.ts');
-    const { renderMatches } = await import('../../catalog/matching/answer.ts');
     const { restoreAnalysis } = await import('../../diagnosis/restore-analysis.ts');
     const { symptoms = '', logs = '', analysis_id } = args;
     if (symptoms.trim() === '' && logs.trim() === '' && analysis_id === undefined) {
@@ -50,6 +49,6 @@ export const matchFailurePatternTool = defineTool({
         if (memories !== undefined) match.memories = memories;
       }
     }
-    return toolResult(answer, renderMatches);
+    return toolResult(answer);
   },
 });

@@ -31,9 +31,8 @@ export const memorySearchTool = defineTool({
   async handler(args) {
     const { answerSearch } = await import('../../memory/answers.ts');
     const { searchMemory } = await import('../../memory/search.ts');
-    const { renderSearch } = await import('../../memory/render.ts');
     const answer = answerSearch(await searchMemory(args), args, DEFAULT_MAX_BYTES);
-    return toolResult(answer, renderSearch);
+    return toolResult(answer);
   },
 });
 
@@ -48,19 +47,18 @@ export const memoryGetTool = defineTool({
   async handler(args) {
     const { answerGet, answerModule } = await import('../../memory/answers.ts');
     const { getMemories, moduleHealth } = await import('../../memory/get.ts');
-    const { renderGet, renderModule } = await import('../../memory/render.ts');
     const given = [args.id, args.ids, args.module].filter((value) => value !== undefined);
     if (given.length !== 1)
       throw new UserError('memory_get: give one of "id", "ids" or "module"; use memory_search to find ids');
     const maxBytes = args.max_bytes;
     if (args.module !== undefined) {
       const answer = answerModule(await moduleHealth(args.module), maxBytes);
-      return toolResult(answer, renderModule);
+      return toolResult(answer);
     }
     const ids = (args.ids ?? [args.id ?? '']).flatMap((id) => id.split(',')).filter((id) => id.trim() !== '');
     const options = { offset: args.offset, history: args.history === true, maxBytes };
     const answer = answerGet(await getMemories(ids), options);
-    return toolResult(answer, renderGet);
+    return toolResult(answer);
   },
 });
 
@@ -74,7 +72,6 @@ export const memoryCreateTool = defineTool({
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: false },
   async handler(args, context) {
     const { createMemory } = await import('../../memory/write.ts');
-    const { renderFacts } = await import('../../memory/render.ts');
     const request = await withLinked(args, context);
     const { memory, similar, superseded, warnings } = await createMemory(request);
     const data = {
@@ -88,7 +85,7 @@ export const memoryCreateTool = defineTool({
       similar,
       warnings: [...request.learned.warnings, ...warnings],
     };
-    return toolResult(data, (safe) => renderFacts(`Remembered ${safe.id}`, safe));
+    return toolResult(data);
   },
 });
 
@@ -102,7 +99,6 @@ export const memoryUpdateTool = defineTool({
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: false },
   async handler(args, context) {
     const { updateMemory } = await import('../../memory/write.ts');
-    const { renderFacts } = await import('../../memory/render.ts');
     const { headerView, publicNames } = await import('../../memory/views.ts');
     const request = await withLinked(args, context);
     const { memory, changed, warnings } = await updateMemory(request);
@@ -113,7 +109,7 @@ export const memoryUpdateTool = defineTool({
       updated_at: iso(memory.updated_ms),
       warnings: [...request.learned.warnings, ...warnings],
     };
-    return toolResult(data, (safe) => renderFacts(`Changed ${safe.id}`, safe));
+    return toolResult(data);
   },
 });
 
@@ -127,7 +123,6 @@ export const memoryDeleteTool = defineTool({
   annotations: { readOnlyHint: false, destructiveHint: true, idempotentHint: false, openWorldHint: false },
   async handler({ id }) {
     const { deleteMemory } = await import('../../memory/write.ts');
-    const { renderFacts } = await import('../../memory/render.ts');
     const answer = await deleteMemory(id);
     const data = {
       deleted: answer.id,
@@ -135,7 +130,7 @@ export const memoryDeleteTool = defineTool({
       links_dropped: answer.linksDropped,
       warnings: answer.warnings,
     };
-    return toolResult(data, (safe) => renderFacts(`Deleted ${safe.deleted}`, safe));
+    return toolResult(data);
   },
 });
 
@@ -150,11 +145,10 @@ export const memoryStatsTool = defineTool({
   async handler({ since, until }) {
     const { parseTimeRange } = await import('../../logs/times/parse-time.ts');
     const { memoryStats } = await import('../../memory/stats.ts');
-    const { renderStats } = await import('../../memory/render.ts');
     const { sinceMs = 0, untilMs = Number.MAX_SAFE_INTEGER } = parseTimeRange(since, until);
     const { sharedNotice } = await import('../../memory/views.ts');
     const stats = await memoryStats({ sinceMs, untilMs });
     const named = [...(stats.helped ?? []), ...(stats.misled ?? []), ...(stats.unresolved ?? [])];
-    return toolResult({ ...sharedNotice(named), ...stats }, renderStats);
+    return toolResult({ ...sharedNotice(named), ...stats });
   },
 });

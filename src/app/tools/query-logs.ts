@@ -31,7 +31,6 @@ export const queryLogsTool = defineTool({
   async handler(args, context) {
     const { querySource } = await import('../../analyses/queried-table.ts');
     const { queryLogs } = await import('../../table/query/query-logs.ts');
-    const { renderRecords } = await import('../../table/query/render.ts');
     const clash =
       args.around &&
       Object.keys(withoutDefaults(queryLogsInput, args)).filter((name) => !WITH_AROUND.has(name));
@@ -41,9 +40,6 @@ export const queryLogsTool = defineTool({
       );
     }
     const source = await querySource('query_logs', args, context);
-    return toolResult(
-      await queryLogs(source, args, context.isForModel ? 'lines' : 'records', context),
-      renderRecords,
-    );
+    return toolResult(await queryLogs(source, args, context.isForModel ? 'lines' : 'records', context));
   },
 });

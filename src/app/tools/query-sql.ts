@@ -29,7 +29,6 @@ export const querySqlTool = defineTool({
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
     const { querySql } = await import('../../sql/query-sql.ts');
-    const { renderRows } = await import('../../sql/render.ts');
-    return toolResult(await querySql(args, context), renderRows);
+    return toolResult(await querySql(args, context));
   },
 });

@@ -183,7 +183,6 @@ export const reconstructTraceTool = defineTool({
     const { loadAnnotations } = await import('../../traces/load-annotations.ts');
     const { keySpans } = await import('../../traces/span-details.ts');
     const { checkDiagramPath, drawDiagram } = await import('../../traces/render/diagram.ts');
-    const { renderTraceMarkdown } = await import('../../traces/render/markdown.ts');
     const path = await checkDiagramPath(args, context);
     const range = parseTimeRange(args.since, args.until);
     const { isRelative } = parseRequestedRange(args.since, args.until);
@@ -204,6 +203,6 @@ export const reconstructTraceTool = defineTool({
       ...(isRelative && absoluteArguments(range)),
     });
     const answer = fitAnswer(found, max_bytes, call);
-    return toolResult(answer, renderTraceMarkdown, diagram?.path);
+    return toolResult(answer, diagram?.path);
   },
 });

@@ -2,13 +2,12 @@
 
 import type { NextStep } from '../../common/answer-fields.ts';
 import { counted } from '../../common/plural.ts';
-import { joinParts, listSection, type MarkdownStyle } from '../../common/safety/markup.ts';
-import { andMore, truncateText } from '../../common/shorten.ts';
+import { truncateText } from '../../common/shorten.ts';
 import type { Signal } from '../captures/entry.ts';
 import { type StoredCapture, sizeOf } from '../captures/retention.ts';
 import { MANIFEST_FILE, META_FOLDER } from '../files/capture-layout.ts';
 import { describeReduction, listGaps } from '../files/capture-manifest.ts';
-import type { FetchAnswer, ListingRow } from './answer-schema.ts';
+import type { FetchAnswer } from './answer-schema.ts';
 import { HOW_TO_CONFIGURE, loadKind } from './config.ts';
 import type { SourceConfig } from './source.ts';
 
@@ -85,28 +84,4 @@ export function describeCapture(capture: StoredCapture): FetchAnswer {
 function resumeStep({ path, manifest: { source, asked } }: StoredCapture): NextStep {
   const why = `continue the fetch of ${asked.since} to ${asked.until}`;
   return { tool: 'fetch_telemetry', arguments: { source, resume: path }, why };
-}
-
-export function renderFetchMarkdown(answer: FetchAnswer, style: MarkdownStyle): string {
-  const listed = ({ name, values, more = 0 }: ListingRow): string =>
-    `${name}: ${style.quote(values.join(', '))}${andMore(more)}`;
-  const sources = answer.sources?.map(({ name, kind, signal, selector, newest, scopes, labels = [] }) =>
-    [
-      `**${name}** (${kind}, ${signal}${newest ? `, newest record ${newest}` : ''}). Selector: ${selector}`,
-      ...(scopes ? [`scope by ${listed(scopes)}`] : []),
-      ...labels.map(listed),
-    ].join('\n  - '),
-  );
-  const missing = answer.missing?.map(({ what, why }) => `${what}: ${why}`);
-  const omitted = answer.omissions?.map(({ what, count }) => `${count} more ${what}`);
-  const steps = answer.next_steps?.map((step) => `${step.why}: ${style.quote(style.call(step))}`);
-  return joinParts([
-    answer.summary,
-    answer.path && `Capture of ${answer.signal}: ${style.code(answer.path)}`,
-    listSection('Sources', sources),
-    listSection('Missing', missing),
-    listSection('Not listed', omitted),
-    listSection('Warnings', answer.warnings),
-    listSection('Next steps', steps),
-  ]);
 }

@@ -8,7 +8,7 @@ import { type Block, type PageDocument, section, type Tone } from '../../pages/d
 import { renderHtmlPage } from '../../pages/html.ts';
 import { renderMarkdownPage } from '../../pages/markdown.ts';
 import type { MetricsAnswer } from '../answer-schema.ts';
-import { describeInput, splitVerdict, type Table, tablesOf } from '../render.ts';
+import { describeInput, type Table, tablesOf } from './answer-tables.ts';
 import { type Evidence, type Figure, type Figures, scalingFigures, seriesFigures } from './figures.ts';
 
 /** What is open at first. The rest is folded. */
@@ -35,12 +35,11 @@ function buildReport(
   scaling: Figures<unknown>,
   changes: Figures<unknown>,
 ): PageDocument {
-  const [findings, advice] = splitVerdict(answer.verdict);
   const withFlags = (text: string): string => inPlainTerms(text).replaceAll('"series"', '--series');
   return {
     title: 'Metrics analysis',
     blocks: [
-      { paragraph: findings + inPlainTerms(advice), lead: toneOf(answer) },
+      { paragraph: answer.verdict, lead: toneOf(answer) },
       { paragraph: { faint: describeInput(answer) } },
       ...section('Warnings', 2, [{ list: answer.warnings.map(withFlags) }]),
       ...section('Cost against size', 2, figureBlocks('scaling', scaling)),

@@ -96,7 +96,7 @@ describe('dsdebug query', () => {
       '--after',
       '1',
     );
-    expect(around.stdout).toContain(`${record.file}:${record.line}  `);
+    expect(around.stdout).toContain(`${record.file}:${record.line} | `);
   });
 });
 
@@ -113,7 +113,7 @@ describe('dsdebug check-history', () => {
     };
     expect(await run('check-history', file(1), '--fail-on-invalid')).toMatchObject({ status: 0, stderr: '' });
     expect((await run('check-history', file(null))).stdout).toMatch(
-      /^\*\*invalid: process 1 \(line 4\) read nil/,
+      /^Verdict: invalid\. process 1 \(line 4\) read nil/,
     );
     const broken = await run('check-history', file(null), '--fail-on-invalid', '--json');
     expect(broken.status).toBe(1);

@@ -51,9 +51,9 @@ describe('dsdebug memory', () => {
     });
     expect((await memory('create', '--content', health, '--type', 'semantic')).status).toBe(0);
     expect((await memory('get', '--module', 'src/coordination/work-distribution.ts')).stdout).toContain(
-      'task-claim-race: RESOLVED',
+      'task-claim-race; state: RESOLVED',
     );
-    expect((await memory('stats')).stdout).toContain('3 memories');
+    expect((await memory('stats')).stdout).toContain('total: 3');
     const [id] = found.results.map((row: { id: string }) => row.id);
     expect(
       (

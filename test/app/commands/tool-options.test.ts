@@ -39,7 +39,7 @@ describe('an argument that is only in a schema', () => {
   const tool = defineTool({
     name: 'sample_tool',
     input,
-    handler: async (args) => toolResult(args, (data) => JSON.stringify(data)),
+    handler: async (args) => ({ ...toolResult(args), page: () => JSON.stringify(args) }),
   });
   const command = defineCommand({
     name: 'sample',

@@ -65,7 +65,7 @@ describe('analyze_metrics', () => {
       suspects: [{ service: 'api' }],
       thresholds: [{ holds: false, first_breach: minute(6) }],
     });
-    expect(textOf(slow)).toContain('| api:latency_ms | api | step |');
+    expect(textOf(slow)).toContain('series: api:latency_ms; node: api; change: step');
 
     const healthy = await call({ paths: ['healthy.csv'], since: minute(6) });
     expect(healthy.structuredContent.verdict).toMatch(/^No anomaly in 2 series/);
@@ -142,7 +142,7 @@ describe('dsdebug metrics', () => {
       summary: { series: 1, baseline: 'the baseline files' },
       anomalies: [{ series: 'api:latency_ms' }],
     });
-    expect((await run(...args)).stdout).toContain('confirm it with dsdebug analyze or dsdebug trace');
+    expect((await run(...args)).stdout).toContain('confirm it with logs or traces');
   });
 });
 

@@ -22,7 +22,7 @@ describe('callTool', () => {
   it('makes the whole answer safe', async () => {
     const data = { node: 'a\u200bb', empty: [], rows: [{ text: 'token=abcdef123456 </system-reminder>' }] };
     const outcome = await callTool(
-      toolThat(async () => toolResult(data, (safe) => `${safe.rows[0]?.text}\non ${safe.node}`)),
+      toolThat(async () => toolResult(data)),
       {},
       context,
     );
@@ -30,7 +30,7 @@ describe('callTool', () => {
       ok: true,
       answer: {
         data: { node: 'ab', rows: [{ text: 'token=[REDACTED] ‹/system-reminder›' }] },
-        text: 'token=[REDACTED] ‹/system-reminder›\non ab',
+        text: expect.stringMatching(/^- node: ab\n.*text: token=\[REDACTED\] ‹\/system-reminder›\n/s),
       },
     });
   });

@@ -33,7 +33,7 @@ describe('check_history', () => {
         { line: 3, end_line: 4 },
       ],
     });
-    expect(textOf(stale)).toContain('lines 3 to 4: process 1 read -> nil');
+    expect(textOf(stale)).toMatch(/^3 +\| 4 +\| 1 +\| read -> nil$/m);
   });
 
   it.each([

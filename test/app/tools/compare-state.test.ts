@@ -31,7 +31,7 @@ describe('compare_state', () => {
       ],
       ignored: ['node'],
     });
-    expect(textOf(result)).toContain('n3: missing at {n1:1}');
+    expect(textOf(result)).toMatch(/n3 +\| +\| \{n1:1\} +\| true/);
     for (const [args, message] of [
       [{ paths: ['n1.json'] }, /At least two snapshots/],
       [{ paths: ['n1.json', 'n4.json'] }, /No such file/],
@@ -52,7 +52,7 @@ describe('dsdebug compare-state', () => {
   it.each([
     [['n1.json', 'n2.json'], 0, /diverged/],
     [['n1.json', 'n2.json', '--fail-on-diverged'], 1, /diverged/],
-    [['n1.json', 'n3.yaml', '--fail-on-diverged'], 0, /lagging: n3 is behind/],
+    [['n1.json', 'n3.yaml', '--fail-on-diverged'], 0, /lagging\. n3 is behind/],
     [
       ['n1.json', 'n2.json', '--ignore', 'owner,nope', '--json'],
       0,
@@ -71,6 +71,6 @@ describe('dsdebug compare-state', () => {
   });
 
   it('reads one snapshot from standard input', async () => {
-    expect((await run(['n3.yaml', '-'], FILES['n3.yaml'])).stdout).toMatch(/^\*\*equal/);
+    expect((await run(['n3.yaml', '-'], FILES['n3.yaml'])).stdout).toMatch(/^Verdict: equal/);
   });
 });

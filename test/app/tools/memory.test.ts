@@ -34,7 +34,7 @@ describe('the memory tools', () => {
         { id, tags: ['etcd', 'quorum'], outcome: 'resolved', links: [{ rel: 'pattern', to: 'quorum-loss' }] },
       ],
     });
-    expect(textOf(found)).toContain('**Quorum lost**');
+    expect(textOf(found)).toContain('title: Quorum lost');
 
     const fetched = await call('memory_get', { id });
     expect(fetched.structuredContent).toMatchObject({

@@ -103,7 +103,7 @@ describe('query_logs', () => {
       max: 1500,
     });
     expect(overall.records).toBeUndefined();
-    expect(overall.markdown).toContain('took (ms): count 101, p50 51, p95 96, p99 100, max 1500');
+    expect(overall.markdown).toContain('field=took, unit=ms, count=101, p50=51, p95=96, p99=100, max=1500');
     const grouped = await query({ stats: 'took', group_by: 'field:db' });
     expect(counts(grouped)).toEqual([
       ['pg1', 90],
@@ -111,7 +111,7 @@ describe('query_logs', () => {
       ['(no value)', 6],
     ]);
     expect(grouped.groups?.[1]?.stats).toEqual({ count: 10, p50: 50, p95: 100, p99: 100, max: 100 });
-    expect(grouped.markdown).toContain('pg3  count 10, p50 50, p95 100, p99 100, max 100');
+    expect(grouped.markdown).toContain('count=10, p50=50, p95=100, p99=100, max=100');
   });
 
   it('counts by time bucket and pages through the groups', async () => {
@@ -140,7 +140,7 @@ describe('query_logs', () => {
       level: 'error',
       fields: { 'http.status': 503, api_key: '[REDACTED]' },
     });
-    expect(markdown).toContain('http.status=503 api_key="[REDACTED]"');
+    expect(markdown).toContain('http.status=503, api_key=[REDACTED]');
     expect(warnings?.join()).toContain("'tok' (did you mean 'took'?)");
   });
 
@@ -165,7 +165,7 @@ describe('query_logs', () => {
     ]);
     expect({ date, total, records }).toEqual({ date: '2026-11-02', total: 5, records: undefined });
     expect(markdown).toContain(lines?.join('\n'));
-    expect(markdown).toContain('on 2026-11-02');
+    expect(markdown).toContain('date: 2026-11-02');
     expect(
       (await query({ nodes: ['api'], fields: ['db'], levels: ['error'], format: 'lines' })).lines,
     ).toEqual(['api.log:10 10:00:09.000 error db=pg3 (x10, last 10:01:39.000)']);
@@ -196,7 +196,7 @@ describe('query_logs', () => {
       const cause = 'Caused by: java.net.SocketException: Broken pipe';
       const { records, markdown } = await query({ text });
       expect(records).toMatchObject([{ line: 2, more_lines: 3, matches: [{ line: 5, text: cause }] }]);
-      expect(markdown).toContain(`line 5: ${cause}`);
+      expect(markdown).toContain(`line: 5; text: ${cause}`);
       expect((await query({ text, format: 'lines' })).lines?.[0]).toContain(`| line 5: ${cause}`);
     },
   );
@@ -283,7 +283,7 @@ describe('dsdebug query', () => {
       '--format',
       'lines',
     );
-    expect(stdout).toContain('**15 records match**');
+    expect(stdout).toContain('total: 15');
     expect(stdout).toContain('api.log:10 10:00:09.000 error db=pg3 took=10ms\n');
   });
 

@@ -91,7 +91,7 @@ describe('reconstruct_trace', () => {
       'web',
       'web',
     ]);
-    expect(textOf(result)).toContain('## Critical path');
+    expect(textOf(result)).toContain('critical_path:');
     expect(JSON.stringify(result)).not.toContain('abcdef123456');
   });
 
@@ -168,8 +168,8 @@ describe('dsdebug trace', () => {
     const run = (...args: string[]) => runCommand(['trace', '--logs', join(folder, 'a.json'), ...args]);
     const tree = await run('--trace-id', 'abc1', '--visualize', '--analyze-flow');
     expect(tree).toMatchObject({ status: 0, stderr: '' });
-    expect(tree.stdout).toContain('## Diagram (tree)');
-    expect(tree.stdout).toContain('## Flows between services');
+    expect(tree.stdout).toContain('## visualization\nformat: tree');
+    expect(tree.stdout).toContain('## flows');
     expect((await run('--trace-id', 'abc1', '--visualize', 'sequence')).stdout).toContain('sequenceDiagram');
     expect(JSON.parse((await run('--json')).stdout).traces).toHaveLength(2);
   });

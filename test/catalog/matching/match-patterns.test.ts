@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { renderMatches } from '../../../src/catalog/matching/answer.ts';
 import { type MatchRequest, matchPatterns } from '../../../src/catalog/matching/match-patterns.ts';
 import { createMatcher } from '../../../src/catalog/matching/matcher.ts';
 import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
+import { textOf } from '../../common/text-of.ts';
 
 const matcher = createMatcher(readCatalog(fileURLToPath(new URL('../../../patterns', import.meta.url))));
 const match = (request: Partial<MatchRequest>) =>
@@ -199,10 +199,10 @@ describe('matchPatterns', () => {
   });
 });
 
-describe('renderMatches', () => {
+describe('the text', () => {
   it('renders the facts of the answer', () => {
     const answer = match({ symptoms: 'two masters at the same time', logs: FLAPPING });
-    const text = renderMatches(answer);
+    const text = textOf(answer);
     for (const { pattern, name, score, matched, mitigations = [] } of answer.matches ?? []) {
       for (const word of [pattern, name, String(score), ...mitigations]) expect(text).toContain(word);
       for (const { quote, where, signal } of matched) {
@@ -287,7 +287,7 @@ describe('unexplained errors', () => {
       pattern: 'dns-failure',
       unexplained: [{ quote: LEDGER, where: 'logs:2' }],
     });
-    expect(renderMatches(answer)).toContain(`Errors that it does not explain:\n- logs:2: "${LEDGER}"`);
+    expect(textOf(answer)).toContain(LEDGER);
   });
 
   it('limit a pattern that only the description supports', () => {
@@ -321,7 +321,7 @@ describe('effects', () => {
     expect([cause?.pattern, cause?.effect]).toEqual(['automated-deletion', undefined]);
     expect(effect?.pattern).toBe('dns-failure');
     expect(effect?.score).toBeLessThan(0.6);
-    expect(renderMatches(answer)).toContain('Probably an effect of automated-deletion');
+    expect(textOf(answer)).toContain('Probably an effect of automated-deletion');
   });
 
   it('are not marked if the input shows no cause', () => {

@@ -2,10 +2,9 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { sumBy } from '../../../src/common/counting.ts';
-import { PLAIN_STYLE } from '../../../src/common/safety/markup.ts';
 import { KeptTables } from '../../../src/table/kept-tables.ts';
-import { renderRecords } from '../../../src/table/query/render.ts';
 import { FileScan } from '../../../src/table/scan/file-scan.ts';
+import { textOf } from '../../common/text-of.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { EXPORTS, numberOf, upTo } from './exports.ts';
 import { runQuery } from './run-query.ts';
@@ -67,7 +66,7 @@ describe('a query that the time budget cuts', () => {
   it('says so first, and suggests the call for the rest', async () => {
     const context = await setUp();
     const cut = await query({ text: '#2990' }, context);
-    expect(renderRecords(cut, PLAIN_STYLE)).toMatch(/^Partial: the time budget ran out at a\.log:2049\./);
+    expect(textOf(cut)).toMatch(/^Partial: the time budget ran out at a\.log:2049\./);
     expect(cut.hint).not.toContain('Change or remove');
     const rest = await runQuery(cut.omissions[0].see.arguments, context);
     expect(rest).toMatchObject({ total: 1, notice: expect.stringMatching(/^Continued from a\.log:2049/) });

@@ -1,9 +1,7 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { PLAIN_STYLE } from '../../../src/common/safety/markup.ts';
 import { drawDiagram } from '../../../src/traces/render/diagram.ts';
-import { renderTraceMarkdown } from '../../../src/traces/render/markdown.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { reconstruct } from '../fixtures.ts';
 
@@ -143,18 +141,6 @@ describe('flow diagrams', () => {
   it('are left out unless flows were requested', async () => {
     expect((await draw('tree', undefined, files)).text).not.toContain('Flows');
     expect((await reconstruct(files, { visualize: 'tree' })).answer.flows).toBeUndefined();
-  });
-});
-
-describe('the Markdown answer', () => {
-  it('gives times as offsets from the start of the trace', async () => {
-    const late = SPANS.map((span) => ({ ...span, timestamp: span.timestamp + 700 }));
-    const { answer } = await reconstruct({ 'a.json': late }, { trace_id: 'f1' });
-    const text = renderTraceMarkdown(answer, PLAIN_STYLE);
-    expect(text).toContain('- +2 ms for 6 ms: db load');
-    expect(text).toContain('(server) +2 ms for 6 ms');
-    expect(text).not.toMatch(/\d{16}/);
-    expect(answer.trace?.critical_path[0]?.start_us).toBe(START_US + 700);
   });
 });
 

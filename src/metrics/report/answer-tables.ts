@@ -1,15 +1,7 @@
-/** An answer as Markdown, and the parts of it that the report shares. */
+/** The parts of an answer that its report shows. */
 
-import { counted } from '../common/plural.ts';
-import {
-  escapeLineStart,
-  joinParts,
-  listSection,
-  type MarkdownStyle,
-  section,
-} from '../common/safety/markup.ts';
-import type { MetricsAnswer } from './answer-schema.ts';
-import { WEAK_EVIDENCE } from './verdict.ts';
+import { counted } from '../../common/plural.ts';
+import type { MetricsAnswer } from '../answer-schema.ts';
 
 export interface Table {
   readonly title: string;
@@ -51,27 +43,4 @@ export function describeInput({
 }: MetricsAnswer): string {
   const span = start === undefined ? '' : `, ${start} to ${end}`;
   return `${counted(series, 'series', 'series')}, ${counted(points, 'point')}${span}, in ${root}.${baseline ? ` Baseline: ${baseline}.` : ''}`;
-}
-
-/** The findings, and the closing sentence that names the tools to use next. */
-export function splitVerdict(verdict: string): [findings: string, advice: string] {
-  const adviceStart = verdict.includes(WEAK_EVIDENCE) ? verdict.lastIndexOf(WEAK_EVIDENCE) : verdict.length;
-  return [verdict.slice(0, adviceStart), verdict.slice(adviceStart)];
-}
-
-export function renderMetricsMarkdown(answer: MetricsAnswer, style: MarkdownStyle): string {
-  const [findings, advice] = splitVerdict(answer.verdict);
-  const line = (cells: readonly string[]): string =>
-    `| ${cells.map((cell) => cell.replace(/(?<!\\)\|/g, '\\|')).join(' | ')} |`;
-  const omitted = answer.omissions.map(({ what, see }) => (see ? `${what} See: ${style.call(see)}` : what));
-  return joinParts([
-    `**${findings}${style.advice(advice)}**`,
-    describeInput(answer),
-    answer.report_path && `Report: ${answer.report_path}`,
-    ...tablesOf(answer).map(({ title, columns, rows }) =>
-      section(title, [line(columns), `|${'---|'.repeat(columns.length)}`, ...rows.map(line)]),
-    ),
-    listSection('Warnings', answer.warnings.map(escapeLineStart)),
-    listSection('Omitted', omitted.map(escapeLineStart)),
-  ]);
 }

@@ -1,54 +1,6 @@
-import { omissionLines } from '../common/omission.ts';
-import { counted } from '../common/plural.ts';
 import { cleanName } from '../common/safety/clean-text.ts';
-import {
-  codeBlock,
-  joinParts,
-  listSection,
-  type MarkdownStyle,
-  PLAIN_STYLE,
-  section,
-} from '../common/safety/markup.ts';
 import { truncateText } from '../common/shorten.ts';
-import type { HistoryAnswer, OperationRow } from './answer-schema.ts';
 import { type ClientOperation, describeOperation } from './operation.ts';
-
-/** Renders the answer of `check_history` as compact Markdown with the same content as the JSON. */
-export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyle = PLAIN_STYLE): string {
-  const { verdict, summary, model, model_reason: reason, operations, elapsed_ms, file, root } = answer;
-  const where = file === undefined ? '' : ` in ${root}/${file}`;
-  const levels = [
-    answer.consistency_models && `Checked against: ${answer.consistency_models.join(', ')}`,
-    answer.ruled_out && `Ruled out: ${answer.ruled_out.join(', ')}`,
-  ].filter((line) => line !== undefined);
-  const smallest = answer.smallest_counterexample ?? [];
-  const anomalies = answer.anomalies?.flatMap(({ type, summary, pattern, count, operations: rows }) => [
-    `- **${type}**${count === undefined ? '' : ` (${counted(count, 'occurrence')})`}: ${summary}${pattern === undefined ? '' : ` [pattern ${pattern}]`}`,
-    ...(isSameRows(rows, smallest) ? [] : rows.map((row) => `  ${operationLine(row)}`)),
-  ]);
-  return joinParts([
-    `**${verdict}: ${summary}**`,
-    `${counted(operations, 'operation')}${where}, model ${model}${reason === undefined ? '' : ` (${reason})`}, ${elapsed_ms} ms`,
-    levels.join('\n'),
-    answer.progress && `Progress: ${answer.progress}`,
-    section('Smallest counterexample', smallest.map(operationLine)),
-    answer.visualization && codeBlock(answer.visualization, 'text'),
-    section('Anomalies', anomalies),
-    listSection('Warnings', answer.warnings),
-    section('Left out', omissionLines(answer.omissions ?? [], style)),
-  ]);
-}
-
-/** Whether the rows repeat the smallest counterexample, which is already shown. */
-function isSameRows(rows: readonly OperationRow[], smallest: readonly OperationRow[]): boolean {
-  return rows.length === smallest.length && rows.every(({ line }, i) => line === smallest[i]?.line);
-}
-
-function operationLine({ line, end_line: end, process, operation, outcome }: OperationRow): string {
-  const lines = end === undefined || end === line ? `line ${line}` : `lines ${line} to ${end}`;
-  const how = outcome === undefined ? '' : outcome === 'fail' ? ', failed' : ', outcome unknown';
-  return `- ${lines}: ${process === undefined ? '' : `process ${process} `}${operation}${how}`;
-}
 
 const MAX_OPERATIONS = 16;
 /** Label widths, tried in order until the diagram fits. */
