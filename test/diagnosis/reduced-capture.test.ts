@@ -60,7 +60,7 @@ async function capture({ times = HOUR, gaps = [], aheadMs = 0, textAt }: Log): P
   await writer.commit({
     ...{ format: 1, source: 'test', kind: 'clickhouse', source_hash: '', signal: 'logs', fetched_at: time },
     asked: { since: time, until: time, selector: '' },
-    ...{ records: rows.length, received_bytes: 0, files: writer.files, complete: true },
+    ...{ records: rows.length, files: writer.files, complete: true },
     ...{ missing: [], more_missing: 0, warnings: [], reduced: { records: times.length, bytes: 0 } },
   });
   return writer.path;

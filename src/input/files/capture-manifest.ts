@@ -27,11 +27,8 @@ const manifestSchema = z.object({
     selector: z.string(),
     scope: z.string().optional(),
   }),
-  /** A selector for the surroundings of what was asked, if there are any. */
-  wider: z.string().optional(),
   fetched_at: z.string(),
   records: z.number(),
-  received_bytes: z.number(),
   /** `key` holds the path segments that the source gave, and `name` the safe path. */
   files: z.array(z.object({ name: z.string(), key: z.string(), records: z.number(), bytes: z.number() })),
   complete: z.boolean(),

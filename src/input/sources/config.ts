@@ -9,7 +9,6 @@ import { KINDS } from './kinds/index.ts';
 import type { Environment, SourceConfig, SourceKind } from './source.ts';
 
 const DEFINITION = /^(\w[\w.-]{0,39})=([a-z]{1,20})(?::([^#]*))?(?:#(.*))?$/s;
-const ALIASES: ReadonlyMap<string, string> = new Map([['k8s', 'kubernetes']]);
 /** The options of every kind that sends requests. They do not change which data a source has. */
 const LOGIN_OPTIONS = [
   'token_env',
@@ -60,9 +59,8 @@ function parseList(definitions: readonly string[], origin: string): SourceConfig
 }
 
 function parseDefinition(definition: string, subject: string): SourceConfig {
-  const [, name, given = '', address = '', options = ''] = DEFINITION.exec(definition) ?? [];
+  const [, name, kind = '', address = '', options = ''] = DEFINITION.exec(definition) ?? [];
   const kinds = Object.keys(KINDS);
-  const kind = ALIASES.get(given) ?? given;
   if (name === undefined || !kinds.includes(kind)) {
     const near = nearestName(kind, kinds);
     const problem =

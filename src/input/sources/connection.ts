@@ -12,7 +12,6 @@ export interface Connection {
   /** With the signal and selector language of the source's delegate, once it has one. */
   readonly kind: SourceKind;
   source: Source;
-  receivedBytes: number;
   /** Says that the server limited the rate of requests, which may be why a call ran out of time. */
   rateLimit?: string;
   /** What the source has registered with `identify`. */
@@ -33,18 +32,14 @@ export async function connect(
   let refusals = 0;
   const connection: Connection = {
     get kind(): SourceKind {
-      const { signal, selectorHelp, emptyHelp, widen } = connection.source.delegate ?? kind;
-      return { ...kind, signal, selectorHelp, emptyHelp, ...(widen && { widen }) };
+      const { signal, selectorHelp, emptyHelp } = connection.source.delegate ?? kind;
+      return { ...kind, signal, selectorHelp, emptyHelp };
     },
     identity,
-    receivedBytes: 0,
     scrub: (text) => maskSecrets(removeSecrets(text, secrets)),
     source: kind.open(config, {
       env,
       signal,
-      onBytes(bytes) {
-        connection.receivedBytes += bytes;
-      },
       onRateLimit(pauseMs) {
         const pause = pauseMs > 0 ? `at least ${Math.ceil(pauseMs / 1000)} s` : 'a while';
         connection.rateLimit = `the server's rate limit refused ${counted(++refusals, 'request')} (HTTP 429); wait ${pause} before the next call`;

@@ -5,6 +5,8 @@ import { errorCode } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { Endpoint, Environment, SourceConfig } from './source.ts';
 
+const HEADER_OPTION = /^(header|header_env)\.([\w-]{1,100})$/;
+
 /** What the variables of one product say. `url` is the server that they were set for, or empty. */
 export interface Variables extends Endpoint {
   /** The kind of source that they belong to, if it is not the source's own. */
@@ -38,11 +40,11 @@ export function endpointOf(
   headers: Endpoint['headers'] = {},
 ): Endpoint {
   if (endpoint) return { ...endpoint, headers: { ...endpoint.headers, ...withValues(headers) } };
-  const url = address || (products.find((one) => one.url)?.url ?? '');
-  const hasLogin = (one: Variables): boolean => Boolean(one.user || one.token || one.tokenFile);
-  const unclaimed = products.filter((one) => !one.url && !rivals.includes(one.kind ?? kind));
+  const url = address || (products.find((product) => product.url)?.url ?? '');
+  const hasLogin = ({ user, token, tokenFile }: Variables): boolean => Boolean(user || token || tokenFile);
+  const unclaimed = products.filter((product) => !product.url && !rivals.includes(product.kind ?? kind));
   const chosen =
-    products.find((one) => one.url && originOf(one.url) === originOf(url)) ??
+    products.find((product) => product.url && originOf(product.url) === originOf(url)) ??
     unclaimed.find(hasLogin) ??
     unclaimed[0];
   const [first] = products;
@@ -71,7 +73,7 @@ export function endpointOf(
   return {
     ...chosen,
     ...(isOwn
-      ? { ...own, tokenHeader: 'authorization' }
+      ? own
       : { token: chosen?.token || readToken(chosen?.tokenFile), password: own.password ?? chosen?.password }),
     url,
     tokenScheme: options.token_scheme ?? (chosen ?? first).tokenScheme ?? 'Bearer',
@@ -88,8 +90,6 @@ export function endpointOf(
 export function originOf(url: string): string {
   return URL.canParse(url) ? new URL(url).origin : '';
 }
-
-const HEADER_OPTION = /^(header|header_env)\.([\w-]{1,100})$/;
 
 function withValues(headers: NonNullable<Endpoint['headers']>): Endpoint['headers'] {
   return Object.fromEntries(Object.entries(headers).filter(([, value]) => value !== undefined));

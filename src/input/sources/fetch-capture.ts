@@ -198,15 +198,14 @@ function takeNotes(notes: Notes, page: Page, scrub: Connection['scrub']): void {
 }
 
 function buildManifest(
-  { config, asked, earlier }: FetchJob,
-  { kind, receivedBytes, identity }: Connection,
+  { config, asked }: FetchJob,
+  { identity }: Connection,
   { records, files }: CaptureWriter,
   { cursor, ...notes }: Notes,
   cut: Cut | undefined,
 ): Manifest {
   if (Date.parse(asked.until) > Date.now() + 60_000)
     notes.warnings.push('The window ends in the future, so records that arrive later are not included.');
-  const wider = kind.widen?.(asked.selector) ?? '';
   return {
     format: 1,
     source: config.name,
@@ -214,10 +213,8 @@ function buildManifest(
     source_hash: hashSource(config),
     server_hash: digestOf([...identity].sort()),
     asked,
-    ...(wider !== asked.selector && !requestOf(asked, kind).traceId && { wider }),
     fetched_at: new Date().toISOString(),
     records,
-    received_bytes: receivedBytes + (earlier?.manifest.received_bytes ?? 0),
     complete: cut === undefined && notes.missing.length === 0,
     ...notes,
     warnings: [...new Set(notes.warnings)],

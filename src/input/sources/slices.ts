@@ -1,14 +1,17 @@
 /** Asks a server for as much at once as it can give. */
 
-import { HttpError, isTimeout, ResponseTooLarge, ServerSilent } from './http.ts';
+import { HttpError, ResponseBrokeOff, ResponseTooLarge, ServerSilent } from './http.ts';
 
 /** A size that worked this many times in a row is doubled, up to the first one. */
 const GROW_AFTER = 4;
+const TIMEOUT = /timed out|timeout/i;
 
-/** Whether an error says, in any server's terms, that a request was too large or took too long. */
+/** Whether an error says, in any server's terms, that a request may have been too large or too slow. */
 function isOverload(error: unknown): boolean {
-  if (error instanceof HttpError) return error.status === 413 || isTimeout(error.status, error.body);
-  return error instanceof ResponseTooLarge || (error instanceof ServerSilent && !error.isFinal);
+  if (error instanceof HttpError)
+    return [408, 413, 504].includes(error.status) || (error.status === 503 && TIMEOUT.test(error.body));
+  if (error instanceof ServerSilent) return !error.isFinal;
+  return error instanceof ResponseTooLarge || error instanceof ResponseBrokeOff;
 }
 
 /** The size of the next request: rows, or a length of time. Send such requests with `mayShrink`. */

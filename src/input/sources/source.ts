@@ -32,8 +32,6 @@ export interface Endpoint {
   token?: string | undefined;
   /** Default `Bearer`. */
   tokenScheme?: string;
-  /** The header that carries the token. Default `authorization`. */
-  tokenHeader?: string | undefined;
   headers?: Readonly<Record<string, string | undefined>>;
   /** Values that no message may show. */
   secrets?: readonly string[];
@@ -85,16 +83,10 @@ export interface Page {
   warnings?: readonly string[];
   /** The share of the whole fetch that is done, from 0 to 1, if it is known. */
   progress?: number;
-  /** Set if the source sent counts in place of some records. */
-  reduction?: Reduction;
+  /** The size of what the source has reduced to counts and samples so far, if it has. */
+  reduction?: { records: number; bytes: number };
   /** What the capture holds so far, if that is not the signal of the kind. */
   signal?: Signal;
-}
-
-/** The size of what a source reduced to counts and samples. */
-interface Reduction {
-  records: number;
-  bytes: number;
 }
 
 /** What a source may use during one call. */
@@ -102,10 +94,8 @@ export interface SourceContext {
   env: Environment;
   /** Aborts on cancellation and when the time budget ends. */
   signal: AbortSignal;
-  /** Counts the bytes that were received. */
-  onBytes(bytes: number): void;
   /** Notes an answer of HTTP 429, with the pause that it asks for, or 0. */
-  onRateLimit?(pauseMs: number): void;
+  onRateLimit?: (pauseMs: number) => void;
   /** Registers a credential, which is then removed from every message. */
   addSecret(secret: string): void;
   /** Registers, before the first page, what identifies the data: a server, a tenant, a cluster. A capture has one. */
@@ -168,8 +158,6 @@ export interface SourceKind {
   scope?: string;
   /** Whether it can fetch a trace by its id. */
   hasTraceIds?: boolean;
-  /** A selector for the surroundings of what `selector` selects. By default that is the empty one. */
-  widen?(selector: string): string;
   /** Sends nothing yet. @throws UserError if the configuration is unusable */
   open(config: SourceConfig, context: SourceContext): Source;
 }

@@ -11,7 +11,7 @@ import type {
 } from '../../../src/input/sources/source.ts';
 
 export function sourceContext(env: Environment = {}, signal = new AbortController().signal): SourceContext {
-  return { env, signal, onBytes() {}, addSecret() {}, identify() {} };
+  return { env, signal, addSecret() {}, identify() {} };
 }
 
 /** All pages of a fetch, and the lines of each file. */

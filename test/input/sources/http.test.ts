@@ -6,7 +6,9 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { HttpClient, parseRetryAfter } from '../../../src/input/sources/http.ts';
+import { pauseAskedBy } from '../../../src/input/sources/dispatcher.ts';
+import { HttpClient } from '../../../src/input/sources/http.ts';
+import { SliceSize } from '../../../src/input/sources/slices.ts';
 import type { Endpoint } from '../../../src/input/sources/source.ts';
 import { temporaryFolder } from '../files/temporary-folder.ts';
 import { serve, sourceContext } from './harness.ts';
@@ -40,13 +42,10 @@ describe('requests', () => {
     expect(server.requests[0].headers.authorization).toBe(header);
   });
 
-  it('count compressed bytes', async () => {
+  it('accept a compressed answer', async () => {
     const packed = gzipSync('x'.repeat(10_000));
     const server = await start((_, response) => response.setHeader('content-encoding', 'gzip').end(packed));
-    let bytes = 0;
-    const context = { ...sourceContext(), onBytes: (count: number) => (bytes += count) };
-    expect(await clientOf(server.url, {}, context).text({ path: '/' })).toHaveLength(10_000);
-    expect(bytes).toBe(packed.length);
+    expect(await clientOf(server.url).text({ path: '/' })).toHaveLength(10_000);
   });
 
   it('trust a private CA only if it is configured', async () => {
@@ -74,6 +73,41 @@ describe('failures', () => {
     expect(times[1] - times[0]).toBeGreaterThan(950);
   });
 
+  it.each([
+    ['an empty answer that closes the connection', { connection: 'close', 'content-length': '0' }, ''],
+    ['an answer that closes the connection', { connection: 'close' }, 'busy'],
+    ['a large answer', {}, 'busy'.repeat(100_000)],
+  ])('are retried with the same body after %s', async (_name, headers, text) => {
+    const server = await start(({ body }, response) =>
+      server.requests.length < 3 ? response.writeHead(503, headers).end(text) : { body },
+    );
+    expect(await clientOf(server.url).json({ path: '/', body: 'query' })).toEqual({ body: 'query' });
+  });
+
+  it.each(['HTTP/1.0 503 Busy\r\n\r\nbusy', 'HTTP/1.0 503 Busy\r\n\r\n', ''])(
+    'are retried once if the connection ends after %j',
+    async (text) => {
+      const server = await start((_, response) =>
+        server.requests.length === 1 ? void response.socket?.end(text) : { ok: 1 },
+      );
+      expect(await clientOf(server.url).json({ path: '/' })).toEqual({ ok: 1 });
+      expect(server.requests).toHaveLength(2);
+    },
+  );
+
+  it('quote the last of four answers', async () => {
+    const server = await start((_, response) => response.writeHead(502).end(`try ${server.requests.length}`));
+    await expect(clientOf(server.url).text({ path: '/' })).rejects.toThrow('HTTP 502: try 4');
+  });
+
+  it('end when the call is aborted during a pause', async () => {
+    const controller = new AbortController();
+    const server = await start((_, response) => response.writeHead(429, { 'retry-after': '50' }).end('wait'));
+    const onRateLimit = () => void setImmediate(() => controller.abort(new Error('stop')));
+    const client = clientOf(server.url, {}, { ...sourceContext({}, controller.signal), onRateLimit });
+    await expect(client.text({ path: '/' })).rejects.toThrow('stop');
+  });
+
   it('are reported at once if the server asks for a long pause', async () => {
     const server = await start((_, response) => response.writeHead(503, { 'retry-after': '600' }).end());
     await expect(clientOf(server.url).text({ path: '/' })).rejects.toThrow(/503.*again in 600 s/);
@@ -85,7 +119,7 @@ describe('failures', () => {
     ['Thu, 01 Jan 1970 00:00:10 GMT', 9000],
     ['soon', 0],
     ['', 0],
-  ])('read Retry-After: %s', (header, delayMs) => expect(parseRetryAfter(header, 1000)).toBe(delayMs));
+  ])('read Retry-After: %s', (header, delayMs) => expect(pauseAskedBy(header, 1000)).toBe(delayMs));
 
   it('name the variables after a refused login, without a retry or the credential', async () => {
     const token = 'k'.repeat(40);
@@ -101,7 +135,7 @@ describe('failures', () => {
       if (server.requests.length === 2) response.end('whole');
       else response.write('half', () => response.destroy());
     });
-    expect(await clientOf(server.url).text({ path: '/' })).toBe('whole');
+    expect(await new SliceSize(2, 1).run(() => clientOf(server.url).text({ path: '/' }))).toBe('whole');
     await expect(async () => {
       for await (const _ of clientOf(server.url).stream({ path: '/' }));
     }).rejects.toThrow('broke off');
@@ -123,15 +157,18 @@ describe('redirects', () => {
     expect(await clientOf(server.url).json({ path: '/old' })).toEqual({ ok: 1 });
   });
 
-  it('are refused to another server', async () => {
+  it.each([302, 307])('are refused to another server, also after one on the same (%i)', async (status) => {
     const other = await start(() => ({}));
-    const server = await start((_, response) => response.writeHead(302, { location: other.url }).end());
-    await expect(clientOf(server.url, { token: 't0ken' }).json({ path: '/' })).rejects.toThrow('refused');
+    const server = await start(({ url }, response) =>
+      response.writeHead(status, { location: url.pathname === '/' ? '/next' : other.url }).end(),
+    );
+    const client = clientOf(server.url, { token: 't0ken', headers: { 'x-key': 's3cret' } });
+    await expect(client.json({ path: '/' })).rejects.toThrow(`redirects to ${other.url}, which is refused`);
     expect(other.requests).toEqual([]);
   });
 
   it('do not loop', async () => {
     const server = await start((_, response) => response.writeHead(302, { location: '/' }).end());
-    await expect(clientOf(server.url).json({ path: '/' })).rejects.toThrow('more than 3 times');
+    await expect(clientOf(server.url).json({ path: '/' })).rejects.toThrow('Redirect loop');
   });
 });

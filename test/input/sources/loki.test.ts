@@ -225,12 +225,4 @@ describe('loki discovery', () => {
   it('finds the newest record before an empty window', async () => {
     expect((await described({ sinceMs: sinceMs + 60_000 })).newestMs).toBe(sinceMs + 2000);
   });
-
-  it.each([
-    ['{namespace="shop", app="a,b}"} |= "error"', '{namespace="shop"}'],
-    ['{cluster="eu",namespace="shop"}', '{cluster="eu",namespace="shop"}'],
-    ['{app="cart", namespace!="test"}', '{app=~".+"}'],
-  ])('widens %s to %s', (selector, wider) => {
-    expect(lokiSource.widen(selector)).toBe(wider);
-  });
 });

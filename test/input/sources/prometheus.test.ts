@@ -129,18 +129,6 @@ describe('prometheus', () => {
   });
 
   it.each([
-    ['calls{pod="a,b", job=~"x|y"}', 'calls{job=~"x|y"}'],
-    ['calls{pod="a"}', 'calls'],
-    ['{namespace="shop",pod="a"}', '{namespace="shop"}'],
-    ['{pod="a"}', '{pod="a"}'],
-    ['{job!="a",pod="a"}', '{job!="a",pod="a"}'],
-    ['calls{ job="x", }', 'calls{ job="x", }'],
-    ['rate(calls{pod="a"}[1m])', 'rate(calls{pod="a"}[1m])'],
-  ])('widens %s to %s', (selector, wider) => {
-    expect(prometheusSource.widen?.(selector)).toBe(wider);
-  });
-
-  it.each([
     [
       { up: 10, api_errors: 20, huge_requests: 1e6, go_threads: 1, rpc_bucket: 1 },
       0,

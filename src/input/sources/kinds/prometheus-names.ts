@@ -1,8 +1,8 @@
 /** What a Prometheus holds in a window, and which of its metrics to fetch first. */
 
 import { distinct } from '../../../common/collections.ts';
-import { elementsOf, membersOf, objectsIn } from '../../../common/json.ts';
-import { type HttpClient, HttpError } from '../http.ts';
+import { elementsOf, type JsonObject, membersOf, objectsIn } from '../../../common/json.ts';
+import { type HttpClient, ignoreRefusal } from '../http.ts';
 import type { Description, Window } from '../source.ts';
 
 const LIMITS = { labels: 10, values: 5000, namesOfGroup: 8, samples: 500_000 };
@@ -85,14 +85,14 @@ async function newestScrape(http: HttpClient): Promise<number> {
 }
 
 /** Undefined if the server refuses the query: the names are still worth an answer. */
-function evaluate(http: HttpClient, path: string, query: Record<string, string>) {
-  return http.json({ path: `/api/v1/${path}`, query, mayShrink: true }).then(
-    (answer) => objectsIn(membersOf(membersOf(answer).data).result),
-    (error: unknown) => {
-      if (error instanceof HttpError && error.status !== 429) return undefined;
-      throw error;
-    },
-  );
+async function evaluate(
+  http: HttpClient,
+  path: string,
+  query: Record<string, string>,
+): Promise<JsonObject[] | undefined> {
+  const call = { path: `/api/v1/${path}`, query, mayShrink: true, timeoutStatus: 503 };
+  const answer = await http.json(call).catch(ignoreRefusal);
+  return answer === undefined ? undefined : objectsIn(membersOf(membersOf(answer).data).result);
 }
 
 function selectorOf(names: readonly string[]): string {

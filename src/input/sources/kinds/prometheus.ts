@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { UserError } from '../../../common/user-error.ts';
 import type { Entry, Missing } from '../../captures/entry.ts';
 import { endpointOf, standardVariables } from '../endpoint.ts';
-import { HttpClient, HttpError, type HttpRequest, ResponseTooLarge } from '../http.ts';
+import { HttpClient, HttpError, type HttpRequest, ResponseTooLarge, serverSaid } from '../http.ts';
 import { SliceSize } from '../slices.ts';
 import {
   type Description,
@@ -52,8 +52,6 @@ const LABEL_LIST = /^(?:by|without|on|ignoring|group_left|group_right)$/i;
 const OPERATOR = /^(?:and|or|unless|bool|offset|atan2|inf|nan)$/i;
 /** Aggregations whose result is the same kind of quantity as their input. */
 const SAME_QUANTITY = /^(?:sum|avg|min|max)$/i;
-/** A matcher that chooses metrics or a whole system, not a part of one. */
-const BROAD_MATCHER = /^(?:__name__|job|namespace|cluster)=/;
 
 const answerSchema = z.object({
   status: z.literal('success'),
@@ -108,7 +106,6 @@ export const prometheusSource: SourceKind = {
   emptyHelp:
     'An unknown metric or label value gives an empty result: check the names, try {job="NAME"} alone, and check that the window lies within the retention.',
   options: ['tenant', 'step'],
-  widen,
   open: (config, context) => new Prometheus(config, context),
 };
 
@@ -141,6 +138,7 @@ class Prometheus implements Source {
     const { sinceMs, untilMs } = request;
     const query = await this.#plan(request);
     const unitMs = query.stepMs ?? 1;
+    const isTooLarge = (error: unknown): boolean => serverSaid(error, TOO_LARGE);
     const slices = new SliceSize(MAX_STEPS * (query.stepMs ?? Infinity), query.stepMs ?? 1000, isTooLarge);
     // Steps lie on multiples of their length, because caching front ends move them there.
     const align = (ms: number): number => Math.ceil(ms / unitMs) * unitMs;
@@ -221,7 +219,7 @@ class Prometheus implements Source {
   }
 
   async #ask(call: HttpRequest): Promise<Answer> {
-    const answer = answerSchema.safeParse(await this.#http.json(call));
+    const answer = answerSchema.safeParse(await this.#http.json({ ...call, timeoutStatus: 503 }));
     if (answer.success) return answer.data;
     throw new UserError(
       "The answer is not that of a Prometheus query. Check that the source's URL is the server's address without /api/v1.",
@@ -235,24 +233,8 @@ function parseStep(text: string): number {
   return Number(count) * (unit === 'h' ? 3_600_000 : unit === 'm' ? 60_000 : 1000);
 }
 
-function isTooLarge(error: unknown): boolean {
-  return error instanceof HttpError && error.status !== 429 && TOO_LARGE.test(error.body);
-}
-
 function tokensOf(selector: string): string[] {
   return (selector.match(TOKEN) ?? []).filter((token) => !token.startsWith('#'));
-}
-
-/** The same metrics of the peers too. An expression stays as it is. */
-function widen(selector: string): string {
-  const tokens = tokensOf(selector);
-  const open = tokens.indexOf('{');
-  if (open < 0 || !isSeriesSelector(tokens)) return selector;
-  const parts = tokens.slice(open + 1, -1).map((token) => (token === ',' ? '\0' : token));
-  const matchers = parts.join('').split('\0').filter(Boolean);
-  const kept = matchers.filter((matcher) => BROAD_MATCHER.test(matcher));
-  const wider = `${open > 0 ? tokens[0] : ''}${kept.length > 0 ? `{${kept.join(',')}}` : ''}`;
-  return wider && kept.length < matchers.length ? wider : selector;
 }
 
 /** `name`, `{matchers}` or both. */

@@ -7,7 +7,7 @@ import * as z from 'zod';
 import { highestFirst } from '../../../common/counting.ts';
 import { UserError } from '../../../common/user-error.ts';
 import type { Missing } from '../../captures/entry.ts';
-import { HttpError } from '../http.ts';
+import { serverSaid } from '../http.ts';
 import { SliceSize } from '../slices.ts';
 import type { Cursor, FetchRequest, Page } from '../source.ts';
 import { formatUs, type Span, spanEntries } from './span-lines.ts';
@@ -53,7 +53,7 @@ export async function* searchWindow(store: TraceStore, request: FetchRequest): A
   const cursor = cursorSchema.parse(request.cursor ?? { fromUs: sinceUs, written: [] });
   const written = new Map(cursor.written);
   const warnings = cursor.hasForgotten ? ['Some traces may be in the capture twice.'] : [];
-  const slices = new SliceSize(untilUs - sinceUs, unitUs, isTooLong);
+  const slices = new SliceSize(untilUs - sinceUs, unitUs, (error) => serverSaid(error, TOO_LONG));
   let { fromUs } = cursor;
   let partUs = untilUs - fromUs;
   for (let room = request.maxRecords; fromUs < untilUs && room > 0; ) {
@@ -138,10 +138,6 @@ export function pageOfTrace(id: string, { spans, missing }: Loaded): Page {
 export function parseLimit(given: string): number {
   if (Number.isInteger(Number(given)) && Number(given) >= 2) return Number(given);
   throw new UserError('The option "limit" must be a number of traces, at least 2, such as limit=100.');
-}
-
-function isTooLong(error: unknown): boolean {
-  return error instanceof HttpError && error.status !== 429 && TOO_LONG.test(error.body);
 }
 
 function toCursor(fromUs: number, written: ReadonlyMap<string, number>): Cursor {

@@ -77,7 +77,8 @@ function filterOf(selector: string, startNs: bigint, endNs: bigint): string {
 
 async function send(http: HttpClient, path: string, form: Record<string, string>): Promise<string> {
   const body = new URLSearchParams({ ...form, allow_partial_response: '0' });
-  return http.text({ path: `/select/logsql/${path}`, body, mayShrink: true }).catch((error: unknown) => {
+  const call = { path: `/select/logsql/${path}`, body, mayShrink: true, timeoutStatus: 503 };
+  return http.text(call).catch((error: unknown) => {
     if (!(error instanceof HttpError && error.body.includes('cannot parse'))) throw error;
     throw new UserError(
       `"selector" must be LogsQL filters without pipes, such as app:=cart. ${error.message}`,

@@ -1,14 +1,15 @@
 /** Read-only queries over ClickHouse's HTTP interface, which end in all rows or in an error. */
 
-import { StringDecoder } from 'node:string_decoder';
 import { z } from 'zod';
+import { isObject, parseJson } from '../../../../common/json.ts';
 import { UserError } from '../../../../common/user-error.ts';
+import { LineSplitter } from '../../../files/line-splitter.ts';
 import { endpointOf } from '../../endpoint.ts';
-import { HttpClient, type HttpRequest } from '../../http.ts';
+import { HttpClient, type HttpRequest, ServerSilent } from '../../http.ts';
 import { SliceSize } from '../../slices.ts';
 import type { Environment, SourceConfig, SourceContext } from '../../source.ts';
 
-const MAX_ROW_CHARS = 64 * 2 ** 20;
+const MAX_ROW_BYTES = 64 * 2 ** 20;
 const MAX_EXCEPTION_CHARS = 4096;
 
 /** Settings that let a query succeed with a part of its rows, and the values that prevent it. */
@@ -30,8 +31,8 @@ const HELPFUL_SETTINGS: ReadonlyMap<string, string> = new Map([
   ['cancel_http_readonly_queries_on_client_close', '1'],
 ]);
 
-/** Too many rows or bytes read or returned, too slow, out of memory, or silent in mid-answer. */
-const SERVER_LIMIT = /Code: (?:15[89]|160|241|307|396)\b|broke off \(Body Timeout/;
+/** Too many rows or bytes read or returned, too slow, or out of memory. */
+const SERVER_LIMIT = /Code: (?:15[89]|160|241|307|396)\b/;
 /** A window is counted in at most this many parts. */
 const MAX_PARTS = 1024;
 
@@ -41,6 +42,7 @@ const Setting = z.object({ name: z.string(), value: z.string() });
 
 /** Whether a query exceeded a limit of the server, before or after its first rows. */
 export function isServerLimit(error: unknown): boolean {
+  if (error instanceof ServerSilent) return !error.isFinal;
   return error instanceof UserError && SERVER_LIMIT.test(error.message);
 }
 
@@ -148,59 +150,38 @@ export class ClickHouseClient {
     pace: Pace = {},
   ): AsyncGenerator<Row[]> {
     const query = { database: this.database, ...settings };
-    const decoder = new StringDecoder('utf8');
-    let rest = '';
+    const rows: Row[] = [];
     /** Everything from the first line that is not a row. */
     let failure: string | undefined;
+    const lines = new LineSplitter((line) => {
+      const value = failure === undefined ? parseJson(line) : undefined;
+      const parsed = isObject(value) && !('exception' in value) ? row.safeParse(value) : undefined;
+      if (parsed?.success) rows.push(parsed.data);
+      else failure = `${failure ?? ''}${line}\n`;
+    }, MAX_ROW_BYTES);
+    const call = { path: '/', query, body: `${sql} FORMAT JSONEachRow`, ...pace };
     try {
-      for await (const chunk of this.#http.stream({
-        path: '/',
-        query,
-        body: `${sql} FORMAT JSONEachRow`,
-        ...pace,
-      })) {
-        const text = decoder.write(chunk);
-        if (failure !== undefined) {
-          failure = `${failure}${text}`.slice(-MAX_EXCEPTION_CHARS);
-          if (failure.length === MAX_EXCEPTION_CHARS) break;
-          continue;
-        }
-        const lines = text.split('\n');
-        lines[0] = `${rest}${lines[0]}`;
-        rest = lines.pop() ?? '';
-        if (rest.length > MAX_ROW_CHARS)
-          throw new UserError(
-            `A row is larger than ${MAX_ROW_CHARS / 2 ** 20} MiB. Exclude it with "selector".`,
-          );
-        const rows = parseRows(lines, row);
-        if (rows.length < lines.length) failure = [...lines.slice(rows.length), rest].join('\n');
-        if (rows.length > 0) yield rows;
+      for await (const chunk of this.#http.stream(call)) {
+        lines.push(chunk);
+        if (rows.length > 0) yield rows.splice(0);
+        if (failure && failure.length > MAX_EXCEPTION_CHARS) break;
       }
     } catch (error) {
+      lines.end();
       // Newer servers break the connection after they have sent the exception.
-      if (!(error instanceof UserError) || (failure === undefined && !rest.includes('DB::'))) throw error;
+      if (!(error instanceof UserError && failure?.includes('DB::'))) throw error;
     }
-    if (failure !== undefined || rest !== '') throw failureOf(failure ?? rest);
+    lines.end();
+    if (failure !== undefined) throw failureOf(failure);
+    if (rows.length > 0) yield rows;
   }
-}
-
-/** The rows up to the first line that is not one. */
-function parseRows<Row>(lines: readonly string[], row: z.ZodType<Row>): Row[] {
-  const rows: Row[] = [];
-  try {
-    for (const line of lines) {
-      const value: unknown = JSON.parse(line);
-      if (typeof value === 'object' && value !== null && 'exception' in value) break;
-      rows.push(row.parse(value));
-    }
-  } catch {
-    // The caller reports the line.
-  }
-  return rows;
 }
 
 /** A query that fails after its first rows has HTTP status 200, and its exception at the end of the body. */
 function failureOf(tail: string): UserError {
+  // The splitter cuts a row at the limit, and a character takes up to four bytes.
+  if (tail.length > MAX_ROW_BYTES / 4 && !tail.includes('DB::'))
+    return new UserError(`A row is larger than ${MAX_ROW_BYTES / 2 ** 20} MiB. Exclude it with "selector".`);
   const start = tail.search(/Code: \d+[.,] /);
   const said = tail.slice(Math.max(start, 0)).slice(0, 500).replace(/\s+/g, ' ').trim();
   return new UserError(

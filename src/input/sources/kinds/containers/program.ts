@@ -69,7 +69,7 @@ export class Program {
 
   /** The output as it arrives. The program waits while the caller does not read, and is killed when the caller stops. */
   async *pieces(command: Command): AsyncGenerator<Piece> {
-    const { env, signal, onBytes } = this.#context;
+    const { env, signal } = this.#context;
     const [verb] = command;
     signal.throwIfAborted();
     // Without stdin, a login prompt fails at once and cannot consume the MCP client's messages.
@@ -109,7 +109,6 @@ export class Program {
     let timer = setTimeout(giveUp, patienceMs);
     try {
       for await (const piece of output) {
-        onBytes(Buffer.byteLength(piece[1]));
         clearTimeout(timer);
         yield piece;
         timer = setTimeout(giveUp, patienceMs);

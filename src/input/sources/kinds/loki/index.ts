@@ -5,7 +5,7 @@ import { UserError } from '../../../../common/user-error.ts';
 import type { Entry, Missing } from '../../../captures/entry.ts';
 import { formatNanos, toNanos } from '../../../captures/log-entry.ts';
 import { endpointOf } from '../../endpoint.ts';
-import { HttpClient, HttpError, ResponseTooLarge } from '../../http.ts';
+import { HttpClient, HttpError, ignoreRefusal, ResponseTooLarge } from '../../http.ts';
 import {
   type Description,
   type FetchRequest,
@@ -19,7 +19,7 @@ import {
 } from '../../source.ts';
 import { recordEntry } from '../log-record.ts';
 import { type Batch, pageByTime } from '../time-pages.ts';
-import { describeLabels, listNames, notLoki, optional, widen } from './labels.ts';
+import { describeLabels, listNames, notLoki } from './labels.ts';
 
 /** Loki's default for `max_entries_limit_per_query`. */
 const PAGE_ENTRIES = 5000;
@@ -74,7 +74,6 @@ export const lokiSource: SourceKind = {
   emptyHelp:
     "Check the label values, the tenant, and that the window lies within Loki's retention and max_query_lookback.",
   options: ['tenant', 'node'],
-  widen,
   open: (config, context) => new Loki(config, context),
 };
 
@@ -96,7 +95,6 @@ class Loki implements Source {
       password: env.LOKI_PASSWORD,
       token: env.LOKI_BEARER_TOKEN,
       tokenFile: env.LOKI_BEARER_TOKEN_FILE,
-      tokenHeader: env.LOKI_AUTH_HEADER,
       caFile: env.LOKI_CA_CERT_PATH,
       certFile: env.LOKI_CLIENT_CERT_PATH,
       keyFile: env.LOKI_CLIENT_KEY_PATH,
@@ -140,14 +138,14 @@ class Loki implements Source {
       const query = { ...range, query: found.selector ?? selector, limit: '1', direction: 'backward' };
       const json = await this.#http
         .json({ path: '/loki/api/v1/query_range', query, mayShrink: true })
-        .catch(optional);
+        .catch(ignoreRefusal);
       const time = streamsSchema.safeParse(json).data?.data.result[0]?.values[0]?.[0];
       return { ...found, newestMs: time === undefined ? undefined : Number(BigInt(time) / 1_000_000n) };
     };
     const found = await look(sinceMs, untilMs);
     if (found.newestMs !== undefined) return found;
     // The end is that of the window, in case the search of the window only failed.
-    const wider = await look(Math.max(0, sinceMs - LOOKBACK_MS), untilMs).catch(optional);
+    const wider = await look(Math.max(0, sinceMs - LOOKBACK_MS), untilMs).catch(ignoreRefusal);
     return (wider?.newestMs ?? Infinity) < sinceMs ? (wider ?? found) : found;
   }
 

@@ -3,9 +3,9 @@
 import * as z from 'zod';
 import { sumBy } from '../../../../common/counting.ts';
 import { UserError } from '../../../../common/user-error.ts';
-import { type HttpClient, HttpError } from '../../http.ts';
+import { type HttpClient, ignoreRefusal } from '../../http.ts';
 import type { Description, Listing } from '../../source.ts';
-import { byUsefulness, roleOf } from '../log-record.ts';
+import { byUsefulness } from '../log-record.ts';
 
 const MAX_LABELS = 12;
 const MAX_VALUES = 500;
@@ -22,23 +22,13 @@ const volumesSchema = z.object({ data: z.object({ result: z.array(volume) }) });
 
 type Query = Record<string, string | undefined>;
 
-/** The matchers of a query's stream selector. */
-function matchersOf(selector: string): { name: string; text: string }[] {
+/** The stream selector of a query, without its filters and parsers. */
+function streamsOf(query: string): string {
   const matchers = [];
-  MATCHER.lastIndex = selector.indexOf('{') + 1;
-  for (let match = MATCHER.exec(selector); match; match = match[2] === ',' ? MATCHER.exec(selector) : null)
-    matchers.push({ name: match[1] ?? '', text: match[0].slice(0, -1).trim() });
-  return matchers;
-}
-
-/** All of the namespace, cluster or environment that a query names, or else all streams with its first label. */
-export function widen(selector: string): string {
-  const matchers = matchersOf(selector);
-  const places = matchers.filter(
-    ({ name, text }) => /^(?:namespace|cluster|env)$/.test(roleOf(name) ?? '') && /^\w+\s*=/.test(text),
-  );
-  if (places.length === matchers.length && selector.endsWith('}')) return selector;
-  return `{${places.map(({ text }) => text).join(', ') || `${matchers[0]?.name}=~".+"`}}`;
+  MATCHER.lastIndex = query.indexOf('{') + 1;
+  for (let match = MATCHER.exec(query); match; match = match[2] === ',' ? MATCHER.exec(query) : null)
+    matchers.push(match[0].slice(0, -1).trim());
+  return `{${matchers}}`;
 }
 
 export async function listNames(http: HttpClient, path: string, query: Query = {}): Promise<string[]> {
@@ -49,7 +39,7 @@ export async function listNames(http: HttpClient, path: string, query: Query = {
 
 /** The labels in a range of time, and for an empty selector one that selects the most. */
 export async function describeLabels(http: HttpClient, selector: string, range: Query): Promise<Description> {
-  const streams = selector ? `{${matchersOf(selector).map(({ text }) => text)}}` : undefined;
+  const streams = selector ? streamsOf(selector) : undefined;
   const all = (await listNames(http, 'labels', { ...range, query: streams })).sort(byUsefulness);
   const names = all.filter((name, at) => at < MAX_LABELS || selector.includes(name));
   const list = async (name: string): Promise<Listing> => {
@@ -61,7 +51,7 @@ export async function describeLabels(http: HttpClient, selector: string, range: 
     };
     const json = await http
       .json({ path: '/loki/api/v1/index/volume', query, mayShrink: true })
-      .catch(optional);
+      .catch(ignoreRefusal);
     const values = (volumesSchema.safeParse(json).data?.data.result ?? []).flatMap(({ metric, value }) =>
       metric[name] ? { value: metric[name], count: Math.ceil(Number(value[1]) / 1000) } : [],
     );
@@ -79,16 +69,11 @@ export async function describeLabels(http: HttpClient, selector: string, range: 
   // Sizes are rounded up, so those that are nearly the largest count as equal.
   const most = Math.max(0, ...labels.map((label) => sizeOf(label) - label.values.length));
   const widest = labels.filter((label) => sizeOf(label) >= most).map(({ name }) => name);
-  const name = selector ? undefined : (UNIVERSAL.find((one) => widest.includes(one)) ?? widest[0]);
+  const name = selector ? undefined : (UNIVERSAL.find((label) => widest.includes(label)) ?? widest[0]);
   const warnings = labels.some(sizeOf) ? ['The counts are kB of logs.'] : [];
   if (name && name !== UNIVERSAL[0])
     warnings.push(`The next step leaves out any stream without the label ${name}.`);
   return { labels, warnings, selector: name && `{${name}=~".+"}` };
-}
-
-/** For a request that a server may not offer or may find too costly. */
-export function optional(error: unknown): undefined {
-  if (!(error instanceof HttpError) || error.status === 429) throw error;
 }
 
 export function notLoki(): UserError {

@@ -358,8 +358,8 @@ function parse<Value>(schema: z.ZodType<Value>, text: string): Value {
 function variablesOf(kind: string, env: Environment): [Variables, Variables] {
   const opensearch: Variables = {
     kind: 'opensearch',
-    url: env.OPENSEARCH_ENDPOINT || env.OPENSEARCH_URL || '',
-    user: env.OPENSEARCH_USER || env.OPENSEARCH_USERNAME,
+    url: env.OPENSEARCH_ENDPOINT || '',
+    user: env.OPENSEARCH_USER,
     password: env.OPENSEARCH_PASSWORD,
     caFile: env.OPENSEARCH_CA_CERT,
     credentialVariables: 'OPENSEARCH_USER and OPENSEARCH_PASSWORD',
