@@ -13,4 +13,3 @@ export {
 } from './app/library/api.ts';
 export type * from './app/library/types.ts';
 export { UserError } from './common/user-error.ts';
-export type { FileReport, Level, LogEvent, LogFile } from './logs/event.ts';

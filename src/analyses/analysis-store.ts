@@ -1,5 +1,6 @@
 /** The latest analyses of a process, by id. */
 
+import { LRUCache } from 'lru-cache';
 import { UserError } from '../common/user-error.ts';
 import type { LogFile } from '../logs/event.ts';
 import type { FileStamp } from '../logs/file-versions.ts';
@@ -36,18 +37,11 @@ export interface AnalysisStore<Analysis extends AnalyzedFiles> {
 export function createAnalysisStore<Analysis extends AnalyzedFiles>(
   limit: number = 16,
 ): AnalysisStore<Analysis> {
-  const byId = new Map<string, Analysis>();
+  const byId = new LRUCache<string, Analysis>({ max: limit });
   return {
-    put(analysis) {
-      byId.delete(analysis.id);
-      byId.set(analysis.id, analysis);
-      for (const id of byId.keys()) {
-        if (byId.size <= limit) break;
-        byId.delete(id);
-      }
-    },
-    list: () => [...byId.values()].reverse(),
-    get: (id) => byId.get(id),
+    put: (analysis) => void byId.set(analysis.id, analysis),
+    get: (id) => byId.peek(id),
+    list: () => [...byId.values()],
   };
 }
 

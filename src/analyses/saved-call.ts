@@ -1,7 +1,8 @@
 /** The calls of analyses in the cache, by which an `analysis_id` works in another process. */
 
 import { z } from 'zod';
-import { userCache } from '../common/cache/cache.ts';
+import { readCached, writeCached } from '../common/cache/cache.ts';
+import { parseJson } from '../common/json.ts';
 import { dateOrderParam } from '../logs/arguments.ts';
 
 const savedCall = z.object({
@@ -32,11 +33,10 @@ export type SavedCall = z.output<typeof savedCall>;
 const KEY_PREFIX = 'analysis-call/2/';
 
 export function saveCall(id: string, call: SavedCall): void {
-  userCache().write(KEY_PREFIX + id, Buffer.from(JSON.stringify(call)));
+  writeCached(KEY_PREFIX + id, JSON.stringify(call));
 }
 
 /** The saved call of an analysis. Undefined if it is not cached or is invalid. */
 export function loadCall(id: string): SavedCall | undefined {
-  const bytes = userCache().read(KEY_PREFIX + id);
-  return bytes && savedCall.safeParse(JSON.parse(bytes.toString())).data;
+  return savedCall.safeParse(parseJson(readCached(KEY_PREFIX + id) ?? '')).data;
 }

@@ -1,5 +1,6 @@
 /** Puts differences and the result of a comparison into words. */
 
+import { append } from '../common/collections.ts';
 import { counted, plural } from '../common/plural.ts';
 import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
 import type { DifferenceRow, ValueRow } from './answer-schema.ts';
@@ -36,7 +37,7 @@ export function describeDifference(
   const { path, relation, behind, sides, caveat } = difference;
   const scope = caveat === 'version-only' ? undefined : difference.scope;
   const byValue = new Map<Value | undefined, number[]>();
-  for (const { node, value } of sides) byValue.set(value, [...(byValue.get(value) ?? []), node]);
+  for (const { node, value } of sides) append(byValue, value, node);
   const holders = [...byValue].sort(([, a], [, b]) => b.length - a.length);
   const versionsOf = (members: readonly number[]): string[] => [
     ...new Set(members.flatMap((node) => (scope?.versions[node] ? formatVersion(scope.versions[node]) : []))),

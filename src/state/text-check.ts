@@ -2,7 +2,9 @@
  * A check of the verdict `equal` that does not depend on the readers: files of one format must consist of the same
  * words, in any order. It notices what a reader dropped or unified, such as a comment, a repeated key or a trailing zero.
  */
+
 import { isDigit } from '../common/chars.ts';
+import { EMPTY_HASH, extendHash } from '../common/hash.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { previewTable } from './read/csv.ts';
 import { readSnapshot, type SnapshotFile } from './read/files.ts';
@@ -72,8 +74,7 @@ function countWords(
 
 /** Calls back with the FNV-1a hash of each word, and returns the number of lines. */
 function forEachWord(text: string, onWord: (hash: number, line: number, isQuoted: boolean) => void): number {
-  const basis = 0x811c9dc5 | 0;
-  let hash = basis;
+  let hash = EMPTY_HASH;
   let line = 1;
   for (let i = 0; i <= text.length; i++) {
     const code = i < text.length ? text.charCodeAt(i) : 32;
@@ -83,10 +84,10 @@ function forEachWord(text: string, onWord: (hash: number, line: number, isQuoted
       IS_SEPARATOR[code] === 0 ||
       ((code === 43 || code === 45) && isDigit(text.charCodeAt(i + 1)))
     )
-      hash = Math.imul(hash ^ code, 0x01000193);
+      hash = extendHash(hash, code);
     else {
-      if (hash !== basis) onWord(hash, line, code === 34 || code === 39);
-      hash = basis;
+      if (hash !== EMPTY_HASH) onWord(hash, line, code === 34 || code === 39);
+      hash = EMPTY_HASH;
       if (code === 10) line++;
     }
   }

@@ -1,6 +1,7 @@
 /** The 64-bit keys by which forms, streams and repeats are looked up without building strings. */
 
-const FNV_PRIME = 0x01000193;
+import { extendHash } from '../common/hash.ts';
+
 const GOLDEN_RATIO = 0x9e3779b1;
 
 const double = new Float64Array(1);
@@ -20,7 +21,7 @@ export class Hash {
   /** The low half is FNV-1a. The rotation in the other lets high bits affect low ones. */
   addInt(value: number): this {
     const { high } = this;
-    this.low = Math.imul(this.low ^ value, FNV_PRIME);
+    this.low = extendHash(this.low, value);
     this.high = Math.imul((((high << 13) | (high >>> 19)) + value + 1) | 0, GOLDEN_RATIO);
     return this;
   }
@@ -30,7 +31,7 @@ export class Hash {
     double[0] = value;
     const first = halves[0] ?? 0;
     const second = halves[1] ?? 0;
-    this.low = Math.imul(Math.imul(this.low ^ first, FNV_PRIME) ^ second ^ (second >>> 16), FNV_PRIME);
+    this.low = extendHash(extendHash(this.low, first), second ^ (second >>> 16));
     this.high = Math.imul(
       (((high << 13) | (high >>> 19)) + Math.imul(first, 31) + second + 1) | 0,
       GOLDEN_RATIO,

@@ -1,5 +1,6 @@
 /** Reads the records of a table again from their files. */
 
+import { LRUCache } from 'lru-cache';
 import { partitionPoint } from '../common/binary-search.ts';
 import { NEWLINE } from '../common/chars.ts';
 import { errorReason } from '../common/problems.ts';
@@ -38,7 +39,10 @@ interface OpenText {
 export class RecordReader {
   readonly #table: Table;
   readonly #decoder = new LineDecoder(MAX_LINE_BYTES);
-  readonly #texts = new Map<TableFile, OpenText>();
+  readonly #texts = new LRUCache<TableFile, OpenText>({
+    maxSize: MAX_PARSED_BYTES,
+    sizeCalculation: () => WINDOW_BYTES,
+  });
   /** By first row, the oldest first. */
   readonly #parsed = new Map<number, { events: (LogEvent | undefined)[]; bytes: number }>();
   #parsedBytes = 0;
@@ -206,7 +210,6 @@ export class RecordReader {
     let text = this.#texts.get(file);
     if (text === undefined) {
       text = { context: file.pipeline.newContext(), window: Buffer.alloc(0), windowOffset: 0 };
-      if (this.#texts.size * WINDOW_BYTES > MAX_PARSED_BYTES) this.#texts.clear();
       this.#texts.set(file, text);
     }
     return text;

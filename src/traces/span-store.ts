@@ -1,5 +1,6 @@
 import { memoizeWeakly } from '../common/collections.ts';
 import { type GroupedIndexes, groupIndexes } from '../common/group-indexes.ts';
+import { hashText } from '../common/hash.ts';
 import { membersOf, objectsIn } from '../common/json.ts';
 import { readStratum } from '../input/captures/stratum.ts';
 import type { Attribute, AttributeTable } from '../requests/attributes.ts';
@@ -334,9 +335,7 @@ function detailsOf({ step }: Span, { file, line, value }: SpanRecord, table: Att
 
 /** Selects one in `sampling` traces by an FNV-1a hash of the id, so the result does not depend on input order. */
 function isSampled(trace: string, sampling: number): boolean {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < trace.length; i++) hash = Math.imul(hash ^ trace.charCodeAt(i), 0x01000193);
-  return ((hash >>> 4) & (sampling - 1)) === 0;
+  return ((hashText(trace) >>> 4) & (sampling - 1)) === 0;
 }
 
 /** Columnar storage with one row per span. */

@@ -15,7 +15,7 @@ import { analyzeLogsTool } from '../../src/app/tools/analyze-logs.ts';
 import type { ToolContext } from '../../src/app/tools/define-tool.ts';
 import { matchFailurePatternTool } from '../../src/app/tools/match-failure-pattern.ts';
 import { queryLogsTool } from '../../src/app/tools/query-logs.ts';
-import { userCache } from '../../src/common/cache/cache.ts';
+import { writeCached } from '../../src/common/cache/cache.ts';
 import { restoreAnalysis } from '../../src/diagnosis/restore-analysis.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
@@ -83,10 +83,7 @@ describe('an analysis id', () => {
 
   it('cannot be rebuilt if it was saved with an argument that this release lacks', async () => {
     const request = { paths: [join(folder, 'logs')], not_yet: true };
-    userCache().write(
-      'analysis-call/2/an-1',
-      Buffer.from(JSON.stringify({ request, hadNodes: false, version: '' })),
-    );
+    writeCached('analysis-call/2/an-1', JSON.stringify({ request, hadNodes: false, version: '' }));
     await expect(restoreAnalysis('an-1', restarted())).rejects.toThrow('a later release');
   });
 

@@ -34,12 +34,6 @@ describe('resources', () => {
     }
   });
 
-  it('include the released URIs of the accuracy page', async () => {
-    const { client } = await startServer(GOLDEN);
-    for (const name of ['calibration', 'unseen-systems', 'imperfect-logs'])
-      expect(await read(client, `dsdebug://reference/${name}`)).toMatch(/^# Accuracy/);
-  });
-
   it('support completion of their templates', async () => {
     const { client } = await startServer(GOLDEN);
     const { resourceTemplates } = await client.listResourceTemplates();

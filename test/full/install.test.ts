@@ -148,11 +148,10 @@ describe('the tarball', () => {
     symlinkSync(installed, join(user, 'node_modules', NAME));
     writeFileSync(
       join(user, 'use.mts'),
-      `import { analyzeLogs, type Change, type Episode, type FileReport, type Level, type LogEvent, type LogFile } from '${NAME}';
-       export type Released = [FileReport, Level, LogEvent, LogFile];
+      `import { analyzeLogs, type AnalyzeLogsAnswer } from '${NAME}';
        const answer = await analyzeLogs({ paths: [${JSON.stringify(LOGS)}] });
        const pattern: string | undefined = answer.findings?.[0]?.pattern;
-       export const rows: [Episode[]?, Change[]?] = [answer.episodes, answer.changes];
+       export const typed: AnalyzeLogsAnswer = answer;
        // @ts-expect-error: not a parameter
        export const wrong = () => analyzeLogs({ path: 'logs' });
        console.log(pattern);`,

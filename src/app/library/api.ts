@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { z } from 'zod';
 import { createAnalysisStore } from '../../analyses/analysis-store.ts';
 import { UserError } from '../../common/user-error.ts';
+import type { analyzeLogsPageOutput } from '../../diagnosis/answer-schema.ts';
 import type { KeptAnalysis } from '../../diagnosis/memory/kept-analysis.ts';
 import { parseSources } from '../../input/sources/config.ts';
 import { storeLocation } from '../../memory/store/location.ts';
@@ -27,109 +28,103 @@ import {
 import { queryLogsTool } from '../tools/query-logs.ts';
 import { querySqlTool } from '../tools/query-sql.ts';
 import { reconstructTraceTool } from '../tools/reconstruct-trace.ts';
-import type {
-  AnalyzeLogsAnswer,
-  AnalyzeLogsArguments,
-  AnalyzeLogsPage,
-  AnalyzeLogsPageArguments,
-  AnalyzeMetricsAnswer,
-  AnalyzeMetricsArguments,
-  CallOptions,
-  CheckHistoryAnswer,
-  CheckHistoryArguments,
-  CompareStateAnswer,
-  CompareStateArguments,
-  FetchOptions,
-  FetchTelemetryAnswer,
-  FetchTelemetryArguments,
-  FindDifferencesAnswer,
-  FindDifferencesArguments,
-  MatchFailurePatternAnswer,
-  MatchFailurePatternArguments,
-  Memory,
-  OpenMemoryOptions,
-  QueryLogsAnswer,
-  QueryLogsArguments,
-  QuerySqlAnswer,
-  QuerySqlArguments,
-  ReconstructTraceAnswer,
-  ReconstructTraceArguments,
-} from './types.ts';
+import type * as types from './types.ts';
+
+/** Options of one call. */
+interface CallOptions {
+  /** The folder that relative paths are resolved against. Default: the working directory. */
+  baseFolder?: string | undefined;
+  /** Cancels the call, which then rejects with the signal's reason. */
+  signal?: AbortSignal | undefined;
+  /** After this time the call stops reading and resolves with a partial answer that says so. Default: no limit. */
+  timeBudgetMs?: number | undefined;
+  /** Called while files are read. */
+  onProgress?: ((doneBytes: number, totalBytes: number) => void) | undefined;
+}
+
+/** The options of `fetchTelemetry`. */
+interface FetchOptions extends CallOptions {
+  /** Definitions such as `prod=loki:http://localhost:3100`, in addition to those in `DSDEBUG_SOURCES`. */
+  sources?: string[] | undefined;
+}
+
+interface OpenMemoryOptions {
+  /** The SQLite file. Default: `DSDEBUG_DB`, else `memory.db` in the user's data folder. */
+  path?: string | undefined;
+}
+
+/** A debugging memory. Each method runs the `memory_*` tool of the same name. */
+interface Memory {
+  /** The absolute path of the file. */
+  readonly path: string;
+  create(args: types.MemoryCreateArguments): Promise<types.MemoryCreateAnswer>;
+  search(args?: types.MemorySearchArguments): Promise<types.MemorySearchAnswer>;
+  get(args: types.MemoryGetArguments): Promise<types.MemoryGetAnswer>;
+  update(args: types.MemoryUpdateArguments): Promise<types.MemoryUpdateAnswer>;
+  delete(args: types.MemoryDeleteArguments): Promise<types.MemoryDeleteAnswer>;
+  stats(args?: types.MemoryStatsArguments): Promise<types.MemoryStatsAnswer>;
+  /** Waits for calls in progress and closes the file. Later calls reject. */
+  close(): Promise<void>;
+}
+
+type ToolFunction<Arguments, Answer> = (args: Arguments, options?: CallOptions) => Promise<Answer>;
+type PageRequest = Omit<types.AnalyzeLogsArguments, 'format'> & { format: 'text' };
 
 /** Diagnoses a system from its logs, as one page of text. */
-export function analyzeLogs(args: AnalyzeLogsPageArguments, options?: CallOptions): Promise<AnalyzeLogsPage>;
-/** Diagnoses a system from its logs: suspects, ranked findings with evidence, what changed, and a timeline. */
-export function analyzeLogs(args: AnalyzeLogsArguments, options?: CallOptions): Promise<AnalyzeLogsAnswer>;
 export function analyzeLogs(
-  args: AnalyzeLogsArguments | AnalyzeLogsPageArguments,
+  args: PageRequest,
+  options?: CallOptions,
+): Promise<z.input<typeof analyzeLogsPageOutput>>;
+/** Diagnoses a system from its logs: suspects, ranked findings with evidence, what changed, and a timeline. */
+export function analyzeLogs(
+  args: types.AnalyzeLogsArguments,
+  options?: CallOptions,
+): Promise<types.AnalyzeLogsAnswer>;
+export function analyzeLogs(
+  args: types.AnalyzeLogsArguments | PageRequest,
   options?: CallOptions,
 ): Promise<object> {
   return invoke(analyzeLogsTool, args, options);
 }
 
 /** Filters, counts or pages through the records of an analysis or of log files. */
-export function queryLogs(args: QueryLogsArguments, options?: CallOptions): Promise<QueryLogsAnswer> {
-  return invoke(queryLogsTool, args, options);
-}
+export const queryLogs: ToolFunction<types.QueryLogsArguments, types.QueryLogsAnswer> =
+  toFunction(queryLogsTool);
 
 /** Runs one read-only SQL query over the tables `logs`, `spans` and `metrics`, or describes them. */
-export function querySql(args: QuerySqlArguments, options?: CallOptions): Promise<QuerySqlAnswer> {
-  return invoke(querySqlTool, args, options);
-}
+export const querySql: ToolFunction<types.QuerySqlArguments, types.QuerySqlAnswer> = toFunction(querySqlTool);
 
 /** Finds what distinguishes failing runs, a bad period or bad requests from good ones. */
-export function findDifferences(
-  args: FindDifferencesArguments,
-  options?: CallOptions,
-): Promise<FindDifferencesAnswer> {
-  return invoke(findDifferencesTool, args, options);
-}
+export const findDifferences: ToolFunction<types.FindDifferencesArguments, types.FindDifferencesAnswer> =
+  toFunction(findDifferencesTool);
 
 /** Reconstructs one trace, or ranks many traces and the services most likely at fault. */
-export function reconstructTrace(
-  args: ReconstructTraceArguments,
-  options?: CallOptions,
-): Promise<ReconstructTraceAnswer> {
-  return invoke(reconstructTraceTool, args, options);
-}
+export const reconstructTrace: ToolFunction<types.ReconstructTraceArguments, types.ReconstructTraceAnswer> =
+  toFunction(reconstructTraceTool);
 
 /** Finds what changed in metrics, checks thresholds, and fits how cost grows with size. */
-export function analyzeMetrics(
-  args: AnalyzeMetricsArguments,
-  options?: CallOptions,
-): Promise<AnalyzeMetricsAnswer> {
-  return invoke(analyzeMetricsTool, args, options);
-}
+export const analyzeMetrics: ToolFunction<types.AnalyzeMetricsArguments, types.AnalyzeMetricsAnswer> =
+  toFunction(analyzeMetricsTool);
 
 /** Ranks the known failure patterns that match symptoms, log lines or an analysis. */
-export function matchFailurePattern(
-  args: MatchFailurePatternArguments,
-  options?: CallOptions,
-): Promise<MatchFailurePatternAnswer> {
-  return invoke(matchFailurePatternTool, args, options);
-}
+export const matchFailurePattern: ToolFunction<
+  types.MatchFailurePatternArguments,
+  types.MatchFailurePatternAnswer
+> = toFunction(matchFailurePatternTool);
 
 /** Checks a history of client operations against a consistency model. */
-export function checkHistory(
-  args: CheckHistoryArguments,
-  options?: CallOptions,
-): Promise<CheckHistoryAnswer> {
-  return invoke(checkHistoryTool, args, options);
-}
+export const checkHistory: ToolFunction<types.CheckHistoryArguments, types.CheckHistoryAnswer> =
+  toFunction(checkHistoryTool);
 
 /** Compares state snapshots of several nodes: who agrees, what differs, and whether it is lag or divergence. */
-export function compareState(
-  args: CompareStateArguments,
-  options?: CallOptions,
-): Promise<CompareStateAnswer> {
-  return invoke(compareStateTool, args, options);
-}
+export const compareState: ToolFunction<types.CompareStateArguments, types.CompareStateAnswer> =
+  toFunction(compareStateTool);
 
 /** Downloads a time window from a source into a folder that the other functions take in `paths`. */
 export async function fetchTelemetry(
-  args: FetchTelemetryArguments,
+  args: types.FetchTelemetryArguments,
   options?: FetchOptions,
-): Promise<FetchTelemetryAnswer> {
+): Promise<types.FetchTelemetryAnswer> {
   const fetchOptions = callOptions.extend({ sources: z.array(z.string()).optional() });
   const { sources = [], ...others } = parseOptions(fetchOptions, options);
   return invoke(fetchTelemetryTool, args, others, parseSources(sources, process.env));
@@ -194,6 +189,12 @@ function parseOptions<Schema extends z.ZodObject>(schema: Schema, given: unknown
   throw new UserError(
     `Invalid options: ${problems.join('; ')}. Valid options: ${Object.keys(schema.shape).join(', ')}.`,
   );
+}
+
+function toFunction<Input extends z.ZodObject, Output extends z.ZodObject>(
+  tool: ToolSpec<Input, Output>,
+): ToolFunction<z.input<Input>, z.input<Output>> {
+  return (args, options) => invoke(tool, args, options);
 }
 
 /**

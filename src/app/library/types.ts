@@ -1,11 +1,11 @@
 /**
- * The public types. They are derived from the tools' schemas and import nothing else, which keeps the .d.ts files few.
+ * The arguments and the answer of each tool. They are derived from the tools' schemas and import nothing else, which keeps the .d.ts files few.
  * For the same reason, a tool that shares a file with its output schema is marked as internal.
  */
 import type { z } from 'zod';
 import type { matchFailurePatternOutput } from '../../catalog/matching/answer-schema.ts';
 import type { matchFailurePatternInput } from '../../catalog/matching/arguments.ts';
-import type { analyzeLogsOutput, analyzeLogsPageOutput } from '../../diagnosis/answer-schema.ts';
+import type { analyzeLogsOutput } from '../../diagnosis/answer-schema.ts';
 import type { analyzeLogsInput } from '../../diagnosis/arguments.ts';
 import type { findDifferencesInput, findDifferencesOutput } from '../../differences/arguments.ts';
 import type { checkHistoryOutput } from '../../histories/answer-schema.ts';
@@ -25,29 +25,10 @@ import type { reconstructTraceInput } from '../../traces/arguments.ts';
 import type { querySqlOutput } from '../tools/query-sql.ts';
 import type { reconstructTraceOutput } from '../tools/reconstruct-trace.ts';
 
-/** Options of one call. */
-export interface CallOptions {
-  /** The folder that relative paths are resolved against. Default: the working directory. */
-  baseFolder?: string | undefined;
-  /** Cancels the call, which then rejects with the signal's reason. */
-  signal?: AbortSignal | undefined;
-  /** After this time the call stops reading and resolves with a partial answer that says so. Default: no limit. */
-  timeBudgetMs?: number | undefined;
-  /** Called while files are read. */
-  onProgress?: ((doneBytes: number, totalBytes: number) => void) | undefined;
-}
-
 export type AnalyzeLogsArguments = Omit<z.input<typeof analyzeLogsInput>, 'format'> & {
   format?: 'fields' | undefined;
 };
 export type AnalyzeLogsAnswer = z.input<typeof analyzeLogsOutput>;
-/** The arguments of `analyzeLogs` that ask for one page of text. */
-export type AnalyzeLogsPageArguments = Omit<AnalyzeLogsArguments, 'format'> & { format: 'text' };
-/** The verdict, and the whole answer as one page of text. */
-export type AnalyzeLogsPage = z.input<typeof analyzeLogsPageOutput>;
-export type Finding = NonNullable<AnalyzeLogsAnswer['findings']>[number];
-export type Episode = NonNullable<AnalyzeLogsAnswer['episodes']>[number];
-export type Change = NonNullable<AnalyzeLogsAnswer['changes']>[number];
 
 export type QueryLogsArguments = z.input<typeof queryLogsInput>;
 export type QueryLogsAnswer = z.input<typeof queryLogsOutput>;
@@ -73,16 +54,8 @@ export type FindDifferencesAnswer = z.input<typeof findDifferencesOutput>;
 export type CompareStateArguments = z.input<typeof compareStateInput>;
 export type CompareStateAnswer = z.input<typeof compareStateOutput>;
 
-/** The arguments of `fetchTelemetry`. */
 export type FetchTelemetryArguments = z.input<typeof fetchTelemetryInput>;
-/** The answer of `fetchTelemetry`. */
 export type FetchTelemetryAnswer = z.input<typeof fetchTelemetryOutput>;
-
-/** The options of `fetchTelemetry`. */
-export interface FetchOptions extends CallOptions {
-  /** Definitions such as `prod=loki:http://localhost:3100`, in addition to those in `DSDEBUG_SOURCES`. */
-  sources?: string[] | undefined;
-}
 
 export type MemoryCreateArguments = z.input<typeof parameters.memoryCreateInput>;
 export type MemoryCreateAnswer = z.input<typeof answers.memoryCreateOutput>;
@@ -101,22 +74,3 @@ export type MemoryDeleteAnswer = z.input<typeof answers.memoryDeleteOutput>;
 
 export type MemoryStatsArguments = z.input<typeof parameters.memoryStatsInput>;
 export type MemoryStatsAnswer = z.input<typeof answers.memoryStatsOutput>;
-
-export interface OpenMemoryOptions {
-  /** The SQLite file. Default: `DSDEBUG_DB`, else `memory.db` in the user's data folder. */
-  path?: string | undefined;
-}
-
-/** A debugging memory. Each method runs the `memory_*` tool of the same name. */
-export interface Memory {
-  /** The absolute path of the file. */
-  readonly path: string;
-  create(args: MemoryCreateArguments): Promise<MemoryCreateAnswer>;
-  search(args?: MemorySearchArguments): Promise<MemorySearchAnswer>;
-  get(args: MemoryGetArguments): Promise<MemoryGetAnswer>;
-  update(args: MemoryUpdateArguments): Promise<MemoryUpdateAnswer>;
-  delete(args: MemoryDeleteArguments): Promise<MemoryDeleteAnswer>;
-  stats(args?: MemoryStatsArguments): Promise<MemoryStatsAnswer>;
-  /** Waits for calls in progress and closes the file. Later calls reject. */
-  close(): Promise<void>;
-}

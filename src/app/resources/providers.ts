@@ -100,16 +100,13 @@ const PAGES: Pages = new Map([
   ['accuracy', 'docs/accuracy.md'],
 ]);
 
-/** Released URIs whose subjects are sections of the accuracy page. They can be read, but are not listed. */
-const ACCURACY_ALIASES: readonly string[] = ['calibration', 'unseen-systems', 'imperfect-logs'];
-
 const reference: ResourceProvider = {
   uri: 'dsdebug://reference/{name}',
   title: 'Methodology and monitoring',
   description: 'How to find a root cause in four steps; what to measure and when to alert.',
   listed: true,
   names: () => listPages(PAGES),
-  read: (name) => readPage(PAGES, ACCURACY_ALIASES.includes(name) ? 'accuracy' : name),
+  read: (name) => readPage(PAGES, name),
 };
 
 const checklists: ResourceProvider = {

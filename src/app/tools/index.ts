@@ -20,21 +20,21 @@ import { queryLogsTool } from './query-logs.ts';
 import { querySqlTool } from './query-sql.ts';
 import { reconstructTraceTool } from './reconstruct-trace.ts';
 
-/** All tools, in the order of `tools/list`. */
+/** All tools, in the order of `tools/list`: the five that an investigation rests on, then the others. */
 export const TOOLS: readonly ToolSpec[] = [
   analyzeLogsTool,
+  reconstructTraceTool,
+  matchFailurePatternTool,
+  memorySearchTool,
+  memoryCreateTool,
   queryLogsTool,
   querySqlTool,
   findDifferencesTool,
-  reconstructTraceTool,
   analyzeMetricsTool,
   compareStateTool,
   fetchTelemetryTool,
   checkHistoryTool,
-  matchFailurePatternTool,
-  memorySearchTool,
   memoryGetTool,
-  memoryCreateTool,
   memoryUpdateTool,
   memoryDeleteTool,
   memoryStatsTool,

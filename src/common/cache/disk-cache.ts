@@ -1,93 +1,80 @@
-import { createHash, randomBytes } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import {
   accessSync,
-  closeSync,
   constants,
   existsSync,
-  fstatSync,
   lstatSync,
-  openSync,
   readdirSync,
-  renameSync,
+  readFileSync,
   statfsSync,
-  truncateSync,
-  writeSync,
+  utimesSync,
+  writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { crc32 } from 'node:zlib';
 import { sumBy } from '../counting.ts';
-import { HEADER_BYTES, readEntry, writeEntry } from './entry-file.ts';
 import { makePrivateFolder, ownFolder, removeQuietly } from './private-folder.ts';
 
 /** Only files with such a name are ever counted or deleted. */
 const OWN_FILE = /^[0-9a-f]{32}\.dsdebug$/;
-const BLOCK_BYTES = 4096;
-/** Bounds the time that listing the folder takes. */
-const MAX_ENTRIES = 50_000;
+/** An entry's file is this number, a checksum of the key and the content, and then the content. */
+const MAGIC = 0x31_63_73_64;
+const HEADER_BYTES = 8;
+/** A smaller entry counts as this much, which bounds the number of files: 32,768 under the default limit. */
+const SLOT_BYTES = 65_536;
 /** Eviction frees room for many writes, so that it is rare. */
 const SHARE_AFTER_EVICTION = 0.8;
-/** A temporary file of this age was left by a process that died. */
-const STALE_MS = 60_000;
-
-interface CachedFile {
-  path: string;
-  size: number;
-  usedMs: number;
-}
 
 /**
- * Entries as files, shared by any number of processes without locks. The folder, which may hold other files, gets a
- * subfolder that `walkFolder` knows by name and skips:
- *
- * - `dsdebug-entries/`: one file per key, moved there when it is complete.
- * - `dsdebug-entries/partial/`: files that are being written.
- * - `dsdebug-entries/usage`: one byte per block in use. Appending is atomic, so its length is a counter that all processes
- *   share. It also counts entries that were replaced, until the next eviction corrects it.
+ * Entries as files in the subfolder `dsdebug-entries`, which `walkFolder` knows by name and skips. Processes share it
+ * without locks, since the checksum reveals an entry that is incomplete.
  */
 export class DiskCache {
   readonly #folder: string;
   readonly #entries: string;
-  readonly #partial: string;
-  readonly #usage: string;
-  #hasWritten = false;
 
   constructor(folder: string) {
     this.#folder = folder;
     this.#entries = join(folder, 'dsdebug-entries');
-    this.#partial = join(this.#entries, 'partial');
-    this.#usage = join(this.#entries, 'usage');
   }
 
   /** Undefined if the entry is missing or damaged, or the folder cannot be used. */
-  read(key: string): Buffer | undefined {
+  read(key: string): string | undefined {
+    const path = this.#pathOf(key);
+    let text: string | undefined;
     try {
-      return this.#exists() ? readEntry(this.#pathOf(key), key) : undefined;
+      if (!this.#exists() || !lstatSync(path).isFile()) return undefined;
+      const file = readFileSync(path);
+      const content = file.subarray(HEADER_BYTES);
+      if (header(key, content).equals(file.subarray(0, HEADER_BYTES))) text = content.toString();
+      markUsed(path);
     } catch {
-      return undefined;
+      // The entry is missing, or is on a read-only file system and still valid.
     }
+    return text;
   }
 
-  /** @throws if the entry was not stored. An older entry of that key is then removed. */
-  write(key: string, bytes: Uint8Array, limitBytes: number): void {
-    // Checked every time, because the user may delete the folder while a server runs.
-    ownFolder(this.#folder);
-    for (const path of [this.#entries, this.#partial]) makePrivateFolder(path);
-    const partial = join(this.#partial, `${randomBytes(16).toString('hex')}.dsdebug`);
+  /** Stores an entry, after evicting others if there is no room. Returns whether it was stored. */
+  write(key: string, text: string, limitBytes: number): boolean {
+    const [path, content] = [this.#pathOf(key), Buffer.from(text)];
+    const bytes = Buffer.concat([header(key, content), content]);
+    if (bytes.length > limitBytes) return false;
     try {
-      if (!this.#hasWritten) this.#removeStale();
-      this.#hasWritten = true;
-      this.#reserve(HEADER_BYTES + bytes.length, limitBytes);
-      writeEntry(partial, key, bytes);
-      renameSync(partial, this.#pathOf(key));
-    } catch (error) {
-      removeQuietly(partial);
-      removeQuietly(this.#pathOf(key));
-      throw error;
+      // Checked every time, because the user may delete the folder while a server runs.
+      ownFolder(this.#folder);
+      makePrivateFolder(this.#entries);
+      this.#makeRoom(bytes.length, limitBytes);
+      writeFileSync(path, bytes, { flag: 'wx', mode: 0o600 });
+      markUsed(path);
+      return true;
+    } catch {
+      return false;
     }
   }
 
   /** @throws if the folder cannot be used */
   size(): { entries: number; bytes: number } {
-    const files = this.#exists() ? listFiles(this.#entries) : [];
+    const files = this.#exists() ? this.#files() : [];
     return { entries: files.length, bytes: sumBy(files, ({ size }) => size) };
   }
 
@@ -108,60 +95,37 @@ export class DiskCache {
     return join(this.#entries, `${createHash('sha256').update(key).digest('hex').slice(0, 32)}.dsdebug`);
   }
 
-  /** Counts a file before it is written, so that a crash cannot hide it, and evicts others if there is no room. */
-  #reserve(size: number, limitBytes: number): void {
-    const blocks = blocksOf(size, limitBytes);
-    if (blocks * BLOCK_BYTES > limitBytes) throw new Error('the entry is larger than DSDEBUG_CACHE_MB');
-    const counted = this.#addUsage(blocks);
-    // A new counter knows nothing of the entries that may be there.
-    if (counted > blocks && counted * BLOCK_BYTES <= limitBytes) return;
-    const kept = this.#evict((limitBytes * SHARE_AFTER_EVICTION) / BLOCK_BYTES - blocks, limitBytes);
-    const addedByOthers = Math.max(0, this.#addUsage(0) - counted);
-    truncateSync(this.#usage, kept + blocks + addedByOthers);
+  #files(): { path: string; size: number; usedMs: number }[] {
+    return readdirSync(this.#entries).flatMap((name) => {
+      const path = join(this.#entries, name);
+      const stats = OWN_FILE.test(name) ? lstatSync(path, { throwIfNoEntry: false }) : undefined;
+      return stats?.isFile() ? { path, size: stats.size, usedMs: stats.mtimeMs } : [];
+    });
   }
 
-  /** Returns the new count. */
-  #addUsage(blocks: number): number {
-    const { O_WRONLY, O_APPEND, O_CREAT, O_NOFOLLOW } = constants;
-    const fd = openSync(this.#usage, O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW, 0o600);
-    try {
-      writeSync(fd, Buffer.alloc(blocks));
-      return fstatSync(fd).size;
-    } finally {
-      closeSync(fd);
+  /** Removes the least recently used entries if one more of this size would exceed the limit. */
+  #makeRoom(size: number, limitBytes: number): void {
+    // A saved call is far smaller than a slot, so the names alone show that there is room.
+    if (size <= SLOT_BYTES && (readdirSync(this.#entries).length + 1) * SLOT_BYTES <= limitBytes) return;
+    const files = this.#files();
+    let used = sumBy([...files, { size }], (file) => Math.max(file.size, SLOT_BYTES));
+    if (used <= limitBytes) return;
+    for (const file of files.sort((a, b) => a.usedMs - b.usedMs)) {
+      if (used <= limitBytes * SHARE_AFTER_EVICTION) return;
+      removeQuietly(file.path);
+      used -= Math.max(file.size, SLOT_BYTES);
     }
-  }
-
-  /** Removes the least recently used entries until at most `maxBlocks` are left. Returns how many are. */
-  #evict(maxBlocks: number, limitBytes: number): number {
-    this.#removeStale();
-    const files = listFiles(this.#entries).sort((a, b) => a.usedMs - b.usedMs);
-    let blocks = sumBy(files, ({ size }) => blocksOf(size, limitBytes));
-    for (const { path, size } of files) {
-      if (blocks <= maxBlocks) break;
-      removeQuietly(path);
-      blocks -= blocksOf(size, limitBytes);
-    }
-    return blocks;
-  }
-
-  #removeStale(): void {
-    for (const { path, usedMs } of listFiles(this.#partial))
-      if (Date.now() - usedMs > STALE_MS) removeQuietly(path);
   }
 }
 
-/** What a file counts against the limit. */
-function blocksOf(size: number, limitBytes: number): number {
-  // The cap keeps the counter small if the limit is huge.
-  const least = Math.min(limitBytes / MAX_ENTRIES, 256 * BLOCK_BYTES);
-  return Math.ceil(Math.max(size, least) / BLOCK_BYTES);
+function header(key: string, content: Uint8Array): Buffer {
+  const bytes = Buffer.alloc(HEADER_BYTES);
+  bytes.writeUInt32LE(MAGIC, 0);
+  bytes.writeUInt32LE(crc32(content, crc32(key)), 4);
+  return bytes;
 }
 
-function listFiles(folder: string): CachedFile[] {
-  return readdirSync(folder).flatMap((name) => {
-    const path = join(folder, name);
-    const stats = OWN_FILE.test(name) ? lstatSync(path, { throwIfNoEntry: false }) : undefined;
-    return stats?.isFile() ? { path, size: stats.size, usedMs: stats.mtimeMs } : [];
-  });
+/** Eviction goes by modification time, because many file systems do not record the time of access. */
+function markUsed(path: string): void {
+  utimesSync(path, new Date(), new Date());
 }

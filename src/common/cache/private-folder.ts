@@ -1,10 +1,5 @@
 import { chmodSync, lstatSync, mkdirSync, type Stats, unlinkSync } from 'node:fs';
 
-/** Whether a file belongs to this user. Windows has no user ids, and its cache folder is private by default. */
-export function isOwn(stats: Stats): boolean {
-  return stats.uid === (process.getuid?.() ?? stats.uid);
-}
-
 /**
  * The status of a folder of this user. Undefined if it does not exist.
  * @throws if it is a link, not a folder, or another user's
@@ -14,7 +9,8 @@ export function ownFolder(path: string): Stats | undefined {
   if (stats === undefined) return undefined;
   if (stats.isSymbolicLink()) throw new Error(`${path} is a link`);
   if (!stats.isDirectory()) throw new Error(`${path} is not a folder`);
-  if (!isOwn(stats)) throw new Error(`${path} belongs to another user`);
+  // Windows has no user ids, and its cache folder is private by default.
+  if (stats.uid !== (process.getuid?.() ?? stats.uid)) throw new Error(`${path} belongs to another user`);
   return stats;
 }
 

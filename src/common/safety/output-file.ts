@@ -7,8 +7,8 @@ import { promisify } from 'node:util';
 import { errorCode, errorMessage } from '../problems.ts';
 import { UserError } from '../user-error.ts';
 
-/** The first line of an output holds the SHA-256 of everything after it. Earlier versions wrote no hash. */
-const MARKER = /^<!-- dsdebug report(?: sha256:([0-9a-f]{64}))? -->\r?\n/;
+/** The first line of an output holds the SHA-256 of everything after it. */
+const MARKER = /^<!-- dsdebug report sha256:([0-9a-f]{64}) -->\r?\n/;
 const MAX_MARKER_BYTES = 128;
 
 /** Restrictions on the name and location of an output file. */
@@ -97,8 +97,6 @@ async function reasonToKeep(path: string): Promise<string | undefined> {
     const { buffer, bytesRead } = await file.read(Buffer.alloc(MAX_MARKER_BYTES), 0, MAX_MARKER_BYTES, 0);
     const [marker, expected] = MARKER.exec(buffer.toString('latin1', 0, bytesRead)) ?? [];
     if (marker === undefined) return 'a file that is not a dsdebug report';
-    if (expected === undefined)
-      return 'a report from an older version, which has no checksum to show whether it was edited';
     const hash = createHash('sha256');
     for await (const chunk of file.createReadStream({ start: marker.length, autoClose: false }))
       hash.update(chunk);

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { createReadStream, fstatSync } from 'node:fs';
+import { LRUCache } from 'lru-cache';
 import { errorReason } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { bufferContent, type Content } from './content.ts';
@@ -10,8 +11,8 @@ export const PASTED_NAME = 'pasted';
 const PASTED_PATH = /^pasted:[0-9a-f]{12}$/;
 const MAX_KEPT = 16;
 
-/** In memory only, the most recent last. An analysis keeps its own reference beyond eviction. */
-const kept = new Map<string, Content>();
+/** In memory only. An analysis keeps its own reference beyond eviction. */
+const kept = new LRUCache<string, Content>({ max: MAX_KEPT });
 
 /**
  * Keeps pasted log lines and returns a path that stands for them, so that a follow-up call need not repeat the text.
@@ -22,9 +23,7 @@ export function keepPasted(text: string): string {
   // A paste usually lacks its last line feed, which in a file is a sign of a crash.
   const bytes = Buffer.from(/[\r\n]$/.test(text) ? text : `${text}\n`);
   const path = `${PASTED_NAME}:${createHash('sha256').update(bytes).digest('hex').slice(0, 12)}`;
-  kept.delete(path);
   kept.set(path, bufferContent(bytes, Date.now()));
-  for (const oldest of [...kept.keys()].slice(0, -MAX_KEPT)) kept.delete(oldest);
   return path;
 }
 

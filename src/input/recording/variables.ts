@@ -1,5 +1,6 @@
 /** The environment that makes an OpenTelemetry SDK export to a recording. */
 
+import { append } from '../../common/collections.ts';
 import { SIGNALS } from '../otlp/schema.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -45,7 +46,7 @@ export function exporterWarnings(endpoint: string, env: Environment): string[] {
       !(env[exporter] || 'otlp').includes('otlp') && `${exporter} does not include otlp`,
       !isSameServer(env[address] || endpoint, endpoint) && `${address} is not ${endpoint}`,
     ];
-    for (const cause of causes) if (cause) lost.set(cause, [...(lost.get(cause) ?? []), signal]);
+    for (const cause of causes) if (cause) append(lost, cause, signal);
   }
   return Array.from(
     lost,

@@ -1,3 +1,4 @@
+import { hashText } from '../../common/hash.ts';
 import { WILDCARD } from './message-form.ts';
 
 /** A position is a variable if otherwise equal forms have at least this many distinct words there. */
@@ -166,7 +167,7 @@ class FormTable {
   readonly wildcard = 0;
   readonly #numbers = new Map<string, number>([[WILDCARD, 0]]);
   readonly #tokens: string[] = [WILDCARD];
-  readonly #hashes: number[] = [hashOfText(WILDCARD)];
+  readonly #hashes: number[] = [hashText(WILDCARD)];
   readonly #constant: boolean[] = [false];
 
   encode(tokens: readonly string[]): number[] {
@@ -218,16 +219,10 @@ class FormTable {
     const number = this.#tokens.length;
     this.#numbers.set(token, number);
     this.#tokens.push(token);
-    this.#hashes.push(hashOfText(token));
+    this.#hashes.push(hashText(token));
     this.#constant.push(/\p{L}/u.test(token));
     return number;
   }
-}
-
-function hashOfText(text: string): number {
-  let hash = 0x811c9dc5 | 0;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  return hash;
 }
 
 function mix(hash: number, factor: number): number {

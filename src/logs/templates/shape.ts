@@ -1,3 +1,5 @@
+import { EMPTY_HASH, extendHash } from '../../common/hash.ts';
+
 /** Character classes: token separators, separators within one value (`10:00:01,250`), word characters, digits. */
 const BREAKING = 0;
 const JOINING = 1;
@@ -27,7 +29,7 @@ export function shapeOf(text: string): number {
   // A module constant would be looked up again for each byte.
   const bytes = scratch;
   const table = TABLE;
-  let laneA = 0x811c9dc5 | 0;
+  let laneA = EMPTY_HASH;
   let laneB = 0x2f0b4a87;
   let afterWildcard = false;
   let at = 0;
@@ -56,7 +58,7 @@ export function shapeOf(text: string): number {
       afterWildcard = true;
     } else afterWildcard = false;
     const mixed = word ^ Math.imul(separators, 0x9e3779b1);
-    laneA = (Math.imul(laneA ^ mixed, 0x01000193) + 1) | 0;
+    laneA = (extendHash(laneA, mixed) + 1) | 0;
     laneB = Math.imul(((laneB << 13) | (laneB >>> 19)) ^ mixed, 0x5bd1e995);
   }
   laneB = Math.imul(laneB ^ (laneB >>> 15), 0x2c1b3c6d);

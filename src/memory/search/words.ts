@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import { stemmer } from 'stemmer';
 
 /** Articles, prepositions of place and question words. `after` and `before` often matter, so they are kept. */
@@ -23,21 +24,14 @@ function fold(text: string): string {
 const MIN_BYTES = 3;
 const MAX_BYTES = 64;
 
-const cache = new Map<string, string>();
-const MAX_CACHED = 50_000;
+const stems = new LRUCache<string, string>({ max: 50_000, memoMethod: (word) => porterStem(word) });
 
 /**
  * Stems a folded word exactly as the `porter` tokenizer of SQLite's FTS5 does, so that stems match the index. See
  * Porter, "An algorithm for suffix stripping" (1980).
  */
 export function stem(word: string): string {
-  let found = cache.get(word);
-  if (found === undefined) {
-    found = porterStem(word);
-    if (cache.size >= MAX_CACHED) cache.clear();
-    cache.set(word, found);
-  }
-  return found;
+  return stems.memo(word);
 }
 
 function porterStem(word: string): string {

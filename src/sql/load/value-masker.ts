@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import { cleanText } from '../../common/safety/clean-text.ts';
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { sanitizeLines } from '../../common/safety/safe-output.ts';
@@ -11,7 +12,7 @@ const MAX_KNOWN_CHARS = 500;
 /** Masks values before they are stored, because `substr` would get a secret past the masking of results. */
 export class ValueMasker {
   /** Most values recur, and masking is the slowest step of a load. */
-  readonly #known = new Map<string, string>();
+  readonly #known = new LRUCache<string, string>({ max: MAX_KNOWN });
   /** Sees every attribute that is stored. */
   readonly measures = new MeasureFinder();
 
@@ -54,7 +55,6 @@ export class ValueMasker {
     let masked = this.#known.get(key);
     if (masked !== undefined) return masked;
     masked = compute();
-    if (this.#known.size >= MAX_KNOWN) this.#known.clear();
     if (key.length <= MAX_KNOWN_CHARS) this.#known.set(key, masked);
     return masked;
   }

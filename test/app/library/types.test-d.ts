@@ -1,5 +1,5 @@
 // Compiled by `npm run test:full`, not run. Each wrong use follows its correct twin and must not compile.
-import { analyzeLogs, type Finding } from '../../../src/index.ts';
+import { type AnalyzeLogsAnswer, analyzeLogs } from '../../../src/index.ts';
 
 declare function use<Value>(value: Value): void;
 
@@ -7,7 +7,8 @@ const paths = ['logs'];
 const fields = await analyzeLogs({ paths, check: ['consensus'] }, { timeBudgetMs: 1000 });
 const page = await analyzeLogs({ paths, format: 'text' });
 
-use<Finding[] | undefined>(fields.findings);
+use<AnalyzeLogsAnswer>(fields);
+use(fields.findings);
 // @ts-expect-error: a page has no findings
 use(page.findings);
 

@@ -62,9 +62,9 @@ describe('the listed schemas', () => {
 
   it('use anyOf only for parameters that take several JSON types', () => {
     expect(pathsWhere(INPUTS, ({ anyOf }, path) => anyOf && !path.includes('|'))).toEqual([
+      'memory_create.content',
       'check_history.history',
       'check_history.initial_value',
-      'memory_create.content',
       'memory_update.content',
     ]);
   });
@@ -94,18 +94,18 @@ describe('the tools', () => {
   it('come in a fixed order', () => {
     expect(TOOLS.map((tool) => tool.name)).toEqual([
       'analyze_logs',
+      'reconstruct_trace',
+      'match_failure_pattern',
+      'memory_search',
+      'memory_create',
       'query_logs',
       'query_sql',
       'find_differences',
-      'reconstruct_trace',
       'analyze_metrics',
       'compare_state',
       'fetch_telemetry',
       'check_history',
-      'match_failure_pattern',
-      'memory_search',
       'memory_get',
-      'memory_create',
       'memory_update',
       'memory_delete',
       'memory_stats',

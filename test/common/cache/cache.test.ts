@@ -14,16 +14,15 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { userCache } from '../../../src/common/cache/cache.ts';
+import { readCached, writeCached } from '../../../src/common/cache/cache.ts';
 import { DiskCache } from '../../../src/common/cache/disk-cache.ts';
 import { checkCache } from '../../../src/common/cache/health-check.ts';
-import { MemoryCache } from '../../../src/common/cache/memory-cache.ts';
 import { cacheSettings } from '../../../src/common/cache/settings.ts';
 import { MIB } from '../../../src/common/quantity.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
-const BYTES = Buffer.from('some bytes');
-const TENTH = Buffer.alloc(100_000, 1);
+const TEXT = 'a saved call';
+const TENTH = 'x'.repeat(100_000);
 let folder: string;
 
 beforeEach(() => {
@@ -41,15 +40,10 @@ function entryFiles(): string[] {
 }
 
 describe('the cache', () => {
-  it('returns aligned bytes to another process, and the latest ones', () => {
-    userCache().write('../a key', Buffer.from('old'));
-    userCache().write('../a key', BYTES);
-    userCache().write('empty', new Uint8Array());
-    const read = new DiskCache(folder).read('../a key');
-    expect(read).toEqual(BYTES);
-    expect((read?.byteOffset ?? 1) % 8).toBe(0);
-    expect(userCache().read('empty')).toHaveLength(0);
-    expect(userCache().read('other')).toBeUndefined();
+  it('returns an entry to another process', () => {
+    writeCached('../a key', TEXT);
+    expect(new DiskCache(folder).read('../a key')).toBe(TEXT);
+    expect(readCached('other')).toBeUndefined();
   });
 
   it.runIf(process.platform === 'linux')('is in XDG_CACHE_HOME by default', () => {
@@ -59,7 +53,7 @@ describe('the cache', () => {
   });
 
   it('is private to the user', () => {
-    userCache().write('a', BYTES);
+    writeCached('a', TEXT);
     for (const name of ['.', ...readdirSync(folder, { recursive: true, encoding: 'utf8' })])
       expect(statSync(join(folder, name)).mode & 0o077, name).toBe(0);
   });
@@ -67,7 +61,7 @@ describe('the cache', () => {
   it('leaves the mode of a folder that the user made', () => {
     mkdirSync(folder);
     chmodSync(folder, 0o755);
-    userCache().write('a', BYTES);
+    writeCached('a', TEXT);
     expect(statSync(folder).mode & 0o777).toBe(0o755);
     expect(statSync(join(folder, 'dsdebug-entries')).mode & 0o777).toBe(0o700);
   });
@@ -77,16 +71,16 @@ describe('the cache', () => {
     ['cut short', (path) => truncateSync(path, 12)],
     ['changed', (path) => writeFileSync(path, readFileSync(path).fill(0, 10, 11))],
   ])('ignores an entry that is %s', (_, damage) => {
-    userCache().write('a', BYTES);
+    writeCached('a', TEXT);
     entryFiles().forEach(damage);
-    expect(userCache().read('a')).toBeUndefined();
+    expect(readCached('a')).toBeUndefined();
   });
 
   it('works after its folder was deleted', () => {
-    userCache().write('a', BYTES);
+    writeCached('a', TEXT);
     rmSync(folder, { recursive: true });
-    expect(userCache().read('a')).toBeUndefined();
-    userCache().write('a', BYTES);
+    expect(readCached('a')).toBeUndefined();
+    writeCached('a', TEXT);
     expect(entryFiles()).toHaveLength(1);
   });
 });
@@ -101,39 +95,25 @@ describe('eviction', () => {
       expect(disk.read('key 0')).toBeDefined();
       expect(disk.size().bytes).toBeLessThanOrEqual(MIB);
     }
-    expect(userCache().read('key 1')).toBeUndefined();
-    expect(userCache().read('key 25')).toBeDefined();
+    expect(readCached('key 1')).toBeUndefined();
+    expect(readCached('key 25')).toBeDefined();
   });
 
-  it('counts the entries again if the counter is lost', () => {
-    const disk = new DiskCache(folder);
-    for (let i = 0; i < 30; i++) {
-      disk.write(`key ${i}`, TENTH, MIB);
-      rmSync(join(folder, 'dsdebug-entries', 'usage'));
-    }
-    expect(disk.size().bytes).toBeLessThanOrEqual(MIB);
-  });
-
-  it('removes what a killed process left, and no file of anyone else', () => {
-    userCache().write('a', BYTES);
-    const partial = (digit: string) =>
-      join(folder, 'dsdebug-entries', 'partial', `${digit.repeat(32)}.dsdebug`);
-    const foreign = ['notes', 'dsdebug-entries/notes', 'dsdebug-entries/partial/notes'].map((name) =>
-      join(folder, name),
-    );
-    for (const path of [partial('0'), partial('1'), ...foreign]) writeFileSync(path, 'x');
-    for (const path of [partial('0'), ...foreign]) utimesSync(path, 1, 1);
-    for (let i = 0; i < 15; i++) new DiskCache(folder).write(`key ${i}`, TENTH, MIB);
-    expect([partial('0'), partial('1'), ...foreign].filter((path) => !existsSync(path))).toEqual([
-      partial('0'),
-    ]);
+  it('keeps the limit with small entries, and removes no file of anyone else', () => {
+    writeCached('a', TEXT);
+    const foreign = ['notes', 'dsdebug-entries/notes'].map((name) => join(folder, name));
+    for (const path of foreign) writeFileSync(path, 'x');
+    for (const path of foreign) utimesSync(path, 1, 1);
+    for (let i = 0; i < 40; i++) new DiskCache(folder).write(`key ${i}`, 'x'.repeat(60_000), MIB);
+    expect(new DiskCache(folder).size().bytes).toBeLessThanOrEqual(MIB);
+    expect(foreign.filter((path) => !existsSync(path))).toEqual([]);
   });
 });
 
 describe('the fallback in memory', () => {
   function expectFallback(reason: RegExp): void {
-    userCache().write('a', BYTES);
-    expect(userCache().read('a')).toEqual(BYTES);
+    writeCached('a', TEXT);
+    expect(readCached('a')).toEqual(TEXT);
     expect(existsSync(join(folder, 'dsdebug-entries'))).toBe(false);
     expect(checkCache()[0]?.text).toMatch(reason);
   }
@@ -159,23 +139,11 @@ describe('the fallback in memory', () => {
     expectFallback(/belongs to another user/);
   });
 
-  it('replaces an entry on disk whose new bytes do not fit', () => {
+  it('is used for an entry that is larger than the limit', () => {
     vi.stubEnv('DSDEBUG_CACHE_MB', '0.05');
-    userCache().write('a', BYTES);
-    userCache().write('a', TENTH);
-    expect(userCache().read('a')?.equals(TENTH)).toBe(true);
-    expect(entryFiles()).toEqual([]);
-  });
-
-  it('drops the least recently used entry, and shares no bytes with its callers', () => {
-    const memory = new MemoryCache(25);
-    const given = Buffer.from(BYTES);
-    memory.write('a', given);
-    memory.write('b', BYTES);
-    given.fill(0);
-    memory.read('a')?.fill(0);
-    memory.write('c', BYTES);
-    expect(['a', 'b', 'c'].map((key) => memory.read(key))).toEqual([BYTES, undefined, BYTES]);
+    writeCached('a', TENTH);
+    expect(readCached('a')).toBe(TENTH);
+    expect(new DiskCache(folder).size().entries).toBe(0);
   });
 });
 
@@ -183,7 +151,7 @@ describe('the health check', () => {
   it('shows the folder and its size, and creates nothing', () => {
     expect(checkCache()).toEqual([{ ok: true, text: `cache: ${folder} (0 files, 0.0 of 2048 MiB)` }]);
     expect(existsSync(folder)).toBe(false);
-    userCache().write('a', TENTH);
+    writeCached('a', TENTH);
     expect(checkCache()[0]?.text).toContain('(1 file, 0.1 of 2048 MiB)');
   });
 

@@ -70,7 +70,7 @@ describe('an earlier output', () => {
   it('is kept when its marker has no hash', async () => {
     const folder = temporaryFolder({ 'a.svg': '<!-- dsdebug report -->\n<svg/>' });
     await expect(checkOutputPath('a.svg', rulesIn(folder))).rejects.toThrow(
-      /older version.*move or delete it/,
+      /not a dsdebug report.*move or delete it/,
     );
   });
 });

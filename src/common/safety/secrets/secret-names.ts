@@ -1,5 +1,6 @@
 // Answers are masked line by line. If a secret's name is on another line than its value, or is removed by
 // parsing, only the parser still sees both.
+import { LRUCache } from 'lru-cache';
 import { unwrapLine } from './collected-line.ts';
 import { isCuedField } from './cued-values.ts';
 import { ManifestLines } from './kubernetes.ts';
@@ -136,7 +137,7 @@ function maskPairValue(name: string | undefined, text: string): string {
 /** Masks the secrets that span the lines of a log, in which those of several containers may alternate. */
 export class SecretPairs {
   /** Only those of the containers whose next line may be a secret. */
-  readonly #writers = new Map<string, WriterLines>();
+  readonly #writers = new LRUCache<string, WriterLines>({ maxSize: MAX_WRITERS, sizeCalculation: () => 1 });
   #idle = new WriterLines();
 
   /** Whether the lines so far may make a later one a secret. */
@@ -151,7 +152,6 @@ export class SecretPairs {
     const masked = lines.mask(text);
     if (!lines.isOpen) this.#writers.delete(writer);
     else if (lines === this.#idle) {
-      if (this.#writers.size >= MAX_WRITERS) this.#writers.clear();
       this.#writers.set(writer, lines);
       this.#idle = new WriterLines();
     }
