@@ -78,7 +78,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
     'only the store and the cache use the folders of the user',
   ],
   [
-    /^(fzstd|xxhash-wasm|unbzip2-stream\/.*|xz-decompress|yauzl|tar\/.*)$/,
+    /^(minimatch|fzstd|xxhash-wasm|unbzip2-stream\/.*|xz-decompress|yauzl|tar\/.*)$/,
     /^input\/files\//,
     'bytes are read in one place',
   ],

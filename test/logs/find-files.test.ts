@@ -117,13 +117,21 @@ describe('findFiles', () => {
     const hole = Buffer.concat([Buffer.alloc(5000), Buffer.from('after copytruncate\n')]);
     const folder = temporaryFolder({
       'a.log': Buffer.from('\ufeffhello\n', 'utf16le'),
-      'b.log': Buffer.from('2026 hello\n', 'utf16le'),
       'c.log': `${'line of text\n'.repeat(20)}\0`,
       'd.log': hole,
       'e.log': gzipSync('hello'),
       'f.log': '\x1b[31mred\x1b[0m ünïcödé 日本語\n',
     });
-    expect((await namesFound(folder, ['.'])).length).toBe(6);
+    expect((await namesFound(folder, ['.'])).length).toBe(5);
+  });
+
+  it('names the cause for UTF-16 without a byte order mark', async () => {
+    const baseFolder = temporaryFolder({
+      'a.log': 'hello\n',
+      'b.log': Buffer.from('2026 hello\n', 'utf16le'),
+    });
+    const { warnings } = await findFiles(['.'], { baseFolder });
+    expect(warnings).toEqual([expect.stringMatching(/UTF-16.*byte order mark/)]);
   });
 
   it('keeps text with a hole in the middle, and leaves out binary records that are padded with zeros', async () => {

@@ -50,13 +50,20 @@ describe('formats', () => {
     expect(changed.differences).toMatchObject([{ values: [{ value: 7 }, { value: 8 }] }]);
   });
 
+  it('does not compare a file that is not UTF-8, in which different bytes would look alike', async () => {
+    const csv = (value: string): Buffer => Buffer.from(`id,v\n1,caf${value}\n`, 'latin1');
+    const baseFolder = writeFiles({ 'a.csv': csv('e'), 'b.csv': csv('é'), 'c.csv': csv('e') });
+    const { warnings } = await compareState({ paths: ['.'] }, { baseFolder });
+    expect(warnings?.join()).toMatch(/b\.csv.*not valid UTF-8/);
+  });
+
   it('reads UTF-16, compressed files and archives, and keeps identical files apart', async () => {
     const text = `id,v\n${Array.from({ length: 100 }, (_, i) => `${i},é${i}\n`).join('')}`;
     const folder = writeFiles({
       'a.csv': text,
       'b.csv': text,
       'c.csv': Buffer.from(`\ufeff${text}`, 'utf16le'),
-      'd.csv': Buffer.from(text, 'latin1'),
+      'd.csv': `\ufeff${text}`,
       'e.csv.gz': gzipSync(text),
     });
     const files = ['a.csv', 'b.csv', 'c.csv', 'd.csv', 'e.csv.gz'];

@@ -18,7 +18,7 @@ import { errorMessage } from '../../common/problems.ts';
 import { replaceFile, writeAll } from '../../common/safety/output-file.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
-import { Utf8Converter } from '../../input/files/encoding.ts';
+import { hasUtf16Line, Utf8Converter } from '../../input/files/encoding.ts';
 import { type ExportResult, exportMemories, importMemories } from '../../memory/backup.ts';
 import { storeLocation } from '../../memory/store/location.ts';
 import { isSqliteFile } from '../../memory/store/open.ts';
@@ -166,7 +166,12 @@ export async function* textLines(path: string): AsyncGenerator<string> {
 
 async function* asUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   const converter = new Utf8Converter();
-  for await (const chunk of chunks) yield converter.push(chunk);
+  for await (const chunk of chunks) {
+    const text = converter.push(chunk);
+    if (converter.problem !== undefined) throw new Error(`it ${converter.problem}`);
+    if (hasUtf16Line(text)) throw new Error('it has UTF-16 without a byte order mark; convert it to UTF-8');
+    yield text;
+  }
   yield converter.end();
 }
 

@@ -1,24 +1,21 @@
-import { readdirSync, statSync } from 'node:fs';
-import { realpath, stat } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { readdir, realpath, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
-import { editDistance } from '../../common/nearest-name.ts';
-import { errorCode, errorReason, type GroupedWarnings } from '../../common/problems.ts';
+import { nearestName } from '../../common/nearest-name.ts';
+import { errorCode, errorReason } from '../../common/problems.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { UserError } from '../../common/user-error.ts';
-import { type GlobPattern, isGlob, matchesPath, parseGlob } from './glob-pattern.ts';
-import { type WalkedFile, walkFolder } from './walk-folder.ts';
+import type { GlobPattern } from './glob-pattern.ts';
+import { type WalkedPath, type WalkOptions, walkFolder } from './walk-folder.ts';
 
-export interface CollectOptions {
+export interface CollectOptions extends WalkOptions {
   baseFolder: string;
-  mayRead?: ((realPath: string) => boolean) | undefined;
-  signal?: AbortSignal | undefined;
   maxFiles: number;
-  problems: GroupedWarnings;
 }
 
 /** A file found under one of the given paths. */
-export interface Candidate extends WalkedFile {
+export interface Candidate extends WalkedPath {
   /** Whether the caller named the file itself, rather than a folder or a glob. */
   named: boolean;
   /** The selected parts of an archive; absent if the entire file is selected. */
@@ -38,7 +35,8 @@ export interface ArchivePart {
 /** Whether a part selects the member of this name. */
 export function isInPart(name: string, { inner, pattern }: ArchivePart): boolean {
   if (inner !== '' && !`${name}/`.startsWith(`${inner}/`)) return false;
-  return pattern === undefined || matchesPath(pattern, name.slice(inner === '' ? 0 : inner.length + 1));
+  const names = name.slice(inner === '' ? 0 : inner.length + 1).split('/');
+  return pattern === undefined || names.some((_, last) => pattern.match(names.slice(0, last + 1).join('/')));
 }
 
 export interface Collected {
@@ -56,6 +54,8 @@ export const BEYOND_LIMIT = 'beyond the limit on files';
 const MAX_PATH_CHARS = 4096;
 /** Files counted beyond the limit before the walk gives up. */
 const MAX_LEFT_OUT = 200_000;
+const MAX_NAMES_READ = 2000;
+const NAMES_SHOWN = 5;
 
 /**
  * Expands the caller's paths to regular files.
@@ -70,13 +70,13 @@ export async function collectPaths(paths: readonly string[], options: CollectOpt
       addCandidate(collected, candidate, options);
       if (collected.leftOut > MAX_LEFT_OUT) return collected;
     }
-    if (found === 0) collected.empty.push(emptyMessage(given, options));
+    if (found === 0) collected.empty.push(await emptyMessage(given, options));
   }
   return collected;
 }
 
 function addCandidate(collected: Collected, candidate: Candidate, options: CollectOptions): void {
-  const { path, realPath, linked } = candidate;
+  const { path, realPath, link } = candidate;
   if (options.mayRead?.(realPath) === false) {
     options.problems.add('outside the allowed folders, not read', path);
     return;
@@ -90,7 +90,7 @@ function addCandidate(collected: Collected, candidate: Candidate, options: Colle
     }
     return;
   }
-  const better = known.linked === linked ? path < known.path : !linked;
+  const better = !known.link === !link ? path < known.path : !link;
   const named = known.named || candidate.named;
   const { parts: _, ...kept } = better ? candidate : known;
   if (path !== known.path) collected.aliases.set(better ? known.path : path, realPath);
@@ -108,14 +108,10 @@ async function* expandPath(given: string, options: CollectOptions): AsyncGenerat
   if (given.length > MAX_PATH_CHARS) {
     throw new UserError(`A path is ${given.length} characters long; at most ${MAX_PATH_CHARS} are allowed.`);
   }
-  const path = absolutePath(given, options.baseFolder);
-  if (!isGlob(given) || (await exists(path))) {
-    yield* filesAt(given, path, undefined, options);
-    return;
-  }
-  for (const pattern of patternsOf(given, options.baseFolder)) {
-    yield* filesAt(given, resolve(pattern.base), pattern, options);
-  }
+  const patterns = await patternsOf(given, options.baseFolder);
+  if (patterns === undefined)
+    yield* filesAt(given, absolutePath(given, options.baseFolder), undefined, options);
+  else for (const pattern of patterns) yield* filesAt(given, resolve(pattern.base), pattern, options);
 }
 
 async function* filesAt(
@@ -124,23 +120,15 @@ async function* filesAt(
   pattern: GlobPattern | undefined,
   options: CollectOptions,
 ): AsyncGenerator<Candidate> {
-  const { mayRead, signal, problems } = options;
+  const { mayRead, problems } = options;
   if (mayRead?.(path) === false) throw outsideError(given, options.baseFolder);
   const outer = (await fileAbove(path)) ?? path;
-  if (pattern !== undefined && !(await exists(outer))) return;
+  if (pattern !== undefined && !existsSync(outer)) return;
   const realPath = await resolveRealPath(given, outer, options);
   if (mayRead?.(realPath) === false) throw outsideError(given, options.baseFolder);
   const stats = await stat(realPath);
   if (stats.isDirectory()) {
-    const onProblem = (problem: string, at: string): void => problems.add(problem, at);
-    const onIgnored = (reason: string, at: string): void => problems.addQuietly(reason, at);
-    const walk = walkFolder(path, realPath, {
-      ...(pattern && { pattern }),
-      mayRead,
-      signal,
-      onProblem,
-      onIgnored,
-    });
+    const walk = walkFolder({ path, realPath, link: undefined }, pattern, options);
     for await (const file of walk) yield { ...file, named: false };
   } else if (stats.isFile()) {
     const inner = relative(outer, path).replaceAll(sep, '/');
@@ -148,7 +136,7 @@ async function* filesAt(
     yield {
       path: outer,
       realPath,
-      linked: false,
+      link: undefined,
       named: true,
       ...(!isEntireFile && { parts: [{ given, inner, pattern }] }),
     };
@@ -171,22 +159,21 @@ function absolutePath(given: string, baseFolder: string): string {
 
 /** A path or glob that selects the same files from any base folder. */
 export async function absolutePattern(given: string, baseFolder: string): Promise<string> {
-  const path = absolutePath(given, baseFolder);
-  return !isGlob(given) || (await exists(path)) ? path : absoluteGlob(given, baseFolder);
+  return (await absoluteGlob(given, baseFolder)) ?? absolutePath(given, baseFolder);
 }
 
-function absoluteGlob(given: string, baseFolder: string): string {
-  const slashed = sep === '\\' ? given.replaceAll('\\', '/') : given;
-  if (slashed.startsWith('~/')) return posix.join(quoted(homedir()), slashed.slice(2));
-  return isAbsolute(given) ? posix.normalize(slashed) : posix.join(quoted(baseFolder), slashed);
+/** Undefined for a path that has no wildcard or exists as it is written. The glob library is loaded on demand. */
+async function absoluteGlob(given: string, baseFolder: string): Promise<string | undefined> {
+  if (!/[*?[{]/.test(given) || existsSync(absolutePath(given, baseFolder))) return undefined;
+  const { globUnder } = await import('./glob-pattern.ts');
+  const slashed = given.replaceAll(sep, '/');
+  if (slashed.startsWith('~/')) return globUnder(homedir(), slashed.slice(2));
+  return isAbsolute(given) ? posix.normalize(slashed) : globUnder(baseFolder, slashed);
 }
 
-function patternsOf(given: string, baseFolder: string): GlobPattern[] {
-  return parseGlob(absoluteGlob(given, baseFolder));
-}
-
-function quoted(folder: string): string {
-  return sep === '\\' ? folder.replaceAll('\\', '/') : folder.replace(/[\\*?[\]{}]/g, '\\$&');
+async function patternsOf(given: string, baseFolder: string): Promise<GlobPattern[] | undefined> {
+  const glob = await absoluteGlob(given, baseFolder);
+  return glob === undefined ? undefined : (await import('./glob-pattern.ts')).parseGlob(glob);
 }
 
 async function resolveRealPath(given: string, path: string, options: CollectOptions): Promise<string> {
@@ -194,21 +181,16 @@ async function resolveRealPath(given: string, path: string, options: CollectOpti
     return await realpath(path);
   } catch (error) {
     const code = errorCode(error);
-    if (code === 'ENOENT' || code === 'ENOTDIR') throw missingPathError(given, path, mayShow(options));
+    if (code === 'ENOENT' || code === 'ENOTDIR')
+      throw new UserError(`No such file or folder: ${given}. ${await describeSurroundings(path, options)}`);
     throw new UserError(`Cannot access ${given}: ${errorReason(error)}.`);
   }
 }
 
-function emptyMessage(given: string, options: CollectOptions): string {
-  const path = absolutePath(given, options.baseFolder);
-  if (!isGlob(given)) return `${given} contains no files to read.`;
-  const pattern = patternsOf(given, options.baseFolder)[0];
-  const wanted = pattern === undefined ? path : join(pattern.base, '*');
-  return `No file matches ${given}. ${describeSurroundings(wanted, mayShow(options))}`;
-}
-
-function mayShow(options: CollectOptions): (path: string) => boolean {
-  return options.mayRead ?? (() => true);
+async function emptyMessage(given: string, options: CollectOptions): Promise<string> {
+  const [pattern] = (await patternsOf(given, options.baseFolder)) ?? [];
+  if (pattern === undefined) return `${given} contains no files to read.`;
+  return `No file matches ${given}. ${await describeSurroundings(join(pattern.base, '*'), options)}`;
 }
 
 function outsideError(given: string, baseFolder: string): UserError {
@@ -217,73 +199,18 @@ function outsideError(given: string, baseFolder: string): UserError {
   );
 }
 
-async function exists(path: string): Promise<boolean> {
-  try {
-    await stat(path);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-const MAX_NAMES_READ = 2000;
-const NAMES_SHOWN = 5;
-
-/**
- * The error for a missing path. It names the nearest existing folder and similar names in it.
- * @param given as the caller wrote it
- * @param path absolute; its surroundings are shown only if `mayRead` allows
- */
-function missingPathError(given: string, path: string, mayRead: (path: string) => boolean): UserError {
-  return new UserError(`No such file or folder: ${given}. ${describeSurroundings(path, mayRead)}`);
-}
-
-/** Describes the nearest existing folder above an absolute path: names like the missing one, else its first names. */
-function describeSurroundings(path: string, mayRead: (path: string) => boolean): string {
-  let wanted = path;
-  let folder = dirname(path);
-  while (!isFolder(folder) && dirname(folder) !== folder) {
-    wanted = folder;
-    folder = dirname(folder);
-  }
-  if (!mayRead(folder)) return 'Paths must be files, folders or globs under the allowed folders.';
-  const names = namesIn(folder);
-  const similar = similarNames(basename(wanted), names);
-  if (similar.length > 0) return `Similar names in ${folder}: ${similar.join(', ')}.`;
+/** Describes the nearest existing folder above a missing path, if it may be read: a similar name, else its first ones. */
+async function describeSurroundings(path: string, options: CollectOptions): Promise<string> {
+  const folder = dirname(path);
+  const stats = await stat(folder).catch(() => undefined);
+  if (!stats?.isDirectory() && folder !== path) return describeSurroundings(folder, options);
+  if (options.mayRead?.(await realpath(folder).catch(() => folder)) === false)
+    return 'Paths must be files, folders or globs under the allowed folders.';
+  const names = (await readdir(folder).catch(() => [])).slice(0, MAX_NAMES_READ).sort();
+  const similar = basename(path) === '*' ? undefined : nearestName(basename(path), names);
+  if (similar !== undefined) return `Similar names in ${folder}: ${similar}.`;
   const shown = listAndCount(names, NAMES_SHOWN);
   return `The nearest existing folder is ${folder}; it ${shown === '' ? 'is empty' : `contains: ${shown}`}.`;
-}
-
-/** The names most like the wanted one, best first: differing in case, substrings, or a few edits away. */
-function similarNames(wanted: string, names: readonly string[]): string[] {
-  if (wanted === '*') return [];
-  const lower = wanted.toLowerCase();
-  const scored: { name: string; distance: number }[] = [];
-  for (const name of names) {
-    const other = name.toLowerCase();
-    const part =
-      Math.min(lower.length, other.length) >= 3 && (other.includes(lower) || lower.includes(other));
-    const distance = part ? 1 : editDistance(lower, other);
-    if (distance <= 1 + lower.length / 4) scored.push({ name, distance });
-  }
-  scored.sort((a, b) => a.distance - b.distance || (a.name < b.name ? -1 : 1));
-  return scored.slice(0, NAMES_SHOWN).map(({ name }) => name);
-}
-
-function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
-}
-
-function namesIn(folder: string): string[] {
-  try {
-    return readdirSync(folder).slice(0, MAX_NAMES_READ).sort();
-  } catch {
-    return [];
-  }
 }
 
 /** The deepest folder that contains all the paths. */

@@ -1,11 +1,10 @@
-import { Readable, Writable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
+import { pipeline, Readable } from 'node:stream';
 import { constants, createGunzip, gunzipSync } from 'node:zlib';
-import { decompressZstd, zstdHead } from './zstd.ts';
+import { decompressZstd, isZstd, zstdHead } from './zstd.ts';
 
 export type Compression = 'gzip' | 'zstd' | 'bzip2' | 'xz';
 
-/** Takes decompressed bytes, valid only during the call; `false` stops reading. It must not throw. */
+/** Takes decompressed bytes, valid only during the call; `false` stops reading. */
 export type ChunkSink = (chunk: Buffer) => boolean;
 
 /** Compressed bytes in buffers that the decoder may keep. */
@@ -22,55 +21,41 @@ const XZ_BOUNDARY_BYTES = 8;
 export function detectCompression(head: Buffer): Compression | undefined {
   if (head.length < 4) return undefined;
   if (head[0] === 0x1f && head[1] === 0x8b && head[2] === 8) return 'gzip';
-  const magic = head.readUInt32LE(0);
-  if (magic === 0xfd2fb528 || magic >>> 4 === 0x184d2a5) return 'zstd';
+  if (isZstd(head)) return 'zstd';
   if (head.subarray(0, XZ_MAGIC.length).equals(XZ_MAGIC)) return 'xz';
   return BZIP2_START.test(head.toString('latin1', 0, 10)) ? 'bzip2' : undefined;
 }
 
 /**
- * Decompresses in bounded memory, concatenated streams included.
+ * Decompresses in bounded memory, concatenated streams included. The sink must not throw.
  * @throws where the data is truncated or corrupt, after the sink has got what could be decoded
  */
-export function decompress(compression: Compression, chunks: Chunks, sink: ChunkSink): Promise<void> {
-  return DECODERS[compression](chunks, sink);
+export async function decompress(compression: Compression, chunks: Chunks, sink: ChunkSink): Promise<void> {
+  if (compression === 'bzip2') return (await import('./bzip2.ts')).decompressBzip2(chunks, sink);
+  const decode = { gzip: decompressGzip, zstd: decompressZstd, xz: decompressXz }[compression];
+  for await (const { buffer, byteOffset, length } of decode(chunks))
+    if (length > 0 && !sink(Buffer.from(buffer, byteOffset, length))) return;
 }
 
 /** What the first bytes of a gzip or zstd file decode to; empty where they are corrupt, which reading reports. */
 export function decompressHead(compression: 'gzip' | 'zstd', head: Buffer): Buffer {
-  if (compression === 'zstd') return zstdHead(head);
   try {
-    return gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH });
+    return compression === 'zstd'
+      ? zstdHead(head)
+      : gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH });
   } catch {
     return Buffer.alloc(0);
   }
 }
 
-const DECODERS: Readonly<Record<Compression, (chunks: Chunks, sink: ChunkSink) => Promise<void>>> = {
-  gzip: decompressGzip,
-  zstd: decompressZstd,
-  bzip2: async (chunks, sink) => (await import('./bzip2.ts')).decompressBzip2(chunks, sink),
-  xz: decompressXz,
-};
-
-async function decompressGzip(chunks: Chunks, sink: ChunkSink): Promise<void> {
-  const stop = new AbortController();
-  const output = new Writable({
-    write(chunk: Buffer, _encoding, done) {
-      if (!stop.signal.aborted && !sink(chunk)) stop.abort();
-      done();
-    },
-  });
-  const input = Readable.from(chunks, { objectMode: true, highWaterMark: 1 });
-  try {
-    await pipeline(input, createGunzip({ chunkSize: INFLATED_CHUNK_BYTES }), output, { signal: stop.signal });
-  } catch (error) {
-    if (!stop.signal.aborted) throw error;
-  }
+/** Errors surface in the iteration, so the callback has nothing to do. */
+function decompressGzip(chunks: Chunks): AsyncIterable<Uint8Array> {
+  const input = Readable.from(chunks, { highWaterMark: 1 });
+  return pipeline(input, createGunzip({ chunkSize: INFLATED_CHUNK_BYTES }), () => {});
 }
 
 /** The library stops at the end of the first stream, so each stream of the file gets a decoder of its own. */
-async function decompressXz(chunks: Chunks, sink: ChunkSink): Promise<void> {
+async function* decompressXz(chunks: Chunks): AsyncGenerator<Uint8Array> {
   const { default: xz } = await import('xz-decompress');
   const parts = splitXzStreams(chunks);
   let next = await parts.next();
@@ -88,9 +73,7 @@ async function decompressXz(chunks: Chunks, sink: ChunkSink): Promise<void> {
       { highWaterMark: 0 },
     );
     const current = next;
-    for await (const chunk of new xz.XzReadableStream(input)) {
-      if (chunk.length > 0 && !sink(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length))) return;
-    }
+    yield* new xz.XzReadableStream(input);
     while (!next.done && (next === current || !next.value.startsStream)) next = await parts.next();
   }
 }

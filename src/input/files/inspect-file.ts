@@ -1,7 +1,7 @@
 import { isOtlpProtobuf } from '../otlp/framing.ts';
 import { decompressHead, detectCompression } from './compression.ts';
 import { type Located, type OpenContent, openContent, readPart } from './content.ts';
-import { HEAD_BYTES, isText } from './encoding.ts';
+import { hasUtf16Line, toUtf8 } from './encoding.ts';
 
 /** The type of a file, detected from its first bytes. */
 export interface Inspection {
@@ -22,9 +22,17 @@ export interface Inspection {
 
 type Classification = Pick<Inspection, 'packed' | 'refused' | 'shouldWarn'>;
 
+/** The number of leading bytes that decide whether a file is text. */
+const HEAD_BYTES = 4096;
+/** At most this share of a text's bytes are control characters that no text editor writes. */
+const CONTROL_SHARE_OF_TEXT = 0.05;
 /** A zstd block holds at most 128 KiB. */
 const ZSTD_HEAD_BYTES = 132 * 1024;
 const BINARY: Classification = { refused: 'binary, not text' };
+const UNMARKED_UTF16: Classification = {
+  refused: 'not read, it has UTF-16 but does not start with a byte order mark: convert it to UTF-8 (iconv)',
+  shouldWarn: true,
+};
 /** Zip files that hold a program or a document, not logs. */
 const ZIPPED_PROGRAM = /\.(?:[jwea]ar|whl|egg|apk|nupkg|vsix|docx|pptx|odt|odp)$/i;
 const SPREADSHEET = /\.(?:xlsx|xlsm|ods)$/i;
@@ -80,10 +88,20 @@ function classifyContent(content: OpenContent, path: string): Classification {
   if (isOtlpProtobuf(head)) return { packed: 'otlp' };
   const unsupported = UNSUPPORTED.find(({ magic }) => start.startsWith(magic));
   if (unsupported !== undefined) return { refused: unsupported.advice, shouldWarn: true };
-  if (isCompressed || !isHole(head)) return isText(head) ? {} : BINARY;
+  if (isCompressed || !isHole(head)) return classifyText(head);
   // A file that starts with a hole is classified by its end.
   const tail = readPart(content, Math.max(0, content.size - HEAD_BYTES), HEAD_BYTES);
-  return content.size > 0 && (isHole(tail) || !isText(tail)) ? BINARY : {};
+  return content.size > 0 && isHole(tail) ? BINARY : classifyText(tail);
+}
+
+/** Text may have a few stray NULs, or long runs of them: the holes that `copytruncate` and a loss of power leave. */
+function classifyText(sample: Buffer): Classification {
+  const text = toUtf8(sample)
+    .toString('latin1')
+    .replace(/\0{16,}/g, '');
+  const controls = text.match(/[^\t-\r\x1b -\xff]/g)?.length ?? 0;
+  if (controls <= text.length * CONTROL_SHARE_OF_TEXT) return {};
+  return hasUtf16Line(sample) ? UNMARKED_UTF16 : BINARY;
 }
 
 function classifyZip(path: string): Classification {

@@ -1,5 +1,6 @@
 import { isAscii, isUtf8 } from 'node:buffer';
 import { CARRIAGE_RETURN } from '../../common/chars.ts';
+import { hasUtf16Line } from './encoding.ts';
 
 const DEFAULT_MAX_LINE_BYTES = 64 * 1024;
 /** One line of JSON may hold a batch of records, or the entire response of a log store. */
@@ -9,21 +10,11 @@ const HOLE = Buffer.alloc(256);
 /** A line is JSON if an object begins in its first bytes; a collector's prefix may precede it. */
 const JSON_START = /\{\s?"/;
 const JSON_PREFIX_BYTES = 256;
-export const MARK_BYTES = 3;
+/** Enough of a line to tell that it is UTF-16. */
+const UTF16_PREFIX_BYTES = 20;
 
-/** The number of lines with some problem, and the first of them. */
-interface LineTally {
-  count: number;
-  first: number;
-}
-
-/** The lines that could not be decoded as they are. */
-export type LineProblems = Record<'truncated' | 'truncatedJson' | 'invalid' | 'holed', LineTally>;
-
-function noLineProblems(): LineProblems {
-  const none = (): LineTally => ({ count: 0, first: 0 });
-  return { truncated: none(), truncatedJson: none(), invalid: none(), holed: none() };
-}
+/** The ways in which a line may not be decoded as it is. */
+type LineProblem = 'truncated' | 'truncatedJson' | 'invalid' | 'utf16' | 'holed';
 
 /** Undefined if the bytes were not checked, or are not all valid. */
 export type KnownEncoding = 'latin1' | 'utf8' | undefined;
@@ -35,11 +26,11 @@ export function encodingOf(bytes: Buffer): KnownEncoding {
 
 /**
  * Turns the bytes of a line into text. Trailing carriage returns and leading NULs are dropped, a line with a hole yields
- * the text after the hole if there is any, and an overlong line is truncated.
+ * the text after the hole if there is any, an overlong line is truncated, and invalid bytes become U+FFFD.
  */
 export class LineDecoder {
-  /** A hole on line 1 is not counted. */
-  readonly problems = noLineProblems();
+  /** The number of lines with each problem, and the first of them. A hole on line 1 is not counted. */
+  readonly #problems = new Map<LineProblem, { count: number; first: number }>();
   readonly maxLineBytes: number;
   readonly maxJsonLineBytes: number;
   /** Whether the current bytes contain a NUL. Most do not, which saves a search per line. */
@@ -56,18 +47,45 @@ export class LineDecoder {
     let start = from;
     let end = textEnd(bytes, start, stop);
     if (this.hasNul) [start, end] = this.#trimHoles(bytes, start, end, line);
+    if (this.hasNul && hasUtf16Line(bytes.subarray(start, Math.min(end, start + UTF16_PREFIX_BYTES)))) {
+      this.#tally('utf16', line);
+      return '';
+    }
     if (end - start > this.maxLineBytes) {
       const limit = this.lineLimit(bytes, start);
       if (end - start > limit) {
         end = characterBoundary(bytes, start, start + limit);
-        tally(this.problems[limit > this.maxLineBytes ? 'truncatedJson' : 'truncated'], line);
+        this.#tally(limit > this.maxLineBytes ? 'truncatedJson' : 'truncated', line);
       }
     }
-    if (encoding !== undefined) return bytes.toString(encoding, start, end);
-    const text = bytes.subarray(start, end);
-    if (isUtf8(text)) return text.toString('utf8');
-    tally(this.problems.invalid, line);
-    return decodeLossy(text);
+    if (encoding === undefined && !isUtf8(bytes.subarray(start, end))) this.#tally('invalid', line);
+    return bytes.toString(encoding ?? 'utf8', start, end);
+  }
+
+  /** Whether some line had one of these problems. */
+  has(...problems: LineProblem[]): boolean {
+    return problems.some((problem) => this.#problems.has(problem));
+  }
+
+  /** The warnings about the lines so far. Each starts with the file's name. */
+  warnings(name: string): string[] {
+    const descriptions: Record<LineProblem, string> = {
+      truncated: `truncated at ${this.maxLineBytes} bytes`,
+      truncatedJson: `truncated at ${this.maxJsonLineBytes} bytes; the affected JSON records are lost`,
+      invalid: 'not valid UTF-8, so some characters show as \ufffd; save or convert the file as UTF-8',
+      utf16: 'UTF-16 in a file that is read as UTF-8, and left out; save the file in one encoding',
+      holed:
+        'next to a run of NUL bytes; records are missing there, typically because the machine crashed before they were flushed to disk',
+    };
+    return Array.from(this.#problems, ([problem, { count, first }]) => {
+      const lines = count === 1 ? `line ${first} is` : `${count} lines (first: line ${first}) are`;
+      return `${name}: ${lines} ${descriptions[problem]}`;
+    });
+  }
+
+  #tally(problem: LineProblem, line: number): void {
+    const { count = 0, first = line } = this.#problems.get(problem) ?? {};
+    this.#problems.set(problem, { count: count + 1, first });
   }
 
   /** The limit for a line that is longer than `maxLineBytes`. */
@@ -83,7 +101,7 @@ export class LineDecoder {
   #trimHoles(bytes: Buffer, start: number, end: number, line: number): [start: number, end: number] {
     const text = bytes.subarray(start, end);
     const hole = text.lastIndexOf(HOLE);
-    if (hole >= 0 && line > 1) tally(this.problems.holed, line);
+    if (hole >= 0 && line > 1) this.#tally('holed', line);
     const after = afterNuls(bytes, start + Math.max(0, hole), end);
     return hole >= 0 && after === end ? [start, start + text.indexOf(0)] : [after, end];
   }
@@ -96,20 +114,11 @@ export function textEnd(bytes: Buffer, start: number, stop: number): number {
   return end;
 }
 
-/** Whether a UTF-8 byte order mark is at `at`. */
-export function startsWithMark(bytes: Buffer, at: number): boolean {
-  return bytes[at] === 0xef && bytes[at + 1] === 0xbb && bytes[at + 2] === 0xbf;
-}
-
 /** NULs at the start of a line are a hole in the file, as `copytruncate` or a crash leaves it. */
 export function afterNuls(bytes: Buffer, start: number, end: number): number {
   let at = start;
   while (at < end && bytes[at] === 0) at++;
   return at;
-}
-
-function tally(lines: LineTally, line: number): void {
-  if (lines.count++ === 0) lines.first = line;
 }
 
 /** The last position at or before `end` that does not split a UTF-8 character. */
@@ -118,39 +127,4 @@ function characterBoundary(bytes: Buffer, start: number, end: number): number {
     if (((bytes[at] ?? 0) & 0xc0) !== 0x80) return at;
   }
   return end;
-}
-
-/** Keeps valid non-ASCII UTF-8 and shows U+FFFD for the rest. Text without any is decoded as Latin-1. */
-function decodeLossy(bytes: Buffer): string {
-  const text = bytes.toString('utf8');
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i);
-    if (code > 127 && code !== 0xfffd) return text;
-  }
-  return bytes.toString('latin1');
-}
-
-/** The warnings about a file's lines. */
-export function lineWarnings(
-  name: string,
-  { truncated, truncatedJson, invalid, holed }: LineProblems,
-  { maxLineBytes, maxJsonLineBytes }: LineDecoder = new LineDecoder(),
-): string[] {
-  const described: [LineTally, string][] = [
-    [truncated, `truncated at ${maxLineBytes} bytes`],
-    [truncatedJson, `truncated at ${maxJsonLineBytes} bytes; the affected JSON records are lost`],
-    [invalid, 'not valid UTF-8; the text shown may differ from what was written'],
-    [
-      holed,
-      'next to a run of NUL bytes; records are missing there, typically because the machine crashed before they were flushed to disk',
-    ],
-  ];
-  return described.flatMap(([lines, what]) =>
-    lines.count > 0 ? `${name}: ${countLines(lines)} ${what}` : [],
-  );
-}
-
-function countLines(lines: LineTally): string {
-  const { count, first } = lines;
-  return count === 1 ? `line ${first} is` : `${count} lines (first: line ${first}) are`;
 }

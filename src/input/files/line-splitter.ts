@@ -1,11 +1,4 @@
-import {
-  afterNuls,
-  encodingOf,
-  type KnownEncoding,
-  LineDecoder,
-  MARK_BYTES,
-  startsWithMark,
-} from './line-decoder.ts';
+import { afterNuls, encodingOf, type KnownEncoding, LineDecoder } from './line-decoder.ts';
 
 const LINE_FEED = 10;
 
@@ -15,8 +8,7 @@ export type LineReceiver = (text: string, line: number) => void | false;
 
 /**
  * Splits a stream of UTF-8 bytes into lines. Each is decoded separately, since a slice would retain the entire chunk.
- * Lines end at LF, and a byte order mark on line 1 is dropped. No more of an unfinished line is buffered than the decoder
- * keeps.
+ * Lines end at LF. No more of an unfinished line is buffered than the decoder keeps.
  */
 export class LineSplitter {
   /** The number of lines delivered so far. */
@@ -72,9 +64,8 @@ export class LineSplitter {
     return from >= end;
   }
 
-  #emit(bytes: Buffer, first: number, stop: number, encoding: KnownEncoding): boolean {
+  #emit(bytes: Buffer, start: number, stop: number, encoding: KnownEncoding): boolean {
     const line = ++this.lines;
-    const start = line === 1 && startsWithMark(bytes, first) ? first + MARK_BYTES : first;
     return this.#onLine(this.decoder.decode(bytes, start, stop, line, encoding), line) !== false;
   }
 

@@ -6,13 +6,8 @@ import { Utf8Converter } from './encoding.ts';
 
 /** Measured: larger chunks are no faster, and chunks a quarter of this size are 20% slower. */
 const CHUNK_BYTES = 1024 * 1024;
-/** Decoders that run on the main thread get small chunks, so that they do not block the event loop. */
-const COMPRESSED_CHUNK_BYTES: Readonly<Record<Compression, number>> = {
-  gzip: CHUNK_BYTES,
-  zstd: 16 * 1024,
-  bzip2: 16 * 1024,
-  xz: 16 * 1024,
-};
+/** Decoders other than gzip's run on the main thread. They get small chunks, so that they do not block it. */
+const SMALL_CHUNK_BYTES = 16 * 1024;
 const MAGIC_BYTES = 16;
 /** The bytes that a sink still gets after the deadline, so that it can stop at a record of its choice. */
 const LATE_BYTES = 4 * 1024 * 1024;
@@ -27,9 +22,6 @@ export interface ReadBytesOptions {
   onBytes?: (bytes: number) => void;
 }
 
-/** Takes decompressed bytes, valid only during the call; `false` stops reading. */
-type ByteSink = (chunk: Buffer) => boolean;
-
 /**
  * Streams a file in bounded memory, up to the size it had when opened. Data that starts like gzip, zstd, bzip2 or xz is
  * decompressed.
@@ -39,7 +31,7 @@ type ByteSink = (chunk: Buffer) => boolean;
  */
 export async function readBytes(
   file: Located,
-  sink: ByteSink,
+  sink: ChunkSink,
   options: ReadBytesOptions = {},
 ): Promise<string | undefined> {
   await takeTurns();
@@ -81,10 +73,10 @@ export async function readBytes(
   return lateBytes > LATE_BYTES ? 'was not read to its end within the time budget' : problem;
 }
 
-/** Like `readBytes`, but converts any encoding and line ending to UTF-8 with line feeds. */
+/** Like `readBytes`, but gives UTF-8 with line feeds and without a byte order mark. */
 export async function readText(
   file: Located,
-  sink: ByteSink,
+  sink: ChunkSink,
   options: ReadBytesOptions = {},
 ): Promise<string | undefined> {
   const converter = new Utf8Converter();
@@ -95,7 +87,7 @@ export async function readText(
   };
   const problem = await readBytes(file, (chunk) => emit(converter.push(chunk)), options);
   if (wanted) emit(converter.end());
-  return problem;
+  return problem ?? converter.problem;
 }
 
 async function readPlain(
@@ -124,7 +116,10 @@ async function readCompressed(
   async function* chunks(): AsyncGenerator<Buffer, void> {
     for (let position = 0; position < content.size; ) {
       options.signal?.throwIfAborted();
-      const length = Math.min(COMPRESSED_CHUNK_BYTES[compression], content.size - position);
+      const length = Math.min(
+        compression === 'gzip' ? CHUNK_BYTES : SMALL_CHUNK_BYTES,
+        content.size - position,
+      );
       const chunk = await content.read(Buffer.allocUnsafe(length), position);
       if (chunk.length === 0) return;
       position += chunk.length;

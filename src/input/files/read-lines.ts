@@ -1,14 +1,10 @@
 import type { Located } from './content.ts';
-import { lineWarnings } from './line-decoder.ts';
 import { type LineReceiver, LineSplitter } from './line-splitter.ts';
 import { type ReadBytesOptions, readText } from './read-bytes.ts';
 
-export interface ReadLinesOptions extends Pick<ReadBytesOptions, 'deadlineMs' | 'maxBytes'> {
+export interface ReadLinesOptions extends ReadBytesOptions {
   /** Longer lines are truncated with a warning; default 64 KiB, and 64 MiB for lines of JSON. */
   maxLineBytes?: number;
-  signal?: AbortSignal;
-  /** Called with the number of bytes just taken from the disk (compressed bytes of a compressed file). */
-  onBytes?: (bytes: number) => void;
 }
 
 export interface LinesReport {
@@ -25,11 +21,9 @@ export interface LinesReport {
 }
 
 /**
- * Reads a log line by line in bounded memory. It handles UTF-8 (invalid bytes stay readable), UTF-16 (by byte order
- * mark or pattern) and compression. Line endings, a byte order mark, holes and the torn record before a hole are
- * dropped; stray NULs stay. An unterminated last line counts. Each line is a separate string, so keeping one does not
- * retain its chunk. A corrupt archive, or a file that shrinks or cannot be opened, yields what was readable and a
- * warning.
+ * Reads a log line by line in bounded memory. Line endings, holes and the torn record before a hole are dropped; stray
+ * NULs stay. An unterminated last line counts. A corrupt archive, or a file that shrinks or cannot be opened, yields
+ * what was readable and a warning.
  * @param onLine receives the text and its line number, from 1; `false` stops reading
  * @throws the reason of the signal when aborted, and what `onLine` throws
  */
@@ -55,11 +49,8 @@ export async function readLines(
   return {
     lines: splitter.lines,
     bytes,
-    isIncomplete: problem !== undefined || decoder.problems.truncatedJson.count > 0,
+    isIncomplete: problem !== undefined || decoder.has('truncatedJson', 'utf16'),
     endsMidLine: problem === undefined && splitter.endsMidLine,
-    warnings: [
-      ...(problem === undefined ? [] : [`${file.name} ${problem}`]),
-      ...lineWarnings(file.name, decoder.problems, decoder),
-    ],
+    warnings: [...(problem === undefined ? [] : [`${file.name} ${problem}`]), ...decoder.warnings(file.name)],
   };
 }

@@ -1,8 +1,8 @@
 import type { Dirent } from 'node:fs';
 import { opendir, realpath, stat } from 'node:fs/promises';
-import { join } from 'node:path';
-import { errorReason } from '../../common/problems.ts';
-import { type GlobPattern, isMatched, nextStates, startStates } from './glob-pattern.ts';
+import { join, posix } from 'node:path';
+import { errorReason, type GroupedWarnings } from '../../common/problems.ts';
+import type { GlobPattern } from './glob-pattern.ts';
 
 const IGNORED_FOLDERS = new Set(['.git', '.hg', '.svn', 'node_modules', 'dsdebug-entries', '__MACOSX']);
 
@@ -11,101 +11,87 @@ export function isIgnoredFolder(name: string): boolean {
   return IGNORED_FOLDERS.has(name);
 }
 
-/** A regular file found by the walk. */
-export interface WalkedFile {
+/** A file or folder found by the walk. */
+export interface WalkedPath {
   path: string;
   realPath: string;
-  /** Whether it was reached through a symbolic link below the starting folder. */
-  linked: boolean;
+  /** The real location of the last symbolic link that led to it, below the starting folder. */
+  link: string | undefined;
 }
 
 export interface WalkOptions {
-  /** Selects files. A folder that it matches is read in full. */
-  pattern?: GlobPattern;
   mayRead?: ((realPath: string) => boolean) | undefined;
   signal?: AbortSignal | undefined;
-  /** Called for each entry that cannot be followed. */
-  onProblem: (problem: string, path: string) => void;
-  /** Called for each selected entry that cannot hold logs. */
-  onIgnored?: (reason: string, path: string) => void;
+  problems: GroupedWarnings;
 }
 
-type Entry = (WalkedFile & { kind: 'file' | 'folder' }) | { kind: 'ignored'; path: string; reason: string };
-
-const NOT_REGULAR = 'not a regular file';
-
-interface PendingFolder extends WalkedFile {
-  /** The states of the glob matcher; undefined if everything below is selected. */
-  states: ReadonlySet<number> | undefined;
+interface PendingFolder extends WalkedPath {
+  /** Its path below the starting folder; undefined if everything in it is selected. */
+  unmatched: string | undefined;
 }
 
 /**
  * Streams the regular files under a folder in no particular order. Symbolic links are followed if their target may be
- * read, and each folder is entered once. Sockets, FIFOs, devices, and version control and package folders are skipped.
+ * read. Sockets, FIFOs, devices, and version control and package folders are skipped.
+ * @param pattern selects files; a folder that it matches is read in full
  */
 export async function* walkFolder(
-  path: string,
-  realPath: string,
+  start: WalkedPath,
+  pattern: GlobPattern | undefined,
   options: WalkOptions,
-): AsyncGenerator<WalkedFile> {
-  const { pattern } = options;
+): AsyncGenerator<WalkedPath> {
+  const { signal, problems } = options;
   const entered = new Set<string>();
-  const open: PendingFolder[] = [{ path, realPath, linked: false, states: pattern && startStates(pattern) }];
+  const open: PendingFolder[] = [{ ...start, unmatched: pattern && '' }];
   for (let folder = open.pop(); folder !== undefined; folder = open.pop()) {
-    // A link may lead to a folder again in another matcher state. Both are finite, so the walk ends.
-    const visit = `${[...(folder.states ?? [])].join(' ')} ${folder.realPath}`;
+    // A glob may match the name of a link and not that of its target, so it enters a folder once through each link.
+    const visit = folder.unmatched === undefined ? folder.realPath : `${folder.link}\0${folder.realPath}`;
     if (entered.has(visit)) continue;
     entered.add(visit);
-    for await (const entry of listFolder(folder, options)) {
-      options.signal?.throwIfAborted();
-      const states = folder.states && pattern && nextStates(pattern, folder.states, entry.name);
-      if (states?.size === 0) continue;
-      const matched = states === undefined || pattern === undefined || isMatched(pattern, states);
-      const found = await resolveEntry(entry, folder, options);
-      if (found?.kind === 'file' && matched) yield found;
-      else if (found?.kind === 'folder') open.push({ ...found, states: matched ? undefined : states });
-      else if (found?.kind === 'ignored' && matched) options.onIgnored?.(found.reason, found.path);
+    for await (const entry of listFolder(folder.path, options)) {
+      signal?.throwIfAborted();
+      const below = posix.join(folder.unmatched ?? '', entry.name);
+      const isSelected = folder.unmatched === undefined || pattern?.match(below) === true;
+      if (!isSelected && !pattern?.match(below, true)) continue;
+      const { found, type } = (await resolveEntry(entry, folder, options)) ?? {};
+      if (found === undefined || type === undefined) continue;
+      if (type.isDirectory() && !isIgnoredFolder(entry.name))
+        open.push({ ...found, unmatched: isSelected ? undefined : below });
+      else if (isSelected && type.isFile()) yield found;
+      else if (isSelected)
+        problems.addQuietly(
+          type.isDirectory() ? 'folder of tools or packages' : 'not a regular file',
+          found.path,
+        );
     }
   }
 }
 
-async function* listFolder(folder: PendingFolder, options: WalkOptions): AsyncGenerator<Dirent> {
+async function* listFolder(path: string, { signal, problems }: WalkOptions): AsyncGenerator<Dirent> {
   try {
-    yield* await opendir(folder.path, { bufferSize: 1024 });
+    yield* await opendir(path, { bufferSize: 1024 });
   } catch (error) {
-    options.signal?.throwIfAborted();
-    options.onProblem(`folder not read, ${errorReason(error)}`, folder.path);
+    signal?.throwIfAborted();
+    problems.add(`folder not read, ${errorReason(error)}`, path);
   }
 }
 
+/** Where an entry leads and what is there. Undefined, with a warning, for a link that cannot be followed. */
 async function resolveEntry(
   entry: Dirent,
-  folder: PendingFolder,
-  options: WalkOptions,
-): Promise<Entry | undefined> {
+  folder: WalkedPath,
+  { mayRead, problems }: WalkOptions,
+): Promise<{ found: WalkedPath; type: Pick<Dirent, 'isFile' | 'isDirectory'> } | undefined> {
   const path = join(folder.path, entry.name);
-  if (entry.isSymbolicLink()) return resolveLink(path, options);
-  const { linked } = folder;
-  const realPath = join(folder.realPath, entry.name);
-  if (entry.isFile()) return { kind: 'file', path, realPath, linked };
-  if (!entry.isDirectory()) return { kind: 'ignored', path, reason: NOT_REGULAR };
-  if (isIgnoredFolder(entry.name)) return { kind: 'ignored', path, reason: 'folder of tools or packages' };
-  return { kind: 'folder', path, realPath, linked };
-}
-
-async function resolveLink(path: string, options: WalkOptions): Promise<Entry | undefined> {
+  const location = join(folder.realPath, entry.name);
+  if (!entry.isSymbolicLink()) return { found: { path, realPath: location, link: folder.link }, type: entry };
   try {
     const realPath = await realpath(path);
-    if (options.mayRead?.(realPath) === false) {
-      options.onProblem('symbolic link to outside the allowed folders, not followed', path);
-      return undefined;
-    }
-    const stats = await stat(realPath);
-    if (stats.isFile()) return { kind: 'file', path, realPath, linked: true };
-    if (stats.isDirectory()) return { kind: 'folder', path, realPath, linked: true };
-    return { kind: 'ignored', path, reason: NOT_REGULAR };
+    if (mayRead?.(realPath) !== false)
+      return { found: { path, realPath, link: location }, type: await stat(realPath) };
+    problems.add('symbolic link to outside the allowed folders, not followed', path);
   } catch {
-    options.onProblem('broken symbolic link', path);
-    return undefined;
+    problems.add('broken symbolic link', path);
   }
+  return undefined;
 }

@@ -1,92 +1,77 @@
-import type { Transform } from 'node:stream';
-import zlib from 'node:zlib';
 import { Decompress } from 'fzstd';
 import { takeTurns } from '../../common/take-turns.ts';
-
-type Sink = (chunk: Buffer) => boolean;
-
-/** Decodes one frame, given block by block; `end` takes the frame's checksum if it has one. */
-interface FrameDecoder {
-  write(bytes: Buffer): Promise<void> | void;
-  end(checksum: Buffer | undefined): Promise<void> | void;
-  close(): void;
-}
 
 const FRAME_MAGIC = 0xfd2fb528;
 const SKIPPABLE_MAGIC = 0x184d2a5;
 const RLE_BLOCK = 1;
 const MAX_BLOCK_BYTES = 128 * 1024;
-/** The default limit of the `zstd` tool. Decoders allocate the window that a header asks for. */
+/** The default limit of the `zstd` tool. The decoder allocates the window that a header asks for. */
 const MAX_WINDOW_BYTES = 128 * 1024 * 1024;
 /** Four compressed bytes can stand for a whole block, so the head is decoded in small steps. */
 const HEAD_STEP_BYTES = 256;
 
+let xxhash: ReturnType<typeof import('xxhash-wasm').default> | undefined;
+
+/** Whether data starts with a zstd frame, or with one that is to be skipped. */
+export function isZstd(head: Buffer): boolean {
+  return head.readUInt32LE(0) === FRAME_MAGIC || head.readUInt32LE(0) >>> 4 === SKIPPABLE_MAGIC;
+}
+
 /**
- * Decompresses zstd with Node's own decoder where it has one (22.15 and later), else with fzstd. The frames are walked
- * here (RFC 8878, 3.1) because neither notices every fault: Node accepts a truncated frame and stops after the first,
- * and fzstd ignores checksums.
+ * Decompresses zstd with fzstd. The frames are walked here (RFC 8878, 3.1), because fzstd neither verifies checksums
+ * nor limits its memory.
  * @throws where the data is truncated or corrupt
  */
-export async function decompressZstd(chunks: AsyncIterable<Buffer>, sink: Sink): Promise<void> {
+export async function* decompressZstd(chunks: AsyncIterable<Buffer>): AsyncGenerator<Uint8Array> {
   const input = new ByteQueue(chunks);
-  let wanted = true;
-  const take: Sink = (chunk) => {
-    wanted &&= chunk.length === 0 || sink(chunk);
-    return wanted;
-  };
-  while (wanted && (await input.hasMore())) {
+  while (await input.hasMore()) {
     const magic = await input.take(4);
-    if (magic.readUInt32LE(0) >>> 4 === SKIPPABLE_MAGIC)
-      await input.skip((await input.take(4)).readUInt32LE(0));
-    else await decodeFrame(magic, input, take, () => wanted);
+    if (!isZstd(magic)) throw new Error('data that is not a zstd frame');
+    if (magic.readUInt32LE(0) === FRAME_MAGIC) yield* decodeFrame(magic, input);
+    else await input.skip((await input.take(4)).readUInt32LE(0));
   }
 }
 
-/** The first block of zstd data; empty where it is corrupt. */
+/** The first block of zstd data. @throws where it is corrupt */
 export function zstdHead(head: Buffer): Buffer {
+  if (head.readUInt32LE(0) === FRAME_MAGIC) checkWindow(head);
   let first: Uint8Array | undefined;
-  try {
-    if (head.readUInt32LE(0) === FRAME_MAGIC) checkWindow(head);
-    const decoder = new Decompress((block) => {
-      if (block.length > 0) first ??= block;
-    });
-    for (let at = 0; at < head.length && first === undefined; at += HEAD_STEP_BYTES)
-      decoder.push(head.subarray(at, at + HEAD_STEP_BYTES));
-  } catch {
-    // Reading the file reports the fault.
-  }
+  const decoder = new Decompress((block) => {
+    if (block.length > 0) first ??= block;
+  });
+  for (let at = 0; at < head.length && first === undefined; at += HEAD_STEP_BYTES)
+    decoder.push(head.subarray(at, at + HEAD_STEP_BYTES));
   return Buffer.from(first ?? []);
 }
 
-async function decodeFrame(
-  magic: Buffer,
-  input: ByteQueue,
-  sink: Sink,
-  isWanted: () => boolean,
-): Promise<void> {
-  if (magic.readUInt32LE(0) !== FRAME_MAGIC) throw new Error('data that is not a zstd frame');
+async function* decodeFrame(magic: Buffer, input: ByteQueue): AsyncGenerator<Uint8Array> {
   const start = Buffer.concat([magic, await input.take(1)]);
   const descriptor = start.readUInt8(4);
   const header = Buffer.concat([start, await input.take(headerBytes(descriptor) - start.length)]);
   checkWindow(header);
-  const hasChecksum = (descriptor & 4) !== 0;
-  const decoder = nativeDecoder(sink) ?? (await portableDecoder(sink, hasChecksum));
-  try {
-    await decoder.write(header);
-    for (let isLast = false; !isLast; ) {
-      await takeTurns();
-      if (!isWanted()) return;
-      const blockHeader = await input.take(3);
-      const bits = blockHeader.readUIntLE(0, 3);
-      if (bits >>> 3 > MAX_BLOCK_BYTES) throw new Error('invalid block size');
-      isLast = (bits & 1) === 1;
-      const body = await input.take(((bits >>> 1) & 3) === RLE_BLOCK ? 1 : bits >>> 3);
-      await decoder.write(Buffer.concat([blockHeader, body]));
-    }
-    await decoder.end(hasChecksum ? await input.take(4) : undefined);
-  } finally {
-    decoder.close();
+  xxhash ??= import('xxhash-wasm').then((module) => module.default());
+  const hash = (await xxhash).create64();
+  const blocks: Uint8Array[] = [];
+  const decoder = new Decompress((block) => {
+    hash.update(block);
+    blocks.push(block);
+  });
+  decoder.push(header);
+  for (let isLast = false; !isLast; ) {
+    await takeTurns();
+    const blockHeader = await input.take(3);
+    const bits = blockHeader.readUIntLE(0, 3);
+    if (bits >>> 3 > MAX_BLOCK_BYTES) throw new Error('invalid block size');
+    isLast = (bits & 1) === 1;
+    const body = await input.take(((bits >>> 1) & 3) === RLE_BLOCK ? 1 : bits >>> 3);
+    decoder.push(Buffer.concat([blockHeader, body]));
+    yield* blocks.splice(0);
   }
+  const checksum = await input.take((descriptor & 4) === 0 ? 0 : 4);
+  decoder.push(checksum, true);
+  yield* blocks;
+  if (checksum.length > 0 && checksum.readUInt32LE(0) !== Number(BigInt.asUintN(32, hash.digest())))
+    throw new Error('the checksum does not match');
 }
 
 const isSingleSegment = (descriptor: number): boolean => (descriptor & 0x20) !== 0;
@@ -108,48 +93,6 @@ function checkWindow(header: Buffer): void {
   } else if (descriptor >>> 6 === 2) bytes = header.readUInt32LE(sizeAt);
   else if (descriptor >>> 6 === 3) bytes = Number(header.readBigUInt64LE(sizeAt));
   if (bytes > MAX_WINDOW_BYTES) throw new Error('it needs more than 128 MiB of memory; decompress it first');
-}
-
-function nativeDecoder(sink: Sink): FrameDecoder | undefined {
-  const create: unknown = Reflect.get(zlib, 'createZstdDecompress');
-  if (typeof create !== 'function') return undefined;
-  const stream: Transform = create({ chunkSize: MAX_BLOCK_BYTES });
-  let fail: (error: unknown) => void = () => {};
-  stream.on('data', sink).on('error', (error) => fail(error));
-  return {
-    write: (bytes) =>
-      new Promise((resolve, reject) => {
-        fail = reject;
-        stream.write(bytes, (error) => (error ? reject(error) : resolve()));
-      }),
-    end: (checksum) =>
-      new Promise((resolve, reject) => {
-        fail = reject;
-        if (stream.readableEnded) resolve();
-        else stream.once('end', resolve).end(checksum);
-      }),
-    close: () => void stream.destroy(),
-  };
-}
-
-let xxhash: ReturnType<typeof import('xxhash-wasm').default> | undefined;
-
-async function portableDecoder(sink: Sink, hasChecksum: boolean): Promise<FrameDecoder> {
-  if (hasChecksum) xxhash ??= import('xxhash-wasm').then((module) => module.default());
-  const hash = hasChecksum ? (await xxhash)?.create64() : undefined;
-  const decoder = new Decompress((block) => {
-    hash?.update(block);
-    sink(Buffer.from(block.buffer, block.byteOffset, block.byteLength));
-  });
-  return {
-    write: (bytes) => decoder.push(bytes),
-    end(checksum) {
-      decoder.push(checksum ?? new Uint8Array(0), true);
-      if (hash !== undefined && checksum?.readUInt32LE(0) !== Number(BigInt.asUintN(32, hash.digest())))
-        throw new Error('the checksum does not match');
-    },
-    close: () => {},
-  };
 }
 
 /** Reads exact numbers of bytes from chunks of any size. */

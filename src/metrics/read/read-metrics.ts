@@ -196,7 +196,6 @@ async function readUnlessTable(input: MetricsFile): Promise<TableLayout | undefi
     input.run.isPartial = true;
     throw new UserError(problem);
   }
-  head = head.replace(/^\ufeff/, '');
   if (findSpanHeader(head) !== undefined) throw new UserError(HOLDS_TRACES);
   if (isCallGraph(head)) return void input.run.graphs.push(await readCallGraph(input, head));
   const format =

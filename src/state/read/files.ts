@@ -1,4 +1,6 @@
 /** Finds snapshot files and reads their text. Unlike logs, files with equal content are separate nodes. */
+
+import { isUtf8 } from 'node:buffer';
 import { relative, sep } from 'node:path';
 import { GroupedWarnings } from '../../common/problems.ts';
 import type { RunContext } from '../../common/run-context.ts';
@@ -8,7 +10,7 @@ import type { Located } from '../../input/files/content.ts';
 import { InputOpener, streamName } from '../../input/files/open-inputs.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import { COMPRESSED, type Dialect, detectDialects, FORMAT_NAMES, isClientError } from './formats.ts';
-import { decodeBytes, MalformedSnapshot } from './text.ts';
+import { MalformedSnapshot } from './text.ts';
 
 export interface SnapshotFile extends Located, Dialect {
   /** Relative to the root, with forward slashes. */
@@ -119,11 +121,8 @@ async function readUpTo(
       text: '',
       problem: `is larger than ${MAX_SNAPSHOT_MIB} MiB: export and compare one part of the state at a time`,
     };
-  return { text: decode(Buffer.concat(chunks), takesPart).replace(PASSWORD_WARNING, ''), problem };
-}
-
-/** The text without its byte order mark. A part may end inside a character. */
-function decode(bytes: Buffer, isPart: boolean): string {
-  const start = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? 3 : 0;
-  return isPart ? bytes.toString('utf8', start) : decodeBytes(bytes.subarray(start));
+  const text = Buffer.concat(chunks);
+  // Different invalid bytes would decode to the same character, and compare as equal.
+  const invalid = takesPart || isUtf8(text) ? undefined : 'is not valid UTF-8: save or convert it as UTF-8';
+  return { text: text.toString().replace(PASSWORD_WARNING, ''), problem: problem ?? invalid };
 }

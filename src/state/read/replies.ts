@@ -1,8 +1,10 @@
 /** What redis-cli and etcdctl print: numbered items, one line of quoted items, or one item a line. */
+
+import { isUtf8 } from 'node:buffer';
 import { textAt } from '../../common/safety/secrets/redaction.ts';
 import { typedScalar } from '../scalars.ts';
 import { type Fields, MAX_DEPTH, setField, type Value } from '../value.ts';
-import { decodeBytes, forEachLine, MalformedSnapshot } from './text.ts';
+import { forEachLine, MalformedSnapshot } from './text.ts';
 
 /** The start of a reply as redis-cli prints it on a terminal. */
 export const NUMBERED_REPLY =
@@ -54,10 +56,14 @@ function readItem(text: string): Value {
   return text
     .slice(1, -1)
     .replace(/(?:\\x[\da-f]{2})+|\\(.)/g, (escaped, char?: string) =>
-      char === undefined
-        ? decodeBytes(Buffer.from(escaped.replaceAll('\\x', ''), 'hex'))
-        : (ESCAPES[char] ?? escaped),
+      char === undefined ? decodeEscapes(escaped) : (ESCAPES[char] ?? escaped),
     );
+}
+
+/** The text that `\xc3\xa9` stands for. Bytes that are not UTF-8 stay escaped, so that different ones stay different. */
+function decodeEscapes(escaped: string): string {
+  const bytes = Buffer.from(escaped.replaceAll('\\x', ''), 'hex');
+  return isUtf8(bytes) ? bytes.toString() : escaped;
 }
 
 /** The numbers of one list end in one column, and a nested list starts on the line of its parent's number. */

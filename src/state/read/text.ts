@@ -1,15 +1,9 @@
 /** What the readers share: lines, positions, names and the error for a malformed text. */
-import { isUtf8 } from 'node:buffer';
 import { isDigit } from '../../common/chars.ts';
 import { detach } from '../../common/shorten.ts';
 
 /** A snapshot that cannot be compared. The message says why, and reads well after the file's name and a colon. */
 export class MalformedSnapshot extends Error {}
-
-/** UTF-8, else Latin-1, in which different bytes at least stay different. */
-export function decodeBytes(bytes: Buffer): string {
-  return bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1');
-}
 
 /** `line 3, column 7` for an offset into a text. */
 export function describePosition(text: string, offset: number): string {

@@ -5,15 +5,8 @@ import { NEWLINE } from '../../common/chars.ts';
 import { increment } from '../../common/counting.ts';
 import { MIB } from '../../common/quantity.ts';
 import { fileContent } from '../../input/files/content.ts';
-import {
-  encodingOf,
-  type KnownEncoding,
-  LineDecoder,
-  lineWarnings,
-  MARK_BYTES,
-  startsWithMark,
-  textEnd,
-} from '../../input/files/line-decoder.ts';
+import { utf8MarkBytes } from '../../input/files/encoding.ts';
+import { encodingOf, type KnownEncoding, LineDecoder, textEnd } from '../../input/files/line-decoder.ts';
 import type { FileReport, LogEvent, LogFile } from '../../logs/event.ts';
 import { isJsonRecord, ownLine } from '../../logs/fields/record-values.ts';
 import { isPartialCriLine, oversizedWarnings } from '../../logs/formats/envelopes/partial-lines.ts';
@@ -96,7 +89,7 @@ export class FileScan implements LineSource {
     const skipped = log.exported?.lines;
     // The last line that took a shortcut: where it starts, the rows before it, and whether it is bare.
     let [lastStart, rowsBefore, wasBare] = [-1, 0, false];
-    let start = offset === 0 && startsWithMark(bytes, 0) ? MARK_BYTES : 0;
+    let start = offset === 0 ? utf8MarkBytes(bytes) : 0;
     while (start < bytes.length) {
       const feed = bytes.indexOf(NEWLINE, start);
       const stop = feed < 0 ? bytes.length : feed;
@@ -150,7 +143,6 @@ export class FileScan implements LineSource {
     const { joiner } = pipeline;
     pipeline.end();
     this.file.endRow = this.#table.rows;
-    const { problems } = this.#decoder;
     const report: FileReport = {
       lines: this.lines,
       bytes: endOffset,
@@ -159,10 +151,10 @@ export class FileScan implements LineSource {
       unparsed: joiner.unparsed,
       formats: this.#countFormats(),
       ...(this.context.skipped && { skipped: this.context.skipped }),
-      ...((problem !== undefined || problems.truncated.count > 0) && { isIncomplete: true }),
+      ...((problem !== undefined || this.#decoder.has('truncated', 'utf16')) && { isIncomplete: true }),
       warnings: [
         ...(problem === undefined ? [] : [`${log.name} ${problem}`]),
-        ...lineWarnings(log.name, problems, this.#decoder),
+        ...this.#decoder.warnings(log.name),
         ...pipeline.warnings,
         ...oversizedWarnings(log.name, joiner.oversized),
         ...documentWarnings(log.name, this.context),

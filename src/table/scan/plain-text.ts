@@ -3,21 +3,14 @@
 import { errorMessage } from '../../common/problems.ts';
 import { detectCompression } from '../../input/files/compression.ts';
 import type { Content } from '../../input/files/content.ts';
-import { Utf8Converter } from '../../input/files/encoding.ts';
+import { endsLinesWithCr, markedUtf16 } from '../../input/files/encoding.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import { type Spool, SpoolError } from '../../input/files/spool.ts';
 import type { LogFile } from '../../logs/event.ts';
 
-/**
- * Whether bytes from the start of a line are UTF-8 with line feeds. A file may switch to UTF-16 at any line, which
- * shows as NULs.
- */
-export function isPlain(bytes: Buffer, isFirst: boolean): boolean {
-  if (isFirst ? detectCompression(bytes) !== undefined : !bytes.includes(0)) return !isFirst;
-  const converter = new Utf8Converter(!isFirst);
-  converter.push(bytes);
-  converter.end();
-  return converter.isVerbatim;
+/** Whether a file that starts with these bytes is UTF-8 with line feeds. */
+export function isPlain(head: Buffer): boolean {
+  return detectCompression(head) === undefined && markedUtf16(head) === undefined && !endsLinesWithCr(head);
 }
 
 /** Decompresses and converts a file into a spool. `problem` says why the text is incomplete, and follows the file's name. */

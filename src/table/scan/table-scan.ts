@@ -116,7 +116,7 @@ export class TableScan {
       return 0;
     }
     const chunk = this.#read(open);
-    if (chunk !== undefined && !open.isSpooled && !isPlain(chunk.bytes, offset === 0)) {
+    if (chunk !== undefined && offset === 0 && !open.isSpooled && !isPlain(chunk.bytes)) {
       this.#startSpooling(open, context);
       return 0;
     }
@@ -188,7 +188,7 @@ export class TableScan {
       if (bytes.length < wanted || offset + wanted === size) return { bytes, next: size, size };
       const end = bytes.lastIndexOf(NEWLINE) + 1;
       if (end > 0) return { bytes: bytes.subarray(0, end), next: offset + end, size };
-      if (!isPlain(bytes, offset === 0) || length > MAX_LINE_BYTES)
+      if ((offset === 0 && !isPlain(bytes)) || length > MAX_LINE_BYTES)
         return { bytes, next: nextLine(content, offset + wanted, size), size };
     }
     return undefined;

@@ -90,7 +90,7 @@ async function readStart(
     },
     signal ? { signal } : {},
   );
-  const text = new TextDecoder().decode(Buffer.concat(parts)).replace(/\r\n?/g, '\n');
+  const text = Buffer.concat(parts).toString().replace(/\r\n?/g, '\n');
   return { text, isTruncated: bytes > maxBytes, problem };
 }
 

@@ -24,9 +24,9 @@ async function linesOf(bytes: Buffer): Promise<string[]> {
 
 describe('textLines', () => {
   it.each(Object.entries(ENCODERS))(
-    'reads %s with or without a byte order mark and CRLF',
-    async (_name, encode) => {
-      for (const mark of ['', '\uFEFF']) {
+    'reads %s with a byte order mark, and with or without CRLF',
+    async (name, encode) => {
+      for (const mark of name === 'UTF-8' ? ['', '\uFEFF'] : ['\uFEFF']) {
         for (const end of ['\n', '\r\n']) {
           const lines = await linesOf(
             encode(mark + RECORDS.map((record) => JSON.stringify(record) + end).join('')),
@@ -36,6 +36,12 @@ describe('textLines', () => {
       }
     },
   );
+
+  it('names UTF-16 without a byte order mark', async () => {
+    await expect(linesOf(Buffer.from(JSON.stringify(RECORDS[1]), 'utf16le'))).rejects.toThrow(
+      /UTF-16 without/,
+    );
+  });
 
   it('keeps a line of several megabytes whole', async () => {
     const lines = await linesOf(Buffer.from(`${'x'.repeat(5_000_000)}\nlast`));

@@ -1,23 +1,13 @@
+import { symlinkSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import {
-  type GlobPattern,
-  isGlob,
-  isMatched,
-  nextStates,
-  parseGlob,
-  startStates,
-} from '../../../src/input/files/glob-pattern.ts';
+import { GroupedWarnings } from '../../../src/common/problems.ts';
+import { collectPaths } from '../../../src/input/files/collect-paths.ts';
+import { parseGlob } from '../../../src/input/files/glob-pattern.ts';
+import { temporaryFolder } from './temporary-folder.ts';
 
 function matches(glob: string, path: string): boolean {
-  return parseGlob(glob).some((pattern) => matchesPattern(pattern, path));
-}
-
-function matchesPattern(pattern: GlobPattern, path: string): boolean {
-  const base = pattern.base === '/' ? '/' : `${pattern.base}/`;
-  if (!path.startsWith(base)) return false;
-  let states = startStates(pattern);
-  for (const name of path.slice(base.length).split('/')) states = nextStates(pattern, states, name);
-  return isMatched(pattern, states);
+  return parseGlob(glob).some(({ base, match }) => path.startsWith(base) && match(path.slice(base.length)));
 }
 
 describe('parseGlob', () => {
@@ -57,7 +47,7 @@ describe('parseGlob', () => {
   });
 
   it('takes the folder before the first wildcard as base', () => {
-    expect(parseGlob('/a/b\\[1]/c*/d')[0]?.base).toBe('/a/b[1]');
+    expect(parseGlob('/a/b\\[1]/c*/d')[0]?.base).toBe('/a/b[1]/');
     expect(parseGlob('/*')[0]?.base).toBe('/');
   });
 
@@ -67,9 +57,34 @@ describe('parseGlob', () => {
   });
 });
 
-describe('isGlob', () => {
-  it('distinguishes globs from plain paths', () => {
-    expect(['/a/*.log', 'a?', '[ab]', '{a,b}'].every(isGlob)).toBe(true);
-    expect(['/a/b.log', 'a-b_c (1).log', '~/x', ''].some(isGlob)).toBe(false);
+describe('a glob on disk', () => {
+  async function select(glob: string, baseFolder: string): Promise<string[]> {
+    const mayRead = (path: string): boolean => path.startsWith(baseFolder);
+    const options = { baseFolder, mayRead, maxFiles: 99, problems: new GroupedWarnings() };
+    const { candidates } = await collectPaths([glob], options);
+    return Array.from(candidates.values(), ({ path }) => relative(baseFolder, path)).sort();
+  }
+
+  it('takes the name of the base folder literally', async () => {
+    const folder = temporaryFolder({
+      'a[1]{x,y}*/n1/a.log': '',
+      'a[1]{x,y}*/n2/a.log': '',
+      'a1x/n1/b.log': '',
+    });
+    for (const glob of ['*/*.log', 'n{1,2}', 'n{1..2}/a.log', 'n?/'])
+      expect(await select(glob, join(folder, 'a[1]{x,y}*'))).toEqual(['n1/a.log', 'n2/a.log']);
+  });
+
+  it('matches the name of a link, ends in a loop of links, and follows none to the outside', async () => {
+    const folder = temporaryFolder({ 'v2/logs/a.log': '' });
+    symlinkSync(join(folder, 'v2'), join(folder, 'current'));
+    symlinkSync(folder, join(folder, 'v2/loop'));
+    symlinkSync(temporaryFolder({ 'logs/secret.log': '' }), join(folder, 'out'));
+    expect(await select('**/current/logs/*.log', folder)).toEqual([
+      expect.stringMatching(/current\/logs\/a\.log$/),
+    ]);
+    expect(await select('**/*.log', folder)).toHaveLength(1);
+    for (const glob of ['out/logs/*.log', '../*/logs/*.log', '{v2,..}/*'])
+      await expect(select(glob, folder)).rejects.toThrow('outside the allowed folders');
   });
 });

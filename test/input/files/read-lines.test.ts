@@ -91,30 +91,40 @@ describe('readLines', () => {
       Buffer.from([0xe6, 0x97, 10]),
     ]);
     const { texts, warnings } = await read(Buffer.concat([bytes, Buffer.from('日'), Buffer.from([0xff])]));
-    expect(texts.slice(0, 3)).toEqual(['café', 'plain', '日本ÿ']);
+    expect(texts.slice(0, 3)).toEqual(['caf\ufffd', 'plain', '日本ÿ']);
     expect(texts[4]).toBe('日\ufffd');
     expect(warnings).toEqual([
       expect.stringMatching(/^a\.log: 3 lines \(first: line 1\) are not valid UTF-8/),
     ]);
   });
 
-  it('reads UTF-16 of both orders, by mark and by pattern', async () => {
+  it('reads UTF-16 of both orders, by its byte order mark', async () => {
     const text = 'one\r\ntwö 日本\nthree';
     const expected = ['one', 'twö 日本', 'three'];
-    const little = Buffer.from(text, 'utf16le');
     const markedLittle = Buffer.from(`\ufeff${text}`, 'utf16le');
-    for (const bytes of [
-      little,
-      Buffer.from(little).swap16(),
-      markedLittle,
-      Buffer.from(markedLittle).swap16(),
-    ]) {
+    for (const bytes of [markedLittle, Buffer.from(markedLittle).swap16()]) {
       const { texts, warnings } = await read(bytes);
       expect(texts).toEqual(expected);
       expect(warnings).toEqual([]);
     }
     const long = manyLines.slice(0, 20_000).join('\n');
     expect((await read(Buffer.from(`\ufeff${long}`, 'utf16le').swap16())).texts.join('\n')).toBe(long);
+  });
+
+  it('reports lines in a second encoding as lost', async () => {
+    const line = '2026-11-03 13:00:04 INFO the order was saved\r\n';
+    const appended = await read(Buffer.concat([Buffer.from(line), Buffer.from(line.repeat(2), 'utf16le')]));
+    expect(appended.texts.filter(Boolean)).toEqual([line.trim()]);
+    expect(appended).toMatchObject({
+      isIncomplete: true,
+      warnings: [expect.stringContaining('2 lines (first: line 2) are UTF-16')],
+    });
+    expect(
+      await read(Buffer.concat([Buffer.from(`\ufeff${line}`, 'utf16le'), Buffer.from(line)])),
+    ).toMatchObject({
+      isIncomplete: true,
+      warnings: [expect.stringContaining('is UTF-16 with lines in another encoding')],
+    });
   });
 
   it('keeps NULs inside a line and drops a hole before it', async () => {

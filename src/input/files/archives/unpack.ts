@@ -22,7 +22,7 @@ export interface UnpackOptions {
   deadlineMs: number;
 }
 
-interface Run extends Unpacked {
+interface Unpacking extends Unpacked {
   spool: Spool;
   limits: UnpackLimits;
   isLate: boolean;
@@ -53,16 +53,20 @@ export async function unpack(
 
   const start = spool.size;
   const limits = new UnpackLimits(spool, inspection.bytes, signal, deadlineMs);
-  const run: Run = { members: [], problems: [], spool, limits, isLate: false };
+  const unpacking: Unpacking = { members: [], problems: [], spool, limits, isLate: false };
   try {
-    await unpackLevel(file, inspection, '', 1, run);
+    await unpackLevel(file, inspection, '', 1, unpacking);
   } catch (error) {
     spool.truncate(start);
     if (!(error instanceof SpoolError)) throw error;
     return { members: [], problems: [{ name: '', problem: `not read, ${error.message}` }] };
   }
-  const unpacked: Unpacked = { members: run.members, problems: run.problems, isLate: run.isLate };
-  if (version !== undefined && !run.isLate) {
+  const unpacked: Unpacked = {
+    members: unpacking.members,
+    problems: unpacking.problems,
+    isLate: unpacking.isLate,
+  };
+  if (version !== undefined && !unpacking.isLate) {
     const kept = keptWithSpool.get(spool) ?? [];
     kept.push(unpacked);
     keptWithSpool.set(spool, kept);
@@ -76,28 +80,28 @@ async function unpackLevel(
   { packed, modifiedMs }: Inspection,
   prefix: string,
   depth: number,
-  run: Run,
+  unpacking: Unpacking,
 ): Promise<void> {
-  const writer = new MemberWriter(run.spool, modifiedMs);
+  const writer = new MemberWriter(unpacking.spool, modifiedMs);
   try {
-    if (packed === 'otlp') await (await import('./otlp.ts')).unpackOtlp(file, writer, run.limits);
-    else await (packed === 'zip' ? unpackZip : unpackStream)(file, writer, run.limits);
+    if (packed === 'otlp') await (await import('./otlp.ts')).unpackOtlp(file, writer, unpacking.limits);
+    else await (packed === 'zip' ? unpackZip : unpackStream)(file, writer, unpacking.limits);
   } catch (error) {
     if (!(error instanceof OutOfTime)) throw error;
-    run.isLate = true;
+    unpacking.isLate = true;
     writer.report('not fully unpacked within the time budget: unpack it yourself and pass the folder');
   }
   const under = (name: string): string => (name === '' ? prefix : posix.join(prefix, name));
-  for (const { name, problem } of writer.problems) run.problems.push({ name: under(name), problem });
+  for (const { name, problem } of writer.problems) unpacking.problems.push({ name: under(name), problem });
   for (const { name: own, content } of writer.finish()) {
     if (own.split('/').some(isIgnoredFolder)) continue;
     const name = under(own);
     const member = { path: name || file.path, content };
     const inspection = inspectFile(member);
-    if (inspection.packed === undefined) run.members.push({ name, content });
-    else if (depth < MAX_DEPTH) await unpackLevel(member, inspection, name, depth + 1, run);
+    if (inspection.packed === undefined) unpacking.members.push({ name, content });
+    else if (depth < MAX_DEPTH) await unpackLevel(member, inspection, name, depth + 1, unpacking);
     else
-      run.problems.push({
+      unpacking.problems.push({
         name,
         problem: `not read, archives are nested more than ${MAX_DEPTH} deep: unpack it first`,
       });

@@ -1,27 +1,27 @@
 import { detectCompression } from '../../../input/files/compression.ts';
 import { type Located, type OpenContent, openContent, readPart } from '../../../input/files/content.ts';
-import { toUtf8 } from '../../../input/files/encoding.ts';
+import { markedUtf16, toUtf8 } from '../../../input/files/encoding.ts';
 import { readHead } from '../../../input/files/inspect-file.ts';
 import { END_BYTES } from '../../../input/files/remembered-ends.ts';
 
 export { END_BYTES };
 
-const BYTE_ORDER_MARK = /^\xef\xbb\xbf/;
-
 /** The start of a file's text, one character per UTF-8 byte. Empty if the file cannot be read. */
 export function fileHead(file: Located): string {
-  return peek(file, (content) => toUtf8(readHead(content, END_BYTES).head)).replace(BYTE_ORDER_MARK, '');
+  return peek(file, (content) => toUtf8(readHead(content, END_BYTES).head));
 }
 
 /** The end of a file's text, likewise. A truncated first line is left blank. Empty for a compressed file. */
 export function fileTail(file: Located & { bytes: number }): string {
   return peek(file, (content) => {
-    if (detectCompression(readPart(content, 0, 16)) !== undefined) return Buffer.alloc(0);
+    const start = readPart(content, 0, 16);
+    if (detectCompression(start) !== undefined) return Buffer.alloc(0);
     // UTF-16 characters begin at even positions.
     const from = Math.ceil(Math.max(0, file.bytes - END_BYTES) / 2) * 2;
-    const text = toUtf8(readPart(content, from, file.bytes - from));
+    const mark = start.subarray(0, from > 0 && markedUtf16(start) ? 2 : 0);
+    const text = toUtf8(Buffer.concat([mark, readPart(content, from, file.bytes - from)]));
     return from === 0 ? text : text.subarray(Math.max(0, text.indexOf('\n')));
-  }).replace(BYTE_ORDER_MARK, '');
+  });
 }
 
 /** Up to `length` stored bytes of a file, one character each. Empty if the file cannot be read. */
