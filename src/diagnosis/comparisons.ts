@@ -5,11 +5,11 @@ import { maxBy } from '../common/collections.ts';
 import { contains } from '../common/interval.ts';
 import { listAndCount } from '../common/shorten.ts';
 import { comparePeriods, compareRequests } from '../differences/compare.ts';
-import type { Field, Kind, Side } from '../differences/evidence/evidence.ts';
+import type { ItemField, ItemKind, Side } from '../differences/evidence/evidence.ts';
 import { withoutIncidentals } from '../differences/evidence/fields.ts';
 import { type Judge, Requests } from '../differences/groups/requests.ts';
 import { evidenceOf } from '../differences/read-evidence.ts';
-import { type Row, showing } from '../differences/rows.ts';
+import { type ContrastRow, showing } from '../differences/rows.ts';
 import { compareSettings, MAX_PER_NODE } from '../differences/settings.ts';
 import { roleOf } from '../requests/attributes.ts';
 import type { Trace } from '../requests/request.ts';
@@ -53,7 +53,7 @@ export function sideOf({ access, loaded }: Run, rows: Rows, root: Run): Side {
 
 function statementOf(
   text: string,
-  { file, line }: Pick<Row, 'file' | 'line'>,
+  { file, line }: Pick<ContrastRow, 'file' | 'line'>,
   nodes: string[] = [],
 ): Statement {
   return { topic: 'differences', text, place: { file, line }, period: undefined, nodes };
@@ -74,7 +74,7 @@ async function ofRequests({ run, traces, faults }: Compared): Promise<Statement[
   const evidence = await evidenceOf([sideOf(run, rows, run)], own, run.context);
   const requests = new Requests(evidence.kinds, judgeOf(fault, evidence.kinds));
   // How a request ended is no reason for it, and the row of the requests has its attribute already.
-  const isGiven = (_: Kind, { name, labels }: Field): boolean =>
+  const isGiven = (_: ItemKind, { name, labels }: ItemField): boolean =>
     roleOf(name) === 'outcome' ||
     [...labels.values()].flat().some((label) => apart?.values.some((value) => label.endsWith(`=${value}`)));
   const found = await compareRequests(evidence, requests, isGiven);
@@ -86,7 +86,7 @@ async function ofRequests({ run, traces, faults }: Compared): Promise<Statement[
 
 function judgeOf(
   { problem, writer, routes, period, limitMs, times }: RequestFault,
-  kinds: readonly Kind[],
+  kinds: readonly ItemKind[],
 ): Judge {
   const names = new Set(routes.flatMap((route) => [route, withoutIncidentals(route)]));
   const ofRoutes = kinds.filter(

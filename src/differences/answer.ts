@@ -9,9 +9,9 @@ import { MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import { type DifferenceAnswer, type DifferenceArguments, findDifferencesInput } from './arguments.ts';
 import type { Comparison } from './compare.ts';
 import { MIN_GAP } from './contrast.ts';
-import type { Row } from './rows.ts';
+import type { ContrastRow } from './rows.ts';
 
-interface Outcome extends Pick<DifferenceAnswer, 'root' | 'unit'> {
+interface Compared extends Pick<DifferenceAnswer, 'root' | 'unit'> {
   readonly comparison: Comparison;
   /** What was not read, as clauses. */
   readonly gaps: readonly string[];
@@ -23,7 +23,7 @@ const MAX_WHAT_CHARS = 140;
 /** A call that repeats more than this of the caller's paths takes the room of the rows. */
 const MAX_CALL_BYTES = 400;
 
-export function buildAnswer(outcome: Outcome, args: DifferenceArguments): DifferenceAnswer {
+export function buildAnswer(outcome: Compared, args: DifferenceArguments): DifferenceAnswer {
   const { root, unit, comparison } = outcome;
   const rows = comparison.rows.slice(0, args.limit).map((make) => make());
   const unpaired =
@@ -57,7 +57,7 @@ const NOUNS: Record<DifferenceAnswer['unit'], [one: string, many: string]> = {
   time: ['stretch of time', 'stretches of time'],
 };
 
-function verdictOf({ unit, comparison, gaps }: Outcome, first: Row | undefined): string {
+function verdictOf({ unit, comparison, gaps }: Compared, first: ContrastRow | undefined): string {
   const { groups, rows, detectable, tested, unmeasured, hasOnlyUntested } = comparison;
   const missing = [
     ...gaps,

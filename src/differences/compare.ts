@@ -5,7 +5,7 @@ import { sumBy } from '../common/counting.ts';
 import { counted } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { type Contrast, type ContrastOptions, contrast, MIN_GAP, MIN_TESTED } from './contrast.ts';
-import type { Kind, Side } from './evidence/evidence.ts';
+import type { ItemKind, Side } from './evidence/evidence.ts';
 import type { LineStore } from './evidence/line-store.ts';
 import { subjectOf } from './features/feature.ts';
 import type { Requests } from './groups/requests.ts';
@@ -19,7 +19,7 @@ export interface Evidence {
   readonly sides: readonly Side[];
   readonly lines: LineStore;
   /** Those of lines, spans and metrics. */
-  readonly kinds: readonly Kind[];
+  readonly kinds: readonly ItemKind[];
   readonly context: RunContext;
 }
 

@@ -5,7 +5,7 @@ import { sum } from '../common/counting.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { median } from '../common/statistics/quantile.ts';
 import { takeTurns } from '../common/take-turns.ts';
-import type { Field, Kind } from './evidence/evidence.ts';
+import type { ItemField, ItemKind } from './evidence/evidence.ts';
 import { isFlag, type Probe } from './features/feature.ts';
 import { probesOfKind, type Scale } from './features/of-kind.ts';
 import { probesOfPairs } from './features/of-pairs.ts';
@@ -29,7 +29,7 @@ export interface ContrastOptions {
   readonly scale: Scale;
   readonly context: RunContext;
   /** Whether a field only restates how the groups were chosen. */
-  readonly isGiven?: ((kind: Kind, field: Field) => boolean) | undefined;
+  readonly isGiven?: ((kind: ItemKind, field: ItemField) => boolean) | undefined;
 }
 
 /** More units of a group make a difference no clearer. The figures of a row are of all. */

@@ -15,7 +15,7 @@ import { buildAnswer } from './answer.ts';
 import type { DifferenceAnswer, DifferenceArguments } from './arguments.ts';
 import { type Comparison, comparePeriods, compareRequests, compareRuns } from './compare.ts';
 import type { Side, SourceFile } from './evidence/evidence.ts';
-import { folderOfRun, hasRunFiles, hasRunFolders, type Layout, nodeInRun } from './groups/runs.ts';
+import { folderOfRun, hasRunFiles, hasRunFolders, nodeInRun, type SideFiles } from './groups/runs.ts';
 import { dealItems } from './groups/unit.ts';
 import { readEvidence } from './read-evidence.ts';
 import { selectRequests } from './where.ts';
@@ -143,7 +143,7 @@ function withSlashes(path: string): string {
   return path.replaceAll(sep, '/');
 }
 
-function layoutOf(loaded: LoadedTable, paths: readonly string[], { baseFolder }: TableContext): Layout {
+function layoutOf(loaded: LoadedTable, paths: readonly string[], { baseFolder }: TableContext): SideFiles {
   return {
     files: distinct(filesOf(loaded).map(({ name }) => name)),
     given: paths.map((path) => withSlashes(relative(loaded.inputs.root, resolve(baseFolder, path)))),
@@ -152,7 +152,7 @@ function layoutOf(loaded: LoadedTable, paths: readonly string[], { baseFolder }:
 
 function chooseUnit(
   asked: DifferenceArguments['unit'],
-  [bad, good]: readonly Layout[],
+  [bad, good]: readonly SideFiles[],
 ): { unit: DifferenceAnswer['unit']; runOf(side: number, file: string): string | undefined } {
   if (bad === undefined || good === undefined) return { unit: 'request', runOf: () => '' };
   const hasFolders = [hasRunFolders(bad, good), hasRunFolders(good, bad)];

@@ -1,7 +1,7 @@
 /** Folds the features that tell the same into one row. */
 
 import { maxBy, memoize } from '../common/collections.ts';
-import type { Kind, SourceFile } from './evidence/evidence.ts';
+import type { ItemKind, SourceFile } from './evidence/evidence.ts';
 import { withoutIncidentals } from './evidence/fields.ts';
 import { FEATURE_TYPES } from './features/feature.ts';
 import type { Unit } from './groups/unit.ts';
@@ -28,7 +28,7 @@ function distanceMs({ shown: [first, second] }: Separation): number {
  * units alike are not folded for that, since a cause and the failed assertion do.
  * @param common the kinds that both groups have
  */
-export function fold(all: readonly Separation[], common: readonly Kind[]): Separation[] {
+export function fold(all: readonly Separation[], common: readonly ItemKind[]): Separation[] {
   const used = new Set<unknown>();
   const strongest = all.toSorted(
     (a, b) =>
@@ -56,7 +56,7 @@ const BLOCK_GAP_LINES = 10;
 const ERROR_WORDS = [/(?:Error|Exception)\b/, /\b(?:assert|fail|error|panic)/i];
 
 /** Lines that the same units have, with no common line between them and with one time or none, are a report. Its error stands for it. */
-function foldBlocks(separations: readonly Separation[], common: readonly Kind[]): Separation[] {
+function foldBlocks(separations: readonly Separation[], common: readonly ItemKind[]): Separation[] {
   const placed = separations.flatMap((separation) =>
     separation.shown.map(([{ store }, item]) => {
       const file = store.fileOf(item);

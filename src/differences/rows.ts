@@ -5,11 +5,11 @@ import { duration, percent } from '../common/format-numbers.ts';
 import { counted } from '../common/plural.ts';
 import { median } from '../common/statistics/quantile.ts';
 import type { Example, Side } from './evidence/evidence.ts';
-import { type Feature, isFlag, type Reading } from './features/feature.ts';
+import { type Feature, type FeatureValue, isFlag } from './features/feature.ts';
 import type { Group, Groups, Unit } from './groups/unit.ts';
 import type { Separation } from './separation.ts';
 
-export interface Row {
+export interface ContrastRow {
   readonly what: string;
   readonly bad: string;
   readonly good: string;
@@ -20,14 +20,14 @@ export interface Row {
 }
 
 /** A row that is only worded if there is room for it, since that takes a pass over all units. */
-export type PendingRow = () => Row;
+export type PendingRow = () => ContrastRow;
 
 /** The text and the place of one or two items. The second has its place in the text. */
 export function showing(
   shown: readonly Example[],
   sides: readonly Side[],
   focus?: string,
-): Omit<Row, 'what' | 'bad' | 'good'> {
+): Omit<ContrastRow, 'what' | 'bad' | 'good'> {
   const [first, second] = shown.map(([{ store }, item]) => {
     const { side, name } = store.fileOf(item);
     return {
@@ -45,7 +45,7 @@ export function share(count: number, of: number): string {
 }
 
 /** `3 of 3` against `0 of 37`: the units of which the row is true, among those to which it applies. */
-export function rowOfUnits(separation: Separation, groups: Groups, sides: readonly Side[]): Row {
+export function rowOfUnits(separation: Separation, groups: Groups, sides: readonly Side[]): ContrastRow {
   const { feature, above, below, gap, shown } = separation;
   const figureOf = (group: Group): string => {
     const values: number[] = [];
@@ -72,7 +72,7 @@ export function rowOfPeriods(
   separation: Separation,
   [bad, good]: readonly Unit[],
   sides: readonly Side[],
-): Row {
+): ContrastRow {
   const { feature, shown } = separation;
   const figureOf = (unit: Unit | undefined): string => {
     const { value = Number.NaN, count, of } = readingOf(separation, unit) ?? {};
@@ -90,7 +90,7 @@ export function rowOfPeriods(
   };
 }
 
-function readingOf({ probe, feature }: Separation, unit: Unit | undefined): Reading | undefined {
+function readingOf({ probe, feature }: Separation, unit: Unit | undefined): FeatureValue | undefined {
   return unit && probe.read(unit)[probe.features.indexOf(feature)];
 }
 

@@ -5,7 +5,7 @@ import { distinct, groupBy, maxBy, tally } from '../common/collections.ts';
 import { once } from '../common/once.ts';
 import { isIdName, roleOfField } from '../logs/fields/names.ts';
 import { compactText } from '../table/record-body.ts';
-import type { Example, Kind } from './evidence/evidence.ts';
+import type { Example, ItemKind } from './evidence/evidence.ts';
 import { isIncidentalName, withoutIncidentals } from './evidence/fields.ts';
 import { type LineStore, rowOf } from './evidence/line-store.ts';
 
@@ -44,10 +44,10 @@ const IDENTITY =
  */
 export function compareSettings(
   store: LineStore,
-  kinds: readonly Kind[],
+  kinds: readonly ItemKind[],
   partyOf: (item: number) => string,
 ): OddSetting[] {
-  const isRare = ({ items, isProblem, store: own }: Kind): boolean =>
+  const isRare = ({ items, isProblem, store: own }: ItemKind): boolean =>
     own === store &&
     !isProblem &&
     items.length <= MAX_RECORDS &&

@@ -6,7 +6,7 @@ import { baseName } from '../system/names.ts';
 import { FieldAccess } from '../table/query/field-access.ts';
 import { type FieldCondition, toQuantity } from '../table/query/field-conditions.ts';
 import type { Evidence } from './compare.ts';
-import type { Field, Kind, Store } from './evidence/evidence.ts';
+import type { ItemField, ItemKind, Store } from './evidence/evidence.ts';
 import { type Judge, Requests } from './groups/requests.ts';
 
 /** These say how a request as a whole went, so the spans within it are not tested for them alone. */
@@ -22,7 +22,7 @@ const COMPARED_ITEMS = 50;
 export function selectRequests(
   { kinds, sides, context }: Evidence,
   conditions: readonly FieldCondition[],
-): { requests: Requests; isGiven(kind: Kind, field: Field): boolean } {
+): { requests: Requests; isGiven(kind: ItemKind, field: ItemField): boolean } {
   const readersOf = memoize(({ requests }: Store) =>
     conditions.map(({ field, isNumeric }) => requests?.field(field, isNumeric) ?? (() => undefined)),
   );
@@ -58,7 +58,7 @@ export function selectRequests(
           : 'names a field that no request has';
     throw new UserError(`"where" ${problem}. ${hints.join(' ')}`.trim());
   }
-  const isGiven = (kind: Kind, field: Field): boolean =>
+  const isGiven = (kind: ItemKind, field: ItemField): boolean =>
     !(isOfOutcome && kind.store.requests?.roleOf(kind.items[0] ?? 0) === 'inner') &&
     conditions.some(
       (condition, i) =>
@@ -69,7 +69,11 @@ export function selectRequests(
 }
 
 /** Whether a field has the text of another, or its number in another unit. */
-function isAlias({ items }: Kind, field: Field, read: ((item: number) => unknown) | undefined): boolean {
+function isAlias(
+  { items }: ItemKind,
+  field: ItemField,
+  read: ((item: number) => unknown) | undefined,
+): boolean {
   const step = Math.ceil(items.length / COMPARED_ITEMS);
   const pairs = items.flatMap((item, i) =>
     i % step === 0 && !Number.isNaN(field.read(item))

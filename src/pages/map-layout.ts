@@ -2,23 +2,23 @@
 
 import { groupBy } from '../common/collections.ts';
 
-export interface Link {
+export interface MapLink {
   readonly from: string;
   readonly to: string;
 }
 
 /** An edge as a depth-first walk meets it. `closesCycle` means that it leads back to one of its callers. */
-interface Step<Edge> {
+interface LayoutStep<Edge> {
   edge: Edge;
   depth: number;
   closesCycle: boolean;
 }
 
 /** Visits every edge once, starting at the services that nobody calls. It recurses, so pass at most a few hundred. */
-export function walkEdges<Edge extends Link>(edges: readonly Edge[]): Step<Edge>[] {
+export function walkEdges<Edge extends MapLink>(edges: readonly Edge[]): LayoutStep<Edge>[] {
   const outgoing = groupBy(edges, ({ from }) => from);
   const called = new Set(edges.map(({ to }) => to));
-  const steps: Step<Edge>[] = [];
+  const steps: LayoutStep<Edge>[] = [];
   const [seen, open] = [new Set<string>(), new Set<string>()];
   const visit = (service: string, depth: number): void => {
     if (seen.has(service)) return;
@@ -36,7 +36,7 @@ export function walkEdges<Edge extends Link>(edges: readonly Edge[]): Step<Edge>
 }
 
 /** A layered layout: each service stands one column after its last caller, near the mean row of its callers. */
-export function placeServices(edges: readonly Link[]): { name: string; column: number; row: number }[] {
+export function placeServices(edges: readonly MapLink[]): { name: string; column: number; row: number }[] {
   const steps = walkEdges(edges);
   const callers = groupBy(
     steps.flatMap(({ edge, closesCycle }) => (closesCycle ? [] : edge)),

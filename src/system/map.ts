@@ -94,13 +94,13 @@ export class SystemMap {
   /** The hosts on which an instance, or the instances of a service, are known to run. */
   hostsOf(name: string): string[] {
     const own = this.get(name)?.kind === 'service' ? this.instancesOf(name) : [name];
-    return distinct(own.flatMap((one) => this.get(one)?.host ?? []));
+    return distinct(own.flatMap((member) => this.get(member)?.host ?? []));
   }
 
   /** The share of the instances with a known host that run on one. */
   shareOn(host: string): number {
-    const placed = [...this.#components.values()].filter((one) => one.host !== undefined);
-    return placed.filter((one) => one.host === host).length / placed.length;
+    const placed = [...this.#components.values()].filter((component) => component.host !== undefined);
+    return placed.filter((component) => component.host === host).length / placed.length;
   }
 
   /** The IP addresses that belong to a component alone. */

@@ -41,7 +41,7 @@ export interface LoadedTable {
 
 const NAMES_SHOWN = 3;
 
-interface Reading {
+interface TableReading {
   scan: TableScan;
   loaded?: LoadedTable;
 }
@@ -51,7 +51,7 @@ export class TableLoad {
   #versions: FileVersions | undefined;
   #inputs: Inputs | undefined;
   /** By whether the files of state are read as lines. Without such files, there is one. */
-  readonly #readings = new Map<boolean, Reading>();
+  readonly #readings = new Map<boolean, TableReading>();
 
   get bytes(): number {
     return sumBy(this.#readings.values(), ({ scan }) => scan.table.bytes);

@@ -12,7 +12,7 @@ const MAX_CELLS = 64;
 const MAX_BATCHES = 8;
 
 /** The rows of one form that agree in all its few-valued slots. */
-interface Cell {
+interface WordCount {
   row: number;
   count: number;
 }
@@ -24,8 +24,8 @@ interface Cell {
 export function countWords(access: TableAccess, rows: readonly number[]): [word: string, count: number][] {
   const { table } = access.loaded;
   const positions = fewValuedPositions(access, rows);
-  const byHash = new HashMap<Cell>();
-  const cells: Cell[] = [];
+  const byHash = new HashMap<WordCount>();
+  const cells: WordCount[] = [];
   const hash = new Hash();
   for (const row of rows) {
     const form = table.formOf(row);

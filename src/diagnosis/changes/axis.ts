@@ -17,7 +17,7 @@ const MIN_STEPS = 10;
 const CAPPING_ROUNDS = 30;
 
 /** The rows of a list that lie in one bucket. */
-export interface Cell {
+export interface BucketCell {
   readonly bucket: number;
   /** The index in the list of the first of them. */
   readonly first: number;
@@ -61,7 +61,7 @@ export class Axis {
    * The buckets that hold any of the rows, in order. Rows without a time are in none.
    * @param omitted records that count too, as far as they lie between the first and the last row
    */
-  cellsOf(rows: Rows, omitted: readonly Batch[] = []): Cell[] {
+  cellsOf(rows: Rows, omitted: readonly Batch[] = []): BucketCell[] {
     const cells = this.#cellsOfRows(rows);
     const period = omitted.length > 0 && periodOf(this.#table, rows);
     if (!period) return cells;
@@ -88,9 +88,9 @@ export class Axis {
       }));
   }
 
-  #cellsOfRows(rows: Rows): Cell[] {
+  #cellsOfRows(rows: Rows): BucketCell[] {
     const timed = timedRows(this.#table, rows);
-    const cells: Cell[] = [];
+    const cells: BucketCell[] = [];
     for (let first = 0; first < timed.length; ) {
       const bucket = this.bucketAt(this.#table.timeOf(timed[first] ?? 0));
       const end = countBefore(this.#table, timed, this.#edges[bucket] ?? Infinity);

@@ -10,7 +10,7 @@ import { allRecords, recordsOf } from '../run/omitted.ts';
 import { type KindLog, nodesOf, type Run } from '../run/run.ts';
 import type { Phase } from '../run/statement.ts';
 import { periodOf, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
-import { type Axis, BUCKETS, type Cell } from './axis.ts';
+import { type Axis, BUCKETS, type BucketCell } from './axis.ts';
 import type { Baseline } from './baseline.ts';
 import type { Behavior, Change } from './change.ts';
 
@@ -23,7 +23,7 @@ export interface Setting {
 }
 
 /** The buckets in which the writers of a kind logged anything. */
-interface Window {
+interface BucketRange {
   readonly from: number;
   readonly length: number;
 }
@@ -113,7 +113,7 @@ function excusingPhase({ run, phaseOf }: Setting, { rows, gravity }: KindLog): P
   return phaseOf(first) === 'planned restart' && isOwnFault ? undefined : phaseOf(first);
 }
 
-function windowOf({ run, axis }: Setting, rows: Rows): Window {
+function windowOf({ run, axis }: Setting, rows: Rows): BucketRange {
   const writers = nodesOf(run, rows);
   // A log that has little but this kind, such as a file of errors, begins and ends with it.
   if (sumBy(writers, (node) => node.rows.length) * MOSTLY < rows.length) return { from: 0, length: BUCKETS };
@@ -122,18 +122,18 @@ function windowOf({ run, axis }: Setting, rows: Rows): Window {
   return { from, length: axis.bucketAt(endMs) + 1 - from };
 }
 
-function waitsBetween(cells: readonly Cell[]): number[] {
+function waitsBetween(cells: readonly BucketCell[]): number[] {
   return cells.slice(1).map(({ bucket }, i) => bucket - (cells[i]?.bucket ?? 0));
 }
 
 /** Whether the first wait is long, and far longer than the later ones. */
-function comesBack(cells: readonly Cell[], { length }: Window): boolean {
+function comesBack(cells: readonly BucketCell[], { length }: BucketRange): boolean {
   const [first = 0, ...others] = waitsBetween(cells);
   return first >= ABSENCE * length && others.every((wait) => MIN_FACTOR * wait <= first);
 }
 
 /** Whether a kind is spread over half of the input or more, and waits no longer at the ends of its logs than in between. */
-function spansInput(cells: readonly Cell[], { from, length }: Window): boolean {
+function spansInput(cells: readonly BucketCell[], { from, length }: BucketRange): boolean {
   const [first = 0, last = 0] = [cells[0]?.bucket, cells.at(-1)?.bucket];
   if (cells.length < 3 || last - first < BUCKETS / 2) return false;
   const usual = Math.max(WARM_UP * length, UNUSUAL_WAIT * Math.max(...waitsBetween(cells)));
@@ -148,7 +148,12 @@ function isBrief(run: Run, rows: Rows): boolean {
 }
 
 /** The records of the strongest rise after the warm-up. */
-function findSurge({ run }: Setting, rows: Rows, cells: readonly Cell[], window: Window): Rows | undefined {
+function findSurge(
+  { run }: Setting,
+  rows: Rows,
+  cells: readonly BucketCell[],
+  window: BucketRange,
+): Rows | undefined {
   if (recordsOf(run, rows) < MIN_SURGE) return undefined;
   const series = {
     cells: cells.map(({ bucket, count }) => ({

@@ -7,7 +7,7 @@ import { ownLine } from '../../logs/fields/record-values.ts';
 import type { Run } from '../run/run.ts';
 import type { Observations, Statement } from '../run/statement.ts';
 import { periodOf, type Rows } from '../run/time-order.ts';
-import { regularForms, type Series, seriesOf } from './shifts.ts';
+import { type LoggedNumbers, regularForms, seriesOf } from './shifts.ts';
 
 interface Growth {
   /** The records of one node that have the number. */
@@ -49,12 +49,12 @@ export function observeGrowth(run: Run): GrowthFacts {
   return { growths, statements: growths.map(({ statement }) => statement) };
 }
 
-function isMemoryInUse({ label }: Series): boolean {
+function isMemoryInUse({ label }: LoggedNumbers): boolean {
   const words = wordsOfName(label);
   return words.some((word) => MEMORY.includes(word)) && !words.some((word) => NOT_IN_USE.includes(word));
 }
 
-function growthOf(run: Run, { label, unit, numberAt }: Series, rows: Rows): Growth | undefined {
+function growthOf(run: Run, { label, unit, numberAt }: LoggedNumbers, rows: Rows): Growth | undefined {
   const period = periodOf(run.table, rows);
   if (period === undefined || rows.length < 2 * PARTS) return undefined;
   const floors = Array.from({ length: PARTS }, (_, i) =>

@@ -30,7 +30,7 @@ export interface Shift extends Pick<LabeledNumber, 'label' | 'unit'> {
 }
 
 /** One number in all forms of a kind that have it. */
-export interface Series extends Pick<LabeledNumber, 'label' | 'unit'> {
+export interface LoggedNumbers extends Pick<LabeledNumber, 'label' | 'unit'> {
   readonly rows: Rows;
   numberAt(row: number): number;
 }
@@ -102,7 +102,7 @@ function labeledNumbers({ access }: Run, row: number): LabeledNumber[] {
   return firstOfEach(numbers, ({ name }) => name).map((slot) => ({ ...slot, label: slot.name }));
 }
 
-export function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): Series[] {
+export function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): LoggedNumbers[] {
   const { table } = run;
   const numbers = forms.flatMap((rows) =>
     labeledNumbers(run, rows[0] ?? 0).map((number) => ({ ...number, rows })),
@@ -127,7 +127,7 @@ export function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): Series
   });
 }
 
-function shiftOf(setting: Setting, log: KindLog, series: Series): Shift | undefined {
+function shiftOf(setting: Setting, log: KindLog, series: LoggedNumbers): Shift | undefined {
   const { table } = setting.run;
   const interval = oddInterval(setting, series);
   if (interval === undefined) return undefined;
@@ -152,7 +152,7 @@ function shiftOf(setting: Setting, log: KindLog, series: Series): Shift | undefi
 /** The buckets in which the mean logarithm of a number is farthest from that in the others, if chance cannot explain it. */
 function oddInterval(
   { run, axis }: Setting,
-  { rows, numberAt, label }: Series,
+  { rows, numberAt, label }: LoggedNumbers,
 ): { from: number; to: number } | undefined {
   const [sums, counts] = [new Array<number>(BUCKETS).fill(0), new Array<number>(BUCKETS).fill(0)];
   const previous = new Map<number | undefined, number>();

@@ -8,7 +8,7 @@ import { findCauses } from './causes.ts';
 import { clusterFaults } from './cluster/cluster.ts';
 import type { Finding, Rule } from './finding.ts';
 import { alternativesOf, findingRow } from './finding-rows.ts';
-import { type Listing, type ListingArguments, listFindings } from './listing.ts';
+import { type ListedFindings, type ListingArguments, listFindings } from './listing.ts';
 import { mergeFindings } from './merge.ts';
 import { orderFindings } from './order.ts';
 import { isRootCause } from './root-cause.ts';
@@ -30,7 +30,7 @@ export interface Findings {
   /** The one of those that the facts fit as well. */
   readonly alternative: RuledOutRow | undefined;
   /** The findings that the caller asked to see. */
-  readonly listing: Listing;
+  readonly listing: ListedFindings;
 }
 
 const RULES: readonly Rule[] = [

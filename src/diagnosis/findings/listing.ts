@@ -10,7 +10,7 @@ import type { Observed } from '../observed.ts';
 
 export type ListingArguments = Partial<Pick<AnalyzeArguments, 'check' | 'nodes' | 'max_findings' | 'detail'>>;
 
-export interface Listing {
+export interface ListedFindings {
   readonly rows: readonly FindingRow[];
   /** How many findings pass `check` and `nodes`. */
   readonly total: number;
@@ -26,7 +26,7 @@ export function listFindings(
   observed: Observed,
   findings: readonly FindingRow[],
   args: ListingArguments,
-): Listing {
+): ListedFindings {
   const { check = [], nodes = [], max_findings: limit, detail } = args;
   const wanted = nodes.flatMap((name) => nodesNamed(observed, findings, name));
   const chosen = findings.filter(

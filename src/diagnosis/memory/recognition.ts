@@ -24,7 +24,7 @@ import type { KindLog, Run } from '../run/run.ts';
 import { isPhase } from '../run/statement.ts';
 import { allTemplates, detailOf, usualTemplates } from './templates.ts';
 
-type Line = Fingerprint['incident'][number];
+type FingerprintLine = Fingerprint['incident'][number];
 
 /** Besides the incident, so many other episodes of errors may be the one that a memory is about. */
 const OTHER_EPISODES = 2;
@@ -49,7 +49,7 @@ export function recognitionOf(observed: Observed, findings: readonly FindingRow[
   const { setting, incident, episodes, changes, shifts, stops } = observed;
   const { run } = setting;
   const mask = hostMask(run);
-  const tidy = (lines: readonly Line[], limit: number): Line[] =>
+  const tidy = (lines: readonly FingerprintLine[], limit: number): FingerprintLine[] =>
     firstOfEach(
       lines
         .toSorted((a, b) => b.weight - a.weight)
@@ -111,23 +111,23 @@ function textOf({ kind }: KindLog): string {
   return [detailOf(kind), kind.template].filter(Boolean).join(' | ');
 }
 
-function lineOfChange(change: Change): Line {
+function lineOfChange(change: Change): FingerprintLine {
   const { log, rows } = change;
   const volume = Math.min(1, Math.log10(rows.length) / 2);
   const weight = Math.min(WEIGHT.max, (isComplaint(change) ? log.gravity : WEIGHT.ordinary) + volume);
   return { change: 'logged', template: textOf(log), weight: Math.round(10 * weight) / 10 };
 }
 
-function lineOfShift({ label, log }: Shift): Line {
+function lineOfShift({ label, log }: Shift): FingerprintLine {
   return { change: 'value', template: `${label} | ${log.kind.template}`, weight: WEIGHT.measure };
 }
 
-function lineOfStop({ log }: Stop): Line {
+function lineOfStop({ log }: Stop): FingerprintLine {
   return { change: 'stopped', template: log.kind.template, weight: WEIGHT.ordinary };
 }
 
 /** What belongs to the incident besides its complaints. Whatever else is new in the logs may be so in any run. */
-function circumstances(observed: Observed): Line[] {
+function circumstances(observed: Observed): FingerprintLine[] {
   const { setting, incident, changes, precursors, shifts, stops, cluster } = observed;
   const { run, axis } = setting;
   if (incident === undefined)
@@ -140,7 +140,7 @@ function circumstances(observed: Observed): Line[] {
   const isTold = (change: Change): boolean =>
     !isComplaint(change) && !isBackground(change) && (before.has(change.log) || beginsInIt(change.period));
   return [
-    ...cluster.downtimes.flatMap((downtime): Line | [] =>
+    ...cluster.downtimes.flatMap((downtime): FingerprintLine | [] =>
       cluster.statementOf(downtime)?.failure
         ? { change: 'stopped', template: `node ${NODE_EVENTS[downtime.type]}`, weight: WEIGHT.node }
         : [],
@@ -152,8 +152,8 @@ function circumstances(observed: Observed): Line[] {
 }
 
 /** Work that goes wrong without an error is as distinctive as an error. */
-function linesOfWork({ setting: { run }, work, incident }: Observed, label?: string): Line[] {
-  return (incident ? work.anomalies : []).flatMap((anomaly): Line | [] => {
+function linesOfWork({ setting: { run }, work, incident }: Observed, label?: string): FingerprintLine[] {
+  return (incident ? work.anomalies : []).flatMap((anomaly): FingerprintLine | [] => {
     const { type } = anomaly;
     const row = type === 'diverged' ? anomaly.rows[0] : anomaly.isFailure && anomaly.cases[0]?.row;
     if (typeof row !== 'number') return [];

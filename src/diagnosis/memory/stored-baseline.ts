@@ -17,7 +17,7 @@ import {
 import type { FindingRow } from '../answer-schema.ts';
 import { type Baseline, scaled } from '../changes/baseline.ts';
 import { isComplaint } from '../changes/change.ts';
-import { regularForms, type Series, seriesOf } from '../changes/shifts.ts';
+import { type LoggedNumbers, regularForms, seriesOf } from '../changes/shifts.ts';
 import type { Observed } from '../observed.ts';
 import { recordsOf } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
@@ -71,13 +71,13 @@ export function asBaseline(
   return { lines, durations, faults: faults.slice(0, MAX_BASELINE_DURATIONS) };
 }
 
-function durationsOf(run: Run, maxForms?: number): (Series & { log: KindLog })[] {
+function durationsOf(run: Run, maxForms?: number): (LoggedNumbers & { log: KindLog })[] {
   return [...regularForms(run, maxForms)].flatMap(([log, forms]) =>
     seriesOf(run, log, forms).flatMap((series) => (series.unit === 'ms' ? { ...series, log } : [])),
   );
 }
 
-function quantilesOf({ rows, numberAt }: Series): number[] {
+function quantilesOf({ rows, numberAt }: LoggedNumbers): number[] {
   const values = Float64Array.from(evenly(rows, SAMPLED_RECORDS), numberAt).filter(Number.isFinite);
   return evenly(values.sort(), MAX_DURATION_VALUES);
 }

@@ -6,7 +6,7 @@ import type { Diagnosis } from '../answer/diagnosis.ts';
 import type { DiagnosisAnswer, FindingRow } from '../answer-schema.ts';
 import type { ContextLines } from './context-lines.ts';
 
-export interface Draft {
+export interface ReportDraft {
   /** Its text is not sanitized. */
   readonly diagnosis: Diagnosis;
   /** The fields of the diagnosis, sanitized. */
@@ -31,7 +31,10 @@ export function roleOf({ role, confirmed }: FindingRow): FindingRow['role'] | 'l
 }
 
 /** `16:32:42.302 to 16:33:07.103 (25 s)` */
-export function describePeriod({ start, end }: Pick<FindingRow, 'start' | 'end'>, { clock }: Draft): string {
+export function describePeriod(
+  { start, end }: Pick<FindingRow, 'start' | 'end'>,
+  { clock }: ReportDraft,
+): string {
   if (start === undefined) return '';
   if (end === null) return `from ${clock(start)} until the end of the logs`;
   if (end === undefined || end === start) return `at ${clock(start)}`;

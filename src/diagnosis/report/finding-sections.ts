@@ -4,12 +4,12 @@ import { countedOf } from '../../common/plural.ts';
 import { inPlainTerms } from '../../common/safety/command-line.ts';
 import { type Block, type Detail, type Inline, section, type Text } from '../../pages/document.ts';
 import type { FindingRow, RuledOutRow } from '../answer-schema.ts';
-import { type Draft, describePeriod, isFailure, listNames, roleOf } from './draft.ts';
+import { describePeriod, isFailure, listNames, type ReportDraft, roleOf } from './draft.ts';
 
 /** The lines of a finding that its dialog shows in context. */
 const LINES_IN_CONTEXT = 6;
 
-export function impactTable(draft: Draft): Block {
+export function impactTable(draft: ReportDraft): Block {
   const table = draft.answer.findings
     .filter(isFailure)
     .map((finding): Text[] => [
@@ -22,7 +22,7 @@ export function impactTable(draft: Draft): Block {
   return { head: ['Finding', 'Role', 'Severity', 'When', 'Affected nodes'], table };
 }
 
-export function findingSections(draft: Draft): Block[] {
+export function findingSections(draft: ReportDraft): Block[] {
   const having = (...roles: ReturnType<typeof roleOf>[]): Block[] =>
     draft.answer.findings
       .filter((finding) => roles.includes(roleOf(finding)))
@@ -50,7 +50,7 @@ export function findingSections(draft: Draft): Block[] {
   ];
 }
 
-export function findingDetail(finding: FindingRow, draft: Draft): Detail {
+export function findingDetail(finding: FindingRow, draft: ReportDraft): Detail {
   const lines = finding.evidence
     .slice(0, LINES_IN_CONTEXT)
     .flatMap((line): Block[] => [{ paragraph: sourceOf(line, draft) }, draft.lines.block(line)]);
@@ -61,7 +61,7 @@ export function findingDetail(finding: FindingRow, draft: Draft): Detail {
   };
 }
 
-export function recommendations({ answer }: Draft): Block[] {
+export function recommendations({ answer }: ReportDraft): Block[] {
   return answer.findings.flatMap((finding) => {
     const condition = roleOf(finding) === 'lead' ? 'If confirmed: ' : '';
     const list = (finding.recommendations ?? []).map(inPlainTerms);
@@ -69,7 +69,7 @@ export function recommendations({ answer }: Draft): Block[] {
   });
 }
 
-export function alternatives({ answer }: Draft, status: RuledOutRow['status']): Block {
+export function alternatives({ answer }: ReportDraft, status: RuledOutRow['status']): Block {
   const list = (answer.ruled_out ?? [])
     .filter((row) => row.status === status)
     .map(
@@ -81,7 +81,7 @@ export function alternatives({ answer }: Draft, status: RuledOutRow['status']): 
   return { list };
 }
 
-function describeFinding(finding: FindingRow, draft: Draft): Block[] {
+function describeFinding(finding: FindingRow, draft: ReportDraft): Block[] {
   const { severity, pattern, culprits, confidence, evidence, evidence_count: count } = finding;
   const facts = [
     culprits.length > 0 ? `${pattern} on ${listNames(culprits)}` : pattern,
@@ -96,6 +96,6 @@ function describeFinding(finding: FindingRow, draft: Draft): Block[] {
   ];
 }
 
-function sourceOf(line: FindingRow['evidence'][number], { clock, lines }: Draft): Inline[] {
+function sourceOf(line: FindingRow['evidence'][number], { clock, lines }: ReportDraft): Inline[] {
   return [lines.link(line), { faint: ` ${[clock(line.time), line.node].filter(Boolean).join(' ')}` }];
 }

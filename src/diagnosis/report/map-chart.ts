@@ -1,12 +1,12 @@
 /** The picture of the system in a report, with the suspects and those who suffer marked. */
 
 import { distinct, firstOfEach } from '../../common/collections.ts';
-import { type Link, placeServices } from '../../pages/map-layout.ts';
+import { type MapLink, placeServices } from '../../pages/map-layout.ts';
 import type { MapRole, ServiceMapChart } from '../../pages/trace-charts.ts';
 import type { SystemMap } from '../../system/map.ts';
 import type { DiagnosisAnswer } from '../answer-schema.ts';
 
-type Edge = Link & Pick<ServiceMapChart['edges'][number], 'kind' | 'note'>;
+type Edge = MapLink & Pick<ServiceMapChart['edges'][number], 'kind' | 'note'>;
 
 interface MapFigure {
   readonly chart: ServiceMapChart;
@@ -55,7 +55,7 @@ export function mapFigure(
   const unlinked = suffering.flatMap((from): Edge | [] =>
     suspect === undefined || reaching.has(from) ? [] : { from, to: suspect, kind: 'depends on' },
   );
-  const nearness = ({ from, to }: Link): number =>
+  const nearness = ({ from, to }: MapLink): number =>
     [from, to].reduce((sum, name) => sum + (first.includes(name) ? 3 : roleOf(name) ? 1 : 0), 0);
   const all = firstOfEach(
     [...known, ...unlinked].filter(({ from, to }) => from !== to),

@@ -1,12 +1,12 @@
 import { distinct } from '../../common/collections.ts';
 import type { Block, Inline } from '../../pages/document.ts';
-import type { Draft } from './draft.ts';
+import type { ReportDraft } from './draft.ts';
 
 const MAX_ROWS = 12;
 const MAX_COLUMNS = 8;
 
 /** Who could not reach whom. A few nodes get a square matrix, in which a one-way fault shows as asymmetry. */
-export function peerMatrix({ answer: { peers = [] }, clock }: Draft): Block[] {
+export function peerMatrix({ answer: { peers = [] }, clock }: ReportDraft): Block[] {
   if (peers.length === 0) return [];
   const everyone = distinct(peers.flatMap(({ from, to }) => [from, to]));
   const axis = (key: 'from' | 'to', limit: number): string[] =>

@@ -9,7 +9,7 @@ import { type Block, type Line, type PageDocument, section, type Text } from '..
 import { describeReading, gapsOf } from '../answer/coverage.ts';
 import { count, RowWriter } from '../answer/row-writer.ts';
 import type { ChangeRow } from '../answer-schema.ts';
-import { type Draft, describePeriod, isFailure, listNames } from './draft.ts';
+import { describePeriod, isFailure, listNames, type ReportDraft } from './draft.ts';
 import {
   alternatives,
   findingDetail,
@@ -26,7 +26,7 @@ const OPEN = { events: 25, changes: 10 };
 const MAX_PRECURSORS = 10;
 const MAX_TITLE_CHARS = 100;
 
-export function buildPostmortem(draft: Draft): PageDocument {
+export function buildPostmortem(draft: ReportDraft): PageDocument {
   const { answer, diagnosis, commands } = draft;
   // Evidence is linked first, so that it gets its context even in a very large report.
   const details = answer.findings.map((finding) => findingDetail(finding, draft));
@@ -66,14 +66,14 @@ export function buildPostmortem(draft: Draft): PageDocument {
 }
 
 /** Only a confirmed root cause is named. Otherwise the title says where the incident shows. */
-function titleOf({ answer, diagnosis: { incident, setting } }: Draft): string {
+function titleOf({ answer, diagnosis: { incident, setting } }: ReportDraft): string {
   if (incident === undefined) return setting.run.rows.length > 0 ? 'Log report' : 'Telemetry report';
   const nodes = incident.failure ? sanitize([...incident.failure.nodes]) : answer.episodes?.[0]?.nodes;
   const subject = answer.findings.find(({ confirmed }) => confirmed)?.title ?? listNames(nodes ?? []);
   return subject === '' ? 'Incident report' : `Incident report: ${truncateText(subject, MAX_TITLE_CHARS)}`;
 }
 
-function comparison({ answer: { verification } }: Draft): Block {
+function comparison({ answer: { verification } }: ReportDraft): Block {
   const { rows = [], worse = [] } = verification ?? {};
   const all = [...rows, ...worse.map((row) => ({ ...row, what: `Worse: ${row.what}` }))];
   return {
@@ -83,7 +83,7 @@ function comparison({ answer: { verification } }: Draft): Block {
 }
 
 /** The map, then each suspect with its reasons. */
-function suspects({ answer, diagnosis, lines }: Draft): Block[] {
+function suspects({ answer, diagnosis, lines }: ReportDraft): Block[] {
   const table = (answer.suspects ?? []).map(({ component, why, suffering = [], ...place }, i): Text[] => [
     [`${i + 1} `, { strong: component }],
     why.join('; '),
@@ -101,7 +101,7 @@ function suspects({ answer, diagnosis, lines }: Draft): Block[] {
   ];
 }
 
-function events({ answer: { timeline = [] }, clock, lines }: Draft): Block[] {
+function events({ answer: { timeline = [] }, clock, lines }: ReportDraft): Block[] {
   const head = ['Time (UTC)', 'Node', 'Event', 'Source'];
   const rows = timeline.map(({ time, node, event, ...place }): Text[] => [
     clock(time),
@@ -117,7 +117,7 @@ function events({ answer: { timeline = [] }, clock, lines }: Draft): Block[] {
 }
 
 /** The statements of the page, by topic. */
-function facts({ diagnosis, lines }: Draft): Block[] {
+function facts({ diagnosis, lines }: ReportDraft): Block[] {
   return [...groupBy(diagnosis.statements, ({ topic }) => topic)].flatMap(([topic, own]) => {
     const list = own.map(
       ({ text, place }): Text => [
@@ -129,14 +129,14 @@ function facts({ diagnosis, lines }: Draft): Block[] {
   });
 }
 
-function precursors({ diagnosis: { precursors: all, setting, incident } }: Draft): Block {
+function precursors({ diagnosis: { precursors: all, setting, incident } }: ReportDraft): Block {
   const writer = new RowWriter(setting.run);
   const onsetMs = incident?.period?.startMs ?? 0;
   const rows = all.slice(0, MAX_PRECURSORS).map((precursor) => writer.precursor(precursor, onsetMs));
   return { list: rows.reverse().map((row) => ({ code: sanitizeLine(row) })) };
 }
 
-function episodes(draft: Draft): Block[] {
+function episodes(draft: ReportDraft): Block[] {
   return (draft.answer.episodes ?? []).flatMap((episode) => {
     const rows = changeLines(draft, episode.id);
     const more = rows.slice(OPEN.changes);
@@ -149,7 +149,10 @@ function episodes(draft: Draft): Block[] {
 }
 
 /** The changes of an episode, or those that belong to none, in time order. */
-function changeLines({ answer: { changes = [] }, clock, lines }: Draft, episode: string | undefined): Line[] {
+function changeLines(
+  { answer: { changes = [] }, clock, lines }: ReportDraft,
+  episode: string | undefined,
+): Line[] {
   const lineOf = (row: ChangeRow): Line => {
     const when =
       row.last && row.last !== row.time ? `${clock(row.time)} to ${clock(row.last)}` : clock(row.time);
@@ -159,7 +162,7 @@ function changeLines({ answer: { changes = [] }, clock, lines }: Draft, episode:
   return changes.filter((row) => row.episode === episode).map(lineOf);
 }
 
-function openQuestions(draft: Draft): Block[] {
+function openQuestions(draft: ReportDraft): Block[] {
   const { findings, warnings = [], omissions = [] } = draft.answer;
   const unresolved = findings
     .filter((finding) => isFailure(finding) && finding.end === null)
@@ -176,7 +179,7 @@ function openQuestions(draft: Draft): Block[] {
   ];
 }
 
-function appendix(draft: Draft): Block[] {
+function appendix(draft: ReportDraft): Block[] {
   const { summary, root, steady = [] } = draft.answer;
   const { nodes = [], formats = [], unparsed_lines: unparsed } = summary;
   const changes = changeLines(draft, undefined);

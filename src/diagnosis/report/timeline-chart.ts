@@ -8,7 +8,7 @@ import type { Lane, TimelineChart } from '../../pages/charts.ts';
 import type { Block } from '../../pages/document.ts';
 import { count } from '../answer/row-writer.ts';
 import type { ChangeRow } from '../answer-schema.ts';
-import { type Draft, isFailure, roleOf } from './draft.ts';
+import { isFailure, type ReportDraft, roleOf } from './draft.ts';
 import { clip, lanesOf, UNNAMED } from './lanes.ts';
 
 const OPEN_LANES = 10;
@@ -23,7 +23,7 @@ const MIN_MARGIN_MS = 15_000;
 const MIN_VIEW_MS = 1_000;
 
 /** The timeline charts, affected nodes first. With many nodes, the rest share one lane and get a folded chart. */
-export function timelineCharts(draft: Draft): Block[] {
+export function timelineCharts(draft: ReportDraft): Block[] {
   const { diagnosis, answer } = draft;
   const { run } = diagnosis.setting;
   if (run.rows.length === 0) return [];
@@ -68,7 +68,7 @@ function chooseViews(whole: Period, incident: Period | undefined): TimelineChart
   return near && share > 0 && share < MAX_INCIDENT_SHARE ? [{ name: 'Incident', ...near }, all] : [all];
 }
 
-function spansOf(whole: Period, { answer }: Draft): TimelineChart['spans'] {
+function spansOf(whole: Period, { answer }: ReportDraft): TimelineChart['spans'] {
   return answer.findings
     .filter(isFailure)
     .slice(0, MAX_SPANS)
@@ -85,7 +85,7 @@ function spansOf(whole: Period, { answer }: Draft): TimelineChart['spans'] {
 }
 
 /** Sorts lanes: culprits, suspects, affected nodes, nodes with a change, the rest. */
-function orderLanes(lanes: readonly Lane[], { answer }: Draft): { ordered: Lane[]; affected: number } {
+function orderLanes(lanes: readonly Lane[], { answer }: ReportDraft): { ordered: Lane[]; affected: number } {
   const { findings, suspects = [], changes = [] } = answer;
   const failures = findings.filter(isFailure);
   const tiers = [
@@ -125,7 +125,7 @@ function sumLanes(lanes: readonly Lane[]): Lane {
 function marksOf(
   lanes: readonly Lane[],
   whole: Period,
-  { answer, clock, lines }: Draft,
+  { answer, clock, lines }: ReportDraft,
 ): TimelineChart['marks'] {
   return (answer.changes ?? [])
     .toSorted((a, b) => Number(isComplaint(b)) - Number(isComplaint(a)))

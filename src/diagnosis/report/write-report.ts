@@ -15,21 +15,21 @@ import { buildFields } from '../answer/fields.ts';
 import { aroundIncident, type Identity, listKinds } from '../answer/follow-ups.ts';
 import type { AnalyzeArguments } from '../arguments.ts';
 import { ContextLines } from './context-lines.ts';
-import type { Draft } from './draft.ts';
+import type { ReportDraft } from './draft.ts';
 import { buildPostmortem } from './postmortem.ts';
 
 /** A report is written to a file, so it may hold much more than an answer. */
 const REPORT_BYTES = 1_600_000;
 
 /** What the analysis was asked to read. */
-type Call = Pick<AnalyzeArguments, 'timezone' | 'date_order'> & { paths: readonly string[] };
+type ReportedCall = Pick<AnalyzeArguments, 'timezone' | 'date_order'> & { paths: readonly string[] };
 
 /** Writes the report atomically to a path that `checkOutputPath` returned. */
 export async function writeReport(
   path: string,
   diagnosis: Diagnosis,
   identity: Identity,
-  call: Call,
+  call: ReportedCall,
 ): Promise<void> {
   const { table, clock, context } = diagnosis.setting.run;
   const lines = new ContextLines(table.files.map(({ log }) => log));
@@ -50,8 +50,8 @@ export async function writeReport(
 async function commandsFor(
   diagnosis: Diagnosis,
   identity: Identity,
-  { paths, timezone, date_order }: Call,
-): Promise<Draft['commands']> {
+  { paths, timezone, date_order }: ReportedCall,
+): Promise<ReportDraft['commands']> {
   if (paths.some((path) => streamName(path) !== undefined)) return [];
   const { baseFolder } = diagnosis.setting.run.context;
   const absolute = sanitize(await Promise.all(paths.map((path) => absolutePattern(path, baseFolder))));

@@ -35,7 +35,7 @@ export interface Batch extends Period {
 }
 
 /** A run that is being opened. */
-interface Source {
+interface OpeningRun {
   readonly table: Table;
   readonly context: RunContext;
   readonly aside: Aside;
@@ -43,7 +43,7 @@ interface Source {
   nodeOf(row: number): NodeLog;
 }
 
-interface Run extends Source {
+interface RunWithOmitted extends OpeningRun {
   readonly rows: Rows;
   readonly omitted: Omitted;
 }
@@ -123,7 +123,7 @@ export function countIn(batch: Batch, period: Period): number {
 }
 
 /** The number of records that all rows of a kind in some period stand for. It is their own number unless the logs are reduced. */
-export function recordsOf({ table, omitted, kindOf }: Run, rows: Rows): number {
+export function recordsOf({ table, omitted, kindOf }: RunWithOmitted, rows: Rows): number {
   if (omitted.records === 0 || rows[0] === undefined) return rows.length;
   const log = kindOf(rows[0]);
   const period = rows.length === log.rows.length ? ALL_TIME : periodOf(table, rows);
@@ -131,19 +131,19 @@ export function recordsOf({ table, omitted, kindOf }: Run, rows: Rows): number {
 }
 
 /** The number of all records of a run, omitted ones included. */
-export function allRecords({ rows, omitted }: Run): number {
+export function allRecords({ rows, omitted }: RunWithOmitted): number {
   return rows.length + omitted.records;
 }
 
 /** The rows of a kind whose numbers are typical of their time. Among omitted records, a row that stands for none was chosen for being rare. */
-export function unbiasedRows({ table, omitted }: Run, log: KindLog, rows: Rows): Rows {
+export function unbiasedRows({ table, omitted }: RunWithOmitted, log: KindLog, rows: Rows): Rows {
   if (omitted.of(log).length === 0) return rows;
   const isThinned = unionOf(omitted.of(log));
   return rows.filter((row) => omitted.examples.has(row) || !isThinned(table.timeOf(row)));
 }
 
 /** @throws UserError if the counts of a reduced capture cannot be read */
-export async function readOmitted(run: Source): Promise<Omitted> {
+export async function readOmitted(run: OpeningRun): Promise<Omitted> {
   const files = run.table.files.filter(({ log }) => !run.aside.files.has(log.name));
   const counts = await readCounts(
     files.map(({ log }) => log),
@@ -177,13 +177,16 @@ export async function readOmitted(run: Source): Promise<Omitted> {
 }
 
 /** The row that begins at a line of a file. */
-function rowAt({ table }: Source, { firstRow, endRow }: TableFile, line: number): number | undefined {
+function rowAt({ table }: OpeningRun, { firstRow, endRow }: TableFile, line: number): number | undefined {
   const row = firstRow + partitionPoint(endRow - firstRow, (i) => (table.line[firstRow + i] ?? 0) < line);
   return row < endRow && table.line[row] === line ? row : undefined;
 }
 
 /** How far the times in the text are ahead of the stored ones. The first record of each template is always fetched. */
-function offsetOf({ table }: Source, examples: readonly { series: SeriesCounts; rows: number[] }[]): number {
+function offsetOf(
+  { table }: OpeningRun,
+  examples: readonly { series: SeriesCounts; rows: number[] }[],
+): number {
   const offsets = examples.flatMap(({ series, rows: [first] }) =>
     first === undefined ? [] : table.timeOf(first) - series.firstMs,
   );
@@ -191,7 +194,7 @@ function offsetOf({ table }: Source, examples: readonly { series: SeriesCounts; 
 }
 
 function batchesOf(
-  run: Source,
+  run: OpeningRun,
   { startMs, bucketMs }: StepCounts,
   { lines, firstMs, lastMs, buckets, counts }: SeriesCounts,
   { rows, node, offsetMs }: { rows: readonly number[]; node: NodeLog; offsetMs: number },

@@ -49,7 +49,7 @@ export interface RequestView {
 }
 
 /** One kind of line, one operation or one metric, of one service. */
-export interface Kind {
+export interface ItemKind {
   readonly store: Store;
   /** The service, or empty. */
   readonly owner: string;
@@ -59,14 +59,14 @@ export interface Kind {
   readonly isProblem: boolean;
   /** In the order of their files. */
   readonly items: readonly number[];
-  fields(): readonly Field[];
+  fields(): readonly ItemField[];
 }
 
 /** An item with its kind. */
-export type Example = readonly [kind: Kind, item: number];
+export type Example = readonly [kind: ItemKind, item: number];
 
 /** Something that varies among the items of a kind. */
-export interface Field {
+export interface ItemField {
   /** Masked. */
   readonly name: string;
   /** A number, or a hash of a text. NaN if the item lacks it. */

@@ -4,9 +4,9 @@ import type { Quantity } from '../../common/quantity.ts';
 import { isIdName, roleOfField, wordsOfName } from '../../logs/fields/names.ts';
 import { roleOf } from '../../requests/attributes.ts';
 import { OPAQUE_IDS, workloadOf } from '../../system/names.ts';
-import type { Field } from './evidence.ts';
+import type { ItemField } from './evidence.ts';
 
-export interface RawField extends Pick<Field, 'name' | 'read' | 'isNumber'> {
+export interface RawField extends Pick<ItemField, 'name' | 'read' | 'isNumber'> {
   readonly unit?: Quantity['unit'] | undefined;
   /** The value of an item with its name, masked: `rows=0`. */
   labelOf(item: number): string;
@@ -19,7 +19,7 @@ const MAX_PLAIN_AMOUNT = 1e9;
 const TIME_WORDS = new Set(['time', 'timestamp', 'ts', 'date', 'at', 'uptime', 'seed']);
 
 /** Undefined if the field has one value, or tells only processes and connections apart. */
-export function describeField(raw: RawField, items: readonly number[]): Field | undefined {
+export function describeField(raw: RawField, items: readonly number[]): ItemField | undefined {
   const { name, read, isNumber } = raw;
   const role = roleOfField(name);
   const unit = raw.unit || (role.kind === 'duration' && role.factorMs === 1 ? 'ms' : '');

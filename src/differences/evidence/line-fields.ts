@@ -5,7 +5,7 @@ import { highestFirst } from '../../common/counting.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { type NamedSlot, namedSlots } from '../../table/named-slots.ts';
 import { compactText } from '../../table/record-body.ts';
-import type { Field } from './evidence.ts';
+import type { ItemField } from './evidence.ts';
 import { describeField } from './fields.ts';
 import { itemOf, type LineStore, rowOf } from './line-store.ts';
 
@@ -19,7 +19,7 @@ const MAX_BODY_CHARS = 2_000;
 /** A form of a kind on one side, and its first item. */
 type Model = readonly [form: number, item: number];
 
-export function lineFields(store: LineStore, items: readonly number[], isRequest: boolean): Field[] {
+export function lineFields(store: LineStore, items: readonly number[], isRequest: boolean): ItemField[] {
   const formOf = (item: number): number => itemOf(store.sideOf(item).table.form[rowOf(item)] ?? 0, item & 1);
   const seen = new Map<number, { item: number; count: number }>();
   for (const item of items) {
@@ -41,7 +41,7 @@ export function lineFields(store: LineStore, items: readonly number[], isRequest
 }
 
 /** The status and the duration, which an access log has in columns without a name. */
-function requestFields({ sideOf }: LineStore, items: readonly number[]): (Field | undefined)[] {
+function requestFields({ sideOf }: LineStore, items: readonly number[]): (ItemField | undefined)[] {
   const statusOf = (item: number): number => sideOf(item).requests.kindOf(rowOf(item))?.status ?? Number.NaN;
   const durationOf = (item: number): number => sideOf(item).requests.durationOf(rowOf(item));
   return [
@@ -59,7 +59,7 @@ function slotFields(
   items: readonly number[],
   models: readonly Model[],
   formOf: (item: number) => number,
-): (Field | undefined)[] {
+): (ItemField | undefined)[] {
   const all = models.flatMap(([form, item]) => {
     const slots = sideOf(item)
       .slotsOf(rowOf(item))
@@ -94,7 +94,7 @@ function wordField(
   { sideOf }: LineStore,
   models: readonly Model[],
   formOf: (item: number) => number,
-): Field | undefined {
+): ItemField | undefined {
   if (models.length < 2) return undefined;
   const words = models.map(([, item]) => {
     const { access, table } = sideOf(item);
@@ -125,7 +125,7 @@ function wordField(
 }
 
 /** The replica that wrote a line. */
-function writerField({ sideOf, nodeOf }: LineStore, items: readonly number[]): Field | undefined {
+function writerField({ sideOf, nodeOf }: LineStore, items: readonly number[]): ItemField | undefined {
   const read = (item: number): number =>
     sideOf(item).nodeIds[sideOf(item).table.stream[rowOf(item)] ?? 0] ?? Number.NaN;
   const labelOf = (item: number): string => `node=${nodeOf(item)}`;

@@ -6,12 +6,12 @@ import { quoteLine } from '../../common/safety/quote-line.ts';
 import { isProblem } from '../../logs/event.ts';
 import { baseName } from '../../system/names.ts';
 import { commonKindsOf } from '../../table/kinds.ts';
-import type { Kind } from './evidence.ts';
+import type { ItemKind } from './evidence.ts';
 import { lineFields } from './line-fields.ts';
 import { itemOf, type LineStore, rowOf } from './line-store.ts';
 
 /** The request lines of a route are one kind whatever their status. Other lines have the kinds of the table. */
-export function lineKinds(store: LineStore): Kind[] {
+export function lineKinds(store: LineStore): ItemKind[] {
   const { sides } = store;
   const tableKinds = commonKindsOf(sides.map(({ access }) => access.loaded));
   const services = sides.map(({ nodes }) => new Set(nodes.map(baseName)));
@@ -28,7 +28,7 @@ export function lineKinds(store: LineStore): Kind[] {
     }
   }
   return distinct(...owners).flatMap((owner) =>
-    Array.from(listsOf(owner), ([key, items]): Kind => {
+    Array.from(listsOf(owner), ([key, items]): ItemKind => {
       const [first = 0] = items;
       const { level, exception } = store.sideOf(first).table.formOf(rowOf(first));
       const isRequest = typeof key === 'string';

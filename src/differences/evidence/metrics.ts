@@ -10,7 +10,7 @@ import { isOfSdk } from '../../metrics/metric-names.ts';
 import { type Series, serviceOf } from '../../metrics/series.ts';
 import { toSignal } from '../../metrics/signal.ts';
 import { baseName } from '../../system/names.ts';
-import type { Kind, SourceFile, Store } from './evidence.ts';
+import type { ItemKind, SourceFile, Store } from './evidence.ts';
 import { withoutIncidentals } from './fields.ts';
 import { QUOTE_CHARS } from './line-store.ts';
 
@@ -18,7 +18,7 @@ import { QUOTE_CHARS } from './line-store.ts';
  * A counter is compared by its rate.
  * @param sides the series of each side
  */
-export function metricKinds(sides: readonly (readonly Series[])[]): Kind[] {
+export function metricKinds(sides: readonly (readonly Series[])[]): ItemKind[] {
   const signals = sides.flatMap((series, side) => {
     const fileOf = memoize((name: string): SourceFile => ({ side, name }));
     return series
@@ -51,7 +51,7 @@ export function metricKinds(sides: readonly (readonly Series[])[]): Kind[] {
     signals.filter(({ meaning, values: own }) => meaning !== 'timestamp' && own.length > 0),
     ({ series, isRate }) => [ownerOf(series), nameOf(series), isRate].join('\n'),
   );
-  return Array.from(groups, ([key, own]): Kind => {
+  return Array.from(groups, ([key, own]): ItemKind => {
     const [owner = '', name = ''] = key.split('\n').map((part) => quoteLine(part, QUOTE_CHARS));
     const field = { name: own[0]?.isRate ? 'rate' : 'value', read, isNumber: true, isId: false };
     return {

@@ -7,7 +7,7 @@ import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { FieldValue } from '../../logs/fields/record-values.ts';
 import { nameOf, type Operation, type Request, type Trace } from '../../requests/request.ts';
 import { Hash } from '../../table/hashing.ts';
-import type { Field, Kind, SourceFile, Store } from './evidence.ts';
+import type { ItemField, ItemKind, SourceFile, Store } from './evidence.ts';
 import { describeField, type RawField, withoutIncidentals } from './fields.ts';
 import { QUOTE_CHARS } from './line-store.ts';
 
@@ -17,7 +17,7 @@ const MAX_LABEL_CHARS = 120;
  * @param traces those of a baseline are the second side
  * @param hashOfId gives the value that log lines have for a trace id
  */
-export function spanKinds(traces: readonly Trace[], hashOfId: (id: string) => number): Kind[] {
+export function spanKinds(traces: readonly Trace[], hashOfId: (id: string) => number): ItemKind[] {
   const spans = traces.flatMap(({ requests }) => requests);
   const spanOf = (item: number): Request => {
     const span = spans[item];
@@ -95,7 +95,7 @@ function fieldOf(span: Request, name: string): FieldValue | undefined {
 }
 
 /** A span's own time is compared, since its duration also grows with that of any span below it. */
-function spanFields(spanOf: (item: number) => Request, items: readonly number[]): Field[] {
+function spanFields(spanOf: (item: number) => Request, items: readonly number[]): ItemField[] {
   const isNumeric = new Map<string, boolean>();
   for (const item of items)
     for (const { name, value } of [...spanOf(item).resource, ...spanOf(item).attributes])

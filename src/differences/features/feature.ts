@@ -1,7 +1,7 @@
 /** What can be measured in a unit. */
 
 import type { Quantity } from '../../common/quantity.ts';
-import type { Example, Kind } from '../evidence/evidence.ts';
+import type { Example, ItemKind } from '../evidence/evidence.ts';
 import type { Unit } from '../groups/unit.ts';
 
 /** From the plainest to the least plain. The first four are true or false of a unit. */
@@ -9,7 +9,7 @@ export const FEATURE_TYPES = ['presence', 'value', 'repeat', 'order', 'size', 's
 
 export interface Feature {
   readonly type: (typeof FEATURE_TYPES)[number];
-  readonly kinds: readonly Kind[];
+  readonly kinds: readonly ItemKind[];
   /** What is true of a unit with the value 1, or the name of a quantity. */
   readonly what: string;
   /** What is true of a unit with the value 0. Without it, that is not worth a row. */
@@ -19,7 +19,7 @@ export interface Feature {
   readonly unit?: Quantity['unit'] | undefined;
 }
 
-export interface Reading {
+export interface FeatureValue {
   readonly value: number;
   /** The items that show it. */
   readonly shown: readonly Example[];
@@ -32,7 +32,7 @@ export interface Reading {
 export interface Probe {
   readonly features: readonly Feature[];
   /** In the order of `features`. A feature is missing if it does not apply, such as a value of a line that the unit lacks. */
-  read(unit: Unit): readonly (Reading | undefined)[];
+  read(unit: Unit): readonly (FeatureValue | undefined)[];
 }
 
 export function isFlag({ type }: Feature): boolean {
@@ -40,7 +40,7 @@ export function isFlag({ type }: Feature): boolean {
 }
 
 /** `this line of api`, `GET /orders on api`, `the span query of api` or `queue_depth of api`. */
-export function subjectOf({ store, owner, name }: Kind, line: string = 'this line'): string {
+export function subjectOf({ store, owner, name }: ItemKind, line: string = 'this line'): string {
   const subject = name === '' ? line : store.noun === 'span' ? `the span ${name}` : name;
   return owner === '' ? subject : `${subject} ${store.noun === 'line' && name !== '' ? 'on' : 'of'} ${owner}`;
 }

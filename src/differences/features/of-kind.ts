@@ -2,9 +2,9 @@
 
 import { distinct } from '../../common/collections.ts';
 import { sortedCopy } from '../../common/statistics/quantile.ts';
-import type { Example, Field, Kind } from '../evidence/evidence.ts';
+import type { Example, ItemField, ItemKind } from '../evidence/evidence.ts';
 import { withoutIncidentals } from '../evidence/fields.ts';
-import { type Feature, type Probe, type Reading, subjectOf } from './feature.ts';
+import { type Feature, type FeatureValue, type Probe, subjectOf } from './feature.ts';
 
 /** What the units are. A stretch of time has no first or last item that means anything. */
 export type Scale = 'run' | 'time' | 'request';
@@ -12,7 +12,7 @@ export type Scale = 'run' | 'time' | 'request';
 /** Fewer items in a unit give no share. */
 const MIN_FOR_SHARE = 10;
 
-export function probesOfKind(kind: Kind, fields: readonly Field[], scale: Scale): Probe[] {
+export function probesOfKind(kind: ItemKind, fields: readonly ItemField[], scale: Scale): Probe[] {
   return [
     kind.store.noun !== 'metric' && countProbe(kind),
     ...fields.flatMap((field) => [
@@ -28,7 +28,7 @@ export function probesOfKind(kind: Kind, fields: readonly Field[], scale: Scale)
   ].filter((probe) => probe !== false);
 }
 
-function examples(kind: Kind, first: number | undefined, second?: number): Example[] {
+function examples(kind: ItemKind, first: number | undefined, second?: number): Example[] {
   if (first === undefined) return [];
   return second === undefined
     ? [[kind, first]]
@@ -38,7 +38,7 @@ function examples(kind: Kind, first: number | undefined, second?: number): Examp
       ];
 }
 
-function countProbe(kind: Kind): Probe {
+function countProbe(kind: ItemKind): Probe {
   const subject = subjectOf(kind);
   return {
     features: [
@@ -57,7 +57,7 @@ function countProbe(kind: Kind): Probe {
 }
 
 /** For each label: whether an item has it, whether the last one does, and the share of those that do. */
-function labelProbe(kind: Kind, field: Field, scale: Scale): Probe {
+function labelProbe(kind: ItemKind, field: ItemField, scale: Scale): Probe {
   const subject = subjectOf(kind);
   // Within one run, a port or an id does tell requests apart.
   const plain = (label: string): string => (scale === 'request' ? label : withoutIncidentals(label));
@@ -99,7 +99,7 @@ function labelProbe(kind: Kind, field: Field, scale: Scale): Probe {
       }
       const last = items.at(-1) ?? 0;
       const ofLast = of > 1 && scale === 'run' ? positions.get(field.read(last)) : undefined;
-      const readings: (Reading | undefined)[] = [];
+      const readings: (FeatureValue | undefined)[] = [];
       for (const [i, count] of counts.entries()) {
         const shown = examples(kind, firsts[i] ?? items[0]);
         readings.push(
@@ -114,7 +114,7 @@ function labelProbe(kind: Kind, field: Field, scale: Scale): Probe {
 }
 
 /** The median and the extremes of an amount, and in a run the lowest and the highest with which its files end. */
-function sizeProbe(kind: Kind, field: Field, scale: Scale): Probe {
+function sizeProbe(kind: ItemKind, field: ItemField, scale: Scale): Probe {
   const { name, amount, read } = field;
   const quantity = kind.store.noun === 'metric' ? `${name} of` : `${name ? `"${name}"` : 'number'} in`;
   const hasEnd = scale === 'run' && kind.store.noun === 'line';
@@ -151,7 +151,7 @@ function sizeProbe(kind: Kind, field: Field, scale: Scale): Probe {
   };
 }
 
-function repeatProbe(kind: Kind, { name, read }: Field): Probe {
+function repeatProbe(kind: ItemKind, { name, read }: ItemField): Probe {
   const what = `has ${subjectOf(kind)} twice with the same ${name ? `"${name}"` : 'id'}`;
   return {
     features: [{ type: 'repeat', kinds: [kind], what, focus: name }],
@@ -167,7 +167,7 @@ function repeatProbe(kind: Kind, { name, read }: Field): Probe {
 }
 
 /** Whether a number is ever less than in the previous line of its file, as a sequence number is after a reordering. */
-function fallProbe(kind: Kind, { name, read }: Field): Probe {
+function fallProbe(kind: ItemKind, { name, read }: ItemField): Probe {
   const what = `has ${name ? `"${name}"` : 'a number'} going back in ${subjectOf(kind)}`;
   return {
     features: [{ type: 'order', kinds: [kind], what, focus: name }],

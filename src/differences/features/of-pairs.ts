@@ -1,9 +1,9 @@
 /** The features of two kinds, in any files: which comes first, and whether one is missing for an id of the other. */
 
 import { sumBy } from '../../common/counting.ts';
-import type { Example, Field, Kind } from '../evidence/evidence.ts';
+import type { Example, ItemField, ItemKind } from '../evidence/evidence.ts';
 import type { Unit } from '../groups/unit.ts';
-import { type Feature, type Probe, type Reading, subjectOf } from './feature.ts';
+import { type Feature, type FeatureValue, type Probe, subjectOf } from './feature.ts';
 
 /** The pairs of this many kinds are compared, the rarest first: of those that a unit has about once, and of those with ids. */
 const MAX_KINDS = 60;
@@ -15,8 +15,8 @@ const MIN_SHARED = 0.5;
 
 /** A kind, and its id if items are paired by that. */
 interface End {
-  readonly kind: Kind;
-  readonly field?: Field;
+  readonly kind: ItemKind;
+  readonly field?: ItemField;
 }
 
 /**
@@ -24,7 +24,7 @@ interface End {
  * @returns also how many kinds were beyond the limits
  */
 export function probesOfPairs(
-  kinds: readonly Kind[],
+  kinds: readonly ItemKind[],
   units: readonly Unit[],
   joinsIds: boolean,
 ): { probes: Probe[]; skipped: number } {
@@ -110,7 +110,7 @@ function compare(
   ours: ReadonlyMap<number, number>,
   b: End,
   theirs: ReadonlyMap<number, number>,
-): (Reading | undefined)[] {
+): (FeatureValue | undefined)[] {
   let [before, alone]: (Example[] | undefined)[] = [];
   let isOrdered = false;
   for (const [id, item] of ours) {
@@ -128,12 +128,12 @@ function compare(
         [b.kind, partner],
       ];
   }
-  const readingOf = (shown: Example[] = []): Reading => ({ value: Number(shown.length > 0), shown });
+  const readingOf = (shown: Example[] = []): FeatureValue => ({ value: Number(shown.length > 0), shown });
   return [isOrdered ? readingOf(before) : undefined, a.field && readingOf(alone)];
 }
 
 /** Positive if an item is before another. Zero if that is unknown: they have the same time or none, and two files. */
-function leadOf({ store: ours }: Kind, item: number, { store: theirs }: Kind, other: number): number {
+function leadOf({ store: ours }: ItemKind, item: number, { store: theirs }: ItemKind, other: number): number {
   const isOneFile = ours.fileOf(item) === theirs.fileOf(other);
   return (
     theirs.timeOf(other) - ours.timeOf(item) || (isOneFile ? theirs.lineOf(other) - ours.lineOf(item) : 0)

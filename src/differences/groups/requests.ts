@@ -2,17 +2,17 @@
 
 import { sumBy } from '../../common/counting.ts';
 import { groupIndexes } from '../../common/group-indexes.ts';
-import type { Example, Kind } from '../evidence/evidence.ts';
+import type { Example, ItemKind } from '../evidence/evidence.ts';
 import { type Group, Unit } from './unit.ts';
 
 /**
  * What a test says of an item: `bad` or `good`, or undefined if it does not apply. A request is bad if any of its items is.
  */
-export type Judge = (kind: Kind, item: number) => 'bad' | 'good' | undefined;
+export type Judge = (kind: ItemKind, item: number) => 'bad' | 'good' | undefined;
 
 /** The requests of which a test says something. */
 export class Requests {
-  readonly #kinds: readonly Kind[];
+  readonly #kinds: readonly ItemKind[];
   /** For each item of each kind, one after the other: the position of its kind, and the item. */
   readonly #kindAt: Int32Array;
   readonly #itemAt: Int32Array;
@@ -23,7 +23,7 @@ export class Requests {
   readonly good: number[] = [];
 
   /** An item without an id is a request by itself, if the test applies to it. */
-  constructor(kinds: readonly Kind[], judge: Judge) {
+  constructor(kinds: readonly ItemKind[], judge: Judge) {
     const total = sumBy(kinds, ({ items }) => items.length);
     this.#kinds = kinds;
     [this.#kindAt, this.#itemAt] = [new Int32Array(total), new Int32Array(total)];

@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { distinct, groupBy } from '../../common/collections.ts';
 
 /** The files of a side. */
-export interface Layout {
+export interface SideFiles {
   /** Relative to the root of the side. */
   readonly files: readonly string[];
   /** The paths that the caller gave, relative to that root. */
@@ -19,7 +19,7 @@ const MIN_FILE_RUNS = 3;
  * The folder of a file's run: the one that the caller gave, if there are several, or else the first below the root. A
  * side with files at its root is one run, unless they are beside the folders of runs.
  */
-export function folderOfRun({ files, given }: Layout): (file: string) => string | undefined {
+export function folderOfRun({ files, given }: SideFiles): (file: string) => string | undefined {
   const folders = given.filter((path) => files.some((file) => file.startsWith(`${path}/`)));
   if (folders.length > 1) return (file) => folders.find((path) => file.startsWith(`${path}/`));
   // The files of an archive are all below its name, and often below one folder in it.
@@ -39,7 +39,7 @@ function commonFolderOf([first = '', ...others]: readonly string[]): string {
 }
 
 /** Whether a side has several runs in folders. Folders that both sides have are nodes, unless they are named as runs. */
-export function hasRunFolders(side: Layout, other: Layout): boolean {
+export function hasRunFolders(side: SideFiles, other: SideFiles): boolean {
   const runs = groupBy(side.files, folderOfRun(side));
   runs.delete(undefined);
   const names = [...runs.keys()].map((folder = '') => posix.basename(folder));
@@ -53,7 +53,7 @@ export function hasRunFolders(side: Layout, other: Layout): boolean {
 }
 
 /** Whether each file of a side is a run: their names differ only in numbers, and are not those of the other side. */
-export function hasRunFiles(side: Layout, other: Layout): boolean {
+export function hasRunFiles(side: SideFiles, other: SideFiles): boolean {
   const stems = distinct(side.files.map((file) => file.replace(/\d+/g, '')));
   const isNamedAsRun = side.files.every((file) => RUN_NAME.test(posix.parse(file).name));
   return (

@@ -1,7 +1,7 @@
 /** Cuts two periods into stretches of one length. */
 
 import { quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
-import type { Kind } from '../evidence/evidence.ts';
+import type { ItemKind } from '../evidence/evidence.ts';
 import { dealItems, type Unit } from './unit.ts';
 
 /** The shorter period has this many stretches, unless the longer one would have more than the maximum. */
@@ -12,7 +12,7 @@ const TAIL = 0.005;
 const POINTS_OF_KIND = 1_000;
 
 /** Undefined if a side has no times, or only one. */
-export function dealByTime(kinds: readonly Kind[]): { bad: Unit[]; good: Unit[] } | undefined {
+export function dealByTime(kinds: readonly ItemKind[]): { bad: Unit[]; good: Unit[] } | undefined {
   const times: number[][] = [[], []];
   for (const { store, items } of kinds)
     for (let i = 0; i < items.length; i += Math.ceil(items.length / POINTS_OF_KIND)) {

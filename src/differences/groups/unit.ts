@@ -1,16 +1,16 @@
 /** The units that are compared: runs, stretches of time, or requests. */
 
 import { append } from '../../common/collections.ts';
-import type { Kind } from '../evidence/evidence.ts';
+import type { ItemKind } from '../evidence/evidence.ts';
 
 export class Unit {
   /** The times of its first and last item. Infinite if none has one. */
   startMs = Infinity;
   endMs = -Infinity;
-  readonly #items = new Map<Kind, number[]>();
-  readonly #unsorted = new Set<Kind>();
+  readonly #items = new Map<ItemKind, number[]>();
+  readonly #unsorted = new Set<ItemKind>();
 
-  add(kind: Kind, item: number): void {
+  add(kind: ItemKind, item: number): void {
     const timeMs = kind.store.timeOf(item);
     const last = this.#items.get(kind)?.at(-1);
     if (last !== undefined && timeMs < kind.store.timeOf(last)) this.#unsorted.add(kind);
@@ -19,12 +19,12 @@ export class Unit {
     if (timeMs > this.endMs) this.endMs = timeMs;
   }
 
-  get kinds(): Iterable<Kind> {
+  get kinds(): Iterable<ItemKind> {
     return this.#items.keys();
   }
 
   /** In time order. */
-  itemsOf(kind: Kind): readonly number[] {
+  itemsOf(kind: ItemKind): readonly number[] {
     const items = this.#items.get(kind) ?? [];
     if (this.#unsorted.delete(kind))
       items.sort((a, b) => kind.store.timeOf(a) - kind.store.timeOf(b) || a - b);
@@ -48,8 +48,8 @@ export interface Groups {
  * @param keyOf the unit of an item within its side, or undefined for none
  */
 export function dealItems<Key>(
-  kinds: readonly Kind[],
-  keyOf: (kind: Kind, item: number, side: number) => Key | undefined,
+  kinds: readonly ItemKind[],
+  keyOf: (kind: ItemKind, item: number, side: number) => Key | undefined,
   expected: readonly (readonly Key[])[] = [],
 ): { bad: Unit[]; good: Unit[] } {
   const sides = [0, 1].map((side) => new Map(expected[side]?.map((key) => [key, new Unit()])));

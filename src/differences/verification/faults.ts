@@ -8,7 +8,7 @@ import { listAndCount } from '../../common/shorten.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { rounded } from '../../metrics/describe.ts';
 import { baseName } from '../../system/names.ts';
-import type { Field, Kind } from '../evidence/evidence.ts';
+import type { ItemField, ItemKind } from '../evidence/evidence.ts';
 import { withoutIncidentals } from '../evidence/fields.ts';
 import { itemOf, rowOf } from '../evidence/line-store.ts';
 import { stepsOf } from './operation.ts';
@@ -95,7 +95,7 @@ function lackOfNodes(pair: RunPair, nodes: readonly string[], isEach: boolean): 
 }
 
 /** What the later run lacks of some kinds: one of them altogether, or a service that logged one. */
-function lackOfSteps(pair: RunPair, steps: readonly Kind[]): string | undefined {
+function lackOfSteps(pair: RunPair, steps: readonly ItemKind[]): string | undefined {
   const missing = steps.find((kind) => pair.itemsOf(kind, LATER).length === 0);
   if (missing !== undefined) return `this run has no ${pair.nameOf(missing)}`;
   const logged = steps.filter(({ store }) => store === pair.lines);
@@ -104,7 +104,7 @@ function lackOfSteps(pair: RunPair, steps: readonly Kind[]): string | undefined 
 }
 
 /** Another replica's work shows nothing about one that alone had the fault. */
-function lackOfReplica(pair: RunPair, bad: readonly number[], step: Kind): string | undefined {
+function lackOfReplica(pair: RunPair, bad: readonly number[], step: ItemKind): string | undefined {
   if (step.store !== pair.lines) return undefined;
   const [before, now] = [EARLIER, LATER].map(
     (side) => new Set(pair.itemsOf(step, side).map(pair.lines.nodeOf)),
@@ -136,7 +136,7 @@ function ofRequests(pair: RunPair, fault: FaultOf<'requests'>): Sign[] {
 
 function ofRoute(
   pair: RunPair,
-  kind: Kind,
+  kind: ItemKind,
   { problem, slowMs, period }: Pick<FaultOf<'requests'>, 'problem' | 'slowMs' | 'period'>,
 ): Sign[] {
   const { store } = kind;
@@ -184,7 +184,7 @@ function ofRoute(
 
 function trialsOf(
   pair: RunPair,
-  kind: Kind,
+  kind: ItemKind,
   side: number,
   isBad: (item: number) => boolean,
   isTrial: (item: number) => boolean,
@@ -229,8 +229,8 @@ function ofLines(pair: RunPair, { row, period, isExcused }: FaultOf<'lines'>): S
 /** A value is bad if it is nearer to the median during the fault than to the one before it. */
 function ofLevel(
   pair: RunPair,
-  kind: Kind | undefined,
-  field: Field | undefined,
+  kind: ItemKind | undefined,
+  field: ItemField | undefined,
   period: Period | undefined,
 ): Sign {
   const hasValue = (item: number): boolean => !Number.isNaN(field?.read(item) ?? Number.NaN);

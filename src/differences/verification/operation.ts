@@ -3,7 +3,7 @@
 import { distinct, maxBy, memoize, tally } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { contains, lengthOf } from '../../common/interval.ts';
-import type { Kind } from '../evidence/evidence.ts';
+import type { ItemKind } from '../evidence/evidence.ts';
 import { itemOf, rowOf } from '../evidence/line-store.ts';
 import { EARLIER, type RunPair } from './run-pair.ts';
 import { periodOf } from './sign.ts';
@@ -31,13 +31,13 @@ const COMMON_WORDS = new Set(
  * Empty if the logs do not tell.
  * @param errors items of the earlier run
  */
-export function stepsOf(pair: RunPair, errors: readonly number[], onsetMs: number): Kind[] {
+export function stepsOf(pair: RunPair, errors: readonly number[], onsetMs: number): ItemKind[] {
   const stride = Math.ceil(errors.length / MAX_ERRORS);
   const sample = errors.filter((_, i) => i % stride === 0);
   const own = new Set(sample.map((item) => pair.kindOf(rowOf(item), EARLIER)));
   const owners = new Set([...own].map((kind) => kind?.owner));
-  const timesOf = memoize((kind: Kind) => pair.timesOf(kind, EARLIER));
-  const textOf = ({ name, items: [first = 0] }: Kind): string =>
+  const timesOf = memoize((kind: ItemKind) => pair.timesOf(kind, EARLIER));
+  const textOf = ({ name, items: [first = 0] }: ItemKind): string =>
     name || pair.lines.sideOf(first).table.formOf(rowOf(first)).message;
   const ordinary = pair.kinds.filter(
     (kind) => kind.store === pair.lines && owners.has(kind.owner) && !own.has(kind) && !kind.isProblem,
@@ -85,7 +85,7 @@ function wordsOf(text: string): string[] {
 }
 
 /** The request line or the root span that has the request or trace id of most errors. */
-function byRequestId({ lines, kinds }: RunPair, errors: readonly number[]): Kind | undefined {
+function byRequestId({ lines, kinds }: RunPair, errors: readonly number[]): ItemKind | undefined {
   const ids = new Set(errors.map((item) => lines.requests?.idOf(item) ?? Number.NaN));
   ids.delete(Number.NaN);
   if (ids.size === 0) return undefined;
@@ -104,15 +104,15 @@ function byRequestId({ lines, kinds }: RunPair, errors: readonly number[]): Kind
 function bySharedValue(
   pair: RunPair,
   errors: readonly number[],
-  routines: ReadonlySet<Kind>,
-): Kind | undefined {
+  routines: ReadonlySet<ItemKind>,
+): ItemKind | undefined {
   const { table, slotsOf } = pair.lines.sideOf(EARLIER);
   // One small number is equal to another by chance.
   const valuesOf = (row: number): number[] =>
     slotsOf(row)
       .filter(({ isInBody, unit, isNumber }) => isInBody && unit === '' && (!isNumber || errors.length > 2))
       .map(({ position }) => table.valueAt(row, position));
-  const shared = memoize((_: Kind) => new Set<number>());
+  const shared = memoize((_: ItemKind) => new Set<number>());
   for (const row of errors.map(rowOf)) {
     const values = valuesOf(row);
     for (const [near, kind] of [-1, 1].flatMap((way) => neighborsOf(pair, row, way, routines))) {
@@ -128,12 +128,12 @@ function bySharedValue(
 function byPosition(
   pair: RunPair,
   errors: readonly number[],
-  routines: ReadonlySet<Kind>,
-  timesOf: (kind: Kind) => number[],
-): Kind | undefined {
+  routines: ReadonlySet<ItemKind>,
+  timesOf: (kind: ItemKind) => number[],
+): ItemKind | undefined {
   if (errors.length < MIN_ROUTINE) return undefined;
   const total = sumBy(routines, (kind) => timesOf(kind).length);
-  const waitOf = memoize((kind: Kind) => {
+  const waitOf = memoize((kind: ItemKind) => {
     const { startMs, endMs } = periodOf(timesOf(kind));
     return (endMs - startMs) / timesOf(kind).length;
   });
@@ -157,10 +157,17 @@ function byPosition(
 }
 
 /** The routine lines before or after a row in its own log, the nearest first. */
-function neighborsOf(pair: RunPair, row: number, way: number, routines: ReadonlySet<Kind>): [number, Kind][] {
+function neighborsOf(
+  pair: RunPair,
+  row: number,
+  way: number,
+  routines: ReadonlySet<ItemKind>,
+): [number, ItemKind][] {
   const { stream } = pair.lines.sideOf(EARLIER).table;
-  return Array.from({ length: REACH }, (_, i) => row + way * (i + 1)).flatMap((near): [number, Kind][] => {
-    const kind = stream[near] === stream[row] ? pair.kindOf(near, EARLIER) : undefined;
-    return kind && routines.has(kind) ? [[near, kind]] : [];
-  });
+  return Array.from({ length: REACH }, (_, i) => row + way * (i + 1)).flatMap(
+    (near): [number, ItemKind][] => {
+      const kind = stream[near] === stream[row] ? pair.kindOf(near, EARLIER) : undefined;
+      return kind && routines.has(kind) ? [[near, kind]] : [];
+    },
+  );
 }

@@ -7,7 +7,7 @@ import { baseName, isPod } from '../../system/names.ts';
 import { commonKindsOf } from '../../table/kinds.ts';
 import { quoteRecord } from '../../table/quote-record.ts';
 import type { Evidence } from '../compare.ts';
-import type { Kind } from '../evidence/evidence.ts';
+import type { ItemKind } from '../evidence/evidence.ts';
 import { itemOf, type LineStore, rowOf } from '../evidence/line-store.ts';
 
 /** The positions of the two sides. */
@@ -17,7 +17,7 @@ const QUOTE_CHARS = 70;
 
 export class RunPair {
   readonly lines: LineStore;
-  readonly kinds: readonly Kind[];
+  readonly kinds: readonly ItemKind[];
   readonly #asked: Period;
   /** By item of a line: the position of its kind from 1. */
   readonly #kindAt: Int32Array;
@@ -36,23 +36,23 @@ export class RunPair {
   }
 
   /** Undefined for a row that is no record of a log. */
-  kindOf(row: number, side: number): Kind | undefined {
+  kindOf(row: number, side: number): ItemKind | undefined {
     return this.kinds[(this.#kindAt[itemOf(row, side)] ?? 0) - 1];
   }
 
-  itemsOf({ store, items }: Pick<Kind, 'store' | 'items'>, side: number): number[] {
+  itemsOf({ store, items }: Pick<ItemKind, 'store' | 'items'>, side: number): number[] {
     const isAsked = (timeMs: number): boolean => Number.isNaN(timeMs) || contains(this.#asked, timeMs);
     return items.filter(
       (item) => store.fileOf(item).side === side && (side === EARLIER || isAsked(store.timeOf(item))),
     );
   }
 
-  timesOf(kind: Pick<Kind, 'store' | 'items'>, side: number): number[] {
+  timesOf(kind: Pick<ItemKind, 'store' | 'items'>, side: number): number[] {
     return this.itemsOf(kind, side).map((item) => kind.store.timeOf(item));
   }
 
   /** The lines of both runs that read like an item, in any service and at any level. */
-  linesLike(item: number): Pick<Kind, 'store' | 'items'> {
+  linesLike(item: number): Pick<ItemKind, 'store' | 'items'> {
     return { store: this.lines, items: this.#byWording().get(this.#wordingOf(item)) ?? [] };
   }
 
@@ -72,7 +72,7 @@ export class RunPair {
   }
 
   /** A route or an operation, or else a quote of the first line. */
-  nameOf({ name, items: [first = 0] }: Kind): string {
+  nameOf({ name, items: [first = 0] }: ItemKind): string {
     return name || `lines like ${this.quote(first)}`;
   }
 

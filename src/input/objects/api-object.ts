@@ -193,10 +193,10 @@ export type Probe = NonNullable<Container['livenessProbe']>;
 export type LabelSelector = NonNullable<Spec['podSelector']>;
 export type Condition = NonNullable<Status['conditions']>[number];
 export type ContainerStatus = NonNullable<Status['containerStatuses']>[number];
-export type Run = NonNullable<z.output<typeof run>>;
+export type ContainerRun = NonNullable<z.output<typeof run>>;
 
 /** A line of a file, or a verbatim part of it. */
-export interface Place {
+export interface ObjectPlace {
   readonly file: string;
   readonly line: number;
   readonly text: string;
@@ -233,13 +233,13 @@ export interface ObjectEvent {
   readonly message: string;
   readonly first: Moment;
   readonly last: Moment;
-  readonly place: Place;
+  readonly place: ObjectPlace;
 }
 
 export type Moment = { readonly timeMs: number } | { readonly agoMs: number } | undefined;
 
 /** States that all objects of a kind were printed: those of one namespace, or of the namespaces that they name. */
-export interface Listing {
+export interface ObjectListing {
   readonly kind: string;
   readonly namespace: string | undefined;
   readonly file: string;
@@ -251,7 +251,7 @@ export interface Listing {
 export interface Snapshot {
   readonly objects: ApiObject[];
   readonly events: ObjectEvent[];
-  readonly listings: Listing[];
+  readonly listings: ObjectListing[];
   /** The times at which parts of it were taken, if they say so. */
   readonly takenMs: number[];
   /** Each names a part that could not be read. */

@@ -20,8 +20,8 @@ import { DESCRIBE_START } from './layouts.ts';
 import { ago, subsetsOf, volume } from './tables.ts';
 
 /** A line with the lines that are indented below it. */
-class Entry {
-  readonly entries: Entry[] = [];
+class DescribedEntry {
+  readonly entries: DescribedEntry[] = [];
   readonly text: string;
   readonly line: number;
   readonly key: string;
@@ -36,7 +36,7 @@ class Entry {
   }
 
   /** The first entry with a key. An empty entry stands for a missing one. */
-  at(key: string): Entry {
+  at(key: string): DescribedEntry {
     return this.entries.find((entry) => entry.key === key) ?? NONE;
   }
 
@@ -56,10 +56,10 @@ class Entry {
   }
 }
 
-const NONE = new Entry('', 0);
+const NONE = new DescribedEntry('', 0);
 
-function outlineOf({ line, lines }: Passage): Entry {
-  const root = new Entry('', line);
+function outlineOf({ line, lines }: Passage): DescribedEntry {
+  const root = new DescribedEntry('', line);
   const open = [{ indent: -1, entry: root }];
   /** A container's termination message continues without indentation, up to its exit code. */
   let isInMessage = false;
@@ -70,7 +70,7 @@ function outlineOf({ line, lines }: Passage): Entry {
     isInMessage = raw.startsWith('      Message: ') && open.some(({ entry }) => entry.value === 'Terminated');
     const indent = raw.length - raw.trimStart().length;
     while ((open.at(-1)?.indent ?? -1) >= indent) open.pop();
-    const entry = new Entry(text, line + i);
+    const entry = new DescribedEntry(text, line + i);
     open.at(-1)?.entry.entries.push(entry);
     open.push({ indent, entry });
   }
@@ -96,7 +96,7 @@ const SIGNATURES = Object.entries({
   ServiceAccount: 'Image pull secrets',
 });
 
-function kindOf(top: Entry): string | undefined {
+function kindOf(top: DescribedEntry): string | undefined {
   const has = (start: string): boolean => top.entries.some(({ text }) => text.startsWith(start));
   if (has('===='))
     return top.entries.find(({ key, text }) => key === 'Type' || text === 'Data')?.key
@@ -173,7 +173,7 @@ const numberIn = (text: string | undefined, pattern: RegExp): number | undefined
 };
 const LEADING_NUMBER = /^(-?\d{1,9})/;
 
-const FIELDS: Readonly<Record<string, (top: Entry) => Partial<ApiShape>>> = {
+const FIELDS: Readonly<Record<string, (top: DescribedEntry) => Partial<ApiShape>>> = {
   Pod: (top) => ({
     spec: { ...podSpec(top), nodeName: top.get('Node')?.split('/', 1)[0] || undefined },
     status: {
@@ -246,7 +246,7 @@ const FIELDS: Readonly<Record<string, (top: Entry) => Partial<ApiShape>>> = {
 type PolicyRule = Required<NonNullable<Spec['ingress']>[number] & NonNullable<Spec['egress']>[number]>;
 
 /** The rules of one direction, which a line of dashes separates. `<any>` leaves a list empty, which admits all. */
-function policyRules({ entries }: Entry): PolicyRule[] {
+function policyRules({ entries }: DescribedEntry): PolicyRule[] {
   const rules: PolicyRule[] = [];
   for (const [i, entry] of entries.entries()) {
     if (entry.key === '') continue;
@@ -264,7 +264,7 @@ function policyRules({ entries }: Entry): PolicyRule[] {
   return rules;
 }
 
-function workload(top: Entry): Partial<ApiShape> {
+function workload(top: DescribedEntry): Partial<ApiShape> {
   const [template, replicas] = [top.at('Pod Template'), top.get('Replicas')];
   const selector = parseSelector(top.get('Selector'));
   const metadata = { labels: parseLabels(template.at('Labels').all.join(' ')) };
@@ -284,7 +284,7 @@ function workload(top: Entry): Partial<ApiShape> {
   };
 }
 
-function service(top: Entry): Partial<ApiShape> {
+function service(top: DescribedEntry): Partial<ApiShape> {
   const values = (wanted: string): string[] =>
     top.entries.flatMap(({ key, value }) => (key === wanted ? value : []));
   const targets = values('TargetPort');
@@ -316,7 +316,7 @@ const CONDITION_COLUMNS: Readonly<Record<string, keyof Condition>> = {
   Message: 'message',
 };
 
-function conditions(top: Entry): Condition[] | undefined {
+function conditions(top: DescribedEntry): Condition[] | undefined {
   const [header, ...rows] = top.at('Conditions').entries.map(({ text }) => text.split(/ {2,}/));
   return (
     header &&
@@ -333,7 +333,7 @@ function conditions(top: Entry): Condition[] | undefined {
  * The conditions of a custom resource, with those of its parts. Their fields are printed in alphabetical order, so
  * `Type` ends each.
  */
-function customConditions(parent: Entry): Condition[] {
+function customConditions(parent: DescribedEntry): Condition[] {
   if (parent.key !== 'Conditions') return parent.entries.flatMap(customConditions);
   const own = new Map<string, string>();
   return parent.entries.flatMap(({ key, value }): Condition | [] => {
@@ -346,7 +346,7 @@ function customConditions(parent: Entry): Condition[] {
   });
 }
 
-function podSpec(top: Entry): PodSpec {
+function podSpec(top: DescribedEntry): PodSpec {
   const nodeSelector = parseLabels(top.at('Node-Selectors').all.join(' '));
   return {
     containers: top.at('Containers').entries.map(container),
@@ -368,7 +368,7 @@ function podSpec(top: Entry): PodSpec {
 
 const KEY_REFERENCE = /^<set to the key '([^']{1,253})' (?:in|of) (secret|config map) '([^']{1,253})'>/;
 
-function container(entry: Entry): Container {
+function container(entry: DescribedEntry): Container {
   const ports = [
     ...(entry.get('Ports') ?? entry.get('Port') ?? '').matchAll(
       /(?<!\d)(\d{1,5})\/([A-Z]{3,4})(?: \(([\w-]{1,15})\))?/g,
@@ -435,8 +435,8 @@ function probe(written: string | undefined): Probe | undefined {
 }
 
 /** Undefined for a pod without a node, whose containers have no state. */
-function containerStatuses({ entries }: Entry): ContainerStatus[] | undefined {
-  const state = (entry: Entry): ContainerStatus['state'] => ({
+function containerStatuses({ entries }: DescribedEntry): ContainerStatus[] | undefined {
+  const state = (entry: DescribedEntry): ContainerStatus['state'] => ({
     [entry.value.toLowerCase()]: {
       reason: entry.get('Reason'),
       message: entry.get('Message'),

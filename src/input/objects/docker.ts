@@ -4,10 +4,10 @@ import { asNumber, asString, elementsOf, isObject, type JsonObject, membersOf } 
 import {
   type ApiObject,
   type Container,
+  type ContainerRun,
   type ContainerStatus,
   type Passage,
   parseAge,
-  type Run,
 } from './api-object.ts';
 
 /** The label with the name under which Compose's other containers call a container. */
@@ -32,7 +32,7 @@ function inspected(value: JsonObject, state: JsonObject, passage: Passage): ApiO
   const [config, health] = [membersOf(value.Config), membersOf(state.Health)];
   const restartCount = asNumber(value.RestartCount) ?? 0;
   const [startedAt, finishedAt] = [asString(state.StartedAt), asString(state.FinishedAt)];
-  const ended: Run = {
+  const ended: ContainerRun = {
     reason: state.OOMKilled === true ? 'OOMKilled' : undefined,
     message: asString(state.Error),
     exitCode: asNumber(state.ExitCode),
@@ -100,7 +100,7 @@ export function listedContainer(
 
 type Runs = Pick<ContainerStatus, 'state' | 'lastState' | 'restartCount'>;
 
-function runsOf(phase: string, ended: Run): Runs {
+function runsOf(phase: string, ended: ContainerRun): Runs {
   if (phase === 'running' || phase === 'paused')
     return { state: { running: { startedAt: ended.startedAt } } };
   if (phase === 'restarting')

@@ -34,11 +34,11 @@ export function readDocuments(passage: Passage, syntax: Syntax, hints: Hints, in
     into.takenMs.push(...[timeOf(asString(capturedAt)) ?? []].flat());
     if (partial || nextPage || hints.isPartial || into.damage.length > damaged) continue;
     const observed = into.objects.slice(before).filter(({ form }) => form === 'api');
-    const scopes = new Map(observed.map((one) => [`${one.kind} ${one.metadata.namespace}`, one]));
+    const scopes = new Map(observed.map((object) => [`${object.kind} ${object.metadata.namespace}`, object]));
     const { file } = passage;
     const isUnfiltered = capturedAt !== undefined || hints.isPartial === false;
-    for (const one of scopes.values())
-      into.listings.push({ kind: one.kind, namespace: one.metadata.namespace, file, isUnfiltered });
+    for (const object of scopes.values())
+      into.listings.push({ kind: object.kind, namespace: object.metadata.namespace, file, isUnfiltered });
     if (kind && into.objects.length === before)
       into.listings.push({ kind, namespace: hints.namespace, file });
   }

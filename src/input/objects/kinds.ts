@@ -32,7 +32,7 @@ const BY_WORD = new Map(
   Object.entries(SHORT_NAMES).flatMap(([kind, short]) => {
     const word = kind.toLowerCase();
     return [word, `${word}s`, `${word}es`, word.replace(/y$/, 'ies'), ...short].map(
-      (one) => [one, kind] as const,
+      (spelling) => [spelling, kind] as const,
     );
   }),
 );

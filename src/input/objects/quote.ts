@@ -1,5 +1,5 @@
 import { distinct } from '../../common/collections.ts';
-import type { ApiObject, Place } from './api-object.ts';
+import type { ApiObject, ObjectPlace } from './api-object.ts';
 
 /** A longer line is a whole document. Only the words that were found are quoted of it. */
 const MAX_LINE_CHARS = 1_000;
@@ -11,7 +11,7 @@ const MAX_LINE_CHARS = 1_000;
 export function quote(
   { passages, metadata }: Pick<ApiObject, 'passages'> & Partial<Pick<ApiObject, 'metadata'>>,
   ...wanted: (string | undefined)[]
-): Place {
+): ObjectPlace {
   const spellings = [...wanted, metadata?.name].flatMap((words) =>
     words ? distinct([words, JSON.stringify(words).slice(1, -1)]) : [],
   );

@@ -39,7 +39,7 @@ const SIGNATURES: readonly (readonly [kind: string, ...columns: string[]])[] = [
 ];
 
 /** The cells of a row by column. Empty cells and `<none>` are absent. */
-type Row = Readonly<Record<string, string | undefined>>;
+type ObjectRow = Readonly<Record<string, string | undefined>>;
 
 export function readTable(passage: Passage, hints: Hints, into: Snapshot): void {
   const { file, line, lines } = passage;
@@ -106,12 +106,12 @@ function customKind(prefix: string): string {
     : 'Resource';
 }
 
-function readiness({ READY = '', REASON, STATUS }: Row): Partial<ApiShape> {
+function readiness({ READY = '', REASON, STATUS }: ObjectRow): Partial<ApiShape> {
   return { status: { conditions: [{ type: 'Ready', status: READY, reason: REASON ?? STATUS }] } };
 }
 
 /** Splits at wide gaps, or by the positions in the header if a cell is empty. */
-function cellsOf(text: string, columns: readonly { name: string; index: number }[]): Row {
+function cellsOf(text: string, columns: readonly { name: string; index: number }[]): ObjectRow {
   const split = text.trim().split(/ {2,}/);
   const isAligned = columns.every(({ index }) => index === 0 || (text[index - 1] ?? ' ') === ' ');
   const cells =
@@ -123,13 +123,13 @@ function cellsOf(text: string, columns: readonly { name: string; index: number }
   );
 }
 
-const replicas = ({ READY = '', SELECTOR }: Row): Partial<ApiShape> => {
+const replicas = ({ READY = '', SELECTOR }: ObjectRow): Partial<ApiShape> => {
   const [ready, wanted] = READY.split('/').map(Number);
   const selector = SELECTOR ? parseSelector(SELECTOR) : undefined;
   return { spec: { replicas: wanted, selector }, status: { readyReplicas: ready } };
 };
 
-const FIELDS: Readonly<Record<string, (row: Row) => Partial<ApiShape>>> = {
+const FIELDS: Readonly<Record<string, (row: ObjectRow) => Partial<ApiShape>>> = {
   Pod: (row) => ({ spec: { nodeName: row.NODE }, status: { podIP: row.IP, ...podStatus(row) } }),
   Node: ({ STATUS = '', 'INTERNAL-IP': address }) => ({
     spec: { unschedulable: STATUS.includes('SchedulingDisabled') },
@@ -190,10 +190,10 @@ export function subsetsOf(written: string | undefined): NonNullable<ApiShape['su
     written
       ?.split(' ', 1)[0]
       ?.split(',')
-      .filter((one) => /^[\d[]/.test(one)) ?? [];
+      .filter((address) => /^[\d[]/.test(address)) ?? [];
   return all.length === 0
     ? []
-    : [{ addresses: all.map((one) => ({ ip: one.replace(/:\d{1,5}$|[[\]]/g, '') })) }];
+    : [{ addresses: all.map((address) => ({ ip: address.replace(/:\d{1,5}$|[[\]]/g, '') })) }];
 }
 
 /** The values of the STATUS column that say how a container ended, and those that are the reason of the pod itself. */
@@ -202,7 +202,7 @@ const OF_POD =
   /^(?:Evicted|OutOf|NodeAffinity|UnexpectedAdmissionError|ContainerStatusUnknown|DeadlineExceeded|(?:Node)?Shutdown|Terminated|Preempting)/;
 
 /** The status that kubectl summarized in the columns. All containers become one without a name. */
-function podStatus({ READY = '', STATUS = '', RESTARTS = '' }: Row): Status {
+function podStatus({ READY = '', STATUS = '', RESTARTS = '' }: ObjectRow): Status {
   if (STATUS === 'Completed' || STATUS === 'Terminating') return { phase: 'Succeeded' };
   if (STATUS === 'Pending') return { phase: STATUS };
   if (STATUS === 'SchedulingGated')

@@ -5,7 +5,10 @@ import { maskArguments, maskSecrets } from '../../common/safety/mask-secrets.ts'
 import { RECORDING_MANIFEST, type RecordingManifest } from '../files/recording-manifest.ts';
 
 /** What the manifest says about the processes. */
-export type Outcome = Omit<RecordingManifest, 'format' | 'command' | 'started_at' | 'ended_at' | 'complete'>;
+export type ProcessOutcomes = Omit<
+  RecordingManifest,
+  'format' | 'command' | 'started_at' | 'ended_at' | 'complete'
+>;
 
 /**
  * The files of one recording. Lines go straight to the operating system, so all that was appended survives if this
@@ -47,7 +50,7 @@ export class RecordingFolder {
   }
 
   /** Says how the run ended, if it began. A write that is cut short leaves invalid JSON, which also counts as incomplete. */
-  finish(outcome: Outcome): void {
+  finish(outcome: ProcessOutcomes): void {
     this.#closeFiles();
     const complete = !this.hasFailedWrite && !this.hasLostExports;
     if (this.#manifest)

@@ -3,7 +3,7 @@
 import { parse } from 'node:path';
 import { errorReason } from '../../common/problems.ts';
 import type { Ending } from '../files/recording-manifest.ts';
-import type { Outcome } from './folder.ts';
+import type { ProcessOutcomes } from './folder.ts';
 import { Folders } from './folders.ts';
 import { FollowedFile } from './followed-file.ts';
 import { OutputLog, programName } from './output-log.ts';
@@ -32,7 +32,7 @@ export interface RecordingSettings {
 
 /** How a run of the command ended. */
 export type CommandOutcome = Ending &
-  Pick<Outcome, 'command_log' | 'command_started_at' | 'command_ended_at'>;
+  Pick<ProcessOutcomes, 'command_log' | 'command_started_at' | 'command_ended_at'>;
 
 export class Recorder {
   readonly folders: Folders;
@@ -70,7 +70,7 @@ export class Recorder {
   }
 
   /** What the manifest says about all but the command. */
-  get outcome(): Outcome {
+  get outcome(): ProcessOutcomes {
     return {
       ...(this.#interruptedAt !== undefined && { interrupted_at: this.#interruptedAt }),
       ...(this.#services.length > 0 && { services: this.#services.map(({ record }) => record) }),

@@ -1,7 +1,7 @@
 /** Tells the lines of dumps from those of the log around and between them. */
 
 import { stripVTControlCharacters } from 'node:util';
-import type { Place } from '../../input/objects/api-object.ts';
+import type { ObjectPlace } from '../../input/objects/api-object.ts';
 import type { Dump, DumpFormat, DumpReader } from './dump.ts';
 import { goDump, goProfile } from './go.ts';
 import { javaDump } from './java.ts';
@@ -46,7 +46,7 @@ interface Stream {
   /** The number of lines since the last one of `open` or `reason`. */
   gap: number;
   /** The line that says why the runtime prints its stacks. */
-  reason?: Place | undefined;
+  reason?: ObjectPlace | undefined;
   /** A line that holds only a time, as those above Java's dumps do. */
   dated?: { line: number; timeMs?: number; localMs?: number };
 }
@@ -97,7 +97,7 @@ export class DumpSplitter {
     for (const stream of this.#streams.values()) this.#close(stream);
   }
 
-  #begin(stream: Stream, text: string, place: Place, label?: string, time?: string): boolean {
+  #begin(stream: Stream, text: string, place: ObjectPlace, label?: string, time?: string): boolean {
     let reader: DumpReader | undefined;
     for (const format of FORMATS) reader ??= format(text.trim());
     if (reader === undefined) return false;

@@ -1,6 +1,6 @@
 /** What all kinds of dumps are read into: threads, goroutines or sessions, and what each waits for. */
 
-import type { Place } from '../../input/objects/api-object.ts';
+import type { ObjectPlace } from '../../input/objects/api-object.ts';
 
 /**
  * `blocked`: it waits for a lock, a permit or a pooled connection. `waiting`: for a reply or a result. `idle`: for work.
@@ -20,7 +20,7 @@ export interface Frame {
 export interface Thread {
   /** As a sentence names it: `thread "main"`, `session 4100`. */
   readonly name: string;
-  readonly place: Place;
+  readonly place: ObjectPlace;
   /** The innermost first. */
   readonly frames: Frame[];
   state: ThreadState;
@@ -39,7 +39,7 @@ export interface DumpReader {
    * Whether a line belongs to this dump.
    * @param isAfterGap whether the last line that was not blank belongs to something else
    */
-  take(text: string, place: Place, isAfterGap: boolean): boolean;
+  take(text: string, place: ObjectPlace, isAfterGap: boolean): boolean;
   /** Empty if the lines turn out to be no dump. */
   finish(): Thread[];
   /** What the dump says about itself. */
@@ -51,7 +51,7 @@ export type DumpFormat = (text: string) => DumpReader | undefined;
 
 export interface Dump {
   readonly noun: DumpReader['noun'];
-  readonly place: Place;
+  readonly place: ObjectPlace;
   readonly threads: readonly Thread[];
   /** The container or host in the prefix of its lines, and the time there. */
   readonly label: string | undefined;
@@ -61,7 +61,7 @@ export interface Dump {
   /** Why it may lack threads, as a predicate: `is cut off`. */
   readonly flaw?: string;
   /** The line in which the runtime says that no thread can go on. */
-  readonly deadlock: Place | undefined;
+  readonly deadlock: ObjectPlace | undefined;
 }
 
 /** A state, and what it waits for, if the frames above the application's code match. */

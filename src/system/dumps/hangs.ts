@@ -23,12 +23,12 @@ export function waitingGroups(dump: Dump): Group[] {
   const waiting = threads.filter(
     ({ state, frames }) =>
       state === 'blocked' ||
-      ((state === 'waiting' || state === 'unknown') && frames.some((one) => one.isApplication)),
+      ((state === 'waiting' || state === 'unknown') && frames.some((frame) => frame.isApplication)),
   );
   const groups = groupsOf(waiting, ({ state, frames, holders }) => {
     // Threads that stand at one line may wait for one lock, however they got there.
     const stack =
-      state === 'unknown' ? frames.slice(0, frames.findIndex((one) => one.isApplication) + 1) : frames;
+      state === 'unknown' ? frames.slice(0, frames.findIndex((frame) => frame.isApplication) + 1) : frames;
     return [state, holders?.[0]?.place.line, ...stack.map(({ text, form = text }) => form)].join('\n');
   });
   // Beside a queue, a single thread may be the one that holds it up.
@@ -52,7 +52,7 @@ export function flawOf(dump: Dump): string | undefined {
 /** The threads of unknown state in application code. One among others does not count: it makes no cycle or queue. */
 function countUnclear({ threads }: Dump): number {
   const { length } = threads.filter(
-    ({ state, frames }) => state === 'unknown' && frames.some((one) => one.isApplication),
+    ({ state, frames }) => state === 'unknown' && frames.some((frame) => frame.isApplication),
   );
   return length > 1 || threads.length === 1 ? length : 0;
 }
@@ -105,8 +105,8 @@ export function findHang(dump: Dump): Hang | undefined {
     };
   }
   const heads = new Map<Thread, Thread>();
-  for (const queue of groupsOf(blocked, (one) =>
-    one.holders?.length ? headOf(one, heads) : (one.lock ?? siteOf(one)),
+  for (const queue of groupsOf(blocked, (waiter) =>
+    waiter.holders?.length ? headOf(waiter, heads) : (waiter.lock ?? siteOf(waiter)),
   )) {
     const [first] = queue;
     const holder = first.holders?.length ? headOf(first, heads) : undefined;
@@ -149,7 +149,7 @@ function frameOf({ frames }: Thread): Frame | undefined {
 
 function describeWait(group: Group): string {
   const [{ state, awaits, name }] = group;
-  const kinds = distinct(group.map((one) => one.awaits ?? ''));
+  const kinds = distinct(group.map((waiter) => waiter.awaits ?? ''));
   const what =
     state === 'blocked' ? ` blocked on ${kinds.join(' or ')}` : awaits ? ` waiting for ${awaits}` : '';
   const longest = maxBy(group, ({ waitedMs = 0 }) => waitedMs)?.waitedMs ?? 0;
@@ -158,8 +158,8 @@ function describeWait(group: Group): string {
     longest >= LONG_WAIT_MS && longest % 60_000 === 0
       ? counted(longest / 60_000, 'minute')
       : duration(longest);
-  const [most = group] = groupsOf(group, (one) => frameOf(one)?.form ?? frameOf(one)?.text);
-  const isSame = most.every((one) => frameOf(one)?.text === frameOf(most[0])?.text);
+  const [most = group] = groupsOf(group, (waiter) => frameOf(waiter)?.form ?? frameOf(waiter)?.text);
+  const isSame = most.every((waiter) => frameOf(waiter)?.text === frameOf(most[0])?.text);
   const site = isSame ? siteOf(most[0]) : brief(frameOf(most[0])?.form, SITE_CHARS);
   const where = `${most.length < group.length ? `, ${most.length} of them` : ''} in ${site}`;
   return `${plural(group.length, 'is', 'are')}${what}${longest > 0 ? ` for ${isExact ? '' : 'up to '}${time}` : ''}${where}`;
@@ -180,7 +180,7 @@ function headOf(thread: Thread, known: Map<Thread, Thread>): Thread {
     chain.push(head);
     head = known.get(head) ?? next;
   }
-  for (const one of chain) known.set(one, head);
+  for (const waiter of chain) known.set(waiter, head);
   return head;
 }
 
@@ -191,7 +191,7 @@ function findCycle(blocked: readonly Thread[]): Group | undefined {
     const path = [start];
     for (let last = path.at(-1); last; last = path.at(-1)) {
       onPath.add(last);
-      const next = last.holders?.find((one) => !done.has(one));
+      const next = last.holders?.find((waiter) => !done.has(waiter));
       if (next && onPath.has(next)) return [next, ...path.slice(path.indexOf(next) + 1)];
       if (next) path.push(next);
       else done.add(path.pop() ?? last);

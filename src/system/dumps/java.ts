@@ -128,7 +128,9 @@ export function javaDump(first: string): DumpReader | undefined {
 
 /** Takes the lines of the report that follows the list of threads, and adds the owners that it names. */
 function deadlockReport({ all, owners }: JavaThreads): (text: string) => boolean {
-  const waiters = new Map(all.filter(({ lock }) => lock !== undefined).map((one) => [one.name, one]));
+  const waiters = new Map(
+    all.filter(({ lock }) => lock !== undefined).map((variable) => [variable.name, variable]),
+  );
   let waiter: Thread | undefined;
   return (text) => {
     const [, isOwner, name] = REPORTED.exec(text) ?? [];

@@ -1,6 +1,6 @@
 /** Reads `pg_stat_activity` as `psql` prints it (aligned, unaligned or expanded) or as CSV. */
 
-import type { Place } from '../../input/objects/api-object.ts';
+import type { ObjectPlace } from '../../input/objects/api-object.ts';
 import { opensCell, splitValues } from '../../input/tables/cells.ts';
 import { splitHeader } from '../../input/tables/delimiter.ts';
 import { readDigits } from '../../input/tables/numbers.ts';
@@ -8,7 +8,7 @@ import { isRowCount } from '../../input/tables/rows.ts';
 import type { DumpReader, Thread } from './dump.ts';
 
 interface SessionRow {
-  place: Place;
+  place: ObjectPlace;
   readonly cells: Map<string, string>;
 }
 
@@ -53,7 +53,7 @@ function table(names: readonly string[], separator: string): DumpReader {
   const rows: SessionRow[] = [];
   const query = names.indexOf('query');
   let stage: 'header' | 'rows' | 'end' = 'header';
-  let open: { text: string; place: Place } | undefined;
+  let open: { text: string; place: ObjectPlace } | undefined;
   return {
     noun: 'session',
     take(written, at) {

@@ -2,14 +2,14 @@
 
 import { decodeBase64Text } from '../../common/base64.ts';
 import { firstOfEach, memoizeWeakly } from '../../common/collections.ts';
-import type { ApiObject, Place } from '../../input/objects/api-object.ts';
+import type { ApiObject, ObjectPlace } from '../../input/objects/api-object.ts';
 import { quote } from '../../input/objects/quote.ts';
 import { type Cluster, WORKLOADS } from './cluster.ts';
 import { inClusterOf } from './cluster-folders.ts';
 import { containersOf, isRetired } from './pods.ts';
 
 /** A host in the environment of a pod, or of a workload without pods. */
-export interface Call {
+export interface ServiceCall {
   readonly caller: ApiObject;
   readonly variable: string;
   readonly host: string;
@@ -43,7 +43,7 @@ const SERVICE_NAME =
   /^(?:[a-z\d-]{1,63}\.(?=[a-z\d-]{1,63}\.[a-z\d-]{1,63}\.svc))?([a-z][a-z\d-]{0,62})(?:\.([a-z\d-]{1,63})(\.svc(?:\..{1,200})?)?)?$/;
 
 /** The calls of one pod of each revision, and of each workload that has no pods. */
-export const callsOf = memoizeWeakly((cluster: Cluster): Call[] => {
+export const callsOf = memoizeWeakly((cluster: Cluster): ServiceCall[] => {
   const pods = cluster.pods.filter((pod) => !isRetired(pod) && containersOf(pod).length > 0);
   const revisionOf = (pod: ApiObject): unknown =>
     pod.metadata.ownerReferences?.[0]
@@ -54,12 +54,12 @@ export const callsOf = memoizeWeakly((cluster: Cluster): Call[] => {
   const images = new Set(pods.flatMap(containersOf).map(({ image }) => image));
   return [
     ...firstOfEach(pods, revisionOf),
-    ...cluster.all(...WORKLOADS).filter((one) => !covered.has(one)),
+    ...cluster.all(...WORKLOADS).filter((object) => !covered.has(object)),
   ].flatMap((caller) => {
     const variables = variablesOf(caller, cluster);
     const values = new Map(variables.map(({ name, value }) => [name, value]));
     return variables.flatMap(({ name: variable, value, origin }) =>
-      value.split(/[,\s]/, 10).flatMap((part): Call | [] => {
+      value.split(/[,\s]/, 10).flatMap((part): ServiceCall | [] => {
         const [, scheme, written, port] = ENDPOINT.exec(part) ?? [];
         const isHost = scheme
           ? !NOT_A_HOST.test(scheme)
@@ -78,7 +78,7 @@ export const callsOf = memoizeWeakly((cluster: Cluster): Call[] => {
         // A bare `name:16` may be anything, unless its variable or the ports of a Service show an address.
         const isBare =
           part === `${written}:${port}` && !host.includes('.') && !ADDRESS_VARIABLE.test(variable);
-        const isOffered = serviceOf(call, cluster)?.spec?.ports?.some((one) => one.port === call.port);
+        const isOffered = serviceOf(call, cluster)?.spec?.ports?.some((offer) => offer.port === call.port);
         return isBare && !isOffered ? [] : call;
       }),
     );
@@ -102,30 +102,42 @@ function variablesOf(caller: ApiObject, cluster: Cluster): Variable[] {
       })),
       ...Object.entries(origin.stringData ?? {}).map(([key, value]) => ({ name: key, value, origin })),
     ]);
-    return [...new Map(all.filter(({ value }) => value !== '').map((one) => [one.name, one])).values()];
+    return [
+      ...new Map(
+        all.filter(({ value }) => value !== '').map((variable) => [variable.name, variable]),
+      ).values(),
+    ];
   };
   return containersOf(caller).flatMap(({ env = [], envFrom = [] }) => {
     // Of two definitions of a name, the later counts, and `env` comes last.
     const byName = new Map<string, Variable>();
     for (const { prefix = '', secretRef, configMapRef } of envFrom)
-      for (const one of [...dataOf('Secret', secretRef?.name), ...dataOf('ConfigMap', configMapRef?.name)])
-        byName.set(prefix + one.name, { ...one, name: prefix + one.name });
+      for (const variable of [
+        ...dataOf('Secret', secretRef?.name),
+        ...dataOf('ConfigMap', configMapRef?.name),
+      ])
+        byName.set(prefix + variable.name, { ...variable, name: prefix + variable.name });
     for (const { name, value = '', valueFrom: { secretKeyRef, configMapKeyRef } = {} } of env) {
       const from = secretKeyRef ?? configMapKeyRef;
       const data = dataOf(secretKeyRef ? 'Secret' : 'ConfigMap', from?.name);
-      byName.set(name, { value, origin: caller, ...data.find((one) => one.name === from?.key), name });
+      byName.set(name, {
+        value,
+        origin: caller,
+        ...data.find((variable) => variable.name === from?.key),
+        name,
+      });
     }
     return [...byName.values()];
   });
 }
 
 /** The Service that a call goes to, if it exists. */
-export function serviceOf({ target }: Call, cluster: Cluster): ApiObject | undefined {
+export function serviceOf({ target }: ServiceCall, cluster: Cluster): ApiObject | undefined {
   return target && cluster.get('Service', target.namespace, target.name);
 }
 
 /** The line that configures a call. For a value in a Secret, that is the caller's reference to it. */
-export function placeOfCall({ caller, origin, host, port, variable }: Call): Place {
+export function placeOfCall({ caller, origin, host, port, variable }: ServiceCall): ObjectPlace {
   return origin.kind === 'Secret'
     ? quote(caller, origin.metadata.name)
     : quote(origin, `${host}:${port}`, variable, host);

@@ -69,19 +69,19 @@ function findFolders(namesakes: readonly (readonly ApiObject[])[]): Set<string> 
   for (const printings of namesakes) {
     // Comparing each with the last one of each form takes linear time.
     const last = new Map<string, ApiObject>();
-    for (const one of printings.filter(({ kind, form }) => kind !== 'Unit' && form !== 'manifest')) {
+    for (const printing of printings.filter(({ kind, form }) => kind !== 'Unit' && form !== 'manifest')) {
       for (const other of last.values()) {
-        const [ours, theirs] = [foldersOf(fileOf(one)), foldersOf(fileOf(other))];
+        const [ours, theirs] = [foldersOf(fileOf(printing)), foldersOf(fileOf(other))];
         const level = ours.findIndex((folder, i) => folder !== theirs[i]);
         const parted = [ours[level], theirs[level]].filter((folder) => folder !== undefined);
         if (parted.length < 2) continue;
         // A bundle prints an object in several forms, but not twice in the same form and place.
-        const isParallel = one.form === other.form && ours.length === theirs.length;
-        const isSame = one.metadata.uid !== undefined && one.metadata.uid === other.metadata.uid;
-        if (isSame || isParallel || contradict(one, other))
+        const isParallel = printing.form === other.form && ours.length === theirs.length;
+        const isSame = printing.metadata.uid !== undefined && printing.metadata.uid === other.metadata.uid;
+        if (isSame || isParallel || contradict(printing, other))
           for (const folder of parted) (isSame ? joined : apart).add(folder);
       }
-      last.set(one.form, one);
+      last.set(printing.form, printing);
     }
   }
   return new Set([...apart].filter((folder) => !joined.has(folder)));

@@ -5,9 +5,9 @@ import {
   type ApiObject,
   FORMS,
   type LabelSelector,
-  type Listing,
   type Moment,
   type ObjectEvent,
+  type ObjectListing,
   type Snapshot,
   timeOf,
 } from '../../input/objects/api-object.ts';
@@ -48,11 +48,13 @@ export class Cluster {
   /** @param logsEndMs when the logs beside the state end */
   constructor(snapshot: Snapshot, logsEndMs?: number) {
     const namespaceOf = namespaceFinder(snapshot);
-    const printed = snapshot.objects.map((one) => withPlace(withoutIgnored(one), namespaceOf, snapshot));
+    const printed = snapshot.objects.map((object) =>
+      withPlace(withoutIgnored(object), namespaceOf, snapshot),
+    );
     const folders = new ClusterFolders([...groupBy(printed, identityOf).values()]);
-    const placed = printed.map((one) => folders.qualify(one));
+    const placed = printed.map((object) => folders.qualify(object));
     this.intended = placed.filter(({ form }) => form === 'manifest');
-    this.#intended = new Map(this.intended.map((one) => [identityOf(one), one]));
+    this.#intended = new Map(this.intended.map((object) => [identityOf(object), object]));
     const observed = groupBy(
       placed.filter(({ form }) => form !== 'manifest'),
       identityOf,
@@ -74,21 +76,28 @@ export class Cluster {
       .sort((a, b) => (a.lastMs ?? 0) - (b.lastMs ?? 0));
     this.#events = groupBy(events, ({ kind, namespace, name }) => keyOf(kind, namespace, name));
     const namespaces = new Set(printed.map(({ metadata }) => metadata.namespace));
-    const scopeOf = (one: Listing): string =>
+    const scopeOf = (object: ObjectListing): string =>
       keyOf(
-        one.kind,
-        folders.namespace(one.kind, listedNamespace(one, namespaces) ?? namespaceOf(one.file), one.file),
+        object.kind,
+        folders.namespace(
+          object.kind,
+          listedNamespace(object, namespaces) ?? namespaceOf(object.file),
+          object.file,
+        ),
       );
     this.#listed = new Set(snapshot.listings.map(scopeOf));
     this.#unfiltered = new Set(snapshot.listings.filter(({ isUnfiltered }) => isUnfiltered).map(scopeOf));
     const unknown = [...this.#events].filter(
       ([key, [first]]) => first && !objects.has(key) && !this.isListed(first.kind, first.namespace),
     );
-    for (const one of objectsFromEvents(unknown.map(([, own]) => own))) objects.set(identityOf(one), one);
+    for (const object of objectsFromEvents(unknown.map(([, own]) => own)))
+      objects.set(identityOf(object), object);
     this.#objects = objects;
     this.#byKind = groupBy(objects.values(), ({ kind }) => kind);
     this.#podsOf = groupBy(this.pods, this.ownerOf);
-    const named = new Map([...objects.values(), ...this.#podsOf.keys()].map((one) => [identityOf(one), one]));
+    const named = new Map(
+      [...objects.values(), ...this.#podsOf.keys()].map((object) => [identityOf(object), object]),
+    );
     this.#namesakes = tally([...named.values()].map(({ kind, metadata }) => `${kind}/${metadata.name}`));
     for (const pod of this.all('Pod'))
       for (const [key, value] of Object.entries(this.labelsOf(pod) ?? {}))
@@ -198,7 +207,7 @@ export class Cluster {
     if (kind !== 'Pod') return SCHEDULED.test(name) ? stub('CronJob', parent) : undefined;
     if (SCHEDULED.test(parent)) return stub('Job', parent);
     const known = ['ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']
-      .map((one) => this.get(one, namespace, parent))
+      .map((object) => this.get(object, namespace, parent))
       .find(Boolean);
     return (
       known ??
@@ -279,14 +288,15 @@ function merge(same: ApiObject[]): ApiObject {
   );
   const given = <Fields extends object>(fields: Fields | undefined): Fields =>
     Object.fromEntries(Object.entries(fields ?? {}).filter(([, value]) => value !== undefined)) as Fields;
-  const overlay = (all: ApiObject, one: ApiObject): ApiObject => ({
+  const overlay = (all: ApiObject, object: ApiObject): ApiObject => ({
     ...all,
-    ...given(one),
-    metadata: { ...all.metadata, ...given(one.metadata) },
-    spec: { ...all.spec, ...given(one.spec) },
+    ...given(object),
+    metadata: { ...all.metadata, ...given(object.metadata) },
+    spec: { ...all.spec, ...given(object.spec) },
     // A pod's status is of one moment, so two printings of it are not mixed.
-    status: one.kind === 'Pod' ? (one.status ?? all.status) : { ...all.status, ...given(one.status) },
-    passages: [...one.passages, ...all.passages].slice(0, FORMS.length),
+    status:
+      object.kind === 'Pod' ? (object.status ?? all.status) : { ...all.status, ...given(object.status) },
+    passages: [...object.passages, ...all.passages].slice(0, FORMS.length),
   });
   return ranked.reduce(overlay);
 }
@@ -317,7 +327,7 @@ function namespaceFinder({ objects, events }: Snapshot): (file: string) => strin
 
 /** An empty list names no namespace, but its path may: `shop/services.json`, `services/shop.json`. */
 function listedNamespace(
-  { namespace, file }: Listing,
+  { namespace, file }: ObjectListing,
   known: ReadonlySet<string | undefined>,
 ): string | undefined {
   return (
@@ -343,8 +353,8 @@ function withPlace(
   const { kind, metadata, spec, passages } = object;
   const file = passages[0]?.file ?? '';
   if (kind === 'Unit' && spec?.nodeName === undefined) {
-    const named = objects.flatMap((one) =>
-      one.kind === 'Node' && file.includes(one.metadata.name) ? one.metadata.name : [],
+    const named = objects.flatMap((candidate) =>
+      candidate.kind === 'Node' && file.includes(candidate.metadata.name) ? candidate.metadata.name : [],
     );
     return { ...object, spec: { nodeName: maxBy(named, ({ length }) => length) } };
   }

@@ -71,40 +71,40 @@ export interface Fault extends Problem {
  */
 export function findFaults(scene: Scene, matters: (problem: Problem) => boolean): Fault[] {
   const problems = CHECKS.flatMap((check) => check(scene)).filter(matters);
-  const folded = [...groupBy(problems, (one) => reasonOf(one, scene)).values()].flatMap((members) =>
+  const folded = [...groupBy(problems, (entry) => reasonOf(entry, scene)).values()].flatMap((members) =>
     members[0] ? { ...members[0], members } : [],
   );
   const depthOf = ({ depth }: Problem): number => DEPTHS.indexOf(depth);
-  const servicesOf = (one: Pick<Fault, 'members'>): string[] =>
-    distinct(one.members.flatMap(({ culprits }) => culprits.map((name) => scene.map.serviceOf(name))));
+  const servicesOf = (entry: Pick<Fault, 'members'>): string[] =>
+    distinct(entry.members.flatMap(({ culprits }) => culprits.map((name) => scene.map.serviceOf(name))));
   const broken = new Set(folded.filter(isFirm).flatMap(servicesOf));
   // Among equals, a service comes before those that call it, the cluster's own pods before the
   // applications, and a reason that many share before others.
-  const callsBroken = (one: Pick<Fault, 'members'>): number =>
-    Number(servicesOf(one).some((name) => scene.map.calleesOf(name).some((callee) => broken.has(callee))));
+  const callsBroken = (entry: Pick<Fault, 'members'>): number =>
+    Number(servicesOf(entry).some((name) => scene.map.calleesOf(name).some((callee) => broken.has(callee))));
   const isApplication = ({ object }: Problem): number =>
     Number(object.metadata.namespace?.split('.')[0] !== 'kube-system');
   const ordered = folded
-    .map((one) => ({
-      one,
+    .map((entry) => ({
+      entry,
       keys: [
-        Number(!isFirm(one)),
-        depthOf(one),
+        Number(!isFirm(entry)),
+        depthOf(entry),
         // A node's past explains that of its pods.
-        Number(one.depth === 'past' && one.object.kind !== 'Node'),
-        callsBroken(one),
-        isApplication(one),
-        -servicesOf(one).length,
-        -(one.sinceMs ?? 0),
+        Number(entry.depth === 'past' && entry.object.kind !== 'Node'),
+        callsBroken(entry),
+        isApplication(entry),
+        -servicesOf(entry).length,
+        -(entry.sinceMs ?? 0),
       ],
     }))
     .sort((a, b) => a.keys.map((key, i) => key - (b.keys[i] ?? 0)).find(Boolean) ?? 0)
-    .map(({ one }) => one);
+    .map(({ entry }) => entry);
   const faults: Fault[] = [];
   const explainedBy = new Map<Problem['object'], Fault>();
   const faultOf = new Map<string, Fault>();
-  for (const one of ordered) {
-    const causes = one.members.map(({ object, culprits, pattern, depth }) => {
+  for (const entry of ordered) {
+    const causes = entry.members.map(({ object, culprits, pattern, depth }) => {
       // A program that runs may fail because of what it calls.
       const isRunning = pattern === 'crash-loop' || pattern === 'node-crash' || depth === 'readiness';
       const called =
@@ -114,15 +114,15 @@ export function findFaults(scene: Scene, matters: (problem: Problem) => boolean)
       return explainedBy.get(object) ?? called.map((name) => faultOf.get(name)).find(Boolean);
     });
     const fault = {
-      ...one,
-      culprits: culpritsOf(one.members, scene),
+      ...entry,
+      culprits: culpritsOf(entry.members, scene),
       cause: causes.every(Boolean) ? causes[0] : undefined,
     };
     faults.push(fault);
-    if (!isFirm(one)) continue;
-    for (const object of one.members.flatMap(({ affects }) => affects))
+    if (!isFirm(entry)) continue;
+    for (const object of entry.members.flatMap(({ affects }) => affects))
       if (!explainedBy.has(object)) explainedBy.set(object, fault);
-    for (const name of servicesOf(one)) if (!faultOf.has(name)) faultOf.set(name, fault);
+    for (const name of servicesOf(entry)) if (!faultOf.has(name)) faultOf.set(name, fault);
   }
   return faults;
 }
@@ -162,11 +162,11 @@ function culpritsOf(members: readonly Problem[], { cluster, map }: Scene): strin
     const siblings = cluster.podsOf(cluster.ownerOf(pod));
     const revision = pod.metadata.ownerReferences?.[0]?.name;
     return siblings.every(
-      (one) =>
-        pods.has(one) ||
-        one.status?.phase === 'Succeeded' ||
-        (pod.status?.phase === 'Failed' && (cluster.createdMs(one) ?? 0) > (cluster.createdMs(pod) ?? 0)) ||
-        one.metadata.ownerReferences?.[0]?.name !== revision,
+      (entry) =>
+        pods.has(entry) ||
+        entry.status?.phase === 'Succeeded' ||
+        (pod.status?.phase === 'Failed' && (cluster.createdMs(entry) ?? 0) > (cluster.createdMs(pod) ?? 0)) ||
+        entry.metadata.ownerReferences?.[0]?.name !== revision,
     );
   };
   const whole = new Set(
@@ -191,6 +191,6 @@ export function describeObject({
     spec,
   } = object;
   const host = kind === 'Unit' && spec?.nodeName ? ` on ${spec.nodeName}` : '';
-  const others = new Set(members.map((one) => one.object)).size - 1;
+  const others = new Set(members.map((entry) => entry.object)).size - 1;
   return `${kind} ${namespace ? `${namespace}/` : ''}${name}${host}${andMore(others)}`;
 }

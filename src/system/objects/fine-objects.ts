@@ -27,17 +27,17 @@ export function describeFine(cluster: Cluster, faults: readonly Fault[]): string
       (pod) => pod.form !== 'events' && !broken.has(pod) && (isRetired(pod) || isDown(pod)),
     ),
   );
-  const isFine = (one: ApiObject): boolean => {
-    const { wanted = 0, ready = 0 } = replicasOf(one) ?? {};
+  const isFine = (object: ApiObject): boolean => {
+    const { wanted = 0, ready = 0 } = replicasOf(object) ?? {};
     return (
-      !broken.has(one) &&
+      !broken.has(object) &&
       ready >= wanted &&
-      !cluster.podsOf(one).some((pod) => broken.has(pod) && isDown(pod))
+      !cluster.podsOf(object).some((pod) => broken.has(pod) && isDown(pod))
     );
   };
   const counts = [
     ...groupBy(
-      observed.filter((one) => !idle.has(one)),
+      observed.filter((object) => !idle.has(object)),
       ({ kind }) => NOUNS[kind] ?? kind,
     ),
   ].flatMap(([noun, all]) => {

@@ -13,7 +13,7 @@ import type { SystemMap } from '../map.ts';
 import type { Cluster } from './cluster.ts';
 
 export function conditionOf({ status }: ApiObject, type: string): Condition | undefined {
-  return status?.conditions?.find((one) => one.type === type);
+  return status?.conditions?.find((condition) => condition.type === type);
 }
 
 /** Init containers come first, as they run. */

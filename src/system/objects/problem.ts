@@ -3,7 +3,7 @@
 import type { PatternId } from '../../catalog/patterns/names.ts';
 import { maxBy } from '../../common/collections.ts';
 import { sanitizeLine } from '../../common/safety/safe-output.ts';
-import type { ApiObject, Place } from '../../input/objects/api-object.ts';
+import type { ApiObject, ObjectPlace } from '../../input/objects/api-object.ts';
 import type { SystemMap } from '../map.ts';
 import type { Cluster, ClusterEvent } from './cluster.ts';
 
@@ -33,7 +33,7 @@ export interface Problem {
   /** The components in the map that are at fault through it: its users, or its host. */
   readonly culprits: readonly string[];
   /** The lines that show it, the best first. */
-  readonly evidence: readonly [Place, ...Place[]];
+  readonly evidence: readonly [ObjectPlace, ...ObjectPlace[]];
   /** The pods and other objects whose own problems it explains. */
   readonly affects: readonly ApiObject[];
   /**
@@ -49,7 +49,7 @@ export interface Problem {
 }
 
 /** A line of a log, with the part that states its error. */
-export interface LoggedError extends Place {
+export interface LoggedError extends ObjectPlace {
   readonly error: string;
   readonly node: string;
   readonly timeMs: number | undefined;
@@ -113,6 +113,6 @@ export function lastWarning(events: readonly ClusterEvent[], ...reasons: string[
 }
 
 /** The lines that exist, after one that always does. */
-export function lines(first: Place, ...more: (Place | false | undefined)[]): Problem['evidence'] {
+export function lines(first: ObjectPlace, ...more: (ObjectPlace | false | undefined)[]): Problem['evidence'] {
   return [first, ...more.flatMap((place) => place || [])];
 }

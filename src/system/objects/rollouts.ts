@@ -4,7 +4,7 @@ import { distinct, groupBy, maxBy } from '../../common/collections.ts';
 import { isObject, membersOf } from '../../common/json.ts';
 import { maskCommandLine, maskSetting } from '../../common/safety/mask-settings.ts';
 import { listAndCount, truncateText } from '../../common/shorten.ts';
-import { type ApiObject, type Place, timeOf } from '../../input/objects/api-object.ts';
+import { type ApiObject, type ObjectPlace, timeOf } from '../../input/objects/api-object.ts';
 import { quote } from '../../input/objects/quote.ts';
 import { referencesOf } from './checks/references.ts';
 import type { Cluster } from './cluster.ts';
@@ -15,7 +15,7 @@ export interface Rollout {
   readonly services: readonly string[];
   readonly timeMs: number | undefined;
   readonly text: string;
-  readonly place: Place;
+  readonly place: ObjectPlace;
 }
 
 const CHANGES_SHOWN = 4;
@@ -29,14 +29,14 @@ function revisionOf({ revision, metadata }: ApiObject): number {
 export function rolloutsOf(cluster: Cluster): Rollout[] {
   const revisions = cluster
     .all('ReplicaSet', 'ControllerRevision')
-    .filter((one) => one.spec?.template && revisionOf(one) > 0);
+    .filter((candidate) => candidate.spec?.template && revisionOf(candidate) > 0);
   const released = [...groupBy(revisions, cluster.ownerOf)].flatMap(([object, own]): Rollout | [] => {
     const [after, before] = own.toSorted((a, b) => revisionOf(b) - revisionOf(a));
     if (!after || !before || after.form !== before.form) return [];
     const changes = differences(fieldsOf(before), fieldsOf(after));
     const [first] = changes;
     // A rollback reuses an old revision, whose creation is not the time of the rollout.
-    const [createdMs = 0, earlierMs = 0] = [after, before].map((one) => cluster.createdMs(one));
+    const [createdMs = 0, earlierMs = 0] = [after, before].map((candidate) => cluster.createdMs(candidate));
     return {
       object,
       services: [cluster.nameOf(object)],

@@ -23,10 +23,10 @@ export function clockOf(
   const started = new Map(objects.map(({ metadata, status }) => [metadata.name, status?.startTime]));
   const stated = latestOf([
     ...takenMs,
-    ...objects.map((one) =>
-      one.kind === 'Unit'
-        ? after(one.status?.startTime, one.changedAgoMs)
-        : after(one.metadata.creationTimestamp, one.ageMs),
+    ...objects.map((object) =>
+      object.kind === 'Unit'
+        ? after(object.status?.startTime, object.changedAgoMs)
+        : after(object.metadata.creationTimestamp, object.ageMs),
     ),
     ...events.flatMap(({ name, reason, last }) =>
       reason === 'Scheduled' && last && 'agoMs' in last ? after(started.get(name), last.agoMs) : [],
@@ -57,7 +57,9 @@ function datesOf({ metadata, status }: ApiObject): (string | undefined)[] {
   ]);
   return [
     metadata.creationTimestamp,
-    ...(status?.conditions ?? []).map((one) => one.lastHeartbeatTime ?? one.lastTransitionTime),
+    ...(status?.conditions ?? []).map(
+      (condition) => condition.lastHeartbeatTime ?? condition.lastTransitionTime,
+    ),
     ...runs.map((run) => run?.finishedAt ?? run?.startedAt),
   ];
 }

@@ -9,7 +9,7 @@ interface PartStream extends Stream {
 }
 
 /** A step back in a file's times. */
-interface Step {
+interface TimeStep {
   row: number;
   fromMs: number;
   toMs: number;
@@ -51,7 +51,7 @@ export function splitConcatenated(table: Table): void {
 
 /** The rows at which the time starts over, near the first time of the file. */
 function logStarts({ time: times }: Table, { firstRow, endRow }: TableFile): number[] {
-  const steps: Step[] = [];
+  const steps: TimeStep[] = [];
   let [firstMs, lastMs, leapMs, lateMs] = [Number.NaN, Number.NaN, 0, 0];
   for (let row = firstRow; row < endRow && steps.length <= MAX_STEPS; row++) {
     const timeMs = times[row] ?? Number.NaN;
@@ -69,17 +69,17 @@ function logStarts({ time: times }: Table, { firstRow, endRow }: TableFile): num
   // A proxy writes a request when it ends, with the time when it began, so several late lines can come in a row.
   const restarts = steps.filter(({ fromMs, toMs }) => fromMs - toMs > lateMs * LATE_LINE_FACTOR);
   const near = restarts.length > 1 ? REPEATED_RESTART : SINGLE_RESTART;
-  const isRestart = ({ fromMs, toMs }: Step): boolean =>
+  const isRestart = ({ fromMs, toMs }: TimeStep): boolean =>
     Math.abs(toMs - firstMs) <= Math.max(near.ms, (fromMs - firstMs) * near.share);
   // A clock that was wrong for a while makes two opposite steps, and seldom lands on the first time of the file.
-  const isClockStep = ({ fromMs, toMs }: Step): boolean =>
+  const isClockStep = ({ fromMs, toMs }: TimeStep): boolean =>
     restarts.length === 1 && leapMs >= (fromMs - toMs) * CANCELING_SHARE && toMs > firstMs + MIN_STEP_MS;
   const isConcatenated =
     steps.length <= MAX_STEPS && restarts.every((step) => isRestart(step) && !isClockStep(step));
   return isConcatenated ? restarts.map(({ row }) => row) : [];
 }
 
-function staysBehind(times: Float64Array, { row, fromMs }: Step, endRow: number): boolean {
+function staysBehind(times: Float64Array, { row, fromMs }: TimeStep, endRow: number): boolean {
   const next = times.subarray(row + 1, Math.min(endRow, row + 1 + CONFIRMING_ROWS));
   return next.length === CONFIRMING_ROWS && !next.some((timeMs) => timeMs >= fromMs - MIN_STEP_MS / 2);
 }

@@ -5,7 +5,7 @@ import { addressInHostName, hostOf, isAddress, joinHostPort } from '../../system
 import type { SystemMap } from '../../system/map.ts';
 import { baseName, isPod, workloadOf } from '../../system/names.ts';
 import { stemOf } from './file-stems.ts';
-import { type Nodes, type Source, stated } from './sources.ts';
+import { type Nodes, type StreamSource, stated } from './sources.ts';
 
 /** How nodes came from others. */
 export interface Lineage {
@@ -134,7 +134,7 @@ export class Directory {
   }
 }
 
-function aliasesOf(node: string, sources: readonly Source[]): (string | undefined)[] {
+function aliasesOf(node: string, sources: readonly StreamSource[]): (string | undefined)[] {
   // A label that the node's other records outnumber by far may be a peer's.
   const most = sources.reduce(
     (rows, source) => Math.max(rows, source.label === undefined ? 0 : source.rows),

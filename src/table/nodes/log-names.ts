@@ -15,7 +15,7 @@ const PLACEHOLDER = /^(?:localhost(?:\.localdomain)?|127\.0\.0\.1|::1|\(none\)|u
 /** @param emptyFiles they show the layout too: `db1/repmgrd.log` belongs to db1 even if `db2/repmgrd.log` is empty */
 export function nameLogs(logs: readonly Log[], emptyFiles: readonly string[]): Nodes {
   const byPath = namesByPath(logs, emptyFiles);
-  const labels = new Labels(logs);
+  const labels = new LabelIndex(logs);
   const nameOfPart = partNamer(logs);
   const nodes: Nodes = new Map();
   for (const log of logs) {
@@ -50,7 +50,7 @@ function namesByPath(logs: readonly Log[], emptyFiles: readonly string[]): Map<s
 }
 
 /** Where each label occurs. */
-class Labels {
+class LabelIndex {
   readonly #writers = new Map<string, LogWriter[]>();
   /** A log with several nodes has to tell them apart, so its labels identify them. */
   readonly #inMergedLogs = new Set<string>();

@@ -8,7 +8,7 @@ import { stemOf } from './file-stems.ts';
 import { nameLogs } from './log-names.ts';
 import { addEvents, joinSuccessivePods } from './pods.ts';
 import { splitServers } from './servers.ts';
-import { type Source, sourcesOf } from './sources.ts';
+import { type StreamSource, sourcesOf } from './sources.ts';
 import { logsOf } from './writers.ts';
 
 export interface NodeNames {
@@ -47,7 +47,7 @@ export function nameNodes(table: Table, map: SystemMap): NodeNames {
  * Whether a file beside the state of a cluster is the output of some command: it has no log's name, and no times or
  * only one record.
  */
-function isOtherOutput({ path, label, firstMs, rows }: Source, map: SystemMap): boolean {
+function isOtherOutput({ path, label, firstMs, rows }: StreamSource, map: SystemMap): boolean {
   const isSeries = firstMs < Infinity && rows > 1;
   return label === undefined && !isSeries && !LOG_NAME.test(path) && !map.get(stemOf(path));
 }

@@ -34,7 +34,7 @@ const MIN_BUNDLE_FILES = 3;
 export function pathNames(logs: readonly LogPath[]): Map<string, string> {
   const stems = stemsOf(logs.map(({ path }) => path));
   const files = logs.map((log) => fileOf(log, stems.get(log.path) ?? log.path));
-  const layout = new Layout(files);
+  const layout = new FolderLayout(files);
   const places = files
     .filter(({ stem }) => !isNoFile(stem))
     .map((file) => ({ file, place: layout.placeOf(file) }));
@@ -57,7 +57,7 @@ function fileOf(log: LogPath, stem: string): File {
   return { ...log, stem: isTask ? 'log' : stem, folders, folder: folders.join('/') };
 }
 
-class Layout {
+class FolderLayout {
   readonly #byFolder: Map<string, File[]>;
   readonly #byStem: Map<string, File[]>;
   /** The folders that tell equally named files apart, each with those names. */

@@ -5,7 +5,7 @@ import { cleanName } from '../../common/safety/clean-text.ts';
 import type { SystemMap } from '../../system/map.ts';
 import { isPod, workloadOf } from '../../system/names.ts';
 import { areSuccessive, totalActivity } from './activity.ts';
-import type { Nodes, Source } from './sources.ts';
+import type { Nodes, StreamSource } from './sources.ts';
 
 /**
  * Makes one node, named after the workload, of pods that ran one at a time.
@@ -29,7 +29,7 @@ export function joinSuccessivePods(nodes: Nodes): Map<string, string> {
  * Adds events to the node that has the log of their pod or machine, which may be named after the pod's workload. A pod
  * without a log becomes a node. Events about other objects have no label, and belong to none.
  */
-export function addEvents(nodes: Nodes, events: readonly Source[], map: SystemMap): void {
+export function addEvents(nodes: Nodes, events: readonly StreamSource[], map: SystemMap): void {
   const byLabel = new Map<string | undefined, string>();
   for (const [name, sources] of nodes) for (const { label } of sources) byLabel.set(label, name);
   const logged = new Set(nodes.keys());

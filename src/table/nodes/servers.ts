@@ -3,7 +3,7 @@
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { parseRegexEntry } from '../../catalog/patterns/regex-entry.ts';
 import { append, groupBy, memoize } from '../../common/collections.ts';
-import type { Nodes, Source } from './sources.ts';
+import type { Nodes, StreamSource } from './sources.ts';
 
 /**
  * Splits a node into `etcd@db1` and `postgres@db1` if its program tags or file names are those of several servers in
@@ -30,7 +30,7 @@ export function splitServers(nodes: Nodes): Map<string, string> {
 }
 
 /** The tag of a source's records, or else the part of its path below the machine, whose own name may be a server's. */
-function programOf({ stream, path }: Source, machine: string): string {
+function programOf({ stream, path }: StreamSource, machine: string): string {
   const folder = path.lastIndexOf(`${machine}/`);
   return stream.program ?? (folder < 0 ? '' : path.slice(folder).replaceAll(machine, ''));
 }

@@ -13,7 +13,7 @@ import { ownStatements } from './own-statements.ts';
 import type { Statement } from './statements.ts';
 
 /** A stream that has rows, and what is known about its writer. */
-export interface Source extends StreamActivity {
+export interface StreamSource extends StreamActivity {
   readonly index: number;
   readonly stream: Stream;
   /** The path of its log, without rotation. The output of `grep` or `tail` counts as a folder of the files in it. */
@@ -26,12 +26,12 @@ export interface Source extends StreamActivity {
 }
 
 /** The sources of each node, by its name. */
-export type Nodes = Map<string, Source[]>;
+export type Nodes = Map<string, StreamSource[]>;
 
 /** `2024/04/23/[$LATEST]0f3c…`: a function gets a new log stream with every cold start. */
 const LOG_STREAM = /^\d{4}\/\d\d\/\d\d\//;
 
-export function sourcesOf(table: Table): Source[] {
+export function sourcesOf(table: Table): StreamSource[] {
   const activities = streamActivities(table);
   const statements = ownStatements(table);
   const labelOf = labeler(table.streams.filter((_, index) => activities[index]?.rows));
@@ -56,12 +56,12 @@ export function sourcesOf(table: Table): Source[] {
 }
 
 /** Whether a label comes from metadata, which always means the writer. */
-export function isDeclared({ stream }: Source): boolean {
+export function isDeclared({ stream }: StreamSource): boolean {
   return stream.resource?.isDeclared === true;
 }
 
 /** The distinct values of one kind that some sources state as their own. */
-export function stated(sources: readonly Source[], kind: Statement['kind']): string[] {
+export function stated(sources: readonly StreamSource[], kind: Statement['kind']): string[] {
   const values = new Set<string>();
   for (const { statements } of sources)
     for (const statement of statements) if (statement.kind === kind) values.add(statement.value);

@@ -4,12 +4,12 @@ import { groupBy } from '../../common/collections.ts';
 import { isOpaqueId } from '../../system/names.ts';
 import { type Activity, areSuccessive, totalActivity } from './activity.ts';
 import { stemOf } from './file-stems.ts';
-import { isDeclared, type Source } from './sources.ts';
+import { isDeclared, type StreamSource } from './sources.ts';
 
 /** The records of one log that one node wrote. */
 export interface LogWriter extends Activity {
   readonly label: string | undefined;
-  readonly sources: readonly Source[];
+  readonly sources: readonly StreamSource[];
 }
 
 /** A file with its rotated parts, or one of the logs in a concatenated file. */
@@ -29,7 +29,7 @@ const MIN_SHARE = 0.002;
 const MIN_SHARE_AMONG_UNLABELED = 0.05;
 const REPLICA = /[a-z][-_]\d{1,3}$/;
 
-export function logsOf(sources: readonly Source[]): Log[] {
+export function logsOf(sources: readonly StreamSource[]): Log[] {
   const logs = [...groupBy(sources, ({ path, part }) => `${part} ${path}`).values()];
   const stems = new Set(logs.map(([first]) => stemOf(first?.path ?? '').toLowerCase()));
   return logs.map((own) => {
@@ -41,7 +41,7 @@ export function logsOf(sources: readonly Source[]): Log[] {
   });
 }
 
-function writersOf(sources: readonly Source[], hasOtherLog: (label: string) => boolean): LogWriter[] {
+function writersOf(sources: readonly StreamSource[], hasOtherLog: (label: string) => boolean): LogWriter[] {
   const all = Array.from(
     groupBy(sources, ({ label }) => label),
     ([label, own]) => writer(label, own),
@@ -75,6 +75,6 @@ function namedWriters(all: readonly LogWriter[], hasOtherLog: (label: string) =>
   });
 }
 
-function writer(label: string | undefined, sources: readonly Source[]): LogWriter {
+function writer(label: string | undefined, sources: readonly StreamSource[]): LogWriter {
   return { label, sources, ...totalActivity(sources) };
 }

@@ -1,7 +1,7 @@
 /** What the checks of work find, as data. `wording.ts` turns it into sentences. */
 
-import type { Field } from './fields.ts';
-import type { Step } from './lines.ts';
+import type { WorkField } from './fields.ts';
+import type { WorkStep } from './lines.ts';
 import type { Family, Story } from './stories.ts';
 
 /** An id that deviates, and the row that shows it. */
@@ -11,11 +11,11 @@ export interface Case {
 }
 
 /** A case that two rows show together. */
-export interface Pair extends Case {
+export interface CasePair extends Case {
   readonly earlier: number;
 }
 
-export interface DoubleClaim extends Pair {
+export interface DoubleClaim extends CasePair {
   /** Not masked. */
   readonly owners: readonly [string, string];
   /** False if the first claim may have lapsed without a line that says so. */
@@ -23,15 +23,15 @@ export interface DoubleClaim extends Pair {
 }
 
 /** Two values of a counter, such as a version or a percentage. */
-export interface Move extends Pair {
-  readonly field: Field;
+export interface Move extends CasePair {
+  readonly field: WorkField;
   readonly from: number;
   readonly to: number;
 }
 
 interface OfIds<Example extends Case> {
   readonly family: Family;
-  readonly step: Step;
+  readonly step: WorkStep;
   /** One for each id, in time order. Never empty. */
   readonly cases: readonly Example[];
   /** The number of ids that they were compared with, themselves included. */
@@ -50,14 +50,14 @@ export type IdAnomaly =
   /** They never reach `step`. `others` lack it too, but have an ending of their own or may be cut off by the logs. */
   | (OfIds<Case> & { readonly type: 'stopped'; readonly others: number })
   /** They have `step` more than once, and the others once. */
-  | (OfIds<Pair> & { readonly type: 'repeated' })
+  | (OfIds<CasePair> & { readonly type: 'repeated' })
   /** They go through `step` again and again. The first does so `times` times, and the others at most `usual` times. */
   | (OfIds<Case> & { readonly type: 'looping'; readonly times: number; readonly usual: number })
   /** They have `step` from its other usual writers, and nothing from `actor`. `lastSeen` is its row for the id before. */
   | (OfIds<Case> & { readonly type: 'absent'; readonly actor: string; readonly lastSeen: Case })
-  | (OfIds<Pair> & { readonly type: 'late'; readonly limitMs: number; readonly usualMs: number })
+  | (OfIds<CasePair> & { readonly type: 'late'; readonly limitMs: number; readonly usualMs: number })
   /** They have `step` before the row `earlier`, which comes first for the others. */
-  | (OfIds<Pair> & { readonly type: 'reordered' })
+  | (OfIds<CasePair> & { readonly type: 'reordered' })
   | (OfIds<DoubleClaim> & { readonly type: 'two-owners' })
   /** `rows` has every fall that no new start or retry explains. */
   | (OfCounter & { readonly type: 'went-back' })
@@ -67,9 +67,9 @@ export type IdAnomaly =
 /** Replicas that report different states. */
 export interface Divergence {
   readonly type: 'diverged';
-  readonly step: Step;
+  readonly step: WorkStep;
   /** The hash or the count that differs. */
-  readonly field: Field;
+  readonly field: WorkField;
   /** One report of each replica, which together show it. */
   readonly reports: readonly number[];
   /** The reports that differ. */

@@ -5,16 +5,16 @@ import { once } from '../../../common/once.ts';
 import { ERROR } from '../../run/gravity.ts';
 import { mergeRows, rowsWithin } from '../../run/time-order.ts';
 import type { IdAnomaly, Move } from './anomaly.ts';
-import type { Field } from './fields.ts';
-import { does, type Layout, type Lines, type Step } from './lines.ts';
+import type { WorkField } from './fields.ts';
+import { does, type Lines, type WorkLayout, type WorkStep } from './lines.ts';
 import type { Family, Story } from './stories.ts';
 import { actionsIn, means } from './vocabulary.ts';
 
 interface Counter {
   readonly type: 'progress' | 'version' | 'former';
-  readonly field: Field;
+  readonly field: WorkField;
   /** For the value before an update, the one after it. */
-  readonly after?: Field;
+  readonly after?: WorkField;
 }
 
 /** A move with what is needed to judge it. */
@@ -24,9 +24,9 @@ interface Transition extends Move {
 }
 
 /** The moves of one counter in the lines of one step. */
-interface Series {
+interface CounterValues {
   readonly counter: Counter;
-  readonly step: Step;
+  readonly step: WorkStep;
   readonly moves: Transition[];
 }
 
@@ -42,7 +42,7 @@ export class Counters {
   readonly counterOf = memoize(counterOf);
   /** The wording of a write varies with what is written, so its first action stands for it. */
   readonly #seriesKey = memoize(
-    (layout: Layout) =>
+    (layout: WorkLayout) =>
       `${this.counterOf(layout)?.field.label} ${[...layout.step.actions][0] ?? layout.wording}`,
   );
   /** The rows that may undo a write. */
@@ -64,14 +64,14 @@ export class Counters {
   }
 
   /** @param viewOf the rows of an id that have the same view follow one another */
-  #seriesOf(stories: readonly Story[], viewOf: (row: number) => unknown): Series[] {
+  #seriesOf(stories: readonly Story[], viewOf: (row: number) => unknown): CounterValues[] {
     const lines = this.#lines;
     const { table } = lines.run;
     // Each phase or attempt of a task has a progress of its own.
     const scopeOf = (row: number): string => lines.keyOf(row, 'part', 'step', 'attempt');
-    const all = new Map<string, Series>();
+    const all = new Map<string, CounterValues>();
     for (const story of stories) {
-      const previous = new Map<Series, Map<unknown, { row: number; index: number; value: number }>>();
+      const previous = new Map<CounterValues, Map<unknown, { row: number; index: number; value: number }>>();
       let explainedAt = -1;
       for (const [index, row] of story.rows.entries()) {
         const [step, counter] = [story.steps[index], this.counterOf(lines.layoutOf(row))];
@@ -97,7 +97,7 @@ export class Counters {
   }
 
   /** Nearly every write continues from the one before it, and these do not. */
-  #sameVersion(family: Family, { counter, step, moves }: Series): IdAnomaly[] {
+  #sameVersion(family: Family, { counter, step, moves }: CounterValues): IdAnomaly[] {
     const lines = this.#lines;
     const { table } = lines.run;
     const resultOf = (row: number): number =>
@@ -133,7 +133,7 @@ export class Counters {
   }
 }
 
-function wentBack(family: Family, { counter: { type }, step, moves }: Series): IdAnomaly[] {
+function wentBack(family: Family, { counter: { type }, step, moves }: CounterValues): IdAnomaly[] {
   if (type === 'former') return [];
   const rises = moves.filter(({ from, to }) => to > from).length;
   const falls = moves.filter(({ from, to }) => to < from);
@@ -147,7 +147,7 @@ function wentBack(family: Family, { counter: { type }, step, moves }: Series): I
   return [{ type: 'went-back', counter: type, family, step, cases, among, rows, isFailure: true }];
 }
 
-function counterOf({ fields, step }: Layout): Counter | undefined {
+function counterOf({ fields, step }: WorkLayout): Counter | undefined {
   const numbers = fields.filter((field) => field.isNumber && !means(field, 'unrelated', 'gauge'));
   const version = numbers.find((field) => means(field, 'version') && !means(field, 'other'));
   if (version !== undefined) return { type: 'version', field: version };

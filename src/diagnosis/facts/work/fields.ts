@@ -1,9 +1,9 @@
 /** Names the values of a form by reading one of its lines. All its rows have them in the same places. */
 
 import type { Run } from '../../run/run.ts';
-import { means, type Name } from './vocabulary.ts';
+import { type FieldName, means } from './vocabulary.ts';
 
-export interface Field extends Omit<Name, 'isSecret'> {
+export interface WorkField extends Omit<FieldName, 'isSecret'> {
   /** In the form's `slots`. */
   readonly position: number;
   /** The JSON member, or the word before the value. Empty if there is neither. Not masked. */
@@ -32,10 +32,10 @@ const MAX_SAMPLE_CHARS = 80;
  * The fields of a row, other than secrets.
  * @param nameOf interprets a label
  */
-export function fieldsOf(run: Run, row: number, nameOf: (label: string) => Name): Field[] {
+export function fieldsOf(run: Run, row: number, nameOf: (label: string) => FieldName): WorkField[] {
   const { table, loaded } = run;
   const { bytes, starts, ends, values } = scanned(run, row);
-  return table.formOf(row).slots.flatMap(({ index, member, isNumber }, position): Field | [] => {
+  return table.formOf(row).slots.flatMap(({ index, member, isNumber }, position): WorkField | [] => {
     // The scanner may have learned since that one of the slots is a message.
     if (index >= loaded.scanner.slots || values[index] !== table.valueAt(row, position)) return [];
     const [start = 0, end = 0] = [starts[index], ends[index]];
@@ -67,7 +67,7 @@ export function textAt(run: Run, row: number, position: number): string {
 }
 
 /** A value as an answer may show it. It parses the record. */
-export function quoteAt(run: Run, row: number, { label, position }: Field): string {
+export function quoteAt(run: Run, row: number, { label, position }: WorkField): string {
   const text = textAt(run, row, position);
   return String(run.access.record(row).quote(label, text, MAX_SAMPLE_CHARS / 2));
 }

@@ -3,24 +3,24 @@
 import { groupBy, memoize } from '../../../common/collections.ts';
 import { COMPLAINT } from '../../run/gravity.ts';
 import type { KindLog, Run } from '../../run/run.ts';
-import { type Field, fieldsOf, prefixOf, textAt } from './fields.ts';
+import { fieldsOf, prefixOf, textAt, type WorkField } from './fields.ts';
 import { type Action, actionsIn, type Meaning, means, readName } from './vocabulary.ts';
 
 /** The lines of one template that state the same actions. */
-export interface Step {
+export interface WorkStep {
   readonly actions: ReadonlySet<Action>;
   /** Whether it is a complaint, or says that something failed, was refused or is tried again. */
   readonly isSetback: boolean;
 }
 
 /** What all rows of a form have in common. */
-export interface Layout {
-  readonly fields: readonly Field[];
+export interface WorkLayout {
+  readonly fields: readonly WorkField[];
   /** The fields that identify a piece of work or an object. */
-  readonly ids: readonly Field[];
+  readonly ids: readonly WorkField[];
   /** The message without its variable words. */
   readonly wording: string;
-  readonly step: Step;
+  readonly step: WorkStep;
 }
 
 /** Reading a form takes about 100 µs. */
@@ -31,10 +31,10 @@ const SETBACKS: readonly Action[] = ['fail', 'reject', 'retry', 'expire', 'reset
 export class Lines {
   readonly run: Run;
   /** By the id of the form. */
-  readonly layouts: (Layout | undefined)[];
+  readonly layouts: (WorkLayout | undefined)[];
   /** The number of records whose forms did not fit. Their kinds have the fewest records for each form. */
   unread = 0;
-  readonly #steps = new Map<string, Step>();
+  readonly #steps = new Map<string, WorkStep>();
   readonly #texts = new Map<number, string>();
   readonly #nameOf = memoize(readName);
 
@@ -64,7 +64,7 @@ export class Lines {
   }
 
   /** @throws RangeError if the row's form was not read */
-  layoutOf(row: number): Layout {
+  layoutOf(row: number): WorkLayout {
     const layout = this.layouts[this.run.table.form[row] ?? -1];
     if (layout === undefined) throw new RangeError('the form of this row was not read');
     return layout;
@@ -77,7 +77,7 @@ export class Lines {
   }
 
   /** The text of a value that recurs, such as the name of a worker. Not masked. */
-  textOf(row: number, { position, isNumber, noun }: Field): string {
+  textOf(row: number, { position, isNumber, noun }: WorkField): string {
     const value = this.run.table.valueAt(row, position);
     if (isNumber) return `${noun} ${value}`;
     const text = this.#texts.get(value) ?? textAt(this.run, row, position);
@@ -97,7 +97,7 @@ export class Lines {
   }
 
   /** A template may cover `Task claimed` and `Task completed`, so the actions tell its steps apart. */
-  #step({ kind, gravity }: KindLog, wording: string): Step {
+  #step({ kind, gravity }: KindLog, wording: string): WorkStep {
     const actions = actionsIn(wording);
     const isSetback = gravity >= COMPLAINT || SETBACKS.some((action) => actions.has(action));
     const key = `${isSetback} ${[...actions].sort()} ${kind.template}`;
@@ -108,7 +108,7 @@ export class Lines {
 }
 
 /** Whether a step states any of some actions, and not that they are still to come. */
-export function does({ actions }: Step, ...anyOf: Action[]): boolean {
+export function does({ actions }: WorkStep, ...anyOf: Action[]): boolean {
   return !actions.has('negate') && anyOf.some((action) => actions.has(action));
 }
 
@@ -120,7 +120,7 @@ function withoutValues(message: string): string {
     .join(' ');
 }
 
-function isId(field: Field): boolean {
+function isId(field: WorkField): boolean {
   const { isNumber, isKeyed, sample, unit, noun } = field;
   if (means(field, 'worker', 'unrelated', 'hash', 'lease', 'context')) return false;
   if (isNumber)

@@ -3,7 +3,7 @@
 import { groupBy, maxBy } from '../../../common/collections.ts';
 import { once } from '../../../common/once.ts';
 import type { DoubleClaim, IdAnomaly } from './anomaly.ts';
-import { does, type Lines, type Step } from './lines.ts';
+import { does, type Lines, type WorkStep } from './lines.ts';
 import { partOf } from './repeats.ts';
 import { isCrowded, positionsOf } from './routine.ts';
 import { type Family, MIN_IDS, type Story } from './stories.ts';
@@ -31,7 +31,7 @@ export function findTwoOwners(lines: Lines, family: Family): IdAnomaly[] {
   return [{ type: 'two-owners', family, step, cases, among: having.length, isFailure }];
 }
 
-function isClaim(step: Step): boolean {
+function isClaim(step: WorkStep): boolean {
   return does(step, 'claim', 'take', 'start') && !step.isSetback && !does(step, 'finish', 'release');
 }
 
@@ -45,7 +45,7 @@ function doubleClaimOf(lines: Lines, story: Story): DoubleClaim | undefined {
   const { rows, steps } = story;
   if (steps.some((step) => step.actions.has('share'))) return undefined;
   const lastSteps = once(() => new Map(rows.map((row, i) => [ownerOf(lines, row), i])));
-  const holders = new Map<Step, number>();
+  const holders = new Map<WorkStep, number>();
   for (const [i, step] of steps.entries()) {
     if (does(step, 'finish', 'fail', 'release', 'expire', 'retry', 'reset')) holders.clear();
     if (!isClaim(step)) continue;

@@ -1,8 +1,8 @@
 /** Ids that take a step twice which the others take once, and ids that go round in a loop. */
 
 import { append, maxBy, memoize, tally } from '../../../common/collections.ts';
-import type { IdAnomaly, Pair } from './anomaly.ts';
-import { does, type Lines, type Step } from './lines.ts';
+import type { CasePair, IdAnomaly } from './anomaly.ts';
+import { does, type Lines, type WorkStep } from './lines.ts';
 import { earliest, isCrowded, positionsOf, type Routine, USUAL } from './routine.ts';
 import { MIN_IDS, rowsAt, type Story } from './stories.ts';
 
@@ -20,7 +20,7 @@ const LOOP_FACTOR = 4;
  * steps before them.
  */
 export function findRepeated(lines: Lines, { family, closing }: Routine): IdAnomaly[] {
-  const having = new Map<Step, Story[]>();
+  const having = new Map<WorkStep, Story[]>();
   for (const story of family.stories)
     for (const step of new Set(story.steps))
       if (step === closing || isDoneOnce(step)) append(having, step, story);
@@ -30,7 +30,7 @@ export function findRepeated(lines: Lines, { family, closing }: Routine): IdAnom
     const positions = positionsOf(rowLists, ({ length }) => length > 1);
     const hasOnset = isCrowded(positions, stories.length);
     if (positions.length > MAX_SCATTERED * stories.length && !hasOnset) return [];
-    const cases = stories.flatMap((story, i): Pair | [] => {
+    const cases = stories.flatMap((story, i): CasePair | [] => {
       const [earlier, row] = rowLists[i] ?? [];
       if (earlier === undefined || row === undefined) return [];
       return isSameWork(lines, story, earlier, row) ? { story, earlier, row } : [];
@@ -46,7 +46,7 @@ export function findRepeated(lines: Lines, { family, closing }: Routine): IdAnom
   return [maxBy(found, rank) ?? []].flat();
 }
 
-function isDoneOnce(step: Step): boolean {
+function isDoneOnce(step: WorkStep): boolean {
   return !step.isSetback && (does(step, 'effect') || (does(step, 'finish') && !does(step, 'write', 'read')));
 }
 
@@ -69,7 +69,7 @@ export function findLooping(lines: Lines, { family, closing }: Routine): IdAnoma
   if (closing === undefined) return [];
   const { stories } = family;
   const finished = earliest(stories.filter(({ steps }) => steps.includes(closing)));
-  const usualOf = memoize((step: Step) =>
+  const usualOf = memoize((step: WorkStep) =>
     finished.reduce((most, story) => Math.max(most, rowsAt(story, step).length), 0),
   );
   const loops = stories.flatMap((story) => {

@@ -5,15 +5,15 @@ import { isClockName, isGaugeName, roleOfField } from '../../../logs/fields/name
 import type { Run } from '../../run/run.ts';
 import { countBefore, mergeRows, type Rows, timedRows } from '../../run/time-order.ts';
 import type { Divergence } from './anomaly.ts';
-import type { Field } from './fields.ts';
-import { does, type Layout, type Lines, type Step } from './lines.ts';
+import type { WorkField } from './fields.ts';
+import { does, type Lines, type WorkLayout, type WorkStep } from './lines.ts';
 import { means } from './vocabulary.ts';
 
 /** The lines of one step that have some field, from several nodes. */
 interface Reports {
   readonly lines: Lines;
-  readonly step: Step;
-  readonly field: Field;
+  readonly step: WorkStep;
+  readonly field: WorkField;
   readonly rows: Rows;
   valueIn(row: number): number;
 }
@@ -37,7 +37,7 @@ export function findDivergence(lines: Lines): Divergence[] {
 
 function reportsOf(lines: Lines): Reports[] {
   const { table, rowsByForm, nodes } = lines.run;
-  const byStep = new Map<Step, { form: number; field: Field }[]>();
+  const byStep = new Map<WorkStep, { form: number; field: WorkField }[]>();
   for (const [form, layout] of nodes.length > 1 ? lines.layouts.entries() : [])
     for (const field of layout?.fields ?? [])
       if (layout && isReport(layout.step) && (isHash(field) || isCount(field, layout)))
@@ -54,22 +54,22 @@ function reportsOf(lines: Lines): Reports[] {
 }
 
 /** The hash or the size of something that is sent or received says nothing about what a node holds. */
-function isReport(step: Step): boolean {
+function isReport(step: WorkStep): boolean {
   return !step.isSetback && !does(step, 'read', 'emit');
 }
 
-function isHash(field: Field): boolean {
+function isHash(field: WorkField): boolean {
   return means(field, 'hash') && !means(field, 'other', 'unrelated') && field.noun !== 'sum';
 }
 
 /** A number of things that a node holds, as in `Saved 12 cards`. */
-function isCount({ isNumber, unit, isKeyed }: Field, { ids }: Layout): boolean {
+function isCount({ isNumber, unit, isKeyed }: WorkField, { ids }: WorkLayout): boolean {
   const isAmount = roleOfField(unit).kind === 'plain' && !isGaugeName(unit);
   return isNumber && !isKeyed && ids.length === 0 && unit.endsWith('s') && isAmount;
 }
 
 /** The fields that say which state a hash is of: a version, a position in a log, or the entries of a vector clock. */
-function versionFields({ fields }: Layout): Field[] {
+function versionFields({ fields }: WorkLayout): WorkField[] {
   return fields.filter(
     (field) =>
       (means(field, 'version', 'position') && !means(field, 'other', 'unrelated')) ||

@@ -1,15 +1,15 @@
 /** What the ids of a family usually do. */
 
 import { maxBy, tally } from '../../../common/collections.ts';
-import type { Step } from './lines.ts';
+import type { WorkStep } from './lines.ts';
 import { type Family, MIN_IDS, type Story } from './stories.ts';
 
 export interface Routine {
   readonly family: Family;
   /** The steps that nearly all of the first ids take, in their usual order. */
-  readonly path: readonly Step[];
+  readonly path: readonly WorkStep[];
   /** The last step of the path that an id takes only once, unless that is also the first. */
-  readonly closing: Step | undefined;
+  readonly closing: WorkStep | undefined;
 }
 
 /** A step is usual if this share of the ids takes it. */

@@ -5,7 +5,7 @@ import type { Period } from '../../../common/interval.ts';
 import { quantile } from '../../../common/statistics/quantile.ts';
 import type { Run } from '../../run/run.ts';
 import type { IdAnomaly } from './anomaly.ts';
-import { does, type Step } from './lines.ts';
+import { does, type WorkStep } from './lines.ts';
 import { isCrowded, positionsOf, type Routine } from './routine.ts';
 import { firstOf, lastOf, rowsAt, type Story } from './stories.ts';
 
@@ -21,12 +21,12 @@ export function findStopped(run: Run, { family, closing }: Routine): IdAnomaly[]
   const open = new Set(stories.filter(({ steps }) => !steps.includes(closing)));
   if (open.size === 0) return [];
   const waits = waitsOf(run, stories, closing);
-  const patienceAt = memoize((step: Step) =>
+  const patienceAt = memoize((step: WorkStep) =>
     Math.max(MIN_WAIT_MS, PATIENCE * quantile(waits.get(step) ?? [0], NEARLY_ALL)),
   );
   const watchOf = watcher(run, stories, closing);
   // An id in a queue has not stopped while the ids before it still leave that step.
-  const leftMs = new Map<Step, number>();
+  const leftMs = new Map<WorkStep, number>();
   const stopped = new Set<Story>();
   for (const story of stories) {
     const { steps, rows } = story;
@@ -54,8 +54,8 @@ export function findStopped(run: Run, { family, closing }: Routine): IdAnomaly[]
 }
 
 /** By step, how long the finished ids waited for their next one. */
-function waitsOf({ table }: Run, stories: readonly Story[], closing: Step): Map<Step, number[]> {
-  const waits = new Map<Step, number[]>();
+function waitsOf({ table }: Run, stories: readonly Story[], closing: WorkStep): Map<WorkStep, number[]> {
+  const waits = new Map<WorkStep, number[]>();
   for (const { rows, steps } of stories)
     for (const [i, step] of steps.slice(0, Math.max(0, steps.indexOf(closing))).entries())
       append(waits, step, table.timeOf(rows[i + 1] ?? 0) - table.timeOf(rows[i] ?? 0));
@@ -66,7 +66,7 @@ function waitsOf({ table }: Run, stories: readonly Story[], closing: Step): Map<
  * The time in which the logs would show the closing step of an id. That is the log of its last writer if that one closes
  * ids, and otherwise the time that the logs of all such nodes cover, since any of them might have got the id.
  */
-function watcher(run: Run, stories: readonly Story[], closing: Step): (story: Story) => Period {
+function watcher(run: Run, stories: readonly Story[], closing: WorkStep): (story: Story) => Period {
   const closers = new Set(stories.flatMap((story) => rowsAt(story, closing).map(run.nodeOf)));
   const shared = { startMs: -Infinity, endMs: Infinity };
   for (const { period = shared } of closers) {

@@ -4,16 +4,16 @@ import { groupIndexes } from '../../../common/group-indexes.ts';
 import { isWorkName } from '../../../logs/fields/names.ts';
 import { Hash, HashMap } from '../../../table/hashing.ts';
 import { type Rows, timedRows } from '../../run/time-order.ts';
-import { type Field, prefixOf } from './fields.ts';
-import type { Layout, Lines, Step } from './lines.ts';
+import { prefixOf, type WorkField } from './fields.ts';
+import type { Lines, WorkLayout, WorkStep } from './lines.ts';
 import { means } from './vocabulary.ts';
 
 /** The rows that name one id, and the step that each is. */
 export interface Story {
   /** The id, in the first row. */
-  readonly field: Field;
+  readonly field: WorkField;
   readonly rows: readonly number[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly WorkStep[];
 }
 
 /** Ids of one sort: those with the same label, or else with the same prefix. */
@@ -42,8 +42,8 @@ interface Sort extends Family {
 }
 
 /** An id field of a form, with the sort of its values. */
-interface Source {
-  readonly field: Field;
+interface StorySource {
+  readonly field: WorkField;
   readonly sort: Sort;
 }
 
@@ -54,7 +54,7 @@ interface Source {
  */
 export async function followIds(
   lines: Lines,
-  hasCounter: (layout: Layout) => boolean,
+  hasCounter: (layout: WorkLayout) => boolean,
 ): Promise<{ families: Family[]; skipped: Pick<Sort, 'noun' | 'mentions'>[] }> {
   const { table, access } = lines.run;
   const { sources, sorts } = sortIds(lines, hasCounter);
@@ -72,7 +72,7 @@ export async function followIds(
   const rows = timedRows(table, lines.run.rows);
   const [mentionRows, mentionIds] = [new Int32Array(capacity), new Int32Array(capacity).fill(-1)];
   const [hash, numbers] = [new Hash(), new HashMap<number>()];
-  const firstSources: Source[] = [];
+  const firstSources: StorySource[] = [];
   let count = 0;
   await access.forEach({ first: 0, end: capacity > 0 ? rows.length : 0 }, (i) => {
     const row = rows[i] ?? 0;
@@ -102,9 +102,9 @@ export async function followIds(
 /** An id without a telling label, as in `Working on TKT-7`, is of the sort that its prefix has under one. */
 function sortIds(
   { layouts, run }: Lines,
-  hasCounter: (layout: Layout) => boolean,
-): { sources: Source[][]; sorts: Sort[] } {
-  const isLabeled = (field: Field): boolean =>
+  hasCounter: (layout: WorkLayout) => boolean,
+): { sources: StorySource[][]; sorts: Sort[] } {
+  const isLabeled = (field: WorkField): boolean =>
     field.noun !== '' && means(field, 'task', 'object', 'record', 'id');
   const labeled = layouts.flatMap((layout) => layout?.ids.filter(isLabeled) ?? []);
   const byPrefix = new Map(labeled.toReversed().map((field) => [prefixOf(field.sample), field]));
@@ -112,7 +112,7 @@ function sortIds(
   const sorts = new Map<string, Sort>();
   const sources = layouts.map(
     (layout, form) =>
-      layout?.ids.map((field): Source => {
+      layout?.ids.map((field): StorySource => {
         const named = isLabeled(field) ? field : byPrefix.get(prefixOf(field.sample));
         const noun = named?.noun ?? prefixOf(field.sample);
         const isWork = named !== undefined && (means(named, 'task') || isWorkName(named.label));
@@ -134,9 +134,9 @@ function sortIds(
 }
 
 /** A row that names its id twice counts once, and so does a record that is logged in two formats. */
-function storyOf(lines: Lines, field: Field, mentions: Rows): Story {
+function storyOf(lines: Lines, field: WorkField, mentions: Rows): Story {
   const { table } = lines.run;
-  const [rows, steps]: [number[], Step[]] = [[], []];
+  const [rows, steps]: [number[], WorkStep[]] = [[], []];
   for (const row of mentions) {
     const [{ step }, last = -1] = [lines.layoutOf(row), rows.at(-1)];
     const isCopy =
@@ -159,6 +159,6 @@ export function lastOf({ rows }: Story): number {
 }
 
 /** The rows of a story that are some step. */
-export function rowsAt({ rows, steps }: Story, step: Step): number[] {
+export function rowsAt({ rows, steps }: Story, step: WorkStep): number[] {
   return rows.filter((_, i) => steps[i] === step);
 }

@@ -2,7 +2,7 @@
 
 import { median, quantile } from '../../../common/statistics/quantile.ts';
 import type { Run } from '../../run/run.ts';
-import type { IdAnomaly, Pair } from './anomaly.ts';
+import type { CasePair, IdAnomaly } from './anomaly.ts';
 import { earliest, isCrowded, positionsOf, type Routine } from './routine.ts';
 import { firstOf, MIN_IDS, rowsAt } from './stories.ts';
 
@@ -15,12 +15,12 @@ const RACE_MS = 1_000;
 
 export function findLate({ table }: Run, { family, closing }: Routine): IdAnomaly[] {
   if (closing === undefined) return [];
-  const finished = family.stories.flatMap((story): Pair | [] => {
+  const finished = family.stories.flatMap((story): CasePair | [] => {
     const [row] = rowsAt(story, closing);
     return row === undefined ? [] : { story, earlier: firstOf(story), row };
   });
   if (finished.length < MIN_IDS) return [];
-  const lengthOf = ({ earlier, row }: Pair): number => table.timeOf(row) - table.timeOf(earlier);
+  const lengthOf = ({ earlier, row }: CasePair): number => table.timeOf(row) - table.timeOf(earlier);
   const usual = earliest(finished).map(lengthOf);
   const limitMs = 1000 * Math.ceil(Math.max(MIN_LATE_MS, LATE_FACTOR * quantile(usual, NEARLY_ALL)) / 1000);
   const positions = positionsOf(finished, (pair) => lengthOf(pair) > limitMs);
@@ -39,7 +39,7 @@ export function findReordered(run: Run, { family, path }: Routine): IdAnomaly[] 
   for (const [i, step] of path.entries()) {
     const usuallyFirst = path[i - 1];
     if (usuallyFirst === undefined) continue;
-    const pairs = family.stories.flatMap((story): Pair | [] => {
+    const pairs = family.stories.flatMap((story): CasePair | [] => {
       const [earlier, row] = [usuallyFirst, step].map((own) => story.rows[story.steps.indexOf(own)]);
       return earlier === undefined || row === undefined ? [] : { story, earlier, row };
     });

@@ -12,7 +12,7 @@ export type Action = keyof CoordinationEntry['events'];
 /** What the name of a value says about it. `id` marks a name that ends in `id` or the like. */
 export type Meaning = keyof CoordinationEntry['names'] | keyof CoordinationEntry['qualifiers'] | 'id';
 
-export interface Name {
+export interface FieldName {
   /** Its last word other than `id` or `number`, in lower case: `order` for `shop.orderId`. */
   readonly noun: string;
   readonly meanings: ReadonlySet<Meaning>;
@@ -42,7 +42,7 @@ export function actionsIn(text: string): Set<Action> {
   return actions;
 }
 
-export function readName(name: string): Name {
+export function readName(name: string): FieldName {
   const { names, qualifiers } = lists();
   const words = wordsOfName(name);
   const noun = words.findLast((word) => !ID_ENDINGS.has(word) && !OTHER_ENDINGS.has(word)) ?? '';
@@ -56,7 +56,7 @@ export function readName(name: string): Name {
   return { noun, meanings, isSecret: isSecretName(name) };
 }
 
-export function means({ meanings }: Pick<Name, 'meanings'>, ...anyOf: Meaning[]): boolean {
+export function means({ meanings }: Pick<FieldName, 'meanings'>, ...anyOf: Meaning[]): boolean {
   return anyOf.some((meaning) => meanings.has(meaning));
 }
 

@@ -10,7 +10,7 @@ import { compactText } from '../../../table/record-body.ts';
 import { type Run, writersOf } from '../../run/run.ts';
 import type { Statement } from '../../run/statement.ts';
 import { inTimeOrder, periodOf } from '../../run/time-order.ts';
-import type { Anomaly, Case, Divergence, IdAnomaly, Pair } from './anomaly.ts';
+import type { Anomaly, Case, CasePair, Divergence, IdAnomaly } from './anomaly.ts';
 import { quoteAt } from './fields.ts';
 import type { Lines } from './lines.ts';
 import { firstOf, rowsAt } from './stories.ts';
@@ -73,7 +73,7 @@ function describeIds(run: Run, anomaly: IdAnomaly, when: string): Wording {
   const example = exampleOf<Case>(anomaly);
   const id = `${cases.length > 1 ? 'e.g. ' : ''}${idOf(example)}`;
   const line = quoted(run, example.row);
-  const gapOf = ({ earlier, row }: Pair): string =>
+  const gapOf = ({ earlier, row }: CasePair): string =>
     duration(Math.abs(run.table.timeOf(row) - run.table.timeOf(earlier)));
   switch (anomaly.type) {
     case 'stopped': {

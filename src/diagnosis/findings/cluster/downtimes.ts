@@ -8,7 +8,7 @@ import type { Run } from '../../run/run.ts';
 import { CONFIDENCE, type Finding } from '../finding.ts';
 import { firstComplaints } from './losses.ts';
 
-type Name = Pick<Finding, 'pattern' | 'severity' | 'confidence' | 'isLasting'> & Partial<Finding>;
+type DowntimeNaming = Pick<Finding, 'pattern' | 'severity' | 'confidence' | 'isLasting'> & Partial<Finding>;
 
 const QUICK_RESTART_MS = 3_000;
 
@@ -33,7 +33,7 @@ export function nameDowntimes({ cluster, setting: { run } }: Observed): Finding[
 }
 
 /** The node's own log is one source, and the peers that missed it are another. */
-function nameOf(run: Run, downtime: Downtime): Name | undefined {
+function nameOf(run: Run, downtime: Downtime): DowntimeNaming | undefined {
   const { type, loss, period } = downtime;
   const confidence = loss ? CONFIDENCE.agreed : CONFIDENCE.stated;
   if (type === 'silence') {

@@ -10,7 +10,7 @@ import type { Observed } from '../../observed.ts';
 import type { Run } from '../../run/run.ts';
 import { CONFIDENCE, type Finding } from '../finding.ts';
 
-type Name = Omit<Finding, 'title' | 'summary' | 'period' | 'nodes' | 'evidenceCount'>;
+type LeadershipNaming = Omit<Finding, 'title' | 'summary' | 'period' | 'nodes' | 'evidenceCount'>;
 
 /** With fewer members, one alone may decide, as the primary of a pair does. */
 const MIN_MEMBERS = 3;
@@ -27,7 +27,7 @@ export function nameLeaderships(
   return cluster.leaderships.flatMap((leadership) => {
     const service = map.serviceOf(leadership.reigns[0]?.leader ?? '');
     const members = run.nodes.flatMap(({ name }) => (name && map.serviceOf(name) === service ? name : []));
-    const named = (fact: Leadership | Overlap | Vacancy, name: Name): Finding[] => {
+    const named = (fact: Leadership | Overlap | Vacancy, name: LeadershipNaming): Finding[] => {
       const { failure, text, period, nodes = [] } = cluster.statementOf(fact) ?? {};
       if (failure === undefined) return [];
       const words = { title: failure.sentence, summary: `${text}.` };
@@ -45,7 +45,7 @@ export function nameLeaderships(
 }
 
 /** A leader with an older term is deposed, and its peers refuse it. Without terms to tell them apart, both are obeyed. */
-function ofOverlap(run: Run, { shownBy, reign, next, period }: Overlap): Name {
+function ofOverlap(run: Run, { shownBy, reign, next, period }: Overlap): LeadershipNaming {
   const isDeposed = (next.term ?? -Infinity) > (reign.term ?? Infinity);
   return {
     pattern: isDeposed ? 'stale-leader' : 'split-brain',
@@ -63,7 +63,7 @@ function ofOverlap(run: Run, { shownBy, reign, next, period }: Overlap): Name {
 }
 
 /** An election may also fail for other reasons than a missing majority. */
-function ofVacancy(run: Run, { next, row }: Vacancy): Name {
+function ofVacancy(run: Run, { next, row }: Vacancy): LeadershipNaming {
   return {
     pattern: 'quorum-loss',
     severity: 'high',
@@ -74,7 +74,7 @@ function ofVacancy(run: Run, { next, row }: Vacancy): Name {
   };
 }
 
-function ofChurn({ reigns, electionsMs }: Leadership): Name {
+function ofChurn({ reigns, electionsMs }: Leadership): LeadershipNaming {
   const elected = reigns.flatMap((reign, i) =>
     reign.startMs !== undefined && electionsMs.includes(reign.startMs)
       ? { reign, previous: reigns[i - 1] }

@@ -13,7 +13,7 @@ import { lastsToEnd, type Run } from '../../run/run.ts';
 import { rowsWithin } from '../../run/time-order.ts';
 import { CONFIDENCE, type Finding } from '../finding.ts';
 
-type Name = Pick<Finding, 'pattern' | 'confidence'> & Partial<Finding>;
+type LossNaming = Pick<Finding, 'pattern' | 'confidence'> & Partial<Finding>;
 
 /** Both ends of a cut link notice it within this time. */
 const NOTICE_MS = 5_000;
@@ -91,7 +91,7 @@ function ofSplit(run: Run, { sides, losses, period }: Split, sentence: string): 
 }
 
 /** @param brokeHabit whether the peer logged regularly until it was lost */
-function nameOf(run: Run, loss: Loss, losses: readonly Loss[], brokeHabit: boolean): Name | undefined {
+function nameOf(run: Run, loss: Loss, losses: readonly Loss[], brokeHabit: boolean): LossNaming | undefined {
   const { answers, meanwhile, times } = loss;
   // Such a line states its own fault.
   if (has(loss, 'tls') || (has(loss, 'dns') && !has(loss, 'refused', 'no route'))) return undefined;
@@ -145,7 +145,7 @@ function ofSilentPeer(
   loss: Loss,
   silence: { startMs: number; endMs: number | undefined },
   brokeHabit: boolean,
-): Name {
+): LossNaming {
   const { startMs, endMs } = silence;
   const { lead, stated, agreed } = CONFIDENCE;
   const { peer, period } = loss;
@@ -176,7 +176,7 @@ function ofSilentPeer(
   return { pattern: 'process-pause', confidence, title };
 }
 
-function ofMutualLoss(run: Run, loss: Loss, losses: readonly Loss[]): Name {
+function ofMutualLoss(run: Run, loss: Loss, losses: readonly Loss[]): LossNaming {
   const { peer, period, meanwhile } = loss;
   const reporters = reportersOf(loss);
   // A process that wakes up finds its connections closed, and only then complains.
@@ -214,7 +214,7 @@ function wasStill({ table, nodes }: Run, { peer, period: { startMs } }: Loss): b
 }
 
 /** It kept logging, and missed nobody. Refusals and late answers then come from the process, and not from the network. */
-function ofRunningPeer(run: Run, loss: Loss): Name | undefined {
+function ofRunningPeer(run: Run, loss: Loss): LossNaming | undefined {
   if (has(loss, 'refused') || !has(loss, 'no route', 'connect timeout', 'unreachable')) return undefined;
   const { map } = run.loaded.inputs;
   const [reporter = '', ...others] = reportersOf(loss);
@@ -227,7 +227,7 @@ function ofRunningPeer(run: Run, loss: Loss): Name | undefined {
 }
 
 /** Nothing is known of it but the complaints of others. */
-function ofUnseenPeer(loss: Loss): Name | undefined {
+function ofUnseenPeer(loss: Loss): LossNaming | undefined {
   const confidence = CONFIDENCE.lead;
   if (has(loss, 'refused')) return { pattern: 'node-crash', confidence };
   if (has(loss, 'no route', 'connect timeout'))

@@ -73,7 +73,7 @@ function namedPeers(reports: readonly Report[]): string[] {
 
 /** Between only two nodes it is the one that is named, unless both complain. */
 function commonParty(reports: readonly Report[]): string[] {
-  const pairs = reports.flatMap(({ peer, writer }): Pair[] =>
+  const pairs = reports.flatMap(({ peer, writer }): NodePair[] =>
     peer === undefined
       ? []
       : [
@@ -85,10 +85,10 @@ function commonParty(reports: readonly Report[]): string[] {
   return common.length === 1 ? common : namedPeers(reports);
 }
 
-type Pair = readonly [node: string | undefined, other: string | undefined];
+type NodePair = readonly [node: string | undefined, other: string | undefined];
 
 /** The nodes that are paired with the most others. */
-function mostConnected(pairs: readonly Pair[]): string[] {
+function mostConnected(pairs: readonly NodePair[]): string[] {
   const counts = [...groupBy(pairs, ([node]) => node)].flatMap(([node, own]) =>
     node === undefined ? [] : { node, others: new Set(own.map(([, other]) => other)).size },
   );

@@ -5,7 +5,7 @@
  */
 
 import type { Signal } from '../../otlp/schema.ts';
-import { mediaType, type Protocol, type Request } from './protocol.ts';
+import { type ExportRequest, mediaType, type Protocol } from './protocol.ts';
 import { Refusal } from './refusal.ts';
 
 /** One byte that is 1 for a compressed message, and four with its length. */
@@ -35,7 +35,7 @@ const CODE_OF_STATUS: Readonly<Record<number, keyof typeof CODES>> = {
 };
 
 /** Browsers speak HTTP/2 only over TLS, so no web page can make such a call. */
-export function isGrpc(request: Request): boolean {
+export function isGrpc(request: ExportRequest): boolean {
   return request.httpVersionMajor === 2 && /^application\/grpc(?:\+|$)/.test(mediaType(request));
 }
 

@@ -3,7 +3,7 @@
 import { finished, type Readable, type Writable } from 'node:stream';
 import { encodeStatus } from '../../otlp/protobuf.ts';
 import { SIGNALS } from '../../otlp/schema.ts';
-import { mediaType, type Protocol, type Request } from './protocol.ts';
+import { type ExportRequest, mediaType, type Protocol } from './protocol.ts';
 import { Refusal } from './refusal.ts';
 
 const JSON_TYPE = 'application/json';
@@ -59,6 +59,6 @@ export const HTTP: Protocol = {
   statusName: ({ status }) => String(status),
 };
 
-function encodingOf({ headers }: Request): string {
+function encodingOf({ headers }: ExportRequest): string {
   return headers['content-encoding']?.toLowerCase() || 'identity';
 }

@@ -5,8 +5,8 @@ import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2';
 import type { Signal } from '../../otlp/schema.ts';
 import type { Refusal } from './refusal.ts';
 
-export type Request = IncomingMessage | Http2ServerRequest;
-export type Response = ServerResponse | Http2ServerResponse;
+export type ExportRequest = IncomingMessage | Http2ServerRequest;
+export type ExportResponse = ServerResponse | Http2ServerResponse;
 
 /** An export as it was sent. */
 export interface Payload {
@@ -19,18 +19,18 @@ export interface Protocol {
   /** The bytes of a body that are not part of its export. */
   readonly prefixBytes: number;
   /** @throws Refusal if the path, the method or a header is not that of an export */
-  signalOf(request: Request): Signal;
+  signalOf(request: ExportRequest): Signal;
   /** The size that the sender announces for its export, or NaN. @param start the first chunk of the body */
-  declaredBytes(request: Request, start: Buffer): number;
+  declaredBytes(request: ExportRequest, start: Buffer): number;
   /** @throws Refusal if the body is not framed as the protocol requires */
-  payloadOf(request: Request, body: Buffer): Payload;
+  payloadOf(request: ExportRequest, body: Buffer): Payload;
   /** Acknowledges the export, unless there is a refusal. */
-  reply(request: Request, response: Response, refusal?: Refusal): void;
+  reply(request: ExportRequest, response: ExportResponse, refusal?: Refusal): void;
   /** The status of a refusal as the sender sees it. */
   statusName(refusal: Refusal): string;
 }
 
 /** The Content-Type without its parameters. */
-export function mediaType({ headers }: Request): string {
+export function mediaType({ headers }: ExportRequest): string {
   return headers['content-type']?.split(';')[0]?.trim().toLowerCase() ?? '';
 }

@@ -5,7 +5,7 @@ import type { Folders } from '../folders.ts';
 import { firstReadyMs, readExport, splitExport } from './export-body.ts';
 import { GRPC, isGrpc } from './grpc.ts';
 import { HTTP } from './http.ts';
-import type { Protocol, Request, Response } from './protocol.ts';
+import type { ExportRequest, ExportResponse, Protocol } from './protocol.ts';
 import { MAX_BODY_BYTES, Refusal, tooLarge } from './refusal.ts';
 import { listen, type SharedPort } from './shared-port.ts';
 
@@ -72,7 +72,7 @@ export class Receiver {
     await this.#port?.close();
   }
 
-  async #answer(request: Request, response: Response): Promise<void> {
+  async #answer(request: ExportRequest, response: ExportResponse): Promise<void> {
     const protocol = isGrpc(request) ? GRPC : HTTP;
     let refusal: Refusal | undefined;
     this.#pending++;
@@ -94,7 +94,7 @@ export class Receiver {
     if (problem !== undefined) this.#onProblem(problem);
   }
 
-  async #save(request: Request, protocol: Protocol): Promise<void> {
+  async #save(request: ExportRequest, protocol: Protocol): Promise<void> {
     const signal = protocol.signalOf(request);
     const whole = readExport(protocol.payloadOf(request, await this.#readBody(request, protocol)), signal);
     const folders = this.#folders;
@@ -112,7 +112,7 @@ export class Receiver {
     if (delayMs <= MAX_DELAY_MS) this.#delayMs = Math.max(this.#delayMs, delayMs);
   }
 
-  async #readBody(request: Request, protocol: Protocol): Promise<Buffer> {
+  async #readBody(request: ExportRequest, protocol: Protocol): Promise<Buffer> {
     const checkSize = (bytes: number): void => {
       if (bytes > MAX_BODY_BYTES) throw tooLarge('the body');
     };

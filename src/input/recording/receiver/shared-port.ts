@@ -7,7 +7,7 @@ import { createServer, type Socket } from 'node:net';
 import { errorCode, errorReason } from '../../../common/problems.ts';
 import { MIB } from '../../../common/quantity.ts';
 import { UserError } from '../../../common/user-error.ts';
-import type { Request, Response } from './protocol.ts';
+import type { ExportRequest, ExportResponse } from './protocol.ts';
 
 /** The start of the preface of HTTP/2. HTTP/1 has no such method. */
 const PREFACE = Buffer.from('PRI');
@@ -24,7 +24,7 @@ export interface SharedPort {
 }
 
 interface Handlers {
-  onRequest(request: Request, response: Response): void;
+  onRequest(request: ExportRequest, response: ExportResponse): void;
   onTls(): void;
 }
 

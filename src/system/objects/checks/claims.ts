@@ -77,7 +77,7 @@ export const unboundClaim: Check = ({ cluster }) => {
     const isUnexplained =
       !event && !lacksClass && !spec?.volumeName && status?.phase === 'Pending' && waiting.length === 0;
     const selecting = [claim, cluster.getIntended(claim.kind, namespace, name)].find(
-      (one) => one?.spec?.selector?.matchLabels,
+      (object) => object?.spec?.selector?.matchLabels,
     );
     const labels = selecting?.spec?.selector?.matchLabels;
     const owners = ownersOf(users, cluster);

@@ -6,9 +6,9 @@ import { iso } from '../../../common/iso.ts';
 import { counted } from '../../../common/plural.ts';
 import {
   type ApiObject,
+  type ContainerRun,
   type ContainerStatus,
-  type Place,
-  type Run,
+  type ObjectPlace,
   timeOf,
 } from '../../../input/objects/api-object.ts';
 import { quote } from '../../../input/objects/quote.ts';
@@ -75,7 +75,7 @@ function blockerOf(pod: ApiObject): ContainerStatus | undefined {
       !ready &&
       !(
         state?.terminated?.exitCode === 0 &&
-        pod.status?.initContainerStatuses?.some((one) => one.state === state)
+        pod.status?.initContainerStatuses?.some((containerStatus) => containerStatus.state === state)
       ),
   );
   const started = unready.filter(({ state }) => state?.waiting?.reason !== 'PodInitializing');
@@ -83,7 +83,7 @@ function blockerOf(pod: ApiObject): ContainerStatus | undefined {
 }
 
 /** How the last run of a container that is down ended. Undefined if it is not down because it ended. */
-function exitOf({ state, lastState }: ContainerStatus): Run | undefined {
+function exitOf({ state, lastState }: ContainerStatus): ContainerRun | undefined {
   const { reason } = state?.waiting ?? {};
   if (reason === 'CrashLoopBackOff' || reason === 'restarting') return lastState?.terminated ?? {};
   return (
@@ -93,7 +93,7 @@ function exitOf({ state, lastState }: ContainerStatus): Run | undefined {
 }
 
 /** The container of a pod that ended or keeps ending, and how. */
-function crashOf(pod: ApiObject): { container: ContainerStatus; exit: Run } | undefined {
+function crashOf(pod: ApiObject): { container: ContainerStatus; exit: ContainerRun } | undefined {
   const container = isDown(pod) && !pod.status?.reason ? blockerOf(pod) : undefined;
   const exit = container && exitOf(container);
   // A container that has run for long since its last exit is down for another reason.
@@ -112,7 +112,9 @@ export const waiting = ofPods((pod, { cluster }) => {
   const { reason, message } = container?.state?.waiting ?? {};
   if (reason === undefined) return undefined;
   const event = lastWarning(
-    cluster.eventsOf(pod).filter((one) => one.reason !== 'FailedScheduling' && one.reason !== 'Unhealthy'),
+    cluster
+      .eventsOf(pod)
+      .filter((warning) => warning.reason !== 'FailedScheduling' && warning.reason !== 'Unhealthy'),
   );
   const why = maxBy([event?.message ?? '', message ?? ''], ({ length }) => length);
   const isNormal = /^(?:ContainerCreating|PodInitializing|Init:\d|created)/.test(reason) && !why;
@@ -144,15 +146,15 @@ function probeFailure(
   pod: ApiObject,
   events: readonly ClusterEvent[],
   ...kinds: (keyof typeof PROBES)[]
-): { text: string; evidence: Place[] } | undefined {
+): { text: string; evidence: ObjectPlace[] } | undefined {
   const event = events.findLast(
     ({ reason, message }) => reason === 'Unhealthy' && kinds.some((kind) => message.startsWith(kind)),
   );
-  const kind = kinds.find((one) => event?.message.startsWith(one));
+  const kind = kinds.find((warning) => event?.message.startsWith(warning));
   if (event === undefined || kind === undefined) return undefined;
   const container =
-    containersOf(pod).find((one) => one[PROBES[kind]] && one.name === blockerOf(pod)?.name) ??
-    containersOf(pod).find((one) => one[PROBES[kind]]);
+    containersOf(pod).find((object) => object[PROBES[kind]] && object.name === blockerOf(pod)?.name) ??
+    containersOf(pod).find((object) => object[PROBES[kind]]);
   const probe = container?.[PROBES[kind]];
   if (probe === undefined) return { text: brief(event.message), evidence: [event.place] };
   const {
@@ -192,7 +194,7 @@ function probeKill(events: readonly ClusterEvent[]): ClusterEvent | undefined {
 function describeExit(
   pod: ApiObject,
   { name }: ContainerStatus,
-  exit: Run,
+  exit: ContainerRun,
   { cluster, lastErrors }: Scene,
 ): Finding {
   const events = cluster.eventsOf(pod);
@@ -242,7 +244,7 @@ function describeExit(
 /** Exit codes for success and for a requested stop (128 plus SIGINT or SIGTERM). */
 const CLEAN_EXITS = new Set([0, 130, 143]);
 
-function endedMs(pod: ApiObject, exit: Run | undefined, { clock }: Cluster): number | undefined {
+function endedMs(pod: ApiObject, exit: ContainerRun | undefined, { clock }: Cluster): number | undefined {
   return timeOf(exit?.finishedAt) ?? changedMs(pod, clock);
 }
 
@@ -352,7 +354,7 @@ export const notReady = ofPods((pod, { cluster }) => {
 });
 
 /** The last failure in Docker's events. A container that was started again no longer shows how it ended. */
-function reportedExit(events: readonly ClusterEvent[]): Run | undefined {
+function reportedExit(events: readonly ClusterEvent[]): ContainerRun | undefined {
   const died = events.findLast(
     ({ kind, isWarning, message }) =>
       kind === 'Container' && isWarning && message.includes(' exited with code '),
@@ -360,7 +362,8 @@ function reportedExit(events: readonly ClusterEvent[]): Run | undefined {
   if (died?.lastMs === undefined) return undefined;
   const { message, lastMs } = died;
   const isOom = events.some(
-    (one) => one.message.endsWith('OOMKilled') && Math.abs((one.lastMs ?? 0) - lastMs) < STABLE_MS,
+    (warning) =>
+      warning.message.endsWith('OOMKilled') && Math.abs((warning.lastMs ?? 0) - lastMs) < STABLE_MS,
   );
   return {
     exitCode: Number(message.split(' ').at(-1)) || undefined,
@@ -431,14 +434,14 @@ export const sharedDependency: Check = ({ cluster, map, lastErrors }) => {
       const workloads = distinct(same.map(([pod]) => cluster.nameOf(cluster.ownerOf(pod))));
       const common = map
         .calleesOf(workloads[0] ?? '')
-        .filter((callee) => workloads.every((one) => map.calleesOf(one).includes(callee)));
+        .filter((callee) => workloads.every((object) => map.calleesOf(object).includes(callee)));
       const line = same[0]?.[1];
       const callee =
         common.find((name) => line?.error.includes(name)) ??
         maxBy(common, (name) => -map.callersOf(name).length);
       if (workloads.length < MIN_SHARING || callee === undefined || line === undefined) return [];
       const object = [...cluster.pods.map(cluster.ownerOf), ...cluster.all('Service')].find(
-        (one) => cluster.nameOf(one) === callee,
+        (candidate) => cluster.nameOf(candidate) === callee,
       );
       return object === undefined
         ? []

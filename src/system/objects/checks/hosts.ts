@@ -4,7 +4,7 @@ import type { PatternId } from '../../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy, memoizeWeakly, soleItem } from '../../../common/collections.ts';
 import { duration } from '../../../common/format-numbers.ts';
 import { listAndCount } from '../../../common/shorten.ts';
-import { type ApiObject, type Place, timeOf } from '../../../input/objects/api-object.ts';
+import { type ApiObject, type ObjectPlace, timeOf } from '../../../input/objects/api-object.ts';
 import { JOURNAL_LINE } from '../../../input/objects/layouts.ts';
 import { quote } from '../../../input/objects/quote.ts';
 import type { Cluster } from '../cluster.ts';
@@ -65,7 +65,7 @@ export const unitDown: Check = ({ cluster }) =>
 const FAILURE = /error|fatal|fail|panic|exception|denied|cannot|could not|unable/i;
 
 /** The journal line that says why a unit is down: that it was stopped, or else the first error of its last run. */
-function lastWords({ passages: [passage], status }: ApiObject): Place | undefined {
+function lastWords({ passages: [passage], status }: ApiObject): ObjectPlace | undefined {
   const journal =
     passage?.lines.flatMap((text, i) =>
       JOURNAL_LINE.test(text) ? { file: passage.file, line: passage.line + i, text } : [],
@@ -241,7 +241,7 @@ export const failuresOnOneNode: Check = ({ cluster }) => {
   const placed = cluster.pods.filter((pod) => pod.spec?.nodeName && !isRetired(pod));
   const down = placed.filter((pod) => isDown(pod) && pod.status?.phase !== 'Failed');
   const host = soleItem(down.map(({ spec }) => spec?.nodeName));
-  const services = [...groupBy(down, cluster.ownerOf).keys()].map((one) => cluster.nameOf(one));
+  const services = [...groupBy(down, cluster.ownerOf).keys()].map((object) => cluster.nameOf(object));
   const hosted = placed.filter(({ spec }) => spec?.nodeName === host).length;
   const [first] = down;
   if (

@@ -4,7 +4,7 @@ import { distinct, firstOfEach, groupBy } from '../../../common/collections.ts';
 import { listAndCount } from '../../../common/shorten.ts';
 import type { ApiObject, LabelSelector, Spec } from '../../../input/objects/api-object.ts';
 import { quote } from '../../../input/objects/quote.ts';
-import { backendsOf, type Call, callsOf, placeOfCall, serviceOf } from '../calls.ts';
+import { backendsOf, callsOf, placeOfCall, type ServiceCall, serviceOf } from '../calls.ts';
 import { type Cluster, matches } from '../cluster.ts';
 import { isDown, podSpecOf } from '../pods.ts';
 import { brief, type Check, clauses, type Problem } from '../problem.ts';
@@ -48,14 +48,14 @@ function mayAdmit(rule: Rule, own: string | undefined, peer: Peer, cluster: Clus
   const fitsPort = ports.some(
     ({ port, endPort = Number(port), protocol = 'TCP' }) =>
       protocol === (peer.protocol ?? 'TCP') &&
-      (Number.isNaN(endPort) || peer.ports.some((one) => one >= Number(port) && one <= endPort)),
+      (Number.isNaN(endPort) || peer.ports.some((offer) => offer >= Number(port) && offer <= endPort)),
   );
   const fitsPeer = [...from, ...to].some(
     ({ podSelector = {}, namespaceSelector, ipBlock }) =>
       ipBlock ||
       (peer.isSelectedBy(podSelector) &&
-        peer.namespaces.some((one) =>
-          namespaceSelector ? maySelect(namespaceSelector, one, cluster) : one === own,
+        peer.namespaces.some((candidate) =>
+          namespaceSelector ? maySelect(namespaceSelector, candidate, cluster) : candidate === own,
         )),
   );
   return (
@@ -64,7 +64,7 @@ function mayAdmit(rule: Rule, own: string | undefined, peer: Peer, cluster: Clus
 }
 
 /** One end of a call as a peer. Policies see the port of the pod, not that of the Service. */
-function peerOf(pod: ApiObject, call: Call, cluster: Cluster): Peer {
+function peerOf(pod: ApiObject, call: ServiceCall, cluster: Cluster): Peer {
   const service = serviceOf(call, cluster);
   const offered = service?.form === 'table' ? [] : (service?.spec?.ports ?? []);
   const [called, second] = offered.filter(({ port }) => port === call.port);

@@ -30,7 +30,7 @@ export function referencesOf(user: ApiObject): Reference[] {
   const failsToPull = statusesOf(user).some(({ state }) => state?.waiting?.reason?.includes('Image'));
   return [
     ...to('ServiceAccount', { name: serviceAccountName }),
-    ...(failsToPull ? imagePullSecrets.flatMap((one) => to('Secret', one)) : []),
+    ...(failsToPull ? imagePullSecrets.flatMap((secret) => to('Secret', secret)) : []),
     ...containersOf(user).flatMap(({ env = [], envFrom = [] }) => [
       ...env.flatMap(({ valueFrom }) => [
         ...to('Secret', valueFrom?.secretKeyRef),
@@ -45,9 +45,9 @@ export function referencesOf(user: ApiObject): Reference[] {
       ...to('Secret', { name: secret?.secretName, optional: secret?.optional }),
       ...to('ConfigMap', configMap),
       ...to('PersistentVolumeClaim', { name: persistentVolumeClaim?.claimName }),
-      ...(projected?.sources ?? []).flatMap((one) => [
-        ...to('Secret', one.secret),
-        ...to('ConfigMap', one.configMap),
+      ...(projected?.sources ?? []).flatMap((source) => [
+        ...to('Secret', source.secret),
+        ...to('ConfigMap', source.configMap),
       ]),
     ]),
   ];
@@ -57,7 +57,7 @@ export function referencesOf(user: ApiObject): Reference[] {
 export function usesIn(cluster: Cluster): Reference[][] {
   const users = [
     ...cluster.all('Pod').filter((pod) => !isRetired(pod)),
-    ...cluster.all(...WORKLOADS).filter((one) => one.spec?.replicas !== 0),
+    ...cluster.all(...WORKLOADS).filter((object) => object.spec?.replicas !== 0),
   ];
   return [
     ...groupBy(
@@ -86,11 +86,11 @@ export const missingReference: Check = ({ cluster }) =>
     const { namespace } = user.metadata;
     const keys = cluster.get(kind, namespace, name)?.data;
     const lacksKey = key !== undefined && keys !== undefined && !Object.hasOwn(keys, key);
-    const blocked = uses.map((one) => one.user).filter((one) => isBlocked(one, cluster));
-    const isReported = (one: ApiObject): boolean =>
+    const blocked = uses.map((use) => use.user).filter((use) => isBlocked(use, cluster));
+    const isReported = (object: ApiObject): boolean =>
       [
-        lastWarning(cluster.eventsOf(one))?.message,
-        ...statusesOf(one).map(({ state }) => state?.waiting?.message),
+        lastWarning(cluster.eventsOf(object))?.message,
+        ...statusesOf(object).map(({ state }) => state?.waiting?.message),
       ].some((message) => message?.includes(`${kind.toLowerCase()} "${name}" not found`));
     if (
       !lacksKey &&
@@ -98,7 +98,7 @@ export const missingReference: Check = ({ cluster }) =>
       (keys !== undefined || !blocked.some(isReported))
     )
       return [];
-    const owners = ownersOf(blocked.length > 0 ? blocked : uses.map((one) => one.user), cluster);
+    const owners = ownersOf(blocked.length > 0 ? blocked : uses.map((use) => use.user), cluster);
     const others = cluster
       .all(kind)
       .flatMap(({ metadata }) => (metadata.namespace === namespace ? metadata.name : []));

@@ -6,7 +6,7 @@ import { listAndCount } from '../../../common/shorten.ts';
 import { allMatches } from '../../../common/text-search.ts';
 import type { ApiObject, Spec } from '../../../input/objects/api-object.ts';
 import { quote } from '../../../input/objects/quote.ts';
-import { backendsOf, type Call, callsOf, placeOfCall, serviceOf } from '../calls.ts';
+import { backendsOf, callsOf, placeOfCall, type ServiceCall, serviceOf } from '../calls.ts';
 import { type Cluster, matches, WORKLOADS } from '../cluster.ts';
 import { componentOf } from '../fill-map.ts';
 import { containersOf, isDown, isReady, isRetired, podSpecOf } from '../pods.ts';
@@ -64,21 +64,21 @@ export const selectorWithoutPods: Check = ({ cluster }) =>
       ...cluster.all('Pod').filter((pod) => !isRetired(pod)),
     ].filter(({ metadata }) => metadata.namespace === namespace);
     const endpoints = hasEndpoints(service, cluster);
-    if (endpoints || local.some((one) => matches(selector, cluster.labelsOf(one)))) return [];
+    if (endpoints || local.some((object) => matches(selector, cluster.labelsOf(object)))) return [];
     // A table shows at most the labels that a workload selects, so only another value of one rules a pod out.
-    const isRuledOut = (one: ApiObject): boolean =>
-      (one.kind === 'Pod' && one.metadata.labels !== undefined) ||
-      Object.entries(wanted).some(([key, value]) => (cluster.labelsOf(one)?.[key] ?? value) !== value);
+    const isRuledOut = (object: ApiObject): boolean =>
+      (object.kind === 'Pod' && object.metadata.labels !== undefined) ||
+      Object.entries(wanted).some(([key, value]) => (cluster.labelsOf(object)?.[key] ?? value) !== value);
     const pods = local.filter(({ kind }) => kind === 'Pod');
     const isCertain = endpoints === false || (cluster.isListed('Pod', namespace) && pods.every(isRuledOut));
-    const namesake = [...pods, ...local].find((one) => cluster.ownerOf(one).metadata.name === name);
+    const namesake = [...pods, ...local].find((object) => cluster.ownerOf(object).metadata.name === name);
     if (!isCertain && !(namesake && isRuledOut(namesake))) return [];
     // Pods that are not ready would explain the missing endpoints.
     if (namesake && !isRuledOut(namesake) && !isReady(namesake)) return [];
     const mayBeFiltered = endpoints === undefined && !namesake && cluster.mayBeFiltered('Pod', namespace);
-    const labelsOf = (one: ApiObject): string =>
+    const labelsOf = (object: ApiObject): string =>
       describeLabels(
-        Object.fromEntries(Object.entries(cluster.labelsOf(one) ?? {}).filter(([key]) => key in wanted)),
+        Object.fromEntries(Object.entries(cluster.labelsOf(object) ?? {}).filter(([key]) => key in wanted)),
       );
     const near = nearestTypo(describeLabels(wanted), distinct(local.map(labelsOf)));
     const isCalled = callsOf(cluster).some((call) => serviceOf(call, cluster) === service);
@@ -128,7 +128,7 @@ export const wrongTargetPort: Check = ({ cluster }) =>
     const fits = (port: ServicePort): boolean =>
       all.some(({ name, containerPort, protocol }) =>
         [name, containerPort].some(
-          (one) => portText(one, protocol) === portText(target(port), port.protocol),
+          (offer) => portText(offer, protocol) === portText(target(port), port.protocol),
         ),
       );
     // A description omits the names of a pod's ports, so then the missing endpoints show it.
@@ -152,7 +152,7 @@ export const wrongTargetPort: Check = ({ cluster }) =>
       .flatMap((pod) => podSpecOf(pod).containers ?? [])
       .some(
         ({ name, ports: own = [], readinessProbe: { httpGet, tcpSocket, grpc } = {} }) =>
-          (!SIDECAR.test(name) && own.every((one) => one.name?.includes('metrics'))) ||
+          (!SIDECAR.test(name) && own.every((object) => object.name?.includes('metrics'))) ||
           ((wrong.protocol ?? 'TCP') === 'TCP' && (httpGet ?? tcpSocket ?? grpc)?.port === target(wrong)),
       );
     const offered = distinct(
@@ -178,17 +178,17 @@ function otherPorts(
   anyProtocol = false,
 ): string | undefined {
   const isOffered = ports.some(
-    (one) => one.port === port && (anyProtocol || (one.protocol ?? 'TCP') === 'TCP'),
+    (offer) => offer.port === port && (anyProtocol || (offer.protocol ?? 'TCP') === 'TCP'),
   );
   return isOffered || ports.length === 0 || clusterIP === 'None'
     ? undefined
     : listAndCount(
-        ports.map((one) => portText(one.port, one.protocol)),
+        ports.map((offer) => portText(offer.port, offer.protocol)),
         3,
       );
 }
 
-function ofCall(call: Call, cluster: Cluster): Omit<Problem, 'text' | 'certainty'> {
+function ofCall(call: ServiceCall, cluster: Cluster): Omit<Problem, 'text' | 'certainty'> {
   const object = cluster.ownerOf(call.caller);
   const affects = cluster.podsOf(object).filter(isDown);
   return {
@@ -234,7 +234,7 @@ export const wrongAddress: Check = ({ cluster }) =>
       metadata.namespace === target.namespace ? metadata.name : [],
     );
     // A Service that nothing else calls is probably the one that was meant.
-    const called = new Set(callsOf(cluster).map((one) => one.target?.name));
+    const called = new Set(callsOf(cluster).map((outgoing) => outgoing.target?.name));
     const near =
       nearestTypo(target.name, local) ??
       nearestName(
@@ -245,7 +245,7 @@ export const wrongAddress: Check = ({ cluster }) =>
     const hint = workload
       ? `only a ${workload.kind} has that name`
       : elsewhere
-        ? `there is one in namespace ${elsewhere.metadata.namespace}`
+        ? `there is outgoing in namespace ${elsewhere.metadata.namespace}`
         : near && `nearest: ${near}`;
     const mayBeFiltered = cluster.mayBeFiltered('Service', target.namespace);
     const remark = clauses('; ', hint, mayBeFiltered && MAY_BE_FILTERED);
@@ -308,7 +308,7 @@ export const missingBackend: Check = ({ cluster }) =>
       const service = cluster.get('Service', namespace, name);
       // A table omits the names of ports.
       const wanted = port?.number ?? (service?.form === 'table' ? undefined : port?.name);
-      const offered = service?.spec?.ports?.flatMap((one) => [one.port, one.name ?? []].flat());
+      const offered = service?.spec?.ports?.flatMap((offer) => [offer.port, offer.name ?? []].flat());
       const lacksPort = wanted !== undefined && offered?.includes(wanted) === false;
       if (!lacksPort && !cluster.isMissing('Service', namespace, name)) return [];
       const mayBeFiltered = !lacksPort && cluster.mayBeFiltered('Service', namespace);

@@ -26,12 +26,12 @@ export const podsNotCreated: Check = ({ cluster }) => {
     // An event is outdated if the workload has all its pods.
     const failure = own
       .filter(({ form }) => form !== 'events' || wanted === undefined || ready < wanted)
-      .map((one) => conditionOf(one, 'ReplicaFailure'))
-      .find((one) => one?.status === 'True');
+      .map((object) => conditionOf(object, 'ReplicaFailure'))
+      .find((object) => object?.status === 'True');
     const isShort = wanted !== undefined && ready < wanted && pods.length < wanted;
     if (!failure && !isShort) return [];
     const events = own
-      .flatMap((one) => cluster.eventsOf(one))
+      .flatMap((object) => cluster.eventsOf(object))
       .sort((a, b) => (a.lastMs ?? 0) - (b.lastMs ?? 0));
     const event = lastWarning(events, 'FailedCreate');
     const reason = brief(event?.message ?? failure?.message) || failure?.reason;
