@@ -22,8 +22,8 @@ const { values, positionals } = parseArgs({
 async function measure(file) {
   const { findFiles } = await import('../../dist/logs/find-files.js');
   const { loadTraces } = await import('../../dist/traces/load-traces.js');
-  const { buildTree } = await import('../../dist/traces/tree.js');
-  const { criticalPath, selfTimes } = await import('../../dist/traces/critical-path.js');
+  const { buildTree, selfUs } = await import('../../dist/traces/tree.js');
+  const { criticalPath } = await import('../../dist/traces/critical-path.js');
   const context = { baseFolder: '/' };
   const startMs = performance.now();
   const { store } = await loadTraces(await findFiles([file], context), context);
@@ -33,7 +33,7 @@ async function measure(file) {
   let sections = 0;
   for (const spans of traces) {
     const tree = buildTree(spans);
-    sections += criticalPath(tree).length + Math.min(0, selfTimes(tree).length);
+    sections += criticalPath(tree).length + Math.min(0, tree.nodes.map(selfUs).length);
   }
   const pathMs = performance.now() - builtMs;
   const rssMb = process.resourceUsage().maxRSS / 1024;

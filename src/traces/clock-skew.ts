@@ -1,7 +1,6 @@
 import { median } from '../common/statistics/quantile.ts';
-import { isAsyncChild } from './critical-path.ts';
-import { Sample } from './statistics.ts';
-import { durationUs, type TraceTree } from './tree.ts';
+import { Reservoir } from './reservoir.ts';
+import { callerOf, durationUs, isAsyncChild, type SpanNode, type TraceTree } from './tree.ts';
 
 /** Bounds on the clock offset of a callee relative to its caller, derived from their calls. */
 export interface SkewRow {
@@ -25,7 +24,7 @@ const TOLERANCE_US = 1000;
 /** Servers end their spans shortly after the response is sent. */
 const LATE_END_US = 10_000;
 
-interface Bounds {
+interface OffsetBounds {
   calls: number;
   /** The largest lower bound and the smallest upper bound, in microseconds. */
   low: number;
@@ -33,7 +32,7 @@ interface Bounds {
   /** The smallest lower bound: every callee span ended at least this long after its caller's. */
   lowest: number;
   /** The midpoint estimates of the calls that each show skew on their own. */
-  estimates: Sample;
+  estimates: Reservoir;
 }
 
 /**
@@ -42,37 +41,22 @@ interface Bounds {
  * caller, gives only the upper bound.
  */
 export class SkewMeter {
-  readonly #pairs = new Map<string, Bounds>();
+  readonly #pairs = new Map<string, OffsetBounds>();
 
   add(tree: TraceTree): void {
-    const { spans, parent, startUs, endUs } = tree;
-    for (let at = 0; at < spans.length; at++) {
-      const above = parent[at] ?? -1;
-      const span = spans[at];
-      const caller = spans[above];
-      if (span === undefined || caller === undefined || span.service === caller.service) continue;
-      if (Number.isNaN(span.startUs) || Number.isNaN(caller.startUs)) continue;
+    for (const node of tree.nodes) {
+      const [{ span }, caller] = [node, callerOf(node)];
       // Log lines show when something was logged, not when it started.
-      if (span.fromLog) continue;
-      const high = (startUs[at] ?? 0) - (startUs[above] ?? 0);
-      const low = (endUs[at] ?? 0) - (endUs[above] ?? 0);
-      const fits = low <= high && !isAsyncChild(tree, at) && !(caller.error && !span.error);
-      this.#addBounds(`${caller.service}\n${span.service}`, fits ? low : Number.NEGATIVE_INFINITY, high);
+      if (caller === undefined || span.fromLog || Number.isNaN(span.startUs + caller.span.startUs)) continue;
+      const [low, high] = [node.endUs - caller.endUs, node.startUs - caller.startUs];
+      const fits = low <= high && !isAsyncChild(node) && !(caller.span.error && !span.error);
+      this.#addBounds(`${caller.span.service}\n${span.service}`, fits ? low : -Infinity, high);
     }
   }
 
   #addBounds(key: string, low: number, high: number): void {
-    let bounds = this.#pairs.get(key);
-    if (bounds === undefined) {
-      bounds = {
-        calls: 0,
-        low: Number.NEGATIVE_INFINITY,
-        high: Number.POSITIVE_INFINITY,
-        lowest: Number.POSITIVE_INFINITY,
-        estimates: new Sample(),
-      };
-      this.#pairs.set(key, bounds);
-    }
+    const bounds = this.#pairs.get(key) ?? { calls: 0, low, high, lowest: low, estimates: new Reservoir() };
+    this.#pairs.set(key, bounds);
     bounds.calls += 1;
     bounds.low = Math.max(bounds.low, low);
     bounds.high = Math.min(bounds.high, high);
@@ -89,7 +73,7 @@ export class SkewMeter {
   }
 }
 
-function toSkewRow(key: string, bounds: Bounds): SkewRow {
+function toSkewRow(key: string, bounds: OffsetBounds): SkewRow {
   const [caller = '', callee = ''] = key.split('\n');
   const low = Number.isFinite(bounds.low) ? bounds.low : bounds.high;
   const row: SkewRow = {
@@ -103,7 +87,7 @@ function toSkewRow(key: string, bounds: Bounds): SkewRow {
     const differ = bounds.high < -TOLERANCE_US || bounds.lowest > LATE_END_US;
     if (differ)
       row.skew_ms = toMs(Number.isFinite(bounds.low) ? (bounds.low + bounds.high) / 2 : bounds.high);
-  } else if (bounds.estimates.count > 0) {
+  } else if (bounds.estimates.values.length > 0) {
     row.varies = true;
     row.skew_ms = toMs(median(bounds.estimates.values));
   }
@@ -169,44 +153,38 @@ export function skewedServices(rows: readonly SkewRow[]): { service: string; des
   return [...found].map(([service, description]) => ({ service, description }));
 }
 
-/** Skew-corrected span starts in microseconds, or the reason why they cannot be computed. */
-export type AdjustedStarts = { startUs: Float64Array } | { refused: string };
+/** The microseconds to add to the start of each span that moves, or the reason why they cannot be computed. */
+type SkewAdjustment = { shifts?: Map<SpanNode, number>; refused?: string };
 
 /**
  * Moves spans from other hosts into their parent's time range, as Jaeger and Zipkin do. A span that fits stays.
  * One that is longer than its parent starts no earlier than the parent. Any other is centered. Descendants on the
  * same host move by the same amount. Traces with a missing root or several roots are refused.
  */
-export function adjustSkew(tree: TraceTree): AdjustedStarts {
-  const { spans, parent, order, roots, orphans } = tree;
+export function adjustSkew({ nodes, roots }: TraceTree): SkewAdjustment {
   if (roots.length !== 1) return { refused: `the trace has ${roots.length} roots` };
-  if (orphans.length > 0) return { refused: 'its root is missing' };
-  const startUs = tree.startUs.slice();
-  const delta = new Float64Array(spans.length);
-  for (const at of order) {
-    const above = parent[at] ?? -1;
-    if (above === -1) continue;
-    delta[at] = isSameMachine(tree, at, above)
-      ? (delta[above] ?? 0)
-      : requiredShift(tree, startUs, at, above);
-    startUs[at] = (tree.startUs[at] ?? 0) + (delta[at] ?? 0);
+  if (roots[0]?.isOrphan) return { refused: 'its root is missing' };
+  const shifts = new Map<SpanNode, number>();
+  for (const node of nodes) {
+    const { parent } = node;
+    if (parent === undefined) continue;
+    const inherited = shifts.get(parent) ?? 0;
+    const shift = isSameMachine(node, parent)
+      ? inherited
+      : requiredShift(node, parent, parent.startUs + inherited);
+    if (shift !== 0) shifts.set(node, shift);
   }
-  return { startUs };
+  return { shifts };
 }
 
-function isSameMachine({ spans }: TraceTree, a: number, b: number): boolean {
-  const [one, other] = [spans[a], spans[b]];
-  if (one?.host !== undefined && other?.host !== undefined) return one.host === other.host;
-  return one?.service === other?.service;
+function isSameMachine({ span: a }: SpanNode, { span: b }: SpanNode): boolean {
+  return a.host !== undefined && b.host !== undefined ? a.host === b.host : a.service === b.service;
 }
 
-/** The shift that puts a span inside its parent, whose start is already adjusted. */
-function requiredShift(tree: TraceTree, adjusted: Float64Array, at: number, above: number): number {
-  const start = tree.startUs[at] ?? 0;
-  const length = (tree.endUs[at] ?? 0) - start;
-  const from = adjusted[above] ?? 0;
-  const parentLength = durationUs(tree, above);
-  const isCall = tree.spans[above]?.kind === 'client' && tree.spans[at]?.kind === 'server';
+/** The shift that puts a span inside its parent, whose adjusted start is `from`. */
+function requiredShift(node: SpanNode, parent: SpanNode, from: number): number {
+  const [start, length, parentLength] = [node.startUs, durationUs(node), durationUs(parent)];
+  const isCall = parent.span.kind === 'client' && node.span.kind === 'server';
   // A client span without a duration is a one-way send, which arrives just afterward.
   if (length > parentLength || (isCall && parentLength === 0))
     return start >= from ? 0 : from - start + (isCall ? 1 : 0);

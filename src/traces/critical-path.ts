@@ -1,13 +1,18 @@
 import { groupBy } from '../common/collections.ts';
-import { sumBy } from '../common/counting.ts';
-import { children, type TraceTree } from './tree.ts';
+import { increment, sumBy } from '../common/counting.ts';
+import { durationUs, isAsyncChild, type SpanNode, type TraceTree } from './tree.ts';
 
 /** An interval of the critical path that is attributed to one span. */
 export interface PathSection {
-  /** Index of the span in the tree. */
-  span: number;
+  node: SpanNode;
   startUs: number;
   endUs: number;
+}
+
+/** A span that its parent waited for, clipped to that parent. */
+interface AwaitedSpan extends PathSection {
+  /** By start time. */
+  children: AwaitedSpan[];
 }
 
 /**
@@ -23,113 +28,45 @@ export interface PathSection {
  * documentation.
  */
 export function criticalPath(tree: TraceTree): PathSection[] {
-  const clipped = clip(tree);
   const sections: PathSection[] = [];
-  for (const root of pathRoots(tree)) walk(clipped, root, sections);
+  const onPath = clip(tree).roots;
+  for (const { node, startUs, endUs, children } of onPath) {
+    let untilUs = endUs;
+    for (const child of children.sort((a, b) => b.endUs - a.endUs)) {
+      if (child.endUs > untilUs) continue;
+      if (child.endUs < untilUs) sections.push({ node, startUs: child.endUs, endUs: untilUs });
+      onPath.push(child);
+      untilUs = child.startUs;
+    }
+    if (startUs < untilUs) sections.push({ node, startUs, endUs: untilUs });
+  }
   return sections.sort((a, b) => a.startUs - b.startUs || a.endUs - b.endUs);
 }
 
-function pathRoots({ roots, orphans }: TraceTree): number[] {
-  return roots.length > orphans.length ? roots.slice(0, roots.length - orphans.length) : roots;
-}
-
-/** The synchronous children of each span, clipped to their parent. */
-interface Clipped {
-  startUs: Float64Array;
-  endUs: Float64Array;
-  /** Children of span `i`, latest end first. */
-  childList: Int32Array;
-  childFrom: Int32Array;
-  /** For each span, how many of its children remain after clipping. */
-  inside: Int32Array;
-}
-
-function clip(tree: TraceTree): Clipped {
-  const startUs = tree.startUs.slice();
-  const endUs = tree.endUs.slice();
-  const childList = tree.childList.slice();
-  const { childFrom, order } = tree;
-  const inside = new Int32Array(order.length);
-  for (const at of order) {
-    const from = childFrom[at] ?? 0;
-    let to = from;
-    const [begin, stop] = [startUs[at] ?? 0, endUs[at] ?? 0];
-    for (let c = from; c < (childFrom[at + 1] ?? 0); c++) {
-      const child = childList[c] ?? 0;
-      const [start, end] = [startUs[child] ?? 0, endUs[child] ?? 0];
-      if (isAsyncChild(tree, child) || start >= stop || end <= begin) continue;
-      startUs[child] = Math.max(start, begin);
-      endUs[child] = Math.min(end, stop);
-      childList[to] = child;
-      to += 1;
+/** The spans that the trace waited for. In `all`, parents come before their children. */
+function clip(tree: TraceTree): { roots: AwaitedSpan[]; all: AwaitedSpan[] } {
+  const hasRealRoot = tree.roots[0]?.isOrphan === false;
+  const roots = tree.roots
+    .filter(({ isOrphan }) => !(isOrphan && hasRealRoot))
+    .map((node): AwaitedSpan => ({ node, startUs: node.startUs, endUs: node.endUs, children: [] }));
+  const all = [...roots];
+  for (const parent of all) {
+    for (const node of parent.node.children) {
+      if (isAsyncChild(node) || node.startUs >= parent.endUs || node.endUs <= parent.startUs) continue;
+      const startUs = Math.max(node.startUs, parent.startUs);
+      const child = { node, startUs, endUs: Math.min(node.endUs, parent.endUs), children: [] };
+      parent.children.push(child);
+      all.push(child);
     }
-    inside[at] = to - from;
-    if (to - from > 1)
-      childList
-        .subarray(from, to)
-        .sort((a, b) => (endUs[b] ?? 0) - (endUs[a] ?? 0) || (startUs[a] ?? 0) - (startUs[b] ?? 0) || a - b);
   }
-  return { startUs, endUs, childList, childFrom, inside };
+  return { roots, all };
 }
 
-/** Whether the parent did not wait for a span: follows-from, or a consumer under a producer or another service. */
-export function isAsyncChild(tree: TraceTree, child: number): boolean {
-  const span = tree.spans[child];
-  const above = tree.spans[tree.parent[child] ?? -1];
-  if (span === undefined || above === undefined) return false;
-  if (span.follows) return true;
-  return span.kind === 'consumer' && (above.kind === 'producer' || above.service !== span.service);
-}
-
-function walk(clipped: Clipped, root: number, sections: PathSection[]): void {
-  const { startUs, endUs, childList, childFrom, inside } = clipped;
-  const stack = [root];
-  /** For each span on the stack: how far back it has been walked, and its next child. */
-  const until = [endUs[root] ?? 0];
-  const next = [childFrom[root] ?? 0];
-  while (stack.length > 0) {
-    const top = stack.length - 1;
-    const at = stack[top] ?? 0;
-    const cursor = until[top] ?? 0;
-    const last = (childFrom[at] ?? 0) + (inside[at] ?? 0);
-    let c = next[top] ?? 0;
-    while (c < last && (endUs[childList[c] ?? 0] ?? 0) > cursor) c++;
-    if (c < last) {
-      const child = childList[c] ?? 0;
-      const end = endUs[child] ?? 0;
-      if (end < cursor) sections.push({ span: at, startUs: end, endUs: cursor });
-      next[top] = c + 1;
-      stack.push(child);
-      until.push(end);
-      next.push(childFrom[child] ?? 0);
-      continue;
-    }
-    const start = startUs[at] ?? 0;
-    if (start < cursor) sections.push({ span: at, startUs: start, endUs: cursor });
-    stack.pop();
-    until.pop();
-    next.pop();
-    if (top > 0) until[top - 1] = start;
-  }
-}
-
-/** The time of each span that no child covers, in microseconds. */
-export function selfTimes(tree: TraceTree): Float64Array {
-  const { spans, startUs, endUs, childFrom, childList } = tree;
-  const self = new Float64Array(spans.length);
-  for (let at = 0; at < spans.length; at++) {
-    const stop = endUs[at] ?? 0;
-    let covered = startUs[at] ?? 0;
-    let own = 0;
-    for (let c = childFrom[at] ?? 0; c < (childFrom[at + 1] ?? 0); c++) {
-      const child = childList[c] ?? 0;
-      const start = Math.min(startUs[child] ?? 0, stop);
-      if (start > covered) own += start - covered;
-      covered = Math.max(covered, Math.min(endUs[child] ?? 0, stop));
-    }
-    self[at] = own + Math.max(0, stop - covered);
-  }
-  return self;
+/** The microseconds that each span has on the critical path. */
+export function criticalTimes(path: readonly PathSection[]): Map<SpanNode, number> {
+  const times = new Map<SpanNode, number>();
+  for (const section of path) increment(times, section.node, durationUs(section));
+  return times;
 }
 
 /** An operation on the critical path. */
@@ -139,10 +76,7 @@ export interface Bottleneck {
   critical_ms: number;
   /** Its share of the critical path, 0..1. */
   share: number;
-  /**
-   * How much sooner the trace would end if it took no time. Less than `critical_ms` if other work runs in
-   * parallel.
-   */
+  /** How much sooner the trace would end if it took no time. Less than `critical_ms` beside parallel work. */
   saves_ms: number;
 }
 
@@ -152,22 +86,32 @@ const WRAPPER_TOLERANCE = 0.05;
 
 /** The operations with the most time on the critical path, longest first. */
 export function findBottlenecks(tree: TraceTree, path: readonly PathSection[]): Bottleneck[] {
-  const length = ({ startUs, endUs }: PathSection): number => endUs - startUs;
-  const total = Math.max(1, sumBy(path, length));
-  const names = tree.spans.map(({ service, operation }) => `${service}\n${operation}`);
+  const totalUs = Math.max(1, sumBy(path, durationUs));
   const replay = createReplay(tree, path);
   const actualUs = replay(() => false);
-  return [...groupBy(path, ({ span }) => names[span])]
-    .map(([name, sections]) => ({ name, at: sections[0]?.span ?? 0, us: sumBy(sections, length) }))
+  return [...groupBy(path, ({ node }) => `${node.span.service}\n${node.span.operation}`).values()]
+    .flatMap((sections) =>
+      sections[0] ? { span: sections[0].node.span, us: sumBy(sections, durationUs) } : [],
+    )
     .sort((a, b) => b.us - a.us)
     .slice(0, MAX_BOTTLENECKS)
-    .map(({ name, at, us }) => ({
-      service: tree.spans[at]?.service ?? '',
-      operation: tree.spans[at]?.operation ?? '',
+    .map(({ span: { service, operation }, us }) => ({
+      service,
+      operation,
       critical_ms: us / 1000,
-      share: Math.round((us / total) * 1000) / 1000,
-      saves_ms: (actualUs - replay((span) => names[span] === name)) / 1000,
+      share: Math.round((us / totalUs) * 1000) / 1000,
+      saves_ms:
+        (actualUs - replay(({ span }) => span.service === service && span.operation === operation)) / 1000,
     }));
+}
+
+/** A span in a replay, with the children that take time. */
+interface ReplayedSpan extends PathSection {
+  byStart: ReplayedSpan[];
+  byEnd: ReplayedSpan[];
+  newDurationUs: number;
+  /** Relative to the start of the parent. */
+  newEndUs: number;
 }
 
 /**
@@ -178,43 +122,40 @@ export function findBottlenecks(tree: TraceTree, path: readonly PathSection[]): 
 function createReplay(
   tree: TraceTree,
   path: readonly PathSection[],
-): (isFree: (at: number) => boolean) => number {
-  const { startUs, endUs, childList, childFrom, inside } = clip(tree);
-  const onPath = new Set(path.map(({ span }) => span));
-  const start = (at: number): number => startUs[at] ?? 0;
-  const end = (at: number): number => endUs[at] ?? 0;
-  const schedule = (spans: readonly number[]): { byStart: number[]; byEnd: number[] } => {
+): (isFree: (node: SpanNode) => boolean) => number {
+  const { roots, all } = clip(tree);
+  const onPath = criticalTimes(path);
+  /** Children before their parents. */
+  const replayed = new Map<AwaitedSpan, ReplayedSpan>();
+  const schedule = (spans: readonly AwaitedSpan[]): Pick<ReplayedSpan, 'byStart' | 'byEnd'> => {
     const byStart = spans
-      .filter((at) => end(at) > start(at))
-      .sort((a, b) => start(a) - start(b) || end(a) - end(b))
-      .filter((at, i, all) => onPath.has(at) || !isWrapper(tree, at, all[i + 1] ?? -1));
-    return { byStart, byEnd: byStart.toSorted((a, b) => end(a) - end(b)) };
+      .flatMap((span) => (durationUs(span) > 0 && replayed.get(span)) || [])
+      .sort((a, b) => a.startUs - b.startUs || a.endUs - b.endUs)
+      .filter(({ node }, i, sorted) => onPath.has(node) || !isWrapper(node, sorted[i + 1]?.node));
+    return { byStart, byEnd: byStart.toSorted((a, b) => a.endUs - b.endUs) };
   };
-  const none = schedule([]);
-  const schedules = Array.from(inside, (count, at) =>
-    count === 0 ? none : schedule([...childList.subarray(childFrom[at], (childFrom[at] ?? 0) + count)]),
-  );
-  const roots = schedule(pathRoots(tree));
-  const durations = new Float64Array(inside.length);
-  /** Relative to the start of the parent. */
-  const newEnds = new Float64Array(inside.length);
-  const run = ({ byStart, byEnd }: typeof none, fromUs: number, toUs: number, isFree: boolean): number => {
-    let [next, waitedUs, lastEndUs] = [0, 0, fromUs];
+  for (const span of all.reverse()) {
+    const { node, startUs, endUs } = span;
+    const { byStart, byEnd } = schedule(span.children);
+    replayed.set(span, { node, startUs, endUs, byStart, byEnd, newDurationUs: 0, newEndUs: 0 });
+  }
+  const top = schedule(roots);
+  const trace = { ...top, startUs: top.byStart[0]?.startUs ?? 0, endUs: top.byEnd.at(-1)?.endUs ?? 0 };
+  const run = ({ byStart, byEnd, startUs, endUs }: typeof trace, isFree: boolean): number => {
+    let [next, waitedUs, lastEndUs] = [0, 0, startUs];
     const reach = (us: number): number => {
-      for (let at = byEnd[next]; at !== undefined && end(at) <= us; at = byEnd[++next]) {
-        waitedUs = Math.max(waitedUs, newEnds[at] ?? 0);
-        lastEndUs = end(at);
+      for (let child = byEnd[next]; child !== undefined && child.endUs <= us; child = byEnd[++next]) {
+        waitedUs = Math.max(waitedUs, child.newEndUs);
+        lastEndUs = child.endUs;
       }
       return waitedUs + (isFree ? 0 : us - lastEndUs);
     };
-    for (const at of byStart) newEnds[at] = reach(start(at)) + (durations[at] ?? 0);
-    return reach(toUs);
+    for (const child of byStart) child.newEndUs = reach(child.startUs) + child.newDurationUs;
+    return reach(endUs);
   };
-  const childrenFirst = tree.order.toReversed();
   return (isFree) => {
-    for (const at of childrenFirst)
-      durations[at] = run(schedules[at] ?? none, start(at), end(at), isFree(at));
-    return run(roots, start(roots.byStart[0] ?? 0), end(roots.byEnd.at(-1) ?? 0), false);
+    for (const span of replayed.values()) span.newDurationUs = run(span, isFree(span.node));
+    return run(trace, false);
   };
 }
 
@@ -222,11 +163,9 @@ function createReplay(
  * Whether a span only waits for the call that starts next to it. Reactive frameworks record a handler as a sibling of
  * the call that it makes: an internal span without children that ends with the call.
  */
-function isWrapper(tree: TraceTree, at: number, next: number): boolean {
-  const [span, call] = [tree.spans[at], tree.spans[next]];
-  if (span?.kind !== 'internal' || call?.service !== span.service || call.operation === span.operation)
-    return false;
-  const isCall = call.kind === 'client' || children(tree, next).length > 0;
-  const apartUs = Math.abs((tree.endUs[at] ?? 0) - (tree.endUs[next] ?? 0));
-  return isCall && children(tree, at).length === 0 && apartUs <= WRAPPER_TOLERANCE * call.durationUs;
+function isWrapper({ span, children, endUs }: SpanNode, call: SpanNode | undefined): boolean {
+  if (call === undefined || span.kind !== 'internal' || children.length > 0) return false;
+  if (call.span.service !== span.service || call.span.operation === span.operation) return false;
+  const isCall = call.span.kind === 'client' || call.children.length > 0;
+  return isCall && Math.abs(endUs - call.endUs) <= WRAPPER_TOLERANCE * call.span.durationUs;
 }

@@ -1,13 +1,13 @@
-import { append } from '../common/collections.ts';
-import { highestFirst, increment } from '../common/counting.ts';
+import { groupBy, tally } from '../common/collections.ts';
+import { highestFirst, sumBy } from '../common/counting.ts';
 import { quoteLine } from '../common/safety/quote-line.ts';
 import { median } from '../common/statistics/quantile.ts';
 import { type Anomaly, findAnomalies } from './anomalies.ts';
-import type { PathRow, SpanRow, TraceDetail, TraceRow } from './answer.ts';
-import { type AdjustedStarts, adjustSkew } from './clock-skew.ts';
-import { criticalPath, findBottlenecks, type PathSection, selfTimes } from './critical-path.ts';
-import type { Profile } from './profile.ts';
-import { durationUs, type TraceTree } from './tree.ts';
+import type { SpanRow, TraceDetail, TraceRow } from './answer.ts';
+import { adjustSkew } from './clock-skew.ts';
+import { criticalPath, criticalTimes, findBottlenecks, type PathSection } from './critical-path.ts';
+import { durationUs, type SpanNode, selfUs, type TraceTree } from './tree.ts';
+import type { UsualWork } from './usual-work.ts';
 
 /** The range of `Date`. */
 const MAX_US = 8.64e18;
@@ -20,23 +20,13 @@ export function formatTimestamp(us: number): string | undefined {
 }
 
 /** The earliest start and the latest end of a trace. NaN if no span has a timestamp. */
-export function timeExtent(tree: TraceTree): { startUs: number; endUs: number } {
-  if (tree.spans.every((span) => Number.isNaN(span.startUs)))
+export function timeExtent({ nodes }: TraceTree): { startUs: number; endUs: number } {
+  if (nodes.every(({ span }) => Number.isNaN(span.startUs)))
     return { startUs: Number.NaN, endUs: Number.NaN };
-  let startUs = Number.POSITIVE_INFINITY;
-  let endUs = Number.NEGATIVE_INFINITY;
-  for (let at = 0; at < tree.spans.length; at++) {
-    startUs = Math.min(startUs, tree.startUs[at] ?? startUs);
-    endUs = Math.max(endUs, tree.endUs[at] ?? endUs);
-  }
-  return { startUs, endUs };
-}
-
-/** The services of a trace, most spans first. */
-function rankServices(tree: TraceTree): string[] {
-  const counts = new Map<string, number>();
-  for (const { service } of tree.spans) increment(counts, service);
-  return highestFirst(counts).map(([service]) => service);
+  return {
+    startUs: nodes.reduce((us, { startUs }) => Math.min(us, startUs), Infinity),
+    endUs: nodes.reduce((us, { endUs }) => Math.max(us, endUs), -Infinity),
+  };
 }
 
 const startField = (us: number): { start?: string } => {
@@ -44,18 +34,19 @@ const startField = (us: number): { start?: string } => {
   return start === undefined ? {} : { start };
 };
 
+/** The row of a trace in the overview. The services with the most spans come first. */
 export function traceRow(tree: TraceTree, anomalyScore: number): TraceRow {
-  const { startUs, endUs } = timeExtent(tree);
-  const root = tree.spans[tree.roots[0] ?? 0];
+  const extent = timeExtent(tree);
+  const { traceId = '', service = '', operation = '' } = tree.roots[0]?.span ?? {};
   return {
-    trace_id: root?.traceId ?? '',
-    ...startField(startUs),
-    duration_ms: (endUs - startUs) / 1000 || 0,
-    spans: tree.spans.length,
-    services: rankServices(tree),
-    errors: tree.spans.filter(({ error }) => error).length,
+    trace_id: traceId,
+    ...startField(extent.startUs),
+    duration_ms: durationUs(extent) / 1000 || 0,
+    spans: tree.nodes.length,
+    services: highestFirst(tally(tree.nodes.map(({ span }) => span.service))).map(([name]) => name),
+    errors: tree.nodes.filter(({ span }) => span.error).length,
     anomaly_score: anomalyScore,
-    root: { service: root?.service ?? '', operation: root?.operation ?? '' },
+    root: { service, operation },
   };
 }
 
@@ -67,8 +58,8 @@ export interface DescribedTrace {
   tree: TraceTree;
   path: PathSection[];
   warnings: string[];
-  /** Indexes into `tree.order`, most important first. */
-  spansByWeight: number[];
+  /** The most important first. */
+  nodesByWeight: SpanNode[];
   /** Indexes into `detail.spans` and `detail.critical_path`, most important first. */
   rowsByWeight: number[];
   sectionsByWeight: number[];
@@ -80,34 +71,32 @@ const MAX_ROWS = 500;
 const MAX_LINKS = 5;
 
 /** Analyzes one trace. With `adjust`, skew-corrected start times are added next to the raw ones. */
-export function describeTrace(tree: TraceTree, profile: Profile, adjust: boolean): DescribedTrace {
-  const { startUs, endUs } = timeExtent(tree);
+export function describeTrace(tree: TraceTree, usual: UsualWork, adjust: boolean): DescribedTrace {
+  const { startUs } = timeExtent(tree);
   const path = criticalPath(tree);
-  const anomalies = findAnomalies(tree, profile, path);
-  const adjusted = adjust ? adjustSkew(tree) : undefined;
-  const warnings = [...tree.warnings];
-  if (adjusted !== undefined && 'refused' in adjusted)
-    warnings.push(`clock skew was not adjusted: ${adjusted.refused}`);
-  const self = selfTimes(tree);
-  const spansByWeight = byWeight(spanWeights(tree, path, anomalies));
-  const rows = takeTop(spansByWeight);
-  const sections = takeTop(byWeight(path.map((section) => section.endUs - section.startUs)));
-  const root = tree.spans[tree.roots[0] ?? 0];
+  const anomalies = findAnomalies(tree, usual, path);
+  const { shifts, refused } = adjust ? adjustSkew(tree) : {};
+  const refusal = refused === undefined ? [] : [`clock skew was not adjusted: ${refused}`];
+  const spans = takeTop(tree.nodes, spanWeigher(path, anomalies), MAX_ROWS);
+  const sections = takeTop(path, durationUs, MAX_ROWS);
+  const { trace_id, duration_ms, services } = traceRow(tree, 0);
   const detail: TraceDetail = {
-    trace_id: root?.traceId ?? '',
+    trace_id,
     ...startField(startUs),
     ...(Number.isFinite(startUs) && { start_us: startUs }),
-    duration_ms: (endUs - startUs) / 1000 || 0,
-    span_count: tree.spans.length,
-    services: rankServices(tree),
-    orphans: tree.orphans.length,
-    ...(adjusted !== undefined &&
-      'startUs' in adjusted && { adjusted_skew: skewByService(tree, adjusted.startUs) }),
-    spans: rows.chosen.map((i) => spanRow(tree, tree.order[i] ?? 0, self, adjusted)),
-    critical_path: sections.chosen.flatMap((i) => {
-      const section = path[i];
-      return section === undefined ? [] : [pathRow(tree, section)];
-    }),
+    duration_ms,
+    span_count: tree.nodes.length,
+    services,
+    orphans: tree.roots.filter(({ isOrphan }) => isOrphan).length,
+    ...(shifts && { adjusted_skew: skewByService(shifts) }),
+    spans: spans.chosen.map((node) => spanRow(node, shifts?.get(node))),
+    critical_path: sections.chosen.map(({ node: { span }, startUs, endUs }) => ({
+      span_id: span.spanId,
+      service: span.service,
+      operation: span.operation,
+      start_us: startUs,
+      end_us: endUs,
+    })),
     bottlenecks: findBottlenecks(tree, path),
     anomalies,
   };
@@ -115,98 +104,72 @@ export function describeTrace(tree: TraceTree, profile: Profile, adjust: boolean
     detail,
     tree,
     path,
-    warnings,
-    spansByWeight,
-    rowsByWeight: rows.byWeight,
-    sectionsByWeight: sections.byWeight,
+    warnings: [...tree.warnings, ...refusal],
+    nodesByWeight: spans.ranked,
+    rowsByWeight: spans.priority,
+    sectionsByWeight: sections.priority,
   };
 }
 
-/** Takes the top of a ranking. Returns those indexes in ascending order, and their new positions in rank order. */
-export function takeTop(
-  indexes: readonly number[],
-  max = MAX_ROWS,
-): { chosen: number[]; byWeight: number[] } {
-  const first = indexes.slice(0, max);
-  const chosen = [...first].sort((a, b) => a - b);
-  const place = new Map(chosen.map((index, i) => [index, i]));
-  return { chosen, byWeight: first.map((index) => place.get(index) ?? 0) };
+/**
+ * Ranks distinct items, the heaviest first. `chosen` has the first `max` of them in their original order, and
+ * `priority` the positions in `chosen` by rank.
+ */
+export function takeTop<Item>(
+  items: readonly Item[],
+  weightOf: (item: Item) => number,
+  max: number,
+): { ranked: Item[]; chosen: Item[]; priority: number[] } {
+  const ranked = highestFirst(items.map((item): [Item, number] => [item, weightOf(item)])).map(
+    ([item]) => item,
+  );
+  const top = new Set(ranked.slice(0, max));
+  const chosen = items.filter((item) => top.has(item));
+  return { ranked, chosen, priority: Array.from(top, (item) => chosen.indexOf(item)) };
 }
 
-function spanRow(
-  tree: TraceTree,
-  at: number,
-  self: Float64Array,
-  adjusted: AdjustedStarts | undefined,
-): SpanRow {
-  const span = tree.spans[at];
-  const above = tree.spans[tree.parent[at] ?? -1]?.spanId ?? span?.parentId;
-  const moved = adjusted !== undefined && 'startUs' in adjusted ? (adjusted.startUs[at] ?? 0) : undefined;
-  const adjustedStart =
-    moved === undefined || moved === tree.startUs[at] ? undefined : formatTimestamp(moved);
+function spanRow(node: SpanNode, shiftUs = Number.NaN): SpanRow {
+  const { span } = node;
+  const parentId = node.parent?.span.spanId ?? span.parentId;
+  const adjustedStart = formatTimestamp(node.startUs + shiftUs);
   return {
-    span_id: span?.spanId ?? '',
-    ...(above !== undefined && { parent_span_id: above }),
-    service: span?.service ?? '',
-    operation: span?.operation ?? '',
-    kind: span?.kind ?? 'internal',
-    ...startField(span === undefined || Number.isNaN(span.startUs) ? Number.NaN : (tree.startUs[at] ?? 0)),
+    span_id: span.spanId,
+    ...(parentId !== undefined && { parent_span_id: parentId }),
+    service: span.service,
+    operation: span.operation,
+    kind: span.kind,
+    ...startField(span.startUs),
     ...(adjustedStart !== undefined && { adjusted_start: adjustedStart }),
-    duration_ms: durationUs(tree, at) / 1000,
-    self_ms: (self[at] ?? 0) / 1000,
-    status: span?.error === true ? 'error' : 'ok',
-    ...(span?.message !== undefined && span.error && { message: quoteLine(span.message, 160) }),
-    ...(span?.links && { links: span.links.slice(0, MAX_LINKS) }),
-    depth: tree.depth[at] ?? 0,
+    duration_ms: durationUs(node) / 1000,
+    self_ms: selfUs(node) / 1000,
+    status: span.error ? 'error' : 'ok',
+    ...(span.message !== undefined && span.error && { message: quoteLine(span.message, 160) }),
+    ...(span.links && { links: span.links.slice(0, MAX_LINKS) }),
+    depth: node.depth,
   };
 }
 
-function pathRow(tree: TraceTree, section: PathSection): PathRow {
-  const span = tree.spans[section.span];
-  return {
-    span_id: span?.spanId ?? '',
-    service: span?.service ?? '',
-    operation: span?.operation ?? '',
-    start_us: section.startUs,
-    end_us: section.endUs,
-  };
+function skewByService(shifts: ReadonlyMap<SpanNode, number>): { service: string; skew_ms: number }[] {
+  return Array.from(
+    groupBy(shifts, ([{ span }]) => span.service),
+    ([service, moved]) => ({
+      service,
+      skew_ms: median(moved.map(([, us]) => -us / 1000)),
+    }),
+  );
 }
 
-function skewByService(tree: TraceTree, startUs: Float64Array): { service: string; skew_ms: number }[] {
-  const shifts = new Map<string, number[]>();
-  for (let at = 0; at < tree.spans.length; at++) {
-    const skewMs = ((tree.startUs[at] ?? 0) - (startUs[at] ?? 0)) / 1000;
-    if (skewMs === 0) continue;
-    const service = tree.spans[at]?.service ?? '';
-    append(shifts, service, skewMs);
-  }
-  return [...shifts].map(([service, values]) => ({ service, skew_ms: median(values) }));
-}
-
-/** The importance of each span: time on the critical path, anomalies, errors and closeness to the root. */
-function spanWeights(
-  tree: TraceTree,
+/** The importance of a span: its time on the critical path, anomalies, errors and closeness to the root. */
+function spanWeigher(
   path: readonly PathSection[],
   anomalies: readonly Anomaly[],
-): Float64Array {
-  const critical = new Float64Array(tree.spans.length);
-  let total = 1;
-  for (const { span, startUs, endUs } of path) {
-    critical[span] = (critical[span] ?? 0) + endUs - startUs;
-    total += endUs - startUs;
-  }
-  const named = new Set(anomalies.flatMap((anomaly) => anomaly.span_ids));
-  return Float64Array.from(tree.order, (at) => {
-    const span = tree.spans[at];
-    return (
-      (10 * (critical[at] ?? 0)) / total +
-      (named.has(span?.spanId ?? '') ? 1 : 0) +
-      (span?.error === true ? 0.5 : 0) +
-      2 / (1 + (tree.depth[at] ?? 0)) ** 2
-    );
-  });
-}
-
-function byWeight(weights: ArrayLike<number>): number[] {
-  return Array.from(weights, (_, i) => i).sort((a, b) => (weights[b] ?? 0) - (weights[a] ?? 0) || a - b);
+): (node: SpanNode) => number {
+  const critical = criticalTimes(path);
+  const totalUs = 1 + sumBy(path, durationUs);
+  const named = new Set(anomalies.flatMap(({ span_ids }) => span_ids));
+  return (node) =>
+    (10 * (critical.get(node) ?? 0)) / totalUs +
+    (named.has(node.span.spanId) ? 1 : 0) +
+    (node.span.error ? 0.5 : 0) +
+    2 / (1 + node.depth) ** 2;
 }

@@ -102,19 +102,21 @@ function traceSelector(
   const { detail, tree, path, rowsByWeight, sectionsByWeight } = described;
   const partBytes = Math.max(MIN_ATTRIBUTE_BYTES, maxBytes * ATTRIBUTE_SHARE);
   const key = keySpans(described);
-  const details = key.flatMap((at) =>
-    detailSpans(tree, [at], annotations, partBytes).rows.map((row) => ({ at, row })),
+  const details = key.flatMap((node, at) =>
+    detailSpans(tree, [node], annotations, partBytes).rows.map((row) => ({ at, row })),
   );
   const logs = listLogs(tree, key, loaded.logs.records, maxBytes / LOG_BYTES);
   return (select) => {
     const spans = select({
       name: 'spans',
       items: detail.spans,
-      total: tree.spans.length,
+      total: tree.nodes.length,
       weight: 10,
       priority: rowsByWeight,
     });
-    const detailed = select({ name: 'spans with details', items: details, weight: 7 }).map(({ at }) => at);
+    const detailed = select({ name: 'spans with details', items: details, weight: 7 }).flatMap(
+      ({ at }) => key[at] ?? [],
+    );
     const { rows, omitted } = detailSpans(tree, detailed, annotations, partBytes);
     return {
       spans,

@@ -1,8 +1,8 @@
 import { increment, sumBy } from '../common/counting.ts';
 import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
 import type { LoggedMessage } from './readers/log-messages.ts';
-import { Sample } from './statistics.ts';
-import { children, durationUs, type TraceTree } from './tree.ts';
+import { Reservoir } from './reservoir.ts';
+import { callerOf, durationUs, type SpanNode, type TraceTree } from './tree.ts';
 
 export interface ServiceEdge {
   from: string;
@@ -39,28 +39,28 @@ export interface Flows {
 /** Messages sent by one span that count as a broadcast storm. */
 const STORM_MESSAGES = 50;
 const MAX_LOOPS = 10;
+const MAX_LOOP_LENGTH = 20;
 /** Messages per edge that are checked for reordering. */
 const MAX_ORDERED_MESSAGES = 10_000;
 const MAX_STORMS = 10;
 
-interface Edge {
+interface EdgeTotals {
   from: string;
   to: string;
   count: number;
   errors: number;
-  ms: Sample;
+  ms: Reservoir;
   /** Send and receive times of asynchronous messages. */
   deliveries: { sentUs: number; receivedUs: number }[];
 }
 
 /** Aggregates the received messages of traces incrementally. `ServiceGraph` adds the unanswered calls. */
 export class FlowCounter {
-  #messages = 0;
   #unmatchedReceives = 0;
   /** Messages that were logged as sent but never as received. */
   #unmatchedSends = 0;
   #duplicates = 0;
-  readonly #edges = new Map<string, Edge>();
+  readonly #edges = new Map<string, EdgeTotals>();
   readonly #loops = new Map<string, { services: string[]; traces: number }>();
   readonly #storms: Flows['broadcast_storms'] = [];
 
@@ -70,36 +70,24 @@ export class FlowCounter {
   }
 
   #countEdges(tree: TraceTree): void {
-    const { spans, parent, startUs, childFrom } = tree;
-    const orphans = new Set(tree.orphans);
-    const sent = new Map<number, number>();
-    for (let at = 0; at < spans.length; at++) {
-      const span = spans[at];
-      if (span === undefined) continue;
-      const above = parent[at] ?? -1;
-      const caller = spans[above];
-      if (caller !== undefined && caller.service !== span.service) {
-        this.#messages += 1;
-        const sender =
-          spans[parent[above] ?? -1]?.service === caller.service ? (parent[above] ?? above) : above;
-        increment(sent, sender);
-        const edge = this.#edge(caller.service, span.service);
-        edge.count += 1;
-        if (span.error || caller.error) edge.errors += 1;
-        // Use the caller's duration if it waited for this call alone, otherwise the callee's.
-        const single = (childFrom[above + 1] ?? 0) - (childFrom[above] ?? 0) === 1;
-        const timed = single && span.kind !== 'consumer' ? above : at;
-        edge.ms.add(durationUs(tree, timed) / 1000);
-        if (span.kind === 'consumer' && edge.deliveries.length < MAX_ORDERED_MESSAGES)
-          edge.deliveries.push({ sentUs: startUs[above] ?? 0, receivedUs: startUs[at] ?? 0 });
-      }
-      if (orphans.has(at) && (span.kind === 'server' || span.kind === 'consumer'))
-        this.#unmatchedReceives += 1;
-      this.#duplicates += countDuplicates(tree, at);
+    const sent = new Map<SpanNode, number>();
+    for (const node of tree.nodes) {
+      const { kind, service, error } = node.span;
+      if (node.isOrphan && (kind === 'server' || kind === 'consumer')) this.#unmatchedReceives += 1;
+      this.#duplicates += countDuplicates(node);
+      const caller = callerOf(node);
+      if (caller === undefined) continue;
+      // Each message has a client span of its own, so the sender is the span above that.
+      increment(sent, caller.parent && !callerOf(caller) ? caller.parent : caller);
+      const edge = this.#count(caller.span.service, service);
+      if (error || caller.span.error) edge.errors += 1;
+      // Use the caller's duration if it waited for this call alone, otherwise the callee's.
+      edge.ms.add(durationUs(caller.children.length === 1 && kind !== 'consumer' ? caller : node) / 1000);
+      if (kind === 'consumer' && edge.deliveries.length < MAX_ORDERED_MESSAGES)
+        edge.deliveries.push({ sentUs: caller.startUs, receivedUs: node.startUs });
     }
-    for (const [at, messages] of sent) {
-      const span = spans[at];
-      if (messages < STORM_MESSAGES || span === undefined || this.#storms.length >= MAX_STORMS) continue;
+    for (const [{ span }, messages] of sent) {
+      if (messages < STORM_MESSAGES || this.#storms.length >= MAX_STORMS) continue;
       this.#storms.push({
         service: span.service,
         operation: span.operation,
@@ -117,9 +105,7 @@ export class FlowCounter {
       this.#duplicates += Math.max(0, receivedMs.length - 1);
       const [first] = receivedMs;
       if (from === undefined || to === undefined || first === undefined) continue;
-      this.#messages += 1;
-      const edge = this.#edge(from, to);
-      edge.count += 1;
+      const edge = this.#count(from, to);
       if (Number.isNaN(sentMs) || Number.isNaN(first)) continue;
       edge.ms.add(first - sentMs);
       if (edge.deliveries.length < MAX_ORDERED_MESSAGES)
@@ -127,58 +113,52 @@ export class FlowCounter {
     }
   }
 
-  #edge(from: string, to: string): Edge {
+  /** Counts a message, and returns its edge. */
+  #count(from: string, to: string): EdgeTotals {
     const key = `${from}\n${to}`;
-    let edge = this.#edges.get(key);
-    if (edge === undefined) {
-      edge = { from, to, count: 0, errors: 0, ms: new Sample(), deliveries: [] };
-      this.#edges.set(key, edge);
-    }
+    const edge = this.#edges.get(key) ?? {
+      from,
+      to,
+      count: 0,
+      errors: 0,
+      ms: new Reservoir(),
+      deliveries: [],
+    };
+    this.#edges.set(key, edge);
+    edge.count += 1;
     return edge;
   }
 
   /** Finds calls to a service that is already on the call stack. */
   #findLoops(tree: TraceTree): void {
-    const { spans, order, depth, parent } = tree;
-    const path: string[] = [];
-    const onPath = new Map<string, number>();
+    /** The spans above the current one at which the service changes. */
+    const stack: SpanNode[] = [];
+    const onStack = new Map<string, number>();
     const reported = new Set<string>();
-    for (const at of order) {
-      const level = depth[at] ?? 0;
-      while (path.length > level) {
-        const left = path.pop() ?? '';
-        onPath.set(left, (onPath.get(left) ?? 1) - 1);
+    for (const node of tree.nodes) {
+      for (let top = stack.at(-1); top !== undefined && top.depth >= node.depth; top = stack.at(-1)) {
+        increment(onStack, top.span.service, -1);
+        stack.pop();
       }
-      const service = spans[at]?.service ?? '';
-      const from = spans[parent[at] ?? -1]?.service;
-      if (from !== undefined && from !== service && (onPath.get(service) ?? 0) > 0) {
-        const key = `${from}\n${service}`;
-        if (!reported.has(key)) {
-          reported.add(key);
-          this.#addLoop(path, service);
-        }
+      const [from, to] = [node.parent?.span.service, node.span.service];
+      if (from === to) continue;
+      if (onStack.get(to) && !reported.has(`${from}\n${to}`)) {
+        reported.add(`${from}\n${to}`);
+        const cycle = [...stack.slice(stack.findLastIndex(({ span }) => span.service === to)), node];
+        const services = cycle.slice(0, MAX_LOOP_LENGTH).map(({ span }) => span.service);
+        const key = services.join('\n');
+        this.#loops.set(key, { services, traces: (this.#loops.get(key)?.traces ?? 0) + 1 });
       }
-      path.push(service);
-      increment(onPath, service);
+      stack.push(node);
+      increment(onStack, to);
     }
-  }
-
-  #addLoop(path: readonly string[], service: string): void {
-    const cycle: string[] = [];
-    for (let i = path.length - 1; i >= 0 && path[i] !== service; i--)
-      if (cycle.at(-1) !== path[i]) cycle.push(path[i] ?? '');
-    const services = [service, ...cycle.reverse(), service].slice(0, 20);
-    const key = services.join('\n');
-    const known = this.#loops.get(key);
-    if (known === undefined) this.#loops.set(key, { services, traces: 1 });
-    else known.traces += 1;
   }
 
   /** The totals, busiest edges first. */
   flows(): Flows {
     const edges = [...this.#edges.values()].sort((a, b) => b.count - a.count);
     return {
-      messages: this.#messages,
+      messages: sumBy(edges, ({ count }) => count),
       edges: edges.map(({ from, to, count, errors, ms }) => {
         const values = sortedCopy(ms.values);
         const at = (p: number): number => Math.round(quantileOfSorted(values, p) * 1000) / 1000;
@@ -196,12 +176,11 @@ export class FlowCounter {
 }
 
 /** Counts the repeated deliveries of a producer's message to the same consumer. */
-function countDuplicates(tree: TraceTree, at: number): number {
-  if (tree.spans[at]?.kind !== 'producer') return 0;
-  const consumers = [...children(tree, at)].flatMap((child) => {
-    const span = tree.spans[child];
-    return span?.kind === 'consumer' ? `${span.service}\n${span.operation}` : [];
-  });
+function countDuplicates({ span: { kind }, children }: SpanNode): number {
+  if (kind !== 'producer') return 0;
+  const consumers = children.flatMap(({ span }) =>
+    span.kind === 'consumer' ? `${span.service}\n${span.operation}` : [],
+  );
   return consumers.length - new Set(consumers).size;
 }
 

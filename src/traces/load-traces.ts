@@ -15,7 +15,7 @@ import { LogRecords } from './readers/log-records.ts';
 import { buildLogSpans } from './readers/log-spans.ts';
 import { readJsonSpans, readSpan, type SpanFileReport } from './readers/read-json-spans.ts';
 import { detectSpanLayout, isSpanLine, type SpanLayout } from './readers/span-layout.ts';
-import { normalizeId, type Span, type SpanRecord } from './span.ts';
+import type { SpanRecord } from './span.ts';
 import { SpanStore } from './span-store.ts';
 
 /** The spans of the input files, and the log records with trace ids. */
@@ -233,12 +233,11 @@ async function readLog(
 /** Builds spans for the traces that appear only in logs. A trace with exported spans keeps just those. */
 function addLogSpans(loaded: LoadedTraces): void {
   const { store, logs } = loaded;
-  const exported = new Set([...store.traceIds(), ...store.requestedIds()].map(normalizeId));
-  const logOnly = logs.records.filter(({ traceId }) => !exported.has(traceId));
+  const logOnly = logs.records.filter(({ traceId }) => !store.hasTrace(traceId));
   const byTrace = groupBy(logOnly, ({ traceId }) => traceId);
   let spans = 0;
   for (const records of byTrace.values()) {
-    const found: { spans: Span[]; inferred: boolean } = buildLogSpans(records);
+    const found = buildLogSpans(records);
     if (found.inferred) loaded.inferredTraces += 1;
     for (const span of found.spans) store.add(span);
     spans += found.spans.length;

@@ -131,13 +131,13 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
     const listed = ranked[index];
     return (
       listed &&
-      describeTrace(buildTree(loaded.store.getSpans(listed.number)), survey.all, request.adjust_clock_skew)
+      describeTrace(buildTree(loaded.store.getSpans(listed.number)), survey.usual, request.adjust_clock_skew)
     );
   };
   let described: DescribedTrace | undefined;
   const treeWarnings: string[] = [];
   if (requested !== undefined) {
-    described = describeTrace(requested, survey.all, request.adjust_clock_skew);
+    described = describeTrace(requested, survey.usual, request.adjust_clock_skew);
     described.problemIds = answer.agent_problems?.map(({ span_id }) => span_id) ?? [];
     answer.trace = described.detail;
     answer.traces = [traceRow(requested, requestedScore(described, survey))];
@@ -264,7 +264,7 @@ function overview(
 ): { row: TraceRow; warnings: string[] }[] {
   return chosen.map((traceSummary) => {
     const tree = buildTree(loaded.store.getSpans(traceSummary.number));
-    const anomalies = findAnomalies(tree, survey.all, criticalPath(tree));
+    const anomalies = findAnomalies(tree, survey.usual, criticalPath(tree));
     return { row: traceRow(tree, anomalyScore(anomalies, traceSummary.slowdown)), warnings: tree.warnings };
   });
 }

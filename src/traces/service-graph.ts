@@ -1,19 +1,14 @@
 import type { Flows } from './flows.ts';
 import type { Span } from './span.ts';
-import type { TraceTree } from './tree.ts';
+import { callerOf, type SpanNode, type TraceTree } from './tree.ts';
 
 /** Stands for the receiver of a failed call that no span names. */
 const UNKNOWN_PEER = '(unknown service)';
 
 /** Whether a span is a call that has no receiving span, and is not a wrapper around another call. */
-export function isUnanswered({ spans, childFrom, childList }: TraceTree, at: number): boolean {
-  const span = spans[at];
-  if (span?.kind !== 'client' && span?.kind !== 'producer') return false;
-  for (let c = childFrom[at] ?? 0; c < (childFrom[at + 1] ?? 0); c++) {
-    const child = spans[childList[c] ?? 0];
-    if (child?.service !== span.service || child.kind !== 'internal') return false;
-  }
-  return true;
+export function isUnanswered({ span: { kind, service }, children }: SpanNode): boolean {
+  if (kind !== 'client' && kind !== 'producer') return false;
+  return children.every(({ span }) => span.service === service && span.kind === 'internal');
 }
 
 /**
@@ -27,15 +22,15 @@ export class ServiceGraph {
   readonly #unanswered = new Map<string, { span: Span; calls: number; errors: number }>();
 
   add(tree: TraceTree): void {
-    for (const [at, span] of tree.spans.entries()) {
+    for (const node of tree.nodes) {
+      const [{ span }, caller] = [node, callerOf(node)];
       this.#traced.add(span.service);
-      const caller = tree.spans[tree.parent[at] ?? -1];
-      if (caller !== undefined && caller.service !== span.service) {
-        const key = callKey(caller);
+      if (caller !== undefined) {
+        const key = callKey(caller.span);
         const known = this.#receivers.get(key);
         this.#receivers.set(key, known === undefined || known === span.service ? span.service : null);
       }
-      if (!isUnanswered(tree, at)) continue;
+      if (!isUnanswered(node)) continue;
       const key = callKey(span);
       const counts = this.#unanswered.get(key) ?? { span, calls: 0, errors: 0 };
       counts.calls += 1;

@@ -1,16 +1,17 @@
 /** The attributes, events and log lines of the spans that explain one trace, as an answer shows them. */
 
 import { firstOfEach, groupBy } from '../common/collections.ts';
-import { highestFirst, increment } from '../common/counting.ts';
+import { highestFirst } from '../common/counting.ts';
 import { truncateText } from '../common/shorten.ts';
 import { leadingRows } from '../common/size/choose-rows.ts';
 import type { EventRow, LogRow, SpanDetails } from './answer.ts';
+import { criticalTimes } from './critical-path.ts';
 import { type DescribedTrace, formatTimestamp, takeTop } from './describe-trace.ts';
 import { matchLogRecords } from './load-annotations.ts';
 import type { TraceRecord } from './readers/log-records.ts';
 import type { Annotations, Attribute } from './readers/span-annotations.ts';
 import type { Span } from './span.ts';
-import { children, type TraceTree } from './tree.ts';
+import { hasFailedChild, type SpanNode, type TraceTree } from './tree.ts';
 
 const MAX_KEY_SPANS = 12;
 const MAX_ORIGINS = 4;
@@ -23,29 +24,25 @@ const MAX_VALUE_CHARS = 200;
  * those that spent the time, the root, those with anomalies, and other failures. Of spans that do the same with the
  * same result, one is taken.
  */
-export function keySpans({ tree, path, detail, problemIds = [] }: DescribedTrace): number[] {
-  const distinct = (list: readonly number[]): number[] =>
-    firstOfEach(list, (at) => {
-      const span = tree.spans[at];
-      return `${span?.service}\n${span?.host}\n${span?.operation}\n${span?.error}\n${span?.message}`;
-    });
-  const hasFailed = (at: number): boolean => tree.spans[at]?.error === true;
-  const failed = [...tree.order]
-    .filter(hasFailed)
-    .sort((a, b) => (tree.depth[b] ?? 0) - (tree.depth[a] ?? 0));
-  const critical = new Map<number, number>();
-  for (const { span, startUs, endUs } of path) increment(critical, span, (endUs - startUs) / 1000);
-  const slow = highestFirst(critical).flatMap(([at, ms]) =>
-    ms >= MIN_SLOW_SHARE * detail.duration_ms ? at : [],
+export function keySpans({ tree, path, detail, problemIds = [] }: DescribedTrace): SpanNode[] {
+  const distinct = (nodes: readonly SpanNode[]): SpanNode[] =>
+    firstOfEach(nodes, ({ span }) =>
+      [span.service, span.host, span.operation, span.error, span.message].join('\n'),
+    );
+  const failed = tree.nodes.filter(({ span }) => span.error).sort((a, b) => b.depth - a.depth);
+  const slow = highestFirst(criticalTimes(path)).flatMap(([node, us]) =>
+    us / 1000 >= MIN_SLOW_SHARE * detail.duration_ms ? node : [],
   );
   const unusual = new Set(detail.anomalies.map(({ span_ids }) => span_ids[0]));
   const first = new Set([
-    ...problemIds.slice(0, MAX_ORIGINS).map((id) => tree.spans.findIndex(({ spanId }) => spanId === id)),
-    ...distinct(failed.filter((at) => !children(tree, at).some(hasFailed))).slice(0, MAX_ORIGINS),
+    ...problemIds
+      .slice(0, MAX_ORIGINS)
+      .flatMap((id) => tree.nodes.find(({ span }) => span.spanId === id) ?? []),
+    ...distinct(failed.filter((node) => !hasFailedChild(node))).slice(0, MAX_ORIGINS),
     ...distinct(slow).slice(0, MAX_SLOW_SPANS),
     ...tree.roots.slice(0, 1),
   ]);
-  const others = [...tree.order.filter((at) => unusual.has(tree.spans[at]?.spanId)), ...failed];
+  const others = [...tree.nodes.filter(({ span }) => unusual.has(span.spanId)), ...failed];
   return [...new Set([...first, ...distinct([...first, ...others])])].slice(0, MAX_KEY_SPANS);
 }
 
@@ -65,7 +62,7 @@ const IDENTITY = ['service.version', 'service.instance.id', 'k8s.pod.name', 'hos
  */
 export function detailSpans(
   tree: TraceTree,
-  chosen: readonly number[],
+  chosen: readonly SpanNode[],
   annotations: ReadonlyMap<Span, Annotations>,
   partBytes: number,
 ): { rows: SpanDetails[]; omitted: number } {
@@ -92,27 +89,25 @@ export function detailSpans(
       partBytes * 1.2,
     );
   };
-  const found = chosen.flatMap((at) => {
-    const span = tree.spans[at];
-    const own = span && annotations.get(span);
-    return span && own
-      ? { at, span, own, events: eventsOf(span, own), position: tree.order.indexOf(at) }
-      : [];
+  const found = chosen.flatMap((node) => {
+    const own = annotations.get(node.span);
+    return own ? { node, own, events: eventsOf(node.span, own), position: tree.nodes.indexOf(node) } : [];
   });
-  const inherited = new Map<number, ReadonlyMap<string, string>>();
+  const inherited = new Map<SpanNode, ReadonlyMap<string, string>>();
   const resources = new Map<string, ReadonlyMap<string, string>>();
   const rows: SpanDetails[] = [];
-  for (const { at, span, own, events } of found.sort((a, b) => a.position - b.position)) {
-    let above = at;
-    while (above !== -1 && !inherited.has(above)) above = tree.parent[above] ?? -1;
-    const [fromAbove, fromService] = [inherited.get(above), resources.get(span.service)];
+  for (const { node, own, events } of found.sort((a, b) => a.position - b.position)) {
+    const { span } = node;
+    let above = node.parent;
+    while (above !== undefined && !inherited.has(above)) above = above.parent;
+    const [fromAbove, fromService] = [above && inherited.get(above), resources.get(span.service)];
     const fresh = shorten(own.attributes)
       .filter(
         ([key, value]) => fromAbove?.get(key) !== value && !(key === 'error' && value === `${span.error}`),
       )
       .sort(([a], [b]) => Number(OUTCOME.test(b)) - Number(OUTCOME.test(a)));
     const attributes = fit(fresh, partBytes);
-    inherited.set(at, new Map([...(fromAbove ?? []), ...attributes]));
+    inherited.set(node, new Map([...(fromAbove ?? []), ...attributes]));
     const process = identify(own.resource, span.service);
     const resource = fit(
       process.filter(([key, value]) => fromService?.get(key) !== value),
@@ -158,40 +153,41 @@ function identify(resource: readonly Attribute[], service: string): Attribute[] 
  * of no span, then the rest.
  */
 export function listLogs(
-  { spans }: TraceTree,
-  key: readonly number[],
+  { nodes }: TraceTree,
+  key: readonly SpanNode[],
   records: readonly TraceRecord[],
   maxRows: number,
 ): { items: LogRow[]; priority: number[]; total: number } {
+  const spans = nodes.map(({ span }) => span);
   const matched = matchLogRecords(spans, records).sort((a, b) => a.record.timeMs - b.record.timeMs || 0);
   const alike = groupBy(
     matched,
     ({ record, span }) => `${record.service}\n${span?.spanId}\n${record.message}`,
   );
-  const keys = key.map((at) => spans[at]);
-  const ranks: number[] = [];
-  const rows = [...alike.values()].flatMap((group): LogRow[] => {
-    if (group[0] === undefined) return [];
-    const { timeMs, service, spanId, error, message, file, line } = group[0].record;
-    const { span } = group[0];
-    const position = span === undefined ? 0 : keys.indexOf(span);
-    ranks.push((error ? 0 : 2 * MAX_KEY_SPANS) + (position < 0 ? MAX_KEY_SPANS : position));
+  const groups = [...alike.values()].flatMap((group) =>
+    group[0] ? { ...group[0], count: group.length } : [],
+  );
+  const { chosen, priority } = takeTop(
+    groups,
+    ({ record, span }) => {
+      const position = span === undefined ? 0 : key.findIndex((node) => node.span === span);
+      return (record.error ? 2 * MAX_KEY_SPANS : 0) - (position < 0 ? MAX_KEY_SPANS : position);
+    },
+    maxRows,
+  );
+  const items = chosen.map(({ record, span, count }): LogRow => {
+    const { timeMs, service, spanId, error, message, file, line } = record;
     const [time, span_id] = [formatTimestamp(timeMs * 1000), span?.spanId ?? spanId];
-    const count = group.length > 1 && { count: group.length };
-    return [
-      {
-        ...(time && { time }),
-        service,
-        ...(span_id && { span_id }),
-        ...(error && { error }),
-        message,
-        ...count,
-        file,
-        line,
-      },
-    ];
+    return {
+      ...(time && { time }),
+      service,
+      ...(span_id && { span_id }),
+      ...(error && { error }),
+      message,
+      ...(count > 1 && { count }),
+      file,
+      line,
+    };
   });
-  const ranked = [...rows.keys()].sort((a, b) => (ranks[a] ?? 0) - (ranks[b] ?? 0));
-  const { chosen, byWeight } = takeTop(ranked, maxRows);
-  return { items: chosen.flatMap((i) => rows[i] ?? []), priority: byWeight, total: rows.length };
+  return { items, priority, total: groups.length };
 }

@@ -5,9 +5,9 @@ import type { OperationTable } from '../requests/operations.ts';
 import type { Request, Trace } from '../requests/request.ts';
 import { GRPC_REJECTIONS, grpcCodeOf } from '../requests/rpc-status.ts';
 import type { ExampleWeights } from './example-weights.ts';
-import { classifyCall, localTimes } from './profile.ts';
 import { normalizeId, type Span } from './span.ts';
-import { children, type TraceTree } from './tree.ts';
+import type { SpanNode, TraceTree } from './tree.ts';
+import { classifyCall, ownUs } from './usual-work.ts';
 
 const NONE: readonly never[] = [];
 const HTTP_STATUS: ReadonlySet<string> = new Set(['http.status_code', 'http.response.status_code']);
@@ -22,36 +22,35 @@ export function traceOf(
   weights?: ExampleWeights,
 ): Trace {
   const requests: Request[] = [];
-  const writtenId = tree.spans[0]?.traceId ?? '';
+  const writtenId = tree.roots[0]?.span.traceId ?? '';
   const trace = { id: normalizeId(writtenId), writtenId, requests, isBaseline };
-  const own = localTimes(tree);
-  const standsFor = weights?.add(tree.spans);
-  const statuses = tree.spans.map(statusOf);
-  const outcomes = tree.spans.map((span, at) => outcomeOf(span, statuses[at] ?? 0));
-  const byIndex: Request[] = [];
-  const below: Request[][] = [];
-  for (const at of tree.order) {
-    const [span, outcome = 'ok', status = 0] = [tree.spans[at], outcomes[at], statuses[at]];
-    if (span === undefined || Number.isNaN(span.startUs)) continue;
+  const standsFor = weights?.add(tree.nodes.map(({ span }) => span));
+  const parents = new Map<SpanNode | undefined, { request: Request; children: Request[] }>();
+  for (const node of tree.nodes) {
+    const { span } = node;
+    if (Number.isNaN(span.startUs)) continue;
+    const status = statusOf(span);
+    const outcome = outcomeOf(span, status);
     const { attributes = NONE, resource = NONE, file = '', line = 0 } = span.details ?? {};
     const isPoolWait = POOL_WAIT.test(span.operation);
-    const call = isPoolWait ? undefined : classifyCall(tree, at);
+    const call = isPoolWait ? undefined : classifyCall(node);
     const callee = call?.callee;
-    const inner = children(tree, at);
     // A service that fails because its call was rejected is where the failure starts.
-    const isPassedOn = (child: number): boolean =>
-      outcomes[child] === 'failed' || (outcomes[child] === outcome && statuses[child] === status);
-    const parent = byIndex[tree.parent[at] ?? -1];
+    const isPassedOn = ({ span: child }: SpanNode): boolean => {
+      const childOutcome = outcomeOf(child, statusOf(child));
+      return childOutcome === 'failed' || (childOutcome === outcome && statusOf(child) === status);
+    };
+    const { request: parent, children: siblings } = parents.get(node.parent) ?? {};
     const timeMs = span.startUs / 1000;
-    if (inner.length > 0) below[at] = [];
+    const children = node.children.length > 0 ? [] : undefined;
     const request: Request = {
       operation: operations.ofSpan(span.service, span.operation, { attributes, callee, status }),
       timeMs,
       durationMs: span.durationUs / 1000,
       // The gap around a callee's span does not depend on the two clocks.
-      ownMs: call?.gapMs ?? (own[at] ?? 0) / 1000,
+      ownMs: call?.gapMs ?? ownUs(node) / 1000,
       outcome,
-      error: outcome !== 'ok' && !inner.some(isPassedOn) ? errorOf(span, outcome, status) : undefined,
+      error: outcome !== 'ok' && !node.children.some(isPassedOn) ? errorOf(span, outcome, status) : undefined,
       status,
       callee,
       isUnanswered: call?.unanswered === true,
@@ -62,14 +61,14 @@ export function traceOf(
       attributes,
       resource,
       parent,
-      children: below[at] ?? NONE,
+      children: children ?? NONE,
       trace,
       file,
       line,
       standsFor: standsFor?.(span),
     };
-    byIndex[at] = request;
-    below[tree.parent[at] ?? -1]?.push(request);
+    if (children) parents.set(node, { request, children });
+    siblings?.push(request);
     requests.push(request);
   }
   return trace;

@@ -6,9 +6,9 @@ import { type AgentReport, AgentSurvey } from './agents/survey-agents.ts';
 import { SkewMeter, type SkewRow } from './clock-skew.ts';
 import { FlowCounter, type Flows } from './flows.ts';
 import type { LoadedTraces } from './load-traces.ts';
-import { Profile } from './profile.ts';
 import type { ServiceGraph } from './service-graph.ts';
 import { buildTree, durationUs, type TraceTree } from './tree.ts';
+import { UsualWork } from './usual-work.ts';
 
 /** The properties of a trace that ranking uses. */
 export interface TraceSummary {
@@ -33,7 +33,7 @@ export interface Survey {
   summaries: TraceSummary[];
   /** Traces outside the requested time range. */
   outside: TraceSummary[];
-  all: Profile;
+  usual: UsualWork;
   skew: SkewRow[];
   flows: Flows | undefined;
   /** Of the requested trace, if there is one. */
@@ -48,7 +48,7 @@ export function surveyTraces(
   { sinceMs = Number.NEGATIVE_INFINITY, untilMs = Number.POSITIVE_INFINITY }: TimeRange,
 ): Survey {
   const { store } = loaded;
-  const all = new Profile();
+  const usual = new UsualWork();
   const agents = new AgentSurvey();
   const skew = new SkewMeter();
   const flows = counters.flows ? new FlowCounter() : undefined;
@@ -67,7 +67,7 @@ export function surveyTraces(
       outside.push(summary);
       continue;
     }
-    all.add(tree);
+    usual.add(tree);
     skew.add(tree);
     if (requested === undefined || tree === requested) agents.add(tree);
     flows?.add(tree);
@@ -75,9 +75,9 @@ export function surveyTraces(
     summaries.push(summary);
     append(durations, summary.rootOperation, summary.durationUs);
   }
-  const usual = new Map([...durations].map(([rootOperation, list]) => [rootOperation, median(list)]));
+  const medians = new Map([...durations].map(([rootOperation, list]) => [rootOperation, median(list)]));
   for (const summary of summaries) {
-    const medianUs = usual.get(summary.rootOperation) ?? 0;
+    const medianUs = medians.get(summary.rootOperation) ?? 0;
     if (medianUs > 0) summary.slowdown = summary.durationUs / medianUs;
   }
   if (loaded.messages !== undefined) flows?.addLogged(loaded.messages.list());
@@ -85,7 +85,7 @@ export function surveyTraces(
     summaries,
     outside,
     mergedRecords,
-    all,
+    usual,
     skew: skew.rows(),
     flows: flows?.flows(),
     agents: agents.report(),
@@ -106,15 +106,15 @@ export function loadTree(
 }
 
 function summarizeTrace(number: number, tree: TraceTree): TraceSummary {
-  const root = tree.roots[0] ?? 0;
-  const span = tree.spans[root];
+  const [root] = tree.roots;
+  const span = root?.span;
   return {
     number,
     rootOperation: `${span?.service}\n${span?.operation}`,
-    startUs: tree.startUs[root] ?? 0,
-    durationUs: durationUs(tree, root),
-    spans: tree.spans.length,
-    errors: sumBy(tree.spans, (one) => (one.error ? 1 : 0)),
+    startUs: root?.startUs ?? 0,
+    durationUs: root ? durationUs(root) : 0,
+    spans: tree.nodes.length,
+    errors: sumBy(tree.nodes, (node) => Number(node.span.error)),
     isConversation: span?.step?.isConversation === true,
     slowdown: 1,
   };

@@ -1,26 +1,27 @@
-import { groupIndexes } from '../common/group-indexes.ts';
 import { counted, plural } from '../common/plural.ts';
 import { mergePartialSpans, normalizeId, type Span } from './span.ts';
 
-/** The spans of one trace as an index-based tree. The spans themselves are not modified. */
-export interface TraceTree {
-  /** Without duplicates. */
-  spans: readonly Span[];
+/** A span in the tree of its trace. The span itself is not modified. */
+export interface SpanNode {
+  span: Span;
+  parent: SpanNode | undefined;
+  /** By start time. */
+  children: SpanNode[];
+  /** The sibling that starts next. */
+  next: SpanNode | undefined;
+  depth: number;
   /** The times used in calculations, with missing values filled in and negative durations set to zero. */
-  startUs: Float64Array;
-  endUs: Float64Array;
-  /** -1 for roots. */
-  parent: Int32Array;
-  /** The children of span `i`, by start time, run from `childList[childFrom[i]]` up to `childFrom[i + 1]`. */
-  childFrom: Int32Array;
-  childList: Int32Array;
+  startUs: number;
+  endUs: number;
+  /** Whether its parent is named but missing. */
+  isOrphan: boolean;
+}
+
+export interface TraceTree {
+  /** In preorder, without duplicates. */
+  nodes: SpanNode[];
   /** Spans without a parent in the trace: real roots, then orphans, each earliest first. */
-  roots: number[];
-  /** Preorder, with children by start time. */
-  order: Int32Array;
-  depth: Int32Array;
-  /** Spans whose parent is named but missing. */
-  orphans: number[];
+  roots: SpanNode[];
   /** How many records were copies or parts of other spans. */
   mergedRecords: number;
   /** Defects found in the trace. */
@@ -32,105 +33,91 @@ export interface TraceTree {
  * sides of a call share an id (Zipkin), the server goes under the client. Duplicates count once. A span
  * without a timestamp starts with its parent. There is no recursion, so any depth works.
  */
-export function buildTree(given: readonly Span[]): TraceTree {
+export function buildTree(spans: readonly Span[]): TraceTree {
   const warnings: string[] = [];
-  const merged = mergePartialSpans(given);
-  const { spans, byId, sharedParent } = index(merged, warnings);
-  const count = spans.length;
-  const mergedRecords = given.length - count;
-  const parent = new Int32Array(count).fill(-1);
-  const orphans: number[] = [];
-  for (let i = 0; i < count; i++) {
-    const span = spans[i];
-    if (span === undefined) continue;
-    const half = sharedParent.get(i);
-    if (half !== undefined) {
-      parent[i] = half;
-      continue;
-    }
-    if (span.parentId === undefined) continue;
-    const found = byId.get(normalizeId(span.parentId));
-    if (found === undefined) orphans.push(i);
-    else if (found !== i) parent[i] = found;
-    else warnings.push(`span ${span.spanId} is its own parent; it is treated as a root`);
+  const { all, byId } = createNodes(mergePartialSpans(spans), warnings);
+  for (const node of all) {
+    const { spanId, parentId } = node.span;
+    if (node.parent !== undefined || parentId === undefined) continue;
+    const parent = byId.get(normalizeId(parentId));
+    node.isOrphan = parent === undefined;
+    if (parent !== node) node.parent = parent;
+    else warnings.push(`span ${spanId} is its own parent; it is treated as a root`);
   }
-  breakCycles(spans, parent, warnings);
-  if (orphans.length > 0)
-    warnings.push(
-      `${counted(orphans.length, 'span has a parent that is', 'spans have parents that are')} not in the trace; ${plural(orphans.length, 'it is treated as a root', 'they are treated as roots')}`,
-    );
-  const times = fillTimes(spans, parent, warnings);
-  const { childFrom, childList } = listChildren(parent, times.startUs);
-  const missing = new Set(orphans);
-  const roots: number[] = [];
-  for (let i = 0; i < count; i++) if (parent[i] === -1) roots.push(i);
-  roots.sort(
-    (a, b) =>
-      Number(missing.has(a)) - Number(missing.has(b)) || (times.startUs[a] ?? 0) - (times.startUs[b] ?? 0),
+  breakCycles(all, warnings);
+  for (const node of all) node.parent?.children.push(node);
+  const roots = all.filter(({ parent }) => parent === undefined);
+  const earliestUs = all.reduce(
+    (us, { startUs }) => (Number.isNaN(startUs) ? us : Math.min(us, startUs)),
+    Infinity,
   );
-  const { order, depth } = walkOrder(roots, childFrom, childList);
-  return {
-    spans,
-    ...times,
-    parent,
-    childFrom,
-    childList,
-    roots,
-    order,
-    depth,
-    orphans,
-    mergedRecords,
-    warnings,
-  };
-}
-
-interface Indexed {
-  spans: Span[];
-  byId: Map<string, number>;
-  /** Maps the server half of a shared span to its client half. */
-  sharedParent: Map<number, number>;
+  setTimes(roots, earliestUs === Infinity ? 0 : earliestUs);
+  roots.sort((a, b) => Number(a.isOrphan) - Number(b.isOrphan) || a.startUs - b.startUs);
+  const nodes: SpanNode[] = [];
+  const stack = roots.toReversed();
+  for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
+    nodes.push(node);
+    if (node.children.length === 0) continue;
+    setTimes(node.children, node.startUs);
+    let next: SpanNode | undefined;
+    for (const child of node.children.sort((a, b) => a.startUs - b.startUs).toReversed()) {
+      child.depth = node.depth + 1;
+      child.next = next;
+      next = child;
+      stack.push(child);
+    }
+  }
+  warnings.push(...describeDefects(nodes));
+  return { nodes, roots, mergedRecords: spans.length - nodes.length, warnings };
 }
 
 /** A copy is looked for among this many different spans of one id. */
 const MAX_NAMESAKES = 8;
 
-function index(given: readonly Span[], warnings: string[]): Indexed {
-  const spans: Span[] = [];
-  const byId = new Map<string, number>();
-  const sharedParent = new Map<number, number>();
-  const sharingId = new Map<string, number[]>();
-  let copies = 0;
+/** A node for each distinct span, and the node that is the parent of those that name an id. */
+function createNodes(
+  spans: readonly Span[],
+  warnings: string[],
+): { all: SpanNode[]; byId: Map<string, SpanNode> } {
+  const all: SpanNode[] = [];
+  const byId = new Map<string, SpanNode>();
+  const sharingId = new Map<string, SpanNode[]>();
   let clashes = 0;
-  for (const span of given) {
+  for (const span of spans) {
     const id = normalizeId(span.spanId);
     const known = byId.get(id);
-    const other = known === undefined ? undefined : spans[known];
-    if (known === undefined || other === undefined) {
-      byId.set(id, spans.push(span) - 1);
-      continue;
-    }
-    const namesakes = sharingId.get(id) ?? [known];
-    const original = namesakes.find((one) => isDuplicate(span, spans[one] ?? other));
+    const namesakes = known && (sharingId.get(id) ?? [known]);
+    const original = namesakes?.find((other) => isDuplicate(span, other.span));
     if (original !== undefined) {
-      copies += 1;
-      if (span.error && !spans[original]?.error) spans[original] = span;
+      if (span.error && !original.span.error) original.span = span;
       continue;
     }
-    const at = spans.push(span) - 1;
-    if (namesakes.length < MAX_NAMESAKES) sharingId.set(id, [...namesakes, at]);
-    if (isServerHalf(span, other)) {
-      // Spans that name this id as their parent belong under the server half.
-      sharedParent.set(at, known);
-      byId.set(id, at);
-    } else if (isServerHalf(other, span)) sharedParent.set(known, at);
+    const node: SpanNode = {
+      span,
+      parent: undefined,
+      children: [],
+      next: undefined,
+      depth: 0,
+      startUs: span.startUs,
+      endUs: Number.NaN,
+      isOrphan: false,
+    };
+    all.push(node);
+    if (namesakes && namesakes.length < MAX_NAMESAKES) sharingId.set(id, [...namesakes, node]);
+    if (known === undefined || isServerHalf(span, known.span)) {
+      // Spans that name a shared id as their parent belong under the server half.
+      node.parent = known;
+      byId.set(id, node);
+    } else if (isServerHalf(known.span, span)) known.parent = node;
     else clashes += 1;
   }
+  const copies = spans.length - all.length;
   if (copies > 0) warnings.push(`${counted(copies, 'duplicate span was', 'duplicate spans were')} ignored`);
   if (clashes > 0)
     warnings.push(
       `${counted(clashes, 'span id is', 'span ids are')} used by different spans; children were attached to the first span with that id`,
     );
-  return { spans, byId, sharedParent };
+  return { all, byId };
 }
 
 function isDuplicate(a: Span, b: Span): boolean {
@@ -154,122 +141,75 @@ function isServerHalf(server: Span, client: Span): boolean {
 }
 
 /** Breaks each cycle of parents at its earliest span. */
-function breakCycles(spans: readonly Span[], parent: Int32Array, warnings: string[]): void {
-  const UNVISITED = 0;
-  const state = new Int32Array(spans.length);
-  for (let i = 0; i < spans.length; i++) {
-    if (state[i] !== UNVISITED) continue;
-    const walk = i + 1;
-    let at = i;
-    while (at !== -1 && state[at] === UNVISITED) {
-      state[at] = walk;
-      at = parent[at] ?? -1;
-    }
-    if (at === -1 || state[at] !== walk) continue;
-    let first = at;
-    let length = 0;
-    let member = at;
-    do {
-      if ((spans[member]?.startUs ?? 0) < (spans[first]?.startUs ?? 0)) first = member;
-      member = parent[member] ?? -1;
-      length += 1;
-    } while (member !== at && member !== -1);
-    parent[first] = -1;
+function breakCycles(nodes: readonly SpanNode[], warnings: string[]): void {
+  /** The node from which each was first reached. */
+  const reachedFrom = new Map<SpanNode, SpanNode>();
+  for (const start of nodes) {
+    let node: SpanNode | undefined = start;
+    for (; node !== undefined && !reachedFrom.has(node); node = node.parent) reachedFrom.set(node, start);
+    if (node === undefined || reachedFrom.get(node) !== start) continue;
+    const cycle = [node];
+    for (let member = node.parent; member && member !== node; member = member.parent) cycle.push(member);
+    const earliest = cycle.reduce((a, b) => (b.startUs < a.startUs ? b : a));
+    earliest.parent = undefined;
     warnings.push(
-      `${length} spans are each other's parents (a reference cycle through ${spans[first]?.spanId}); the earliest is treated as a root`,
+      `${cycle.length} spans are each other's parents (a reference cycle through ${earliest.span.spanId}); the earliest is treated as a root`,
     );
   }
 }
 
-function fillTimes(
-  spans: readonly Span[],
-  parent: Int32Array,
-  warnings: string[],
-): { startUs: Float64Array; endUs: Float64Array } {
-  const count = spans.length;
-  const startUs = new Float64Array(count);
-  const endUs = new Float64Array(count);
-  let earliest = Number.POSITIVE_INFINITY;
-  let untimed = 0;
-  let negative = 0;
-  let open = 0;
-  for (const span of spans) if (span.startUs < earliest) earliest = span.startUs;
-  if (earliest === Number.POSITIVE_INFINITY) earliest = 0;
-  const starts = inheritStarts(spans, parent, earliest);
-  for (let i = 0; i < count; i++) {
-    const span = spans[i];
-    if (span === undefined) continue;
-    const start = starts[i] ?? earliest;
-    if (Number.isNaN(span.startUs)) untimed += 1;
+/** @param defaultUs the start of the spans that have none */
+function setTimes(nodes: readonly SpanNode[], defaultUs: number): void {
+  for (const node of nodes) {
+    if (Number.isNaN(node.startUs)) node.startUs = defaultUs;
+    node.endUs = node.startUs + Math.max(0, node.span.durationUs || 0);
+  }
+}
+
+function describeDefects(nodes: readonly SpanNode[]): string[] {
+  let [orphans, untimed, negative, open] = [0, 0, 0, 0];
+  for (const { span, isOrphan } of nodes) {
+    if (isOrphan) orphans += 1;
     if (span.durationUs < 0) negative += 1;
-    else if (Number.isNaN(span.durationUs) && !Number.isNaN(span.startUs)) open += 1;
-    startUs[i] = start;
-    endUs[i] = start + Math.max(0, Number.isNaN(span.durationUs) ? 0 : span.durationUs);
+    if (Number.isNaN(span.startUs)) untimed += 1;
+    else if (Number.isNaN(span.durationUs)) open += 1;
   }
-  if (untimed > 0)
-    warnings.push(`spans without a start time: ${untimed}; each was placed at its parent's start`);
-  if (negative > 0) warnings.push(`spans that end before they start: ${negative}; treated as zero duration`);
-  if (open > 0)
-    warnings.push(`spans that never ended or have no duration: ${open}; treated as zero duration`);
-  return { startUs, endUs };
+  return [
+    orphans > 0 &&
+      `${counted(orphans, 'span has a parent that is', 'spans have parents that are')} not in the trace; ${plural(orphans, 'it is treated as a root', 'they are treated as roots')}`,
+    untimed > 0 && `spans without a start time: ${untimed}; each was placed at its parent's start`,
+    negative > 0 && `spans that end before they start: ${negative}; treated as zero duration`,
+    open > 0 && `spans that never ended or have no duration: ${open}; treated as zero duration`,
+  ].filter((warning) => warning !== false);
 }
 
-/** The start of each span. One without a timestamp inherits that of its nearest ancestor. Takes linear time. */
-function inheritStarts(spans: readonly Span[], parent: Int32Array, earliest: number): Float64Array {
-  const starts = Float64Array.from(spans, ({ startUs }) => startUs);
-  for (let i = 0; i < spans.length; i++) {
-    if (!Number.isNaN(starts[i])) continue;
-    let above = parent[i] ?? -1;
-    while (above !== -1 && Number.isNaN(starts[above])) above = parent[above] ?? -1;
-    const start = above === -1 ? earliest : (starts[above] ?? earliest);
-    for (let at = i; at !== above && at !== -1; at = parent[at] ?? -1) starts[at] = start;
+/** The length of an interval, such as a span as calculations use it. */
+export function durationUs({ startUs, endUs }: { startUs: number; endUs: number }): number {
+  return endUs - startUs;
+}
+
+/** The time of a span that no child covers. */
+export function selfUs({ startUs, endUs, children }: SpanNode): number {
+  let [ownUs, coveredUntil] = [0, startUs];
+  for (const child of children) {
+    ownUs += Math.max(0, Math.min(child.startUs, endUs) - coveredUntil);
+    coveredUntil = Math.max(coveredUntil, Math.min(child.endUs, endUs));
   }
-  return starts;
+  return ownUs + (endUs - coveredUntil);
 }
 
-function listChildren(
-  parent: Int32Array,
-  startUs: Float64Array,
-): { childFrom: Int32Array; childList: Int32Array } {
-  const count = parent.length;
-  const { starts: childFrom, members: childList } = groupIndexes(parent, count);
-  for (let i = 0; i < count; i++) {
-    const from = childFrom[i] ?? 0;
-    const to = childFrom[i + 1] ?? 0;
-    if (to - from > 1)
-      childList.subarray(from, to).sort((a, b) => (startUs[a] ?? 0) - (startUs[b] ?? 0) || a - b);
-  }
-  return { childFrom, childList };
+/** Whether the parent did not wait for a span: follows-from, or a consumer under a producer or another service. */
+export function isAsyncChild({ span, parent }: SpanNode): boolean {
+  if (parent === undefined) return false;
+  const { kind, service } = parent.span;
+  return span.follows || (span.kind === 'consumer' && (kind === 'producer' || service !== span.service));
 }
 
-function walkOrder(
-  roots: readonly number[],
-  childFrom: Int32Array,
-  childList: Int32Array,
-): { order: Int32Array; depth: Int32Array } {
-  const count = childFrom.length - 1;
-  const order = new Int32Array(count);
-  const depth = new Int32Array(count);
-  const stack = [...roots].reverse();
-  let done = 0;
-  for (let at = stack.pop(); at !== undefined; at = stack.pop()) {
-    order[done] = at;
-    done += 1;
-    for (let c = (childFrom[at + 1] ?? 0) - 1; c >= (childFrom[at] ?? 0); c--) {
-      const child = childList[c] ?? 0;
-      depth[child] = (depth[at] ?? 0) + 1;
-      stack.push(child);
-    }
-  }
-  return { order, depth };
+export function hasFailedChild({ children }: SpanNode): boolean {
+  return children.some(({ span }) => span.error);
 }
 
-/** The children of a span, by start time. */
-export function children(tree: TraceTree, at: number): Int32Array {
-  return tree.childList.subarray(tree.childFrom[at] ?? 0, tree.childFrom[at + 1] ?? 0);
-}
-
-/** The duration of a span as calculations use it. */
-export function durationUs({ startUs, endUs }: TraceTree, at: number): number {
-  return (endUs[at] ?? 0) - (startUs[at] ?? 0);
+/** The span of another service under which a span lies directly, if there is one. */
+export function callerOf({ span, parent }: SpanNode): SpanNode | undefined {
+  return parent?.span.service === span.service ? undefined : parent;
 }

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { type Anomaly, anomalyScore, findAnomalies } from '../../src/traces/anomalies.ts';
 import { criticalPath } from '../../src/traces/critical-path.ts';
-import { Profile } from '../../src/traces/profile.ts';
+import { UsualWork } from '../../src/traces/usual-work.ts';
 import { type ShortSpan, treeOf } from './fixtures.ts';
 
 const MS = 1000;
 
 /** The anomalies of a trace, given the `usual` traces as a baseline. */
 function found(spans: ShortSpan[], usual: ShortSpan[][] = []): string[] {
-  const profile = new Profile();
-  for (const one of usual) profile.add(treeOf(...one));
+  const work = new UsualWork();
+  for (const trace of usual) work.add(treeOf(...trace));
   const tree = treeOf(...spans);
-  return findAnomalies(tree, profile, criticalPath(tree)).map(
+  return findAnomalies(tree, work, criticalPath(tree)).map(
     ({ type, span_ids }) => `${type} ${span_ids.join(',')}`,
   );
 }

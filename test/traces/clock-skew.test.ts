@@ -12,8 +12,12 @@ function measured(...traces: ShortSpan[][]): ReturnType<SkewMeter['rows']> {
 
 /** The adjusted starts, in input order. */
 function adjusted(...spans: ShortSpan[]): number[] | string {
-  const found = adjustSkew(treeOf(...spans));
-  return 'refused' in found ? found.refused : [...found.startUs];
+  const tree = treeOf(...spans);
+  const { shifts, refused } = adjustSkew(tree);
+  const starts = new Map(
+    tree.nodes.map((node) => [node.span.spanId, node.startUs + (shifts?.get(node) ?? 0)]),
+  );
+  return refused ?? spans.flatMap(({ id }) => starts.get(id) ?? []);
 }
 
 describe('clock skew', () => {

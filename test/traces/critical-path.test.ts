@@ -7,7 +7,7 @@ import { type ShortSpan, span, treeOf } from './fixtures.ts';
 /** The path as `id from-to`, in time order. */
 function pathOf(...spans: ShortSpan[]): string[] {
   const tree = treeOf(...spans);
-  return criticalPath(tree).map((part) => `${tree.spans[part.span]?.spanId} ${part.startUs}-${part.endUs}`);
+  return criticalPath(tree).map((part) => `${part.node.span.spanId} ${part.startUs}-${part.endUs}`);
 }
 
 /** In each diagram, time runs from left to right and `#` marks the critical path. */

@@ -12,7 +12,7 @@ const text = (key: string, stringValue: string) => ({ key, value: { stringValue 
 async function load(files: Record<string, unknown>, context = {}) {
   const found = await reconstruct(files, { trace_id: TRACE });
   const { tree } = found.described;
-  const spans = Array.from(tree.order, (at) => tree.spans[at]);
+  const spans = tree.nodes.map(({ span }) => span);
   await loadAnnotations(found, spans, { baseFolder: '.', ...context });
   return { spans: spans.map((span) => found.annotations.get(span)), warning: found.answer.warnings?.[0] };
 }

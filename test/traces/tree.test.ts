@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { selfTimes } from '../../src/traces/critical-path.ts';
-import { buildTree } from '../../src/traces/tree.ts';
+import { buildTree, selfUs } from '../../src/traces/tree.ts';
 import { answerOf, span, treeOf } from './fixtures.ts';
 
 describe('the tree of a trace', () => {
@@ -11,8 +10,8 @@ describe('the tree of a trace', () => {
       { id: 'c', parent: 'a', at: 10, for: 10 },
       { id: 'd', parent: 'b', at: 51, for: 2 },
     );
-    expect([...tree.order].map((at) => tree.spans[at]?.spanId)).toEqual(['a', 'c', 'b', 'd']);
-    expect([...tree.order].map((at) => tree.depth[at])).toEqual([0, 1, 1, 2]);
+    expect(tree.nodes.map(({ span }) => span.spanId)).toEqual(['a', 'c', 'b', 'd']);
+    expect(tree.nodes.map(({ depth }) => depth)).toEqual([0, 1, 1, 2]);
     expect(tree.warnings).toEqual([]);
   });
 
@@ -23,8 +22,8 @@ describe('the tree of a trace', () => {
 
   it('treats orphans as roots after the real root, with a warning', () => {
     const tree = treeOf({ id: 'b', parent: 'gone', at: 0, for: 5 }, { id: 'a', at: 10, for: 9 });
-    expect(tree.roots.map((at) => tree.spans[at]?.spanId)).toEqual(['a', 'b']);
-    expect(tree.orphans).toEqual([0]);
+    expect(tree.roots.map(({ span }) => span.spanId)).toEqual(['a', 'b']);
+    expect(tree.roots.map(({ isOrphan }) => isOrphan)).toEqual([false, true]);
     expect(tree.warnings.join()).toContain('not in the trace');
   });
 
@@ -34,22 +33,22 @@ describe('the tree of a trace', () => {
       { id: 'y', parent: 'x', at: 10, for: 5 },
       { id: 'z', parent: 'y', at: 20, for: 5 },
     );
-    expect(tree.roots.map((at) => tree.spans[at]?.spanId)).toEqual(['y']);
-    expect(tree.order).toHaveLength(3);
+    expect(tree.roots.map(({ span }) => span.spanId)).toEqual(['y']);
+    expect(tree.nodes).toHaveLength(3);
     expect(tree.warnings.join()).toContain('reference cycle');
   });
 
   it('treats a span that is its own parent as a root', () => {
     const tree = treeOf({ id: 'x', parent: 'x', at: 1, for: 5 });
-    expect(tree.roots).toEqual([0]);
+    expect(tree.roots).toEqual(tree.nodes);
     expect(tree.warnings).toHaveLength(1);
   });
 
   it('counts exact copies once and keeps different spans of one id', () => {
     const copies = treeOf({ id: 'a', at: 0, for: 5 }, { id: 'a', at: 0, for: 5 });
-    expect(copies.spans).toHaveLength(1);
+    expect(copies.nodes).toHaveLength(1);
     const clash = treeOf({ id: 'a', at: 0, for: 5 }, { id: 'a', at: 2, for: 5 });
-    expect(clash.spans).toHaveLength(2);
+    expect(clash.nodes).toHaveLength(2);
     expect(clash.warnings.join()).toContain('different spans');
   });
 
@@ -59,7 +58,7 @@ describe('the tree of a trace', () => {
       { id: '2', kind: 'client', at: 10, for: 10 },
       { id: '3', parent: '2', service: 'stock', at: 13, for: 2 },
     );
-    expect([...tree.order].map((at) => `${tree.spans[at]?.service} ${tree.depth[at]}`)).toEqual([
+    expect(tree.nodes.map(({ span, depth }) => `${span.service} ${depth}`)).toEqual([
       'shop 0',
       'stock 1',
       'stock 2',
@@ -72,8 +71,8 @@ describe('the tree of a trace', () => {
       { id: 'b', parent: 'a' },
       { id: 'c', parent: 'b', at: 44, for: -3 },
     );
-    expect([...tree.startUs]).toEqual([40, 40, 44]);
-    expect([...tree.endUs]).toEqual([49, 40, 44]);
+    expect(tree.nodes.map(({ startUs }) => startUs)).toEqual([40, 40, 44]);
+    expect(tree.nodes.map(({ endUs }) => endUs)).toEqual([49, 40, 44]);
     expect(tree.warnings).toHaveLength(2);
   });
 
@@ -89,7 +88,7 @@ describe('the tree of a trace', () => {
     const chain = Array.from({ length: count }, (_, i) =>
       span({ id: `n${i}`, ...(i > 0 && { parent: `n${i - 1}` }), at: i, for: 2 * (count - i) }),
     );
-    expect(buildTree(chain).depth.at(-1)).toBe(count - 1);
+    expect(buildTree(chain).nodes.at(-1)?.depth).toBe(count - 1);
   });
 
   it('handles a chain of 100,000 spans without timestamps', () => {
@@ -97,11 +96,11 @@ describe('the tree of a trace', () => {
       span({ id: `c${i}`, ...(i > 0 && { parent: `c${i - 1}` }), ...(i === 0 && { at: 70, for: 9 }) }),
     );
     const tree = buildTree(chain.reverse());
-    expect(tree.startUs.every((start) => start === 70)).toBe(true);
+    expect(tree.nodes.every(({ startUs }) => startUs === 70)).toBe(true);
   });
 
   it('is empty for no spans', () => {
-    expect(buildTree([]).order).toHaveLength(0);
+    expect(buildTree([]).nodes).toHaveLength(0);
   });
 });
 
@@ -113,7 +112,7 @@ describe('self time', () => {
       { id: 'c', parent: 'a', at: 20, for: 30 },
       { id: 'd', parent: 'a', at: 90, for: 50 },
     );
-    expect([...selfTimes(tree)]).toEqual([50, 30, 30, 50]);
+    expect(tree.nodes.map(selfUs)).toEqual([50, 30, 30, 50]);
   });
 });
 

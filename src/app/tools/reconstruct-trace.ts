@@ -190,12 +190,8 @@ export const reconstructTraceTool = defineTool({
     const diagram = await drawDiagram(found, args, path, context);
     if (diagram !== undefined) found.answer.visualization = diagram;
     if (found.answer.trace !== null && found.described !== undefined) {
-      const { spans } = found.described.tree;
-      await loadAnnotations(
-        found,
-        keySpans(found.described).flatMap((at) => spans[at] ?? []),
-        context,
-      );
+      const spans = keySpans(found.described).map(({ span }) => span);
+      await loadAnnotations(found, spans, context);
     }
     const { max_bytes, ...given } = args;
     const call = withoutDefaults(reconstructTraceInput, {

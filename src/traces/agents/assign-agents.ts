@@ -1,7 +1,7 @@
 import { partitionPoint } from '../../common/binary-search.ts';
 import { groupBy } from '../../common/collections.ts';
 import type { Span } from '../span.ts';
-import { buildTree } from '../tree.ts';
+import { buildTree, type SpanNode } from '../tree.ts';
 import { CACHED_TOKENS, INPUT_TOKENS, OUTPUT_TOKENS } from './step.ts';
 
 export const TOKEN_NAMES: ReadonlySet<string> = new Set([INPUT_TOKENS, OUTPUT_TOKENS, CACHED_TOKENS]);
@@ -12,38 +12,37 @@ export const TOKEN_NAMES: ReadonlySet<string> = new Set([INPUT_TOKENS, OUTPUT_TO
  */
 export function assignAgents(given: Span[]): Span[] {
   if (!given.some(({ step }) => step !== undefined)) return given;
-  const { spans, parent, order } = buildTree(given);
+  const { nodes } = buildTree(given);
+  const spans = nodes.map(({ span }) => span);
   const owners = findOwners(spans);
-  const agents: (string | undefined)[] = [];
-  for (const at of order) {
-    const span = spans[at];
-    const above = parent[at] ?? -1;
-    const agent = span?.step?.agent ?? owners.get(span)?.step?.agent ?? agents[above];
-    agents[at] = span?.step?.callee ?? agent;
-    if (span?.step === undefined) continue;
+  const agents = new Map<SpanNode | undefined, string | undefined>();
+  for (const node of nodes) {
+    const { span, parent } = node;
+    const agent = span.step?.agent ?? owners.get(span)?.step?.agent ?? agents.get(parent);
+    agents.set(node, span.step?.callee ?? agent);
+    if (span.step === undefined) continue;
     // The phases of a call belong to the caller, also if the call starts a subagent.
-    const caller = span.step.role === 'other' && spans[above]?.step?.callee ? spans[above] : undefined;
+    const caller = span.step.role === 'other' && parent?.span.step?.callee ? parent.span : undefined;
     span.service = caller?.service ?? agent ?? span.service;
   }
-  const totals = new Set<number>();
+  const totals = new Set<SpanNode | undefined>();
   const owning = new Set(
-    [...owners].flatMap(([call, owner]) => (call?.step?.role === 'model' && hasTokens(call) ? owner : [])),
+    [...owners].flatMap(([call, owner]) => (call.step?.role === 'model' && hasTokens(call) ? owner : [])),
   );
   const byResponse = new Map<string, Span>();
-  for (const at of order.toReversed()) {
-    const span = spans[at];
-    if (span === undefined) continue;
+  for (const node of nodes.toReversed()) {
+    const { span, parent } = node;
     const { step, details } = span;
-    if (owning.has(span)) totals.add(at);
-    if (step?.role === 'model' && step.responseId !== undefined && hasTokens(span) && !totals.has(at)) {
+    if (owning.has(span)) totals.add(node);
+    if (step?.role === 'model' && step.responseId !== undefined && hasTokens(span) && !totals.has(node)) {
       // Two instrumentations may record one call. A stub of a model may give all its responses one id.
       const twin = byResponse.get(step.responseId);
-      if (twin && isTwin(span, twin)) totals.add(at);
+      if (twin && isTwin(span, twin)) totals.add(node);
       else byResponse.set(step.responseId, span);
     }
     // What a tool spends is not part of its caller's usage.
-    if (step?.role !== 'tool' && (totals.has(at) || hasTokens(span))) totals.add(parent[at] ?? -1);
-    if (step === undefined || !totals.has(at)) continue;
+    if (step?.role !== 'tool' && (totals.has(node) || hasTokens(span))) totals.add(parent);
+    if (step === undefined || !totals.has(node)) continue;
     const role = step.role === 'model' ? 'other' : step.role;
     span.step = { ...step, role, inputTokens: 0, outputTokens: 0, cachedTokens: 0 };
     if (details !== undefined)
@@ -70,8 +69,8 @@ const isTwin = (a: Span, b: Span): boolean =>
  * The run of each call that lies beside it and not below it, as when a framework does not make the run's span current.
  * A call with the run's response id shows that. The run then also has the other calls beside it that only it encloses.
  */
-function findOwners(spans: readonly Span[]): Map<Span | undefined, Span> {
-  const owners = new Map<Span | undefined, Span>();
+function findOwners(spans: readonly Span[]): Map<Span, Span> {
+  const owners = new Map<Span, Span>();
   for (const siblings of groupBy(spans, ({ parentId }) => parentId).values()) {
     const runs = siblings.filter(({ step }) => step?.role === 'agent').sort((a, b) => a.startUs - b.startUs);
     const byResponse = new Map(runs.map((run) => [run.step?.responseId, run]));

@@ -5,9 +5,8 @@ import type { agentFields, RowOf } from '../../common/answer-fields.ts';
 import { append } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
-import { hasFailedChild } from '../profile.ts';
 import type { AgentStep, Span } from '../span.ts';
-import { children, type TraceTree } from '../tree.ts';
+import { hasFailedChild, type SpanNode, type TraceTree } from '../tree.ts';
 
 /** The gravest first. `pending` is no fault if the run is still going on. */
 const TYPES = ['failed', 'repeated', 'no-result', 'failing-tool', 'pending'] as const;
@@ -42,32 +41,29 @@ export class AgentSurvey {
   readonly #calls = new Map<string, number>();
 
   add(tree: TraceTree): void {
-    if (!tree.spans.some(isStep)) return;
-    const nodes: (AgentNode | undefined)[] = [];
-    /** The span of the run that each span belongs to. */
-    const runs: number[] = [];
+    if (!tree.nodes.some(({ span }) => isStep(span))) return;
+    /** The agent of each span, and the position of the span of its run. */
+    const owners = new Map<SpanNode | undefined, { agent?: AgentNode; run: number }>();
     const calls: { span: AgentSpan; run: number }[] = [];
-    for (const at of tree.order) {
-      const [span, above] = [tree.spans[at], tree.parent[at] ?? -1];
-      const outer = nodes[above];
-      nodes[at] = outer;
-      runs[at] = runs[above] ?? -1;
+    for (const [position, node] of tree.nodes.entries()) {
+      const { span, parent } = node;
+      const outer = owners.get(parent) ?? { run: -1 };
+      owners.set(node, outer);
       if (!isStep(span)) continue;
       const { role, inputTokens, outputTokens, cachedTokens } = span.step;
-      const isRun = role === 'agent' || outer?.row.agent !== span.service;
-      const node = outer?.row.agent === span.service ? outer : this.#nodeOf(span.service, outer);
-      nodes[at] = node;
-      if (isRun) runs[at] = at;
-      const { row } = node;
+      const same = outer.agent?.row.agent === span.service ? outer.agent : undefined;
+      const agent = same ?? this.#nodeOf(span.service, outer.agent);
+      if (role === 'agent' || same === undefined) owners.set(node, { agent, run: position });
+      const { row } = agent;
       row.runs += Number(role === 'agent');
       row.model_calls += Number(role === 'model');
       row.tool_calls += Number(role === 'tool');
       row.input_tokens += inputTokens;
       row.output_tokens += outputTokens;
       if (cachedTokens > 0) row.cached_tokens = (row.cached_tokens ?? 0) + cachedTokens;
-      if (role === 'tool' || role === 'handoff') calls.push({ span, run: runs[above] ?? -1 });
-      if (role === 'tool') this.#addCall(withExecution(span, tree, at), tree.spans[above]);
-      else if (span.error && !span.step.isExecution && !isPropagated(tree, at)) this.#note('failed', span);
+      if (role === 'tool' || role === 'handoff') calls.push({ span, run: outer.run });
+      if (role === 'tool') this.#addCall(withExecution(span, node), parent?.span);
+      else if (span.error && !span.step.isExecution && !isPropagated(node)) this.#note('failed', span);
     }
     this.#findRepeats(calls.sort((a, b) => a.span.startUs - b.span.startUs || 0));
   }
@@ -158,19 +154,17 @@ export class AgentSurvey {
 }
 
 /** A tool call with the error of its execution, where that is a span of its own. */
-function withExecution(call: AgentSpan, tree: TraceTree, at: number): AgentSpan {
-  for (const child of children(tree, at)) {
-    const span = tree.spans[child];
-    if (span?.error && span.step?.isExecution) return { ...call, error: true, message: span.message };
-  }
-  return call;
+function withExecution(call: AgentSpan, { children }: SpanNode): AgentSpan {
+  const failed = children.find(({ span }) => span.error && span.step?.isExecution);
+  return failed ? { ...call, error: true, message: failed.span.message } : call;
 }
 
 /** A run may fail for a reason of its own after a tool did, so in a conversation only a failed model call explains it. */
-function isPropagated(tree: TraceTree, at: number): boolean {
-  const span = tree.spans[at];
-  if (!span?.step?.isConversation) return hasFailedChild(tree, at);
-  return children(tree, at).some((child) => tree.spans[child]?.message === span.message);
+function isPropagated(node: SpanNode): boolean {
+  const { step, message } = node.span;
+  return step?.isConversation
+    ? node.children.some(({ span }) => span.message === message)
+    : hasFailedChild(node);
 }
 
 function summarize(type: AgentProblem['type'], span: AgentSpan, count: number, calls: number): string {

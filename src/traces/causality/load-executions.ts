@@ -2,16 +2,15 @@ import { counted } from '../../common/plural.ts';
 import { UserError } from '../../common/user-error.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { LogFile } from '../../logs/event.ts';
+import type { TraceArguments } from '../arguments.ts';
 import { detectSpanLayout } from '../readers/span-layout.ts';
 import { type ClockParser, compileParser, parseWithRegex } from './regex-parser.ts';
 import { looksLikeClockLog, parseBuiltInFormat, readParserHeader } from './text-formats.ts';
 import type { Execution } from './vector-clock.ts';
 
-/** Events are compared pairwise, and a larger log is too much to inspect. */
+/** A parser may match across lines, so a file is held as one text. */
 const MAX_TEXT_BYTES = 64 * 1024 * 1024;
 const HEAD_BYTES = 64 * 1024;
-
-import type { TraceArguments } from '../arguments.ts';
 
 /** The executions found, and the names of the files that contain them. */
 interface LoadedExecutions {

@@ -1,4 +1,4 @@
-import type { Matcher, RE2JS } from 're2js';
+import type { RE2JS } from 're2js';
 import { errorMessage } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { type ClockEvent, type Execution, readClock } from './vector-clock.ts';
@@ -58,7 +58,7 @@ export function parseWithRegex(text: string, { event, delimiter }: ClockParser):
   };
   while (matcher.find()) {
     take(matcher.start());
-    label = (named ? namedGroup(matcher, 'trace') : undefined) ?? `${executions.length + 1}`;
+    label = (named ? matcher.group('trace') : undefined) ?? `${executions.length + 1}`;
     line += countLines(text.slice(matcher.start(), matcher.end()));
     from = matcher.end();
   }
@@ -75,56 +75,15 @@ function parseEvents(
   let unreadable = 0;
   let line = firstLine;
   let at = 0;
-  for (const { matcher, start } of matchesIn(text, event)) {
-    line += countLines(text.slice(at, start));
-    at = start;
-    const host = namedGroup(matcher, 'host')?.trim() ?? '';
-    const clock = readClock(namedGroup(matcher, 'clock') ?? '');
+  for (const matcher = event.matcher(text); matcher.find(); ) {
+    line += countLines(text.slice(at, matcher.start()));
+    at = matcher.start();
+    const host = matcher.group('host')?.trim() ?? '';
+    const clock = readClock(matcher.group('clock') ?? '');
     if (clock === undefined || host === '') unreadable += 1;
-    else events.push({ host, clock, text: (namedGroup(matcher, 'event') ?? '').trim(), line });
+    else events.push({ host, clock, text: (matcher.group('event') ?? '').trim(), line });
   }
   return { events, unreadable };
-}
-
-/**
- * All non-overlapping matches, leftmost first. Events are usually adjacent, so an anchored match is tried first at
- * the end of the last one and on the next line, at half the cost of a search. Patterns that depend on preceding
- * text (`^`, `\b`) always use a search.
- */
-function* matchesIn(text: string, event: RE2JS): Generator<{ matcher: Matcher; start: number }> {
-  const looksBack = /\^|\\[bBA]/.test(event.pattern());
-  let at = 0;
-  while (at < text.length) {
-    const found = (looksBack ? undefined : matchNear(text, event, at)) ?? search(text, event, at, looksBack);
-    if (found === undefined) return;
-    yield found;
-    at = found.start + Math.max(1, found.length);
-  }
-}
-
-interface Match {
-  matcher: Matcher;
-  start: number;
-  length: number;
-}
-
-function matchNear(text: string, event: RE2JS, at: number): Match | undefined {
-  for (const start of text.charAt(at) === '\n' ? [at, at + 1] : [at]) {
-    const matcher = event.matcher(text.slice(start));
-    if (matcher.lookingAt()) return { matcher, start, length: matcher.end() };
-  }
-  return undefined;
-}
-
-function search(text: string, event: RE2JS, at: number, looksBack: boolean): Match | undefined {
-  const from = looksBack ? 0 : at;
-  const matcher = event.matcher(from === 0 ? text : text.slice(from));
-  if (!(looksBack ? matcher.find(at) : matcher.find())) return undefined;
-  return { matcher, start: from + matcher.start(), length: matcher.end() - matcher.start() };
-}
-
-function namedGroup(matcher: Matcher, name: string): string | undefined {
-  return matcher.group(name) ?? undefined;
 }
 
 function countLines(text: string): number {

@@ -27,7 +27,7 @@ const MAX_TRACES = 10;
 const MAX_LISTED_SPANS = 300;
 const MAX_NOTES = 50;
 
-interface Input {
+interface PageInput {
   paths: readonly string[];
   timezone?: string | undefined;
 }
@@ -35,14 +35,12 @@ interface Input {
 /** Adds a warning to the answer if attributes are missing from the page. */
 export async function buildTracePage(
   found: Reconstruction,
-  input: Input,
+  input: PageInput,
   context: RunContext,
 ): Promise<PageDocument> {
   const { answer } = found;
   const traces = drawTraces(found);
-  const spans = traces.flatMap(({ described, shown }) =>
-    shown.flatMap((at) => described.tree.spans[at] ?? []),
-  );
+  const spans = traces.flatMap(({ shown }) => shown.map(({ span }) => span));
   await loadAnnotations(found, spans, context);
   const roots = new Map(spans.toReversed().map((span) => [normalizeId(span.traceId), span]));
   const logs = groupBy(
@@ -201,7 +199,10 @@ function notes({ warnings = [], omissions = [], clock_skew = [] }: TraceAnswer):
 }
 
 /** A pipe cannot be read again, so its command has a placeholder. */
-async function commandsFor({ paths, timezone }: Input, baseFolder: string): Promise<(id: string) => string> {
+async function commandsFor(
+  { paths, timezone }: PageInput,
+  baseFolder: string,
+): Promise<(id: string) => string> {
   const absolute = await Promise.all(
     paths.map((path) => (streamName(path) === undefined ? absolutePattern(path, baseFolder) : 'FILE')),
   );

@@ -4,17 +4,17 @@ import { counted } from '../../common/plural.ts';
 import { andMore } from '../../common/shorten.ts';
 import { type Block, type Detail, type Inline, section, type Text } from '../../pages/document.ts';
 import { formatDuration, type WaterfallChart, type WaterfallRow } from '../../pages/trace-charts.ts';
-import { selfTimes } from '../critical-path.ts';
 import { type DescribedTrace, formatTimestamp } from '../describe-trace.ts';
 import type { Annotations, Attribute } from '../readers/span-annotations.ts';
 import { label, percent } from '../render/layout.ts';
 import type { Span } from '../span.ts';
+import { type SpanNode, selfUs } from '../tree.ts';
 
-/** A trace with its chart. `shown` has the index in the tree of each row. */
+/** A trace with its chart. `shown` has the span of each row. */
 export interface DrawnTrace {
   described: DescribedTrace;
   chart: WaterfallChart;
-  shown: number[];
+  shown: SpanNode[];
 }
 
 const MAX_LINKS = 20;
@@ -25,9 +25,9 @@ export const formatMs = (ms: number): string => formatDuration(ms * 1000);
 /** @param level of the headings above the tables */
 export function traceBlocks({ described, chart, shown }: DrawnTrace, level: 2 | 3): Block[] {
   const { detail, tree } = described;
-  const root = tree.spans[tree.roots[0] ?? 0];
-  const failed = tree.spans.filter(({ error }) => error).length;
-  const opens = new Map(shown.map((at, row) => [tree.spans[at]?.spanId, chart.rows[row]?.opens]));
+  const root = tree.roots[0]?.span;
+  const failed = tree.nodes.filter(({ span }) => span.error).length;
+  const opens = new Map(shown.map(({ span }, row) => [span.spanId, chart.rows[row]?.opens]));
   const spanLinks = (ids: readonly string[]): Inline[] => [
     ...ids.slice(0, MAX_SPAN_LINKS).flatMap((id) => {
       const detailId = opens.get(id);
@@ -78,27 +78,19 @@ export function traceBlocks({ described, chart, shown }: DrawnTrace, level: 2 | 
 
 /** @param footer ends each detail */
 export function spanDetails(
-  { described, chart, shown }: DrawnTrace,
+  { chart, shown }: DrawnTrace,
   annotationsOf: (span: Span) => Annotations | undefined,
   footer: readonly Block[],
 ): Detail[] {
-  const { tree } = described;
-  const self = selfTimes(tree);
-  const rows = new Map(shown.map((at, i) => [at, chart.rows[i]]));
-  return shown.flatMap((at) => {
-    const [span, row] = [tree.spans[at], rows.get(at)];
-    if (span === undefined || row === undefined) return [];
-    const parent = rows.get(tree.parent[at] ?? -1);
+  const rows = new Map(shown.map((node, i) => [node, chart.rows[i]]));
+  return shown.flatMap((node) => {
+    const [{ span }, row] = [node, rows.get(node)];
+    if (row === undefined) return [];
+    const parent = node.parent && rows.get(node.parent);
+    const failure = `Failed${span.message ? `: ${label(span.message, 300)}` : ''}`;
     const blocks: Block[] = [
-      ...(span.error
-        ? [
-            {
-              paragraph: `Failed${span.message ? `: ${label(span.message, 300)}` : ''}`,
-              lead: 'critical' as const,
-            },
-          ]
-        : []),
-      { paragraph: timing(span, row, self[at] ?? 0, chart.totalUs) },
+      ...(span.error ? [{ paragraph: failure, lead: 'critical' as const }] : []),
+      { paragraph: timing(span, row, selfUs(node), chart.totalUs) },
       { paragraph: identity(span, parent) },
       ...annotationBlocks(annotationsOf(span), span),
       ...footer,
@@ -107,7 +99,7 @@ export function spanDetails(
   });
 }
 
-function timing(span: Span, { time, critical }: WaterfallRow, selfUs: number, totalUs: number): string {
+function timing(span: Span, { time, critical }: WaterfallRow, ownUs: number, totalUs: number): string {
   const share = (us: number): string => `${formatDuration(us)} (${percent(us / totalUs)})`;
   const criticalUs = critical.reduce((sum, [from, to]) => sum + to - from, 0);
   const timestamp = formatTimestamp(span.startUs);
@@ -117,7 +109,7 @@ function timing(span: Span, { time, critical }: WaterfallRow, selfUs: number, to
       : `Starts at +${formatDuration(time[0], 6)} (${timestamp}).`,
     Number.isNaN(span.durationUs)
       ? 'Has no end time.'
-      : `Takes ${share(time[1] - time[0])}, self time ${share(selfUs)}.`,
+      : `Takes ${share(time[1] - time[0])}, self time ${share(ownUs)}.`,
     criticalUs > 0
       ? `On the critical path for ${share(criticalUs)}.`
       : 'No time of its own on the critical path.',

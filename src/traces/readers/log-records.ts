@@ -8,7 +8,7 @@ import { hostInName } from '../../logs/formats/json/instance.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import { normalizeId } from '../span.ts';
-import { Interner } from '../span-store.ts';
+import { intern } from '../span-store.ts';
 
 /** Further records with trace ids are only counted. */
 const MAX_RECORDS = 500_000;
@@ -44,7 +44,7 @@ export class LogRecords {
   /** Records that have only a request or correlation id. */
   byRequest = 0;
   readonly #miner: TemplateMiner;
-  readonly #names = new Interner();
+  readonly #names = new Map<string, string>();
 
   /** @param miner shared between loads that are compared, so that template ids match */
   constructor(miner = new TemplateMiner()) {
@@ -88,7 +88,7 @@ export class LogRecords {
   }
 
   #intern(text: string): string {
-    return this.#names.lookup(this.#names.intern(text));
+    return intern(this.#names, text);
   }
 }
 

@@ -1,48 +1,30 @@
-import { append } from '../../common/collections.ts';
+import { groupBy } from '../../common/collections.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
+import type { PathSection } from '../critical-path.ts';
 import type { DescribedTrace } from '../describe-trace.ts';
+import type { SpanNode } from '../tree.ts';
 
 /** A span in a diagram. */
 interface ShownSpan {
-  /** Index in the tree. */
-  at: number;
+  node: SpanNode;
   /** The number of hidden spans between the previous one and this one. */
   skipped: number;
 }
 
 /** Chooses up to `max` spans, the most important ones and their ancestors, and returns them in tree order. */
-export function chooseSpans(described: DescribedTrace, max: number): ShownSpan[] {
-  const { tree, spansByWeight } = described;
-  const chosen = new Set<number>();
-  for (const row of spansByWeight) {
-    if (chosen.size >= max) break;
-    for (let at = tree.order[row] ?? -1; at !== -1 && !chosen.has(at); at = tree.parent[at] ?? -1) {
-      if (chosen.size >= max) break;
-      chosen.add(at);
-    }
+export function chooseSpans({ tree, nodesByWeight }: DescribedTrace, max: number): ShownSpan[] {
+  const chosen = new Set<SpanNode>();
+  for (const important of nodesByWeight) {
+    let node: SpanNode | undefined = important;
+    for (; node !== undefined && chosen.size < max && !chosen.has(node); node = node.parent) chosen.add(node);
   }
-  const shown: ShownSpan[] = [];
-  let skipped = 0;
-  for (const at of tree.order) {
-    if (!chosen.has(at)) {
-      skipped += 1;
-      continue;
-    }
-    shown.push({ at, skipped });
-    skipped = 0;
-  }
-  return shown;
+  const positions = tree.nodes.flatMap((node, at) => (chosen.has(node) ? { node, at } : []));
+  return positions.map(({ node, at }, i) => ({ node, skipped: at - (positions[i - 1]?.at ?? -1) - 1 }));
 }
 
 /** The sections of the critical path, by span. */
-export function criticalSections(
-  described: DescribedTrace,
-): Map<number, { startUs: number; endUs: number }[]> {
-  const sections = new Map<number, { startUs: number; endUs: number }[]>();
-  for (const { span, startUs, endUs } of described.path) {
-    append(sections, span, { startUs, endUs });
-  }
-  return sections;
+export function criticalSections({ path }: DescribedTrace): Map<SpanNode, PathSection[]> {
+  return groupBy(path, ({ node }) => node);
 }
 
 /** Makes text safe for a diagram: sanitized, redacted, on one line and truncated. */

@@ -1,7 +1,7 @@
 import { counted } from '../../common/plural.ts';
 import { type DescribedTrace, timeExtent } from '../describe-trace.ts';
 import { isUnanswered, type ServiceGraph } from '../service-graph.ts';
-import { durationUs } from '../tree.ts';
+import { callerOf, durationUs } from '../tree.ts';
 import { chooseSpans, criticalSections, label } from './layout.ts';
 
 const BAR = 48;
@@ -14,16 +14,14 @@ const ms = (us: number): string => `${us / 1000} ms`;
 
 /** The span tree as text. `*` marks the critical path and `!` marks errors. */
 export function drawTree(described: DescribedTrace, maxBytes: number): string {
-  const { tree } = described;
   const critical = criticalSections(described);
   const lines: string[] = [];
-  for (const { at, skipped } of chooseSpans(described, maxLines(maxBytes))) {
-    const span = tree.spans[at];
-    if (span === undefined) continue;
-    const indent = '  '.repeat(Math.min(tree.depth[at] ?? 0, MAX_INDENT));
+  for (const { node, skipped } of chooseSpans(described, maxLines(maxBytes))) {
+    const { span } = node;
+    const indent = '  '.repeat(Math.min(node.depth, MAX_INDENT));
     if (skipped > 0) lines.push(`${indent}... ${skipped} more`);
-    const marks = `${critical.has(at) ? '*' : ' '}${span.error ? '!' : ' '}`;
-    const took = ms(durationUs(tree, at));
+    const marks = `${critical.has(node) ? '*' : ' '}${span.error ? '!' : ' '}`;
+    const took = ms(durationUs(node));
     lines.push(`${marks}${indent}${label(span.service, 30)} ${label(span.operation, 50)} ${took}`);
   }
   return lines.join('\n');
@@ -38,9 +36,8 @@ export function drawTimeline(described: DescribedTrace, maxBytes: number): strin
   const lines = [
     `0 ms${' '.repeat(Math.max(1, BAR - 4 - ms(endUs - startUs).length))}${ms(endUs - startUs)}`,
   ];
-  for (const { at, skipped } of chooseSpans(described, maxLines(maxBytes))) {
-    const span = tree.spans[at];
-    if (span === undefined) continue;
+  for (const { node, skipped } of chooseSpans(described, maxLines(maxBytes))) {
+    const { span } = node;
     if (skipped > 0) lines.push(`... ${skipped} more`);
     const bar = new Array<string>(BAR).fill(' ');
     const paint = (from: number, to: number, mark: string): void => {
@@ -48,9 +45,9 @@ export function drawTimeline(described: DescribedTrace, maxBytes: number): strin
       const last = Math.max(first, Math.min(BAR - 1, Math.ceil((to - startUs) * scale) - 1));
       bar.fill(mark, first, last + 1);
     };
-    paint(tree.startUs[at] ?? 0, tree.endUs[at] ?? 0, '=');
-    for (const section of critical.get(at) ?? []) paint(section.startUs, section.endUs, '#');
-    const took = ms(durationUs(tree, at));
+    paint(node.startUs, node.endUs, '=');
+    for (const section of critical.get(node) ?? []) paint(section.startUs, section.endUs, '#');
+    const took = ms(durationUs(node));
     lines.push(
       `|${bar.join('')}| ${label(span.service, 24)} ${label(span.operation, 36)} ${took}${span.error ? ' !' : ''}`,
     );
@@ -63,37 +60,28 @@ export function drawSequence(described: DescribedTrace, graph: ServiceGraph, max
   const { tree } = described;
   const steps: (Arrow & { us: number; order: number })[] = [];
   const chosen = chooseSpans(described, maxLines(maxBytes / 2));
-  for (const { at } of chosen) {
-    const span = tree.spans[at];
-    if (span === undefined) continue;
-    const above = tree.spans[tree.parent[at] ?? -1];
-    const [start, end, depth] = [tree.startUs[at] ?? 0, tree.endUs[at] ?? 0, tree.depth[at] ?? 0];
+  for (const { node } of chosen) {
+    const { span, startUs: start, endUs: end, depth } = node;
+    const caller = callerOf(node)?.span.service;
     const took = ms(end - start);
     const add = (from: string, arrow: string, to: string, us: number, order: number, text: string): void =>
       void steps.push({ from, arrow, to, us, order, text });
-    if (above !== undefined && above.service !== span.service) {
+    if (caller !== undefined) {
       const isAsync = span.kind === 'consumer' || span.follows;
-      add(above.service, isAsync ? '-)' : '->>', span.service, start, depth, escapeMermaid(span.operation));
-      if (!isAsync)
-        add(
-          span.service,
-          span.error ? '--x' : '-->>',
-          above.service,
-          end,
-          -depth,
-          span.error ? `failed after ${took}` : took,
-        );
+      const [arrow, reply] = span.error ? ['--x', `failed after ${took}`] : ['-->>', took];
+      add(caller, isAsync ? '-)' : '->>', span.service, start, depth, escapeMermaid(span.operation));
+      if (!isAsync) add(span.service, arrow, caller, end, -depth, reply);
     }
-    if (span.error && isUnanswered(tree, at)) {
+    if (span.error && isUnanswered(node)) {
       const why = span.message === undefined ? '' : `, ${escapeMermaid(span.message)}`;
       const text = `${escapeMermaid(span.operation)} (failed after ${took}, no server span${why})`;
       add(span.service, '-x', graph.receiverOf(span), start, depth, text);
     }
   }
   steps.sort((a, b) => a.us - b.us || a.order - b.order);
-  const { service = '', operation = '' } = tree.spans[tree.roots[0] ?? 0] ?? {};
+  const { service = '', operation = '' } = tree.roots[0]?.span ?? {};
   const alone = { from: service, arrow: '->>', to: service, text: escapeMermaid(operation) };
-  const hidden = tree.spans.length - chosen.length;
+  const hidden = tree.nodes.length - chosen.length;
   return writeSequence(steps.length > 0 ? steps : [alone], hidden > 0 ? counted(hidden, 'span') : undefined);
 }
 

@@ -70,8 +70,8 @@ describe('causal order', () => {
       broadcast: { count: 0 },
       gather: { count: 0 },
     });
-    const robustDeviation = analyze('a a1', 'a a2', 'a a3', 'b a1,b1', 'c a2,c1', 'd a3,d1');
-    expect(robustDeviation.motifs).toMatchObject({
+    const spread = analyze('a a1', 'a a2', 'a a3', 'b a1,b1', 'c a2,c1', 'd a3,d1');
+    expect(spread.motifs).toMatchObject({
       request_response: { count: 0 },
       broadcast: { count: 1 },
       gather: { count: 0 },
