@@ -58,11 +58,8 @@ const ENTRY_POINTS = [
 ];
 /** Restricted imports: the module, the files that may import it, and the reason. */
 const RESTRICTED: readonly [RegExp, RegExp, string][] = [
-  [
-    /^@modelcontextprotocol\//,
-    /^(cli\.ts|app\/(server\.ts|commands\/|tools\/))/,
-    'only the entry layers use the protocol',
-  ],
+  [/^@modelcontextprotocol\//, /^app\/server\.ts$/, 'the SDK is behind one adapter'],
+  [/^commander$/, /^app\/commands\/program\.ts$/, 'commands are described as data'],
   [/^pino$/, /^(cli\.ts|app\/(server\.ts|commands\/|tools\/))/, 'only the entry layers log'],
   [/^(picocolors|cli-progress)$/, /^(cli\.ts|app\/commands\/)/, 'color is for terminals'],
   [/^@observablehq\//, /^pages\/browser\//, 'charts are drawn in the browser'],

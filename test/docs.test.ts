@@ -131,7 +131,7 @@ describe('the manual', () => {
 
   it('lists the commands', () => {
     const commands = namesIn('src/app/commands', '.ts').flatMap((name) => {
-      const match = /defineCommand\(\{\s+name: '([\w-]+)'/.exec(read(`src/app/commands/${name}`));
+      const match = /^export const command\b.*\s+name: '([\w-]+)'/m.exec(read(`src/app/commands/${name}`));
       return match === null ? [] : [`dsdebug ${match[1]}`];
     });
     expect(firstCells(TOOLS_PAGE, 'Command line').sort()).toEqual(commands.sort());

@@ -1,10 +1,15 @@
+/** The adapter to the MCP SDK, which no other file imports. */
+
 import { basename, extname } from 'node:path';
+import type { Readable, Writable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import { Server } from '@modelcontextprotocol/sdk/server/index.js';
+import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import type { RequestHandlerExtra } from '@modelcontextprotocol/sdk/shared/protocol.js';
 import {
   type CallToolResult,
   CompleteRequestSchema,
+  type ContentBlock,
   ErrorCode,
   GetPromptRequestSchema,
   ListPromptsRequestSchema,
@@ -22,6 +27,7 @@ import { z } from 'zod';
 import type { AllowedFolders } from '../common/safety/allowed-paths.ts';
 import { sanitizeLine } from '../common/safety/safe-output.ts';
 import { UserError } from '../common/user-error.ts';
+import { limitRequests, MAX_REQUEST_BYTES } from './service/request-limit.ts';
 import { type CallControl, createService, type Service } from './service/service.ts';
 import type { ToolSpec } from './tools/define-tool.ts';
 import { serverInstructions, TOOLS } from './tools/index.ts';
@@ -85,6 +91,38 @@ export function buildServer(options: ServerOptions): Server {
   return server;
 }
 
+/** Connects a server to two streams of JSON lines. The result counts the requests that have no response yet. */
+export async function connectStreams(
+  server: Server,
+  input: Readable,
+  output: Writable,
+): Promise<() => number> {
+  // The SDK's transport closes permanently at its own size limit, so oversized lines are filtered out before it.
+  const requests = limitRequests(({ id, bytes }) => {
+    const message = `The request has ${bytes} bytes; the limit is ${MAX_REQUEST_BYTES} (${MAX_REQUEST_BYTES / 2 ** 20} MiB). Save large input to a file in an allowed folder and pass its path.`;
+    void send({
+      jsonrpc: '2.0',
+      ...(id !== undefined && { id }),
+      error: { code: ErrorCode.InvalidRequest, message },
+    });
+  });
+  const transport = new StdioServerTransport(requests, output, { maxBufferSize: MAX_REQUEST_BYTES + 1 });
+  const send = transport.send.bind(transport);
+  await server.connect(transport);
+  let unanswered = 0;
+  const { onmessage } = transport;
+  transport.onmessage = (message) => {
+    if ('id' in message && 'method' in message) unanswered++;
+    onmessage?.(message);
+  };
+  transport.send = (message) => {
+    if ('id' in message && !('method' in message)) unanswered--;
+    return send(message);
+  };
+  input.on('error', (error) => transport.onerror?.(error)).pipe(requests);
+  return () => unanswered;
+}
+
 const NOT_FOUND = -32002;
 
 /** Clients of earlier protocol versions reject a result that has a resource link. */
@@ -140,21 +178,12 @@ function serveResourcesAndPrompts(server: Server, service: Service, budgetMs: nu
     const { fillPrompt } = await import('./prompts/index.ts');
     return translateUserErrors(ErrorCode.InvalidParams, async () => {
       const { text, resource: uri } = fillPrompt(params.name, params.arguments ?? {});
-      const parts = [
-        { type: 'text' as const, text },
-        ...(uri === undefined
-          ? []
-          : [
-              {
-                type: 'resource' as const,
-                resource: {
-                  uri,
-                  mimeType: 'text/markdown',
-                  text: await read(uri, signal),
-                },
-              },
-            ]),
-      ];
+      const parts: ContentBlock[] = [{ type: 'text', text }];
+      if (uri !== undefined)
+        parts.push({
+          type: 'resource',
+          resource: { uri, mimeType: 'text/markdown', text: await read(uri, signal) },
+        });
       return { messages: parts.map((content) => ({ role: 'user' as const, content })) };
     });
   });

@@ -58,7 +58,7 @@ function toFlag(argument: string, key: string, schema: z.core.$ZodType): [string
       argument,
       type: 'string',
       form,
-      value: implied === undefined ? `${value}${form === 'list' ? ',...' : ''}` : `[${value}]`,
+      value: form === 'list' ? `${value},...` : value,
       ...(implied !== undefined && { choices: [implied, ...choices] }),
       help: notes.length === 0 ? help : `${help} (${notes.join('; ')})`,
     },

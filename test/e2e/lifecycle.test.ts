@@ -1,6 +1,6 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { MAX_REQUEST_BYTES } from '../../src/app/commands/stdio-server.ts';
+import { MAX_REQUEST_BYTES } from '../../src/app/service/request-limit.ts';
 import { bigLog } from '../app/big-log.ts';
 import { NO_LIMIT_MS } from '../app/start-server.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';

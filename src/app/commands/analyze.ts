@@ -4,16 +4,17 @@ import { unknownValue } from '../../common/nearest-name.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { KeptAnalysis } from '../../diagnosis/memory/kept-analysis.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
-import { defineCommand } from './define-command.ts';
+import type { CommandSpec } from './define-command.ts';
 import { runTool } from './run-tool.ts';
-import { JSON_OPTION, logPaths, toolOptions } from './tool-options.ts';
+import { JSON_OPTION, logPaths, readArguments, toolOptions } from './tool-command.ts';
 
-export const command = defineCommand({
+export const command: CommandSpec = {
   name: 'analyze',
   summary: 'Find what failed first, on which node and when, with evidence from the logs',
   usage: '--logs GLOB... [options]',
+  operands: '[GLOB...]',
   options: {
-    ...toolOptions(analyzeLogsTool, { except: ['text'] }),
+    ...toolOptions(analyzeLogsTool, ['text']),
     'fail-on': {
       type: 'string',
       value: 'SEVERITY',
@@ -24,7 +25,8 @@ export const command = defineCommand({
   async run(input, terminal) {
     const failOn = severityRank(input.text('fail-on'));
     const analyses = createAnalysisStore<KeptAnalysis>();
-    const answer = await runTool(analyzeLogsTool, { paths: logPaths(input) }, input, terminal, { analyses });
+    const args = { ...readArguments(analyzeLogsTool, input), paths: logPaths(input) };
+    const answer = await runTool(analyzeLogsTool, args, input, terminal, { analyses });
     if (answer === undefined) return 2;
     if (failOn < 0) return 0;
     // The answer may list only some of the findings.
@@ -35,7 +37,7 @@ export const command = defineCommand({
     const isUnfixed = input.all('before').length > 0 && !isGone;
     return Number(isSevere || isUnfixed || hasFailedCommand || gaps.length > 0);
   },
-});
+};
 
 /** The index in `SEVERITIES`, or -1 without a name, which no finding reaches. */
 function severityRank(name: string | undefined): number {

@@ -6,8 +6,6 @@ export interface CommandInput {
   text(name: string): string | undefined;
   /** All values of an option, unchanged. */
   all(name: string): string[];
-  /** All values of an option, split at commas. */
-  list(name: string): string[] | undefined;
   flag(name: string): boolean;
   positionals: readonly string[];
   /** Every value that the user typed, and each item of those that are comma-separated. */
@@ -30,16 +28,18 @@ export interface CommandSpec {
   summary: string;
   /** What follows the name on the usage line. */
   usage: string;
+  /** In commander's notation: `<FILE>` is required, `[FILE...]` is any number. Default: none. */
+  operands?: string;
   /** An option that also takes the operands after its value, as a shell expands `--baseline passed/*`. */
   variadic?: string;
   options: Readonly<Record<string, OptionSpec | Flag>>;
   /** The placeholders of the tool parameters that are given without an option: `{ path: 'FILE' }`. */
-  operands?: Readonly<Record<string, string>>;
+  operandNames?: Readonly<Record<string, string>>;
   /** Returns the exit status: 0 done, 1 findings at or above `--fail-on`, 2 unusable arguments or input. */
   run(input: CommandInput, terminal: Terminal): Promise<number>;
 }
 
-/** Identity function that type-checks a command. */
-export function defineCommand(spec: CommandSpec): CommandSpec {
-  return spec;
+/** A command that only has subcommands. */
+export interface CommandGroup extends Pick<CommandSpec, 'name' | 'summary'> {
+  commands: readonly CommandSpec[];
 }

@@ -6,7 +6,7 @@ import { loadProjectPatterns } from '../../catalog/project/load-patterns.ts';
 import { checkCache } from '../../common/cache/health-check.ts';
 import { distinct } from '../../common/collections.ts';
 import { sum } from '../../common/counting.ts';
-import { builtFile } from '../../common/package-files.ts';
+import { builtFile, packageVersion } from '../../common/package-files.ts';
 import { counted } from '../../common/plural.ts';
 import { errorMessage } from '../../common/problems.ts';
 import {
@@ -23,14 +23,14 @@ import { checkSource } from '../../input/sources/connection.ts';
 import { findVisibleSources } from '../../input/sources/visible-sources.ts';
 import { checkMemory } from '../../memory/health-check.ts';
 import { loadDriver } from '../../memory/store/load-driver.ts';
-import { defineCommand } from './define-command.ts';
-import { packageVersion } from './help.ts';
+import type { CommandSpec } from './define-command.ts';
 import { SOURCE_OPTION } from './serve.ts';
 
-export const command = defineCommand({
+export const command: CommandSpec = {
   name: 'doctor',
   summary: 'Check the installation and print the configuration for an MCP host',
   usage: '[FOLDER...] [options]',
+  operands: '[FOLDER...]',
   options: { source: SOURCE_OPTION },
   async run(input, terminal) {
     const node = stableNodePath(process.execPath, process.env.PATH ?? '');
@@ -61,7 +61,7 @@ export const command = defineCommand({
     );
     return checks.every(({ ok }) => ok) ? 0 : 2;
   },
-});
+};
 
 const EXAMPLE_FOLDER = '/path/to/logs';
 

@@ -1,20 +1,21 @@
 import { UserError } from '../../common/user-error.ts';
 import { parseSources } from '../../input/sources/config.ts';
 import { fetchTelemetryTool } from '../tools/fetch-telemetry.ts';
-import { defineCommand } from './define-command.ts';
+import type { CommandSpec } from './define-command.ts';
 import { runTool } from './run-tool.ts';
 import { SOURCE_OPTION } from './serve.ts';
-import { JSON_OPTION, readArguments, toolOptions } from './tool-options.ts';
+import { JSON_OPTION, readArguments, toolOptions } from './tool-command.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-export const command = defineCommand({
+export const command: CommandSpec = {
   name: 'fetch',
   summary: 'Download a time window of logs, traces or metrics from a source, or list the sources',
   usage: '[NAME] [options]',
+  operands: '[NAME]',
   options: {
     source: { ...SOURCE_OPTION, help: `${SOURCE_OPTION.help}. A NAME alone selects one` },
-    ...toolOptions(fetchTelemetryTool, { except: ['source'] }),
+    ...toolOptions(fetchTelemetryTool, ['source']),
     'fail-on-incomplete': { type: 'boolean', help: 'Exit with status 1 if anything is missing' },
     json: JSON_OPTION,
   },
@@ -25,7 +26,8 @@ export const command = defineCommand({
     const names = [...input.positionals, ...input.all('source').filter(isName)];
     if (names.length > 1)
       throw new UserError('fetch takes one source name. Usage: dsdebug fetch NAME --since 15m');
-    const asked = Object.keys(readArguments(fetchTelemetryTool, input)).filter((name) => name !== 'source');
+    const args = readArguments(fetchTelemetryTool, input);
+    const asked = Object.keys(args).filter((name) => name !== 'source');
     // A request without a name means the one source that this command defines, or else the only one there is.
     const implied = definitions.length > 0 ? parseSources(definitions, {}) : sources;
     const isImplied = implied.length === 1 && asked.length > 0 && !input.flag('resume');
@@ -37,7 +39,7 @@ export const command = defineCommand({
     const interrupt = new AbortController();
     const onSignal = (): void => interrupt.abort();
     for (const signal of SIGNALS) process.once(signal, onSignal);
-    const answer = await runTool(fetchTelemetryTool, { source }, input, terminal, {
+    const answer = await runTool(fetchTelemetryTool, { ...args, source }, input, terminal, {
       sources,
       signal: interrupt.signal,
     });
@@ -46,4 +48,4 @@ export const command = defineCommand({
     if (answer === undefined) return 2;
     return answer.complete === false && input.flag('fail-on-incomplete') ? 1 : 0;
   },
-});
+};

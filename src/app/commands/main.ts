@@ -1,9 +1,10 @@
 import { sanitizeLine, sanitizeLines } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { CommandSpec, Terminal } from './define-command.ts';
+import type { CommandGroup, CommandSpec, Terminal } from './define-command.ts';
+import { runProgram } from './program.ts';
 
 /** Each command is loaded when it is called, so that `serve` starts at once. */
-const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>> = {
+const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec | CommandGroup }>>> = {
   analyze: () => import('./analyze.ts'),
   query: () => import('./query.ts'),
   sql: () => import('./sql.ts'),
@@ -32,7 +33,10 @@ const terminal: Terminal = {
 /** Runs a command line, without the program's name, on the standard streams. Returns the exit status. */
 export async function main(argv: readonly string[]): Promise<number> {
   try {
-    return await dispatch(argv);
+    const named = Object.entries(COMMANDS).find(([name]) => name === argv[0]);
+    const loaders = named ? [named[1]] : Object.values(COMMANDS);
+    const commands = await Promise.all(loaders.map(async (load) => (await load()).command));
+    return await runProgram(commands, argv, terminal);
   } catch (error) {
     if (error instanceof UserError) terminal.err(`dsdebug: ${error.message}\n`);
     else {
@@ -41,40 +45,4 @@ export async function main(argv: readonly string[]): Promise<number> {
     }
     return 2;
   }
-}
-
-async function dispatch(argv: readonly string[]): Promise<number> {
-  const [name = '', ...rest] = argv;
-  if (name === '' || name === '--help' || name === '-h' || (name === 'help' && rest.length === 0)) {
-    const { programHelp } = await import('./help.ts');
-    const commands = await Promise.all(Object.values(COMMANDS).map((load) => load()));
-    (name === '' ? process.stderr : process.stdout).write(
-      programHelp(commands.map(({ command }) => command)),
-    );
-    return name === '' ? 2 : 0;
-  }
-  const options = rest.includes('--') ? rest.slice(0, rest.indexOf('--')) : rest;
-  if (name === '--version' || name === '-v' || options.includes('--version')) {
-    const { packageVersion } = await import('./help.ts');
-    terminal.out(`${packageVersion()}\n`);
-    return 0;
-  }
-  if (name === 'help') return dispatch([rest[0] ?? '', '--help']);
-  const load = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
-  if (load === undefined) throw new UserError(await unknownCommand(name));
-  const { command } = await load();
-  if (options.includes('--help') || options.includes('-h')) {
-    const { commandHelp } = await import('./help.ts');
-    terminal.out(commandHelp(command));
-    return 0;
-  }
-  const { parseArguments } = await import('./parse-arguments.ts');
-  return command.run(parseArguments(rest, command), terminal);
-}
-
-async function unknownCommand(name: string): Promise<string> {
-  const { nearestName } = await import('../../common/nearest-name.ts');
-  const names = Object.keys(COMMANDS);
-  const near = nearestName(name, names);
-  return `unknown command "${name}"${near ? `; did you mean ${near}?` : ''} (commands: ${names.join(', ')})`;
 }

@@ -2,29 +2,26 @@ import { UserError } from '../../common/user-error.ts';
 import { readLines } from '../../input/files/read-lines.ts';
 import { findFiles } from '../../logs/find-files.ts';
 import { matchFailurePatternTool } from '../tools/match-failure-pattern.ts';
-import { defineCommand, type Terminal } from './define-command.ts';
-import { runTool } from './run-tool.ts';
-import { JSON_OPTION, toolOptions } from './tool-options.ts';
+import type { Terminal } from './define-command.ts';
+import { toolCommand } from './tool-command.ts';
 
 /** Half of the longest string that Node can hold. */
 const MAX_EXCERPT_CHARS = 256 * 2 ** 20;
 
-export const command = defineCommand({
+export const command = toolCommand(matchFailurePatternTool, {
   name: 'match',
   summary: 'Match a description of symptoms or a log excerpt against known failure patterns',
   usage: '[SYMPTOMS...] [--logs FILE|-] [options]',
+  operands: '[SYMPTOMS...]',
   // Advice to pass paths means the excerpt here.
-  operands: { paths: '--logs' },
-  options: { ...toolOptions(matchFailurePatternTool), json: JSON_OPTION },
-  async run(input, terminal) {
+  operandNames: { paths: '--logs' },
+  async read(input, terminal) {
     const symptoms = [input.text('symptoms') ?? '', ...input.positionals].join(' ').trim();
     const path = input.text('logs');
     const logs = path === undefined ? '' : await readExcerpt(path, terminal);
-    if (symptoms === '' && logs.trim() === '' && input.text('analysis-id') === undefined)
+    if (symptoms === '' && logs.trim() === '' && !input.flag('analysis-id'))
       throw new UserError('nothing to match. Describe the symptoms, or pass a log excerpt with --logs FILE.');
-    const args = { symptoms: symptoms || undefined, logs: logs || undefined };
-    const answer = await runTool(matchFailurePatternTool, args, input, terminal);
-    return answer === undefined ? 2 : 0;
+    return { symptoms: symptoms || undefined, logs: logs || undefined };
   },
 });
 

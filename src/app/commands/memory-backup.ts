@@ -23,7 +23,26 @@ import { type ExportResult, exportMemories, importMemories } from '../../memory/
 import { storeLocation } from '../../memory/store/location.ts';
 import { isSqliteFile } from '../../memory/store/open.ts';
 import { filesSetAside, isSetAside, salvageAdvice } from '../../memory/store/set-aside.ts';
-import type { Terminal } from './define-command.ts';
+import type { CommandSpec, Terminal } from './define-command.ts';
+import { JSON_OPTION } from './tool-command.ts';
+
+export const exportCommand: CommandSpec = {
+  name: 'export',
+  summary: 'Write all memories as JSON lines to a file or standard output',
+  usage: '[FILE]',
+  operands: '[FILE]',
+  options: { json: { type: 'boolean', help: 'No effect: an export is always JSON' } },
+  run: ({ positionals: [path = '-'] }, terminal) => exportToFile(path, terminal),
+};
+
+export const importCommand: CommandSpec = {
+  name: 'import',
+  summary: 'Merge an export into the memory; - is standard input',
+  usage: 'FILE [--json]',
+  operands: '<FILE>',
+  options: { json: JSON_OPTION },
+  run: ({ positionals: [path = '-'], flag }, terminal) => importFromFile(path, terminal, flag('json')),
+};
 
 const STDOUT = 1;
 const DATABASE_SUFFIXES = ['', '-wal', '-shm', '-journal'];
@@ -32,7 +51,7 @@ const DATABASE_SUFFIXES = ['', '-wal', '-shm', '-journal'];
  * Writes all memories as JSON lines to a file, or to stdout for `-`. Returns the exit status. Throws a `UserError`, and
  * leaves an existing file as it was, unless the export is complete and on disk.
  */
-export async function exportToFile(path: string, terminal: Terminal): Promise<number> {
+async function exportToFile(path: string, terminal: Terminal): Promise<number> {
   const { path: database } = await storeLocation();
   const name = path === '-' ? 'standard output' : path;
   try {
@@ -123,13 +142,7 @@ function isSameFile(a: BigIntStats | undefined, b: BigIntStats | undefined): boo
 }
 
 /** Imports an export from a file or stdin. Returns exit status 2 if a line was skipped. */
-export async function importFromFile(
-  path: string | undefined,
-  terminal: Terminal,
-  json: boolean,
-): Promise<number> {
-  if (path === undefined)
-    throw new UserError('no file given. Usage: dsdebug memory import FILE (- for standard input)');
+async function importFromFile(path: string, terminal: Terminal, json: boolean): Promise<number> {
   const { added, updated, unchanged, faults, faultCount, warnings } = await importMemories(textLines(path));
   if (json) {
     const answer = { added, updated, unchanged, left_out: faultCount, faults, warnings };

@@ -1,37 +1,33 @@
 import { counted } from '../../common/plural.ts';
-import type { Flags } from '../../common/safety/command-line.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
-import type { SyncAnswer } from '../../memory/sharing/sync.ts';
-import { syncMemories } from '../../memory/sharing/sync.ts';
-import type { CommandInput, Terminal } from './define-command.ts';
+import { type SyncAnswer, syncMemories } from '../../memory/sharing/sync.ts';
+import type { CommandInput, CommandSpec, Terminal } from './define-command.ts';
+import { JSON_OPTION } from './tool-command.ts';
 
-export const SYNC_OPTIONS: Flags = {
-  project: {
-    argument: 'project',
-    form: 'single',
-    type: 'string',
-    value: 'NAME',
-    help: "Share this project's memories (default: the name of the repository's folder)",
+export const syncCommand: CommandSpec = {
+  name: 'sync',
+  summary: "Share the project's memories through files in its repository",
+  usage: '[ID...] [options]',
+  operands: '[ID...]',
+  options: {
+    project: {
+      type: 'string',
+      value: 'NAME',
+      help: "Share this project's memories (default: the name of the repository's folder)",
+    },
+    'dry-run': { type: 'boolean', help: 'Show what would change, and write no file' },
+    json: JSON_OPTION,
   },
-  'dry-run': {
-    argument: 'dry_run',
-    form: 'single',
-    type: 'boolean',
-    help: 'Show what would change, and write no file',
-  },
+  run: runSync,
 };
 
 const MAX_ABSENT = 5;
 
 /** Syncs the project in the working directory. Returns exit status 2 if a file or a memory was skipped. */
-export async function runSync(
-  ids: readonly string[],
-  input: CommandInput,
-  terminal: Terminal,
-): Promise<number> {
+async function runSync(input: CommandInput, terminal: Terminal): Promise<number> {
   const isDryRun = input.flag('dry-run');
   const answer = sanitize(
-    await syncMemories(process.cwd(), { ids, project: input.text('project'), isDryRun }),
+    await syncMemories(process.cwd(), { ids: input.positionals, project: input.text('project'), isDryRun }),
   );
   const { folder, project, changes, shared, absent, warnings } = answer;
   const lines = [

@@ -1,9 +1,10 @@
-import { defineCommand } from './define-command.ts';
+import type { CommandSpec } from './define-command.ts';
 
-export const command = defineCommand({
+export const command: CommandSpec = {
   name: 'record',
   summary: 'Record a command and its services, once or many times: their output, log files and OTLP',
   usage: '[options] [-- COMMAND...]',
+  operands: '[COMMAND...]',
   options: {
     out: { type: 'string', value: 'FOLDER', help: 'A new or empty folder (default: recording-DATE-TIME)' },
     port: {
@@ -41,4 +42,4 @@ export const command = defineCommand({
     ]);
     return record(readSettings(input), terminal);
   },
-});
+};

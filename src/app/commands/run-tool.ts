@@ -9,22 +9,19 @@ import { callTool } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
 import { recallNormals } from '../tools/recall.ts';
 import type { CommandInput, Terminal } from './define-command.ts';
-import { type RawArguments, readArguments } from './tool-options.ts';
 import { inCommandLineTerms } from './translate.ts';
 
 /**
- * Runs a tool with the arguments that its flags set, without a time budget or folder restrictions. Prints the Markdown,
+ * Runs a tool without a time budget or folder restrictions. Prints the Markdown,
  * or the structured answer with `--json`. Returns undefined after printing an error to stderr.
- * @param own the arguments that the command reads itself, such as operands; they replace those of the flags
  */
 export async function runTool<Input extends z.ZodObject, Output extends z.ZodObject>(
   tool: ToolSpec<Input, Output>,
-  own: RawArguments<NoInfer<Input>>,
+  args: Record<string, unknown>,
   input: CommandInput,
   terminal: Terminal,
   extra: Partial<Pick<ToolContext, 'sources' | 'signal' | 'analyses'>> = {},
 ): Promise<z.input<Output> | undefined> {
-  const args = { ...readArguments(tool, input), ...own };
   const readPaths = sanitize(pathArguments(args));
   // Loaded late, since a command's help needs only its own tool.
   const { TOOLS } = await import('../tools/index.ts');

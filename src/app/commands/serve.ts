@@ -1,5 +1,5 @@
 import type { OptionSpec } from '../../common/safety/command-line.ts';
-import { defineCommand } from './define-command.ts';
+import type { CommandSpec } from './define-command.ts';
 
 export const SOURCE_OPTION: OptionSpec = {
   type: 'string',
@@ -7,10 +7,11 @@ export const SOURCE_OPTION: OptionSpec = {
   help: 'Define a source of telemetry, in addition to those in DSDEBUG_SOURCES; may be repeated',
 };
 
-export const command = defineCommand({
+export const command: CommandSpec = {
   name: 'serve',
   summary: 'Serve MCP on stdin and stdout',
   usage: '[FOLDER...] [options]',
+  operands: '[FOLDER...]',
   options: { source: SOURCE_OPTION },
   async run(input) {
     const { serve } = await import('./stdio-server.ts');
@@ -18,4 +19,4 @@ export const command = defineCommand({
     // Never resolves: the server exits the process when stdin ends or a signal arrives.
     return new Promise<number>(() => {});
   },
-});
+};

@@ -4,15 +4,16 @@ import { UserError } from '../../common/user-error.ts';
 import { checkTimezone } from '../../logs/times/parse-time.ts';
 import { lineTemplates } from '../../table/line-templates.ts';
 import { withTable } from '../../table/load-table.ts';
-import { type CommandInput, defineCommand, type Terminal } from './define-command.ts';
+import type { CommandInput, CommandSpec, Terminal } from './define-command.ts';
 import { inCommandLineTerms } from './translate.ts';
 
 const ROWS_PER_WRITE = 5000;
 
-export const command = defineCommand({
+export const command: CommandSpec = {
   name: 'templates',
   summary: 'List the message templates of a log with their counts',
   usage: 'FILE [--jsonl]',
+  operands: '<FILE...>',
   options: {
     jsonl: { type: 'boolean', help: 'Print one JSON object per log line: {line, template_id, template}' },
     timezone: {
@@ -22,7 +23,6 @@ export const command = defineCommand({
     },
   },
   async run(input, terminal) {
-    if (input.positionals.length === 0) throw new UserError('no file given. Usage: dsdebug templates FILE');
     checkTimezoneOption(input);
     const request = { from: { paths: input.positionals }, statesAsLines: true };
     await withTable(request, { baseFolder: process.cwd() }, async (loaded) => {
@@ -36,7 +36,7 @@ export const command = defineCommand({
     });
     return 0;
   },
-});
+};
 
 /** Templates do not depend on the time zone, but an invalid one is an error as in the other commands. */
 function checkTimezoneOption(input: CommandInput): void {

@@ -16,7 +16,7 @@ export function parameterFlag(parameter: string, command: CommandSpec): string |
     findFlag(options, parent)?.name ??
     (Object.hasOwn(options, named) ? named : undefined);
   if (option !== undefined) return `--${option}`;
-  return new Map(Object.entries(command.operands ?? {})).get(parent);
+  return new Map(Object.entries(command.operandNames ?? {})).get(parent);
 }
 
 /**

@@ -4,8 +4,8 @@ import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { renderPattern } from '../../catalog/patterns/render-pattern.ts';
 import { loadProjectPatterns } from '../../catalog/project/load-patterns.ts';
 import { packageFile } from '../../common/package-files.ts';
-import type { RunContext } from '../../common/run-context.ts';
 import { renderAnswer } from '../../common/render-answer.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import { codeBlock, PLAIN_STYLE } from '../../common/safety/markup.ts';
 import { dropEmpty, sanitize } from '../../common/safety/safe-output.ts';
 
@@ -14,7 +14,6 @@ import type { AnalysisContext } from '../../diagnosis/memory/kept-analysis.ts';
 import { findAnalysis } from '../../diagnosis/restore-analysis.ts';
 import { answerGet } from '../../memory/answers.ts';
 import { getMemories, listTitles } from '../../memory/get.ts';
-
 
 /** The server state that resources can read, and the limits for rebuilding an analysis. */
 export interface ResourceContext extends RunContext {

@@ -3,7 +3,7 @@
 import { isObject } from '../json.ts';
 import { PLAIN_STYLE, type SuggestedCall } from './markup.ts';
 
-/** An option as Node's `parseArgs` defines it, plus its help text. */
+/** An option of a command, with its help text. */
 export interface OptionSpec {
   type: 'string' | 'boolean';
   /** Placeholder of the value on the help page. */

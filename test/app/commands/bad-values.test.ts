@@ -2,15 +2,15 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { command as analyze } from '../../../src/app/commands/analyze.ts';
 import { command as checkHistory } from '../../../src/app/commands/check-history.ts';
-import type { CommandSpec } from '../../../src/app/commands/define-command.ts';
+import type { CommandGroup, CommandSpec } from '../../../src/app/commands/define-command.ts';
 import { command as match } from '../../../src/app/commands/match.ts';
 import { command as memory } from '../../../src/app/commands/memory.ts';
-import { parseArguments } from '../../../src/app/commands/parse-arguments.ts';
 import { command as query } from '../../../src/app/commands/query.ts';
 import { command as templates } from '../../../src/app/commands/templates.ts';
 import { command as trace } from '../../../src/app/commands/trace.ts';
 import { UserError } from '../../../src/common/user-error.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { runWords } from './parse-words.ts';
 
 const FILES = {
   'a.log': [
@@ -24,18 +24,13 @@ const FILES = {
 };
 
 /** Runs a command as cli.ts does. A word that begins with `@` is a path in a folder with `FILES`. */
-async function run(command: CommandSpec, words: readonly string[]) {
+async function run(command: CommandSpec | CommandGroup, words: readonly string[]) {
   const folder = temporaryFolder(FILES);
   vi.stubEnv('DSDEBUG_DB', join(folder, 'memory.db'));
   onTestFinished(() => void vi.unstubAllEnvs());
   const argv = words.map((word) => (word.startsWith('@') ? join(folder, word.slice(1)) : word));
-  let printed = '';
-  const print = (text: string): void => {
-    printed += text;
-  };
   try {
-    const terminal = { out: print, err: print, color: false, progress: false };
-    return { status: await command.run(parseArguments(argv, command), terminal), printed };
+    return await runWords(command, argv);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return { status: 2, printed: error.message };
@@ -46,7 +41,7 @@ async function run(command: CommandSpec, words: readonly string[]) {
 type BadValue = [value: string, expected: string, others?: string[]];
 
 interface Table {
-  command: CommandSpec;
+  command: CommandSpec | CommandGroup;
   usual: string[];
   bad: Record<string, BadValue>;
   /** Options for which any text is valid. */
@@ -169,10 +164,10 @@ const TABLES: Table[] = [
     command: memory,
     usual: ['create', '--content', 'a note'],
     bad: {
-      alternative: ['x', '--alternative does not apply to memory create'],
+      alternative: ['x', "unknown option '--alternative'"],
       type: ['episodc', '--type: unknown value "episodc"; did you mean episodic?'],
       'min-importance': ['2', '--min-importance must be a number from 0 to 1, but got 2.', SEARCH],
-      module: ['x', '--module does not apply to memory stats, which accepts --since, --until.', ['stats']],
+      module: ['x', "unknown option '--module'. Usage: dsdebug memory stats", ['stats']],
       since: badTime('--since', SEARCH),
       until: badTime('--until', ['stats']),
       limit: ['51', '--limit must be an integer from 1 to 50', SEARCH],
@@ -213,9 +208,17 @@ const FOREIGN =
   /(?<!["\w-])[a-z]+_[a-z_]+\b|"(?:paths|since|until|limit|check|id)"|Invalid |Too (?:small|big)|received/;
 
 describe.each(TABLES)('dsdebug $command.name', ({ command, usual, bad, freeText }) => {
+  const declared = ('commands' in command ? command.commands : [command]).flatMap((spec) =>
+    Object.entries(spec.options).map(([name, option]) => ({
+      name,
+      ...option,
+      verb: spec === command ? [] : [spec.name],
+    })),
+  );
+
   it('has a row in this table for every option that takes a value', () => {
-    const options = Object.entries(command.options).filter(([, { type }]) => type === 'string');
-    expect([...Object.keys(bad), ...freeText].sort()).toEqual(options.map(([name]) => name).sort());
+    const options = new Set(declared.filter(({ type }) => type === 'string').map(({ name }) => name));
+    expect([...Object.keys(bad), ...freeText].sort()).toEqual([...options].sort());
   });
 
   it.each(Object.entries(bad))('rejects a bad --%s in its own terms', async (name, row) => {
@@ -226,22 +229,24 @@ describe.each(TABLES)('dsdebug $command.name', ({ command, usual, bad, freeText 
     expect(status).toBe(2);
   });
 
-  it('rejects a missing or surplus value, and suggests each option for its misspelling', () => {
-    for (const [name, { type, choices }] of Object.entries(command.options)) {
-      const parse = (word: string) => () => parseArguments([word], command);
-      if (type === 'boolean') expect(parse(`--${name}=x`)).toThrow(`--${name} takes no value`);
-      else if (choices === undefined) expect(parse(`--${name}`)).toThrow(`--${name} needs a value`);
-      expect(parse(`--${name.slice(0, 2)}x${name.slice(2)}`)).toThrow(`did you mean --${name}?`);
+  it('rejects a missing or surplus value, and suggests each option for its misspelling', async () => {
+    for (const { name, type, choices, verb } of declared) {
+      const parse = (word: string) => expect(runWords(command, [...verb, word])).rejects;
+      if (type === 'boolean') await parse(`--${name}=x`).toThrow(`unknown option '--${name}=x'`);
+      else if (choices === undefined) await parse(`--${name}`).toThrow('argument missing');
+      await parse(`--${name.slice(0, 2)}x${name.slice(2)}`).toThrow(
+        new RegExp(`Did you mean .*--${name}\\b`),
+      );
     }
   });
 });
 
 describe('the command line', () => {
-  it.each<[CommandSpec, string[], string]>([
-    [analyze, ['--baseline_paths', 'x'], 'unknown option --baseline_paths; did you mean --baseline?'],
-    [analyze, ['--constructor'], 'unknown option --constructor'],
-    [memory, ['serach'], 'unknown subcommand "serach"; did you mean search?'],
-    [memory, ['get', '--id', 'mem-1'], 'unknown option --id; pass ID without an option'],
+  it.each<[CommandSpec | CommandGroup, string[], string]>([
+    [analyze, ['--baseline_paths', 'x'], "unknown option '--baseline_paths' (Did you mean --baseline?)"],
+    [analyze, ['--constructor'], "unknown option '--constructor'"],
+    [memory, ['serach'], "unknown command 'serach' (Did you mean search?)"],
+    [memory, ['get', '--id', 'mem-1'], "unknown option '--id' (Pass ID without an option)"],
     [memory, ['delete'], 'ID is required'],
     [memory, ['create'], '--content'],
     [match, [], 'pass a log excerpt with --logs FILE'],
@@ -255,7 +260,7 @@ describe('the command line', () => {
     expect((await run(command, words)).printed).toContain(expected);
   });
 
-  it.each<[CommandSpec, string[], string]>([
+  it.each<[CommandSpec | CommandGroup, string[], string]>([
     [analyze, ['@a.log', '--check', 'since'], '--check: unknown value "since"'],
     [analyze, ['@a.log', '--since', 'since'], '--since is not a valid time: "since"'],
     [analyze, ['@a.log', '--check', 'node,max_bytes'], 'unknown value "max_bytes"'],

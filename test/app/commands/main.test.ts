@@ -33,18 +33,18 @@ describe('dsdebug', () => {
 
   it.each([
     [[], /Usage/],
-    [['analyse'], /unknown command "analyse"; did you mean analyze\?/],
-    [['analyze', '--log', 'x'], /unknown option --log; did you mean --logs\?/],
+    [['analyse'], /unknown command 'analyse' \(Did you mean analyze\?\)/],
+    [['analyze', '--log', 'x'], /unknown option '--log' \(Did you mean --logs\?\)/],
     [['analyze', '--logs', 'nothing-here.log'], /nothing-here\.log/],
     [['analyze', '--logs', PARTITION, '--since', 'noon'], /--since is not a valid time/],
     [['analyze', '--logs', PARTITION, '--fail-on', 'awful'], /--fail-on: unknown value "awful"/],
-    [['templates'], /no file given/],
+    [['templates'], /missing required argument 'FILE'/],
     [['analyze'], /no logs given\. Usage: dsdebug analyze --logs FOLDER/],
     [['query', '--text', 'x'], /no logs given/],
-    [['diff'], /no paths given/],
+    [['diff'], /missing required argument 'BAD'/],
     [['diff', PARTITION], /either .*--baseline.*--where/],
     [['trace'], /no logs given/],
-    [['check-history'], /exactly one history file/],
+    [['check-history'], /missing required argument 'FILE'/],
     [['trace', PARTITION], /No spans/],
     [['trace', PARTITION, '--visualize', 'tree', '--output', 'x.txt'], /must end in \.html or \.svg/],
   ])('refuses %j with status 2 and says why on stderr', async (args, message) => {

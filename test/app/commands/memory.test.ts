@@ -93,12 +93,12 @@ describe('dsdebug memory', () => {
   });
 
   it.each([
-    [['memory'], /needs a subcommand/],
-    [['memory', 'serach'], /did you mean search\?/],
-    [['memory', 'search', '--content', 'x'], /--content does not apply to memory search/],
-    [['memory', 'import'], /no file given/],
+    [['memory'], /Usage: dsdebug memory/],
+    [['memory', 'serach'], /Did you mean search\?/],
+    [['memory', 'search', '--content', 'x'], /unknown option '--content'.*Usage: dsdebug memory search/],
+    [['memory', 'import'], /missing required argument 'FILE'/],
     [['memory', 'import', 'nothing-here.jsonl'], /cannot read nothing-here\.jsonl/],
-    [['memory', 'create', 'bare', 'words'], /unexpected argument "bare"/],
+    [['memory', 'create', 'bare', 'words'], /too many arguments for 'create'/],
   ])('refuses %j with status 2', async (args, message) => {
     const { status, stdout, stderr } = await dsdebug(join(temporaryFolder(), 'm.db'), args);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });

@@ -1,25 +1,15 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
-import { defineCommand } from '../../../src/app/commands/define-command.ts';
-import { commandHelp } from '../../../src/app/commands/help.ts';
-import { parseArguments } from '../../../src/app/commands/parse-arguments.ts';
-import { runTool } from '../../../src/app/commands/run-tool.ts';
-import { toolOptions } from '../../../src/app/commands/tool-options.ts';
+import { toolCommand } from '../../../src/app/commands/tool-command.ts';
 import { defineTool, toolResult } from '../../../src/app/tools/define-tool.ts';
 import { TOOLS } from '../../../src/app/tools/index.ts';
 import { toJsonSchema } from '../../../src/app/tools/json-schema.ts';
 import { maxBytesParam, withoutDefaults } from '../../../src/common/arguments.ts';
 import { flag, flagsOf } from '../../../src/common/flags.ts';
 import { COMMAND_OF_TOOL, commandLine } from '../../../src/common/safety/command-line.ts';
+import { runWords } from './parse-words.ts';
 
-async function run(command, words) {
-  let printed = '';
-  const print = (text) => {
-    printed += text;
-  };
-  await command.run(parseArguments(words, command), { out: print, err: print });
-  return printed;
-}
+const run = async (command, words) => (await runWords(command, words)).printed;
 
 describe('an argument that is only in a schema', () => {
   const input = z.strictObject({
@@ -41,12 +31,10 @@ describe('an argument that is only in a schema', () => {
     input,
     handler: async (args) => ({ ...toolResult(args), page: () => JSON.stringify(args) }),
   });
-  const command = defineCommand({
+  const command = toolCommand(tool, {
     name: 'sample',
     summary: 'A sample',
     usage: '[options]',
-    options: toolOptions(tool),
-    run: (given, terminal) => runTool(tool, {}, given, terminal),
   });
   const received = async (...words) => JSON.parse(await run(command, words));
   const DEFAULTS = { min_count: 3, is_exact: false, merge: true, max_bytes: 16_000 };
@@ -62,17 +50,20 @@ describe('an argument that is only in a schema', () => {
   const WORDS =
     '--min-count 7 --order newest --hosts a,b --is-exact --merge false --dump d.txt --rule=x,y --rule=z';
 
-  it('has a flag and a line of help', () => {
-    expect(commandHelp(command).split('\n').slice(5, -2)).toEqual([
-      '  --min-count N      Fewest records (default: 3)',
-      '  --order ORDER      What comes first (oldest, newest)',
-      '  --hosts HOSTS,...  Only these hosts',
-      '  --is-exact         Match case',
-      '  --merge BOOLEAN    Merge files (default: true)',
-      '  --dump DUMP        Write a dump',
-      '  --rule TEXT        A rule (may be repeated)',
-      '  --max-bytes N      Size limit of the answer, up to 40000 (default: 16000)',
-    ]);
+  it('has a flag and a line of help', async () => {
+    const help = (await run(command, ['--help'])).replace(/\s+/g, ' ');
+    expect(help).toContain(
+      [
+        '--min-count <N> Fewest records (default: 3)',
+        '--order <ORDER> What comes first (oldest, newest)',
+        '--hosts <HOSTS,...> Only these hosts',
+        '--is-exact Match case',
+        '--merge <BOOLEAN> Merge files (default: true)',
+        '--dump <DUMP> Write a dump',
+        '--rule <TEXT> A rule (may be repeated)',
+        '--max-bytes <N> Size limit of the answer, up to 40000 (default: 16000)',
+      ].join(' '),
+    );
   });
 
   it('reaches the handler with its type, or as its default', async () => {
@@ -85,7 +76,7 @@ describe('an argument that is only in a schema', () => {
     expect(await run(command, ['--min-count', '0'])).toContain(
       '--min-count must be an integer of at least 1',
     );
-    expect(() => parseArguments(['--rules', 'x'], command)).toThrow('did you mean --rule?');
+    await expect(run(command, ['--rules', 'x'])).rejects.toThrow('Did you mean --rule?');
   });
 
   it('is repeated in a suggested command unless it has its default', () => {
@@ -138,6 +129,7 @@ const REQUIRED_WORDS = {
   'compare-state': ['a.log'],
   'check-history': ['a.log'],
   match: ['slow'],
+  update: ['mem-1'],
 };
 
 describe.each(TOOLS)('the command of $name', (tool) => {
@@ -154,7 +146,7 @@ describe.each(TOOLS)('the command of $name', (tool) => {
       SPECIAL_WORDS[`${tool.name}.${argument}`] ??
       SPECIAL_WORDS[argument] ??
       (type === 'boolean' ? [`--${option}`] : [`--${option}`, 'x']);
-    const required = argument.startsWith('path') ? [] : (REQUIRED_WORDS[name] ?? []);
+    const required = /^(?:paths?|id)$/.test(argument) ? [] : (REQUIRED_WORDS[verb[0] ?? name] ?? []);
     await run(await load(), [...verb, ...required, ...words]);
     expect(check.mock.lastCall[0]).toHaveProperty(argument, expect.anything());
   });
@@ -166,7 +158,9 @@ describe.each(TOOLS)('the command of $name', (tool) => {
 
   it('has help that names flags and commands, not arguments and tools', async () => {
     const names = TOOLS.flatMap((other) => [other.name, ...Object.keys(other.input.shape)]);
-    const lines = Object.values((await load()).options).map(({ help }) => help);
+    const command = await load();
+    const { options } = command.commands?.find((member) => member.name === verb[0]) ?? command;
+    const lines = Object.values(options).map(({ help }) => help);
     expect(lines).not.toContain('');
     const words = lines.join(' ').match(/\w+_\w+/g) ?? [];
     expect(words.filter((word) => names.includes(word))).toEqual([]);

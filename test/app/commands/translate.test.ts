@@ -1,11 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseArguments } from '../../../src/app/commands/parse-arguments.ts';
 import { command as query } from '../../../src/app/commands/query.ts';
 import { suggestedCommand } from '../../../src/app/commands/run-tool.ts';
 import { TOOLS } from '../../../src/app/tools/index.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { parseWords } from './parse-words.ts';
 
 const commandOf = (tool: string, args: Record<string, unknown>) =>
   suggestedCommand({ tool, arguments: args }, TOOLS, ['logs/', 'my logs']);
@@ -78,7 +78,7 @@ describe('a suggested call', () => {
     ]);
   });
 
-  it('passes any value through the shell and the option parser unchanged', () => {
+  it('passes any value through the shell and the option parser unchanged', async () => {
     const unit = fc.constantFrom(...'ah- \'"`$();&|<>*?~#!\\={}é', '--json', '$(echo no)');
     const values = fc.sample(fc.string({ unit, minLength: 1 }), { seed: 1, numRuns: 300 });
     const received = runInShell(
@@ -93,7 +93,7 @@ describe('a suggested call', () => {
     );
     expect(received).toHaveLength(values.length);
     for (const [i, value] of values.entries()) {
-      const input = parseArguments(received[i]?.slice(1) ?? [], query);
+      const input = await parseWords(query, received[i]?.slice(1) ?? []);
       expect(input.positionals).toEqual([/^-./.test(value) ? `./${value}` : value]);
       expect([input.text('text'), input.text('exclude'), input.text('around')]).toEqual([
         value,

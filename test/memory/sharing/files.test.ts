@@ -34,7 +34,7 @@ describe('sync', () => {
       stderr: expect.stringContaining('working memory'),
     });
     expect((await alice.run('sync', ID)).stderr).toContain('There is no memory');
-    expect((await alice.run('sync', '--tags', 'x')).stderr).toContain('does not apply');
+    expect((await alice.run('sync', '--tags', 'x')).stderr).toContain("unknown option '--tags'");
     expect(alice.files()).toHaveLength(4);
   });
 

@@ -7,7 +7,7 @@ import { describeEnding } from '../../../input/files/recording-manifest.ts';
 import { SUBFOLDERS } from '../../../input/recording/folders.ts';
 import type { Recorder } from '../../../input/recording/recorder.ts';
 import type { Terminal } from '../define-command.ts';
-import { parseArguments } from '../parse-arguments.ts';
+import { runProgram } from '../program.ts';
 
 /** The chance of passing all runs at the failure rate that is said to be ruled out. */
 const CHANCE = 0.05;
@@ -91,10 +91,7 @@ export class Repeats {
       const [bad, good] = [SUBFOLDERS.failed, SUBFOLDERS.passed].map((name) =>
         asOperand(join(this.#out, name)),
       );
-      await diff.run(
-        parseArguments([bad ?? '', '--baseline', good ?? '', '--unit', 'folder'], diff),
-        terminal,
-      );
+      await runProgram([diff], ['diff', bad ?? '', '--baseline', good ?? '', '--unit', 'folder'], terminal);
     }
     terminal.err(`Next: dsdebug analyze ${shellQuote(asOperand(failed[0]))}\n`);
   }

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { limitRequests, type OversizedRequest } from '../../../src/app/commands/stdio-server.ts';
+import { limitRequests, type OversizedRequest } from '../../src/app/service/request-limit.ts';
 
 const LIMIT = 3000;
 const BIG = 'é'.repeat(LIMIT);
