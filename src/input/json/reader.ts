@@ -17,8 +17,8 @@ import { allowsValue, decodeString, parseWord, ValueScanner } from './scan.ts';
 import { ELEMENT, type JsonFault, type JsonOptions, type JsonToken, type JsonVisitor } from './visitor.ts';
 
 /** An open object or array, or the level of documents. */
-interface Frame<Place> {
-  readonly parent: Frame<Place> | undefined;
+interface Nesting<Place> {
+  readonly parent: Nesting<Place> | undefined;
   readonly place: Place;
   readonly isArray: boolean;
   /** Whether it is an object or inside one. */
@@ -46,7 +46,7 @@ export class JsonReader<Place> {
   readonly #options: JsonOptions;
   readonly #buffer = new ChunkBuffer();
   readonly #value = new ValueScanner();
-  #frame: Frame<Place>;
+  #nesting: Nesting<Place>;
   /** The scan position in the buffer, and its line. */
   #at = 0;
   #line = 1;
@@ -64,7 +64,7 @@ export class JsonReader<Place> {
   constructor(visitor: JsonVisitor<Place>, options: JsonOptions) {
     this.#visitor = visitor;
     this.#options = options;
-    this.#frame = createFrame(undefined, visitor.root, true);
+    this.#nesting = createNesting(undefined, visitor.root, true);
   }
 
   /** During a call of the visitor: the line, from 1, on which the value, bracket or fault starts. */
@@ -99,7 +99,7 @@ export class JsonReader<Place> {
     else {
       // Even a valid number may have lost digits.
       if (this.#isInValue) this.#fault('scalar');
-      if (this.#frame.parent !== undefined) this.#fault('unclosed');
+      if (this.#nesting.parent !== undefined) this.#fault('unclosed');
     }
     this.#leaveAll();
   }
@@ -144,53 +144,55 @@ export class JsonReader<Place> {
       this.#at++;
       return;
     }
-    const frame = this.#frame;
+    const nesting = this.#nesting;
     this.#mark();
     this.#at++;
     if (byte === COMMA) {
-      if (frame.expected !== 'comma') this.#fault('punctuation');
-      frame.expected = frame.isArray ? 'value' : 'name';
-      if (!frame.isArray) frame.key = undefined;
+      if (nesting.expected !== 'comma') this.#fault('punctuation');
+      nesting.expected = nesting.isArray ? 'value' : 'name';
+      if (!nesting.isArray) nesting.key = undefined;
     } else if (byte === COLON) {
-      if (frame.expected !== 'colon') this.#fault('punctuation');
-      frame.expected = 'value';
+      if (nesting.expected !== 'colon') this.#fault('punctuation');
+      nesting.expected = 'value';
     } else if (byte === CLOSE_BRACE || byte === CLOSE_BRACKET) this.#close(byte === CLOSE_BRACKET);
     else if (byte < SPACE || isByteOrderMark(byte)) this.#fault('punctuation');
     else this.#begin(byte);
   }
 
   #close(isArray: boolean): void {
-    const frame = this.#frame;
+    const nesting = this.#nesting;
     // A damaged element may leave a brace behind, and the rest of its array can still be read.
-    if (frame.parent === undefined || (frame.isArray && !isArray)) {
+    if (nesting.parent === undefined || (nesting.isArray && !isArray)) {
       this.#fault('unmatched');
       return;
     }
-    if (isArray !== frame.isArray || (frame.expected !== 'comma' && !frame.isEmpty))
+    if (isArray !== nesting.isArray || (nesting.expected !== 'comma' && !nesting.isEmpty))
       this.#fault('punctuation');
-    this.#frame = frame.parent;
-    this.#visitor.leave(frame.place, true);
+    this.#nesting = nesting.parent;
+    this.#visitor.leave(nesting.place, true);
   }
 
   /** Starts a name or a value, given its first byte. */
   #begin(first: number): void {
-    const frame = this.#frame;
+    const nesting = this.#nesting;
     const isContainer = first === OPEN_BRACE || first === OPEN_BRACKET;
     const fits =
-      frame.key === undefined ? frame.expected === 'name' && first === QUOTE : frame.expected === 'value';
+      nesting.key === undefined
+        ? nesting.expected === 'name' && first === QUOTE
+        : nesting.expected === 'value';
     if (!fits) this.#fault('punctuation');
-    frame.isEmpty = false;
+    nesting.isEmpty = false;
     this.#isSkipped = false;
     if (isContainer) {
       // Without its name, no visitor can use the value.
-      if (frame.key === undefined) this.#fault('scalar');
-      frame.key ??= '';
+      if (nesting.key === undefined) this.#fault('scalar');
+      nesting.key ??= '';
       const isArray = first === OPEN_BRACKET;
-      this.#isSkipped = this.#visitor.skips?.(frame.place, frame.key, isArray) === true;
-      const place = this.#isSkipped ? undefined : this.#visitor.enter(frame.place, frame.key, isArray);
+      this.#isSkipped = this.#visitor.skips?.(nesting.place, nesting.key, isArray) === true;
+      const place = this.#isSkipped ? undefined : this.#visitor.enter(nesting.place, nesting.key, isArray);
       if (place !== undefined) {
-        passValue(frame);
-        this.#frame = createFrame(frame, place, isArray);
+        passValue(nesting);
+        this.#nesting = createNesting(nesting, place, isArray);
         return;
       }
     }
@@ -207,13 +209,13 @@ export class JsonReader<Place> {
   }
 
   #deliver(): void {
-    const frame = this.#frame;
+    const nesting = this.#nesting;
     if (this.#isSkipped) {
       this.#endValue();
-      passValue(frame);
+      passValue(nesting);
       return;
     }
-    const { key } = frame;
+    const { key } = nesting;
     const { bytes } = this.#buffer;
     const first = this.#start < 0 ? undefined : bytes[this.#start];
     const isContainer = first === undefined || first === OPEN_BRACE || first === OPEN_BRACKET;
@@ -227,18 +229,18 @@ export class JsonReader<Place> {
     this.#endValue();
     if (value === undefined) this.#fault(isContainer ? 'container' : 'scalar');
     if (key === undefined) {
-      if (first === QUOTE) frame.key = typeof value === 'string' ? value : '';
-      frame.expected = 'colon';
+      if (first === QUOTE) nesting.key = typeof value === 'string' ? value : '';
+      nesting.expected = 'colon';
       return;
     }
-    passValue(frame);
-    if (value !== undefined) this.#visitor.value(frame.place, key, value);
+    passValue(nesting);
+    if (value !== undefined) this.#visitor.value(nesting.place, key, value);
   }
 
   /** Handles a line feed, which is where a document may break off. Returns false if more bytes are needed. */
   #passLineFeed(bytes: Buffer): boolean {
     const breaksOff =
-      this.#isInValue || this.#frame.isInObject ? this.#breaksOffAt(bytes, this.#at + 1) : false;
+      this.#isInValue || this.#nesting.isInObject ? this.#breaksOffAt(bytes, this.#at + 1) : false;
     if (breaksOff === undefined) return false;
     if (breaksOff && !this.#isInDocument()) {
       this.#deliver();
@@ -262,7 +264,7 @@ export class JsonReader<Place> {
       if (next + START_BYTES > bytes.length && !this.#isEnded) return undefined;
       return documentStart.test(bytes.toString('latin1', next, next + START_BYTES));
     }
-    if (!this.#isInValue) return this.#frame.expected !== 'value';
+    if (!this.#isInValue) return this.#nesting.expected !== 'value';
     if (!allowsValue(bytes, next)) return true;
     this.#restart = { offset: this.#buffer.offset + next, line: this.#line + 1 };
     return false;
@@ -281,16 +283,16 @@ export class JsonReader<Place> {
 
   #leaveAll(): void {
     this.#endValue();
-    while (this.#frame.parent !== undefined) {
-      const { place, parent } = this.#frame;
-      this.#frame = parent;
+    while (this.#nesting.parent !== undefined) {
+      const { place, parent } = this.#nesting;
+      this.#nesting = parent;
       this.#visitor.leave(place, false);
     }
   }
 
   /** Whether more is open than arrays of documents. */
   #isInDocument(): boolean {
-    return this.#frame.isInObject || (this.#isInValue && this.#value.depth > 0);
+    return this.#nesting.isInObject || (this.#isInValue && this.#value.depth > 0);
   }
 
   #mark(): void {
@@ -304,11 +306,15 @@ export class JsonReader<Place> {
   }
 
   #fault(fault: JsonFault): void {
-    this.#visitor.fault(this.#frame.place, fault, this.#frame.expected);
+    this.#visitor.fault(this.#nesting.place, fault, this.#nesting.expected);
   }
 }
 
-function createFrame<Place>(parent: Frame<Place> | undefined, place: Place, isArray: boolean): Frame<Place> {
+function createNesting<Place>(
+  parent: Nesting<Place> | undefined,
+  place: Place,
+  isArray: boolean,
+): Nesting<Place> {
   return {
     parent,
     place,
@@ -320,8 +326,8 @@ function createFrame<Place>(parent: Frame<Place> | undefined, place: Place, isAr
   };
 }
 
-/** Moves a frame past one of its values. Documents need no commas between them. */
-function passValue<Place>(frame: Frame<Place>): void {
-  if (frame.parent !== undefined) frame.expected = 'comma';
-  if (!frame.isArray) frame.key = undefined;
+/** Moves a nesting past one of its values. Documents need no commas between them. */
+function passValue<Place>(nesting: Nesting<Place>): void {
+  if (nesting.parent !== undefined) nesting.expected = 'comma';
+  if (!nesting.isArray) nesting.key = undefined;
 }

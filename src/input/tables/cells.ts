@@ -38,7 +38,8 @@ function quotedCell(row: string, start: number, first: number, delimiter: string
   const close = closingQuote(row, first + 1);
   const end = close < 0 ? row.length : endAfterQuote(row, close, delimiter);
   if (end < 0) return undefined;
-  const value = row.slice(first + 1, close < 0 ? end : close).replaceAll('""', '"');
+  const inner = row.slice(first + 1, close < 0 ? end : close);
+  const value = inner.includes('"') ? inner.replaceAll('""', '"') : inner;
   return { start, end, value, padding: first - start, quoting: close < 0 ? 'open' : 'closed' };
 }
 

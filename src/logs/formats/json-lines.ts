@@ -1,5 +1,5 @@
 import { isObject, membersOf } from '../../common/json.ts';
-import { splitObjects } from '../../input/json/text.ts';
+import { splitObjects } from '../../input/json/locate.ts';
 import type { LogEvent } from '../event.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import {

@@ -4,11 +4,11 @@ import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { Series } from '../series.ts';
 import { summarizeHistograms } from './histograms.ts';
-import type { Draft } from './identity.ts';
+import type { SeriesDraft } from './identity.ts';
 import { formatLabels, isNodeName } from './labels.ts';
 import { quote } from './metrics-file.ts';
 import type { Origin } from './origins.ts';
-import { type Column, countConflicts, dropRepeats, joinColumns, spreadRepeats } from './points.ts';
+import { countConflicts, dropRepeats, joinPoints, type SortedPoints, spreadRepeats } from './points.ts';
 import type { Track } from './series-store.ts';
 import { withFirstStreams } from './streams.ts';
 import { baseUnit, convert, type Unit } from './units.ts';
@@ -20,8 +20,8 @@ const COARSE_SHARE = 0.2;
 const AGREEMENT = 0.9;
 const NAMES_SHOWN = 3;
 
-interface Part extends Track {
-  readonly column: Column;
+interface FinishedTrack extends Track {
+  readonly column: SortedPoints;
 }
 
 /** Reports a problem of a file. */
@@ -37,7 +37,7 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
     warn,
   );
   const nodes = findNodeOrigins(parts);
-  const fileNode = ({ origin, owner, identity }: Part): string | undefined =>
+  const fileNode = ({ origin, owner, identity }: FinishedTrack): string | undefined =>
     nodes.has(origin) && (owner.instance === undefined || identity.clock !== 'epoch')
       ? origin.name
       : undefined;
@@ -51,10 +51,10 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
   return toSeries(withImpliedZeros(summarized.filter(({ points }) => points > 0)));
 }
 
-const unitKey = ({ identity, unit }: Part): string => `${identity.metric}\n${unit?.base}`;
+const unitKey = ({ identity, unit }: FinishedTrack): string => `${identity.metric}\n${unit?.base}`;
 
 /** The base unit of each metric whose series have different units, so that its nodes can be compared. */
-function commonUnits(parts: readonly Part[]): Map<string, Unit> {
+function commonUnits(parts: readonly FinishedTrack[]): Map<string, Unit> {
   const units = new Map<string, Unit>();
   for (const [name, [first, ...others]] of groupBy(parts, unitKey)) {
     if (first?.unit && others.some(({ unit }) => unit?.factor !== first.unit?.factor))
@@ -75,7 +75,7 @@ function warnOfEmptyColumns(tracks: readonly Track[], warn: Warn): void {
   }
 }
 
-function withDistinctTimes(parts: readonly Part[], warn: Warn): Part[] {
+function withDistinctTimes(parts: readonly FinishedTrack[], warn: Warn): FinishedTrack[] {
   const coarse = new Set<string>();
   const conflicts = new Map<string, number>();
   for (const { column, file, identity } of parts) {
@@ -96,10 +96,10 @@ function withDistinctTimes(parts: readonly Part[], warn: Warn): Part[] {
 }
 
 /** The origins that stand for a node each: those that report the same series as another, for the same time. */
-function findNodeOrigins(parts: readonly Part[]): Set<Origin> {
+function findNodeOrigins(parts: readonly FinishedTrack[]): Set<Origin> {
   const nodes = new Set<Origin>();
-  const start = ({ column }: Part): number => column.times[0] ?? 0;
-  const end = ({ column }: Part): number => column.times.at(-1) ?? 0;
+  const start = ({ column }: FinishedTrack): number => column.times[0] ?? 0;
+  const end = ({ column }: FinishedTrack): number => column.times.at(-1) ?? 0;
   for (const same of groupBy(parts, ({ key }) => key).values()) {
     if (same.length < 2) continue;
     const [first, ...later] = same.toSorted((a, b) => start(a) - start(b));
@@ -116,7 +116,7 @@ function findNodeOrigins(parts: readonly Part[]): Set<Origin> {
 }
 
 /** Whether two columns cover much of the same time with different points. `b` does not start before `a`. */
-function disagree(a: Column, b: Column): boolean {
+function disagree(a: SortedPoints, b: SortedPoints): boolean {
   const endOfA = a.times.at(-1) ?? 0;
   let [at, overlapping, equal] = [0, 0, 0];
   for (; (b.times[overlapping] ?? Infinity) <= endOfA; overlapping++) {
@@ -127,7 +127,11 @@ function disagree(a: Column, b: Column): boolean {
   return overlapping * 2 >= Math.min(a.times.length, b.times.length) && equal < overlapping * AGREEMENT;
 }
 
-function join(first: Part, parts: readonly Part[], fileNode: string | undefined): Draft {
+function join(
+  first: FinishedTrack,
+  parts: readonly FinishedTrack[],
+  fileNode: string | undefined,
+): SeriesDraft {
   const { identity, owner, unit, file } = first;
   const columns = parts.map(({ column, unit: own }) => {
     if (unit === undefined || own?.base !== unit.base || own.factor === unit.factor) return column;
@@ -140,7 +144,7 @@ function join(first: Part, parts: readonly Part[], fileNode: string | undefined)
       thinned: thinned && { min: converted(thinned.min), max: converted(thinned.max) },
     };
   });
-  const column = dropRepeats(joinColumns(columns));
+  const column = dropRepeats(joinPoints(columns));
   const points = column.thinned
     ? sumBy(parts, (part) => part.points.present)
     : column.values.reduce((present, value) => present + Number(!Number.isNaN(value)), 0);
@@ -156,7 +160,7 @@ function join(first: Part, parts: readonly Part[], fileNode: string | undefined)
   };
 }
 
-function toSeries(drafts: readonly Draft[]): Series[] {
+function toSeries(drafts: readonly SeriesDraft[]): Series[] {
   const ids = uniqueIds(drafts);
   let shared: Float64Array = new Float64Array(0);
   return drafts.map((draft) => {
@@ -182,8 +186,8 @@ function toSeries(drafts: readonly Draft[]): Series[] {
 }
 
 /** Series with the same short id also show the labels in which they differ, and failing that a number. */
-function uniqueIds(drafts: readonly Draft[]): Map<Draft, string> {
-  const ids = new Map<Draft, string>();
+function uniqueIds(drafts: readonly SeriesDraft[]): Map<SeriesDraft, string> {
+  const ids = new Map<SeriesDraft, string>();
   const uses = new Map<string, number>();
   for (const same of groupBy(
     drafts,

@@ -1,6 +1,6 @@
 import { groupBy } from '../../common/collections.ts';
 import { movesOf } from '../signal.ts';
-import type { Draft, Identity } from './identity.ts';
+import type { SeriesDraft, SeriesIdentity } from './identity.ts';
 import { formatLabels, type Labels } from './labels.ts';
 import { unitOfName } from './units.ts';
 
@@ -14,13 +14,13 @@ export const STATISTICS = ['p50', 'p95', 'p99', 'mean'] as const;
 /** Undeclared buckets are counters if their total falls at no more than this share of the points. */
 const RESET_SHARE = 0.1;
 
-interface Part {
+interface HistogramPart {
   family: string;
   role: 'bucket' | 'sum' | 'count';
 }
 
 /** The histogram or summary that a series may be a part of. */
-export function histogramPart({ metric, labels }: Identity): Part | undefined {
+export function histogramPart({ metric, labels }: SeriesIdentity): HistogramPart | undefined {
   if (!Number.isNaN(upperBound(labels))) return { family: metric.replace(/_bucket$/, ''), role: 'bucket' };
   if (metric.endsWith('_sum')) return { family: metric.slice(0, -4), role: 'sum' };
   return metric.endsWith('_count') ? { family: metric.slice(0, -6), role: 'count' } : undefined;
@@ -39,7 +39,7 @@ function withoutBound(labels: Labels): Labels {
  * Replaces the buckets of each histogram by its quantiles per interval, and the sum of a histogram or summary by the
  * mean per interval. The count stays.
  */
-export function summarizeHistograms(drafts: readonly Draft[]): Draft[] {
+export function summarizeHistograms(drafts: readonly SeriesDraft[]): SeriesDraft[] {
   const families = groupBy(drafts, (draft) => {
     const part = histogramPart(draft);
     if (part === undefined) return draft;
@@ -47,8 +47,8 @@ export function summarizeHistograms(drafts: readonly Draft[]): Draft[] {
   });
   return [...families.values()].map(withTrueKind).flatMap((members) => {
     if (members.length === 1) return members;
-    const withRole = (role: Part['role']): Draft[] =>
-      members.filter((one) => histogramPart(one)?.role === role);
+    const withRole = (role: HistogramPart['role']): SeriesDraft[] =>
+      members.filter((member) => histogramPart(member)?.role === role);
     const buckets = withRole('bucket').sort((a, b) => upperBound(a.labels) - upperBound(b.labels));
     const [[sum], [count]] = [withRole('sum'), withRole('count')];
     const hasBuckets = buckets.length > 1;
@@ -63,13 +63,15 @@ export function summarizeHistograms(drafts: readonly Draft[]): Draft[] {
 }
 
 /** Some exporters send the count of each interval as if it were cumulative. It then falls about as often as it rises. */
-function withTrueKind(members: Draft[]): Draft[] {
-  const count = members.find((one) => one.kind === 'counter' && histogramPart(one)?.role === 'count');
+function withTrueKind(members: SeriesDraft[]): SeriesDraft[] {
+  const count = members.find(
+    (member) => member.kind === 'counter' && histogramPart(member)?.role === 'count',
+  );
   const { rises, falls } = movesOf(count?.values ?? []);
-  return falls >= 3 && falls > rises / 2 ? members.map((one) => ({ ...one, kind: 'delta' })) : members;
+  return falls >= 3 && falls > rises / 2 ? members.map((member) => ({ ...member, kind: 'delta' })) : members;
 }
 
-function quantiles(buckets: readonly Draft[]): Draft[] {
+function quantiles(buckets: readonly SeriesDraft[]): SeriesDraft[] {
   const total = buckets.at(-1);
   if (total === undefined) return [];
   const bounds = buckets.map(({ labels }) => upperBound(labels));
@@ -84,7 +86,7 @@ function quantiles(buckets: readonly Draft[]): Draft[] {
   });
 }
 
-function mean(sum: Draft, count: Draft): Draft {
+function mean(sum: SeriesDraft, count: SeriesDraft): SeriesDraft {
   const { times, amounts } = perInterval([sum, count], count);
   const values = times.map((_, i) => {
     const events = amounts[1]?.[i] ?? 0;
@@ -93,7 +95,12 @@ function mean(sum: Draft, count: Draft): Draft {
   return derive(sum, 'mean', times, values);
 }
 
-function derive(from: Draft, statistic: string, times: Float64Array, values: Float64Array): Draft {
+function derive(
+  from: SeriesDraft,
+  statistic: string,
+  times: Float64Array,
+  values: Float64Array,
+): SeriesDraft {
   const family = histogramPart(from)?.family ?? from.metric;
   return {
     ...from,
@@ -115,8 +122,8 @@ function derive(from: Draft, statistic: string, times: Float64Array, values: Flo
  * reset, the new values are the gain.
  */
 function perInterval(
-  parts: readonly Draft[],
-  total: Draft,
+  parts: readonly SeriesDraft[],
+  total: SeriesDraft,
 ): { times: Float64Array; amounts: Float64Array[] } {
   const aligned = parts.map((part) => valuesAt(part, total.times));
   if (!isCumulative(total)) return { times: total.times, amounts: aligned };
@@ -134,7 +141,7 @@ function perInterval(
   return { times, amounts };
 }
 
-function isCumulative({ kind, values }: Draft): boolean {
+function isCumulative({ kind, values }: SeriesDraft): boolean {
   if (values.length < 2 || kind === 'delta' || kind === 'gauge') return false;
   if (kind === 'counter') return true;
   const { rises, falls } = movesOf(values);
@@ -142,7 +149,7 @@ function isCumulative({ kind, values }: Draft): boolean {
 }
 
 /** NaN where the series has no point. */
-function valuesAt({ times, values }: Draft, wanted: Float64Array): Float64Array {
+function valuesAt({ times, values }: SeriesDraft, wanted: Float64Array): Float64Array {
   let at = 0;
   return wanted.map((time) => {
     while ((times[at] ?? Infinity) < time) at++;

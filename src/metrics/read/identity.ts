@@ -1,10 +1,10 @@
 import type { Series } from '../series.ts';
 import type { Labels } from './labels.ts';
-import type { Column } from './points.ts';
+import type { SortedPoints } from './points.ts';
 import type { Unit } from './units.ts';
 
 /** What a reader knows about a series besides its points. Its id is `prefix`, `metric` and `shown`. */
-export interface Identity {
+export interface SeriesIdentity {
   readonly metric: string;
   readonly labels: Labels;
   /** The owner and a colon or the separator that its column has, or empty. */
@@ -19,7 +19,7 @@ export interface Identity {
 }
 
 /** A complete series that has no id yet. */
-export interface Draft extends Identity, Column {
+export interface SeriesDraft extends SeriesIdentity, SortedPoints {
   readonly node: string | undefined;
   readonly group: string | undefined;
   readonly file: string;

@@ -34,12 +34,10 @@ export async function readJson(input: MetricsFile, format: JsonFormat): Promise<
   );
   const isComplete = await input.readChunks((chunk) => reader.push(chunk));
   reader.end();
-  if (broken > 0 && isComplete) {
-    input.warn(
+  if (broken > 0 && isComplete)
+    input.lack(
       `skipped ${counted(broken, 'part')} of the JSON: cut off, malformed or over ${MAX_VALUE_MB} MB`,
     );
-    input.run.isPartial = true;
-  }
   format.end();
 }
 

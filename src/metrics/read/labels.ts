@@ -27,20 +27,11 @@ export function normalKey(name: string): string {
 }
 
 const OWNER_KEYS = [...NODE_KEYS, ...GROUP_KEYS];
-const RANKED = { count: 1_000, chars: 100 };
-/** A cache, because all series of a resource have the same label names. */
-const ranks = new Map<string, number>();
 
 /** The position in `OWNER_KEYS` of the pattern that a name matches, or -1. */
 function ownerRank(name: string): number {
-  let rank = ranks.get(name);
-  if (rank === undefined) {
-    const key = normalKey(name);
-    rank = OWNER_KEYS.findIndex((pattern) => pattern.test(key));
-    // A copy, since a slice of the input would keep its whole chunk in memory.
-    if (ranks.size < RANKED.count && name.length <= RANKED.chars) ranks.set(structuredClone(name), rank);
-  }
-  return rank;
+  const key = normalKey(name);
+  return OWNER_KEYS.findIndex((pattern) => pattern.test(key));
 }
 
 /** Whether a label or column of this name says whose a series is. */

@@ -3,7 +3,7 @@ import { keepStart } from '../../common/shorten.ts';
 import { type LineReceiver, LineSplitter } from '../../input/files/line-splitter.ts';
 import { type ReadBytesOptions, readText } from '../../input/files/read-bytes.ts';
 import type { LogFile } from '../../logs/event.ts';
-import type { Identity } from './identity.ts';
+import type { SeriesIdentity } from './identity.ts';
 import type { Origin } from './origins.ts';
 import type { SeriesStore, Track } from './series-store.ts';
 
@@ -12,7 +12,7 @@ const MAX_LINE_BYTES = 16 * 1024 * 1024;
 const MAX_EXAMPLE_CHARS = 40;
 
 /** What the files of one call share. */
-export interface Run {
+export interface MetricsLoad {
   readonly mayBeMixed?: boolean | undefined;
   readonly store: SeriesStore;
   readonly timezone: string;
@@ -31,25 +31,31 @@ export interface Run {
 export class MetricsFile {
   readonly file: LogFile;
   readonly origin: Origin;
-  readonly run: Run;
+  readonly load: MetricsLoad;
   /** Whether a reader found a series, selected or not. */
   hasSeries = false;
   readonly #tallies = new Map<string, { count: number; noun: string; line: number; example: string }>();
 
-  constructor(file: LogFile, origin: Origin, run: Run) {
+  constructor(file: LogFile, origin: Origin, load: MetricsLoad) {
     this.file = file;
     this.origin = origin;
-    this.run = run;
+    this.load = load;
   }
 
   /** See `SeriesStore.open`. */
-  open(identity: Identity): Track | undefined {
+  open(identity: SeriesIdentity): Track | undefined {
     this.hasSeries = true;
-    return this.run.store.open(identity, this.origin, this.file.name);
+    return this.load.store.open(identity, this.origin, this.file.name);
   }
 
   warn(problem: string): void {
-    this.run.warn(problem, this.file.name);
+    this.load.warn(problem, this.file.name);
+  }
+
+  /** Warns that some of the input was not read, which makes the result partial. */
+  lack(problem: string): void {
+    this.warn(problem);
+    this.load.isPartial = true;
   }
 
   /** Counts a recurring problem, for one warning with its first example. */
@@ -70,16 +76,14 @@ export class MetricsFile {
 
   /** Reads the text with progress, until the deadline. Returns whether it reached the end. */
   async readChunks(onChunk: (chunk: Buffer) => void): Promise<boolean> {
-    const { signal, deadlineMs, onBytes } = this.run;
+    const { signal, deadlineMs, onBytes } = this.load;
     const sink = (chunk: Buffer): boolean => {
       onChunk(chunk);
       return true;
     };
     const problem = await readText(this.file, sink, { ...(signal && { signal }), deadlineMs, onBytes });
-    if (problem === undefined) return true;
-    this.warn(problem);
-    this.run.isPartial = true;
-    return false;
+    if (problem !== undefined) this.lack(problem);
+    return problem === undefined;
   }
 
   /** Like `readChunks`, by lines. `isUnterminated` marks a last line without a line ending, which may be cut off. */
@@ -96,7 +100,7 @@ export class MetricsFile {
     onLine: LineReceiver,
     limits: Pick<ReadBytesOptions, 'deadlineMs'> = {},
   ): Promise<boolean> {
-    const { signal, deadlineMs } = this.run;
+    const { signal, deadlineMs } = this.load;
     const splitter = new LineSplitter(onLine, MAX_LINE_BYTES);
     let isWanted = true;
     const sink = (chunk: Buffer): boolean => {

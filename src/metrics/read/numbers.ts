@@ -1,4 +1,3 @@
-import { DOT, MINUS } from '../../common/chars.ts';
 import { parseDurationMs } from '../../common/quantity.ts';
 import { type DecimalMark, readDigits } from '../../input/tables/numbers.ts';
 import { knownUnit, parseUnit, type Unit } from './units.ts';
@@ -11,26 +10,9 @@ const NUMBER = /^([+-]?)[$€£]?(\d+(?:[.,' ]\d+)*\.?|[.,]\d+)(e[+-]?\d+)?/i;
 const MAX_CELL_CHARS = 64;
 const MAX_CACHED_UNITS = 256;
 
-const ZERO = 48;
-/** Up to this many digits, the integer and the power of ten are exact, and so is their rounded quotient. */
-const EXACT_DIGITS = 15;
-
-/** Like `Number` on a part of a text, but several times faster for short decimals, and NaN for an empty part. */
-export function plainNumber(text: string, from: number = 0, to: number = text.length): number {
-  const start = text.charCodeAt(from) === MINUS ? from + 1 : from;
-  let digits = 0;
-  let scale = 0;
-  let at = start;
-  for (; at < to && at - start < EXACT_DIGITS; at++) {
-    const digit = text.charCodeAt(at) - ZERO;
-    if (digit >= 0 && digit <= 9) {
-      digits = digits * 10 + digit;
-      scale *= 10;
-    } else if (digit === DOT - ZERO && scale === 0 && at > start) scale = 1;
-    else break;
-  }
-  if (at < to) return Number(text.slice(from, to));
-  return at > start ? (start > from ? -digits : digits) / (scale || 1) : Number.NaN;
+/** Like `Number`, but NaN for an empty text. */
+export function plainNumber(text: string): number {
+  return text === '' ? Number.NaN : Number(text);
 }
 
 /** Whether a trimmed cell says that there is no value. */
@@ -83,9 +65,9 @@ export class NumberReader {
 
 const probe = new NumberReader();
 
-/** The parts of `320MiB / 2GiB` or `2|0`. Around a slash without blanks both need a unit, since `1/3` may be a date or a fraction. */
+/** The parts of `320MiB / 2GiB`. Around a slash without blanks both need a unit, since `1/3` may be a date or a fraction. */
 export function splitPair(cell: string): string[] | undefined {
-  if (!cell.includes('/')) return /^(\d{1,20})\|(\d{1,20})$/.exec(cell)?.slice(1);
+  if (!cell.includes('/')) return undefined;
   const isSpaced = cell.includes(' / ');
   const parts = cell.split(isSpaced ? ' / ' : '/', 3);
   const isPart = (part: string): boolean =>

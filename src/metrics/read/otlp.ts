@@ -1,4 +1,4 @@
-import { distinct, memoizeWeakly } from '../../common/collections.ts';
+import { distinct, memoize, memoizeWeakly } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { elementsOf, type JsonObject, membersOf } from '../../common/json.ts';
 import { listAndCount } from '../../common/shorten.ts';
@@ -6,7 +6,7 @@ import { UserError } from '../../common/user-error.ts';
 import type { Series } from '../series.ts';
 import { type JsonFormat, numberOf } from './json.ts';
 import { formatLabels, isOwnerKey, type Labels, ownerOf } from './labels.ts';
-import { type MetricsFile, NameCache, type Run } from './metrics-file.ts';
+import { type MetricsFile, type MetricsLoad, NameCache } from './metrics-file.ts';
 import type { Track } from './series-store.ts';
 import { ExportGauges, MAX_STREAMS, STREAM, Streams } from './streams.ts';
 import { parseUnit } from './units.ts';
@@ -32,13 +32,13 @@ const LISTS = new Map([
 type Tracks = Map<string, Track | undefined>;
 
 /** Streams go on from one file to the next. */
-const streamsOf = memoizeWeakly((_run: Run) => new NameCache<Streams>());
+const streamsOf = memoizeWeakly((_load: MetricsLoad) => new NameCache<Streams>());
 
 /** Reads OTLP metrics in their JSON encoding. Keys may be in camel case or snake case. */
 export class OtlpExport implements JsonFormat {
   readonly #input: MetricsFile;
   readonly #tracks = new NameCache<Tracks>();
-  readonly #streams = new Map<Streams, Written>();
+  readonly #streams = new Map<Streams, ExportedSeries>();
   readonly #backlog = { points: 0 };
   #gauges = new ExportGauges(this.#backlog);
   #resource: Labels | undefined;
@@ -83,15 +83,14 @@ export class OtlpExport implements JsonFormat {
       streams.flush(this.#backlog);
       if (!streams.areMixed) continue;
       for (const track of this.#tracks.get(key)?.values() ?? [])
-        if (track) this.#input.run.store.remove(track);
+        if (track) this.#input.load.store.remove(track);
       mixed.push(name);
     }
-    if (mixed.length > 0) {
-      this.#input.warn(
+    if (mixed.length > 0)
+      this.#input.lack(
         `left out ${listAndCount(distinct(mixed), NAMES_SHOWN)}: processes with one resource and start time write different totals; give each a service.instance.id after the fork`,
       );
-      this.#input.run.isPartial = true;
-    }
+
     if (!this.#input.hasSeries) throw new UserError('the OTLP export has no data points');
   }
 
@@ -105,7 +104,7 @@ export class OtlpExport implements JsonFormat {
 
   #readMetric(metric: JsonObject): void {
     const { name } = metric;
-    const type = TYPES.find((one) => field(metric, one) !== undefined);
+    const type = TYPES.find((key) => field(metric, key) !== undefined);
     if (typeof name !== 'string' || type === undefined) return;
     const data = membersOf(field(metric, type));
     const temporality = field(data, 'aggregationTemporality');
@@ -124,7 +123,7 @@ export class OtlpExport implements JsonFormat {
         if (type === 'gauge' || type === 'sum')
           add('', kind, numberOf(field(point, 'asDouble') ?? field(point, 'asInt')));
         else readDistribution(point, kind, add);
-        this.#input.run.store.enforceBudget();
+        this.#input.load.store.enforceBudget();
       };
       const streams = startMs > 0 ? this.#streamsOf(series) : undefined;
       if (streams === undefined) this.#gauges.add(write);
@@ -138,21 +137,20 @@ export class OtlpExport implements JsonFormat {
     }
   }
 
-  #streamsOf(series: Written): Streams | undefined {
+  #streamsOf(series: ExportedSeries): Streams | undefined {
     const key = this.#originKey + series.key;
-    const known = streamsOf(this.#input.run);
+    const known = streamsOf(this.#input.load);
     const streams = known.get(key) ?? (known.isFull ? undefined : known.set(key, new Streams()));
     if (streams !== undefined) this.#streams.set(streams, series);
     return streams;
   }
 
-  #adder({ key, name, unitText, resource, attributes }: Written, stream: number, timeMs: number): Add {
+  #adder({ key, name, unitText, resource, attributes }: ExportedSeries, stream: number, timeMs: number): Add {
     if (stream >= MAX_STREAMS) {
-      if (!this.#input.run.isPartial)
-        this.#input.warn(
-          `only ${MAX_STREAMS} processes of a series were read; give each a service.instance.id`,
-        );
-      this.#input.run.isPartial = true;
+      this.#input.lack(
+        `only ${MAX_STREAMS} processes of a series were read; give each a service.instance.id`,
+      );
+
       return () => {};
     }
     const tracks = this.#tracks.get(key) ?? this.#tracks.set(key, new Map());
@@ -173,13 +171,13 @@ export class OtlpExport implements JsonFormat {
         );
       }
       const track = tracks.get(part);
-      if (track !== undefined) this.#input.run.store.add(track, timeMs, value);
+      if (track !== undefined) this.#input.load.store.add(track, timeMs, value);
     };
   }
 }
 
 /** A series as the export names it. */
-interface Written {
+interface ExportedSeries {
   readonly key: string;
   readonly name: string;
   readonly unitText: unknown;
@@ -231,16 +229,11 @@ function exponentialBuckets(point: JsonObject, count: number): Map<number, numbe
   return upTo.set(Infinity, count);
 }
 
-const snakeCase = new Map<string, string>();
+const snakeCase = memoize((name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));
 
+/** A member by its name in camel case or snake case. */
 function field(members: JsonObject, name: string): unknown {
-  if (members[name] !== undefined) return members[name];
-  if (!snakeCase.has(name))
-    snakeCase.set(
-      name,
-      name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
-    );
-  return members[snakeCase.get(name) ?? name];
+  return members[name] ?? members[snakeCase(name)];
 }
 
 /** The attributes that have a string, number or boolean. */

@@ -7,14 +7,14 @@ const GROWTH = 1.5;
 const COUNTER_FALL_SHARE = 0.001;
 
 /** The points of a series in time order. */
-export interface Column {
+export interface SortedPoints {
   times: Float64Array;
   values: Float64Array;
   thinned: Thinned | undefined;
 }
 
 /** What the first entries of a buffer stand for. Later entries are single points. */
-interface Runs extends Thinned {
+interface MergedPoints extends Thinned {
   readonly weights: Uint32Array;
 }
 
@@ -27,7 +27,7 @@ export class PointBuffer {
   present = 0;
   #times: Float64Array = new Float64Array(INITIAL_CAPACITY);
   #values: Float64Array = new Float64Array(INITIAL_CAPACITY);
-  #runs: Runs | undefined;
+  #runs: MergedPoints | undefined;
   #stride = 1;
   #falls = 0;
   /** Steps back in time since the last sort. */
@@ -99,7 +99,7 @@ export class PointBuffer {
   }
 
   /** The points in time order; times may repeat. If the buffer was ever thinned, call `thin` first. */
-  finish(): Column {
+  finish(): SortedPoints {
     this.#sort();
     return {
       times: this.#times.subarray(0, this.length),
@@ -134,7 +134,7 @@ export class PointBuffer {
   }
 }
 
-function emptyRuns(length: number): Runs {
+function emptyRuns(length: number): MergedPoints {
   return { min: new Float64Array(length), max: new Float64Array(length), weights: new Uint32Array(length) };
 }
 
@@ -160,11 +160,11 @@ function gather(order: Uint32Array, valueAt: (index: number) => number | undefin
 }
 
 /** Joins the parts of one series. */
-export function joinColumns(parts: readonly Column[]): Column {
+export function joinPoints(parts: readonly SortedPoints[]): SortedPoints {
   const [first] = parts;
   if (first !== undefined && parts.length === 1) return first;
   const order = timeOrder(concatenate(parts.map(({ times }) => times)));
-  const sorted = (arrayOf: (part: Column) => Float64Array): Float64Array => {
+  const sorted = (arrayOf: (part: SortedPoints) => Float64Array): Float64Array => {
     const all = concatenate(parts.map(arrayOf));
     return gather(order, (i) => all[i]);
   };
@@ -181,7 +181,7 @@ export function joinColumns(parts: readonly Column[]): Column {
 }
 
 /** The number of points that have the time of their predecessor and another value. */
-export function countConflicts({ times, values }: Column): number {
+export function countConflicts({ times, values }: SortedPoints): number {
   let conflicts = 0;
   for (let i = 1; i < times.length; i++) {
     if (times[i] === times[i - 1] && Math.abs((values[i] ?? 0) - (values[i - 1] ?? 0)) > 0) conflicts++;
@@ -190,7 +190,7 @@ export function countConflicts({ times, values }: Column): number {
 }
 
 /** Keeps the last value of each time. Changes the arrays of its argument. */
-export function dropRepeats({ times, values, thinned }: Column): Column {
+export function dropRepeats({ times, values, thinned }: SortedPoints): SortedPoints {
   let last = -1;
   for (let i = 0; i < times.length; i++) {
     const isRepeat = last >= 0 && times[i] === times[last];
@@ -212,7 +212,7 @@ export function dropRepeats({ times, values, thinned }: Column): Column {
 }
 
 /** Spaces points with equal times evenly over the shortest interval of the series. Changes its argument. */
-export function spreadRepeats(column: Column): Column {
+export function spreadRepeats(column: SortedPoints): SortedPoints {
   const { times } = column;
   let interval = Infinity;
   for (let i = 1; i < times.length; i++) {

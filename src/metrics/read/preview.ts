@@ -1,6 +1,6 @@
 import { soleTime } from './printed/line-times.ts';
 import { PrintedReader } from './printed/printed-reader.ts';
-import type { RowSink, Table } from './row-sink.ts';
+import type { RowShape, RowSink } from './row-sink.ts';
 import { JsonDocuments } from './shapes/documents.ts';
 
 const JSON_START = /^\s*(?:\[\s*){0,2}\{\s*"|^\s*\[\s*\[/;
@@ -10,7 +10,7 @@ const LINES_BEFORE_ROWS = 20;
 
 /** What the general readers find in the start of a file. */
 export class Preview implements RowSink {
-  readonly rows: { table: Table; time: string; cells: readonly string[] }[] = [];
+  readonly rows: { table: RowShape; time: string; cells: readonly string[] }[] = [];
   readonly skipped: string[] = [];
   /** Undefined for other text, such as CSV or a log. */
   readonly kind: 'json' | 'printed' | undefined;
@@ -40,7 +40,7 @@ export class Preview implements RowSink {
     this.kind = !isDelimited && this.rows.length > this.skipped.length ? 'printed' : undefined;
   }
 
-  row(table: Table, time: string, cells: readonly string[]): void {
+  row(table: RowShape, time: string, cells: readonly string[]): void {
     this.rows.push({ table, time, cells });
   }
 

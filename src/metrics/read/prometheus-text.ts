@@ -3,7 +3,7 @@ import { fileTail } from '../../logs/formats/probe/file-ends.ts';
 import { epochToMs } from '../../logs/times/epoch.ts';
 import { TimestampParser } from '../../logs/times/timestamp-parser.ts';
 import type { Series } from '../series.ts';
-import type { Identity } from './identity.ts';
+import type { SeriesIdentity } from './identity.ts';
 import { parseSelector } from './labels.ts';
 import { type MetricsFile, NameCache } from './metrics-file.ts';
 import { plainNumber } from './numbers.ts';
@@ -19,11 +19,8 @@ const SPECIAL_VALUE = /^[+-]?(?:nan|inf(?:inity)?)$/i;
 const MIN_SCRAPE_INTERVAL_MS = 900;
 const MAX_FAMILIES = 100_000;
 
-/** A series name as written. */
-interface Entry {
-  readonly text: string;
-  /** The name that followed last time. Trying it first saves most scans and lookups. */
-  next: Entry | undefined;
+/** What a series name, as it is written, stands for. */
+interface ScrapedName {
   clock: Series['clock'];
   track: Track | undefined;
   /** The scrape in which it last occurred without a timestamp. */
@@ -34,7 +31,7 @@ interface Entry {
 interface Scrapes {
   count: number;
   hasModificationTimes: boolean;
-  readonly entries: NameCache<Entry>;
+  readonly entries: NameCache<ScrapedName>;
   readonly types: Map<string, string>;
   readonly units: Map<string, string>;
 }
@@ -61,7 +58,7 @@ function scrapesOf(origin: Origin): Scrapes {
       files.every(
         (file, i) => file.modifiedMs - (files[i - 1]?.modifiedMs ?? -Infinity) >= MIN_SCRAPE_INTERVAL_MS,
       ),
-    entries: new NameCache<Entry>(),
+    entries: new NameCache<ScrapedName>(),
     types: new Map(),
     units: new Map(),
   };
@@ -77,17 +74,17 @@ class ExpositionReader {
   #scrapeMs: number | undefined;
   #timeSource: 'name' | 'modification' | 'comment' | 'sample' | undefined;
   #isOpenMetrics: boolean | undefined;
-  #last: Entry | undefined;
+
   #hadTimestamp = false;
   #isTimeExplained = false;
 
   constructor(input: MetricsFile) {
-    const { file, origin, run } = input;
+    const { file, origin, load } = input;
     this.#input = input;
     this.#scrapes = scrapesOf(origin);
     this.#scrapes.count++;
-    this.#timestamps = new TimestampParser({ timezone: run.timezone, latestMs: file.modifiedMs });
-    this.#scrapeMs = timeInName(file.name, run.timezone);
+    this.#timestamps = new TimestampParser({ timezone: load.timezone, latestMs: file.modifiedMs });
+    this.#scrapeMs = timeInName(file.name, load.timezone);
     if (this.#scrapeMs !== undefined) this.#timeSource = 'name';
     else if (this.#scrapes.hasModificationTimes)
       [this.#scrapeMs, this.#timeSource] = [file.modifiedMs, 'modification'];
@@ -121,33 +118,29 @@ class ExpositionReader {
 
   /** False if the line is not a sample. */
   #readSample(text: string, isUnterminated: boolean): boolean {
-    const guess = this.#last?.next;
-    const isGuessed = guess !== undefined && startsWithName(text, guess.text);
-    const nameEnd = isGuessed ? guess.text.length : endOfName(text);
+    const nameEnd = endOfName(text);
     const valueStart = skipSpaces(text, nameEnd);
     const valueEnd = endOfWord(text, valueStart);
-    const value = plainNumber(text, valueStart, valueEnd);
+    const value = plainNumber(text.slice(valueStart, valueEnd));
     if (Number.isNaN(value) && !SPECIAL_VALUE.test(text.slice(valueStart, valueEnd))) return false;
     const stampStart = skipSpaces(text, valueEnd);
     // An exemplar follows a hash.
     const hasStamp = stampStart < text.length && text.charCodeAt(stampStart) !== HASH;
-    const stamp = hasStamp ? plainNumber(text, stampStart, endOfWord(text, stampStart)) : 0;
+    const stamp = hasStamp ? plainNumber(text.slice(stampStart, endOfWord(text, stampStart))) : 0;
     if (!Number.isFinite(stamp)) return false;
     const epochMs = hasStamp ? epochToMs(stamp) : this.#scrapeMs;
     const isCut = isUnterminated && this.#hadTimestamp && (!hasStamp || epochMs === undefined);
     if (isCut) return false;
     const clock = epochMs !== undefined ? 'epoch' : hasStamp ? 'elapsed' : 'rows';
-    const entry = isGuessed && guess.clock === clock ? guess : this.#entryOf(text.slice(0, nameEnd), clock);
+    const entry = this.#entryOf(text.slice(0, nameEnd), clock);
     if (entry === undefined) return false;
-    if (this.#last !== undefined && !this.#scrapes.entries.isFull) this.#last.next = entry;
-    this.#last = entry;
     this.#hadTimestamp = hasStamp && clock === 'epoch';
     if (!hasStamp) this.#countScrape(entry);
     else if (epochMs !== undefined && (this.#timeSource ?? 'sample') === 'sample') {
       this.#scrapeMs = epochMs;
       this.#timeSource = 'sample';
     }
-    const { store } = this.#input.run;
+    const { store } = this.#input.load;
     this.#input.hasSeries = true;
     if (entry.track === undefined) return true;
     store.add(entry.track, epochMs ?? (hasStamp ? this.#elapsedMs(stamp) : this.#scrapes.count), value);
@@ -156,7 +149,7 @@ class ExpositionReader {
   }
 
   /** A series that occurs again starts the next scrape. */
-  #countScrape(entry: Entry): void {
+  #countScrape(entry: ScrapedName): void {
     if (entry.scrape === this.#scrapes.count) this.#scrapes.count++;
     entry.scrape = this.#scrapes.count;
     if (this.#isTimeExplained) return;
@@ -176,7 +169,7 @@ class ExpositionReader {
   }
 
   /** Undefined if the name is malformed. */
-  #entryOf(text: string, clock: Series['clock']): Entry | undefined {
+  #entryOf(text: string, clock: Series['clock']): ScrapedName | undefined {
     const { entries } = this.#scrapes;
     const known = entries.get(text);
     if (known?.clock === clock) return known;
@@ -184,11 +177,15 @@ class ExpositionReader {
     if (!METRIC_NAME.test(name) && !(text.startsWith('{') && name !== '' && name !== text)) return undefined;
     const identity = this.#describe(name, labels, clock);
     const track = identity && this.#input.open(identity);
-    return entries.set(text, { text: structuredClone(text), next: undefined, clock, track, scrape: 0 });
+    return entries.set(text, { clock, track, scrape: 0 });
   }
 
   /** Undefined for the creation time of a counter, which measures nothing. */
-  #describe(metric: string, labels: Identity['labels'], clock: Series['clock']): Identity | undefined {
+  #describe(
+    metric: string,
+    labels: SeriesIdentity['labels'],
+    clock: Series['clock'],
+  ): SeriesIdentity | undefined {
     const { types, units } = this.#scrapes;
     const family = types.has(metric) ? metric : metric.replace(SUFFIX, '');
     const type = types.get(family);
@@ -203,15 +200,6 @@ class ExpositionReader {
       : (parseUnit(units.get(family) ?? '') ?? unitOfName(metric));
     return { metric, labels, prefix: '', shown: labels, kind, unit, clock };
   }
-}
-
-function startsWithName(text: string, name: string): boolean {
-  const { length } = name;
-  return (
-    text.charCodeAt(length) === SPACE &&
-    text.charCodeAt(length + 1) !== OPEN_BRACE &&
-    text.slice(0, length) === name
-  );
 }
 
 /** The end of the metric name and its labels. */

@@ -13,7 +13,7 @@ import { assembleSeries } from './assemble.ts';
 import { isCallGraph, readCallGraph } from './call-graph.ts';
 import { readJson } from './json.ts';
 import { mapSeries } from './map-series.ts';
-import { MetricsFile, type Run } from './metrics-file.ts';
+import { MetricsFile, type MetricsLoad } from './metrics-file.ts';
 import { findOrigins } from './origins.ts';
 import { OtlpExport } from './otlp.ts';
 import { Preview } from './preview.ts';
@@ -98,7 +98,7 @@ export async function readMetricsFiles(
   const totalBytes = sumBy(found.files, ({ bytes }) => bytes);
   let doneBytes = 0;
   const store = new SeriesStore(new Selection(select, keep), limits);
-  const run: Run = {
+  const load: MetricsLoad = {
     store,
     timezone,
     mayBeMixed,
@@ -114,27 +114,27 @@ export async function readMetricsFiles(
   };
   await readFiles(
     findOrigins(found.files).flatMap((origin) =>
-      origin.files.map((file) => new MetricsFile(file, origin, run)),
+      origin.files.map((file) => new MetricsFile(file, origin, load)),
     ),
-    run,
+    load,
   );
 
   const misses = store.selection.describeMisses();
-  if (misses?.isTotal && !run.isPartial) throw new UserError(misses.message);
-  const series = mapSeries(assembleSeries(store.finish(), run.warn), map);
-  for (const [caller, callee] of run.graphs.flat()) map.addCall(map.nameOf(caller), map.nameOf(callee));
+  if (misses?.isTotal && !load.isPartial) throw new UserError(misses.message);
+  const series = mapSeries(assembleSeries(store.finish(), load.warn), map);
+  for (const [caller, callee] of load.graphs.flat()) map.addCall(map.nameOf(caller), map.nameOf(callee));
   const warnings = [
     ...(store.isFull ? [describeLimit(limits)] : []),
     ...(misses ? [misses.message] : []),
     ...problems.lines((name) => name),
     ...found.warnings,
   ];
-  if (series.length === 0 && run.graphs.length < Math.max(1, found.files.length))
+  if (series.length === 0 && load.graphs.length < Math.max(1, found.files.length))
     throw noSeries(warnings, store.added);
-  return { root: found.root, series, map, warnings, isPartial: run.isPartial || store.isFull };
+  return { root: found.root, series, map, warnings, isPartial: load.isPartial || store.isFull };
 }
 
-function oncePerFile(warn: Run['warn']): Run['warn'] {
+function oncePerFile(warn: MetricsLoad['warn']): MetricsLoad['warn'] {
   const reported = new Set<string>();
   return (problem, file) => {
     if (reported.size < reported.add(`${file}\n${problem}`).size) warn(problem, file);
@@ -142,11 +142,11 @@ function oncePerFile(warn: Run['warn']): Run['warn'] {
 }
 
 /** A table with ambiguous dates waits for the others, since one of them may show the order of day and month. */
-async function readFiles(inputs: readonly MetricsFile[], run: Run): Promise<void> {
+async function readFiles(inputs: readonly MetricsFile[], load: MetricsLoad): Promise<void> {
   const waiting: MetricsFile[] = [];
   const orders = new Set<TableLayout['timeOptions']['dateOrder']>();
   for (const input of inputs) {
-    await attempt(input, run, async () => {
+    await attempt(input, load, async () => {
       const layout = await readUnlessTable(input);
       if (layout === undefined) return;
       if (layout.ambiguousDate !== undefined && inputs.length > 1) waiting.push(input);
@@ -157,7 +157,7 @@ async function readFiles(inputs: readonly MetricsFile[], run: Run): Promise<void
   }
   const [dateOrder] = orders.size === 1 ? orders : [];
   for (const input of waiting) {
-    await attempt(input, run, async () => {
+    await attempt(input, load, async () => {
       const layout = await findLayout(input);
       const settled = {
         ...layout,
@@ -170,10 +170,9 @@ async function readFiles(inputs: readonly MetricsFile[], run: Run): Promise<void
 }
 
 /** Runs a reader if there is time, and turns what is wrong with the file into warnings. */
-async function attempt(input: MetricsFile, run: Run, read: () => Promise<void>): Promise<void> {
-  if (performance.now() > run.deadlineMs && run.store.added > 0) {
-    input.warn('not read within the time budget. Pass fewer files');
-    run.isPartial = true;
+async function attempt(input: MetricsFile, load: MetricsLoad, read: () => Promise<void>): Promise<void> {
+  if (performance.now() > load.deadlineMs && load.store.added > 0) {
+    input.lack('not read within the time budget. Pass fewer files');
     return;
   }
   try {
@@ -193,13 +192,13 @@ async function readUnlessTable(input: MetricsFile): Promise<TableLayout | undefi
     return head.length < HEAD_BYTES / 4;
   });
   if (head === '' && problem !== undefined) {
-    input.run.isPartial = true;
+    input.load.isPartial = true;
     throw new UserError(problem);
   }
   if (findSpanHeader(head) !== undefined) throw new UserError(HOLDS_TRACES);
-  if (isCallGraph(head)) return void input.run.graphs.push(await readCallGraph(input, head));
+  if (isCallGraph(head)) return void input.load.graphs.push(await readCallGraph(input, head));
   const format =
-    metricsFormat(head) ?? (input.run.mayBeMixed && OTHER_OTLP.test(head) ? 'otlp' : new Preview(head).kind);
+    metricsFormat(head) ?? (input.load.mayBeMixed && OTHER_OTLP.test(head) ? 'otlp' : new Preview(head).kind);
   if (format === 'prometheus-text') await readPrometheusText(input);
   else if (format === 'prometheus-json') await readJson(input, new PrometheusAnswer(input));
   else if (format === 'otlp') await readJson(input, new OtlpExport(input));

@@ -1,7 +1,7 @@
 import type { Labels } from './labels.ts';
 
 /** One of the tables in a tool's output or in JSON. */
-export interface Table {
+export interface RowShape {
   /** Equal for the rows of one table. */
   readonly key: string;
   readonly names: readonly string[];
@@ -18,13 +18,13 @@ export interface Table {
 /** Receives what a reader finds. Rows of different tables may alternate. */
 export interface RowSink {
   /** @param time as written; empty if the reader found none, though a cell may hold it */
-  row(table: Table, time: string, cells: readonly string[], line: number): void;
+  row(table: RowShape, time: string, cells: readonly string[], line: number): void;
   /** Reports a line or record that gave no row. */
   skip(text: string, line: number): void;
   /** Reports that the file, or what was read of it, is incomplete. */
   lack(problem: string): void;
 }
 
-export function tableOf(names: readonly string[], traits: Omit<Table, 'key' | 'names'> = {}): Table {
+export function shapeOf(names: readonly string[], traits: Omit<RowShape, 'key' | 'names'> = {}): RowShape {
   return { key: `${names.join('\n')}\n${[...(traits.context ?? [])].join('\n')}`, names, ...traits };
 }

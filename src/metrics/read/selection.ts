@@ -6,7 +6,7 @@ const MAX_REMEMBERED = 5000;
 const NAMES_SHOWN = 10;
 const MAX_SHOWN_CHARS = 80;
 
-interface Pattern {
+interface SeriesPattern {
   text: string;
   /** In lower case. */
   whole: string;
@@ -19,8 +19,8 @@ interface Pattern {
 /** Decides which series are read. Patterns ignore case, and have `*` and `?` as wildcards. */
 export class Selection {
   readonly selectsAll: boolean;
-  readonly #patterns: Pattern[];
-  readonly #matched = new Set<Pattern>();
+  readonly #patterns: SeriesPattern[];
+  readonly #matched = new Set<SeriesPattern>();
   readonly #seen = new Set<string>();
 
   constructor(select: readonly string[] = [], keep: readonly string[] = []) {

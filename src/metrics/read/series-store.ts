@@ -1,6 +1,6 @@
 import type { Series } from '../series.ts';
 import { histogramPart, STATISTICS } from './histograms.ts';
-import type { Identity } from './identity.ts';
+import type { SeriesIdentity } from './identity.ts';
 import { formatLabels, type Owner, ownerOf } from './labels.ts';
 import type { Origin } from './origins.ts';
 import { PointBuffer } from './points.ts';
@@ -19,7 +19,7 @@ const FILL_AFTER_THINNING = 0.7;
 
 /** A series while it is read. */
 export interface Track {
-  readonly identity: Identity;
+  readonly identity: SeriesIdentity;
   /** Equal for the same series in different origins. */
   readonly key: string;
   readonly owner: Owner;
@@ -27,7 +27,7 @@ export interface Track {
   readonly file: string;
   readonly points: PointBuffer;
   /** Starts as that of the identity. The cells of a table may supply it later. */
-  unit: Identity['unit'];
+  unit: SeriesIdentity['unit'];
 }
 
 /** Holds the series of one call under a shared budget of points. */
@@ -49,7 +49,7 @@ export class SeriesStore {
   }
 
   /** The track of a series, created on first use. Undefined if the series is not selected or beyond the limit. */
-  open(identity: Identity, origin: Origin, file: string): Track | undefined {
+  open(identity: SeriesIdentity, origin: Origin, file: string): Track | undefined {
     const { metric, labels, clock } = identity;
     const key = `${clock} ${metric}${formatLabels(labels)}`;
     const ownKey = `${origin.files[0]?.name}\n${key}`;
@@ -90,7 +90,7 @@ export class SeriesStore {
     return [...this.#tracks.values()].filter((track) => !this.#removed.has(track));
   }
 
-  #isSelected(identity: Identity, origin: Origin): boolean {
+  #isSelected(identity: SeriesIdentity, origin: Origin): boolean {
     const { metric, prefix, shown, labels, header } = identity;
     const family = histogramPart(identity)?.family;
     const metrics =

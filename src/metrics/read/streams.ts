@@ -4,7 +4,7 @@
  * each. One that starts after another has ended continues that stream, so a restart stays a reset.
  */
 
-import type { Draft } from './identity.ts';
+import type { SeriesDraft } from './identity.ts';
 import { formatLabels } from './labels.ts';
 
 /** The label that numbers the streams of a series that has several. */
@@ -34,7 +34,7 @@ interface Backlog {
 }
 
 /** The process that wrote to a stream last. */
-interface Writer {
+interface StreamWriter {
   readonly startMs: number;
   lastMs: number;
   points: number;
@@ -42,7 +42,7 @@ interface Writer {
 }
 
 export class Streams {
-  readonly #writers: Writer[] = [];
+  readonly #writers: StreamWriter[] = [];
   /** The points of processes that have no stream yet, by start time, in the order of their first points. */
   readonly #waiting = new Map<number, StreamPoint[]>();
 
@@ -57,7 +57,7 @@ export class Streams {
 
   /** Continues the stream that ends where the point starts, or else the first that it does not overlap. */
   addDelta({ startMs, timeMs, write }: StreamPoint): void {
-    const isFree = (writer: Writer): boolean =>
+    const isFree = (writer: StreamWriter): boolean =>
       Math.min(timeMs, writer.lastMs) - Math.max(startMs, writer.startMs) <=
       OVERLAP_SHARE * Math.max(0, timeMs - startMs);
     const own = this.#writers.findIndex((writer) => writer.lastMs === startMs || writer.startMs === startMs);
@@ -96,7 +96,7 @@ export class Streams {
     }
   }
 
-  #firstOrNew(isFree: (writer: Writer) => boolean): number {
+  #firstOrNew(isFree: (writer: StreamWriter) => boolean): number {
     const free = this.#writers.findIndex(isFree);
     return free >= 0 ? free : this.#writers.length;
   }
@@ -158,8 +158,8 @@ export class ExportGauges {
 }
 
 /** Labels the first stream of each series that has others, so that it is not taken for their total. */
-export function withFirstStreams(drafts: readonly Draft[]): readonly Draft[] {
-  const keyOf = ({ metric, node, labels }: Draft): string =>
+export function withFirstStreams(drafts: readonly SeriesDraft[]): readonly SeriesDraft[] {
+  const keyOf = ({ metric, node, labels }: SeriesDraft): string =>
     `${node} ${metric}${formatLabels(new Map([...labels].filter(([name]) => name !== STREAM && name !== 'le')))}`;
   const split = new Set(drafts.filter(({ labels }) => labels.has(STREAM)).map(keyOf));
   if (split.size === 0) return drafts;

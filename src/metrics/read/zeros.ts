@@ -4,7 +4,7 @@ import { countBelow } from '../../common/binary-search.ts';
 import { groupBy, maxBy } from '../../common/collections.ts';
 import { concatenate } from '../../common/statistics/robust.ts';
 import { usualInterval } from '../signal.ts';
-import type { Draft } from './identity.ts';
+import type { SeriesDraft } from './identity.ts';
 import { STREAM } from './streams.ts';
 
 /** A first value this many times the largest gain of any sibling was counted up before the series was collected. */
@@ -13,11 +13,11 @@ const MAX_FIRST_GAINS = 10;
 const MAX_ADDED_POINTS = 2_000_000;
 
 /** Gives a counter or delta zeros at the times of its siblings: the series of the same metric, owner and stream. */
-export function withImpliedZeros(drafts: readonly Draft[]): Draft[] {
+export function withImpliedZeros(drafts: readonly SeriesDraft[]): SeriesDraft[] {
   const counts = drafts.filter(
     ({ kind, clock }) => (kind === 'counter' || kind === 'delta') && clock !== 'rows',
   );
-  const filled = new Map<Draft, Draft>();
+  const filled = new Map<SeriesDraft, SeriesDraft>();
   let room = MAX_ADDED_POINTS;
   for (const family of groupBy(counts, ({ kind, clock, metric, node, group, labels }) =>
     [kind, clock, metric, node, group, labels.get(STREAM)].join('\n'),
@@ -51,7 +51,7 @@ export function withImpliedZeros(drafts: readonly Draft[]): Draft[] {
   return drafts.map((draft) => filled.get(draft) ?? draft);
 }
 
-function withoutMissing(draft: Draft): Draft {
+function withoutMissing(draft: SeriesDraft): SeriesDraft {
   const keep = (column: Float64Array): Float64Array =>
     column.filter((_, i) => !Number.isNaN(draft.values[i]));
   return draft.values.includes(Number.NaN)
@@ -59,7 +59,7 @@ function withoutMissing(draft: Draft): Draft {
     : draft;
 }
 
-function distinctTimes(drafts: readonly Draft[], nearMs: number): Float64Array {
+function distinctTimes(drafts: readonly SeriesDraft[], nearMs: number): Float64Array {
   let last = -Infinity;
   return concatenate(drafts.map(({ times }) => times))
     .sort()
@@ -70,7 +70,7 @@ function distinctTimes(drafts: readonly Draft[], nearMs: number): Float64Array {
     });
 }
 
-function withZerosAt(draft: Draft, zeros: Float64Array): Draft {
+function withZerosAt(draft: SeriesDraft, zeros: Float64Array): SeriesDraft {
   const times = concatenate([draft.times, zeros]).sort();
   let at = 0;
   return {

@@ -46,7 +46,11 @@ export function previewTable(text: string): TablePreview {
   if (text.length > PREVIEW_CHARS && body.length > 1) body.pop();
   const found = findDelimiter(isAligned ? ['sep=|', ...body.map((line) => line.replaceAll('"', ''))] : body);
   const rows: string[][] = [];
-  forEachRow(body, { ...found, isAligned }, (cells) => rows.length < PREVIEW_ROWS && rows.push(cells));
+  forEachRow(
+    body.join('\n'),
+    { ...found, isAligned },
+    (cells) => rows.length < PREVIEW_ROWS && rows.push(cells),
+  );
   const first = rows.findIndex((cells) => !isTitle(cells, { ...found, isAligned }));
   // A title stands above a header. Above data, a full row with one value is data too.
   const isAboveData = first < 0 || isData(rows[first] ?? []);
@@ -58,7 +62,7 @@ type Splitting = Omit<TablePreview, 'rows'>;
 
 /** Calls back with each row, apart from empty ones, Excel's `sep=;`, and the rules and row count that a client prints. */
 function forEachRow(
-  lines: readonly string[],
+  text: string,
   { delimiter, isAligned }: Splitting,
   onRow: (texts: string[], line: number, cells?: readonly Cell[]) => unknown,
 ): void {
@@ -71,16 +75,18 @@ function forEachRow(
     onRow(texts, line, cells);
   };
   const splitter = rowSplitter(delimiter, take, NO_LIMITS);
-  for (const [i, text] of lines.entries()) {
-    if (!isAligned) splitter.push(text, i + 1);
-    else if (!isRule(text)) take(text.split(delimiter), i + 1);
-  }
+  forEachLine(text, (bare, line, offset) => {
+    // A carriage return inside a quoted cell is data.
+    const written = text[offset + bare.length] === '\r' ? `${bare}\r` : bare;
+    if (!isAligned) splitter.push(written, line);
+    else if (!isRule(bare)) take(bare.split(delimiter), line);
+  });
   splitter.end();
 }
 
 /** Whether a line of an aligned table is drawn by the client, or is the rule of a Markdown table. */
 function isRule(line: string): boolean {
-  return line.split('|').every((cell) => /^(?:[-+:]{2,}| :?-{3,}:? )?\r?$/.test(cell));
+  return line.split('|').every((cell) => /^(?:[-+:]{2,}| :?-{3,}:? )?$/.test(cell));
 }
 
 function isBlank(cells: readonly string[]): boolean {
@@ -145,7 +151,7 @@ export function parseCsv(original: string, hasHeader: boolean): Value {
   const fail = (line: number, problem: string): never => {
     throw new MalformedSnapshot(`invalid CSV at line ${line}: ${problem}`);
   };
-  forEachRow(text.split('\n'), layout, (cells, line, quoted) => {
+  forEachRow(text, layout, (cells, line, quoted) => {
     if (quoted?.some(isBadlyQuoted)) fail(line, 'a quoted cell is not closed properly');
     if (cells.length === 1 && width > 1 && cells[0]?.startsWith('#')) return;
     if (header === undefined) {

@@ -1,6 +1,6 @@
-import { asNumber, asString, isObject, type JsonObject, objectsIn } from '../../common/json.ts';
+import { asString, isObject, type JsonObject, objectsIn } from '../../common/json.ts';
 import { createSpan, type ServiceName, type Span } from '../span.ts';
-import { detectOtherUnit, noAttributes, peerOf, readAttributes } from './span-fields.ts';
+import { noAttributes, peerOf, readAttributes, readMicros } from './span-fields.ts';
 
 export function isJaegerSpan(value: JsonObject): boolean {
   return 'spanID' in value && ('startTime' in value || 'operationName' in value);
@@ -14,10 +14,7 @@ export function readJaegerSpan(value: JsonObject, onUnit: (unit: string) => void
   const spanId = asString(value.spanID);
   const traceId = asString(value.traceID);
   if (spanId === undefined || traceId === undefined) return undefined;
-  const given = asNumber(value.startTime);
-  const unit = given === undefined ? undefined : detectOtherUnit(given, 'microseconds');
-  if (unit !== undefined) onUnit(unit.unit);
-  const factor = unit?.factor ?? 1;
+  const { startUs, durationUs } = readMicros(value.startTime, value.duration, onUnit);
   const known = readAttributes(value.tags, readAttributes(value.tag, noAttributes()));
   const parent = findParent(value, traceId);
   const process = isObject(value.process) ? readProcess(value.process) : undefined;
@@ -29,8 +26,8 @@ export function readJaegerSpan(value: JsonObject, onUnit: (unit: string) => void
     processKey: process === undefined ? asString(value.processID) : undefined,
     operation: asString(value.operationName) ?? '',
     kind: known.kind ?? 'internal',
-    startUs: given === undefined ? Number.NaN : Math.round(given * factor),
-    durationUs: Math.round((asNumber(value.duration) ?? Number.NaN) * factor),
+    startUs,
+    durationUs,
     error: known.error,
     message: known.message ?? (known.error ? loggedError(value.logs) : undefined),
     host: process?.host ?? known.host,
@@ -56,42 +53,25 @@ function readProcess(process: JsonObject): ServiceName | undefined {
     : { service, host: readAttributes(process.tags).host, attributes: process.tags };
 }
 
-interface Parent {
-  id: string | undefined;
-  follows: boolean;
-  links: string[] | undefined;
-}
-
-/**
- * The parent is the first CHILD_OF reference within the trace, or else the first FOLLOWS_FROM. Other references
- * are links.
- */
-function findParent(value: JsonObject, traceId: string): Parent {
-  const parent: Parent = { id: undefined, follows: false, links: undefined };
-  const { references } = value;
-  if (Array.isArray(references)) for (const reference of references) addReference(parent, reference, traceId);
-  if (parent.id !== undefined) return parent;
-  const id = asString(value.parentSpanID);
-  return { ...parent, id: id === '0' ? undefined : id };
-}
-
-function addReference(parent: Parent, reference: unknown, traceId: string): void {
-  if (!isObject(reference)) return;
-  const id = asString(reference.spanID);
-  if (id === undefined) return;
-  const trace = asString(reference.traceID) ?? traceId;
-  if (trace !== traceId) {
-    parent.links = [...(parent.links ?? []), `${trace}:${id}`];
-    return;
-  }
-  const follows = reference.refType === 'FOLLOWS_FROM';
-  if (parent.id !== undefined && (follows || !parent.follows)) {
-    parent.links = [...(parent.links ?? []), id];
-    return;
-  }
-  if (parent.id !== undefined) parent.links = [...(parent.links ?? []), parent.id];
-  parent.id = id;
-  parent.follows = follows;
+/** The parent is the first CHILD_OF reference within the trace, or else the first FOLLOWS_FROM. The others are links. */
+function findParent(
+  value: JsonObject,
+  traceId: string,
+): { id: string | undefined; follows: boolean; links: string[] | undefined } {
+  const references = objectsIn(value.references).filter(({ spanID }) => asString(spanID) !== undefined);
+  const own = references.filter(({ traceID }) => (asString(traceID) ?? traceId) === traceId);
+  const parent = own.find(({ refType }) => refType !== 'FOLLOWS_FROM') ?? own[0];
+  const links = references
+    .filter((reference) => reference !== parent)
+    .map(({ traceID, spanID }) =>
+      (asString(traceID) ?? traceId) === traceId ? `${spanID}` : `${traceID}:${spanID}`,
+    );
+  const id = asString(parent?.spanID ?? value.parentSpanID);
+  return {
+    id: id === '0' && parent === undefined ? undefined : id,
+    follows: parent?.refType === 'FOLLOWS_FROM',
+    links: links.length > 0 ? links : undefined,
+  };
 }
 
 function loggedError(logs: unknown): string | undefined {

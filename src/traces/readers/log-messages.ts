@@ -17,9 +17,11 @@ const SENDS =
 const RECEIVES =
   /^(?:receive|receives|received|receiving|recv|recvd|deliver|delivered|consume|consumed|consuming|dequeued?|in|incoming|inbound|rx)$/i;
 
-interface Message {
+interface Deliveries {
   sender: string | undefined;
   sentMs: number;
+  /** The receiver that the sender names. It counts if the message is never received. */
+  addressee?: string | undefined;
   /** Receive times by receiver. */
   received: Map<string, number[]>;
 }
@@ -37,9 +39,7 @@ export interface LoggedMessage {
 export class LogMessages {
   /** Records dropped because of the limit. */
   dropped = 0;
-  readonly #messages = new Map<string, Message>();
-  /** The intended receiver of each message, used if it is never received. */
-  readonly #intendedReceivers = new Map<string, string>();
+  readonly #messages = new Map<string, Deliveries>();
 
   /** Ignores records without a message id and a direction. */
   add(event: LogEvent, file: LogFile): void {
@@ -52,21 +52,21 @@ export class LogMessages {
     if (found.sends) {
       message.sender ??= service;
       if (Number.isNaN(message.sentMs)) message.sentMs = timeMs;
-      if (found.peer !== undefined) this.#intendedReceivers.set(found.id, found.peer);
+      message.addressee = found.peer ?? message.addressee;
       return;
     }
     message.sender ??= found.peer;
     append(message.received, service, timeMs);
   }
 
-  #getMessage(id: string): Message | undefined {
+  #getMessage(id: string): Deliveries | undefined {
     const known = this.#messages.get(id);
     if (known !== undefined) return known;
     if (this.#messages.size >= MAX_MESSAGES) {
       this.dropped += 1;
       return undefined;
     }
-    const message: Message = { sender: undefined, sentMs: Number.NaN, received: new Map() };
+    const message: Deliveries = { sender: undefined, sentMs: Number.NaN, received: new Map() };
     this.#messages.set(id, message);
     return message;
   }
@@ -77,9 +77,8 @@ export class LogMessages {
 
   /** One entry per message and receiver. */
   *list(): Generator<LoggedMessage> {
-    for (const [id, { sender, sentMs, received }] of this.#messages) {
-      if (received.size === 0)
-        yield { from: sender, to: this.#intendedReceivers.get(id), sentMs, receivedMs: [] };
+    for (const { sender, addressee, sentMs, received } of this.#messages.values()) {
+      if (received.size === 0) yield { from: sender, to: addressee, sentMs, receivedMs: [] };
       for (const [to, receivedMs] of received) yield { from: sender, to, sentMs, receivedMs };
     }
   }

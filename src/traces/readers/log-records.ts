@@ -99,8 +99,8 @@ function unwrapped(event: LogEvent): { level: Level | undefined; message: string
   return { level: event.level ?? inner.level, message: inner.message };
 }
 
-/** Field names for the service, in lower case without `_`, `-` and `.`. */
-const SERVICE_KEYS = new Set(['service', 'servicename', 'app', 'application', 'appname', 'ddservice']);
+/** Field names for the service, such as `service_name`, `dd.service` and `appName`. */
+const SERVICE_KEY = /^[_.-]{0,2}(?:(?:service|app)(?:[_.-]?name)?|application|dd[_.-]?service)$/i;
 /** Fields under which the service name may be nested. */
 const NESTING_FIELDS = ['resource', 'Resource', 'attributes', 'Properties', 'dd'];
 
@@ -132,23 +132,12 @@ function namedService(fields: Record<string, unknown>): string | undefined {
 
 function findServiceField(fields: Record<string, unknown>): string | undefined {
   for (const key in fields) {
-    if (!isServiceKey(key)) continue;
+    if (!SERVICE_KEY.test(key)) continue;
     const value = fields[key];
     const name = isObject(value) ? asString(value.name) : asString(value);
     if (name !== undefined) return name;
   }
   return undefined;
-}
-
-/** A cache, because the same keys occur in every record. */
-const serviceKeyCache = new Map<string, boolean>();
-
-function isServiceKey(key: string): boolean {
-  const known = serviceKeyCache.get(key);
-  if (known !== undefined) return known;
-  const matches = SERVICE_KEYS.has(key.toLowerCase().replace(/[_.-]/g, ''));
-  if (serviceKeyCache.size < 10_000) serviceKeyCache.set(key, matches);
-  return matches;
 }
 
 function serviceFromFileName(file: Pick<LogFile, 'name' | 'source'>): string {

@@ -51,7 +51,7 @@ function inferParents(spans: Span[]): boolean {
   return inferred;
 }
 
-interface Draft {
+interface SpanDraft {
   first: TraceRecord;
   startMs: number;
   endMs: number;
@@ -60,7 +60,7 @@ interface Draft {
   error: TraceRecord | undefined;
 }
 
-function createDraft(record: TraceRecord): Draft {
+function createDraft(record: TraceRecord): SpanDraft {
   return {
     first: record,
     startMs: startTime(record),
@@ -76,7 +76,7 @@ function startTime(record: TraceRecord): number {
   return record.timeMs - (record.durationMs ?? 0);
 }
 
-function extend(draft: Draft, record: TraceRecord): void {
+function extend(draft: SpanDraft, record: TraceRecord): void {
   draft.startMs = Math.min(draft.startMs, startTime(record));
   draft.endMs = Math.max(draft.endMs, record.timeMs);
   draft.parentId ??= record.parentId;
@@ -85,7 +85,7 @@ function extend(draft: Draft, record: TraceRecord): void {
 }
 
 function spansById(records: readonly TraceRecord[]): Span[] {
-  const drafts = new Map<string, Draft>();
+  const drafts = new Map<string, SpanDraft>();
   for (const record of records) {
     // Both sides of a call may log the same span id.
     const key = `${normalizeId(record.spanId ?? '')} ${record.service}`;
@@ -100,7 +100,7 @@ function spansById(records: readonly TraceRecord[]): Span[] {
 const MAX_CALL_DEPTH = 50;
 
 function spansByOrder(records: readonly TraceRecord[]): Span[] {
-  const drafts: { draft: Draft; parent: number }[] = [];
+  const drafts: { draft: SpanDraft; parent: number }[] = [];
   /** The call stack, as indexes into `drafts`, outermost first. */
   let stack: number[] = [];
   for (const record of records) {
@@ -121,7 +121,7 @@ function spansByOrder(records: readonly TraceRecord[]): Span[] {
   );
 }
 
-function toSpan(draft: Draft, spanId: string, parentId: string | undefined): Span {
+function toSpan(draft: SpanDraft, spanId: string, parentId: string | undefined): Span {
   const { first, error } = draft;
   const startUs = Math.round(draft.startMs * 1000);
   return createSpan(first.writtenId, spanId, {

@@ -123,11 +123,11 @@ export async function readJsonSpans(
     }
     const page = readListPage(membersOf(document));
     if (page) pages.push(page);
-    for (const one of unwrapHits(document)) {
-      if (isLogDocument(one)) report.hasLogs = true;
-      else if (layout === 'bare' || isSpanDocument(one)) addSpan(one);
-      else if (isMetricsDocument(one)) report.hasMetrics = true;
-      else if (!isTraceHeader(one)) documents += 1;
+    for (const hit of unwrapHits(document)) {
+      if (isLogDocument(hit)) report.hasLogs = true;
+      else if (layout === 'bare' || isSpanDocument(hit)) addSpan(hit);
+      else if (isMetricsDocument(hit)) report.hasMetrics = true;
+      else if (!isTraceHeader(hit)) documents += 1;
     }
   };
   const endDocument = (document: JsonObject, hadSpans: boolean): void => {

@@ -5,7 +5,7 @@ import { joinHostPort } from '../../system/address.ts';
 import { isOpaqueId } from '../../system/names.ts';
 import type { SpanKind } from '../span.ts';
 
-type End = 'server' | 'far' | 'near';
+type CallEnd = 'server' | 'far' | 'near';
 
 /** The span attributes that the analysis uses, normalized across conventions. */
 interface KnownAttributes {
@@ -15,7 +15,7 @@ interface KnownAttributes {
   /** The kind of database or broker that it calls. */
   software: string | undefined;
   /** The server of the call, by the current conventions; by the old ones the far and the near end. */
-  addresses: Partial<Record<`${End}${'Host' | 'Port'}` | 'url', string | undefined>>;
+  addresses: Partial<Record<`${CallEnd}${'Host' | 'Port'}` | 'url', string | undefined>>;
   host: string | undefined;
   /** Its pod, or else a `service.instance.id` that is a name and no generated id. */
   instance: string | undefined;
@@ -35,101 +35,56 @@ export const noAttributes = (): KnownAttributes => ({
   kind: undefined,
 });
 
-type Handler = (known: KnownAttributes, value: unknown) => void;
-
-const readError: Handler = (known, value) => {
-  if (value === true || value === 'true') known.error = true;
-  else if (typeof value === 'string' && value !== 'false' && value !== '') {
-    known.error = true;
-    known.message ??= value;
-  }
-};
-const readMessage: Handler = (known, value) => {
-  known.message ??= asString(value);
-};
-const readHttpStatus: Handler = (known, value) => {
-  if (Number(value) >= 500) known.error = true;
-};
-const readPeer: Handler = (known, value) => {
-  known.peer = asString(value) ?? known.peer;
-};
-const readPeerSystem: Handler = (known, value) => {
-  known.software ??= asString(value);
-};
-const readAddress =
-  (part: keyof KnownAttributes['addresses']): Handler =>
-  (known, value) => {
-    known.addresses[part] ??= asString(value);
-  };
-const readHost: Handler = (known, value) => {
-  known.host ??= asString(value);
-};
-
-/** A handler for each attribute name in OpenTelemetry's old and new conventions and in OpenTracing. */
-const HANDLERS = new Map<string, Handler>([
-  ['error', readError],
-  [
-    'otel.status_code',
-    (known, value) => {
-      if (value === 'ERROR') known.error = true;
-    },
-  ],
-  ['otel.status_description', readMessage],
-  ['error.message', readMessage],
-  ['exception.message', readMessage],
-  ['error.object', readMessage],
-  ['http.status_code', readHttpStatus],
-  ['http.response.status_code', readHttpStatus],
-  ...RPC_STATUS_NAMES.map((name): [string, Handler] => [
-    name,
-    (known, value) => {
-      if (GRPC_SERVER_ERRORS.has(grpcCodeOf(name, value))) known.error = true;
-    },
-  ]),
-  ['peer.service', readPeer],
-  ['service.peer.name', readPeer],
-  ['server.address', readAddress('serverHost')],
-  ['server.port', readAddress('serverPort')],
-  ['net.peer.name', readAddress('farHost')],
-  ['net.peer.ip', readAddress('farHost')],
-  ['net.peer.port', readAddress('farPort')],
-  ['net.host.name', readAddress('nearHost')],
-  ['net.host.port', readAddress('nearPort')],
-  ['url.full', readAddress('url')],
-  ['http.url', readAddress('url')],
-  ['db.system', readPeerSystem],
-  ['db.system.name', readPeerSystem],
-  ['messaging.system', readPeerSystem],
-  [
-    'service.name',
-    (known, value) => {
-      known.service = asString(value);
-    },
-  ],
-  [
-    'span.kind',
-    (known, value) => {
-      known.kind = parseSpanKind(value);
-    },
-  ],
-  ['host.name', readHost],
-  [
-    'k8s.pod.name',
-    (known, value) => {
-      known.instance = asString(value);
-      readHost(known, value);
-    },
-  ],
-  [
-    'service.instance.id',
-    (known, value) => {
-      if (!isOpaqueId(String(value))) known.instance ??= asString(value);
-      readHost(known, value);
-    },
-  ],
-  ['hostname', readHost],
-  ['ip', readHost],
+/** The attributes whose first value counts, in OpenTelemetry's old and new conventions and in OpenTracing. */
+const TEXTS = new Map<string, 'message' | 'software' | 'host'>([
+  ['otel.status_description', 'message'],
+  ['error.message', 'message'],
+  ['exception.message', 'message'],
+  ['error.object', 'message'],
+  ['db.system', 'software'],
+  ['db.system.name', 'software'],
+  ['messaging.system', 'software'],
+  ['host.name', 'host'],
+  ['k8s.pod.name', 'host'],
+  ['service.instance.id', 'host'],
+  ['hostname', 'host'],
+  ['ip', 'host'],
 ]);
+const ADDRESSES = new Map<string, keyof KnownAttributes['addresses']>([
+  ['server.address', 'serverHost'],
+  ['server.port', 'serverPort'],
+  ['net.peer.name', 'farHost'],
+  ['net.peer.ip', 'farHost'],
+  ['net.peer.port', 'farPort'],
+  ['net.host.name', 'nearHost'],
+  ['net.host.port', 'nearPort'],
+  ['url.full', 'url'],
+  ['http.url', 'url'],
+]);
+
+function readAttribute(known: KnownAttributes, key: string, value: unknown): void {
+  const text = TEXTS.get(key);
+  const address = ADDRESSES.get(key);
+  if (text !== undefined) known[text] ??= asString(value);
+  if (address !== undefined) known.addresses[address] ??= asString(value);
+  else if (key === 'peer.service' || key === 'service.peer.name') known.peer = asString(value) ?? known.peer;
+  else if (key === 'service.name') known.service = asString(value);
+  else if (key === 'span.kind') known.kind = parseSpanKind(value);
+  else if (key === 'k8s.pod.name') known.instance = asString(value);
+  else if (key === 'service.instance.id' && !isOpaqueId(String(value))) known.instance ??= asString(value);
+  else if (marksError(key, value)) {
+    known.error = true;
+    if (key === 'error' && typeof value === 'string' && value !== 'true') known.message ??= value;
+  }
+}
+
+function marksError(key: string, value: unknown): boolean {
+  if (key === 'error')
+    return value === true || (typeof value === 'string' && value !== 'false' && value !== '');
+  if (key === 'otel.status_code') return value === 'ERROR';
+  if (key === 'http.status_code' || key === 'http.response.status_code') return Number(value) >= 500;
+  return RPC_STATUS_NAMES.includes(key) && GRPC_SERVER_ERRORS.has(grpcCodeOf(key, value));
+}
 
 const URL_AUTHORITY = /^[a-z]{2,10}:\/\/(?:[^@/]{0,300}@)?([^/?#]{1,260})/i;
 
@@ -169,7 +124,7 @@ export function parseSpanKind(value: unknown): SpanKind | undefined {
  * Reads attributes from OTLP (`[{ key, value: { stringValue } }]`), Jaeger (`[{ key, value }]`) or a plain object.
  */
 export function readAttributes(list: unknown, known: KnownAttributes = noAttributes()): KnownAttributes {
-  forEachAttribute(list, (key, value) => HANDLERS.get(key)?.(known, value));
+  forEachAttribute(list, (key, value) => readAttribute(known, key, value));
   return known;
 }
 
@@ -243,25 +198,27 @@ export function detectOtherUnit(
   return undefined;
 }
 
+/** The start and duration of a span whose format counts microseconds. Calls `onUnit` if they are in another unit. */
+export function readMicros(
+  start: unknown,
+  duration: unknown,
+  onUnit: (unit: string) => void,
+): { startUs: number; durationUs: number } {
+  const given = asNumber(start) ?? Number.NaN;
+  const { unit, factor = 1 } = detectOtherUnit(given, 'microseconds') ?? {};
+  if (unit !== undefined) onUnit(unit);
+  return {
+    startUs: Math.round(given * factor),
+    durationUs: Math.round((asNumber(duration) ?? Number.NaN) * factor),
+  };
+}
+
 /** Converts nanoseconds to integer microseconds, exactly if they are given as a string. NaN if absent. */
 export function nanosToMicros(value: unknown): number {
   if (typeof value === 'string' && value.length > 15 && value.length < 20) {
-    const micros = parseDigits(value, value.length - 3);
+    const micros = Number(value.slice(0, -3));
     if (micros > 0) return micros;
   }
   const nanos = asNumber(value);
   return nanos === undefined || nanos === 0 ? Number.NaN : Math.floor(nanos / 1000);
-}
-
-const DIGIT_ZERO = 48;
-
-/** Parses the first `count` characters as an integer. NaN if any is not a digit. */
-function parseDigits(text: string, count: number): number {
-  let number = 0;
-  for (let i = 0; i < count; i++) {
-    const digit = text.charCodeAt(i) - DIGIT_ZERO;
-    if (digit < 0 || digit > 9) return Number.NaN;
-    number = number * 10 + digit;
-  }
-  return number;
 }

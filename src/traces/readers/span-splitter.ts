@@ -16,8 +16,8 @@ interface SplitReceiver {
 }
 
 /** An open object or array. */
-interface Part {
-  readonly parent: Part | undefined;
+interface OpenValue {
+  readonly parent: OpenValue | undefined;
   readonly key: string;
   /** Its members so far, without the spans. */
   readonly content: JsonObject | unknown[];
@@ -42,13 +42,13 @@ const KEPT_RESOURCES = { count: 1_000, chars: 8_192 };
  * Extracts spans from JSON while holding only one span and the envelope around the spans. Spans are the elements of
  * arrays named `spans` or `observations`; with `bare`, they are the top-level documents and array elements.
  */
-export class SpanSplitter implements JsonVisitor<Part> {
+export class SpanSplitter implements JsonVisitor<OpenValue> {
   /** Lines, documents and spans that could not be read. */
   broken = 0;
   /** Whether the input stopped inside a document. */
   truncated = false;
-  readonly root: Part;
-  readonly #reader: JsonReader<Part>;
+  readonly root: OpenValue;
+  readonly #reader: JsonReader<OpenValue>;
   readonly #receiver: SplitReceiver;
   /** About the length of the envelope as text. */
   #chars = 0;
@@ -80,13 +80,13 @@ export class SpanSplitter implements JsonVisitor<Part> {
   }
 
   /** OTLP logs and metrics have their own readers. The envelope gets an empty list in their place. */
-  skips(parent: Part, key: string, isArray: boolean): boolean {
+  skips(parent: OpenValue, key: string, isArray: boolean): boolean {
     if (!isArray || (SIGNAL_OF_LIST.get(key) ?? 'traces') === 'traces') return false;
     addMember(parent, key, []);
     return true;
   }
 
-  enter(parent: Part, key: string, isArray: boolean): Part | undefined {
+  enter(parent: OpenValue, key: string, isArray: boolean): OpenValue | undefined {
     this.#isResource = key === 'resource' && !isArray;
     if (this.#isResource || (parent.isSpanList && !isArray)) return undefined;
     const isSpanList = isArray && (parent.isSpanList || key === 'spans' || key === 'observations');
@@ -95,7 +95,7 @@ export class SpanSplitter implements JsonVisitor<Part> {
     return part;
   }
 
-  value(parent: Part, key: string, value: unknown): void {
+  value(parent: OpenValue, key: string, value: unknown): void {
     if (parent.isSpanList) {
       if (isObject(value)) this.#receiver.element(value);
     } else if (parent === this.root) this.#skipLine();
@@ -105,7 +105,7 @@ export class SpanSplitter implements JsonVisitor<Part> {
     }
   }
 
-  leave(part: Part, isComplete: boolean): void {
+  leave(part: OpenValue, isComplete: boolean): void {
     const { parent = this.root, content, mark, hasSpans, isValid } = part;
     const isEnvelope = mark !== undefined && (hasSpans || !part.isInObject);
     parent.hasSpans ||= hasSpans;
@@ -120,7 +120,7 @@ export class SpanSplitter implements JsonVisitor<Part> {
     this.#receiver.close(mark, isKnown ? content : undefined, hasSpans);
   }
 
-  fault(part: Part, fault: JsonFault): void {
+  fault(part: OpenValue, fault: JsonFault): void {
     if (fault === 'truncated' || (fault === 'unclosed' && !part.isSpanList)) this.truncated = true;
     else if (fault === 'cut') this.broken += 1;
     else if (fault === 'unmatched' && part.isSpanList && part.isInObject) this.broken += 1;
@@ -144,7 +144,12 @@ export class SpanSplitter implements JsonVisitor<Part> {
     return resource;
   }
 
-  #createPart(parent: Part | undefined, key: string, content: Part['content'], isSpanList: boolean): Part {
+  #createPart(
+    parent: OpenValue | undefined,
+    key: string,
+    content: OpenValue['content'],
+    isSpanList: boolean,
+  ): OpenValue {
     const isMember = isObject(parent?.content);
     return {
       parent,
@@ -176,7 +181,7 @@ function parseValue(text: string): unknown {
   return parseJson(text) ?? parseJson(quoteNonFinite(repairStrings(text)));
 }
 
-function addMember({ content }: Part, key: string, value: unknown): void {
+function addMember({ content }: OpenValue, key: string, value: unknown): void {
   if (Array.isArray(content)) content.push(value);
   else if (key !== '__proto__') content[key] = value;
 }

@@ -1,6 +1,6 @@
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
 import { createSpan, type Span, type SpanKind } from '../span.ts';
-import { detectOtherUnit, parseSpanKind, peerOf, readAttributes } from './span-fields.ts';
+import { parseSpanKind, peerOf, readAttributes, readMicros } from './span-fields.ts';
 
 /** Annotations that begin and end each side of a call. */
 const SIDES: readonly { kind: SpanKind; begins: string; ends: string }[] = [
@@ -20,7 +20,8 @@ function isZipkinV1(value: JsonObject): boolean {
 /** Converts a v1 span to v2. Kind, service and tags come from its annotations. */
 function asVersion2(value: JsonObject): JsonObject {
   const annotations = objectsIn(value.annotations);
-  const find = (wanted: string): JsonObject | undefined => annotations.find((one) => one.value === wanted);
+  const find = (wanted: string): JsonObject | undefined =>
+    annotations.find((annotation) => annotation.value === wanted);
   const side = SIDES.find(({ begins, ends }) => find(begins) !== undefined || find(ends) !== undefined);
   const begins = side && find(side.begins);
   const startUs = asNumber(begins?.timestamp);
@@ -47,21 +48,12 @@ function asVersion2(value: JsonObject): JsonObject {
   };
 }
 
-/** Accepts both v1 and v2. */
+/** Besides its ids, a span of v1 or v2 has at least one of these. */
+const SPAN_KEYS =
+  /^(?:timestamp|duration|name|kind|tags|(?:local|remote)Endpoint|annotations|binaryAnnotations)$/;
+
 export function isZipkinSpan(value: JsonObject): boolean {
-  return (
-    'traceId' in value &&
-    'id' in value &&
-    ('timestamp' in value ||
-      'tags' in value ||
-      'name' in value ||
-      'remoteEndpoint' in value ||
-      'binaryAnnotations' in value ||
-      'duration' in value ||
-      'localEndpoint' in value ||
-      'kind' in value ||
-      'annotations' in value)
-  );
+  return 'traceId' in value && 'id' in value && Object.keys(value).some((key) => SPAN_KEYS.test(key));
 }
 
 /** Reads a Zipkin v1 or v2 span. Calls `onUnit` if the times are not in microseconds. */
@@ -70,10 +62,7 @@ export function readZipkinSpan(given: JsonObject, onUnit: (unit: string) => void
   const traceId = asString(value.traceId);
   const spanId = asString(value.id);
   if (traceId === undefined || spanId === undefined) return undefined;
-  const timestamp = asNumber(value.timestamp);
-  const unit = timestamp === undefined ? undefined : detectOtherUnit(timestamp, 'microseconds');
-  if (unit !== undefined) onUnit(unit.unit);
-  const factor = unit?.factor ?? 1;
+  const { startUs, durationUs } = readMicros(value.timestamp, value.duration, onUnit);
   const local = membersOf(value.localEndpoint);
   const remote = membersOf(value.remoteEndpoint);
   const known = readAttributes(value.tags);
@@ -84,14 +73,14 @@ export function readZipkinSpan(given: JsonObject, onUnit: (unit: string) => void
     service: asString(local.serviceName) ?? '',
     operation: asString(value.name) ?? '',
     kind,
-    startUs: timestamp === undefined ? Number.NaN : Math.round(timestamp * factor),
-    durationUs: Math.round((asNumber(value.duration) ?? Number.NaN) * factor),
+    startUs,
+    durationUs,
     // In Zipkin the presence of the tag is the error, whatever its value.
     error: known.error || 'error' in tags,
     message: known.message,
     host: asString(local.ipv4) ?? asString(local.ipv6),
     peer: (kind === 'server' ? undefined : asString(remote.serviceName)) ?? peerOf(known, kind),
     shared: value.shared === true,
-    isPartial: !(timestamp && value.duration && value.name && local.serviceName),
+    isPartial: !(startUs && value.duration && value.name && local.serviceName),
   });
 }

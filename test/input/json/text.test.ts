@@ -1,13 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { endOfValue, quoteNonFinite, repairStrings } from '../../../src/input/json/text.ts';
+import { quoteNonFinite, repairStrings } from '../../../src/input/json/text.ts';
 
 describe('JSON text', () => {
-  it('has the end of a value found past nested commas and brackets', () => {
-    const text = String.raw`{"a":[1,"\"],"],"b":2}`;
-    expect(endOfValue(text, 5, text.length)).toBe(text.indexOf(',"b"'));
-    expect(endOfValue(text, 5, 10)).toBeUndefined();
-  });
-
   it('has NaN and Infinity quoted, but not inside strings', () => {
     expect(quoteNonFinite(String.raw`[NaN,-Infinity,"a \" NaN b",NaNo]`)).toBe(
       String.raw`["NaN","-Infinity","a \" NaN b",NaNo]`,

@@ -30,6 +30,12 @@ describe('a header of several levels', () => {
     expect((await read(`,cpu,cpu\nservice,web,db\ntime,,\n${rows(2)}`)).ids).toEqual(['web:cpu', 'db:cpu']);
   });
 
+  it('takes the last of the rows above an export from the console of CloudWatch', async () => {
+    const head = 'Id,m1,m2\nStatusCode,Complete,Complete\nMessages,,\nLabel,i-0a1,i-0a2\n';
+    const { ids } = await read({ 'CPU.csv': `${head}2026/11/02 10:00:00,1,2\n2026/11/02 10:01:00,3,4\n` });
+    expect(ids).toEqual(['i-0a1:CPU', 'i-0a2:CPU']);
+  });
+
   it('takes no title for a level', async () => {
     expect((await read(`Report,,\nSite,Paris,\ntime,cpu,mem\n${rows(2)}`)).ids).toEqual(['cpu', 'mem']);
   });

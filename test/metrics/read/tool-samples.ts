@@ -15,12 +15,6 @@ const jsonLines = (rowOf) => each((i, n) => JSON.stringify(rowOf(i, n)));
 
 /** A name, a text, a series that has the values 1, 2 and 3 at `iso(0)` to `iso(2)`, and the number of series. */
 export const SAMPLES = [
-  [
-    'numbers with marks',
-    `time  insert  queued  requests\n${each((i, n) => `${iso(i)}  *0  ${i}|0  ${n} (+1)`)}`,
-    'requests',
-    4,
-  ],
   ['kubectl top with a dated header', each((i) => `${iso(i)} ${pods(i)}`), 'cart:CPU(cores)', 4],
   [
     'sar',
@@ -192,7 +186,6 @@ export const SAMPLES = [
     'db1:txkB/s{IFACE="lo"}',
     4,
   ],
-  ['sadf -p', each((i, n) => `db1\t10\t2026-11-02 ${clock(i)} UTC\t-\tproc/s\t${n}`), 'db1:proc/s', 1],
   [
     'sadf -j',
     json({

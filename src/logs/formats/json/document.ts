@@ -1,5 +1,5 @@
 import { type JsonObject, objectsIn } from '../../../common/json.ts';
-import { locateElements } from '../../../input/json/text.ts';
+import { locateElements } from '../../../input/json/locate.ts';
 import type { LogEvent } from '../../event.ts';
 import type { FormatContext } from '../format.ts';
 import { stripEscapes } from '../text/escapes.ts';
@@ -42,15 +42,14 @@ export function entriesOfArray(
 }
 
 function locate(lists: readonly RecordList[], root: unknown, document: string): DocumentEntry[] {
-  const borders = locateElements(document, root, new Set(lists.map(({ elements }) => elements)));
+  const ranges = locateElements(document, root, new Set(lists.map(({ elements }) => elements)));
   const entries = lists.flatMap(({ elements, read }) => {
-    const own = borders.get(elements) ?? [];
+    const own = ranges.get(elements) ?? [];
     return elements.map((element, i) => {
-      const end = own[i + 1] ?? 0;
-      const padded = document.slice((own[i] ?? 0) + 1, end).trimStart();
+      const { start, end } = own[i] ?? { start: 0, end: 0 };
       // The concatenation makes a copy. A slice would keep the whole document in memory.
-      const text = ` ${padded}`.trim();
-      return { start: end - padded.length, text, read: () => read(element, text) };
+      const text = ` ${document.slice(start, end)}`.trim();
+      return { start, text, read: () => read(element, text) };
     });
   });
   return entries.sort((a, b) => a.start - b.start);

@@ -4,8 +4,6 @@ import { isMissing, isQuantity } from '../numbers.ts';
 import type { TimedLine } from './line-times.ts';
 
 const DETACHED_UNIT = /^(?:[kKMGT]i?B|[mµn]s|%)(?:\/s)?$|^B$/;
-/** Marks on a number: its change, as in `24 (+1)`, and a leading star. */
-const ANNOTATION = / \([+-]\d{1,20}\)|(?<!\S)\*(?=\d)/g;
 const TIME_HEADING = /^(?:date|time(?:stamp)?|datetime|ts|t|epoch)$/i;
 
 export interface Heading extends TimedLine {
@@ -27,7 +25,7 @@ export interface Alignment {
 export function wordsOf(text: string): string[] {
   const words: string[] = [];
   let previous = '';
-  for (const word of text.replace(ANNOTATION, '').split(/\s+/)) {
+  for (const word of text.split(/\s+/)) {
     const isJoined =
       previous === '/' ||
       (word === '/' && !text.endsWith('/') && isValue(words.at(-1) ?? '/')) ||

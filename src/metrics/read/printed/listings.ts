@@ -1,11 +1,9 @@
-import { type RowSink, tableOf } from '../row-sink.ts';
-import { isTimeText } from '../tables/time-column.ts';
+import { type RowSink, shapeOf } from '../row-sink.ts';
 
-const POINTS = tableOf(['metric', 'value', 'unit']);
-const SYSSTAT_POINTS = tableOf(['host', 'device', 'metric', 'value']);
+const POINTS = shapeOf(['metric', 'value', 'unit']);
 const PROMTOOL_POINT = /^(\S{1,40}) @\[([\d.]{1,24})\]$/;
 
-/** Reads output that lists points without a header: `promtool query`, `aws cloudwatch --output text`, `sadf -p`. */
+/** Reads output that lists points without a header: `promtool query` and `aws cloudwatch --output text`. */
 export class Listings {
   readonly #sink: RowSink;
   #series = '';
@@ -36,10 +34,7 @@ export class Listings {
     else if (tag === 'TIMESTAMPS') this.#times.push(first);
     else if (tag === 'VALUES' && this.#values < this.#times.length)
       this.#sink.row(POINTS, this.#times[this.#values++] ?? '', [this.#series, first, ''], line);
-    else if (cells.length === 5 && /^\d+$/.test(first) && second.endsWith(' UTC') && isTimeText(second)) {
-      if (title !== undefined || !/^[%a-z]/i.test(cells[3] ?? '')) return false;
-      this.#sink.row(SYSSTAT_POINTS, second, [tag, ...cells.slice(2)], line);
-    } else return false;
+    else return false;
     return true;
   }
 

@@ -1,7 +1,7 @@
 import { parseJson } from '../../../common/json.ts';
 import { stripEscapes } from '../../../logs/formats/text/escapes.ts';
 import { isQuantity } from '../numbers.ts';
-import { type RowSink, type Table, tableOf } from '../row-sink.ts';
+import { type RowShape, type RowSink, shapeOf } from '../row-sink.ts';
 import { findRows } from '../shapes/find-rows.ts';
 import { isTimeOfDay } from '../tables/time-column.ts';
 import { type Alignment, align, cellsOf, type Heading, isValue, wordsOf } from './alignment.ts';
@@ -24,10 +24,10 @@ const MAX_LINE_CHARS = 16_384;
 const HEADLESS_LABELS = [[], ['instance'], ['namespace', 'instance'], ['namespace', 'instance', 'container']];
 
 /** The table that rows currently belong to. */
-interface Section {
+interface PrintedTable {
   readonly heading: string;
   readonly alignment: Alignment;
-  readonly table: Table;
+  readonly table: RowShape;
   /** Whether its rows start with a time. */
   readonly isTimed: boolean;
 }
@@ -45,7 +45,7 @@ export class PrintedReader {
   #isTop = false;
   #groups = '';
   #candidate: (Heading & { line: number }) | undefined;
-  #section: Section | undefined;
+  #section: PrintedTable | undefined;
   /** The number of lines that are only a time. */
   timeLines = 0;
   /** Whether a header has tabs, as that of a TSV file does. */
@@ -108,7 +108,7 @@ export class PrintedReader {
       this.#isTop = true;
       if (this.timeLines === 0) this.#time = clock;
       const loads = text.slice(text.lastIndexOf(': ') + 2).split(', ');
-      this.#sink.row(tableOf(['load1', 'load5', 'load15']), this.#time, loads, line);
+      this.#sink.row(shapeOf(['load1', 'load5', 'load15']), this.#time, loads, line);
       return true;
     }
     const [start, unit = '', caption] = (this.#isTop && TOP_SUMMARY.exec(text)) || [];
@@ -116,7 +116,7 @@ export class PrintedReader {
     const figures = [...text.slice(start.length).matchAll(TOP_FIGURE)];
     const names = figures.map(([, , name, memory]) => `${memory ? 'Mem' : caption} ${name}`);
     this.#sink.row(
-      tableOf(names),
+      shapeOf(names),
       this.#time,
       figures.map(([, value]) => value + unit),
       line,
@@ -139,7 +139,7 @@ export class PrintedReader {
     return true;
   }
 
-  #sectionOf(row: TimedLine, words: readonly string[]): Section | undefined {
+  #sectionOf(row: TimedLine, words: readonly string[]): PrintedTable | undefined {
     const [candidate, current] = [this.#candidate, this.#section];
     const isAverage = current?.isTimed && row.side === undefined && words[0]?.endsWith(':');
     if (candidate !== undefined && candidate.rest !== current?.heading && !isAverage) {
@@ -174,7 +174,7 @@ export class PrintedReader {
   }
 
   #open(heading: string, alignment: Alignment, row: TimedLine): void {
-    const table = tableOf(alignment.names, {
+    const table = shapeOf(alignment.names, {
       context: this.#context,
       hasStartDate: this.#date !== '',
       isHeadless: heading === '',

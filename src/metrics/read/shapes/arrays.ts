@@ -3,7 +3,7 @@
 import { elementsOf, isObject, membersOf } from '../../../common/json.ts';
 import { formatLabels } from '../labels.ts';
 import { isTimeName } from '../tables/time-column.ts';
-import { cellOf, isTime, type Members, WRAPPER } from './members.ts';
+import { cellOf, isTime, type SortedMembers, WRAPPER } from './members.ts';
 
 const COLUMN_LIST = /(?:^|\.)(?:columns|fields|meta|schema|headers?|labels)$/i;
 
@@ -13,7 +13,7 @@ export interface Grid {
 }
 
 /** Removes the lists that form tables from `lists`, and returns the tables. */
-export function takeGrids(lists: Members['lists']): Grid[] {
+export function takeGrids(lists: SortedMembers['lists']): Grid[] {
   const grids: Grid[] = [];
   const [headerKey = '', header = []] = [...lists].find(([key]) => COLUMN_LIST.test(key)) ?? [];
   const names = header.map(columnName);

@@ -9,7 +9,7 @@ const MAX_BYTES = MAX_VALUE_MB * 2 ** 20;
 const MAX_DEPTH = 32;
 
 /** An object or array that is being built. Without `value`, its elements are documents. */
-interface Place {
+interface PartialValue {
   readonly value?: JsonObject | unknown[];
   readonly depth: number;
 }
@@ -18,9 +18,9 @@ interface Place {
  * Finds the rows in JSON of no known format, one document or element of a top-level array at a time. The first is
  * built value by value, so that its rows are read even if it is cut off.
  */
-export class JsonDocuments implements JsonVisitor<Place> {
-  readonly root: Place = { depth: 0 };
-  readonly reader: JsonReader<Place> = new JsonReader(this, { maxValueBytes: MAX_BYTES });
+export class JsonDocuments implements JsonVisitor<PartialValue> {
+  readonly root: PartialValue = { depth: 0 };
+  readonly reader: JsonReader<PartialValue> = new JsonReader(this, { maxValueBytes: MAX_BYTES });
   readonly #sink: RowSink;
   #isFirst = true;
 
@@ -28,7 +28,7 @@ export class JsonDocuments implements JsonVisitor<Place> {
     this.#sink = sink;
   }
 
-  enter(parent: Place, key: string, isArray: boolean): Place | undefined {
+  enter(parent: PartialValue, key: string, isArray: boolean): PartialValue | undefined {
     if (parent === this.root && isArray) return { depth: 0 };
     if (!this.#isFirst || parent.depth >= MAX_DEPTH || this.reader.offset > MAX_BYTES) return undefined;
     const value = isArray ? [] : {};
@@ -36,7 +36,7 @@ export class JsonDocuments implements JsonVisitor<Place> {
     return { value, depth: parent.depth + 1 };
   }
 
-  value({ value: parent }: Place, key: string, value: unknown): void {
+  value({ value: parent }: PartialValue, key: string, value: unknown): void {
     if (parent === undefined) findRows(value, this.reader.line, this.#sink);
     else if (this.reader.offset > MAX_BYTES)
       this.#sink.lack(
@@ -46,7 +46,7 @@ export class JsonDocuments implements JsonVisitor<Place> {
     else if (key !== '__proto__') parent[key] = value;
   }
 
-  leave({ value, depth }: Place, isComplete: boolean): void {
+  leave({ value, depth }: PartialValue, isComplete: boolean): void {
     // A row that is cut off may lack its labels.
     if (!isComplete && Array.isArray(value) && isFlatObject(value.at(-1))) value.pop();
     if (depth !== 1) return;
@@ -54,7 +54,7 @@ export class JsonDocuments implements JsonVisitor<Place> {
     findRows(value, 1, this.#sink);
   }
 
-  fault(_: Place, fault: JsonFault): void {
+  fault(_: PartialValue, fault: JsonFault): void {
     if (LOSSES.includes(fault))
       this.#sink.lack(`skipped parts of the JSON: cut off, malformed or over ${MAX_VALUE_MB} MB`);
   }

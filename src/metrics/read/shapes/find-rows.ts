@@ -3,10 +3,10 @@
 import { isObject, type JsonObject } from '../../../common/json.ts';
 import { isOwnerKey, type Labels } from '../labels.ts';
 import { isQuantity } from '../numbers.ts';
-import { type RowSink, tableOf } from '../row-sink.ts';
+import { type RowSink, shapeOf } from '../row-sink.ts';
 import { isTimeName, isTimeOfDay, isTimeText } from '../tables/time-column.ts';
 import { takeGrids } from './arrays.ts';
-import { cellOf, isTime, type Members, sortMembers, WRAPPER } from './members.ts';
+import { cellOf, isTime, type SortedMembers, sortMembers, WRAPPER } from './members.ts';
 
 /** Keys that name the series in the lists beside them, the most specific first. */
 const SERIES_KEYS = [/^(?:metric(?:_?name)?|__name__)$/i, /^(?:label|target|alias)$/i, /^name(?:\.value)?$/i];
@@ -16,7 +16,7 @@ const ANSWER_KEY = /status|token|cursor|message|request|^_|^(?:machine|release|s
 const MAX_DEPTH = 16;
 
 /** What a row inherits from the objects around it. */
-interface Scope {
+interface RowScope {
   readonly sink: RowSink;
   readonly line: number;
   /** The keys of the lists that lead here. */
@@ -56,7 +56,7 @@ export function findRows(value: unknown, line: number, sink: RowSink): void {
 }
 
 /** @param isRepeated whether the object is one of several in a list */
-function visit(object: JsonObject, outer: Scope, isRepeated: boolean): number {
+function visit(object: JsonObject, outer: RowScope, isRepeated: boolean): number {
   const members = sortMembers(object);
   const { cells, labels, lists } = members;
   const time = takeTime(cells, outer);
@@ -93,7 +93,7 @@ function visit(object: JsonObject, outer: Scope, isRepeated: boolean): number {
   return time === undefined ? FOUND.rows : FOUND.times;
 }
 
-function visitLists({ cells, lists }: Members, outer: Scope): number {
+function visitLists({ cells, lists }: SortedMembers, outer: RowScope): number {
   const scope = inherit(cells, outer);
   const status = cells.get('StatusCode') ?? '';
   if (/^(?:PartialData|InternalError|Forbidden)$/.test(status))
@@ -127,7 +127,7 @@ function visitLists({ cells, lists }: Members, outer: Scope): number {
 }
 
 /** Passes the text of an object on to the rows in its lists. */
-function inherit(own: Labels, scope: Scope): Scope {
+function inherit(own: Labels, scope: RowScope): RowScope {
   const [cells, context] = [new Map(scope.cells), new Map(scope.context)];
   const keys = [...own.keys()];
   const [seriesKey] = SERIES_KEYS.flatMap((pattern) => keys.filter((key) => pattern.test(key)));
@@ -149,7 +149,10 @@ function inherit(own: Labels, scope: Scope): Scope {
 }
 
 /** Removes the time of an object from its cells. */
-function takeTime(cells: Map<string, string>, outer: Scope): Pick<Scope, 'time' | 'isTimeNamed'> | undefined {
+function takeTime(
+  cells: Map<string, string>,
+  outer: RowScope,
+): Pick<RowScope, 'time' | 'isTimeNamed'> | undefined {
   const entries = [...cells];
   const named = entries.filter(
     ([key, cell]) =>
@@ -172,9 +175,9 @@ function takeTime(cells: Map<string, string>, outer: Scope): Pick<Scope, 'time' 
   return { time, isTimeNamed: named.length > 0 };
 }
 
-function emit(names: readonly string[], rows: Iterable<readonly unknown[]>, scope: Scope): void {
+function emit(names: readonly string[], rows: Iterable<readonly unknown[]>, scope: RowScope): void {
   const inherited = [...scope.cells].filter(([key]) => !names.includes(key));
-  const table = tableOf([...inherited.map(([key]) => key), ...names], {
+  const table = shapeOf([...inherited.map(([key]) => key), ...names], {
     family: scope.path.join('/'),
     context: scope.context,
     hasStartDate: scope.date !== '',

@@ -13,7 +13,7 @@ const LABEL_SET = /^(?:labels|tags|tag_set|dimensions|scope)$/i;
 const MAX_INTERVAL_MS = 31 * DAY_MS;
 const MAX_DEPTH = 16;
 
-export interface Members {
+export interface SortedMembers {
   /** Scalars as text, by their dotted path. */
   readonly cells: Map<string, string>;
   /** What the object declares to be labels. */
@@ -32,13 +32,13 @@ export function isTime(value: unknown): boolean {
   return epochToMs(Number(cell)) !== undefined || isTimeText(cell);
 }
 
-export function sortMembers(object: JsonObject): Members {
+export function sortMembers(object: JsonObject): SortedMembers {
   const members = { cells: new Map(), labels: new Map(), lists: new Map() };
   collect(object, '', members, 0);
   return members;
 }
 
-function collect(object: JsonObject, prefix: string, members: Members, depth: number): void {
+function collect(object: JsonObject, prefix: string, members: SortedMembers, depth: number): void {
   const { cells, labels, lists } = members;
   for (const [key, value] of Object.entries(object)) {
     const name = prefix + key;

@@ -5,8 +5,8 @@ import type { DecimalMark } from '../../../input/tables/numbers.ts';
 import { isOwnerKey, normalKey } from '../labels.ts';
 import { quote } from '../metrics-file.ts';
 import { isMissing, NumberReader } from '../numbers.ts';
-import type { Field } from './conventions.ts';
-import type { Header } from './header.ts';
+import type { ColumnRule } from './conventions.ts';
+import type { MetricsHeader } from './header.ts';
 import { findTimeColumn, type SampledColumn, type TimeColumn } from './time-column.ts';
 
 const VALUE_NAME = /^_?(?:(?:metric|sample)_?)?(?:value|val|reading|wert)$/;
@@ -25,7 +25,7 @@ const MAX_TEXT_COLUMNS = 200;
 const NAMES_SHOWN = 5;
 
 /** What the columns of a table mean. Columns are indexes into a row. */
-export interface Columns {
+export interface ColumnRoles {
   readonly names: readonly string[];
   readonly time: TimeColumn | undefined;
   readonly values: readonly number[];
@@ -38,10 +38,10 @@ export interface Columns {
   readonly notes: readonly string[];
 }
 
-interface Profile extends SampledColumn {
+interface ColumnSample extends SampledColumn {
   readonly index: number;
   readonly key: string;
-  readonly role: Field['role'];
+  readonly role: ColumnRule['role'];
   /** The number of cells that are numbers, and that are other text. */
   readonly numbers: number;
   readonly texts: number;
@@ -60,29 +60,31 @@ export function isValueName(name: string): boolean {
  * @throws UserError if the table is a log or has no measurements
  */
 export function classifyColumns(
-  header: Header,
-  fields: readonly Field[],
+  header: MetricsHeader,
+  fields: readonly ColumnRule[],
   rows: readonly (readonly string[])[],
   isNeeded: (name: string) => boolean,
-): Columns {
-  const profiles = profileColumns(fields, header.delimiter, rows);
-  const message = profiles.find(({ key, cells }) => MESSAGE_NAME.test(key) && isProse(cells));
+): ColumnRoles {
+  const samples = sampleColumns(fields, header.delimiter, rows);
+  const message = samples.find(({ key, cells }) => MESSAGE_NAME.test(key) && isProse(cells));
   if (message !== undefined)
     throw new UserError(
       `is a log, with messages in the column ${quote(message.name)}. Use analyze_logs for it`,
     );
-  const { time, others } = findTimeColumn(profiles, isNeeded);
+  const { time, others } = findTimeColumn(samples, isNeeded);
   const times = rows.map((cells, i) =>
     time ? `${cells[time.column]} ${cells[time.clockColumn ?? -1]}` : String(i),
   );
   const timeCount = new Set(times).size;
   // A long table has its values in one column, so that an empty column is an unused label.
   const isLong =
-    profiles.some(({ name }) => isValueName(name)) && profiles.some(({ key }) => METRIC_NAME.test(key));
-  const isUnused = ({ role, name, numbers, texts }: Profile): boolean =>
+    samples.some(({ name }) => isValueName(name)) && samples.some(({ key }) => METRIC_NAME.test(key));
+  const isUnused = ({ role, name, numbers, texts }: ColumnSample): boolean =>
     role === 'ignored' || (isLong && numbers + texts === 0 && !isValueName(name) && !isOwnerKey(name));
-  const rest = profiles.filter((one) => !others.has(one.index) && !isRowIndex(one, header) && !isUnused(one));
-  const isLabel = ({ name, key, role, numbers, texts, cells }: Profile): boolean => {
+  const rest = samples.filter(
+    (column) => !others.has(column.index) && !isRowIndex(column, header) && !isUnused(column),
+  );
+  const isLabel = ({ name, key, role, numbers, texts, cells }: ColumnSample): boolean => {
     if (role !== undefined) return role === 'label' || role === 'instance';
     if (texts > numbers) return true;
     if (numbers === 0) return isOwnerKey(name);
@@ -101,9 +103,9 @@ export function classifyColumns(
     throw new UserError(
       `has ${textual.length} columns of text, and at most ${MAX_TEXT_COLUMNS} can be labels. Remove the others`,
     );
-  const values = rest.filter((one) => !textual.includes(one));
+  const values = rest.filter((column) => !textual.includes(column));
   if (!values.some(({ numbers }) => numbers > 0) && !(time && values.length > 0 && rows.length >= 1000)) {
-    const names = profiles.slice(0, NAMES_SHOWN).map(({ name }) => quote(name));
+    const names = samples.slice(0, NAMES_SHOWN).map(({ name }) => quote(name));
     throw new UserError(
       `has no column of numbers (columns: ${names.join(', ')}). If it is a log, use analyze_logs`,
     );
@@ -113,30 +115,34 @@ export function classifyColumns(
     textual.find(({ key }) => METRIC_NAME.test(key)) ??
     textual.find(({ key }) => hasValueColumn && WEAK_METRIC_NAME.test(key));
   const unit = textual.find(({ key }) => /^units?$/.test(key));
-  const candidates = textual.filter((one) => one !== metric && one !== unit && !NOTE_NAME.test(one.key));
+  const candidates = textual.filter(
+    (column) => column !== metric && column !== unit && !NOTE_NAME.test(column.key),
+  );
   const optional = candidates.filter(
     ({ name, role }) => role === undefined && !isOwnerKey(name) && !isNeeded(name),
   );
   const ids = optional.filter(({ cells }) => new Set(cells).size * 2 > rows.length && timeCount >= 3);
-  const dimensions = textual.filter((one) => !ids.includes(one));
-  const ignored = optional.filter((one) => ids.includes(one) || describesMoment(one, dimensions, times));
+  const dimensions = textual.filter((column) => !ids.includes(column));
+  const ignored = optional.filter(
+    (column) => ids.includes(column) || describesMoment(column, dimensions, times),
+  );
   return {
-    names: profiles.map(({ name }) => name),
+    names: samples.map(({ name }) => name),
     time,
     values: values.map(({ index }) => index),
-    labels: candidates.filter((one) => !ignored.includes(one)).map(({ index }) => index),
+    labels: candidates.filter((column) => !ignored.includes(column)).map(({ index }) => index),
     metric: metric?.index,
     unit: unit?.index,
-    decimals: profiles.map(({ decimal }) => decimal),
+    decimals: samples.map(({ decimal }) => decimal),
     notes: [...describeAmbiguity(values), ...describeIgnored(ignored)],
   };
 }
 
-function profileColumns(
-  fields: readonly Field[],
+function sampleColumns(
+  fields: readonly ColumnRule[],
   delimiter: string,
   rows: readonly (readonly string[])[],
-): Profile[] {
+): ColumnSample[] {
   const reader = new NumberReader();
   const counted = fields.map(({ name, role }, index) => {
     const cells = rows.map((row) => row[index] ?? '');
@@ -153,13 +159,13 @@ function profileColumns(
     return { index, name, role, key: normalKey(name), cells, numbers, texts, ambiguous, lean };
   });
   const tableLean = sumBy(counted, ({ lean }) => lean);
-  return counted.map(({ lean, ambiguous, ...profile }) => {
+  return counted.map(({ lean, ambiguous, ...sample }) => {
     const evidence = lean || tableLean;
-    if (evidence !== 0) return { ...profile, decimal: evidence > 0 ? ',' : '.', ambiguous: undefined };
+    if (evidence !== 0) return { ...sample, decimal: evidence > 0 ? ',' : '.', ambiguous: undefined };
     // Semicolons separate cells where the comma is the decimal mark. Elsewhere a point is no surprise.
     const hasComma = ambiguous?.includes(',') === true;
     const decimal = hasComma && delimiter === ';' ? ',' : '.';
-    return { ...profile, decimal, ambiguous: hasComma || delimiter === ';' ? ambiguous : undefined };
+    return { ...sample, decimal, ambiguous: hasComma || delimiter === ';' ? ambiguous : undefined };
   });
 }
 
@@ -168,24 +174,28 @@ function isProse(cells: readonly string[]): boolean {
 }
 
 /** An unnamed column that is empty or counts the rows, as data frames write it. */
-function isRowIndex({ name, cells }: Profile, { names }: Header): boolean {
+function isRowIndex({ name, cells }: ColumnSample, { names }: MetricsHeader): boolean {
   if (names === undefined || !/^(?:|#|index|unnamed: 0)$/i.test(name)) return false;
   return cells.every((cell, i) => cell === '' || Number(cell) === Number(cells[0]) + i);
 }
 
 /** Whether a column is a note or a state that changes within a series, and is not needed to tell rows apart. */
-function describesMoment(column: Profile, textual: readonly Profile[], times: readonly string[]): boolean {
+function describesMoment(
+  column: ColumnSample,
+  textual: readonly ColumnSample[],
+  times: readonly string[],
+): boolean {
   const isSparse = (column.texts + column.numbers) * 2 < times.length;
   if (!isSparse && !STATE_NAME.test(column.key)) return false;
-  const others = textual.filter((one) => one !== column && !STATE_NAME.test(one.key));
+  const others = textual.filter((other) => other !== column && !STATE_NAME.test(other.key));
   const series = times.map((_, row) => others.map(({ cells }) => cells[row]).join('\n'));
   const distinct = (part: readonly string[]): number =>
     new Set(series.map((key, row) => `${key}\n${part[row]}`)).size;
   return distinct(times) === times.length && distinct(column.cells) > new Set(series).size;
 }
 
-function describeAmbiguity(values: readonly Profile[]): string[] {
-  const { ambiguous, decimal, name } = values.find((one) => one.ambiguous !== undefined) ?? {};
+function describeAmbiguity(values: readonly ColumnSample[]): string[] {
+  const { ambiguous, decimal, name } = values.find((column) => column.ambiguous !== undefined) ?? {};
   if (ambiguous === undefined || decimal === undefined) return [];
   const mark = ambiguous.includes(',') ? 'comma' : 'point';
   const [taken, other] = ambiguous.includes(decimal)
@@ -196,7 +206,7 @@ function describeAmbiguity(values: readonly Profile[]): string[] {
   ];
 }
 
-function describeIgnored(ignored: readonly Profile[]): string[] {
+function describeIgnored(ignored: readonly ColumnSample[]): string[] {
   if (ignored.length === 0) return [];
   const names = listFirst(ignored, NAMES_SHOWN, ({ name }) => quote(name));
   return [`text that changes within a series was not used as a label: ${names}`];

@@ -25,7 +25,7 @@ const SIZE_NAME =
 const SHORT_SIZE = /^([\d.,]{1,20})([kmgtp]?)$/i;
 
 /** A column as it is read: one of the table, or the second part of one that holds pairs. */
-export interface Field {
+export interface ColumnRule {
   readonly name: string;
   readonly from: number;
   readonly role?: 'label' | 'value' | 'counter' | 'ignored' | 'instance' | undefined;
@@ -37,12 +37,12 @@ export function findFields(
   names: readonly string[],
   sample: Rows,
   isNeeded: (name: string) => boolean,
-): Field[] {
+): ColumnRule[] {
   const keys = names.map(normalKey);
   const has = new Set(keys);
   const bookkeeping = BOOKKEEPING.filter(({ beside }) => beside.every((key) => has.has(key)));
-  const seconds: Field[] = [];
-  const fields = names.map((name, from): Field => {
+  const seconds: ColumnRule[] = [];
+  const fields = names.map((name, from): ColumnRule => {
     const key = keys[from] ?? '';
     const cells = sample
       .slice(0, 100)
@@ -92,14 +92,14 @@ function namesInstances(keys: readonly string[], cells: readonly string[]): bool
 }
 
 /** `NET I/O` holds two running totals, and `MEM USAGE / LIMIT` an amount and its limit. */
-function pairFields(name: string, from: number): [Field, Field] {
+function pairFields(name: string, from: number): [ColumnRule, ColumnRule] {
   const isTraffic = /I\/?O$|(?:^|[_ ]|net|block)i\/?o$/.test(name);
   const [left = name, right] = name.split(' / ');
   const second =
     right === undefined
       ? `${name} ${/mem|us(?:age|ed)/i.test(name) ? 'limit' : '#2'}`
       : left.slice(0, left.lastIndexOf(' ') + 1) + right;
-  const part = (side: 0 | 1, title: string): Field => ({
+  const part = (side: 0 | 1, title: string): ColumnRule => ({
     name: title,
     from,
     role: isTraffic ? 'counter' : undefined,
@@ -109,7 +109,7 @@ function pairFields(name: string, from: number): [Field, Field] {
 }
 
 /** The cells of a row by field. */
-export function applyFields(fields: readonly Field[], cells: readonly string[]): string[] {
+export function applyFields(fields: readonly ColumnRule[], cells: readonly string[]): string[] {
   return fields.map(({ from, rewrite }) =>
     rewrite ? rewrite(cells[from]?.trim() ?? '') : (cells[from] ?? ''),
   );

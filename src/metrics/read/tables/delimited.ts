@@ -1,6 +1,6 @@
 import { rowSplitter } from '../../../input/tables/rows.ts';
 import type { MetricsFile } from '../metrics-file.ts';
-import { type Table, tableOf } from '../row-sink.ts';
+import { type RowShape, shapeOf } from '../row-sink.ts';
 import { nextHeader, type TableLayout } from './layout.ts';
 import { TableReader } from './table.ts';
 import { TableSet } from './table-set.ts';
@@ -15,10 +15,10 @@ export async function readDelimited(input: MetricsFile, layout: TableLayout): Pr
   // The names of the first header may have a group before them.
   const isFirstHeader = (names: readonly string[]): boolean =>
     names.length === header.width && names.every((name, i) => `:${header.names?.[i]}`.endsWith(`:${name}`));
-  let table: Table | undefined;
+  let table: RowShape | undefined;
   const splitter = rowSplitter(header.delimiter, (cells, line) => {
     const names = timeName && cells[timeColumn]?.endsWith(timeName) ? nextHeader(cells) : undefined;
-    if (names !== undefined) table = isFirstHeader(names) ? undefined : tableOf(names);
+    if (names !== undefined) table = isFirstHeader(names) ? undefined : shapeOf(names);
     else if (table === undefined) reader.read(cells, line);
     else if (cells.length > 1 && !cells[0]?.startsWith('#'))
       later.row(

@@ -14,7 +14,7 @@ const SUMMARY =
   /^(?:(?:grand |sub)?totals?|sum|average|avg|mean|median|min(?:imum)?|max(?:imum)?|count|std ?dev):?$/i;
 
 /** The shape of a table. */
-export interface Header {
+export interface MetricsHeader {
   readonly delimiter: string;
   /** Undefined if the table starts with its data. */
   readonly names: readonly string[] | undefined;
@@ -40,7 +40,7 @@ export function isSummaryRow(cells: readonly string[]): boolean {
 }
 
 /** Finds the delimiter and the header below any title rows. Undefined if no column holds numbers or times. */
-export function findHeader(lines: readonly string[]): Header | undefined {
+export function findHeader(lines: readonly string[]): MetricsHeader | undefined {
   const head = lines.slice(0, HEAD_LINES);
   const { delimiter, width } = findDelimiter(head);
   if (declaredDelimiter(head[0] ?? '') !== undefined) head[0] = '';
@@ -74,7 +74,7 @@ export function rejoinLabels(parts: readonly string[], delimiter: string): strin
   return cells;
 }
 
-function readHeader(rows: readonly SplitRow[], delimiter: string): Header | undefined {
+function readHeader(rows: readonly SplitRow[], delimiter: string): MetricsHeader | undefined {
   const kinds = rows.map(({ cells }) => cells.slice(0, HEAD_COLUMNS).map(kindOf));
   const withValues = rows.filter((_, i) => kinds[i]?.includes('value'));
   const width = maxBy(
@@ -130,7 +130,7 @@ function readLevels(
   kinds: readonly CellKind[][],
   delimiter: string,
   width: number,
-): Header | undefined {
+): MetricsHeader | undefined {
   const count = kinds.findIndex(
     (row, i) => rows[i]?.cells.length !== width || row.includes('value') || !row.includes('text', 1),
   );
@@ -145,7 +145,11 @@ function readLevels(
     return undefined;
   const hasIndex =
     next.cells.length === width && kinds[count]?.[0] === 'text' && !next.cells.slice(1).some(Boolean);
-  if (count < (hasIndex ? 2 : 3)) return undefined;
+  if (
+    count < (hasIndex ? 2 : 3) ||
+    (hasIndex && kinds[count + 1]?.includes('text', 1) && !kinds[count + 1]?.includes('value'))
+  )
+    return undefined;
   const [owners = []] = levels.splice(
     Math.max(
       0,

@@ -3,9 +3,9 @@ import { rowSplitter } from '../../../input/tables/rows.ts';
 import type { DateOrder } from '../../../logs/times/numeric-date.ts';
 import { type MetricsFile, quote } from '../metrics-file.ts';
 import { isQuantity } from '../numbers.ts';
-import { type Columns, classifyColumns } from './columns.ts';
-import { applyFields, type Field, findFields } from './conventions.ts';
-import { findHeader, type Header, isSummaryRow, trimmedRows } from './header.ts';
+import { type ColumnRoles, classifyColumns } from './columns.ts';
+import { applyFields, type ColumnRule, findFields } from './conventions.ts';
+import { findHeader, isSummaryRow, type MetricsHeader, trimmedRows } from './header.ts';
 import { DateOrderSurvey, isTimeName, type TimeOptions } from './time-column.ts';
 
 /** The layout is inferred from this much of the start of a file, and at least from a few lines. */
@@ -19,10 +19,10 @@ const DATE_SEARCH_SHARE = 0.25;
 
 /** All that is needed to read the rows of a table. */
 export interface TableLayout {
-  readonly header: Header;
-  readonly fields: readonly Field[];
+  readonly header: MetricsHeader;
+  readonly fields: readonly ColumnRule[];
   /** Indexes into `fields`. */
-  readonly columns: Columns;
+  readonly columns: ColumnRoles;
   /** The first rows of data, trimmed and by field. */
   readonly sample: readonly (readonly string[])[];
   readonly timeOptions: TimeOptions;
@@ -93,15 +93,19 @@ function endOfFirstTable(lines: readonly string[]): number {
  * Infers what the columns mean from the first rows.
  * @throws UserError if they are not measurements
  */
-export function layoutOf(input: MetricsFile, header: Header, rows: TableLayout['sample']): TableLayout {
-  const isNeeded = (name: string): boolean => input.run.store.selection.keeps(name);
+export function layoutOf(
+  input: MetricsFile,
+  header: MetricsHeader,
+  rows: TableLayout['sample'],
+): TableLayout {
+  const isNeeded = (name: string): boolean => input.load.store.selection.keeps(name);
   const names = header.names ?? Array.from({ length: header.width }, (_, i) => `column_${i + 1}`);
   const fields = findFields(names, rows, isNeeded);
   const sample = rows.map((cells) => applyFields(fields, cells));
   const columns = classifyColumns(header, fields, sample, isNeeded);
   const timeName = columns.names[columns.time?.column ?? -1] ?? '';
   const timeOptions: TimeOptions = {
-    timezone: /(?<![a-z])(?:utc|gmt)(?![a-z+-])/i.test(timeName) ? 'UTC' : input.run.timezone,
+    timezone: /(?<![a-z])(?:utc|gmt)(?![a-z+-])/i.test(timeName) ? 'UTC' : input.load.timezone,
     writtenMs: input.file.modifiedMs,
     decimal: columns.decimals[columns.time?.column ?? -1] ?? '.',
   };
@@ -117,11 +121,11 @@ function isRegular(sample: TableLayout['sample']): boolean {
 }
 
 /** Whether a row is the header again, as in concatenated files. */
-export function repeatsHeader(cells: readonly string[], { names }: Header): boolean {
+export function repeatsHeader(cells: readonly string[], { names }: MetricsHeader): boolean {
   return names?.every((name, i) => name === cells[i]?.trim()) ?? false;
 }
 
-export function hasExtraCells(cells: readonly string[], { width }: Header): boolean {
+export function hasExtraCells(cells: readonly string[], { width }: MetricsHeader): boolean {
   return cells.length > width && cells.slice(width).some((cell) => cell.trim() !== '');
 }
 
@@ -145,7 +149,7 @@ async function searchDateOrder(layout: TableLayout, input: MetricsFile): Promise
       const isSettled = line % SAMPLE_LINES === 0 && line > SAMPLE_LINES * 10 && !survey.isOpen;
       return isSettled ? false : undefined;
     },
-    { deadlineMs: nowMs + (input.run.deadlineMs - nowMs) * DATE_SEARCH_SHARE },
+    { deadlineMs: nowMs + (input.load.deadlineMs - nowMs) * DATE_SEARCH_SHARE },
   );
   splitter.end();
   return withDateOrder(layout, survey);

@@ -1,7 +1,7 @@
 import { tally } from '../../../common/collections.ts';
 import { isPod } from '../../../system/names.ts';
 import type { Series } from '../../series.ts';
-import type { Identity } from '../identity.ts';
+import type { SeriesIdentity } from '../identity.ts';
 import {
   isNodeName,
   isOwnerKey,
@@ -14,8 +14,8 @@ import {
 } from '../labels.ts';
 import { isMissing } from '../numbers.ts';
 import { parseUnit, splitUnit, unitOfName } from '../units.ts';
-import { type Columns, isValueName } from './columns.ts';
-import type { Header } from './header.ts';
+import { type ColumnRoles, isValueName } from './columns.ts';
+import type { MetricsHeader } from './header.ts';
 import type { TableLayout } from './layout.ts';
 import { findOwnerPrefixes } from './owner-prefixes.ts';
 
@@ -23,8 +23,8 @@ const LABEL_LIST_NAME = /^(?:labels|tags|attributes|dimensions)$/;
 
 /** Derives the series of a cell from the name of its column and the text cells of its row. */
 export class SeriesNames {
-  readonly #header: Header;
-  readonly #columns: Columns;
+  readonly #header: MetricsHeader;
+  readonly #columns: ColumnRoles;
   readonly #fields: TableLayout['fields'];
   readonly #context: Labels;
   readonly #clock: Series['clock'];
@@ -78,7 +78,7 @@ export class SeriesNames {
     return `${metric.slice(0, brace)}_${name}${metric.slice(brace)}`;
   }
 
-  identityOf(cells: readonly string[], column: number): Identity {
+  identityOf(cells: readonly string[], column: number): SeriesIdentity {
     const header = this.nameOf(cells, column);
     const { name: bare, unit: ownUnit } = splitUnit(header);
     const { name, labels: written } = parseSelector((this.#bareUses.get(bare) ?? 0) > 1 ? header : bare);

@@ -2,14 +2,14 @@ import { groupBy } from '../../../common/collections.ts';
 import { UserError } from '../../../common/user-error.ts';
 import type { MetricsFile } from '../metrics-file.ts';
 import { type Origin, timeInName } from '../origins.ts';
-import type { RowSink, Table } from '../row-sink.ts';
+import type { RowShape, RowSink } from '../row-sink.ts';
 import { sizeSpeller, startsSinceBoot } from './conventions.ts';
 import { layoutOf, SAMPLE_CELLS, SAMPLE_LINES, type TableLayout } from './layout.ts';
 import { TableReader } from './table.ts';
 
-interface Row {
+interface WaitingRow {
   readonly key: string;
-  readonly table: Table;
+  readonly table: RowShape;
   /** The time, then the cells of the table. */
   readonly cells: string[];
   readonly line: number;
@@ -38,11 +38,11 @@ export class TableSet implements RowSink {
   readonly #input: MetricsFile;
   readonly #kind: 'printed' | 'json' | 'delimited';
   /** Undefined while the rows of the table wait. */
-  readonly #tables = new Map<string, ((row: Row) => void) | undefined>();
+  readonly #tables = new Map<string, ((row: WaitingRow) => void) | undefined>();
   readonly #readers: TableReader[] = [];
   /** The names of the table in which a series first occurred. */
   readonly #firstUses = new Map<string, readonly string[]>();
-  #waiting: Row[] = [];
+  #waiting: WaitingRow[] = [];
   #waitingCells = 0;
   #wantedRows = 0;
 
@@ -51,12 +51,12 @@ export class TableSet implements RowSink {
     this.#kind = kind;
   }
 
-  row(table: Table, time: string, cells: readonly string[], line: number): void {
+  row(table: RowShape, time: string, cells: readonly string[], line: number): void {
     // Rows without a time cannot share a layout with those that have one.
     const key = time === '' ? `\n${table.key}` : table.key;
     const row = { key, table, cells: [time, ...cells], line };
     if (!this.#tables.has(key)) {
-      if (this.#tables.size >= this.#input.run.store.limits.series) {
+      if (this.#tables.size >= this.#input.load.store.limits.series) {
         this.lack(
           'has too many different sets of columns and labels; only the first were read. Export fewer series',
         );
@@ -80,8 +80,7 @@ export class TableSet implements RowSink {
   }
 
   lack(problem: string): void {
-    this.#input.warn(problem);
-    this.#input.run.isPartial = true;
+    this.#input.lack(problem);
   }
 
   end(): void {
@@ -104,7 +103,7 @@ export class TableSet implements RowSink {
     for (const row of rows) this.#tables.get(row.key)?.(row);
   }
 
-  #open(table: Table, rows: readonly Row[]): (row: Row) => void {
+  #open(table: RowShape, rows: readonly WaitingRow[]): (row: WaitingRow) => void {
     const input = this.#input;
     const spellSizes = this.#kind === 'printed' ? sizeSpeller(['', ...table.names]) : undefined;
     for (const { cells } of rows) spellSizes?.(cells);
@@ -136,7 +135,7 @@ export class TableSet implements RowSink {
     };
   }
 
-  #layoutOf(table: Table, rows: readonly Row[]): TableLayout {
+  #layoutOf(table: RowShape, rows: readonly WaitingRow[]): TableLayout {
     const names = [rows[0]?.cells[0] ? 'timestamp' : '', ...table.names];
     const header = { delimiter: ' ', names, units: [], width: names.length, dataLine: 0 };
     const layout = layoutOf(
@@ -148,9 +147,13 @@ export class TableSet implements RowSink {
   }
 
   /** A single sample may have its time in the name of the file. A single time above many samples is not theirs. */
-  #replacementTime({ columns }: TableLayout, rows: readonly Row[], isOneSample: boolean): string | undefined {
-    const { file, run } = this.#input;
-    if (isOneSample) return columns.time ? undefined : timeInName(file.name, run.timezone)?.toString();
+  #replacementTime(
+    { columns }: TableLayout,
+    rows: readonly WaitingRow[],
+    isOneSample: boolean,
+  ): string | undefined {
+    const { file, load } = this.#input;
+    if (isOneSample) return columns.time ? undefined : timeInName(file.name, load.timezone)?.toString();
     const first = rows[0]?.cells[0];
     if (this.#kind !== 'printed' || !first || rows.some(({ cells }) => cells[0] !== first)) return undefined;
     this.#input.warn('only the start has a time, so samples are numbered. Print a time with each sample');
@@ -158,7 +161,7 @@ export class TableSet implements RowSink {
   }
 
   /** Unrelated tables may use one name for different things, as sar does with `retrans/s` for NFS and TCP. */
-  #withDistinctNames(table: Table, layout: TableLayout, context: string): TableLayout {
+  #withDistinctNames(table: RowShape, layout: TableLayout, context: string): TableLayout {
     if (this.#kind === 'json') return layout;
     const { columns } = layout;
     const labels = columns.labels.map((column) => columns.names[column]).join('\n');

@@ -1,3 +1,4 @@
+import { isDigit } from '../../../common/chars.ts';
 import type { Labels } from '../labels.ts';
 import { type MetricsFile, NameCache, quote } from '../metrics-file.ts';
 import { isMissing, NumberReader, plainNumber } from '../numbers.ts';
@@ -10,9 +11,6 @@ import { hasExtraCells, repeatsHeader, type TableLayout } from './layout.ts';
 import { SeriesNames } from './series-names.ts';
 import { TimeReader } from './time-column.ts';
 
-const ZERO = 48;
-const NINE = 57;
-
 /** The rows read so far. The files of one origin continue each other. */
 const rowsByOrigin = new WeakMap<Origin, number>();
 
@@ -23,21 +21,13 @@ function countRow(origin: Origin): number {
 }
 
 /** Where the cells of one column go, for one combination of labels. */
-interface Target {
+interface CellTarget {
   readonly column: number;
   readonly track: Track;
   /** The unit of cells that state none. */
   readonly unit: Unit | undefined;
   /** Whether `plainNumber` reads such cells correctly. */
   readonly isPlain: boolean;
-}
-
-/** The targets of the rows that have the same text cells. */
-interface RowKind {
-  readonly key: readonly string[];
-  readonly targets: readonly Target[];
-  /** The kind of row that followed last time. Trying it first saves most lookups. */
-  next: RowKind | undefined;
 }
 
 /** Turns the rows of one table into points. */
@@ -50,9 +40,10 @@ export class TableReader {
   readonly #times: TimeReader | undefined;
   readonly #numbers = new NumberReader();
   readonly #keyColumns: readonly number[];
-  readonly #kinds = new NameCache<RowKind>();
+  /** By the text cells of a row. */
+  readonly #targets = new NameCache<CellTarget[]>();
   readonly #cellUnits: ReadonlyMap<string, Unit>;
-  #lastKind: RowKind | undefined;
+
   readonly #numberOf: (cells: readonly string[]) => number;
   readonly #rewrites: boolean;
 
@@ -104,7 +95,7 @@ export class TableReader {
     else if (line === this.unterminatedLine && cells.length < header.width)
       this.#input.tally('row', 'skipped because the file ends in it', line, cells.join(header.delimiter));
     else {
-      const { store } = this.#input.run;
+      const { store } = this.#input.load;
       const row = this.#rewrites ? applyFields(this.#layout.fields, cells) : cells;
       for (const target of this.#targetsOf(row))
         store.add(target.track, time, this.#valueOf(row, target, line));
@@ -153,29 +144,13 @@ export class TableReader {
     this.#input.tally('row', `skipped ${reason}`, line, cells.join(header.delimiter));
   }
 
-  #targetsOf(cells: readonly string[]): readonly Target[] {
-    const columns = this.#keyColumns;
-    let kind = this.#lastKind?.next;
-    for (let i = 0; i < columns.length && kind !== undefined; i++) {
-      if (kind.key[i] !== cells[columns[i] ?? 0]) kind = undefined;
-    }
-    if (kind === undefined) {
-      const key = columns.map((column) => cells[column] ?? '');
-      const name = key.join('\n');
-      kind =
-        this.#kinds.get(name) ??
-        this.#kinds.set(name, {
-          key: structuredClone(key),
-          targets: this.#openTargets(cells),
-          next: undefined,
-        });
-      if (this.#lastKind !== undefined && !this.#kinds.isFull) this.#lastKind.next = kind;
-    }
-    this.#lastKind = kind;
-    return kind.targets;
+  #targetsOf(cells: readonly string[]): readonly CellTarget[] {
+    let key = '';
+    for (const column of this.#keyColumns) key += `${cells[column] ?? ''}\n`;
+    return this.#targets.get(key) ?? this.#targets.set(key, this.#openTargets(cells));
   }
 
-  #openTargets(cells: readonly string[]): Target[] {
+  #openTargets(cells: readonly string[]): CellTarget[] {
     const { values, decimals } = this.#layout.columns;
     return values.flatMap((column) => {
       const identity = this.#names.identityOf(cells, column);
@@ -206,7 +181,7 @@ export class TableReader {
     return units;
   }
 
-  #valueOf(cells: readonly string[], target: Target, line: number): number {
+  #valueOf(cells: readonly string[], target: CellTarget, line: number): number {
     const raw = cells[target.column] ?? '';
     if (target.isPlain && endsInDigit(raw)) {
       const plain = plainNumber(raw);
@@ -232,6 +207,5 @@ export class TableReader {
 }
 
 function endsInDigit(cell: string): boolean {
-  const code = cell.charCodeAt(cell.length - 1);
-  return code >= ZERO && code <= NINE;
+  return isDigit(cell.charCodeAt(cell.length - 1));
 }

@@ -100,7 +100,7 @@ export function findTimeColumn(
   const clock = found.find(({ form }) => form === 'time-of-day' || form === 'stopwatch');
   const isDateOnly = ({ column, form }: TimeColumn): boolean =>
     form === 'text' && mostly(columns[column]?.cells ?? [], (cell) => !/:|\d[T ]\d\d\.?\d\d/.test(cell));
-  const precise = dated.filter((one) => !isDateOnly(one));
+  const precise = dated.filter((candidate) => !isDateOnly(candidate));
   const named = precise.find(({ column }) => TIME_NAME.test(keyOf(columns[column]?.name ?? '')));
   const [date] = dated;
   const time =
