@@ -1,6 +1,6 @@
 import type { LogEvent } from './event.ts';
 import { unhandledErrorOffset } from './formats/crash.ts';
-import { lettersEnd, levelBetween } from './formats/text/levels.ts';
+import { leadingLevel } from './formats/text/levels.ts';
 import { linksTraces, pythonErrorOffset, startsPythonTrace } from './formats/traces/python.ts';
 
 /** A summary of a stack trace. */
@@ -130,7 +130,6 @@ export function errorLine(event: LogEvent): number | undefined {
 }
 
 function startsWithErrorLevel(line: string): boolean {
-  const end = lettersEnd(line, 0);
-  const level = end > 0 ? levelBetween(line, 0, end) : undefined;
+  const level = leadingLevel(line);
   return level === 'error' || level === 'fatal';
 }

@@ -1,11 +1,5 @@
 import type { LogEvent } from '../event.ts';
-import { createEvent, type LogFormat, type ReadResult } from './format.ts';
-
-const CEPH_DUMP = 'ceph-dump';
-
-function readCephDump(text: string): ReadResult {
-  return text === '--- begin dump of recent events ---' ? createEvent(CEPH_DUMP, text, {}) : undefined;
-}
+import type { FormatRow } from './rows/row.ts';
 
 /**
  * A regular record, which ends a truncated dump. Cluster maps in a dump have timestamps too, but not here.
@@ -29,10 +23,9 @@ export function isReplayed(line: string): boolean {
  * The earlier records that a crashing daemon prints again. They form one record, since none of them is
  * current.
  */
-export const cephDumpFormat: LogFormat = {
-  name: CEPH_DUMP,
-  lead: /^--/,
-  parse: readCephDump,
+export const CEPH_DUMP_ROW: FormatRow = {
+  name: 'ceph-dump',
+  pattern: /(?=--- begin dump of recent events ---$)/y,
   takesLine: continuesCephDump,
   samples: [
     {

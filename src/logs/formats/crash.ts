@@ -1,4 +1,3 @@
-import { codeAt, isSpace, SLASH } from '../../common/chars.ts';
 import { isProblem, type LogEvent } from '../event.ts';
 import { createEvent, type LogFormat } from './format.ts';
 import { pythonErrorOffset, startsPythonTrace } from './traces/python.ts';
@@ -15,19 +14,10 @@ const NODE =
   /^(?:node:[\w/]{1,80}|<anonymous_script>|file:\/\/\S{1,300}|\/\S{1,300}\.[cm]?[jt]s|internal\/\S{1,120}\.js):\d+$/;
 const RUBY = /^\/\S{1,300}\.rb:\d+:in [`'].{1,2000} \([A-Z][\w:]{0,100}\)$/;
 
-/** The first two characters of `FATAL` and `NODE`, to reject other lines quickly. */
-const PREFIXES = new Set(
-  'pa,fa,FA,Fa,th,te,Se,**,PH,Un,# ,[s,SI,no,fi,in,<a,Ru,Er,Ki'
-    .split(',')
-    .map((two) => (two.charCodeAt(0) << 8) | two.charCodeAt(1)),
-);
-
 /** Reads the first line of a crash report. */
 export function readCrash(text: string): LogEvent | undefined {
-  if (codeAt(text, 0) !== SLASH && !PREFIXES.has((codeAt(text, 0) << 8) | codeAt(text, 1))) return undefined;
-  if (FATAL.test(text)) return createEvent('crash', text, { level: 'fatal' });
-  if (NODE.test(text) || RUBY.test(text)) return createEvent('crash', text, { level: 'fatal' });
-  return undefined;
+  const isCrash = FATAL.test(text) || NODE.test(text) || RUBY.test(text);
+  return isCrash ? createEvent('crash', text, { level: 'fatal' }) : undefined;
 }
 
 /**
@@ -111,13 +101,12 @@ export function repeatsCrash(record: LogEvent, text: string): boolean {
 function continuesCrash(record: LogEvent, text: string): boolean {
   // Each line of a JVM's report begins with `#`.
   if (text[0] === '#' && (record.own ?? record).raw[0] === '#') return !repeatsCrash(record, text);
-  return isSpace(codeAt(text, 0)) || (readCrash(text) !== undefined && !repeatsCrash(record, text));
+  return /^[ \t]/.test(text) || (readCrash(text) !== undefined && !repeatsCrash(record, text));
 }
 
 /** What a runtime prints, without a log header, when a process crashes. */
 export const crashFormat: LogFormat = {
   name: 'crash',
-  lead: /^(?:[A-Za-z][A-Za-z]|\/|<a|# )/,
   parse: readCrash,
   takesLine: continuesCrash,
   finish: finishCrash,

@@ -1,6 +1,5 @@
 import type { Level } from '../event.ts';
 import { DAY_MS } from '../times/calendar.ts';
-import { rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { readTimed } from './header/record.ts';
 import { levelOfWord } from './text/levels.ts';
@@ -45,8 +44,7 @@ function readCustomPrefix(text: string, context: FormatContext): ReadResult {
   const { end } = context.time;
   const [, process, name, pid = process] = NAME.exec(before) ?? [];
   const isClosed = CLOSING_BRACKET.test(text[end] ?? '');
-  const isOpen = !isClosed && before.lastIndexOf('[') > before.lastIndexOf(']');
-  const event = readTimed(text, isClosed ? end + 1 : end, isOpen, context, name);
+  const event = readTimed(text, isClosed ? end + 1 : end, context, name);
   event.level = level ?? event.level;
   if (pid !== undefined) event.pid = Number(pid);
   return event;
@@ -68,36 +66,9 @@ function levelIn(prefix: string): Level | undefined {
     .find((level) => level !== undefined);
 }
 
-/** A label, or the dots of a test runner, before JSON, logfmt, klog or a time since the epoch. */
-const LABEL =
-  /^(?:\[([^\]]{1,80})\]:? {1,32}|([\w./@-]{1,80}):? {1,32}|\.{1,80})(?=\{"|(?:time|ts?|level)=|[IWEF]\d{4} |1\d{9})/;
-
-function readLabeledRecord(text: string, context: FormatContext): ReadResult {
-  const [label, bracketed, component = bracketed] = LABEL.exec(text) ?? [];
-  if (label === undefined) return undefined;
-  const event = unwrap(text.slice(label.length), 'labeled-record', { component }, context);
-  return event.timeMs !== undefined && event.level !== undefined ? event : rejectEnvelope(context);
-}
-
-/** A complete record, with a time and a level, after a label of unknown meaning. */
-export const labeledRecordFormat: LogFormat = {
-  name: 'labeled-record',
-  lead: /^[\w.[]/,
-  parse: readLabeledRecord,
-  samples: [
-    {
-      text: '[api] time=2024-01-15T10:30:45.123Z level=error msg=boom',
-      time: '2024-01-15T10:30:45.123Z',
-      level: 'error',
-      message: 'boom',
-    },
-  ],
-};
-
 /** Any other line with a timestamp of its own: names, ids or a level come before it, but no sentence. */
 export const customPrefixFormat: LogFormat = {
   name: 'custom-prefix',
-  lead: /^[^\t]/,
   parse: readCustomPrefix,
   samples: [
     {

@@ -109,11 +109,6 @@ export type LogFormat = LineFormat | TimedFormat;
 export interface BaseFormat {
   /** Unique. `takesLine` and `finish` apply to the records whose `format` is this name. */
   readonly name: string;
-  /**
-   * Matches the first two characters of the line, or the two after the timestamp if `after` is set. The parser is called
-   * only where it matches. It runs once per pair, to fill the dispatch table, and sees non-ASCII characters as `\x7f`.
-   */
-  readonly lead: RegExp;
   /** Each must be parsed by this format and by no earlier one. A test checks them. */
   readonly samples: readonly [Sample, ...Sample[]];
   /** Whether a line belongs to the open record. Asked before the line is checked for a header. */
@@ -148,9 +143,3 @@ interface Sample {
   node?: string;
   message: string;
 }
-
-/**
- * The `lead` of a line that starts with a word. A capital before a digit or a slash is a level (klog,
- * logcat).
- */
-export const WORD_LEAD = /^(?:[a-z]|[A-Z](?![\d/]))/;

@@ -1,5 +1,5 @@
 import type { LogEvent } from '../event.ts';
-import { MAX_PREFIX_CHARS, rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
+import { rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 
 /** `logs/etcd-1.log:120:text`, with `-` for context lines. */
@@ -9,14 +9,16 @@ const LOG_PATH =
 const OTHER_PATH = /^([\w.@+~-]{0,100}\/[\w.@+~/-]{1,200})(:)(\d{1,9}:)?/;
 /** `api.log.2017-05-16_13:53:08 text`: the minutes in a file name are not a line number. */
 const NAMED_BY_TIME = /^\S{1,230}\d[_T]\d\d:\d\d:\d\d \d{4}-/;
+/** A capital before a digit or a slash is a level (klog, logcat). */
+const PATH_START = /^(?:[a-z./]|[A-Z](?![\d/]))/;
 const MAX_PATHS = 1_000;
 
 /** A path without a log extension is accepted once a timestamped record has followed it. */
 function readGrep(text: string, context: FormatContext): ReadResult {
-  const head = text.slice(0, MAX_PREFIX_CHARS);
-  const named = LOG_PATH.exec(head);
-  const [prefix, path = '', , number = ''] = named ?? OTHER_PATH.exec(head) ?? [];
-  if (prefix === undefined || NAMED_BY_TIME.test(head)) return undefined;
+  if (!PATH_START.test(text)) return undefined;
+  const named = LOG_PATH.exec(text);
+  const [prefix, path = '', , number = ''] = named ?? OTHER_PATH.exec(text) ?? [];
+  if (prefix === undefined || NAMED_BY_TIME.test(text)) return undefined;
   const isKnownLog = named !== null || context.labels?.has(path) === true;
   if (!isKnownLog && (context.depth > 0 || text.startsWith(' ', prefix.length))) return undefined;
   const event = unwrapAfterLineNumber(text.slice(prefix.length), number, context);
@@ -40,7 +42,6 @@ function unwrapAfterLineNumber(text: string, number: string, context: FormatCont
 /** The output of `grep` over several files, with a file name before each line. */
 export const grepFormat: LogFormat = {
   name: 'grep',
-  lead: /^(?:[a-z./]|[A-Z](?![\d/]))/,
   parse: readGrep,
   samples: [
     {

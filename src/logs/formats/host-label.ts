@@ -1,14 +1,14 @@
-import { MAX_PREFIX_CHARS, rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
+import { rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { levelOfWord } from './text/levels.ts';
 
-const LABEL = /^([\w.-]{2,80}): (?=\S)/;
+const LABEL = /^(?!\d{1,5}: )([a-z\d][\w.-]{1,79}): (?=\S)/;
 /** The date of Go's logger, whose prefix looks like a label: `raft: 2024/01/31`. */
 const GO_DATE = /^\d{4}\/\d\d\/\d\d /;
 
 /** A name is accepted as a label once a timestamped record has followed it. */
 function readHostLabel(text: string, context: FormatContext): ReadResult {
-  const match = LABEL.exec(text.slice(0, MAX_PREFIX_CHARS));
+  const match = LABEL.exec(text);
   const name = match?.[1];
   if (!match || name === undefined || context.depth > 0) return undefined;
   const inner = text.slice(match[0].length);
@@ -21,10 +21,9 @@ function readHostLabel(text: string, context: FormatContext): ReadResult {
   return event;
 }
 
-/** A host name before each line, as `clush`, `dsh` and shell loops write it. */
+/** A host name or address before each line, as `clush`, `dsh` and shell loops write it. */
 export const hostLabelFormat: LogFormat = {
   name: 'host-label',
-  lead: /^[a-z]/,
   parse: readHostLabel,
   samples: [
     {
@@ -34,15 +33,6 @@ export const hostLabelFormat: LogFormat = {
       node: 'etcd-1',
       message: 'boom',
     },
-  ],
-};
-
-/** The same with an IP address. It is tried later, since many other formats start with a number. */
-export const addressLabelFormat: LogFormat = {
-  name: 'address-label',
-  lead: /^\d/,
-  parse: readHostLabel,
-  samples: [
     {
       text: '10.0.0.3: 2024-01-15 10:30:45,123 ERROR boom',
       time: '2024-01-15T10:30:45.123Z',
@@ -69,7 +59,6 @@ function readRank(text: string, context: FormatContext): ReadResult {
 /** `srun --label`, which right-aligns the ranks. */
 export const srunFormat: LogFormat = {
   name: 'srun',
-  lead: /^[ \d]/,
   parse: readRank,
   samples: [
     {

@@ -19,7 +19,7 @@ import { recordOfMembers } from './json/record.ts';
  * time.
  */
 export function readJson(text: string, context: FormatContext): ReadResult {
-  if (text[0] === '[' && !/^\[[[ ]{0,4}[{"]/.test(text)) return undefined;
+  if (text[0] !== '{' && !/^\[(?:\{|[[ ]{1,4}[{"])/.test(text)) return undefined;
   if (context.depth === 0 && skipOtherExport(text, context)) return [];
   const value = parseJsonLine(text);
   if (Array.isArray(value)) {
@@ -91,7 +91,6 @@ function readConcatenated(text: string, context: FormatContext): LogEvent[] | un
 /** One JSON value per line. `json/keys.ts` lists the field names, and `json/envelopes.ts` the wrappers. */
 export const jsonLinesFormat: LogFormat = {
   name: 'json',
-  lead: /^(?:\{|\[[{[ ])/,
   parse: readJson,
   samples: [
     {

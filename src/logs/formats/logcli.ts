@@ -28,7 +28,6 @@ function readLogcli(text: string, pos: number, context: FormatContext): ReadResu
 export const logcliFormat: LogFormat = {
   name: 'logcli',
   after: 'time',
-  lead: /^ \{/,
   parse: readLogcli,
   samples: [
     {

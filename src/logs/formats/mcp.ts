@@ -54,7 +54,6 @@ function readMessage(text: string, pos: number, context: FormatContext): ReadRes
 export const mcpFormat: LogFormat = {
   name: 'mcp',
   after: 'iso-time',
-  lead: /^ \[/,
   parse: readMessage,
   samples: [
     {

@@ -39,7 +39,6 @@ function readAfterBar(text: string, context: FormatContext): ReadResult {
 /** A record on the line of a progress bar, which ends without a line feed. */
 export const progressBarFormat: LogFormat = {
   name: 'progress-bar',
-  lead: /^[^\t]/,
   parse: readAfterBar,
   samples: [
     {

@@ -1,154 +1,126 @@
-import {
-  BACKSLASH,
-  CLOSE_BRACKET,
-  COLON,
-  closingBracket,
-  codeAt,
-  DOT,
-  digitsEnd,
-  GREATER,
-  isDigit,
-  isLetter,
-  isLetterOrDigit,
-  MINUS,
-  numberBetween,
-  OPEN_BRACKET,
-  QUOTE,
-  SLASH,
-  SPACE,
-  skipSpaces,
-  TAB,
-  tokenEnd,
-  UNDERSCORE,
-} from '../../common/chars.ts';
 import type { LogEvent } from '../event.ts';
-import { isPriorityAt, readHostAndTag, readTag } from './envelopes/syslog-header.ts';
-import { isStepWordAt, unwrap } from './envelopes/unwrap.ts';
+import { STEP_WORD, unwrap } from './envelopes/unwrap.ts';
 import type { EventParts, FormatContext, LogFormat, ReadResult } from './format.ts';
-import { lettersEnd, levelBetween, levelOfSeverity } from './text/levels.ts';
+import { leadingLevel, levelOfNumber, levelOfWord } from './text/levels.ts';
+
+/** `daemon.warn `, as BusyBox and OpenWrt write it. */
+const PRIORITY =
+  /^(?:kern|user|mail|daemon|auth|authpriv|syslog|lpr|news|uucp|cron|ftp|local[0-7])\.(emerg|alert|crit|err|warn|warning|notice|info|debug) /;
+/** A first word that is no tag: it does not end like `kernel:` or `unbound[8:0]`. */
+const HOST = /^([A-Za-z\d:#][^ \t]{0,255})(?<![:\]])(?:[ \t]+|$)/;
+/** A word, also with a version or dashes: `sshd(pam_unix)`, `syslogd 1.4.1`, `-- root`. */
+const PROGRAM = String.raw`(?<name>(?:-{1,8} )?(?:[^ [:]|:(?! |$)| (?=\d)){1,63})`;
+const SPACED_NAME = String.raw`(?<name>[\w.-]{1,48}(?: [\w.-]{1,48}){0,3})`;
+/** The layouts of a tag. */
+const TAGS = [
+  // `kernel: `, `sshd[123]: `, `launchd[1] (com.apple.x): `.
+  String.raw`^${PROGRAM}(?:\[(?<pid>\d{1,10}(?!\d))?[^\]]{0,38}\](?: \(.{0,300}?\))?: ?|:(?: |$))`,
+  // rsyslog adds no colon to a message that it received in the format of RFC 5424.
+  String.raw`^${PROGRAM}\[(?<pid>\d{1,10})\] `,
+  // Pacemaker's `name    [123] `, macOS's `Microsoft Word[123]: `.
+  String.raw`^(?=[^[]{1,48}\[)${SPACED_NAME}(?: {1,48}|(?=\[\d{1,10}\]:))\[(?<pid>\d{1,10})\](?:(?<! \[\d{1,10}\]):)?[ \t]*`,
+].map((source) => new RegExp(source));
+/** The tag of Docker's syslog driver, `docker/orders-1`. The container is the node, not its host. */
+const CONTAINER = /^(?:docker|podman|container)\/(?:[^/]{1,120}\/)?([^/]{1,120})$/;
+/** A router's or switch's mnemonic, `%FACILITY-SEVERITY-NAME`. */
+const MNEMONIC = /^%[A-Z][\w-]{0,40}-([0-7])-[A-Z]\w{0,60}$/;
+const STARTS_STEP = new RegExp(`^${STEP_WORD}`);
+
+/** The tag at the start of a text, as it is written, with the program and the process that it names. */
+function readTag(text: string): { tag: string; name: string; pid: number | undefined } | undefined {
+  for (const layout of TAGS) {
+    const match = layout.exec(text);
+    const { name = '', pid } = match?.groups ?? {};
+    if (match !== null) return { tag: match[0], name, pid: pid === undefined ? undefined : Number(pid) };
+  }
+  return undefined;
+}
+
+/** Reads `HOST PRIORITY TAG[PID]: MESSAGE`, in which all but the message are optional. */
+function readHostAndTag(text: string, parts: EventParts, context: FormatContext): LogEvent {
+  const [host = '', node] = (!PRIORITY.test(text) && HOST.exec(text)) || [];
+  const [priority = '', severity] = PRIORITY.exec(text.slice(host.length)) ?? [];
+  const rest = text.slice(host.length + priority.length);
+  const { tag = '', name, pid } = readTag(rest) ?? {};
+  const level = parts.level ?? levelOfWord(severity ?? MNEMONIC.exec(name ?? '')?.[1] ?? '');
+  const outer = { ...parts, level, node: CONTAINER.exec(name ?? '')?.[1] ?? node, component: name, pid };
+  return unwrap(rest.slice(tag.length), 'syslog', outer, context);
+}
+
+/** Version, time, host, program, process, message id and structured data, whose quoted values may hold brackets. */
+const RFC_5424 =
+  /^\d (\S{1,40}) {1,8}(\S{1,255}) {1,8}(\S{1,255}) {1,8}(\S{1,128}) {1,8}\S{1,128} {0,8}(?:-(?= |$)|(?:\[[A-Za-z\d](?:"(?:[^"\\]|\\.){0,4000}"|[^"\]]){0,4000}\]){1,40})? *\uFEFF?/;
+const MAX_PRIORITY = 191;
 
 function readSyslogPriority(text: string, context: FormatContext): ReadResult {
-  const end = digitsEnd(text, 1);
-  if (end === 1 || end > 4 || codeAt(text, end) !== GREATER) return undefined;
-  const priority = numberBetween(text, 1, end);
-  if (priority > 191) return undefined;
-  const level = levelOfSeverity(priority & 7);
-  let at = end + 1;
-  if (isDigit(codeAt(text, at)) && codeAt(text, at + 1) === SPACE)
-    return readRfc5424(text, at + 2, level, context);
-  at = skipSpaces(text, at);
-  if (context.time.readAt(text, at))
-    return readHostAndTag(text, context.time.end, { timeMs: context.time.ms, level }, context);
-  return unwrap(text.slice(at), 'syslog', { level }, context);
+  const [prefix, priority] = /^<(\d{1,3})>[ \t]*/.exec(text) ?? [];
+  if (prefix === undefined || Number(priority) > MAX_PRIORITY) return undefined;
+  const { time } = context;
+  const level = levelOfNumber(Number(priority) % 8);
+  const rest = text.slice(prefix.length);
+  const [header, stamp = '', node, component, pid = ''] =
+    RFC_5424.exec(rest)?.map((part) => (part === '-' ? undefined : part)) ?? [];
+  if (header !== undefined) {
+    const timeMs = time.readAt(stamp, 0) ? time.ms : undefined;
+    const outer = { timeMs, level, node, component, pid: /^\d{1,10}$/.test(pid) ? Number(pid) : undefined };
+    return unwrap(rest.slice(header.length), 'syslog', outer, context);
+  }
+  return time.readAt(rest, 0)
+    ? readHostAndTag(rest.slice(time.end).trimStart(), { timeMs: time.ms, level }, context)
+    : unwrap(rest, 'syslog', { level }, context);
 }
 
-/** Reads `TIMESTAMP HOST APP PROCID MSGID SD MSG` after `<PRI>1 `. */
-function readRfc5424(
-  text: string,
-  pos: number,
-  level: EventParts['level'],
-  context: FormatContext,
-): LogEvent | undefined {
-  let timeMs: number | undefined;
-  let at = pos;
-  if (context.time.readAt(text, pos)) {
-    timeMs = context.time.ms;
-    at = context.time.end;
-  } else at = tokenEnd(text, pos);
-  const parts: string[] = [];
-  for (let i = 0; i < 4; i++) {
-    const start = skipSpaces(text, at);
-    at = tokenEnd(text, start);
-    parts.push(text.slice(start, at));
-  }
-  const [host, app, procId] = parts.map((part) => (part === '-' || part === '' ? undefined : part));
-  at = skipStructuredData(text, skipSpaces(text, at));
-  const pid = procId !== undefined && /^\d{1,10}$/.test(procId) ? Number(procId) : undefined;
-  const message = text.slice(skipSpaces(text, at)).replace(/^\uFEFF/, '');
-  return unwrap(message, 'syslog', { timeMs, level, node: host, component: app, pid }, context);
-}
-
-/** The position after `-` or `[id name="value" ...]...`. A quoted value may contain a bracket. */
-function skipStructuredData(text: string, pos: number): number {
-  if (codeAt(text, pos) === MINUS && (pos + 1 >= text.length || codeAt(text, pos + 1) === SPACE))
-    return pos + 1;
-  let at = pos;
-  let quoted = false;
-  if (codeAt(text, at) !== OPEN_BRACKET || !isLetterOrDigit(codeAt(text, at + 1))) return pos;
-  for (; at < text.length; at++) {
-    const c = codeAt(text, at);
-    if (c === BACKSLASH) at++;
-    else if (c === QUOTE) quoted = !quoted;
-    else if (c === CLOSE_BRACKET && !quoted && codeAt(text, at + 1) !== OPEN_BRACKET) return at + 1;
-  }
-  return pos;
+/** Whether the text after a timestamp starts with a level, a step or a column, and so not with a host. */
+function isOwnHeader(rest: string): boolean {
+  return leadingLevel(rest) !== undefined || STARTS_STEP.test(rest) || /^[^ \t]{0,300}\t/.test(rest);
 }
 
 function readSyslog(text: string, pos: number, context: FormatContext): ReadResult {
+  const rest = text.slice(pos + 1);
+  // Syslog has no `AM` or `PM`.
+  if (!/^[^M] [A-Za-z\d:-]/.test(text.slice(pos - 1)) || isOwnHeader(rest)) return undefined;
   // After a weekday, only BusyBox's priority shows that the line is syslog.
-  const hasWeekday = !isDigit(codeAt(text, skipSpaces(text, text.indexOf(' '))));
-  if ((hasWeekday && !isPriorityAt(text, pos + 1)) || isStepWordAt(text, pos + 1)) return undefined;
-  if (levelBetween(text, pos + 1, lettersEnd(text, pos + 1)) !== undefined) return undefined;
-  // Syslog never puts a tab after the host. These are a program's own columns.
-  if (codeAt(text, tokenEnd(text, pos + 1)) === TAB) return undefined;
-  return readHostAndTag(text, pos, { timeMs: context.time.ms }, context);
+  if (!/^[^ ]{1,20} {1,8}\d/.test(text) && !PRIORITY.test(rest)) return undefined;
+  return readHostAndTag(rest, { timeMs: context.time.ms }, context);
 }
+
+/** A name, or an address. */
+const ISO_HOST = /^(?:[A-Za-z][\w.:-]{0,255}(?<!:)|\d[\w.:-]{0,255}(?<=\d)) (?! )/;
+/** rsyslog's numeric zone, or a host name with more than letters. */
+const TYPICAL_ZONE_OR_HOST = /^[+-]| [A-Za-z]{0,63}[\d.-]/;
+/** Signs of a program's own line: a time without a zone, or a capitalized and a plain word (`Requested flags: `). */
+const SENTENCE = /^T[\d:.,]{5,20} |^\S{1,40} [A-Z][a-z]{1,30} [A-Z]?[a-z]{1,30}$/;
+/** Heroku's `app[web.1]:`. After another program's name, a plain word in brackets is a thread. */
+const HEROKU_TAG = /^([A-Za-z\d][^\s[]{0,100})\[([^\s\]]{0,58})\]:(?:\s|$)/;
 
 function readIsoSyslog(text: string, pos: number, context: FormatContext): ReadResult {
-  if (codeAt(text, 4) !== MINUS || codeAt(text, pos + 2) === SLASH) return undefined;
-  const hostEnd = tokenEnd(text, pos + 1);
-  if (codeAt(text, hostEnd) === TAB || levelBetween(text, pos + 1, lettersEnd(text, pos + 1)) !== undefined)
-    return undefined;
-  if (codeAt(text, hostEnd - 1) === COLON) return readHeroku(text, pos + 1, hostEnd, context);
-  const tag = readTag(text, hostEnd + 1);
-  if (tag === undefined || codeAt(text, hostEnd + 1) === SPACE) return undefined;
-  const tagStart = hostEnd + 1;
-  const spaced = text.indexOf(' ', tagStart) < tag.nameEnd && text.indexOf(' ', tagStart) >= 0;
-  const isLevel = levelBetween(text, tagStart, lettersEnd(text, tagStart)) !== undefined;
-  if (spaced || isLevel || !isHost(text, pos + 1, hostEnd) || isStepWordAt(text, pos + 1)) return undefined;
-  // Without a colon, `read item[3] twice` looks alike, unless it has rsyslog's numeric zone or a typical host name.
-  const hasColon = codeAt(text, tag.end - 2) !== CLOSE_BRACKET || tag.end >= text.length;
-  if (!hasColon && !/^[+-]| [A-Za-z]{0,63}[\d.-]/.test(text.slice(pos - '+00:00'.length, hostEnd)))
-    return undefined;
-  if (tag.pid === undefined && isSentence(text.slice(10, tag.nameEnd))) return undefined;
-  return readHostAndTag(text, pos, { timeMs: context.time.ms }, context);
-}
-
-/**
- * Signs of a program's own line: a time without a zone, or a capitalized and a plain word (`Requested flags:
- * `).
- */
-const SENTENCE = /^T[\d:.,]{5,20} |^\S{1,40} [A-Z][a-z]{1,30} [A-Z]?[a-z]{1,30}$/;
-const isSentence = (header: string): boolean => SENTENCE.test(header) && !header.endsWith(' kernel');
-
-/** Reads Heroku's `app[web.1]: message`. */
-function readHeroku(text: string, start: number, end: number, context: FormatContext): ReadResult {
-  const open = text.indexOf('[', start);
-  if (open < 0 || open >= end || closingBracket(text, open, 60) !== end - 2) return undefined;
-  const inner = text.slice(open + 1, end - 2);
-  const numeric = /^\d+$/.test(inner);
-  const parts = { timeMs: context.time.ms, component: text.slice(start, open) };
-  // After another program's name, a plain word in brackets is a thread.
-  const isDyno = /[.\d]/.test(inner) || parts.component === 'heroku';
-  const source = numeric ? { pid: Number(inner) } : { node: isDyno ? inner : undefined };
-  return unwrap(text.slice(end + 1), 'syslog', { ...parts, ...source }, context);
-}
-
-function isHost(text: string, start: number, end: number): boolean {
-  if (isDigit(codeAt(text, start)) && !isDigit(codeAt(text, end - 1))) return false;
-  for (let at = start; at < end; at++) {
-    const c = codeAt(text, at);
-    if (!isLetter(c) && !isDigit(c) && c !== MINUS && c !== DOT && c !== UNDERSCORE && c !== COLON)
-      return false;
+  const rest = text.slice(pos + 1);
+  if (text[4] !== '-' || text[pos] !== ' ' || isOwnHeader(rest)) return undefined;
+  const timeMs = context.time.ms;
+  const [heroku, component, dyno = ''] = HEROKU_TAG.exec(rest) ?? [];
+  if (heroku !== undefined) {
+    const isDyno = /[.\d]/.test(dyno) || component === 'heroku';
+    const source = /^\d+$/.test(dyno) ? { pid: Number(dyno) } : { node: isDyno ? dyno : undefined };
+    return unwrap(rest.slice(heroku.length), 'syslog', { timeMs, component, ...source }, context);
   }
-  return true;
+  const host = ISO_HOST.exec(rest)?.[0];
+  const found = host === undefined ? undefined : readTag(rest.slice(host.length));
+  if (host === undefined || found === undefined) return undefined;
+  const { tag, name, pid } = found;
+  if (name.includes(' ') || tag[name.length] === ' ' || leadingLevel(name) !== undefined) return undefined;
+  const hostEnd = pos + host.length;
+  // Without a colon, `read item[3] twice` looks alike.
+  if (tag.endsWith('] ') && !TYPICAL_ZONE_OR_HOST.test(text.slice(pos - '+00:00'.length, hostEnd)))
+    return undefined;
+  if (pid === undefined && name !== 'kernel' && SENTENCE.test(`${text.slice(10, hostEnd)} ${name}`))
+    return undefined;
+  return readHostAndTag(rest, { timeMs }, context);
 }
 
 /** The traditional syslog file. */
 export const syslogFormat: LogFormat = {
   name: 'syslog',
   after: 'named-time',
-  lead: /^ [A-Za-z\d:-]/,
   parse: readSyslog,
   samples: [
     {
@@ -164,7 +136,6 @@ export const syslogFormat: LogFormat = {
 export const isoSyslogFormat: LogFormat = {
   name: 'syslog-iso',
   after: 'iso-time',
-  lead: /^ [A-Za-z\d]/,
   parse: readIsoSyslog,
   samples: [
     {
@@ -185,7 +156,6 @@ export const isoSyslogFormat: LogFormat = {
 /** Lines that start with a priority: RFC 5424, RFC 3164 and the kernel's raw buffer. */
 export const prioritySyslogFormat: LogFormat = {
   name: 'syslog-priority',
-  lead: /^<\d/,
   parse: readSyslogPriority,
   samples: [
     {

@@ -66,7 +66,6 @@ function finishLog4jXml(event: LogEvent): void {
 /** log4j's XML layout, whose message is on the following lines. */
 export const log4jXmlFormat: LogFormat = {
   name: 'log4j-xml',
-  lead: /^<l/,
   parse: (text, context) => (text.startsWith('<log4j:') ? readXml(text, context) : undefined),
   takesLine: (_record, text) => !text.startsWith('<log4j:event'),
   finish: finishLog4jXml,
@@ -83,7 +82,6 @@ export const log4jXmlFormat: LogFormat = {
 /** One XML element per line: Windows events and FoundationDB traces. */
 export const xmlFormat: LogFormat = {
   name: 'xml',
-  lead: /^<[A-Za-z]/,
   parse: readXml,
   samples: [
     {

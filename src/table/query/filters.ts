@@ -4,7 +4,7 @@ import { unknownValue } from '../../common/nearest-name.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { Level } from '../../logs/event.ts';
-import { LEVELS, levelBetween } from '../../logs/formats/text/levels.ts';
+import { LEVELS, levelNamed } from '../../logs/formats/text/levels.ts';
 import { entrySearch, isRegex, matchesRecord, type TextSearch, textSearch } from '../../logs/text-search.ts';
 import type { TimeRange } from '../../logs/times/parse-time.ts';
 import type { LoadedTable } from '../load-table.ts';
@@ -55,7 +55,7 @@ export async function parseFilters(args: QueryArguments): Promise<Filters> {
 }
 
 function parseLevel(name: string): Level {
-  const level = levelBetween(name.trim(), 0, name.trim().length);
+  const level = levelNamed(name.trim());
   if (level === undefined) throw new UserError(unknownValue('"levels"', name, LEVELS));
   return level;
 }

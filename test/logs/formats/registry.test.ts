@@ -44,25 +44,13 @@ describe.each(FORMATS)('the format $name', (format) => {
 });
 
 describe('the dispatcher', () => {
-  const matching = (lead: RegExp): LogFormat => ({
-    name: 'test',
-    lead,
-    parse: (text) => createEvent('test', text, {}),
-    samples: [{ text: '', message: '' }],
-  });
-
-  it.each([
-    [/^#!/, '#! x', true],
-    [/^#!/, '# !', false],
-    [/^#$/, '#', true],
-    [/^#$/, '#\0', false],
-    [/^\x7f!/, '→!', true],
-    [/^i/, 'é', false],
-  ])('with the lead %s offers %j: %s', (lead, line, isOffered) => {
-    expect(parseWith(matching(lead), line) !== undefined).toBe(isOffered);
-  });
-
   it('offers a line that starts with a timestamp only to formats that expect one', () => {
-    expect(parseWith(matching(/^/), '2024-01-15 10:30:45 boom')).toBeUndefined();
+    const format: LogFormat = {
+      name: 'test',
+      parse: (text) => createEvent('test', text, {}),
+      samples: [{ text: '', message: '' }],
+    };
+    expect(parseWith(format, 'boom')).toBeDefined();
+    expect(parseWith(format, '2024-01-15 10:30:45 boom')).toBeUndefined();
   });
 });

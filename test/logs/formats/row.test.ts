@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createContext } from '../../../src/logs/file-context.ts';
 import { createLineParser } from '../../../src/logs/formats/dispatch.ts';
-import { ROWS } from '../../../src/logs/formats/registry.ts';
+import { FORMATS } from '../../../src/logs/formats/registry.ts';
 import { compileRow, type FormatRow } from '../../../src/logs/formats/rows/row.ts';
 
 const TIME = '2024-01-15 10:30:45';
@@ -10,9 +10,11 @@ const TIME_MS = Date.parse('2024-01-15T10:30:45Z');
 type Layout = Partial<FormatRow> & Pick<FormatRow, 'pattern'>;
 
 function parse(layout: Layout, line: string) {
-  const format = compileRow({ name: 'test', lead: /^/, samples: [{ text: '', message: '' }], ...layout });
+  const format = compileRow({ name: 'test', samples: [{ text: '', message: '' }], ...layout });
   return createLineParser([format])(line, createContext('', 'UTC', Date.parse('2024-06-01')));
 }
+
+const ROWS = (FORMATS as readonly object[]).filter((format): format is FormatRow => 'pattern' in format);
 
 it.each(ROWS)('the expressions of $name are sticky and name all their groups', ({ pattern, beforeTime }) => {
   for (const { source, sticky } of beforeTime ? [beforeTime, pattern] : [pattern]) {
@@ -53,16 +55,26 @@ describe('a row', () => {
     expect(parse(layout, `db@${TIME} - api: up`)).toBeUndefined();
   });
 
-  it('counts its maximum length from the end of the timestamp', () => {
-    const layout: Layout = { after: 'time', pattern: / #+ /y, maxLength: 4 };
-    expect(parse(layout, `${TIME} ## up`)).toMatchObject({ timeMs: TIME_MS, message: 'up' });
-    expect(parse(layout, `${TIME} ### up`)).toBeUndefined();
-  });
-
-  it('has the whole line as its message if the group for it is unmatched', () => {
+  it('has the text after the match as its message if the group for it is unmatched', () => {
     const layout = { pattern: /> (?:"(?<message>.*)")?/y };
     expect(parse(layout, '> "up" 7')).toMatchObject({ message: 'up' });
-    expect(parse(layout, '> "up')).toMatchObject({ message: '> "up' });
+    expect(parse(layout, '> "up')).toMatchObject({ message: '"up' });
+  });
+
+  it('does not match if its group for the level holds another word', () => {
+    const pattern = /(?<level>\w+)> /y;
+    expect(parse({ pattern }, 'Warning> slow')).toMatchObject({ level: 'warn' });
+    expect(parse({ pattern }, 'Orders> slow')).toBeUndefined();
+  });
+
+  it.each([
+    ['header', 'ERROR boom', 'boom'],
+    ['time', `${TIME} boom`, 'ERROR boom'],
+    ['time and level', `${TIME} ERROR boom`, `${TIME} boom`],
+  ] as const)('is a prefix only before a line with the %s that it needs', (needs, line, nearMiss) => {
+    const layout: Layout = { pattern: /(?<node>\w+)> /y, rest: 'line', needs };
+    expect(parse(layout, `db> ${line}`)).toMatchObject({ node: 'db' });
+    expect(parse(layout, `db> ${nearMiss}`)).toBeUndefined();
   });
 
   it('composes members from templates, whose groups must exist', () => {
@@ -76,12 +88,13 @@ describe('a row', () => {
 
   it.each([
     ['! [WARN] x', 'fatal'],
-    ['E [WARN] x', 'warn'],
-    ['E x [WARN]', 'debug'],
-  ])('takes the level from its map, the message or its default: %s', (line, level) => {
+    ['E [WARN] x', 'error'],
+    ['? [WARN] x', 'warn'],
+    ['? x [WARN]', 'debug'],
+  ])('takes the level from its map, the usual letters, the message or its default: %s', (line, level) => {
     const pattern = /(?<level>\S) /y;
     expect(
-      parse({ pattern, levels: { '!': 'fatal' }, levelWords: 1, defaultLevel: 'debug' }, line),
+      parse({ pattern, levels: { fatal: '!' }, levelWords: 1, defaultLevel: 'debug' }, line),
     ).toMatchObject({ level });
   });
 

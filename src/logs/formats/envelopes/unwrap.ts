@@ -1,16 +1,3 @@
-import {
-  COLON,
-  codeAt,
-  DOT,
-  EQUALS,
-  isDigit,
-  isLower,
-  isSpace,
-  isUpper,
-  PIPE,
-  SPACE,
-  trimEnd,
-} from '../../../common/chars.ts';
 import { isObject } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
 import { isWeekdayAt, MINUTE_MS, monthAt } from '../../times/calendar.ts';
@@ -37,7 +24,7 @@ const ZERO_FRACTION = /:\d\d[.,]000/;
  * The envelope's node wins, since it names the machine, unless it is only the id of a stream.
  */
 export function unwrap(inner: string, format: string, outer: EventParts, context: FormatContext): LogEvent {
-  const text = trimEnd(stripEscapes(inner));
+  const text = stripEscapes(inner).trimEnd();
   // The syslog header is the program's own, unless the program writes another: then syslog collected its
   // output.
   const writer = outer.component ?? format;
@@ -50,7 +37,7 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
       : undefined;
   if (outer.timeMs !== undefined) context.envelopeMs = outer.timeMs;
   if (record === undefined) {
-    context.continues = isCollected ? isContinuation(text) : isStackFrame(text);
+    context.continues = isCollected ? isContinuation(text) : SYSLOG_FRAME.test(text);
     context.isBare = isCollected;
     context.isTimedByEnvelope = true;
     const event = createEvent(format, text, outer);
@@ -149,42 +136,25 @@ function shiftOfLateRecord(
   return shift === 0 ? undefined : shift;
 }
 
-/**
- * Timestamps without a year start with a letter (klog's level, a month), a time of day, or a month and day.
- */
+/** Timestamps without a year start with a letter (klog's level, a month), a time of day, or a month and day. */
 function startsYearless(text: string): boolean {
-  return !isDigit(codeAt(text, 0)) || !isDigit(codeAt(text, 2));
+  return !/^\d.\d/.test(text);
 }
 
-/** A quick test on the first characters that rules out ordinary sentences. */
+/** Anything but a word; a word in capitals; a key; a level and a colon; a name before a bar or a year. */
+const HEADER_START =
+  /^(?:[^A-Za-z\0- ]|[A-Z](?![a-z])|[a-z](?:[^=: \t]{0,22}(?:=|[ \t][|2])|[^=: \t]{3,4}:))/;
+
+/** Whether a message starts unlike an ordinary sentence. */
 function mayHaveHeader(text: string): boolean {
-  const a = codeAt(text, 0);
-  if (!isUpper(a) && !isLower(a)) return a > SPACE;
-  const b = codeAt(text, 1);
-  if (isUpper(a)) return isUpper(b) || isDigit(b) || !isLower(b) || isDateName(text);
-  for (let at = 1; at < 24; at++) {
-    const c = codeAt(text, at);
-    if (c === EQUALS) return true;
-    if (c === COLON) return at === 4 || at === 5;
-    if (isSpace(c)) return codeAt(text, at + 1) === PIPE || text[at + 1] === '2';
-    if (c < 0) return false;
-  }
-  return false;
-}
-
-/** `Jan 1 ...`, `Mon Jan 1 ...`. */
-function isDateName(text: string): boolean {
-  return monthAt(text, 0) > 0 || isWeekdayAt(text, 0);
+  return HEADER_START.test(text) || (/^[A-Z]/.test(text) && (monthAt(text, 0) > 0 || isWeekdayAt(text, 0)));
 }
 
 const FRAME =
   /^(?:\t|\s{2,}\S|(?:[A-Za-z_$][\w$]{0,60}\.){1,12}[\w$]{0,80}(?:Exception|Error)(?:: |$)|Caused by:|During handling of |Traceback \(most recent call last\):|\.\.\. \d+ more|goroutine \d+ \[|[})\]]+[,;]?$)/;
 
-function isStackFrame(text: string): boolean {
-  const c = codeAt(text, 0);
-  if (c > SPACE && text[0] !== 'C' && c !== DOT) return false;
-  return /^(?:\s+at |\s+File "|Caused by: |\s*\.\.\. \d+ more$)/.test(text);
-}
+/** The only lines that continue a message that a program sent to syslog itself. */
+const SYSLOG_FRAME = /^(?:\s+at |\s+File "|Caused by: |\s*\.\.\. \d+ more$)/;
 
 /** Whether a line can only continue the record before it: indented, a stack frame, a closing bracket. */
 export function isContinuation(text: string): boolean {
@@ -223,13 +193,5 @@ function journalTag(fields: EventParts['fields']): unknown {
     : tag;
 }
 
-const STEP_WORD = /(?:START|BEGIN|END|STOP|DONE|REPORT) /y;
-
-/** Whether the word at `pos` marks a step of some work, and so is no name of a host: `START RequestId: 8f5`. */
-export function isStepWordAt(text: string, pos: number): boolean {
-  STEP_WORD.lastIndex = pos;
-  return STEP_WORD.test(text);
-}
-
-/** No line prefix is longer than this. */
-export const MAX_PREFIX_CHARS = 256;
+/** Regular expression source for a word that marks a step of some work, and so names no host: `START RequestId: 8f5`. */
+export const STEP_WORD = '(?:START|BEGIN|END|STOP|DONE|REPORT) ';

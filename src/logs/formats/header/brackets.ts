@@ -1,157 +1,131 @@
+// The parts of a header that are in brackets.
+
+import { closingBracket } from '../../../common/chars.ts';
+import { levelNamed, levelOfLetter } from '../text/levels.ts';
 import {
-  AT,
-  CLOSE_BRACKET,
-  COLON,
-  closingBracket,
-  codeAt,
-  DOT,
-  digitsEnd,
-  isDigit,
-  isLetter,
-  isSpace,
-  isUpper,
-  LESS,
-  MINUS,
-  numberBetween,
-  OPEN_BRACE,
-  OPEN_BRACKET,
-  skipSpaces,
-  tokenEnd,
-} from '../../../common/chars.ts';
-import { levelBetween, levelOfLetter } from '../text/levels.ts';
-import { isUppercaseLevelAt } from './levels.ts';
-import { isIdentifier, isLoggerName, nodeOfThread, sourceOfThread } from './loggers.ts';
-import { type HeaderState, takeTime } from './state.ts';
+  charBefore,
+  type Header,
+  isIdentifier,
+  isLoggerName,
+  isTimed,
+  startsWithUppercaseLevel,
+  takeTime,
+} from './header.ts';
 
-export function takeGroup(s: HeaderState, at: number): number {
-  const text = s.text;
-  if (!s.timed) {
-    const timeEnd = takeTime(s, at + 1);
-    if (timeEnd > 0) {
-      s.open = codeAt(text, timeEnd) !== CLOSE_BRACKET;
-      return s.open ? timeEnd : timeEnd + 1;
-    }
+/** `[123]`, `[123-1]`, `[pid 123]`, `[pid 123:tid 456]`, `[#123]`. */
+const PROCESS =
+  /^(?:(\d{1,10})(?:[-:][^A-Z.]{0,300})?|(?:pid|PID|[^A-Za-z\d])[^A-Za-z\d]{0,20}(\d{1,10})(?!\d)[^A-Z]{0,300})$/;
+
+/** Takes a time, level, process, thread or logger in square brackets. */
+export function takeSquareBrackets(header: Header, rest: string): string | undefined {
+  const afterTime = takeTime(header, rest.slice(1));
+  if (afterTime !== undefined) {
+    header.isOpen = !afterTime.startsWith(']');
+    return header.isOpen ? afterTime : afterTime.slice(1);
   }
-  const close = closingBracket(text, at);
-  if (close < 0) return -1;
-  const start = skipSpaces(text, at + 1);
-  let end = close;
-  while (end > start && isSpace(codeAt(text, end - 1))) end--;
-  if (end === start) return close + 1;
-  return takeBracketed(s, start, end, close) ? close + 1 : -1;
+  const close = closingBracket(rest, 0);
+  if (close < 0) return undefined;
+  const [inner, after] = [rest.slice(1, close).trim(), rest.slice(close + 1)];
+  if (inner === '' || (header.level === undefined && addLevel(header, inner, after))) return after;
+  const [, plainPid, pid = plainPid] = PROCESS.exec(inner) ?? [];
+  if (pid === undefined) return addName(header, inner, after) ? after : undefined;
+  header.pid ??= Number(pid);
+  return after;
 }
 
-/** Consumes the contents of a bracket group. False if they belong to the message. */
-function takeBracketed(s: HeaderState, start: number, end: number, close: number): boolean {
-  const text = s.text;
-  if (s.level === undefined && takeBracketedLevel(s, start, end)) return true;
-  if (takeBracketedProcess(s, start, end)) return true;
-  if (s.tokens === 0 && !s.timed && !isIdentifier(text, start, end)) return false;
-  if (text.startsWith('client ', start)) return false;
-  if (s.level !== undefined && ++s.bracketsAfterLevel > (s.dashes ? 3 : 2)) return false;
-  const inner = text.slice(start, end);
-  if (s.level !== undefined && codeAt(text, 0) === OPEN_BRACKET && inner.includes('='))
-    s.node ??= kafkaBrokerId(inner);
-  if (
-    s.bracket !== undefined &&
-    s.bracketsAfterLevel === 2 &&
-    isLoggerName(s.bracket) &&
-    !s.bracket.includes(':') &&
-    codeAt(text, 0) === OPEN_BRACKET &&
-    text.includes(`][${s.bracket}`)
-  )
-    s.node ??= isIdentifier(text, start, end) ? inner : undefined;
-  else if (inner.startsWith('myid:')) {
-    if (inner.length > 5) s.node ??= inner.slice(5);
-    return true;
-  } else if (inner.startsWith('MY-') || inner.startsWith('shard ')) return true;
-  s.node ??= nodeOfThread(inner);
-  if (s.component !== undefined) s.ended = s.level !== undefined && !text.startsWith(' - ', close + 1);
-  else if (s.bracket === undefined || s.bracketsAfterLevel === 1) s.bracket = sourceOfThread(inner);
+/** `[WARN]`, `[W]`, Apache's `[proxy:error]`, and MySQL's `[System]`. False for anything else. */
+function addLevel(header: Header, inner: string, after: string): boolean {
+  const [, module, word = inner] = (inner.length < 40 && /^(.{1,38}):([A-Za-z]{3,13})$/.exec(inner)) || [];
+  const isSystem = inner === 'System' && after.startsWith(' [MY-');
+  header.level = isSystem ? 'info' : (levelNamed(word) ?? levelOfLetter(word));
+  if (header.level === undefined) return false;
+  header.component ??= module;
+  if (header.tokens === 0) header.isLevelFirst = true;
   return true;
 }
 
-function takeBracketedLevel(s: HeaderState, start: number, end: number): boolean {
-  const text = s.text;
-  let level = levelBetween(text, start, end);
-  if (level === undefined && end - start === 1) level = levelOfLetter(codeAt(text, start));
-  if (level === undefined && end - start < 40) {
-    const colon = text.lastIndexOf(':', end);
-    if (colon > start) {
-      level = levelBetween(text, colon + 1, end);
-      if (level !== undefined) s.component ??= text.slice(start, colon);
-    } else if (text.startsWith('System] [MY-', start)) level = 'info';
-  }
-  if (level === undefined) return false;
-  s.level = level;
-  if (s.tokens === 0) s.levelFirst = true;
-  return true;
-}
-
-/** `[123]`, `[pid 123]`, `[pid 123:tid 456]`, `[123-1]`, `[#123]`. */
-function takeBracketedProcess(s: HeaderState, start: number, end: number): boolean {
-  const text = s.text;
-  let at = start;
-  if (text.startsWith('pid', at) || text.startsWith('PID', at)) at += 3;
-  while (at < end && !isDigit(codeAt(text, at)) && !isLetter(codeAt(text, at))) at++;
-  const digits = digitsEnd(text, at);
-  if (digits === at || digits - at > 10) return false;
-  if (at === start && digits < end && codeAt(text, digits) !== MINUS && codeAt(text, digits) !== COLON)
-    return false;
-  for (let i = digits; i < end; i++)
-    if (isUpper(codeAt(text, i)) || (codeAt(text, i) === DOT && at === start)) return false;
-  s.pid ??= numberBetween(text, at, digits);
-  return true;
-}
-
-/** `<Error>`, Erlang's `<0.223.0>`. */
-export function takeAngle(s: HeaderState, at: number): number {
-  const text = s.text;
-  const end = closingBracket(text, at, 40);
-  if (end < 0 || !s.timed) return -1;
-  const level = s.level === undefined ? levelBetween(text, at + 1, end) : undefined;
-  if (level !== undefined) s.level = level;
-  else if (isDigit(codeAt(text, at + 1)) && codeAt(text, at + 2) === DOT) {
-    s.component ??= text.slice(at, end + 1);
-    s.ended = s.level !== undefined;
-    if (codeAt(text, end + 1) === AT) return tokenEnd(text, end + 1);
-  } else return -1;
-  return end + 1;
-}
-
-/** `(main) ` after a logger in brackets, `{query} <Error>`, `{file.py:12} INFO`. */
-export function takeParenthesized(s: HeaderState, at: number, c: number): number {
-  const text = s.text;
-  const end = closingBracket(text, at, 200);
-  if (end < 0) return -1;
-  const next = skipSpaces(text, end + 1);
-  if (c === OPEN_BRACE) {
-    if (s.level !== undefined || !(codeAt(text, next) === LESS || isUppercaseLevelAt(s, next))) return -1;
-    if (text.slice(at, end).includes('.py:')) s.component ??= text.slice(at + 1, end);
-    return end + 1;
-  }
-  if (s.level !== undefined && codeAt(text, end + 1) === COLON && s.tokens <= 2)
-    return takeStream(s, at + 1, end);
-  if (s.level === undefined || codeAt(text, at - 2) !== CLOSE_BRACKET || !isSpace(codeAt(text, end + 1)))
-    return -1;
-  s.ended = codeAt(text, next) !== COLON;
-  return end + 1;
-}
-
-/** pino-pretty's `(1234):`, `(api/1234 on host1):`. */
-function takeStream(s: HeaderState, start: number, end: number): number {
-  const match = /^(?:([\w.@-]{1,60})\/)?(\d{1,10})(?: on ([\w.-]{1,80}))?$/.exec(s.text.slice(start, end));
-  if (!match) return -1;
-  s.component ??= match[1];
-  s.pid ??= Number(match[2]);
-  s.node ??= match[3];
-  s.ended = true;
-  return end + 2;
-}
-
+/** The ID of the logging broker in a Kafka component name: `[KafkaServer id=0]`, `[ReplicaManager broker=1]`. */
+const KAFKA_BROKER = /^[A-Z]\w{1,60} (?:id|broker|brokerId|nodeId|replicaId)=(\d{1,9})(?:,|$)/;
 /**
- * The ID of the logging broker in a Kafka component name: `[KafkaServer id=0]`, `[ReplicaManager broker=1]`.
+ * A pool thread that is named after its node: `node-3-raft-7`, `broker-2/network-1`. It ends in a number, unlike a
+ * thread that serves another node (`node-2-sender`). `worker` and `peer` rarely name the logging node.
  */
-function kafkaBrokerId(inner: string): string | undefined {
-  return /^[A-Z]\w{1,60} (?:id|broker|brokerId|nodeId|replicaId)=(\d{1,9})(?:,|$)/.exec(inner)?.[1];
+const NODE_THREAD =
+  /^((?:node|host|server|broker|replica|member)[-_]?\d{1,4})[-_./: ][A-Za-z][\w.-]{0,30}[-_#]\d{1,4}$/;
+/** The class in ZooKeeper's `QuorumPeer[myid=1]/0.0.0.0:2181:FastLeaderElection@774`. */
+const CLASS_AND_LINE = /(?:^|:)([^:]{1,300})@\d[^@]{0,300}$/;
+
+/** Adds a thread, a logger or a node. False if the name belongs to the message. */
+function addName(header: Header, inner: string, after: string): boolean {
+  const { line, bracketed: logger } = header;
+  const hasLevel = header.level !== undefined;
+  if (inner.startsWith('client ') || (header.tokens === 0 && !isTimed(header) && !isIdentifier(inner)))
+    return false;
+  if (hasLevel && ++header.bracketsAfterLevel > (header.hasDashes ? 3 : 2)) return false;
+  if (hasLevel && line[0] === '[') header.node ??= KAFKA_BROKER.exec(inner)?.[1];
+  // Elasticsearch names the node after the logger: `[time][WARN ][o.e.c.Coordinator] [es-1]`.
+  const followsLogger =
+    logger !== undefined &&
+    header.bracketsAfterLevel === 2 &&
+    isLoggerName(logger) &&
+    !logger.includes(':') &&
+    line[0] === '[' &&
+    line.includes(`][${logger}`);
+  if (followsLogger) header.node ??= isIdentifier(inner) ? inner : undefined;
+  else if (/^(?:myid:|MY-|shard )/.test(inner)) {
+    // ZooKeeper's member id. MySQL's error code and ScyllaDB's shard name no component.
+    header.node ??= /^myid:(.+)/.exec(inner)?.[1];
+    return true;
+  }
+  header.node ??= NODE_THREAD.exec(inner)?.[1];
+  if (header.component !== undefined) header.isComplete = hasLevel && !after.startsWith(' - ');
+  else if (logger === undefined || header.bracketsAfterLevel === 1)
+    header.bracketed = (inner.includes('@') && CLASS_AND_LINE.exec(inner)?.[1]) || inner;
+  return true;
+}
+
+/** `<Error>`, Erlang's `<0.223.0>` and `<0.223.0>@module:function:12`. */
+export function takeAngleBrackets(header: Header, rest: string): string | undefined {
+  const close = closingBracket(rest, 0, 40);
+  if (close < 0 || !isTimed(header)) return undefined;
+  const after = rest.slice(close + 1);
+  if (header.level === undefined) {
+    header.level = levelNamed(rest.slice(1, close));
+    if (header.level !== undefined) return after;
+  }
+  if (!/^<\d\./.test(rest)) return undefined;
+  header.component ??= rest.slice(0, close + 1);
+  header.isComplete = header.level !== undefined;
+  return after.replace(/^@\S*/, '');
+}
+
+/** Braces before the level: ClickHouse's `{query} <Error>`, Airflow's `{file.py:12} INFO`. */
+export function takeBraces(header: Header, rest: string): string | undefined {
+  const close = closingBracket(rest, 0, 200);
+  if (close < 0 || header.level !== undefined) return undefined;
+  const [inner, next] = [rest.slice(1, close), rest.slice(close + 1).trimStart()];
+  if (!next.startsWith('<') && !startsWithUppercaseLevel(next)) return undefined;
+  if (inner.includes('.py:')) header.component ??= inner;
+  return next;
+}
+
+/** pino-pretty's `(1234):` and `(api/1234 on host1):`. */
+const PINO_PROCESS = /^\((?:([\w.@-]{1,60})\/)?(\d{1,10})(?: on ([\w.-]{1,80}))?\):/;
+
+/** Parentheses after the level: a process, or the thread after a logger in brackets (`[org.jboss] (main) `). */
+export function takeParentheses(header: Header, rest: string): string | undefined {
+  const close = closingBracket(rest, 0, 200);
+  if (close < 0 || header.level === undefined) return undefined;
+  const after = rest.slice(close + 1);
+  const [process, component, pid, node] = PINO_PROCESS.exec(rest) ?? [];
+  if (process !== undefined && header.tokens <= 2) {
+    header.component ??= component;
+    header.pid ??= Number(pid);
+    header.node ??= node;
+    header.isComplete = true;
+    return after.slice(1);
+  }
+  if (charBefore(header, rest, 2) !== ']' || !/^[ \t]/.test(after)) return undefined;
+  header.isComplete = !after.trimStart().startsWith(':');
+  return after;
 }

@@ -1,115 +1,70 @@
-import {
-  CLOSE_PAREN,
-  COLON,
-  codeAt,
-  firstQuoted,
-  isLetter,
-  OPEN_BRACKET,
-  QUOTE,
-  trimEnd,
-} from '../../../common/chars.ts';
 import type { LogEvent } from '../../event.ts';
-import { readDotnetConsole } from '../dotnet.ts';
 import { createEvent, type FormatContext } from '../format.ts';
 import { raftMember } from '../json/record.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
 import { splitTrailingPairs } from '../text/pairs.ts';
+import { type Header, isTimed } from './header.ts';
 import { scanHeader } from './scan.ts';
-import { HeaderState } from './state.ts';
 
-const scan = new HeaderState();
 const WORDS_SEARCHED = 6;
 
 /**
- * Parses the rest of a header, after a timestamp that has already been read.
- * @param open whether the timestamp is in a bracket that is still open (`[2024-01-01T00:00:00Z INFO main]`)
+ * Parses the rest of a header from `pos` on, after the timestamp that was read last.
  * @param prefix a name before the timestamp, used as the component if the header has none
  */
-export function readTimed(
-  text: string,
-  pos: number,
-  open: boolean,
-  context: FormatContext,
-  prefix?: string,
-): LogEvent {
-  const dotnet = codeAt(text, pos + 5) === COLON ? readDotnetConsole(text.slice(pos + 1)) : undefined;
-  if (dotnet !== undefined) {
-    dotnet.timeMs = context.time.ms;
-    return dotnet;
-  }
-  scan.reset(text, pos, context.time, context.time.ms, open);
-  scanHeader(scan);
-  if (prefix !== undefined) scan.component ??= prefix;
-  return recordOfScan(text);
+export function readTimed(line: string, pos: number, { time }: FormatContext, prefix?: string): LogEvent {
+  const isOpen = pos > 0 && line.lastIndexOf('[', pos - 1) > line.lastIndexOf(']', pos - 1);
+  const header: Header = { line, time, timeMs: time.ms, isOpen, tokens: 0, bracketsAfterLevel: 0 };
+  const message = scanHeader(header, pos);
+  header.component ??= prefix;
+  return recordOfHeader(header, message);
 }
 
-/**
- * Parses a header that starts with a level, a process or a name. Undefined unless it has a time or a leading
- * level.
- */
-export function readUntimed(text: string, pos: number, context: FormatContext): LogEvent | undefined {
-  scan.reset(text, pos, context.time, undefined, false);
-  scanHeader(scan);
-  if (!scan.levelFirst && !scan.timed) return undefined;
-  if (context.depth > 0 && !scan.timed && scan.component === undefined && isLetter(codeAt(text, pos)))
-    scan.pos = pos;
-  return recordOfScan(text);
+/** Parses a header that starts with a level, a process or a name. Undefined unless it has a time or a leading level. */
+export function readUntimed(line: string, pos: number, { time, depth }: FormatContext): LogEvent | undefined {
+  const header: Header = { line, time, timeMs: undefined, isOpen: false, tokens: 0, bracketsAfterLevel: 0 };
+  const message = scanHeader(header, pos);
+  if (!header.isLevelFirst && !isTimed(header)) return undefined;
+  // Inside an envelope, a level alone stays in the message.
+  const isOnlyLevel = !isTimed(header) && header.component === undefined && /[A-Za-z]/.test(line.charAt(pos));
+  return recordOfHeader(header, depth > 0 && isOnlyLevel ? line.slice(pos) : message);
 }
 
-function recordOfScan(text: string): LogEvent {
-  let message = trimEnd(scan.pos === 0 ? text : text.slice(scan.pos));
-  let component = scan.component;
-  let fields: LogEvent['fields'];
-  if (codeAt(message, 0) === QUOTE && scan.level === undefined && /^"[A-Z]{3,8} /.test(message)) {
-    const [, status, flags] = /" (\d{3}) ([A-Z,]{2,20}(?= ))?/.exec(message) ?? [];
-    if (status !== undefined) fields = { status: Number(status), flags };
-    message = firstQuoted(message);
-  } else if (codeAt(message, message.length - 1) === CLOSE_PAREN) {
-    const logger = trailingLogger(message);
-    if (logger > 0) {
-      component = message.slice(logger + 2, -1);
-      message = message.slice(0, logger);
-    }
-  }
-  const node = scan.node ?? (component === 'raft' ? raftMember(message) : undefined);
-  const stream = codeAt(text, 0) === OPEN_BRACKET ? bunyanPrefix(message) : undefined;
-  const event = createEvent('text', message, {
-    timeMs: scan.timed ? scan.timeMs : undefined,
-    level:
-      scan.level ??
-      levelOfMessage(message) ??
-      (scan.timed ? levelInside(message, WORDS_SEARCHED) : undefined),
-    node: node ?? stream?.[3],
-    component: component ?? stream?.[1],
-    pid: scan.pid,
-    fields,
-  });
-  if (component !== undefined && mayHavePairs(component)) addPairs(event, message);
-  return event;
-}
-
+/** A quoted request, as Envoy logs it after the time, and its status and flags. */
+const REQUEST = /^"([A-Z]{3,8} [^"]*)"/;
+const RESPONSE = /" (\d{3}) ([A-Z,]{2,20}(?= ))?/;
+/** Kafka's logger, which follows the message: `(kafka.server.KafkaServer)`. */
+const TRAILING_LOGGER = /^ \(([a-z]\w{0,116}(?:\.\w{1,116}){2,60})\)$/i;
 /** Bunyan's printed form: `[time] ERROR: api/1234 on host1: message`. */
-function bunyanPrefix(message: string): RegExpExecArray | null {
-  return message.includes(' on ')
-    ? /^([\w.-]{1,60})\/(\d{1,7}) on ([\w.-]{1,80}): /.exec(message.slice(0, 160))
-    : null;
-}
+const BUNYAN_PROCESS = /^([\w.-]{1,60})\/\d{1,7} on ([\w.-]{1,80}): /;
 
-/** Rust's tracing (`my_crate::net`) writes pairs after its messages. */
-function mayHavePairs(component: string): boolean {
-  return component.includes('::');
-}
-
-function addPairs(event: LogEvent, message: string): void {
-  const split = splitTrailingPairs(message);
-  if (split.fields === undefined) return;
-  event.message = split.message;
-  event.fields = split.fields;
-}
-
-/** Position of ` (kafka.server.KafkaServer)` at the end of a message, or -1. */
-function trailingLogger(message: string): number {
-  const open = message.lastIndexOf(' (');
-  if (open <= 0 || message.length - open > 120) return -1;
-  return /^[a-z]\w*(?:\.\w+){2,}\)$/i.test(message.slice(open + 2)) ? open : -1;
+/** Builds the record, with the parts that some loggers put into the message. */
+function recordOfHeader(header: Header, text: string): LogEvent {
+  let message = text.trimEnd();
+  let { component } = header;
+  let fields: LogEvent['fields'];
+  const request = header.level === undefined ? REQUEST.exec(message)?.[1] : undefined;
+  if (request !== undefined) {
+    const [, status, flags] = RESPONSE.exec(message) ?? [];
+    if (status !== undefined) fields = { status: Number(status), flags };
+    message = request;
+  } else if (message.endsWith(')')) {
+    const open = message.lastIndexOf(' (');
+    const logger = TRAILING_LOGGER.exec(message.slice(open))?.[1];
+    if (logger !== undefined) [message, component] = [message.slice(0, open), logger];
+  }
+  const [, program, host] = (header.line[0] === '[' && BUNYAN_PROCESS.exec(message)) || [];
+  // Rust's tracing (`my_crate::net`) writes pairs after its messages.
+  const split = component?.includes('::') ? splitTrailingPairs(message) : { message };
+  return createEvent('text', split.message, {
+    timeMs: header.timeMs,
+    level:
+      header.level ??
+      levelOfMessage(message) ??
+      (isTimed(header) ? levelInside(message, WORDS_SEARCHED) : undefined),
+    node: header.node ?? (component === 'raft' ? raftMember(message) : undefined) ?? host,
+    component: component ?? program,
+    pid: header.pid,
+    fields: split.fields ?? fields,
+  });
 }

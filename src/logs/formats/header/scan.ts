@@ -1,181 +1,103 @@
-import {
-  APOSTROPHE,
-  CLOSE_BRACKET,
-  COLON,
-  COMMA,
-  codeAt,
-  DOLLAR,
-  DOT,
-  digitsEnd,
-  EQUALS,
-  HASH,
-  isDigit,
-  isLetter,
-  isSpace,
-  isUpper,
-  LESS,
-  MINUS,
-  numberBetween,
-  OPEN_BRACE,
-  OPEN_BRACKET,
-  OPEN_PAREN,
-  PIPE,
-  QUOTE,
-  SLASH,
-  SPACE,
-  skipSpaces,
-  TAB,
-  UNDERSCORE,
-} from '../../../common/chars.ts';
-import { levelBetween, levelOfLetter } from '../text/levels.ts';
-import { takeAngle, takeGroup, takeParenthesized } from './brackets.ts';
-import { isUppercaseLevelAt, takeLevelWord } from './levels.ts';
-import { takeLogger } from './loggers.ts';
-import { type HeaderState, takeProcess, takeTime } from './state.ts';
+// A scanner for headers of any layout.
 
-// A scanner for headers of any layout. In this folder, a `take` function consumes one token into the state
-// and returns the position after it, or -1 if the token belongs to the message.
+import { skipSpaces } from '../../../common/chars.ts';
+import { levelNamed } from '../text/levels.ts';
+import { takeAngleBrackets, takeBraces, takeParentheses, takeSquareBrackets } from './brackets.ts';
+import { type Header, isTimed, startsWithUppercaseLevel, takeTime } from './header.ts';
+import { takeLevel, takeLogger } from './words.ts';
 
 const MAX_TOKENS = 14;
-const MAX_LOGGER = 120;
-const MAX_PIPE_FIELD = 80;
 
 /**
- * Consumes time, level, process, thread, logger and source location, in any order, bare or between brackets
- * or separators. Afterwards `s.pos` is the start of the message.
+ * Reads time, level, process, thread, logger and source location, in any order, bare or between brackets or
+ * separators. Returns the message.
  */
-export function scanHeader(s: HeaderState): void {
-  for (; s.tokens < MAX_TOKENS && !s.ended; s.tokens++) {
-    const at = skipSpaces(s.text, s.pos);
-    const end = takeToken(s, at, codeAt(s.text, at));
-    if (end < 0) break;
-    s.pos = end;
+export function scanHeader(header: Header, pos: number): string {
+  let rest = header.line.slice(skipSpaces(header.line, pos));
+  for (; header.tokens < MAX_TOKENS && !header.isComplete; header.tokens++) {
+    const after = (header.hasPipes ? takePipeField(header, rest) : undefined) ?? takeToken(header, rest);
+    if (after === undefined) break;
+    rest = after.slice(skipSpaces(after, 0));
   }
-  s.pos = skipSpaces(s.text, s.pos);
-  s.component ??= s.bracket;
+  header.component ??= header.bracketed;
+  return rest;
 }
 
-function takeToken(s: HeaderState, at: number, c: number): number {
-  if (s.pipes) {
-    const end = takePipeField(s, at);
-    if (end > 0) return end;
+function takeToken(header: Header, rest: string): string | undefined {
+  switch (rest[0]) {
+    case '[':
+      return takeSquareBrackets(header, rest);
+    case '<':
+      return takeAngleBrackets(header, rest);
+    case '{':
+      return takeBraces(header, rest);
+    case '(':
+      return takeParentheses(header, rest);
+    case ']':
+      if (!header.isOpen) return undefined;
+      header.isOpen = false;
+      header.isComplete = header.level !== undefined && header.component !== undefined;
+      return rest.slice(1);
+    case '|':
+      header.hasPipes = true;
+      return rest.slice(1);
+    case ',':
+      return rest.slice(1);
+    case ':':
+    case '-':
+      return header.tokens === 0 && !isTimed(header) ? undefined : takeSeparator(header, rest);
   }
-  if (isLetter(c) || c === UNDERSCORE || c === SLASH || c === DOLLAR || c === DOT) return takeWord(s, at, c);
-  if (c === OPEN_BRACKET) return takeGroup(s, at);
-  if (isDigit(c)) return takeNumber(s, at);
-  if (c === MINUS) return takeDash(s, at);
-  if (c === COLON) return takeColon(s, at);
-  if (c === LESS) return takeAngle(s, at);
-  if (c === PIPE) {
-    s.pipes = true;
-    return at + 1;
-  }
-  if (c === COMMA) return at + 1;
-  if (c === CLOSE_BRACKET && s.open) return closeBracket(s, at);
-  if (c === OPEN_PAREN || c === OPEN_BRACE) return takeParenthesized(s, at, c);
-  if (c === HASH && isDigit(codeAt(s.text, at + 1))) return takeProcess(s, at + 1);
-  return -1;
-}
-
-function closeBracket(s: HeaderState, at: number): number {
-  s.open = false;
-  if (s.level !== undefined && s.component !== undefined) s.ended = true;
-  return at + 1;
+  if (/^#?\d/.test(rest)) return takeTime(header, rest) ?? takeProcess(header, rest);
+  if (!/^[A-Za-z_/$.]/.test(rest)) return undefined;
+  return takeTime(header, rest) ?? takeLevel(header, rest) ?? takeLogger(header, rest);
 }
 
 /** A short field between bars: `LEVEL | module:function:12 - `, `| CORE | INFO | (file) |`. */
-function takePipeField(s: HeaderState, at: number): number {
-  const text = s.text;
-  const bar = text.indexOf('|', at);
-  if (bar < 0 || bar - at > MAX_PIPE_FIELD) return -1;
-  const field = text.slice(at, bar).trimEnd();
-  if (field === '') return bar + 1;
-  const level = levelBetween(field, 0, field.length);
-  if (level !== undefined && s.level === undefined) s.level = level;
-  else if (isDigit(codeAt(field, 0)) && digitsEnd(field, 0) === field.length) s.pid ??= Number(field);
-  else if (codeAt(field, 0) === OPEN_PAREN) s.component = field.slice(1, -1);
-  else if (field.includes(' ')) return -1;
-  else s.component ??= field;
-  return bar + 1;
+function takePipeField(header: Header, rest: string): string | undefined {
+  const padded = /^[^|]{0,80}(?=\|)/.exec(rest)?.[0];
+  if (padded === undefined) return undefined;
+  const field = padded.trimEnd();
+  const level = header.level === undefined ? levelNamed(field) : undefined;
+  if (level !== undefined) header.level = level;
+  else if (/^\d+$/.test(field)) header.pid ??= Number(field);
+  else if (field.startsWith('(')) header.component = field.slice(1, -1);
+  else if (field.includes(' ')) return undefined;
+  else if (field !== '') header.component ??= field;
+  return rest.slice(padded.length + 1);
 }
 
-function takeNumber(s: HeaderState, at: number): number {
-  const text = s.text;
-  if (!s.timed) {
-    const timeEnd = takeTime(s, at);
-    if (timeEnd > 0) return timeEnd;
-  }
-  const end = digitsEnd(text, at);
-  const after = codeAt(text, end);
-  if (after === HASH && isDigit(codeAt(text, end + 1))) {
-    const colon = digitsEnd(text, end + 1);
-    if (codeAt(text, colon) !== COLON) return -1;
-    takeProcess(s, at);
-    s.ended = true;
-    return colon + 1;
-  }
-  if (s.open && after === CLOSE_BRACKET) return end;
-  if (!isSpace(after) || end - at > 10) return -1;
-  if (!headerContinues(s, skipSpaces(text, end), true)) return -1;
-  s.numbered = true;
-  s.pid ??= numberBetween(text, at, end);
-  return end;
+/** A colon or dashes. After the level, `: ` ends the header, and so does ` - ` once there is a logger. */
+function takeSeparator(header: Header, rest: string): string | undefined {
+  const separator = /^(?::|-+(?=[ \t]))/.exec(rest)?.[0];
+  if (separator === undefined) return undefined;
+  if (separator.length >= 3) header.hasDashes = true;
+  const isLast =
+    separator === '-' ? (header.component ?? header.bracketed) !== undefined : /^:[ \t]/.test(rest);
+  header.isComplete = isLast && header.level !== undefined;
+  return rest.slice(separator.length);
 }
 
-/** Whether the header continues at `at` with a level, a bracket, dashes, or a number before one of these. */
-function headerContinues(s: HeaderState, at: number, number: boolean): boolean {
-  const text = s.text;
-  const c = codeAt(text, at);
-  if (c === OPEN_BRACKET || c === LESS) return s.level === undefined || c === OPEN_BRACKET;
-  if (c === MINUS) return codeAt(text, at + 1) === MINUS || !s.timed;
-  // The ids of a process and a thread may end the bracket that began with the time.
-  if (s.open && isDigit(c) && codeAt(text, digitsEnd(text, at)) === CLOSE_BRACKET) return true;
-  if (s.level !== undefined) return false;
-  if (isUpper(c) && isSpace(codeAt(text, at + 1)) && levelOfLetter(c) !== undefined) return true;
-  if (number && isDigit(c)) {
-    const end = digitsEnd(text, at);
-    return isSpace(codeAt(text, end)) && headerContinues(s, skipSpaces(text, end), false);
+/** `#812`, nginx's `812#0:`, or a bare number that more of the header follows. */
+function takeProcess(header: Header, rest: string): string | undefined {
+  const [token = '', hash, digits = '', thread] = /^(#)?(\d{1,20})(#\d{1,20}:)?/.exec(rest) ?? [];
+  const after = rest.slice(token.length);
+  if (thread !== undefined) header.isComplete = true;
+  else if (hash === undefined) {
+    if (header.isOpen && after[0] === ']') return after;
+    if (digits.length > 10 || !/^[ \t]/.test(after) || !continuesHeader(header, after.trimStart(), true))
+      return undefined;
+    header.hasNumber = true;
   }
-  return isUppercaseLevelAt(s, at);
+  header.pid ??= Number(digits);
+  return after;
 }
 
-function takeDash(s: HeaderState, at: number): number {
-  const text = s.text;
-  let end = at;
-  while (codeAt(text, end) === MINUS) end++;
-  if (end > at + 2) s.dashes = true;
-  if (!isSpace(codeAt(text, end)) || (s.tokens === 0 && !s.timed)) return -1;
-  if (end === at + 1 && s.level !== undefined && (s.component !== undefined || s.bracket !== undefined))
-    s.ended = true;
-  return end;
-}
-
-function takeColon(s: HeaderState, at: number): number {
-  const spaced = isSpace(codeAt(s.text, at + 1));
-  if (s.tokens === 0 && !s.timed) return -1;
-  if (spaced && s.level !== undefined) s.ended = true;
-  return at + 1;
-}
-
-function takeWord(s: HeaderState, at: number, c: number): number {
-  const text = s.text;
-  if (!s.timed) {
-    const timeEnd = takeTime(s, at);
-    if (timeEnd > 0) return timeEnd;
-  }
-  if (s.level === undefined) {
-    const end = takeLevelWord(s, at, c);
-    if (end > 0) return end;
-  }
-  const limit = Math.min(text.length, at + MAX_LOGGER);
-  let end = at + 1;
-  let equals = 0;
-  for (; end < limit; end++) {
-    const d = text.charCodeAt(end);
-    if (d === SPACE || d === TAB || (d === CLOSE_BRACKET && s.open)) break;
-    if (d === EQUALS) equals ||= end;
-    else if (d === QUOTE || d === OPEN_PAREN || d === APOSTROPHE || d === PIPE) return -1;
-  }
-  if (end >= limit) return -1;
-  return takeLogger(s, at, end, equals);
+/** Whether a text starts with a level, a bracket, dashes, or the number of a thread before one of these. */
+function continuesHeader(header: Header, text: string, mayBeThread: boolean): boolean {
+  if (text[0] === '[' || (header.isOpen && /^\d+\]/.test(text))) return true;
+  if (text[0] === '-') return text[1] === '-' || !isTimed(header);
+  if (header.level !== undefined) return false;
+  const thread = mayBeThread ? /^\d+[ \t]+/.exec(text)?.[0] : undefined;
+  if (thread !== undefined) return continuesHeader(header, text.slice(thread.length), false);
+  return /^(?:<|[VTDINWEFC][ \t])/.test(text) || startsWithUppercaseLevel(text);
 }

@@ -16,7 +16,6 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
   {
     name: 'cri',
     after: 'time',
-    lead: /^ s/,
     pattern: / std(?:out|err) [FP](?: |$)/y,
     rest: 'line',
     samples: [
@@ -30,7 +29,6 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
   // `kubectl logs --prefix`.
   {
     name: 'kubectl',
-    lead: /^\[p/,
     pattern: /\[pod\/(?<node>(?:[^/\]]|\](?! ))*)\/(?<component>.*?)\] /sy,
     rest: 'line',
     samples: [
@@ -46,7 +44,6 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
   // The output of a step in `docker build --progress=plain`.
   {
     name: 'buildkit',
-    lead: /^#\d/,
     pattern: BUILD_STEP,
     rest: 'line',
     samples: [{ text: '#10 1.515 ERROR: boom', level: 'error', message: 'ERROR: boom' }],
@@ -55,7 +52,6 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
   {
     name: 'buildkit-stamped',
     after: 'time',
-    lead: /^ #/,
     pattern: BUILD_STEP,
     rest: 'line',
     family: 'buildkit',
@@ -70,10 +66,8 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
   // Papertrail archives.
   {
     name: 'papertrail',
-    lead: /^\d\d/,
     pattern: PAPERTRAIL,
     rest: 'line',
-    isLate: true,
     samples: [
       {
         text: '50342052\t2024-01-15T10:30:45Z\t2024-01-15T10:30:46Z\t42\tweb-1\t10.0.0.1\tUser\tError\tapi\tboom',
@@ -89,7 +83,6 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
     name: 'papertrail-long-id',
     family: 'papertrail',
     after: 'time',
-    lead: /^\t\d/,
     pattern: PAPERTRAIL,
     rest: 'line',
     samples: [
@@ -105,32 +98,26 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
   // The annotations of GitHub Actions and Azure Pipelines.
   {
     name: 'ci-annotation',
-    lead: /^##/,
     pattern: /##\[(?<level>error|warning|notice|debug)\]/y,
     samples: [{ text: '##[error]boom', level: 'error', message: 'boom' }],
   },
   {
     name: 'pm2',
-    lead: /^\d[\d|]/,
     pattern: /(?<id>\d{1,4})\|(?<app>[\w.@-]{1,60}) {1,40}\|(?: |$)/y,
     templates: { node: '{app}-{id}' },
     rest: 'line',
-    isLate: true,
     samples: [{ text: '0|api      | listening', node: 'api-0', message: 'listening' }],
   },
   // `mpirun --tag-output`.
   {
     name: 'mpirun',
-    lead: /^\[\d/,
     pattern: /\[\d{1,10},(?<rank>\d{1,6})\]<std(?:out|err)>: ?/y,
     templates: { node: 'rank-{rank}' },
     rest: 'line',
-    isLate: true,
     samples: [{ text: '[1,3]<stderr>:listening', node: 'rank-3', message: 'listening' }],
   },
   {
     name: 'ray',
-    lead: /^\(/,
     pattern: /\((?<component>raylet|[\w.]{1,60}(?= pid=))(?: pid=\d{1,8})?(?:, ip=[\d.]{7,15})?\) /y,
     rest: 'line',
     samples: [
@@ -140,9 +127,38 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
   },
   {
     name: 'dapr',
-    lead: /^==/,
     pattern: /== APP (?:- (?<node>[\w.-]{1,60}) )?== /y,
     rest: 'line',
     samples: [{ text: '== APP - orders == listening', node: 'orders', message: 'listening' }],
+  },
+  // Fluentd's file output: time, tag and a JSON record, separated by tabs.
+  {
+    name: 'fluentd',
+    after: 'time',
+    pattern: /\t[^\t]{0,300}\t(?=\{)/y,
+    rest: 'line',
+    samples: [
+      {
+        text: '2024-01-15T10:30:45+00:00\tapp.web\t{"log":"listening"}',
+        time: '2024-01-15T10:30:45.000Z',
+        message: 'listening',
+      },
+    ],
+  },
+  // `gh run view --log`: job, step and the runner's timestamp. The log of each step starts with a byte order mark.
+  {
+    name: 'github-actions',
+    pattern:
+      /(?<node>[^ \t][^\t]{0,255})\t(?<component>[^\t]{1,256})\t\uFEFF?(?=\d{4}-\d\d-\d\dT[\d:]{8}\.\d{7}Z(?: |$))/y,
+    rest: 'line',
+    samples: [
+      {
+        text: 'build\tRun tests\t2024-01-15T10:30:45.1230000Z ##[error]boom',
+        time: '2024-01-15T10:30:45.123Z',
+        level: 'error',
+        node: 'build',
+        message: 'boom',
+      },
+    ],
   },
 ];

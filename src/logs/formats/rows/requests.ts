@@ -5,9 +5,8 @@ export const REQUEST_ROWS: readonly FormatRow[] = [
   // AWS application load balancers.
   {
     name: 'aws-alb',
-    lead: /^[ghtw]/,
     beforeTime: /(?:https?|h2|grpcs|wss?|tls) (?=\d)/y,
-    pattern: /(?=.(?<node>[^ ]*) )[^"]*"(?:(?<message>[^"]*)")?/sy,
+    pattern: /(?=.(?<node>[^ ]*) )[^"]*"(?<message>[^"]*)/sy,
     samples: [
       {
         text: 'https 2024-01-15T10:30:45.123000Z app/shop/50dc 10.0.0.1:2817 10.0.1.2:80 0.000 0.001 0.000 200 200 34 366 "GET / HTTP/1.1"',
@@ -21,10 +20,8 @@ export const REQUEST_ROWS: readonly FormatRow[] = [
   {
     name: 'aws-elb',
     after: 'iso-time',
-    lead: /^ [A-Za-z\d]/,
     pattern:
       /(?= (?<node>[^ \t]+) \d{1,3}(?:\.\d{1,3}){3}:\d+ (?:-|\d{1,3}(?:\.\d{1,3}){3}:\d+) -?[\d.]+ -?[\d.]+ )(?:[^"]*"(?<message>[^"]*)")?/y,
-    isLate: true,
     samples: [
       {
         text: '2024-01-15T10:30:45.123000Z shop 10.0.0.1:2817 10.0.1.2:80 0.001 0.002 0.001 200 200 0 29 "GET / HTTP/1.1"',
@@ -36,11 +33,9 @@ export const REQUEST_ROWS: readonly FormatRow[] = [
   },
   {
     name: 'gin',
-    lead: /^\[G/,
     pattern:
       /\[GIN\] (?<date>[\d/]{10}) - (?<clock>[\d:]{8}) \| (?<status>\d{3}) \| {1,16}(?<latency>\S{2,20}) \|[^|]{1,48}\| (?<method>[A-Z]{3,7}) {1,8}"?(?<path>[^"\s]{1,2000})/y,
     templates: { time: '{date} {clock}', message: '{method} {path}' },
-    isLate: true,
     samples: [
       {
         text: '[GIN] 2024/01/15 - 10:30:45 | 502 |    1.204ms |   10.0.0.1 | GET      "/orders"',
@@ -52,15 +47,25 @@ export const REQUEST_ROWS: readonly FormatRow[] = [
   // Workers take turns, so the pid is a field: a new `pid` would suggest a restart.
   {
     name: 'uwsgi',
-    lead: /^\[p/,
     pattern:
       /\[pid: (?<worker>\d{1,8})\|app: [^\]]{1,60}\] \S{1,45} \([^)]{0,64}\) \{[^}]{1,60}\} \[(?<time>[^\]]{20,30})\] /y,
-    isLate: true,
     samples: [
       {
         text: '[pid: 12|app: 0|req: 1/1] 10.0.0.1 () {34 vars in 600 bytes} [Mon Jan 15 10:30:45 2024] GET / => generated 2 bytes',
         time: '2024-01-15T10:30:45.000Z',
         message: 'GET / => generated 2 bytes',
+      },
+    ],
+  },
+  // AWS VPC flow logs, version 2. The time is the start of the capture window.
+  {
+    name: 'aws-vpc-flow',
+    pattern: /(?=\d \d{12} (?<component>eni-\S{1,40})(?: \S{1,45}){7} (?<time>\d{10}) )/y,
+    samples: [
+      {
+        text: '2 123456789010 eni-1a 10.0.0.1 10.0.0.2 206 22 6 20 424 1705314645 1705314705 ACCEPT OK',
+        time: '2024-01-15T10:30:45.000Z',
+        message: '2 123456789010 eni-1a 10.0.0.1 10.0.0.2 206 22 6 20 424 1705314645 1705314705 ACCEPT OK',
       },
     ],
   },

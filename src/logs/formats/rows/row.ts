@@ -1,5 +1,5 @@
-import type { Level } from '../../event.ts';
-import { unwrap } from '../envelopes/unwrap.ts';
+import type { Level, LogEvent } from '../../event.ts';
+import { rejectEnvelope, unwrap } from '../envelopes/unwrap.ts';
 import {
   type BaseFormat,
   createEvent,
@@ -10,171 +10,142 @@ import {
   type TimedFormat,
 } from '../format.ts';
 import { readTimed, readUntimed } from '../header/record.ts';
-import { levelInside, levelOfWord } from '../text/levels.ts';
+import { indexLevels, type LevelSpellings, levelInside, levelOfWord } from '../text/levels.ts';
+import type { MessageParts } from '../text/pairs.ts';
 
-const MEMBERS = ['time', 'level', 'node', 'component', 'pid', 'message'] as const;
-type Member = (typeof MEMBERS)[number];
+/** The groups that fill a record. `stream` is a node that yields to any name that the record gives. */
+const MEMBERS = ['time', 'level', 'node', 'stream', 'component', 'pid', 'message'] as const;
+/** Fields are text, except for these, which are numbers in all formats. */
+const NUMERIC_FIELDS = new Set(['status', 'bytes']);
+const GROUP = /\(\?<(\w{1,40})>/g;
+const PLACEHOLDER = /\{(\w{1,40})\}/g;
 
 /** A format as data: a regular expression for its header. */
 export interface FormatRow extends BaseFormat {
   readonly after?: TimedFormat['after'];
-  /**
-   * Matches at the start of the line, or at the end of the timestamp if `after` or `beforeTime` is set. It has the
-   * flag `y`, and all its groups are named. Those in `MEMBERS` fill the record and the others become fields.
-   * The message is the text after the match. If there is a group for it that matched nothing, it is the whole line.
-   */
-  readonly pattern: RegExp;
   /** Like `pattern`, for the text before a timestamp whose end only the timestamp parser can find. */
   readonly beforeTime?: RegExp;
-  /** A longer match of `pattern` does not count. */
-  readonly maxLength?: number;
+  /**
+   * Matches at the start of the line, or at the end of the timestamp if `after` or `beforeTime` is set. It has the
+   * flag `y`, and all its groups are named. Those in `MEMBERS` fill the record and the others become fields. The
+   * message is the text after the match, unless its group matched.
+   */
+  readonly pattern: RegExp;
   /** Members that are not a single group, as in `rank-{rank}`. The groups that they use do not become fields. */
-  readonly templates?: Readonly<Partial<Record<Member, string>>>;
-  /** The level for each value of the group `level`, instead of the usual words, letters and numbers. */
-  readonly levels?: Readonly<Record<string, Level>>;
+  readonly templates?: Readonly<Partial<Record<(typeof MEMBERS)[number], string>>>;
+  /** Spellings of the group `level` besides the usual words, letters and numbers. */
+  readonly levels?: LevelSpellings;
   /** If the group gives no level, this many words of the message are searched for one. */
   readonly levelWords?: number;
+  /** Without this and `levelWords`, a line whose group `level` names no level does not match. */
   readonly defaultLevel?: Level;
-  /** The component is padded with white space. */
-  readonly isPadded?: boolean;
   /**
-   * What follows the match, if not the message: another log line, or more of the header. The generic scanner reads
-   * the latter, and only `time`, `level` and `pid` come from the row.
+   * What follows the match, if not the plain message: another log line, more of the header for the generic scanner,
+   * or a message that this function unquotes and separates from its attributes.
    */
-  readonly rest?: 'line' | 'header';
+  readonly rest?: 'line' | 'header' | ((text: string) => MessageParts);
+  /** What that other line must have of its own, if ordinary text may look like this row's prefix. */
+  readonly needs?: 'header' | 'time' | 'time and level';
   /** The `format` of the records, if they share it with those of other rows. */
   readonly family?: string;
-  /** Lines that both this row and a general format match go to the latter. See `registry.ts`. */
-  readonly isLate?: boolean;
 }
 
-type Captures = readonly (string | undefined)[];
-/** Reads a value from the matches of `beforeTime` and `pattern`. */
-type Getter = (before: Captures, after: Captures) => string | undefined;
+type Groups = Record<string, string | undefined>;
 
-const NO_CAPTURES: Captures = [];
-const GROUP = /\(\?<(\w{1,40})>/g;
-const PLACEHOLDER = /\{(\w{1,40})\}/;
-
-/** A row's expression with numbered groups. Named ones would allocate a dictionary for each match. */
-class Expression {
-  readonly names: readonly string[];
-  readonly #regex: RegExp;
-
-  constructor({ source, flags }: RegExp) {
-    this.names = Array.from(source.matchAll(GROUP), ([, name = '']) => name);
-    this.#regex = new RegExp(source.replace(GROUP, '('), flags);
-  }
-
-  /** The position after the last match. */
-  get end(): number {
-    return this.#regex.lastIndex;
-  }
-
-  matchAt(text: string, pos: number): Captures | null {
-    this.#regex.lastIndex = pos;
-    if (this.names.length > 0) return this.#regex.exec(text);
-    return this.#regex.test(text) ? NO_CAPTURES : null;
-  }
+function groupsAt(expression: RegExp, text: string, pos: number): Groups | undefined {
+  expression.lastIndex = pos;
+  const match = expression.exec(text);
+  return match === null ? undefined : (match.groups ?? {});
 }
 
-/** Resolves the names of groups to getters for the members and the fields of a record. */
-function compileGetters(
-  { name: rowName, templates = {} }: FormatRow,
-  namesBefore: readonly string[],
-  namesAfter: readonly string[],
-): { members: Partial<Record<Member, Getter>>; fields: [string, Getter][] } {
-  const groups = new Map<string, Getter>([
-    ...namesBefore.map((name, i): [string, Getter] => [name, (before) => before[i + 1]]),
-    ...namesAfter.map((name, i): [string, Getter] => [name, (_, after) => after[i + 1]]),
-  ]);
-  const used = new Set<string>(MEMBERS);
-
-  function compileTemplate(template: string): Getter {
-    // Text and names alternate.
-    const pieces = template.split(PLACEHOLDER).map((piece, i) => {
-      if (i % 2 === 0) return piece;
-      const group = groups.get(piece);
-      if (group === undefined) throw new Error(`the format ${rowName} has no group named ${piece}`);
-      used.add(piece);
-      return group;
-    });
-    return (before, after) => {
-      let text = '';
-      for (const piece of pieces) text += typeof piece === 'string' ? piece : (piece(before, after) ?? '');
-      return text;
-    };
-  }
-
-  const members: Partial<Record<Member, Getter>> = {};
-  for (const member of MEMBERS) {
-    const template = templates[member];
-    const getter = template === undefined ? groups.get(member) : compileTemplate(template);
-    if (getter !== undefined) members[member] = getter;
-  }
-  return { members, fields: [...groups].filter(([name]) => !used.has(name)) };
+function namesIn(text: string, placeholder: RegExp): string[] {
+  return Array.from(text.matchAll(placeholder), ([, name = '']) => name);
 }
 
-/** Fields are text, except for an HTTP status, which is a number in all formats. */
-function readFields(fields: [string, Getter][], before: Captures, after: Captures): EventParts['fields'] {
-  const values: Record<string, unknown> = {};
-  for (const [name, get] of fields)
-    values[name] = name === 'status' ? Number(get(before, after)) : get(before, after);
-  return values;
+/** The names of the groups that become fields. */
+function fieldNamesOf({ name, beforeTime, pattern, templates = {} }: FormatRow): string[] {
+  const groups = namesIn(`${beforeTime?.source} ${pattern.source}`, GROUP);
+  const used = namesIn(Object.values(templates).join(), PLACEHOLDER);
+  const missing = used.find((group) => !groups.includes(group));
+  if (missing !== undefined) throw new Error(`the format ${name} has no group named ${missing}`);
+  return groups.filter((group) => ![...MEMBERS, ...used].includes(group));
+}
+
+function readFields(names: readonly string[], groups: Groups): EventParts['fields'] {
+  const fields = names
+    .filter((name) => groups[name] !== undefined)
+    .map((name) => [name, NUMERIC_FIELDS.has(name) ? Number(groups[name]) || 0 : groups[name]]);
+  return fields.length === 0 ? undefined : Object.fromEntries(fields);
 }
 
 export function compileRow(row: FormatRow): LogFormat {
-  const { after: leadingTime, maxLength, levelWords, defaultLevel, isPadded, rest, family = row.name } = row;
-  const prefix = row.beforeTime && new Expression(row.beforeTime);
-  const pattern = new Expression(row.pattern);
-  const { members, fields } = compileGetters(row, prefix?.names ?? [], pattern.names);
-  const { time, level, node, component, pid, message } = members;
-  const levels = row.levels && new Map(Object.entries(row.levels));
-  const hasTime = leadingTime !== undefined || prefix !== undefined || time !== undefined;
-
-  function parseAt(text: string, pos: number, context: FormatContext, before = NO_CAPTURES): ReadResult {
-    const after = pattern.matchAt(text, pos);
-    if (after === null) return undefined;
-    const { end } = pattern;
-    if (maxLength !== undefined && end - pos > maxLength) return undefined;
-    if (time !== undefined && !context.time.readAt(time(before, after) ?? '', 0)) return undefined;
-    const word = level?.(before, after);
-    const digits = pid?.(before, after);
-    const parts: EventParts = {
-      timeMs: hasTime ? context.time.ms : undefined,
-      level: word === undefined ? undefined : levels === undefined ? levelOfWord(word) : levels.get(word),
-      node: node?.(before, after),
-      component: isPadded ? component?.(before, after)?.trim() : component?.(before, after),
-      pid: digits === undefined ? undefined : Number(digits),
-      fields: fields.length === 0 ? undefined : readFields(fields, before, after),
-    };
-    if (rest === 'header') return readRestOfHeader(text, end, parts, context);
-    const body = message === undefined ? text.slice(end) : (message(before, after) ?? text);
-    if (levelWords !== undefined) parts.level ??= levelInside(body, levelWords);
-    parts.level ??= defaultLevel;
-    return rest === 'line' ? unwrap(body, family, parts, context) : createEvent(family, body, parts);
-  }
-
-  function readRestOfHeader(
-    text: string,
-    pos: number,
-    parts: EventParts,
-    context: FormatContext,
-  ): ReadResult {
-    const event = hasTime ? readTimed(text, pos, false, context) : readUntimed(text, pos, context);
-    if (event !== undefined && level !== undefined) event.level = parts.level;
-    if (event !== undefined && pid !== undefined) event.pid = parts.pid;
-    return event;
-  }
+  const { after, beforeTime, pattern, levelWords, defaultLevel, rest, needs, family = row.name } = row;
+  const fieldNames = fieldNamesOf(row);
+  const templates = Object.entries(row.templates ?? {});
+  const ownLevels = indexLevels(row.levels ?? {});
+  const levelOf = ({ level }: Groups): Level | undefined =>
+    level === undefined ? undefined : (ownLevels.get(level) ?? levelOfWord(level));
+  const hasUnknownLevel = (groups: Groups): boolean =>
+    Boolean(groups.level) && (levelOf(groups) ?? defaultLevel ?? levelWords) === undefined;
 
   function parseLine(text: string, context: FormatContext): ReadResult {
-    if (prefix === undefined) return parseAt(text, 0, context);
-    const before = prefix.matchAt(text, 0);
-    if (before === null || !context.time.readAt(text, prefix.end)) return undefined;
-    return parseAt(text, context.time.end, context, before);
+    if (beforeTime === undefined) return parseAt(text, 0, context);
+    const before = groupsAt(beforeTime, text, 0);
+    if (before === undefined || hasUnknownLevel(before)) return undefined;
+    const { time } = context;
+    return time.readAt(text, beforeTime.lastIndex) ? parseAt(text, time.end, context, before) : undefined;
   }
 
-  return leadingTime === undefined
-    ? { ...row, after: undefined, parse: parseLine }
-    : { ...row, after: leadingTime, parse: parseAt };
+  function parseAt(text: string, pos: number, context: FormatContext, before?: Groups): ReadResult {
+    const groups = groupsAt(pattern, text, pos);
+    if (groups === undefined || hasUnknownLevel(Object.assign(groups, before))) return undefined;
+    const end = pattern.lastIndex;
+    for (const [member, template] of templates)
+      groups[member] = template.replace(PLACEHOLDER, (_, name: string) => groups[name] ?? '');
+    if (groups.time !== undefined && !context.time.readAt(groups.time, 0)) return undefined;
+    const isTimed = (after ?? beforeTime ?? groups.time) !== undefined && needs === undefined;
+    const parts: EventParts = {
+      timeMs: isTimed ? context.time.ms : undefined,
+      level: levelOf(groups),
+      node: groups.node ?? groups.stream,
+      isStream: groups.stream !== undefined,
+      component: groups.component?.trim(),
+      pid: groups.pid === undefined ? undefined : Number(groups.pid),
+      fields: readFields(fieldNames, groups),
+    };
+    if (rest === 'header') return readRestOfHeader(text, end, parts, context);
+    const body = groups.message ?? text.slice(end);
+    if (levelWords !== undefined) parts.level ??= levelInside(body, levelWords);
+    parts.level ??= defaultLevel;
+    if (rest === undefined) return createEvent(family, body, parts);
+    if (rest !== 'line') {
+      const { message, fields } = rest(body);
+      return createEvent(family, message, { ...parts, fields: fields ?? parts.fields });
+    }
+    const event = unwrap(body, family, parts, context);
+    if (isConfirmed(event)) return event;
+    // The next format expects the leading timestamp to be the one that was read last.
+    if (after !== undefined) context.time.readAt(text, 0);
+    return rejectEnvelope(context);
+  }
+
+  function isConfirmed({ format, timeMs, level }: LogEvent): boolean {
+    if (needs === undefined) return true;
+    if (needs === 'header') return format !== family;
+    return timeMs !== undefined && (needs === 'time' || level !== undefined);
+  }
+
+  return after === undefined ? { ...row, after, parse: parseLine } : { ...row, after, parse: parseAt };
+}
+
+/** The row's level and process win over those that the scanner finds. */
+function readRestOfHeader(text: string, pos: number, parts: EventParts, context: FormatContext): ReadResult {
+  const event =
+    parts.timeMs === undefined
+      ? readUntimed(text, pos, context)
+      : readTimed(text, pos, context, parts.component);
+  if (event === undefined) return undefined;
+  event.level = parts.level ?? event.level;
+  event.pid = parts.pid ?? event.pid;
+  return event;
 }

@@ -3,37 +3,29 @@ import type { FormatRow } from './row.ts';
 /** What the layouts of Android's logcat share. The level `A` stands for a failed assertion. */
 const LOGCAT = {
   family: 'logcat',
-  levels: { V: 'trace', D: 'debug', I: 'info', W: 'warn', E: 'error', F: 'fatal', A: 'fatal' },
-  isPadded: true,
+  levels: { fatal: 'A' },
 } as const;
 
-/** Operating systems, devices, and cluster and storage software. */
+/** Operating systems, devices, and cluster software. */
 export const SYSTEM_ROWS: readonly FormatRow[] = [
   // The kernel ring buffer. Its clock counts from boot, so records have no time.
   {
     name: 'dmesg',
-    lead: /^\[[ \d]/,
     pattern: /\[ {0,8}\d{1,8}\.\d{6}\] /y,
-    maxLength: 24,
     templates: { component: 'kernel' },
     samples: [{ text: '[12345.678901] eth0: link down', message: 'eth0: link down' }],
   },
   {
     ...LOGCAT,
     name: 'logcat-brief',
-    lead: /^[VDIWEFA]\//,
     pattern: /(?<level>[VDIWEFA])\/(?<component>[^( ][^(]{0,60})\( *(?<pid>\d+)\): /y,
-    maxLength: 90,
     samples: [{ text: 'W/Wifi( 123): scan failed', level: 'warn', message: 'scan failed' }],
   },
   {
     ...LOGCAT,
     name: 'logcat-time',
     after: 'time',
-    lead: /^ [VDIWEFA]/,
     pattern: / (?<level>[VDIWEFA])\/(?<component>[^( ][^(]{0,60})\( *(?<pid>\d+)\): /y,
-    maxLength: 91,
-    isLate: true,
     samples: [
       {
         text: '01-15 10:30:45.123 W/Wifi( 123): scan failed',
@@ -48,11 +40,8 @@ export const SYSTEM_ROWS: readonly FormatRow[] = [
     ...LOGCAT,
     name: 'logcat-threadtime',
     after: 'time',
-    lead: /^ [ \d]/,
     pattern:
       /(?=[ \d]{5,29}[VDIWEFA] )(?:(?= {2})|(?<=^..-.{0,60})) +(?<pid>\d{1,7}) +\d{1,7} (?<level>[VDIWEFA]) (?=\S)(?<component>.{0,120}?): /sy,
-    maxLength: 122,
-    isLate: true,
     samples: [
       {
         text: '01-15 10:30:45.123  1234  5678 W Wifi: scan failed',
@@ -65,7 +54,6 @@ export const SYSTEM_ROWS: readonly FormatRow[] = [
   // The CUPS error log.
   {
     name: 'cups',
-    lead: /^[A-Z] /,
     beforeTime: /(?<level>[VTDINWEFC]) \[/y,
     pattern: /\].?/sy,
     samples: [
@@ -80,11 +68,9 @@ export const SYSTEM_ROWS: readonly FormatRow[] = [
   // The local log of a router or switch, with or without a sequence number in front.
   {
     name: 'network-device',
-    lead: /^[\d*.]/,
     beforeTime: /(?:\d+(?:: )?)?[*.]?/y,
     pattern:
       /[\w ]{0,8}: (?=%[\w-]{3,100}: )(?<component>%[A-Z][\w-]{0,40}-(?<level>[0-7])-[A-Z]\w{0,60}): /y,
-    isLate: true,
     samples: [
       {
         text: '*Jan 15 10:30:45.123: %LINK-3-UPDOWN: Interface Gi0/1 is down',
@@ -97,11 +83,9 @@ export const SYSTEM_ROWS: readonly FormatRow[] = [
   // The event log of an HPC cluster: ID, node, component, event, epoch seconds, flag and message.
   {
     name: 'cluster-event',
-    lead: /^\d/,
     beforeTime:
       /\d{1,10} (?<node>[\w-]{1,40}) (?<component>[\w.-]{1,40}) [\w.-]{1,60} (?=\d{9,10} -?\d{1,2} )/y,
     pattern: / -?\d{1,2} /y,
-    isLate: true,
     samples: [
       {
         text: '134681 node-246 unix.hw state_change.unavailable 1705314645 1 link down',
@@ -115,10 +99,8 @@ export const SYSTEM_ROWS: readonly FormatRow[] = [
   {
     name: 'corosync',
     after: 'named-time',
-    lead: /^ \[/,
     pattern:
       / \[(?<pid>\d{1,10})\] (?<node>[\w.-]{1,80}) (?<component>[\w-]{1,40}) +(?=(?<level>\w[^ \t]*?):?(?:[ \t]|$))/y,
-    maxLength: 159,
     levelWords: 3,
     samples: [
       {
@@ -130,61 +112,60 @@ export const SYSTEM_ROWS: readonly FormatRow[] = [
       },
     ],
   },
-  // A Ceph daemon's own log. Its thread is an address: `7f…` on x86, lower under newer kernels, `ffff…` on Arm.
-  // A negative priority marks an error.
+  // The Linux audit log.
   {
-    name: 'ceph',
-    after: 'time',
-    lead: /^ [7f]/,
-    pattern:
-      / (?=7|ff)[\da-f]{6,16} +(?:-00?|(?<level>-)?\d{1,2}) (?=(?<node>(?:mon|osd|mds|mgr|rgw|client)\.[\w-]{1,40})[@ :]|\S)/y,
-    maxLength: 159,
-    levels: { '-': 'error' },
-    levelWords: 4,
-    isLate: true,
+    name: 'audit',
+    beforeTime: /(?:node=(?<node>\S{1,100}) )?type=(?<component>\S{1,60}) msg=audit\(/y,
+    pattern: /[^)]{0,40}\) ?: */y,
     samples: [
       {
-        text: '2024-01-15T10:30:45.123+0000 7f12ab34c700 -1 osd.3 12 no reply from osd.1',
+        text: 'node=web-1 type=SYSCALL msg=audit(1705314645.123:24287): syscall=2 success=no',
         time: '2024-01-15T10:30:45.123Z',
-        level: 'error',
-        node: 'osd.3',
-        message: 'osd.3 12 no reply from osd.1',
+        node: 'web-1',
+        message: 'syscall=2 success=no',
       },
     ],
   },
+  // ArcSight's Common Event Format.
   {
-    name: 'ceph-cluster',
-    family: 'ceph',
-    after: 'time',
-    lead: /^ [mor]/,
+    name: 'cef',
     pattern:
-      / (?<node>(?:mon|osd|mds|mgr|rgw)\.[\w-]{1,40}) \((?:mon|osd|mds|mgr|rgw|client)\.[\w-]{1,40}\) \d+ : \w+ (?=\[)/y,
-    maxLength: 159,
-    levelWords: 1,
-    isLate: true,
+      /CEF:[^|]*\|(?<vendor>[^|]*)\|(?<product>[^|]*)\|[^|]*\|[^|]*\|(?<message>[^|]*)\|(?<level>[^|]*)/y,
+    templates: { component: '{vendor} {product}' },
+    levels: { info: '0 1 2 3 Low Unknown', warn: '4 5 6 Medium', error: '7 8 High', fatal: '9 10 Very-High' },
+    samples: [
+      { text: 'CEF:0|Acme|Firewall|1.0|100|port scan|7|src=10.0.0.1', level: 'error', message: 'port scan' },
+    ],
+  },
+  // Blue Gene: an alert label, epoch seconds, date, node, time, node, type, component and level.
+  {
+    name: 'ras',
+    beforeTime: /(?:-|[A-Z]{2}\S{0,14}) \d{10} [\d.]{10} (?<node>\S{1,80}) (?=\d)/y,
+    pattern: / \S{1,80} \S{1,40} (?<component>\S{1,40}) (?<level>\S{1,20}) ?/y,
+    levels: { error: 'FAILURE' },
     samples: [
       {
-        text: '2024-01-15T10:30:45.123+0000 mon.a (mon.0) 123 : cluster [WRN] 1 osds down',
+        text: '- 1705314645 2024.01.15 R02-M1 2024-01-15-10.30.45.123000 R02-M1 RAS KERNEL FATAL data TLB error',
         time: '2024-01-15T10:30:45.123Z',
-        level: 'warn',
-        node: 'mon.a',
-        message: '[WRN] 1 osds down',
+        level: 'fatal',
+        node: 'R02-M1',
+        message: 'data TLB error',
       },
     ],
   },
-  // Couchbase's cluster manager.
+  // Other supercomputers put the same four columns before a syslog record.
   {
-    name: 'couchbase',
-    lead: /^\[[\w.]/,
+    name: 'hpc-syslog',
+    family: 'syslog',
     pattern:
-      /\[(?<component>[\w.]{1,40}):(?<level>\w{4,9}),(?<time>[^,\]]{10,40}),(?<node>[^:,\]]{1,100}):(?:[^\]]*\](?<message>.*))?/sy,
+      /(?:-|[A-Z]{2}\S{0,14}) (?<time>\d{10}) [\d.]{10} (?<node>\S{1,80}) [A-Z][a-z]{2} {1,2}\d\d? [\d:]{8} \S{1,160} (?:(?<component>[^\s:[]{1,64})(?:\[(?<pid>\d{1,10})\])?:(?: |$))?/y,
+    rest: 'line',
     samples: [
       {
-        text: '[ns_server:error,2024-01-15T10:30:45.123Z,ns_1@db-1:<0.1.0>:ns_doctor:update:12]node down',
-        time: '2024-01-15T10:30:45.123Z',
-        level: 'error',
-        node: 'ns_1@db-1',
-        message: 'node down',
+        text: '- 1705314645 2024.01.15 dn228 Jan 15 02:30:45 dn228/dn228 crond[812]: started',
+        time: '2024-01-15T10:30:45.000Z',
+        node: 'dn228',
+        message: 'started',
       },
     ],
   },

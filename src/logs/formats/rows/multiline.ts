@@ -1,0 +1,136 @@
+import type { LogEvent } from '../../event.ts';
+import { epochTextToMs } from '../../times/epoch.ts';
+import type { FormatContext } from '../format.ts';
+import { recordOfMembers } from '../json/record.ts';
+import { levelNamed } from '../text/levels.ts';
+import type { FormatRow } from './row.ts';
+
+/** Takes the level and the message from the second line. */
+function takeSecondLine(record: LogEvent, text: string): boolean {
+  const [label = '', word] = /^([A-Za-z]{3,13}):.?/.exec(text) ?? [];
+  const level = record.rest === undefined ? levelNamed(word) : undefined;
+  if (level === undefined) return false;
+  record.level = level;
+  record.message = text.slice(label.length);
+  return true;
+}
+
+function finishJournaldExport(event: LogEvent, context: FormatContext): void {
+  const fields: Record<string, unknown> = {};
+  for (const line of [event.raw, ...(event.rest ?? [])]) {
+    const equals = line.indexOf('=');
+    if (equals > 0) fields[line.slice(0, equals)] = line.slice(equals + 1);
+  }
+  const record = recordOfMembers(fields, event.raw, context);
+  event.timeMs = record.timeMs;
+  event.level = record.level;
+  event.node = record.node;
+  event.program = typeof fields.SYSLOG_IDENTIFIER === 'string' ? fields.SYSLOG_IDENTIFIER : undefined;
+  event.component = event.program ?? record.component;
+  event.pid = record.pid;
+  event.message = record.message;
+  event.fields = fields;
+}
+
+const MINIO_MEMBER = /^(?: +\S|(?:Time|DeploymentID|RequestID|RemoteHost|Host|UserAgent|Error): )/;
+const MINIO_TIME = /^Time: ([\d:]{8}) UTC (\d\d)\/(\d\d)\/(\d{4})$/m;
+
+function finishMinio(event: LogEvent): void {
+  const { raw, rest = [] } = event.own ?? event;
+  const text = rest.map((line) => line.trimEnd()).join('\n');
+  const [, clock, month, day, year] = MINIO_TIME.exec(text) ?? [];
+  event.timeMs = Date.parse(`${year}-${month}-${day}T${clock}Z`) || event.timeMs;
+  event.message = /^Error: (.*)/m.exec(text)?.[1] ?? raw;
+}
+
+/** An entry ends at the next one, or at a timestamped record of the error log. */
+function continuesMysqlSlow(event: LogEvent, text: string): boolean {
+  if (text.startsWith('# Time: ') || text.startsWith('2')) return false;
+  return (
+    !text.startsWith('# User@Host: ') ||
+    event.rest === undefined ||
+    !event.rest.some((line) => line.startsWith('# Query_time'))
+  );
+}
+
+/** The message is the statistics and the statement. Without `# Time`, the time is that of `SET timestamp`. */
+function finishMysqlSlow(event: LogEvent): void {
+  const { raw, rest = [] } = event.own ?? event;
+  const lines = [raw, ...rest];
+  const stamp = lines.find((line) => line.startsWith('SET timestamp='));
+  event.timeMs ??= epochTextToMs(/\d+/.exec(stamp ?? '')?.[0] ?? '');
+  const content = lines.filter(
+    (line) =>
+      line.startsWith('# Query_time') || (!line.startsWith('#') && !/^(?:SET timestamp|use )/.test(line)),
+  );
+  event.message = content.map((line) => line.replace(/^# /, '').trim()).join(' ') || raw;
+}
+
+/** Formats that spread the parts of a record over several lines. The pattern finds the first. */
+export const MULTILINE_ROWS: readonly FormatRow[] = [
+  // java.util.logging's SimpleFormatter. After the time comes a class, with its package, its method or both.
+  {
+    name: 'java-util-logging',
+    after: 'named-time',
+    pattern:
+      /(?<=[AP]M) (?<component>[\w.$]{1,200}\.[\w$<>]{1,100}(?: [\w$<>]{1,100})?|[A-Z][\w$]{0,100} [a-z<][\w$<>]{0,100})$/y,
+    takesLine: takeSecondLine,
+    finish(record) {
+      record.message ||= record.component ?? '';
+    },
+    samples: [
+      {
+        text: 'Jan 15, 2024 10:30:45 AM org.example.Main run\nSEVERE: boom',
+        time: '2024-01-15T10:30:45.000Z',
+        level: 'error',
+        message: 'boom',
+      },
+    ],
+  },
+  // `journalctl -o export`: one `KEY=value` line per field.
+  {
+    name: 'journald-export',
+    pattern: /__CURSOR=/y,
+    takesLine: (_record, text) => !text.startsWith('__CURSOR='),
+    finish: finishJournaldExport,
+    samples: [
+      {
+        text: '__CURSOR=s=1\n__REALTIME_TIMESTAMP=1705314645123000\nPRIORITY=3\n_HOSTNAME=db-1\nMESSAGE=boom',
+        time: '2024-01-15T10:30:45.123Z',
+        level: 'error',
+        node: 'db-1',
+        message: 'boom',
+      },
+    ],
+  },
+  // Errors on MinIO's console.
+  {
+    name: 'minio',
+    pattern: /API: [A-Z]\w{1,60}(?:$|[(.])/y,
+    defaultLevel: 'error',
+    takesLine: (_record, text) => MINIO_MEMBER.test(text),
+    finish: finishMinio,
+    samples: [
+      {
+        text: 'API: SYSTEM()\nTime: 10:30:45 UTC 01/15/2024\nError: drive not found',
+        time: '2024-01-15T10:30:45.000Z',
+        level: 'error',
+        message: 'drive not found',
+      },
+    ],
+  },
+  // MySQL's slow query log.
+  {
+    name: 'mysql-slow',
+    pattern: /# (?:Time: {1,8}(?<time>\d.*)|User@Host: )/y,
+    takesLine: continuesMysqlSlow,
+    finish: finishMysqlSlow,
+    samples: [
+      {
+        text: '# Time: 2024-01-15T10:30:45.123000Z\n# User@Host: app[app] @ web-1 []\n# Query_time: 2.5\nSELECT 1;',
+        time: '2024-01-15T10:30:45.123Z',
+        message: 'Query_time: 2.5 SELECT 1;',
+      },
+    ],
+  },
+];
