@@ -4,7 +4,7 @@ import { Members } from '../members.ts';
 import { OWN_VALUE } from '../path.ts';
 import { MAX_DEPTH, type Mapping, MappingBuilder, memberOf, namesOf, type Value } from '../value.ts';
 import { parseCell, tryJson } from './json.ts';
-import { forEachLine, MalformedSnapshot, sliceName } from './text.ts';
+import { forEachLine, MalformedSnapshot } from './text.ts';
 
 /** A line that holds no data. */
 export const COMMENT = /^\s*(?:[#;!]|\/\/|$)/;
@@ -23,13 +23,12 @@ export function parsePairs(text: string): Value {
   const usesEquals = text
     .split('\n', 50)
     .every((line) => COMMENT.test(line) || SECTION.test(line.trim()) || line.includes('='));
-  const root = new Branch();
+  const root = new NestedNames();
   let section = '';
   forEachLine(text, (raw, number) => {
     const line = raw.trim();
-    // Comments start with punctuation, which sorts before letters.
-    if (!(line.charCodeAt(0) > 64) && COMMENT.test(line)) return;
-    const heading = line.startsWith('[') ? SECTION.exec(line)?.[1] : undefined;
+    if (COMMENT.test(line)) return;
+    const heading = SECTION.exec(line)?.[1];
     if (heading !== undefined) {
       section = `${heading}.`;
       return;
@@ -53,7 +52,7 @@ function parseRecords(text: string): Mapping[] | undefined {
   forEachLine(text, (raw) => {
     if (COMMENT.test(raw)) return true;
     const line = raw.trim();
-    const record = new Branch();
+    const record = new NestedNames();
     let pairs = 0;
     for (let at = 0; isValid && at < line.length; pairs++) {
       PAIR.lastIndex = at;
@@ -80,40 +79,33 @@ function parseValue(text: string): Value {
 export function nestDottedNames(mapping: Mapping): Mapping {
   const names = [...namesOf(mapping)];
   if (!names.some((name) => lastNameDot(name) > 0)) return mapping;
-  const root = new Branch();
+  const root = new NestedNames();
   for (const name of names) root.add(name, memberOf(mapping, name) ?? null);
   return root.build();
 }
 
 /** An object under construction. */
-class Branch {
+class NestedNames {
   readonly #builder = new MappingBuilder();
-  #children: Members<Branch> | undefined;
-  /** Neighboring keys mostly share all but their last name. */
-  #last: { prefix: string; branch: Branch } | undefined;
+  #children: Members<NestedNames> | undefined;
 
   add(key: string, value: Value): void {
     const dot = lastNameDot(key);
-    let branch: Branch = this;
-    if (dot > 0) {
-      const prefix = key.slice(0, dot);
-      if (this.#last?.prefix !== prefix) this.#last = { prefix, branch: this.#descend(prefix, 0) };
-      branch = this.#last.branch;
-    }
-    const name = sliceName(key, dot + 1, key.length);
-    const child = branch.#children?.get(name);
-    if (child === undefined) branch.#builder.set(name, value);
+    const parent = dot > 0 ? this.#descend(key.slice(0, dot), 0) : this;
+    const name = key.slice(dot + 1);
+    const child = parent.#children?.get(name);
+    if (child === undefined) parent.#builder.set(name, value);
     else child.#builder.set(OWN_VALUE, value);
   }
 
-  #descend(path: string, depth: number): Branch {
+  #descend(path: string, depth: number): NestedNames {
     const dot = depth < MAX_DEPTH / 2 ? lastNameDot(path) : -1;
     const parent = dot > 0 ? this.#descend(path.slice(0, dot), depth + 1) : this;
     const name = dot > 0 ? path.slice(dot + 1) : path;
     parent.#children ??= new Members();
     let child = parent.#children.get(name);
     if (child === undefined) {
-      child = new Branch();
+      child = new NestedNames();
       parent.#children.set(name, child);
     }
     return child;

@@ -1,6 +1,4 @@
-/** What the readers share: lines, positions, names and the error for a malformed text. */
-import { isDigit } from '../../common/chars.ts';
-import { detach } from '../../common/shorten.ts';
+/** What the readers share: lines, positions and the error for a malformed text. */
 
 /** A snapshot that cannot be compared. The message says why, and reads well after the file's name and a colon. */
 export class MalformedSnapshot extends Error {}
@@ -28,23 +26,4 @@ export function forEachLine(
       return;
     start = end + 1;
   }
-}
-
-/** Longer names are rarely those of fields. */
-const MAX_FIELD_CHARS = 24;
-const recentNames: string[] = new Array<string>(256).fill('');
-
-/** Like `slice`, but returns a recent name again: a new string takes far longer to use as the name of a property. */
-export function sliceName(text: string, start: number, end: number): string {
-  const length = end - start;
-  if (length > MAX_FIELD_CHARS) return text.slice(start, end);
-  const slot = (text.charCodeAt(start) * 31 + text.charCodeAt(end - 1) * 7 + length) & 255;
-  const recent = recentNames[slot] ?? '';
-  let same = recent.length === length ? 0 : length + 1;
-  while (same < length && recent.charCodeAt(same) === text.charCodeAt(start + same)) same++;
-  if (same === length) return recent;
-  const name = text.slice(start, end);
-  // Digits suggest an id, which will not come again.
-  if (!isDigit(text.charCodeAt(end - 1))) recentNames[slot] = detach(name);
-  return name;
 }

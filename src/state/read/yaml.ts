@@ -34,7 +34,7 @@ const ANY_TAG = ['!', 'tag:'].flatMap((prefix) => [
 ]);
 
 const SCHEMA = CORE_SCHEMA.withTags(EXACT_NUMBERS, mergeTag, ANY_TAG);
-/** js-yaml takes about twenty times the size of a text in memory. */
+/** js-yaml takes about 25 times the size of a text in memory. */
 const MAX_CHARS = 64 * 2 ** 20;
 /** Aliases may expand a text to this many values, plus one for each of its characters. */
 const MAX_EXPANSION = 1_000_000;

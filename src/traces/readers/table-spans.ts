@@ -3,6 +3,7 @@
 import { isObject, type JsonObject, parseJson } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
 import { splitCells } from '../../input/tables/cells.ts';
+import { respellNumber } from '../../input/tables/numbers.ts';
 import { isEmptyRow, RowJoiner } from '../../input/tables/rows.ts';
 import { findSpanHeader, type SpanColumn, type SpanHeader } from '../../logs/formats/tables/span-columns.ts';
 import { epochTextToMs, epochToMs } from '../../logs/times/epoch.ts';
@@ -71,8 +72,9 @@ export class TableSpans {
     });
   }
 
-  #convert(cells: readonly string[], { at, names, others, unit }: SpanHeader): JsonObject {
+  #convert(cells: readonly string[], { at, names, others, unit, separator }: SpanHeader): JsonObject {
     const cell = (column: SpanColumn): string => cells[at[column]] ?? '';
+    const time = (column: SpanColumn): string => respellNumber(cell(column), separator);
     const [attributes, resource] = [listed(cell('attributes'), 'tags'), listed(cell('resource'), 'resource')];
     for (const i of others) if (cells[i]) attributes[names[i] ?? ''] = cells[i];
     if (cell('pod')) resource['k8s.pod.name'] = cell('pod');
@@ -85,14 +87,14 @@ export class TableSpans {
     if (code > 2) attributes[code < 100 ? 'rpc.grpc.status_code' : 'http.response.status_code'] ??= code;
     const isFlag = /^(?:true|1|yes)$/i.test(cell('error'));
     const isError = !/^(?:|false|0|no|none)$/i.test(cell('error'));
-    const startUs = this.#microsOf(cell('start'));
+    const startUs = this.#microsOf(time('start'));
     if (Number.isNaN(startUs)) this.#untimed++;
-    const [, amount, ownUnit = unit] = DURATION.exec(cell('duration')) ?? [];
+    const [, amount, ownUnit = unit] = DURATION.exec(time('duration')) ?? [];
     // An end may be rounded like the start, so a duration with a unit comes first.
     const endUs =
       amount === undefined || (ownUnit === undefined && at.end >= 0)
-        ? this.#microsOf(cell('end'))
-        : startUs + Number(amount) * microsPer(ownUnit ?? this.#guessUnit(cell('start')));
+        ? this.#microsOf(time('end'))
+        : startUs + Number(amount) * microsPer(ownUnit ?? this.#guessUnit(time('start')));
     return {
       traceId: cell('trace'),
       spanId: cell('span'),

@@ -23,6 +23,14 @@ async function load(content: string | Buffer, timezone?: string) {
 
 describe('spans in a table', () => {
   it.each([
+    [';', '1.200,5'],
+    [',', '"1,200.5"'],
+  ])('have the duration that a spreadsheet saves between %s as %s', async (delimiter, duration) => {
+    const start = `${HEADER}\na1,b1,,cart,get,${US},`.replaceAll(',', delimiter);
+    expect((await load(`${start}${duration}\n`)).spans).toMatchObject([{ durationUs: 1_200_500 }]);
+  });
+
+  it.each([
     [
       'start and end',
       'TraceID,SpanID,StartTimeUnixNano,EndTimeUnixNano,Duration',

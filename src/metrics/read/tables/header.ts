@@ -145,11 +145,9 @@ function readLevels(
     return undefined;
   const hasIndex =
     next.cells.length === width && kinds[count]?.[0] === 'text' && !next.cells.slice(1).some(Boolean);
-  if (
-    count < (hasIndex ? 2 : 3) ||
-    (hasIndex && kinds[count + 1]?.includes('text', 1) && !kinds[count + 1]?.includes('value'))
-  )
-    return undefined;
+  const below = kinds[count + Number(hasIndex)] ?? [];
+  // If more names follow, these rows are notes above the header.
+  if (count < (hasIndex ? 2 : 3) || (below.includes('text', 1) && !below.includes('value'))) return undefined;
   const [owners = []] = levels.splice(
     Math.max(
       0,
