@@ -28,7 +28,7 @@ import type { AllowedFolders } from '../common/safety/allowed-paths.ts';
 import { sanitizeLine } from '../common/safety/safe-output.ts';
 import { UserError } from '../common/user-error.ts';
 import { limitRequests, MAX_REQUEST_BYTES } from './service/request-limit.ts';
-import { type CallControl, createService, type Service } from './service/service.ts';
+import type { CallControl, Service } from './service/service.ts';
 import type { ToolSpec } from './tools/define-tool.ts';
 import { serverInstructions, TOOLS } from './tools/index.ts';
 import { toJsonSchema, toOutputSchema } from './tools/json-schema.ts';
@@ -41,8 +41,8 @@ export interface ServerOptions {
   allowed: AllowedFolders;
   /** Time limit of a call, after which it returns a partial answer. */
   budgetMs: number;
-  /** Runs tools and reads resources; by default in the calling thread. */
-  service?: Service;
+  /** Runs tools and reads resources. */
+  service: Service;
 }
 
 /** Minimum time between two progress notifications of one call. */
@@ -54,7 +54,7 @@ const PROGRESS_INTERVAL_MS = 250;
  * errors.
  */
 export function buildServer(options: ServerOptions): Server {
-  const service = options.service ?? createService(options.allowed);
+  const { service } = options;
   const server = new Server(
     { name: 'dsdebug', title: 'Distributed systems debugging', version: options.version },
     {

@@ -4,18 +4,18 @@
  */
 
 /** The form of a word that agrees with `count`. Give `many` for verbs and irregular nouns: `plural(n, 'is', 'are')`. */
-export function plural(count: number, one: string, many: string = regularPlural(one)): string {
-  return count === 1 ? one : many;
+export function plural(count: number, singular: string, many: string = regularPlural(singular)): string {
+  return count === 1 ? singular : many;
 }
 
 /** A count and its noun: `counted(1, 'file')` is "1 file", `counted(3, 'retry')` is "3 retries". */
-export function counted(count: number, one: string, many?: string): string {
-  return `${count} ${plural(count, one, many)}`;
+export function counted(count: number, singular: string, many?: string): string {
+  return `${count} ${plural(count, singular, many)}`;
 }
 
 /** A share of a total, whose noun agrees with the total: "1 of 1 file", "1 of 3 files". */
-export function countedOf(count: number, total: number, one: string, many?: string): string {
-  return `${count} of ${counted(total, one, many)}`;
+export function countedOf(count: number, total: number, singular: string, many?: string): string {
+  return `${count} of ${counted(total, singular, many)}`;
 }
 
 function regularPlural(noun: string): string {

@@ -9,9 +9,9 @@ import { listAndCount, truncateText } from '../common/shorten.ts';
 import { fitToSize } from '../common/size/fit-to-size.ts';
 import { UserError } from '../common/user-error.ts';
 import type { Overview } from './load/load-database.ts';
-import type { Cell, Profile, Rows } from './run/messages.ts';
+import type { ColumnSummary, ResultCell, ResultRows } from './run/messages.ts';
 import { tablesIn } from './run/statement.ts';
-import { TABLE_NAMES, type Table, tableSignature } from './tables.ts';
+import { TABLE_NAMES, type TableName, tableSignature } from './tables.ts';
 
 export interface SqlAnswer {
   notice?: string;
@@ -23,7 +23,7 @@ export interface SqlAnswer {
   omissions?: Omission[];
 }
 
-interface Request {
+interface AnswerRequest {
   sql: string;
   /** The arguments that follow-up calls repeat. */
   call: Record<string, unknown>;
@@ -35,7 +35,11 @@ const MAX_HINTS = 3;
 const MAX_NAME_CHARS = 80;
 
 /** The first rows of a result, with a call for the next ones. @throws UserError if not even the column names fit */
-export function fitRows(result: Rows, overview: Overview, { sql, call, maxBytes }: Request): SqlAnswer {
+export function fitRows(
+  result: ResultRows,
+  overview: Overview,
+  { sql, call, maxBytes }: AnswerRequest,
+): SqlAnswer {
   const { total, hasMore, missingKeys, hints, compared } = result;
   const columns = result.columns.map((name) => quoteLine(name, MAX_NAME_CHARS) || "''");
   const all = result.rows.map((row) => row.map(showCell));
@@ -43,7 +47,7 @@ export function fitRows(result: Rows, overview: Overview, { sql, call, maxBytes 
   const hint = [
     ...(total === 0 ? ['The query returned no rows.'] : []),
     ...hints.slice(0, MAX_HINTS).map((text) => quoteLine(text)),
-    ...compared.slice(0, MAX_HINTS).map((profile) => quoteLine(describeValues(profile))),
+    ...compared.slice(0, MAX_HINTS).map((summary) => quoteLine(describeValues(summary))),
     ...(missingKeys.length > 0
       ? [
           `No row that was read has the attribute ${listAndCount(missingKeys, 3, (key) => `'${truncateText(key, MAX_NAME_CHARS)}'`)}.`,
@@ -85,15 +89,15 @@ export function fitRows(result: Rows, overview: Overview, { sql, call, maxBytes 
 
 /** One row for each column and attribute that has values. If there is no room, the rarest attributes are only named. */
 export function fitDescription(
-  profiles: readonly Profile[],
+  summaries: readonly ColumnSummary[],
   overview: Overview,
-  { call, maxBytes }: Request,
+  { call, maxBytes }: AnswerRequest,
 ): SqlAnswer {
   const filled = TABLE_NAMES.filter((table) => overview.counts[table] !== 0);
   const hint = `${describeCounts(overview, call)} Columns: ${(filled.length > 0 ? filled : TABLE_NAMES).map(tableSignature).join('; ')}.`;
-  const of = (table: Table, isAttribute: boolean): Profile[] =>
-    profiles.filter(
-      (profile) => profile.table === table && profile.isAttribute === isAttribute && profile.count > 0,
+  const of = (table: TableName, isAttribute: boolean): ColumnSummary[] =>
+    summaries.filter(
+      (summary) => summary.table === table && summary.isAttribute === isAttribute && summary.count > 0,
     );
   return fitToSize(maxBytes, {
     caps: { values: 5, attributes: 500, keys: 150, columns: 20, warnings: MAX_WARNINGS, hasCall: true },
@@ -145,11 +149,11 @@ export function fitDescription(
   });
 }
 
-function expressionOf({ name, isAttribute }: Pick<Profile, 'name' | 'isAttribute'>): string {
+function expressionOf({ name, isAttribute }: Pick<ColumnSummary, 'name' | 'isAttribute'>): string {
   return isAttribute ? `attr(attrs, '${truncateText(name, 200).replaceAll("'", "''")}')` : name;
 }
 
-function describeValues({ table, count, distinct, values, ...column }: Profile): string {
+function describeValues({ table, count, distinct, values, ...column }: ColumnSummary): string {
   const isWhole = distinct === values.length || !values[0]?.endsWith(')');
   const held =
     count === 0 ? 'only NULL' : `${isWhole ? '' : `${distinct} values, such as `}${values.join(', ')}`;
@@ -157,7 +161,7 @@ function describeValues({ table, count, distinct, values, ...column }: Profile):
 }
 
 /** Answers hold no null and no empty text, and a row cannot leave a value out, so both are written as in SQL. */
-function showCell(cell: Cell): string | number {
+function showCell(cell: ResultCell): string | number {
   return typeof cell === 'string' ? quoteLine(cell) || "''" : (cell ?? 'NULL');
 }
 
@@ -169,11 +173,11 @@ function frame(
   return { notice: notices.join(' '), warnings: omitted.head('warnings', warnings, maxWarnings) };
 }
 
-function followUp(call: Request['call'], sql: string): SuggestedCall {
+function followUp(call: AnswerRequest['call'], sql: string): SuggestedCall {
   return { tool: 'query_sql', arguments: { ...call, sql } };
 }
 
-function describeCounts({ counts }: Overview, call: Request['call']): string {
+function describeCounts({ counts }: Overview, call: AnswerRequest['call']): string {
   const filters = ['since', 'until', 'nodes'].filter((name) => name in call).map((name) => `"${name}"`);
   const sizes = Object.entries(counts).map(([table, rows]) => `${table} has ${counted(rows, 'row')}`);
   return `The table ${sizes.join(', ')}${filters.length > 0 ? ` within ${filters.join(' and ')}` : ''}.`;

@@ -9,8 +9,8 @@ import { describeInput, rangeInTable } from '../table/query/query-source.ts';
 import { fitDescription, fitRows, type SqlAnswer } from './answer.ts';
 import { querySqlInput, type SqlArguments } from './arguments.ts';
 import { withDatabase } from './load/kept-databases.ts';
-import { type Database, loadDatabase, overviewOf } from './load/load-database.ts';
-import { type Part, partsFor } from './load/parts.ts';
+import { type LoadedDatabase, loadDatabase, overviewOf } from './load/load-database.ts';
+import { type LoadPart, partsFor } from './load/parts.ts';
 import { runJob, startProcess } from './run/processes.ts';
 import { checkQuery } from './run/statement.ts';
 import { TABLE_NAMES } from './tables.ts';
@@ -34,7 +34,7 @@ export async function querySql(args: SqlArguments, context: SqlContext): Promise
   const sql = args.sql?.trim() ? checkQuery(args.sql) : undefined;
   const limits = { ...LIMITS, ...context.sqlLimits };
   const requested = parseRequestedRange(args.since, args.until, timezone);
-  const load = (parts: readonly Part[]): Promise<Database> =>
+  const load = (parts: readonly LoadPart[]): Promise<LoadedDatabase> =>
     withTable(source.request, context, (loaded) => {
       // A count over some of the files would pass for that of all.
       if (loaded.isUnfinished || loaded.inputs.isLate)
@@ -65,5 +65,5 @@ export async function querySql(args: SqlArguments, context: SqlContext): Promise
   const request = { sql: sql ?? '', call: withoutDefaults(querySqlInput, args), maxBytes: args.max_bytes };
   return result.kind === 'rows'
     ? fitRows(result, overview, request)
-    : fitDescription(result.profiles, overview, request);
+    : fitDescription(result.summaries, overview, request);
 }

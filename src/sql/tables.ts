@@ -8,15 +8,15 @@ export const TABLES = {
   metrics: 'time ms name service node value attrs'.split(' '),
 } as const;
 
-export type Table = keyof typeof TABLES;
+export type TableName = keyof typeof TABLES;
 
-export const TABLE_NAMES: readonly Table[] = ['logs', 'spans', 'metrics'];
+export const TABLE_NAMES: readonly TableName[] = ['logs', 'spans', 'metrics'];
 
 /** How to call the functions that are added to SQLite's. */
 export const FUNCTIONS =
   "attr(attrs, 'k8s.pod.name'), text REGEXP pattern, regexp_extract(text, pattern), percentile(x, 95), bucket(ms, '1m')";
 
 /** A table with its columns: `metrics(time, ms, ...)`. */
-export function tableSignature(table: Table): string {
+export function tableSignature(table: TableName): string {
   return `${table}(${TABLES[table].join(', ')})`;
 }

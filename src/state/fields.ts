@@ -1,4 +1,5 @@
 /** What the usual names of fields mean. Case and separators do not count: `vectorClock` is `vector_clock`. */
+import { LRUCache } from 'lru-cache';
 import { LargeMapping, type Mapping, namesOf, type Value } from './value.ts';
 
 const ROLES = {
@@ -42,17 +43,16 @@ const ANY_ROLE = new RegExp(
     .join('|')})$`,
 );
 const MAX_NAME_CHARS = 32;
-const MAX_REMEMBERED = 10_000;
-const remembered = new Map<string, FieldRole | undefined>();
+const remembered = new LRUCache<string, { role: FieldRole | undefined }>({ max: 10_000 });
 
 /** The meaning of a field's name, if it has a usual one. */
 export function roleOf(name: string): FieldRole | undefined {
-  if (remembered.has(name)) return remembered.get(name);
+  const known = remembered.get(name);
+  if (known !== undefined) return known.role;
   if (name.length > MAX_NAME_CHARS || /\d/.test(name)) return undefined;
   const match = ANY_ROLE.exec(name.toLowerCase().replace(/[_\-@$ ]/g, ''));
   const role = match === null ? undefined : ROLE_NAMES.find((_, i) => match[i + 1] !== undefined);
-  if (remembered.size === MAX_REMEMBERED) remembered.clear();
-  remembered.set(name, role);
+  remembered.set(name, { role });
   return role;
 }
 

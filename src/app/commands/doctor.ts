@@ -35,7 +35,7 @@ export const command: CommandSpec = {
   async run(input, terminal) {
     const node = stableNodePath(process.execPath, process.env.PATH ?? '');
     const allowed = allowedFolders(input.positionals, process.env);
-    const checks: Check[] = [
+    const checks: DoctorCheck[] = [
       nodeCheck(node),
       catalogCheck(),
       ...folderChecks(allowed),
@@ -65,14 +65,14 @@ export const command: CommandSpec = {
 
 const EXAMPLE_FOLDER = '/path/to/logs';
 
-interface Check {
+interface DoctorCheck {
   ok: boolean;
   /** Needs attention, but the installation works. */
   isWarning?: boolean;
   text: string;
 }
 
-function nodeCheck(node: string): Check {
+function nodeCheck(node: string): DoctorCheck {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
   const ok = major > 20 || (major === 20 && minor >= 19);
   return {
@@ -81,7 +81,7 @@ function nodeCheck(node: string): Check {
   };
 }
 
-function catalogCheck(): Check {
+function catalogCheck(): DoctorCheck {
   try {
     const { patterns, signals } = loadCatalog();
     let cases = 0;
@@ -99,7 +99,7 @@ function catalogCheck(): Check {
 }
 
 /** What `serve` would allow with the same arguments, environment and working directory. */
-function folderChecks(allowed: AllowedFolders): Check[] {
+function folderChecks(allowed: AllowedFolders): DoctorCheck[] {
   const { baseFolder, problems } = folderStatus(allowed);
   // Running doctor in the home folder is only a warning. An unusable folder that was named explicitly is an error.
   const severity = { ok: !allowed.isExplicit, isWarning: !allowed.isExplicit };
@@ -116,7 +116,7 @@ function folderChecks(allowed: AllowedFolders): Check[] {
 }
 
 /** The patterns that such a server would use, and those that the commands use in the working directory. */
-async function projectChecks({ folders }: AllowedFolders): Promise<Check[]> {
+async function projectChecks({ folders }: AllowedFolders): Promise<DoctorCheck[]> {
   const baseFolder = process.cwd();
   const served = await loadProjectPatterns({ baseFolder, roots: folders.map(({ realPath }) => realPath) });
   const local = await loadProjectPatterns({ baseFolder });
@@ -135,7 +135,7 @@ async function projectChecks({ folders }: AllowedFolders): Promise<Check[]> {
 }
 
 /** Sends one request to each source. Without a source nothing is sent. */
-async function sourceChecks(definitions: readonly string[]): Promise<Check[]> {
+async function sourceChecks(definitions: readonly string[]): Promise<DoctorCheck[]> {
   try {
     const sources = parseSources(definitions, process.env);
     if (sources.length === 0) return [];

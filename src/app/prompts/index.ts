@@ -4,9 +4,9 @@ import { PROMPTS, type PromptText } from './definitions.ts';
 
 /** Fills in a prompt. Throws a `UserError` for an unknown prompt, or an unknown or missing argument. */
 export function fillPrompt(name: string, given: Readonly<Record<string, string>>): PromptText {
-  const prompt = PROMPTS.find((one) => one.name === name);
+  const prompt = PROMPTS.find((candidate) => candidate.name === name);
   if (prompt === undefined) {
-    const names = PROMPTS.map((one) => one.name);
+    const names = PROMPTS.map((candidate) => candidate.name);
     const near = nearestName(name, names);
     throw new UserError(
       `there is no prompt "${name.slice(0, 60)}"${near ? `; did you mean ${near}?` : ''} Prompts: ${names.join(', ')}`,

@@ -3,7 +3,7 @@ import { sanitize, sanitizeLines } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
 import { RESOURCES, type ResourceContext, type ResourceProvider } from './providers.ts';
 
-interface Listed {
+interface ResourceListing {
   name: string;
   title: string;
   description: string;
@@ -11,7 +11,9 @@ interface Listed {
 }
 
 /** The entries of `resources/list`. */
-export async function listResources(context: ResourceContext): Promise<(Listed & { uri: string })[]> {
+export async function listResources(
+  context: ResourceContext,
+): Promise<(ResourceListing & { uri: string })[]> {
   const groups = await Promise.all(
     RESOURCES.filter(({ listed }) => listed).map(async (provider) =>
       (await provider.names(context)).map(({ name, title, description }) => ({
@@ -27,7 +29,7 @@ export async function listResources(context: ResourceContext): Promise<(Listed &
 }
 
 /** The entries of `resources/templates/list`. */
-export function listTemplates(): (Listed & { uriTemplate: string })[] {
+export function listTemplates(): (ResourceListing & { uriTemplate: string })[] {
   return RESOURCES.flatMap((provider) => {
     const variable = templateVariable(provider);
     if (variable === undefined) return [];

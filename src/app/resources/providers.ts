@@ -8,7 +8,6 @@ import { renderAnswer } from '../../common/render-answer.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { codeBlock, PLAIN_STYLE } from '../../common/safety/markup.ts';
 import { dropEmpty, sanitize } from '../../common/safety/safe-output.ts';
-
 import { UserError } from '../../common/user-error.ts';
 import type { AnalysisContext } from '../../diagnosis/memory/kept-analysis.ts';
 import { findAnalysis } from '../../diagnosis/restore-analysis.ts';

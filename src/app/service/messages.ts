@@ -1,4 +1,4 @@
-import type { InputOf, Operation, OutputOf } from './service.ts';
+import type { InputOf, OutputOf, RequestName } from './service.ts';
 
 /** What the server's thread sends to its worker. */
 export type ToWorker =
@@ -9,8 +9,8 @@ export type ToWorker =
 export interface RunMessage {
   type: 'run';
   id: number;
-  name: Operation;
-  input: InputOf<Operation>;
+  name: RequestName;
+  input: InputOf<RequestName>;
   /** On the {@link processClockMs} scale. */
   deadlineMs: number | undefined;
   wantsProgress: boolean;
@@ -21,7 +21,7 @@ export interface RunMessage {
 /** What the worker sends back. A warm-up has no reply. Each call ends with one `result` or `error`, even if it was canceled. */
 export type FromWorker =
   | { type: 'progress'; id: number; done: number; total: number }
-  | { type: 'result'; id: number; output: OutputOf<Operation> }
+  | { type: 'result'; id: number; output: OutputOf<RequestName> }
   | { type: 'error'; id: number; message: string; isUserError: boolean }
   | { type: 'temporary-file'; path: string; exists: boolean };
 

@@ -21,7 +21,7 @@ import { log } from '../tools/logger.ts';
 import { recallNormals } from '../tools/recall.ts';
 
 /** The requests of a server that compute or need its state. Inputs and outputs are plain data. */
-interface Operations {
+interface ServiceRequests {
   callTool: { input: { name: string; args: unknown }; output: ToolOutcome };
   listResources: { input: undefined; output: Awaited<ReturnType<typeof listResources>> };
   readResource: { input: { uri: string }; output: string };
@@ -29,9 +29,9 @@ interface Operations {
   completePrompt: { input: { argument: string; typed: string }; output: string[] };
 }
 
-export type Operation = keyof Operations;
-export type InputOf<Name extends Operation> = Operations[Name]['input'];
-export type OutputOf<Name extends Operation> = Operations[Name]['output'];
+export type RequestName = keyof ServiceRequests;
+export type InputOf<Name extends RequestName> = ServiceRequests[Name]['input'];
+export type OutputOf<Name extends RequestName> = ServiceRequests[Name]['output'];
 
 /** The cancellation, progress and deadline of one request. */
 export type CallControl = Pick<ToolContext, 'signal' | 'onProgress' | 'deadlineMs'>;
@@ -39,15 +39,15 @@ export type CallControl = Pick<ToolContext, 'signal' | 'onProgress' | 'deadlineM
 /** Answers a server's requests, in this thread or in a worker. Independent of the MCP SDK. */
 export interface Service {
   /** @throws UserError if the request cannot be answered. A tool's own failure is part of its outcome. */
-  run<Name extends Operation>(
+  run<Name extends RequestName>(
     name: Name,
     input: InputOf<Name>,
     control: CallControl,
   ): Promise<OutputOf<Name>>;
 }
 
-type Handlers = {
-  [Name in Operation]: (input: InputOf<Name>, control: CallControl) => Promise<OutputOf<Name>>;
+type RequestHandlers = {
+  [Name in RequestName]: (input: InputOf<Name>, control: CallControl) => Promise<OutputOf<Name>>;
 };
 
 /** A service that works in the calling thread and keeps its analyses. Resources are loaded on first use. */
@@ -73,7 +73,7 @@ export function createService(
     roots: allowed.folders.map(({ realPath }) => realPath),
     baseFolder: baseFolder ?? process.cwd(),
   });
-  const handlers: Handlers = {
+  const handlers: RequestHandlers = {
     async callTool({ name, args }, control) {
       const folders = folderStatus(allowed);
       const context = contextOf(control, folders);

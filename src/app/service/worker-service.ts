@@ -5,7 +5,7 @@ import { errorCode } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { log } from '../tools/logger.ts';
 import { type FromWorker, processClockMs, type RunMessage, type ToWorker } from './messages.ts';
-import type { CallControl, InputOf, Operation, OutputOf, Service } from './service.ts';
+import type { CallControl, InputOf, OutputOf, RequestName, Service } from './service.ts';
 
 /** How long a canceled call may take to stop by itself. Replacing the worker loses what it keeps in memory. */
 const CANCEL_GRACE_MS = 800;
@@ -19,10 +19,10 @@ const OVERRUN =
   'The call was stopped because it ran far past its time budget. Pass fewer files or nodes, make one call at a time, or raise DSDEBUG_BUDGET_MS. The command line has no time budget.';
 
 /** A call that the worker has not finished. */
-interface Call {
+interface PendingCall {
   request: RunMessage;
   onProgress: CallControl['onProgress'];
-  resolve(output: OutputOf<Operation>): void;
+  resolve(output: OutputOf<RequestName>): void;
   reject(error: unknown): void;
   isCanceled: boolean;
 }
@@ -40,9 +40,9 @@ export class WorkerService implements Service {
   readonly #local: Service;
   #worker: Worker | undefined;
   /** The calls that were sent to the current worker. */
-  readonly #running = new Map<number, Call>();
+  readonly #running = new Map<number, PendingCall>();
   /** Calls that are held back until it is known whether the worker is replaced. */
-  readonly #held = new Set<Call>();
+  readonly #held = new Set<PendingCall>();
   /** The exit of every worker that is still alive, including terminated ones. */
   readonly #exits = new Set<Promise<void>>();
   /** Runs while the worker has only canceled calls. */
@@ -60,7 +60,7 @@ export class WorkerService implements Service {
     this.#local = local;
   }
 
-  async run<Name extends Operation>(
+  async run<Name extends RequestName>(
     name: Name,
     input: InputOf<Name>,
     control: CallControl,
@@ -82,8 +82,8 @@ export class WorkerService implements Service {
     const finished = new AbortController();
     const overrunInMs = Math.min((deadlineMs ?? Infinity) + MAX_OVERRUN_MS - performance.now(), MAX_TIMER_MS);
     let overrun: NodeJS.Timeout | undefined;
-    const output = new Promise<OutputOf<Operation>>((resolve, reject) => {
-      const call: Call = { request, onProgress, resolve, reject, isCanceled: false };
+    const output = new Promise<OutputOf<RequestName>>((resolve, reject) => {
+      const call: PendingCall = { request, onProgress, resolve, reject, isCanceled: false };
       signal?.addEventListener('abort', () => this.#cancel(call, signal.reason), { signal: finished.signal });
       overrun = setTimeout(() => this.#cancel(call, new UserError(OVERRUN)), Math.max(0, overrunInMs));
       this.#held.add(call);
@@ -120,7 +120,7 @@ export class WorkerService implements Service {
     await Promise.all(this.#exits);
   }
 
-  #cancel(call: Call, reason: unknown): void {
+  #cancel(call: PendingCall, reason: unknown): void {
     call.reject(reason);
     if (this.#held.delete(call) || call.isCanceled) return;
     call.isCanceled = true;

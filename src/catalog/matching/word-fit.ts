@@ -1,3 +1,4 @@
+import { append } from '../../common/collections.ts';
 import { increment } from '../../common/counting.ts';
 import type { Catalog } from '../patterns/catalog.ts';
 import { readText } from './read-text.ts';
@@ -30,8 +31,7 @@ export class WordFit {
     this.#vocabulary = vocabulary;
     const distinctions = new Map<string, string[]>();
     for (const { confusable } of patterns.values())
-      for (const { pattern, tell } of confusable)
-        distinctions.set(pattern, [...(distinctions.get(pattern) ?? []), tell]);
+      for (const { pattern, tell } of confusable) append(distinctions, pattern, tell);
     const descriptions = new Map<string, readonly string[]>();
     const accounts = new Map<string, readonly string[]>();
     for (const [id, entry] of patterns) {

@@ -17,14 +17,14 @@ import {
   pairName,
   TYPE_WRAPPER,
 } from './secrets/neighbors.ts';
-import { matchSpans, REDACTED, redactSpans, type Span } from './secrets/redaction.ts';
+import { matchRanges, REDACTED, redactRanges, type TextRange } from './secrets/redaction.ts';
 import { findBlockSecrets } from './secrets/secret-names.ts';
 import { findRowSecrets } from './secrets/sql-rows.ts';
 import { findPrivateKeys, findVendorTokens } from './secrets/tokens.ts';
 
 export { isSecretField, isSecretName };
 
-const FINDERS: readonly ((text: string) => Span[])[] = [
+const FINDERS: readonly ((text: string) => TextRange[])[] = [
   findPrivateKeys,
   findUserInfo,
   findVendorTokens,
@@ -49,9 +49,9 @@ const BASE64_RUN = /(?<![A-Za-z\d+/])[A-Za-z\d+/]{16,}={0,2}/g;
 const ENCODED_ASCII = /^(?:[A-Za-f][A-HQ-Xg-nw-z0-3][ABEFIJMNQRUVYZcdghklopstwx014589].){3}/;
 
 /** Finds base64, whole or truncated, of a text that holds a secret. Each level of encoding is a quarter shorter. */
-function findEncodedSecrets(text: string): Span[] {
+function findEncodedSecrets(text: string): TextRange[] {
   // All runs are found first, because the finders use the same expression.
-  return matchSpans(text, BASE64_RUN, (run) => ENCODED_ASCII.test(run)).filter(({ start, end }) => {
+  return matchRanges(text, BASE64_RUN, (run) => ENCODED_ASCII.test(run)).filter(({ start, end }) => {
     const decoded = decodeBase64Text(text.slice(start, end - ((end - start) % 4)));
     return decoded !== undefined && FINDERS.some((find) => find(decoded).length > 0);
   });
@@ -64,10 +64,10 @@ const ITEM_GAP = 2;
 const BARE_ITEM = /(?<=\[|, )([^\s,[\]"']{1,500})(?=, |\])/dg;
 
 /** Finds secrets among arguments as OTLP lists them, each in an object of its own, or as Java does, without quotes. */
-function findListedArguments(text: string): Span[] {
+function findListedArguments(text: string): TextRange[] {
   const isOtlp = text.includes('alue":"-') || text.includes('alue": "-');
   if (!isOtlp && !text.includes(', -')) return [];
-  const lists: (Span & { item: string })[][] = [];
+  const lists: (TextRange & { item: string })[][] = [];
   let listEnd = -Infinity;
   for (const { 0: whole, 1: item = '', index, indices } of text.matchAll(isOtlp ? OTLP_ITEM : BARE_ITEM)) {
     if (index - listEnd > ITEM_GAP) lists.push([]);
@@ -98,9 +98,9 @@ export function maskSecrets(text: string): string {
   const plain = text.replace(COLOR, '');
   let masked = plain;
   for (let pass = 0; pass < MAX_PASSES; pass++) {
-    const spans: Span[] = [];
-    for (const find of FINDERS) for (const span of find(masked)) spans.push(span);
-    const next = spans.length === 0 ? masked : redactSpans(masked, spans);
+    const ranges: TextRange[] = [];
+    for (const find of FINDERS) for (const range of find(masked)) ranges.push(range);
+    const next = ranges.length === 0 ? masked : redactRanges(masked, ranges);
     if (next === masked) break;
     masked = next;
   }
@@ -190,10 +190,10 @@ const MAX_REWRITTEN_SECRETS = 100;
 
 /** Masks, in a flattened form of a record, the secrets that only the structure of the original reveals. */
 export function maskRewritten(text: string, original: string): string {
-  const spans = [findSecretData, findPairedSecrets, findListedSecrets].flatMap((find) =>
+  const ranges = [findSecretData, findPairedSecrets, findListedSecrets].flatMap((find) =>
     find(original).slice(0, MAX_REWRITTEN_SECRETS),
   );
-  const secrets = spans.map(({ start, end }) => original.slice(start, end));
+  const secrets = ranges.map(({ start, end }) => original.slice(start, end));
   return removeSecrets(
     text,
     secrets.sort((a, b) => b.length - a.length),

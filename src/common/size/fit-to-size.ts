@@ -13,9 +13,9 @@ export const MAX_ANSWER_BYTES = 40_000;
  * - A level, such as `{ evidence: 3, diagram: false }`, sets some caps. It never raises a number.
  * - A search, such as `{ shrink: 'rows', to: 1 }`, lowers one finite cap as little as possible, and at most to `to`.
  */
-type Reduction<Caps> = Partial<Caps> | Search<Caps>;
+type Reduction<Caps> = Partial<Caps> | CapSearch<Caps>;
 
-interface Search<Caps> {
+interface CapSearch<Caps> {
   shrink: { [Name in keyof Caps]: Caps[Name] extends number ? Name : never }[keyof Caps];
   to: number;
 }
@@ -99,7 +99,7 @@ function search<Caps extends object, Answer extends { omissions?: Omission[] | u
   return best;
 }
 
-function isSearch<Caps>(reduction: Reduction<Caps>): reduction is Search<Caps> {
+function isSearch<Caps>(reduction: Reduction<Caps>): reduction is CapSearch<Caps> {
   return 'shrink' in reduction;
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { partitionPoint } from '../../common/binary-search.ts';
-import { groupBy, memoizeWeakly, tally } from '../../common/collections.ts';
+import { append, groupBy, memoizeWeakly, tally } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { ALL_TIME, contains, lengthOf, type Period, sharedMs, unionOf } from '../../common/interval.ts';
 import type { RunContext } from '../../common/run-context.ts';
@@ -168,7 +168,7 @@ export async function readOmitted(run: OpeningRun): Promise<Omitted> {
         for (const { series, rows } of examples)
           for (const batch of batchesOf(run, step, series, { rows, node, offsetMs })) batches.push(batch);
         const own = step.gaps.map(([from, to]) => ({ startMs: from + offsetMs, endMs: to + offsetMs }));
-        gaps.set(node, [...(gaps.get(node) ?? []), ...own]);
+        for (const gap of own) append(gaps, node, gap);
       }
       firstLine += step.lines;
     }

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import { parseDurationMs } from '../../common/quantity.ts';
 import { type DecimalMark, readDigits } from '../../input/tables/numbers.ts';
 import { knownUnit, parseUnit, type Unit } from './units.ts';
@@ -8,7 +9,10 @@ const INFINITE = /^[+-]?(?:inf(?:inity)?|∞)$/i;
 /** A sign, digits with marks between them, and an exponent. */
 const NUMBER = /^([+-]?)[$€£]?(\d+(?:[.,' ]\d+)*\.?|[.,]\d+)(e[+-]?\d+)?/i;
 const MAX_CELL_CHARS = 64;
-const MAX_CACHED_UNITS = 256;
+const unitsBySuffix = new LRUCache<string, { unit: Unit | undefined }>({
+  max: 256,
+  memoMethod: (suffix) => ({ unit: parseUnit(suffix) }),
+});
 
 /** Like `Number`, but NaN for an empty text. */
 export function plainNumber(text: string): number {
@@ -25,7 +29,6 @@ export class NumberReader {
   unit: Unit | undefined;
   /** The decimal mark that the cell proves; `either` for `1,234` and `1.234`. */
   mark: DecimalMark | 'either' | undefined;
-  readonly #units = new Map<string, Unit | undefined>();
 
   /**
    * @param decimal decides cells that can be read in two ways
@@ -39,7 +42,7 @@ export class NumberReader {
     if (digits === undefined) return INFINITE.test(text) ? Infinity : undefined;
     const suffix = text.slice(number.length).trimStart();
     if (suffix !== '') {
-      this.unit = this.#unitOf(suffix);
+      this.unit = unitsBySuffix.memo(suffix).unit;
       if (this.unit === undefined) return this.#readDuration(text);
     }
     const plain = readDigits(digits, exponent === '' ? decimal : undefined);
@@ -52,14 +55,6 @@ export class NumberReader {
     const ms = parseDurationMs(text);
     if (ms !== undefined) this.unit = knownUnit('ms');
     return ms;
-  }
-
-  #unitOf(suffix: string): Unit | undefined {
-    if (!this.#units.has(suffix)) {
-      if (this.#units.size >= MAX_CACHED_UNITS) this.#units.clear();
-      this.#units.set(suffix, parseUnit(suffix));
-    }
-    return this.#units.get(suffix);
   }
 }
 

@@ -11,7 +11,7 @@ import { withMixedLogs } from '../../table/other-telemetry.ts';
 import { streamsNamed } from '../../table/query/filters.ts';
 import { TableAccess } from '../../table/table-access.ts';
 import { loadTraces } from '../../traces/load-traces.ts';
-import type { Table } from '../tables.ts';
+import type { TableName } from '../tables.ts';
 import type { Measures } from '../values.ts';
 import { LogRows } from './log-rows.ts';
 import { SpanRows } from './span-rows.ts';
@@ -19,7 +19,7 @@ import { NARROW, type TableWriter } from './table-writer.ts';
 import { ValueMasker } from './value-masker.ts';
 
 /** The files of a query. */
-export interface Inputs {
+export interface LoadInputs {
   loaded: LoadedTable;
   timezone: string | undefined;
   /** What every answer says about them. */
@@ -46,9 +46,9 @@ const METRIC_LIMITS = { series: 200_000, points: 10_000_000 };
  */
 export async function fillTables(
   writer: TableWriter,
-  { loaded, timezone, warnings: inputWarnings }: Inputs,
+  { loaded, timezone, warnings: inputWarnings }: LoadInputs,
   context: RunContext,
-): Promise<Record<Table, TableReport>> {
+): Promise<Record<TableName, TableReport>> {
   const { root, map } = loaded.inputs;
   const { nodes, parts } = writer.scope;
   const late = new UserError(`The input cannot be loaded within the time budget. ${NARROW}`);
@@ -110,7 +110,7 @@ export async function fillTables(
     context.signal?.throwIfAborted();
   }
   writer.finish(logRows.templates());
-  const report = (table: Table, warnings: string[], isPartial = false): TableReport => ({
+  const report = (table: TableName, warnings: string[], isPartial = false): TableReport => ({
     measures: maskers[table].measures.measures(),
     warnings: [...inputWarnings, ...warnings],
     isPartial,

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { LRUCache } from 'lru-cache';
-import type { Database } from './load-database.ts';
-import type { Part } from './parts.ts';
+import type { LoadedDatabase } from './load-database.ts';
+import type { LoadPart } from './parts.ts';
 
 /** The number of requests whose databases are kept. */
 const MAX_KEPT = 3;
@@ -10,11 +10,11 @@ interface DatabaseRequest {
   key: string;
   /** The state of the files. Undefined if a change could go unnoticed. */
   version: string | undefined;
-  parts: readonly Part[];
+  parts: readonly LoadPart[];
 }
 
 interface KeptDatabase extends DatabaseRequest {
-  database: Promise<Database>;
+  database: Promise<LoadedDatabase>;
   /** The calls that use it, plus one while it is kept. */
   users: number;
 }
@@ -32,8 +32,8 @@ const kept = new LRUCache<string, Set<KeptDatabase>>({
  */
 export async function withDatabase<Result>(
   request: DatabaseRequest,
-  load: (parts: readonly Part[]) => Promise<Database>,
-  use: (database: Database) => Promise<Result>,
+  load: (parts: readonly LoadPart[]) => Promise<LoadedDatabase>,
+  use: (database: LoadedDatabase) => Promise<Result>,
 ): Promise<Result> {
   const { key, version, parts } = request;
   const entries = kept.memo(key);

@@ -10,18 +10,18 @@ import { UserError } from '../../common/user-error.ts';
 import { storeFault } from '../../memory/store/driver.ts';
 import { loadDriver } from '../../memory/store/load-driver.ts';
 import { guardFile } from '../run/processes.ts';
-import type { Table } from '../tables.ts';
-import { fillTables, type Inputs, type TableReport } from './fill-tables.ts';
-import { type LoadLimits, type Scope, TableWriter } from './table-writer.ts';
+import type { TableName } from '../tables.ts';
+import { fillTables, type LoadInputs, type TableReport } from './fill-tables.ts';
+import { type LoadLimits, type LoadScope, TableWriter } from './table-writer.ts';
 
 const PARTIAL = 'Partial: some input was not read (see "warnings").';
 
 /** A private temporary file with the tables. */
-export interface Database {
+export interface LoadedDatabase {
   path: string;
   root: string;
-  counts: Record<Table, number>;
-  reports: Record<Table, TableReport>;
+  counts: Record<TableName, number>;
+  reports: Record<TableName, TableReport>;
   notices: readonly string[];
   remove(): void;
 }
@@ -29,9 +29,11 @@ export interface Database {
 export type Overview = ReturnType<typeof overviewOf>;
 
 /** What an answer says about the input. It covers only the given tables, whichever others are loaded. */
-export function overviewOf({ root, counts, reports, notices }: Database, tables: readonly Table[]) {
+export function overviewOf({ root, counts, reports, notices }: LoadedDatabase, tables: readonly TableName[]) {
   const own = tables.map((table) => reports[table]);
-  const missing = own.map((one) => one.missingNodes).reduce((a, b) => a.filter((name) => b.includes(name)));
+  const missing = own
+    .map((report) => report.missingNodes)
+    .reduce((a, b) => a.filter((name) => b.includes(name)));
   const aboutNodes = missing.length > 0 ? [`"nodes": no row is from ${missing.join(', ')}.`] : [];
   return {
     root,
@@ -46,11 +48,11 @@ export function overviewOf({ root, counts, reports, notices }: Database, tables:
  * @throws UserError if the input is too large, or the file cannot be written
  */
 export async function loadDatabase(
-  inputs: Inputs,
-  scope: Scope,
+  inputs: LoadInputs,
+  scope: LoadScope,
   limits: LoadLimits,
   context: RunContext,
-): Promise<Database> {
+): Promise<LoadedDatabase> {
   const driver = await loadDriver();
   const path = join(tmpdir(), `dsdebug-${randomUUID()}.sqlite`);
   const stopGuard = guardFile(path);

@@ -1,11 +1,11 @@
 /** Decides from the words of a statement what must be loaded for it. In doubt, that is more than it reads. */
 
 import { tablesIn, wordsIn } from '../run/statement.ts';
-import { type Term, termsOf } from '../run/terms.ts';
-import { TABLE_NAMES, type Table } from '../tables.ts';
+import { type SqlTerm, termsOf } from '../run/terms.ts';
+import { TABLE_NAMES, type TableName } from '../tables.ts';
 
 /** The rows of a table, or those of its columns that are costly to fill. The others are left empty. */
-export type Part = Table | 'log templates' | 'log text' | 'span attributes';
+export type LoadPart = TableName | 'log templates' | 'log text' | 'span attributes';
 
 const TEXT_WORDS = ['message', 'component', 'trace_id', 'attrs', 'attr'];
 /** The tables behind the view `logs`, and those in which SQLite describes the file. */
@@ -14,13 +14,13 @@ const INTERNAL = /^(?:log_records|log_templates|dbstat|sqlite_|pragma_)/;
 const MAX_PARENTHESES = 500;
 
 /** The parts that a statement can read. Without one, the tables are described, which reads all. */
-export function partsFor(sql = ''): Part[] {
+export function partsFor(sql = ''): LoadPart[] {
   const words = wordsIn(sql);
   const isAll = sql === '' || [...words].some((word) => INTERNAL.test(word));
-  const parts: Part[] = isAll || tablesIn(sql).length === 0 ? [...TABLE_NAMES] : tablesIn(sql);
+  const parts: LoadPart[] = isAll || tablesIn(sql).length === 0 ? [...TABLE_NAMES] : tablesIn(sql);
   const isTooDeep = sql.split('(').length > MAX_PARENTHESES;
   const isWide = isAll || isTooDeep || words.has('natural') || readsAllColumns(termsOf(sql), sql);
-  const reads = (table: Table, ...columns: string[]): boolean =>
+  const reads = (table: TableName, ...columns: string[]): boolean =>
     parts.includes(table) && (isWide || columns.some((column) => words.has(column)));
   if (reads('logs', 'template', ...TEXT_WORDS)) parts.push('log templates');
   if (reads('logs', ...TEXT_WORDS)) parts.push('log text');
@@ -29,8 +29,8 @@ export function partsFor(sql = ''): Part[] {
 }
 
 /** Whether there is an `IN table`, or a `*` or `l.*` that selects from more than a subquery. */
-function readsAllColumns(terms: readonly Term[], sql: string): boolean {
-  const is = (term: Term | undefined, ...words: string[]): boolean =>
+function readsAllColumns(terms: readonly SqlTerm[], sql: string): boolean {
+  const is = (term: SqlTerm | undefined, ...words: string[]): boolean =>
     term !== undefined && words.includes(sql.slice(term.start, term.end).toLowerCase());
   return terms.some(({ name, inner }, i) => {
     const [next, source, after] = terms.slice(i + 1, i + 4);

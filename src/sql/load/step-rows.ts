@@ -6,7 +6,7 @@ import type { Span } from '../../traces/span.ts';
 /** A longer chain of other spans between two steps is not followed. */
 const MAX_HOPS = 64;
 
-export interface SpanRow {
+export interface StoredSpan {
   span: Span;
   /** Its attributes, as the members of a JSON object. */
   members: string;
@@ -14,12 +14,12 @@ export interface SpanRow {
 
 /** Holds the steps of agents until all spans are read, since their agent and their tokens depend on the whole trace. */
 export class StepRows {
-  readonly #rows: SpanRow[] = [];
+  readonly #rows: StoredSpan[] = [];
   /** The parents of the spans that are not steps. */
   readonly #parents = new Map<string, string>();
 
   /** Returns whether the row is held. */
-  add(row: SpanRow): boolean {
+  add(row: StoredSpan): boolean {
     const { traceId, spanId, parentId, step } = row.span;
     if (step !== undefined) this.#rows.push(row);
     else if (parentId !== undefined) this.#parents.set(`${traceId} ${spanId}`, parentId);
@@ -27,7 +27,7 @@ export class StepRows {
   }
 
   /** The rows with the agent as the service, and without token counts that are totals of other rows. */
-  *finish(): Generator<SpanRow> {
+  *finish(): Generator<StoredSpan> {
     for (const rows of groupBy(this.#rows, ({ span }) => span.traceId).values()) {
       const assigned = assignAgents(rows.map(({ span }) => ({ ...span, parentId: this.#stepAbove(span) })));
       for (const [i, { span, members }] of rows.entries()) {

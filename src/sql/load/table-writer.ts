@@ -2,13 +2,13 @@ import { formatTime } from '../../common/iso.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { TimeRange } from '../../logs/times/parse-time.ts';
 import type { Connection, SqlValue, Statement } from '../../memory/store/driver.ts';
-import { TABLE_NAMES, TABLES, type Table } from '../tables.ts';
-import type { Part } from './parts.ts';
+import { TABLE_NAMES, TABLES, type TableName } from '../tables.ts';
+import type { LoadPart } from './parts.ts';
 
 /** Which rows and columns are loaded. */
-export interface Scope extends TimeRange {
+export interface LoadScope extends TimeRange {
   nodes: readonly string[] | undefined;
-  parts: readonly Part[];
+  parts: readonly LoadPart[];
 }
 
 export interface LoadLimits {
@@ -34,19 +34,19 @@ const TYPES: Readonly<Record<string, string>> = {
 
 /** Creates the tables and fills them in one transaction. */
 export class TableWriter {
-  readonly counts: Record<Table, number> = { logs: 0, spans: 0, metrics: 0 };
-  readonly scope: Scope;
+  readonly counts: Record<TableName, number> = { logs: 0, spans: 0, metrics: 0 };
+  readonly scope: LoadScope;
   /** The names in `scope.nodes` that some row of a table had, in lower case. */
   readonly foundNodes = { logs: new Set(), spans: new Set(), metrics: new Set() };
   readonly #connection: Connection;
   readonly #limits: LoadLimits;
-  readonly #inserts = new Map<Table, Statement>();
+  readonly #inserts = new Map<TableName, Statement>();
   /** The names in `scope.nodes`, in lower case. */
   readonly #wanted: ReadonlySet<string | undefined> | undefined;
   #chars = 0;
   #failure: unknown;
 
-  constructor(connection: Connection, scope: Scope, limits: LoadLimits) {
+  constructor(connection: Connection, scope: LoadScope, limits: LoadLimits) {
     this.#connection = connection;
     this.scope = scope;
     this.#limits = limits;
@@ -73,7 +73,7 @@ export class TableWriter {
   }
 
   /** Whether one of the names of a row's writer is in the scope. */
-  hasNode(table: Table, ...names: (string | undefined)[]): boolean {
+  hasNode(table: TableName, ...names: (string | undefined)[]): boolean {
     if (this.#wanted === undefined) return true;
     const wanted = names.filter((name) => this.#wanted?.has(name?.toLowerCase()));
     for (const name of wanted) this.foundNodes[table].add(name?.toLowerCase());
@@ -85,7 +85,7 @@ export class TableWriter {
    * @param values those of the columns after `time` and `ms`
    * @throws UserError beyond the limits
    */
-  add(table: Table, timeMs: number | undefined, values: (SqlValue | undefined)[], isDated = true): void {
+  add(table: TableName, timeMs: number | undefined, values: (SqlValue | undefined)[], isDated = true): void {
     const row: SqlValue[] = [(isDated && formatTime(timeMs)) || null, timeMs ?? null];
     for (const value of values) {
       if (typeof value === 'string') this.#chars += value.length;

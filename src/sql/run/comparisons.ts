@@ -2,7 +2,7 @@
 
 import { levelOfWord } from '../../logs/formats/text/levels.ts';
 import { type Measures, readValue, typed } from '../values.ts';
-import { isName, type Term, termsOf } from './terms.ts';
+import { isName, type SqlTerm, termsOf } from './terms.ts';
 
 const ORDER = new Set(['<', '<=', '>', '>=', 'between']);
 const EQUALITY = new Set(['=', '==', '!=', '<>', 'in']);
@@ -37,15 +37,15 @@ class Rewriter {
   readonly #sql: string;
   readonly #measures: Measures;
   /** The origin of each alias. */
-  readonly #aliases = new Map<string, Term>();
+  readonly #aliases = new Map<string, SqlTerm>();
 
   constructor(sql: string, measures: Measures) {
     this.#sql = sql;
     this.#measures = measures;
   }
 
-  visit(terms: readonly Term[]): void {
-    const whole = (i: number): Term[] =>
+  visit(terms: readonly SqlTerm[]): void {
+    const whole = (i: number): SqlTerm[] =>
       [i - 1, i, i + 1].some((at) => TIGHTER.has(terms[at]?.name ?? ''))
         ? []
         : terms.slice(Math.max(0, i), i + 1);
@@ -61,10 +61,10 @@ class Rewriter {
         (named.inner || isName(named)) &&
         [',', 'from'].includes(terms[i + 1]?.name ?? '')
       )
-        for (const one of whole(terms.indexOf(named))) this.#aliases.set(name, this.#originOf(one));
+        for (const aliased of whole(terms.indexOf(named))) this.#aliases.set(name, this.#originOf(aliased));
       if (!ORDER.has(name) && !EQUALITY.has(name) && name !== 'like' && name !== 'regexp') continue;
       const listed =
-        name === 'in' ? (terms[i + 1]?.inner ?? []).filter((one) => one.name === '?') : whole(i + 1);
+        name === 'in' ? (terms[i + 1]?.inner ?? []).filter((item) => item.name === '?') : whole(i + 1);
       const upper = name === 'between' && terms[i + 2]?.name === 'and' ? whole(i + 3) : [];
       for (const left of whole(before === 'not' ? i - 2 : i - 1))
         this.#compare(name, left, [...listed, ...upper]);
@@ -72,41 +72,43 @@ class Rewriter {
   }
 
   /** The column or the call that the values of a term come from. */
-  #originOf(term: Term): Term {
+  #originOf(term: SqlTerm): SqlTerm {
     const first = SELECTORS.has(term.name) && term.inner?.find(({ name }) => name !== 'select');
     if (first && !term.inner?.some(({ name }) => TIGHTER.has(name))) return this.#originOf(first);
     return (term.inner === undefined && this.#aliases.get(term.name)) || term;
   }
 
-  #isTime(term: Term): boolean {
+  #isTime(term: SqlTerm): boolean {
     const { name, inner } = this.#originOf(term);
     return TIMES.has(inner ? `${name}()` : name);
   }
 
-  #aggregate(name: string, argument: Term): void {
+  #aggregate(name: string, argument: SqlTerm): void {
     const source = this.#originOf(argument).name;
     if (!EXTRACTORS.has(source)) return;
     if (SUMS.has(name)) this.#wrap(argument, 'as_number');
     else if ((name === 'min' || name === 'max') && source !== 'attr') this.#wrap(argument, 'as_value');
   }
 
-  #compare(operator: string, left: Term, right: readonly Term[]): void {
+  #compare(operator: string, left: SqlTerm, right: readonly SqlTerm[]): void {
     const operands = [left, ...right];
-    const sources = operands.map((one) => this.#originOf(one));
+    const sources = operands.map((operand) => this.#originOf(operand));
     const { name, inner } =
-      sources.find((one) => one.name === 'ms') ?? sources.find((one) => one.name !== '?') ?? left;
+      sources.find((operand) => operand.name === 'ms') ??
+      sources.find((operand) => operand.name !== '?') ??
+      left;
     const key = EXTRACTORS.has(name) ? this.#literalOf(inner?.at(-1)) : undefined;
-    const literals = operands.filter((one) => one.name === '?');
-    const times = operands.filter((one) => this.#isTime(one));
-    const isNumeric = operands.some((one) => QUANTITY.test(this.#literalOf(one) ?? one.name));
-    const hasNumber = operands.some((one) => /^\d/.test(one.name));
+    const literals = operands.filter((operand) => operand.name === '?');
+    const times = operands.filter((operand) => this.#isTime(operand));
+    const isNumeric = operands.some((operand) => QUANTITY.test(this.#literalOf(operand) ?? operand.name));
+    const hasNumber = operands.some((operand) => /^\d/.test(operand.name));
     this.compared.add(key?.replace(/^\$\./, '').replaceAll('"', '') ?? (times.length > 0 ? 'time' : name));
     if (operator === 'like' || operator === 'regexp') {
       if (name === 'time') this.#respell(literals, (text) => `'${text.replace(/^([\d-]{10}) /, '$1T')}'`);
     } else if (name === 'ms') this.#wrapAll([...literals, ...times], 'as_ms');
     else if (times.length > 0)
       this.#wrapAll(
-        operands.filter((one) => one.name !== 'time' || one.inner),
+        operands.filter((operand) => operand.name !== 'time' || operand.inner),
         'as_time',
       );
     else if (name === 'level' && ORDER.has(operator)) this.#wrapAll(operands, 'as_level');
@@ -124,19 +126,19 @@ class Rewriter {
       });
   }
 
-  #literalOf(term: Term | undefined): string | undefined {
+  #literalOf(term: SqlTerm | undefined): string | undefined {
     return term?.name === '?' ? this.#sql.slice(term.start + 1, term.end - 1) : undefined;
   }
 
-  #respell(literals: readonly Term[], spell: (text: string) => string): void {
+  #respell(literals: readonly SqlTerm[], spell: (text: string) => string): void {
     for (const term of literals) this.edits.push([term.start, term.end, spell(this.#literalOf(term) ?? '')]);
   }
 
-  #wrap({ start, end }: Term, name: string): void {
+  #wrap({ start, end }: SqlTerm, name: string): void {
     this.edits.push([start, start, ` ${name}(`], [end, end, ')']);
   }
 
-  #wrapAll(terms: readonly Term[], name: string): void {
+  #wrapAll(terms: readonly SqlTerm[], name: string): void {
     for (const term of terms) this.#wrap(term, name);
   }
 }

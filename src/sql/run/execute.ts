@@ -4,10 +4,10 @@ import type { Connection } from '../../memory/store/driver.ts';
 import { loadDriver } from '../../memory/store/load-driver.ts';
 import { TABLE_NAMES } from '../tables.ts';
 import type { Measures } from '../values.ts';
+import { summarizeTable } from './column-summaries.ts';
 import { rewriteComparisons } from './comparisons.ts';
 import { defineFunctions } from './functions.ts';
-import type { Cell, Job, Reply, Rows } from './messages.ts';
-import { profileTable } from './profile.ts';
+import type { Job, Reply, ResultCell, ResultRows } from './messages.ts';
 import { tablesIn, wordsIn } from './statement.ts';
 
 /** Enough context to mask the part of a value that an answer shows. */
@@ -25,20 +25,20 @@ export async function execute({ path, sql, measures }: Job): Promise<Reply> {
     if (sql !== undefined) return readRows(connection, sql, Object.assign({}, ...Object.values(measures)));
     return {
       kind: 'description',
-      profiles: TABLE_NAMES.flatMap((table) => profileTable(connection, table, measures[table] ?? {})),
+      summaries: TABLE_NAMES.flatMap((table) => summarizeTable(connection, table, measures[table] ?? {})),
     };
   } catch (error) {
     return { kind: 'error', message: errorMessage(error) };
   }
 }
 
-function readRows(connection: Connection, given: string, measures: Measures): Rows {
+function readRows(connection: Connection, given: string, measures: Measures): ResultRows {
   const usage = defineFunctions(connection, measures);
   const { sql, compared } = rewriteComparisons(given, measures);
   // The names of the columns, and any error, are those of the query as it was written.
   const { columns } = connection.prepare(given).stream();
   const { rows } = connection.prepare(sql).stream();
-  const result: Rows = {
+  const result: ResultRows = {
     kind: 'rows',
     columns,
     rows: [],
@@ -66,15 +66,15 @@ function readRows(connection: Connection, given: string, measures: Measures): Ro
     return unit ? `'${key}' is in ${unit === 'B' ? 'bytes' : unit}.` : [];
   });
   const isEmpty = result.total <= 1 && result.rows.flat().every((cell) => cell === 0 || cell === null);
-  const profiles =
+  const summaries =
     isEmpty && compared.size > 0
-      ? tablesIn(given).flatMap((table) => profileTable(connection, table, measures))
+      ? tablesIn(given).flatMap((table) => summarizeTable(connection, table, measures))
       : [];
   return {
     ...result,
     missingKeys: keys.filter((key) => !isFound.get(key)),
     hints: [...usage.hints, ...units],
-    compared: profiles.filter(
+    compared: summaries.filter(
       ({ name, count, isAttribute }) =>
         compared.has(name) && (!isAttribute || (count > 0 && wordsIn(given).has('attrs'))),
     ),
@@ -82,7 +82,7 @@ function readRows(connection: Connection, given: string, measures: Measures): Ro
 }
 
 /** Numbers that JSON cannot hold exactly become text, and a blob becomes an SQL literal. */
-function toCell(value: unknown): Cell {
+function toCell(value: unknown): ResultCell {
   if (value === null || (typeof value === 'number' && Number.isFinite(value))) return value;
   if (typeof value === 'bigint' && Number.isSafeInteger(Number(value))) return Number(value);
   const blob = value instanceof Uint8Array && Buffer.from(value.subarray(0, MAX_CELL_CHARS));

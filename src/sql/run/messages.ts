@@ -1,21 +1,21 @@
-import type { Table } from '../tables.ts';
+import type { TableName } from '../tables.ts';
 import type { Measures } from '../values.ts';
 
 /** What the SQL process is asked. Without `sql` it describes the tables. */
 export interface Job {
   path: string;
   sql: string | undefined;
-  measures: Partial<Record<Table, Measures>>;
+  measures: Partial<Record<TableName, Measures>>;
   maxMemoryBytes: number;
 }
 
-export type Cell = string | number | null;
+export type ResultCell = string | number | null;
 
 /** The first rows of a result: more than any answer can hold. */
-export interface Rows {
+export interface ResultRows {
   kind: 'rows';
   columns: string[];
-  rows: Cell[][];
+  rows: ResultCell[][];
   total: number;
   /** Whether the result has more rows than `total`. */
   hasMore: boolean;
@@ -24,12 +24,12 @@ export interface Rows {
   /** What may differ from what the query meant. */
   hints: string[];
   /** If nothing matched: the columns and attributes that the conditions name. */
-  compared: Profile[];
+  compared: ColumnSummary[];
 }
 
 /** The values of a column or an attribute. */
-export interface Profile {
-  table: Table;
+export interface ColumnSummary {
+  table: TableName;
   name: string;
   isAttribute: boolean;
   /** The number of rows that have a value. */
@@ -40,6 +40,6 @@ export interface Profile {
   values: string[];
 }
 
-export type Result = Rows | { kind: 'description'; profiles: Profile[] };
+export type Result = ResultRows | { kind: 'description'; summaries: ColumnSummary[] };
 
 export type Reply = Result | { kind: 'error'; message: string } | { kind: 'out-of-memory' };

@@ -3,7 +3,7 @@
 import { nearestName } from '../../common/nearest-name.ts';
 import { truncateText } from '../../common/shorten.ts';
 import { UserError } from '../../common/user-error.ts';
-import { FUNCTIONS, TABLE_NAMES, TABLES, type Table, tableSignature } from '../tables.ts';
+import { FUNCTIONS, TABLE_NAMES, TABLES, type TableName, tableSignature } from '../tables.ts';
 
 /** The end of each kind of comment, string and quoted name, by its start. */
 const CLOSERS: Readonly<Record<string, string>> = {
@@ -62,7 +62,7 @@ const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
 export const wordsIn = (sql: string): Set<string> => new Set(sql.toLowerCase().split(/\W/));
 
 /** The tables whose names occur in a query. */
-export function tablesIn(sql: string): Table[] {
+export function tablesIn(sql: string): TableName[] {
   const words = wordsIn(sql);
   return TABLE_NAMES.filter((table) => words.has(table));
 }

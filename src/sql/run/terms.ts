@@ -3,12 +3,12 @@
 import { blankQuoted } from './statement.ts';
 
 /** A word, a literal, an operator, or a pair of parentheses with the name before it. */
-export interface Term {
+export interface SqlTerm {
   /** In lower case, without a table's name or quotes. `?` for a literal text, and empty for bare parentheses. */
   name: string;
   start: number;
   end: number;
-  inner?: Term[];
+  inner?: SqlTerm[];
 }
 
 const TOKEN = /\?+|\d[\w.]*|\w+|->>|<>|[<>=!]=|\|\||\S/g;
@@ -16,12 +16,12 @@ const KEYWORDS =
   /^(?:select|distinct|where|and|or|not|in|is|on|case|when|then|else|end|between|like|having|as|from|join|by|asc|desc|order|group|limit)$/;
 
 /** Whether a term is the name of a column, a function or an alias. */
-export function isName({ name, inner }: Term): boolean {
+export function isName({ name, inner }: SqlTerm): boolean {
   return inner === undefined && /^[a-z_]/.test(name) && !KEYWORDS.test(name);
 }
 
-export function termsOf(sql: string): Term[] {
-  const top: Term = { name: '', start: 0, end: sql.length, inner: [] };
+export function termsOf(sql: string): SqlTerm[] {
+  const top: SqlTerm = { name: '', start: 0, end: sql.length, inner: [] };
   const open = [top];
   for (const { 0: token, index } of blankQuoted(sql).matchAll(TOKEN)) {
     const terms = open.at(-1)?.inner ?? [];
@@ -41,8 +41,8 @@ export function termsOf(sql: string): Term[] {
 }
 
 /** Makes one term each of `l.time`, `lag(time) OVER w` and `attrs ->> 'key'`. */
-function joined(terms: readonly Term[]): Term[] {
-  const result: Term[] = [];
+function joined(terms: readonly SqlTerm[]): SqlTerm[] {
+  const result: SqlTerm[] = [];
   for (const given of terms) {
     const term = given.inner ? { ...given, inner: joined(given.inner) } : given;
     const [first, link] = [result.at(-2), result.at(-1)?.name];

@@ -1,6 +1,6 @@
 /** Finds what each stream states about its writer, from a few of its rows. */
 
-import { memoize } from '../../common/collections.ts';
+import { append, memoize } from '../../common/collections.ts';
 import { MIB } from '../../common/quantity.ts';
 import { UserError } from '../../common/user-error.ts';
 import { RecordReader } from '../record-reader.ts';
@@ -27,7 +27,7 @@ export function ownStatements(table: Table): Map<number, Statement[]> {
   for (const row of rowsToRead(table)) {
     const stream = table.stream[row] ?? 0;
     const statements = statementsIn(lineOf(reader, row).slice(0, LINE_CHARS));
-    if (statements.length > 0) found.set(stream, [...(found.get(stream) ?? []), ...statements]);
+    for (const statement of statements) append(found, stream, statement);
   }
   return found;
 }

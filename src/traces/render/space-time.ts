@@ -1,3 +1,4 @@
+import { append } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import { escapeMarkup } from '../../common/safety/markup.ts';
 import type { SpaceTimeChart } from '../../pages/trace-charts.ts';
@@ -73,8 +74,7 @@ export function drawSpaceTime(chart: SpaceTimeChart): string {
 /** A space-time diagram as text: one column per host, and one row per event with the senders of what it received. */
 export function writeSpaceTime(order: CausalOrder, maxBytes: number): string {
   const senders = new Map<number, string[]>();
-  for (const { from, to } of order.messages)
-    senders.set(to, [...(senders.get(to) ?? []), eventName(order.events[from])]);
+  for (const { from, to } of order.messages) append(senders, to, eventName(order.events[from]));
   const width = Math.max(3, Math.min(12, Math.floor(100 / Math.max(1, order.hosts.length))));
   const cell = (text: string): string => text.slice(0, width - 1).padEnd(width);
   const lines = [order.hosts.map((host) => cell(label(host))).join('')];

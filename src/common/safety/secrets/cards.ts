@@ -1,6 +1,6 @@
 // One number in ten passes the Luhn check, so digits alone cannot tell a card from an id, a time or an offset. A card
 // number is also grouped as on a card, or stands near a word about cards.
-import { matchSpans, type Span } from './redaction.ts';
+import { matchRanges, type TextRange } from './redaction.ts';
 
 const DIGITS =
   /(?<![\w-]|\d\.)(?:\d{13,19}|\d{4}[ -]\d{6}[ -]\d{4,5}|\d{4}-\d{4}-\d{4}-\d{4}(?:-\d{3})?|(?<!(?:^|\s)\d{4} )\d{4} \d{4} \d{4} \d{4}(?! \d{4} \d{4}))(?!\w|[.-]\d)/g;
@@ -18,9 +18,9 @@ const OTHER_NUMBER =
 const CONTEXT_CHARS = 80;
 
 /** Finds the numbers of payment cards. */
-export function findCardNumbers(text: string): Span[] {
+export function findCardNumbers(text: string): TextRange[] {
   if (!/\d\d\d\d[ -]?\d\d\d\d[\d -]{5}/.test(text)) return [];
-  return matchSpans(text, DIGITS).filter(({ start, end }) =>
+  return matchRanges(text, DIGITS).filter(({ start, end }) =>
     isCard(
       text.slice(start, end),
       text.slice(Math.max(0, start - CONTEXT_CHARS), start),

@@ -1,5 +1,5 @@
-import { type Span, textAt } from './redaction.ts';
-import { isPlaceholder, isSecretArgument, looksSecret, readArgument, type Value } from './values.ts';
+import { type TextRange, textAt } from './redaction.ts';
+import { isPlaceholder, isSecretArgument, looksSecret, readArgument, type WrittenValue } from './values.ts';
 
 /** The flags that give a client its password. Long ones such as `--password` are found by their name. */
 interface Client {
@@ -36,23 +36,23 @@ const GAP = /\\{0,7}["'](?:, ?| )(?=\\{0,7}["'])|[ \t]{1,3}|=/y;
 const PORT_MAPPING = /^[\d.]{1,15}:\d/;
 
 /** Finds passwords on the command lines of common clients. */
-export function findClientPasswords(text: string): Span[] {
+export function findClientPasswords(text: string): TextRange[] {
   if (!/[\s"']-/.test(text)) return [];
-  const spans: Span[] = [];
+  const ranges: TextRange[] = [];
   PROGRAM.lastIndex = 0;
   for (let match = PROGRAM.exec(text); match !== null; ) {
     const client = CLIENT_BY_PROGRAM.get(match[0]);
     const start = PROGRAM.lastIndex;
     match = PROGRAM.exec(text);
     const command = text.slice(start, match?.index);
-    for (const span of client === undefined ? [] : passwordsIn(command, client))
-      spans.push({ start: start + span.start, end: start + span.end });
+    for (const range of client === undefined ? [] : passwordsIn(command, client))
+      ranges.push({ start: start + range.start, end: start + range.end });
   }
-  return spans;
+  return ranges;
 }
 
-function passwordsIn(command: string, { flags, form }: Client): Span[] {
-  const spans: Span[] = [];
+function passwordsIn(command: string, { flags, form }: Client): TextRange[] {
+  const ranges: TextRange[] = [];
   FLAG_OR_END.lastIndex = 0;
   for (let match = FLAG_OR_END.exec(command); match?.[0].startsWith('-'); match = FLAG_OR_END.exec(command)) {
     const flag = match[0].startsWith('--') ? match[0] : `-${match[0].slice(-1)}`;
@@ -67,9 +67,9 @@ function passwordsIn(command: string, { flags, form }: Client): Span[] {
     }
     const colon = value.text.indexOf(':');
     if (colon >= 0 && !isPlaceholder(value.text.slice(colon + 1)))
-      spans.push({ start: value.start + colon + 1, end: value.end });
+      ranges.push({ start: value.start + colon + 1, end: value.end });
   }
-  return spans;
+  return ranges;
 }
 
 /** Text that precedes a secret: Erlang's cookie, a RabbitMQ user, and SQL forms that do not end in `PASSWORD `. */
@@ -90,30 +90,30 @@ const NEXT_ARGUMENT = /(?:\\{0,7}["'])? /y;
 const END_OF_COMMAND = /$|\\?["']|\\[rn]|[\r\n]/y;
 
 /** Finds secrets that a statement or a command takes by position. */
-export function findStatementSecrets(text: string): Span[] {
+export function findStatementSecrets(text: string): TextRange[] {
   if (!STATEMENT_HINT.test(text)) return [];
-  const spans: Span[] = [];
+  const ranges: TextRange[] = [];
   for (const pattern of [...STATEMENTS, REDIS_AUTH]) {
     pattern.lastIndex = 0;
     while (pattern.test(text)) {
       const first = readArgument(text, pattern.lastIndex);
       const secret = pattern === REDIS_AUTH ? authPassword(text, first) : first;
       if (secret === undefined || !isSecretArgument(secret)) continue;
-      spans.push(secret);
+      ranges.push(secret);
       pattern.lastIndex = secret.end;
     }
   }
-  return spans;
+  return ranges;
 }
 
 /** `AUTH [user] password`. Unquoted words may be a sentence, or the message of a logger named AUTH. */
-function authPassword(text: string, first: Value): Value | undefined {
+function authPassword(text: string, first: WrittenValue): WrittenValue | undefined {
   const gap = textAt(NEXT_ARGUMENT, text, first.end);
   const second = gap === '' ? undefined : readArgument(text, first.end + gap.length);
   if (first.isQuoted) return second?.isQuoted ? second : first;
-  const isRandom = ({ text: word }: Value): boolean =>
+  const isRandom = ({ text: word }: WrittenValue): boolean =>
     looksSecret(word) && !/=[^=]|^[\d.]{7,15}\b\W/.test(word);
-  const isLast = ({ end }: Value): boolean => {
+  const isLast = ({ end }: WrittenValue): boolean => {
     END_OF_COMMAND.lastIndex = end;
     return END_OF_COMMAND.test(text);
   };

@@ -1,6 +1,6 @@
 // Words such as `key` and `session`, and `password` in a sentence, mostly precede something harmless. After such a cue
 // the form of the value decides.
-import type { Span } from './redaction.ts';
+import type { TextRange } from './redaction.ts';
 import { isNumber, readArgument, readValue } from './values.ts';
 
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
@@ -62,9 +62,9 @@ const CUE_HINT = /key|pass|token|secret|credential|sess|sid|salt/i;
 const PREFIX_CHARS = 24;
 
 /** Finds the values that look like a credential and follow a word that may name one. */
-export function findCuedValues(text: string): Span[] {
+export function findCuedValues(text: string): TextRange[] {
   if (!CUE_HINT.test(text)) return [];
-  const spans: Span[] = [];
+  const ranges: TextRange[] = [];
   for (const [cue, isSecret] of CUES) {
     cue.lastIndex = 0;
     for (let match = cue.exec(text); match !== null; match = cue.exec(text)) {
@@ -75,12 +75,12 @@ export function findCuedValues(text: string): Span[] {
       const value = (isSentence ? readArgument : readValue)(text, cue.lastIndex);
       const word = value.isQuoted ? value.text : value.text.replace(/[.,:;)\]]$/, '');
       if (!/\s|\[REDAC/.test(word) && isSecret(word))
-        spans.push({ start: value.start, end: value.start + word.length });
+        ranges.push({ start: value.start, end: value.start + word.length });
       // Skipping long values keeps the search linear; a short one may be the next cue.
       cue.lastIndex = Math.max(cue.lastIndex, value.isQuoted ? 0 : value.end - PREFIX_CHARS);
     }
   }
-  return spans;
+  return ranges;
 }
 
 /** Whether a field's name is a cue and its value looks like a credential. */

@@ -1,4 +1,4 @@
-import { matchSpans, type Span, textAt } from './redaction.ts';
+import { matchRanges, type TextRange, textAt } from './redaction.ts';
 import { isNumber, looksSecret } from './values.ts';
 
 /** Headers whose whole value is secret: a scheme and its parameters, or a list of cookies. */
@@ -18,13 +18,13 @@ const WEBHOOK =
   /(?:hooks\.slack\.com\/(?:services|workflows)|discord(?:app)?\.com\/api\/webhooks)\/([\w/-]{8,500})/g;
 
 /** Finds credentials in HTTP headers and in the paths and queries of URLs. */
-export function findHttpSecrets(text: string): Span[] {
+export function findHttpSecrets(text: string): TextRange[] {
   return [
-    ...matchSpans(text, HEADER, (value) => looksSecret(value) && !isNumber(value)),
-    ...matchSpans(text, SCHEME, isSchemeCredential),
-    ...matchSpans(text, SIGNATURE),
-    ...matchSpans(text, ENCODED_SIGNATURE),
-    ...matchSpans(text, WEBHOOK),
+    ...matchRanges(text, HEADER, (value) => looksSecret(value) && !isNumber(value)),
+    ...matchRanges(text, SCHEME, isSchemeCredential),
+    ...matchRanges(text, SIGNATURE),
+    ...matchRanges(text, ENCODED_SIGNATURE),
+    ...matchRanges(text, WEBHOOK),
   ];
 }
 
@@ -54,21 +54,21 @@ const ORACLE_ADDRESS_LOGIN = /(?<![\w/])\w{1,64}\/([^\s@/]{1,100})(?=@(?:\/\/|\(
 const ENCODED_LOGIN = /%3A%2F%2F[\w.-]{0,64}%3A((?:[\w.~!*-]|%25){1,200})(?=%40)/gi;
 
 /** Finds the passwords of URLs and data source names. */
-export function findUserInfo(text: string): Span[] {
-  const spans = matchSpans(text, ENCODED_LOGIN);
+export function findUserInfo(text: string): TextRange[] {
+  const ranges = matchRanges(text, ENCODED_LOGIN);
   for (let mark = text.indexOf('://'); mark >= 0; mark = text.indexOf('://', mark + 3)) {
-    const span = urlPassword(text, mark + 3);
-    if (span !== undefined) spans.push(span);
+    const range = urlPassword(text, mark + 3);
+    if (range !== undefined) ranges.push(range);
   }
-  if (!text.includes('@')) return spans;
-  return spans.concat(
+  if (!text.includes('@')) return ranges;
+  return ranges.concat(
     goPasswords(text),
-    matchSpans(text, ORACLE_LOGIN),
-    matchSpans(text, ORACLE_ADDRESS_LOGIN),
+    matchRanges(text, ORACLE_LOGIN),
+    matchRanges(text, ORACLE_ADDRESS_LOGIN),
   );
 }
 
-function urlPassword(text: string, start: number): Span | undefined {
+function urlPassword(text: string, start: number): TextRange | undefined {
   const authority = textAt(AUTHORITY, text, start);
   const colon = authority.indexOf(':');
   // A password may contain an @ itself: the last one ends it.
@@ -98,8 +98,8 @@ function urlPassword(text: string, start: number): Span | undefined {
   return isTruncated ? { start: from, end: text.length } : undefined;
 }
 
-function goPasswords(text: string): Span[] {
-  return matchSpans(text, GO_HOST).flatMap(({ start: end }) => {
+function goPasswords(text: string): TextRange[] {
+  return matchRanges(text, GO_HOST).flatMap(({ start: end }) => {
     let colon = -1;
     for (let at = end - 1; at >= 0 && end - at <= MAX_GO_LOGIN_CHARS; at--) {
       if (GO_START.test(text.charAt(at)) || text.startsWith('://', at)) break;

@@ -1,7 +1,7 @@
 // Every value of a Kubernetes Secret is secret, whatever its name. kubectl prints `data` before `kind`, so in a stream
 // of lines or a truncated text the kind may be unknown. Values in base64 are then masked.
 import { decodeBase64Text, isBase64 } from '../../base64.ts';
-import { findInLines, type Span, textAt } from './redaction.ts';
+import { findInLines, type TextRange, textAt } from './redaction.ts';
 import { isPlaceholder, readValue } from './values.ts';
 
 /** Whether a member of an object of this `kind` holds the values of a Secret. The items of a list have no kind. */
@@ -38,7 +38,7 @@ export class ManifestLines {
   }
 
   /** Takes each line in order, and returns the part that is a value of a Secret. */
-  find(line: string): Span | undefined {
+  find(line: string): TextRange | undefined {
     // A manifest may begin at the end of a message.
     if (line.endsWith(FIRST_LINE) && !MANIFEST_START.test(line)) return this.find(FIRST_LINE);
     if (this.#column < 0 && !MANIFEST_START.test(line)) return undefined;
@@ -69,7 +69,7 @@ export class ManifestLines {
   }
 }
 
-function restOf(line: string, start: number): Span & { text: string } {
+function restOf(line: string, start: number): TextRange & { text: string } {
   const rest = line.slice(start).trimEnd();
   const quoted = /^["']([^"']*)["'],?$/.exec(rest)?.[1];
   const from = quoted === undefined ? start : start + 1;
@@ -85,14 +85,14 @@ const BYTES = /\[REDACTED\]|\[[\d ]+\]?|\[\](?:byte|uint8)\{[\da-fx, ]*\}?/y;
 const KIND_AFTER = /[\\"'\s]{0,80}[}\]][\\"',\s]{1,80}kind\\{0,7}["']?: ?\\{0,7}["']?(\w{1,60})/y;
 
 /** Finds the values of the Secrets in a text. */
-export function findSecretData(text: string): Span[] {
+export function findSecretData(text: string): TextRange[] {
   if (!/[dD]ata\\{0,7}["']?:/.test(text) || !/apiVersion|[sS]ecret|Opaque/.test(text)) return [];
   const manifest = new ManifestLines();
   return [...findInlineData(text), ...findInLines(text, (line) => manifest.find(line))];
 }
 
-function findInlineData(text: string): Span[] {
-  const spans: Span[] = [];
+function findInlineData(text: string): TextRange[] {
+  const ranges: TextRange[] = [];
   let kind: string | undefined;
   KIND_OR_DATA.lastIndex = 0;
   for (let match = KIND_OR_DATA.exec(text); match !== null; match = KIND_OR_DATA.exec(text)) {
@@ -102,7 +102,7 @@ function findInlineData(text: string): Span[] {
       if (/^(?:Secret|ConfigMap)(?:List)?$/.test(named)) kind = named;
       continue;
     }
-    const values: Span[] = [];
+    const values: TextRange[] = [];
     let at = KIND_OR_DATA.lastIndex;
     for (let name = textAt(MEMBER_NAME, text, at); name !== ''; name = textAt(MEMBER_NAME, text, at)) {
       const start = at + name.length;
@@ -117,8 +117,8 @@ function findInlineData(text: string): Span[] {
     const own = KIND_AFTER.exec(text)?.[1];
     const member = /^d/i.test(match[3]) ? 'data' : 'stringData';
     for (const value of values)
-      if (isSecretData(own ?? kind, member, text.slice(value.start, value.end))) spans.push(value);
+      if (isSecretData(own ?? kind, member, text.slice(value.start, value.end))) ranges.push(value);
     KIND_OR_DATA.lastIndex = own === undefined ? at : KIND_AFTER.lastIndex;
   }
-  return spans;
+  return ranges;
 }

@@ -1,6 +1,6 @@
 import { isCardField } from './cards.ts';
 import { isCuedField } from './cued-values.ts';
-import { type Span, textAt } from './redaction.ts';
+import { type TextRange, textAt } from './redaction.ts';
 import { ENCODING, KEY_QUALIFIERS, OTLP_HEADERS, PASSWORD_WORDS } from './secret-names.ts';
 import {
   endOfSecret,
@@ -11,7 +11,7 @@ import {
   looksSecret,
   readArgument,
   readValue,
-  type Value,
+  type WrittenValue,
   withMoreWords,
 } from './values.ts';
 
@@ -60,10 +60,10 @@ const ENCODED_VALUE = /(?![/~.])(?:[^\s"'\\&%:<>[\]]|%(?!2[26]))+/y;
  * - `pass`: a password, or a stage or a count.
  * - `auth`: credentials as Docker and npm store them, or the name of a method or a state.
  */
-type Kind = 'password' | 'token' | 'pass' | 'auth';
+type SecretKind = 'password' | 'token' | 'pass' | 'auth';
 
 /** Classifies a name, given the text before it; undefined if it does not name a secret. */
-function classifyName(name: string, before: string): Kind | undefined {
+function classifyName(name: string, before: string): SecretKind | undefined {
   const lower = name.toLowerCase();
   if (lower === 'token') return CREDENTIAL_TOKEN.test(before) ? 'password' : 'token';
   if (lower.startsWith('credential')) return 'token';
@@ -77,7 +77,7 @@ function classifyName(name: string, before: string): Kind | undefined {
   return /[\w.]$/.test(before) ? 'password' : 'pass';
 }
 
-function classifyKey(key: string): Kind | undefined {
+function classifyKey(key: string): SecretKind | undefined {
   const end = key.slice(-2 * PREFIX_CHARS);
   const match = NAME_AT_END.exec(end);
   return match === null ? undefined : classifyName(match[1] ?? '', end.slice(0, match.index));
@@ -100,7 +100,7 @@ export function isSecretField(key: string, value: string | number): boolean {
     : isSecretValue(kind, key, text);
 }
 
-function isSecretValue(kind: Kind, name: string, value: string): boolean {
+function isSecretValue(kind: SecretKind, name: string, value: string): boolean {
   if (isPlaceholder(value) || isStatus(value)) return false;
   if (kind === 'auth') return isCredentialPair(value);
   if (isNumber(value)) return kind !== 'token' && value.length >= (kind === 'pass' ? 4 : 3);
@@ -122,16 +122,16 @@ function isCredentialPair(value: string): boolean {
 }
 
 /** A name in a text. */
-interface Name {
+interface SecretName {
   text: string;
-  kind: Kind;
+  kind: SecretKind;
   before: string;
   end: number;
 }
 
 /** Finds the values that follow the name of a secret, in any of the notations of {@link READERS}. */
-export function findNamedValues(text: string): Span[] {
-  const spans: Span[] = [];
+export function findNamedValues(text: string): TextRange[] {
+  const ranges: TextRange[] = [];
   NAME.lastIndex = 0;
   for (let match = NAME.exec(text); match !== null; match = NAME.exec(text)) {
     const before = text.slice(Math.max(0, match.index - PREFIX_CHARS), match.index);
@@ -142,21 +142,21 @@ export function findNamedValues(text: string): Span[] {
       const value = read(text, name);
       if (value === undefined || !isSecretValue(kind, name.text, value.text)) continue;
       const end = endOfSecret(text, value);
-      spans.push({ start: value.start, end });
+      ranges.push({ start: value.start, end });
       // What was taken for a value may end in the next name: `--token password: x`.
       NAME.lastIndex = Math.max(value.start, end - PREFIX_CHARS);
       break;
     }
   }
-  return spans;
+  return ranges;
 }
 
-type Reader = (text: string, name: Name) => Value | undefined;
+type ValueReader = (text: string, name: SecretName) => WrittenValue | undefined;
 
-const READERS: readonly Reader[] = [readAssigned, readPaired, readElement, readEncoded, readAfterSpace];
+const READERS: readonly ValueReader[] = [readAssigned, readPaired, readElement, readEncoded, readAfterSpace];
 
 /** `password=x`, `"password": "x"` */
-function readAssigned(text: string, { text: name, kind, before, end }: Name): Value | undefined {
+function readAssigned(text: string, { text: name, kind, before, end }: SecretName): WrittenValue | undefined {
   const gap = textAt(ASSIGNMENT, text, end) || textAt(TUPLE, text, end);
   if (gap === '') return undefined;
   const value = readValue(text, end + gap.length);
@@ -183,7 +183,7 @@ function readAssigned(text: string, { text: name, kind, before, end }: Name): Va
 }
 
 /** `{"name":"DB_PASSWORD","value":"x"}` */
-function readPaired(text: string, { end }: Name): Value | undefined {
+function readPaired(text: string, { end }: SecretName): WrittenValue | undefined {
   const gap = textAt(PAIR, text, end);
   if (!/^\W/.test(gap)) return undefined;
   const at = end + gap.length;
@@ -193,7 +193,7 @@ function readPaired(text: string, { end }: Name): Value | undefined {
 }
 
 /** `<password>x</password>`, `<entry key="password">x</entry>` */
-function readElement(text: string, { before, end }: Name): Value | undefined {
+function readElement(text: string, { before, end }: SecretName): WrittenValue | undefined {
   const gap = textAt(XML_TAG_END, text, end);
   return gap !== '' && XML_TAG.test(before) ? readXmlText(text, end + gap.length) : undefined;
 }
@@ -201,7 +201,7 @@ function readElement(text: string, { before, end }: Name): Value | undefined {
 /**
  * Without a closing tag, `<password>` is a placeholder in a usage text, unless the line was truncated inside the value.
  */
-function readXmlText(text: string, start: number): Value | undefined {
+function readXmlText(text: string, start: number): WrittenValue | undefined {
   const value = textAt(XML_TEXT, text, start);
   const end = start + value.length;
   const isClosed = /^(?:<\\?\/|\]\]>)/.test(text.slice(end, end + 3)) && value.trim() !== '';
@@ -210,7 +210,7 @@ function readXmlText(text: string, start: number): Value | undefined {
 }
 
 /** `password%3Dx%26user%3Dy` */
-function readEncoded(text: string, { kind, end }: Name): Value | undefined {
+function readEncoded(text: string, { kind, end }: SecretName): WrittenValue | undefined {
   const gap = textAt(ENCODED_ASSIGNMENT, text, end);
   if (gap === '' || kind === 'auth') return undefined;
   const start = end + gap.length;
@@ -219,7 +219,10 @@ function readEncoded(text: string, { kind, end }: Name): Value | undefined {
 }
 
 /** `--password x`, `requirepass x`, `PASSWORD 'x'` */
-function readAfterSpace(text: string, { text: name, kind, before, end }: Name): Value | undefined {
+function readAfterSpace(
+  text: string,
+  { text: name, kind, before, end }: SecretName,
+): WrittenValue | undefined {
   const gap = textAt(ARGUMENT_GAP, text, end);
   if (gap === '' || kind === 'auth') return undefined;
   const isOption = OPTION.test(before);

@@ -1,9 +1,9 @@
 // Secrets whose name is itself a value: the item before them in a list, or another member of their object.
 import { decodeBase64Text } from '../../base64.ts';
 import { isSecretField } from './named-values.ts';
-import { type Span, textAt } from './redaction.ts';
+import { type TextRange, textAt } from './redaction.ts';
 import { isSecretName } from './secret-names.ts';
-import { isPlaceholder, looksSecret, readValue, type Value } from './values.ts';
+import { isPlaceholder, looksSecret, readValue, type WrittenValue } from './values.ts';
 
 /** The members of a pair. */
 export const PAIR_NAME = /^(?:(?:variable|parameter|option|setting|config)_?)?(?:name|key)$/i;
@@ -39,19 +39,19 @@ const BARE_LIST = /\[[^[\]"'\n]{8,2000}\]|(?:^ {0,40}- [^\s"']{1,200}(?:\n|$)){2
 const NAME_HINT = /pass|pw|secret|token|[a-z_.-]key|auth|cookie|credential/i;
 
 /** Finds secrets that follow their name in a list. */
-export function findListedSecrets(text: string): Span[] {
+export function findListedSecrets(text: string): TextRange[] {
   if (!NAME_HINT.test(text)) return [];
-  const spans: Span[] = [];
+  const ranges: TextRange[] = [];
   const items = [...text.matchAll(QUOTED_ITEM), ...text.matchAll(TYPED_ITEM)].sort(
     (a, b) => a.index - b.index,
   );
   for (const { 0: item, 1: name = '', 2: gap = '', index } of items) {
-    if (!NAME_HINT.test(name) || index < (spans.at(-1)?.end ?? 0)) continue;
+    if (!NAME_HINT.test(name) || index < (ranges.at(-1)?.end ?? 0)) continue;
     const value = readValue(text, index + item.length + gap.length);
     const isItem = value.isQuoted
       ? !/^\\{0,7}["']:/.test(text.slice(value.end, value.end + 9))
       : gap.includes(',') && /^\d+$/.test(value.text);
-    if (isItem && isSecretNeighbor(name, value.text)) spans.push(value);
+    if (isItem && isSecretNeighbor(name, value.text)) ranges.push(value);
   }
   for (const list of text.matchAll(BARE_LIST)) {
     let name = '';
@@ -63,11 +63,11 @@ export function findListedSecrets(text: string): Span[] {
         !/^(?:pass|token|secret)$/i.test(name) &&
         isSecretNeighbor(name, item)
       )
-        spans.push({ start: list.index + index, end: list.index + index + item.length });
+        ranges.push({ start: list.index + index, end: list.index + index + item.length });
       name = item;
     }
   }
-  return spans;
+  return ranges;
 }
 
 /** A value up to the end of its line, and a name on the next. The line break may be escaped. */
@@ -75,7 +75,7 @@ const VALUE_ABOVE_NAME =
   /(?<!\S)value: (?=((?:[^\n\\]|\\{1,7}[^\n\\nr]){1,500})(?:\\{1,4}r)?(?:\n|\\{1,4}n) {1,80}(?:name|key): \\{0,7}["']?([\w./-]{1,200}))/g;
 
 /** Finds the values of YAML pairs that have the name last. */
-export function findValuesAboveNames(text: string): Span[] {
+export function findValuesAboveNames(text: string): TextRange[] {
   if (!text.includes('value: ')) return [];
   return [...text.matchAll(VALUE_ABOVE_NAME)].flatMap(({ 0: key, 1: value = '', 2: name = '', index }) =>
     isSecretField(name, value) ? { start: index + key.length, end: index + key.length + value.length } : [],
@@ -88,13 +88,15 @@ const QUOTED_NAME = /\\{0,7}["'][^\s"'\\]{1,400}(?=\\{0,7}["'])/y;
 export const TYPE_WRAPPER = /^(?:(?:string|int|bytes|array)_?value|values)$/i;
 
 /** Finds the values of JSON objects whose `name` or `key` is a secret's, in any order and among other members. */
-export function findPairedSecrets(text: string): Span[] {
+export function findPairedSecrets(text: string): TextRange[] {
   if (!/(?:value|setting)\\{0,7}["'] ?:/i.test(text)) return [];
-  const spans: Span[] = [];
-  const open: { name?: string; values: Value[]; wraps?: Value[] | undefined }[] = [{ values: [] }];
+  const ranges: TextRange[] = [];
+  const open: { name?: string; values: WrittenValue[]; wraps?: WrittenValue[] | undefined }[] = [
+    { values: [] },
+  ];
   const close = (): void => {
     const { name, values = [] } = open.pop() ?? {};
-    for (const value of values) if (name !== undefined && isSecretField(name, value.text)) spans.push(value);
+    for (const value of values) if (name !== undefined && isSecretField(name, value.text)) ranges.push(value);
   };
   for (const { 0: token, 1: member = '', index } of text.matchAll(MEMBER_OR_BRACE)) {
     const object = open.at(-1);
@@ -109,5 +111,5 @@ export function findPairedSecrets(text: string): Span[] {
     }
   }
   while (open.length > 0) close();
-  return spans;
+  return ranges;
 }

@@ -2,38 +2,38 @@
 export const REDACTED = '[REDACTED]';
 
 /** A part of a text, from `start` up to but excluding `end`. */
-export interface Span {
+export interface TextRange {
   start: number;
   end: number;
 }
 
-/** The spans of the matches of a global expression that pass a test. A match with groups counts from its last group on. */
-export function matchSpans(
+/** The ranges of the matches of a global expression that pass a test. A match with groups counts from its last group on. */
+export function matchRanges(
   text: string,
   pattern: RegExp,
   isSecret: (value: string) => boolean = () => true,
-): Span[] {
-  const spans: Span[] = [];
+): TextRange[] {
+  const ranges: TextRange[] = [];
   pattern.lastIndex = 0;
   for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
     const value = match.at(-1) ?? '';
     const end = pattern.lastIndex;
-    if (isSecret(value)) spans.push({ start: end - value.length, end });
+    if (isSecret(value)) ranges.push({ start: end - value.length, end });
   }
-  return spans;
+  return ranges;
 }
 
-/** The spans that `find` returns for the lines of a text, in order. Without line breaks, escaped ones count. */
-export function findInLines(text: string, find: (line: string) => Span | undefined): Span[] {
-  const spans: Span[] = [];
+/** The ranges that `find` returns for the lines of a text, in order. Without line breaks, escaped ones count. */
+export function findInLines(text: string, find: (line: string) => TextRange | undefined): TextRange[] {
+  const ranges: TextRange[] = [];
   const separator = ['\n', '\\\\r\\\\n', '\\r\\n', '\\\\n'].find((form) => text.includes(form)) ?? '\\n';
   let offset = 0;
   for (const line of text.split(separator)) {
-    const span = find(line);
-    if (span) spans.push({ start: offset + span.start, end: offset + span.end });
+    const range = find(line);
+    if (range) ranges.push({ start: offset + range.start, end: offset + range.end });
     offset += line.length + separator.length;
   }
-  return spans;
+  return ranges;
 }
 
 /** The match of a sticky expression at an index, or an empty string. */
@@ -42,11 +42,11 @@ export function textAt(pattern: RegExp, text: string, index: number): string {
   return pattern.exec(text)?.[0] ?? '';
 }
 
-/** Replaces the spans with the mask. Spans that overlap or touch become one. */
-export function redactSpans(text: string, spans: readonly Span[]): string {
+/** Replaces the ranges with the mask. Ranges that overlap or touch become one. */
+export function redactRanges(text: string, ranges: readonly TextRange[]): string {
   let out = '';
   let at = -1;
-  for (const { start, end } of spans.toSorted((a, b) => a.start - b.start)) {
+  for (const { start, end } of ranges.toSorted((a, b) => a.start - b.start)) {
     if (end <= start) continue;
     if (start > at) out += text.slice(Math.max(0, at), start) + REDACTED;
     at = Math.max(at, end);

@@ -4,7 +4,7 @@ import { LRUCache } from 'lru-cache';
 import { unwrapLine } from './collected-line.ts';
 import { isCuedField } from './cued-values.ts';
 import { ManifestLines } from './kubernetes.ts';
-import { findInLines, redactSpans, type Span } from './redaction.ts';
+import { findInLines, redactRanges, type TextRange } from './redaction.ts';
 import { StatementLines } from './sql-rows.ts';
 import { isPlaceholder, looksSecret } from './values.ts';
 
@@ -62,7 +62,7 @@ class BlockLines {
    * Takes each line in order, and returns the part that is in a secret's block.
    * @param pairName the name on the line before, to which a `value` belongs
    */
-  find(line: string, pairName = ''): Span | undefined {
+  find(line: string, pairName = ''): TextRange | undefined {
     if (this.#column < Infinity) {
       const start = line.search(/\S/);
       if (start < 0) return undefined;
@@ -86,7 +86,7 @@ class AnnouncedLines {
   }
 
   /** Takes each line in order, and returns the part that is a secret. */
-  find(line: string): Span | undefined {
+  find(line: string): TextRange | undefined {
     const [match, lead = ''] = this.#secret?.exec(line) ?? [];
     if (match === undefined || this.#secret !== KEY_BODY) this.#secret = announcedBy(line);
     return match === undefined ? undefined : { start: lead.length, end: match.length };
@@ -100,14 +100,14 @@ function announcedBy(line: string): RegExp | undefined {
 }
 
 /** Finds the lines of secret block scalars in a text, whose line breaks may be escaped. */
-export function findBlockSecrets(text: string): Span[] {
+export function findBlockSecrets(text: string): TextRange[] {
   if (!/: [|>]/.test(text)) return [];
   const blocks = new BlockLines();
   let name: string | undefined;
   return findInLines(text, (line) => {
-    const span = blocks.find(line, name);
+    const range = blocks.find(line, name);
     name = NAME_LINE.exec(line)?.[1];
-    return span;
+    return range;
   });
 }
 
@@ -199,8 +199,8 @@ class WriterLines {
     const announced = this.#announced.find(text);
     const cells = this.#statement.find(text, isSecretCell);
     const secret = this.#manifest.find(text) ?? inBlock ?? announced ?? this.#findItem(text);
-    if (secret !== undefined) return redactSpans(text, [secret]);
-    if (cells.length > 0) return redactSpans(text, cells);
+    if (secret !== undefined) return redactRanges(text, [secret]);
+    if (cells.length > 0) return redactRanges(text, cells);
     const first = text[0];
     if (first !== ' ' && first !== '-' && first !== '\t') return text;
     // A dash starts the next pair.
@@ -213,7 +213,7 @@ class WriterLines {
     return maskPairValue(name, text);
   }
 
-  #findItem(text: string): Span | undefined {
+  #findItem(text: string): TextRange | undefined {
     const followsName = this.#followsName;
     const mayBeItem = text[0] === ' ' || text[0] === '-' || text.endsWith('"');
     const match = mayBeItem ? ITEM_LINE.exec(text) : null;

@@ -1,11 +1,11 @@
 import { createRequire } from 'node:module';
-import type { Span } from './redaction.ts';
+import type { TextRange } from './redaction.ts';
 
 /** The part of secretlint's rule interface that is used here. Its own engine is asynchronous; the rules are not. */
 interface Preset {
   rules: readonly {
     meta: { id: string; type: string };
-    create(context: RuleContext, options: object): { file?(source: Source): unknown };
+    create(context: RuleContext, options: object): { file?(source: ScannedText): unknown };
   }[];
 }
 
@@ -14,14 +14,14 @@ interface RuleContext {
   report(finding: { range: readonly [number, number] }): void;
 }
 
-interface Source {
+interface ScannedText {
   content: string;
 }
 
 /** It inspects whole key files, by their extension. */
 const FILE_RULE = '@secretlint/secretlint-rule-gcp';
 
-let scan: ((content: string) => Span[]) | undefined;
+let scan: ((content: string) => TextRange[]) | undefined;
 
 /** Node 21 and 22 before 22.12 cannot `require` an ES module, so there the rules are loaded at start-up. */
 const CAN_LOAD_ON_DEMAND = Reflect.get(process.features, 'require_module') === true;
@@ -34,14 +34,14 @@ if (!CAN_LOAD_ON_DEMAND)
  * Finds the tokens that secretlint's recommended rules know. The first call loads them, which takes about 25 ms.
  * The caller must bound the length of `word`: the expressions of the rules are not known to be linear.
  */
-export function scanWithSecretlint(word: string): Span[] {
+export function scanWithSecretlint(word: string): TextRange[] {
   if (CAN_LOAD_ON_DEMAND)
     scan ??= createScanner(createRequire(import.meta.url)('@secretlint/secretlint-rule-preset-recommend'));
   return scan?.(word) ?? [];
 }
 
-function createScanner({ rules }: Preset): (content: string) => Span[] {
-  const found: Span[] = [];
+function createScanner({ rules }: Preset): (content: string) => TextRange[] {
+  const found: TextRange[] = [];
   const context: RuleContext = {
     createTranslator: () => () => undefined,
     report: ({ range: [start, end] }) => found.push({ start, end }),

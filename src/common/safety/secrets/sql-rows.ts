@@ -1,4 +1,4 @@
-import { type Span, textAt } from './redaction.ts';
+import { type TextRange, textAt } from './redaction.ts';
 import { readValue } from './values.ts';
 
 /** The columns of an `INSERT`, or of a key in an error of PostgreSQL: `Key (token)=(x)`. */
@@ -8,9 +8,9 @@ const NEXT_ROW = /\s{0,40},\s{0,40}(?=\()/y;
 type CellTest = (column: string, value: string) => boolean;
 
 /** Finds the values of secret columns in rows that follow a list of columns. */
-export function findRowSecrets(text: string, isSecret: CellTest): Span[] {
+export function findRowSecrets(text: string, isSecret: CellTest): TextRange[] {
   if (!/values|\)=\(/i.test(text)) return [];
-  const spans: Span[] = [];
+  const ranges: TextRange[] = [];
   COLUMNS.lastIndex = 0;
   for (let match = COLUMNS.exec(text); match !== null; match = COLUMNS.exec(text)) {
     const names = (match[1] ?? '').split(',').map((name) => name.replace(/\W/g, ''));
@@ -20,7 +20,7 @@ export function findRowSecrets(text: string, isSecret: CellTest): Span[] {
     do {
       const char = text.charAt(at);
       const value = readValue(text, at);
-      if ((value.isQuoted || !isStatement) && isSecret(names[column] ?? '', value.text)) spans.push(value);
+      if ((value.isQuoted || !isStatement) && isSecret(names[column] ?? '', value.text)) ranges.push(value);
       at = value.isQuoted
         ? value.end + textAt(/\\{0,7}["']/y, text, value.end).length
         : Math.max(value.end, at + 1);
@@ -35,7 +35,7 @@ export function findRowSecrets(text: string, isSecret: CellTest): Span[] {
     } while (at < text.length);
     COLUMNS.lastIndex = at;
   }
-  return spans;
+  return ranges;
 }
 
 const CONTINUES_STATEMENT = /^(?:[\s(),]|values\b)/i;
@@ -51,7 +51,7 @@ export class StatementLines {
   }
 
   /** Takes each line in order, and returns the secrets in it that only the lines before reveal. */
-  find(line: string, isSecret: CellTest): Span[] {
+  find(line: string, isSecret: CellTest): TextRange[] {
     const head = this.#head !== '' && CONTINUES_STATEMENT.test(line) ? this.#head : '';
     this.#head = '';
     if (head === '' && !/insert into/i.test(line)) return [];

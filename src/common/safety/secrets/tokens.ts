@@ -1,4 +1,4 @@
-import { matchSpans, type Span } from './redaction.ts';
+import { matchRanges, type TextRange } from './redaction.ts';
 import { scanWithSecretlint } from './secretlint-rules.ts';
 
 /** Tokens for which secretlint has no rule. It knows AWS key ids only together with harmless ids of users and roles. */
@@ -32,17 +32,17 @@ const MARGIN_CHARS = 8;
 const MAX_PIECE_CHARS = 4096;
 
 /** Finds tokens by their vendor-specific format. */
-export function findVendorTokens(original: string): Span[] {
+export function findVendorTokens(original: string): TextRange[] {
   const text = original.replace(ESCAPE, (found) => ' '.repeat(found.length));
-  const spans = PATTERNS.flatMap((pattern) => matchSpans(text, pattern));
-  for (const run of matchSpans(text, LONG_RUN, looksRandom)) {
+  const ranges = PATTERNS.flatMap((pattern) => matchRanges(text, pattern));
+  for (const run of matchRanges(text, LONG_RUN, looksRandom)) {
     for (let at = Math.max(0, run.start - MARGIN_CHARS); at < run.end; at += MAX_PIECE_CHARS / 2) {
       const piece = text.slice(at, Math.min(at + MAX_PIECE_CHARS, run.end + MARGIN_CHARS));
       for (const { start, end } of scanWithSecretlint(piece))
-        spans.push({ start: at + start, end: at + end });
+        ranges.push({ start: at + start, end: at + end });
     }
   }
-  return spans;
+  return ranges;
 }
 
 /** Mixed case with many capitals, or a prefix and a hexadecimal key. Paths, class names, UUIDs and hashes are neither. */
@@ -72,10 +72,10 @@ const PEM_LINE_WITHIN = /[\s"]([A-Za-z0-9+/]{64}(?:[A-Za-z0-9+/]{6})?)(?=\s?$|"|
 const MIN_CAPITALS = 12;
 
 /** Finds private keys in PEM form, whole or one line of them. */
-export function findPrivateKeys(text: string): Span[] {
+export function findPrivateKeys(text: string): TextRange[] {
   if (PEM_LINE.test(text) && /[A-Z]/.test(text) && /[g-z]/.test(text) && /\d/.test(text))
     return [{ start: 0, end: text.length }];
-  return [...matchSpans(text, PRIVATE_KEY), ...matchSpans(text, PEM_LINE_WITHIN, isRandomBase64)];
+  return [...matchRanges(text, PRIVATE_KEY), ...matchRanges(text, PEM_LINE_WITHIN, isRandomBase64)];
 }
 
 function isRandomBase64(word: string): boolean {

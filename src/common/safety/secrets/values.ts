@@ -1,7 +1,7 @@
-import { type Span, textAt } from './redaction.ts';
+import { type TextRange, textAt } from './redaction.ts';
 
-/** A value after a key or a flag. The span excludes its quotes. */
-export interface Value extends Span {
+/** A value after a key or a flag. The range excludes its quotes. */
+export interface WrittenValue extends TextRange {
   text: string;
   isQuoted: boolean;
 }
@@ -29,21 +29,21 @@ const PROSE =
   /^(?:a|an|the|and|or|is|are|was|has|not|to|in|at|as|by|of|for|from|with|without|when|if|must|may|can|cannot|should|will|does|instead|only|set|option|flag|argument|parameter|directive|setting|config|configuration|command|value|password|user|error|request|timeout|mismatch|successful|requires|[a-z]{2,20}(?:ed|ing))[.,:;!)]?$/i;
 
 /** Reads the value of a key. An unquoted one ends at punctuation; see {@link endOfSecret}. */
-export function readValue(text: string, at: number): Value {
+export function readValue(text: string, at: number): WrittenValue {
   return readQuoted(text, at) ?? unquoted(at, textAt(WORD, text, at) || textAt(BRACKETED, text, at));
 }
 
 /** Reads an argument of a command: quoted, or up to white space. */
-export function readArgument(text: string, at: number): Value {
+export function readArgument(text: string, at: number): WrittenValue {
   return readQuoted(text, at) ?? unquoted(at, textAt(ARGUMENT, text, at));
 }
 
-function unquoted(start: number, text: string): Value {
+function unquoted(start: number, text: string): WrittenValue {
   return { start, end: start + text.length, text, isQuoted: false };
 }
 
 /** A value without a closing quote runs to the end of the text. */
-function readQuoted(text: string, at: number): Value | undefined {
+function readQuoted(text: string, at: number): WrittenValue | undefined {
   const opening = textAt(OPENING_QUOTE, text, at);
   if (opening === '') return undefined;
   const start = at + opening.length;
@@ -70,7 +70,7 @@ function backslashesBefore(text: string, index: number): number {
 }
 
 /** Where a value that is known to be a secret ends: an unquoted password may contain punctuation. */
-export function endOfSecret(text: string, value: Value): number {
+export function endOfSecret(text: string, value: WrittenValue): number {
   if (value.isQuoted) return value.end;
   let end = value.end;
   let depth = 0;
@@ -87,7 +87,7 @@ export function endOfSecret(text: string, value: Value): number {
 const MORE_WORDS = /(?: [^\s"'\\,;:=()[\]{}|]{1,64}(?! ?=)){1,24}(?=$|[\r\n",;]|\\[n"]| \|| [\w.]{1,60} ?=)/y;
 
 /** Extends an unquoted value over the words after it, unless they read as a sentence. */
-export function withMoreWords(text: string, value: Value): Value {
+export function withMoreWords(text: string, value: WrittenValue): WrittenValue {
   const more = textAt(MORE_WORDS, text, value.end);
   const words = `${value.text}${more}`.split(' ');
   const isSentence = value.text === '' || words.some((word) => PROSE.test(word) || isStatus(word));
@@ -115,7 +115,7 @@ export function looksSecret(value: string): boolean {
 }
 
 /** Whether the argument in a secret's position is a secret, and not another option, a usage text or prose. */
-export function isSecretArgument({ text, isQuoted }: Value): boolean {
+export function isSecretArgument({ text, isQuoted }: WrittenValue): boolean {
   if (isPlaceholder(text)) return false;
   if (isQuoted) return !/^[,:}\]]\s?$|^\s/.test(text);
   return (

@@ -1,5 +1,6 @@
 /** The selector language of ClickHouse sources: `column=value` pairs. */
 
+import { append } from '../../../../common/collections.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import { literal } from './client.ts';
 
@@ -21,7 +22,7 @@ export function selectorConditions(selector: string, textOf: (column: string) =>
     const column = textOf(key === undefined ? name : `${name}.${key}`);
     const test = comparison(column, single ?? double ?? bare);
     if (operator === '!=') exclusions.push(`NOT (${test})`);
-    else alternatives.set(column, [...(alternatives.get(column) ?? []), test]);
+    else append(alternatives, column, test);
   }
   return [...[...alternatives.values()].map((tests) => `(${tests.join(' OR ')})`), ...exclusions];
 }

@@ -3,9 +3,9 @@ import { highestFirst, increment } from '../../common/counting.ts';
 import { membersOf, parseJson } from '../../common/json.ts';
 import { truncateText } from '../../common/shorten.ts';
 import type { Connection } from '../../memory/store/driver.ts';
-import { TABLES, type Table } from '../tables.ts';
+import { TABLES, type TableName } from '../tables.ts';
 import { type Measures, readValue } from '../values.ts';
-import type { Profile } from './messages.ts';
+import type { ColumnSummary } from './messages.ts';
 
 /** Further values of a column or an attribute are not told apart. */
 const MAX_DISTINCT = 1000;
@@ -13,7 +13,7 @@ const MAX_VALUES = 5;
 const MAX_VALUE_CHARS = 50;
 
 /** Counts the values of one column or attribute. */
-class Tally {
+class ValueTally {
   count = 0;
   readonly #counts = new Map<string | number, number>();
   #numbers = 0;
@@ -31,7 +31,7 @@ class Tally {
     this.#max = Math.max(this.#max, value);
   }
 
-  summary(): Pick<Profile, 'count' | 'distinct' | 'values'> {
+  summary(): Pick<ColumnSummary, 'count' | 'distinct' | 'values'> {
     const { size } = this.#counts;
     const common = highestFirst(this.#counts).slice(
       0,
@@ -49,12 +49,16 @@ function literal(value: string | number): string {
   return typeof value === 'number' ? String(value) : `'${truncateText(value, MAX_VALUE_CHARS)}'`;
 }
 
-/** Profiles the columns of a table, and then its attributes, the most frequent first. Reads every row. */
-export function profileTable(connection: Connection, table: Table, measures: Measures): Profile[] {
-  const columns = TABLES[table].map((name) => ({ name, tally: new Tally() }));
-  const attributes = new Map<string, Tally>();
+/** Summarizes the columns of a table, and then its attributes, the most frequent first. Reads every row. */
+export function summarizeTable(
+  connection: Connection,
+  table: TableName,
+  measures: Measures,
+): ColumnSummary[] {
+  const columns = TABLES[table].map((name) => ({ name, tally: new ValueTally() }));
+  const attributes = new Map<string, ValueTally>();
   const tallyOf = memoize((key: string) => {
-    const tally = new Tally();
+    const tally = new ValueTally();
     attributes.set(key, tally);
     return tally;
   });
