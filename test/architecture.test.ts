@@ -39,7 +39,6 @@ const LAYERS = {
   ],
   sql: [
     ['query-sql.ts'],
-    ['render.ts'],
     ['answer.ts'],
     ['load'],
     ['run'],
