@@ -7,7 +7,7 @@ import { recordTimes } from '../formats/probe/tail.ts';
 import { createRecordJoiner } from '../formats/records/joiner.ts';
 import { RecordLines } from '../record-lines.ts';
 import { DAY_MS } from './calendar.ts';
-import { DATE_ORDERS, DateEvidence, type DateOrder, preferring, type Reading } from './numeric-date.ts';
+import { DATE_ORDERS, DateEvidence, type DateOrder, type DatesInOrder, preferring } from './numeric-date.ts';
 
 /** A possible numeric date; JSON may escape its slashes. Without a time of day after it, `3.5.21` is a version. */
 const MAYBE_DATE =
@@ -30,7 +30,7 @@ interface InferOptions {
 /** The dates of one layout in one file, and the readings that are still possible. */
 interface Choice {
   evidence: DateEvidence;
-  candidates: readonly Reading[];
+  candidates: readonly DatesInOrder[];
 }
 
 /**
@@ -227,7 +227,7 @@ function rankCandidates(sameLayout: readonly Choice[]): void {
     const endMs = readings.reduce((max, { endMs }) => Math.max(max, endMs), -Infinity);
     ranks.set(order, { days: (endMs - startMs) / DAY_MS, year: new Date(endMs).getUTCFullYear() });
   }
-  const compare = (a: Reading, b: Reading): number => {
+  const compare = (a: DatesInOrder, b: DatesInOrder): number => {
     const [x, y] = [ranks.get(a.order), ranks.get(b.order)];
     const byEvidence = x && y ? Math.round(x.days - y.days) || y.year - x.year : 0;
     return byEvidence || Number(b.order === 'month-first') - Number(a.order === 'month-first');

@@ -1,5 +1,3 @@
-import { codeAt, DOT, isDigit, isLetter, MINUS, SLASH } from '../../common/chars.ts';
-
 /** 2000-01-01 and 2100-01-01. Numbers outside this range are not taken for timestamps. */
 const EARLIEST_MS = 946_684_800_000;
 const LATEST_MS = 4_102_444_800_000;
@@ -21,16 +19,4 @@ export function epochTextToMs(digits: string): number | undefined {
   if (digits.length >= 18 && !digits.includes('.'))
     return plausible(Number(digits.slice(0, -6)) + Number(digits.slice(-6)) / 1e6);
   return epochToMs(Number(digits));
-}
-
-/** The position after an epoch number and its optional fraction; -1 if the digits are part of a longer token. */
-export function epochEnd(text: string, digitsEnd: number): number {
-  let end = digitsEnd;
-  if (codeAt(text, end) === DOT && isDigit(codeAt(text, end + 1))) {
-    end++;
-    while (isDigit(codeAt(text, end)) && end < digitsEnd + 10) end++;
-  }
-  const after = codeAt(text, end);
-  const continues = isDigit(after) || isLetter(after) || after === MINUS || after === DOT || after === SLASH;
-  return continues ? -1 : end;
 }

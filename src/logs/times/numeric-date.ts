@@ -60,34 +60,27 @@ export class NumericDateReader {
   onTimestamp: ((date: NumericDate, clockMs: number) => void) | undefined;
   readonly #orders: FileDateOrders | undefined;
   #last: NumericDate | undefined;
-  #reading: CalendarDate | undefined;
-  #isGuess = false;
 
   constructor(orders: FileDateOrders | undefined) {
     this.#orders = orders;
   }
 
-  /** The date in `text[start, end)`. Where no order is known, a two-digit year comes first unless that is after `latestMs`. */
-  read(text: string, start: number, end: number, latestMs: number): CalendarDate | undefined {
-    const last = this.#last?.text;
-    if (last?.length === end - start && text.startsWith(last, start)) return this.#reading;
-    const date = parseNumericDate(text.slice(start, end));
+  /**
+   * The date of a timestamp. Where no order is known, a two-digit year comes first unless that is after `latestMs`.
+   * @param clockMs its time of day
+   */
+  read(text: string, clockMs: number, latestMs: number): CalendarDate | undefined {
+    const date = this.#last?.text === text ? this.#last : parseNumericDate(text);
     if (date === undefined) return undefined;
+    this.#last = date;
     const order = this.#orders?.byLayout[date.layout] ?? this.#orders?.given;
     const ordered = order && date.readings[order];
-    this.#last = date;
-    this.#reading = ordered ?? defaultReading(date, latestMs);
-    this.#isGuess =
-      ordered === undefined &&
-      (date.layout in (this.#orders?.byLayout ?? {}) || isAmbiguous(date, this.#reading));
-    return this.#reading;
-  }
-
-  /** Confirms that the date last read belongs to a timestamp. */
-  accept(clockMs: number): void {
-    if (this.#last === undefined) return;
-    if (this.#isGuess) this.guessed ??= this.#last.text;
-    this.onTimestamp?.(this.#last, clockMs);
+    const chosen = ordered ?? defaultReading(date, latestMs);
+    if (chosen === undefined) return undefined;
+    if (!ordered && (date.layout in (this.#orders?.byLayout ?? {}) || isAmbiguous(date, chosen)))
+      this.guessed ??= text;
+    this.onTimestamp?.(date, clockMs);
+    return chosen;
   }
 }
 
@@ -98,9 +91,8 @@ function defaultReading({ layout, readings }: NumericDate, latestMs: number): Ca
 }
 
 /** Whether another reading is as likely as the chosen one. */
-function isAmbiguous({ layout, readings }: NumericDate, chosen: CalendarDate | undefined): boolean {
+function isAmbiguous({ layout, readings }: NumericDate, chosen: CalendarDate): boolean {
   const { 'day-first': dayFirst, 'month-first': monthFirst, 'year-first': yearFirst } = readings;
-  if (chosen === undefined) return false;
   if (chosen === yearFirst) return ((dayFirst ?? monthFirst)?.year ?? 0) > chosen.year;
   return (
     !isDotted(layout) && dayFirst !== undefined && monthFirst !== undefined && chosen.day !== chosen.month
@@ -126,7 +118,7 @@ const FIXED_ORDERS: readonly (readonly [RegExp, DateOrder])[] = [
 ];
 
 /** The dates of a file when they are read in one order. Times are ms since the epoch, as if the clock showed UTC. */
-export interface Reading {
+export interface DatesInOrder {
   order: DateOrder;
   startMs: number;
   endMs: number;
@@ -152,7 +144,7 @@ export class DateEvidence {
   readonly #fixed: DateOrder | undefined;
   readonly #writtenMs: number;
   #previous: string;
-  readonly #readings: Reading[] = DATE_ORDERS.map((order) => ({
+  readonly #readings: DatesInOrder[] = DATE_ORDERS.map((order) => ({
     order,
     startMs: Number.POSITIVE_INFINITY,
     endMs: Number.NEGATIVE_INFINITY,
@@ -207,7 +199,7 @@ export class DateEvidence {
    * The readings that remain possible; at least one. Invalid dates and a product's fixed order override the caller's
    * choice, which overrides all other evidence.
    */
-  candidates(given: DateOrder | undefined): readonly Reading[] {
+  candidates(given: DateOrder | undefined): readonly DatesInOrder[] {
     const fixed = this.#fixedReading();
     if (fixed !== undefined) return [fixed];
     const chosen = this.#valid().filter(({ order }) => order === given);
@@ -218,13 +210,13 @@ export class DateEvidence {
     return preferring(left, ({ endMs }) => Math.abs(endMs - this.#writtenMs) < DAY_MS);
   }
 
-  #valid(): readonly Reading[] {
+  #valid(): readonly DatesInOrder[] {
     const fewest = Math.min(...this.#readings.map(({ invalid }) => invalid));
     return this.#readings.filter(({ invalid }) => invalid === fewest);
   }
 
   /** Valid readings, without those in the future and those that are many years older than a recent one. */
-  #plausible(): readonly Reading[] {
+  #plausible(): readonly DatesInOrder[] {
     const usual = preferring(this.#valid(), ({ order }) => order !== 'month-first' || !isDotted(this.layout));
     const past = preferring(usual, ({ endMs }) => endMs <= this.#writtenMs + 2 * DAY_MS);
     const latestMs = Math.max(...past.map(({ endMs }) => endMs));
@@ -236,7 +228,7 @@ export class DateEvidence {
    * The reading in the order that a product's header fixes. Year-first must also be plausible, because other programs
    * imitate Spark's two-digit header with their own order.
    */
-  #fixedReading(): Reading | undefined {
+  #fixedReading(): DatesInOrder | undefined {
     if (this.#fixed === undefined) return undefined;
     const possible = this.#fixed === 'year-first' ? this.#plausible() : this.#valid();
     return possible.find(({ order }) => order === this.#fixed);

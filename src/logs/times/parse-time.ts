@@ -1,11 +1,12 @@
+import { DateTime } from 'luxon';
 import { nearestName } from '../../common/nearest-name.ts';
 import { parseDuration } from '../../common/units.ts';
 import { UserError } from '../../common/user-error.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from './calendar.ts';
-import { fixedZone, localClock, parseOffset, wallClockMs } from './zones.ts';
+import { fixedZone, localClock, localDay, parseOffset } from './zones.ts';
 
 const ISO =
-  /^(\d{4}-\d{2}-\d{2})(?:[T ](\d{2}:\d{2})(:\d{2})?(?:[.,](\d{1,9}))?\s?(Z|UTC|[+-]\d{2}:?\d{2})?)?$/i;
+  /^(\d{4}-\d{2}-\d{2})(?:[T ](\d{2}:\d{2})(:\d{2})?(?:[.,](\d{1,9}))?\s?(?:Z|UTC|([+-]\d{2}:?\d{2}))?)?$/i;
 const OTHER_FORMS = ', or a relative time such as 1h, "10 minutes ago", now-1h or yesterday';
 
 /**
@@ -17,21 +18,16 @@ const OTHER_FORMS = ', or a relative time such as 1h, "10 minutes ago", now-1h o
 export function parseTime(text: string, name: string, edge: Edge, otherForms: string = ''): number {
   const given = text.trim();
   if (/^\d{10}$|^\d{13}$/.test(given)) return given.length === 10 ? Number(given) * 1000 : Number(given);
-  const parts = ISO.exec(given);
-  const [, day = '', minute, second, fraction, zone] = parts ?? [];
-  const offset =
-    zone === undefined || /^(?:z|utc)$/i.test(zone) ? 'Z' : zone.replace(/(\d{2}):?(\d{2})$/, '$1:$2');
-  const millis = (fraction ?? '').padEnd(3, '0').slice(0, 3);
-  const ms = parts
-    ? Date.parse(`${day}T${minute ?? '00:00'}${second ?? ':00'}.${millis}${offset}`)
-    : Number.NaN;
+  const [, day, minute, second, fraction, zone = ''] = ISO.exec(given) ?? [];
+  const clock = `${minute ?? '00:00'}${second ?? ':00'}.${fraction ?? 0}`;
+  const ms = DateTime.fromISO(`${day}T${clock}${zone}`, { zone: 'utc' }).toMillis();
   if (Number.isNaN(ms)) {
     throw new UserError(
       `"${name}" is not a valid time: "${given.slice(0, 60)}"; expected ISO 8601 such as 2026-11-02T10:00:00Z${otherForms}`,
     );
   }
   if (edge === 'start') return ms;
-  if (minute === undefined) return ms + 86_400_000 - 1;
+  if (minute === undefined) return ms + DAY_MS - 1;
   return ms + restOfUnitMs(second, fraction);
 }
 
@@ -168,6 +164,6 @@ function parseRelativeTime(given: string, edge: Edge, timezone: string, nowMs: n
   const time = clock === undefined ? wholeDay : parseTimeOfDay(clock, edge);
   if (time === undefined) return undefined;
   const zone = time.isUtc ? 'UTC' : timezone;
-  const today = Math.floor(wallClockMs(zone, nowMs) / DAY_MS);
+  const today = localDay(zone, nowMs);
   return localClock(zone).toUtc((day === 'today' ? today : today - 1) * DAY_MS + time.ms, 0);
 }

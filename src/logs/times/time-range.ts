@@ -3,38 +3,40 @@ import { iso } from '../../common/iso.ts';
 import { UserError } from '../../common/user-error.ts';
 import { DAY_MS } from './calendar.ts';
 import { checkOrder, type RequestedRange, type TimeOfDay, type TimeRange } from './parse-time.ts';
-import { localClock, wallClockMs } from './zones.ts';
+import { localClock, localDay } from './zones.ts';
 
-/** Like `resolveRange`, given the time span of each log. */
+/** Gives the times of day in a range their date: the latest on which they fall within the period of a log. */
 export function rangeWithin(
   requested: RequestedRange,
-  spans: readonly Period[],
+  periods: readonly Period[],
   timezone: string | undefined,
 ): { range: TimeRange; warnings: string[] } {
   const { sinceTimeOfDay: since, untilTimeOfDay: until, sinceMs, untilMs } = requested;
   const fixed = { ...(sinceMs !== undefined && { sinceMs }), ...(untilMs !== undefined && { untilMs }) };
   const first = since ?? until;
   if (first === undefined) return { range: fixed, warnings: [] };
-  if (spans.length === 0) {
+  if (periods.length === 0) {
     throw new UserError(
       `"${first.text}" is a time of day, but these logs have no timestamp to take the date from; omit "since" and "until"`,
     );
   }
   const zoneOf = ({ isUtc }: TimeOfDay): string => (isUtc ? 'UTC' : (timezone ?? 'UTC'));
-  const dayOf = (ms: number): number => Math.floor(wallClockMs(zoneOf(first), ms) / DAY_MS);
-  const covered = enclosingSpan(spans);
+  const dayOf = (ms: number): number => localDay(zoneOf(first), ms);
+  const covered = enclosingPeriod(periods);
   const isOneDay = dayOf(covered.startMs) === dayOf(covered.endMs);
   const wraps = !isOneDay && since !== undefined && until !== undefined && until.ms < since.ms;
   const on = (day: number, time: TimeOfDay): number =>
     localClock(zoneOf(time)).toUtc(day * DAY_MS + time.ms, 0);
   // The latest fit is on the last two days of a log, or on its first if none lies within it.
-  const days = new Set(spans.flatMap((span) => daysToTry(dayOf(span.startMs), dayOf(span.endMs), wraps)));
+  const days = new Set(
+    periods.flatMap((period) => daysToTry(dayOf(period.startMs), dayOf(period.endMs), wraps)),
+  );
   const options = [...days].map((day) => {
     const startMs = on(day, first);
     const endMs = until === undefined ? startMs : on(wraps ? day + 1 : day, until);
     const range = { ...fixed, ...(since && { sinceMs: startMs }), ...(until && { untilMs: endMs }) };
     const isEmpty = (range.sinceMs ?? -Infinity) > (range.untilMs ?? Infinity);
-    return { day, range, gapMs: isEmpty ? Number.MAX_VALUE : distanceMs({ startMs, endMs }, spans) };
+    return { day, range, gapMs: isEmpty ? Number.MAX_VALUE : distanceMs({ startMs, endMs }, periods) };
   });
   const { range } = options.reduce((best, next) =>
     (next.gapMs - best.gapMs || best.day - next.day) < 0 ? next : best,
@@ -45,7 +47,7 @@ export function rangeWithin(
     ...(since ? [`"since" ${since.text} was read as ${absolute.since}`] : []),
     ...(until ? [`"until" ${until.text} was read as ${absolute.until}`] : []),
   ];
-  const warning = `The logs span several days (${describeSpans(spans)}): ${taken.join(', ')}. Add a date to select another day.`;
+  const warning = `The logs span several days (${describePeriods(periods)}): ${taken.join(', ')}. Add a date to select another day.`;
   return { range, warnings: isOneDay ? [] : [warning] };
 }
 
@@ -54,23 +56,23 @@ function daysToTry(firstDay: number, lastDay: number, wraps: boolean): number[] 
 }
 
 /** How far a window is from the nearest log; 0 if it overlaps one. */
-function distanceMs({ startMs, endMs }: Period, spans: readonly Period[]): number {
-  return spans.reduce(
-    (nearest, span) => Math.min(nearest, Math.max(0, span.startMs - endMs, startMs - span.endMs)),
+function distanceMs({ startMs, endMs }: Period, periods: readonly Period[]): number {
+  return periods.reduce(
+    (nearest, period) => Math.min(nearest, Math.max(0, period.startMs - endMs, startMs - period.endMs)),
     Infinity,
   );
 }
 
-function enclosingSpan(spans: readonly Period[]): Period {
-  return spans.reduce((a, b) => ({
+function enclosingPeriod(periods: readonly Period[]): Period {
+  return periods.reduce((a, b) => ({
     startMs: Math.min(a.startMs, b.startMs),
     endMs: Math.max(a.endMs, b.endMs),
   }));
 }
 
-/** `from START to END` over all spans, of which there must be at least one. */
-function describeSpans(spans: readonly Period[]): string {
-  const { startMs, endMs } = enclosingSpan(spans);
+/** `from START to END` over all periods, of which there must be at least one. */
+function describePeriods(periods: readonly Period[]): string {
+  const { startMs, endMs } = enclosingPeriod(periods);
   return `from ${iso(startMs)} to ${iso(endMs)}`;
 }
 

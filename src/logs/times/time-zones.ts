@@ -19,7 +19,7 @@ const NEAR_MS = 60_000;
 const SAME_END_MS = 5_000;
 
 /** The times of a file's first and last record, by its own clock. */
-interface Span {
+interface LogPeriod {
   file: LogFile;
   firstMs: number;
   lastMs: number;
@@ -37,27 +37,27 @@ interface Span {
  */
 export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
   if (files.length > MAX_FILES) return [...files];
-  const spans = files.flatMap((file) => readSpan(file) ?? []);
-  const reference = referenceSpans(spans, overlaps);
-  const atEnd = offsetsFromEnds(spans);
-  const revealed = offsetsFromEnvelopes(files, spans);
-  for (const { file, ownOffset } of spans)
+  const periods = files.flatMap((file) => readPeriod(file) ?? []);
+  const reference = referencePeriods(periods, overlaps);
+  const atEnd = offsetsFromEnds(periods);
+  const revealed = offsetsFromEnvelopes(files, periods);
+  for (const { file, ownOffset } of periods)
     if (ownOffset !== undefined) revealed.set(file.source ?? file.name, ownOffset);
   return files.map((file) => {
-    const span = spans.find((each) => each.file === file);
-    const own = span?.ownOffset ?? revealed.get(file.source ?? file.name);
+    const period = periods.find((each) => each.file === file);
+    const own = period?.ownOffset ?? revealed.get(file.source ?? file.name);
     if (own !== undefined) return { ...file, timezone: fixedZone(own) };
-    if (span === undefined || !span.zoneless) return file;
-    const minutes = offsetFromReference(span, reference, spans) ?? atEnd.get(span);
+    if (period === undefined || !period.zoneless) return file;
+    const minutes = offsetFromReference(period, reference, periods) ?? atEnd.get(period);
     return minutes === undefined ? file : { ...file, timezone: fixedZone(minutes) };
   });
 }
 
 /** By log: the UTC offset of the times inside envelopes that state their zone. */
-function offsetsFromEnvelopes(files: readonly LogFile[], spans: readonly Span[]): Map<string, number> {
+function offsetsFromEnvelopes(files: readonly LogFile[], periods: readonly LogPeriod[]): Map<string, number> {
   const offsets = new Map<string, number>();
   for (const [source, pieces] of groupBy(files, ({ name, source = name }) => source)) {
-    if (pieces.every((piece) => spans.some(({ file, zoneless }) => file === piece && !zoneless))) continue;
+    if (pieces.every((piece) => periods.some(({ file, zoneless }) => file === piece && !zoneless))) continue;
     for (const file of pieces.length > 1 ? pieces : []) {
       const context = utcContext(file);
       for (const line of fileHead(file).split('\n', SAMPLE_LINES))
@@ -81,7 +81,7 @@ function utcContext(file: LogFile): FormatContext {
   };
 }
 
-function readSpan(file: LogFile): Span | undefined {
+function readPeriod(file: LogFile): LogPeriod | undefined {
   const tail = fileTail(file);
   if (tail === '') return undefined;
   const context = utcContext(file);
@@ -94,13 +94,13 @@ function readSpan(file: LogFile): Span | undefined {
   );
   const [firstMs] = times;
   if (firstMs === undefined || context.time.sawDateless) return undefined;
-  const span = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };
+  const period = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };
   const [envelopeOffset, ...others] = context.envelopesAhead ?? [];
-  if (!span.zoneless || others.length > 0) return span;
-  const ownOffset = envelopeOffset ?? offsetFromLastWrite(span);
-  if (ownOffset === undefined) return span;
+  if (!period.zoneless || others.length > 0) return period;
+  const ownOffset = envelopeOffset ?? offsetFromLastWrite(period);
+  if (ownOffset === undefined) return period;
   const aheadMs = ownOffset * 60_000;
-  return { file, firstMs: firstMs - aheadMs, lastMs: span.lastMs - aheadMs, zoneless: false, ownOffset };
+  return { file, firstMs: firstMs - aheadMs, lastMs: period.lastMs - aheadMs, zoneless: false, ownOffset };
 }
 
 /**
@@ -108,7 +108,7 @@ function readSpan(file: LogFile): Span | undefined {
  * than its content, which looks like a zone west of UTC. So the offset counts only if it is this machine's, or if the
  * log is ahead by it to within seconds.
  */
-function offsetFromLastWrite({ file, lastMs }: Span): number | undefined {
+function offsetFromLastWrite({ file, lastMs }: LogPeriod): number | undefined {
   const aheadMs = lastMs - file.modifiedMs;
   const isLocal = roundToZoneOffset(aheadMs, NEAR_MS) === -new Date(file.modifiedMs).getTimezoneOffset();
   const minutes = roundToZoneOffset(aheadMs, isLocal ? NEAR_MS : SAME_END_MS);
@@ -118,47 +118,50 @@ function offsetFromLastWrite({ file, lastMs }: Span): number | undefined {
 }
 
 /** The logs that others are compared with: those with an explicit zone, else the largest concurrent group. */
-function referenceSpans(
-  spans: readonly Span[],
-  areConcurrent: (a: Span, b: Span) => boolean,
-): readonly Span[] {
-  const zoned = spans.filter(({ zoneless }) => !zoneless);
+function referencePeriods(
+  periods: readonly LogPeriod[],
+  areConcurrent: (a: LogPeriod, b: LogPeriod) => boolean,
+): readonly LogPeriod[] {
+  const zoned = periods.filter(({ zoneless }) => !zoneless);
   if (zoned.length > 0) return zoned;
-  const groups = spans.map((span) => spans.filter((other) => areConcurrent(span, other)));
+  const groups = periods.map((period) => periods.filter((other) => areConcurrent(period, other)));
   return groups.reduce((largest, group) => (group.length > largest.length ? group : largest), []);
 }
 
-const overlaps = (a: Span, b: Span): boolean => a.firstMs <= b.lastMs && b.firstMs <= a.lastMs;
+const overlaps = (a: LogPeriod, b: LogPeriod): boolean => a.firstMs <= b.lastMs && b.firstMs <= a.lastMs;
 
 /**
  * A log's zone offset from the reference logs, in minutes. Undefined if it overlaps them or really covers another time.
  */
 function offsetFromReference(
-  span: Span,
-  reference: readonly Span[],
-  all: readonly Span[],
+  period: LogPeriod,
+  reference: readonly LogPeriod[],
+  all: readonly LogPeriod[],
 ): number | undefined {
-  if (reference.some((other) => overlaps(span, other)) || all.some((other) => isContinuation(span, other)))
+  if (
+    reference.some((other) => overlaps(period, other)) ||
+    all.some((other) => isContinuation(period, other))
+  )
     return undefined;
-  const shifts = reference.flatMap((other) => offsetFromStart(span, other) ?? []);
+  const shifts = reference.flatMap((other) => offsetFromStart(period, other) ?? []);
   const [shift] = shifts;
   return shifts.every((each) => each === shift) ? shift : undefined;
 }
 
 /** Whether one log continues the other, as rotated files do. Their time difference is then real. */
-function isContinuation(a: Span, b: Span): boolean {
+function isContinuation(a: LogPeriod, b: LogPeriod): boolean {
   return a !== b && (Math.abs(a.firstMs - b.lastMs) < NEAR_MS || Math.abs(b.firstMs - a.lastMs) < NEAR_MS);
 }
 
-function offsetFromStart(span: Span, other: Span): number | undefined {
-  const minutes = asZoneOffset(span.firstMs - other.firstMs, NEAR_MS, [span, other]);
-  return minutes !== undefined && span.lastMs - minutes * 60_000 < other.lastMs + NEAR_MS
+function offsetFromStart(period: LogPeriod, other: LogPeriod): number | undefined {
+  const minutes = asZoneOffset(period.firstMs - other.firstMs, NEAR_MS, [period, other]);
+  return minutes !== undefined && period.lastMs - minutes * 60_000 < other.lastMs + NEAR_MS
     ? minutes
     : undefined;
 }
 
 /** A time difference as a nonzero zone offset in minutes; undefined if it is not within `nearMs` of one. */
-function asZoneOffset(apartMs: number, nearMs: number, [a, b]: [Span, Span]): number | undefined {
+function asZoneOffset(apartMs: number, nearMs: number, [a, b]: [LogPeriod, LogPeriod]): number | undefined {
   const minutes = roundToZoneOffset(apartMs, nearMs);
   if (!minutes) return undefined;
   const shiftMs = minutes * 60_000;
@@ -171,32 +174,32 @@ function asZoneOffset(apartMs: number, nearMs: number, [a, b]: [Span, Span]): nu
  * were rotated, but all end when they were collected. A quiet log has no record at that moment, so it gets the offset
  * on which the other logs without a zone agree.
  */
-function offsetsFromEnds(spans: readonly Span[]): Map<Span, number> {
-  const [last] = referenceSpans(spans, endTogether).toSorted((a, b) => b.lastMs - a.lastMs);
-  const undecided = spans.filter(({ zoneless }) => zoneless);
+function offsetsFromEnds(periods: readonly LogPeriod[]): Map<LogPeriod, number> {
+  const [last] = referencePeriods(periods, endTogether).toSorted((a, b) => b.lastMs - a.lastMs);
+  const undecided = periods.filter(({ zoneless }) => zoneless);
   if (last === undefined) return new Map();
   const found = new Map(
-    undecided.flatMap((span) => {
-      const apartMs = span.lastMs - last.lastMs;
-      const isAlike = Math.abs(span.firstMs - last.firstMs - apartMs) < NEAR_MS;
-      const minutes = asZoneOffset(apartMs, isAlike ? NEAR_MS : SAME_END_MS, [span, last]);
-      const isReal = wasStepped(span, last) || spans.some((other) => isContinuation(span, other));
-      return minutes === undefined || isReal ? [] : [[span, minutes] as const];
+    undecided.flatMap((period) => {
+      const apartMs = period.lastMs - last.lastMs;
+      const isAlike = Math.abs(period.firstMs - last.firstMs - apartMs) < NEAR_MS;
+      const minutes = asZoneOffset(apartMs, isAlike ? NEAR_MS : SAME_END_MS, [period, last]);
+      const isReal = wasStepped(period, last) || periods.some((other) => isContinuation(period, other));
+      return minutes === undefined || isReal ? [] : [[period, minutes] as const];
     }),
   );
   const [minutes, ...others] = new Set(found.values());
-  if (minutes === undefined || others.length > 0 || undecided.some((span) => endTogether(span, last)))
+  if (minutes === undefined || others.length > 0 || undecided.some((period) => endTogether(period, last)))
     return found;
   const fitting = undecided.filter(({ lastMs }) => lastMs - minutes * 60_000 < last.lastMs + NEAR_MS);
-  return new Map(fitting.map((span) => [span, minutes]));
+  return new Map(fitting.map((period) => [period, minutes]));
 }
 
-const endTogether = (a: Span, b: Span): boolean => Math.abs(a.lastMs - b.lastMs) < NEAR_MS;
+const endTogether = (a: LogPeriod, b: LogPeriod): boolean => Math.abs(a.lastMs - b.lastMs) < NEAR_MS;
 
 /** Whether a log starts with another and lasts more than twice as long, which suggests that its clock was stepped. */
-function wasStepped(span: Span, other: Span): boolean {
+function wasStepped(period: LogPeriod, other: LogPeriod): boolean {
   return (
-    Math.abs(span.firstMs - other.firstMs) < NEAR_MS &&
-    span.lastMs - other.lastMs > other.lastMs - other.firstMs
+    Math.abs(period.firstMs - other.firstMs) < NEAR_MS &&
+    period.lastMs - other.lastMs > other.lastMs - other.firstMs
   );
 }

@@ -1,36 +1,26 @@
-import {
-  COLON,
-  COMMA,
-  codeAt,
-  DOT,
-  fourDigits,
-  isDigit,
-  isUpper,
-  LETTER_T,
-  MINUS,
-  SLASH,
-  SPACE,
-  shortNumber,
-  shortNumberEnd,
-  UNDERSCORE,
-} from '../../common/chars.ts';
-import { DAY_MS, fullYear, HOUR_MS, isDate, isLeapYear, isMonthAndDay, isWeekdayAt } from './calendar.ts';
-import { ClockReader, clockStartAfterDate, readTrailingDate } from './clock-reader.ts';
-import { DateNameReader, isLatinLetter } from './date-names.ts';
-import { epochEnd, epochTextToMs } from './epoch.ts';
+import { codeAt, isDigit, isLetter, SPACE } from '../../common/chars.ts';
+import { DAY_MS, fullYear, HOUR_MS, isDate, isLeapYear, isMonthAndDay, MINUTE_MS } from './calendar.ts';
+import { isEnglishWeekday, isWeekday, monthNamed } from './date-names.ts';
+import { epochTextToMs } from './epoch.ts';
 import { type CalendarDate, type FileDateOrders, NumericDateReader } from './numeric-date.ts';
-import { type LocalClock, localClock, NO_ZONE, trailingYearStart, ZoneReader } from './zones.ts';
+import {
+  BARE_CLOCK,
+  type DateForm,
+  DIGIT_FORMS,
+  EPOCH,
+  NAMED_FORMS,
+  NOT_TRAILING,
+  TRAILING_FORMS,
+  TRAILING_YEAR,
+  WEEKDAY,
+  ZONE,
+  ZONE_ABBREVIATIONS,
+} from './timestamp-forms.ts';
+import { type LocalClock, localClock, NO_ZONE } from './zones.ts';
 
-const ZERO = 48;
-const DAY_AND_NAME = /^\d\d?\.? \p{L}/u;
-
-/** The position after `word` if it is at `pos`, in any case; else `pos`. */
-function skipWord(text: string, pos: number, word: string): number {
-  return (codeAt(text, pos) | 32) === word.charCodeAt(0) &&
-    text.slice(pos, pos + word.length).toLowerCase() === word
-    ? pos + word.length
-    : pos;
-}
+/** The year of a date that states none. */
+const NO_YEAR = 0;
+const POWERS_OF_TEN = [1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9];
 
 export interface TimestampOptions {
   /** IANA zone of times that carry none. */
@@ -58,11 +48,9 @@ export class TimestampParser {
   sawDateless = false;
   readonly local: LocalClock;
   readonly numericDates: NumericDateReader;
-  readonly #names = new DateNameReader();
-  readonly #clock = new ClockReader();
-  readonly #zone = new ZoneReader();
   readonly #missing: MissingDates;
   #anchored = false;
+  #lastDate: { form: DateForm; text: string; date: CalendarDate | undefined } | undefined;
   #dateKey = -1;
   #dateMs = 0;
 
@@ -95,136 +83,81 @@ export class TimestampParser {
 
   /** Reads a timestamp at `pos`; false when there is none. */
   readAt(text: string, pos: number): boolean {
-    const c = codeAt(text, pos);
-    if (isDigit(c)) return this.#readNumeric(text, pos);
-    return isLatinLetter(c) && this.#readNamed(text, pos);
+    const first = codeAt(text, pos);
+    if (!isLetter(first) && first < 0xc0) return isDigit(first) && this.#readDigits(text, pos);
+    // `mar` is both March and Tuesday in several languages, so the month is tried first.
+    if (this.#readDated(NAMED_FORMS, text, pos)) return true;
+    const at = afterWeekday(text, pos);
+    return at > pos && (this.#readDated(NAMED_FORMS, text, at) || this.#readDigits(text, at));
   }
 
-  #readNumeric(text: string, pos: number): boolean {
-    let end = pos + 1;
-    let value = codeAt(text, pos) - ZERO;
-    for (; end < pos + 20; end++) {
-      const d = codeAt(text, end) - ZERO;
-      if (!(d >= 0 && d <= 9)) break;
-      value = value * 10 + d;
-    }
-    const length = end - pos;
-    const next = codeAt(text, end);
-    // glog has month and day behind the letter of its level: `E0131 10:11:12`.
-    if (length === 4 && next === SPACE && isUpper(codeAt(text, pos - 1)))
-      return this.#readYearless(text, end + 1, Math.floor(value / 100), value % 100);
-    if (length === 4)
-      return next === MINUS || next === SLASH || next === DOT
-        ? this.#readYearFirst(text, end, value, next)
-        : false;
-    if (length <= 2) return this.#readShort(text, end, value, next, length);
-    if (length === 8) return this.#readPacked(text, end, Math.floor(value / 10_000), value % 10_000, next);
-    if (length === 6)
-      return (
-        next === SPACE &&
-        this.#readPacked(text, end, fullYear(Math.floor(value / 10_000)), value % 10_000, next)
-      );
-    if (length === 14) return this.#readFullyPacked(text, end, value);
-    return length >= 9 && this.#readEpoch(text, pos, end);
-  }
-
-  /** `2024-01-31`, `2024/1/31`, `2024.01.31`, then a clock. */
-  #readYearFirst(text: string, pos: number, year: number, separator: number): boolean {
-    const month = shortNumber(text, pos + 1);
-    let at = shortNumberEnd(text, pos + 1);
-    if (month < 0) {
-      const named = this.#names.month(text, pos + 1);
-      const end = separator === DOT ? this.#names.end - 1 : this.#names.end;
-      return (
-        named > 0 && codeAt(text, end) === separator && this.#readDayThenClock(text, end + 1, year, named)
-      );
-    }
-    if (codeAt(text, at) !== separator) return false;
-    const day = shortNumber(text, at + 1);
-    at = shortNumberEnd(text, at + 1);
-    return day > 0 && this.#readClockAfterDate(text, at, year, month, day);
-  }
-
-  #readDayThenClock(text: string, pos: number, year: number, month: number): boolean {
-    const day = shortNumber(text, pos);
-    return day > 0 && this.#readClockAfterDate(text, shortNumberEnd(text, pos), year, month, day);
-  }
-
-  /** Separator between date and clock, then the clock, then the zone. */
-  #readClockAfterDate(text: string, pos: number, year: number, month: number, day: number): boolean {
-    const at = isDate(year, month, day) ? clockStartAfterDate(text, pos) : -1;
-    return at >= 0 && this.#finishDate(text, year, month, day, this.#clock.read(text, at, true));
-  }
-
-  /** One or two digits first: a clock alone, `17/06/09`, `31/Jan/2024`, `31 Jan 2024`, `03-17`, `31.01.2024`. */
-  #readShort(text: string, pos: number, value: number, next: number, length: number): boolean {
-    if (next === COLON) return length <= 2 && this.#readClockAlone(text, pos - length);
-    if (next !== SLASH && next !== MINUS && next !== DOT && next !== SPACE) return false;
-    if (!isDigit(codeAt(text, pos + 1))) return this.#readDayMonth(text, pos, value);
-    if (next === SPACE) return false;
-    const second = shortNumber(text, pos + 1);
-    if (second < 0) return false;
-    const at = shortNumberEnd(text, pos + 1);
-    if (codeAt(text, at) === next) return this.#readNumericDate(text, pos - length, at + 1);
-    const yearless = codeAt(text, at) === SPACE && length === 2 && next !== SLASH;
-    return yearless && this.#readYearless(text, at + 1, value, second);
-  }
-
-  /** `17/06/09`, `06/17/2024` or `17.06.2024` from `start`, with its third number at `third`; then a clock. */
-  #readNumericDate(text: string, start: number, third: number): boolean {
-    let end = third;
-    while (end < third + 5 && isDigit(codeAt(text, end))) end++;
-    const at = clockStartAfterDate(text, end);
-    const clock = at < 0 ? -1 : this.#clock.read(text, at, true);
-    const date = clock < 0 ? undefined : this.numericDates.read(text, start, end, this.#missing.latestMs);
-    if (date === undefined) return false;
-    this.numericDates.accept(clock);
-    return this.#finishDate(text, date.year, date.month, date.day, clock);
-  }
-
-  /** After a day: `/Jan/2024`, `-Jan-24`, `. März 2024`, ` de mar. de 2024`, or a month without a year. */
-  #readDayMonth(text: string, pos: number, day: number): boolean {
-    const isOrdinal = codeAt(text, pos) === DOT && codeAt(text, pos + 1) === SPACE;
-    const month = this.#names.month(text, skipWord(text, pos + (isOrdinal ? 2 : 1), 'de '));
-    if (month === 0) return false;
-    // In `03.Nov.2026` the dot after the name is the separator.
-    const at = isDigit(codeAt(text, this.#names.end)) ? this.#names.end - 1 : this.#names.end;
-    const separator = codeAt(text, at);
-    if (separator !== SLASH && separator !== MINUS && separator !== SPACE && separator !== DOT) return false;
-    const yearAt = skipWord(text, at + 1, 'de ');
-    const year = fourDigits(text, yearAt);
-    if (year > 0) return this.#readClockAfterDate(text, yearAt + 4, year, month, day);
-    if (separator === SPACE && this.#readYearless(text, at + 1, month, day)) return true;
-    const short = shortNumber(text, at + 1);
+  #readDigits(text: string, pos: number): boolean {
     return (
-      short >= 0 && this.#readClockAfterDate(text, shortNumberEnd(text, at + 1), fullYear(short), month, day)
+      this.#readDated(DIGIT_FORMS, text, pos) || this.#readClockFirst(text, pos) || this.#readEpoch(text, pos)
     );
   }
 
-  /** `20240131T101112`, `20240131-10:11:12:123`, `081109 203615`, `240131  9:05:01`, `20240131.10h11m12s`. */
-  #readPacked(text: string, pos: number, year: number, monthDay: number, next: number): boolean {
-    const month = Math.floor(monthDay / 100);
-    const day = monthDay % 100;
-    if (!isDate(year, month, day)) return false;
-    if (![SPACE, MINUS, DOT, COLON, LETTER_T, UNDERSCORE].includes(next)) return false;
-    let at = pos + 1;
-    if (next === SPACE && codeAt(text, at) === SPACE) at++;
-    let clock = this.#clock.read(text, at, false, true);
-    if (clock < 0) clock = this.#clock.readPacked(text, at);
-    return this.#finishDate(text, year, month, day, clock);
+  /** A date in one of the forms, then a time of day. */
+  #readDated(forms: readonly DateForm[], text: string, pos: number): boolean {
+    for (const form of forms) {
+      const dateEnd = matchEnd(form.date, text, pos);
+      const clockMs = dateEnd < 0 ? undefined : readClock(form.clock, text, dateEnd);
+      if (clockMs === undefined) continue;
+      const date = this.#dateOf(form, text, pos, dateEnd, clockMs);
+      if (date === undefined) continue;
+      if (date.year === NO_YEAR) this.#finishYearless(text, date, clockMs, form.clock.lastIndex);
+      else this.#finish(text, this.#dayMs(date, date.year) + clockMs, form.clock.lastIndex);
+      return true;
+    }
+    return false;
   }
 
-  #readFullyPacked(text: string, end: number, value: number): boolean {
-    const date = Math.floor(value / 1e6);
-    const month = Math.floor(date / 100) % 100;
-    const year = Math.floor(date / 1e4);
-    if (!isDate(year, month, date % 100)) return false;
-    return this.#finishDate(text, year, month, date % 100, this.#clock.readPacked(text, end - 6));
+  /** The date in `text[pos, end)`, which matches the form; undefined if there is no such day. */
+  #dateOf(form: DateForm, text: string, pos: number, end: number, clockMs: number): CalendarDate | undefined {
+    const last = this.#lastDate;
+    if (last?.form === form && last.text.length === end - pos && text.startsWith(last.text, pos))
+      return last.date;
+    const parts = matchAt(form.date, text, pos)?.groups;
+    if (parts === undefined) return this.numericDates.read(text.slice(pos, end), clockMs, this.latestMs);
+    const date = calendarDate(parts);
+    this.#lastDate = { form, text: text.slice(pos, end), date };
+    return date;
   }
 
-  #readEpoch(text: string, pos: number, digitsEnd: number): boolean {
-    const end = epochEnd(text, digitsEnd);
-    const ms = end > 0 && digitsEnd - pos >= 10 ? epochTextToMs(text.slice(pos, end)) : undefined;
+  /** Takes the year from behind the time of day, as `date` prints it, or else infers it. */
+  #finishYearless(text: string, date: CalendarDate, clockMs: number, clockEnd: number): void {
+    const utcOf = (year: number): number => this.#finish(text, this.#dayMs(date, year) + clockMs, clockEnd);
+    const year = matchAt(TRAILING_YEAR, text, clockEnd)?.[1];
+    utcOf(year === undefined ? this.#missing.yearOf(date.month, date.day, utcOf) : Number(year));
+    if (year !== undefined) this.end = TRAILING_YEAR.lastIndex;
+    else if (!this.#anchored) this.sawYearless = true;
+  }
+
+  /** A time of day that is followed by its date, or has none. */
+  #readClockFirst(text: string, pos: number): boolean {
+    const clockMs = readClock(BARE_CLOCK, text, pos);
+    if (clockMs === undefined) return false;
+    const clockEnd = BARE_CLOCK.lastIndex;
+    const zoneEnd = Math.max(clockEnd, matchEnd(ZONE, text, clockEnd));
+    const dateAt = afterWeekday(text, zoneEnd + 1);
+    for (const form of codeAt(text, zoneEnd) === SPACE ? TRAILING_FORMS : []) {
+      const end = matchEnd(form.date, text, dateAt);
+      if (end < 0 || matchEnd(NOT_TRAILING, text, end) >= 0) continue;
+      const date = this.#dateOf(form, text, dateAt, end, clockMs);
+      if (date === undefined) continue;
+      this.#finish(text, this.#dayMs(date, date.year) + clockMs, clockEnd);
+      this.end = end;
+      return true;
+    }
+    this.sawDateless = true;
+    const utcOf = (day: number): number => this.#finish(text, day * DAY_MS + clockMs, clockEnd);
+    utcOf(this.#missing.dayOf(clockMs, utcOf));
+    return true;
+  }
+
+  #readEpoch(text: string, pos: number): boolean {
+    const end = matchEnd(EPOCH, text, pos);
+    const ms = end < 0 ? undefined : epochTextToMs(text.slice(pos, end));
     if (ms === undefined) return false;
     this.ms = ms;
     this.offset = 0;
@@ -232,111 +165,18 @@ export class TimestampParser {
     return true;
   }
 
-  /** `Jan 31 10:11:12`, `Jan 31, 2024 3:00:21 PM`, `Tue Apr 04 06:28:08.605 2017`, `Mon, 01 Jan 2024 10:11:12 GMT`. */
-  #readNamed(text: string, pos: number): boolean {
-    // `mar` is both March and Tuesday in several languages.
-    if (this.#readMonthDay(text, pos)) return true;
-    if (!this.#names.weekday(text, pos)) return false;
-    let at = this.#names.end;
-    if (codeAt(text, at) === COMMA) at++;
-    if (codeAt(text, at) !== SPACE) return false;
-    while (codeAt(text, at) === SPACE && at < this.#names.end + 9) at++;
-    at = skipWord(text, at, 'den ');
-    if (!isDigit(codeAt(text, at))) return this.#readMonthDay(text, at);
-    // Many short words (`so`, `to`, `set`) begin like a weekday of some language: these count only before a named month.
-    return (
-      (isWeekdayAt(text, pos) || DAY_AND_NAME.test(text.slice(at, at + 8))) && this.#readNumeric(text, at)
-    );
+  /** Sets the result, using the zone at `pos` or else the file's zone, and returns its time. */
+  #finish(text: string, localMs: number, pos: number): number {
+    const zone = matchAt(ZONE, text, pos);
+    this.sawZoneless ||= zone === null;
+    this.offset = zone === null ? NO_ZONE : offsetMinutes(zone);
+    this.end = zone === null ? pos : ZONE.lastIndex;
+    this.ms = zone === null ? this.local.toUtc(localMs, this.ms) : localMs - this.offset * MINUTE_MS;
+    return this.ms;
   }
 
-  /** A month name, a day, and a year or none. */
-  #readMonthDay(text: string, pos: number): boolean {
-    const month = this.#names.month(text, pos);
-    if (month === 0) return false;
-    let at = this.#names.end;
-    const separator = codeAt(text, at);
-    if (separator !== SPACE && separator !== SLASH && separator !== MINUS) return false;
-    at++;
-    if (codeAt(text, at) === SPACE) at++;
-    const day = shortNumber(text, at);
-    if (day < 1) return false;
-    at = shortNumberEnd(text, at);
-    if (codeAt(text, at) === COMMA) at++;
-    else if (codeAt(text, at) === separator && separator !== SPACE) at++;
-    while (codeAt(text, at) === SPACE && at < this.#names.end + 11) at++;
-    const year = fourDigits(text, at);
-    if (year > 0) return this.#readClockAfterDate(text, at + 4, year, month, day);
-    return this.#readYearless(text, at, month, day);
-  }
-
-  /** After month and day: a time of day, an optional zone and an optional year. */
-  #readYearless(text: string, pos: number, month: number, day: number): boolean {
-    if (!isMonthAndDay(month, day)) return false;
-    const clock = this.#clock.read(text, pos, false);
-    if (clock < 0) return false;
-    const clockEnd = this.#clock.end;
-    const yearAt = trailingYearStart(text, clockEnd);
-    if (yearAt > 0) {
-      const year = fourDigits(text, yearAt);
-      this.#finish(text, this.#dayMs(year, month, day) + clock, clockEnd);
-      this.end = Math.max(this.end, yearAt + 4);
-      return true;
-    }
-    if (!this.#anchored) this.sawYearless = true;
-    const utcOf = (year: number): number => {
-      this.#finish(text, this.#dayMs(year, month, day) + clock, clockEnd);
-      return this.ms;
-    };
-    utcOf(this.#missing.yearOf(month, day, utcOf));
-    return true;
-  }
-
-  readonly #parseNumericDate = (date: string): CalendarDate | undefined =>
-    this.numericDates.read(date, 0, date.length, this.#missing.latestMs);
-
-  #readClockAlone(text: string, pos: number): boolean {
-    const clock = this.#clock.read(text, pos, false);
-    if (clock < 0) return false;
-    const end = this.#clock.end;
-    const dateAt = this.#zone.read(text, end) === NO_ZONE ? end : this.#zone.end;
-    const date = readTrailingDate(text, dateAt, this.#parseNumericDate);
-    if (date !== undefined) {
-      if (date.isNumeric === true) this.numericDates.accept(clock);
-      this.#finish(text, this.#dayMs(date.year, date.month, date.day) + clock, end);
-      this.end = date.end;
-      return true;
-    }
-    this.sawDateless = true;
-    const utcOf = (day: number): number => {
-      this.#finish(text, day * DAY_MS + clock, end);
-      return this.ms;
-    };
-    utcOf(this.#missing.dayOf(clock, utcOf));
-    return true;
-  }
-
-  /** Sets the result if a time of day followed the date. */
-  #finishDate(text: string, year: number, month: number, day: number, clockMs: number): boolean {
-    if (clockMs < 0) return false;
-    this.#finish(text, this.#dayMs(year, month, day) + clockMs, this.#clock.end);
-    return true;
-  }
-
-  /** Sets the result, using the zone at `pos` or else the file's zone. */
-  #finish(text: string, localMs: number, pos: number): void {
-    const offset = this.#zone.read(text, pos);
-    this.offset = offset;
-    if (offset === NO_ZONE) {
-      this.sawZoneless = true;
-      this.ms = this.local.toUtc(localMs, this.ms);
-      this.end = pos;
-    } else {
-      this.ms = localMs - offset * 60_000;
-      this.end = this.#zone.end;
-    }
-  }
-
-  #dayMs(year: number, month: number, day: number): number {
+  /** Midnight of a date in a year, as if it were UTC. The last result is kept, since most lines repeat it. */
+  #dayMs({ month, day }: CalendarDate, year: number): number {
     const key = (year << 9) | (month << 5) | day;
     if (key !== this.#dateKey) {
       this.#dateKey = key;
@@ -346,8 +186,67 @@ export class TimestampParser {
   }
 }
 
+function matchAt(pattern: RegExp, text: string, pos: number): RegExpExecArray | null {
+  pattern.lastIndex = pos;
+  return pattern.exec(text);
+}
+
+/** The position after the match at `pos`; -1 if there is none. */
+function matchEnd(pattern: RegExp, text: string, pos: number): number {
+  pattern.lastIndex = pos;
+  return pattern.test(text) ? pattern.lastIndex : -1;
+}
+
+/** The start of the date after a weekday at `pos`; `pos` itself if no weekday is there. */
+function afterWeekday(text: string, pos: number): number {
+  const match = matchAt(WEEKDAY, text, pos);
+  // Many short words (`so`, `to`, `set`) begin like a weekday of some language: these count only before a named month.
+  const isNamed = match?.[2] === undefined ? isWeekday : isEnglishWeekday;
+  return match !== null && isNamed(match[1] ?? '') ? WEEKDAY.lastIndex : pos;
+}
+
+/** The date that the groups of a `DateForm` state; undefined if there is no such day. */
+function calendarDate({
+  year = '',
+  month = '',
+  day,
+}: Record<string, string | undefined>): CalendarDate | undefined {
+  const date = {
+    year: year.length === 2 ? fullYear(Number(year)) : Number(year),
+    month: Number(month) || monthNamed(month),
+    day: Number(day),
+  };
+  const exists = year === '' ? isMonthAndDay(date.month, date.day) : isDate(date.year, date.month, date.day);
+  return exists ? date : undefined;
+}
+
+/** The time of day at `pos` in milliseconds, fractions kept. The pattern's `lastIndex` is then its end. */
+function readClock(pattern: RegExp, text: string, pos: number): number | undefined {
+  const match = matchAt(pattern, text, pos);
+  if (match === null) return undefined;
+  const hour = Number(match[1]);
+  const minute = Number(match[2]);
+  const second = Number(match[3] ?? 0);
+  if (hour > 24 || minute > 59 || second > 60) return undefined;
+  const fraction = match[4];
+  const millis = fraction
+    ? (Number(fraction) * 1000) / (POWERS_OF_TEN[fraction.length] ?? 1)
+    : Number(match[5] ?? 0);
+  const half = match[6];
+  const hourOfDay =
+    half === undefined || hour > 12 ? hour : (hour % 12) + (half.toLowerCase() === 'p' ? 12 : 0);
+  return hourOfDay * HOUR_MS + minute * MINUTE_MS + second * 1000 + millis;
+}
+
+/** The minutes east of Greenwich in a match of `ZONE`. */
+function offsetMinutes(zone: RegExpExecArray): number {
+  if (zone[1] === undefined) return zone[4] === undefined ? 0 : (ZONE_ABBREVIATIONS.get(zone[4]) ?? 0);
+  const minutes = Number(zone[2]) * 60 + Number(zone[3] ?? 0);
+  return zone[1] === '-' ? -minutes : minutes;
+}
+
 /** Infers the year or the day of timestamps that lack it: the latest that is not after the limit. */
-export class MissingDates {
+class MissingDates {
   /** The upper limit for inferred times, UTC ms. */
   latestMs: number;
   #yearFor = Number.NaN;

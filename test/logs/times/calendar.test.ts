@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
-import { fullYear, isMonthAndDay, monthAt } from '../../../src/logs/times/calendar.ts';
+import { fullYear, isMonthAndDay } from '../../../src/logs/times/calendar.ts';
+import { monthNamed } from '../../../src/logs/times/date-names.ts';
 
 it('reads month names in any case, and no other words', () => {
-  expect(['Jan', 'sep', 'DEC', 'Juni'].map((name) => monthAt(name, 0))).toEqual([1, 9, 12, 6]);
-  expect(['Foo', '', '12', 'J'].map((name) => monthAt(name, 0))).toEqual([0, 0, 0, 0]);
+  expect(['Jan', 'sep', 'DEC', 'Juni'].map(monthNamed)).toEqual([1, 9, 12, 6]);
+  expect(['Foo', '', '12', 'J'].map(monthNamed)).toEqual([0, 0, 0, 0]);
 });
 
 it('places two-digit years in this century up to 69', () => {

@@ -1,6 +1,7 @@
 import { isObject } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
-import { isWeekdayAt, MINUTE_MS, monthAt } from '../../times/calendar.ts';
+import { MINUTE_MS } from '../../times/calendar.ts';
+import { isDateName } from '../../times/date-names.ts';
 import { NO_ZONE, roundToZoneOffset } from '../../times/zones.ts';
 import { readCrash, readTrace } from '../crash.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
@@ -147,7 +148,7 @@ const HEADER_START =
 
 /** Whether a message starts unlike an ordinary sentence. */
 function mayHaveHeader(text: string): boolean {
-  return HEADER_START.test(text) || (/^[A-Z]/.test(text) && (monthAt(text, 0) > 0 || isWeekdayAt(text, 0)));
+  return HEADER_START.test(text) || (/^[A-Z]/.test(text) && isDateName(text));
 }
 
 const FRAME =
