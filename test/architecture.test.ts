@@ -85,6 +85,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
     /^(input\/sources\/kinds\/containers\/program|input\/recording\/process-tree|sql\/run\/processes)\.ts$/,
     'only kubectl, docker, a recorded command and the SQL process are started',
   ],
+  [/^luxon$/, /^logs\/times\//, 'zones are resolved in one place'],
   [/^undici$/, /^input\/sources\/(http|dispatcher)\.ts$/, 'all requests go through one client'],
   [/^protobufjs\b/, /^input\/otlp\/protobuf\.ts$/, 'protobuf is decoded in one place'],
   [/^node:http2?$/, /^input\/recording\/receiver\//, 'only a recording listens'],
