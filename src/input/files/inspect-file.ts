@@ -30,7 +30,7 @@ const CONTROL_SHARE_OF_TEXT = 0.05;
 const ZSTD_HEAD_BYTES = 132 * 1024;
 const BINARY: Classification = { refused: 'binary, not text' };
 const UNMARKED_UTF16: Classification = {
-  refused: 'not read, it has UTF-16 but does not start with a byte order mark: convert it to UTF-8 (iconv)',
+  refused: 'not read, it has UTF-16 but does not start with a byte order mark: save all of it as UTF-8',
   shouldWarn: true,
 };
 /** Zip files that hold a program or a document, not logs. */

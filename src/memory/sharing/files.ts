@@ -51,9 +51,7 @@ export function readSharedFile(path: string): string {
   const stats = lstatSync(path);
   if (!stats.isFile()) throw new Error('it is not a regular file');
   checkSize(stats.size);
-  return readFileSync(path, 'utf8')
-    .replace(/^\uFEFF/, '')
-    .replaceAll('\r\n', '\n');
+  return new TextDecoder().decode(readFileSync(path)).replaceAll('\r\n', '\n');
 }
 
 function checkSize(bytes: number): void {

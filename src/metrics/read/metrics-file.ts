@@ -93,6 +93,8 @@ export class MetricsFile {
       MAX_LINE_BYTES,
     );
     if (await this.readChunks((chunk) => splitter.push(chunk))) splitter.end();
+    if (splitter.decoder.has('invalid'))
+      this.warn('is not valid UTF-8, so some characters show as \ufffd; save or convert it as UTF-8');
   }
 
   /** Reads lines ahead of the real pass, without progress or warnings. Returns whether it saw all of them. */
