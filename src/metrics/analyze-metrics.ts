@@ -46,8 +46,6 @@ interface Analysis extends FullAnswer {
   readonly table: readonly Difference[];
 }
 
-/** The accepted chance that healthy noise raises an anomaly in any series of a call. */
-const FALSE_ALARM_RATE = 0.01;
 /** The share of the time budget by which reading must end. */
 const READING_SHARE = 0.8;
 /** However late reading ends, the analysis gets this long. */
@@ -134,7 +132,6 @@ export async function analyzeSeries(
   const looksForChanges = scaleBy === undefined || sinceMs !== undefined || baseline !== undefined;
   const references = matchBaseline(signals, baseline?.series ?? []);
   const dataEnds = lastTimes(metrics);
-  const alpha = FALSE_ALARM_RATE / signals.length;
   const subjects: Subject[] = [];
   const changes: Anomaly[] = [];
   const interruptions: Anomaly[] = [];
@@ -144,10 +141,12 @@ export async function analyzeSeries(
     const subject = toSubject(signal, time, references.get(signal));
     subjects.push(subject);
     if (!looksForChanges || isOfSdk(signal.series)) continue;
-    const change = findLevelChange(subject, alpha);
+    const change = findLevelChange(subject, signals.length);
     // A search of the whole series always finds something that is nearly significant.
     if (change && (change.isSignificant || subject.baseline)) changes.push(change);
-    interruptions.push(...findInterruptions(signal, time, dataEnds.get(signal.series.file) ?? 0, alpha));
+    interruptions.push(
+      ...findInterruptions(signal, time, dataEnds.get(signal.series.file) ?? 0, signals.length),
+    );
   }
   const tested = subjects.filter(({ signal }) => !isOfSdk(signal.series));
   if (baseline !== undefined || sinceMs !== undefined)
@@ -157,13 +156,13 @@ export async function analyzeSeries(
   const rows = anomalyRows(found, signals);
   const focus = focusOf(signals, sinceMs);
   // A change in the harmless direction is often the recovery from an earlier fault.
-  const importance = memoize((one: Anomaly): number => {
-    const row = rows.get(one);
-    return (row ? row.harm * timeliness(row, focus) : 0) + one.score / 10;
+  const importance = memoize((anomaly: Anomaly): number => {
+    const row = rows.get(anomaly);
+    return (row ? row.harm * timeliness(row, focus) : 0) + anomaly.score / 10;
   });
   found.sort((a, b) => importance(b) - importance(a));
-  const anomalies = found.flatMap((one) =>
-    one.isSignificant ? { ...one, values: shapeOf(one, request), row: rows.get(one) } : [],
+  const anomalies = found.flatMap((anomaly) =>
+    anomaly.isSignificant ? { ...anomaly, values: shapeOf(anomaly, request), row: rows.get(anomaly) } : [],
   );
   const outliers = looksForChanges ? findOutliers(tested) : [];
   const table =
@@ -238,7 +237,7 @@ const ALERT_STEPS = 3;
 const MAX_SUSPECTS = 5;
 
 function focusOf(signals: readonly Signal[], sinceMs: number | undefined): Focus {
-  const { times = new Float64Array() } = maxBy(signals, (one) => one.times.at(-1) ?? -Infinity) ?? {};
+  const { times = new Float64Array() } = maxBy(signals, (signal) => signal.times.at(-1) ?? -Infinity) ?? {};
   const episode =
     sinceMs === undefined
       ? undefined
@@ -328,7 +327,7 @@ function checkWindow(
 }
 
 function describeThinning(series: readonly Series[]): string[] {
-  const thinned = series.filter((one) => one.thinned !== undefined).length;
+  const thinned = series.filter((candidate) => candidate.thinned !== undefined).length;
   if (thinned === 0) return [];
   return [
     `${counted(thinned, 'long series was', 'long series were')} sampled to bound memory. Percentiles, means and times are estimates; the highest and lowest values were kept. Select fewer with "series" to keep more points.`,

@@ -27,8 +27,8 @@ function findCallees(caller: Signal, signals: readonly Signal[]): { signal: Sign
     const mine = own.get(signal.series.metric);
     if (mine === undefined) return [];
     const times = [...mine.times.subarray(-POINTS.max)];
-    const changesOf = (one: Signal): number[] =>
-      times.slice(1).map((time, i) => valueAt(one, time) - valueAt(one, times[i] ?? 0));
+    const changesOf = (measured: Signal): number[] =>
+      times.slice(1).map((time, i) => valueAt(measured, time) - valueAt(measured, times[i] ?? 0));
     return [sampleCorrelation(changesOf(mine), changesOf(signal))].filter((r) => r < R.max);
   };
   return [...services.values()].flatMap((all) => {

@@ -38,15 +38,15 @@ export function findCorrelations(anomalies: readonly Anomaly[]): CorrelationRow[
   });
 }
 
-function correlate(one: Anomaly, other: Anomaly): CorrelationRow | undefined {
-  const [a, b] = [one.signal, other.signal];
+function correlate(anomaly: Anomaly, other: Anomaly): CorrelationRow | undefined {
+  const [a, b] = [anomaly.signal, other.signal];
   const { clock, file } = a.series;
   if (clock !== b.series.clock || (clock === 'rows' && file !== b.series.file)) return undefined;
   // Any two trends correlate. Their changes from point to point do only if something links them.
-  const isDifferenced = one.change === 'trend' || other.change === 'trend';
+  const isDifferenced = anomaly.change === 'trend' || other.change === 'trend';
   const interval = Math.max(usualInterval(a.times), usualInterval(b.times));
-  if (!isDifferenced && Math.abs(one.start - other.start) > MAX_LAG_STEPS * interval) return undefined;
-  const center = isDifferenced ? Math.max(one.start, other.start) : Math.min(one.start, other.start);
+  if (!isDifferenced && Math.abs(anomaly.start - other.start) > MAX_LAG_STEPS * interval) return undefined;
+  const center = isDifferenced ? Math.max(anomaly.start, other.start) : Math.min(anomaly.start, other.start);
   const from = Math.max(a.times[0] ?? 0, b.times[0] ?? 0, center - REACH * interval);
   const to = Math.min(a.times.at(-1) ?? 0, b.times.at(-1) ?? 0, from + 2 * REACH * interval);
   const count = Math.floor((to - from) / interval) + 1;
@@ -63,7 +63,7 @@ function correlate(one: Anomaly, other: Anomaly): CorrelationRow | undefined {
   const best = maxBy(fits, ({ r }) => Math.abs(r));
   if (best === undefined || Math.abs(best.r) < MIN_R) return undefined;
   // A link that drives both trends moves the fluctuations the same way.
-  if (isDifferenced && best.r * directionOf(one) * directionOf(other) < 0) return undefined;
+  if (isDifferenced && best.r * directionOf(anomaly) * directionOf(other) < 0) return undefined;
   // Fisher's z, against the best of this many lags arising by chance.
   const score = Math.atanh(Math.min(1, Math.abs(best.r))) * Math.sqrt(x.length - Math.abs(best.lag) - 3);
   if (!(score > (isDifferenced ? 4 : 3))) return undefined;

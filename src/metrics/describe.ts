@@ -116,7 +116,10 @@ const SCALES: Readonly<Record<string, readonly string[]>> = {
 function formatQuantity(value: number, unit = ''): string {
   const { base = '', factor = 1 } = knownUnit(unit) ?? {};
   const scales = (SCALES[base] ?? []).flatMap((name) => knownUnit(name) ?? []);
-  const scale = scales.find((one) => Math.abs(value) * factor >= one.factor) ?? { name: unit, factor };
+  const scale = scales.find((candidate) => Math.abs(value) * factor >= candidate.factor) ?? {
+    name: unit,
+    factor,
+  };
   const amount = (value * factor) / scale.factor;
   // A success rate differs in its fourth digit.
   const digits =

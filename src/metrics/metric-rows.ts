@@ -23,7 +23,7 @@ import { serviceOf } from './series.ts';
 import type { Signal } from './signal.ts';
 import { extremesOf, usualInterval } from './signal.ts';
 
-type Reading = Pick<Difference, 'measure' | 'harm' | 'scope' | 'times'>;
+type Impact = Pick<Difference, 'measure' | 'harm' | 'scope' | 'times'>;
 
 /** What a row keeps of its harm. They are chosen, not fitted. */
 const KEPT = { insignificant: 0.5, old: 0.5, onePoint: 0.3, ofMachine: 0.3 };
@@ -76,7 +76,7 @@ export function outlierRow(outlier: Outlier): Difference | [] {
   const isWorse = role === 'success' ? level < peerLevel : level > peerLevel;
   const isHarm = isWorse && (role === 'latency' || role === 'errors' || role === 'success');
   const why = `${nameOf(series)} has ${describeOutlier(outlier)}`;
-  const reading: Reading = isHarm
+  const reading: Impact = isHarm
     ? { measure: role === 'latency' ? 'time' : 'errors', harm: 0.4, scope: 'own' }
     : { measure: 'resource', harm: isWorse ? 0.4 : 0.2, scope: 'circumstance' };
   return { ...placeOf(series), ...reading, period: undefined, why };
@@ -127,7 +127,7 @@ function reaches(anomalies: readonly Anomaly[], signals: readonly Signal[]): (an
 function readGap(
   { signal, score, start, end, sharedWith = [] }: Anomaly,
   ofService: readonly Signal[],
-): Reading | undefined {
+): Impact | undefined {
   const { node, metric } = signal.series;
   const own = ofService.filter(({ series }) => series.node === node);
   const isReplaced =
@@ -140,7 +140,7 @@ function readGap(
   return isSilent && !isReplaced ? { measure: 'uptime', harm: score, scope: 'own' } : undefined;
 }
 
-function read(anomaly: Anomaly, reach: number): Reading | undefined {
+function read(anomaly: Anomaly, reach: number): Impact | undefined {
   const { signal, change, score, before, during = before } = anomaly;
   const { role, series, meaning } = signal;
   if (meaning === 'restarts') return { measure: 'uptime', harm: score, scope: 'own' };
@@ -180,9 +180,9 @@ function readResource(
   growth: number,
   full: number | undefined,
   factor: number | undefined,
-): Reading | undefined {
+): Impact | undefined {
   const kind = resourceOf(series.metric);
-  const short = (harm: number): Reading => ({ measure: 'saturation', harm, scope: 'circumstance' });
+  const short = (harm: number): Impact => ({ measure: 'saturation', harm, scope: 'circumstance' });
   if (kind === 'throttling') return during >= MIN_THROTTLED ? short(Math.min(1, during) * growth) : undefined;
   if (kind === 'waiting' || kind === 'pauses') {
     const isFelt = factor === undefined ? kind === 'waiting' && during > 1 : during * factor >= MIN_PAUSE_MS;

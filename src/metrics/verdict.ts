@@ -6,7 +6,7 @@ import { describeWithTime, formatTime, shortName } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 import { describeOutlier, type Outlier } from './groups.ts';
 
-export interface Findings extends Pick<MetricsAnswer, 'thresholds' | 'scaling' | 'suspects'> {
+export interface VerdictFacts extends Pick<MetricsAnswer, 'thresholds' | 'scaling' | 'suspects'> {
   /** The most important first. */
   readonly anomalies: readonly Anomaly[];
   /** The change with the most weight, even if noise could explain it. */
@@ -26,7 +26,7 @@ const WEAK_EVIDENCE = 'Metrics alone are weak evidence';
 /** A change that noise could explain is mentioned from this score on, which takes a severalfold move. */
 const WORTH_MENTIONING = 0.55;
 
-export function writeVerdict(findings: Findings): string {
+export function writeVerdict(findings: VerdictFacts): string {
   const { partial, thresholds, scaling } = findings;
   const sentences = [
     partial && `Partial result: ${partial}.`,
@@ -67,7 +67,7 @@ function describeChanges({
   tooShort,
   ofSdk,
   partial,
-}: Findings): string {
+}: VerdictFacts): string {
   const [[first], [outlier], [suspect]] = [anomalies, outliers, suspects];
   const weak = (when: string): string =>
     `${WEAK_EVIDENCE} of a cause: confirm it with logs or traces${when}.`;

@@ -24,7 +24,7 @@ import {
   MIN_BAD,
   ownTimeTests,
   type Problem,
-  type Series,
+  type RequestSeries,
   segmentSeries,
   type Test,
   type Usual,
@@ -70,7 +70,7 @@ export interface BadRequests {
 }
 
 /** A period of a series that passed the test. */
-interface Hit extends Series {
+interface Hit extends RequestSeries {
   readonly startMs: number;
   readonly endMs: number;
   readonly score: number;
@@ -121,10 +121,10 @@ export function findBadRequests(
       else found.push({ hit: untold, change, twins: [] });
       for (const origin of change.origins) told.add(origin);
     }
-    for (const one of found.filter(({ twins }) => twins.length > 0)) {
-      one.hit = join(one.hit, one.twins.splice(0));
-      one.change = describe(one.hit) ?? one.change;
-      for (const origin of one.change.origins) told.add(origin);
+    for (const candidate of found.filter(({ twins }) => twins.length > 0)) {
+      candidate.hit = join(candidate.hit, candidate.twins.splice(0));
+      candidate.change = describe(candidate.hit) ?? candidate.change;
+      for (const origin of candidate.change.origins) told.add(origin);
     }
   };
   for (const testsOf of [errorTests, ownTimeTests, callTests, waitingTests, amountTests])
@@ -174,7 +174,7 @@ function narrow(hit: Hit, told: ReadonlySet<Request>): Test {
     const exposure = sumBy(tested, (request) => weightIn(hit, request)) / sumBy(tested, weightOf);
     const members = new Set(tested);
     const failed = all.filter(
-      (one) => one.outcome === test.problem && one.error !== undefined && !told.has(one),
+      (request) => request.outcome === test.problem && request.error !== undefined && !told.has(request),
     );
     for (const own of groupBy(failed, kindOf).values()) {
       const counted = own.filter((request) => members.has(request));
@@ -196,8 +196,8 @@ function narrow(hit: Hit, told: ReadonlySet<Request>): Test {
 }
 
 function areAlike(a: Request | undefined, b: Request | undefined): boolean {
-  const [ours = [], theirs = []] = [a, b].map((one) =>
-    distinct(one?.error?.toLowerCase().match(/\p{L}{3,30}/gu) ?? []),
+  const [ours = [], theirs = []] = [a, b].map((request) =>
+    distinct(request?.error?.toLowerCase().match(/\p{L}{3,30}/gu) ?? []),
   );
   const shared = ours.filter((word) => theirs.includes(word)).length;
   return a?.status === b?.status && shared > 0 && shared >= SAME_WORDS * Math.min(ours.length, theirs.length);
@@ -278,7 +278,8 @@ function describe(hit: Hit): BadRequests | undefined {
   const items = all.filter((request) => isIn(hit, request));
   const shares = sharesOf(all, hit).during;
   // The good examples of the period share the good requests that were counted in it.
-  const scale = (shares.all - shares.bad) / sumBy(items, (one) => (bad.has(one) ? 0 : weightOf(one)));
+  const scale =
+    (shares.all - shares.bad) / sumBy(items, (request) => (bad.has(request) ? 0 : weightOf(request)));
   const { selectors, selects, recount } = splitByAttributes({
     items,
     weigh: (request, names) => (bad.has(request) ? weightOf(request) : weightAmong(request, names) * scale),
@@ -377,9 +378,9 @@ function isSameFault(a: BadRequests, b: BadRequests, test: Test): boolean {
   const sharedMs = Math.min(a.endMs, b.endMs) - Math.max(a.startMs, b.startMs);
   const lengths = [a, b].map(({ startMs, endMs }) => endMs - startMs);
   if (ours.service !== theirs.service || a.amount?.name !== b.amount?.name) return false;
-  const [one, other] = [mainError(a.origins), mainError(b.origins)];
-  const isReworded = test.isMixed && ours === theirs && one.status === other.status;
-  if (isRefusal(a.problem) && !areAlike(one, other) && !isReworded) return false;
+  const [error, other] = [mainError(a.origins), mainError(b.origins)];
+  const isReworded = test.isMixed && ours === theirs && error.status === other.status;
+  if (isRefusal(a.problem) && !areAlike(error, other) && !isReworded) return false;
   if (a.amount && ours !== theirs) return false;
   // The requests that an operation serves and those that wait for it cannot be counted together.
   if ((a.all[0]?.operation.service === ours.service) !== (b.all[0]?.operation.service === ours.service))
@@ -391,7 +392,7 @@ function isSameFault(a: BadRequests, b: BadRequests, test: Test): boolean {
     ),
   );
   // A slow call and slow work of the service itself are one fault only if the same requests have both.
-  const isUnselected = (first.length === 0 || second.length === 0) && one.callee === other.callee;
+  const isUnselected = (first.length === 0 || second.length === 0) && error.callee === other.callee;
   const isSameSegment = isUnselected || first.some((pair) => second.includes(pair));
   return (
     isSameSegment && 2 * sharedMs >= Math.min(...lengths) && MIN_FACTOR * sharedMs >= Math.max(...lengths)

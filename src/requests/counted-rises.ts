@@ -3,7 +3,7 @@
 import { sumBy } from '../common/counting.ts';
 import { findShareRises, findShifts } from '../common/statistics/change-test.ts';
 import type { Request } from './request.ts';
-import { itemsAt, type Series } from './series.ts';
+import { itemsAt, type RequestSeries } from './series.ts';
 import { binsOf, countOf, hasExamples, unitOf, weightOf } from './weights.ts';
 
 const BINS = 240;
@@ -11,7 +11,7 @@ const BINS = 240;
 const MAX_TESTED = { share: 0.1, least: 30 };
 
 /** A share is as uncertain as the less certain of its two counts. `sampledRises` allows for the second. */
-export function unitOfShare(bad: readonly Request[], { tested, all }: Series): number {
+export function unitOfShare(bad: readonly Request[], { tested, all }: RequestSeries): number {
   return Math.max(unitOf(bad, all), hasExamples(tested) ? unitOf(tested, all) : 1);
 }
 
@@ -20,12 +20,12 @@ export function unitOfShare(bad: readonly Request[], { tested, all }: Series): n
  * requests. As in a case-control study, their ratio is then constant if it is constant among all requests.
  */
 export function sampledRises(
-  { tested }: Series,
+  { tested }: RequestSeries,
   events: readonly number[],
   tried: number,
 ): ReturnType<typeof findShareRises> {
   const heaviest = (some: readonly Request[]): number =>
-    some.reduce((most, one) => Math.max(most, weightOf(one)), 1);
+    some.reduce((most, request) => Math.max(most, weightOf(request)), 1);
   const bad = itemsAt(tested, events);
   const unit = heaviest(tested);
   const room = Math.max(MAX_TESTED.least, (MAX_TESTED.share * (countOf(tested) - countOf(bad))) / unit);
@@ -48,7 +48,7 @@ export function sampledRises(
 
 /** `findShareRises` for examples, on an axis of all the requests that they stand for. */
 export function countedRises(
-  series: Series,
+  series: RequestSeries,
   events: readonly number[],
   tried: number,
 ): ReturnType<typeof findShareRises> {

@@ -31,7 +31,7 @@ export class OperationTable {
     { attributes, callee, status }: Pick<Request, 'attributes' | 'callee' | 'status'>,
   ): Operation {
     const get = (...names: string[]): string | undefined =>
-      attributes.find((one) => names.includes(one.name))?.value;
+      attributes.find((attribute) => names.includes(attribute.name))?.value;
     const statement = this.#statements(get('db.query.text', 'db.statement') ?? '');
     const [command = '', detail] = statement.toLowerCase().split(' ', 2);
     // A bare command says no more than the name. A name that the application chose is kept.

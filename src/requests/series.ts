@@ -38,7 +38,7 @@ export interface Test {
   readonly isMixed?: boolean;
 }
 
-export interface Series {
+export interface RequestSeries {
   readonly test: Test;
   /** The requests of an operation or a service, in order. */
   readonly all: readonly Request[];
@@ -48,7 +48,7 @@ export interface Series {
 }
 
 /** A series with the positions of its bad requests in `tested`. */
-export interface MarkedSeries extends Series {
+export interface MarkedSeries extends RequestSeries {
   readonly badAt: readonly number[];
 }
 
@@ -171,7 +171,7 @@ function spenderOf(entry: Request, usual: Usual): Request {
  * if it makes more than twice the usual number, or if its extra calls double its time even at their usual speed.
  */
 export function callTests(requests: readonly Request[], usual: Usual): Test[] {
-  const visits = requests.filter((one) => one.children.length > 0 && isServed(one));
+  const visits = requests.filter((request) => request.children.length > 0 && isServed(request));
   const counts = new Map<Operation, Map<Request, number>>();
   for (const visit of visits)
     for (const { operation, isPoolWait } of stepsIn(visit)) {
@@ -233,17 +233,19 @@ export function amountTests(requests: readonly Request[]): Test[] {
   const consumed = requests.filter(({ queueMs = Number.NaN }) => queueMs >= 0);
   const waitOf = ({ queueMs = 0 }: Request): number => queueMs;
   const wait = { name: 'queue', usual: usualAmong(consumed)(waitOf), of: waitOf };
-  const late = consumed.filter((one) => waitOf(one) > Math.max(MIN_QUEUED_MS, wait.usual) * FACTORS[1]);
+  const late = consumed.filter(
+    (request) => waitOf(request) > Math.max(MIN_QUEUED_MS, wait.usual) * FACTORS[1],
+  );
   const done = requests.filter(({ outcome, status }) => outcome === 'ok' && status <= 200);
   const sizes = (done[0]?.attributes ?? []).filter(({ role }) => role === 'size');
   return [
     { problem: 'queued', amount: wait, originOf: among(late) },
     ...sizes.flatMap(({ name }): Test | [] => {
       const of = ({ attributes }: Request): number =>
-        Number(attributes.find((one) => one.name === name)?.value);
-      const sized = done.filter((one) => of(one) >= 0);
+        Number(attributes.find((attribute) => attribute.name === name)?.value);
+      const sized = done.filter((request) => of(request) >= 0);
       const amount = { name, usual: usualAmong(sized, Math.max)(of), of };
-      const empty = sized.filter((one) => of(one) <= amount.usual * COLLAPSED);
+      const empty = sized.filter((request) => of(request) <= amount.usual * COLLAPSED);
       return amount.usual > 0 ? { problem: 'empty', amount, originOf: among(empty) } : [];
     }),
   ];

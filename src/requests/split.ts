@@ -53,7 +53,7 @@ export interface SplitInput<Item> {
   readValue(item: Item, name: string): string | undefined;
 }
 
-interface Row {
+interface JudgedItem {
   readonly view: AttributeView;
   readonly isBad: boolean;
 }
@@ -98,7 +98,7 @@ export function splitByAttributes<Item>({
 }: SplitInput<Item>): Split<Item> {
   const bad = items.filter(isBad);
   const good = items.filter((item) => !isBad(item));
-  const rowsOf = (some: readonly Item[], isBad: boolean): Row[] =>
+  const rowsOf = (some: readonly Item[], isBad: boolean): JudgedItem[] =>
     evenSample(some, MAX_SAMPLED).map((item) => ({ view: attributesOf(item), isBad }));
   let rows = [...rowsOf(bad, true), ...rowsOf(good, false)];
   let inside = items;
@@ -166,7 +166,10 @@ export function splitByAttributes<Item>({
   };
 }
 
-function only({ name, role, value }: Attribute, rows: readonly Row[]): Omit<Selector, 'inside' | 'outside'> {
+function only(
+  { name, role, value }: Attribute,
+  rows: readonly JudgedItem[],
+): Omit<Selector, 'inside' | 'outside'> {
   return {
     name,
     role,
@@ -198,7 +201,7 @@ export function matches(
   return range ? Number(value) >= range.from && Number(value) <= range.to : values.includes(value);
 }
 
-function bestChoice(rows: readonly Row[], passed: ReadonlySet<string>): Choice | undefined {
+function bestChoice(rows: readonly JudgedItem[], passed: ReadonlySet<string>): Choice | undefined {
   const byName = new Map<string, { role: AttributeRole; tallies: Map<string, Tally> }>();
   for (const { view, isBad } of rows)
     for (const [name, { value, role }] of view) {

@@ -57,7 +57,7 @@ export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean 
     faults,
     rollouts: findRollouts(requests),
     laggards: findLaggards(
-      requests.filter((one) => !told.has(one) && !one.trace.isBaseline),
+      requests.filter((request) => !told.has(request) && !request.trace.isBaseline),
       usual,
     ),
   };
@@ -84,7 +84,7 @@ function cutOff(requests: readonly Request[], { endMs }: Period): Set<Trace> {
 function findLaggards(requests: readonly Request[], usual: Usual): Laggards[] {
   const isSlow = ({ ownMs, operation }: Request): boolean =>
     ownMs > slowFrom(usual(operation).ownMs, FACTORS[1]);
-  const served = requests.filter((one) => isServed(one) && one.outcome !== 'failed');
+  const served = requests.filter((request) => isServed(request) && request.outcome !== 'failed');
   return [...groupBy(served, ({ operation }) => operation.service).values()].flatMap((items) => {
     const { selectors, selects } = splitByAttributes({
       items: items.filter(isSlow).length >= MIN_LAGGING ? items : [],
@@ -92,7 +92,7 @@ function findLaggards(requests: readonly Request[], usual: Usual): Laggards[] {
       weigh: weightOf,
       isBad: isSlow,
       attributesOf: ({ resource, attributes }) =>
-        new Map([...resource, ...attributes].map((one) => [one.name, one])),
+        new Map([...resource, ...attributes].map((attribute) => [attribute.name, attribute])),
       readValue: valueInContext,
     });
     const selector = selectors.at(-1);
@@ -102,7 +102,7 @@ function findLaggards(requests: readonly Request[], usual: Usual): Laggards[] {
       selectors.length === 1 &&
       (2 * selector.inside.bad >= selector.inside.all || selector.outside.bad === 0);
     return isLagging
-      ? { slow: items.filter((one) => isSlow(one) && selects(one)).sort(inOrder), selector }
+      ? { slow: items.filter((request) => isSlow(request) && selects(request)).sort(inOrder), selector }
       : [];
   });
 }

@@ -116,7 +116,7 @@ function discountFollowers(rows: readonly Weighed[]): void {
       other.weight >= KEPT.follower * weight && beginsLater(row, other.row);
     return row.scope === 'inclusive' && others.some(follows) ? KEPT.follower : 1;
   });
-  for (const [i, one] of rows.entries()) one.weight *= kept[i] ?? 1;
+  for (const [i, weighed] of rows.entries()) weighed.weight *= kept[i] ?? 1;
 }
 
 /** Moves the weight of each inclusive row to the deepest row that explains it. Returns the rows that explain one. */
@@ -164,10 +164,10 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
         .filter(({ share }) => share > 0),
     ]),
   );
-  const explained = (one: Weighed): number =>
-    Math.max(0, ...(causes.get(one) ?? []).map(({ share }) => share));
-  const before = new Map(rows.map((one) => [one, one.weight]));
-  for (const one of rows) one.weight *= 1 - (1 - KEPT.explained) * explained(one);
+  const explained = (weighed: Weighed): number =>
+    Math.max(0, ...(causes.get(weighed) ?? []).map(({ share }) => share));
+  const before = new Map(rows.map((weighed) => [weighed, weighed.weight]));
+  for (const weighed of rows) weighed.weight *= 1 - (1 - KEPT.explained) * explained(weighed);
   const explainers = new Set<Weighed>();
   for (const [effect, own] of causes) {
     const best = maxBy(own, ({ cause, share }) => share * (1 - explained(cause)) * (before.get(cause) ?? 0));
@@ -197,18 +197,19 @@ function explainedShare(cause: Difference, effect: Difference): number {
 
 /** A circumstance counts in full if it explains a row, or if its component does harm at the same time. */
 function weighCircumstances(rows: readonly Weighed[], explainers: ReadonlySet<Weighed>): void {
-  for (const one of rows) {
-    const { scope, measure, component, service } = one.row;
-    if (scope !== 'circumstance' || explainers.has(one)) continue;
+  for (const weighed of rows) {
+    const { scope, measure, component, service } = weighed.row;
+    if (scope !== 'circumstance' || explainers.has(weighed)) continue;
     const isBeside = (other: Weighed): boolean =>
       (other.row.scope !== 'circumstance' || explainers.has(other)) &&
       (other.row.component === component ||
-        (other.row.component === service && (measure !== 'replica' || isJustBefore(one.row, other.row)))) &&
-      areConcurrent(other.row, one.row);
+        (other.row.component === service &&
+          (measure !== 'replica' || isJustBefore(weighed.row, other.row)))) &&
+      areConcurrent(other.row, weighed.row);
     const harm = Math.max(0, ...rows.filter(isBeside).map(({ row }) => row.harm));
     // Any busy service uses more of something, so that weighs no more than the harm beside it.
-    const beside = measure === 'traffic' ? 0 : harm / (measure === 'resource' ? one.weight : ALARMING);
-    one.weight *= Math.max(ALONE[measure] ?? 0, Math.min(1, beside));
+    const beside = measure === 'traffic' ? 0 : harm / (measure === 'resource' ? weighed.weight : ALARMING);
+    weighed.weight *= Math.max(ALONE[measure] ?? 0, Math.min(1, beside));
   }
 }
 
@@ -230,7 +231,10 @@ function suspectOf(rows: readonly Weighed[]): Suspect | [] {
   const measures = firstOfEach(rows, ({ row }) => row.fault ?? row.measure);
   const doubt = measures.reduce((product, { weight }, i) => product * (1 - weight * 0.5 ** i), 1);
   const comparable = rows
-    .filter((one) => one === first || (2 * one.weight >= first.weight && one.row.measure !== 'resource'))
+    .filter(
+      (weighed) =>
+        weighed === first || (2 * weighed.weight >= first.weight && weighed.row.measure !== 'resource'),
+    )
     .map(({ row }) => row.component);
   const stated = rows.find(({ row }) => row.measure === 'state');
   const reasons = distinct(measures, others)
@@ -261,7 +265,7 @@ function withSharedHost(suspects: readonly Suspect[], topology: Topology, { endM
   const { startMs = 0, endMs: lastMs = endMs } = first?.reasons[0].period ?? {};
   const isTimely = ({ reasons: [{ period }] }: Suspect): boolean =>
     (period?.startMs ?? 0) <= startMs + Math.max(SLACK_MS, (lastMs - startMs) / 3);
-  const hosted = abnormal.filter((one) => hostOf(one) === host && isTimely(one));
+  const hosted = abnormal.filter((suspect) => hostOf(suspect) === host && isTimely(suspect));
   if (!first || !host || hosted.length < 2 || hosted.length < 0.75 * abnormal.length) return [...suspects];
   const own = suspects.find(({ component }) => component === host);
   if (topology.shareOn(host) ** (hosted.length - 1) > HOST_CHANCE[own ? 'abnormal' : 'alone'])
@@ -279,5 +283,5 @@ function withSharedHost(suspects: readonly Suspect[], topology: Topology, { endM
     ],
     suffering: distinct(names, ...hosted.map(({ suffering }) => suffering)),
   };
-  return [shared, ...suspects.filter((one) => one !== own)];
+  return [shared, ...suspects.filter((suspect) => suspect !== own)];
 }

@@ -7,7 +7,7 @@ import { groupBy } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
 import type { Period } from '../common/interval.ts';
 import type { Cell } from '../common/statistics/change-test.ts';
-import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
+import { median, weightedMedian } from '../common/statistics/quantile.ts';
 import { entryOf, type Request } from './request.ts';
 
 export function weightOf({ standsFor, weight = 1 }: Request): number {
@@ -54,36 +54,22 @@ export function weightIn(
  */
 export function unitOf(picked: readonly Request[], all?: readonly Request[]): number {
   if (!hasExamples(picked))
-    return isSampled(picked) ? sumBy(picked, (one) => weightOf(one) ** 2) / sumBy(picked, weightOf) : 1;
+    return isSampled(picked)
+      ? sumBy(picked, (request) => weightOf(request) ** 2) / sumBy(picked, weightOf)
+      : 1;
   const members = new Set(picked);
-  const mixed = new Set(all?.flatMap((one) => (members.has(one) ? [] : one.standsFor?.kind)));
-  const variance = sumBy(picked, (one) => weightOf(one) ** (all && !mixed.has(one.standsFor?.kind) ? 1 : 2));
+  const mixed = new Set(all?.flatMap((request) => (members.has(request) ? [] : request.standsFor?.kind)));
+  const variance = sumBy(
+    picked,
+    (request) => weightOf(request) ** (all && !mixed.has(request.standsFor?.kind) ? 1 : 2),
+  );
   return variance / sumBy(picked, weightOf);
 }
 
-/** The quantiles of a value, by nearest rank. They are NaN without requests. */
-function quantilesOf(
-  requests: readonly Request[],
-  read: (request: Request) => number,
-  weigh = weightOf,
-): (share: number) => number {
-  if (!hasExamples(requests) && requests.every(({ weight }) => weight === requests[0]?.weight)) {
-    const values = sortedCopy(requests.map(read));
-    return (share) => quantileOfSorted(values, share);
-  }
-  const sorted = requests.toSorted((a, b) => read(a) - read(b));
-  return (share) => {
-    let left = share * sumBy(sorted, weigh);
-    const found = sorted.find((request) => {
-      left -= weigh(request);
-      return left <= 0;
-    });
-    return found ? read(found) : Number.NaN;
-  };
-}
-
+/** The median of a value. NaN without requests. */
 export function medianOf(requests: readonly Request[], read: (request: Request) => number): number {
-  return quantilesOf(requests, read)(0.5);
+  const isEven = !hasExamples(requests) && requests.every(({ weight }) => weight === requests[0]?.weight);
+  return isEven ? median(requests.map(read)) : weightedMedian(requests, read, weightOf);
 }
 
 /** The groups of some requests, the largest first. */

@@ -15,7 +15,7 @@ function detect(name, values, baseline, since) {
     { sinceMs: since && timeOf(since) },
     baseline && signalOf(baseline),
   );
-  const run = () => findLevelChange(subject, 0.01);
+  const run = () => findLevelChange(subject, 1);
   return runInNewContext('run()', { run }, { timeout: WATCHDOG_MS });
 }
 

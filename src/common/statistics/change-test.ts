@@ -1,5 +1,5 @@
 /**
- * The one test for a change. It finds the interval in which events are most or least frequent against the rest (a scan
+ * The one test for a change of rate. It finds the interval in which events are most or least frequent against the rest (a scan
  * statistic; Kulldorff 1997), accepts it above a limit that grows with what was tried, removes it, and looks again.
  */
 import { sumBy } from '../counting.ts';
@@ -27,7 +27,7 @@ export interface EventSeries {
 }
 
 /** An interval that passed the test. It holds the cells from `first` up to, not including, `end`. */
-export interface Shift extends Cell {
+export interface RateShift extends Cell {
   readonly first: number;
   readonly end: number;
   /** The count that the rate outside all shifts predicts. */
@@ -72,14 +72,14 @@ function term(count: number, expected: number): number {
  * The intervals in which a series rises or falls, in order. Shifts that repeat with a period are normal.
  * @param tried the number of series that are tested in the same way
  */
-export function findShifts(series: EventSeries, direction: 'rise' | 'fall', tried: number): Shift[] {
+export function findShifts(series: EventSeries, direction: 'rise' | 'fall', tried: number): RateShift[] {
   const { cells, length } = series;
   if (cells.length === 0 || !(length > 0)) return [];
   const limit = limitFor(tried, cells.length);
   const isTimer = direction === 'fall' && isOnTimer(series);
   const burst = burstSize(series);
   const least = burst * (isTimer ? TIMER_DISPERSION : 1);
-  const found: Shift[] = [];
+  const found: RateShift[] = [];
   while (found.length < MAX_SHIFTS) {
     const best = bestInterval(series, direction, found, burst);
     if (best === undefined || best.score / least < limit) break;
@@ -93,8 +93,7 @@ export function findShifts(series: EventSeries, direction: 'rise' | 'fall', trie
   const spread = Math.max(least, dispersion(rest));
   const rate = rateOf(rest);
   const largest = Math.max(0, ...rest.cells.map(({ from, to, count }) => count - rate * (to - from)));
-  const isHabit = found.length === MAX_SHIFTS || isCycle(found, length);
-  const habitual = isHabit ? MIN_FACTOR * median(found.map(({ score }) => score / spread)) : 0;
+  const habitual = isHabit(found, length) ? MIN_FACTOR * median(found.map(({ score }) => score / spread)) : 0;
   return sudden
     .map((shift) => ({ ...shift, expected: rate * (shift.to - shift.from), score: shift.score / spread }))
     .filter((shift) => {
@@ -158,13 +157,13 @@ function binned(cells: readonly Cell[], length: number): number[] {
   return Array.from({ length: size }, (_, i) => countBetween(cells, edge(i), edge(i + 1)));
 }
 
-function medianRateBefore(cells: readonly Cell[], { first, from }: Shift): number {
+function medianRateBefore(cells: readonly Cell[], { first, from }: RateShift): number {
   const bins = binned(cells.slice(0, first), from);
   return (median(bins) * bins.length) / from;
 }
 
 /** Whether a shift is long and moderate and has no steps at its ends, as traffic has in the course of a day. */
-function isSwell({ cells, length }: EventSeries, { from, to, count }: Shift, rate: number): boolean {
+function isSwell({ cells, length }: EventSeries, { from, to, count }: RateShift, rate: number): boolean {
   const expected = rate * (to - from);
   if (to - from < length * SWELL.share || Math.max(count / expected, expected / count) > SWELL.factor)
     return false;
@@ -180,22 +179,22 @@ function isSwell({ cells, length }: EventSeries, { from, to, count }: Shift, rat
 function bestInterval(
   { cells, length, moment }: EventSeries,
   direction: 'rise' | 'fall',
-  taken: readonly Shift[],
+  taken: readonly RateShift[],
   burst: number,
-): Shift | undefined {
+): RateShift | undefined {
   const isRise = direction === 'rise';
   const total = countOf(cells) - countOf(taken);
   const room = length - sumBy(taken, ({ from, to }) => to - from);
   // A rise reaches from one event to another, and a fall from the event before it to the one after it.
   const starts = isRise ? cells.map(({ from }) => from) : [0, ...cells.map(({ to }) => to)];
   const ends = isRise ? [0, ...cells.map(({ to }) => to)] : [...cells.map(({ from }) => from), length];
-  let best: Shift | undefined;
+  let best: RateShift | undefined;
   // Nothing can fall before it has begun.
   for (let first = isRise ? 0 : 1; first < starts.length; first++) {
     const from = starts[first] ?? 0;
     let lastEnd = cells.length;
-    for (const one of taken)
-      if (one.end + Number(!isRise) > first) lastEnd = Math.min(lastEnd, one.first - Number(!isRise));
+    for (const shift of taken)
+      if (shift.end + Number(!isRise) > first) lastEnd = Math.min(lastEnd, shift.first - Number(!isRise));
     for (let end = first, count = 0; end <= lastEnd; count += cells[end++]?.count ?? 0) {
       // The rate of most events is the usual one, however dense the others are.
       if (!isRise && count > total / 2) break;
@@ -234,7 +233,7 @@ function burstSize({ cells, length, moment, isClumped }: EventSeries): number {
 }
 
 /** A series with some intervals cut out of its axis. */
-function without({ cells, length }: EventSeries, shifts: readonly Shift[]): EventSeries {
+function without({ cells, length }: EventSeries, shifts: readonly RateShift[]): EventSeries {
   const cutBefore = (i: number): number => sumBy(shifts, ({ end, from, to }) => (end <= i ? to - from : 0));
   return {
     length: length - cutBefore(cells.length),
@@ -254,13 +253,13 @@ function dispersion({ cells, length }: EventSeries): number {
   return sumBy(bins, (count) => (count - mean) ** 2) / (bins.length - 1) / mean;
 }
 
-function isNearlyConstant(values: readonly number[]): boolean {
+function isNearlyConstant(values: readonly number[], repeats = PERIOD.repeats): boolean {
   const usual = median(values);
   const near = values.filter((value) => Math.abs(value - usual) <= usual * PERIOD.tolerance);
-  return values.length >= PERIOD.repeats && near.length >= values.length * PERIOD.share;
+  return values.length >= repeats && near.length >= values.length * PERIOD.share;
 }
 
-function stepsOf(cells: readonly Cell[]): number[] {
+function stepsOf(cells: readonly Pick<Cell, 'from'>[]): number[] {
   return cells.slice(1).map(({ from }, i) => from - (cells[i]?.from ?? from));
 }
 
@@ -273,11 +272,19 @@ function isOnTimer({ cells, moment }: EventSeries): boolean {
   return moment !== undefined && hasPeriod(cells) && isNearlyConstant(cells.map(({ count }) => count));
 }
 
-/** Whether intervals begin with a constant period, and none is missing at either end of the axis. */
-function isCycle(intervals: readonly Cell[], length: number): boolean {
+/**
+ * Whether some intervals are the way in which a series behaves: they are many, or they begin with a constant period and
+ * none is missing at either end of the axis.
+ */
+export function isHabit(
+  intervals: readonly Pick<Cell, 'from'>[],
+  length: number,
+  repeats: number = PERIOD.repeats,
+): boolean {
+  if (intervals.length >= MAX_SHIFTS) return true;
   const steps = stepsOf(intervals);
   const edge = Math.max(intervals[0]?.from ?? 0, length - (intervals.at(-1)?.from ?? 0));
-  return isNearlyConstant(steps) && edge <= median(steps) * (1 + PERIOD.tolerance);
+  return isNearlyConstant(steps, repeats) && edge <= median(steps) * (1 + PERIOD.tolerance);
 }
 
 function join(first: Cell, second: Cell): Cell {

@@ -1,21 +1,12 @@
 /** Order statistics of long typed arrays, and the scores that are built on them. */
 
-import { quickselect } from 'simple-statistics';
+import type { IndexRange } from './level-test.ts';
+import { median } from './quantile.ts';
 
 /** The standard deviation of normal data as a multiple of its median absolute deviation. */
 const SIGMA_PER_MAD = 1.4826;
 /** Estimates of spread use an evenly spaced sample of at most this many values. */
 const MAX_SAMPLE = 400;
-
-/** Sorted values without those of a sorted subset, in linear time. */
-export function withoutSorted(sorted: Float64Array, subset: Float64Array): Float64Array {
-  const rest = new Float64Array(sorted.length - subset.length);
-  for (let i = 0, skipped = 0; i < sorted.length; i++) {
-    if (sorted[i] === subset[skipped]) skipped++;
-    else rest[i - skipped] = sorted[i] ?? 0;
-  }
-  return rest;
-}
 
 /** The median absolute deviation from `center`, scaled to estimate a standard deviation. */
 export function robustSpread(values: Float64Array, center: number): number {
@@ -32,27 +23,16 @@ export function stepSpread(values: Float64Array): number {
 function sampledMedian(count: number, valueAt: (index: number) => number): number {
   if (count <= 0) return 0;
   const size = Math.min(count, MAX_SAMPLE);
-  const sample: number[] = [];
-  for (let i = 0; i < size; i++) sample.push(valueAt(Math.floor((i * count) / size)));
-  const middle = size >> 1;
-  quickselect(sample, middle);
-  const upper = sample[middle] ?? 0;
-  let lower = size % 2 === 0 ? -Infinity : upper;
-  for (let i = 0; i < middle; i++) lower = Math.max(lower, sample[i] ?? lower);
-  return lower / 2 + upper / 2;
+  return median(new Float64Array(size).map((_, i) => valueAt(Math.floor((i * count) / size))));
 }
 
 /** The median of each of `count` consecutive blocks of about equal length. Long blocks are sampled. */
 export function blockMedians(values: Float64Array, count: number): Float64Array {
-  return Float64Array.from(blocksOf(values, count), (block) =>
-    sampledMedian(block.length, (i) => block[i] ?? 0),
-  );
-}
-
-/** `count` consecutive views of about equal length. */
-export function blocksOf(values: Float64Array, count: number): Float64Array[] {
   const edge = (block: number): number => Math.floor((block * values.length) / count);
-  return Array.from({ length: count }, (_, block) => values.subarray(edge(block), edge(block + 1)));
+  return new Float64Array(count).map((_, block) => {
+    const from = edge(block);
+    return sampledMedian(edge(block + 1) - from, (i) => values[from + i] ?? 0);
+  });
 }
 
 /**
@@ -63,17 +43,11 @@ export function normalScore(t: number, degrees: number): number {
   return Math.sqrt(Math.max(0, degrees - 0.5) * Math.log1p((t * t) / degrees));
 }
 
-/** The indexes from `from` up to, but not including, `to`. */
-export interface Interval {
-  readonly from: number;
-  readonly to: number;
-}
-
 /**
  * The interval in which values above `limit` most outnumber the others, each of which counts `penalty` against it
  * (Kadane's maximum subarray, the offline form of a CUSUM test). Empty if no value is above the limit.
  */
-export function densestInterval(values: Float64Array, limit: number, penalty: number): Interval {
+export function densestInterval(values: Float64Array, limit: number, penalty: number): IndexRange {
   let [from, to, best, start, sum] = [0, 0, 0, 0, 0];
   for (let i = 0; i < values.length; i++) {
     sum += (values[i] ?? 0) > limit ? 1 : -penalty;

@@ -5,13 +5,13 @@ import { firstOfEach, groupBy, maxBy } from '../../common/collections.ts';
 import { sum } from '../../common/counting.ts';
 import type { Period } from '../../common/interval.ts';
 import { isSecretName } from '../../common/safety/mask-secrets.ts';
-import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
+import { limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
+import { oddInterval, shiftScore } from '../../common/statistics/level-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { type NamedSlot, namedSlots } from '../../table/named-slots.ts';
 import { unbiasedRows } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import { countBefore, mergeRows, periodOf, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
-import { BUCKETS } from './axis.ts';
 import type { Setting } from './behavior.ts';
 
 type LabeledNumber = Pick<NamedSlot, 'position' | 'factor' | 'unit'> & { readonly label: string };
@@ -41,7 +41,6 @@ const MIN_SIDE = 4;
 /** Only the most frequent forms are examined, and the test reads evenly chosen records. The medians are of all. */
 const MAX_FORMS = 2_000;
 const TESTED_RECORDS = 400;
-const MIN_Z = 6;
 const LARGE_FACTOR = 10;
 /** The variance of the logarithms that is assumed of a number that has not varied so far. */
 const MIN_VARIANCE = 0.05;
@@ -54,9 +53,12 @@ const COUNTER = { rises: 8, perFall: 4, shareAtZero: 0.25 };
 /** The largest shift of each kind, the largest first. */
 export function findShifts(setting: Setting): Shift[] {
   const { run } = setting;
-  return [...regularForms(run)]
+  const kinds = regularForms(run);
+  return [...kinds]
     .flatMap(([log, own]) => {
-      const shifts = seriesOf(run, log, own).flatMap((series) => shiftOf(setting, log, series) ?? []);
+      const shifts = seriesOf(run, log, own).flatMap(
+        (series) => shiftOf(setting, log, series, kinds.size) ?? [],
+      );
       return maxBy(shifts, sizeOf) ?? [];
     })
     .sort((a, b) => sizeOf(b) - sizeOf(a));
@@ -127,9 +129,9 @@ export function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): Logged
   });
 }
 
-function shiftOf(setting: Setting, log: KindLog, series: LoggedNumbers): Shift | undefined {
+function shiftOf(setting: Setting, log: KindLog, series: LoggedNumbers, tried: number): Shift | undefined {
   const { table } = setting.run;
-  const interval = oddInterval(setting, series);
+  const interval = oddBuckets(setting, series, tried);
   if (interval === undefined) return undefined;
   const cells = setting.axis.cellsOf(series.rows);
   const [from, to] = [interval.from, interval.to].map(
@@ -150,41 +152,38 @@ function shiftOf(setting: Setting, log: KindLog, series: LoggedNumbers): Shift |
 }
 
 /** The buckets in which the mean logarithm of a number is farthest from that in the others, if chance cannot explain it. */
-function oddInterval(
+function oddBuckets(
   { run, axis }: Setting,
   { rows, numberAt, label }: LoggedNumbers,
+  tried: number,
 ): { from: number; to: number } | undefined {
-  const [sums, counts] = [new Array<number>(BUCKETS).fill(0), new Array<number>(BUCKETS).fill(0)];
+  const stride = Math.ceil(rows.length / TESTED_RECORDS);
+  const tested = Array.from({ length: Math.ceil(rows.length / stride) }, (_, i) => rows[i * stride] ?? 0);
+  const sizes = Float64Array.from(tested, (row) => Math.log1p(Math.abs(numberAt(row))));
+  const streams = tested.map((row) => run.table.stream[row]);
+  if (isCounter(sizes, streams) && !isGauge(label)) return undefined;
+  const buckets = tested.map((row) => axis.bucketAt(run.table.timeOf(row)));
+  const cuts = buckets.flatMap((bucket, i) => (bucket === buckets[i + 1] ? [] : i + 1));
+  const interval = oddInterval(sizes, cuts);
+  if (interval === undefined) return undefined;
+  const score = shiftScore(sizes, interval, { minVariance: MIN_VARIANCE, isCorrelated: false });
+  return score >= limitFor(tried, cuts.length)
+    ? { from: buckets[interval.from] ?? 0, to: (buckets[interval.to - 1] ?? 0) + 1 }
+    : undefined;
+}
+
+/** Whether a number keeps growing in the streams that write it, and is seldom zero. */
+function isCounter(sizes: Float64Array, streams: readonly (number | undefined)[]): boolean {
   const previous = new Map<number | undefined, number>();
-  let [squares, rises, falls, zeros] = [0, 0, 0, 0];
-  for (let i = 0; i < rows.length; i += Math.ceil(rows.length / TESTED_RECORDS)) {
-    const row = rows[i] ?? 0;
-    const size = Math.log1p(Math.abs(numberAt(row)));
-    const bucket = axis.bucketAt(run.table.timeOf(row));
-    sums[bucket] = (sums[bucket] ?? 0) + size;
-    counts[bucket] = (counts[bucket] ?? 0) + 1;
-    squares += size * size;
+  let [rises, falls, zeros] = [0, 0, 0];
+  for (const [i, size] of sizes.entries()) {
+    const last = previous.get(streams[i]) ?? size;
     if (size === 0) zeros++;
-    const last = previous.get(run.table.stream[row]) ?? size;
     if (size > last) rises++;
     else if (size < last) falls++;
-    previous.set(run.table.stream[row], size);
+    previous.set(streams[i], size);
   }
-  const all = sum(counts);
-  const mean = sum(sums) / all;
-  const isCounter = rises >= Math.max(COUNTER.rises, COUNTER.perFall * falls) && !isGauge(label);
-  if (isCounter && zeros < COUNTER.shareAtZero * all) return undefined;
-  // `gain` is the part of the sum of squares that the interval explains.
-  let best = { gain: 0, from: 0, to: 0 };
-  for (let from = counts.findIndex(Boolean) + 1; from < BUCKETS; from++) {
-    let [inside, count] = [0, 0];
-    for (let to = from; to < BUCKETS && counts[from] !== 0; to++) {
-      inside += sums[to] ?? 0;
-      count += counts[to] ?? 0;
-      const gain = ((inside - count * mean) ** 2 * all) / (count * (all - count));
-      if (gain > best.gain) best = { gain, from, to: to + 1 };
-    }
-  }
-  const variance = Math.max(MIN_VARIANCE, (squares - all * mean * mean - best.gain) / all);
-  return best.gain / variance > MIN_Z ** 2 ? best : undefined;
+  return (
+    rises >= Math.max(COUNTER.rises, COUNTER.perFall * falls) && zeros < COUNTER.shareAtZero * sizes.length
+  );
 }

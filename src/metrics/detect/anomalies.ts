@@ -2,8 +2,8 @@
 
 import { countBelow } from '../../common/binary-search.ts';
 import { groupBy } from '../../common/collections.ts';
-import { median, quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
-import { concatenate, densestInterval, stepSpread } from '../../common/statistics/robust.ts';
+import { median, sortedCopy } from '../../common/statistics/quantile.ts';
+import { blockMedians, concatenate, robustSpread, stepSpread } from '../../common/statistics/robust.ts';
 import type { Difference } from '../../requests/difference.ts';
 import { fullScaleOf } from '../metric-names.ts';
 import {
@@ -14,25 +14,24 @@ import {
   type TimeWindow,
   usualInterval,
 } from '../signal.ts';
-import { type Episode, findEpisode, MIN_BASELINE_POINTS } from './episodes.ts';
-import { findGap } from './gaps.ts';
-import { findSaturation } from './saturation.ts';
-import { findSawtooth, type Sawtooth } from './sawtooth.ts';
 import {
-  type Deviation,
-  isRandomWalk,
+  findEpisode,
+  findRamp,
+  type LevelChange,
+  MIN_BASELINE_POINTS,
   MIN_RELATIVE_CHANGE,
   noiseFloor,
-  type Sample,
   type Sensitivity,
-} from './significance.ts';
-import { findTrend, isGradual } from './trend.ts';
+} from './episodes.ts';
+import { findGap } from './gaps.ts';
+import { findSaturation } from './saturation.ts';
+import { findSawtooth, isGradual, type Sawtooth } from './sawtooth.ts';
 
-type Change = 'step' | 'spike' | 'trend' | 'gap' | 'reset' | 'saturation';
+type AnomalyKind = 'step' | 'spike' | 'trend' | 'gap' | 'reset' | 'saturation';
 
 export interface Anomaly {
   readonly signal: Signal;
-  readonly change: Change;
+  readonly change: AnomalyKind;
   /** On the clock of the series. */
   readonly start: number;
   /** Undefined if it lasts to the end of the window. */
@@ -64,7 +63,7 @@ export interface Anomaly {
 export interface Subject {
   readonly signal: Signal;
   /** The points in the time in question. */
-  readonly window: Points & Sample;
+  readonly window: Points & { readonly sorted: Float64Array };
   /** The points before it, or those of the baseline files. Undefined if there are too few. */
   readonly baseline: Points | undefined;
   /** Whether the baseline directly precedes the window. */
@@ -87,45 +86,30 @@ export function toSubject(signal: Signal, time: TimeWindow, reference: Signal | 
   };
 }
 
-const toSample = (values: Float64Array): Sample => ({ values, sorted: sortedCopy(values) });
-
 /**
  * The main change of level in a series, if any.
- * @param alpha the accepted chance of a false alarm
+ * @param tried the number of series that are tested in the same way
  */
-export function findLevelChange(subject: Subject, alpha: number): Anomaly | undefined {
-  const { signal, window, isContinuous } = subject;
+export function findLevelChange(subject: Subject, tried: number): Anomaly | undefined {
+  const { signal, window, baseline, reference } = subject;
   if (window.values.length === 0 || signal.meaning === 'timestamp') return undefined;
   if (signal.meaning === 'restarts') return findRestarts(subject);
-  const sensitivity = sensitivityOf(subject, alpha);
-  const history = subject.reference ? window : pointsWithin(signal, { untilMs: window.times.at(-1) });
+  const sensitivity = sensitivityOf(signal, tried);
+  const history = reference ? window : pointsWithin(signal, { untilMs: window.times.at(-1) });
   const sawtooth = findSawtooth(history);
-  if (sawtooth && !(subject.reference && findSawtooth(subject.reference)))
+  if (sawtooth && !(reference && findSawtooth(reference)))
     return fromSawtooth(subject, history, sawtooth, sensitivity) ?? thinnedSpike(subject, sensitivity);
-  const baseline = subject.baseline && toSample(subject.baseline.values);
-  const episode = findEpisode(window, baseline, sensitivity);
-  const found = episode && fromEpisode(subject, episode, window.values, sensitivity);
+  const found = findShift(subject, window.values, baseline?.values, sensitivity);
 
-  const saturation = findSaturation(signal, window, baseline);
+  const saturation = findSaturation(signal, window, baseline?.values);
   if (saturation !== undefined) {
     const { before, during, isNew } = saturation;
     const score = isNew ? Math.max(0.7, found?.score ?? 0) : 0.3;
     const span = { ...spanOf(window, saturation.from, saturation.to), isOld: !isNew };
     return { signal, change: 'saturation', ...span, before, during, score, isSignificant: true };
   }
-  const isOldTrend =
-    found?.change === 'trend' && isContinuous && baseline && findTrend(baseline.values, sensitivity);
-  const isChance = found?.isSignificant && !subject.reference && isRandomWalk(history.values, alpha);
-  // The fall from a cold start may be larger than the fault that follows it.
-  const isSettling =
-    found !== undefined && (found.during ?? 0) < found.before === found.start > (window.times[0] ?? 0);
-  if (found?.isSignificant && !isOldTrend && !isChance) return (isSettling && severalfold(subject)) || found;
-  return (
-    severalfold(subject) ??
-    wholeTrend(subject, sensitivity) ??
-    thinnedSpike(subject, sensitivity) ??
-    (isChance ? undefined : found)
-  );
+  if (found?.isSignificant && found.change !== 'trend') return found;
+  return findTrend(subject, history, sensitivity) ?? thinnedSpike(subject, sensitivity) ?? found;
 }
 
 /** The usual time between three or more events. */
@@ -160,25 +144,25 @@ function fromSawtooth(
   const least = kind === 'steady' ? (during - sawtooth.before) / 2 : MIN_RELATIVE_CHANGE * Math.abs(before);
   if ((kind === 'steady' && !reference) || during - before < least || (span.end ?? since) < since)
     return undefined;
-  const noise = Math.max(
+  const size = scoreOf(
+    { before, during },
     stepSpread(points.values.subarray(0, from || undefined)),
-    noiseFloor(before, sensitivity),
+    sensitivity,
   );
-  const size = scoreOf({ before, during, sigmas: (during - before) / noise }, sensitivity);
   // Each repetition confirms a new pattern.
   const score = kind === 'leaking' ? size : (1 + size) / 2;
   const cycle = { isOld: span.start < since - period, period: kind === 'leaking' ? undefined : period };
   return { signal, change: 'trend', ...span, before, during, score, isSignificant: true, ...cycle };
 }
 
-function sensitivityOf({ signal, isContinuous }: Subject, alpha: number): Sensitivity {
+function sensitivityOf(signal: Signal, tried: number): Sensitivity {
   const full = signal.role === 'success' ? fullScaleOf(signal.series, extremesOf(signal).max) : undefined;
   // A success rate that falls from 99.9% to 98% has changed twentyfold.
   const magnitude = (level: number): number =>
     full !== undefined && level > 0.9 * full && level <= full
       ? Math.max(full - level, 0.02 * full)
       : Math.abs(level);
-  return { alpha, quantum: signal.quantum, isContinuous, magnitude };
+  return { tried, quantum: signal.quantum, magnitude };
 }
 
 function spanOf({ times }: Points, from: number, to: number): Pick<Anomaly, 'start' | 'end'> {
@@ -188,117 +172,88 @@ function spanOf({ times }: Points, from: number, to: number): Pick<Anomaly, 'sta
 /** An episode that ends is a spike up to this many points or this share of the series, and a step if it is longer. */
 const SPIKE = { points: 5, share: 0.1 };
 
-function fromEpisode(
-  subject: Subject,
-  episode: Episode,
+/** The drift of baseline files is the range of the medians of this many blocks. */
+const DRIFT_BLOCKS = 4;
+
+/** The main episode among values that belong to the points of the window, as a step, spike or trend. */
+function findShift(
+  { signal, window, reference }: Subject,
   values: Float64Array,
+  baseline: Float64Array | undefined,
   sensitivity: Sensitivity,
-): Anomaly {
-  const { signal, window } = subject;
-  const { from, to, before, precedents } = episode;
-  const length = to - from;
+): Anomaly | undefined {
+  const offset = baseline?.length ?? 0;
+  const episode = findEpisode(baseline ? concatenate([baseline, values]) : values, offset, sensitivity);
+  if (episode === undefined) return undefined;
+  const { before, precedents } = episode;
+  const [from, to] = [episode.from - offset, episode.to - offset];
+  const own = values.subarray(from, to);
   // One or two ordinary points at the very end do not show that a long episode is over.
-  const lasts = values.length - to <= Math.min(2, length / 10);
-  const isShort = length <= Math.max(SPIKE.points, SPIKE.share * signal.values.length);
-  const isTrend = isGradual(values.subarray(from, to), before) && (lasts || !isShort);
-  const change = isTrend ? 'trend' : length === 1 || (isShort && !lasts) ? 'spike' : 'step';
-  const { min, max } = extremesOf({ times: window.times, values: values.subarray(from, to) });
-  const during = change === 'step' ? episode.during : episode.during > before ? max : min;
+  const lasts = values.length - to <= Math.min(2, own.length / 10);
+  const isShort = own.length <= Math.max(SPIKE.points, SPIKE.share * signal.values.length);
+  const isTrend = isGradual(own, before) && (lasts || !isShort);
+  const change = isTrend ? 'trend' : own.length === 1 || (isShort && !lasts) ? 'spike' : 'step';
+  const { min, max } = extremesOf({ times: window.times, values: own });
+  const score = scoreOf(episode, robustSpread(baseline ?? values.subarray(0, from), before), sensitivity);
+  // The series may have drifted between the baseline files and the window, as far as it does within them.
+  const levels = reference && baseline ? blockMedians(baseline, Math.min(offset, DRIFT_BLOCKS)) : [0];
+  const isDrift = Math.abs(episode.during - before) < 2 * (Math.max(...levels) - Math.min(...levels));
   return {
     signal,
     change,
     ...spanOf(window, from, lasts ? values.length : to),
     before,
-    during,
-    score: (scoreOf(episode, sensitivity) * (length === 1 ? 0.8 : 1)) / Math.sqrt(1 + precedents),
-    isSignificant: episode.strength >= 1,
+    during: change === 'step' ? episode.during : episode.during > before ? max : min,
+    score: (score * (own.length === 1 ? 0.8 : 1)) / Math.sqrt(1 + precedents),
+    isSignificant: episode.isSignificant && !isDrift,
     precedents,
   };
 }
 
-/** Grows with the distance in standard deviations and with the relative change, each with diminishing returns. */
+/** Grows with the distance in units of `spread` and with the relative change, each with diminishing returns. */
 function scoreOf(
-  { before, during, sigmas }: Omit<Deviation, 'strength'>,
-  { magnitude }: Sensitivity,
+  { before, during }: Pick<LevelChange, 'before' | 'during'>,
+  spread: number,
+  sensitivity: Sensitivity,
 ): number {
-  const relative = Math.abs(during - before) / Math.min(magnitude(before), magnitude(during));
-  const unusual = Math.log1p(sigmas) / (Math.log1p(sigmas) + 1);
-  return unusual * (1 - 1 / (1 + 2 * Math.sqrt(Math.min(relative, 100))));
+  const { magnitude } = sensitivity;
+  const change = Math.abs(during - before);
+  const distance = Math.log1p(change / Math.max(spread, noiseFloor(before, sensitivity)));
+  const relative = change / Math.min(magnitude(before), magnitude(during));
+  return (distance / (distance + 1)) * (1 - 1 / (1 + 2 * Math.sqrt(Math.min(relative, 100))));
 }
 
-/** A plateau is this many times the level before it, and holds this share of the points above its threshold. */
-const PLATEAU = { factor: 4, share: 0.75, points: 5 };
-
-/**
- * A latency that stays at several times its earlier level. Latencies vary by factors, and percentiles over a sliding
- * window ramp so smoothly that the tests on differences take them for a random walk.
- */
-function severalfold(subject: Subject): Anomaly | undefined {
-  const { signal, window, baseline } = subject;
-  const { values, sorted } = window;
-  const low = baseline ? median(baseline.values) : quantileOfSorted(sorted, 0.25);
-  const high = quantileOfSorted(sorted, 0.85);
-  if (signal.role !== 'latency' || !(low > 0) || high < PLATEAU.factor * low) return undefined;
-  const limit = Math.sqrt(low * high);
-  const { from, to } = densestInterval(values, limit, 1);
-  const earlier = (baseline?.values ?? values.subarray(0, from)).slice(-Math.max(PLATEAU.points, to - from));
-  const shareAbove = (some: Float64Array): number =>
-    some.filter((value) => value > limit).length / some.length;
-  const [before, during] = [median(earlier), median(values.subarray(from, to))];
-  const isClear =
-    Math.min(earlier.length, to - from) >= PLATEAU.points &&
-    to - from >= PLATEAU.share * shareAbove(values) * values.length &&
-    shareAbove(earlier) <= 1 - PLATEAU.share &&
-    during >= PLATEAU.factor * before;
-  const score = 0.9 - before / during;
-  return isClear
-    ? { signal, change: 'step', ...spanOf(window, from, to), before, during, score, isSignificant: true }
-    : undefined;
-}
-
-/** A trend over the window and the time before it, or one that the baseline files do not have. */
-function wholeTrend(
-  { signal, window, baseline, isContinuous }: Subject,
+/** A ramp in the window and the time before it, unless it ended before the window or the baseline files have it too. */
+function findTrend(
+  { signal, window, reference }: Subject,
+  history: Points,
   sensitivity: Sensitivity,
 ): Anomaly | undefined {
-  const earlier = isContinuous ? baseline : undefined;
-  const whole = earlier && findTrend(concatenate([earlier.values, window.values]), sensitivity);
-  const trend =
-    whole ??
-    (earlier && window.values.length < earlier.values.length
-      ? undefined
-      : findTrend(window.values, sensitivity));
-  if (trend === undefined) return undefined;
-  const { before, during } = trend;
-  const usual = baseline && !isContinuous ? findTrend(baseline.values, sensitivity) : undefined;
+  const ramp = findRamp(history.values, sensitivity);
+  if (ramp === undefined) return undefined;
+  const { from, to, before, during } = ramp;
+  const usual = reference && findRamp(reference.values, sensitivity);
   if (usual && (usual.during - usual.before) / (during - before) > 0.5) return undefined;
-  return {
-    signal,
-    change: 'trend',
-    start: (whole ? earlier : window)?.times[0] ?? 0,
-    end: undefined,
-    before,
-    during,
-    score: scoreOf(trend, sensitivity),
-    isSignificant: true,
-    isOld: whole !== undefined,
-  };
+  const span = spanOf(history, from, history.values.length);
+  const since = window.times[0] ?? 0;
+  if ((history.times[to - 1] ?? 0) < since) return undefined;
+  const change = 2 * to > from + history.values.length ? 'trend' : 'step';
+  const score = scoreOf(ramp, stepSpread(history.values) / Math.SQRT2, sensitivity);
+  return { signal, change, ...span, before, during, score, isSignificant: true, isOld: span.start < since };
 }
 
 /** A spike among the points that thinning dropped. */
 function thinnedSpike(subject: Subject, sensitivity: Sensitivity): Anomaly | undefined {
   const { window, baseline } = subject;
   if (window.thinned === undefined || (baseline && !baseline.thinned)) return undefined;
-  const before = quantileOfSorted(window.sorted, 0.5);
+  const before = median(window.values);
   const extremes = extremesOf(window);
   for (const side of ['max', 'min'] as const) {
-    const [values, usual] = [window.thinned[side], baseline?.thinned?.[side]];
     // If the kept points come halfway to the extreme, they have already been judged.
     const kept = window.sorted.at(side === 'max' ? -1 : 0) ?? before;
     if (Math.abs(extremes[side] - before) <= 2 * Math.abs(kept - before)) continue;
-    const episode = findEpisode(toSample(values), usual && toSample(usual), sensitivity);
-    if (episode && episode.strength >= 1)
-      return { ...fromEpisode(subject, episode, values, sensitivity), before };
+    const found = findShift(subject, window.thinned[side], baseline?.thinned?.[side], sensitivity);
+    if (found?.isSignificant) return { ...found, before };
   }
   return undefined;
 }
@@ -311,12 +266,12 @@ export function findInterruptions(
   signal: Signal,
   time: TimeWindow,
   dataEnd: number,
-  alpha: number,
+  tried: number,
 ): Anomaly[] {
   const { recorded, series } = signal;
   const common = { signal, isSignificant: true };
   const found: Anomaly[] = [];
-  const gap = series.clock === 'rows' ? undefined : findGap(recorded.times, dataEnd, time, alpha);
+  const gap = series.clock === 'rows' ? undefined : findGap(recorded.times, dataEnd, time, tried);
   if (gap !== undefined) {
     const { start, end, missing } = gap;
     const before = signal.values[Math.max(0, countBelow(signal.times, start) - 1)] ?? Number.NaN;

@@ -1,213 +1,263 @@
-/** Finds the stretch in which a series is furthest from its baseline: its change points are the stretch's ends. */
+/** Finds the stretch in which a series leaves its level, with the tests that the diagnosis applies to log lines. */
 
+import { sampleCorrelation } from 'simple-statistics';
 import { maxBy } from '../../common/collections.ts';
-import { median, quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
+import { sumBy } from '../../common/counting.ts';
+import { findShareRises, isHabit, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import {
-  blockMedians,
-  concatenate,
-  densestInterval,
-  type Interval,
-  robustSpread,
-  stepSpread,
-  withoutSorted,
-} from '../../common/statistics/robust.ts';
-import { findOnset } from './onset.ts';
-import {
-  type Deviation,
-  findExcursions,
-  MIN_RELATIVE_CHANGE,
-  measureDeviation,
-  measureFrequency,
-  noiseFloor,
-  type Sample,
-  type Sensitivity,
-} from './significance.ts';
+  type IndexRange,
+  type Noise,
+  oddInterval,
+  shapeScore,
+  shiftScore,
+} from '../../common/statistics/level-test.ts';
+import { median, quantile } from '../../common/statistics/quantile.ts';
+import { blockMedians, concatenate, robustSpread, stepSpread } from '../../common/statistics/robust.ts';
 
-export interface Episode extends Interval, Deviation {
-  /** How often the baseline does something similar. */
+export interface LevelChange extends IndexRange {
+  readonly before: number;
+  readonly during: number;
+  readonly isSignificant: boolean;
+  /** How often the series does something similar at other times. */
   readonly precedents: number;
 }
 
+/** What a change must exceed. */
+export interface Sensitivity {
+  /** The number of series that are tested in the same way. */
+  readonly tried: number;
+  /** The change that one event makes, or 0. */
+  readonly quantum: number;
+  /** The size against which a change from `level` is large or small. */
+  readonly magnitude: (level: number) => number;
+}
+
 export const MIN_BASELINE_POINTS = 3;
-/** Excursions that occur this often are how the series normally behaves. */
-const HABITUAL = 5;
-/** Excursions that fill more of the baseline than this are part of it, not earlier incidents. */
-const MAX_INCIDENT_SHARE = { one: 0.4, several: 0.25 };
+/** A smaller change is not worth reporting, however steady the series is. */
+export const MIN_RELATIVE_CHANGE = 0.1;
+/** The least noise that is assumed, as a share of the level. */
+const MIN_RELATIVE_NOISE = 0.005;
+/** The noise that is assumed for a fractional series that is always zero, such as an error ratio. */
+const NOISE_AT_ZERO = 0.001;
 /** The share of an episode's height that an excursion must reach to count as similar. */
 const SIMILAR_HEIGHT = 0.6;
-/** Each proposal looks for values above a third of the previous one's limit. */
-const MAX_PROPOSALS = 6;
+/** Excursions that fill more of the other points than this are part of their level, not earlier incidents. */
+const MAX_INCIDENT_SHARE = 0.4;
+/** A plateau has this many points, of which three in four are this many times the level before it. */
+const PLATEAU = { points: 3, factor: 5 };
+/** A cycle is known from this many times between its runs. */
+const CYCLE_REPEATS = 2;
+/** A fault that worsens is followed back through at most this many stages. */
+const MAX_STAGES = 8;
+
+/** The least noise that is assumed around a level. */
+export function noiseFloor(level: number, { quantum, magnitude }: Sensitivity): number {
+  // A count of zero may become one by chance. A count that stands at another value is a state.
+  if (level === 0) return quantum > 0 ? quantum / 2 : NOISE_AT_ZERO;
+  return MIN_RELATIVE_NOISE * magnitude(level);
+}
+
+function isLarge(before: number, during: number, { magnitude }: Sensitivity): boolean {
+  return during !== before && Math.abs(during - before) >= MIN_RELATIVE_CHANGE * magnitude(before);
+}
 
 /**
- * The main episode in either direction, even if it falls short of significance.
- * @param baseline if absent, each candidate is compared with the rest of the window
+ * The main episode in either direction, even if noise could explain it.
+ * @param baselineLength the number of values at the start that are the baseline. If 0, it is the rest of the values.
  */
 export function findEpisode(
-  window: Sample,
-  baseline: Sample | undefined,
+  values: Float64Array,
+  baselineLength: number,
   sensitivity: Sensitivity,
-): Episode | undefined {
-  if (window.values.length === 0) return undefined;
-  const mirrored = { ...sensitivity, magnitude: (level: number) => sensitivity.magnitude(-level) };
-  const falls = findRises(negate(window), baseline && negate(baseline), mirrored).map((fall) => ({
-    ...fall,
-    before: 0 - fall.before,
-    during: 0 - fall.during,
-  }));
-  const all = [...findRises(window, baseline, sensitivity), ...falls];
-  const significant = all.filter(({ strength }) => strength >= 1);
-  // A step can also be read as an episode that ends at the step. What came first is the baseline.
-  const later = significant.filter(
-    ({ from, before, during }) =>
-      baseline !== undefined || (median(window.values.subarray(0, from)) - before) / (during - before) < 0.5,
-  );
-  const area = ({ from, to, before, during }: Episode): number => (to - from) * Math.abs(during - before);
-  const main = maxBy(later, area) ?? maxBy(significant, area);
-  if (main === undefined) return maxBy(all, ({ strength }) => strength);
+): LevelChange | undefined {
+  let main = testLevel(values, baselineLength, sensitivity);
+  if (!main?.isSignificant) return testRate(values, baselineLength, sensitivity) ?? main;
   const sign = Math.sign(main.during - main.before);
-  // A fault that worsens has a first stage, which the main episode may have taken for its baseline.
-  const stages = later.filter(({ to, before, during }) => to >= main.from && sign * (during - before) > 0);
-  const { from, before } = maxBy([main, ...stages], (stage) => -stage.from) ?? main;
-  const values = window.values.map((value) => sign * value);
-  const spread = robustSpread(baseline?.values ?? window.values.subarray(0, from), before);
-  const onset = findOnset(values, main, sign * before, Math.max(spread, noiseFloor(before, sensitivity)));
-  return { ...main, from: onset, before: from < main.from && onset < main.from ? before : main.before };
-}
-
-function negate({ values, sorted }: Sample): Sample {
-  const [negated, reversed] = [new Float64Array(values.length), new Float64Array(values.length)];
-  for (let i = 0; i < values.length; i++) {
-    negated[i] = 0 - (values[i] ?? 0);
-    reversed[i] = 0 - (sorted[values.length - 1 - i] ?? 0);
+  if (baselineLength === 0 && sign < 0 && main.to === values.length) {
+    // The fall from a cold start may be larger than the fault that follows it.
+    const rise = testLevel(values.subarray(main.from), 0, sensitivity);
+    if (rise?.isSignificant && rise.during > MIN_FACTOR * rise.before)
+      return { ...rise, from: main.from + rise.from, to: main.from + rise.to };
   }
-  return { values: negated, sorted: reversed };
-}
-
-function findRises(window: Sample, baseline: Sample | undefined, sensitivity: Sensitivity): Episode[] {
-  const { values, sorted } = baseline ?? window;
-  const center = quantileOfSorted(sorted, 0.5);
-  const above = quantileOfSorted(sorted, 0.84) - center;
-  const spread = Math.min(robustSpread(sorted, center), above || Infinity);
-  const noise = baseline ? spread : Math.min(spread, stepSpread(values) / Math.SQRT2);
-  const proposals = propose(window, center, noise, sensitivity);
-  if (baseline === undefined) {
-    // After an early step, the median is the new level.
-    const head = values.subarray(0, Math.max(MIN_BASELINE_POINTS, Math.min(200, values.length / 20)));
-    const first = median(head);
-    if (first < center - noise)
-      proposals.push(...propose(window, first, robustSpread(head, first), sensitivity));
+  for (let stages = 0; stages < MAX_STAGES; stages++) {
+    const stage = testLevel(values.subarray(0, main.from), baselineLength, sensitivity);
+    if (!stage?.isSignificant || stage.to < main.from || sign * (stage.during - stage.before) < 0) break;
+    main = { ...main, from: stage.from, before: stage.before };
   }
-  const distinct = new Map(proposals.map((interval) => [`${interval.from} ${interval.to}`, interval]));
-  return [...distinct.values()].flatMap((interval) => judge(window, interval, baseline, sensitivity) ?? []);
+  return main;
 }
 
-/** Candidate episodes, from the run around the peak down to long stretches just above the noise. */
-function propose(
-  { values, sorted }: Sample,
-  center: number,
-  spread: number,
+/** Values on a scale that is linear up to their usual size and logarithmic above it, since noise grows with the level. */
+function scaleOf(
+  usual: Float64Array,
   sensitivity: Sensitivity,
-): Interval[] {
-  const peak = sorted.at(-1) ?? center;
-  const noise = Math.max(spread, noiseFloor(center, sensitivity));
-  const least = MIN_RELATIVE_CHANGE * sensitivity.magnitude(center);
-  if (peak <= center || peak - center < least) return [];
-  const widen = ({ from, to }: Interval, height: number): Interval => {
-    const limit = center + Math.min(height, Math.max(3 * noise, height / 10));
-    while ((values[from - 1] ?? limit) > limit) from--;
-    while ((values[to] ?? limit) > limit) to++;
+): { sizeOf: (value: number) => number; minVariance: number } {
+  const level = quantile(usual.map(Math.abs), 1 / 4);
+  const floor = noiseFloor(level, sensitivity);
+  const unit = level || 2 * floor;
+  const sizeOf = (value: number): number => Math.sign(value) * Math.log1p(Math.abs(value) / unit);
+  return { sizeOf, minVariance: (floor / (level + unit)) ** 2 };
+}
+
+/** The interval whose level differs most, unless the series has a habit of doing that. */
+function testLevel(
+  values: Float64Array,
+  baselineLength: number,
+  sensitivity: Sensitivity,
+): LevelChange | undefined {
+  const first = Math.max(baselineLength, MIN_BASELINE_POINTS);
+  if (values.length <= first) return undefined;
+  const usual = values.subarray(0, baselineLength || undefined);
+  const { sizeOf, minVariance } = scaleOf(usual, sensitivity);
+  const sizes = values.map(sizeOf);
+  const cuts = new Int32Array(values.length + 2 - first).map((_, i) =>
+    i === 0 ? baselineLength : first + i - 1,
+  );
+  // A wild first point has no level before it, and must not hide what follows.
+  if (baselineLength === 0) sizes.fill(median(sizes.subarray(0, first)), 0, first);
+  const interval = oddInterval(sizes, cuts, baselineLength > 0 ? sizeOf(median(usual)) : undefined);
+  if (interval === undefined) return undefined;
+  const { from, to } = interval;
+  const length = to - from;
+  const rest = baselineLength > 0 ? usual : without(values, [interval]);
+  const before = median(rest);
+  const during = median(values.subarray(from, to));
+  if (!isLarge(before, during, sensitivity)) return undefined;
+
+  const similar = findExcursions(heightsOf(values, interval, before, during), SIMILAR_HEIGHT, length);
+  const runs = [...similar, interval].sort((a, b) => a.from - b.from);
+  if (isHabit(runs, values.length, CYCLE_REPEATS)) return undefined;
+
+  // What came first is the normal level.
+  const episode =
+    from > 0 ? { from, to, before, during } : { from: to, to: values.length, before: during, during: before };
+  // A series does not wander to several times its level, however smoothly it gets there.
+  const isSeveralfold = episode.before > 0 && episode.during > MIN_FACTOR * episode.before;
+  // Beside a plateau every outlier is another incident. Beside a lesser episode, short ones are the tail of the noise.
+  const isPlateau =
+    isSeveralfold &&
+    length >= PLATEAU.points &&
+    quantile(values.subarray(episode.from, episode.to), 1 / 4) > PLATEAU.factor * episode.before;
+  const incidents = isPlateau
+    ? findExcursions(heightsOf(sizes, interval, sizeOf(before), sizeOf(during)), SIMILAR_HEIGHT, 1)
+    : similar.filter((run) => Math.min(length, lengthOf(run)) > 1);
+  const score = scoreAmong(sizes, interval, incidents, { minVariance, isCorrelated: !isSeveralfold });
+  // Noise has a best interval of each width at each point, and the widths double. It has no plateaus.
+  const intervals = isPlateau ? cuts.length : values.length * Math.log2(values.length);
+  const isSignificant =
+    score >= limitFor(sensitivity.tried, intervals) && !isWithinSweep(rest, before, during);
+  return { ...episode, isSignificant, precedents: similar.length };
+}
+
+/** Whether a series moves smoothly over a range that is not much smaller than a change, as a heap does before it falls. */
+function isWithinSweep(usual: Float64Array, before: number, during: number): boolean {
+  const sweep = robustSpread(usual, before);
+  return 2 * stepSpread(usual) < sweep && Math.abs(during - before) < MIN_FACTOR * sweep;
+}
+
+/** Each value outside an episode as a share of the way from `before` to `during`. */
+function heightsOf(
+  values: Float64Array,
+  { from, to }: IndexRange,
+  before: number,
+  during: number,
+): Float64Array {
+  return values.map((value) => (value - before) / (during - before)).fill(0, from, to);
+}
+
+/** The score of an interval, which other incidents must not hide. Those that adjoin it are part of it. */
+function scoreAmong(
+  sizes: Float64Array,
+  interval: IndexRange,
+  incidents: readonly IndexRange[],
+  noise: Noise,
+): number {
+  const reach = lengthOf(interval) / 2;
+  const isNear = (run: IndexRange): boolean =>
+    run.to + reach > interval.from && run.from - reach < interval.to;
+  const parts = [interval, ...incidents.filter(isNear)];
+  const [from, to] = [Math.min(...parts.map((run) => run.from)), Math.max(...parts.map((run) => run.to))];
+  const far = incidents.filter((run) => !isNear(run));
+  const removed = sumBy(far, lengthOf) > MAX_INCIDENT_SHARE * (sizes.length - (to - from)) ? [] : far;
+  const moved = sumBy(removed, (run) => (run.from < from ? lengthOf(run) : 0));
+  return shiftScore(without(sizes, removed), { from: from - moved, to: to - moved }, noise);
+}
+
+/** For a series that mostly stands at one value, such as an error count: where it exceeds that value more often. */
+function testRate(
+  values: Float64Array,
+  baselineLength: number,
+  sensitivity: Sensitivity,
+): LevelChange | undefined {
+  const usual = values.subarray(0, baselineLength || undefined);
+  const before = median(usual);
+  if (2 * usual.filter((value) => value === before).length <= usual.length) return undefined;
+  const events: number[] = [];
+  for (const [i, value] of values.entries())
+    if (value > before && isLarge(before, value, sensitivity)) events.push(i);
+  const rises = findShareRises(events, values.length, sensitivity.tried).map((rise) =>
+    rise.events.filter((i) => i >= baselineLength),
+  );
+  const own = maxBy(rises, ({ length }) => length) ?? [];
+  if (own.length < MIN_BASELINE_POINTS) return undefined;
+  const [from, to] = [own[0] ?? 0, (own.at(-1) ?? 0) + 1];
+  const during = median(own.map((i) => values[i] ?? 0));
+  return { from, to, before, during, isSignificant: true, precedents: rises.length - 1 };
+}
+
+/** A ramp is sought in the medians of at most this many blocks, and spans at least that many. */
+const RAMP = { blocks: 20, minBlocks: 3 };
+
+/** Significant growth or decline that stays, such as a leak: where it happens, and the levels at both ends. */
+export function findRamp(values: Float64Array, sensitivity: Sensitivity): LevelChange | undefined {
+  const count = Math.min(values.length, RAMP.blocks);
+  const levels = blockMedians(values, count);
+  const [before = 0, during = 0] = [levels[0], levels.at(-1)];
+  const change = Math.abs(during - before);
+  // A series that comes back much of the way has no direction.
+  if (!isLarge(before, during, sensitivity) || change < (2 / 3) * (Math.max(...levels) - Math.min(...levels)))
+    return undefined;
+  const shares = [...levels].map((level) => level / change);
+  const ramps = shares.flatMap((_, from) =>
+    shares.slice(from + RAMP.minBlocks).map((_, i) => ({ from, to: from + RAMP.minBlocks + i })),
+  );
+  const shapeOf = ({ from, to }: IndexRange): number[] =>
+    shares.map((_, i) => Math.min(Math.max(i, from), to));
+  const best = maxBy(ramps, (ramp) => Math.abs(sampleCorrelation(shares, shapeOf(ramp))));
+  if (best === undefined) return undefined;
+  const noise = { minVariance: (noiseFloor(before, sensitivity) / change) ** 2, isCorrelated: true };
+  const score = shapeScore(Float64Array.from(shares), Float64Array.from(shapeOf(best)), noise);
+  if (score < limitFor(sensitivity.tried, ramps.length)) return undefined;
+  const from = best.from === 0 ? 0 : Math.ceil(((best.from + 0.5) * values.length) / count);
+  const to = Math.floor(((best.to + 1) * values.length) / count);
+  return { from, to, before, during, isSignificant: true, precedents: 0 };
+}
+
+const MAX_EXCURSIONS = 8;
+
+/** The first few stretches in which at least half of any `length` consecutive values exceed `limit`. */
+export function findExcursions(values: Float64Array, limit: number, length: number): IndexRange[] {
+  const found: { from: number; to: number }[] = [];
+  let above = 0;
+  for (let i = 0; i < values.length && found.length < MAX_EXCURSIONS; i++) {
+    if ((values[i] ?? 0) > limit) above++;
+    if (i >= length && (values[i - length] ?? 0) > limit) above--;
+    if (2 * above < length) continue;
+    const [from, last] = [Math.max(0, i + 1 - length), found.at(-1)];
+    if (last !== undefined && from <= last.to) last.to = i + 1;
+    else found.push({ from, to: i + 1 });
+  }
+  return found.map(({ from, to }) => {
+    while ((values[from] ?? Infinity) <= limit) from++;
+    while ((values[to - 1] ?? Infinity) <= limit) to--;
     return { from, to };
-  };
-  const top = values.indexOf(peak);
-  const proposals = [widen({ from: top, to: top + 1 }, (peak - center) / 2)];
-  const lowest = Math.max(1.2 * noise, least / 2);
-  for (let height = (peak - center) / 2, i = 0; i < MAX_PROPOSALS; height /= 3, i++) {
-    const isLast = height <= lowest || i === MAX_PROPOSALS - 1;
-    const limit = isLast ? lowest : height;
-    proposals.push(widen(densestInterval(values, center + limit, 1), limit));
-    if (isLast) break;
-  }
-  if (spread === 0) proposals.push(densestInterval(values, center + least, 0.1));
-  const isHigh = ({ from, to }: Interval): boolean =>
-    spread === 0 || (blockMedians(values.subarray(from, to), 1)[0] ?? center) > center + noise;
-  return proposals.filter((interval) => interval.to > interval.from && isHigh(interval));
-}
-
-function judge(
-  window: Sample,
-  interval: Interval,
-  given: Sample | undefined,
-  sensitivity: Sensitivity,
-): Episode | undefined {
-  const length = interval.to - interval.from;
-  const episode = sortedCopy(window.values.subarray(interval.from, interval.to));
-  const during = quantileOfSorted(episode, 0.5);
-  const similarTo = (values: Float64Array, level: number): Interval[] =>
-    findExcursions(values, level + SIMILAR_HEIGHT * (during - level), length);
-  // Most candidates are ordinary noise. This spares cutting them out.
-  const isSmall = given === undefined && length < window.values.length / 10;
-  if (isSmall && similarTo(window.values, quantileOfSorted(window.sorted, 0.5)).length > HABITUAL)
-    return undefined;
-
-  const baseline = given ?? without(window, [interval]);
-  if (baseline.values.length < MIN_BASELINE_POINTS) return undefined;
-  if (given === undefined && revisits(window, interval, baseline)) return undefined;
-  const isFlat = quantileOfSorted(baseline.sorted, 0.1) === quantileOfSorted(baseline.sorted, 0.9);
-  const similar = similarTo(baseline.values, quantileOfSorted(baseline.sorted, 0.5));
-  const covered = similar.reduce((sum, { from, to }) => sum + to - from, 0) / baseline.values.length;
-  if (similar.length >= HABITUAL || (similar.length >= 2 && covered > MAX_INCIDENT_SHARE.several))
-    return undefined;
-  // Where the episode was cut out, later points of the baseline have moved up by its length.
-  const starts = similar.map(({ from }) => (given || from < interval.from ? from : from + length));
-  if (isPeriodic([...starts, interval.from + (given?.values.length ?? 0)], length)) return undefined;
-
-  // An earlier incident must not hide this one. Single outliers stay: they are the tail of the noise.
-  const incidents = similar.filter(({ from, to }) => length > 1 && to - from > 1);
-  const normal = covered > MAX_INCIDENT_SHARE.one ? baseline : without(baseline, incidents);
-  const trials =
-    length > 2 ? window.values.length / (length / 3) : Math.max(window.values.length, given ? 10 : 100);
-  // Nothing shows how far the series drifted between the baseline files and the window.
-  const horizon = given && !sensitivity.isContinuous ? interval.from + Math.ceil(length / 2) : 1;
-  const measured = [
-    measureDeviation(normal, episode, trials, horizon, sensitivity),
-    isFlat ? measureFrequency(baseline, episode, trials, sensitivity) : undefined,
-  ].flatMap((deviation) => deviation ?? []);
-  const best = maxBy(measured, ({ strength }) => strength);
-  return best && { ...interval, ...best, precedents: similar.length };
-}
-
-/** Whether the series keeps returning to the level of the baseline, which is then only a few of its troughs. */
-function revisits({ values }: Sample, { from, to }: Interval, baseline: Sample): boolean {
-  // Noise overlaps the baseline after a small step too, so this applies to a tiny or a smooth baseline only.
-  const isSmooth = (): boolean =>
-    stepSpread(baseline.values) < robustSpread(baseline.sorted, quantileOfSorted(baseline.sorted, 0.5)) / 2;
-  const ratio = (to - from) / baseline.values.length;
-  if (ratio <= 1 || (ratio <= 5 && !isSmooth())) return false;
-  const level = quantileOfSorted(baseline.sorted, 0.75);
-  const later = values.subarray(from + ((to - from) >> 2), to);
-  return later.reduce((count, value) => count + Number(value <= level), 0) > later.length / 30;
-}
-
-/** Whether three or more excursions keep to a schedule. From four on, some of its runs may be missing. */
-function isPeriodic(starts: readonly number[], length: number): boolean {
-  const sorted = starts.toSorted((a, b) => a - b);
-  const gaps = sorted.slice(1).map((position, i) => position - (sorted[i] ?? 0));
-  if (gaps.length < 2) return false;
-  return gaps.some((period) => {
-    const tolerance = 1 + period / 25 + Math.min(length, period / 10);
-    const runsIn = (gap: number): number => (gaps.length > 2 ? Math.max(1, Math.round(gap / period)) : 1);
-    return period > 4 * tolerance && gaps.every((gap) => Math.abs(gap - runsIn(gap) * period) <= tolerance);
   });
 }
 
-/** A sample without some intervals, which must be ascending and disjoint. */
-function without(sample: Sample, intervals: readonly Interval[]): Sample {
-  if (intervals.length === 0) return sample;
-  const { values, sorted } = sample;
-  const kept = intervals.map(({ to }, i) => values.subarray(to, intervals[i + 1]?.from));
-  const removed = concatenate(intervals.map(({ from, to }) => values.subarray(from, to)));
-  return {
-    values: concatenate([values.subarray(0, intervals[0]?.from), ...kept]),
-    sorted: withoutSorted(sorted, removed.sort()),
-  };
+const lengthOf = ({ from, to }: IndexRange): number => to - from;
+
+/** The values outside some ranges, which must be ascending and disjoint. */
+function without(values: Float64Array, ranges: readonly IndexRange[]): Float64Array {
+  const later = ranges.map(({ to }, i) => values.subarray(to, ranges[i + 1]?.from));
+  return concatenate([values.subarray(0, ranges[0]?.from), ...later]);
 }

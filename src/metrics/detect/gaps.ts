@@ -1,6 +1,8 @@
 /** Finds where a series that reports regularly has no points. */
 
 import { maxBy } from '../../common/collections.ts';
+import { limitFor } from '../../common/statistics/change-test.ts';
+import { logLikelihoodRatio } from '../../common/statistics/significance.ts';
 import { type TimeWindow, usualInterval } from '../signal.ts';
 
 export interface Gap {
@@ -8,7 +10,6 @@ export interface Gap {
   readonly start: number;
   /** The next point. Undefined if the series does not return. */
   readonly end: number | undefined;
-
   readonly missing: number;
 }
 
@@ -18,12 +19,13 @@ const MIN_POINTS = 4;
 /**
  * The longest gap in the window, unless the series skips points so often that chance or a schedule explains it.
  * @param dataEnd the last time at which other series of the same source have a point
+ * @param tried the number of series that are tested in the same way
  */
 export function findGap(
   times: Float64Array,
   dataEnd: number,
   { sinceMs = -Infinity, untilMs = Infinity }: TimeWindow,
-  alpha: number,
+  tried: number,
 ): Gap | undefined {
   if (times.length < MIN_POINTS) return undefined;
   const interval = usualInterval(times);
@@ -41,6 +43,6 @@ export function findGap(
   const others = gaps.filter((gap) => gap !== longest);
   if (others.filter(({ missing }) => missing > longest.missing / 2).length >= 3) return undefined;
   const skipped = others.reduce((sum, { missing }) => sum + Math.min(missing, longest.missing / 2), 0);
-  const chance = (skipped / (skipped + times.length)) ** (0.7 * longest.missing);
-  return chance * times.length < alpha ? longest : undefined;
+  const score = logLikelihoodRatio(longest.missing, longest.missing, skipped, skipped + times.length);
+  return skipped === 0 || score >= limitFor(tried, times.length) ? longest : undefined;
 }

@@ -1,12 +1,13 @@
 /** Finds a series that is held at a limit. */
 
+import type { IndexRange } from '../../common/statistics/level-test.ts';
 import { median, quantileOfSorted } from '../../common/statistics/quantile.ts';
-import { densestInterval, type Interval } from '../../common/statistics/robust.ts';
+import { densestInterval } from '../../common/statistics/robust.ts';
 import { fullScaleOf } from '../metric-names.ts';
 import { movesOf, type Signal } from '../signal.ts';
-import { findExcursions, type Sample } from './significance.ts';
+import { findExcursions } from './episodes.ts';
 
-export interface Saturation extends Interval {
+export interface Saturation extends IndexRange {
   readonly before: number;
   readonly during: number;
   /** Whether the series was below the limit earlier. */
@@ -19,11 +20,10 @@ const NEARLY_FULL = 0.95;
 /** The limit is full scale for a utilization, and otherwise a maximum at which a varying series goes flat. */
 export function findSaturation(
   signal: Signal,
-  window: Sample,
-  baseline: Sample | undefined,
+  { values, sorted }: { values: Float64Array; sorted: Float64Array },
+  baseline: Float64Array | undefined,
 ): Saturation | undefined {
   if (signal.role !== 'resource' && signal.role !== 'other' && signal.role !== 'traffic') return undefined;
-  const { values, sorted } = window;
   const max = sorted.at(-1) ?? 0;
   if (max <= 0) return undefined;
   const full = signal.role === 'resource' ? fullScaleOf(signal.series, max) : undefined;
@@ -34,7 +34,7 @@ export function findSaturation(
   const length = to - from;
   if (length < Math.max(isFull ? 3 : 4, Math.min(20, values.length / 10))) return undefined;
 
-  const earlier = baseline?.values ?? values.subarray(0, from);
+  const earlier = baseline ?? values.subarray(0, from);
   const during = median(values.subarray(from, to));
   if (earlier.length === 0)
     return isFull && to === values.length ? { from, to, before: during, during, isNew: false } : undefined;

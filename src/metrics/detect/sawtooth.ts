@@ -3,7 +3,6 @@
 import { median } from '../../common/statistics/quantile.ts';
 import { blockMedians, robustSpread, stepSpread } from '../../common/statistics/robust.ts';
 import { type Points, usualInterval } from '../signal.ts';
-import { isGradual } from './trend.ts';
 
 /**
  * `new` begins after a flat stretch and goes from that level to the usual peak. `leaking` goes from the first trough to
@@ -22,6 +21,15 @@ export interface Sawtooth {
 const FALL = 0.4;
 /** The share of the teeth that must be steady climbs. */
 const CLIMBS = 0.7;
+
+/** Whether values climb or sink throughout, away from the level `before`, as opposed to jumping and staying. */
+export function isGradual(values: Float64Array, before: number): boolean {
+  if (values.length < 4) return false;
+  const levels = blockMedians(values, 4);
+  const total = (levels.at(-1) ?? 0) - before;
+  const shares = levels.subarray(1).map((level, i) => (level - (levels[i] ?? 0)) / total);
+  return shares.every((share) => share > 0.04) && shares.reduce((sum, share) => sum + share) > 0.5;
+}
 
 /** Undefined also if the series does more than that, such as moving to another level. */
 export function findSawtooth({ times, values }: Points): Sawtooth | undefined {

@@ -3,14 +3,14 @@
 import { counted } from '../../common/plural.ts';
 import type { MetricsAnswer } from '../answer-schema.ts';
 
-export interface Table {
+export interface AnswerTable {
   readonly title: string;
   readonly columns: readonly string[];
   readonly rows: readonly (readonly string[])[];
 }
 
 /** The lists that have rows, each with the columns that have values. */
-export function tablesOf(answer: MetricsAnswer): Table[] {
+export function tablesOf(answer: MetricsAnswer): AnswerTable[] {
   const lists: [string, readonly object[]][] = [
     ['Thresholds', answer.thresholds],
     ['Scaling', answer.scaling],

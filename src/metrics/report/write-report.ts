@@ -8,7 +8,7 @@ import { type Block, type PageDocument, section, type Tone } from '../../pages/d
 import { renderHtmlPage } from '../../pages/html.ts';
 import { renderMarkdownPage } from '../../pages/markdown.ts';
 import type { MetricsAnswer } from '../answer-schema.ts';
-import { describeInput, type Table, tablesOf } from './answer-tables.ts';
+import { type AnswerTable, describeInput, tablesOf } from './answer-tables.ts';
 import { type Evidence, type Figure, type Figures, scalingFigures, seriesFigures } from './figures.ts';
 
 /** What is open at first. The rest is folded. */
@@ -69,7 +69,7 @@ function figureBlocks(chart: string, { shown, total }: Figures<unknown>): Block[
   ];
 }
 
-function tableBlocks({ columns, rows }: Table): Block[] {
+function tableBlocks({ columns, rows }: AnswerTable): Block[] {
   const head = columns.map((name) => name.replaceAll('_', ' '));
   const open = rows.length > 1.5 * OPEN.rows ? OPEN.rows : rows.length;
   return [

@@ -38,7 +38,7 @@ export function blameFor(
   const all = seen.byOperation.get(operation) ?? [];
   // A call without an answer may not name its callee, which the other calls of its operation do.
   const callee =
-    named ?? (isUnanswered ? soleItem(distinct(all.flatMap((one) => one.callee ?? []))) : undefined);
+    named ?? (isUnanswered ? soleItem(distinct(all.flatMap((request) => request.callee ?? []))) : undefined);
   const divide = (service: string | undefined, note: string, own: number, part: number): Blame =>
     service === undefined || service === operation.service
       ? UNDIVIDED
@@ -69,7 +69,7 @@ export function blameFor(
     const [own, part] = odds >= 1 ? [OTHER_END / odds ** 2, 1] : [1, OTHER_END * odds ** 2];
     return divide(callee, ` in transit to ${quote(callee)}`, own, part);
   }
-  const late = bad.filter((call) => call.children.some((one) => one.durationMs > call.durationMs));
+  const late = bad.filter((call) => call.children.some((child) => child.durationMs > call.durationMs));
   return 2 * late.length >= bad.length
     ? divide(callee, `${calling}, which answered too late`, OTHER_END, 1)
     : UNDIVIDED;
@@ -77,8 +77,8 @@ export function blameFor(
 
 /** The callee that most good requests call first, and the bad ones do not. They may have waited for a connection to it. */
 function unreachedCallee(bad: readonly Request[], all: readonly Request[]): string | undefined {
-  const firstCallee = (one: Request): string | undefined =>
-    one.children.find(({ callee }) => callee !== undefined)?.callee;
+  const firstCallee = (request: Request): string | undefined =>
+    request.children.find(({ callee }) => callee !== undefined)?.callee;
   const good = all.filter(({ outcome }) => outcome === 'ok');
   const [callee, count = 0] = maxBy(tally(good.map(firstCallee)), ([, times]) => times) ?? [];
   return 2 * count > good.length && 2 * bad.filter(firstCallee).length < bad.length ? callee : undefined;
@@ -91,17 +91,22 @@ function calleeOdds(bad: readonly [Request, ...Request[]], calls: readonly Reque
   const lastEntry = entryOf(bad.at(-1) ?? bad[0]);
   const endMs = lastEntry.timeMs + lastEntry.durationMs;
   const during = calls.filter(
-    (one) => !one.trace.isBaseline && isAnsweredCall(one) && one.timeMs >= startMs && one.timeMs <= endMs,
+    (request) =>
+      !request.trace.isBaseline &&
+      isAnsweredCall(request) &&
+      request.timeMs >= startMs &&
+      request.timeMs <= endMs,
   );
   const slowShare = (some: readonly Request[]): number =>
-    some.filter((one) => one.ownMs > slowFrom(usual(one.operation).ownMs, FACTORS[0])).length / some.length;
+    some.filter((request) => request.ownMs > slowFrom(usual(request.operation).ownMs, FACTORS[0])).length /
+    some.length;
   const outgoing = groupBy(
-    during.filter((one) => one.operation.service === operation.service),
-    (one) => one.callee,
+    during.filter((request) => request.operation.service === operation.service),
+    (request) => request.callee,
   );
   const incoming = groupBy(
-    during.filter((one) => one.callee === callee),
-    (one) => one.operation.service,
+    during.filter((request) => request.callee === callee),
+    (request) => request.operation.service,
   );
   const ownShare = slowShare(outgoing.get(callee) ?? []) || 1;
   outgoing.delete(callee);
@@ -142,7 +147,10 @@ export function placeApart(
     ).map((through) => ({ through, bad: Number(isBad(request)) })),
   );
   const services = groupBy(passes, ({ through }) => through.operation.service);
-  const shareIn = (some: typeof passes): Share => ({ bad: sumBy(some, (one) => one.bad), all: some.length });
+  const shareIn = (some: typeof passes): Share => ({
+    bad: sumBy(some, (pass) => pass.bad),
+    all: some.length,
+  });
   const findBy = (placeOf: (request: Request) => string | undefined): Apart | undefined => {
     const found = [...services].flatMap(([service, all]) => {
       const places = groupBy(all, ({ through }) => placeOf(through));

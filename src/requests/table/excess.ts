@@ -89,7 +89,9 @@ export function describeExcess(excess: Excess, counted: readonly Request[], pred
         ? `since ${clock(startMs)}, `
         : `from ${clock(startMs)} to ${clock(endMs)}, `;
   const { operation = { service: '', name: '' } } = counted[0] ?? {};
-  const name = counted.every((one) => one.operation === operation) ? nameOf(operation) : operation.service;
+  const name = counted.every((request) => request.operation === operation)
+    ? nameOf(operation)
+    : operation.service;
   const ratio = ({ bad, all }: Share): string => `${Math.round(bad)} of ${Math.round(all)}`;
   return [
     `${when}${ratio(during)} ${quote(name)} requests ${predicate}`,
@@ -123,7 +125,7 @@ export function isDuring({ period }: Excess, { timeMs, trace }: Request): boolea
 
 /** How widely a fault is felt: by its share of its operation and of all traces. A fault in few is still a fault. */
 export function extentOf(excess: Excess, { requests }: Pick<RequestSurvey, 'requests'>): number {
-  const entries = countOf(requests.filter((one) => !one.parent && isDuring(excess, one)));
+  const entries = countOf(requests.filter((request) => !request.parent && isDuring(excess, request)));
   const share = shareOf(excess.selectors.at(-1)?.inside ?? excess.during);
   const reach = Math.min(
     1,

@@ -101,7 +101,7 @@ function againstBaseline({ requests, byOperation, usual }: RequestSurvey): Fault
     [errorTests(all), ownTimeTests(all, usual)].flatMap((tests) => wholeSeries(all, tests)),
   );
   return series.flatMap(({ all, test }): Fault | [] => {
-    const excess = findRise(all, (one) => test.originOf(one) !== undefined, series.length);
+    const excess = findRise(all, (request) => test.originOf(request) !== undefined, series.length);
     if (!excess) return [];
     // Any two runs differ significantly in some of their rare events.
     const isOverall = !excess.period && excess.margin >= 1;
@@ -117,8 +117,8 @@ const MIN_STEADY = 20;
 
 /** Errors that fill the input and hit most of an operation's work, or are too few to have a beginning. */
 function steadyErrors({ byOperation, requests }: RequestSurvey, told: ReadonlySet<Request>): Fault[] {
-  const isBad = (one: Request): boolean =>
-    one.outcome === 'failed' && one.error !== undefined && !told.has(one);
+  const isBad = (request: Request): boolean =>
+    request.outcome === 'failed' && request.error !== undefined && !told.has(request);
   const isFew = countOf(requests.filter(({ parent }) => !parent)) < MIN_STEADY;
   return [...byOperation.values()].flatMap((all): Fault | [] => {
     const items = all.filter(({ trace }) => !trace.isBaseline);
@@ -152,7 +152,7 @@ const MAX_FAR = 20;
 
 /** Calls that mostly spend far longer in transit than other calls. The baseline is left out, as the fault may predate it. */
 function steadyTransit(survey: RequestSurvey): Fault[] {
-  const calls = survey.calls.filter((one) => isAnsweredCall(one) && !one.trace.isBaseline);
+  const calls = survey.calls.filter((request) => isAnsweredCall(request) && !request.trace.isBaseline);
   const byCallee = [...groupBy(calls, ({ callee }) => callee).values()];
   const transitOf = (some: readonly Request[]): number => medianOf(some, ({ ownMs }) => ownMs);
   const limitMs = slowFrom(median(byCallee.map(transitOf)), FACTORS[2]);
@@ -171,7 +171,7 @@ function laggards(survey: RequestSurvey): Fault[] {
   return survey.laggards.map(({ slow, selector }) => {
     const { inside: during, outside: usual } = selector;
     const counted = distinct(slow.map(({ operation }) => operation)).flatMap(
-      (one) => survey.byOperation.get(one) ?? [],
+      (called) => survey.byOperation.get(called) ?? [],
     );
     const excess: Excess = {
       origins: slow,
@@ -186,7 +186,7 @@ function laggards(survey: RequestSurvey): Fault[] {
 }
 
 /** What the bad requests of a fault do, and how much that hurts each of them, from 0 to 1. */
-interface Reading {
+interface FaultEffect {
   readonly measure: Measure;
   readonly verb: string;
   readonly hurt: number;
@@ -202,7 +202,7 @@ function rowsOf(fault: Fault, survey: RequestSurvey): Difference[] {
   const { problem, excess, counted, certainty, tested } = fault;
   const groups = largestFirst(
     excess.origins,
-    (one) => `${one.operation.name}\n${one.callee}\n${kindOf(one)}`,
+    (request) => `${request.operation.name}\n${request.callee}\n${kindOf(request)}`,
   );
   const [example, ...alike] = groups[0]?.[1] ?? [];
   if (example === undefined) return [];
@@ -220,12 +220,14 @@ function rowsOf(fault: Fault, survey: RequestSurvey): Difference[] {
     : problem === 'slow'
       ? readSlowness(origins, excess, survey)
       : readErrors(origins);
-  const place = counted.every((one) => one.operation === operation) ? '' : ` in ${quote(operation.name)}`;
+  const place = counted.every((request) => request.operation === operation)
+    ? ''
+    : ` in ${quote(operation.name)}`;
   const text = error && !tested?.amount ? ` (${groups.length > 1 ? 'such as ' : ''}"${quote(error)}")` : '';
   const why = describeExcess(excess, counted, `${verb}${place}${note}${text}`);
-  const during = counted.filter((one) => isDuring(excess, one));
+  const during = counted.filter((request) => isDuring(excess, request));
   const members = new Set(excess.origins);
-  const apart = placeApart(during, (one) => tested?.bad.has(one) ?? members.has(one));
+  const apart = placeApart(during, (request) => tested?.bad.has(request) ?? members.has(request));
   const harm = certainty * hurt * extentOf(excess, survey);
   const common = { measure, period: excess.period, times, why, file, line, fault: tested };
   const suffering = sufferersOf(excess.origins, problem);
@@ -268,10 +270,10 @@ function sufferersOf(origins: readonly Request[], problem: Problem): string[] {
 /** How much each kind of request hurts, against one that fails at its entry. They are chosen, not fitted. */
 const HURT = { absorbed: 0.8, empty: 0.7, queued: 0.7, rejected: 0.5, retried: 0.5 };
 
-function readErrors(origins: Origins): Reading {
+function readErrors(origins: Origins): FaultEffect {
   const [{ outcome, isPoolWait }] = origins;
   if (outcome === 'rejected') return { measure: 'rejections', verb: 'are rejected', hurt: HURT.rejected };
-  const felt = origins.filter((one) => entryOf(one).outcome !== 'ok').length / origins.length;
+  const felt = origins.filter((request) => entryOf(request).outcome !== 'ok').length / origins.length;
   const hurt = HURT.absorbed + (1 - HURT.absorbed) * felt;
   return isPoolWait
     ? { measure: 'pool', verb: 'get no connection from its own pool', hurt }
@@ -282,7 +284,7 @@ function readErrors(origins: Origins): Reading {
 const INSTANT_MS = 50;
 
 function hurtOfDelay(origins: Origins, addedMs: number): number {
-  const wholeMs = medianOf(origins, (one) => entryOf(one).durationMs);
+  const wholeMs = medianOf(origins, (request) => entryOf(request).durationMs);
   return Math.cbrt(Math.max(0, addedMs) / (Math.max(wholeMs || 0, addedMs) + INSTANT_MS));
 }
 
@@ -290,7 +292,7 @@ function readSlowness(
   origins: Origins,
   { against, period }: Excess,
   { usual, byOperation }: RequestSurvey,
-): Reading {
+): FaultEffect {
   const [{ operation, isPoolWait, callee, isUnanswered, children }] = origins;
   const during = medianOf(origins, ({ ownMs }) => ownMs);
   const isNew =
@@ -307,7 +309,12 @@ function readSlowness(
   return { ...common, measure: 'time', verb: `spend ${amounts}` };
 }
 
-function readAmount(problem: Problem, origins: Origins, amount: Amount, { usual }: RequestSurvey): Reading {
+function readAmount(
+  problem: Problem,
+  origins: Origins,
+  amount: Amount,
+  { usual }: RequestSurvey,
+): FaultEffect {
   const during = medianOf(origins, amount.of);
   const name = quote(amount.name);
   if (problem === 'empty')

@@ -18,22 +18,23 @@ const REPLICA_HARM = 0.5;
 /** An attribute on which the replicas of a service agreed at first, and for which each has a constant value at the end. */
 export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
   const rows = [...byOperation].flatMap(([{ service }, all]) => {
-    const served = all.filter((one) => isServed(one) && !one.trace.isBaseline);
+    const served = all.filter((request) => isServed(request) && !request.trace.isBaseline);
     const replicas = [...groupBy(served, instanceOf)].flatMap(([instance, own]) =>
       instance !== undefined && own.length >= 2 * MIN_REQUESTS ? { instance, own } : [],
     );
-    const attributes = replicas.length > 1 ? served.slice(-LATEST).flatMap((one) => one.attributes) : [];
+    const attributes =
+      replicas.length > 1 ? served.slice(-LATEST).flatMap((request) => request.attributes) : [];
     return distinct(attributes.flatMap(({ name, role }) => (role === 'request' ? name : []))).flatMap(
       (name) => {
         const read = ({ attributes }: Request): string | undefined =>
-          attributes.find((one) => one.name === name)?.value;
+          attributes.find((attribute) => attribute.name === name)?.value;
         const constantIn = (some: readonly Request[]): string | undefined =>
-          soleItem(distinct(some.flatMap((one) => read(one) ?? [])));
+          soleItem(distinct(some.flatMap((request) => read(request) ?? [])));
         const first = constantIn(replicas.flatMap(({ own }) => own.slice(0, MIN_REQUESTS)));
         const latest = replicas.map(({ own }) => constantIn(own.slice(-Math.min(LATEST, own.length >> 1))));
         if (first === undefined || latest.includes(undefined)) return [];
         const period = {
-          startMs: served.find((one) => (read(one) ?? first) !== first)?.timeMs ?? 0,
+          startMs: served.find((request) => (read(request) ?? first) !== first)?.timeMs ?? 0,
           endMs: undefined,
         };
         return replicas.flatMap(({ instance, own }, i): Difference | [] => {

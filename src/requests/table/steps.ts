@@ -45,7 +45,7 @@ function findRareRise(all: readonly Request[], isBad: IsBad, tried: number): Exc
 
 /** Calls and messages that belong to the work of an operation, and are missing from requests that succeed. */
 export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentWrong): Difference[] {
-  const childrenOf = ({ children }: Request): Operation[] => children.map((one) => one.operation);
+  const childrenOf = ({ children }: Request): Operation[] => children.map((child) => child.operation);
   const series = [...byOperation.values()].flatMap((all) => {
     const done = all.filter(({ outcome }) => outcome === 'ok');
     const called = holders(done, childrenOf);
@@ -57,11 +57,11 @@ export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentW
     const predicate = isConsumer
       ? `send a message for which ${quote(service)} records no "${quote(name)}" span`
       : `skip their usual step "${quote(name)}" on ${quote(service)}`;
-    const excess = findRareRise(done, (one) => !own.has(one), series.length);
+    const excess = findRareRise(done, (request) => !own.has(request), series.length);
     if (excess) {
       const lacking = new Set(excess.origins);
       const isReplaced = called.some(([, other]) => {
-        const shared = [...other].filter((one) => lacking.has(one)).length;
+        const shared = [...other].filter((request) => lacking.has(request)).length;
         return shared >= NEARLY_ALL * other.size && 2 * shared >= lacking.size;
       });
       if (isReplaced) return [];
@@ -69,7 +69,7 @@ export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentW
     }
     // Every message should be consumed, so a loss needs no beginning.
     const current = done.filter(({ trace }) => !trace.isBaseline);
-    const origins = current.filter((one) => !own.has(one));
+    const origins = current.filter((request) => !own.has(request));
     const lost = origins.length;
     if (!isConsumer || lost < MIN_BAD || 2 * lost > current.length) return [];
     const sender = quote(`${current[0]?.operation.service} ${current[0]?.operation.name}`);
@@ -111,11 +111,11 @@ export interface LoggedLine {
 function byRequest(requests: readonly Request[], lines: readonly LoggedLine[]): Map<Request, LoggedLine[]> {
   const traces = groupBy(lines, ({ traceId }): string | undefined => traceId);
   const logged = new Map<Request, LoggedLine[]>();
-  for (const trace of new Set(requests.map((one) => one.trace))) {
+  for (const trace of new Set(requests.map((request) => request.trace))) {
     const own = (traces.get(trace.id) ?? []).filter(
       ({ isBaseline = false }) => isBaseline === trace.isBaseline,
     );
-    const bySpan = new Map(own.length > 0 ? trace.requests.map((one) => [one.spanId, one]) : []);
+    const bySpan = new Map(own.length > 0 ? trace.requests.map((request) => [request.spanId, request]) : []);
     const byService = once(() => groupBy(trace.requests, ({ operation }) => operation.service));
     for (const line of own) {
       const request = bySpan.get(line.spanId ?? '') ?? byService().get(line.service)?.[0];
@@ -146,10 +146,10 @@ export function statementRows(
     if (records.some(({ isError }) => isError))
       for (let above = request.parent; above && !victims.has(above); above = above.parent) victims.add(above);
   // A request that failed is weighed by its span, and one above a logged error reacts to it.
-  const isOwnNews = (one: Request): boolean => one.outcome === 'ok' && !victims.has(one);
+  const isOwnNews = (request: Request): boolean => request.outcome === 'ok' && !victims.has(request);
   const series = [...byOperation.values()].flatMap((all) => {
     const counted = all.filter(isCovered);
-    const used = holders(counted, (one) => logged.get(one)?.map(idOf).concat(ANY) ?? []);
+    const used = holders(counted, (request) => logged.get(request)?.map(idOf).concat(ANY) ?? []);
     // Logs may be sampled by trace, so a line is missing only from a trace that has others.
     const sampled = counted.filter(({ trace, outcome }) => withLogs.has(trace) && outcome === 'ok');
     return used.map(([id, own]) => ({ counted, sampled, id, own }));
@@ -157,7 +157,7 @@ export function statementRows(
   const changes = series.flatMap(({ counted, sampled, id, own }) => {
     const example = [...own]
       .slice(0, 1)
-      .flatMap((one) => logged.get(one) ?? [])
+      .flatMap((request) => logged.get(request) ?? [])
       .find(({ template }) => template === id);
     const text = example ? `"${quote(example.text)}"` : 'anything';
     const change = (excess: Excess | undefined, predicate: string, severity: number): Difference | [] => {
@@ -174,11 +174,13 @@ export function statementRows(
     };
     const tried = 2 * series.length;
     const began =
-      id === ANY ? undefined : findRareRise(counted, (one) => own.has(one) && isOwnNews(one), tried);
+      id === ANY
+        ? undefined
+        : findRareRise(counted, (request) => own.has(request) && isOwnNews(request), tried);
     const ceased =
       errors.has(id) || wentWrong([...own])
         ? undefined
-        : findRareRise(sampled, (one) => !own.has(one), tried);
+        : findRareRise(sampled, (request) => !own.has(request), tried);
     return [
       change(began, `log ${text}`, errors.has(id) ? LOGGED_ERROR : HARMLESS),
       change(ceased, `do not log ${text}`, HARMLESS),

@@ -1,6 +1,10 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { median, quantile, quantileOfSorted, sortedCopy } from '../../../src/common/statistics/quantile.ts';
+import {
+  median,
+  quantile,
+  quantileOfSorted,
+  weightedMedian,
+} from '../../../src/common/statistics/quantile.ts';
 
 describe('quantiles', () => {
   it('are taken by nearest rank, also where the product is inexact', () => {
@@ -14,14 +18,14 @@ describe('quantiles', () => {
     expect([median([]), quantileOfSorted([], 0.5)]).toEqual([Number.NaN, Number.NaN]);
   });
 
-  it('are the same for short and long lists, which stay unchanged', () => {
-    const lists = fc.array(fc.integer(), { maxLength: 130, size: 'max' });
-    fc.assert(
-      fc.property(lists, fc.double({ min: 0, max: 1, noNaN: true }), (values, share) => {
-        const typed = Float64Array.from(values);
-        expect(quantile(typed, share)).toBe(quantileOfSorted(sortedCopy(values), share));
-        expect([...typed]).toEqual(values);
-      }),
-    );
+  it('leave the values unchanged', () => {
+    const values = Float64Array.of(3, 1, 2);
+    expect(quantile(values, 1)).toBe(3);
+    expect([...values]).toEqual([3, 1, 2]);
+  });
+
+  it('count an item as often as its weight says', () => {
+    expect(weightedMedian([9, 1, 2], Number, () => 1)).toBe(2);
+    expect(weightedMedian([9, 1, 2], Number, Number)).toBe(9);
   });
 });

@@ -21,23 +21,23 @@ const MAX_FAILURE_HARM = 0.5;
 const FAILURES: readonly Difference['measure'][] = ['errors', 'time', 'transit', 'saturation'];
 
 /** A row of the table, with its anomaly if noise cannot explain it. */
-interface Reading {
+interface MetricRow {
   readonly row: Difference;
   readonly anomaly: Anomaly | undefined;
 }
 
 /** @param traced the services that have spans */
 export function tellAnomalies(run: Run, survey: MetricSurvey, traced: ReadonlySet<string>): Observations {
-  const readings = readingsOf(survey, traced, run.period ? run.clock : new Clock(survey.period));
-  const rows = readings.map(({ row }) => row);
+  const metricRows = rowsOf(survey, traced, run.period ? run.clock : new Clock(survey.period));
+  const rows = metricRows.map(({ row }) => row);
   const suspects = rankSuspects(rows, run.loaded.inputs.map, { endMs: survey.period?.endMs ?? Infinity });
-  const told = choose(readings, suspects);
+  const told = choose(metricRows, suspects);
   const isAlarming = (suspects[0]?.score ?? 0) >= ALARMING;
   const failing = told.find(({ row }) => isAlarming && FAILURES.includes(row.measure));
   const doubtful = told.find(({ row, anomaly }) => anomaly?.change === 'step' || row.measure === 'errors');
   const change = doubtful && statementOf(doubtful, false);
   return {
-    statements: told.map((reading) => statementOf(reading, reading === failing)),
+    statements: told.map((metricRow) => statementOf(metricRow, metricRow === failing)),
     ...(change && { blindSpot: `the metrics do not tell whether this did harm: ${change.text}` }),
     // Elapsed times and row numbers cannot be compared with the times of other sources.
     differences: rows
@@ -46,13 +46,9 @@ export function tellAnomalies(run: Run, survey: MetricSurvey, traced: ReadonlySe
   };
 }
 
-function readingsOf(
-  { table, anomalies }: MetricSurvey,
-  traced: ReadonlySet<string>,
-  clock: Clock,
-): Reading[] {
+function rowsOf({ table, anomalies }: MetricSurvey, traced: ReadonlySet<string>, clock: Clock): MetricRow[] {
   const byRow = new Map(anomalies.map((anomaly) => [anomaly.row, anomaly]));
-  return table.flatMap((row): Reading | [] => {
+  return table.flatMap((row): MetricRow | [] => {
     const harm = harmOf(row, traced);
     const anomaly = byRow.get(row);
     if (harm === 0) return [];
@@ -61,12 +57,12 @@ function readingsOf(
 }
 
 /** The reasons of the first suspect, then the first reason of each other, then the anomalies in their own order. */
-function choose(readings: readonly Reading[], suspects: readonly Suspect[]): Reading[] {
-  const byRow = new Map(readings.map((reading) => [reading.row, reading]));
+function choose(metricRows: readonly MetricRow[], suspects: readonly Suspect[]): MetricRow[] {
+  const byRow = new Map(metricRows.map((metricRow) => [metricRow.row, metricRow]));
   const reasons = [...(suspects[0]?.reasons ?? []), ...suspects.map(({ reasons: [first] }) => first)];
   const ranked = distinct(
     reasons.flatMap((row) => byRow.get(row) ?? []),
-    readings,
+    metricRows,
   );
   // A replica that differs from its peers all the time has no anomaly, and no period.
   const notable = ranked.filter(({ row, anomaly }) =>
@@ -83,7 +79,7 @@ function harmOf({ measure, scope, service, harm }: Difference, traced: ReadonlyS
   return traced.has(service) ? 0 : harm * BESIDE_SPANS;
 }
 
-function statementOf({ row, anomaly }: Reading, isFailure: boolean): Statement {
+function statementOf({ row, anomaly }: MetricRow, isFailure: boolean): Statement {
   const { component, why, harm, file, line } = row;
   const isNamed = why.startsWith(component);
   const sentence = isNamed ? why : `On ${component}, ${why}`;
