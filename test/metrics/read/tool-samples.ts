@@ -376,6 +376,12 @@ export const SAMPLES = [
     2,
   ],
   [
+    'annotated InfluxDB CSV',
+    `#group,false,false,false,false,true,true\n#datatype,string,long,dateTime:RFC3339,double,string,string\n#default,_result,,,,,\n,result,table,_time,_value,_field,host\n${each((i, n) => `,,0,${iso(i)},${n},load,a`)}`,
+    'a:load',
+    1,
+  ],
+  [
     'Grafana frames',
     json({
       results: {

@@ -136,9 +136,11 @@ function readLevels(
   );
   const levels = rows.slice(0, Math.max(0, count)).map(({ cells }) => cells);
   const next = rows[count];
+  // InfluxDB describes its columns in rows that start with `#`.
   if (
     next === undefined ||
     width < 3 ||
+    levels[0]?.[0]?.startsWith('#') ||
     levels.some((cells) => isUnitRow(cells)) ||
     levels[0]?.includes('', 1)
   )
