@@ -34,7 +34,7 @@ interface Copy extends Pick<LogEvent, 'line' | 'pid' | 'node' | 'resource'> {
   isPaired: boolean;
 }
 
-interface Candidate extends Copy {
+interface FileRecord extends Copy {
   /** The exported records with the same message, by time. */
   exported: Copy[];
   toleranceMs: number;
@@ -79,10 +79,14 @@ export async function markExported(
 
   room = MAX_RECORDS;
   const zoned = inferTimeZones([...logs, ...exports]);
-  const found: { file: LogFile; candidates: Candidate[]; lines: Set<number>; writers: Map<unknown, Copy> }[] =
-    [];
+  const found: {
+    file: LogFile;
+    candidates: FileRecord[];
+    lines: Set<number>;
+    writers: Map<unknown, Copy>;
+  }[] = [];
   for (const [i, file] of logs.entries()) {
-    const candidates: Candidate[] = [];
+    const candidates: FileRecord[] = [];
     let probed = 0;
     let previousLine = 0;
     let isBatched = false;
@@ -153,7 +157,7 @@ function copyOf(event: LogEvent, timeMs: number): Copy {
 }
 
 /** The earliest unpaired copy of a record. */
-function findCopy(record: Candidate, limitMs: number): Copy | undefined {
+function findCopy(record: FileRecord, limitMs: number): Copy | undefined {
   const { exported, timeMs } = record;
   const withinMs = Math.min(limitMs, record.toleranceMs);
   let at = partitionPoint(exported.length, (i) => (exported[i]?.timeMs ?? 0) < timeMs - withinMs);

@@ -11,7 +11,7 @@ import { isW3cDirective, parseW3cHeader } from './formats/tables/w3c.ts';
 /** Receives a line or a joined table row, with the number of its first line. */
 type TextReceiver = (text: string, line: number) => boolean;
 
-interface Line {
+interface KeptLine {
   text: string;
   line: number;
   /** The header in force at this line. */
@@ -32,7 +32,7 @@ export class RecordLines {
   readonly #context: FormatContext;
   readonly #onText: TextReceiver;
   readonly #name: string;
-  readonly #kept: Line[] | undefined;
+  readonly #kept: KeptLine[] | undefined;
   /** The first lines of the file, held until it is known whether they include a header. */
   #head: string[] | undefined = [];
   #rows: RowJoiner | undefined;
@@ -162,9 +162,9 @@ export class RecordLines {
 }
 
 /** Reverses the lines, but keeps those of a pretty-printed JSON object in order. */
-function reverseRecords(lines: readonly Line[]): Line[] {
+function reverseRecords(lines: readonly KeptLine[]): KeptLine[] {
   if (opensDocument(lines[0]?.text ?? '', lines[1]?.text)) return [...lines];
-  const records: Line[][] = [];
+  const records: KeptLine[][] = [];
   for (let at = 0; at < lines.length; ) {
     const end = endOfBlock(lines, at) ?? at + 1;
     records.push(lines.slice(at, end));
@@ -174,7 +174,7 @@ function reverseRecords(lines: readonly Line[]): Line[] {
 }
 
 /** The index after the pretty-printed object that opens at `start`; undefined if none does. */
-function endOfBlock(lines: readonly Line[], start: number): number | undefined {
+function endOfBlock(lines: readonly KeptLine[], start: number): number | undefined {
   const indent = openingIndent(lines[start]?.text ?? '');
   for (let at = start + 1; indent >= 0 && at < lines.length; at++) {
     const text = lines[at]?.text ?? '';

@@ -5,13 +5,13 @@ import { findMembers } from '../formats/json/members.ts';
 import { levelOfWord } from '../formats/text/levels.ts';
 
 /** A member of a record, at any depth. */
-export interface Field {
+export interface RecordField {
   /** The keys that lead to it, joined by dots. */
   name: string;
   key: string;
   value: unknown;
   /** The member that holds it, if it is nested. */
-  parent: Field | undefined;
+  parent: RecordField | undefined;
 }
 
 const MAX_DEPTH = 8;
@@ -20,9 +20,12 @@ const MAX_DEPTH = 8;
  * The members of an object that have a value, with nested objects replaced by their members.
  * @param enters whether to list the members of a nested object; if not, it is listed itself
  */
-export function flattenFields(fields: JsonObject | undefined, enters?: (object: Field) => boolean): Field[] {
-  const found: Field[] = [];
-  const visit = (object: JsonObject, parent: Field | undefined, depth: number): void => {
+export function flattenFields(
+  fields: JsonObject | undefined,
+  enters?: (object: RecordField) => boolean,
+): RecordField[] {
+  const found: RecordField[] = [];
+  const visit = (object: JsonObject, parent: RecordField | undefined, depth: number): void => {
     for (const key in object) {
       const value = object[key];
       if (value === null || value === undefined) continue;
@@ -36,7 +39,7 @@ export function flattenFields(fields: JsonObject | undefined, enters?: (object: 
 }
 
 /** The keys that lead to a member, outermost first. */
-export function pathOf({ key, parent }: Field): string[] {
+export function pathOf({ key, parent }: RecordField): string[] {
   return parent === undefined ? [key] : [...pathOf(parent), key];
 }
 
@@ -50,8 +53,8 @@ const RESERVED =
 /** The attributes of a record: its members other than the message and the metadata of its collection. */
 function attributesOf(
   { fields, message }: Pick<LogEvent, 'fields' | 'message'>,
-  enters?: (object: Field) => boolean,
-): Field[] {
+  enters?: (object: RecordField) => boolean,
+): RecordField[] {
   const isEcs = fields !== undefined && (fields.ecs ?? fields['ecs.version']) !== undefined;
   return flattenFields(fields, enters).filter(
     ({ name, value }) =>
@@ -89,7 +92,7 @@ export type Headed = Pick<LogEvent, 'fields' | 'message'> &
  * The attributes that tell what happened: not the header, which answers show apart, and no trace ids. `host=db2` is
  * part of the header only if it names the writer.
  */
-export function eventAttributes(record: Headed): Field[] {
+export function eventAttributes(record: Headed): RecordField[] {
   if (record.fields === undefined) return [];
   const { time, level, pid, component, ...named } = findMembers(record.fields);
   const writer: unknown[] = [record.node, record.resource?.service, record.resource?.host];
@@ -100,7 +103,7 @@ export function eventAttributes(record: Headed): Field[] {
     record.component === undefined ? undefined : component,
     ...Object.values(named).filter((member) => writer.includes(String(member?.value))),
   ];
-  const isHeader = ({ key, value }: Field): boolean =>
+  const isHeader = ({ key, value }: RecordField): boolean =>
     header.some((member) => member?.key === key && member.value === value);
   return attributesOf(record, (object) => !isHeader(object)).filter(
     (field) => !isHeader(field) && !isTraceName(field.name) && !isBookkeeping(field),
@@ -108,7 +111,7 @@ export function eventAttributes(record: Headed): Field[] {
 }
 
 /** The level once more, the output stream, or the version of Bunyan's format. */
-function isBookkeeping({ name, value }: Field): boolean {
+function isBookkeeping({ name, value }: RecordField): boolean {
   if (typeof value !== 'string') return name === 'level_value' || (name === 'v' && value === 0);
   return name === 'stream'
     ? /^std(?:out|err)$/.test(value)

@@ -1,5 +1,5 @@
 /** What a field's name implies about its values. `factorMs` converts a duration to milliseconds. */
-export type FieldRole =
+type FieldRole =
   | { kind: 'ignored' }
   /** A position such as an index or offset. It counts up but is not an amount. */
   | { kind: 'position' }
@@ -21,27 +21,15 @@ const CONNECTION_WORDS = new Set('connection conn socket session'.split(' '));
 const POSITION_WORDS = new Set('index idx offset lsn zxid seq sequence no number nr id'.split(' '));
 
 /** Unit suffixes that make a field a duration. */
-const UNIT_MS = new Map<string, number>([
-  ['ns', 1e-6],
-  ['nanos', 1e-6],
-  ['nanoseconds', 1e-6],
-  ['us', 1e-3],
-  ['usec', 1e-3],
-  ['micros', 1e-3],
-  ['microseconds', 1e-3],
-  ['ms', 1],
-  ['msec', 1],
-  ['msecs', 1],
-  ['millis', 1],
-  ['milliseconds', 1],
-  ['s', 1000],
-  ['sec', 1000],
-  ['secs', 1000],
-  ['second', 1000],
-  ['seconds', 1000],
-  ['min', 60_000],
-  ['minutes', 60_000],
-]);
+const UNIT_MS = new Map(
+  Object.entries({
+    'ns nanos nanoseconds': 1e-6,
+    'us usec micros microseconds': 1e-3,
+    'ms msec msecs millis milliseconds': 1,
+    's sec secs second seconds': 1000,
+    'min minutes': 60_000,
+  }).flatMap(([units, factorMs]) => units.split(' ').map((unit) => [unit, factorMs] as const)),
+);
 
 /** Durations without a unit. They are assumed to be in milliseconds. */
 const DURATION_WORDS = new Set('duration elapsed latency took rtt ping runtime'.split(' '));
@@ -53,24 +41,6 @@ const GAUGE_WORDS = new Set(
     'connection open sockets fds descriptors files handles goroutines threads lag behind depth waiting waiters inflight ' +
     'outstanding buffer buffered cache cached sessions clients locks unacked unacknowledged messages_ready ready ' +
     'allocated resident percent pct disk size keys entries'
-  ).split(' '),
-);
-
-/** Counters of completed work. */
-const PROGRESS_WORDS = new Set(
-  (
-    'completed complete done success succeeded successes successful ok finished committed commits applied acked acks ' +
-    'acknowledged confirmed delivered processed progress consumed resolved handled synced replicated served tps qps rps throughput'
-  ).split(' '),
-);
-
-/** Keys that load is distributed over. */
-const SHARD_KEY_WORDS = new Set(
-  (
-    'key keys shard partition partitions slot bucket range region tablet table collection sku item product article ' +
-    'customer user tenant account org organization organisation project topic queue stream channel group room session ' +
-    'object resource document row entity device sensor symbol ticker category cart store warehouse ' +
-    'site station place city town zone location destination branch depot venue seat'
   ).split(' '),
 );
 
@@ -93,11 +63,8 @@ export function wordsOfName(name: string): string[] {
 interface NameInfo {
   role: FieldRole;
   isGauge: boolean;
-  isProgress: boolean;
-  isShardKey: boolean;
   isId: boolean;
   isWork: boolean;
-  isRequest: boolean;
 }
 
 /** Cached, because many templates use the same names. */
@@ -112,11 +79,8 @@ function nameInfo(name: string): NameInfo {
     info = {
       role: factorMs === undefined ? roleOfWords(words) : { kind: 'duration', factorMs },
       isGauge: words.some((word) => GAUGE_WORDS.has(word)),
-      isProgress: words.some((word) => PROGRESS_WORDS.has(word)),
-      isShardKey: words.some((word) => SHARD_KEY_WORDS.has(word)),
       isId: words.some((word) => ID_WORDS.has(word)),
       isWork: WORK_WORDS.has(words.findLast((word) => word !== 'id') ?? ''),
-      isRequest: REQUEST.test(name),
     };
     if (cache.size < MAX_CACHED) cache.set(name, info);
   }
@@ -174,17 +138,9 @@ export function isClockName(name: string): boolean {
   return CLOCK_NAME.test(name);
 }
 
-/** A quick test for whether a text contains such a name. */
-export function mayNameClock(text: string): boolean {
-  return /clock|v(?:ector|c|v)|frontier/i.test(text);
-}
-
 const WORK_WORDS = new Set('order job task message msg event'.split(' '));
 
 /** Whether a name denotes a work item: `order` or `jobId`, but not `jobCount`. */
 export function isWorkName(name: string): boolean {
   return nameInfo(name).isWork;
 }
-
-const REQUEST =
-  /(?:^|[^a-z])(?:rid|req(?:uest)?s?[-_. ]?(?:id|uid|no)?)(?:$|[^a-z])|request|trace|correlation|session|conn/i;

@@ -1,38 +1,17 @@
 // The named values of a record, for the analysis and for queries.
 
 import { isObject, type JsonObject, membersOf } from '../../common/json.ts';
-import type { Quantity } from '../../common/quantity.ts';
+import { findUnit, parseQuantity } from '../../common/quantity.ts';
 import type { LogEvent } from '../event.ts';
 import { findMembers } from '../formats/json/members.ts';
 import { parseJsonLine } from '../formats/json/parse.ts';
 import { findLayout } from '../requests/access-logs.ts';
 import { parseTarget } from '../requests/served-request.ts';
 import { parseStackTrace } from '../stack-trace.ts';
-import { errorTexts, type Field, flattenFields } from './attributes.ts';
+import { errorTexts, flattenFields } from './attributes.ts';
 import { getField } from './get-field.ts';
-import { scanFields } from './text-fields.ts';
 import { textPairs } from './text-pairs.ts';
 import { findTraceIds } from './trace-ids.ts';
-import { type SplitText, splitWords } from './words.ts';
-
-/** A number with its unit, or a word. */
-interface NamedValue {
-  /** The dotted name of an attribute, or the key or words before a value in the message. */
-  name: string;
-  value: Quantity | string;
-  /** Undefined for a value in the message. */
-  field: Field | undefined;
-}
-
-/** The numbers and id-like words in a text. */
-function valuesInText(text: SplitText): NamedValue[] {
-  const values: NamedValue[] = [];
-  scanFields(text, {
-    number: (name, value, unit) => values.push({ name, value: { value, unit }, field: undefined }),
-    word: (name, value) => values.push({ name, value, field: undefined }),
-  });
-  return values;
-}
 
 /** The value of a field as it is written. An object or array is given as its JSON text. */
 export type FieldValue = string | number | boolean;
@@ -205,13 +184,22 @@ function requestFields(event: LogEvent): JsonObject | undefined {
   return { ...fields, client, referrer, user_agent: agent };
 }
 
+/** A word, a value that starts like a number, and the word after it. Addresses, URLs, paths and times do not match. */
+const NAMED_NUMBER =
+  /(?<![\w./@%+?&-])([a-z][a-z_.-]{0,63})(?<!\.)[ :=#"'([]{1,4}(-?\d[\w.%µμ]{0,30})(?<!\.)(?![\w/@%-]|[.:]\w)(?=(?: ([a-zµμ]{1,12})(?![\w=]))?)/gi;
+const MAX_PROSE_CHARS = 600;
+
 /** Numbers named by the word before them: `took 12 ms`, `duration: 3.5s`, `at term 7`. */
-function numbersInProse(event: LogEvent): JsonObject {
+function numbersInProse({ message }: LogEvent): JsonObject {
   const numbers: JsonObject = Object.create(null);
-  for (const { name: words, value } of valuesInText(splitWords(event.message))) {
-    const name = words.slice(words.lastIndexOf(' ') + 1);
-    if (typeof value !== 'string' && /^[a-z]/i.test(name))
-      numbers[name] ??= value.unit === '' ? value.value : `${value.value}${value.unit}`;
+  for (const [, name = '', digits = '', next = ''] of message
+    .slice(0, MAX_PROSE_CHARS)
+    .matchAll(NAMED_NUMBER)) {
+    // In `shard 3 b`, the letter is no unit of bytes.
+    const hasUnit = !/^b$/i.test(next) && Boolean(findUnit(next)?.unit);
+    const quantity = (hasUnit ? parseQuantity(digits + next) : undefined) ?? parseQuantity(digits);
+    if (quantity !== undefined)
+      numbers[name] ??= quantity.unit === '' ? quantity.value : `${quantity.value}${quantity.unit}`;
   }
   return numbers;
 }

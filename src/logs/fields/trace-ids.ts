@@ -12,41 +12,16 @@ interface TraceIds {
   isRequest: boolean;
 }
 
-type Role = 'trace' | 'span' | 'parent' | 'request' | 'context';
+type IdRole = 'trace' | 'span' | 'parent' | 'request' | 'context';
 
 /** Keys are normalized: lower case, without `_`, `-` and `.`, and without any prefix up to a slash. */
-const ROLES: Readonly<Record<string, Role>> = {
-  traceid: 'trace',
-  trace: 'trace',
-  oteltraceid: 'trace',
-  ddtraceid: 'trace',
-  xb3traceid: 'trace',
-  b3traceid: 'trace',
-  ubertraceid: 'trace',
-  xtraceid: 'trace',
-  amzntraceid: 'trace',
-  xamzntraceid: 'trace',
-  '@tr': 'trace',
-  spanid: 'span',
-  span: 'span',
-  otelspanid: 'span',
-  ddspanid: 'span',
-  xb3spanid: 'span',
-  '@sp': 'span',
-  parentspanid: 'parent',
-  parentid: 'parent',
-  parentspan: 'parent',
-  otelparentspanid: 'parent',
-  ddparentid: 'parent',
-  xb3parentspanid: 'parent',
-  traceparent: 'context',
-  b3: 'context',
-  requestid: 'request',
-  xrequestid: 'request',
-  reqid: 'request',
-  correlationid: 'request',
-  xcorrelationid: 'request',
-};
+const KEYS: readonly [IdRole, RegExp][] = [
+  ['trace', /^(?:trace|(?:otel|dd|x?b3|uber|x|x?amzn)?traceid|@tr)$/],
+  ['span', /^(?:span|(?:otel|dd|xb3)?spanid|@sp)$/],
+  ['parent', /^(?:parentspan|(?:otel|xb3)?parentspanid|(?:dd)?parentid)$/],
+  ['context', /^(?:traceparent|b3)$/],
+  ['request', /^(?:x?(?:request|correlation)|req)id$/],
+];
 
 const MAX_ID_CHARS = 128;
 const HEX_ID = /^[0-9a-f][0-9a-f-]{6,40}$/i;
@@ -70,16 +45,11 @@ const CONTEXTS: readonly RegExp[] = [
   /\[(?:[\w.-]{0,80},\s?)?([0-9a-f]{16,32}),\s?([0-9a-f]{16})(?:,|\])/i,
 ];
 
-interface Found {
-  trace?: string;
-  span?: string;
-  parent?: string;
-  request?: string;
-}
+type FoundIds = Partial<Record<IdRole, string>>;
 
 /** The ids of a record, from its fields or else from its text. Undefined if it belongs to no trace. */
 export function findTraceIds(event: Pick<LogEvent, 'fields' | 'envelope' | 'raw'>): TraceIds | undefined {
-  const found: Found = {};
+  const found: FoundIds = {};
   collect(event.fields, found);
   collect(event.envelope, found);
   if (found.trace === undefined) searchText(event.raw, found);
@@ -88,7 +58,7 @@ export function findTraceIds(event: Pick<LogEvent, 'fields' | 'envelope' | 'raw'
   return { traceId, spanId: found.span, parentId: found.parent, isRequest: found.trace === undefined };
 }
 
-function collect(fields: LogEvent['fields'], found: Found): void {
+function collect(fields: LogEvent['fields'], found: FoundIds): void {
   for (const { key, value, parent } of flattenFields(fields)) {
     const role = keyRole(key) ?? (key === 'id' ? keyRole((parent?.key ?? '') + key) : undefined);
     if (role === undefined) continue;
@@ -101,22 +71,20 @@ function collect(fields: LogEvent['fields'], found: Found): void {
 }
 
 /** A cache, because the same keys occur in every record. */
-const roleCache = new Map<string, Role | undefined>();
+const roleCache = new Map<string, IdRole | undefined>();
 
-function keyRole(key: string): Role | undefined {
+function keyRole(key: string): IdRole | undefined {
   if (roleCache.has(key)) return roleCache.get(key);
-  const role =
-    ROLES[
-      key
-        .slice(key.lastIndexOf('/') + 1)
-        .toLowerCase()
-        .replace(/[_.-]/g, '')
-    ];
+  const plain = key
+    .slice(key.lastIndexOf('/') + 1)
+    .toLowerCase()
+    .replace(/[_.-]/g, '');
+  const role = KEYS.find(([, names]) => names.test(plain))?.[0];
   if (roleCache.size < 10_000) roleCache.set(key, role);
   return role;
 }
 
-function recordId(found: Found, role: Role, given: string): void {
+function recordId(found: FoundIds, role: IdRole, given: string): void {
   if (role === 'context' || (role === 'trace' && /[:=]/.test(given))) {
     if (recordContext(found, given) || role === 'context') return;
   }
@@ -128,7 +96,7 @@ function recordId(found: Found, role: Role, given: string): void {
 }
 
 /** Extracts the ids of a propagation context. Returns false if the text has none. */
-function recordContext(found: Found, text: string): boolean {
+function recordContext(found: FoundIds, text: string): boolean {
   for (const context of CONTEXTS) {
     const match = context.exec(text);
     if (match === null) continue;
@@ -141,7 +109,7 @@ function recordContext(found: Found, text: string): boolean {
   return false;
 }
 
-function searchText(text: string, found: Found): void {
+function searchText(text: string, found: FoundIds): void {
   if (!/id|[0-9a-f]{12}/i.test(text)) return;
   for (const [, key = '', value = ''] of text.matchAll(IN_TEXT)) {
     // The start of an X-Ray context, not an id.

@@ -13,6 +13,10 @@ export function createLineParser(formats: readonly LogFormat[]): FormatContext['
   const afterNamedTime = expecting('time', 'named-time');
   const afterBracketedTime = expecting('bracketed-time');
   const atStart = formats.filter((format) => format.after === undefined);
+  const codedAtStart = atStart.filter(({ start }) => start === undefined);
+  // Most lines without a timestamp match no row. One test for all rows is faster than one for each.
+  const rowStarts = atStart.flatMap(({ start }) => start?.source.replace(/\(\?<\w{1,40}>/g, '(?:') ?? []);
+  const anyRow = new RegExp(`^(?:${rowStarts.join('|')})`, 's');
 
   /** Parses the leading timestamp, if there is one, and returns the formats for its kind. */
   function readLeadingTime(text: string, { time }: FormatContext): TimedFormat[] | undefined {
@@ -27,7 +31,7 @@ export function createLineParser(formats: readonly LogFormat[]): FormatContext['
     if (text[0] === '\t') return undefined;
     const timed = readLeadingTime(text, context);
     const { end } = context.time;
-    for (const format of timed ?? atStart) {
+    for (const format of timed ?? (anyRow.test(text) ? atStart : codedAtStart)) {
       const found =
         format.after === undefined ? format.parse(text, context) : format.parse(text, end, context);
       if (found !== undefined) return found;

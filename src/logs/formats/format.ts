@@ -110,7 +110,7 @@ export interface BaseFormat {
   /** Unique. `takesLine` and `finish` apply to the records whose `format` is this name. */
   readonly name: string;
   /** Each must be parsed by this format and by no earlier one. A test checks them. */
-  readonly samples: readonly [Sample, ...Sample[]];
+  readonly samples: readonly [FormatSample, ...FormatSample[]];
   /** Whether a line belongs to the open record. Asked before the line is checked for a header. */
   readonly takesLine?: (record: LogEvent, text: string) => boolean;
   /** Completes a record once all its lines are read. */
@@ -120,6 +120,8 @@ export interface BaseFormat {
 /** A format whose lines do not start with a timestamp. */
 interface LineFormat extends BaseFormat {
   readonly after?: undefined;
+  /** Set if the format takes only lines at whose start this matches. */
+  readonly start?: RegExp;
   readonly parse: (text: string, context: FormatContext) => ReadResult;
 }
 
@@ -135,7 +137,7 @@ export interface TimedFormat extends BaseFormat {
 }
 
 /** Example lines and what must be parsed from their last record. An omitted field must be absent. */
-interface Sample {
+interface FormatSample {
   text: string;
   /** ISO 8601, in milliseconds. Samples are read in UTC on 2024-06-01. */
   time?: string;

@@ -4,7 +4,7 @@ import {
   failureFromFlags,
   failureFromStatus,
   firstServer,
-  type Layout,
+  type RequestLayout,
 } from './served-request.ts';
 
 /** The end of a quoted request line, and the status after it. */
@@ -15,7 +15,7 @@ const STATUS = / HTTP\/\d(?:\.\d)?" (\d{3}|0)(?: |$)/;
 const ENVOY =
   /^([A-Z][A-Za-z,]{1,40}|-)(?: [^\s"]{1,300}){0,2}?(?: "[^"]{0,400}"){0,2} \d{1,12} \d{1,12} (\d{1,9}) [\d-]{1,9}(?: "[^"]{0,400}"){3} "([^"]{0,260})" "([^"]{0,260})"(?: ((?:in|out)bound\|\S{1,300}))?/;
 
-const envoy: Layout = (text) => {
+const envoy: RequestLayout = (text) => {
   const head = STATUS.exec(text);
   const tail = head && ENVOY.exec(text.slice(head.index + head[0].length));
   if (!head || !tail) return undefined;
@@ -43,7 +43,7 @@ const HAPROXY_FAILURES: Readonly<Record<string, Failure>> = {
   sQ: 'overflow',
 };
 
-const haproxy: Layout = (text) => {
+const haproxy: RequestLayout = (text) => {
   const head = beforeRequest(text);
   const [, service, server, took, status, state = ''] = HAPROXY.exec(head) ?? [];
   if (server === undefined) return undefined;
@@ -62,7 +62,7 @@ const AWS =
   /:\d{1,5} (\S{1,60}) [\d.-]{1,12} ([\d.-]{1,12}) [\d.-]{1,12} (\d{3}) (\d{1,3}|-) \d{1,12} \d{1,12} "/;
 const TARGET_GROUP = /:targetgroup\/([\w-]{1,32})\//;
 
-const aws: Layout = (text) => {
+const aws: RequestLayout = (text) => {
   const [, target, took, status, targetStatus] = AWS.exec(beforeRequest(text)) ?? [];
   if (target === undefined) return undefined;
   return {
@@ -85,7 +85,7 @@ const SECONDS = /(?<![\w.:])\d{1,5}\.\d{3}(?:\d{3})?(?![\w.])/;
 const INGRESS = /^ \d{1,9} [\d.]{1,12} \[([\w.-]{1,200})\]/;
 const FIRST_STATUS = /(?<![\w.])(5\d\d), \d{3}(?![\w.])/;
 
-const combined: Layout = (text) => {
+const combined: RequestLayout = (text) => {
   const head = STATUS.exec(text);
   if (!head) return undefined;
   const status = Number(head[1]);
@@ -116,14 +116,14 @@ function beforeRequest(text: string): string {
 }
 
 /** The most specific first. */
-const ACCESS_LAYOUTS: readonly Layout[] = [envoy, haproxy, aws, combined];
+const ACCESS_LAYOUTS: readonly RequestLayout[] = [envoy, haproxy, aws, combined];
 
 /**
  * The layout of a line that logs a request: that of an HTTP client, a web framework or an access log (Envoy, Istio,
  * HAProxy, AWS, Traefik, or the combined format with nginx's additions).
  */
-export function findLayout(text: string): Layout | undefined {
-  const reads = (layout: Layout): boolean => layout(text) !== undefined;
+export function findLayout(text: string): RequestLayout | undefined {
+  const reads = (layout: RequestLayout): boolean => layout(text) !== undefined;
   const accessLayout = text.includes('"') ? ACCESS_LAYOUTS.find(reads) : undefined;
   // Access logs take precedence, so that text in a path or a header cannot imitate another layout.
   if (accessLayout !== undefined && !isUrllib3Line(text)) return accessLayout;

@@ -1,5 +1,5 @@
 import { parseDurationMs } from '../../common/quantity.ts';
-import { type Layout, METHOD } from './served-request.ts';
+import { METHOD, type RequestLayout } from './served-request.ts';
 
 const STATUS = String.raw`(?<status>[1-5]\d\d)`;
 /** A duration with its unit; Go writes a long one in parts (`1m2.5s`). */
@@ -36,7 +36,7 @@ const FRAMEWORK_LINES = [
 ];
 
 /** Requests that an application served itself, without an upstream server. */
-export const FRAMEWORK_LAYOUTS: readonly Layout[] = FRAMEWORK_LINES.map((source) => {
+export const FRAMEWORK_LAYOUTS: readonly RequestLayout[] = FRAMEWORK_LINES.map((source) => {
   const line = new RegExp(source);
   return (text) => {
     const { status, took, ms } = line.exec(text)?.groups ?? {};
@@ -72,7 +72,7 @@ function serviceFromClientName(name: string): string {
 }
 
 /** Outgoing calls of an application, which is treated like a proxy in front of the service that it calls. */
-export const CLIENT_LAYOUTS: readonly Layout[] = CLIENT_LINES.map((source) => {
+export const CLIENT_LAYOUTS: readonly RequestLayout[] = CLIENT_LINES.map((source) => {
   const line = new RegExp(source);
   return (text) => {
     const { status, host, name = '', ms } = line.exec(text)?.groups ?? {};

@@ -25,7 +25,7 @@ export interface ServedRequest {
 export type RequestReader = (event: LogEvent) => ServedRequest | undefined;
 
 /** Parses lines of one layout; undefined for any other line. */
-export type Layout = (text: string) => ServedRequest | undefined;
+export type RequestLayout = (text: string) => ServedRequest | undefined;
 
 /**
  * The failure that a status implies when the proxy logs no reason (RFC 9110, 15.6.3 to 15.6.5).

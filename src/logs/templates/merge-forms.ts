@@ -34,7 +34,7 @@ export interface MergedForm {
   members: readonly number[];
 }
 
-interface Group {
+interface FormGroup {
   row: readonly number[];
   sum: number;
   members: number[];
@@ -66,13 +66,13 @@ export function mergeForms(forms: readonly (readonly string[])[]): MergedForm[] 
   }));
 }
 
-function makeGroup(table: FormTable, row: readonly number[], members: number[]): Group {
+function makeGroup(table: FormTable, row: readonly number[], members: number[]): FormGroup {
   return { row, sum: table.sumOf(row), members };
 }
 
 /** Merges groups with equal rows. */
-function deduplicate(groups: readonly Group[]): Group[] {
-  const bySum = new Map<number, Group>();
+function deduplicate(groups: readonly FormGroup[]): FormGroup[] {
+  const bySum = new Map<number, FormGroup>();
   for (const group of groups) {
     const known = bySum.get(group.sum);
     if (known === undefined) bySum.set(group.sum, group);
@@ -82,7 +82,7 @@ function deduplicate(groups: readonly Group[]): Group[] {
 }
 
 /** The groups must be distinct. */
-function countSlots(table: FormTable, groups: readonly Group[]): SlotTable {
+function countSlots(table: FormTable, groups: readonly FormGroup[]): SlotTable {
   const slots = new SlotTable();
   for (const { row, sum } of groups) {
     for (let i = 0; i < row.length; i++) {
@@ -99,7 +99,7 @@ function countSlots(table: FormTable, groups: readonly Group[]): SlotTable {
 }
 
 /** Masks the positions that the slots show to be variables. Undefined if there are none. */
-function maskVariables(table: FormTable, group: Group, slots: SlotTable): Group | undefined {
+function maskVariables(table: FormTable, group: FormGroup, slots: SlotTable): FormGroup | undefined {
   const { row, sum } = group;
   const words = countWords(table, row);
   if (words <= COMMON_FOR_MANY) return undefined;
@@ -125,14 +125,14 @@ function variableThreshold(table: FormTable, row: readonly number[], at: number,
   return before === '=' ? MANY_VALUES : MANY_WORDS;
 }
 
-function canAdopt(table: FormTable, { row }: Group): boolean {
+function canAdopt(table: FormTable, { row }: FormGroup): boolean {
   let wildcards = 0;
   for (const token of row) if (token === table.wildcard) wildcards++;
   return wildcards >= 2 && countWords(table, row) >= COMMON_FOR_TWO;
 }
 
 /** Masks two words if that makes the group equal to a known one. Undefined otherwise. */
-function adopt(table: FormTable, group: Group, known: ReadonlySet<number>): Group | undefined {
+function adopt(table: FormTable, group: FormGroup, known: ReadonlySet<number>): FormGroup | undefined {
   const { row, sum } = group;
   const words = countWords(table, row);
   if (words < COMMON_FOR_TWO + 2 || words > MAX_WORDS_FOR_TWO || known.size === 0) return undefined;

@@ -13,14 +13,14 @@ export interface Template {
   text: string;
 }
 
-interface Entry extends Template {
+interface SpacedTemplate extends Template {
   spaced: readonly boolean[];
 }
 
 /** Entries that form one template, with its tokens. */
 interface Union {
   tokens: readonly string[];
-  entries: readonly Entry[];
+  entries: readonly SpacedTemplate[];
 }
 
 const MAX_TEMPLATES = 50_000;
@@ -37,9 +37,9 @@ const TRUNCATED_LENGTHS = [4, 2, 0];
  */
 export class TemplateMiner {
   readonly #maxTemplates: number;
-  #byText = new Map<string, Entry>();
+  #byText = new Map<string, SpacedTemplate>();
   /** Has holes for entries that were permanently merged. */
-  #byId: (Entry | undefined)[] = [];
+  #byId: (SpacedTemplate | undefined)[] = [];
   /** The ID into which each ID was permanently merged, or the ID itself. */
   readonly #mergedInto: number[] = [];
   /** The cached result of the second stage. Undefined when it is stale. */
@@ -79,7 +79,7 @@ export class TemplateMiner {
     return this.#unionOf.get(currentId) ?? currentId;
   }
 
-  #find(form: MessageForm): Entry {
+  #find(form: MessageForm): SpacedTemplate {
     const text = textOf(form.tokens, form.spaced);
     const known = this.#byText.get(text);
     if (known !== undefined) return known;
@@ -140,7 +140,7 @@ export class TemplateMiner {
 
   /** Merges entries permanently, including those whose resulting text is equal. */
   #replace(unions: readonly Union[]): void {
-    const byText = new Map<string, Entry>();
+    const byText = new Map<string, SpacedTemplate>();
     for (const { tokens, entries } of unions) {
       const union = mergeEntries(tokens, entries);
       const known = byText.get(union.text);
@@ -164,7 +164,7 @@ function maskedForm(message: string, form: MessageForm): MessageForm {
 }
 
 /** The merged entry has the lowest ID, that entry's spacing, and the sum of the counts. */
-function mergeEntries(tokens: readonly string[], entries: readonly Entry[]): Entry {
+function mergeEntries(tokens: readonly string[], entries: readonly SpacedTemplate[]): SpacedTemplate {
   const id = minId(entries);
   let count = 0;
   let spaced: readonly boolean[] = [];
@@ -175,7 +175,7 @@ function mergeEntries(tokens: readonly string[], entries: readonly Entry[]): Ent
   return { id, tokens, spaced, count, text: textOf(tokens, spaced) };
 }
 
-function minId(entries: readonly Entry[]): number {
+function minId(entries: readonly SpacedTemplate[]): number {
   let least = Number.MAX_SAFE_INTEGER;
   for (const { id } of entries) if (id < least) least = id;
   return least;

@@ -24,6 +24,12 @@ it.each(ROWS)('the expressions of $name are sticky and name all their groups', (
   }
 });
 
+// The parser tests the starts of all rows at once, which saves nothing if one of them matches every line.
+it.each(ROWS.filter(({ after }) => after === undefined))('$name does not start on a sentence', (row) => {
+  const start = row.beforeTime ?? row.pattern;
+  expect(new RegExp(start).test('connection was reset by the peer')).toBe(false);
+});
+
 describe('a row', () => {
   it('fills the record from its groups, and makes fields of the others', () => {
     const pattern =

@@ -1,7 +1,7 @@
 import { codeAt, LETTER_T, SPACE } from '../../../common/chars.ts';
 
 /** A line of a container log, divided into the runtime's envelope and the program's text. */
-interface Chunk {
+interface LineChunk {
   stream: string;
   prefix: string;
   text: string;
@@ -123,7 +123,7 @@ export function isPartialCriLine(bytes: Buffer, start: number, end: number): boo
   return bytes[tag] === LETTER_P && CRI.test(bytes.toString('latin1', start, Math.min(end, tag + 2)));
 }
 
-function criChunk(line: string): Chunk | undefined {
+function criChunk(line: string): LineChunk | undefined {
   const [envelope, stream, tag] = CRI.exec(line) ?? [];
   if (envelope === undefined || stream === undefined) return undefined;
   const prefix = `${envelope.trimEnd()} `;
@@ -131,7 +131,7 @@ function criChunk(line: string): Chunk | undefined {
 }
 
 /** The text stays JSON-escaped. A short entry without a line feed is a program's last output, not a chunk. */
-function dockerChunk(line: string): Chunk | undefined {
+function dockerChunk(line: string): LineChunk | undefined {
   const end = line.startsWith(DOCKER_START) ? line.indexOf(DOCKER_STREAM, DOCKER_START.length) : -1;
   if (end < 0) return undefined;
   const text = line.slice(DOCKER_START.length, end);

@@ -4,10 +4,10 @@ import { closingBracket } from '../../../common/chars.ts';
 import { levelNamed, levelOfLetter } from '../text/levels.ts';
 import {
   charBefore,
-  type Header,
   isIdentifier,
   isLoggerName,
   isTimed,
+  type LineHeader,
   startsWithUppercaseLevel,
   takeTime,
 } from './header.ts';
@@ -17,7 +17,7 @@ const PROCESS =
   /^(?:(\d{1,10})(?:[-:][^A-Z.]{0,300})?|(?:pid|PID|[^A-Za-z\d])[^A-Za-z\d]{0,20}(\d{1,10})(?!\d)[^A-Z]{0,300})$/;
 
 /** Takes a time, level, process, thread or logger in square brackets. */
-export function takeSquareBrackets(header: Header, rest: string): string | undefined {
+export function takeSquareBrackets(header: LineHeader, rest: string): string | undefined {
   const afterTime = takeTime(header, rest.slice(1));
   if (afterTime !== undefined) {
     header.isOpen = !afterTime.startsWith(']');
@@ -34,7 +34,7 @@ export function takeSquareBrackets(header: Header, rest: string): string | undef
 }
 
 /** `[WARN]`, `[W]`, Apache's `[proxy:error]`, and MySQL's `[System]`. False for anything else. */
-function addLevel(header: Header, inner: string, after: string): boolean {
+function addLevel(header: LineHeader, inner: string, after: string): boolean {
   const [, module, word = inner] = (inner.length < 40 && /^(.{1,38}):([A-Za-z]{3,13})$/.exec(inner)) || [];
   const isSystem = inner === 'System' && after.startsWith(' [MY-');
   header.level = isSystem ? 'info' : (levelNamed(word) ?? levelOfLetter(word));
@@ -56,7 +56,7 @@ const NODE_THREAD =
 const CLASS_AND_LINE = /(?:^|:)([^:]{1,300})@\d[^@]{0,300}$/;
 
 /** Adds a thread, a logger or a node. False if the name belongs to the message. */
-function addName(header: Header, inner: string, after: string): boolean {
+function addName(header: LineHeader, inner: string, after: string): boolean {
   const { line, bracketed: logger } = header;
   const hasLevel = header.level !== undefined;
   if (inner.startsWith('client ') || (header.tokens === 0 && !isTimed(header) && !isIdentifier(inner)))
@@ -85,7 +85,7 @@ function addName(header: Header, inner: string, after: string): boolean {
 }
 
 /** `<Error>`, Erlang's `<0.223.0>` and `<0.223.0>@module:function:12`. */
-export function takeAngleBrackets(header: Header, rest: string): string | undefined {
+export function takeAngleBrackets(header: LineHeader, rest: string): string | undefined {
   const close = closingBracket(rest, 0, 40);
   if (close < 0 || !isTimed(header)) return undefined;
   const after = rest.slice(close + 1);
@@ -100,7 +100,7 @@ export function takeAngleBrackets(header: Header, rest: string): string | undefi
 }
 
 /** Braces before the level: ClickHouse's `{query} <Error>`, Airflow's `{file.py:12} INFO`. */
-export function takeBraces(header: Header, rest: string): string | undefined {
+export function takeBraces(header: LineHeader, rest: string): string | undefined {
   const close = closingBracket(rest, 0, 200);
   if (close < 0 || header.level !== undefined) return undefined;
   const [inner, next] = [rest.slice(1, close), rest.slice(close + 1).trimStart()];
@@ -113,7 +113,7 @@ export function takeBraces(header: Header, rest: string): string | undefined {
 const PINO_PROCESS = /^\((?:([\w.@-]{1,60})\/)?(\d{1,10})(?: on ([\w.-]{1,80}))?\):/;
 
 /** Parentheses after the level: a process, or the thread after a logger in brackets (`[org.jboss] (main) `). */
-export function takeParentheses(header: Header, rest: string): string | undefined {
+export function takeParentheses(header: LineHeader, rest: string): string | undefined {
   const close = closingBracket(rest, 0, 200);
   if (close < 0 || header.level === undefined) return undefined;
   const after = rest.slice(close + 1);

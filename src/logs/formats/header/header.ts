@@ -6,7 +6,7 @@ import { levelNamed } from '../text/levels.ts';
  * What has been read of a header. In this folder, a `take` function adds the token at the start of `rest` to it and
  * returns the text after the token, or undefined if the token belongs to the message.
  */
-export interface Header {
+export interface LineHeader {
   readonly line: string;
   readonly time: TimestampParser;
   timeMs: number | undefined;
@@ -34,15 +34,15 @@ export interface Header {
   hasDashes?: boolean;
 }
 
-export const isTimed = (header: Header): boolean => header.timeMs !== undefined;
+export const isTimed = (header: LineHeader): boolean => header.timeMs !== undefined;
 
 /** The character of the line before `rest`. */
-export function charBefore({ line }: Header, rest: string, distance = 1): string {
+export function charBefore({ line }: LineHeader, rest: string, distance = 1): string {
   return line.charAt(line.length - rest.length - distance);
 }
 
 /** Takes a timestamp, unless the header already has one. */
-export function takeTime(header: Header, rest: string): string | undefined {
+export function takeTime(header: LineHeader, rest: string): string | undefined {
   const { time } = header;
   if (isTimed(header) || !time.readAt(rest, 0)) return undefined;
   header.timeMs = time.ms;

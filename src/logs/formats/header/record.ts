@@ -3,7 +3,7 @@ import { createEvent, type FormatContext } from '../format.ts';
 import { raftMember } from '../json/record.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
 import { splitTrailingPairs } from '../text/pairs.ts';
-import { type Header, isTimed } from './header.ts';
+import { isTimed, type LineHeader } from './header.ts';
 import { scanHeader } from './scan.ts';
 
 const WORDS_SEARCHED = 6;
@@ -14,7 +14,7 @@ const WORDS_SEARCHED = 6;
  */
 export function readTimed(line: string, pos: number, { time }: FormatContext, prefix?: string): LogEvent {
   const isOpen = pos > 0 && line.lastIndexOf('[', pos - 1) > line.lastIndexOf(']', pos - 1);
-  const header: Header = { line, time, timeMs: time.ms, isOpen, tokens: 0, bracketsAfterLevel: 0 };
+  const header: LineHeader = { line, time, timeMs: time.ms, isOpen, tokens: 0, bracketsAfterLevel: 0 };
   const message = scanHeader(header, pos);
   header.component ??= prefix;
   return recordOfHeader(header, message);
@@ -22,7 +22,14 @@ export function readTimed(line: string, pos: number, { time }: FormatContext, pr
 
 /** Parses a header that starts with a level, a process or a name. Undefined unless it has a time or a leading level. */
 export function readUntimed(line: string, pos: number, { time, depth }: FormatContext): LogEvent | undefined {
-  const header: Header = { line, time, timeMs: undefined, isOpen: false, tokens: 0, bracketsAfterLevel: 0 };
+  const header: LineHeader = {
+    line,
+    time,
+    timeMs: undefined,
+    isOpen: false,
+    tokens: 0,
+    bracketsAfterLevel: 0,
+  };
   const message = scanHeader(header, pos);
   if (!header.isLevelFirst && !isTimed(header)) return undefined;
   // Inside an envelope, a level alone stays in the message.
@@ -39,7 +46,7 @@ const TRAILING_LOGGER = /^ \(([a-z]\w{0,116}(?:\.\w{1,116}){2,60})\)$/i;
 const BUNYAN_PROCESS = /^([\w.-]{1,60})\/\d{1,7} on ([\w.-]{1,80}): /;
 
 /** Builds the record, with the parts that some loggers put into the message. */
-function recordOfHeader(header: Header, text: string): LogEvent {
+function recordOfHeader(header: LineHeader, text: string): LogEvent {
   let message = text.trimEnd();
   let { component } = header;
   let fields: LogEvent['fields'];

@@ -3,7 +3,7 @@
 import { skipSpaces } from '../../../common/chars.ts';
 import { levelNamed } from '../text/levels.ts';
 import { takeAngleBrackets, takeBraces, takeParentheses, takeSquareBrackets } from './brackets.ts';
-import { type Header, isTimed, startsWithUppercaseLevel, takeTime } from './header.ts';
+import { isTimed, type LineHeader, startsWithUppercaseLevel, takeTime } from './header.ts';
 import { takeLevel, takeLogger } from './words.ts';
 
 const MAX_TOKENS = 14;
@@ -12,7 +12,7 @@ const MAX_TOKENS = 14;
  * Reads time, level, process, thread, logger and source location, in any order, bare or between brackets or
  * separators. Returns the message.
  */
-export function scanHeader(header: Header, pos: number): string {
+export function scanHeader(header: LineHeader, pos: number): string {
   let rest = header.line.slice(skipSpaces(header.line, pos));
   for (; header.tokens < MAX_TOKENS && !header.isComplete; header.tokens++) {
     const after = (header.hasPipes ? takePipeField(header, rest) : undefined) ?? takeToken(header, rest);
@@ -23,7 +23,7 @@ export function scanHeader(header: Header, pos: number): string {
   return rest;
 }
 
-function takeToken(header: Header, rest: string): string | undefined {
+function takeToken(header: LineHeader, rest: string): string | undefined {
   switch (rest[0]) {
     case '[':
       return takeSquareBrackets(header, rest);
@@ -53,7 +53,7 @@ function takeToken(header: Header, rest: string): string | undefined {
 }
 
 /** A short field between bars: `LEVEL | module:function:12 - `, `| CORE | INFO | (file) |`. */
-function takePipeField(header: Header, rest: string): string | undefined {
+function takePipeField(header: LineHeader, rest: string): string | undefined {
   const padded = /^[^|]{0,80}(?=\|)/.exec(rest)?.[0];
   if (padded === undefined) return undefined;
   const field = padded.trimEnd();
@@ -67,7 +67,7 @@ function takePipeField(header: Header, rest: string): string | undefined {
 }
 
 /** A colon or dashes. After the level, `: ` ends the header, and so does ` - ` once there is a logger. */
-function takeSeparator(header: Header, rest: string): string | undefined {
+function takeSeparator(header: LineHeader, rest: string): string | undefined {
   const separator = /^(?::|-+(?=[ \t]))/.exec(rest)?.[0];
   if (separator === undefined) return undefined;
   if (separator.length >= 3) header.hasDashes = true;
@@ -78,7 +78,7 @@ function takeSeparator(header: Header, rest: string): string | undefined {
 }
 
 /** `#812`, nginx's `812#0:`, or a bare number that more of the header follows. */
-function takeProcess(header: Header, rest: string): string | undefined {
+function takeProcess(header: LineHeader, rest: string): string | undefined {
   const [token = '', hash, digits = '', thread] = /^(#)?(\d{1,20})(#\d{1,20}:)?/.exec(rest) ?? [];
   const after = rest.slice(token.length);
   if (thread !== undefined) header.isComplete = true;
@@ -93,7 +93,7 @@ function takeProcess(header: Header, rest: string): string | undefined {
 }
 
 /** Whether a text starts with a level, a bracket, dashes, or the number of a thread before one of these. */
-function continuesHeader(header: Header, text: string, mayBeThread: boolean): boolean {
+function continuesHeader(header: LineHeader, text: string, mayBeThread: boolean): boolean {
   if (text[0] === '[' || (header.isOpen && /^\d+\]/.test(text))) return true;
   if (text[0] === '-') return text[1] === '-' || !isTimed(header);
   if (header.level !== undefined) return false;

@@ -4,14 +4,14 @@ import { isSecretName } from '../../../common/safety/secrets/secret-names.ts';
 import { levelNamed, levelOfLetter } from '../text/levels.ts';
 import {
   charBefore,
-  type Header,
   isIdentifier,
   isLoggerName,
   isTimed,
+  type LineHeader,
   startsWithUppercaseLevel,
 } from './header.ts';
 
-export function takeLevel(header: Header, rest: string): string | undefined {
+export function takeLevel(header: LineHeader, rest: string): string | undefined {
   if (header.level !== undefined) return undefined;
   const word = /^[A-Za-z]{0,14}/.exec(rest)?.[0] ?? '';
   const after = rest.slice(word.length);
@@ -34,7 +34,7 @@ export function takeLevel(header: Header, rest: string): string | undefined {
 }
 
 /** `I | raft: `, `I NETWORK  [conn2]`, `D WindowManager: `, `E! `, and `[TIME E 12 34] `. */
-function takeLevelLetter(header: Header, letter: string, after: string): string | undefined {
+function takeLevelLetter(header: LineHeader, letter: string, after: string): string | undefined {
   const level = levelOfLetter(letter);
   if (level === undefined || !isTimed(header)) return undefined;
   if (!/^![ \t]/.test(after)) {
@@ -57,7 +57,7 @@ const LOCATION = /.\.[A-Za-z][^.]{0,4}:\d{1,20}$/;
 const QUALIFIED = /^(?:[\w$]{0,120}\.){2,60}[\w$]{0,120}(?<=[A-Za-z])$/;
 
 /** Takes a word if the layout around it shows that it is a logger, a module or a source location. */
-export function takeLogger(header: Header, rest: string): string | undefined {
+export function takeLogger(header: LineHeader, rest: string): string | undefined {
   const word = (header.isOpen ? WORD_IN_BRACKET : WORD).exec(rest)?.[0];
   if (word === undefined) return undefined;
   const after = rest.slice(word.length);
@@ -90,14 +90,14 @@ export function takeLogger(header: Header, rest: string): string | undefined {
   return isSource ? setComponent(header, word, after, !/^[[|-]/.test(next)) : undefined;
 }
 
-function setComponent(header: Header, name: string, after: string, isLast = false): string {
+function setComponent(header: LineHeader, name: string, after: string, isLast = false): string {
   header.component ??= name;
   header.isComplete = isLast;
   return after;
 }
 
 /** `pid=12 tid=ab class=X INFO: `: pairs before the level. */
-function takePair(header: Header, pair: string, after: string): string | undefined {
+function takePair(header: LineHeader, pair: string, after: string): string | undefined {
   const pid = /^pid=(\d{0,10})/.exec(pair)?.[1];
   header.hasPairs ||= pid !== undefined;
   if (header.level !== undefined || !isTimed(header) || !header.hasPairs) return undefined;
@@ -108,7 +108,7 @@ function takePair(header: Header, pair: string, after: string): string | undefin
 /** Monolog's `channel.LEVEL:`, cloud-init's `util.py[LEVEL]:`. */
 const CHANNEL_AND_LEVEL = /^(.{1,120})(?:\.([A-Z]{2}[A-Za-z]{1,11})|\[([A-Z]{2}[A-Za-z]{1,11})\])$/;
 
-function takeLoggerWithColon(header: Header, name: string, rest: string): string | undefined {
+function takeLoggerWithColon(header: LineHeader, name: string, rest: string): string | undefined {
   const after = rest.slice(name.length + 1);
   if (header.level === undefined) {
     const [, channel = '', dotted, bracketed] = CHANNEL_AND_LEVEL.exec(name) ?? [];
@@ -126,7 +126,7 @@ function takeLoggerWithColon(header: Header, name: string, rest: string): string
   return setComponent(header, name, isKept ? rest : after, true);
 }
 
-function takeLoggerBeforeDash(header: Header, name: string, after: string): string | undefined {
+function takeLoggerBeforeDash(header: LineHeader, name: string, after: string): string | undefined {
   if (header.level !== undefined)
     return header.component === undefined ? setComponent(header, name, after, true) : undefined;
   if (startsWithUppercaseLevel(after.trimStart())) return setComponent(header, name, after);

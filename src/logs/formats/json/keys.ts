@@ -1,7 +1,7 @@
 /** The meanings that a member of a structured record can have. */
 const ROLES = ['time', 'level', 'message', 'node', 'service', 'component', 'pid'] as const;
 
-type Role = (typeof ROLES)[number];
+type MemberRole = (typeof ROLES)[number];
 
 /** A record has at most one member in each slot. Keys that name a node have their own slot if they say of what kind. */
 export const SLOTS = [...ROLES, 'pod', 'container', 'host'] as const;
@@ -10,7 +10,7 @@ export type Slot = (typeof SLOTS)[number];
 
 /** The role of a key. If several keys of a record have the same role, the lowest rank wins. */
 export interface KeyRole {
-  role: Role;
+  role: MemberRole;
   /** The index in `SLOTS`. */
   slot: number;
   rank: number;
@@ -19,7 +19,7 @@ export interface KeyRole {
 }
 
 /** The keys of each role in lower case, most reliable first. */
-const KEYS: Record<Role, string> = {
+const KEYS: Record<MemberRole, string> = {
   time: '__realtime_timestamp @t @timestamp $date timestamp time ts t datetime date_time date eventtime event_time logtime log_time asctime timeunixnano observedtimestamp timestampms time_local time_iso8601 start_time starttime startutc startlocal _time syslog_timestamp time_stamp systemtime created lasttimestamp firsttimestamp creationtimestamp __timestamp__ log.time @time instant observedtimeunixnano',
   level:
     'log.level severity_text severitytext level severity @l loglevel log_level @level levelname level_name lvl lev priority prio levelvalue level_value levelno severitynumber severity_number s loglevelname syslog_severity error_severity type_level status_level severitylevel sev l status type',
@@ -103,51 +103,19 @@ function findRole(key: string): KeyRole | undefined {
   return found && { ...found, rank: found.rank + (isNested ? NESTED_RANK : LAST_SEGMENT_RANK) };
 }
 
-/** Members whose own members are read as if they were dotted keys (`host: { name }` as `host.name`). */
-const CONTAINERS = new Map<string, string>(
-  Object.entries({
-    log: 'log.',
-    host: 'host.',
-    node: 'node.',
-    kubernetes: 'kubernetes.',
-    'kubernetes.pod': 'kubernetes.pod.',
-    'kubernetes.node': 'kubernetes.node.',
-    'kubernetes.deployment': 'kubernetes.deployment.',
-    'k8s.node': 'k8s.node.',
-    k8s: 'k8s.',
-    'k8s.pod': 'k8s.pod.',
-    docker: 'docker.',
-    container: 'container.',
-    service: 'service.',
-    process: 'process.',
-    server: 'server.',
-    resource: '',
-    resourceattributes: '',
-    logattributes: '',
-    labels: '',
-    attributes: '',
-    jsonpayload: '',
-    properties: '',
-    record: '',
-    metadata: '',
-    level: 'level.',
-    fields: '',
-    context: '',
-    mdc: '',
-    source: 'source.',
-    logger: 'logger.',
-    beat: 'host.',
-    stream: '',
-    instance: 'instance.',
-    _source: '',
-    resources: '',
-    time: '',
-    scope: 'logger.',
-    system: '',
-    event: 'event.',
-    k8spod: '',
-  }),
-);
+/** Objects whose members are read as if they were dotted keys: `host: { name }` as `host.name`. */
+const NAMESPACES =
+  'log host node kubernetes kubernetes.pod kubernetes.node kubernetes.deployment k8s k8s.node k8s.pod docker container service process server level source logger instance event';
+/** Objects whose members are read as if they were the record's own. */
+const WRAPPERS =
+  'resource resources resourceattributes logattributes labels attributes jsonpayload properties record metadata fields context mdc stream _source time system k8spod';
+/** The prefix that the keys in each of them get. */
+const CONTAINERS = new Map<string, string>([
+  ...NAMESPACES.split(' ').map((name) => [name, `${name}.`] as const),
+  ...WRAPPERS.split(' ').map((name) => [name, ''] as const),
+  ['beat', 'host.'],
+  ['scope', 'logger.'],
+]);
 
 /** The key prefix for the members of a nested object. Undefined if the object is not searched. */
 export function prefixOfContainer(key: string): string | undefined {

@@ -68,7 +68,7 @@ function isUsableTime(time: Member | undefined): boolean {
 
 function timeByContent(object: JsonObject): Member | undefined {
   const keys = Object.keys(object).filter((key) => holdsTime(key, object[key]));
-  const key = maxBy(keys, (one) => recencyOf(object[one]));
+  const key = maxBy(keys, (candidate) => recencyOf(object[candidate]));
   return key === undefined ? undefined : { key, value: object[key], rank: CONTENT_RANK, name: key };
 }
 

@@ -1,4 +1,4 @@
-import { codeAt, EQUALS, GREATER, isSpace, trimEnd } from '../../../common/chars.ts';
+import { codeAt, isSpace, trimEnd } from '../../../common/chars.ts';
 import { increment } from '../../../common/counting.ts';
 import type { EventReceiver, LogEvent } from '../../event.ts';
 import { addDoubts, type Doubts, sumDoubts } from '../../misreading.ts';
@@ -89,8 +89,6 @@ export function createRecordJoiner(
   /** The latest line that had no escapes, so that it is not searched twice. */
   let lastPlain = '';
   let stopped = false;
-  let countedFormat = '';
-  let countedLines = 0;
   let block: JsonBlock | undefined;
   const traces = new TraceJoiner(finish);
   const partials = new PartialLines(pushComplete);
@@ -131,8 +129,7 @@ export function createRecordJoiner(
     // The brackets around a list of JSON records.
     if ((text === '[' || text === ']') && (current === undefined || (current.fields ?? current.envelope)))
       return !stopped;
-    const last = codeAt(text, text.length - 1);
-    if ((last === EQUALS || last === GREATER) && readHeading(text, context)) {
+    if (readHeading(text, context)) {
       flush();
       return !stopped;
     }
@@ -299,23 +296,14 @@ export function createRecordJoiner(
   function add(event: LogEvent): void {
     joiner.events++;
     addDoubts(event, joiner.doubts);
-    const lines = 1 + (event.rest?.length ?? 0);
-    if (event.format !== countedFormat) countFormat(event.format);
-    countedLines += lines;
+    increment(joiner.formats, event.format, 1 + (event.rest?.length ?? 0));
     if (!stopped && onEvent(event) === false) stopped = true;
-  }
-
-  function countFormat(next: string): void {
-    if (countedLines > 0) increment(joiner.formats, countedFormat, countedLines);
-    countedFormat = next;
-    countedLines = 0;
   }
 
   function end(): void {
     partials.flush();
     while (block !== undefined) closeBlock(block);
     flush();
-    countFormat('');
   }
 }
 

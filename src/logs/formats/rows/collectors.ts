@@ -8,7 +8,8 @@ const PAPERTRAIL =
   /\d{0,24}(?<=^\d{5,24})\t(?<time>\d{4}-\d\d-\d\dT[^\t]{8,24})\t[^\t]{1,40}\t\d{1,20}\t(?<node>[^\t]{1,120})\t[\d.:a-f]{0,40}\t\w{0,20}\t(?<level>\w{0,20})\t(?<component>[^\t]{0,120})\t/y;
 
 /** A step's number, before the seconds since it started or before its outcome. */
-const BUILD_STEP = / ?#\d{1,4} (?:\d{1,5}\.\d{1,3}(?: |$)|(?=(?:ERROR|WARN|DONE|CACHED|CANCELED)\b))/y;
+const BUILD_STEP =
+  /(?:^|(?!^) )#\d{1,4} (?:\d{1,5}\.\d{1,3}(?: |$)|(?=(?:ERROR|WARN|DONE|CACHED|CANCELED)\b))/y;
 
 /** The prefixes that log collectors and process launchers put before the lines of other programs. */
 export const COLLECTOR_ROWS: readonly FormatRow[] = [

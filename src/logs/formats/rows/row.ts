@@ -135,7 +135,9 @@ export function compileRow(row: FormatRow): LogFormat {
     return timeMs !== undefined && (needs === 'time' || level !== undefined);
   }
 
-  return after === undefined ? { ...row, after, parse: parseLine } : { ...row, after, parse: parseAt };
+  return after === undefined
+    ? { ...row, after, start: beforeTime ?? pattern, parse: parseLine }
+    : { ...row, after, parse: parseAt };
 }
 
 /** The row's level and process win over those that the scanner finds. */

@@ -68,7 +68,7 @@ export const SYSTEM_ROWS: readonly FormatRow[] = [
   // The local log of a router or switch, with or without a sequence number in front.
   {
     name: 'network-device',
-    beforeTime: /(?:\d+(?:: )?)?[*.]?/y,
+    beforeTime: /(?=[\d*.])(?:\d+(?:: )?)?[*.]?/y,
     pattern:
       /[\w ]{0,8}: (?=%[\w-]{3,100}: )(?<component>%[A-Z][\w-]{0,40}-(?<level>[0-7])-[A-Z]\w{0,60}): /y,
     samples: [

@@ -88,7 +88,9 @@ const TOKEN = /(?<=[^ \t])([ \t])|(?<= )[A-Z!]>(?= )|[A-Za-z]+/g;
  */
 export function levelInside(text: string, words: number): Level | undefined {
   let wordsBefore = 0;
-  for (const { 0: token, 1: gap, index } of text.slice(0, 2 * MAX_CHARS).matchAll(TOKEN)) {
+  TOKEN.lastIndex = 0;
+  for (let match = TOKEN.exec(text); match !== null; match = TOKEN.exec(text)) {
+    const { 0: token, 1: gap, index } = match;
     if (index >= MAX_CHARS || (gap !== undefined && ++wordsBefore >= words)) break;
     if (wordsBefore > 0 && MARKS.has(token)) return MARKS.get(token);
     const level = levelNamed(token);

@@ -17,14 +17,14 @@ const CARETS = /^[~^]+$/;
 /** Without indentation, a lone lower-case word (`raise`) or a block opener (`else:`) is source code. */
 const STATEMENT = /^[a-z_]+:?$/;
 
-export interface Frame {
+export interface StackFrame {
   /** The frame without indentation. */
   text: string;
   isPython: boolean;
 }
 
 /** The stack frame that a message consists of, if any. */
-export function parseFrame(message: string): Frame | undefined {
+export function parseFrame(message: string): StackFrame | undefined {
   if (!mayEndAtFrame(message) && !message.includes('File "')) return undefined;
   const start = FRAME_START.exec(message);
   if (start === null) return undefined;
@@ -66,7 +66,7 @@ export class TraceGrammar {
   #followsFrame = false;
 
   /** @param first the first frame without its header; in an exception group it has a margin */
-  constructor(frame: Frame, first: string) {
+  constructor(frame: StackFrame, first: string) {
     this.#isFlat = first === frame.text;
     // Every line of a group is indented, its errors too, so it reads like the text after an error.
     const isGroup = first.trimStart().startsWith('|');

@@ -2,7 +2,7 @@ import { codeAt, digitsEnd, isDigit, isSpace, skipSpaces, trimEnd } from '../../
 import type { LogEvent } from '../../event.ts';
 import { appendLine, hasContinuationRules, isSameStream } from '../records/open-record.ts';
 import { stripEscapes } from '../text/escapes.ts';
-import { type Frame, isTraceTitle, parseFrame, startsTrace, TraceGrammar } from './grammar.ts';
+import { isTraceTitle, parseFrame, type StackFrame, startsTrace, TraceGrammar } from './grammar.ts';
 import { linksTraces, PYTHON_GROUP_TITLE, pythonErrorOffset, startsPythonTrace } from './python.ts';
 
 /** Lines of one trace are at most this far apart; headers may give the time to the second only. */
@@ -169,7 +169,7 @@ type HeaderStripper = (line: LogEvent) => string | undefined;
  * format. Undefined if the lines have no header of their own, only a collector's envelope.
  * @param title the line above the frame, which shows how much white space belongs to the header
  */
-function headerStripper(title: LogEvent, first: LogEvent, frame: Frame): HeaderStripper | undefined {
+function headerStripper(title: LogEvent, first: LogEvent, frame: StackFrame): HeaderStripper | undefined {
   const isWrapped = title.own !== undefined && first.own !== undefined;
   const textOf = ({ raw, own }: LogEvent): string => trimEnd((isWrapped && own?.raw) || stripEscapes(raw));
   const text = textOf(first);
