@@ -6,7 +6,7 @@ import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
 import type { DifferenceRow, ValueRow } from './answer-schema.ts';
 import type { StateDifference } from './differences.ts';
 import { formatPath } from './path.ts';
-import { type Caveat, RELATIONS, type Relation, writeTimeOf } from './relation.ts';
+import { type Caveat, RELATIONS, type Relation } from './relation.ts';
 import { numberByValue } from './scalars.ts';
 import { surroundingsAt } from './secrecy.ts';
 import { showValues } from './show-value.ts';
@@ -68,7 +68,7 @@ export function describeDifference(
     new Set(holders.map(([value]) => String(value))).size > 1 &&
     new Set(holders.map(([value]) => numberByValue(String(value)))).size === 1;
   const note = [
-    caveat ? NOTES[caveat] : relation === 'unknown' && describeTimes(difference, nodes),
+    caveat && NOTES[caveat],
     areKeyedApart && 'The rows of these lists have no id field in common.',
     isRespelled && 'Equal as numbers, different as text.',
     lookAlike && 'Values that look alike differ in masked, invisible or omitted parts.',
@@ -88,20 +88,6 @@ export function describeDifference(
 
 function isFilledList(value: Value | undefined): boolean {
   return Array.isArray(value) ? value.length > 0 : rowKeyOf(value) !== undefined;
-}
-
-/** Wall clocks cannot tell lag from concurrent writes, so they give a hint and no relation. */
-function describeTimes({ entries }: StateDifference, nodes: readonly string[]): string | undefined {
-  const times = entries.flatMap(({ node, value }) => {
-    const written = writeTimeOf(value);
-    return written ? { node, ...written } : [];
-  });
-  if (times.length < 2) return undefined;
-  const latest = Math.max(...times.map(({ time }) => time));
-  const older = times.filter(({ time }) => time < latest).map(({ node }) => nodes[node] ?? '');
-  return older.length === 0
-    ? `Equal ${times[0]?.name}: possibly a tie that last-writer-wins broke differently on each node.`
-    : `Older ${times[0]?.name} on ${listNames(older)}: possibly lag, but wall clocks are weak evidence.`;
 }
 
 /** `a, b and c`, or the first names and the number of the others. */

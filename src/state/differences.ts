@@ -2,7 +2,7 @@
 import { isSecretName } from '../common/safety/mask-secrets.ts';
 import { type FieldRole, roleOf } from './fields.ts';
 import type { PathStep } from './path.ts';
-import { type Caveat, type Judgment, judge, type NodeValue, VersionScope, writeTimeOf } from './relation.ts';
+import { type Caveat, hasWriteTime, type Judgment, judge, type NodeValue, VersionScope } from './relation.ts';
 import {
   canonicalText,
   type Fields,
@@ -25,15 +25,12 @@ export interface StateDifference extends Judgment {
   path: readonly PathStep[];
   /** Equal values are identical. */
   sides: readonly NodeValue[];
-  /** The object that holds the value on each node, which may say when it was written. */
-  entries: readonly NodeValue[];
 }
 
 /** Where the walk is. */
 interface WalkPosition {
   path: readonly PathStep[];
   scope: VersionScope | undefined;
-  entries: readonly NodeValue[];
   /** Members that are not compared as data, as paths from here. */
   skipped: readonly (readonly string[])[];
 }
@@ -43,7 +40,7 @@ type Differences = Generator<StateDifference, void>;
 /** @param skipped paths of fields that only describe a snapshot */
 export function findDifferences(trees: readonly Value[], skipped: WalkPosition['skipped']): Differences {
   const sides = trees.map((value, node) => ({ node, value }));
-  return visit(sides, { path: [], scope: undefined, entries: [], skipped });
+  return visit(sides, { path: [], scope: undefined, skipped });
 }
 
 function agree(sides: readonly NodeValue[]): boolean {
@@ -75,12 +72,10 @@ function* visit(sides: readonly NodeValue[], place: WalkPosition): Differences {
 function* visitMixed(sides: readonly NodeValue[], place: WalkPosition): Differences {
   const { path } = place;
   const scope = scopeOf(sides, place);
-  const entries = sides.some(({ value }) => isFields(value)) ? sides : place.entries;
-  if (sides.every(({ value }) => isSmall(value))) {
-    yield { path, sides, entries, ...judge(sides, scope) };
-    return;
-  }
-  yield { path, sides, entries, ...judge(sides, scope, (a, b) => shapeOf(a.value) !== shapeOf(b.value)) };
+  const isWhole = sides.every(({ value }) => isSmall(value));
+  const differInShape = (a: NodeValue, b: NodeValue): boolean => shapeOf(a.value) !== shapeOf(b.value);
+  yield { path, sides, ...judge(sides, scope, isWhole ? undefined : differInShape) };
+  if (isWhole) return;
   for (const shape of new Set(sides.map(({ value }) => shapeOf(value))))
     yield* visit(
       sides.filter(({ value }) => shapeOf(value) === shape),
@@ -157,14 +152,12 @@ function* visitObjects(sides: readonly NodeValue[], place: WalkPosition): Differ
   const scope = scopeOf(sides, place);
   const own = scope !== place.scope && scope !== undefined && areComparable(sides, scope) ? scope : undefined;
   const skipped = [...place.skipped, ...versionPaths(own)];
-  const isTimed = sides.some(({ value }) => writeTimeOf(value) !== undefined);
-  const entries = isTimed && path.length > 0 ? sides : place.entries;
   const isUnrelated = sides.some(({ node }) => scope?.areUnrelated(sides[0]?.node ?? 0, node));
   const isEntry =
     path.length > 0 &&
     ((isUnrelated && path.at(-1) === 'metadata') ||
       scope !== place.scope ||
-      isTimed ||
+      sides.some(({ value }) => hasWriteTime(value)) ||
       typeof path.at(-1) !== 'string');
   const fields: string[] = [];
   for (const name of namesToCompare(sides.map(({ value }) => value).filter(isMapping))) {
@@ -180,9 +173,9 @@ function* visitObjects(sides: readonly NodeValue[], place: WalkPosition): Differ
       members.every(({ value }) => typeof value !== 'object' || value === null)
     )
       fields.push(name);
-    else yield* visit(members, { path: [...path, name], scope, entries, skipped: below });
+    else yield* visit(members, { path: [...path, name], scope, skipped: below });
   }
-  if (fields.length > 0) yield entryDifference(sides, fields, { ...place, scope, entries });
+  if (fields.length > 0) yield entryDifference(sides, fields, { ...place, scope });
   if (own !== undefined) yield* versionDifference(sides, own);
 }
 
@@ -212,12 +205,12 @@ function versionPaths(scope: VersionScope | undefined): string[][] {
 function entryDifference(
   sides: readonly NodeValue[],
   names: readonly string[],
-  { path, scope, entries }: WalkPosition,
+  { path, scope }: WalkPosition,
 ): StateDifference {
   const [name = ''] = names;
   if (names.length === 1) {
     const members = membersOf(sides, name);
-    return { path: [...path, name], sides: members, entries, ...judge(members, scope) };
+    return { path: [...path, name], sides: members, ...judge(members, scope) };
   }
   const parts = project(sides, (value) => {
     const fields: Fields = {};
@@ -227,7 +220,7 @@ function entryDifference(
     }
     return fields;
   });
-  return { path, sides: parts, entries, ...judge(parts, scope) };
+  return { path, sides: parts, ...judge(parts, scope) };
 }
 
 /** Maps the value of each side, and makes equal results identical. */
@@ -254,7 +247,7 @@ function progressDifference(sides: readonly NodeValue[], path: readonly PathStep
   const behind = sides
     .filter((_, i) => counts.some((count) => count > (counts[i] ?? 0)))
     .map(({ node }) => node);
-  return { path, sides, entries: [], relation: 'behind', behind, caveat: 'version-only' };
+  return { path, sides, relation: 'behind', behind, caveat: 'version-only' };
 }
 
 /** Versions that differ. Where the data agrees, even concurrent clocks only mean that messages are under way. */
@@ -285,7 +278,7 @@ function* versionDifference(sides: readonly NodeValue[], scope: VersionScope): D
     ...(wrapper === undefined ? [] : [wrapper]),
     fields.map(({ name }) => name).join('+'),
   ];
-  yield { path, sides: parts, entries: [], relation: 'behind', behind, scope, caveat: 'version-only' };
+  yield { path, sides: parts, relation: 'behind', behind, scope, caveat: 'version-only' };
 }
 
 /** Lists up to this length are shown whole. */
@@ -313,7 +306,6 @@ function* visitLists(sides: readonly NodeValue[], place: WalkPosition): Differen
     yield {
       path: place.path,
       sides: members,
-      entries: place.entries,
       ...judge(sides, place.scope),
       caveat: 'members',
     };
@@ -339,7 +331,6 @@ function* visitLists(sides: readonly NodeValue[], place: WalkPosition): Differen
   yield {
     path: isWhole ? place.path : [...place.path, { from, to: longest - tail }],
     sides: isWhole ? sides : project(sides, rangeOf),
-    entries: place.entries,
     ...judgment,
     ...(caveat && { caveat }),
   };

@@ -2,8 +2,8 @@
 const SEED = Math.floor(Math.random() * 2 ** 32) | 0;
 
 /**
- * Values by name, in the order of insertion. With half a million names a `Map` spends a microsecond per call on cache
- * misses. This keeps the hashes in one typed array, and finds names without hashing if they are asked for in order.
+ * Values by name, in the order of insertion. The hashes are in one typed array, and names that are asked for in order
+ * are found without hashing. With a `Map`, comparing tables of half a million rows takes 1.5 times as long.
  */
 export class Members<Value> {
   readonly names: string[] = [];

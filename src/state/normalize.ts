@@ -37,7 +37,7 @@ function isFinalScalar(value: Value | undefined): boolean {
   return typeof value !== 'object' || value === null;
 }
 
-/** Removes ignored paths, turns large objects and lists of rows into tables, and unifies numbers. */
+/** Removes ignored paths, turns large objects and lists of rows into large mappings, and unifies numbers. */
 export class Normalizer {
   /** The first id that several rows of a list have. */
   repeated: { key: string; id: string } | undefined;

@@ -175,11 +175,10 @@ function isTombstone(value: Value | undefined): boolean {
   );
 }
 
-/** The wall-clock time at which an entry was written, if it says so. */
-export function writeTimeOf(value: Value | undefined): { name: string; time: number } | undefined {
-  if (!isFields(value)) return undefined;
-  const fields = knownFields(value);
-  const field = fields.find(({ role }) => role === 'written') ?? fields.find(({ role }) => role === 'time');
-  const time = timeOf(field?.value);
-  return field === undefined || time === undefined ? undefined : { name: field.name, time };
+/** Whether an object has the wall-clock time at which it was written. */
+export function hasWriteTime(value: Value | undefined): boolean {
+  const fields = isFields(value) ? knownFields(value) : [];
+  return fields.some(
+    ({ role, value }) => (role === 'written' || role === 'time') && timeOf(value) !== undefined,
+  );
 }

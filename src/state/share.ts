@@ -27,7 +27,7 @@ export function share(value: Value, earlier: readonly (Value | undefined)[]): Va
     .filter(isMapping)
     .filter((other) => rowKeyOf(other) === rowKeyOf(value));
   let shared: Mapping = value;
-  if (value instanceof LargeMapping) shared = shareTable(value, others);
+  if (value instanceof LargeMapping) shared = shareLarge(value, others);
   else
     for (const [name, member] of Object.entries(value))
       setField(value, name, shareMember(member, name, others));
@@ -56,30 +56,30 @@ function shareList(list: Value[], others: readonly Value[][]): Value[] {
   );
 }
 
-/** Expresses a table as changes to an earlier one, unless that is much smaller. */
-function shareTable(table: LargeMapping, others: readonly Mapping[]): LargeMapping {
-  const tables = others.filter((other) => other instanceof LargeMapping);
-  const base = tables.find((other) => other.base.size * 2 >= table.size)?.base;
+/** Expresses a large mapping as changes to an earlier one, unless that is much smaller. */
+function shareLarge(mapping: LargeMapping, others: readonly Mapping[]): LargeMapping {
+  const large = others.filter((other) => other instanceof LargeMapping);
+  const base = large.find((other) => other.base.size * 2 >= mapping.size)?.base;
   if (base === undefined) {
     const members = new Members<Value>();
-    table.base.forEach((member, name) => {
+    mapping.base.forEach((member, name) => {
       members.set(detach(name), shareMember(member, name, others));
     });
-    return new LargeMapping(members, table.key);
+    return new LargeMapping(members, mapping.key);
   }
   const changes = new Map<string, Value | undefined>();
   let inBase = 0;
-  table.base.forEach((member, name) => {
+  mapping.base.forEach((member, name) => {
     const known = base.get(name);
     if (known !== undefined) inBase++;
     if (!isEqual(member, known)) changes.set(detach(name), shareMember(member, name, others));
   });
   if (inBase < base.size) {
     base.forEach((_, name) => {
-      if (table.base.get(name) === undefined) changes.set(name, undefined);
+      if (mapping.base.get(name) === undefined) changes.set(name, undefined);
     });
   }
-  return new LargeMapping(base, table.key, changes, table.size);
+  return new LargeMapping(base, mapping.key, changes, mapping.size);
 }
 
 function hasSameMembers(a: Mapping, b: Mapping): boolean {

@@ -15,7 +15,7 @@ export type Mapping = Fields | LargeMapping;
 
 const NO_CHANGES: ReadonlyMap<string, Value | undefined> = new Map();
 
-/** A large object, or a list of rows by id. Tables of several snapshots can share a base and hold only their changes. */
+/** A large object, or a list of rows by id. Those of several snapshots can share a base and hold only their changes. */
 export class LargeMapping {
   readonly base: Members<Value>;
   /** `undefined` removes a member of the base. */
@@ -41,7 +41,7 @@ export class LargeMapping {
   }
 }
 
-/** Objects with more members than this are tables. */
+/** Objects with more members than this are large mappings. */
 export const MAX_FIELDS = 64;
 /** Deeper snapshots are refused, so that no walk overflows the stack. */
 export const MAX_DEPTH = 200;
@@ -92,7 +92,7 @@ export function setField(fields: Fields, name: string, value: Value): void {
   else Object.defineProperty(fields, name, { value, enumerable: true, writable: true, configurable: true });
 }
 
-/** Collects members into an object or, once they are many, into a table. */
+/** Collects members into an object or, once they are many, into a large mapping. */
 export class MappingBuilder {
   #fields: Fields = {};
   #size = 0;
@@ -116,7 +116,7 @@ export class MappingBuilder {
   }
 }
 
-/** The names whose members may differ between mappings. For tables with one base, these are just their changes. */
+/** The names whose members may differ between mappings. For large ones with one base, these are just their changes. */
 export function* namesToCompare(mappings: readonly Mapping[]): Generator<string> {
   const seen = new Set<string>();
   const bases = new Set(

@@ -199,10 +199,9 @@ describe('relations', () => {
     expect(answer.differences[0].values[0]).toMatchObject({ nodes: ['a'], missing: true });
   });
 
-  it('gives wall-clock times as a hint only', async () => {
+  it('does not order entries by wall-clock time', async () => {
     const answer = await compare([{ k: { v: 1, ts: 1798906490 } }, { k: { v: 2, ts: 1798906495 } }]);
     expect(outline(answer)).toEqual(['k unknown']);
-    expect(answer.differences[0].note).toMatch(/^Older ts on a: .*weak evidence/);
   });
 
   it('reports conflicting entries of a log even if one node is behind', async () => {

@@ -1,6 +1,6 @@
 import { append } from '../../common/collections.ts';
-import { type CausalOrder, causalOrder, eventName, type Violation } from './causal-order.ts';
-import type { Execution } from './vector-clock.ts';
+import { type CausalOrder, type ClockViolation, causalOrder, eventName } from './causal-order.ts';
+import type { ClockEvent, Execution } from './vector-clock.ts';
 
 export interface ExecutionAnswer {
   label?: string;
@@ -12,7 +12,7 @@ export interface ExecutionAnswer {
   /** The number of events in the longest happens-before chain. */
   longest_chain: number;
   by_host: { host: string; events: number }[];
-  violations?: Violation[];
+  violations?: ClockViolation[];
   /** Events that are missing from the log. */
   gaps?: string[];
   unreadable_clocks?: number;
@@ -130,9 +130,12 @@ interface Motifs {
 
 const MIN_PEERS = 3;
 
+/** For each event, those at the other end of its messages in one direction. */
+type Partners = Map<ClockEvent, ClockEvent[]>;
+
 function findMotifs(order: CausalOrder): Motifs {
-  const sends = new Map<number, number[]>();
-  const receives = new Map<number, number[]>();
+  const sends: Partners = new Map();
+  const receives: Partners = new Map();
   for (const { from, to } of order.messages) {
     append(sends, from, to);
     append(receives, to, from);
@@ -144,27 +147,19 @@ function findMotifs(order: CausalOrder): Motifs {
   };
 }
 
-function requestResponse(
-  { events, byHost }: CausalOrder,
-  sends: ReadonlyMap<number, number[]>,
-  receives: ReadonlyMap<number, number[]>,
-): Motif {
+function requestResponse({ byHost }: CausalOrder, sends: Partners, receives: Partners): Motif {
   const motif: Motif = { count: 0 };
-  const position = new Map<number, number>();
-  for (const list of byHost.values()) for (const [i, at] of list.entries()) position.set(at, i);
-  for (const [request, receivers] of sends) {
-    const client = events[request]?.host ?? '';
-    for (const received of receivers) {
-      const list = byHost.get(events[received]?.host ?? '') ?? [];
-      for (let i = position.get(received) ?? 0; i < list.length; i++) {
-        const at = list[i] ?? 0;
-        // A second request arrived first, so the response would belong to that one.
-        if (at !== received && receives.get(at)?.some((from) => events[from]?.host === client)) break;
-        const response = sends.get(at)?.find((to) => events[to]?.host === client);
-        if (response === undefined) continue;
+  for (const own of byHost.values()) {
+    /** The latest request of each client that has no response yet. */
+    const open = new Map<string, ClockEvent[]>();
+    for (const event of own) {
+      for (const request of receives.get(event) ?? []) open.set(request.host, [request, event]);
+      for (const response of sends.get(event) ?? []) {
+        const request = open.get(response.host);
+        if (request === undefined) continue;
+        open.delete(response.host);
         motif.count += 1;
-        motif.example ??= [request, received, at, response].map((event) => eventName(events[event]));
-        break;
+        motif.example ??= [...request, event, response].map(eventName);
       }
     }
   }
@@ -172,32 +167,27 @@ function requestResponse(
 }
 
 /** Counts runs of a host's events that have messages in only one direction and involve enough distinct peers. */
-function countRuns(
-  { events, byHost, hosts }: CausalOrder,
-  wanted: ReadonlyMap<number, number[]>,
-  ending: ReadonlyMap<number, number[]>,
-): Motif {
+function countRuns({ byHost, hosts }: CausalOrder, wanted: Partners, ending: Partners): Motif {
   const motif: Motif = { count: 0 };
   const enough = Math.max(2, Math.min(MIN_PEERS, hosts.length - 1));
   for (const list of byHost.values()) {
     let peers = new Set<string>();
-    let members: number[] = [];
+    let members: ClockEvent[] = [];
     const endRun = (): void => {
       if (peers.size >= enough) {
         motif.count += 1;
-        motif.example ??= members.slice(0, 6).map((at) => eventName(events[at]));
+        motif.example ??= members.slice(0, 6).map(eventName);
       }
       peers = new Set();
       members = [];
     };
-    for (const at of list) {
-      if (ending.has(at)) endRun();
-      for (const other of wanted.get(at) ?? []) {
-        const peer = events[other]?.host ?? '';
+    for (const event of list) {
+      if (ending.has(event)) endRun();
+      for (const { host: peer } of wanted.get(event) ?? []) {
         // A repeated peer starts a new round.
         if (peers.has(peer)) endRun();
         peers.add(peer);
-        members.push(at);
+        members.push(event);
       }
     }
     endRun();

@@ -1,33 +1,36 @@
 import { partitionPoint } from '../../common/binary-search.ts';
-import { append, firstOfEach, tally } from '../../common/collections.ts';
-import { increment } from '../../common/counting.ts';
+import { append, firstOfEach, groupBy, tally } from '../../common/collections.ts';
+import { increment, sum, sumBy } from '../../common/counting.ts';
 import { counted, plural } from '../../common/plural.ts';
 import { type ClockEvent, type Execution, findDecrease } from './vector-clock.ts';
 
 /** A violation of the vector clock rules. */
-export interface Violation {
+export interface ClockViolation {
   type: 'clock-backwards' | 'forgotten-merge' | 'duplicate-event' | 'unknown-host' | 'own-entry-missing';
   /** As `host:counter`. */
   events: string[];
   summary: string;
 }
 
-/** The indexes of a send event and its receive event. */
-interface Message {
-  from: number;
-  to: number;
+/** A send event and its receive event. */
+interface InferredMessage {
+  from: ClockEvent;
+  to: ClockEvent;
 }
+
+/** The events of each host, sorted by its own counter. */
+type EventsByHost = ReadonlyMap<string, readonly ClockEvent[]>;
 
 /** The causal order of one execution. */
 export interface CausalOrder {
+  /** In an order that is consistent with happens-before. */
   events: readonly ClockEvent[];
   hosts: string[];
-  /** The event indexes of each host, sorted by its own counter. */
-  byHost: Map<string, number[]>;
-  messages: Message[];
+  byHost: EventsByHost;
+  messages: InferredMessage[];
   concurrent: number;
   longestChain: number;
-  violations: Violation[];
+  violations: ClockViolation[];
   /** Descriptions of events that are missing from the log. */
   gaps: string[];
 }
@@ -41,94 +44,89 @@ const MAX_VIOLATIONS_PER_TYPE = 20;
  * transitively. Gaps in the log are reported, and the rest is analyzed.
  */
 export function causalOrder({ events }: Execution): CausalOrder {
-  const violations: Violation[] = [];
-  const byHost = groupByHost(events, violations);
+  const byHost = groupBy(events, ({ host }) => host);
+  const violations = [...byHost.values()].flatMap(checkClocks);
+  for (const own of byHost.values()) own.sort((a, b) => ownCounter(a) - ownCounter(b));
   const gaps = findGaps(events, byHost);
-  const messages = findMessages(events, byHost, violations, gaps);
-  const happensBefore = countOrdered(events, byHost);
+  const messages = findMessages(byHost, violations, gaps);
+  // A causally later clock has a larger sum.
+  const ordered = events
+    .map((event) => ({ event, total: sum([...event.clock.values()]) }))
+    .sort((a, b) => a.total - b.total)
+    .map(({ event }) => event);
   const pairs = (events.length * (events.length - 1)) / 2;
   return {
-    events,
+    events: ordered,
     hosts: [...byHost.keys()],
     byHost,
     messages,
-    concurrent: Math.max(0, pairs - happensBefore),
-    longestChain: longestChain(events, byHost, messages),
+    concurrent: Math.max(0, pairs - sumBy(events, (event) => countEarlier(event, byHost))),
+    longestChain: longestChain(ordered, messages),
     violations: limitViolations(violations),
     gaps,
   };
 }
 
-const ownCounter = (event: ClockEvent | undefined): number => event?.clock.get(event.host) ?? 0;
+export const ownCounter = (event: ClockEvent | undefined): number => event?.clock.get(event.host) ?? 0;
 
 /** Names an event as `host:counter`. */
-export const eventName = (event: ClockEvent | undefined): string => `${event?.host}:${ownCounter(event)}`;
+export const eventName = (event: ClockEvent): string => `${event.host}:${ownCounter(event)}`;
 
-function groupByHost(events: readonly ClockEvent[], violations: Violation[]): Map<string, number[]> {
-  const byHost = new Map<string, number[]>();
+/** Checks the events of one host, in log order: each has a counter of its own, and no entry decreases. */
+function checkClocks(events: readonly ClockEvent[]): ClockViolation[] {
+  const violations: ClockViolation[] = [];
   for (const [i, event] of events.entries()) {
-    if (!event.clock.has(event.host))
+    const { host, clock, line } = event;
+    if (!clock.has(host))
       violations.push({
         type: 'own-entry-missing',
-        events: [`${event.host}:?`],
-        summary: `line ${event.line}: the clock of ${event.host} has no entry for that host`,
+        events: [`${host}:?`],
+        summary: `line ${line}: the clock of ${host} has no entry for that host`,
       });
-    append(byHost, event.host, i);
-  }
-  for (const list of byHost.values()) {
-    checkOrder(events, list, violations);
-    list.sort((a, b) => ownCounter(events[a]) - ownCounter(events[b]) || a - b);
-  }
-  return byHost;
-}
-
-/** In log order, no entry of a host's clock may decrease. */
-function checkOrder(events: readonly ClockEvent[], list: readonly number[], violations: Violation[]): void {
-  for (let i = 1; i < list.length; i++) {
-    const before = events[list[i - 1] ?? 0];
-    const now = events[list[i] ?? 0];
-    if (before === undefined || now === undefined) continue;
-    const lost = findDecrease(now.previous ?? before.clock, now.clock);
-    if (lost !== undefined) {
-      const [host, count] = lost;
+    const before = events[i - 1];
+    if (before === undefined) continue;
+    const [lost, count] = findDecrease(event.previous ?? before.clock, clock) ?? [];
+    if (lost !== undefined)
       violations.push({
         type: 'clock-backwards',
-        events: [eventName(before), eventName(now)],
-        summary: `line ${now.line}: the clock of ${now.host} went backward from ${host}:${count} to ${host}:${now.clock.get(host) ?? 0}`,
+        events: [eventName(before), eventName(event)],
+        summary: `line ${line}: the clock of ${host} went backward from ${lost}:${count} to ${lost}:${clock.get(lost) ?? 0}`,
       });
-    } else if (ownCounter(now) === ownCounter(before))
+    else if (ownCounter(event) === ownCounter(before))
       violations.push({
         type: 'duplicate-event',
-        events: [eventName(now)],
-        summary: `${eventName(now)} appears on lines ${before.line} and ${now.line}`,
+        events: [eventName(event)],
+        summary: `${eventName(event)} appears on lines ${before.line} and ${line}`,
       });
   }
+  return violations;
 }
 
-function findGaps(events: readonly ClockEvent[], byHost: ReadonlyMap<string, number[]>): string[] {
+const MAX_GAP_EXAMPLES = 3;
+
+/** Describes the counters that the log of each host lacks at its start, in its middle and at its end. */
+function findGaps(events: readonly ClockEvent[], byHost: EventsByHost): string[] {
   const gaps: string[] = [];
   const highest = new Map<string, number>();
   for (const { clock } of events)
     for (const [host, count] of clock) highest.set(host, Math.max(highest.get(host) ?? 0, count));
-  for (const [host, list] of byHost) {
-    const first = ownCounter(events[list[0] ?? 0]);
-    const last = ownCounter(events[list.at(-1) ?? 0]);
+  for (const [host, own] of byHost) {
+    const [first, last] = [ownCounter(own[0]), ownCounter(own.at(-1))];
     if (first > 1)
       gaps.push(
         `${host}: the start of the log is missing (${first === 2 ? 'event 1' : `events 1 to ${first - 1}`})`,
       );
-    let missing = 0;
-    const examples: string[] = [];
-    for (let i = 1; i < list.length; i++) {
-      const jump = ownCounter(events[list[i] ?? 0]) - ownCounter(events[list[i - 1] ?? 0]);
-      if (jump <= 1) continue;
-      missing += jump - 1;
-      const from = ownCounter(events[list[i - 1] ?? 0]) + 1;
-      if (examples.length < 3) examples.push(jump === 2 ? `${from}` : `${from} to ${from + jump - 2}`);
-    }
+    const holes = own
+      .map((event, i) => ({ from: ownCounter(event) + 1, to: ownCounter(own[i + 1]) - 1 }))
+      .filter(({ from, to }) => from <= to);
+    const examples = holes
+      .slice(0, MAX_GAP_EXAMPLES)
+      .map(({ from, to }) => (from === to ? from : `${from} to ${to}`));
+    if (holes.length > MAX_GAP_EXAMPLES) examples.push('...');
+    const missing = sumBy(holes, ({ from, to }) => to - from + 1);
     if (missing > 0)
       gaps.push(
-        `${host}: ${counted(missing, 'event is', 'events are')} missing from the middle of the log (${examples.join(', ')}${missing > 3 ? ', ...' : ''})`,
+        `${host}: ${counted(missing, 'event is', 'events are')} missing from the middle of the log (${examples.join(', ')})`,
       );
     const known = highest.get(host) ?? 0;
     if (known > last) gaps.push(`${host}: other hosts saw its event ${known}, but its log ends at ${last}`);
@@ -137,42 +135,28 @@ function findGaps(events: readonly ClockEvent[], byHost: ReadonlyMap<string, num
 }
 
 /** Infers messages from the remote entries that increase at each event. */
-function findMessages(
-  events: readonly ClockEvent[],
-  byHost: ReadonlyMap<string, number[]>,
-  violations: Violation[],
-  gaps: string[],
-): Message[] {
-  const messages: Message[] = [];
+function findMessages(byHost: EventsByHost, violations: ClockViolation[], gaps: string[]): InferredMessage[] {
+  const messages: InferredMessage[] = [];
   const unknown = new Map<string, string[]>();
   const unsent = new Map<string, number>();
-  for (const [host, list] of byHost) {
-    let before: ReadonlyMap<string, number> = new Map();
-    for (const at of list) {
-      const event = events[at];
-      if (event === undefined) continue;
-      const learned: { from: number; host: string; count: number }[] = [];
-      for (const [other, count] of event.clock) {
-        if (other === host || count <= (before.get(other) ?? 0)) continue;
-        const theirs = byHost.get(other);
-        if (theirs === undefined) {
-          append(unknown, other, eventName(event));
-          continue;
-        }
-        const from = findByCounter(events, theirs, count);
-        if (from === undefined) increment(unsent, other);
-        else learned.push({ from, host: other, count });
+  for (const own of byHost.values()) {
+    for (const [i, to] of own.entries()) {
+      const learned: ClockEvent[] = [];
+      for (const [host, count] of to.clock) {
+        if (host === to.host || count <= (own[i - 1]?.clock.get(host) ?? 0)) continue;
+        const theirs = byHost.get(host);
+        const from = theirs?.[countUpTo(theirs, count) - 1];
+        if (theirs === undefined) append(unknown, host, eventName(to));
+        else if (from === undefined || ownCounter(from) !== count) increment(unsent, host);
+        else learned.push(from);
       }
-      for (const source of learned) {
+      for (const from of learned) {
         // An event learned of through a third host is not a separate message.
-        const through = learned.some(
-          (other) => other !== source && (events[other.from]?.clock.get(source.host) ?? 0) >= source.count,
-        );
-        if (through) continue;
-        messages.push({ from: source.from, to: at });
-        checkMerge(events[source.from], event, violations);
+        if (learned.some((other) => other !== from && (other.clock.get(from.host) ?? 0) >= ownCounter(from)))
+          continue;
+        messages.push({ from, to });
+        violations.push(...checkMerge(from, to));
       }
-      before = event.clock;
     }
   }
   for (const [host, names] of unknown)
@@ -189,69 +173,42 @@ function findMessages(
 }
 
 /** The receiver's clock must include the sender's clock. */
-function checkMerge(sender: ClockEvent | undefined, receiver: ClockEvent, violations: Violation[]): void {
-  for (const [host, count] of sender?.clock ?? []) {
-    const known = receiver.clock.get(host) ?? 0;
-    if (known >= count) continue;
-    violations.push({
-      type: 'forgotten-merge',
-      events: [eventName(sender), eventName(receiver)],
-      summary: `line ${receiver.line}: ${eventName(receiver)} received a message from ${eventName(sender)}, whose clock had ${host}:${count}, but its own clock has only ${host}:${known}`,
-    });
-    return;
-  }
+function checkMerge(sender: ClockEvent, receiver: ClockEvent): ClockViolation[] {
+  const [host, count] = findDecrease(sender.clock, receiver.clock) ?? [];
+  if (host === undefined) return [];
+  const [from, to] = [eventName(sender), eventName(receiver)];
+  const summary = `line ${receiver.line}: ${to} received a message from ${from}, whose clock had ${host}:${count}, but its own clock has only ${host}:${receiver.clock.get(host) ?? 0}`;
+  return [{ type: 'forgotten-merge', events: [from, to], summary }];
 }
 
-function findByCounter(
-  events: readonly ClockEvent[],
-  list: readonly number[],
-  own: number,
-): number | undefined {
-  const at = list[countUpTo(events, list, own) - 1];
-  return at !== undefined && ownCounter(events[at]) === own ? at : undefined;
+/** The number of a host's events with a counter of at most `counter`. */
+function countUpTo(events: readonly ClockEvent[], counter: number): number {
+  return partitionPoint(events.length, (i) => ownCounter(events[i]) <= counter);
 }
 
-/** The number of a host's events with a counter of at most `own`. */
-function countUpTo(events: readonly ClockEvent[], list: readonly number[], own: number): number {
-  return partitionPoint(list.length, (i) => ownCounter(events[list[i] ?? 0]) <= own);
-}
-
-/** The number of pairs ordered by happens-before. */
-function countOrdered(events: readonly ClockEvent[], byHost: ReadonlyMap<string, number[]>): number {
-  let ordered = 0;
-  for (const event of events) {
-    for (const [host, count] of event.clock) {
-      const list = byHost.get(host);
-      if (list === undefined) continue;
-      ordered += host === event.host ? countUpTo(events, list, count - 1) : countUpTo(events, list, count);
-    }
-  }
-  return ordered;
+/** The number of logged events that happened before an event. */
+function countEarlier(event: ClockEvent, byHost: EventsByHost): number {
+  return sumBy(event.clock, ([host, count]) =>
+    countUpTo(byHost.get(host) ?? [], host === event.host ? count - 1 : count),
+  );
 }
 
 /** The number of events in the longest happens-before chain. */
-function longestChain(
-  events: readonly ClockEvent[],
-  byHost: ReadonlyMap<string, number[]>,
-  messages: readonly Message[],
-): number {
-  const before: number[][] = events.map(() => []);
-  for (const list of byHost.values())
-    for (let i = 1; i < list.length; i++) before[list[i] ?? 0]?.push(list[i - 1] ?? 0);
-  for (const { from, to } of messages) before[to]?.push(from);
-  const order = topologicalOrder(events);
-  const length = new Int32Array(events.length);
+function longestChain(ordered: readonly ClockEvent[], messages: readonly InferredMessage[]): number {
+  const received = groupBy(messages, ({ to }) => to);
+  /** The length of the longest chain that ends in an event, and in the latest event of a host. */
+  const lengths = new Map<ClockEvent | string, number>();
   let longest = 0;
-  for (const at of order) {
-    let best = 0;
-    for (const earlier of before[at] ?? []) best = Math.max(best, length[earlier] ?? 0);
-    length[at] = best + 1;
-    longest = Math.max(longest, best + 1);
+  for (const event of ordered) {
+    const earlier = [event.host, ...(received.get(event) ?? []).map(({ from }) => from)];
+    const length = 1 + Math.max(...earlier.map((end) => lengths.get(end) ?? 0));
+    lengths.set(event, length).set(event.host, length);
+    longest = Math.max(longest, length);
   }
   return longest;
 }
 
-function limitViolations(violations: readonly Violation[]): Violation[] {
+function limitViolations(violations: readonly ClockViolation[]): ClockViolation[] {
   const kept = firstOfEach(violations, ({ type }) => type, MAX_VIOLATIONS_PER_TYPE);
   for (const [type, count] of tally(violations.map(({ type }) => type))) {
     const last = kept.findLast((violation) => violation.type === type);
@@ -259,10 +216,4 @@ function limitViolations(violations: readonly Violation[]): Violation[] {
       last.summary += ` (and ${count - MAX_VIOLATIONS_PER_TYPE} more of this type)`;
   }
   return kept;
-}
-
-/** Event indexes in an order consistent with happens-before. A causally later clock has a larger sum. */
-export function topologicalOrder(events: readonly ClockEvent[]): number[] {
-  const sum = events.map(({ clock }) => [...clock.values()].reduce((total, count) => total + count, 0));
-  return events.map((_, i) => i).sort((a, b) => (sum[a] ?? 0) - (sum[b] ?? 0) || a - b);
 }

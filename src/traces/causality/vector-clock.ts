@@ -40,7 +40,7 @@ export function toClock(value: unknown): Map<string, number> | undefined {
   return clock;
 }
 
-/** The first entry of a clock that is lower in a later clock of the same host. */
+/** The first entry of a clock that is lower in a clock that should include it. */
 export function findDecrease(
   earlier: ReadonlyMap<string, number>,
   later: ReadonlyMap<string, number>,

@@ -2,28 +2,29 @@ import { groupBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import { type Detail, type PageDocument, section } from '../../pages/document.ts';
 import { type CausalOrder, eventName } from '../causality/causal-order.ts';
+import type { ClockEvent } from '../causality/vector-clock.ts';
 import { label } from '../render/layout.ts';
 import { spaceTimeChart } from '../render/space-time.ts';
 
 /** The page of one execution of a log with vector clocks. */
 export function buildSpaceTimePage(order: CausalOrder, executions: number): PageDocument {
-  const { chart, shown } = spaceTimeChart(order);
+  const chart = spaceTimeChart(order);
   const [received, sent] = [
     groupBy(order.messages, ({ to }) => to),
     groupBy(order.messages, ({ from }) => from),
   ];
-  const nameOf = (at: number): string => label(eventName(order.events[at]));
-  const details = shown.flatMap((at, row): Detail[] => {
-    const event = order.events[at];
+  const nameOf = (event: ClockEvent): string => label(eventName(event));
+  const details = chart.events.flatMap(({ opens }, row): Detail[] => {
+    const event = order.events[row];
     if (event === undefined) return [];
     const clock = Array.from(event.clock, ([host, counter]) => `${label(host)}:${counter}`);
     const list = [
       `Clock: ${label(clock.join(', '), 1000)}`,
-      ...(received.get(at) ?? []).map(({ from }) => `Receives from ${nameOf(from)}`),
-      ...(sent.get(at) ?? []).map(({ to }) => `Sends to ${nameOf(to)}`),
+      ...(received.get(event) ?? []).map(({ from }) => `Receives from ${nameOf(from)}`),
+      ...(sent.get(event) ?? []).map(({ to }) => `Sends to ${nameOf(to)}`),
     ];
     const blocks = [{ paragraph: { code: label(event.text, 2000) } }, { list }];
-    return [{ id: chart.events[row]?.opens ?? '', title: `${nameOf(at)}, line ${event.line}`, blocks }];
+    return [{ id: opens, title: `${nameOf(event)}, line ${event.line}`, blocks }];
   });
   const summary = [
     `${counted(order.hosts.length, 'host')}, ${counted(order.events.length, 'event')}, ${counted(order.messages.length, 'message')}.`,

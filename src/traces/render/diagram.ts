@@ -66,7 +66,7 @@ async function drawFile(
 ): Promise<string | undefined> {
   const { described, orders, edges } = found;
   const order = args.visualize === 'space-time' || described === undefined ? orders[0] : undefined;
-  if (isSvg && order !== undefined) return drawSpaceTime(spaceTimeChart(order).chart);
+  if (isSvg && order !== undefined) return drawSpaceTime(spaceTimeChart(order));
   if (isSvg) return described && drawWaterfall(waterfallChart(described, 'trace').chart);
   if (order === undefined && described === undefined && edges.length === 0) return undefined;
   const { renderHtmlPage } = await import('../../pages/html.ts');

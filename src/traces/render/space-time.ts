@@ -1,8 +1,8 @@
-import { append } from '../../common/collections.ts';
+import { groupBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import { escapeMarkup } from '../../common/safety/markup.ts';
 import type { SpaceTimeChart } from '../../pages/trace-charts.ts';
-import { type CausalOrder, eventName, topologicalOrder } from '../causality/causal-order.ts';
+import { type CausalOrder, eventName, ownCounter } from '../causality/causal-order.ts';
 import { label } from './layout.ts';
 
 const MAX_EVENTS = 2000;
@@ -16,23 +16,22 @@ const STYLE = `
 text{font:11px ui-monospace,monospace;fill:#1b1f24}.event text{paint-order:stroke;stroke:#fff;stroke-width:3px}.ground{fill:#fff}.host{stroke:#b8c0c8}.message{stroke:#0969da;stroke-width:1.5;opacity:.7}circle{fill:#0969da}.name{font-size:12px;font-weight:600}.faint{fill:#57606a}
 @media (prefers-color-scheme:dark){text{fill:#e6edf3}.event text{stroke:#0d1117}.ground{fill:#0d1117}.host{stroke:#484f58}.message{stroke:#58a6ff}circle{fill:#58a6ff}.faint{fill:#9198a1}}`;
 
-/** The first events of an execution in causal order, with their indexes in `order.events`. */
-export function spaceTimeChart(order: CausalOrder): { chart: SpaceTimeChart; shown: number[] } {
-  const shown = topologicalOrder(order.events).slice(0, MAX_EVENTS);
-  const row = new Map(shown.map((at, i) => [at, i]));
+/** The first events of an execution in causal order. */
+export function spaceTimeChart(order: CausalOrder): SpaceTimeChart {
+  const shown = order.events.slice(0, MAX_EVENTS);
+  const row = new Map(shown.map((event, i) => [event, i]));
   const column = new Map(order.hosts.map((host, i) => [host, i]));
-  const events = shown.map((at) => {
-    const event = order.events[at];
-    const text = label(event?.text ?? '', 200);
-    const title = `${label(eventName(event))} line ${event?.line}: ${text}`;
-    return { host: column.get(event?.host ?? '') ?? 0, text, title, opens: `event-${at}` };
+  const events = shown.map((event, i) => {
+    const text = label(event.text, 200);
+    const title = `${label(eventName(event))} line ${event.line}: ${text}`;
+    return { host: column.get(event.host) ?? 0, text, title, opens: `event-${i}` };
   });
   const messages = order.messages.flatMap((message) => {
     const [from, to] = [row.get(message.from), row.get(message.to)];
     return from === undefined || to === undefined ? [] : { from, to };
   });
   const hosts = order.hosts.map((host) => label(host, 200));
-  return { chart: { hosts, events, messages, hidden: order.events.length - shown.length }, shown };
+  return { hosts, events, messages, hidden: order.events.length - shown.length };
 }
 
 /** A space-time diagram as an SVG file: one column per host, one line per message, and time running downward. */
@@ -73,25 +72,18 @@ export function drawSpaceTime(chart: SpaceTimeChart): string {
 
 /** A space-time diagram as text: one column per host, and one row per event with the senders of what it received. */
 export function writeSpaceTime(order: CausalOrder, maxBytes: number): string {
-  const senders = new Map<number, string[]>();
-  for (const { from, to } of order.messages) append(senders, to, eventName(order.events[from]));
+  const received = groupBy(order.messages, ({ to }) => to);
   const width = Math.max(3, Math.min(12, Math.floor(100 / Math.max(1, order.hosts.length))));
   const cell = (text: string): string => text.slice(0, width - 1).padEnd(width);
   const lines = [order.hosts.map((host) => cell(label(host))).join('')];
   let bytes = lines[0]?.length ?? 0;
-  const all = topologicalOrder(order.events);
-  for (const [i, at] of all.entries()) {
-    const event = order.events[at];
-    const own = `${event?.clock.get(event.host) ?? '?'}`;
-    const cells = order.hosts.map((host) => cell(host === event?.host ? own : '|')).join('');
-    const from = senders
-      .get(at)
-      ?.map((name) => label(name, 30))
-      .join(', ');
-    const line = `${cells} ${label(event?.text ?? '', 60)}${from === undefined ? '' : ` <- ${from}`}`;
+  for (const [i, event] of order.events.entries()) {
+    const cells = order.hosts.map((host) => cell(host === event.host ? `${ownCounter(event) || '?'}` : '|'));
+    const senders = received.get(event)?.map(({ from }) => label(eventName(from), 30));
+    const line = `${cells.join('')} ${label(event.text, 60)}${senders ? ` <- ${senders.join(', ')}` : ''}`;
     bytes += Buffer.byteLength(line) + 1;
     if (bytes > maxBytes) {
-      lines.push(`... ${counted(all.length - i, 'later event')}`);
+      lines.push(`... ${counted(order.events.length - i, 'later event')}`);
       break;
     }
     lines.push(line);
