@@ -64,8 +64,8 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^@observablehq\//, /^pages\/browser\//, 'charts are drawn in the browser'],
   [
     /^js-yaml$/,
-    /^(catalog\/patterns\/read-yaml|state\/read\/yaml|input\/objects\/documents)\.ts$/,
-    'only catalog sources, snapshots and objects are YAML',
+    /^(catalog\/patterns\/read-yaml|state\/read\/yaml|input\/objects\/documents|input\/sources\/visible-sources)\.ts$/,
+    'only catalog sources, snapshots, objects and kubeconfigs are YAML',
   ],
   [/^better-sqlite3$/, /^memory\/store\//, 'the drivers are behind one interface'],
   [

@@ -9,7 +9,7 @@ import { sumBy } from '../../common/counting.ts';
 import { ALL_TIME, contains, lengthOf, type Period, sharedMs, unionOf } from '../../common/interval.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { median } from '../../common/statistics/quantile.ts';
-import type { SeriesCounts, StepCounts } from '../../input/captures/counts.ts';
+import type { OmittedTemplate, StepCounts } from '../../input/captures/counts.ts';
 import { readCounts } from '../../input/captures/read-counts.ts';
 import type { Kind } from '../../table/kinds.ts';
 import type { Table, TableFile } from '../../table/table.ts';
@@ -185,7 +185,7 @@ function rowAt({ table }: OpeningRun, { firstRow, endRow }: TableFile, line: num
 /** How far the times in the text are ahead of the stored ones. The first record of each template is always fetched. */
 function offsetOf(
   { table }: OpeningRun,
-  examples: readonly { series: SeriesCounts; rows: number[] }[],
+  examples: readonly { series: OmittedTemplate; rows: number[] }[],
 ): number {
   const offsets = examples.flatMap(({ series, rows: [first] }) =>
     first === undefined ? [] : table.timeOf(first) - series.firstMs,
@@ -196,7 +196,7 @@ function offsetOf(
 function batchesOf(
   run: OpeningRun,
   { startMs, bucketMs }: StepCounts,
-  { lines, firstMs, lastMs, buckets, counts }: SeriesCounts,
+  { lines, firstMs, lastMs, buckets, counts }: OmittedTemplate,
   { rows, node, offsetMs }: { rows: readonly number[]; node: NodeLog; offsetMs: number },
 ): Batch[] {
   // Lines that continue a record, such as the frames of a stack trace, have templates but no rows.

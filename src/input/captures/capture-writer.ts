@@ -8,7 +8,7 @@ import { makePrivateFolder } from '../../common/cache/private-folder.ts';
 import { MANIFEST_FILE, MAX_CAPTURE_DEPTH, META_FOLDER } from '../files/capture-layout.ts';
 import type { Manifest } from '../files/capture-manifest.ts';
 import { isIgnoredFolder } from '../files/walk-folder.ts';
-import type { Entry } from './entry.ts';
+import type { CaptureEntry } from './entry.ts';
 import { workName } from './retention.ts';
 
 /** The other tools read at most 20,000 files. */
@@ -55,7 +55,7 @@ export class CaptureWriter {
   }
 
   /** Appends all entries, or none if they would exceed a limit. Returns that limit. */
-  append(entries: readonly Entry[], maxBytes: number): 'bytes' | 'files' | undefined {
+  append(entries: readonly CaptureEntry[], maxBytes: number): 'bytes' | 'files' | undefined {
     const parts = new Map<string, { texts: string[]; records: number }>();
     for (const { file, text, records = 1 } of entries) {
       const key = JSON.stringify(file);

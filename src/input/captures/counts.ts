@@ -1,7 +1,8 @@
 /** The counts file of a reduced capture. It says what its logs leave out, by node, template and time bucket. */
 
 import { z } from 'zod';
-import { type Entry, META_FOLDER } from './entry.ts';
+import { META_FOLDER } from '../files/capture-layout.ts';
+import type { CaptureEntry } from './entry.ts';
 
 export const COUNTS_FILE = 'counts.jsonl';
 
@@ -18,7 +19,7 @@ const seriesSchema = z.object({
 });
 
 const stepSchema = z.object({
-  /** The log, as in `Entry`. */
+  /** The log, as in `CaptureEntry`. */
   file: z.array(z.string()),
   /** The number of lines that the step appended to the log. */
   lines: count,
@@ -31,13 +32,13 @@ const stepSchema = z.object({
 });
 
 /** The omitted records of one template of a node. */
-export type SeriesCounts = z.infer<typeof seriesSchema>;
+export type OmittedTemplate = z.infer<typeof seriesSchema>;
 
 /** One line of the file: one node in one step of a fetch. The steps of a node are in time order. */
 export type StepCounts = z.infer<typeof stepSchema>;
 
 /** The entry for a step. It belongs on the page with the step's records, so that neither is stored alone. */
-export function countsEntry(step: StepCounts): Entry {
+export function countsEntry(step: StepCounts): CaptureEntry {
   return { file: [META_FOLDER, COUNTS_FILE], text: JSON.stringify(step), records: 0 };
 }
 

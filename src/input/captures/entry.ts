@@ -1,9 +1,9 @@
 /** What a source hands to a capture. */
 
-export type Signal = 'logs' | 'traces' | 'metrics';
+export type TelemetrySignal = 'logs' | 'traces' | 'metrics';
 
 /** One record, to be appended to a file of the capture. */
-export interface Entry {
+export interface CaptureEntry {
   /**
    * The path of the file in the capture, as segments: `['etcd-0.log']`, `['shop', 'web-1', 'app.log']`. Segments may be
    * untrusted text; the capture makes them safe and keeps different ones apart.
@@ -20,5 +20,3 @@ export interface Missing {
   what: string;
   why: string;
 }
-
-export { META_FOLDER } from '../files/capture-layout.ts';

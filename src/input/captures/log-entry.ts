@@ -1,5 +1,5 @@
 import { isObject, parseJson } from '../../common/json.ts';
-import type { Entry } from './entry.ts';
+import type { CaptureEntry } from './entry.ts';
 
 /** A log record as a database stores it. */
 export interface StoredLog {
@@ -38,7 +38,14 @@ const OWN_KEYS = new Set(['time', 'level', 'log', 'message', 'msg']);
  * A record as lines of its node's file. Text gets the stored time as a prefix, as with `kubectl logs --timestamps`.
  * A record becomes JSON if it has fields, or a level that its text may lack.
  */
-export function logEntry({ node, timeNs, text: stored, level, fields = {}, sender }: StoredLog): Entry {
+export function logEntry({
+  node,
+  timeNs,
+  text: stored,
+  level,
+  fields = {},
+  sender,
+}: StoredLog): CaptureEntry {
   const file = [`${node || 'unknown'}.log`];
   const time = formatNanos(timeNs);
   const text = stored.replace(/\r?\n$/, '');

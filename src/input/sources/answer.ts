@@ -3,7 +3,7 @@
 import type { NextStep } from '../../common/answer-fields.ts';
 import { counted } from '../../common/plural.ts';
 import { truncateText } from '../../common/shorten.ts';
-import type { Signal } from '../captures/entry.ts';
+import type { TelemetrySignal } from '../captures/entry.ts';
 import { type StoredCapture, sizeOf } from '../captures/retention.ts';
 import { MANIFEST_FILE, META_FOLDER } from '../files/capture-layout.ts';
 import { describeReduction, listGaps } from '../files/capture-manifest.ts';
@@ -13,7 +13,7 @@ import type { SourceConfig } from './source.ts';
 
 const GAPS_SHOWN = 8;
 const CUT_CAPTURES_SHOWN = 3;
-const READERS: Readonly<Record<Signal, { tool: string; why: string }>> = {
+const READERS: Readonly<Record<TelemetrySignal, { tool: string; why: string }>> = {
   logs: { tool: 'analyze_logs', why: 'what broke first' },
   traces: { tool: 'reconstruct_trace', why: 'the slow or failing service' },
   metrics: { tool: 'analyze_metrics', why: 'what moved first' },

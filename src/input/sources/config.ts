@@ -77,12 +77,8 @@ function parseDefinition(definition: string, subject: string): SourceConfig {
 }
 
 /** @throws UserError if the source is malformed, or has an option that its kind does not know */
-export async function loadKind({
-  name,
-  kind: kindName,
-  options,
-  problem,
-}: SourceConfig): Promise<SourceKind> {
+export async function loadKind(config: SourceConfig): Promise<SourceKind> {
+  const { name, kind: kindName, options, problem } = config;
   if (problem !== undefined) throw new UserError(problem);
   const kind = await KINDS[kindName]?.();
   if (kind === undefined) throw new UserError(`Source '${name}' has the unknown kind '${kindName}'.`);
@@ -98,7 +94,7 @@ export async function loadKind({
   );
 }
 
-/** Tells whether a name still stands for the same data, without storing the address. */
+/** A hash of a source's kind, address and options. It tells whether a name still stands for the same data, without storing the address. */
 export function hashSource({ kind, address, options }: SourceConfig): string {
   const url = /^https?:/.test(address) && URL.canParse(address) ? new URL(address) : undefined;
   const place = url ? `${url.origin}${url.pathname}` : address;

@@ -3,15 +3,15 @@ import { errorMessage } from '../../common/problems.ts';
 import { maskSecrets, removeSecrets } from '../../common/safety/mask-secrets.ts';
 import { UserError } from '../../common/user-error.ts';
 import { loadKind } from './config.ts';
-import type { Environment, Source, SourceConfig, SourceKind } from './source.ts';
+import type { Environment, SourceConfig, SourceKind, SourceReader } from './source.ts';
 
 const CHECK_TIMEOUT_MS = 15_000;
 
 /** A source that is open for one call. */
-export interface Connection {
+export interface SourceConnection {
   /** With the signal and selector language of the source's delegate, once it has one. */
   readonly kind: SourceKind;
-  source: Source;
+  source: SourceReader;
   /** Says that the server limited the rate of requests, which may be why a call ran out of time. */
   rateLimit?: string;
   /** What the source has registered with `identify`. */
@@ -25,12 +25,12 @@ export async function connect(
   config: SourceConfig,
   env: Environment,
   signal: AbortSignal,
-): Promise<Connection> {
+): Promise<SourceConnection> {
   const kind = await loadKind(config);
   const secrets: string[] = [];
   const identity = new Set<string>();
   let refusals = 0;
-  const connection: Connection = {
+  const connection: SourceConnection = {
     get kind(): SourceKind {
       const { signal, selectorHelp, emptyHelp } = connection.source.delegate ?? kind;
       return { ...kind, signal, selectorHelp, emptyHelp };
@@ -58,7 +58,7 @@ export async function checkSource(
 ): Promise<{ ok: boolean; text: string }> {
   const signal = AbortSignal.timeout(CHECK_TIMEOUT_MS);
   const label = config.problem ? 'sources' : `source ${config.name} (${config.kind})`;
-  let connection: Connection | undefined;
+  let connection: SourceConnection | undefined;
   try {
     connection = await connect(config, env, signal);
     return { ok: true, text: `${label}: ${connection.scrub(await connection.source.check())}` };

@@ -11,16 +11,16 @@ import { UserError } from '../../common/user-error.ts';
 import type { Manifest } from '../files/capture-manifest.ts';
 import type { FetchAnswer } from './answer-schema.ts';
 import { requestOf } from './arguments.ts';
-import { type Connection, connect } from './connection.ts';
+import { connect, type SourceConnection } from './connection.ts';
 import { describeSource, listingRow, suggestNames } from './discovery.ts';
 import { type FetchContext, stopSignal } from './fetch-capture.ts';
-import { type Description, type SourceConfig, type SourceKind, UnknownName } from './source.ts';
+import { type SourceConfig, type SourceDescription, type SourceKind, UnknownName } from './source.ts';
 
 const MAX_BYTES = 10_000;
 const MAX_WARNING_CHARS = 500;
 const CAPS = { labels: 40, values: 40 };
 
-type Described = Description & { config: SourceConfig; kind: SourceKind };
+type Described = SourceDescription & { config: SourceConfig; kind: SourceKind };
 
 /** Asks all sources at once. One that fails is a warning. @throws UserError if all fail */
 export async function describeSources(
@@ -83,7 +83,7 @@ async function ask(
   asked: Manifest['asked'],
   signal: AbortSignal,
 ): Promise<Described | string> {
-  let connection: Connection | undefined;
+  let connection: SourceConnection | undefined;
   try {
     connection = await connect(config, process.env, signal);
     const description = await describeSource(connection, requestOf(asked, connection.kind));

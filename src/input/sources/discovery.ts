@@ -5,8 +5,8 @@ import { iso } from '../../common/iso.ts';
 import { editDistance } from '../../common/nearest-name.ts';
 import { listAndCount, truncateText } from '../../common/shorten.ts';
 import type { ListingRow } from './answer-schema.ts';
-import type { Connection } from './connection.ts';
-import type { Description, Listing, Window } from './source.ts';
+import type { SourceConnection } from './connection.ts';
+import type { LabelListing, SourceDescription, SourceQuery } from './source.ts';
 
 const MAX_VALUE_CHARS = 100;
 const NEAREST = 3;
@@ -16,9 +16,12 @@ const WORD = /[\p{L}\p{N}][\p{L}\p{N}_./:-]{1,100}/gu;
 const MAX_COMPARED = 2_000;
 
 /** Asks a source, and orders each listing by count. */
-export async function describeSource({ source }: Connection, request: Window): Promise<Description> {
+export async function describeSource(
+  { source }: SourceConnection,
+  request: SourceQuery,
+): Promise<SourceDescription> {
   const description = await source.describe(request);
-  const ordered = (listing: Listing): Listing => ({
+  const ordered = (listing: LabelListing): LabelListing => ({
     ...listing,
     values: listing.values.toSorted((a, b) => (b.count ?? 0) - (a.count ?? 0)),
   });
@@ -26,7 +29,7 @@ export async function describeSource({ source }: Connection, request: Window): P
   return { ...description, labels: labels.map(ordered), ...(scopes && { scopes: ordered(scopes) }) };
 }
 
-export function listingRow({ name, values, total = values.length }: Listing, limit: number): ListingRow {
+export function listingRow({ name, values, total = values.length }: LabelListing, limit: number): ListingRow {
   const shown = values
     .slice(0, limit)
     .map(
@@ -41,7 +44,7 @@ export function listingRow({ name, values, total = values.length }: Listing, lim
 }
 
 /** Sentences on what the source has instead of what a request named. Empty if the source cannot tell. */
-export async function suggestNames(connection: Connection, request: Window): Promise<string[]> {
+export async function suggestNames(connection: SourceConnection, request: SourceQuery): Promise<string[]> {
   const whole = { ...request, selector: '' };
   const described = await describeSource(connection, whole)
     .catch(() => describeSource(connection, { ...whole, scope: undefined }))
@@ -50,10 +53,10 @@ export async function suggestNames(connection: Connection, request: Window): Pro
   const { labels, scopes, newestMs } = described;
   const listings = [...(scopes ? [scopes] : []), ...labels].filter(({ values }) => values.length > 0);
   const near = nearestNames(`${request.selector} ${request.scope ?? ''}`, listings);
-  const list = ({ values }: Listing, limit: number): string =>
+  const list = ({ values }: LabelListing, limit: number): string =>
     listAndCount(values, limit, ({ value }) => truncateText(value, MAX_VALUE_CHARS / 2));
   // The labels that the selector names are the ones that its author cares about.
-  const isNamed = ({ name }: Listing): number => Number(request.selector.includes(name));
+  const isNamed = ({ name }: LabelListing): number => Number(request.selector.includes(name));
   const shown = labels
     .filter(({ values }) => values.length > 0)
     .toSorted((a, b) => isNamed(b) - isNamed(a))
@@ -62,13 +65,14 @@ export async function suggestNames(connection: Connection, request: Window): Pro
     near.length > 0 && `Nearest: ${near.join(', ')}.`,
     newestMs !== undefined && newestMs < request.sinceMs && `Its newest record is from ${iso(newestMs)}.`,
     scopes?.values.length && `Each ${scopes.name} is a "scope": ${list(scopes, HINT.scopes)}.`,
-    shown.length > 0 && `It has ${shown.map((one) => `${one.name}: ${list(one, HINT.values)}`).join('; ')}.`,
+    shown.length > 0 &&
+      `It has ${shown.map((label) => `${label.name}: ${list(label, HINT.values)}`).join('; ')}.`,
     '"describe" lists what it holds.',
   ].flatMap((sentence) => (sentence ? connection.scrub(sentence) : []));
 }
 
 /** The names and values most like those words of a selector that the source does not have. */
-function nearestNames(selector: string, listings: readonly Listing[]): string[] {
+function nearestNames(selector: string, listings: readonly LabelListing[]): string[] {
   const known = listings.flatMap(({ name, values }) => [
     { text: name, shown: name },
     ...values.map(({ value }) => ({ text: value, shown: `${name}=${value}` })),

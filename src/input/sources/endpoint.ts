@@ -8,14 +8,14 @@ import type { Endpoint, Environment, SourceConfig } from './source.ts';
 const HEADER_OPTION = /^(header|header_env)\.([\w-]{1,100})$/;
 
 /** What the variables of one product say. `url` is the server that they were set for, or empty. */
-export interface Variables extends Endpoint {
+export interface LoginVariables extends Endpoint {
   /** The kind of source that they belong to, if it is not the source's own. */
   kind?: string;
   tokenFile?: string | undefined;
 }
 
 /** The variables `PREFIX_URL`, `_USERNAME`, `_PASSWORD`, `_TOKEN`, `_TOKEN_FILE` and `_CA_CERT_PATH`. */
-export function standardVariables(prefix: string, env: Environment): Variables {
+export function standardVariables(prefix: string, env: Environment): LoginVariables {
   return {
     url: env[`${prefix}_URL`] ?? '',
     user: env[`${prefix}_USERNAME`],
@@ -36,12 +36,13 @@ export function standardVariables(prefix: string, env: Environment): Variables {
 export function endpointOf(
   { kind, address, options, rivals = [], endpoint }: SourceConfig,
   env: Environment,
-  products: readonly [Variables, ...Variables[]],
+  products: readonly [LoginVariables, ...LoginVariables[]],
   headers: Endpoint['headers'] = {},
 ): Endpoint {
   if (endpoint) return { ...endpoint, headers: { ...endpoint.headers, ...withValues(headers) } };
   const url = address || (products.find((product) => product.url)?.url ?? '');
-  const hasLogin = ({ user, token, tokenFile }: Variables): boolean => Boolean(user || token || tokenFile);
+  const hasLogin = ({ user, token, tokenFile }: LoginVariables): boolean =>
+    Boolean(user || token || tokenFile);
   const unclaimed = products.filter((product) => !product.url && !rivals.includes(product.kind ?? kind));
   const chosen =
     products.find((product) => product.url && originOf(product.url) === originOf(url)) ??
@@ -85,6 +86,16 @@ export function endpointOf(
       ? "the source's options"
       : `${(chosen ?? first).credentialVariables}${withheld}`,
   };
+}
+
+/** The endpoint of a kind that has only the standard variables. */
+export function standardEndpoint(
+  config: SourceConfig,
+  env: Environment,
+  prefix: string,
+  headers: Endpoint['headers'],
+): Endpoint {
+  return endpointOf(config, env, [standardVariables(prefix, env)], headers);
 }
 
 export function originOf(url: string): string {

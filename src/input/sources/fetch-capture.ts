@@ -13,9 +13,15 @@ import type { CaptureSettings } from '../captures/settings.ts';
 import type { Manifest } from '../files/capture-manifest.ts';
 import { requestOf } from './arguments.ts';
 import { hashSource } from './config.ts';
-import { type Connection, connect } from './connection.ts';
+import { connect, type SourceConnection } from './connection.ts';
 import { suggestNames } from './discovery.ts';
-import { type Cursor, type Environment, type Page, type SourceConfig, UnknownName } from './source.ts';
+import {
+  type Environment,
+  type FetchCursor,
+  type FetchedPage,
+  type SourceConfig,
+  UnknownName,
+} from './source.ts';
 
 const MAX_GAPS = 200;
 const MAX_WARNINGS = 10;
@@ -42,12 +48,12 @@ export interface FetchContext {
 }
 
 /** What the pages so far have said, besides their records. */
-type Notes = Pick<Manifest, 'missing' | 'more_missing' | 'warnings' | 'reduced' | 'signal'> & {
-  cursor: Cursor | undefined;
+type FetchNotes = Pick<Manifest, 'missing' | 'more_missing' | 'warnings' | 'reduced' | 'signal'> & {
+  cursor: FetchCursor | undefined;
 };
 
 /** Why a fetch ended early. */
-interface Cut {
+interface EarlyEnd {
   why: string;
   /** Whether the source failed, rather than a limit being reached. */
   isFailure?: boolean;
@@ -68,15 +74,7 @@ export async function fetchCapture(job: FetchJob, context: FetchContext): Promis
     pruneCaptures(context.settings);
     writer = new CaptureWriter(context.settings.folder, earlier ? basename(earlier.path) : newName(config));
     if (earlier) await writer.continueFrom(earlier.manifest);
-    const {
-      missing = [],
-      more_missing = 0,
-      warnings = [],
-      reduced,
-      signal = connection.kind.signal,
-      cut: earlierCut,
-    } = earlier?.manifest ?? {};
-    const notes: Notes = { missing, more_missing, warnings, reduced, signal, cursor: earlierCut?.cursor };
+    const notes = notesOf(earlier?.manifest, connection);
     const bytesBefore = writer.bytes;
     const cut = await storePages(connection, writer, notes, job, { ...context, signal: stop.signal });
     const isEmpty = writer.records === 0 && (cut === undefined || cut.isUnknownName);
@@ -124,13 +122,14 @@ export function stopSignal({ signal, deadlineMs }: Pick<FetchContext, 'signal' |
   };
 }
 
+/** Appends pages until the source ends. Returns why it stopped earlier, if it did. */
 async function storePages(
-  connection: Connection,
+  connection: SourceConnection,
   writer: CaptureWriter,
-  notes: Notes,
+  notes: FetchNotes,
   { asked, maxRecords, earlier }: FetchJob,
   { settings, signal, onProgress }: FetchContext,
-): Promise<Cut | undefined> {
+): Promise<EarlyEnd | undefined> {
   const { kind, source, scrub, identity } = connection;
   const maxBytes = settings.limitBytes / 2;
   const lastRecord = writer.records + maxRecords;
@@ -139,7 +138,7 @@ async function storePages(
     maxRecords,
     ...(notes.cursor && { cursor: notes.cursor }),
   });
-  const stopped = (): Cut => {
+  const stopped = (): EarlyEnd => {
     const why = signal?.reason === OUT_OF_TIME ? OUT_OF_TIME : 'the fetch was canceled';
     return { why: connection.rateLimit ? `${why} after ${connection.rateLimit}` : why };
   };
@@ -181,7 +180,13 @@ async function storePages(
   }
 }
 
-function takeNotes(notes: Notes, page: Page, scrub: Connection['scrub']): void {
+/** The notes to begin with: those of the capture that is continued, or none. */
+function notesOf(earlier: Manifest | undefined, { kind }: SourceConnection): FetchNotes {
+  const { missing = [], more_missing = 0, warnings = [], reduced, signal = kind.signal, cut } = earlier ?? {};
+  return { missing, more_missing, warnings, reduced, signal, cursor: cut?.cursor };
+}
+
+function takeNotes(notes: FetchNotes, page: FetchedPage, scrub: SourceConnection['scrub']): void {
   const clean = (text: string): string => truncateText(scrub(text), MAX_MESSAGE_CHARS);
   notes.cursor = page.cursor;
   notes.signal = page.signal ?? notes.signal;
@@ -199,10 +204,10 @@ function takeNotes(notes: Notes, page: Page, scrub: Connection['scrub']): void {
 
 function buildManifest(
   { config, asked }: FetchJob,
-  { identity }: Connection,
+  { identity }: SourceConnection,
   { records, files }: CaptureWriter,
-  { cursor, ...notes }: Notes,
-  cut: Cut | undefined,
+  { cursor, ...notes }: FetchNotes,
+  cut: EarlyEnd | undefined,
 ): Manifest {
   if (Date.parse(asked.until) > Date.now() + 60_000)
     notes.warnings.push('The window ends in the future, so records that arrive later are not included.');
@@ -225,10 +230,10 @@ function buildManifest(
 
 function nothingFetched(
   { config, asked }: FetchJob,
-  { kind, rateLimit }: Connection,
-  notes: Notes,
+  { kind, rateLimit }: SourceConnection,
+  notes: FetchNotes,
   hints: readonly string[],
-  cut?: Cut,
+  cut?: EarlyEnd,
 ): UserError {
   if (cut)
     return new UserError(

@@ -15,10 +15,10 @@ import type { SourceConfig } from './source.ts';
 const DEFAULT_WINDOW_MS = 3_600_000;
 
 /** The arguments, with the times that `since` and `until` stand for. Both ends are inclusive. */
-type FetchRequest = FetchArguments & { sinceMs?: number; untilMs?: number };
+type TimedArguments = FetchArguments & { sinceMs?: number; untilMs?: number };
 
 export async function fetchTelemetry(
-  args: FetchRequest,
+  args: TimedArguments,
   sources: readonly SourceConfig[],
   run: Omit<FetchContext, 'env' | 'settings'>,
 ): Promise<FetchAnswer> {
@@ -50,7 +50,12 @@ function sourceNamed(name: string, sources: readonly SourceConfig[]): SourceConf
   );
 }
 
-function askedFor({ untilMs = Date.now(), sinceMs, selector = '', scope }: FetchRequest): FetchJob['asked'] {
+function askedFor({
+  untilMs = Date.now(),
+  sinceMs,
+  selector = '',
+  scope,
+}: TimedArguments): FetchJob['asked'] {
   const startMs = sinceMs ?? untilMs - DEFAULT_WINDOW_MS;
   const [since = '', until = ''] = [startMs, untilMs].map((ms) => new Date(Math.floor(ms)).toISOString());
   if (startMs > untilMs)
@@ -69,7 +74,7 @@ function captureNamed(path: string, folder: string): StoredCapture {
 }
 
 function continuation(
-  { source, sinceMs, untilMs, selector, scope }: FetchRequest,
+  { source, sinceMs, untilMs, selector, scope }: TimedArguments,
   earlier: StoredCapture,
   sources: readonly SourceConfig[],
 ): Omit<FetchJob, 'maxRecords'> {

@@ -77,7 +77,7 @@ export class ServerSilent extends UserError {
 }
 
 /** A path on the server, and the start of a request's path that it stands for. */
-type Route = NonNullable<Endpoint['fallback']>;
+type ServerRoute = NonNullable<Endpoint['fallback']>;
 
 /** Requests to one server. Every request must be safe to repeat. Throws `UserError`, or the reason of an abort. */
 export class HttpClient {
@@ -90,7 +90,7 @@ export class HttpClient {
   /** How long it was waited for since its last answer. */
   #silentMs = 0;
   /** The path before that of each request, once the endpoint's own or its fallback has answered. */
-  #route: Route | undefined;
+  #route: ServerRoute | undefined;
 
   constructor(endpoint: Endpoint, context: SourceContext) {
     this.#endpoint = endpoint;
@@ -160,7 +160,7 @@ export class HttpClient {
   }
 
   /** Keeps to the first route that answers. If both refuse, the error is that of the endpoint's own. */
-  async #onEitherRoute(send: (route: Route) => Promise<Readable>): Promise<Readable> {
+  async #onEitherRoute(send: (route: ServerRoute) => Promise<Readable>): Promise<Readable> {
     const own = { path: this.#base.pathname.replace(/\/$/, ''), implied: '' };
     let refusal: HttpError | undefined;
     for (const route of this.#route ? [this.#route] : [own, this.#endpoint.fallback ?? []].flat()) {
@@ -177,7 +177,7 @@ export class HttpClient {
   }
 
   /** The body of a success. @throws HttpError for any other status */
-  async #send(call: HttpRequest, route: Route, signal: AbortSignal, waitMs: number): Promise<Readable> {
+  async #send(call: HttpRequest, route: ServerRoute, signal: AbortSignal, waitMs: number): Promise<Readable> {
     const url = new URL(this.#base);
     url.pathname = route.path + call.path.slice(route.implied.length);
     for (const [name, values = []] of Object.entries(call.query ?? {}))

@@ -1,7 +1,7 @@
 /** The interface between a fetch and the systems that store telemetry. */
 
 import { UserError } from '../../common/user-error.ts';
-import type { Entry, Missing, Signal } from '../captures/entry.ts';
+import type { CaptureEntry, Missing, TelemetrySignal } from '../captures/entry.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -46,10 +46,10 @@ export interface Endpoint {
 }
 
 /** Where a fetch goes on. Plain JSON that is stored in the manifest, so it must hold no credential. */
-export type Cursor = Readonly<Record<string, unknown>>;
+export type FetchCursor = Readonly<Record<string, unknown>>;
 
 /** What a call is about. */
-export interface Window {
+export interface SourceQuery {
   /** Inclusive. */
   sinceMs: number;
   /** Exclusive. */
@@ -60,21 +60,21 @@ export interface Window {
   scope?: string | undefined;
 }
 
-export interface FetchRequest extends Window {
+export interface FetchRequest extends SourceQuery {
   /** In lower-case hex. If set, the selector is empty and this one trace is wanted, also outside the window. */
   traceId?: string | undefined;
   /** The most records that this call may yield. Infinite if there is no limit. */
   maxRecords: number;
   /** The cursor of the last page that was stored, if an earlier fetch is continued. */
-  cursor?: Cursor;
+  cursor?: FetchCursor;
 }
 
 /** A part of the result. It is stored whole or not at all, and should not exceed a few MB. */
-export interface Page {
+export interface FetchedPage {
   /** In time order within each file. */
-  entries: readonly Entry[];
+  entries: readonly CaptureEntry[];
   /** Continues right after this page, with nothing lost or doubled, also in another process and hours later. */
-  cursor: Cursor;
+  cursor: FetchCursor;
   /** Set if the source knows that nothing follows. Spares calling a fetch cut that ends exactly at a limit. */
   isLast?: boolean;
   /** Gaps that continuing will not fill. */
@@ -86,7 +86,7 @@ export interface Page {
   /** The size of what the source has reduced to counts and samples so far, if it has. */
   reduction?: { records: number; bytes: number };
   /** What the capture holds so far, if that is not the signal of the kind. */
-  signal?: Signal;
+  signal?: TelemetrySignal;
 }
 
 /** What a source may use during one call. */
@@ -103,7 +103,7 @@ export interface SourceContext {
 }
 
 /** A name that a selector or a scope can use, with values that occur. Counts are of records or streams in the window. */
-export interface Listing {
+export interface LabelListing {
   name: string;
   values: readonly { value: string; count?: number | undefined }[];
   /** How many values there are, if that is known to be more. */
@@ -111,11 +111,11 @@ export interface Listing {
 }
 
 /** What a source holds in a window. Give up to some hundred values of each label: near misses are sought among them. */
-export interface Description {
+export interface SourceDescription {
   /** The most useful first. */
-  labels: readonly Listing[];
+  labels: readonly LabelListing[];
   /** The values that `scope` may take. Its name is `namespace`, `table`, `index` or `data source`. */
-  scopes?: Listing | undefined;
+  scopes?: LabelListing | undefined;
   /** Set if nothing can be fetched without a scope: those to describe next. */
   nextScopes?: readonly string[];
   /** The time of the newest record. It may lie before the window. */
@@ -129,7 +129,7 @@ export interface Description {
 /** A request lacks a name or has an unknown one. The caller adds what the source has instead. */
 export class UnknownName extends UserError {}
 
-export interface Source {
+export interface SourceReader {
   /** The kind through which it reads, once a request has chosen one. */
   readonly delegate?: SourceKind | undefined;
   /**
@@ -137,15 +137,15 @@ export interface Source {
    * cleanup belongs in `finally`.
    * @throws UserError if the selector is unusable or the server fails. Pages that were yielded before are kept.
    */
-  fetch(request: FetchRequest): AsyncIterable<Page>;
+  fetch(request: FetchRequest): AsyncIterable<FetchedPage>;
   /** Describes what the selector selects, or everything if it is empty, with a few cheap requests. */
-  describe(request: Window): Promise<Description>;
+  describe(request: SourceQuery): Promise<SourceDescription>;
   /** Tests address, credentials and options with a cheap request, and describes the server in a few words. */
   check(): Promise<string>;
 }
 
 export interface SourceKind {
-  signal: Signal;
+  signal: TelemetrySignal;
   /** The selector language with an example, in one sentence. */
   selectorHelp: string;
   /** Why a result may be empty and what to try, in one sentence. */
@@ -159,5 +159,5 @@ export interface SourceKind {
   /** Whether it can fetch a trace by its id. */
   hasTraceIds?: boolean;
   /** Sends nothing yet. @throws UserError if the configuration is unusable */
-  open(config: SourceConfig, context: SourceContext): Source;
+  open(config: SourceConfig, context: SourceContext): SourceReader;
 }

@@ -2,6 +2,8 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
+import { load } from 'js-yaml';
+import { asString, membersOf } from '../../common/json.ts';
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
 import type { Environment } from './source.ts';
 
@@ -30,8 +32,8 @@ const ADDRESS_VARIABLES: Readonly<Record<string, string>> = {
 
 /** A host and a short path of words. A login, a query or another path may hold a secret. */
 const PLAIN_URL = /^https?:\/\/[\w.:[\]-]{1,260}(?:\/[a-z/-]{0,20})?$/;
-/** In YAML or in JSON. */
-const CURRENT_CONTEXT = /(?:^current-context|"current-context"): {0,8}["']?([^\s"',#]{1,250})(?=["'\r\n]|$)/m;
+/** A name that fits into a definition. */
+const PLAIN_CONTEXT = /^[^\s,#]{1,250}$/;
 
 export function findVisibleSources(env: Environment): VisibleSource[] {
   const namesWith = (prefix: string): string[] =>
@@ -74,16 +76,16 @@ function findProgram(name: string, { PATH = '' }: Environment): string | undefin
     ?.replace(/[\s%&,;]/g, encodeURIComponent);
 }
 
-/** As for kubectl, the first file that names one decides. */
+/** The current context of the kubeconfig. As for kubectl, the first file that names one decides. */
 function currentContext({ KUBECONFIG, HOME, USERPROFILE }: Environment): string | undefined {
   const home = HOME || USERPROFILE;
   const inHome = home ? [join(home, '.kube', 'config')] : [];
   for (const path of KUBECONFIG ? KUBECONFIG.split(delimiter) : inHome) {
     try {
-      const context = CURRENT_CONTEXT.exec(readFileSync(path, 'utf8'))?.[1];
-      if (context) return context;
+      const context = asString(membersOf(load(readFileSync(path, 'utf8')))['current-context']);
+      if (context) return PLAIN_CONTEXT.test(context) ? context : undefined;
     } catch {
-      // kubectl skips a missing file too.
+      // A file that is missing or damaged names none.
     }
   }
   return undefined;

@@ -3,7 +3,7 @@ import { reduceSizes } from '../../../src/input/sources/kinds/clickhouse/reduce.
 import {
   chooseRecords,
   type NodeCounts,
-  type Series,
+  type TemplateCounts,
 } from '../../../src/input/sources/kinds/clickhouse/reduce-choice.ts';
 
 const BUCKETS = 200;
@@ -26,12 +26,12 @@ function node(name: string, perBucket: number, gaps: [number, number][] = []): N
   return { ...histogram(() => perBucket), name, hash: 0, gaps: [...gaps, ...usual] };
 }
 
-function series(of: NodeCounts, countAt: (bucket: number) => number, isProblem = false): Series {
+function series(of: NodeCounts, countAt: (bucket: number) => number, isProblem = false): TemplateCounts {
   const counts = histogram(countAt);
   return { ...counts, hash: 0, node: of, isProblem, ends: [], all: counts.records <= 50 ? [1] : [] };
 }
 
-function choose(nodes: NodeCounts[], all: Series[], bytes = 500_000) {
+function choose(nodes: NodeCounts[], all: TemplateCounts[], bytes = 500_000) {
   const counts = { nodes, series: all, bucketMs: BUCKET_MS, buckets: BUCKETS };
   const { rare, windows } = chooseRecords(counts, { bytes, rowOverhead: 0 });
   return {

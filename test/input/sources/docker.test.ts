@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Piece } from '../../../src/input/sources/kinds/containers/program.ts';
+import type { PipeText } from '../../../src/input/sources/kinds/containers/program.ts';
 import { matcherOf, SERVICE_LABEL } from '../../../src/input/sources/kinds/docker/containers.ts';
 import { dockerSource } from '../../../src/input/sources/kinds/docker/index.ts';
 import { mergePipes } from '../../../src/input/sources/kinds/docker/merge-pipes.ts';
@@ -7,7 +7,7 @@ import { drain } from './harness.ts';
 
 const line = (second: number, text: string) => `2026-11-02T10:00:0${second}.000000000Z ${text}\n`;
 
-async function merged(...pieces: Piece[]): Promise<string> {
+async function merged(...pieces: PipeText[]): Promise<string> {
   async function* arrive() {
     yield* pieces;
   }

@@ -16,7 +16,7 @@ import { pruneCaptures } from '../../../src/input/captures/retention.ts';
 import { captureSettings } from '../../../src/input/captures/settings.ts';
 import { parseSources } from '../../../src/input/sources/config.ts';
 import { KINDS } from '../../../src/input/sources/kinds/index.ts';
-import type { Page, SourceContext, SourceKind } from '../../../src/input/sources/source.ts';
+import type { FetchedPage, SourceContext, SourceKind } from '../../../src/input/sources/source.ts';
 import { UnknownName } from '../../../src/input/sources/source.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { analyze, fetchFrom, runTool } from '../../servers/support/run.ts';
@@ -27,7 +27,7 @@ const PAGES = 5;
 const timeNs = BigInt(Date.parse(WINDOW.since)) * 1_000_000n;
 
 /** Runs before each page of the scripted source, and may change it or throw. */
-let script: (page: number, context: SourceContext) => Partial<Page> | undefined | Promise<undefined>;
+let script: (page: number, context: SourceContext) => Partial<FetchedPage> | undefined | Promise<undefined>;
 let folder: string;
 
 const scripted: SourceKind = {

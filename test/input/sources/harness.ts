@@ -3,8 +3,8 @@ import { createServer, type IncomingHttpHeaders, type ServerResponse } from 'nod
 import type { AddressInfo } from 'node:net';
 import type {
   Environment,
+  FetchedPage,
   FetchRequest,
-  Page,
   SourceConfig,
   SourceContext,
   SourceKind,
@@ -25,7 +25,7 @@ export async function drain(
     { name: 'test', kind: 'test', address: '', options: {}, ...config },
     sourceContext(env),
   );
-  const pages: Page[] = [];
+  const pages: FetchedPage[] = [];
   for await (const page of source.fetch({ selector: '', maxRecords: Infinity, ...request })) pages.push(page);
   const files: Record<string, string[]> = Object.create(null);
   for (const { file, text } of pages.flatMap(({ entries }) => entries)) {

@@ -9,17 +9,17 @@ import { requestOf } from '../arguments.ts';
 import { endpointOf, standardVariables } from '../endpoint.ts';
 import { HttpClient } from '../http.ts';
 import {
-  type Description,
   type Endpoint,
+  type FetchedPage,
   type FetchRequest,
-  type Listing,
-  type Page,
-  type Source,
+  type LabelListing,
   type SourceConfig,
   type SourceContext,
+  type SourceDescription,
   type SourceKind,
+  type SourceQuery,
+  type SourceReader,
   UnknownName,
-  type Window,
 } from '../source.ts';
 import { lokiSource } from './loki/index.ts';
 import { prometheusSource } from './prometheus.ts';
@@ -57,7 +57,7 @@ export const grafanaSource: SourceKind = {
   open: (config, context) => new Grafana(config, context),
 };
 
-class Grafana implements Source {
+class Grafana implements SourceReader {
   delegate: SourceKind | undefined;
   readonly #config: SourceConfig;
   readonly #context: SourceContext;
@@ -83,18 +83,18 @@ class Grafana implements Source {
     return `Grafana, data sources: ${listAndCount(usable, NAMES_SHOWN, ({ name, type }) => `${name} (${type})`)}`;
   }
 
-  async *fetch(request: FetchRequest): AsyncGenerator<Page> {
+  async *fetch(request: FetchRequest): AsyncGenerator<FetchedPage> {
     const chosen = choose((await this.#list()).usable, request.scope);
     const pages = this.#open(chosen).fetch({ ...request, ...forClient(request, chosen) });
     for await (const page of pages) yield { ...page, signal: chosen.client.signal };
   }
 
-  async describe(request: Window): Promise<Description> {
+  async describe(request: SourceQuery): Promise<SourceDescription> {
     const { usable, warnings } = await this.#list();
-    const scopes = listingOf('data source', usable);
+    const scopes = namesListing('data source', usable);
     if (request.scope === undefined && usable.length > 1) {
       const types = [...groupBy(usable, ({ type, client }) => `${type} (${client.signal})`)];
-      const labels = types.map(([name, group]) => listingOf(name, group));
+      const labels = types.map(([name, group]) => namesListing(name, group));
       return { scopes, labels, warnings, nextScopes: labels.flatMap(({ values }) => values[0]?.value ?? []) };
     }
     const chosen = choose(usable, request.scope);
@@ -110,12 +110,12 @@ class Grafana implements Source {
       );
     const usable: DataSource[] = [];
     const others: string[] = [];
-    for (const one of listed.data) {
-      const client = CLIENTS.get(one.type);
-      if (client && UID.test(one.uid)) usable.push({ ...one, client });
-      else others.push(`${one.name} (${one.type})`);
+    for (const { uid, name, type } of listed.data) {
+      const client = CLIENTS.get(type);
+      if (client && UID.test(uid)) usable.push({ uid, name, type, client });
+      else others.push(`${name} (${type})`);
     }
-    const skipped = `Not readable through Grafana: ${listAndCount(others, NAMES_SHOWN, (name) => name)}.`;
+    const skipped = `Not readable through Grafana: ${listAndCount(others, NAMES_SHOWN)}.`;
     const warnings = others.length > 0 ? [skipped] : [];
     if (usable.length > 0) return { usable, warnings };
     throw new UserError(
@@ -130,7 +130,7 @@ class Grafana implements Source {
    * The address is Grafana's own with a longer path: that of its proxy or of the plugin's resources, since hosted
    * Grafanas close one or the other. The `url` that Grafana lists for a data source is never used.
    */
-  #open({ uid, type, client }: DataSource): Source {
+  #open({ uid, type, client }: DataSource): SourceReader {
     const url = new URL(this.#endpoint.url);
     const api = `${url.pathname.replace(/\/$/, '')}/api/datasources`;
     const [proxy, resources] = [`${api}/proxy/uid/${uid}`, `${api}/uid/${uid}/resources`];
@@ -166,10 +166,10 @@ function choose(usable: readonly DataSource[], scope: string | undefined): DataS
 }
 
 /** The request as the client would get it directly: without the scope, and with a trace id recognized. */
-function forClient({ sinceMs, untilMs, selector }: Window, { client }: DataSource): Window {
+function forClient({ sinceMs, untilMs, selector }: SourceQuery, { client }: DataSource): SourceQuery {
   return requestOf({ since: iso(sinceMs), until: iso(untilMs - 1), selector }, client);
 }
 
-function listingOf(name: string, dataSources: readonly DataSource[]): Listing {
-  return { name, values: dataSources.map((one) => ({ value: one.name })) };
+function namesListing(name: string, dataSources: readonly DataSource[]): LabelListing {
+  return { name, values: dataSources.map((dataSource) => ({ value: dataSource.name })) };
 }

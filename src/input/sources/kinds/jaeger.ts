@@ -5,21 +5,21 @@ import { distinct, groupBy } from '../../../common/collections.ts';
 import { membersOf, objectsIn, parseJson } from '../../../common/json.ts';
 import { UserError } from '../../../common/user-error.ts';
 import type { Missing } from '../../captures/entry.ts';
-import { endpointOf, standardVariables } from '../endpoint.ts';
+import { standardEndpoint } from '../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest } from '../http.ts';
 import {
-  type Description,
+  type FetchedPage,
   type FetchRequest,
-  type Page,
-  type Source,
   type SourceConfig,
   type SourceContext,
+  type SourceDescription,
   type SourceKind,
+  type SourceQuery,
+  type SourceReader,
   UnknownName,
-  type Window,
 } from '../source.ts';
-import { formatUs, type Span, spansOfJaeger, spansOfOtlp, toHex } from './span-lines.ts';
-import { type Found, type Loaded, pageOfTrace, parseLimit, searchWindow } from './trace-search.ts';
+import { type FetchedSpan, formatUs, spansOfJaeger, spansOfOtlp, toHex } from './span-lines.ts';
+import { type LoadedSpans, pageOfTrace, parseLimit, searchWindow, type TraceHits } from './trace-search.ts';
 
 /** Some storage backends index milliseconds. */
 const UNIT_US = 1000;
@@ -52,7 +52,7 @@ const servicesSchema = z.union([
 ]);
 
 type Api = '/api/v3' | '/api';
-type Filters = Record<string, string>;
+type SearchFilters = Record<string, string>;
 
 export const jaegerSource: SourceKind = {
   signal: 'traces',
@@ -65,18 +65,14 @@ export const jaegerSource: SourceKind = {
   open: (config, context) => new Jaeger(config, context),
 };
 
-class Jaeger implements Source {
+class Jaeger implements SourceReader {
   readonly #http: HttpClient;
   readonly #limit: number;
   #api: Api = '/api/v3';
 
   constructor(config: SourceConfig, context: SourceContext) {
-    const { options } = config;
-    const { env } = context;
-    this.#limit = parseLimit(options.limit ?? '500');
-    const endpoint = endpointOf(config, env, [standardVariables('JAEGER', env)], {
-      'x-tenant': options.tenant,
-    });
+    this.#limit = parseLimit(config.options.limit ?? '500');
+    const endpoint = standardEndpoint(config, context.env, 'JAEGER', { 'x-tenant': config.options.tenant });
     this.#http = new HttpClient(endpoint, context);
   }
 
@@ -84,7 +80,7 @@ class Jaeger implements Source {
     return `Jaeger, services: ${(await this.#connect()).slice(0, 12).join(', ') || 'none'}`;
   }
 
-  async *fetch(request: FetchRequest): AsyncGenerator<Page> {
+  async *fetch(request: FetchRequest): AsyncGenerator<FetchedPage> {
     const { services, filters } = parseSelector(request.selector);
     // Many releases ignore tags in `api/v3`. Those that have no other API do not.
     const known = await this.#connect(filters.tags ? ['/api', '/api/v3'] : undefined);
@@ -101,7 +97,7 @@ class Jaeger implements Source {
     yield* searchWindow({ limit: this.#limit, unitUs: UNIT_US, searches }, request);
   }
 
-  async describe({ selector, sinceMs, untilMs }: Window): Promise<Description> {
+  async describe({ selector, sinceMs, untilMs }: SourceQuery): Promise<SourceDescription> {
     const known = await this.#connect();
     const chosen = chooseServices(parseSelector(selector).services, known);
     const asked = chosen.slice(0, DESCRIBED_SERVICES);
@@ -149,7 +145,7 @@ class Jaeger implements Source {
     throw failure ?? notJaeger();
   }
 
-  async #search(filters: Filters, fromUs: number, toUs: number): Promise<Found> {
+  async #search(filters: SearchFilters, fromUs: number, toUs: number): Promise<TraceHits> {
     const isV3 = this.#api === '/api/v3';
     const format = isV3 ? formatUs : String;
     // Backends differ in whether they include the bounds.
@@ -168,14 +164,15 @@ class Jaeger implements Source {
   }
 
   /** Older releases of `api/v3` answer with one document a line, and with none if nothing matches. */
-  async #read(call: HttpRequest): Promise<Loaded> {
+  async #read(call: HttpRequest): Promise<LoadedSpans> {
     const text = await this.#http.text({ ...call, path: this.#api + call.path }).catch((error: unknown) => {
       if (error instanceof HttpError && /no traces found|trace not found/i.test(error.body)) return '';
       throw error;
     });
     const whole = parseJson(text);
     const documents = (whole ? [whole] : text.split('\n').filter(Boolean).map(parseJson)).map(membersOf);
-    if (documents.some((one) => !('result' in one || 'data' in one || 'error' in one))) throw notJaeger();
+    if (documents.some((answer) => !('result' in answer || 'data' in answer || 'error' in answer)))
+      throw notJaeger();
     return {
       spans: documents.flatMap(({ result, data }) =>
         result ? spansOfOtlp(membersOf(result).resourceSpans) : objectsIn(data).flatMap(spansOfJaeger),
@@ -191,7 +188,7 @@ class Jaeger implements Source {
 }
 
 /** The warning is an attribute of one span, or in the old API among its `warnings`. */
-function findCut(id: string, spans: readonly Span[]): Missing[] {
+function findCut(id: string, spans: readonly FetchedSpan[]): Missing[] {
   for (const { record } of spans) {
     const marked = objectsIn(record.attributes ?? record.tags).find(({ key }) => key === '@jaeger@warnings');
     const kept = CUT_WARNING.exec(JSON.stringify([record.warnings, marked?.value]))?.[1];
@@ -202,10 +199,10 @@ function findCut(id: string, spans: readonly Span[]): Missing[] {
   return [];
 }
 
-function parseSelector(selector: string): { services: string[]; filters: Filters } {
+function parseSelector(selector: string): { services: string[]; filters: SearchFilters } {
   const text = selector.trim();
   const services = new Set<string>();
-  const filters: Filters = {};
+  const filters: SearchFilters = {};
   const tags = new Map<string, string>();
   for (let at = 0; at < text.length; at = TERM.lastIndex) {
     TERM.lastIndex = at;

@@ -1,6 +1,6 @@
 /** Turns a record of any log store into a line of its writer's file. */
 
-import type { Entry } from '../../captures/entry.ts';
+import type { CaptureEntry } from '../../captures/entry.ts';
 import { logEntry } from '../../captures/log-entry.ts';
 import { type NodeParts, nodePath } from '../../files/node-paths.ts';
 
@@ -47,7 +47,7 @@ const ROLES = {
   severity: ['severity_number', ''],
 } as const;
 
-type Role = keyof typeof ROLES;
+type LabelRole = keyof typeof ROLES;
 
 /** How a line was collected, and the inventory of its sender. Versions, images, zones and exit codes are not among them. */
 const BOOKKEEPING = new RegExp(
@@ -71,8 +71,8 @@ const COMMON_FOLDER = /^(?:var|logs?|opt|srv|usr|local|home|[^a-z]*)$/i;
 const SEVERITIES = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
 const MAX_CACHED_NAMES = 10_000;
 
-interface Meaning {
-  role?: Role;
+interface NameMeaning {
+  role?: LabelRole;
   rank: number;
   isStandard?: boolean;
   isBookkeeping?: boolean;
@@ -80,14 +80,14 @@ interface Meaning {
 }
 
 const plain = (name: string): string => name.toLowerCase().replace(/[_.@-]/g, '');
-const BY_PLAIN_NAME = new Map<string, Meaning>();
-for (const role of Object.keys(ROLES) as Role[])
+const BY_PLAIN_NAME = new Map<string, NameMeaning>();
+for (const role of Object.keys(ROLES) as LabelRole[])
   for (const [at, names] of ROLES[role].entries())
     for (const name of names.match(/\S+/g) ?? [])
       BY_PLAIN_NAME.set(plain(name), { role, rank: BY_PLAIN_NAME.size, isStandard: at === 0 });
-const meanings = new Map<string, Meaning>();
+const meanings = new Map<string, NameMeaning>();
 
-function meaningOf(name: string): Meaning {
+function meaningOf(name: string): NameMeaning {
   const known = meanings.get(name);
   if (known) return known;
   const words = name.toLowerCase().replaceAll('.', '_');
@@ -135,21 +135,21 @@ export function splitFields(
 }
 
 /** What a label says about the writer, such as `namespace` or `pod`. */
-export function roleOf(name: string): Role | undefined {
+export function roleOf(name: string): LabelRole | undefined {
   return meaningOf(name).role;
 }
 
 /** The names of a role, best first: all of them, or those that count among a record's attributes. */
-export function namesOf(role: Role, areLabels: boolean): string[] {
+export function namesOf(role: LabelRole, areLabels: boolean): string[] {
   return ROLES[role].slice(0, areLabels ? 2 : 1).flatMap((names) => names.match(/\S+/g) ?? []);
 }
 
 /**
- * The file depends on the record alone, and differs for different services, namespaces and clusters. The line keeps
+ * A record as a line of its writer's file. The file depends on the record alone, and differs for different services, namespaces and clusters. The line keeps
  * every label and attribute that is neither in the path nor bookkeeping.
  */
-export function recordEntry({ timeNs, text, level, node, labels, attributes = [] }: LogRecord): Entry {
-  const found: Partial<Record<Role, { value: string; rank: number }>> = {};
+export function recordEntry({ timeNs, text, level, node, labels, attributes = [] }: LogRecord): CaptureEntry {
+  const found: Partial<Record<LabelRole, { value: string; rank: number }>> = {};
   const sort = (pairs: Pairs, areLabels: boolean): [string, unknown][] => {
     const rest: [string, unknown][] = [];
     for (const [name, value] of pairs) {
@@ -170,7 +170,9 @@ export function recordEntry({ timeNs, text, level, node, labels, attributes = []
     const role = roleOf(name);
     return role === undefined || (found[role]?.value !== `${value}` && role !== 'severity');
   });
-  const roles: Roles = Object.fromEntries(Object.entries(found).map(([role, { value }]) => [role, value]));
+  const roles: RoleValues = Object.fromEntries(
+    Object.entries(found).map(([role, { value }]) => [role, value]),
+  );
   const { pod, host, service } = roles;
   if (!node && pod && host && host !== pod) sender.push(['k8s.pod.name', pod], ['k8s.node.name', host]);
   // The analysis joins a pod with the spans of its service by this name.
@@ -188,10 +190,10 @@ export function recordEntry({ timeNs, text, level, node, labels, attributes = []
   return { ...entry, file: pathOf(roles, node, sender) };
 }
 
-type Roles = Partial<Record<Role, string>>;
+type RoleValues = Partial<Record<LabelRole, string>>;
 
-/** A node is a pod, else a container, else a service on a host. */
-function pathOf(roles: Roles, node: string | undefined, others: readonly [string, unknown][]): string[] {
+/** The path of a writer's file. A node is a pod, else a container, else a service on a host. */
+function pathOf(roles: RoleValues, node: string | undefined, others: readonly [string, unknown][]): string[] {
   const { cluster, env, namespace, pod, instance, host } = roles;
   const place: NodeParts = { cluster, env, namespace };
   if (node) return nodePath({ ...place, node }, undefined);
@@ -203,7 +205,7 @@ function pathOf(roles: Roles, node: string | undefined, others: readonly [string
   if (container) return nodePath({ ...place, service, host: host ?? instance, container }, undefined);
   const folders = roles.file?.replace(/\.log$/, '').split(/[\\/]/) ?? [];
   const log = folders.pop();
-  const folder = folders.filter((one) => one !== service && !COMMON_FOLDER.test(one)).join('_');
+  const folder = folders.filter((part) => part !== service && !COMMON_FOLDER.test(part)).join('_');
   if (host || instance)
     return nodePath({ ...place, service, folder, host: host ?? instance, ...(host && { instance }) }, log);
   if (service && folder) return nodePath({ ...place, folder, node: service }, log);

@@ -3,7 +3,7 @@
 import { distinct } from '../../../common/collections.ts';
 import { elementsOf, type JsonObject, membersOf, objectsIn } from '../../../common/json.ts';
 import { type HttpClient, ignoreRefusal } from '../http.ts';
-import type { Description, Window } from '../source.ts';
+import type { SourceDescription, SourceQuery } from '../source.ts';
 
 const LIMITS = { labels: 10, values: 5000, namesOfGroup: 8, samples: 500_000 };
 const FIRST_LABELS = ['__name__', 'job', 'namespace', 'cluster', 'service', 'pod', 'instance'];
@@ -19,9 +19,9 @@ const STALE_S = 300;
 /** @param match series selectors; none for everything */
 export async function describeMetrics(
   http: HttpClient,
-  asked: Window,
+  asked: SourceQuery,
   match: string[],
-): Promise<Description> {
+): Promise<SourceDescription> {
   const range = { start: `${asked.sinceMs / 1000}`, end: `${asked.untilMs / 1000}` };
   const query = { 'match[]': match, ...range, limit: `${LIMITS.values}` };
   const list = async (path: string): Promise<string[]> =>
@@ -52,7 +52,7 @@ export async function describeMetrics(
 }
 
 /** Some metrics of each group, as far as their series at the window's end fit into one fetch. */
-async function chooseMetrics(http: HttpClient, asked: Window, names: string[]): Promise<string[]> {
+async function chooseMetrics(http: HttpClient, asked: SourceQuery, names: string[]): Promise<string[]> {
   // A shorter name is usually the more general one.
   const usable = names.filter((name) => !SKIPPED.test(name)).sort((a, b) => a.length - b.length);
   const groups = GROUPS.map((group) => usable.filter((name) => group.test(name)));

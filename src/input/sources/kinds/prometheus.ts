@@ -2,20 +2,20 @@
 
 import * as z from 'zod';
 import { UserError } from '../../../common/user-error.ts';
-import type { Entry, Missing } from '../../captures/entry.ts';
-import { endpointOf, standardVariables } from '../endpoint.ts';
+import type { CaptureEntry, Missing } from '../../captures/entry.ts';
+import { standardEndpoint } from '../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest, ResponseTooLarge, serverSaid } from '../http.ts';
 import { SliceSize } from '../slices.ts';
 import {
-  type Description,
+  type FetchedPage,
   type FetchRequest,
-  type Page,
-  type Source,
   type SourceConfig,
   type SourceContext,
+  type SourceDescription,
   type SourceKind,
+  type SourceQuery,
+  type SourceReader,
   UnknownName,
-  type Window,
 } from '../source.ts';
 import { describeMetrics } from './prometheus-names.ts';
 
@@ -73,9 +73,9 @@ const metadataSchema = z.object({ data: z.record(z.string(), z.array(z.object({ 
 /** The next time, and how many of its samples were written. */
 const cursorSchema = z.object({ fromMs: z.number(), skip: z.int().nonnegative() });
 
-type Answer = z.infer<typeof answerSchema>;
+type PromAnswer = z.infer<typeof answerSchema>;
 
-interface Query {
+interface PromQuery {
   text: string;
   /** Undefined for a plain series selector, which is read as raw samples. */
   stepMs: number | undefined;
@@ -85,7 +85,7 @@ interface Query {
   types: Map<string, string>;
 }
 
-interface Series {
+interface SeriesHeading {
   /** `name{labels}` */
   text: string;
   file: readonly [string];
@@ -93,8 +93,8 @@ interface Series {
   declaration: string | undefined;
 }
 
-interface Sample {
-  series: Series;
+interface FetchedSample {
+  series: SeriesHeading;
   timeMs: number;
   value: string;
 }
@@ -109,17 +109,14 @@ export const prometheusSource: SourceKind = {
   open: (config, context) => new Prometheus(config, context),
 };
 
-class Prometheus implements Source {
+class Prometheus implements SourceReader {
   readonly #http: HttpClient;
   readonly #stepMs: number | undefined;
 
   constructor(config: SourceConfig, context: SourceContext) {
     const { options } = config;
-    const { env } = context;
     this.#stepMs = options.step === undefined ? undefined : parseStep(options.step);
-    const endpoint = endpointOf(config, env, [standardVariables('PROMETHEUS', env)], {
-      'x-scope-orgid': options.tenant,
-    });
+    const endpoint = standardEndpoint(config, context.env, 'PROMETHEUS', { 'x-scope-orgid': options.tenant });
     this.#http = new HttpClient(endpoint, context);
   }
 
@@ -128,13 +125,13 @@ class Prometheus implements Source {
     return 'answers PromQL queries';
   }
 
-  describe(request: Window): Promise<Description> {
+  describe(request: SourceQuery): Promise<SourceDescription> {
     const tokens = tokensOf(request.selector);
     const matches = isSeriesSelector(tokens) ? [request.selector] : namesIn(tokens).metrics;
     return describeMetrics(this.#http, request, matches.filter(Boolean));
   }
 
-  async *fetch(request: FetchRequest): AsyncGenerator<Page> {
+  async *fetch(request: FetchRequest): AsyncGenerator<FetchedPage> {
     const { sinceMs, untilMs } = request;
     const query = await this.#plan(request);
     const unitMs = query.stepMs ?? 1;
@@ -178,7 +175,7 @@ class Prometheus implements Source {
     }
   }
 
-  async #plan({ selector, sinceMs, untilMs }: FetchRequest): Promise<Query> {
+  async #plan({ selector, sinceMs, untilMs }: FetchRequest): Promise<PromQuery> {
     const tokens = tokensOf(selector);
     if (tokens.length === 0)
       throw new UnknownName(`Prometheus needs a "selector". ${prometheusSource.selectorHelp}`);
@@ -208,7 +205,7 @@ class Prometheus implements Source {
   }
 
   /** Covers `fromMs` up to `toMs`, and may reach beyond. */
-  #readPart({ text, stepMs }: Query, fromMs: number, toMs: number): Promise<Answer> {
+  #readPart({ text, stepMs }: PromQuery, fromMs: number, toMs: number): Promise<PromAnswer> {
     if (stepMs !== undefined) {
       const range = { start: `${fromMs / 1000}`, end: `${(toMs - stepMs) / 1000}`, step: `${stepMs / 1000}` };
       return this.#ask({ path: '/api/v1/query_range', query: { query: text, ...range }, mayShrink: true });
@@ -218,7 +215,7 @@ class Prometheus implements Source {
     return this.#ask({ path: '/api/v1/query', query: { query, time: `${toMs / 1000}` }, mayShrink: true });
   }
 
-  async #ask(call: HttpRequest): Promise<Answer> {
+  async #ask(call: HttpRequest): Promise<PromAnswer> {
     const answer = answerSchema.safeParse(await this.#http.json({ ...call, timeoutStatus: 503 }));
     if (answer.success) return answer.data;
     throw new UserError(
@@ -261,7 +258,7 @@ function namesIn(tokens: readonly string[]): { metrics: string[]; functions: str
 }
 
 /** In the order of time, then of series. */
-function toSamples({ data }: Answer, query: Query): Sample[] {
+function toSamples({ data }: PromAnswer, query: PromQuery): FetchedSample[] {
   return data.result
     .map(({ metric, values = [] }) => ({ series: toSeries(metric, query), values }))
     .sort((a, b) => (a.series.text < b.series.text ? -1 : 1))
@@ -271,7 +268,7 @@ function toSamples({ data }: Answer, query: Query): Sample[] {
     .sort((a, b) => a.timeMs - b.timeMs);
 }
 
-function toSeries(metric: Readonly<Record<string, string>>, query: Query): Series {
+function toSeries(metric: Readonly<Record<string, string>>, query: PromQuery): SeriesHeading {
   const { __name__: name = query.name, ...labels } = metric;
   const pairs = Object.entries(labels).map(([label, value]) => `${quoteName(label)}=${quote(value)}`);
   pairs.sort();
@@ -286,7 +283,7 @@ function toSeries(metric: Readonly<Record<string, string>>, query: Query): Serie
 }
 
 /** The `# TYPE` line of a metric. A gauge `jobs` says nothing about `jobs_total`. */
-function declare(name: string, types: Query['types']): string | undefined {
+function declare(name: string, types: PromQuery['types']): string | undefined {
   const own = types.get(name) ?? (name.endsWith('_total') ? 'counter' : undefined);
   if (own !== undefined) return `# TYPE ${quoteName(name)} ${own}`;
   const family = name.replace(/_(?:bucket|sum|count)$/, '');
@@ -295,8 +292,8 @@ function declare(name: string, types: Query['types']): string | undefined {
 }
 
 /** @param declared the declarations that each file has, which is updated */
-function toEntries(samples: readonly Sample[], declared: Set<string>): Entry[] {
-  const entries: Entry[] = [];
+function toEntries(samples: readonly FetchedSample[], declared: Set<string>): CaptureEntry[] {
+  const entries: CaptureEntry[] = [];
   for (const { file, declaration } of new Set(samples.map(({ series }) => series))) {
     if (declaration === undefined || declared.has(`${file}\n${declaration}`)) continue;
     declared.add(`${file}\n${declaration}`);
@@ -307,7 +304,10 @@ function toEntries(samples: readonly Sample[], declared: Set<string>): Entry[] {
   return entries;
 }
 
-function readNotes({ warnings, infos, isPartial, data }: Answer): { missing: Missing[]; warnings: string[] } {
+function readNotes({ warnings, infos, isPartial, data }: PromAnswer): {
+  missing: Missing[];
+  warnings: string[];
+} {
   const missing: Missing[] = [];
   const remarks: string[] = [];
   for (const text of [...(warnings ?? []), ...(infos ?? [])].slice(0, 10)) {

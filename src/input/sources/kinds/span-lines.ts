@@ -1,11 +1,11 @@
 /** Spans as a capture stores them: one a line, in Jaeger's or OTLP's layout, each with its process inline. */
 
 import { type JsonObject, membersOf, objectsIn } from '../../../common/json.ts';
-import type { Entry } from '../../captures/entry.ts';
+import type { CaptureEntry } from '../../captures/entry.ts';
 import { formatNanos } from '../../captures/log-entry.ts';
 import { SPAN_MARK } from '../../files/capture-layout.ts';
 
-export interface Span {
+export interface FetchedSpan {
   traceId: string;
   service: string;
   startUs: number;
@@ -15,7 +15,7 @@ export interface Span {
 }
 
 /** From a trace of Jaeger's old API. */
-export function spansOfJaeger({ spans, processes }: JsonObject): Span[] {
+export function spansOfJaeger({ spans, processes }: JsonObject): FetchedSpan[] {
   return objectsIn(spans).map(({ processID, ...span }) => {
     const process = membersOf(membersOf(processes)[`${processID}`]);
     return {
@@ -28,7 +28,7 @@ export function spansOfJaeger({ spans, processes }: JsonObject): Span[] {
   });
 }
 
-export function spansOfOtlp(resourceSpans: unknown): Span[] {
+export function spansOfOtlp(resourceSpans: unknown): FetchedSpan[] {
   return objectsIn(resourceSpans).flatMap(({ resource, scopeSpans, instrumentationLibrarySpans }) => {
     const named = objectsIn(membersOf(resource).attributes).find(({ key }) => key === 'service.name');
     const service = `${membersOf(named?.value).stringValue ?? 'unknown'}`;
@@ -62,7 +62,7 @@ function hasFailed({ status, tags }: JsonObject): boolean {
 }
 
 /** In the order of time, in the file of each service. A time, a level and a message let `query_logs` search them too. */
-export function spanEntries(spans: readonly Span[]): Entry[] {
+export function spanEntries(spans: readonly FetchedSpan[]): CaptureEntry[] {
   return spans
     .toSorted((a, b) => a.startUs - b.startUs)
     .map(({ service, startUs, durationUs, record }) => {

@@ -6,23 +6,24 @@ import { iso } from '../../../common/iso.ts';
 import { elementsOf, membersOf, objectsIn } from '../../../common/json.ts';
 import { UserError } from '../../../common/user-error.ts';
 import type { Missing } from '../../captures/entry.ts';
-import { endpointOf, standardVariables } from '../endpoint.ts';
+import { standardEndpoint } from '../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest, ResponseTooLarge } from '../http.ts';
 import {
+  type FetchedPage,
   type FetchRequest,
-  type Page,
-  type Source,
+  type SourceDescription,
   type SourceKind,
+  type SourceQuery,
+  type SourceReader,
   UnknownName,
-  type Window,
 } from '../source.ts';
 import { formatUs, spansOfOtlp, toHex, toMicros } from './span-lines.ts';
 import {
-  type Found,
-  type Loaded,
+  type LoadedSpans,
   pageOfTrace,
   parseLimit,
   searchWindow,
+  type TraceHits,
   type TraceStore,
 } from './trace-search.ts';
 
@@ -54,10 +55,10 @@ export const tempoSource: SourceKind = {
     "Check the names and their scopes (resource., span.), and that the window lies within Tempo's retention.",
   options: ['tenant', 'limit', 'cutoff'],
   hasTraceIds: true,
-  open(config, context): Source {
+  open(config, context): SourceReader {
     const limit = parseLimit(config.options.limit ?? '200');
     const cutoffS = parseCutoff(config.options.cutoff ?? '30');
-    const endpoint = endpointOf(config, context.env, [standardVariables('TEMPO', context.env)], {
+    const endpoint = standardEndpoint(config, context.env, 'TEMPO', {
       'x-scope-orgid': config.options.tenant,
     });
     const http = new HttpClient(endpoint, context);
@@ -94,7 +95,7 @@ async function* searchBeforeCutoff(
   store: TraceStore,
   request: FetchRequest,
   cutoffS: number,
-): AsyncGenerator<Page> {
+): AsyncGenerator<FetchedPage> {
   const searchableMs = (Math.floor(Date.now() / 1000) - cutoffS - SLACK_S) * 1000;
   if (cutoffS === 0 || request.untilMs <= searchableMs) return yield* searchWindow(store, request);
   const untilMs = Math.max(request.sinceMs, searchableMs);
@@ -130,7 +131,7 @@ async function search(
   fromUs: number,
   toUs: number,
   limit: number,
-): Promise<Found> {
+): Promise<TraceHits> {
   const query = { q, ...rangeOf(fromUs, toUs), limit: `${limit}`, spss: '1' };
   const answer = searchSchema.safeParse(await http.json({ path: '/api/search', query, mayShrink: true }));
   if (!answer.success)
@@ -161,7 +162,7 @@ async function search(
 }
 
 /** Only the second version of the API, which older servers lack, says whether a trace is whole. */
-async function loadTrace(http: HttpClient, id: string, range?: HttpRequest['query']): Promise<Loaded> {
+async function loadTrace(http: HttpClient, id: string, range?: HttpRequest['query']): Promise<LoadedSpans> {
   const gap = (why: string) => [{ what: `spans of trace ${id}`, why }];
   for (const api of ['/api/v2', '/api']) {
     try {
@@ -184,7 +185,10 @@ async function loadTrace(http: HttpClient, id: string, range?: HttpRequest['quer
   return { spans: [], missing: range ? gap('A search found it, but Tempo did not return it.') : [] };
 }
 
-async function describeTags(http: HttpClient, { selector, sinceMs, untilMs }: Window) {
+async function describeTags(
+  http: HttpClient,
+  { selector, sinceMs, untilMs }: SourceQuery,
+): Promise<SourceDescription> {
   const q = selector ? queryOf(selector) : undefined;
   const query = { q, ...rangeOf(sinceMs * 1000, untilMs * 1000), limit: `${DESCRIBED.values}` };
   const { scopes } = membersOf(await http.json({ path: '/api/v2/search/tags', query }));

@@ -1,11 +1,11 @@
 /** Pages through a store that has no cursor, by cutting between timestamps. */
 
 import * as z from 'zod';
-import type { Entry } from '../../captures/entry.ts';
+import type { CaptureEntry } from '../../captures/entry.ts';
 import { toNanos } from '../../captures/log-entry.ts';
 import { HttpError } from '../http.ts';
 import { SliceSize } from '../slices.ts';
-import type { FetchRequest, Page } from '../source.ts';
+import type { FetchedPage, FetchRequest } from '../source.ts';
 
 const MIN_RANGE_MS = 1000;
 /** A request covers this many times the span of the full one before it, so that the server does not sort all the rest. */
@@ -15,33 +15,33 @@ const HORIZON_FACTOR = 8;
 const cursorSchema = z.object({ startNs: z.string().regex(/^\d+$/), skip: z.int().nonnegative() });
 
 /** Rows in time order. Those of one timestamp have the same order in every request. */
-export interface Batch<Row> {
+export interface TimedBatch<Row> {
   rows: Row[];
   /** Whether the limit was reached, so that more may follow. */
   isFull: boolean;
 }
 
-interface Store<Row> {
+interface TimedStore<Row> {
   /** The first rows from `startNs` to just before `endNs`. */
-  read(startNs: bigint, endNs: bigint): Promise<Batch<Row>>;
+  read(startNs: bigint, endNs: bigint): Promise<TimedBatch<Row>>;
   /** All rows of a timestamp that fills a batch. */
-  readTimestamp(timeNs: bigint, first: Batch<Row>): Promise<Row[]>;
-  toEntry(row: Row): Entry;
+  readTimestamp(timeNs: bigint, first: TimedBatch<Row>): Promise<Row[]>;
+  toEntry(row: Row): CaptureEntry;
   /** The server's words for a range that is too much. */
   tooLong: RegExp;
 }
 
 export async function* pageByTime<Row extends { timeNs: bigint }>(
   { sinceMs, untilMs, cursor, maxRecords }: FetchRequest,
-  store: Store<Row>,
-): AsyncGenerator<Page> {
+  store: TimedStore<Row>,
+): AsyncGenerator<FetchedPage> {
   const [sinceNs, untilNs] = [toNanos(sinceMs), toNanos(untilMs)];
   const start = cursorSchema.parse(cursor ?? { startNs: `${sinceNs}`, skip: 0 });
   let [startNs, skip, horizonMs] = [BigInt(start.startNs), start.skip, Infinity];
   const isTooLong = (error: unknown): boolean => error instanceof HttpError && store.tooLong.test(error.body);
   const ranges = new SliceSize(untilMs - sinceMs, MIN_RANGE_MS, isTooLong);
   /** All rows from `startNs` up to the returned `endNs`, which lies after it. */
-  const readPart = async (rangeMs: number): Promise<Batch<Row> & { endNs: bigint }> => {
+  const readPart = async (rangeMs: number): Promise<TimedBatch<Row> & { endNs: bigint }> => {
     const endNs = toNanos(rangeMs) < untilNs - startNs ? startNs + toNanos(rangeMs) : untilNs;
     const batch = await store.read(startNs, endNs);
     const lastNs = batch.rows.at(-1)?.timeNs;

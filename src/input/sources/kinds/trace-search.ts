@@ -9,8 +9,8 @@ import { UserError } from '../../../common/user-error.ts';
 import type { Missing } from '../../captures/entry.ts';
 import { serverSaid } from '../http.ts';
 import { SliceSize } from '../slices.ts';
-import type { Cursor, FetchRequest, Page } from '../source.ts';
-import { formatUs, type Span, spanEntries } from './span-lines.ts';
+import type { FetchCursor, FetchedPage, FetchRequest } from '../source.ts';
+import { type FetchedSpan, formatUs, spanEntries } from './span-lines.ts';
 
 /** A part that cannot be divided gets a higher limit instead. */
 const BURST_FACTOR = 10;
@@ -28,13 +28,13 @@ const cursorSchema = z.object({
   hasForgotten: z.boolean().optional(),
 });
 
-export interface Loaded {
-  spans: Span[];
+export interface LoadedSpans {
+  spans: FetchedSpan[];
   missing: Missing[];
 }
 
-export interface Found {
-  hits: { id: string; startUs: number; load(): Loaded | Promise<Loaded> }[];
+export interface TraceHits {
+  hits: { id: string; startUs: number; load(): LoadedSpans | Promise<LoadedSpans> }[];
   missing: Missing[];
 }
 
@@ -43,11 +43,11 @@ export interface TraceStore {
   /** The shortest time that a search can tell apart. */
   unitUs: number;
   /** Each is run for every part. They may find the same traces. */
-  searches: { what: string; run(fromUs: number, toUs: number, limit: number): Promise<Found> }[];
+  searches: { what: string; run(fromUs: number, toUs: number, limit: number): Promise<TraceHits> }[];
 }
 
 /** Traces are never cut, so the last one may exceed `maxRecords`. */
-export async function* searchWindow(store: TraceStore, request: FetchRequest): AsyncGenerator<Page> {
+export async function* searchWindow(store: TraceStore, request: FetchRequest): AsyncGenerator<FetchedPage> {
   const { unitUs } = store;
   const [sinceUs, untilUs] = [request.sinceMs * 1000, request.untilMs * 1000];
   const cursor = cursorSchema.parse(request.cursor ?? { fromUs: sinceUs, written: [] });
@@ -65,9 +65,9 @@ export async function* searchWindow(store: TraceStore, request: FetchRequest): A
     partUs = Math.max(Math.ceil((part.toUs - fromUs) * factor), unitUs);
     if (part.hits === undefined) continue;
     const hits = part.hits.filter(({ id }) => !written.has(id)).sort((a, b) => a.startUs - b.startUs);
-    const ahead: Loaded[] = [];
+    const ahead: LoadedSpans[] = [];
     do {
-      const taken: Span[] = [];
+      const taken: FetchedSpan[] = [];
       while (hits.length > 0 && taken.length < Math.min(room, PAGE_SPANS)) {
         if (ahead.length === 0)
           ahead.push(...(await Promise.all(hits.slice(0, CONCURRENT_LOADS).map((hit) => hit.load()))));
@@ -102,10 +102,10 @@ async function searchPart(
   { limit: usual, unitUs, searches }: TraceStore,
   fromUs: number,
   toUs: number,
-): Promise<Partial<Found> & { missing: Missing[]; toUs: number; fill: number }> {
+): Promise<Partial<TraceHits> & { missing: Missing[]; toUs: number; fill: number }> {
   const isDivisible = toUs - fromUs > unitUs;
   const limit = isDivisible ? usual : usual * BURST_FACTOR;
-  const hits = new Map<string, Found['hits'][number]>();
+  const hits = new Map<string, TraceHits['hits'][number]>();
   const missing: Missing[] = [];
   let fill = 0;
   for (const [index, { what, run }] of searches.entries()) {
@@ -129,7 +129,7 @@ async function searchPart(
 }
 
 /** The only page of a fetch by id. @throws UserError if the trace has no spans */
-export function pageOfTrace(id: string, { spans, missing }: Loaded): Page {
+export function pageOfTrace(id: string, { spans, missing }: LoadedSpans): FetchedPage {
   if (spans.length > 0) return { entries: spanEntries(spans), cursor: {}, isLast: true, missing };
   const why = missing[0]?.why ?? 'It may not have been sampled, or be older than the retention.';
   throw new UserError(`The server returned no trace ${id}. ${why}`);
@@ -140,7 +140,7 @@ export function parseLimit(given: string): number {
   throw new UserError('The option "limit" must be a number of traces, at least 2, such as limit=100.');
 }
 
-function toCursor(fromUs: number, written: ReadonlyMap<string, number>): Cursor {
+function toCursor(fromUs: number, written: ReadonlyMap<string, number>): FetchCursor {
   if (written.size <= MAX_CURSOR_TRACES) return { fromUs, written: [...written] };
   const latest = highestFirst(written).slice(0, MAX_CURSOR_TRACES);
   return { fromUs, written: latest, hasForgotten: true };

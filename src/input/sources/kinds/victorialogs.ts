@@ -4,13 +4,13 @@ import * as z from 'zod';
 import { parseJson } from '../../../common/json.ts';
 import { listFirst } from '../../../common/shorten.ts';
 import { UserError } from '../../../common/user-error.ts';
-import type { Entry } from '../../captures/entry.ts';
+import type { CaptureEntry } from '../../captures/entry.ts';
 import { formatNanos, toNanos } from '../../captures/log-entry.ts';
-import { endpointOf, standardVariables } from '../endpoint.ts';
+import { standardEndpoint } from '../endpoint.ts';
 import { HttpClient, HttpError } from '../http.ts';
-import type { Description, Listing, SourceKind, Window } from '../source.ts';
+import type { LabelListing, SourceDescription, SourceKind, SourceQuery } from '../source.ts';
 import { byUsefulness, recordEntry, roleOf, splitFields } from './log-record.ts';
-import { type Batch, pageByTime } from './time-pages.ts';
+import { pageByTime, type TimedBatch } from './time-pages.ts';
 
 const PAGE_ROWS = 5000;
 const MAX_FIELDS = 15;
@@ -23,7 +23,7 @@ const TIME = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?Z$/;
 const rowSchema = z.object({ _time: z.string().regex(TIME) }).catchall(z.string());
 const valuesSchema = z.object({ values: z.array(z.object({ value: z.string(), hits: z.number() })) });
 
-interface Row {
+interface VictoriaRecord {
   timeNs: bigint;
   fields: Record<string, string>;
 }
@@ -38,17 +38,14 @@ export const victorialogsSource: SourceKind = {
     if (tenant !== undefined && !/^\d{1,10}(?::\d{1,10})?$/.test(tenant))
       throw new UserError('The option "tenant" must be ACCOUNT or ACCOUNT:PROJECT in numbers, such as 12:0.');
     const [accountid, projectid] = tenant?.split(':') ?? [];
-    const variables = standardVariables('VICTORIALOGS', context.env);
-    const http = new HttpClient(
-      endpointOf(config, context.env, [variables], { accountid, projectid }),
-      context,
-    );
+    const endpoint = standardEndpoint(config, context.env, 'VICTORIALOGS', { accountid, projectid });
+    const http = new HttpClient(endpoint, context);
     return {
       fetch(request) {
-        const read = (startNs: bigint, endNs: bigint, pipes = ''): Promise<Row[]> =>
+        const read = (startNs: bigint, endNs: bigint, pipes = ''): Promise<VictoriaRecord[]> =>
           readRows(http, `${filterOf(request.selector, startNs, endNs)}${pipes}`);
         return pageByTime(request, {
-          async read(startNs, endNs): Promise<Batch<Row>> {
+          async read(startNs, endNs): Promise<TimedBatch<VictoriaRecord>> {
             const rows = await read(startNs, endNs, ` | sort by (_time) limit ${PAGE_ROWS}`);
             if (rows.some(({ timeNs }) => timeNs < startNs || timeNs >= endNs))
               throw new UserError(
@@ -87,7 +84,7 @@ async function send(http: HttpClient, path: string, form: Record<string, string>
 }
 
 /** The server keeps no order within a timestamp, so those rows are sorted by their content. */
-async function readRows(http: HttpClient, query: string): Promise<Row[]> {
+async function readRows(http: HttpClient, query: string): Promise<VictoriaRecord[]> {
   const lines = (await send(http, 'query', { query })).split('\n').filter((line) => line !== '');
   const rows = lines.map((line) => {
     const fields = rowSchema.safeParse(parseJson(line)).data;
@@ -96,7 +93,8 @@ async function readRows(http: HttpClient, query: string): Promise<Row[]> {
     const [, second, fraction = ''] = TIME.exec(fields._time) ?? [];
     return { timeNs: toNanos(Date.parse(`${second}Z`)) + BigInt(fraction.padEnd(9, '0')), fields };
   });
-  const keyOf = ({ fields }: Row): string => `${fields._msg}${JSON.stringify(Object.entries(fields).sort())}`;
+  const keyOf = ({ fields }: VictoriaRecord): string =>
+    `${fields._msg}${JSON.stringify(Object.entries(fields).sort())}`;
   return rows.sort((a, b) => Number(a.timeNs - b.timeNs) || (keyOf(a) < keyOf(b) ? -1 : 1));
 }
 
@@ -104,18 +102,21 @@ async function list(
   http: HttpClient,
   path: string,
   form: Record<string, string>,
-): Promise<Listing['values']> {
+): Promise<LabelListing['values']> {
   const text = await send(http, path, form);
   const values = valuesSchema.safeParse(parseJson(text)).data?.values;
   if (!values) throw notVictoriaLogs(text);
   return values.flatMap(({ value, hits }) => (value === '' ? [] : { value, count: hits || undefined }));
 }
 
-async function describe(http: HttpClient, { selector, sinceMs, untilMs }: Window): Promise<Description> {
+async function describe(
+  http: HttpClient,
+  { selector, sinceMs, untilMs }: SourceQuery,
+): Promise<SourceDescription> {
   const query = filterOf(selector, toNanos(sinceMs), toNanos(untilMs));
   const found = (await list(http, 'field_names', { query })).map(({ value }) => value);
   const names = found.filter((name) => !/^_(?:msg|time|stream|stream_id)$/.test(name)).sort(byUsefulness);
-  const labels: Listing[] = [];
+  const labels: LabelListing[] = [];
   for (const name of names.slice(0, MAX_FIELDS)) {
     const values = await list(http, 'field_values', { query, field: name, limit: `${MAX_VALUES}` });
     if (roleOf(name) || values.some(({ count = 0 }) => count > 1)) labels.push({ name, values });
@@ -126,7 +127,7 @@ async function describe(http: HttpClient, { selector, sinceMs, untilMs }: Window
   return { labels, newestMs: newest && Number(newest.timeNs / 1_000_000n) };
 }
 
-function toEntry({ timeNs, fields }: Row, nodeFields: readonly string[]): Entry {
+function toEntry({ timeNs, fields }: VictoriaRecord, nodeFields: readonly string[]): CaptureEntry {
   const { _time, _stream_id, _stream = '', _msg = '', ...rest } = fields;
   const members = new Map(Object.entries(rest));
   return recordEntry({

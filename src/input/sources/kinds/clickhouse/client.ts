@@ -40,6 +40,9 @@ type Pace = Pick<HttpRequest, 'isSlow' | 'mayShrink'>;
 
 const Setting = z.object({ name: z.string(), value: z.string() });
 
+/** A number in a row, which servers send with or without quotes. */
+export const number = z.coerce.number();
+
 /** Whether a query exceeded a limit of the server, before or after its first rows. */
 export function isServerLimit(error: unknown): boolean {
   if (error instanceof ServerSilent) return !error.isFinal;
@@ -54,6 +57,11 @@ export function literal(text: string): string {
 /** A name as one SQL identifier. */
 export function identifier(name: string): string {
   return `\`${escapeText(name)}\``;
+}
+
+/** SQL for a hash of 48 bits, which JavaScript does not round. */
+export function hashOf(...values: string[]): string {
+  return `bitShiftRight(cityHash64(${values.join(', ')}), 16)`;
 }
 
 function escapeText(text: string): string {

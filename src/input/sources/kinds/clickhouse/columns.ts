@@ -14,11 +14,16 @@ export const SIGNOZ_BUCKET = { column: 'ts_bucket_start', seconds: 1800n };
 /** SigNoz's keys, and its second copy of the resource. */
 const SIGNOZ_COLUMNS = [SIGNOZ_BUCKET.column, 'id', 'resource_fingerprint', 'resource'];
 
-export const ColumnRow = z.object({ name: z.string(), type: z.string(), default_expression: z.string() });
-export type Column = z.infer<typeof ColumnRow>;
+export const ColumnRow = z.object({
+  name: z.string(),
+  type: z.string(),
+  default_type: z.string().default(''),
+  default_expression: z.string(),
+});
+export type TableColumn = z.infer<typeof ColumnRow>;
 
 /** A column, or a key in a Map or JSON column. */
-export interface Reference {
+export interface ColumnReference {
   name: string;
   sql: string;
   /** Without `LowCardinality` and `Nullable`. */
@@ -28,7 +33,7 @@ export interface Reference {
 }
 
 /** A String, or if `isMap` a Map or JSON column whose members are the fields. */
-export interface Field {
+export interface RecordColumn {
   name: string;
   sql: string;
   isMap: boolean;
@@ -41,8 +46,11 @@ export function foldName(name: string): string {
   return name.toLowerCase().replaceAll('_', '');
 }
 
-export function findReference(columns: readonly Column[], reference: string): Reference | undefined {
-  const find = (name: string): Column | undefined =>
+export function findReference(
+  columns: readonly TableColumn[],
+  reference: string,
+): ColumnReference | undefined {
+  const find = (name: string): TableColumn | undefined =>
     columns.find((column) => column.name === name) ??
     columns.find((column) => foldName(column.name) === foldName(name)) ??
     (name === 'ResourceAttributes' ? find('resources_string') : undefined);
@@ -61,7 +69,7 @@ export function findReference(columns: readonly Column[], reference: string): Re
   return { name: key, sql, type: 'String', text: /^Map.*, String\)$/.test(parent.type) ? sql : asText(sql) };
 }
 
-function bareType({ type }: Column): string {
+function bareType({ type }: TableColumn): string {
   return type.replace(/^(?:LowCardinality\(|Nullable\()+/, '');
 }
 
@@ -84,13 +92,13 @@ export function firstFilled(texts: readonly string[]): string {
  * @param hasNode whether the user has said which column names the node
  */
 export function fieldsOf(
-  columns: readonly Column[],
-  used: readonly Reference[],
-  chosen: readonly Reference[] | undefined,
+  columns: readonly TableColumn[],
+  used: readonly ColumnReference[],
+  chosen: readonly ColumnReference[] | undefined,
   hasNode: boolean,
-): Field[] {
+): RecordColumn[] {
   const names = new Set(columns.map(({ name }) => name));
-  const isLabel = ({ name, type }: Reference): boolean =>
+  const isLabel = ({ name, type }: ColumnReference): boolean =>
     hasKeys(type)
       ? LABEL_MAP.test(foldName(name))
       : !SUBJECTS.includes(name) && (hasNode ? PLACE : WRITER).some((role) => role === roleOf(name));
@@ -118,8 +126,8 @@ export function fieldsOf(
 
 /** A key that may name the writer. In a Map with LowCardinality keys, `indexOf` is several times faster than brackets. */
 function lookUp(
-  columns: readonly Column[],
-  { name, sql, isJson }: Field,
+  columns: readonly TableColumn[],
+  { name, sql, isJson }: RecordColumn,
   key: string,
 ): { name: string; text: string }[] {
   const found = findReference(columns, `${name}.${key}`);
@@ -132,8 +140,8 @@ function lookUp(
 
 /** A String that differs where the files of `recordEntry` do. @param node its SQL, if the user has said where it is */
 export function writerOf(
-  columns: readonly Column[],
-  fields: readonly Field[],
+  columns: readonly TableColumn[],
+  fields: readonly RecordColumn[],
   node: string | undefined,
 ): string {
   const textOf = (role: (typeof WRITER)[number] | 'file'): string => {

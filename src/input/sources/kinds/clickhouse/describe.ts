@@ -1,16 +1,21 @@
 /** What a ClickHouse source holds: its tables, and the columns and map keys of one of them. */
 
 import { z } from 'zod';
-import { increment } from '../../../../common/counting.ts';
 import { counted } from '../../../../common/plural.ts';
-import { toNanos } from '../../../captures/log-entry.ts';
+import { labelListings } from '../../listings.ts';
 import { SliceSize } from '../../slices.ts';
-import { type Description, type Listing, type SourceConfig, UnknownName, type Window } from '../../source.ts';
+import {
+  type LabelListing,
+  type SourceConfig,
+  type SourceDescription,
+  type SourceQuery,
+  UnknownName,
+} from '../../source.ts';
 import { flatten } from '../flatten.ts';
 import { byUsefulness } from '../log-record.ts';
-import { type ClickHouseClient, isServerLimit } from './client.ts';
+import { type ClickHouseClient, isServerLimit, number } from './client.ts';
 import { listTables, openTable } from './scopes.ts';
-import type { LogTable } from './table.ts';
+import { type LogTable, rowsOf } from './table.ts';
 
 /** The sample is drawn from the first rows that the server reads. Services often lead the key, so they are counted further. */
 const SAMPLE_ROWS = 1_000;
@@ -26,8 +31,8 @@ const LOOK_BACK_MS = [HOUR_MS, 24 * HOUR_MS, 30 * 24 * HOUR_MS, Infinity];
 export async function describeLogs(
   client: ClickHouseClient,
   options: SourceConfig['options'],
-  request: Window,
-): Promise<Description> {
+  request: SourceQuery,
+): Promise<SourceDescription> {
   const tables = options.table ? [{ name: options.table, isLogs: true }] : await listTables(client, options);
   const logs = tables.filter(({ isLogs }) => isLogs);
   const warnings: string[] = [];
@@ -41,12 +46,8 @@ export async function describeLogs(
     warnings.push(`This describes the table ${table.name}. "scope" chooses another.`);
   const size = new SliceSize(request.untilMs - request.sinceMs, 1_000, isServerLimit);
   const { labels, isWhole } = await size.run(async (lengthMs) => {
-    const where = table.where(
-      toNanos(request.untilMs - lengthMs),
-      toNanos(request.untilMs),
-      request.selector,
-    );
-    const sample = await sampleLabels(client, table, `FROM ${table.from} WHERE ${where}`);
+    const source = rowsOf(table, request.untilMs - lengthMs, request.untilMs, request.selector);
+    const sample = await sampleLabels(client, table, source);
     return { ...sample, isWhole: sample.isWhole && lengthMs === request.untilMs - request.sinceMs };
   });
   if (!isWhole)
@@ -62,12 +63,12 @@ export async function describeLogs(
   };
 }
 
-/** What names services first, then what divides the records into few groups. */
+/** The values of each column and map key in a sample. Those that name services come first, then what divides the records into few groups. */
 async function sampleLabels(
   client: ClickHouseClient,
   { service, node, level, fields }: LogTable,
   source: string,
-): Promise<{ labels: Listing[]; isWhole: boolean }> {
+): Promise<{ labels: LabelListing[]; isWhole: boolean }> {
   const columns = [{ name: 'node', sql: node }, { name: 'level', sql: level }, ...fields];
   const rows = await client.all(
     `SELECT * FROM (SELECT ${columns.map(({ sql }, i) => `${sql} AS _f${i}`)} ${source} LIMIT ${SCANNED_ROWS})
@@ -75,32 +76,20 @@ async function sampleLabels(
     z.record(z.string(), z.unknown()),
     { mayShrink: true },
   );
-  const counts = new Map<string, Map<string, number>>();
-  for (const row of rows)
-    for (const [name, value] of flatten(
-      Object.fromEntries(columns.map(({ name }, i) => [name, row[`_f${i}`]])),
-    )) {
-      const values = counts.get(name) ?? new Map<string, number>();
-      if (value !== '') increment(values, `${value}`);
-      counts.set(name, values);
-    }
-  const key = ({ name }: Listing): string => name.slice(name.indexOf('.') + 1);
-  const rank = ({ values, total = values.length }: Listing): number => (total === 1 ? MAX_VALUES : total);
-  const labels = Array.from(
-    counts,
-    ([name, values]): Listing => ({
-      name,
-      values: Array.from(values, ([value, count]) => ({ value, count })),
-    }),
-  )
-    .filter(({ name, values }) => name !== service?.name && values.length > 0)
+  const pairs = rows
+    .flatMap((row) => [...flatten(Object.fromEntries(columns.map(({ name }, i) => [name, row[`_f${i}`]])))])
+    .filter(([name, value]) => name !== service?.name && value !== '');
+  const key = ({ name }: LabelListing): string => name.slice(name.indexOf('.') + 1);
+  const rank = ({ values, total = values.length }: LabelListing): number =>
+    total === 1 ? MAX_VALUES : total;
+  const labels = labelListings(pairs)
     .map(shortenIds)
     .sort((a, b) => byUsefulness(key(a), key(b)) || rank(a) - rank(b));
   if (service) {
     const values = await client.all(
       `SELECT _ds_value, count() AS _ds_rows FROM (SELECT ${service.text} AS _ds_value ${source} LIMIT ${SERVICE_ROWS})
         WHERE _ds_value != '' GROUP BY _ds_value ORDER BY _ds_rows DESC LIMIT ${MAX_VALUES}`,
-      z.object({ _ds_value: z.string(), _ds_rows: z.coerce.number() }),
+      z.object({ _ds_value: z.string(), _ds_rows: number }),
       { mayShrink: true },
     );
     labels.unshift({
@@ -112,7 +101,7 @@ async function sampleLabels(
 }
 
 /** Of a label that differs in nearly every record, a few values show enough. */
-function shortenIds({ name, values }: Listing): Listing {
+function shortenIds({ name, values }: LabelListing): LabelListing {
   const isId = values.length > SAMPLE_ROWS * ID_SHARE;
   return { name, values: isId ? values.slice(0, ID_VALUES) : values, total: values.length };
 }
@@ -125,10 +114,10 @@ async function findNewest(
 ): Promise<number | undefined> {
   try {
     for (const backMs of LOOK_BACK_MS) {
-      const where = table.where(toNanos(Math.max(0, untilMs - backMs)), toNanos(untilMs), '');
+      const source = rowsOf(table, Math.max(0, untilMs - backMs), untilMs, '');
       const [row] = await client.all(
-        `SELECT intDiv(max(${table.timeNs}), 1000000) AS _ds_ms FROM ${table.from} WHERE ${where}`,
-        z.object({ _ds_ms: z.coerce.number() }),
+        `SELECT intDiv(max(${table.timeNs}), 1000000) AS _ds_ms ${source}`,
+        z.object({ _ds_ms: number }),
         { mayShrink: true },
       );
       if (row?._ds_ms) return row._ds_ms;

@@ -1,7 +1,7 @@
 /** Logs in a ClickHouse table, by default the `otel_logs` table of the OpenTelemetry exporter. */
 
 import { z } from 'zod';
-import type { Page, SourceKind } from '../../source.ts';
+import type { FetchedPage, SourceKind } from '../../source.ts';
 import { ClickHouseClient } from './client.ts';
 import { describeLogs } from './describe.ts';
 import { REDUCE_OPTIONS, reduceSizes } from './reduce.ts';
@@ -21,7 +21,7 @@ export const clickhouseSource: SourceKind = {
     const client = new ClickHouseClient(config, context);
     const sizes = reduceSizes(config.options);
     return {
-      async *fetch(request): AsyncGenerator<Page> {
+      async *fetch(request): AsyncGenerator<FetchedPage> {
         const tables = await openTables(client, config.options, request.scope);
         for (const table of [tables.logs, tables.spans]) if (table) context.identify(`table ${table.name}`);
         yield* fetchSignals(client, tables, request, sizes);

@@ -4,7 +4,7 @@ import { highestFirst, increment, sumBy } from '../../../../common/counting.ts';
 import { median } from '../../../../common/statistics/quantile.ts';
 
 /** Records by time bucket. */
-export interface Histogram {
+export interface BucketCounts {
   records: number;
   /** The size of their text. */
   bytes: number;
@@ -13,7 +13,7 @@ export interface Histogram {
   counts: ReadonlyMap<number, number>;
 }
 
-export interface NodeCounts extends Histogram {
+export interface NodeCounts extends BucketCounts {
   hash: number;
   name: string;
   /** Its longest intervals without a record, longest first. */
@@ -21,7 +21,7 @@ export interface NodeCounts extends Histogram {
 }
 
 /** The records of one template of a node. */
-export interface Series extends Histogram {
+export interface TemplateCounts extends BucketCounts {
   hash: number;
   node: NodeCounts;
   isProblem: boolean;
@@ -31,9 +31,9 @@ export interface Series extends Histogram {
   all: readonly number[];
 }
 
-export interface Counts {
+export interface StepHistograms {
   nodes: readonly NodeCounts[];
-  series: readonly Series[];
+  series: readonly TemplateCounts[];
   bucketMs: number;
   buckets: number;
 }
@@ -45,15 +45,15 @@ interface WholeWindow {
   nodes: NodeCounts[];
 }
 
-export interface Choice {
+export interface RecordChoice {
   /** Fetched in full. Of the other series, the first and the last record are fetched. */
-  rare: Set<Series>;
+  rare: Set<TemplateCounts>;
   windows: WholeWindow[];
   /** The gaps whose ends are fetched. */
   gaps: Map<NodeCounts, NodeCounts['gaps']>;
 }
 
-export interface Budget {
+export interface RowBudget {
   bytes: number;
   /** What a row takes besides its text. */
   rowOverhead: number;
@@ -87,12 +87,12 @@ interface Cue {
 }
 
 /** Quiet nodes and rare templates come in full, then the windows around the strongest changes. */
-export function chooseRecords(counts: Counts, budget: Budget): Choice {
-  const sizeOf = ({ bytes, records }: Histogram): number => bytes + records * budget.rowOverhead;
+export function chooseRecords(counts: StepHistograms, budget: RowBudget): RecordChoice {
+  const sizeOf = ({ bytes, records }: BucketCounts): number => bytes + records * budget.rowOverhead;
   const quiet = new Set(smallestWithin(counts.nodes, sizeOf, budget.bytes * QUIET_NODES_SHARE));
   const candidates = counts.series.filter(({ node, all }) => !quiet.has(node) && all.length > 0);
   const rare = new Set(smallestWithin(candidates, sizeOf, budget.bytes * RARE_SHARE));
-  const spent = [...quiet, ...rare].reduce((sum, one) => sum + sizeOf(one), 0);
+  const spent = sumBy([...quiet, ...rare], sizeOf);
   const windows = new Windows(counts, budget.bytes - spent, sizeOf);
   const busy = counts.nodes.filter((node) => !quiet.has(node)).sort((a, b) => a.bytes - b.bytes);
   const [before, after] = [BEFORE_MS, AFTER_MS].map((ms) => Math.ceil(ms / counts.bucketMs));
@@ -109,12 +109,12 @@ export function chooseRecords(counts: Counts, budget: Budget): Choice {
   return { rare, windows: [...(quiet.size > 0 ? [whole] : []), ...windows.list()], gaps };
 }
 
-/** Silences always count. The usual gaps, which the analysis compares them with, go to nodes with a silence first. */
+/** The gaps whose ends are fetched: every silence, and more as `bytes` allow. The usual gaps, which the analysis compares them with, go to nodes with a silence first. */
 function chooseGaps(
   nodes: readonly NodeCounts[],
   sizeOf: (node: NodeCounts) => number,
   bytes: number,
-): Choice['gaps'] {
+): RecordChoice['gaps'] {
   const gaps = new Map(nodes.map((node): [NodeCounts, NodeCounts['gaps']] => [node, silencesOf(node)]));
   let left = bytes;
   for (const [node] of [...gaps].sort(([, a], [, b]) => b.length - a.length)) {
@@ -124,6 +124,7 @@ function chooseGaps(
   return gaps;
 }
 
+/** The smallest items that together fit into `bytes`. */
 function smallestWithin<T>(items: readonly T[], sizeOf: (item: T) => number, bytes: number): T[] {
   let left = bytes;
   return items
@@ -143,7 +144,7 @@ class Windows {
   #leftBytes: number;
   #leftWindows = MAX_NODE_WINDOWS;
 
-  constructor({ buckets }: Counts, bytes: number, sizeOf: (node: NodeCounts) => number) {
+  constructor({ buckets }: StepHistograms, bytes: number, sizeOf: (node: NodeCounts) => number) {
     this.#buckets = buckets;
     this.#sizeOf = sizeOf;
     this.#leftBytes = bytes;
@@ -184,7 +185,7 @@ class Windows {
 }
 
 /** The buckets with the most changes first. A template shares its weight among the buckets in which it changed. */
-function findCues({ nodes, series, bucketMs, buckets }: Counts): Cue[] {
+function findCues({ nodes, series, bucketMs, buckets }: StepHistograms): Cue[] {
   const cues = new Map<number, Cue>();
   const add = (node: NodeCounts, changed: readonly number[], weight: number): void => {
     for (const bucket of changed) {
@@ -193,7 +194,8 @@ function findCues({ nodes, series, bucketMs, buckets }: Counts): Cue[] {
       increment(cue.nodes, node, weight / changed.length);
     }
   };
-  for (const one of series) add(one.node, changedBuckets(one, bucketMs), one.isProblem ? PROBLEM_WEIGHT : 1);
+  for (const template of series)
+    add(template.node, changedBuckets(template, bucketMs), template.isProblem ? PROBLEM_WEIGHT : 1);
   for (const node of nodes) {
     const edges = silenceEdges(node, buckets * bucketMs, bucketMs).map((ms) => Math.floor(ms / bucketMs));
     add(node, edges, 2 * PROBLEM_WEIGHT);
@@ -212,7 +214,7 @@ function findCues({ nodes, series, bucketMs, buckets }: Counts): Cue[] {
 }
 
 /** The buckets in which a template's count leaves its usual range, or returns to it. */
-function changedBuckets({ node, counts }: Series, bucketMs: number): number[] {
+function changedBuckets({ node, counts }: TemplateCounts, bucketMs: number): number[] {
   const [first, last] = [Math.floor(node.firstMs / bucketMs), Math.floor(node.lastMs / bucketMs)];
   const all = Array.from({ length: last - first + 1 }, (_, i) => counts.get(first + i) ?? 0);
   const usual = counts.size * 2 < all.length ? 0 : median(all);

@@ -6,14 +6,20 @@
 import { z } from 'zod';
 import { groupBy } from '../../../../common/collections.ts';
 import { toNanos } from '../../../captures/log-entry.ts';
-import { type ClickHouseClient, literal } from './client.ts';
-import type { Field } from './columns.ts';
-import type { Choice, Counts, Histogram, NodeCounts, Series } from './reduce-choice.ts';
-import { orderRows, Row, selectRows } from './rows.ts';
-import type { LogTable } from './table.ts';
+import { type ClickHouseClient, hashOf, literal, number } from './client.ts';
+import type { RecordColumn } from './columns.ts';
+import type {
+  BucketCounts,
+  NodeCounts,
+  RecordChoice,
+  StepHistograms,
+  TemplateCounts,
+} from './reduce-choice.ts';
+import { orderRows, SelectedRow, selectRows } from './rows.ts';
+import { type LogTable, rowsOf } from './table.ts';
 
 /** A template is a text without the words that have a digit. It is cut after masking, where lengths no longer vary. */
-const VARIABLE = '[0-9A-Za-z_.-]*[0-9][0-9A-Za-z_.-]*';
+export const WORD_WITH_DIGIT = '[0-9A-Za-z_.-]*[0-9][0-9A-Za-z_.-]*';
 const TEXT_BYTES = 1_000;
 const TEMPLATE_BYTES = 300;
 /** The class of an HTTP status stays in the template, so that failed requests are counted apart. */
@@ -52,7 +58,6 @@ export interface CountLimits {
   cells: number;
 }
 
-const number = z.coerce.number();
 const histogram = {
   _h: number,
   _r: number,
@@ -69,7 +74,7 @@ const SeriesRow = z.object({
   _e: z.array(number),
   _i: z.array(number),
 });
-const ChosenRow = Row.extend({ _s: number, _o: number });
+const ChosenRow = SelectedRow.extend({ _s: number, _o: number });
 
 /** A row, and in `_s` and `_o` the hashes of its series and node. */
 export type ChosenRow = z.infer<typeof ChosenRow>;
@@ -80,30 +85,31 @@ export class StepQueries {
   readonly #table: LogTable;
   readonly #lengthMs: number;
   readonly #source: string;
-  /** SQL for the time since the start, and for hashes of 48 bits, which JavaScript does not round. */
+  /** SQL for the time since the start, and for the hashes of a node and of a row. */
   readonly #ms: string;
   readonly #nodeHash: string;
   readonly #rowHash: string;
-  /** Costs more than all else, so only one query computes it for every record. */
+  /** SQL for the hash of a node's template. It costs more than all else, so only one query computes it for every record. */
   readonly #seriesHash: string;
 
   constructor(client: ClickHouseClient, table: LogTable, startMs: number, endMs: number, selector: string) {
     this.#client = client;
     this.#table = table;
     this.#lengthMs = endMs - startMs;
-    this.#source = `FROM ${table.from} WHERE ${table.where(toNanos(startMs), toNanos(endMs), selector)}`;
+    this.#source = rowsOf(table, startMs, endMs, selector);
     this.#ms = `toUInt64(intDiv(${table.timeNs} - ${toNanos(startMs)}, 1000000))`;
-    this.#nodeHash = `bitShiftRight(cityHash64(${table.writer}), 16)`;
-    this.#rowHash = `bitShiftRight(cityHash64(${table.node}, ${table.timeNs}, ${table.text}), 16)`;
+    this.#nodeHash = hashOf(table.writer);
+    this.#rowHash = hashOf(table.node, table.timeNs, table.text);
     const text = `substring(${table.text}, 1, ${TEXT_BYTES})`;
     const template = templateOf(table.text);
     const status = `extract(${text}, ${literal(STATUS_CLASS)})`;
     const digits = `length(extract(${text}, ${literal(DURATION)}))`;
-    this.#seriesHash = `bitShiftRight(cityHash64(${[table.writer, table.level, template, status, digits, ...table.fields.flatMap(outcomeOf)].join(', ')}), 16)`;
+    const outcomes = table.fields.flatMap(outcomeOf);
+    this.#seriesHash = hashOf(table.writer, table.level, template, status, digits, ...outcomes);
   }
 
   /** The busiest nodes, and their series within the limits: problems first, then the most frequent. */
-  async count(limits: CountLimits): Promise<Counts & { hasMoreNodes: boolean }> {
+  async count(limits: CountLimits): Promise<StepHistograms & { hasMoreNodes: boolean }> {
     const { slotMs, bucketMs } = await this.#chooseWidths(limits);
     const all = await this.#countNodes(slotMs, bucketMs);
     const nodes = all.slice(0, MAX_NODES);
@@ -135,7 +141,7 @@ export class StepQueries {
     const gaps = `arrayMap((_ds_to, _ds_from) -> (toInt64(_ds_to - _ds_from), _ds_from),
       arrayPopFront(arraySort(groupArray(_ds_first))), arrayPopBack(arraySort(groupArray(_ds_last))))`;
     const rows = await this.#client.all(
-      `SELECT _n, bitShiftRight(cityHash64(_n), 16) AS _h, sum(_ds_rows) AS _r, sum(_ds_bytes) AS _b, min(_ds_first) AS _a,
+      `SELECT _n, ${hashOf('_n')} AS _h, sum(_ds_rows) AS _r, sum(_ds_bytes) AS _b, min(_ds_first) AS _a,
         max(_ds_last) AS _z, sumMap([toUInt16(intDiv(_ds_first, ${bucketMs}))], [toFloat64(_ds_rows)]) AS _c,
         arraySlice(arrayReverseSort(${gaps}), 1, ${GAPS_PER_NODE}) AS _g
       FROM (${slots}) GROUP BY _n ORDER BY _r DESC, _h LIMIT ${MAX_NODES + 1}`,
@@ -150,7 +156,11 @@ export class StepQueries {
     }));
   }
 
-  async #countSeries(nodes: readonly NodeCounts[], bucketMs: number, limits: CountLimits): Promise<Series[]> {
+  async #countSeries(
+    nodes: readonly NodeCounts[],
+    bucketMs: number,
+    limits: CountLimits,
+  ): Promise<TemplateCounts[]> {
     const { text, level, timeNs } = this.#table;
     const example = `concat(any(${level}), ' ', any(substring(${text}, 1, ${TEXT_BYTES})))`;
     const sql = `SELECT ${this.#seriesHash} AS _h, any(${this.#nodeHash}) AS _o, count() AS _r, sum(length(${text})) AS _b,
@@ -161,7 +171,7 @@ export class StepQueries {
         sumMap([toUInt16(intDiv(${this.#ms}, ${bucketMs}))], [toFloat64(1)]) AS _c
       ${this.#source} GROUP BY _h ORDER BY _p DESC, _r DESC, _h LIMIT ${MAX_SERIES_PER_NODE} BY _o LIMIT ${limits.series}`;
     const byHash = new Map(nodes.map((node) => [node.hash, node]));
-    const series: Series[] = [];
+    const series: TemplateCounts[] = [];
     // The width of the buckets rests on an estimate, which leaves out the rare series.
     let cellsLeft = 2 * limits.cells + MIN_BUCKETS * limits.series;
     for await (const rows of this.#client.stream(sql, SeriesRow, PACE)) {
@@ -169,15 +179,8 @@ export class StepQueries {
         const node = byHash.get(row._o);
         cellsLeft -= row._c[0].length + row._i.length;
         if (cellsLeft < 0) return series;
-        if (node)
-          series.push({
-            ...toHistogram(row),
-            hash: row._h,
-            node,
-            isProblem: row._p === 1,
-            ends: row._e,
-            all: row._i,
-          });
+        const { _h: hash, _p, _e: ends, _i: all } = row;
+        if (node) series.push({ ...toHistogram(row), hash, node, isProblem: _p === 1, ends, all });
       }
     }
     return series;
@@ -189,8 +192,8 @@ export class StepQueries {
    * @param traces the hashes of the trace ids whose rows are wanted too
    */
   async *rows(
-    counts: Counts,
-    choice: Choice,
+    counts: StepHistograms,
+    choice: RecordChoice,
     traces: readonly number[],
   ): AsyncGenerator<{ query: number; rows: ChosenRow[] }> {
     const { traceId } = this.#table;
@@ -202,7 +205,7 @@ export class StepQueries {
     });
     for (let query = 0; query === 0 || query * MAX_LISTED < listed.length; query++) {
       const part = groupBy(listed.slice(query * MAX_LISTED, (query + 1) * MAX_LISTED), ({ key }) => key);
-      const among = (key: Listed['key']): string[] => {
+      const among = (key: ListedValue['key']): string[] => {
         const values = part.get(key)?.map(({ value }) => value);
         return values ? [`${key} IN (${values.join(',')})`] : [];
       };
@@ -211,7 +214,7 @@ export class StepQueries {
         ' OR ',
       );
       const sql = `WITH ${this.#ms} AS _ds_ms, ${this.#nodeHash} AS _ds_node, ${this.#rowHash} AS _ds_row,
-          bitShiftRight(cityHash64(${traceId ?? "''"}), 16) AS _ds_trace,
+          ${hashOf(traceId ?? "''")} AS _ds_trace,
           (${whole}) AS _ds_whole, (${among('_ds_row')[0] ?? '_ds_ms < 0'}) AS _ds_listed
         ${selectRows(this.#table)}, ${this.#seriesHash} AS _s, toFloat64(_ds_node) AS _o ${this.#source} AND (${wanted})
         ${orderRows(this.#table)} LIMIT ${ROWS_PER_EDGE} BY multiIf(_ds_whole, rand64(), _ds_listed, _ds_row, _s + _ds_ms)`;
@@ -221,11 +224,11 @@ export class StepQueries {
 }
 
 function templateOf(text: string): string {
-  return `substring(replaceRegexpAll(substring(${text}, 1, ${TEXT_BYTES}), ${literal(VARIABLE)}, '0'), 1, ${TEMPLATE_BYTES})`;
+  return `substring(replaceRegexpAll(substring(${text}, 1, ${TEXT_BYTES}), ${literal(WORD_WITH_DIGIT)}, '0'), 1, ${TEMPLATE_BYTES})`;
 }
 
 /** SQL for what a field says about the outcome, if it may say anything. */
-function outcomeOf({ name, sql, isMap, isJson, isLabel }: Field): string[] {
+function outcomeOf({ name, sql, isMap, isJson, isLabel }: RecordColumn): string[] {
   const masked = (text: string): string =>
     `if(length(${text}) <= ${MAX_CODE_BYTES}, ${text}, ${templateOf(text)})`;
   if (isLabel) return [];
@@ -238,12 +241,15 @@ function outcomeOf({ name, sql, isMap, isJson, isLabel }: Field): string[] {
 }
 
 /** A value that an SQL expression has in wanted rows. A hash plus a time is as distinct as a hash. */
-interface Listed {
+interface ListedValue {
   key: '_ds_row' | '_ds_node + _ds_ms' | '_ds_trace';
   value: number;
 }
 
-function listConditions({ nodes, series, bucketMs }: Counts, { rare, windows, gaps }: Choice): Listed[] {
+function listConditions(
+  { nodes, series, bucketMs }: StepHistograms,
+  { rare, windows, gaps }: RecordChoice,
+): ListedValue[] {
   const windowsOf = groupBy(
     windows.flatMap(({ from, to, nodes: own }) => own.map((node) => ({ from, to, node }))),
     ({ node }) => node,
@@ -252,25 +258,24 @@ function listConditions({ nodes, series, bucketMs }: Counts, { rare, windows, ga
     windowsOf.get(node)?.some(({ from, to }) => fromMs >= from * bucketMs && toMs < (to + 1) * bucketMs) ===
     true;
   return [
-    ...series.flatMap((one): Listed[] => {
-      if (isWhole(one.node, one.firstMs, one.lastMs)) return [];
-      return Array.from(new Set(rare.has(one) ? one.all : one.ends), (value) => ({ key: '_ds_row', value }));
+    ...series.flatMap((template): ListedValue[] => {
+      if (isWhole(template.node, template.firstMs, template.lastMs)) return [];
+      return Array.from(new Set(rare.has(template) ? template.all : template.ends), (value) => ({
+        key: '_ds_row',
+        value,
+      }));
     }),
     ...nodes.flatMap((node) =>
-      [...new Set([node.firstMs, node.lastMs, ...(gaps.get(node) ?? []).flat()])].flatMap((ms): Listed[] =>
-        isWhole(node, ms) ? [] : [{ key: '_ds_node + _ds_ms', value: node.hash + ms }],
+      [...new Set([node.firstMs, node.lastMs, ...(gaps.get(node) ?? []).flat()])].flatMap(
+        (ms): ListedValue[] =>
+          isWhole(node, ms) ? [] : [{ key: '_ds_node + _ds_ms', value: node.hash + ms }],
       ),
     ),
   ];
 }
 
-function toHistogram({
-  _r,
-  _b,
-  _a,
-  _z,
-  _c: [buckets, counts],
-}: Omit<z.infer<typeof NodeRow>, '_n' | '_g'>): Histogram {
+function toHistogram(row: Omit<z.infer<typeof NodeRow>, '_n' | '_g'>): BucketCounts {
+  const [buckets, counts] = row._c;
   const byBucket = new Map(buckets.map((bucket, i) => [bucket, counts[i] ?? 0]));
-  return { records: _r, bytes: _b, firstMs: _a, lastMs: _z, counts: byBucket };
+  return { records: row._r, bytes: row._b, firstMs: row._a, lastMs: row._z, counts: byBucket };
 }

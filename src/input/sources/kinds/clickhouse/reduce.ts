@@ -12,23 +12,23 @@ import { iso } from '../../../../common/iso.ts';
 import { counted } from '../../../../common/plural.ts';
 import { MIB } from '../../../../common/quantity.ts';
 import { UserError } from '../../../../common/user-error.ts';
-import { countsEntry, type SeriesCounts } from '../../../captures/counts.ts';
-import type { Entry, Missing } from '../../../captures/entry.ts';
+import { countsEntry, type OmittedTemplate } from '../../../captures/counts.ts';
+import type { CaptureEntry, Missing } from '../../../captures/entry.ts';
 import { toNanos } from '../../../captures/log-entry.ts';
 import { SliceSize } from '../../slices.ts';
-import type { FetchRequest, Page, SourceConfig } from '../../source.ts';
-import { type ClickHouseClient, isServerLimit } from './client.ts';
+import type { FetchedPage, FetchRequest, SourceConfig } from '../../source.ts';
+import { type ClickHouseClient, isServerLimit, number } from './client.ts';
 import {
-  type Choice,
-  type Counts,
+  type BucketCounts,
   chooseRecords,
-  type Histogram,
   type NodeCounts,
-  type Series,
+  type RecordChoice,
+  type StepHistograms,
+  type TemplateCounts,
 } from './reduce-choice.ts';
 import { type ChosenRow, MAX_NODES, StepQueries } from './reduce-queries.ts';
 import { toLogEntry } from './rows.ts';
-import type { LogTable } from './table.ts';
+import { type LogTable, rowsOf } from './table.ts';
 
 const DEFAULT_MB = { reduce_above_mb: 256, reduce_step_mb: 512 };
 export const REDUCE_OPTIONS = Object.keys(DEFAULT_MB);
@@ -52,7 +52,7 @@ const MIN_STEP_MS = 1_000;
 /** If a call ends within its first step, the next call tries this share of it. */
 const RETRY_SHARE = 1 / 4;
 
-const Plan = z.object({
+const ReductionPlan = z.object({
   /** The starts of the steps that are left, and the end of the last. */
   bounds: z.array(z.number()),
   steps: z.number(),
@@ -67,7 +67,7 @@ const Plan = z.object({
   records: z.number(),
   bytes: z.number(),
 });
-type Plan = z.infer<typeof Plan>;
+type ReductionPlan = z.infer<typeof ReductionPlan>;
 
 /** The sizes in bytes above which a window is reduced, and that one step reduces. */
 export type ReduceSizes = Record<keyof typeof DEFAULT_MB, number>;
@@ -88,18 +88,16 @@ export async function planReduction(
   table: LogTable,
   { sinceMs, untilMs, selector, maxRecords, cursor }: FetchRequest,
   sizes: ReduceSizes,
-): Promise<Plan | undefined> {
-  if (cursor !== undefined) return cursor.reduce === undefined ? undefined : Plan.parse(cursor.reduce);
-  const source = (fromNs: bigint, toNs: bigint): string =>
-    `FROM ${table.from} WHERE ${table.where(fromNs, toNs, selector)}`;
-  const number = z.coerce.number();
+): Promise<ReductionPlan | undefined> {
+  if (cursor !== undefined)
+    return cursor.reduce === undefined ? undefined : ReductionPlan.parse(cursor.reduce);
   // Neither query reads the text of the whole window.
   const ms = `intDiv(${table.timeNs}, 1000000)`;
   const slots = await client.inParts(
     toNanos(sinceMs),
     toNanos(untilMs),
-    (fromNs, toNs) => `SELECT min(${ms}) AS _a, max(${ms}) AS _z, count() AS _r ${source(fromNs, toNs)}
-      GROUP BY intDiv(${ms}, ${Math.ceil((untilMs - sinceMs) / TIME_SLOTS)}) ORDER BY _a`,
+    (fromNs, toNs) => `SELECT min(${ms}) AS _a, max(${ms}) AS _z, count() AS _r FROM ${table.from}
+      WHERE ${table.where(fromNs, toNs, selector)} GROUP BY intDiv(${ms}, ${Math.ceil((untilMs - sinceMs) / TIME_SLOTS)}) ORDER BY _a`,
     z.object({ _a: number, _z: number, _r: number }),
   );
   const others = [table.node, table.level, ...table.fields.map(({ sql }) => `toString(${sql})`)];
@@ -108,7 +106,7 @@ export async function planReduction(
     client.all(
       `SELECT count() AS _r, sum(_ds_text) AS _b, sum(_ds_others) AS _o FROM (SELECT length(${table.text}) AS _ds_text,
         ${others.map((sql) => `length(${sql})`).join(' + ')} AS _ds_others
-        ${source(toNanos(fromMs), toNanos(fromMs + lengthMs))} LIMIT ${SAMPLE_ROWS})`,
+        ${rowsOf(table, fromMs, fromMs + lengthMs, selector)} LIMIT ${SAMPLE_ROWS})`,
       z.object({ _r: number, _b: number, _o: number }),
       { mayShrink: true },
     ),
@@ -141,16 +139,16 @@ export async function* fetchReduced(
   client: ClickHouseClient,
   table: LogTable,
   { selector, maxRecords }: FetchRequest,
-  first: Plan,
+  first: ReductionPlan,
   traces: readonly number[] = [],
-): AsyncGenerator<Page> {
+): AsyncGenerator<FetchedPage> {
   const size = new SliceSize(first.maxMs ?? Infinity, MIN_STEP_MS, isServerLimit);
   let recordsLeft = maxRecords;
   for (let plan = first; plan.bounds.length > 1; ) {
     const [fromMs = 0, toMs = 0] = plan.bounds;
     const startMs = fromMs + plan.doneMs;
     const endMs = Math.min(toMs, startMs + size.size);
-    let step: Step;
+    let step: ReducedStep;
     try {
       const queries = new StepQueries(client, table, startMs, endMs, selector);
       step = await reduceStep(table, queries, plan, (endMs - startMs) / (toMs - fromMs), traces);
@@ -183,13 +181,13 @@ export async function* fetchReduced(
   }
 }
 
-type Step = Awaited<ReturnType<typeof reduceStep>>;
+type ReducedStep = Awaited<ReturnType<typeof reduceStep>>;
 
 /** Counts, chooses and fetches `share` of a step. */
 async function reduceStep(
   table: LogTable,
   queries: StepQueries,
-  { stepBytes, rowOverhead }: Plan,
+  { stepBytes, rowOverhead }: ReductionPlan,
   share: number,
   traces: readonly number[],
 ) {
@@ -203,8 +201,8 @@ async function reduceStep(
 }
 
 /** A row as it is written. */
-interface Fetched {
-  entry: Entry;
+interface WrittenRow {
+  entry: CaptureEntry;
   node: number;
   series: number;
   timeNs: bigint;
@@ -214,8 +212,8 @@ interface Fetched {
 async function collectRows(
   table: LogTable,
   batches: AsyncIterable<{ query: number; rows: ChosenRow[] }>,
-): Promise<{ rows: Fetched[]; isCut: boolean }> {
-  const all: Fetched[] = [];
+): Promise<{ rows: WrittenRow[]; isCut: boolean }> {
+  const all: WrittenRow[] = [];
   /** Which query sent a row. Identical rows of one query are different records. */
   const senders = new Map<string, number>();
   let chars = 0;
@@ -235,24 +233,19 @@ async function collectRows(
 
 /** The rows of each node, and its counts less those rows. `mixedRecords` are omitted and have no known template. */
 function toEntries(
-  counts: Counts,
-  { gaps }: Choice,
-  rows: readonly Fetched[],
+  counts: StepHistograms,
+  { gaps }: RecordChoice,
+  rows: readonly WrittenRow[],
   startMs: number,
-): { entries: Entry[]; mixedRecords: number } {
-  const rowsOf = groupBy(rows, ({ node }) => node);
+): { entries: CaptureEntry[]; mixedRecords: number } {
+  const rowsByNode = groupBy(rows, ({ node }) => node);
   const seriesOf = groupBy(counts.series, ({ node }) => node);
   let mixedRecords = 0;
   const entries = counts.nodes.flatMap((node) => {
-    const own = rowsOf.get(node.hash) ?? [];
+    const own = rowsByNode.get(node.hash) ?? [];
     const [first] = own;
-    const { lines, series, mixed } = subtractRows(
-      node,
-      seriesOf.get(node) ?? [],
-      own,
-      startMs,
-      counts.bucketMs,
-    );
+    const templates = seriesOf.get(node) ?? [];
+    const { lines, series, mixed } = subtractRows(node, templates, own, startMs, counts.bucketMs);
     mixedRecords += sum(mixed.counts);
     if (first === undefined) return [];
     const step = {
@@ -270,15 +263,16 @@ function toEntries(
   return { entries, mixedRecords };
 }
 
+/** The counts of a node's templates less the rows that were fetched, and the number of lines in those rows. */
 function subtractRows(
   node: NodeCounts,
-  all: readonly Series[],
-  rows: readonly Fetched[],
+  all: readonly TemplateCounts[],
+  rows: readonly WrittenRow[],
   startMs: number,
   bucketMs: number,
-): { lines: number; series: SeriesCounts[]; mixed: SeriesCounts } {
-  const rest = (of: Histogram) => ({ of, lines: [] as number[], counts: new Map(of.counts) });
-  const byHash = new Map(all.map((one) => [one.hash, rest(one)]));
+): { lines: number; series: OmittedTemplate[]; mixed: OmittedTemplate } {
+  const rest = (of: BucketCounts) => ({ of, lines: [] as number[], counts: new Map(of.counts) });
+  const byHash = new Map(all.map((template) => [template.hash, rest(template)]));
   const mixed = rest(node);
   let lines = 0;
   for (const { entry, series, timeNs } of rows) {
@@ -288,10 +282,10 @@ function subtractRows(
     lines += entry.text.split('\n').length;
   }
   // Without a row nothing is known of a template, so its records stay among the mixed ones.
-  const known = [...byHash.values()].filter((one) => one.lines.length > 0);
+  const known = [...byHash.values()].filter((template) => template.lines.length > 0);
   for (const { of } of known)
     for (const [bucket, count] of of.counts) increment(mixed.counts, bucket, -count);
-  const toCounts = ({ of, lines: own, counts }: ReturnType<typeof rest>): SeriesCounts => {
+  const toCounts = ({ of, lines: own, counts }: ReturnType<typeof rest>): OmittedTemplate => {
     // Rows that arrive between two queries can make a count negative.
     const left = [...counts].filter(([, count]) => count > 0).sort(([a], [b]) => a - b);
     return {

@@ -8,10 +8,10 @@ import { sumBy } from '../../../../common/counting.ts';
 import { digestOf, membersOf } from '../../../../common/json.ts';
 import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
-import type { Entry, Missing } from '../../../captures/entry.ts';
+import type { CaptureEntry, Missing } from '../../../captures/entry.ts';
 import { formatNanos, toNanos } from '../../../captures/log-entry.ts';
 import { SliceSize } from '../../slices.ts';
-import type { FetchRequest, Page } from '../../source.ts';
+import type { FetchedPage, FetchRequest } from '../../source.ts';
 import { flatten } from '../flatten.ts';
 import { recordEntry } from '../log-record.ts';
 import { type ClickHouseClient, isServerLimit } from './client.ts';
@@ -27,22 +27,16 @@ const PAGE_CHARS = 2 * 2 ** 20;
  * After the first `skip` rows of the timestamp `timeNs`. Rows are sorted by all that is selected, so only identical rows
  * can change places. `last` is a hash of the last of them, which shows if the table has changed there.
  */
-const Position = z.object({
+const RowPosition = z.object({
   timeNs: z.string().regex(/^-?\d+$/),
   skip: z.number().int().min(0),
   last: z.string(),
 });
+type RowPosition = z.infer<typeof RowPosition>;
 
 /** Time, node, message and level, then the fields as `_f0`, `_f1` and so on. Each row repeats the names. */
-export const Row = z
-  .object({
-    _t: z.string(),
-    _n: z.string(),
-    _m: z.string(),
-    _l: z.string(),
-  })
-  .loose();
-export type Row = z.infer<typeof Row>;
+export const SelectedRow = z.looseObject({ _t: z.string(), _n: z.string(), _m: z.string(), _l: z.string() });
+export type SelectedRow = z.infer<typeof SelectedRow>;
 
 const Bucket = z.object({
   _ds_first: z.coerce.bigint(),
@@ -56,148 +50,126 @@ interface Slice {
   rows: number;
 }
 
-export interface RowOptions {
+interface RowOptions {
   /** An SQL condition that rows must also meet. It must be the same when the fetch is continued. */
   condition?: string;
   /** The most rows that the server sorts for one query, unless they share a timestamp. */
   sliceRows?: number;
   /** For rows that are not log records. */
-  toEntry?: (row: Row) => Entry;
+  toEntry?: (row: SelectedRow) => CaptureEntry;
 }
 
 /**
  * The rows of a request as pages. A cursor may have further members, which are ignored. A long answer may break off, so
- * after a failure the rest is asked for again, as long as each attempt brings rows or the slices can shrink.
+ * after a failure the rest is asked for again, as long as each attempt brings a page or the slices can shrink.
  */
 export async function* fetchRows(
   client: ClickHouseClient,
   table: LogTable,
   request: FetchRequest,
-  options: RowOptions = {},
-): AsyncGenerator<Page> {
-  const size = new SliceSize(options.sliceRows ?? SLICE_ROWS, MIN_SLICE_ROWS, isServerLimit);
-  let rest = request;
-  let progress = 0;
-  for (;;) {
-    const before = progress;
-    let hasRows = false;
-    let askedRows = 0;
-    const onQuery = (rows: number): void => {
-      askedRows = rows;
-    };
-    try {
-      for await (const page of readRows(client, table, rest, { ...options, sliceRows: size.size }, onQuery)) {
-        hasRows ||= page.entries.length > 0;
-        rest = { ...rest, cursor: page.cursor, maxRecords: rest.maxRecords - page.entries.length };
-        progress = before + (1 - before) * (page.progress ?? 0);
-        yield { ...page, progress };
-      }
-      return;
-    } catch (error) {
-      if (size.shrink(error, askedRows)) continue;
-      if (!hasRows || !(error instanceof UserError)) throw error;
-    }
-  }
-}
-
-async function* readRows(
-  client: ClickHouseClient,
-  table: LogTable,
-  request: FetchRequest,
-  { condition, sliceRows = SLICE_ROWS, toEntry = (row) => toLogEntry(table, row) }: RowOptions,
-  onQuery: (rows: number) => void,
-): AsyncGenerator<Page> {
+  { condition = '1', sliceRows = SLICE_ROWS, toEntry = (row) => toLogEntry(table, row) }: RowOptions = {},
+): AsyncGenerator<FetchedPage> {
+  const { selector, sinceMs, untilMs, maxRecords, cursor } = request;
   const source = (sinceNs: bigint, untilNs: bigint): string =>
-    `FROM ${table.from} WHERE ${table.where(sinceNs, untilNs, request.selector)}${condition ? ` AND (${condition})` : ''}`;
-  const start = Position.parse(
-    request.cursor ?? { timeNs: `${toNanos(request.sinceMs)}`, skip: 0, last: '' },
+    `FROM ${table.from} WHERE ${table.where(sinceNs, untilNs, selector)} AND (${condition})`;
+  const size = new SliceSize(sliceRows, MIN_SLICE_ROWS, isServerLimit);
+  const pager = new Pager(
+    toEntry,
+    RowPosition.parse(cursor ?? { timeNs: `${toNanos(sinceMs)}`, skip: 0, last: '' }),
   );
-  const slices = await planSlices(
-    client,
-    table,
-    source,
-    BigInt(start.timeNs),
-    toNanos(request.untilMs),
-    sliceRows,
-  );
-  const total = sumBy(slices, ({ rows }) => rows);
-  const pager = new Pager(toEntry, start, total);
+  let askedRows = 0;
 
-  for (const [index, slice] of slices.entries()) {
-    // The row before the position is read again, to compare it.
-    const isResumed = index === 0 && start.skip > 0 && slice.sinceNs === BigInt(start.timeNs);
-    const offset = isResumed ? Math.min(start.skip - 1, await countAt(client, source, slice.sinceNs)) : 0;
-    const sql = `${selectRows(table)} ${source(slice.sinceNs, slice.untilNs)} ${orderRows(table)}`;
-    if (index === 0) pager.resume(isResumed);
-    let received = offset;
-    // Only the rows of one timestamp exceed a slice. They are read in several queries.
-    const most = slice.rows > sliceRows ? sliceRows : Number.MAX_SAFE_INTEGER;
-    for (let end = received; received === end; ) {
-      const limit = Math.min(request.maxRecords - pager.rows + 2, most);
-      end += limit;
-      onQuery(Math.min(limit, slice.rows));
-      for await (const rows of client.stream(`${sql} LIMIT ${received}, ${limit}`, Row, {
-        mayShrink: true,
-      })) {
-        received += rows.length;
-        for (const row of rows) {
-          if (pager.isRepeat(row)) continue;
-          if (pager.rows >= request.maxRecords) return yield pager.take();
-          if (pager.isFull()) yield pager.take();
-          pager.add(row);
+  async function* readRest(): AsyncGenerator<FetchedPage> {
+    const start = pager.position();
+    const slices = await planSlices(client, table, source, BigInt(start.timeNs), toNanos(untilMs), size.size);
+    pager.total = pager.rows + sumBy(slices, ({ rows }) => rows) - start.skip;
+    for (const slice of slices) {
+      const sql = `${selectRows(table)} ${source(slice.sinceNs, slice.untilNs)} ${orderRows(table)}`;
+      // The row before the position is read again, to compare it.
+      let expectsRepeat = start.skip > 0 && slice.sinceNs === BigInt(start.timeNs);
+      let received = expectsRepeat
+        ? Math.min(start.skip - 1, await countAt(client, source, slice.sinceNs))
+        : 0;
+      // Only the rows of one timestamp exceed a slice. They are read in several queries.
+      const most = slice.rows > size.size ? size.size : Number.MAX_SAFE_INTEGER;
+      for (let end = received; received === end; ) {
+        const limit = Math.min(maxRecords - pager.rows + 2, most);
+        end += limit;
+        askedRows = Math.min(limit, slice.rows);
+        for await (const rows of client.stream(`${sql} LIMIT ${received}, ${limit}`, SelectedRow, {
+          mayShrink: true,
+        })) {
+          received += rows.length;
+          for (const row of rows) {
+            const isRepeat = expectsRepeat && pager.checkRepeat(row);
+            expectsRepeat = false;
+            if (isRepeat) continue;
+            if (pager.rows >= maxRecords) return yield pager.take();
+            if (pager.isFull()) yield pager.take();
+            pager.add(row);
+          }
         }
       }
+      if (received < slice.rows)
+        pager.missing.push({
+          what: `${counted(slice.rows - received, 'row')} from ${formatNanos(slice.sinceNs)} to ${formatNanos(slice.untilNs)}`,
+          why: 'ClickHouse counted them but did not send them. They may have expired, or a replica may lag.',
+        });
+      if (slice !== slices.at(-1)) yield pager.take();
     }
-    if (received < slice.rows)
-      pager.missing.push({
-        what: `${counted(slice.rows - received, 'row')} from ${formatNanos(slice.sinceNs)} to ${formatNanos(slice.untilNs)}`,
-        why: 'ClickHouse counted them but did not send them. They may have expired, or a replica may lag.',
-      });
-    if (index < slices.length - 1) yield pager.take();
+    yield { ...pager.take(), isLast: true };
   }
-  yield { ...pager.take(), isLast: true };
+
+  for (;;) {
+    const takenBefore = pager.taken;
+    askedRows = 0;
+    try {
+      return yield* readRest();
+    } catch (error) {
+      const hasAdvanced = pager.taken > takenBefore && error instanceof UserError;
+      if (!size.shrink(error, askedRows) && !hasAdvanced) throw error;
+    }
+  }
 }
 
 /** Collects rows into pages and keeps the position. */
 class Pager {
-  /** All rows that were added. */
+  /** The numbers of rows that were added, that were taken as pages, and that are expected. */
   rows = 0;
-  missing: Missing[] = [];
-  readonly #toEntry: (row: Row) => Entry;
-  readonly #total: number;
-  readonly #position: z.infer<typeof Position>;
-  #entries: Entry[] = [];
+  taken = 0;
+  total = 0;
+  readonly missing: Missing[] = [];
+  readonly #toEntry: (row: SelectedRow) => CaptureEntry;
+  readonly #position: RowPosition;
+  readonly #entries: CaptureEntry[] = [];
   #chars = 0;
-  #lastRow: Row | undefined;
-  #expectsRepeat = false;
+  #lastRow: SelectedRow | undefined;
 
-  constructor(toEntry: (row: Row) => Entry, start: z.infer<typeof Position>, total: number) {
+  constructor(toEntry: (row: SelectedRow) => CaptureEntry, start: RowPosition) {
     this.#toEntry = toEntry;
-    this.#position = { ...start };
-    this.#total = total - start.skip;
+    this.#position = start;
   }
 
-  resume(expectsRepeat: boolean): void {
-    this.#expectsRepeat = expectsRepeat;
+  position(): RowPosition {
+    return { ...this.#position, ...(this.#lastRow && { last: digestOf(this.#lastRow) }) };
   }
 
-  /** Whether this is the row before the position, which an earlier page had. */
-  isRepeat(row: Row): boolean {
-    if (!this.#expectsRepeat) return false;
-    this.#expectsRepeat = false;
-    if (digestOf(row) !== this.#position.last)
+  /** Notes a gap unless this is the row before the position. Returns whether it takes that row's place. */
+  checkRepeat(row: SelectedRow): boolean {
+    const { timeNs, last } = this.position();
+    if (digestOf(row) !== last)
       this.missing.push({
-        what: `rows at ${formatNanos(BigInt(this.#position.timeNs))}`,
+        what: `rows at ${formatNanos(BigInt(timeNs))}`,
         why: 'Rows with this timestamp were added or removed before the fetch was continued, so some may be absent or repeated.',
       });
-    return row._t === this.#position.timeNs;
+    return row._t === timeNs;
   }
 
   isFull(): boolean {
     return this.#entries.length >= PAGE_ROWS || this.#chars >= PAGE_CHARS;
   }
 
-  add(row: Row): void {
+  add(row: SelectedRow): void {
     const entry = this.#toEntry(row);
     this.#entries.push(entry);
     this.#chars += entry.text.length;
@@ -207,19 +179,16 @@ class Pager {
     this.rows++;
   }
 
-  take(): Page {
-    if (this.#lastRow) this.#position.last = digestOf(this.#lastRow);
-    const progress = this.rows < this.#total ? this.rows / this.#total : 1;
-    const page = {
-      entries: this.#entries,
-      cursor: { ...this.#position },
-      missing: this.missing,
+  take(): FetchedPage {
+    this.#chars = 0;
+    this.taken = this.rows;
+    const progress = this.rows < this.total ? this.rows / this.total : 1;
+    return {
+      entries: this.#entries.splice(0),
+      missing: this.missing.splice(0),
+      cursor: this.position(),
       progress,
     };
-    this.#entries = [];
-    this.#chars = 0;
-    this.missing = [];
-    return page;
   }
 }
 
@@ -278,7 +247,7 @@ export function orderRows({ timeNs, order, fields }: LogTable): string {
 }
 
 /** A row as a line of its writer's file. */
-export function toLogEntry({ fields, hasOwnNode }: LogTable, row: Row): Entry {
+export function toLogEntry({ fields, hasOwnNode }: LogTable, row: SelectedRow): CaptureEntry {
   const labels: [string, unknown][] = [];
   const attributes: [string, unknown][] = [];
   for (const [index, { name, isMap, isLabel }] of fields.entries()) {

@@ -8,7 +8,7 @@ import { type ClickHouseClient, literal } from './client.ts';
 import { foldName } from './columns.ts';
 import { candidatesOf, describeTable, type LogTable, UnknownTable } from './table.ts';
 
-type Options = SourceConfig['options'];
+type SourceOptions = SourceConfig['options'];
 
 const MAX_TABLES = 1_000;
 const MAX_LISTED = 12;
@@ -26,7 +26,7 @@ const TableRow = z.object({
 /** The tables of logs or spans as `database.table`, the likeliest log table first, in the configured database or in any. */
 export async function listTables(
   client: ClickHouseClient,
-  options: Options,
+  options: SourceOptions,
 ): Promise<{ name: string; isLogs: boolean }[]> {
   const having = (names: string[]): string =>
     `(database, name) IN (SELECT database, table FROM system.columns WHERE ${allowed}
@@ -54,7 +54,7 @@ export async function listTables(
 /** The table that `scope` names, with or without its database. @throws UnknownName if it is not allowed */
 export async function tableOfScope(
   client: ClickHouseClient,
-  options: Options,
+  options: SourceOptions,
   scope: string,
 ): Promise<string> {
   const names = options.table ? [options.table] : (await listTables(client, options)).map(({ name }) => name);
@@ -70,7 +70,7 @@ export async function tableOfScope(
 /** The table of the scope, else the configured one, else `otel_logs`, else the only log table. */
 export async function openTable(
   client: ClickHouseClient,
-  options: Options,
+  options: SourceOptions,
   scope?: string,
 ): Promise<LogTable> {
   const open = (table: string): Promise<LogTable> => describeTable(client, { ...options, table });

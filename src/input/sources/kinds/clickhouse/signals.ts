@@ -2,18 +2,17 @@
 
 import { z } from 'zod';
 import { UserError } from '../../../../common/user-error.ts';
-import { toNanos } from '../../../captures/log-entry.ts';
-import type { FetchRequest, Page, SourceConfig } from '../../source.ts';
-import { type ClickHouseClient, literal } from './client.ts';
+import type { FetchedPage, FetchRequest, SourceConfig } from '../../source.ts';
+import { type ClickHouseClient, literal, number } from './client.ts';
 import { fetchReduced, planReduction, type ReduceSizes } from './reduce.ts';
 import { fetchRows } from './rows.ts';
 import { openTable, tableOfScope } from './scopes.ts';
 import { selectorPairs } from './selector.ts';
 import { describeSpans, SPAN_COLUMNS, type SpanTable } from './span-table.ts';
 import { fetchSpans, planSpans, SpanPlan } from './spans.ts';
-import type { LogTable } from './table.ts';
+import { isUnavailable, type LogTable, rowsOf } from './table.ts';
 
-interface Tables {
+interface SignalTables {
   logs?: LogTable | undefined;
   spans?: SpanTable | undefined;
 }
@@ -35,7 +34,7 @@ export async function openTables(
   client: ClickHouseClient,
   options: SourceConfig['options'],
   scope?: string,
-): Promise<Tables> {
+): Promise<SignalTables> {
   const { table, traces_table: configured } = options;
   const isConfigured = scope !== undefined && `.${configured}`.endsWith(`.${scope}`);
   const named = isConfigured ? configured : scope ? await tableOfScope(client, options, scope) : table;
@@ -44,7 +43,7 @@ export async function openTables(
   if (scope) return { logs: await openTable(client, options, scope) };
   let failure: unknown;
   const logs = await openTable(client, options).catch((error: unknown) => {
-    if (table || !(error instanceof UserError && /has no table|Code: 497\b/.test(error.message))) throw error;
+    if (table || !isUnavailable(error)) throw error;
     failure = error;
     return undefined;
   });
@@ -60,10 +59,10 @@ export async function openTables(
 
 export async function* fetchSignals(
   client: ClickHouseClient,
-  { logs, spans }: Tables,
+  { logs, spans }: SignalTables,
   request: FetchRequest,
   sizes: ReduceSizes,
-): AsyncGenerator<Page> {
+): AsyncGenerator<FetchedPage> {
   const [logSelector = '', spanSelector = ''] = divideSelector(request.selector, [logs, spans]);
   const { stage: stored, ...rest } = request.cursor ?? {};
   let position = Object.keys(rest).length > 0 ? rest : undefined;
@@ -77,7 +76,7 @@ export async function* fetchSignals(
     return { ...window, selector, maxRecords, ...(position && { cursor: position }) };
   };
   const share = spans && logs ? 0.5 : 1;
-  const joined = ({ reduction, progress = 0, ...page }: Page, before: number): Page => ({
+  const joined = ({ reduction, progress = 0, ...page }: FetchedPage, before: number): FetchedPage => ({
     ...page,
     cursor: spans ? { ...page.cursor, stage: { ...stage } } : page.cursor,
     progress: before + progress * share,
@@ -90,15 +89,11 @@ export async function* fetchSignals(
     }),
   });
   const trace = request.traceId && (await findTrace(client, spans ?? logs, request.traceId, request));
-  const traceRows = (table: LogTable, options = {}): AsyncIterable<Page> | Page[] =>
-    trace && table.traceId
-      ? fetchRows(
-          client,
-          table,
-          { ...ask(''), ...trace.window },
-          { ...options, condition: `${table.traceId} IN (${trace.ids})` },
-        )
-      : [];
+  const traceRows = (table: LogTable, options = {}): AsyncIterable<FetchedPage> | FetchedPage[] => {
+    if (!trace || !table.traceId) return [];
+    const condition = `${table.traceId} IN (${trace.ids})`;
+    return fetchRows(client, table, { ...ask(''), ...trace.window }, { ...options, condition });
+  };
 
   if (spans && !stage.isInLogs) {
     if (stored === undefined && !request.traceId)
@@ -153,16 +148,18 @@ async function findTrace(
   asked: typeof ALL_TIME,
 ): Promise<{ ids: string; window: typeof ALL_TIME }> {
   const ids = [...new Set([id, id.padStart(32, '0')])].map(literal).join(', ');
-  for (const { sinceMs, untilMs } of table?.traceId ? [asked, ALL_TIME] : []) {
-    const ms = `intDiv(${table?.timeNs}, 1000000)`;
+  const window = { sinceMs: asked.sinceMs, untilMs: asked.untilMs };
+  if (table?.traceId === undefined) return { ids, window };
+  const ms = `intDiv(${table.timeNs}, 1000000)`;
+  for (const { sinceMs, untilMs } of [window, ALL_TIME]) {
     const [found] = await client.all(
-      `SELECT min(${ms}) AS _a, max(${ms}) AS _z FROM ${table?.from}
-        WHERE ${table?.where(toNanos(sinceMs), toNanos(untilMs), '')} AND ${table?.traceId} IN (${ids}) HAVING count() > 0`,
-      z.object({ _a: z.coerce.number(), _z: z.coerce.number() }),
+      `SELECT min(${ms}) AS _a, max(${ms}) AS _z ${rowsOf(table, sinceMs, untilMs, '')}
+        AND ${table.traceId} IN (${ids}) HAVING count() > 0`,
+      z.object({ _a: number, _z: number }),
       { isSlow: true },
     );
     if (found)
       return { ids, window: { sinceMs: found._a - TRACE_MARGIN_MS, untilMs: found._z + TRACE_MARGIN_MS } };
   }
-  return { ids, window: { sinceMs: asked.sinceMs, untilMs: asked.untilMs } };
+  return { ids, window };
 }

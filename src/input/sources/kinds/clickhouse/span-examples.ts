@@ -7,10 +7,12 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { distinct } from '../../../../common/collections.ts';
 import { toNanos } from '../../../captures/log-entry.ts';
-import type { Window } from '../../source.ts';
-import { type ClickHouseClient, literal } from './client.ts';
-import { contrastsOf, divide, type Kind, type Phase, phasesOf } from './span-strata.ts';
-import { hashOf, type SpanTable } from './span-table.ts';
+import type { SourceQuery } from '../../source.ts';
+import { type ClickHouseClient, hashOf, literal, number } from './client.ts';
+import { WORD_WITH_DIGIT } from './reduce-queries.ts';
+import { contrastsOf, divide, type KindCounts, phasesOf, type RatePhase } from './span-strata.ts';
+import type { SpanTable } from './span-table.ts';
+import { rowsOf } from './table.ts';
 
 const BUCKETS = 240;
 /** Bands of duration double from here on. */
@@ -23,9 +25,6 @@ const SEARCH = { spans: 5_000, values: 2, share: 0.2, least: 5, factor: 2 };
 const PROBLEM_WEIGHT = 20;
 const UNEVEN = { score: 8, deviations: 3.5 };
 const ID_IN_NAME = '\\b(?:[0-9]+|[0-9a-f-]{8,})\\b';
-const WORD_WITH_DIGIT = '[0-9A-Za-z_.-]*[0-9][0-9A-Za-z_.-]*';
-
-const number = z.coerce.number();
 
 /** What was drawn. It is part of the cursor, so that a continued fetch has the same examples. */
 export const Examples = z.object({
@@ -77,14 +76,14 @@ export function poolOf(table: SpanTable): string {
   );
 }
 
-/** @param traces about how many to draw */
+/** Divides the spans into strata, and draws one trace from each. @param traces about how many to draw */
 export async function drawExamples(
   client: ClickHouseClient,
   table: SpanTable,
-  { sinceMs, untilMs, selector }: Window,
+  { sinceMs, untilMs, selector }: SourceQuery,
   traces: number,
 ): Promise<Examples> {
-  const source = `FROM ${table.from} WHERE ${table.where(toNanos(sinceMs), toNanos(untilMs), selector)}`;
+  const source = rowsOf(table, sinceMs, untilMs, selector);
   const ms = `toUInt64(intDiv(${table.timeNs} - ${toNanos(sinceMs)}, 1000000))`;
   const lengthMs = untilMs - sinceMs;
   const bucket = `toUInt16(intDiv(${ms} * ${BUCKETS}, ${lengthMs}))`;
@@ -100,7 +99,7 @@ export async function drawExamples(
     operation = OPERATION,
     among = '1',
     limit = maxKinds,
-  ): Promise<Phase[]> => {
+  ): Promise<RatePhase[]> => {
     const rows = await ask(
       `SELECT ${kind} AS _h, any(${operation}) AS _o, any(${problemOf(table)} != '') AS _p,
         sumMap([${bucket}], [toFloat64(1)]) AS _c ${source} AND ${among} GROUP BY _h
@@ -108,7 +107,7 @@ export async function drawExamples(
         LIMIT ${MAX_KINDS_PER_OPERATION} BY _o, _p LIMIT ${limit}`,
       { _h: number, _o: number, _p: number, _c: z.tuple([z.array(number), z.array(number)]) },
     );
-    const kinds = rows.map(({ _h, _o, _p, _c: [buckets, own] }): Kind => {
+    const kinds = rows.map(({ _h, _o, _p, _c: [buckets, own] }): KindCounts => {
       const counts = new Array<number>(BUCKETS).fill(0);
       for (const [i, at] of buckets.entries()) counts[at] = own[i] ?? 0;
       return { hash: _h, operation: _o, isProblem: _p === 1, counts };
@@ -136,12 +135,12 @@ export async function drawExamples(
       { _s: number, _k: z.string(), _v: z.string() },
     );
     for (const { _s, _k, _v } of rows)
-      if (!segments.some((one) => isDeepStrictEqual(one, [_s, _k, _v]))) segments.push([_s, _k, _v]);
+      if (!segments.some((segment) => isDeepStrictEqual(segment, [_s, _k, _v]))) segments.push([_s, _k, _v]);
   }
   const kind = kindOf(table, segments);
   if (segments.length > 0) phases = await countKinds(kind);
 
-  const hashesOf = (some: readonly Phase[]): number[] => distinct(some.map((phase) => phase.kind.hash));
+  const hashesOf = (some: readonly RatePhase[]): number[] => distinct(some.map((phase) => phase.kind.hash));
   const [kinds, pool] = [hashesOf(phases), poolOf(table)];
   const pooled = await countKinds(
     pool,

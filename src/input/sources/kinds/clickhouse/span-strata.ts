@@ -5,7 +5,7 @@ import { sumBy } from '../../../../common/counting.ts';
 import { likelihoodRatio, limitFor } from '../../../../common/statistics/change-test.ts';
 
 /** The spans of one operation with one outcome and band of duration. */
-export interface Kind {
+export interface KindCounts {
   hash: number;
   operation: number;
   isProblem: boolean;
@@ -14,8 +14,8 @@ export interface Kind {
 }
 
 /** A time in which a kind has one rate. It includes `from`, and not `to`. */
-export interface Phase {
-  kind: Kind;
+export interface RatePhase {
+  kind: KindCounts;
   from: number;
   to: number;
   count: number;
@@ -30,12 +30,13 @@ const MIN_RISE = 2;
 const MAX_DEPTH = 4;
 /** Errors, rises and the rest of an operation with a rise get this many times more examples. */
 const FAVOR = { problem: 2, rise: 8, besideRise: 3 };
-/** A test needs about this many. */
+/** The fewest examples of a rise: a statistical test needs about this many. */
 const RISE_EXAMPLES = 12;
-/** Each costs a query. */
+/** Bounds the contrasts of each sort, since each costs a query. */
 const CONTRASTS = 3;
 
-export function phasesOf(kinds: readonly Kind[]): Phase[] {
+/** Cuts each kind where its rate changes, and scores the phases in which its share of its operation rose. */
+export function phasesOf(kinds: readonly KindCounts[]): RatePhase[] {
   const totals = new Map<number, number[]>();
   for (const { operation, counts } of kinds)
     totals.set(
@@ -79,7 +80,7 @@ function cut(counts: readonly number[], from: number, to: number, limit: number,
 }
 
 /** The starts of about `strata` periods. The cube root keeps a busy kind from taking all. */
-export function divide(phases: readonly Phase[], strata: number): { kind: Kind; at: number }[] {
+export function divide(phases: readonly RatePhase[], strata: number): { kind: KindCounts; at: number }[] {
   const rises = groupBy(mainRises(phases), ({ kind }) => kind.operation);
   // The other spans of an operation end where its rise does, so that the shares in and outside of it are exact.
   const parts = phases.flatMap(({ kind, from: start, to: end, rise }) => {
@@ -89,7 +90,7 @@ export function divide(phases: readonly Phase[], strata: number): { kind: Kind; 
     return edges.slice(1).flatMap((to, i) => {
       const from = edges[i] ?? start;
       const count = sum(kind.counts, from, to);
-      const isBeside = main.some((one) => from >= one.from && to <= one.to);
+      const isBeside = main.some((phase) => from >= phase.from && to <= phase.to);
       const favor =
         (rise > 0 ? FAVOR.rise : isBeside ? FAVOR.besideRise : 1) * (kind.isProblem ? FAVOR.problem : 1);
       return { kind, from, to, count, claim: Math.cbrt(count) * favor, least: rise > 0 ? RISE_EXAMPLES : 1 };
@@ -104,17 +105,17 @@ export function divide(phases: readonly Phase[], strata: number): { kind: Kind; 
 }
 
 /** Some spans whose attributes may differ from those of `others`: of their operation then, or of their kind at other times. */
-interface Contrast {
-  phase: Phase;
+interface SpanContrast {
+  phase: RatePhase;
   others: number;
   isOverTime: boolean;
 }
 
 /** The rises in a share, the commonest steady errors, and the rises in traffic. */
-export function contrastsOf(phases: readonly Phase[]): Contrast[] {
+export function contrastsOf(phases: readonly RatePhase[]): SpanContrast[] {
   const kinds = distinct(phases.map(({ kind }) => kind));
   const largest = phases.filter(({ rise }) => rise === 0).sort((a, b) => b.count - a.count);
-  const inOperation = (phase: Phase): Contrast => {
+  const inOperation = (phase: RatePhase): SpanContrast => {
     const own = kinds.filter(({ operation }) => operation === phase.kind.operation);
     const others = sumBy(own, ({ counts }) => sum(counts, phase.from, phase.to)) - phase.count;
     return { phase, others, isOverTime: false };
@@ -137,9 +138,9 @@ export function contrastsOf(phases: readonly Phase[]): Contrast[] {
 }
 
 /** The rises that overlap no stronger one of their operation, the strongest first. */
-function mainRises(phases: readonly Phase[]): Phase[] {
+function mainRises(phases: readonly RatePhase[]): RatePhase[] {
   const rises = phases.filter(({ rise }) => rise > 0).sort((a, b) => b.rise - a.rise);
-  const clash = (a: Phase, b: Phase): boolean =>
+  const clash = (a: RatePhase, b: RatePhase): boolean =>
     a.kind.operation === b.kind.operation && a.from < b.to && b.from < a.to;
-  return rises.filter((one) => rises.find((other) => clash(one, other)) === one);
+  return rises.filter((phase) => rises.find((other) => clash(phase, other)) === phase);
 }

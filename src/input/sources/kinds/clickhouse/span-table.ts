@@ -1,13 +1,11 @@
 /** The span table of the OpenTelemetry exporter: its rows as OTLP spans, and what tells kinds of spans apart. */
 
-import { z } from 'zod';
-import { type JsonObject, membersOf } from '../../../../common/json.ts';
-import { UserError } from '../../../../common/user-error.ts';
-import type { Entry } from '../../../captures/entry.ts';
+import { elementsOf, type JsonObject, membersOf } from '../../../../common/json.ts';
+import type { CaptureEntry } from '../../../captures/entry.ts';
 import { flatten } from '../flatten.ts';
 import { type ClickHouseClient, identifier, literal } from './client.ts';
-import type { Row } from './rows.ts';
-import { describeTable, type LogTable } from './table.ts';
+import type { SelectedRow } from './rows.ts';
+import { columnsOf, describeTable, isUnavailable, type LogTable } from './table.ts';
 
 /** A table with these columns holds spans. */
 export const SPAN_COLUMNS = ['TraceId', 'SpanId', 'ParentSpanId', 'SpanName', 'ServiceName', 'Duration'];
@@ -28,8 +26,6 @@ const KNOWN = [
   ...['Links.TraceId', 'Links.SpanId', 'Links.TraceState', 'Links.Attributes'],
 ];
 const IN_ROW = ['Timestamp', 'ServiceName', 'SpanName'];
-/** 48 bits, which JavaScript does not round. */
-export const hashOf = (...values: string[]): string => `bitShiftRight(cityHash64(${values.join(', ')}), 16)`;
 
 export interface SpanTable extends LogTable {
   /** SQL for the text of a column, or of a key in a column of attributes. Empty text if there is no such column. */
@@ -37,18 +33,13 @@ export interface SpanTable extends LogTable {
   /** Whether the attributes are Map columns, and not JSON. */
   hasMaps: boolean;
   /** A row as a line of the span file. `more` are further members of the span. */
-  toEntry(row: Row, more?: JsonObject): Entry;
+  toEntry(row: SelectedRow, more?: JsonObject): CaptureEntry;
 }
 
 /** Undefined if there is no such table for this user, or if it does not hold spans. */
 export async function describeSpans(client: ClickHouseClient, name: string): Promise<SpanTable | undefined> {
-  const from = name
-    .split(/\.(.*)/s, 2)
-    .map(identifier)
-    .join('.');
-  const Column = z.object({ name: z.string(), type: z.string(), default_type: z.string().default('') });
-  const columns = await client.all(`DESCRIBE TABLE ${from}`, Column).catch((error: unknown) => {
-    if (error instanceof UserError && /Code: (?:60|81|497)\b/.test(error.message)) return [];
+  const columns = await columnsOf(client, name).catch((error: unknown) => {
+    if (isUnavailable(error)) return [];
     throw error;
   });
   const types = new Map(columns.map((column) => [column.name, column.type]));
@@ -75,25 +66,21 @@ export async function describeSpans(client: ClickHouseClient, name: string): Pro
       const member = key === undefined ? '' : hasMaps ? `[${literal(key)}]` : `.${identifier(key)}`;
       return `ifNull(toString(${identifier(column)}${member}), '')`;
     },
-    toEntry(row, more): Entry {
-      const cells = listOf(row._f0);
+    toEntry(row, more): CaptureEntry {
+      const cells = elementsOf(row._f0);
       const span = toOtlp(row, Object.fromEntries(names.map((column, i) => [column, cells[i]])));
       return { file: ['spans.jsonl'], text: JSON.stringify({ ...span, ...more }) };
     },
   };
 }
 
-function listOf(value: unknown): unknown[] {
-  return Array.isArray(value) ? value : [];
-}
-
 /** Attributes are plain objects, and each span has its resource, so that every line stands alone. */
-function toOtlp({ _t: startNs, _n: service, _m: name }: Row, cells: JsonObject): JsonObject {
+function toOtlp({ _t: startNs, _n: service, _m: name }: SelectedRow, cells: JsonObject): JsonObject {
   const plain = (value: unknown): JsonObject => Object.fromEntries(flatten(membersOf(value)));
   const nested = (group: string, members: Record<string, string>): JsonObject[] | undefined => {
-    const rows = listOf(cells[`${group}.Attributes`]).map((attributes, i) => ({
+    const rows = elementsOf(cells[`${group}.Attributes`]).map((attributes, i) => ({
       ...Object.fromEntries(
-        Object.entries(members).map(([key, column]) => [key, listOf(cells[`${group}.${column}`])[i]]),
+        Object.entries(members).map(([key, column]) => [key, elementsOf(cells[`${group}.${column}`])[i]]),
       ),
       attributes: plain(attributes),
     }));

@@ -5,11 +5,12 @@ import { groupBy } from '../../../../common/collections.ts';
 import { sumBy } from '../../../../common/counting.ts';
 import { toNanos } from '../../../captures/log-entry.ts';
 import { writeStratum } from '../../../captures/stratum.ts';
-import type { FetchRequest, Page, Window } from '../../source.ts';
-import type { ClickHouseClient } from './client.ts';
-import { fetchRows, type Row } from './rows.ts';
+import type { FetchedPage, FetchRequest, SourceQuery } from '../../source.ts';
+import { type ClickHouseClient, number } from './client.ts';
+import { fetchRows, type SelectedRow } from './rows.ts';
 import { drawExamples, Examples, kindOf, poolOf, TRACE_HASH } from './span-examples.ts';
 import type { SpanTable } from './span-table.ts';
+import { rowsOf } from './table.ts';
 
 /** The rest of a trace is sought this far outside the window. Further spans would look like a fall in traffic. */
 const MARGIN = { ms: 60_000, share: 0.05 };
@@ -24,12 +25,10 @@ export type SpanPlan = z.infer<typeof SpanPlan>;
 export async function planSpans(
   client: ClickHouseClient,
   table: SpanTable,
-  window: Window,
+  window: SourceQuery,
   maxBytes: number,
 ): Promise<SpanPlan | undefined> {
-  const source = (selector: string): string =>
-    `FROM ${table.from} WHERE ${table.where(toNanos(window.sinceMs), toNanos(window.untilMs), selector)}`;
-  const number = z.coerce.number();
+  const source = (selector: string): string => rowsOf(table, window.sinceMs, window.untilMs, selector);
   const [size] = await client.all(
     `SELECT count() AS _r, uniq(TraceId) AS _t, (SELECT uniq(TraceId) ${source(window.selector)}) AS _s,
       (SELECT sum(_ds_bytes) / greatest(1, count()) FROM (SELECT length(toString(${table.fields[0]?.sql})) AS _ds_bytes ${source('')} LIMIT ${SAMPLE_ROWS})) AS _b
@@ -51,7 +50,7 @@ export function fetchSpans(
   table: SpanTable,
   request: FetchRequest,
   plan: SpanPlan | undefined,
-): AsyncGenerator<Page> {
+): AsyncGenerator<FetchedPage> {
   const { sinceMs, untilMs, selector } = request;
   const selected = table.where(toNanos(sinceMs), toNanos(untilMs), selector);
   const marginMs = Math.min(MARGIN.ms, (untilMs - sinceMs) * MARGIN.share);
@@ -64,8 +63,8 @@ export function fetchSpans(
   const { segments, strata, timeless, drawn, firsts } = plan.examples;
   const byKind = groupBy(strata, ([kind]) => kind);
   const added = new Set(firsts);
-  const toEntry = (row: Row) => {
-    const [own = 0, pool = 0, trace = 0, isCounted] = z.array(z.coerce.number()).parse(row._f1);
+  const toEntry = (row: SelectedRow) => {
+    const [own = 0, pool = 0, trace = 0, isCounted] = z.array(number).parse(row._f1);
     const timeMs = Number(BigInt(row._t) / 1_000_000n);
     const among = isCounted ? (byKind.get(own) ?? byKind.get(pool) ?? byKind.get(0)) : undefined;
     const found = among?.find(([, , first, last]) => first <= timeMs && timeMs <= last);

@@ -3,32 +3,21 @@
 import { z } from 'zod';
 import { truncateText } from '../../../../common/shorten.ts';
 import { UserError } from '../../../../common/user-error.ts';
+import { toNanos } from '../../../captures/log-entry.ts';
 import { type SourceConfig, UnknownName } from '../../source.ts';
-import { type ClickHouseClient, identifier, isServerLimit } from './client.ts';
+import { type ClickHouseClient, identifier, isServerLimit, number } from './client.ts';
 import {
-  type Column,
+  type ColumnReference,
   ColumnRow,
-  type Field,
   fieldsOf,
   findReference,
   firstFilled,
-  type Reference,
+  type RecordColumn,
   SIGNOZ_BUCKET,
+  type TableColumn,
   writerOf,
 } from './columns.ts';
 import { selectorConditions } from './selector.ts';
-
-export const TABLE_OPTIONS = [
-  'database',
-  'table',
-  'time',
-  'time_unit',
-  'node',
-  'message',
-  'level',
-  'fields',
-  'order',
-] as const;
 
 /** The columns and map keys that are tried if no option names one, best first. Case and underscores do not matter. */
 const DEFAULTS = {
@@ -41,6 +30,8 @@ const DEFAULTS = {
   fields: '',
   order: '',
 };
+
+export const TABLE_OPTIONS = ['database', 'table', 'time_unit', ...Object.keys(DEFAULTS)];
 
 const SECOND_NS = 1_000_000_000n;
 const DAY_SECONDS = 86_400n;
@@ -68,7 +59,7 @@ export interface LogTable {
   /** Whether the user has said which column names the node. */
   hasOwnNode: boolean;
   traceId: string | undefined;
-  fields: readonly Field[];
+  fields: readonly RecordColumn[];
   /** What orders the rows of one timestamp, such as an offset in the file. May be empty. */
   order: readonly string[];
   /**
@@ -85,28 +76,50 @@ export function candidatesOf(role: keyof typeof DEFAULTS, options: SourceConfig[
   return options[role] ? options[role].split(',').map((name) => name.trim()) : DEFAULTS[role].split(/\s+/);
 }
 
-/** Asks the server for the table's columns. @throws UserError if the table or a column that it needs is absent */
+/** `table` or `database.table` as SQL. */
+function tableIdentifier(name: string): string {
+  return name
+    .split(/\.(.*)/s, 2)
+    .map(identifier)
+    .join('.');
+}
+
+/** @throws UnknownTable if the table or its database does not exist */
+export function columnsOf(client: ClickHouseClient, name: string): Promise<TableColumn[]> {
+  return client.all(`DESCRIBE TABLE ${tableIdentifier(name)}`, ColumnRow).catch((error: unknown) => {
+    if (!(error instanceof UserError) || !/Code: (?:60|81)\b/.test(error.message)) throw error;
+    throw new UnknownTable(`ClickHouse has no table '${name}'.`);
+  });
+}
+
+/** Whether a table does not exist, or this user may not read it. */
+export function isUnavailable(error: unknown): boolean {
+  return error instanceof UserError && /has no table|Code: 497\b/.test(error.message);
+}
+
+/** The `FROM` and `WHERE` clauses for the selected rows of a window. */
+export function rowsOf(table: LogTable, sinceMs: number, untilMs: number, selector: string): string {
+  return `FROM ${table.from} WHERE ${table.where(toNanos(sinceMs), toNanos(untilMs), selector)}`;
+}
+
+/** Gives each role its columns. @throws UserError if the table or a column that it needs is absent */
 export async function describeTable(
   client: ClickHouseClient,
   options: SourceConfig['options'],
 ): Promise<LogTable> {
   const name = options.table || 'otel_logs';
-  const dot = name.indexOf('.');
-  const from = (dot < 0 ? [name] : [name.slice(0, dot), name.slice(dot + 1)]).map(identifier).join('.');
-  const columns = await client.all(`DESCRIBE TABLE ${from}`, ColumnRow).catch((error: unknown) => {
-    if (!(error instanceof UserError) || !/Code: (?:60|81)\b/.test(error.message)) throw error;
-    throw new UnknownTable(`ClickHouse has no table '${name}'.`);
-  });
+  const from = tableIdentifier(name);
+  const columns = await columnsOf(client, name);
   const names = columns.map((column) => column.name).join(', ');
   const listed = `Its columns: ${truncateText(names, 900)}.`;
-  const resolve = (reference: string): Reference => {
+  const resolve = (reference: string): ColumnReference => {
     const found = findReference(columns, reference);
     if (found) return found;
     throw new UnknownName(
       `The table '${name}' has no column '${reference.slice(0, 100)}'. Write a key of a map as COLUMN.KEY. ${listed}`,
     );
   };
-  const choose = (role: keyof typeof DEFAULTS): Reference[] =>
+  const choose = (role: keyof typeof DEFAULTS): ColumnReference[] =>
     candidatesOf(role, options).flatMap((reference) =>
       options[role] ? resolve(reference) : (findReference(columns, reference) ?? []),
     );
@@ -175,7 +188,7 @@ export async function describeTable(
 }
 
 /** A host may run several services, and an instance id does not say of which: those nodes are `service@host`. */
-function nodeName({ name, text }: Reference, service: Reference | undefined): string {
+function nodeName({ name, text }: ColumnReference, service: ColumnReference | undefined): string {
   if (!service || (name !== 'host.name' && name !== 'service.instance.id')) return text;
   const isEnough = `${text} = '' OR ${service.text} = '' OR position(${text}, ${service.text}) > 0`;
   return `if(${isEnough}, ${text}, concat(${service.text}, '@', ${text}))`;
@@ -194,7 +207,12 @@ function clampSeconds(seconds: bigint): bigint {
 }
 
 /** Bounds on columns that are computed from the time, such as `TimestampTime`: the key often has those instead. */
-function derivedBounds(columns: readonly Column[], time: Reference, first: bigint, last: bigint): string[] {
+function derivedBounds(
+  columns: readonly TableColumn[],
+  time: ColumnReference,
+  first: bigint,
+  last: bigint,
+): string[] {
   return columns.flatMap(({ name, default_expression }) => {
     const between = (low: string, high: string): string => `${identifier(name)} BETWEEN ${low} AND ${high}`;
     if (name === SIGNOZ_BUCKET.column)
@@ -209,7 +227,7 @@ function derivedBounds(columns: readonly Column[], time: Reference, first: bigin
   });
 }
 
-interface Clock {
+interface TimeColumn {
   timeNs: string;
   /** The column's value at a Unix time. */
   valueAt(seconds: bigint): string;
@@ -218,9 +236,9 @@ interface Clock {
 async function clockOf(
   client: ClickHouseClient,
   from: string,
-  time: Reference,
+  time: ColumnReference,
   unit?: string,
-): Promise<Clock> {
+): Promise<TimeColumn> {
   const value = `assumeNotNull(${time.sql})`;
   if (time.type.startsWith('DateTime'))
     return {
@@ -242,12 +260,12 @@ async function clockOf(
   };
 }
 
-/** Dates from 1973 to 5138 have a different magnitude in each unit. */
-async function guessUnit(client: ClickHouseClient, from: string, { sql }: Reference): Promise<string> {
+/** The unit of a numeric time, from one value: dates from 1973 to 5138 have a different magnitude in each unit. */
+async function guessUnit(client: ClickHouseClient, from: string, { sql }: ColumnReference): Promise<string> {
   const [row] = await client
     .all(
       `SELECT toString(${sql}) AS _ds_time FROM ${from} WHERE ${sql} > 100000000 LIMIT 1`,
-      z.object({ _ds_time: z.coerce.number() }),
+      z.object({ _ds_time: number }),
     )
     .catch((error: unknown) => {
       if (!isServerLimit(error)) throw error;

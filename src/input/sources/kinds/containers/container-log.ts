@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { sumBy } from '../../../../common/counting.ts';
 import type { Missing } from '../../../captures/entry.ts';
-import type { Window } from '../../source.ts';
+import type { SourceQuery } from '../../source.ts';
 import { asRefusal } from './program.ts';
 
 const BATCH_CHARS = 2 ** 20;
@@ -28,9 +28,9 @@ export const positionSchema = z.object({
   /** The number of lines in each recent second. Absent once the clock stepped back: reading then starts over. */
   recent: z.array(z.tuple([z.string(), z.number()])).optional(),
 });
-export type Position = z.infer<typeof positionSchema>;
+export type LogPosition = z.infer<typeof positionSchema>;
 
-export const START: Position = { lines: 0, newest: '', recent: [] };
+export const START: LogPosition = { lines: 0, newest: '', recent: [] };
 
 /** A container's log, and where it goes. */
 interface LogOrigin {
@@ -48,14 +48,14 @@ interface LogOrigin {
 }
 
 /** The next lines, each with a UTC stamp, and the gaps found so far. */
-export interface Batch {
+export interface LineBatch {
   lines: string[];
   missing: Missing[];
   warnings: string[];
 }
 
 /** The position after some more lines. */
-export function advance(from: Position, lines: readonly string[]): Position {
+export function advance(from: LogPosition, lines: readonly string[]): LogPosition {
   let { newest } = from;
   let counts = from.recent && new Map(from.recent);
   let resume = resumeSecond(newest);
@@ -79,20 +79,20 @@ export class ContainerLog {
   /** False for a log that an earlier call finished. */
   wasRead = false;
   readonly origin: LogOrigin;
-  readonly #window: Window;
+  readonly #window: SourceQuery;
   #position = START;
-  #batch: Batch = { lines: [], missing: [], warnings: [] };
+  #batch: LineBatch = { lines: [], missing: [], warnings: [] };
   /** The text after the last line feed of the last request. */
   #tail = '';
   #hasGap = false;
 
-  constructor(origin: LogOrigin, window: Window) {
+  constructor(origin: LogOrigin, window: SourceQuery) {
     this.origin = origin;
     this.#window = window;
   }
 
   /** Yields at least one batch. @throws UserError if the program fails for another reason than a refusal */
-  async *read(from: Position): AsyncGenerator<Batch> {
+  async *read(from: LogPosition): AsyncGenerator<LineBatch> {
     this.#position = from;
     this.wasRead = true;
     try {
@@ -108,7 +108,7 @@ export class ContainerLog {
    * Returns whether the log is known to be complete. If the kubelet fails in mid-transfer, the API server ends its
    * answer normally and kubectl succeeds, so the end of a large log is confirmed by another request.
    */
-  async *#request(): AsyncGenerator<Batch, boolean> {
+  async *#request(): AsyncGenerator<LineBatch, boolean> {
     const { sinceMs, untilMs } = this.#window;
     const [since, until, stop] = [stampOf(sinceMs), stampOf(untilMs), stampOf(untilMs + DISORDER_MS)];
     this.#position = advance(this.#position, this.#batch.lines);
@@ -222,7 +222,7 @@ export class ContainerLog {
     this.#hasGap = true;
   }
 
-  #takeBatch(): Batch {
+  #takeBatch(): LineBatch {
     const batch = this.#batch;
     this.#batch = { lines: [], missing: [], warnings: [] };
     return batch;

@@ -3,8 +3,8 @@
 import { z } from 'zod';
 import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
-import type { Cursor, Page } from '../../source.ts';
-import { advance, type Batch, type ContainerLog, positionSchema, START } from './container-log.ts';
+import type { FetchCursor, FetchedPage } from '../../source.ts';
+import { advance, type ContainerLog, type LineBatch, positionSchema, START } from './container-log.ts';
 
 /** The number of logs that are requested at a time. */
 const CONCURRENCY = 4;
@@ -19,7 +19,7 @@ export const logCursorSchema = z.object({
 });
 type LogCursor = z.infer<typeof logCursorSchema>;
 
-export function parseCursor<Value>(cursor: Cursor, schema: z.ZodType<Value>): Value {
+export function parseCursor<Value>(cursor: FetchCursor, schema: z.ZodType<Value>): Value {
   const { data } = schema.safeParse(cursor);
   if (data === undefined)
     throw new UserError('The position of the earlier fetch cannot be read. Fetch anew.');
@@ -31,13 +31,13 @@ export async function* logPages(
   all: readonly ContainerLog[],
   { position: begun, ...from }: LogCursor,
   maxRecords: number,
-): AsyncGenerator<Page, Cursor | undefined> {
+): AsyncGenerator<FetchedPage, FetchCursor | undefined> {
   const logs = all
     .filter(({ origin: { key } }) => (begun ? key >= from.log : key > from.log))
     .sort((a, b) => (a.origin.key < b.origin.key ? -1 : 1))
     .map((log) => {
       const start = (log.origin.key === from.log && begun) || START;
-      return { origin: log.origin, start, batches: new ReadAhead(log.read(start)) };
+      return { origin: log.origin, start, batches: log.read(start) };
     });
   let cursor = { ...from, logsLeft: logs.length };
   if (logs.length < from.logsLeft) {
@@ -46,11 +46,18 @@ export async function* logPages(
     yield { entries: [], cursor: { ...cursor, position: begun }, missing: [{ what, why }] };
   }
   let recordsLeft = maxRecords;
+  const firsts: Promise<IteratorResult<LineBatch>>[] = [];
   for (const [index, { origin, start, batches }] of logs.entries()) {
-    for (const next of logs.slice(index, index + CONCURRENCY)) next.batches.start();
+    // The first batches of the next logs are requested before their turn, and an error is thrown only in it.
+    for (const next of logs.slice(index + firsts.length, index + CONCURRENCY)) {
+      const first = next.batches.next();
+      first.catch(() => {});
+      firsts.push(first);
+    }
     const progress = index / logs.length;
     let position = start;
-    for await (const { lines, missing, warnings } of batches) {
+    for (let batch = await firsts.shift(); batch && !batch.done; batch = await batches.next()) {
+      const { lines, missing, warnings } = batch.value;
       const taken = lines.slice(0, recordsLeft);
       recordsLeft -= taken.length;
       position = advance(position, taken);
@@ -63,26 +70,4 @@ export async function* logPages(
     yield { entries: [], cursor, progress };
   }
   return cursor;
-}
-
-/** Lets a log's first batch be requested before its turn. An error is thrown only when the batch is read. */
-class ReadAhead {
-  readonly #batches: AsyncGenerator<Batch>;
-  #next: Promise<IteratorResult<Batch>> | undefined;
-
-  constructor(batches: AsyncGenerator<Batch>) {
-    this.#batches = batches;
-  }
-
-  start(): void {
-    this.#next ??= this.#batches.next();
-    this.#next.catch(() => {});
-  }
-
-  async *[Symbol.asyncIterator](): AsyncGenerator<Batch> {
-    const first = await (this.#next ?? this.#batches.next());
-    this.#next = undefined;
-    if (!first.done) yield first.value;
-    yield* this.#batches;
-  }
 }

@@ -22,10 +22,10 @@ export type Command = readonly [
 ];
 
 /** Some text of stdout (0) or stderr (1). */
-export type Piece = [pipe: number, text: string];
+export type PipeText = [pipe: number, text: string];
 
 /** Only this request was refused or left unanswered, so others may still work. */
-export class Refusal extends UserError {
+export class CommandRefusal extends UserError {
   /** What the program said. */
   readonly reason: string;
 
@@ -36,8 +36,8 @@ export class Refusal extends UserError {
 }
 
 /** For `catch`: returns a refusal, and throws any other error. */
-export function asRefusal(error: unknown): Refusal {
-  if (error instanceof Refusal) return error;
+export function asRefusal(error: unknown): CommandRefusal {
+  if (error instanceof CommandRefusal) return error;
   throw error;
 }
 
@@ -68,7 +68,7 @@ export class Program {
   }
 
   /** The output as it arrives. The program waits while the caller does not read, and is killed when the caller stops. */
-  async *pieces(command: Command): AsyncGenerator<Piece> {
+  async *pieces(command: Command): AsyncGenerator<PipeText> {
     const { env, signal } = this.#context;
     const [verb] = command;
     signal.throwIfAborted();
@@ -134,7 +134,7 @@ export class Program {
    * The whole of stdout.
    * @param onRefusal accepts that a command about several objects fails for some
    */
-  async text(command: Command, onRefusal?: (refusal: Refusal) => void): Promise<string> {
+  async text(command: Command, onRefusal?: (refusal: CommandRefusal) => void): Promise<string> {
     let text = '';
     try {
       for await (const chunk of this.stream(command)) {
@@ -167,14 +167,14 @@ export class Program {
   async #silence(verb: string, reason: string): Promise<UserError> {
     if (verb !== 'logs') return this.#failure(verb, reason);
     await this.text(['version']);
-    return new Refusal(`${this.#name} ${verb} failed`, reason);
+    return new CommandRefusal(`${this.#name} ${verb} failed`, reason);
   }
 
   #failure(verb: string, reason: string): UserError {
     const failed = `${this.#name} ${verb} failed`;
     if (RATE_LIMIT.test(reason))
       return new UserError(`${failed} with HTTP 429 (too many requests). Try again later. ${reason}`);
-    if (REFUSAL.test(reason)) return new Refusal(failed, reason);
+    if (REFUSAL.test(reason)) return new CommandRefusal(failed, reason);
     return new UserError(
       `${failed}: ${reason} Check that ${this.#name} works in a terminal, without a prompt.`,
     );

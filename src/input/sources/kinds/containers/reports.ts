@@ -1,37 +1,19 @@
-/** What Kubernetes and Docker report alike: events, objects, labels, and what is not well. */
+/** What Kubernetes and Docker report alike: events, objects, and what is not well. */
 
-import { groupBy, tally } from '../../../../common/collections.ts';
 import { listAndCount } from '../../../../common/shorten.ts';
-import type { Entry } from '../../../captures/entry.ts';
-import type { Listing } from '../../source.ts';
+import type { CaptureEntry } from '../../../captures/entry.ts';
 
 const TROUBLED_SHOWN = 6;
 
 /** Events as `kubectl get events --output=json` prints them, which the analysis reads as reports about nodes. */
-export function eventEntries(items: readonly object[]): Entry[] {
+export function eventEntries(items: readonly object[]): CaptureEntry[] {
   const text = JSON.stringify({ apiVersion: 'v1', items, kind: 'List' }, undefined, 2);
   return items.length === 0 ? [] : [{ file: ['events.json'], text, records: 0 }];
 }
 
 /** A JSON document in the capture's folder of objects. It holds no log records. */
-export function objectsEntry(path: readonly string[], document: object): Entry {
+export function objectsEntry(path: readonly string[], document: object): CaptureEntry {
   return { file: ['objects', ...path], text: JSON.stringify(document, undefined, 2), records: 0 };
-}
-
-export function listingOf(name: string, values: readonly string[]): Listing {
-  return { name, values: [...tally(values)].map(([value, count]) => ({ value, count })) };
-}
-
-/** The labels that most objects have come first. */
-export function labelListings(pairs: readonly [name: string, value: string][]): Listing[] {
-  return [...groupBy(pairs, ([name]) => name)]
-    .sort(([, a], [, b]) => b.length - a.length)
-    .map(([name, own]) =>
-      listingOf(
-        name,
-        own.map(([, value]) => value),
-      ),
-    );
 }
 
 /** One warning that names the objects that have problems, or none. */

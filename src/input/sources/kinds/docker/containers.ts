@@ -9,7 +9,7 @@ export const SERVICE_LABEL = 'com.docker.compose.service';
 const IDS_PER_INSPECT = 100;
 
 export const labelsSchema = z.record(z.string(), z.string()).nullish();
-export type Labels = z.infer<typeof labelsSchema>;
+export type ContainerLabels = z.infer<typeof labelsSchema>;
 
 const healthSchema = z.object({
   Status: z.string(),
@@ -60,17 +60,20 @@ const containerSchema = z.object({
     LogConfig: z.object({ Type: z.string(), Config: labelsSchema }),
   }),
 });
-export type Container = z.infer<typeof containerSchema>;
+export type DockerContainer = z.infer<typeof containerSchema>;
 
 /** Stopped ones too. @param projects empty for all containers */
-export async function listContainers(docker: Program, projects: readonly string[]): Promise<Container[]> {
+export async function listContainers(
+  docker: Program,
+  projects: readonly string[],
+): Promise<DockerContainer[]> {
   const ids: string[] = [];
   const filters = projects.map((project) => [`--filter=label=${PROJECT_LABEL}=${project}`]);
   for (const filter of filters.length > 0 ? filters : [[]])
     ids.push(
       ...((await docker.text(['ps', '--all', '--quiet', '--no-trunc', ...filter])).match(/\w+/g) ?? []),
     );
-  const containers: Container[] = [];
+  const containers: DockerContainer[] = [];
   for (let start = 0; start < ids.length; start += IDS_PER_INSPECT) {
     const some = ids.slice(start, start + IDS_PER_INSPECT);
     // A container that was removed since the listing shows in the events.
@@ -83,7 +86,7 @@ export async function listContainers(docker: Program, projects: readonly string[
 }
 
 /** A bare word is a name or a service. Terms with the same key are alternatives, and all keys must match. */
-export function matcherOf(selector: string): (name: string, labels: Labels) => boolean {
+export function matcherOf(selector: string): (name: string, labels: ContainerLabels) => boolean {
   const terms = (selector.match(/[^\s,]+/g) ?? []).map((term) => {
     const at = term.indexOf('=');
     return { key: term.slice(0, Math.max(0, at)), value: term.slice(at + 1) };

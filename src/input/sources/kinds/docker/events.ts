@@ -2,10 +2,10 @@
 
 import { z } from 'zod';
 import { iso } from '../../../../common/iso.ts';
-import type { Page, Window } from '../../source.ts';
+import type { FetchedPage, SourceQuery } from '../../source.ts';
 import type { Program } from '../containers/program.ts';
 import { eventEntries } from '../containers/reports.ts';
-import { type Container, type Labels, labelsSchema } from './containers.ts';
+import { type ContainerLabels, type DockerContainer, labelsSchema } from './containers.ts';
 
 /** The engine keeps this many events of all kinds, in memory. Each health check takes three. */
 const KEPT_EVENTS = 256;
@@ -30,10 +30,10 @@ const eventSchema = z
 export async function readEvents(
   docker: Program,
   now: string,
-  containers: readonly Container[],
-  isSelected: (name: string, labels: Labels) => boolean,
-  { sinceMs, untilMs }: Window,
-): Promise<Omit<Page, 'cursor'>> {
+  containers: readonly DockerContainer[],
+  isSelected: (name: string, labels: ContainerLabels) => boolean,
+  { sinceMs, untilMs }: SourceQuery,
+): Promise<Required<Pick<FetchedPage, 'entries' | 'missing' | 'warnings'>>> {
   const text = await docker.text(['events', '--since=1', `--until=${now}`, '--format={{json .}}']);
   const all = (text.match(/[^\n]+/g) ?? []).map((line) => docker.parse(line, eventSchema));
   const own = all.filter(({ name, labels, timeMs }) => timeMs >= sinceMs && isSelected(name, labels));
@@ -60,11 +60,11 @@ export async function readEvents(
   return { entries: eventEntries(items), missing, warnings: keptMs > sinceMs ? [why] : [] };
 }
 
-/** Other actions are left out. Those of `exec` hold a command. */
+/** An action in the words of a Kubernetes event. Other actions are left out: those of `exec` hold a command. */
 function wordsOf(
   action: string,
   name: string,
-  labels: Labels,
+  labels: ContainerLabels,
 ): [isWarning: boolean, message: string] | undefined {
   const { exitCode = 'unknown', signal } = labels ?? {};
   const words = new Map<string, [boolean, string]>([

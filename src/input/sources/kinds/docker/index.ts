@@ -5,21 +5,22 @@ import { distinct } from '../../../../common/collections.ts';
 import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import { nodePath } from '../../../files/node-paths.ts';
+import { countedListing, labelListings } from '../../listings.ts';
 import {
-  type Description,
+  type FetchedPage,
   type FetchRequest,
-  type Page,
+  type SourceDescription,
   type SourceKind,
+  type SourceQuery,
   UnknownName,
-  type Window,
 } from '../../source.ts';
 import { ContainerLog } from '../containers/container-log.ts';
 import { logCursorSchema, logPages, parseCursor } from '../containers/log-pages.ts';
 import { Program } from '../containers/program.ts';
-import { labelListings, listingOf, troubleWarnings } from '../containers/reports.ts';
+import { troubleWarnings } from '../containers/reports.ts';
 import {
-  type Container,
-  type Labels,
+  type ContainerLabels,
+  type DockerContainer,
   listContainers,
   matcherOf,
   PROJECT_LABEL,
@@ -49,7 +50,7 @@ export const dockerSource: SourceKind = {
     const connect = (): Program =>
       new Program('docker', options.docker, (command) => [...flags, ...command], context);
     const allowed = distinct(options.project?.match(/[^\s,]+/g) ?? []);
-    const projectsIn = ({ scope }: Window): string[] => {
+    const projectsIn = ({ scope }: SourceQuery): string[] => {
       if (!scope) return allowed;
       if (allowed.length > 0 ? allowed.includes(scope) : /^[\w-]+$/.test(scope)) return [scope];
       throw new UnknownName(`"${scope}" is not a Compose project that the source may read.`);
@@ -83,50 +84,43 @@ async function* pages(
   projects: string[],
   now: string,
   request: FetchRequest,
-): AsyncGenerator<Page> {
+): AsyncGenerator<FetchedPage> {
   const { cursor, selector, sinceMs, untilMs } = request;
   const matches = matcherOf(selector);
-  const isSelected = (name: string, labels: Labels): boolean =>
+  const isSelected = (name: string, labels: ContainerLabels): boolean =>
     matches(name, labels) && (projects.length === 0 || projects.includes(labels?.[PROJECT_LABEL] ?? ''));
   const all = await listContainers(docker, projects);
-  const selected = all.filter((one) => isSelected(one.Name, one.Config.Labels));
+  const selected = all.filter((container) => isSelected(container.Name, container.Config.Labels));
   const containers = selected.filter(
-    (one) => Date.parse(one.Created) < untilMs && lastAliveMs(one) >= sinceMs,
+    (container) => Date.parse(container.Created) < untilMs && lastAliveMs(container) >= sinceMs,
   );
   const from = cursor ? parseCursor(cursor, logCursorSchema) : { log: '', logsLeft: containers.length };
   if (cursor === undefined) {
-    const {
-      entries,
-      warnings = [],
-      ...page
-    } = await readEvents(docker, now, containers, isSelected, request);
+    const { entries, missing, warnings } = await readEvents(docker, now, containers, isSelected, request);
     const later = selected.filter(({ Created }) => Date.parse(Created) >= untilMs).length;
     const left = `Left out the logs of ${counted(later, 'container')} created after the window. Those of replaced ones are gone.`;
     yield {
-      ...page,
+      missing,
       entries: [...entries, ...stateEntries(all, selected)],
       warnings: later > 0 ? [...warnings, left] : warnings,
       cursor: from,
     };
   }
-  const end = yield* logPages(
-    containers.map((one) => logOf(docker, one, request)),
-    from,
-    request.maxRecords,
-  );
+  const logs = containers.map((container) => logOf(docker, container, request));
+  const end = yield* logPages(logs, from, request.maxRecords);
   if (end) yield { entries: [], cursor: end, isLast: true };
 }
 
 /** Infinite unless the container has stopped. */
-function lastAliveMs({ Created, State }: Container): number {
+function lastAliveMs({ Created, State }: DockerContainer): number {
   const isStopped = ['created', 'exited', 'dead'].includes(State.Status);
   return isStopped ? Math.max(Date.parse(Created), Date.parse(State.FinishedAt)) : Infinity;
 }
 
 function logOf(
   docker: Program,
-  { Id, Name, Created, State, Config, HostConfig }: Container,
-  window: Window,
+  { Id, Name, Created, State, Config, HostConfig }: DockerContainer,
+  window: SourceQuery,
 ): ContainerLog {
   const isWhole = HostConfig.LogConfig.Type === 'json-file' && !HostConfig.LogConfig.Config?.['max-size'];
   const origin = {
@@ -140,10 +134,10 @@ function logOf(
   return new ContainerLog(origin, window);
 }
 
-function describe(all: readonly Container[], { selector, sinceMs }: Window): Description {
+function describe(all: readonly DockerContainer[], { selector, sinceMs }: SourceQuery): SourceDescription {
   const matches = matcherOf(selector);
   const selected = all.filter(({ Name, Config }) => matches(Name, Config.Labels));
-  const recent = selected.filter((one) => lastAliveMs(one) >= sinceMs);
+  const recent = selected.filter((container) => lastAliveMs(container) >= sinceMs);
   const shown = recent.length > 0 ? recent : selected;
   const pairs = shown.flatMap(({ Config }) => Object.entries(Config.Labels ?? {}));
   const valuesOf = (label: string): string[] => shown.flatMap(({ Config }) => Config.Labels?.[label] ?? []);
@@ -159,11 +153,11 @@ function describe(all: readonly Container[], { selector, sinceMs }: Window): Des
   }));
   return {
     labels: [
-      listingOf('service', valuesOf(SERVICE_LABEL)),
+      countedListing('service', valuesOf(SERVICE_LABEL)),
       { name: 'name', values: shown.map(({ Name }) => ({ value: Name })) },
       ...labelListings(pairs.filter((pair) => PLAIN_LABEL.test(pair.join('=')))),
     ],
-    scopes: listingOf('project', valuesOf(PROJECT_LABEL)),
+    scopes: countedListing('project', valuesOf(PROJECT_LABEL)),
     newestMs: Number.isFinite(newestMs) ? newestMs : undefined,
     warnings: troubleWarnings(troubles),
   };

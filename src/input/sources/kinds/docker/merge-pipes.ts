@@ -1,13 +1,13 @@
 /** `docker logs` prints a container's stdout and stderr on two pipes, which are read in no fixed order. */
 
 import { MAX_LINE_CHARS, STAMP_LENGTH, UTC_STAMP } from '../containers/container-log.ts';
-import { asRefusal, type Piece, type Refusal } from '../containers/program.ts';
+import { asRefusal, type CommandRefusal, type PipeText } from '../containers/program.ts';
 
 /** Several times what the buffers of a pipe hold. If one pipe is this far ahead, the other has nothing earlier. */
 const LEAD_CHARS = 2 * 2 ** 20;
 
 /** Whole lines by their stamps, and stdout first among equals, so that every request gives the same order. */
-export async function* mergePipes(pieces: AsyncIterable<Piece>): AsyncGenerator<string> {
+export async function* mergePipes(pieces: AsyncIterable<PipeText>): AsyncGenerator<string> {
   const [out, err] = [new HeldLines(), new HeldLines()];
   const take = (lead: number): string => {
     let text = '';
@@ -15,7 +15,7 @@ export async function* mergePipes(pieces: AsyncIterable<Piece>): AsyncGenerator<
       text += (err.chars === 0 || (out.chars > 0 && out.stamp <= err.stamp) ? out : err).shift();
     return text;
   };
-  let refusal: Refusal | undefined;
+  let refusal: CommandRefusal | undefined;
   try {
     for await (const [pipe, text] of pieces) {
       (pipe === 0 ? out : err).add(text, pipe === 1);

@@ -2,21 +2,26 @@
 
 import { maskSecrets } from '../../../../common/safety/mask-secrets.ts';
 import { maskAssignment } from '../../../../common/safety/mask-settings.ts';
-import type { Entry } from '../../../captures/entry.ts';
+import type { CaptureEntry } from '../../../captures/entry.ts';
 import { objectsEntry } from '../containers/reports.ts';
-import { type Container, PROJECT_LABEL } from './containers.ts';
+import { type DockerContainer, PROJECT_LABEL } from './containers.ts';
 
 /** Containers on these networks cannot call each other by name. */
 const DEFAULT_NETWORKS = ['bridge', 'host', 'none'];
 
 /** The states of the selected containers and of those that they may call: all in the same project or network. */
-export function stateEntries(all: readonly Container[], selected: readonly Container[]): Entry[] {
+export function stateEntries(
+  all: readonly DockerContainer[],
+  selected: readonly DockerContainer[],
+): CaptureEntry[] {
   const groups = new Set(selected.flatMap(groupsOf));
-  const states = all.filter((one) => groupsOf(one).some((group) => groups.has(group))).map(stateOf);
+  const states = all
+    .filter((container) => groupsOf(container).some((group) => groups.has(group)))
+    .map(stateOf);
   return states.length === 0 ? [] : [objectsEntry(['containers.json'], states)];
 }
 
-function groupsOf({ Id, Config, NetworkSettings }: Container): string[] {
+function groupsOf({ Id, Config, NetworkSettings }: DockerContainer): string[] {
   const project = Config.Labels?.[PROJECT_LABEL];
   const networks = Object.keys(NetworkSettings.Networks ?? {}).filter(
     (name) => !DEFAULT_NETWORKS.includes(name),
@@ -24,17 +29,9 @@ function groupsOf({ Id, Config, NetworkSettings }: Container): string[] {
   return [Id, ...(project ? [`project ${project}`] : []), ...networks.map((name) => `network ${name}`)];
 }
 
-/** The analysis recognizes the file by its first two keys. */
-function stateOf({
-  Id,
-  Created,
-  Name,
-  RestartCount,
-  State,
-  Config,
-  HostConfig,
-  NetworkSettings,
-}: Container): object {
+/** A container without credentials. The analysis recognizes the file by its first two keys. */
+function stateOf(container: DockerContainer): object {
+  const { Id, Created, Name, RestartCount, State, Config, HostConfig, NetworkSettings } = container;
   const { Health } = State;
   const labels = Object.entries(Config.Labels ?? {}).filter(([name]) =>
     name.startsWith('com.docker.compose.'),

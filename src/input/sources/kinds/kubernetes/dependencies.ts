@@ -8,11 +8,11 @@ import { asString, membersOf, objectsIn, parseJson } from '../../../../common/js
 import { counted } from '../../../../common/plural.ts';
 import { listAndCount } from '../../../../common/shorten.ts';
 import type { Missing } from '../../../captures/entry.ts';
-import { asRefusal, type Program, Refusal } from '../containers/program.ts';
+import { asRefusal, CommandRefusal, type Program } from '../containers/program.ts';
 import { isList, knownNamespaces, NAMESPACE } from './inventory.ts';
 import { namespaceFlags, type Pod, podsIn } from './pods.ts';
 
-/** Each takes 13 of the files that a capture may have. */
+/** Each takes up to 19 of the files that a capture may have. */
 const MAX_NAMESPACES = 100;
 const NAMES_SHOWN = 5;
 const WORKLOADS = 'deployments,statefulsets,daemonsets,jobs';
@@ -20,7 +20,7 @@ const WORKLOADS = 'deployments,statefulsets,daemonsets,jobs';
 const REVISIONS = 'replicasets,controllerrevisions';
 
 /** Namespaces are as `namespaceFlags` takes them. */
-export interface Selection {
+export interface PodSelection {
   /** What the source's configuration allows. */
   configured: readonly string[];
   /** What the call asks for. */
@@ -28,7 +28,7 @@ export interface Selection {
   selector: string;
 }
 
-interface Dependencies {
+interface SavedNamespaces {
   /** Empty if nothing is selected, so that a mistyped name gives an error and no capture. */
   saved: string[];
   /** Those of them that the call did not ask for. */
@@ -40,9 +40,9 @@ interface Dependencies {
 /** @param pods the selected pods */
 export async function findDependencies(
   kubectl: Program,
-  { configured, namespaces, selector }: Selection,
+  { configured, namespaces, selector }: PodSelection,
   pods: readonly Pod[],
-): Promise<Dependencies> {
+): Promise<SavedNamespaces> {
   const found = [pods.map(({ metadata }) => metadata.namespace)];
   for (const namespace of namespaces)
     if (namespace === '*' || podsIn(namespace, pods).length === 0)
@@ -54,7 +54,7 @@ export async function findDependencies(
   const wanted = [...own, ...called.filter((name) => !barred.includes(name))];
   const [saved, rest] = [wanted.slice(0, MAX_NAMESPACES), wanted.slice(MAX_NAMESPACES)];
   const list = (names: string[]): string =>
-    `${counted(names.length, 'namespace')} (${listAndCount(names, NAMES_SHOWN, (name) => name)})`;
+    `${counted(names.length, 'namespace')} (${listAndCount(names, NAMES_SHOWN)})`;
   const why = `A capture holds those of ${MAX_NAMESPACES} namespaces. Narrow "scope".`;
   return {
     saved,
@@ -105,9 +105,6 @@ async function calledNamespaces(
   }
   if (possible.size === 0) return [...certain];
   const known = await knownNamespaces(kubectl, configured).catch(asRefusal);
-  if (known instanceof Refusal) return [...certain];
-  return distinct(
-    [...certain],
-    known.filter((name) => possible.has(name)),
-  );
+  const existing = known instanceof CommandRefusal ? [] : known.filter((name) => possible.has(name));
+  return distinct([...certain], existing);
 }

@@ -4,13 +4,16 @@ import { z } from 'zod';
 import { distinct, groupBy } from '../../../../common/collections.ts';
 import type { Missing } from '../../../captures/entry.ts';
 import type { FetchRequest } from '../../source.ts';
-import { asRefusal, type Program, Refusal } from '../containers/program.ts';
-import { getItems, namespaceFlags, type Pod, timeOf, workloadOf } from './pods.ts';
+import { asRefusal, type Program } from '../containers/program.ts';
+import { getItems, namespaceFlags, type Pod, podsIn, timeOf, workloadOf } from './pods.ts';
 
 /** The default of the API server's `--event-ttl`, which a client cannot read, plus a minute for "the last hour". */
 const EVENT_TTL_MS = 3_660_000;
 const ROLLOUT_KIND = /^(?:Deployment|ReplicaSet|StatefulSet|DaemonSet|HorizontalPodAutoscaler)$/;
 const DEPENDENCY_KIND = /^(?:Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|PersistentVolumeClaim)$/;
+
+/** The events of machines are kept in the namespace `default`. */
+const MACHINE_FLAGS = ['--namespace=default', '--field-selector=involvedObject.kind=Node'];
 
 const time = z.string().nullish();
 const eventSchema = z
@@ -45,36 +48,78 @@ const eventSchema = z
     };
   });
 
-type Event = z.infer<typeof eventSchema>;
+type ClusterEvent = z.infer<typeof eventSchema>;
 
-interface Events {
-  events: Event[];
-  /** Whether some are about a pod of the selection that no longer exists. */
-  hasGonePod?: boolean;
+/** The events of a window, and what is known to be absent from them. */
+interface EventReport {
+  events: ClusterEvent[];
   missing: Missing[];
   warnings: string[];
 }
 
 /**
- * The events of a namespace in the window. Without a selector these are all but those of machines.
- * @param namespace as for `namespaceFlags`
- * @param pods the selected pods of that namespace
- * @param saved the namespaces whose objects are saved
+ * Reads the events of the selection's namespaces, of those that it calls, and of its machines.
+ * @param pods the selected pods
  */
 export async function readEvents(
   kubectl: Program,
-  namespace: string,
+  namespaces: readonly string[],
+  { saved, outside }: { saved: readonly string[]; outside: readonly string[] },
   pods: readonly Pod[],
-  saved: readonly string[],
   request: FetchRequest,
-): Promise<Events> {
+): Promise<EventReport> {
+  const report: EventReport = { events: [], missing: [], warnings: [] };
+  const list = (what: string, flags: string[]): Promise<ClusterEvent[] | undefined> =>
+    getItems(kubectl, ['events', ...flags], eventSchema).catch((error: unknown) => {
+      report.missing.push({ what, why: asRefusal(error).reason });
+      return undefined;
+    });
+  const keep = (events: ClusterEvent[] = []): void => {
+    report.events = report.events.concat(inWindow(events, request));
+  };
+  const { sinceMs } = request;
+  let isAnyPodGone = false;
+  for (const namespace of namespaces) {
+    const all = await list('events', namespaceFlags(namespace));
+    if (all === undefined) continue;
+    const own = await ofSelection(kubectl, namespace, all, podsIn(namespace, pods), request);
+    const around = all.filter(
+      (event) => saved.includes(event.involvedObject.namespace) && isOfDependency(event),
+    );
+    keep(distinct(own.events, around));
+    report.missing.push(...own.missing);
+    isAnyPodGone ||= own.hasGonePod;
+    if (sinceMs < Date.now() - EVENT_TTL_MS && !all.some((event) => lastMs(event) <= sinceMs))
+      report.warnings = [
+        'Kubernetes keeps events for an hour by default, so those of the start of the window may be gone.',
+      ];
+  }
+  for (const namespace of outside)
+    keep((await list(`events in namespace ${namespace}`, namespaceFlags(namespace)))?.filter(isOfDependency));
+  // The machine of a pod that is gone is unknown, so then all count.
+  const machines = new Set(isAnyPodGone ? [] : pods.flatMap(({ spec }) => spec.nodeName ?? []));
+  const ofMachines = (await list('events of nodes', MACHINE_FLAGS))?.filter(isOfMachine);
+  keep(ofMachines?.filter(({ involvedObject }) => machines.size === 0 || machines.has(involvedObject.name)));
+  return report;
+}
+
+/**
+ * Those events of a namespace that are about the selection (without a selector: all but those of machines), and the
+ * logs of its deleted pods.
+ * @param namespace as for `namespaceFlags`
+ * @param pods the selected pods of that namespace
+ */
+async function ofSelection(
+  kubectl: Program,
+  namespace: string,
+  all: readonly ClusterEvent[],
+  pods: readonly Pod[],
+  request: FetchRequest,
+): Promise<{ events: ClusterEvent[]; missing: Missing[]; hasGonePod: boolean }> {
   const { sinceMs, untilMs, selector } = request;
-  const all = await getItems(kubectl, ['events', ...namespaceFlags(namespace)], eventSchema).catch(asRefusal);
-  if (all instanceof Refusal)
-    return { events: [], missing: [{ what: 'events', why: all.reason }], warnings: [] };
   const selected = new Set(pods.map(({ metadata }) => metadata.uid));
   const related = all.filter(selector === '' ? (event) => !isOfMachine(event) : relatedTo(pods));
-  const isOfOtherPod = ({ involvedObject: { kind, uid } }: Event): boolean =>
+  const isOfOtherPod = ({ involvedObject: { kind, uid } }: ClusterEvent): boolean =>
     kind === 'Pod' && uid !== undefined && !selected.has(uid);
   // Another pod of the same workload either was deleted or exists and does not match the selector.
   const existing = related.some(isOfOtherPod) ? await podIds(kubectl, namespace) : new Set();
@@ -89,75 +134,36 @@ export async function readEvents(
     ),
   );
   const lost = new Set(deleted.flatMap((pod) => (later.has(pod.uid) ? [] : `${pod.namespace}/${pod.name}`)));
-  const mayHaveExpired =
-    sinceMs < Date.now() - EVENT_TTL_MS && !all.some((event) => lastMs(event) <= sinceMs);
-  const around = all.filter(
-    (event) => saved.includes(event.involvedObject.namespace) && isOfDependency(event),
-  );
   return {
-    events: inWindow(distinct(wanted, around), request),
+    events: wanted,
     hasGonePod: inWindow(wanted, request).some(isOfOtherPod),
     missing: [...lost].map((pod) => ({
       what: `logs of the deleted pod ${pod}`,
       why: 'Kubernetes removes logs with their pod. Only a log store has them.',
     })),
-    warnings: mayHaveExpired
-      ? ['Kubernetes keeps events for an hour by default, so those of the start of the window may be gone.']
-      : [],
   };
 }
 
-/** The events of a namespace that the selected pods only call. */
-export async function readCalledEvents(
-  kubectl: Program,
-  namespace: string,
-  request: FetchRequest,
-): Promise<Events> {
-  const all = await getItems(kubectl, ['events', ...namespaceFlags(namespace)], eventSchema).catch(asRefusal);
-  if (all instanceof Refusal)
-    return {
-      events: [],
-      missing: [{ what: `events in namespace ${namespace}`, why: all.reason }],
-      warnings: [],
-    };
-  return { events: inWindow(all.filter(isOfDependency), request), missing: [], warnings: [] };
-}
-
-/** The events of the machines of some pods, or of all machines. They are kept in the namespace `default`. */
-export async function readNodeEvents(
-  kubectl: Program,
-  pods: readonly Pod[],
-  request: FetchRequest,
-): Promise<Events> {
-  const flags = ['--namespace=default', '--field-selector=involvedObject.kind=Node'];
-  const all = await getItems(kubectl, ['events', ...flags], eventSchema).catch(asRefusal);
-  if (all instanceof Refusal)
-    return { events: [], missing: [{ what: 'events of nodes', why: all.reason }], warnings: [] };
-  const machines = new Set(pods.flatMap(({ spec }) => spec.nodeName ?? []));
-  const own = all.filter(({ involvedObject }) => machines.size === 0 || machines.has(involvedObject.name));
-  return { events: inWindow(own.filter(isOfMachine), request), missing: [], warnings: [] };
-}
-
 /** All events of workloads and claims, and the warnings of anything else, explain the state of a saved object. */
-function isOfDependency(event: Event): boolean {
+function isOfDependency(event: ClusterEvent): boolean {
   return DEPENDENCY_KIND.test(event.involvedObject.kind) || (event.type === 'Warning' && !isOfMachine(event));
 }
 
-function isOfMachine({ involvedObject }: Event): boolean {
+function isOfMachine({ involvedObject }: ClusterEvent): boolean {
   return involvedObject.kind === 'Node';
 }
 
-function inWindow(events: readonly Event[], { sinceMs, untilMs }: FetchRequest): Event[] {
+function inWindow(events: readonly ClusterEvent[], { sinceMs, untilMs }: FetchRequest): ClusterEvent[] {
   return events
     .filter((event) => lastMs(event) + 1000 > sinceMs && firstMs(event) < untilMs)
     .sort((a, b) => firstMs(a) - firstMs(b));
 }
 
 /**
- * Events have no labels. They belong to a selection by its pods, their owners and siblings, and by the name of their
+ * Tells the events of some pods. Events have no labels, so they belong to a selection by its pods, their owners and siblings, and by the name of their
  * workload. If no pod is left, any rollout or deleted pod may be the reason.
  */
-function relatedTo(pods: readonly Pod[]): (event: Event) => boolean {
+function relatedTo(pods: readonly Pod[]): (event: ClusterEvent) => boolean {
   const owners = new Set(pods.flatMap(({ metadata }) => metadata.ownerReferences.map(({ uid }) => uid)));
   const workloads = groupBy(pods, ({ metadata }) => workloadOf(metadata.name));
   return ({ involvedObject: { kind, name, namespace, uid = '' } }) => {
@@ -174,10 +180,10 @@ async function podIds(kubectl: Program, namespace: string): Promise<Set<string |
   return new Set((await kubectl.text(['get', 'pods', ...namespaceFlags(namespace), output])).split(/\s+/));
 }
 
-function firstMs(event: Event): number {
+function firstMs(event: ClusterEvent): number {
   return timeOf(event.firstTimestamp) ?? 0;
 }
 
-function lastMs(event: Event): number {
+function lastMs(event: ClusterEvent): number {
   return timeOf(event.lastTimestamp) ?? 0;
 }

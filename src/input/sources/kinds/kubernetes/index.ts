@@ -4,16 +4,17 @@ import { z } from 'zod';
 import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import type { Missing } from '../../../captures/entry.ts';
-import type { FetchRequest, Page, SourceKind } from '../../source.ts';
+import type { FetchedPage, FetchRequest, SourceKind } from '../../source.ts';
 import { ContainerLog, LARGE_LOG_CHARS, RESTARTED } from '../containers/container-log.ts';
 import { logCursorSchema, logPages, parseCursor } from '../containers/log-pages.ts';
 import { Program } from '../containers/program.ts';
 import { eventEntries } from '../containers/reports.ts';
-import { findDependencies, type Selection } from './dependencies.ts';
-import { readCalledEvents, readEvents, readNodeEvents } from './events.ts';
+import { findDependencies, type PodSelection } from './dependencies.ts';
+import { readEvents } from './events.ts';
 import { describeCluster, namespacesIn, parseNamespaces } from './inventory.ts';
 import { objectLists, readObjects } from './objects.ts';
 import {
+  type ContainerRun,
   containerName,
   existedBy,
   hasExitAfter,
@@ -23,7 +24,6 @@ import {
   type Pod,
   podName,
   podsIn,
-  type Run,
   runsIn,
   STATUS_TOLERANCE_MS,
 } from './pods.ts';
@@ -74,11 +74,7 @@ export const kubernetesSource: SourceKind = {
           context.identify(
             `${cluster || context.env.KUBERNETES_SERVICE_HOST} ${namespaces[0] ? '' : namespace}`,
           );
-          yield* new PodFetch(
-            kubectl,
-            { configured, namespaces, selector: request.selector },
-            request,
-          ).pages();
+          yield* pages(kubectl, { configured, namespaces, selector: request.selector }, request);
         } finally {
           kubectl.close();
         }
@@ -106,145 +102,122 @@ async function check(kubectl: Program, namespaces: readonly string[]): Promise<s
   const versions = z.object({ serverVersion: z.object({ gitVersion: z.string() }) });
   const { serverVersion } = kubectl.parse(await kubectl.text(['version', '--output=json']), versions);
   // No object has this name, so the request tests the right to list and transfers nothing.
+  const nothing = '--field-selector=metadata.name=-';
   for (const namespace of namespaces)
-    await kubectl.text([
-      'get',
-      'pods,events',
-      ...namespaceFlags(namespace),
-      '--field-selector=metadata.name=-',
-    ]);
+    await kubectl.text(['get', 'pods,events', ...namespaceFlags(namespace), nothing]);
   return `Kubernetes ${serverVersion.gitVersion}`;
 }
 
-/** One call of a fetch. */
-class PodFetch {
-  readonly #kubectl: Program;
-  readonly #selection: Selection;
-  readonly #request: FetchRequest;
-  #sharedNames: ReadonlySet<string> = new Set();
-
-  constructor(kubectl: Program, selection: Selection, request: FetchRequest) {
-    this.#kubectl = kubectl;
-    this.#selection = selection;
-    this.#request = request;
+async function* pages(
+  kubectl: Program,
+  selection: PodSelection,
+  request: FetchRequest,
+): AsyncGenerator<FetchedPage> {
+  const { namespaces, selector } = selection;
+  const listed = await listPods(kubectl, namespaces, selector);
+  const pods = listed.filter((pod) => existedBy(pod, request));
+  const runs = pods.flatMap((pod) => runsIn(pod, request));
+  let at = request.cursor && parseCursor(request.cursor, cursorSchema);
+  if (at === undefined) {
+    const { saved, ...page } = await overview(kubectl, selection, listed, pods, request);
+    at = { saved, listsDone: 0, log: '', logsLeft: runs.length, sharedNames: namesInSeveralNamespaces(pods) };
+    yield { ...page, cursor: at };
   }
-
-  async *pages(): AsyncGenerator<Page> {
-    const { cursor } = this.#request;
-    const listed = await this.#listPods();
-    const pods = listed.filter((pod) => existedBy(pod, this.#request));
-    const runs = pods.flatMap((pod) => runsIn(pod, this.#request));
-    let at = cursor && parseCursor(cursor, cursorSchema);
-    if (at === undefined) {
-      const { saved, ...page } = await this.#overview(listed, pods);
-      at = {
-        saved,
-        listsDone: 0,
-        log: '',
-        logsLeft: runs.length,
-        sharedNames: namesInSeveralNamespaces(pods),
-      };
-      yield { ...page, cursor: at };
-    }
-    const lists = objectLists(at.saved, this.#selection.namespaces[0] === '*');
-    while (at.listsDone < lists.length) {
-      const some = lists.slice(at.listsDone, at.listsDone + LISTS_PER_PAGE);
-      const parts = await Promise.all(some.map((list) => readObjects(this.#kubectl, list)));
-      at = { ...at, listsDone: at.listsDone + some.length };
-      yield {
-        entries: parts.flatMap(({ entries }) => entries),
-        missing: parts.flatMap(({ missing }) => missing),
-        cursor: at,
-      };
-    }
-    this.#sharedNames = new Set(at.sharedNames);
-    const logs = new Map(runs.map((run) => [run, this.#logOf(run)]));
-    const end = yield* logPages([...logs.values()], at, this.#request.maxRecords);
-    if (end) yield { entries: [], cursor: end, missing: await this.#replacedLogs(logs), isLast: true };
+  const lists = objectLists(at.saved, namespaces[0] === '*');
+  while (at.listsDone < lists.length) {
+    const some = lists.slice(at.listsDone, at.listsDone + LISTS_PER_PAGE);
+    const parts = await Promise.all(some.map((list) => readObjects(kubectl, list)));
+    at = { ...at, listsDone: at.listsDone + some.length };
+    const entries = parts.flatMap((part) => part.entries);
+    yield { entries, missing: parts.flatMap((part) => part.missing), cursor: at };
   }
+  const sharedNames = new Set(at.sharedNames);
+  const logs = new Map(runs.map((run) => [run, logOf(kubectl, run, sharedNames, request)]));
+  const end = yield* logPages([...logs.values()], at, request.maxRecords);
+  if (end)
+    yield { entries: [], cursor: end, missing: await replacedLogs(kubectl, selection, logs), isLast: true };
+}
 
-  /** The events, the namespaces whose objects follow, and the gaps that are known before any log is read. */
-  async #overview(
-    listed: readonly Pod[],
-    pods: readonly Pod[],
-  ): Promise<Omit<Page, 'cursor'> & { saved: string[] }> {
-    const { namespaces } = this.#selection;
-    const { saved, outside, ...notes } = await findDependencies(this.#kubectl, this.#selection, listed);
-    const found = [];
-    const warnings = new Set(notes.warnings);
-    for (const namespace of namespaces) {
-      const own = podsIn(namespace, listed);
-      if (own.length === 0 && namespaces.length > 1)
-        warnings.add(`No pod matches in namespace ${namespace}.`);
-      found.push(await readEvents(this.#kubectl, namespace, own, saved, this.#request));
-    }
-    // The machine of a pod that is gone is unknown, so then all count.
-    const isAnyGone = found.some(({ hasGonePod }) => hasGonePod);
-    for (const namespace of outside)
-      found.push(await readCalledEvents(this.#kubectl, namespace, this.#request));
-    found.push(await readNodeEvents(this.#kubectl, isAnyGone ? [] : listed, this.#request));
-    for (const warning of found.flatMap((one) => one.warnings)) warnings.add(warning);
-    const later = listed.length - pods.length;
-    if (later > 0)
-      warnings.add(
-        `Left out the logs of ${counted(later, 'pod')} that started after the window. Those of replaced pods are gone.`,
-      );
-    if (pods.some((pod) => hasExitAfter(pod, this.#request.untilMs)))
-      warnings.add(
-        'The objects show the pods as they are now, including containers that ended after the window. Pass "until" to analyze_logs to leave those out.',
-      );
-    const missing = [
-      ...pods.flatMap((pod) => lostRuns(pod, this.#request)),
-      ...found.flatMap((one) => one.missing),
-      ...notes.missing,
-    ];
-    const entries = eventEntries(found.flatMap(({ events }) => events));
-    return { saved, entries, missing, warnings: [...warnings] };
-  }
-
-  /** kubectl can ask only for the current or the previous log, so a restart since the listing changes which one comes. */
-  async #replacedLogs(logs: ReadonlyMap<Run, ContainerLog>): Promise<Missing[]> {
-    const current = [...logs].filter(
-      ([run, log]) => log.wasRead && !run.isPrevious && run.finishedMs === undefined,
+/**
+ * The events, the namespaces whose objects follow, and the gaps that are known before any log is read.
+ * @param pods those of the `listed` pods that existed in the window
+ */
+async function overview(
+  kubectl: Program,
+  selection: PodSelection,
+  listed: readonly Pod[],
+  pods: readonly Pod[],
+  request: FetchRequest,
+): Promise<Omit<FetchedPage, 'cursor'> & { saved: string[] }> {
+  const { namespaces } = selection;
+  const dependencies = await findDependencies(kubectl, selection, listed);
+  const report = await readEvents(kubectl, namespaces, dependencies, listed, request);
+  const empty = namespaces.filter((name) => namespaces.length > 1 && podsIn(name, listed).length === 0);
+  const warnings = [
+    ...dependencies.warnings,
+    ...empty.map((name) => `No pod matches in namespace ${name}.`),
+    ...report.warnings,
+  ];
+  if (listed.length > pods.length)
+    warnings.push(
+      `Left out the logs of ${counted(listed.length - pods.length, 'pod')} that started after the window. Those of replaced pods are gone.`,
     );
-    if (current.length === 0) return [];
-    const always = { sinceMs: -Infinity, untilMs: Infinity };
-    const now = (await this.#listPods()).flatMap((pod) => runsIn(pod, always));
-    const byKey = new Map(now.map((run) => [runKey(run), run]));
-    return current.flatMap(([run, { firstMs }]) => {
-      const nextMs = byKey.get(runKey({ ...run, number: run.number + 1 }))?.startedMs;
-      const isReplaced = nextMs !== undefined && (firstMs ?? Infinity) >= nextMs;
-      return isReplaced ? { what: `log of ${containerName(run)}`, why: RESTARTED } : [];
-    });
-  }
+  if (pods.some((pod) => hasExitAfter(pod, request.untilMs)))
+    warnings.push(
+      'The objects show the pods as they are now, including containers that ended after the window. Pass "until" to analyze_logs to leave those out.',
+    );
+  const missing = [
+    ...pods.flatMap((pod) => lostRuns(pod, request)),
+    ...report.missing,
+    ...dependencies.missing,
+  ];
+  return { saved: dependencies.saved, entries: eventEntries(report.events), missing, warnings };
+}
 
-  #logOf(run: Run): ContainerLog {
-    const { pod, container, number, isPrevious, startedMs, finishedMs = Infinity } = run;
-    const { namespace, name, uid } = pod.metadata;
-    const flags = [`--namespace=${namespace}`, `--container=${container}`, `--previous=${isPrevious}`];
-    const origin = {
-      key: runKey(run),
-      name: `${isPrevious ? 'previous log' : 'log'} of ${containerName(run)}`,
-      // The layout of the kubelet's own folder, in which the analysis takes all logs of a pod as one node.
-      file: [`${namespace}_${this.#nodeName(pod.metadata)}_${uid}`, container, `${number}.log`],
-      startsMs: startedMs === undefined ? [] : [startedMs],
-      endMs: finishedMs + STATUS_TOLERANCE_MS,
-      open: (since?: string) => {
-        const range = since ? `--since-time=${since}` : `--limit-bytes=${LARGE_LOG_CHARS}`;
-        return this.#kubectl.stream(['logs', ...flags, '--timestamps', '--tail=-1', range, '--', name]);
-      },
-    };
-    return new ContainerLog(origin, this.#request);
-  }
+/** The logs that a restart since the listing has replaced: kubectl can ask only for the current or the previous one. */
+async function replacedLogs(
+  kubectl: Program,
+  { namespaces, selector }: PodSelection,
+  logs: ReadonlyMap<ContainerRun, ContainerLog>,
+): Promise<Missing[]> {
+  const current = [...logs].filter(
+    ([run, log]) => log.wasRead && !run.isPrevious && run.finishedMs === undefined,
+  );
+  if (current.length === 0) return [];
+  const always = { sinceMs: -Infinity, untilMs: Infinity };
+  const now = (await listPods(kubectl, namespaces, selector)).flatMap((pod) => runsIn(pod, always));
+  const byKey = new Map(now.map((run) => [runKey(run), run]));
+  return current.flatMap(([run, { firstMs }]) => {
+    const nextMs = byKey.get(runKey({ ...run, number: run.number + 1 }))?.startedMs;
+    const isReplaced = nextMs !== undefined && (firstMs ?? Infinity) >= nextMs;
+    return isReplaced ? { what: `log of ${containerName(run)}`, why: RESTARTED } : [];
+  });
+}
 
-  /** The analysis identifies a pod by its name, so namesakes are told apart as in DNS: `db-0.eu`, `db-0.us`. */
-  #nodeName({ name, namespace }: { name: string; namespace: string }): string {
-    return this.#sharedNames.has(name) ? `${name}.${namespace}` : name;
-  }
-
-  #listPods(): Promise<Pod[]> {
-    return listPods(this.#kubectl, this.#selection.namespaces, this.#request.selector);
-  }
+function logOf(
+  kubectl: Program,
+  run: ContainerRun,
+  sharedNames: ReadonlySet<string>,
+  request: FetchRequest,
+): ContainerLog {
+  const { pod, container, number, isPrevious, startedMs, finishedMs = Infinity } = run;
+  const { namespace, name, uid } = pod.metadata;
+  const flags = [`--namespace=${namespace}`, `--container=${container}`, `--previous=${isPrevious}`];
+  // The analysis identifies a pod by its name, so namesakes are told apart as in DNS: `db-0.eu`, `db-0.us`.
+  const node = sharedNames.has(name) ? `${name}.${namespace}` : name;
+  const origin = {
+    key: runKey(run),
+    name: `${isPrevious ? 'previous log' : 'log'} of ${containerName(run)}`,
+    // The layout of the kubelet's own folder, in which the analysis takes all logs of a pod as one node.
+    file: [`${namespace}_${node}_${uid}`, container, `${number}.log`],
+    startsMs: startedMs === undefined ? [] : [startedMs],
+    endMs: finishedMs + STATUS_TOLERANCE_MS,
+    open: (since?: string) => {
+      const range = since ? `--since-time=${since}` : `--limit-bytes=${LARGE_LOG_CHARS}`;
+      return kubectl.stream(['logs', ...flags, '--timestamps', '--tail=-1', range, '--', name]);
+    },
+  };
+  return new ContainerLog(origin, request);
 }
 
 function namesInSeveralNamespaces(pods: readonly Pod[]): string[] {
@@ -252,10 +225,6 @@ function namesInSeveralNamespaces(pods: readonly Pod[]): string[] {
   return [...new Set(names.filter((name, index) => name === names[index - 1]))];
 }
 
-function podKey(pod: Pod): string {
-  return `${podName(pod)}/${pod.metadata.uid}`;
-}
-
-function runKey({ pod, container, number }: Run): string {
-  return `${podKey(pod)}/${container}/${String(number).padStart(9, '0')}`;
+function runKey({ pod, container, number }: ContainerRun): string {
+  return `${podName(pod)}/${pod.metadata.uid}/${container}/${String(number).padStart(9, '0')}`;
 }

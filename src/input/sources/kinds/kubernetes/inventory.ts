@@ -5,9 +5,10 @@ import { distinct } from '../../../../common/collections.ts';
 import { sumBy } from '../../../../common/counting.ts';
 import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
-import { type Description, UnknownName, type Window } from '../../source.ts';
+import { countedListing, labelListings } from '../../listings.ts';
+import { type SourceDescription, type SourceQuery, UnknownName } from '../../source.ts';
 import { asRefusal, type Program } from '../containers/program.ts';
-import { labelListings, listingOf, troubleWarnings } from '../containers/reports.ts';
+import { troubleWarnings } from '../containers/reports.ts';
 import { containersOf, getItems, listPods, type Pod, workloadOf } from './pods.ts';
 
 export const NAMESPACE = /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/;
@@ -56,9 +57,9 @@ export async function knownNamespaces(
 export async function describeCluster(
   kubectl: Program,
   configured: string[],
-  { scope, selector }: Window,
+  { scope, selector }: SourceQuery,
   contextNamespace: string,
-): Promise<Description> {
+): Promise<SourceDescription> {
   const warnings: string[] = [];
   const refused = (error: unknown): never[] => {
     warnings.push(asRefusal(error).reason);
@@ -76,18 +77,14 @@ export async function describeCluster(
   for (const namespace of chosen)
     lists.push(await listPods(kubectl, [namespace], selector).catch(chosen.length > 1 ? refused : undefined));
   const pods = lists.flat();
-  const used = listingOf(
-    'namespace',
-    pods.map(({ metadata }) => metadata.namespace),
-  );
+  const namespaces = pods.map(({ metadata }) => metadata.namespace);
+  const workloads = pods.map(({ metadata }) => workloadOf(metadata.name));
+  const used = countedListing('namespace', namespaces);
   const names = used.values.map(({ value }) => value);
   const labels = pods.flatMap(({ metadata }) => Object.entries(metadata.labels));
   return {
     labels: [
-      listingOf(
-        'workloads (not a label)',
-        pods.map(({ metadata }) => workloadOf(metadata.name)),
-      ),
+      countedListing('workloads (not a label)', workloads),
       ...labelListings(labels.filter(([name]) => !GENERATED_LABEL.test(name))),
     ],
     scopes: {

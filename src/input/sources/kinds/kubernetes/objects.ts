@@ -4,18 +4,18 @@ import { z } from 'zod';
 import { groupBy } from '../../../../common/collections.ts';
 import { asNumber, type JsonObject, membersOf, objectsIn } from '../../../../common/json.ts';
 import { errorMessage } from '../../../../common/problems.ts';
-import type { Entry } from '../../../captures/entry.ts';
-import type { Page } from '../../source.ts';
-import { type Program, Refusal } from '../containers/program.ts';
+import type { CaptureEntry } from '../../../captures/entry.ts';
+import type { FetchedPage } from '../../source.ts';
+import { CommandRefusal, type Program } from '../containers/program.ts';
 import { objectsEntry } from '../containers/reports.ts';
 import { getItems, namespaceFlags } from './pods.ts';
 import { REVISION_ANNOTATION, reduceObject } from './reduce-object.ts';
 
-type Kind = readonly [plural: string, kind: string, apiVersion: string];
+type ResourceKind = readonly [plural: string, kind: string, apiVersion: string];
 
-const NODES: Kind = ['nodes', 'Node', 'v1'];
+const NODES: ResourceKind = ['nodes', 'Node', 'v1'];
 /** Secrets are absent on purpose: a request for their names also returns their content. */
-const KINDS: readonly Kind[] = [
+const KINDS: readonly ResourceKind[] = [
   ['pods', 'Pod', 'v1'],
   ['deployments', 'Deployment', 'apps/v1'],
   ['statefulsets', 'StatefulSet', 'apps/v1'],
@@ -32,7 +32,7 @@ const KINDS: readonly Kind[] = [
 ];
 const GATEWAY_API = 'gateway.networking.k8s.io';
 /** What leads requests to pods, and scales them. */
-const TRAFFIC_KINDS: readonly Kind[] = [
+const TRAFFIC_KINDS: readonly ResourceKind[] = [
   ['endpointslices', 'EndpointSlice', 'discovery.k8s.io/v1'],
   ['ingresses', 'Ingress', 'networking.k8s.io/v1'],
   ['horizontalpodautoscalers', 'HorizontalPodAutoscaler', 'autoscaling/v2'],
@@ -46,7 +46,7 @@ const MAX_LISTED_SINGLY = 5;
 
 /** One request. `from` is as for `namespaceFlags`, and empty for nodes. */
 export interface ObjectList {
-  kind: Kind;
+  kind: ResourceKind;
   from: string;
   /** The namespaces whose objects are saved. */
   namespaces: readonly string[];
@@ -75,7 +75,7 @@ export function objectLists(namespaces: readonly string[], mayListAll: boolean):
 export async function readObjects(
   kubectl: Program,
   { kind, from, namespaces }: ObjectList,
-): Promise<Required<Pick<Page, 'entries' | 'missing'>>> {
+): Promise<Required<Pick<FetchedPage, 'entries' | 'missing'>>> {
   const [plural, , apiVersion] = kind;
   // Other groups use the same names, as Istio does `gateways`.
   const isCustom = apiVersion.startsWith(GATEWAY_API);
@@ -89,12 +89,10 @@ export async function readObjects(
     // A cluster without the definition has no such objects.
     if (isCustom && errorMessage(error).includes("doesn't have a resource type"))
       return { entries: [], missing: [] };
-    if (!(error instanceof Refusal)) await kubectl.text(['version']);
+    if (!(error instanceof CommandRefusal)) await kubectl.text(['version']);
     const what = from === '' || from === '*' ? plural : `${plural} in namespace ${from}`;
-    return {
-      entries: [],
-      missing: [{ what, why: error instanceof Refusal ? error.reason : errorMessage(error) }],
-    };
+    const why = error instanceof CommandRefusal ? error.reason : errorMessage(error);
+    return { entries: [], missing: [{ what, why }] };
   }
   const byNamespace = groupBy(items, ({ metadata }) => membersOf(metadata).namespace ?? '');
   return {
@@ -103,7 +101,11 @@ export async function readObjects(
   };
 }
 
-function listEntry([plural, kind, apiVersion]: Kind, namespace: string, all: readonly JsonObject[]): Entry {
+function listEntry(
+  [plural, kind, apiVersion]: ResourceKind,
+  namespace: string,
+  all: readonly JsonObject[],
+): CaptureEntry {
   const kept = kind === 'ReplicaSet' || kind === 'ControllerRevision' ? lastRevisions(all) : all;
   return objectsEntry([...(namespace ? [namespace] : []), `${plural}.json`], {
     apiVersion,
@@ -119,10 +121,13 @@ function lastRevisions(all: readonly JsonObject[]): JsonObject[] {
     asNumber(revision ?? membersOf(membersOf(metadata).annotations)[REVISION_ANNOTATION]) ?? 0;
   const hasPods = ({ spec, status }: JsonObject): boolean =>
     Boolean(membersOf(spec).replicas || membersOf(status).replicas);
-  const byOwner = groupBy(all, (one) => objectsIn(membersOf(one.metadata).ownerReferences)[0]?.uid ?? one);
+  const byOwner = groupBy(
+    all,
+    (revision) => objectsIn(membersOf(revision.metadata).ownerReferences)[0]?.uid ?? revision,
+  );
   return [...byOwner.values()].flatMap((own) =>
     own
       .sort((a, b) => numberOf(a) - numberOf(b))
-      .filter((one, index) => index >= own.length - KEPT_REVISIONS || hasPods(one)),
+      .filter((revision, index) => index >= own.length - KEPT_REVISIONS || hasPods(revision)),
   );
 }

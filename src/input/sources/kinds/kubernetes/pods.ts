@@ -6,7 +6,7 @@ import type { Missing } from '../../../captures/entry.ts';
 import type { FetchRequest } from '../../source.ts';
 import type { Program } from '../containers/program.ts';
 
-type Window = Pick<FetchRequest, 'sinceMs' | 'untilMs'>;
+type TimeWindow = Pick<FetchRequest, 'sinceMs' | 'untilMs'>;
 
 /** A status has times in whole seconds, and a container's output may be stamped shortly after it ended. */
 export const STATUS_TOLERANCE_MS = 5000;
@@ -58,10 +58,10 @@ const podSchema = z.object({
 });
 
 export type Pod = z.infer<typeof podSchema>;
-type Container = z.infer<typeof containers>[number];
+type ContainerStatus = z.infer<typeof containers>[number];
 
 /** One run of a container. The kubelet serves the logs of the last two. */
-export interface Run {
+export interface ContainerRun {
   pod: Pod;
   container: string;
   /** The number of restarts before it. Unlike "previous", this does not change when the container restarts. */
@@ -105,13 +105,13 @@ export function podsIn(namespace: string, pods: readonly Pod[]): Pod[] {
 }
 
 /** Whether the pod was there before the window ended. */
-export function existedBy(pod: Pod, window: Window): boolean {
+export function existedBy(pod: Pod, window: TimeWindow): boolean {
   const sinceMs = timeOf(pod.status.startTime) ?? timeOf(pod.metadata.creationTimestamp) ?? -Infinity;
   return sinceMs < window.untilMs || runsIn(pod, window).length > 0;
 }
 
 /** The runs that may have logged in the window. */
-export function runsIn(pod: Pod, { sinceMs, untilMs }: Window): Run[] {
+export function runsIn(pod: Pod, { sinceMs, untilMs }: TimeWindow): ContainerRun[] {
   return containersOf(pod)
     .flatMap((container) => runsOf(pod, container))
     .filter(
@@ -121,7 +121,7 @@ export function runsIn(pod: Pod, { sinceMs, untilMs }: Window): Run[] {
 }
 
 /** Runs that may have been in the window and are older than those that the kubelet keeps. */
-export function lostRuns(pod: Pod, { sinceMs, untilMs }: Window): Missing[] {
+export function lostRuns(pod: Pod, { sinceMs, untilMs }: TimeWindow): Missing[] {
   if ((timeOf(pod.status.startTime) ?? -Infinity) >= untilMs) return [];
   return containersOf(pod).flatMap((container) => {
     const [oldest] = runsOf(pod, container);
@@ -142,7 +142,7 @@ export function hasExitAfter(pod: Pod, untilMs: number): boolean {
 }
 
 /** `shop/web-0 container app` */
-export function containerName({ pod, container }: Run): string {
+export function containerName({ pod, container }: ContainerRun): string {
   return `${podName(pod)} container ${container}`;
 }
 
@@ -164,15 +164,15 @@ export function timeOf(text: string | null | undefined): number | undefined {
   return ms > 0 ? ms : undefined;
 }
 
-export function containersOf({ status }: Pod): Container[] {
+export function containersOf({ status }: Pod): ContainerStatus[] {
   return [...status.initContainerStatuses, ...status.containerStatuses, ...status.ephemeralContainerStatuses];
 }
 
 /** Oldest first. While a container waits to restart, its current and its previous log are the same one. */
-function runsOf(pod: Pod, { name, restartCount, state, lastState }: Container): Run[] {
+function runsOf(pod: Pod, { name, restartCount, state, lastState }: ContainerStatus): ContainerRun[] {
   const current = state.running ?? state.terminated;
   const last = lastState.terminated;
-  const run = (of: z.infer<typeof times>, number: number, isPrevious: boolean): Run => ({
+  const run = (of: z.infer<typeof times>, number: number, isPrevious: boolean): ContainerRun => ({
     pod,
     container: name,
     number,

@@ -68,6 +68,6 @@ function maskMember(key: string, value: unknown): unknown {
   if (!isObject(value)) return value;
   if (!DRIVER_SETTINGS.has(key)) return maskMembers(value);
   return Object.fromEntries(
-    Object.entries(value).map(([name, one]) => [name, maskSetting(name, String(one))]),
+    Object.entries(value).map(([name, setting]) => [name, maskSetting(name, String(setting))]),
   );
 }

@@ -2,23 +2,23 @@
 
 import * as z from 'zod';
 import { UserError } from '../../../../common/user-error.ts';
-import type { Entry, Missing } from '../../../captures/entry.ts';
+import type { CaptureEntry, Missing } from '../../../captures/entry.ts';
 import { formatNanos, toNanos } from '../../../captures/log-entry.ts';
 import { endpointOf } from '../../endpoint.ts';
 import { HttpClient, HttpError, ignoreRefusal, ResponseTooLarge } from '../../http.ts';
 import {
-  type Description,
+  type FetchedPage,
   type FetchRequest,
-  type Page,
-  type Source,
   type SourceConfig,
   type SourceContext,
+  type SourceDescription,
   type SourceKind,
+  type SourceQuery,
+  type SourceReader,
   UnknownName,
-  type Window,
 } from '../../source.ts';
 import { recordEntry } from '../log-record.ts';
-import { type Batch, pageByTime } from '../time-pages.ts';
+import { pageByTime, type TimedBatch } from '../time-pages.ts';
 import { describeLabels, listNames, notLoki } from './labels.ts';
 
 /** Loki's default for `max_entries_limit_per_query`. */
@@ -57,15 +57,15 @@ const streamsSchema = z.object({
   }),
 });
 
-type Labels = Readonly<Record<string, string>>;
+type StreamLabels = Readonly<Record<string, string>>;
 
-interface Row {
+interface LokiRecord {
   timeNs: bigint;
   line: string;
-  stream: Labels;
+  stream: StreamLabels;
   /** The same for all rows of a stream. */
   streamKey: string;
-  metadata: Labels | undefined;
+  metadata: StreamLabels | undefined;
 }
 
 export const lokiSource: SourceKind = {
@@ -77,7 +77,7 @@ export const lokiSource: SourceKind = {
   open: (config, context) => new Loki(config, context),
 };
 
-class Loki implements Source {
+class Loki implements SourceReader {
   readonly #http: HttpClient;
   readonly #nodeLabels: readonly string[];
   #limit = PAGE_ENTRIES;
@@ -115,11 +115,11 @@ class Loki implements Source {
     return `Loki, recent labels: ${names.slice(0, 12).join(', ') || 'none'}`;
   }
 
-  async *fetch(request: FetchRequest): AsyncGenerator<Page> {
+  async *fetch(request: FetchRequest): AsyncGenerator<FetchedPage> {
     const { selector } = request;
     if (selector === '') throw new UnknownName('Loki needs a "selector", such as {namespace="shop"}.');
     requireLogQuery(selector);
-    const pages = pageByTime<Row>(request, {
+    const pages = pageByTime<LokiRecord>(request, {
       read: (startNs, endNs) => this.#query(selector, startNs, endNs),
       readTimestamp: (timeNs, first) => this.#readTimestamp(selector, timeNs, first),
       toEntry: (row) => this.#toEntry(row),
@@ -129,9 +129,9 @@ class Loki implements Source {
       yield { ...page, missing: this.#missing.splice(0), warnings: [...new Set(this.#warnings.splice(0))] };
   }
 
-  async describe({ selector, sinceMs, untilMs }: Window): Promise<Description> {
+  async describe({ selector, sinceMs, untilMs }: SourceQuery): Promise<SourceDescription> {
     if (selector !== '') requireLogQuery(selector);
-    const look = async (fromMs: number, toMs: number): Promise<Description> => {
+    const look = async (fromMs: number, toMs: number): Promise<SourceDescription> => {
       const range = { start: `${toNanos(fromMs)}`, end: `${toNanos(toMs)}` };
       const found = await describeLabels(this.#http, selector, range);
       if (found.labels.length === 0) return found;
@@ -150,8 +150,8 @@ class Loki implements Source {
   }
 
   /** Reads a timestamp that fills a page. Pairs of opposite matchers divide its streams until each part fits. */
-  async #readTimestamp(query: string, timeNs: bigint, first: Batch<Row>): Promise<Row[]> {
-    const parts: Row[][] = [];
+  async #readTimestamp(query: string, timeNs: bigint, first: TimedBatch<LokiRecord>): Promise<LokiRecord[]> {
+    const parts: LokiRecord[][] = [];
     const pending = [{ matchers: [] as string[], batch: first }];
     let splits = 0;
     for (let part = pending.pop(); part !== undefined; part = pending.pop()) {
@@ -177,7 +177,7 @@ class Loki implements Source {
   }
 
   /** One request, repeated with a lower limit if the server refuses its size. */
-  async #query(query: string, startNs: bigint, endNs: bigint): Promise<Batch<Row>> {
+  async #query(query: string, startNs: bigint, endNs: bigint): Promise<TimedBatch<LokiRecord>> {
     const limit = this.#limit;
     let json: unknown;
     try {
@@ -221,7 +221,7 @@ class Loki implements Source {
     return { rows: inRange.sort(compareRows), isFull };
   }
 
-  #toEntry({ timeNs, line, stream, metadata }: Row): Entry {
+  #toEntry({ timeNs, line, stream, metadata }: LokiRecord): CaptureEntry {
     const all = { ...metadata, ...stream };
     // Loki's guides move the pod from the labels to the metadata, to keep the index small.
     const pod = metadata?.pod === undefined ? {} : { pod: metadata.pod };
@@ -236,7 +236,7 @@ class Loki implements Source {
 }
 
 /** Two matchers that divide the streams by the label with the most values. None if every label has been tried. */
-function oppositeMatchers(rows: readonly Row[], used: readonly string[]): string[] {
+function oppositeMatchers(rows: readonly LokiRecord[], used: readonly string[]): string[] {
   const valuesByName = new Map<string, Set<string>>();
   for (const stream of new Set(rows.map((row) => row.stream)))
     for (const [name, value] of Object.entries(stream))
@@ -254,7 +254,7 @@ function oppositeMatchers(rows: readonly Row[], used: readonly string[]): string
 }
 
 /** Rows of one stream and time keep the server's order. */
-function compareRows(a: Row, b: Row): number {
+function compareRows(a: LokiRecord, b: LokiRecord): number {
   if (a.timeNs !== b.timeNs) return a.timeNs < b.timeNs ? -1 : 1;
   return a.streamKey === b.streamKey ? 0 : a.streamKey < b.streamKey ? -1 : 1;
 }

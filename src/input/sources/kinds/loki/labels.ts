@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { sumBy } from '../../../../common/counting.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import { type HttpClient, ignoreRefusal } from '../../http.ts';
-import type { Description, Listing } from '../../source.ts';
+import type { LabelListing, SourceDescription } from '../../source.ts';
 import { byUsefulness } from '../log-record.ts';
 
 const MAX_LABELS = 12;
@@ -20,7 +20,7 @@ const volume = z.object({
 });
 const volumesSchema = z.object({ data: z.object({ result: z.array(volume) }) });
 
-type Query = Record<string, string | undefined>;
+type UrlParameters = Record<string, string | undefined>;
 
 /** The stream selector of a query, without its filters and parsers. */
 function streamsOf(query: string): string {
@@ -31,18 +31,26 @@ function streamsOf(query: string): string {
   return `{${matchers}}`;
 }
 
-export async function listNames(http: HttpClient, path: string, query: Query = {}): Promise<string[]> {
+export async function listNames(
+  http: HttpClient,
+  path: string,
+  query: UrlParameters = {},
+): Promise<string[]> {
   const answer = namesSchema.safeParse(await http.json({ path: `/loki/api/v1/${path}`, query }));
   if (!answer.success) throw notLoki();
   return (answer.data.data ?? []).filter((name) => !name.startsWith('__'));
 }
 
 /** The labels in a range of time, and for an empty selector one that selects the most. */
-export async function describeLabels(http: HttpClient, selector: string, range: Query): Promise<Description> {
+export async function describeLabels(
+  http: HttpClient,
+  selector: string,
+  range: UrlParameters,
+): Promise<SourceDescription> {
   const streams = selector ? streamsOf(selector) : undefined;
   const all = (await listNames(http, 'labels', { ...range, query: streams })).sort(byUsefulness);
   const names = all.filter((name, at) => at < MAX_LABELS || selector.includes(name));
-  const list = async (name: string): Promise<Listing> => {
+  const list = async (name: string): Promise<LabelListing> => {
     const query = {
       ...range,
       query: streams ?? `{${name}=~".+"}`,
@@ -62,10 +70,10 @@ export async function describeLabels(http: HttpClient, selector: string, range: 
     });
     return { name, values: found.slice(0, MAX_VALUES).map((value) => ({ value })), total: found.length };
   };
-  const labels: Listing[] = [];
+  const labels: LabelListing[] = [];
   // One at a time, since Loki limits the requests of a tenant.
   for (const name of all) labels.push(names.includes(name) ? await list(name) : { name, values: [] });
-  const sizeOf = ({ values }: Listing): number => sumBy(values, ({ count = 0 }) => count);
+  const sizeOf = ({ values }: LabelListing): number => sumBy(values, ({ count = 0 }) => count);
   // Sizes are rounded up, so those that are nearly the largest count as equal.
   const most = Math.max(0, ...labels.map((label) => sizeOf(label) - label.values.length));
   const widest = labels.filter((label) => sizeOf(label) >= most).map(({ name }) => name);

@@ -7,7 +7,7 @@ import { counted, countedOf } from '../../../../common/plural.ts';
 import { listAndCount } from '../../../../common/shorten.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import type { Missing } from '../../../captures/entry.ts';
-import { endpointOf, type Variables } from '../../endpoint.ts';
+import { endpointOf, type LoginVariables } from '../../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest } from '../../http.ts';
 import { type Environment, type SourceConfig, type SourceContext, UnknownName } from '../../source.ts';
 import { allows, streamOf } from './index-names.ts';
@@ -64,7 +64,7 @@ const FieldCaps = z.object({
 });
 
 const Cause = z.object({ type: z.string(), reason: z.string().nullish() });
-const Refusal = z.object({
+const SearchError = z.object({
   error: Cause.extend({ root_cause: z.array(Cause).optional(), caused_by: Cause.optional() }),
 });
 
@@ -80,14 +80,14 @@ const Opened = z.union([
   z.object({ id: z.string(), _shards: Shards.optional() }),
 ]);
 
-const Hit = z.object({
+const SearchHit = z.object({
   _index: z.string(),
   _id: z.string(),
   _source: z.custom<object>((value) => typeof value === 'object' && value !== null).optional(),
   /** Milliseconds, and the tiebreaker. */
   sort: z.tuple([z.number(), z.number()]),
 });
-export type Hit = z.infer<typeof Hit>;
+export type SearchHit = z.infer<typeof SearchHit>;
 
 const Buckets = z.array(z.object({ key: z.coerce.string(), doc_count: z.number() }));
 
@@ -98,30 +98,24 @@ const Result = z.object({
   timed_out: z.boolean(),
   _shards: Shards,
   _clusters: z.object({ total: z.number(), successful: z.number() }).optional(),
-  hits: z.object({ total: z.object({ value: z.number() }).optional(), hits: z.array(Hit) }),
+  hits: z.object({ total: z.object({ value: z.number() }).optional(), hits: z.array(SearchHit) }),
 });
 
 /** The indices of a source and their time field. */
-interface Layout {
+interface IndexLayout {
   indices: string[];
   timeField: string;
   warnings: string[];
 }
 
-interface Batch {
-  hits: Hit[];
-  /** Set if the search asked for it. */
-  total: number | undefined;
-  chars: number;
-  missing: Missing[];
-  aggregations: z.infer<typeof Result>['aggregations'];
-  isSample: boolean;
-}
+/** The answer to a search, with its size and the shards or clusters that did not contribute. */
+type SearchAnswer = Omit<z.infer<typeof Result>, 'hits'> &
+  z.infer<typeof Result>['hits'] & { chars: number; missing: Missing[] };
 
 /** A view of the indices that does not change while it is open. */
 export interface PointInTime {
   tiebreaker: string;
-  search(body: object): Promise<Batch>;
+  search(body: object): Promise<SearchAnswer>;
   /** Never throws: the server also closes it after a short while. */
   close(): Promise<void>;
 }
@@ -170,7 +164,7 @@ export class SearchClient {
   }
 
   /** @throws UserError if no index fits, or none has a date in the time field */
-  async layout(): Promise<Layout> {
+  async layout(): Promise<IndexLayout> {
     const candidates = this.#timeField ? [this.#timeField] : TIME_FIELDS;
     const { indices, fields } = await this.#fieldCaps(candidates.join(','));
     if (indices.length === 0) throw this.#noIndex();
@@ -213,26 +207,13 @@ export class SearchClient {
   }
 
   /** One search of the indices, or of the point in time that the body names. Shards that fail are missing. */
-  async search(body: object, onPitId?: (id: string) => void): Promise<Batch> {
+  async search(body: object, onPitId?: (id: string) => void): Promise<SearchAnswer> {
     const path = 'pit' in body ? '/_search' : `/${encodeURIComponent(this.index)}/_search`;
-    const text = await this.#send({
-      path,
-      query: { allow_partial_search_results: 'true' },
-      body,
-      mayShrink: true,
-    });
+    const query = { allow_partial_search_results: 'true' };
+    const text = await this.#send({ path, query, body, mayShrink: true });
     const result = parse(Result, text);
-    const { hits, aggregations, terminated_early: isSample = false } = result;
     if (result.pit_id) onPitId?.(result.pit_id);
-    const missing = missingIn(result);
-    return {
-      hits: hits.hits,
-      total: hits.total?.value,
-      chars: text.length,
-      missing,
-      aggregations,
-      isSample,
-    };
+    return { ...result, ...result.hits, chars: text.length, missing: missingIn(result) };
   }
 
   /**
@@ -245,8 +226,8 @@ export class SearchClient {
     const canName =
       `${indices}`.length < MAX_INDEX_CHARS && indices.every((name) => allows(this.index, streamOf(name)));
     const { product, version = '' } = (await this.identify()) ?? {};
-    const open = (one: Product): Promise<PointInTime> =>
-      this.#open(one, canName ? indices.join(',') : this.index, one.open(version, range));
+    const open = (assumed: Product): Promise<PointInTime> =>
+      this.#open(assumed, canName ? indices.join(',') : this.index, assumed.open(version, range));
     return open(product ?? OPENSEARCH).catch((error: unknown) => {
       if (!product && error instanceof HttpError && [400, 404, 405].includes(error.status))
         return open(ELASTICSEARCH);
@@ -266,7 +247,7 @@ export class SearchClient {
     const close = async (): Promise<void> => {
       await this.#http.text({ method: 'DELETE', ...product.close(id), isCleanup: true }).catch(() => '');
     };
-    const search = async (body: object): Promise<Batch> => {
+    const search = async (body: object): Promise<SearchAnswer> => {
       const unopened = opened._shards ? missingShards(opened._shards) : [];
       const batch = await this.search({ ...body, pit: { id, keep_alive: KEEP_ALIVE } }, (renewed) => {
         id = renewed;
@@ -282,7 +263,7 @@ export class SearchClient {
       return await this.#http.text(call);
     } catch (error) {
       if (!(error instanceof HttpError) || error.status === 401 || error.status === 403) throw error;
-      const refusal = Refusal.safeParse(parseJson(error.body)).data?.error;
+      const refusal = SearchError.safeParse(parseJson(error.body)).data?.error;
       if (!refusal) throw error;
       const cause = refusal.root_cause?.[0] ?? refusal.caused_by ?? refusal;
       if (cause.type === 'index_not_found_exception') throw this.#noIndex(cause.reason);
@@ -301,7 +282,7 @@ export class SearchClient {
   }
 }
 
-/** A search with failed shards, skipped clusters or a timeout can have HTTP status 200. */
+/** What an answer lacks. A search with failed shards, skipped clusters or a timeout can have HTTP status 200. */
 function missingIn({ _shards, _clusters, timed_out }: z.infer<typeof Result>): Missing[] {
   if (timed_out)
     throw new HttpError('The search timed out on the server. Narrow "selector" or the time window.', 504, '');
@@ -329,12 +310,8 @@ function missingShards({ total, successful, failed, failures = [] }: z.infer<typ
   if (busy) throw new HttpError(`A shard answered 429 (too many requests; ${busy}).`, 429, busy);
   const indices = [...new Set(failures.flatMap(({ index }) => index ?? []))];
   const what = `any documents in ${counted(absent, 'shard')}${indices.length > 0 ? ` of ${listAndCount(indices, MAX_LISTED)}` : ''}`;
-  return [
-    {
-      what,
-      why: `No answer came from there${causes[0] ? ` (${causes[0]})` : ''}. Check the cluster's health.`,
-    },
-  ];
+  const why = `No answer came from there${causes[0] ? ` (${causes[0]})` : ''}. Check the cluster's health.`;
+  return [{ what, why }];
 }
 
 function isAtLeast(version: string, [major, minor]: readonly [number, number]): boolean {
@@ -355,8 +332,8 @@ function parse<Value>(schema: z.ZodType<Value>, text: string): Value {
 }
 
 /** The variables of both products, those of the source's kind first. */
-function variablesOf(kind: string, env: Environment): [Variables, Variables] {
-  const opensearch: Variables = {
+function variablesOf(kind: string, env: Environment): [LoginVariables, LoginVariables] {
+  const opensearch: LoginVariables = {
     kind: 'opensearch',
     url: env.OPENSEARCH_ENDPOINT || '',
     user: env.OPENSEARCH_USER,
@@ -364,7 +341,7 @@ function variablesOf(kind: string, env: Environment): [Variables, Variables] {
     caFile: env.OPENSEARCH_CA_CERT,
     credentialVariables: 'OPENSEARCH_USER and OPENSEARCH_PASSWORD',
   };
-  const elasticsearch: Variables = {
+  const elasticsearch: LoginVariables = {
     kind: 'elasticsearch',
     url: env.ES_URL || '',
     user: env.ES_USERNAME,

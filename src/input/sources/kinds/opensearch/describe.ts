@@ -2,7 +2,7 @@
 
 import { distinct } from '../../../../common/collections.ts';
 import { increment } from '../../../../common/counting.ts';
-import type { Description, Window } from '../../source.ts';
+import type { SourceDescription, SourceQuery } from '../../source.ts';
 import { flatten } from '../flatten.ts';
 import { byUsefulness, roleOf } from '../log-record.ts';
 import type { SearchClient } from './client.ts';
@@ -16,7 +16,10 @@ const MAX_FIELDS = 20;
 const MAX_VALUES = 200;
 const COUNTED_PER_SHARD = 200_000;
 
-export async function describeIndices(client: SearchClient, request: Window): Promise<Description> {
+export async function describeIndices(
+  client: SearchClient,
+  request: SourceQuery,
+): Promise<SourceDescription> {
   const { indices, timeField, warnings } = await client.layout();
   const { hits } = await client.search({
     size: SAMPLED,
@@ -31,7 +34,11 @@ export async function describeIndices(client: SearchClient, request: Window): Pr
     .sort((a, b) => byUsefulness(shortName(a), shortName(b)))
     .slice(0, MAX_FIELDS);
   const terms = (field: string): object => ({ terms: { field, size: MAX_VALUES, execution_hint: 'map' } });
-  const { aggregations, isSample, missing } = await client.search({
+  const {
+    aggregations,
+    terminated_early: isSample,
+    missing,
+  } = await client.search({
     size: 0,
     terminate_after: COUNTED_PER_SHARD,
     query: queryOf({ ...request, timeField }),

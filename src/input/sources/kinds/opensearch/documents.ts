@@ -1,7 +1,7 @@
 /** Reads the documents of Filebeat and ECS, Fluent Bit, Logstash, Data Prepper and the OpenTelemetry exporters as logs. */
 
 import { membersOf, parseJson } from '../../../../common/json.ts';
-import type { Entry } from '../../../captures/entry.ts';
+import type { CaptureEntry } from '../../../captures/entry.ts';
 import type { SourceConfig } from '../../source.ts';
 import { flatten } from '../flatten.ts';
 import { recordEntry, roleOf, splitFields } from '../log-record.ts';
@@ -17,7 +17,7 @@ const DEFAULTS = {
 };
 
 export interface LogDocument {
-  entry: Entry;
+  entry: CaptureEntry;
   timeNs: bigint;
   /** Orders the records of a node that share a timestamp. */
   order: number;

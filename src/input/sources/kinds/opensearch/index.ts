@@ -3,8 +3,8 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { counted } from '../../../../common/plural.ts';
-import type { FetchRequest, Page, SourceKind } from '../../source.ts';
-import { type Hit, SearchClient } from './client.ts';
+import type { FetchedPage, FetchRequest, SourceKind } from '../../source.ts';
+import { SearchClient, type SearchHit } from './client.ts';
 import { describeIndices } from './describe.ts';
 import { DOCUMENT_OPTIONS, documentReader, type LogDocument, type ReadDocument } from './documents.ts';
 import { keyOf, queryOf, type Scanned, scan } from './scan.ts';
@@ -17,8 +17,8 @@ const DIGEST_CHARS = 10;
  * A millisecond, and the joined digests of its documents that were stored. Sort keys are no use here: they hold only
  * within one point in time, and that has expired when a fetch is continued.
  */
-const Position = z.object({ timeMs: z.number(), stored: z.string() });
-type Position = z.infer<typeof Position>;
+const StoredUpTo = z.object({ timeMs: z.number(), stored: z.string() });
+type StoredUpTo = z.infer<typeof StoredUpTo>;
 
 export const opensearchSource: SourceKind = {
   signal: 'logs',
@@ -31,10 +31,10 @@ export const opensearchSource: SourceKind = {
     const clientFor = (scope: string | undefined): SearchClient =>
       scope ? new SearchClient(config, context, scope) : whole;
     return {
-      async *fetch(request): AsyncGenerator<Page> {
+      async *fetch(request): AsyncGenerator<FetchedPage> {
         const client = clientFor(request.scope);
         const { timeField, warnings } = await client.layout();
-        const start = Position.parse(request.cursor ?? { timeMs: request.sinceMs, stored: '' });
+        const start = StoredUpTo.parse(request.cursor ?? { timeMs: request.sinceMs, stored: '' });
         const window = { ...request, timeField, sinceMs: start.timeMs };
         // An index without a working shard is absent from the other answers, and only a search says so.
         const { missing } = await client.search({ size: 0, track_total_hits: false, query: queryOf(window) });
@@ -51,12 +51,8 @@ export const opensearchSource: SourceKind = {
       describe: (request) => describeIndices(clientFor(request.scope), request),
       async check(): Promise<string> {
         const { indices, timeField } = await whole.layout();
-        const recent = queryOf({
-          timeField,
-          sinceMs: Date.now() - 86_400_000,
-          untilMs: Date.now(),
-          selector: '',
-        });
+        const untilMs = Date.now();
+        const recent = queryOf({ timeField, sinceMs: untilMs - 86_400_000, untilMs, selector: '' });
         await (await whole.openPointInTime(timeField, recent))?.close();
         const server = await whole.identify();
         const name = server
@@ -68,8 +64,8 @@ export const opensearchSource: SourceKind = {
   },
 };
 
-interface Found {
-  hit: Hit;
+interface ReadHit {
+  hit: SearchHit;
   document: LogDocument;
 }
 
@@ -77,13 +73,13 @@ interface Found {
 async function* toPages(
   batches: AsyncIterable<Scanned>,
   read: ReadDocument,
-  start: Position,
+  start: StoredUpTo,
   { maxRecords }: FetchRequest,
   warnings: readonly string[],
-): AsyncGenerator<Page> {
+): AsyncGenerator<FetchedPage> {
   const earlier = new Set(start.stored.match(new RegExp(`.{${DIGEST_CHARS}}`, 'g')));
   let position = start;
-  let held: Found[] = [];
+  let held: ReadHit[] = [];
   let received = 0;
   let room = maxRecords;
   for await (const { hits, total, missing, isLast } of batches) {
@@ -123,17 +119,17 @@ async function* toPages(
   }
 }
 
-function compare({ document: a }: Found, { document: b }: Found): number {
+function compare({ document: a }: ReadHit, { document: b }: ReadHit): number {
   return Number(a.timeNs - b.timeNs) || a.order - b.order;
 }
 
-function advance(position: Position, stored: readonly Found[]): Position {
+function advance(position: StoredUpTo, stored: readonly ReadHit[]): StoredUpTo {
   const timeMs = stored.at(-1)?.hit.sort[0] ?? position.timeMs;
   const digests = stored.flatMap(({ hit }) => (hit.sort[0] === timeMs ? digestOf(hit) : []));
   return { timeMs, stored: `${timeMs === position.timeMs ? position.stored : ''}${digests.join('')}` };
 }
 
-function digestOf(hit: Hit): string {
+function digestOf(hit: SearchHit): string {
   return createHash('sha256').update(keyOf(hit)).digest('base64url').slice(0, DIGEST_CHARS);
 }
 

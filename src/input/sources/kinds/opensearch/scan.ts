@@ -4,7 +4,7 @@ import { UserError } from '../../../../common/user-error.ts';
 import type { Missing } from '../../../captures/entry.ts';
 import { HttpError } from '../../http.ts';
 import { SliceSize } from '../../slices.ts';
-import type { Hit, PointInTime } from './client.ts';
+import type { PointInTime, SearchHit } from './client.ts';
 
 const FIRST_SIZE = 500;
 const MAX_SIZE = 5000;
@@ -12,7 +12,7 @@ const BATCH_CHARS = 4 * 2 ** 20;
 /** A search covers this many times the span of the batch before it. */
 const HORIZON_FACTOR = 8;
 
-export interface Window {
+export interface IndexWindow {
   timeField: string;
   sinceMs: number;
   untilMs: number;
@@ -20,7 +20,7 @@ export interface Window {
 }
 
 export interface Scanned {
-  hits: Hit[];
+  hits: SearchHit[];
   /** The documents in the whole window. */
   total: number;
   missing: Missing[];
@@ -28,7 +28,7 @@ export interface Scanned {
 }
 
 /** A document's identity. An id is unique only within its index. */
-export function keyOf({ _index, _id }: Hit): string {
+export function keyOf({ _index, _id }: SearchHit): string {
   return `${_index}/${_id}`;
 }
 
@@ -36,12 +36,12 @@ export function keyOf({ _index, _id }: Hit): string {
  * Each document of a window once, ordered by its millisecond. The tiebreaker may repeat across shards, so a search
  * starts just before the last sort key, and the documents that were seen with that key are dropped.
  */
-export async function* scan(view: PointInTime, window: Window): AsyncGenerator<Scanned> {
+export async function* scan(view: PointInTime, window: IndexWindow): AsyncGenerator<Scanned> {
   let { sinceMs, untilMs } = window;
   let size = FIRST_SIZE;
   const sizes = new SliceSize(MAX_SIZE, 1, isTooLarge);
   let total: number | undefined;
-  let after: Hit['sort'] | undefined;
+  let after: SearchHit['sort'] | undefined;
   let seen = new Set<string>();
   for (;;) {
     const wanted = size;
@@ -55,7 +55,7 @@ export async function* scan(view: PointInTime, window: Window): AsyncGenerator<S
         ...(after && { search_after: [after[0], after[1] - 1] }),
       });
     }, wanted);
-    total ??= batch.total ?? 0;
+    total ??= batch.total?.value ?? 0;
     const hits = batch.hits.filter((hit) => !seen.has(keyOf(hit)));
     const last = batch.hits.length < size ? undefined : batch.hits.at(-1);
     const isLast = last === undefined && untilMs === window.untilMs;
@@ -89,7 +89,7 @@ export function sortOf(timeField: string, order: 'asc' | 'desc'): object {
   return { [timeField]: { order, numeric_type: 'date', unmapped_type: 'date' } };
 }
 
-export function queryOf({ timeField, sinceMs, untilMs, selector }: Window): object {
+export function queryOf({ timeField, sinceMs, untilMs, selector }: IndexWindow): object {
   const range = { range: { [timeField]: { gte: sinceMs, lt: untilMs, format: 'epoch_millis' } } };
   const lucene = { query_string: { query: selector, default_operator: 'AND' } };
   return { bool: { filter: selector.trim() === '' ? [range] : [range, lucene] } };
