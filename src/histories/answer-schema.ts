@@ -59,5 +59,5 @@ export const checkHistoryOutput = z.object({
 });
 
 export type HistoryAnswer = z.output<typeof checkHistoryOutput>;
-export type AnomalyRow = RowOf<HistoryAnswer['anomalies']>;
+export type HistoryAnomalyRow = RowOf<HistoryAnswer['anomalies']>;
 export type OperationRow = z.output<typeof operation>;

@@ -1,6 +1,6 @@
 import { jsonBytes } from '../common/safety/safe-output.ts';
 import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
-import type { AnomalyRow, HistoryAnswer } from './answer-schema.ts';
+import type { HistoryAnomalyRow, HistoryAnswer } from './answer-schema.ts';
 
 /** The catalog pattern that describes the causes and fixes of each anomaly type. */
 export const ANOMALY_PATTERNS: Readonly<Record<string, string>> = {
@@ -77,5 +77,8 @@ function limitOperations(answer: HistoryAnswer, max: number): HistoryAnswer {
 }
 
 function countOperations({ anomalies = [], smallest_counterexample: smallest = [] }: HistoryAnswer): number {
-  return anomalies.reduce((sum: number, row: AnomalyRow) => sum + row.operations.length, smallest.length);
+  return anomalies.reduce(
+    (sum: number, row: HistoryAnomalyRow) => sum + row.operations.length,
+    smallest.length,
+  );
 }

@@ -2,7 +2,7 @@ import { counted } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { UserError } from '../common/user-error.ts';
 import { ANOMALY_PATTERNS } from './answer.ts';
-import type { AnomalyRow, HistoryAnswer, OperationRow } from './answer-schema.ts';
+import type { HistoryAnomalyRow, HistoryAnswer, OperationRow } from './answer-schema.ts';
 import { type HistoryArguments, MODELS, type ModelName } from './arguments.ts';
 import { CheckBudget, type CheckResult, type HistoryAnomaly } from './check.ts';
 import { checkBank, checkCounter, checkLongFork, checkSet } from './invariants.ts';
@@ -58,7 +58,7 @@ function summarize({ verdict, anomalies, progress }: CheckResult, model: string,
   return `${counted(operations, 'operation is', 'operations are')} consistent with the ${model} model`;
 }
 
-function anomalyRow({ type, summary, operations, count }: HistoryAnomaly): AnomalyRow {
+function anomalyRow({ type, summary, operations, count }: HistoryAnomaly): HistoryAnomalyRow {
   const pattern = ANOMALY_PATTERNS[type];
   return {
     type,

@@ -11,7 +11,7 @@ import type { StateArguments } from './arguments.ts';
 import { describeTally } from './describe.ts';
 import { findDifferences } from './differences.ts';
 import { describeHidden, skippedFields } from './hidden.ts';
-import { identify, type Snapshot } from './identity.ts';
+import { identify, type StateSnapshot } from './identity.ts';
 import { loadSnapshots } from './load.ts';
 import { IgnorePatterns } from './path.ts';
 import { findSnapshots } from './read/files.ts';
@@ -120,7 +120,7 @@ function keyFields({ key = '' }: StateArguments): string[] {
 
 /** @returns whether the walk ended before the deadline */
 async function walk(
-  snapshots: readonly Snapshot[],
+  snapshots: readonly StateSnapshot[],
   ignored: string[][],
   tally: DifferenceTally,
   context: RunContext,
@@ -144,7 +144,7 @@ function verdictOf(tally: DifferenceTally, isPartial: boolean): StateAnswer['ver
   return tally.totals.get('behind') === tally.total ? 'lagging' : 'diverged';
 }
 
-function tooFew(snapshots: readonly Snapshot[], problems: readonly string[]): UserError {
+function tooFew(snapshots: readonly StateSnapshot[], problems: readonly string[]): UserError {
   const found = snapshots[0] === undefined ? 'none is usable' : `only ${snapshots[0].file} is usable`;
   const reasons = problems.slice(0, 5).map((problem) => ` ${problem.replace(/\.$/, '')}.`);
   return new UserError(

@@ -1,6 +1,6 @@
 /** Walks the trees of all nodes at once and yields where they differ. The trees come from `share`. */
 import { isSecretName } from '../common/safety/mask-secrets.ts';
-import { type FieldRole, roleOf } from './fields.ts';
+import { type FieldMeaning, roleOf } from './fields.ts';
 import type { PathStep } from './path.ts';
 import { type Caveat, hasWriteTime, type Judgment, judge, type NodeValue, VersionScope } from './relation.ts';
 import {
@@ -235,7 +235,7 @@ function project(sides: readonly NodeValue[], select: (value: Value | undefined)
   });
 }
 
-const PROGRESS: ReadonlySet<FieldRole | undefined> = new Set(['applied', 'committed', 'logged', 'term']);
+const PROGRESS: ReadonlySet<FieldMeaning | undefined> = new Set(['applied', 'committed', 'logged', 'term']);
 
 /** Whether a field is a further position in a log, such as the commit index beside the applied index. */
 function isProgress(name: string, members: readonly NodeValue[]): boolean {

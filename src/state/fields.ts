@@ -34,19 +34,19 @@ const ROLES = {
   wrapper: 'meta|metadata|header|info|raft|raftstate|status|replication|snapshot',
 };
 
-export type FieldRole = keyof typeof ROLES;
+export type FieldMeaning = keyof typeof ROLES;
 
-const ROLE_NAMES = Object.keys(ROLES) as FieldRole[];
+const ROLE_NAMES = Object.keys(ROLES) as FieldMeaning[];
 const ANY_ROLE = new RegExp(
   `^(?:${Object.values(ROLES)
     .map((names) => `(${names})`)
     .join('|')})$`,
 );
 const MAX_NAME_CHARS = 32;
-const remembered = new LRUCache<string, { role: FieldRole | undefined }>({ max: 10_000 });
+const remembered = new LRUCache<string, { role: FieldMeaning | undefined }>({ max: 10_000 });
 
 /** The meaning of a field's name, if it has a usual one. */
-export function roleOf(name: string): FieldRole | undefined {
+export function roleOf(name: string): FieldMeaning | undefined {
   const known = remembered.get(name);
   if (known !== undefined) return known.role;
   if (name.length > MAX_NAME_CHARS || /\d/.test(name)) return undefined;
@@ -59,7 +59,7 @@ export function roleOf(name: string): FieldRole | undefined {
 /** A member whose name has a usual meaning. */
 export interface KnownField {
   name: string;
-  role: FieldRole;
+  role: FieldMeaning;
   value: Value;
 }
 

@@ -2,7 +2,7 @@
 import { plural } from '../common/plural.ts';
 import { quoteLine } from '../common/safety/quote-line.ts';
 import { listNames } from './describe.ts';
-import type { Snapshot } from './identity.ts';
+import type { StateSnapshot } from './identity.ts';
 import type { Relaxation } from './normalize.ts';
 import { formatPath } from './path.ts';
 import { memberOf, type Value } from './value.ts';
@@ -21,7 +21,10 @@ const RELAXATIONS: Readonly<Record<Relaxation, string>> = {
 const MAX_NAME_CHARS = 40;
 
 /** @param ignored the paths of the fields that are not data */
-export function skippedFields(snapshots: readonly Snapshot[], ignored: readonly string[][]): SkippedField[] {
+export function skippedFields(
+  snapshots: readonly StateSnapshot[],
+  ignored: readonly string[][],
+): SkippedField[] {
   const columns = new Set(snapshots.flatMap((snapshot) => [...snapshot.columns.keys()]));
   return [
     ...ignored.map((path) => ({
@@ -37,7 +40,7 @@ export function skippedFields(snapshots: readonly Snapshot[], ignored: readonly 
 
 /** One phrase for each rule that hid a difference or, between formats, may have. */
 export function describeHidden(
-  snapshots: readonly Snapshot[],
+  snapshots: readonly StateSnapshot[],
   differing: readonly SkippedField[],
   isEqual: boolean,
 ): string[] {

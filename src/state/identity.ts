@@ -6,7 +6,7 @@ import { COMPRESSED } from './read/formats.ts';
 import { isFields, isMapping, isScalar, memberOf, namesOf, type Scalar, type Value } from './value.ts';
 import { findVersion } from './version.ts';
 
-export interface Snapshot {
+export interface StateSnapshot {
   /** The name of its file, relative to the root. */
   file: string;
   tree: Value;
@@ -27,7 +27,7 @@ export interface SnapshotNames {
 const MAX_NAME_CHARS = 80;
 
 /** Only the top level and objects such as `meta` describe a snapshot. A `node` inside an entry is data. */
-export function identify(snapshots: readonly Snapshot[]): SnapshotNames {
+export function identify(snapshots: readonly StateSnapshot[]): SnapshotNames {
   const fields = new Map<string, KnownField & { path: string[] }>();
   // A client adds nothing to the names and values that it prints.
   for (const { tree } of snapshots.filter(({ pairOrder }) => pairOrder === undefined)) {
@@ -62,7 +62,7 @@ export function identify(snapshots: readonly Snapshot[]): SnapshotNames {
  * @param known the values of the fields that were found to do so
  */
 function namesOwnNode(
-  snapshots: readonly Snapshot[],
+  snapshots: readonly StateSnapshot[],
   path: readonly string[],
   values: readonly (Value | undefined)[],
   known: readonly (readonly (Value | undefined)[])[],
@@ -135,7 +135,7 @@ function withoutExtension(file: string): string {
 
 /** The first naming that tells all snapshots apart: a field, the file's name, one of its folders, or its entire path. */
 function chooseNames(
-  snapshots: readonly Snapshot[],
+  snapshots: readonly StateSnapshot[],
   fields: readonly (readonly (Value | undefined)[])[],
 ): string[] {
   const files = snapshots.map(({ file }) => file);
@@ -181,7 +181,7 @@ export class SnapshotColumns {
   }
 
   /** Whether a column that was removed from a snapshot is data after all. The files must then be read again. */
-  tookData(snapshots: readonly Snapshot[]): boolean {
+  tookData(snapshots: readonly StateSnapshot[]): boolean {
     return snapshots.some(({ columns }) => [...columns.keys()].some((name) => this.#data.has(name)));
   }
 }

@@ -6,7 +6,7 @@ import { sumBy } from '../common/counting.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { AlternatingLists } from './alternating.ts';
-import { type Snapshot, SnapshotColumns } from './identity.ts';
+import { SnapshotColumns, type StateSnapshot } from './identity.ts';
 import { Normalizer, type NormalizingRules } from './normalize.ts';
 import type { IgnorePatterns } from './path.ts';
 import { readSnapshot, type SnapshotFile } from './read/files.ts';
@@ -21,7 +21,7 @@ type ReadingLimit = 'time budget' | 'memory limit';
 
 export interface LoadedSnapshots {
   /** In the order of the files. */
-  snapshots: Snapshot[];
+  snapshots: StateSnapshot[];
   /** Why each unusable snapshot is unusable. */
   malformed: string[];
   warnings: string[];

@@ -5,7 +5,7 @@ const SEED = Math.floor(Math.random() * 2 ** 32) | 0;
  * Values by name, in the order of insertion. The hashes are in one typed array, and names that are asked for in order
  * are found without hashing. With a `Map`, comparing tables of half a million rows takes 1.5 times as long.
  */
-export class Members<Value> {
+export class OrderedMembers<Value> {
   readonly names: string[] = [];
   /** By the position of the name; undefined after `delete`. */
   readonly values: (Value | undefined)[] = [];

@@ -1,6 +1,6 @@
 /** Brings a parsed snapshot into the form in which it is compared. */
 
-import { Members } from './members.ts';
+import { OrderedMembers } from './members.ts';
 import type { IgnorePatterns, IgnoreState } from './path.ts';
 import { nestDottedNames } from './read/pairs.ts';
 import { MalformedSnapshot } from './read/text.ts';
@@ -73,7 +73,7 @@ export class Normalizer {
     if (mapping instanceof LargeMapping) return this.#visitMembers(mapping.base, undefined, state, depth);
     const names = Object.keys(mapping);
     if (names.length <= MAX_FIELDS) return this.#visitFields(mapping, names, state, depth);
-    const members = new Members<Value>();
+    const members = new OrderedMembers<Value>();
     for (const name of names) members.set(name, mapping[name] ?? null);
     return this.#visitMembers(members, undefined, state, depth);
   }
@@ -122,7 +122,7 @@ export class Normalizer {
   }
 
   #visitMembers(
-    members: Members<Value>,
+    members: OrderedMembers<Value>,
     key: string | undefined,
     state: IgnoreState,
     depth: number,

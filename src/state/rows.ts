@@ -1,6 +1,6 @@
 /** Finds what identifies the rows of a list, so that their order does not count. */
 import { isSecretName } from '../common/safety/mask-secrets.ts';
-import { Members } from './members.ts';
+import { OrderedMembers } from './members.ts';
 import { canonicalText, type Fields, isScalar, memberOf, type Value } from './value.ts';
 
 /** Names of ids, best first. A list is keyed by the first two kinds even if some ids repeat. */
@@ -124,7 +124,7 @@ function numbersRows(rows: readonly Fields[], name: string): boolean {
 
 function identifies(rows: readonly Fields[], key: readonly string[]): boolean {
   const isCertain = ID_NAMES.slice(0, CERTAIN_KINDS).some((kind) => kind.test(key.join(',')));
-  const distinct = new Members<true>();
+  const distinct = new OrderedMembers<true>();
   for (const row of rows) distinct.set(idOf(row, key), true);
   return distinct.size >= rows.length * (isCertain ? MIN_DISTINCT : 1);
 }
@@ -153,8 +153,8 @@ export function indexRows(
   rows: readonly Fields[],
   key: readonly string[],
   onRepeat: (id: string) => void,
-): Members<Value> {
-  const byId = new Members<Value>();
+): OrderedMembers<Value> {
+  const byId = new OrderedMembers<Value>();
   for (const row of rows) byId.set(idOf(row, key), row);
   if (byId.size === rows.length) return byId;
   const repeated = new Map<string, Value[]>();

@@ -1,5 +1,5 @@
 import { detach } from '../common/shorten.ts';
-import { Members } from './members.ts';
+import { OrderedMembers } from './members.ts';
 import {
   isEqual,
   isMapping,
@@ -61,7 +61,7 @@ function shareLarge(mapping: LargeMapping, others: readonly Mapping[]): LargeMap
   const large = others.filter((other) => other instanceof LargeMapping);
   const base = large.find((other) => other.base.size * 2 >= mapping.size)?.base;
   if (base === undefined) {
-    const members = new Members<Value>();
+    const members = new OrderedMembers<Value>();
     mapping.base.forEach((member, name) => {
       members.set(detach(name), shareMember(member, name, others));
     });

@@ -1,5 +1,5 @@
 /** The tree of a snapshot, whatever its format. */
-import { Members } from './members.ts';
+import { OrderedMembers } from './members.ts';
 
 /** An integer beyond 2^53 is a bigint, and no other number is. A decimal that a float cannot hold is a string. */
 export type Scalar = null | boolean | number | bigint | string;
@@ -17,14 +17,14 @@ const NO_CHANGES: ReadonlyMap<string, Value | undefined> = new Map();
 
 /** A large object, or a list of rows by id. Those of several snapshots can share a base and hold only their changes. */
 export class LargeMapping {
-  readonly base: Members<Value>;
+  readonly base: OrderedMembers<Value>;
   /** `undefined` removes a member of the base. */
   readonly changes: ReadonlyMap<string, Value | undefined>;
   /** For a list, the fields that identify a row, joined by commas. */
   readonly key: string | undefined;
   readonly size: number;
 
-  constructor(base: Members<Value>, key?: string, changes = NO_CHANGES, size = base.size) {
+  constructor(base: OrderedMembers<Value>, key?: string, changes = NO_CHANGES, size = base.size) {
     this.base = base;
     this.key = key;
     this.changes = changes;
@@ -96,14 +96,14 @@ export function setField(fields: Fields, name: string, value: Value): void {
 export class MappingBuilder {
   #fields: Fields = {};
   #size = 0;
-  #large: Members<Value> | undefined;
+  #large: OrderedMembers<Value> | undefined;
 
   /** @returns whether the name is new */
   set(name: string, value: Value): boolean {
     if (this.#large !== undefined) return this.#large.set(name, value);
     const isNew = !Object.hasOwn(this.#fields, name);
     setField(this.#fields, name, value);
-    if (isNew && ++this.#size > MAX_FIELDS) this.#large = new Members(Object.entries(this.#fields));
+    if (isNew && ++this.#size > MAX_FIELDS) this.#large = new OrderedMembers(Object.entries(this.#fields));
     return isNew;
   }
 

@@ -1,5 +1,5 @@
 /** Finds the vector clock or version of an object, and orders versions. */
-import { type FieldRole, type KnownField, knownFields } from './fields.ts';
+import { type FieldMeaning, type KnownField, knownFields } from './fields.ts';
 import {
   canonicalText,
   isFields,
@@ -31,7 +31,7 @@ export interface Version {
 
 export type Order = 'before' | 'after' | 'equal' | 'concurrent';
 
-const PRIORITY: readonly FieldRole[] = [
+const PRIORITY: readonly FieldMeaning[] = [
   'clock',
   'applied',
   'committed',
@@ -42,7 +42,7 @@ const PRIORITY: readonly FieldRole[] = [
   'sequence',
   'epoch',
 ];
-const LOG_POSITIONS: ReadonlySet<FieldRole> = new Set(['applied', 'committed', 'logged', 'index']);
+const LOG_POSITIONS: ReadonlySet<FieldMeaning> = new Set(['applied', 'committed', 'logged', 'index']);
 
 /** The version of an object, from its own fields or else from a member such as `metadata`. */
 export function findVersion(mapping: Mapping): Version | undefined {

@@ -2,28 +2,10 @@ import { firstOfEach, groupBy } from '../common/collections.ts';
 import { highestFirst, sumBy } from '../common/counting.ts';
 import { duration } from '../common/format-numbers.ts';
 import { counted } from '../common/plural.ts';
+import type { TraceAnomaly } from './answer-schema.ts';
 import { criticalTimes, type PathSection } from './critical-path.ts';
 import { durationUs, hasFailedChild, isAsyncChild, type SpanNode, type TraceTree } from './tree.ts';
 import { classifyCall, type UsualWork } from './usual-work.ts';
-
-/** Something unusual in one trace. */
-export interface Anomaly {
-  type:
-    | 'error-origin'
-    | 'slow'
-    | 'cut-short'
-    | 'retry'
-    | 'n-plus-1'
-    | 'fan-out'
-    | 'missing-span'
-    | 'late-async'
-    | 'clock-skew';
-  severity: 'high' | 'medium' | 'low';
-  span_ids: string[];
-  service: string;
-  summary: string;
-  evidence: string;
-}
 
 /** Span ids listed per anomaly. */
 const MAX_IDS = 5;
@@ -37,7 +19,11 @@ const MIN_FAN_OUT = 10;
 const TOLERANCE_US = 1000;
 
 /** The anomalies of a trace, most severe first. */
-export function findAnomalies(tree: TraceTree, usual: UsualWork, path: readonly PathSection[]): Anomaly[] {
+export function findAnomalies(
+  tree: TraceTree,
+  usual: UsualWork,
+  path: readonly PathSection[],
+): TraceAnomaly[] {
   const found = [
     ...errorOrigins(tree),
     ...slowSpans(usual, path),
@@ -51,7 +37,7 @@ export function findAnomalies(tree: TraceTree, usual: UsualWork, path: readonly 
 }
 
 /** A score in 0..1 that combines the anomalies, weighted by severity, with the slowdown relative to the median. */
-export function anomalyScore(anomalies: readonly Anomaly[], slowdown: number): number {
+export function anomalyScore(anomalies: readonly TraceAnomaly[], slowdown: number): number {
   const weight = { high: 0.5, medium: 0.2, low: 0.05 };
   let normal = 1;
   for (const { severity } of anomalies) normal *= 1 - weight[severity];
@@ -60,7 +46,7 @@ export function anomalyScore(anomalies: readonly Anomaly[], slowdown: number): n
 }
 
 /** The fields of an anomaly that say where it is. The service is that of the first span. */
-function locate(nodes: readonly SpanNode[]): Pick<Anomaly, 'span_ids' | 'service'> {
+function locate(nodes: readonly SpanNode[]): Pick<TraceAnomaly, 'span_ids' | 'service'> {
   const span_ids = nodes.slice(0, MAX_IDS).map(({ span }) => span.spanId);
   return { span_ids, service: nodes[0]?.span.service ?? '' };
 }
@@ -68,7 +54,7 @@ function locate(nodes: readonly SpanNode[]): Pick<Anomaly, 'span_ids' | 'service
 const nameOf = ({ span }: SpanNode): string => `${span.service} ${span.operation}`;
 
 /** Errors of spans that have no failed child, grouped by operation and message. Propagated errors are only counted. */
-function errorOrigins(tree: TraceTree): Anomaly[] {
+function errorOrigins(tree: TraceTree): TraceAnomaly[] {
   const failed = tree.nodes.filter(({ span }) => span.error);
   const origins = failed.filter((node) => !hasFailedChild(node));
   const summarize = (node: SpanNode): string => {
@@ -78,7 +64,7 @@ function errorOrigins(tree: TraceTree): Anomaly[] {
   };
   const propagated = failed.length - origins.length;
   const groups = groupBy(origins, (node) => `${summarize(node)}\n${node.span.message}`);
-  return [...groups.values()].flatMap((group, i): Anomaly | [] => {
+  return [...groups.values()].flatMap((group, i): TraceAnomaly | [] => {
     const [first] = group;
     if (first === undefined) return [];
     const above = i === 0 && propagated > 0 ? ` (propagated by ${counted(propagated, 'ancestor span')})` : '';
@@ -93,10 +79,10 @@ function errorOrigins(tree: TraceTree): Anomaly[] {
 }
 
 /** The spans with a twentieth of the critical path or more whose own time is above the usual, longest first. */
-function slowSpans(usual: UsualWork, path: readonly PathSection[]): Anomaly[] {
+function slowSpans(usual: UsualWork, path: readonly PathSection[]): TraceAnomaly[] {
   const totalUs = sumBy(path, durationUs);
   const long = [...criticalTimes(path)].filter(([, us]) => us >= Math.max(totalUs * 0.05, MIN_SLOW_US));
-  return highestFirst(long).flatMap(([node, us]): Anomaly | [] => {
+  return highestFirst(long).flatMap(([node, us]): TraceAnomaly | [] => {
     const { callee, gapMs: ownMs = us / 1000, unanswered } = classifyCall(node);
     const known = usual.timeOf(node);
     if (known === undefined || ownMs <= known.limitMs) return [];
@@ -114,8 +100,8 @@ function slowSpans(usual: UsualWork, path: readonly PathSection[]): Anomaly[] {
 }
 
 /** Parents that are not in the trace, and successful calls to a traced service that recorded no span. */
-function missingSpans(tree: TraceTree, usual: UsualWork): Anomaly[] {
-  const found: Anomaly[] = [];
+function missingSpans(tree: TraceTree, usual: UsualWork): TraceAnomaly[] {
+  const found: TraceAnomaly[] = [];
   const orphans = tree.roots.filter(({ isOrphan }) => isOrphan);
   if (orphans[0] !== undefined)
     found.push({
@@ -142,7 +128,7 @@ function missingSpans(tree: TraceTree, usual: UsualWork): Anomaly[] {
 }
 
 /** The anomaly of a span that starts before its caller or ends after its parent. */
-function outsideParent(node: SpanNode): Anomaly | undefined {
+function outsideParent(node: SpanNode): TraceAnomaly | undefined {
   const { span, parent, startUs, endUs } = node;
   if (parent === undefined) return undefined;
   if (startUs < parent.startUs - TOLERANCE_US && span.service !== parent.span.service)
@@ -176,14 +162,14 @@ function outsideParent(node: SpanNode): Anomaly | undefined {
 }
 
 /** Repeated operations under one parent: retries, N+1 calls and fan-outs. */
-function repeatedCalls(parent: SpanNode): Anomaly[] {
+function repeatedCalls(parent: SpanNode): TraceAnomaly[] {
   if (parent.children.length < 2) return [];
   return [...groupBy(parent.children, nameOf).values()].flatMap(
     (calls) => classifyRepeats(parent, calls) ?? [],
   );
 }
 
-function classifyRepeats({ span: caller }: SpanNode, calls: readonly SpanNode[]): Anomaly | undefined {
+function classifyRepeats({ span: caller }: SpanNode, calls: readonly SpanNode[]): TraceAnomaly | undefined {
   const [first] = calls;
   // An agent calls a model and the same tools many times. Its repeats are judged by their input and result.
   if (calls.length < 2 || first === undefined || first.span.step) return undefined;

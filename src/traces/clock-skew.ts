@@ -1,23 +1,7 @@
 import { median } from '../common/statistics/quantile.ts';
+import type { SkewRow } from './answer-schema.ts';
 import { Reservoir } from './reservoir.ts';
 import { callerOf, durationUs, isAsyncChild, type SpanNode, type TraceTree } from './tree.ts';
-
-/** Bounds on the clock offset of a callee relative to its caller, derived from their calls. */
-export interface SkewRow {
-  caller: string;
-  callee: string;
-  calls: number;
-  /** Lower bound of the offset. Positive if the callee's clock is ahead. */
-  min_ms: number;
-  /** Upper bound of the offset. */
-  max_ms: number;
-  /** The best estimate, if the bounds exclude zero. */
-  skew_ms?: number;
-  /** No constant offset fits all calls: a clock was stepped or is drifting. */
-  varies?: boolean;
-  /** Set if no skew is significant: the number of measured pairs for which this row stands. */
-  pairs?: number;
-}
 
 /** Smaller offsets are measurement noise. */
 const TOLERANCE_US = 1000;

@@ -1,5 +1,6 @@
 import { groupBy } from '../common/collections.ts';
 import { increment, sumBy } from '../common/counting.ts';
+import type { Bottleneck } from './answer-schema.ts';
 import { durationUs, isAsyncChild, type SpanNode, type TraceTree } from './tree.ts';
 
 /** An interval of the critical path that is attributed to one span. */
@@ -67,17 +68,6 @@ export function criticalTimes(path: readonly PathSection[]): Map<SpanNode, numbe
   const times = new Map<SpanNode, number>();
   for (const section of path) increment(times, section.node, durationUs(section));
   return times;
-}
-
-/** An operation on the critical path. */
-export interface Bottleneck {
-  service: string;
-  operation: string;
-  critical_ms: number;
-  /** Its share of the critical path, 0..1. */
-  share: number;
-  /** How much sooner the trace would end if it took no time. Less than `critical_ms` beside parallel work. */
-  saves_ms: number;
 }
 
 const MAX_BOTTLENECKS = 10;

@@ -2,8 +2,8 @@ import { groupBy, tally } from '../common/collections.ts';
 import { highestFirst, sumBy } from '../common/counting.ts';
 import { quoteLine } from '../common/safety/quote-line.ts';
 import { median } from '../common/statistics/quantile.ts';
-import { type Anomaly, findAnomalies } from './anomalies.ts';
-import type { SpanRow, TraceDetail, TraceRow } from './answer.ts';
+import { findAnomalies } from './anomalies.ts';
+import type { SpanRow, TraceAnomaly, TraceDetail, TraceRow } from './answer-schema.ts';
 import { adjustSkew } from './clock-skew.ts';
 import { criticalPath, criticalTimes, findBottlenecks, type PathSection } from './critical-path.ts';
 import { durationUs, type SpanNode, selfUs, type TraceTree } from './tree.ts';
@@ -162,7 +162,7 @@ function skewByService(shifts: ReadonlyMap<SpanNode, number>): { service: string
 /** The importance of a span: its time on the critical path, anomalies, errors and closeness to the root. */
 function spanWeigher(
   path: readonly PathSection[],
-  anomalies: readonly Anomaly[],
+  anomalies: readonly TraceAnomaly[],
 ): (node: SpanNode) => number {
   const critical = criticalTimes(path);
   const totalUs = 1 + sumBy(path, durationUs);

@@ -1,8 +1,7 @@
 import { jsonBytes } from '../common/safety/safe-output.ts';
 import { shareSpace, type WeightedList } from '../common/size/choose-rows.ts';
 import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
-import type { TraceAnswer } from './answer.ts';
-import type { ExecutionAnswer } from './causality/answer.ts';
+import type { ExecutionAnswer, TraceAnswer } from './answer-schema.ts';
 import type { Reconstruction } from './reconstruct-traces.ts';
 import { detailSpans, keySpans, listLogs } from './span-details.ts';
 

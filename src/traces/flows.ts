@@ -1,40 +1,9 @@
 import { increment, sumBy } from '../common/counting.ts';
 import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
+import type { Flows } from './answer-schema.ts';
 import type { LoggedMessage } from './readers/log-messages.ts';
 import { Reservoir } from './reservoir.ts';
 import { callerOf, durationUs, type SpanNode, type TraceTree } from './tree.ts';
-
-export interface ServiceEdge {
-  from: string;
-  to: string;
-  count: number;
-  errors: number;
-  /** The part of `count` that the receiver did not record. */
-  unanswered?: number;
-  /** Call latency or message transit time. Absent without timestamps. */
-  p50_ms?: number;
-  p95_ms?: number;
-  p99_ms?: number;
-}
-
-/** Messages between services over many traces. */
-export interface Flows {
-  /** Those that the receiver recorded. */
-  messages: number;
-  edges: ServiceEdge[];
-  /** Services that call each other in a cycle within one trace. */
-  loops: { services: string[]; traces: number }[];
-  /** Single spans that send very many messages. */
-  broadcast_storms: { service: string; operation: string; messages: number; trace_id: string }[];
-  /** Sends without a receiving span, although the receiver has spans elsewhere. */
-  unmatched_sends: number;
-  /** Receives whose sender is missing. */
-  unmatched_receives: number;
-  /** Repeated deliveries of a message to the same consumer. */
-  duplicates: number;
-  /** Messages received in a different order than they were sent. */
-  reordered: number;
-}
 
 /** Messages sent by one span that count as a broadcast storm. */
 const STORM_MESSAGES = 50;

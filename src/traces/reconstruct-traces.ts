@@ -9,7 +9,7 @@ import { AttributeTable } from '../requests/attributes.ts';
 import type { SystemMap } from '../system/map.ts';
 import { findWithMap } from '../system/objects/load-system.ts';
 import { anomalyScore, findAnomalies } from './anomalies.ts';
-import type { TraceAnswer, TraceRow } from './answer.ts';
+import type { ServiceEdge, ServiceSuspect, TraceAnswer, TraceRow } from './answer-schema.ts';
 import type { TraceArguments } from './arguments.ts';
 import { analyzeExecutions } from './causality/answer.ts';
 import type { CausalOrder } from './causality/causal-order.ts';
@@ -17,16 +17,15 @@ import { addEvents, loadExecutions } from './causality/load-executions.ts';
 import { significantSkew } from './clock-skew.ts';
 import { criticalPath } from './critical-path.ts';
 import { type DescribedTrace, describeTrace, formatTimestamp, traceRow } from './describe-trace.ts';
-import type { ServiceEdge } from './flows.ts';
 import { type LoadedTraces, loadTraces } from './load-traces.ts';
 import { mapSpans } from './map-spans.ts';
 import type { Annotations } from './readers/span-annotations.ts';
 import { ServiceGraph } from './service-graph.ts';
 import { normalizeId, type Span } from './span.ts';
 import { SpanStore } from './span-store.ts';
-import { REQUESTED_TRACE, type Survey, surveyTraces, type TraceSummary } from './survey.ts';
+import { REQUESTED_TRACE, surveyTraces, type TraceSummary, type TraceSurvey } from './survey.ts';
 import type { TraceSet } from './trace-suspects.ts';
-import { MAX_TESTED_SPANS, type Suspect, traceSuspects } from './trace-suspects.ts';
+import { MAX_TESTED_SPANS, traceSuspects } from './trace-suspects.ts';
 import { buildTree } from './tree.ts';
 
 /** The range selects the traces that overlap it. A trace requested by id is always shown. */
@@ -259,7 +258,7 @@ function rankScore({ errors, slowdown }: TraceSummary): number {
 
 function overview(
   loaded: LoadedTraces,
-  survey: Survey,
+  survey: TraceSurvey,
   chosen: readonly TraceSummary[],
 ): { row: TraceRow; warnings: string[] }[] {
   return chosen.map((traceSummary) => {
@@ -269,17 +268,17 @@ function overview(
   });
 }
 
-function requestedScore(described: DescribedTrace, survey: Survey): number {
+function requestedScore(described: DescribedTrace, survey: TraceSurvey): number {
   const traceSummary = survey.summaries.find(({ number }) => number === REQUESTED_TRACE);
   return anomalyScore(described.detail.anomalies, traceSummary?.slowdown ?? 1);
 }
 
 function findSuspects(
   input: TraceSet,
-  survey: Survey,
+  survey: TraceSurvey,
   baseline: LoadedTraces | undefined,
   map: SystemMap,
-): Suspect[] {
+): ServiceSuspect[] {
   const healthy = baseline?.store.rows
     ? { loaded: baseline, numbers: baseline.store.traceNumbers(), spans: baseline.store.rows }
     : undefined;
@@ -305,7 +304,7 @@ function noSpansError(loaded: LoadedTraces): UserError {
 }
 
 /** The error for a time range without traces. It gives the range that the input covers. */
-function emptyRangeError({ outside }: Survey): UserError {
+function emptyRangeError({ outside }: TraceSurvey): UserError {
   let from = Number.POSITIVE_INFINITY;
   let to = Number.NEGATIVE_INFINITY;
   for (const { startUs, durationUs } of outside) {

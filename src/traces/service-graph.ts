@@ -1,4 +1,4 @@
-import type { Flows } from './flows.ts';
+import type { Flows } from './answer-schema.ts';
 import type { Span } from './span.ts';
 import { callerOf, type SpanNode, type TraceTree } from './tree.ts';
 

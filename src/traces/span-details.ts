@@ -4,7 +4,7 @@ import { firstOfEach, groupBy } from '../common/collections.ts';
 import { highestFirst } from '../common/counting.ts';
 import { truncateText } from '../common/shorten.ts';
 import { leadingRows } from '../common/size/choose-rows.ts';
-import type { EventRow, LogRow, SpanDetails } from './answer.ts';
+import type { EventRow, LogRow, SpanDetailsRow } from './answer-schema.ts';
 import { criticalTimes } from './critical-path.ts';
 import { type DescribedTrace, formatTimestamp, takeTop } from './describe-trace.ts';
 import { matchLogRecords } from './load-annotations.ts';
@@ -65,7 +65,7 @@ export function detailSpans(
   chosen: readonly SpanNode[],
   annotations: ReadonlyMap<Span, Annotations>,
   partBytes: number,
-): { rows: SpanDetails[]; omitted: number } {
+): { rows: SpanDetailsRow[]; omitted: number } {
   let omitted = 0;
   const fit = <Item>(items: readonly Item[], maxBytes: number): Item[] => {
     const kept = leadingRows(items, maxBytes, (item) => item);
@@ -95,7 +95,7 @@ export function detailSpans(
   });
   const inherited = new Map<SpanNode, ReadonlyMap<string, string>>();
   const resources = new Map<string, ReadonlyMap<string, string>>();
-  const rows: SpanDetails[] = [];
+  const rows: SpanDetailsRow[] = [];
   for (const { node, own, events } of found.sort((a, b) => a.position - b.position)) {
     const { span } = node;
     let above = node.parent;

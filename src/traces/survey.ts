@@ -3,8 +3,9 @@ import { sumBy } from '../common/counting.ts';
 import { median } from '../common/statistics/quantile.ts';
 import type { TimeRange } from '../logs/times/parse-time.ts';
 import { type AgentReport, AgentSurvey } from './agents/survey-agents.ts';
-import { SkewMeter, type SkewRow } from './clock-skew.ts';
-import { FlowCounter, type Flows } from './flows.ts';
+import type { Flows, SkewRow } from './answer-schema.ts';
+import { SkewMeter } from './clock-skew.ts';
+import { FlowCounter } from './flows.ts';
 import type { LoadedTraces } from './load-traces.ts';
 import type { ServiceGraph } from './service-graph.ts';
 import { buildTree, durationUs, type TraceTree } from './tree.ts';
@@ -27,7 +28,7 @@ export interface TraceSummary {
 }
 
 /** Aggregates over all loaded traces, and a summary of each. */
-export interface Survey {
+export interface TraceSurvey {
   /** Records that were copies or parts of other spans. */
   mergedRecords: number;
   summaries: TraceSummary[];
@@ -46,7 +47,7 @@ export function surveyTraces(
   counters: { flows?: boolean; graph?: ServiceGraph | undefined },
   requested: TraceTree | undefined,
   { sinceMs = Number.NEGATIVE_INFINITY, untilMs = Number.POSITIVE_INFINITY }: TimeRange,
-): Survey {
+): TraceSurvey {
   const { store } = loaded;
   const usual = new UsualWork();
   const agents = new AgentSurvey();

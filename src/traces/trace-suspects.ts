@@ -9,21 +9,13 @@ import { rankSuspects } from '../requests/suspects.ts';
 import { requestTable } from '../requests/table/request-table.ts';
 import type { LoggedLine } from '../requests/table/steps.ts';
 import type { SystemMap } from '../system/map.ts';
-import type { SkewRow } from './clock-skew.ts';
+import type { ServiceSuspect, SkewRow } from './answer-schema.ts';
 import { skewedServices } from './clock-skew.ts';
 import type { LoadedTraces } from './load-traces.ts';
 import { normalizeId } from './span.ts';
 import { traceOf } from './span-requests.ts';
 import { loadTree } from './survey.ts';
 import type { TraceTree } from './tree.ts';
-
-/** A service that may be at fault, and why. */
-export interface Suspect {
-  service: string;
-  /** 0..1. */
-  score: number;
-  why: string;
-}
 
 /** Some traces of the input or of the baseline, by their numbers in the store. */
 export interface TraceSet {
@@ -44,7 +36,7 @@ export function traceSuspects(
   baseline: TraceSet | undefined,
   map: SystemMap,
   skew: readonly SkewRow[],
-): Suspect[] {
+): ServiceSuspect[] {
   const operations = new OperationTable();
   const sets = baseline ? [baseline, input] : [input];
   const survey = surveyRequests(

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Members } from '../../src/state/members.ts';
+import { OrderedMembers } from '../../src/state/members.ts';
 import { share } from '../../src/state/share.ts';
 import { canonicalText, LargeMapping } from '../../src/state/value.ts';
 import { compare, compareFiles, outline } from './compare-files.ts';
@@ -93,7 +93,7 @@ describe('values', () => {
     const inner = fc.oneof(leaf, fc.array(leaf, { maxLength: 2 }), entries(leaf).map(Object.fromEntries));
     fc.assert(
       fc.property(fc.array(entries(inner), { minLength: 2, maxLength: 8 }), (all) => {
-        const trees = all.map((members) => new LargeMapping(new Members(structuredClone(members))));
+        const trees = all.map((members) => new LargeMapping(new OrderedMembers(structuredClone(members))));
         const texts = trees.map(canonicalText);
         const shared = [];
         for (const tree of trees) shared.push(share(tree, shared));

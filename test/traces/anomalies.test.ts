@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Anomaly, anomalyScore, findAnomalies } from '../../src/traces/anomalies.ts';
+import { anomalyScore, findAnomalies } from '../../src/traces/anomalies.ts';
+import type { TraceAnomaly } from '../../src/traces/answer-schema.ts';
 import { criticalPath } from '../../src/traces/critical-path.ts';
 import { UsualWork } from '../../src/traces/usual-work.ts';
 import { type ShortSpan, treeOf } from './fixtures.ts';
@@ -128,7 +129,7 @@ describe('anomalies of a trace', () => {
 
 describe('the score of a trace', () => {
   it('grows with anomalies and with time, and is 0 for an ordinary trace', () => {
-    const high: Anomaly = {
+    const high: TraceAnomaly = {
       type: 'slow',
       severity: 'high',
       span_ids: [],

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { createAnalysisStore } from '../../src/analyses/analysis-store.ts';
 import { callTool } from '../../src/app/tools/call-tool.ts';
 import { reconstructTraceTool } from '../../src/app/tools/reconstruct-trace.ts';
-import type { TraceAnswer } from '../../src/traces/answer.ts';
+import type { TraceAnswer } from '../../src/traces/answer-schema.ts';
 import { reconstructTraceInput } from '../../src/traces/arguments.ts';
 import {
   type Reconstruction,

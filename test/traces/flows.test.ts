@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { FlowCounter, type Flows } from '../../src/traces/flows.ts';
+import type { Flows } from '../../src/traces/answer-schema.ts';
+import { FlowCounter } from '../../src/traces/flows.ts';
 import { ServiceGraph } from '../../src/traces/service-graph.ts';
 import { answerOf, type ShortSpan, treeOf } from './fixtures.ts';
 

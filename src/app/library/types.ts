@@ -21,9 +21,9 @@ import type { compareStateOutput } from '../../state/answer-schema.ts';
 import type { compareStateInput } from '../../state/arguments.ts';
 import type { queryLogsOutput } from '../../table/query/answer-schema.ts';
 import type { queryLogsInput } from '../../table/query/arguments.ts';
+import type { reconstructTraceOutput } from '../../traces/answer-schema.ts';
 import type { reconstructTraceInput } from '../../traces/arguments.ts';
 import type { querySqlOutput } from '../tools/query-sql.ts';
-import type { reconstructTraceOutput } from '../tools/reconstruct-trace.ts';
 
 export type AnalyzeLogsArguments = Omit<z.input<typeof analyzeLogsInput>, 'format'> & {
   format?: 'fields' | undefined;

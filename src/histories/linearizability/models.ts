@@ -3,7 +3,7 @@ import { type ClientOperation, isFunction, resolveFunction } from '../operation.
 import { canonicalize, formatValue, type HistoryValue, isList, isMap } from '../value.ts';
 
 /** An operation as a model receives it: function, arguments and result. */
-export interface Action {
+export interface ModelAction {
   f: string;
   input: HistoryValue;
   /** Undefined if the result is unknown. */
@@ -14,10 +14,10 @@ export interface Action {
 export interface ObjectModel {
   initial: HistoryValue;
   /** Translates an operation. Throws a `UserError` if the model does not support it. */
-  toAction(operation: ClientOperation): Action;
-  isReadOnly(action: Action): boolean;
+  toAction(operation: ClientOperation): ModelAction;
+  isReadOnly(action: ModelAction): boolean;
   /** The state after an action, or undefined if the action is illegal in this state. */
-  apply(state: HistoryValue, action: Action): HistoryValue | undefined;
+  apply(state: HistoryValue, action: ModelAction): HistoryValue | undefined;
 }
 
 const FUNCTIONS = ['read', 'write', 'cas', 'append', 'delete'] as const;

@@ -1,7 +1,7 @@
 import { groupBy } from '../../common/collections.ts';
 import type { ClientOperation } from '../operation.ts';
 import { canonicalize, type HistoryValue } from '../value.ts';
-import type { Action, ObjectModel } from './models.ts';
+import type { ModelAction, ObjectModel } from './models.ts';
 
 const IMPOSSIBLE = -1;
 
@@ -10,7 +10,7 @@ export class Transitions {
   readonly #model: ObjectModel;
   readonly #states: HistoryValue[] = [];
   readonly #stateIds = new Map<string, number>();
-  readonly #actions: Action[] = [];
+  readonly #actions: ModelAction[] = [];
   readonly #actionIds = new Map<string, number>();
   readonly #next: Map<number, number>[] = [];
   /** Estimated memory use of the states. */
@@ -37,7 +37,7 @@ export class Transitions {
   }
 
   /** Equal actions get the same id. */
-  internAction(action: Action): number {
+  internAction(action: ModelAction): number {
     const { f, input, output } = action;
     const name = `${f} ${canonicalize(input)} ${output === undefined ? '?' : canonicalize(output)}`;
     let id = this.#actionIds.get(name);

@@ -3,7 +3,7 @@ import type { HistoryArguments } from '../arguments.ts';
 import { AnomalyList, type CheckBudget, type CheckResult, type HistoryAnomaly } from '../check.ts';
 import type { ClientOperation } from '../operation.ts';
 import { CYCLES, explainCycle, findCycles, ORDERS } from './cycles.ts';
-import { Dependencies, PROCESS, processOrder, REALTIME, realtimeOrder } from './dependencies.ts';
+import { PROCESS, processOrder, REALTIME, realtimeOrder, TransactionDependencies } from './dependencies.ts';
 import { forbidden, ruledOut, STRICTEST } from './isolation-levels.ts';
 import { analyzeListAppend } from './list-append.ts';
 import { analyzeRwRegister } from './rw-register.ts';
@@ -45,7 +45,7 @@ export async function checkTransactions(
   const transactions = readTransactions(operations, isList ? ['append'] : ['w', 'write']);
   const { writers, duplicates } = indexWriters(transactions);
   const anomalies = new AnomalyList();
-  const dependencies = new Dependencies(transactions.length);
+  const dependencies = new TransactionDependencies(transactions.length);
   findLostUpdates(transactions, anomalies);
   if (isList) analyzeListAppend(transactions, writers, dependencies, anomalies);
   const unwritten = isList ? [] : analyzeRwRegister(transactions, writers, request, dependencies, anomalies);

@@ -3,7 +3,7 @@ import { counted } from '../../common/plural.ts';
 import type { CheckBudget, HistoryAnomaly } from '../check.ts';
 import type { ClientOperation } from '../operation.ts';
 import { formatValue } from '../value.ts';
-import { type Dependency, PROCESS, REALTIME, RW, WR, WW } from './dependencies.ts';
+import { PROCESS, REALTIME, RW, type TransactionDependency, WR, WW } from './dependencies.ts';
 import { Graph, type GraphEdge } from './graph.ts';
 import type { Transaction } from './transaction.ts';
 
@@ -19,11 +19,11 @@ const MAX_STARTS = 40;
 interface Cycle {
   /** One of {@link CYCLES} with a suffix from {@link ORDERS}. */
   type: string;
-  dependencies: Dependency[];
+  dependencies: TransactionDependency[];
 }
 
 interface DependencyEdge extends GraphEdge {
-  by: Dependency;
+  by: TransactionDependency;
 }
 
 /**
@@ -33,7 +33,7 @@ interface DependencyEdge extends GraphEdge {
  */
 export async function findCycles(
   size: number,
-  dependencies: readonly Dependency[],
+  dependencies: readonly TransactionDependency[],
   orders: number,
   budget: CheckBudget,
 ): Promise<{ cycles: Cycle[]; isComplete: boolean }> {
@@ -48,7 +48,7 @@ export async function findCycles(
 }
 
 async function findComponentCycles(
-  dependencies: readonly Dependency[],
+  dependencies: readonly TransactionDependency[],
   orders: number,
   budget: CheckBudget,
 ): Promise<Cycle[]> {
@@ -84,7 +84,7 @@ async function findCycleOfType(
   kind: number,
   order: number,
   budget: CheckBudget,
-): Promise<Dependency[] | undefined> {
+): Promise<TransactionDependency[] | undefined> {
   const ordering = (order > 0 ? PROCESS : 0) | (order > 1 ? REALTIME : 0);
   const dependencies = links.filter(({ by }) => (by.kind & (ordering | WW | (kind > 0 ? WR : 0))) !== 0);
   if (kind < 2) return shortestCycle(size, dependencies);
@@ -104,7 +104,7 @@ async function findCycleOfType(
 }
 
 /** A short cycle in the smallest component that has one. */
-function shortestCycle(size: number, links: readonly DependencyEdge[]): Dependency[] | undefined {
+function shortestCycle(size: number, links: readonly DependencyEdge[]): TransactionDependency[] | undefined {
   const graph = new Graph(size, links);
   const component = graph.components();
   const members = groupBy(component.keys(), (node) => component[node]);
@@ -127,7 +127,7 @@ async function cycleThrough(
   links: readonly DependencyEdge[],
   through: readonly DependencyEdge[],
   budget: CheckBudget,
-): Promise<Dependency[] | undefined> {
+): Promise<TransactionDependency[] | undefined> {
   const graph = new Graph(size, links);
   const component = graph.components();
   const group = (node: number): number => component[node] ?? 0;
@@ -139,7 +139,7 @@ async function cycleThrough(
     sources.set(link.from, link);
     back.set(link.to, sources);
   }
-  let best: Dependency[] | undefined;
+  let best: TransactionDependency[] | undefined;
   let tried = 0;
   for (const [start, sources] of back) {
     if (budget.shouldYield) await budget.pause();
@@ -199,10 +199,13 @@ export function explainCycle(cycle: Cycle, transactions: readonly Transaction[])
 }
 
 /** Replaces runs of edges by one real-time edge where possible, keeping the edges that define the cycle's type. */
-function shortenCycle({ type, dependencies }: Cycle, transactions: readonly Transaction[]): Dependency[] {
+function shortenCycle(
+  { type, dependencies }: Cycle,
+  transactions: readonly Transaction[],
+): TransactionDependency[] {
   const defining = type.startsWith('G0') ? WW : type.startsWith('G1c') ? WR : RW;
   const first = dependencies.findIndex(({ kind }) => kind === defining);
-  const short: Dependency[] = [];
+  const short: TransactionDependency[] = [];
   const steps = [...dependencies.slice(first), ...dependencies.slice(0, first)];
   for (let at = 0; at < steps.length; ) {
     const step = steps[at];
@@ -223,7 +226,7 @@ function shortenCycle({ type, dependencies }: Cycle, transactions: readonly Tran
 }
 
 function describeDependency(
-  { from, to, kind, key = '', value = null }: Dependency,
+  { from, to, kind, key = '', value = null }: TransactionDependency,
   getOperation: (id: number) => ClientOperation | undefined,
 ): string {
   const [before, after] = [from, to].map((id) => `line ${getOperation(id)?.line}`);

@@ -11,7 +11,7 @@ export const RW = 4;
 export const PROCESS = 8;
 export const REALTIME = 16;
 
-export interface Dependency {
+export interface TransactionDependency {
   from: number;
   to: number;
   /** One of the flags. */
@@ -22,8 +22,8 @@ export interface Dependency {
 }
 
 /** Dependencies between transactions, deduplicated by pair and type. */
-export class Dependencies {
-  readonly all: Dependency[] = [];
+export class TransactionDependencies {
+  readonly all: TransactionDependency[] = [];
   readonly #known = new Set<number>();
   readonly #count: number;
 

@@ -2,12 +2,12 @@ import { append, firstOfEach, maxBy } from '../../common/collections.ts';
 import type { AnomalyList } from '../check.ts';
 import type { ClientOperation } from '../operation.ts';
 import { formatValue, type HistoryValue, isList, valueKey } from '../value.ts';
-import { type Dependencies, RW, WR, WW } from './dependencies.ts';
+import { RW, type TransactionDependencies, WR, WW } from './dependencies.ts';
 import {
   checkInternalLists,
   describeTransaction,
   type Transaction,
-  type Writer,
+  type ValueWriter,
   type Writers,
 } from './transaction.ts';
 
@@ -25,7 +25,7 @@ interface ListRead {
 export function analyzeListAppend(
   transactions: readonly Transaction[],
   writers: Writers,
-  dependencies: Dependencies,
+  dependencies: TransactionDependencies,
   anomalies: AnomalyList,
 ): void {
   const reads = new Map<string, ListRead[]>();
@@ -40,7 +40,7 @@ export function analyzeListAppend(
   const keys = new Set([...reads.keys(), ...writers.keys()]);
   for (const key of keys) {
     const forKey = reads.get(key) ?? [];
-    const appended = writers.get(key) ?? new Map<string | number, Writer>();
+    const appended = writers.get(key) ?? new Map<string | number, ValueWriter>();
     const order = versionOrder(key, forKey, anomalies);
     for (const read of forKey) checkRead(key, read, appended, anomalies);
     findDirtyUpdates(key, order, appended, anomalies);
@@ -71,7 +71,7 @@ function versionOrder(key: string, reads: readonly ListRead[], anomalies: Anomal
 function checkRead(
   key: string,
   { transaction, list }: ListRead,
-  appended: ReadonlyMap<string | number, Writer>,
+  appended: ReadonlyMap<string | number, ValueWriter>,
   anomalies: AnomalyList,
 ): void {
   const { operation } = transaction;
@@ -113,8 +113,8 @@ function addDependencies(
   key: string,
   order: readonly HistoryValue[],
   reads: readonly ListRead[],
-  appended: ReadonlyMap<string | number, Writer>,
-  dependencies: Dependencies,
+  appended: ReadonlyMap<string | number, ValueWriter>,
+  dependencies: TransactionDependencies,
 ): void {
   const positions = new Map(order.map((value, position) => [valueKey(value), position]));
   const findWriter = (value: HistoryValue): Transaction | undefined => {
@@ -151,7 +151,7 @@ function addDependencies(
 function findDirtyUpdates(
   key: string,
   order: readonly HistoryValue[],
-  appended: ReadonlyMap<string | number, Writer>,
+  appended: ReadonlyMap<string | number, ValueWriter>,
   anomalies: AnomalyList,
 ): void {
   let aborted: ClientOperation | undefined;

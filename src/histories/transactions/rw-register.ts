@@ -3,10 +3,10 @@ import type { HistoryArguments } from '../arguments.ts';
 import type { AnomalyList } from '../check.ts';
 import { formatValue, type HistoryValue, valueKey } from '../value.ts';
 import {
-  type Dependencies,
   processOrder,
   RW,
   realtimeOrder,
+  type TransactionDependencies,
   type TransactionPair,
   WR,
   WW,
@@ -30,7 +30,7 @@ export function analyzeRwRegister(
   transactions: readonly Transaction[],
   writers: Writers,
   guarantees: KeyGuarantees,
-  dependencies: Dependencies,
+  dependencies: TransactionDependencies,
   anomalies: AnomalyList,
 ): string[] {
   const unwritten: string[] = [];

@@ -73,7 +73,7 @@ export function externalWrites({ ops }: Transaction): Map<string, HistoryValue> 
 }
 
 /** The transaction that wrote a value. A failed writer gives way to one that did not fail. */
-export interface Writer {
+export interface ValueWriter {
   transaction: Transaction;
   value: HistoryValue;
   /** Whether the same transaction wrote the key again later. */
@@ -81,7 +81,7 @@ export interface Writer {
 }
 
 /** Writers by key and value. */
-export type Writers = ReadonlyMap<string, ReadonlyMap<string | number, Writer>>;
+export type Writers = ReadonlyMap<string, ReadonlyMap<string | number, ValueWriter>>;
 
 /**
  * Indexes writes. A value written by several transactions is ambiguous: it is left out and listed in `duplicates`.
@@ -90,18 +90,18 @@ export function indexWriters(transactions: readonly Transaction[]): {
   writers: Writers;
   duplicates: string[];
 } {
-  const writers = new Map<string, Map<string | number, Writer>>();
+  const writers = new Map<string, Map<string | number, ValueWriter>>();
   const duplicates: string[] = [];
-  const ambiguous: [Map<string | number, Writer>, string | number][] = [];
+  const ambiguous: [Map<string | number, ValueWriter>, string | number][] = [];
   for (const transaction of transactions) {
-    const latest = new Map<string, Writer>();
+    const latest = new Map<string, ValueWriter>();
     for (const { f, key, value } of transaction.ops) {
       if (f === 'read') continue;
       const before = latest.get(key);
       if (before !== undefined) before.isOverwritten = true;
-      const writer: Writer = { transaction, value, isOverwritten: false };
+      const writer: ValueWriter = { transaction, value, isOverwritten: false };
       latest.set(key, writer);
-      const forKey = writers.get(key) ?? new Map<string | number, Writer>();
+      const forKey = writers.get(key) ?? new Map<string | number, ValueWriter>();
       writers.set(key, forKey);
       const other = forKey.get(valueKey(value));
       const failed = transaction.operation.outcome === 'fail';

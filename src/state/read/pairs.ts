@@ -1,6 +1,6 @@
 /** `key=value` text: properties, env and INI files, and the output of commands such as Redis's INFO. */
 import { isDigit } from '../../common/chars.ts';
-import { Members } from '../members.ts';
+import { OrderedMembers } from '../members.ts';
 import { OWN_VALUE } from '../path.ts';
 import { MAX_DEPTH, type Mapping, MappingBuilder, memberOf, namesOf, type Value } from '../value.ts';
 import { parseCell, tryJson } from './json.ts';
@@ -87,7 +87,7 @@ export function nestDottedNames(mapping: Mapping): Mapping {
 /** An object under construction. */
 class NestedNames {
   readonly #builder = new MappingBuilder();
-  #children: Members<NestedNames> | undefined;
+  #children: OrderedMembers<NestedNames> | undefined;
 
   add(key: string, value: Value): void {
     const dot = lastNameDot(key);
@@ -102,7 +102,7 @@ class NestedNames {
     const dot = depth < MAX_DEPTH / 2 ? lastNameDot(path) : -1;
     const parent = dot > 0 ? this.#descend(path.slice(0, dot), depth + 1) : this;
     const name = dot > 0 ? path.slice(dot + 1) : path;
-    parent.#children ??= new Members();
+    parent.#children ??= new OrderedMembers();
     let child = parent.#children.get(name);
     if (child === undefined) {
       child = new NestedNames();

@@ -29,7 +29,7 @@ const OUTPUT_START = '\nOutput:\n';
 
 export class RolloutReader implements ConversationReader {
   readonly drafts: SpanDraft[] = [];
-  #rollout: Rollout | undefined;
+  #rollout: CodexSession | undefined;
 
   add(text: string, place: RecordPlace): boolean {
     const value = parseJson(text);
@@ -40,7 +40,7 @@ export class RolloutReader implements ConversationReader {
     const timeMs = Date.parse(asString(record.timestamp) ?? '');
     if (this.#rollout?.file !== place.file) {
       const id = asString(item.type === undefined ? item.id : item.thread_id) ?? place.file;
-      this.#rollout = new Rollout(id, this.drafts, timeMs, place);
+      this.#rollout = new CodexSession(id, this.drafts, timeMs, place);
     }
     for (const part of itemsOfEvent(item)) this.#rollout.add(part, timeMs, place);
     return true;
@@ -70,7 +70,7 @@ function itemsOfEvent(event: JsonObject): JsonObject[] {
   ];
 }
 
-class Rollout {
+class CodexSession {
   readonly file: string;
   readonly #id: string;
   readonly #drafts: SpanDraft[];

@@ -22,7 +22,7 @@ const ID =
 const FAILURE = /^id=\S{1,40} error|^\{"jsonrpc":"2\.0","id":[^,]{1,40},"error"|"isError":true\}/;
 const TOOL = /^\{"method":"tools\/call","params":\{"name":"([^"]{1,200})"/;
 
-interface Connection {
+interface McpConnection {
   root: SpanDraft;
   open: Map<string | undefined, SpanDraft>;
 }
@@ -30,7 +30,7 @@ interface Connection {
 export class McpLogReader implements ConversationReader {
   readonly drafts: SpanDraft[] = [];
   /** By file and server. */
-  readonly #connections = new Map<string, Connection>();
+  readonly #connections = new Map<string, McpConnection>();
   /** By server, id and method. */
   readonly #requests = new Map<string, SpanDraft[]>();
 
@@ -90,7 +90,7 @@ export class McpLogReader implements ConversationReader {
     return true;
   }
 
-  #connect(key: string, server: string, startMs: number, place: RecordPlace): Connection {
+  #connect(key: string, server: string, startMs: number, place: RecordPlace): McpConnection {
     const root: SpanDraft = {
       ...place,
       traceId: `${server}@${new Date(startMs).toISOString()}`,

@@ -1,28 +1,7 @@
 import { append } from '../../common/collections.ts';
-import { type CausalOrder, type ClockViolation, causalOrder, eventName } from './causal-order.ts';
+import type { CausalityAnswer, ExecutionAnswer, ExecutionDifferences, Motif } from '../answer-schema.ts';
+import { type CausalOrder, causalOrder, eventName } from './causal-order.ts';
 import type { ClockEvent, Execution } from './vector-clock.ts';
-
-export interface ExecutionAnswer {
-  label?: string;
-  hosts: number;
-  events: number;
-  messages: number;
-  /** Pairs of events that happens-before does not order. */
-  concurrent_pairs: number;
-  /** The number of events in the longest happens-before chain. */
-  longest_chain: number;
-  by_host: { host: string; events: number }[];
-  violations?: ClockViolation[];
-  /** Events that are missing from the log. */
-  gaps?: string[];
-  unreadable_clocks?: number;
-  motifs: Motifs;
-}
-
-/** The analysis of logs with vector clocks. */
-export type CausalityAnswer =
-  | ExecutionAnswer
-  | { executions: ExecutionAnswer[]; differences?: ExecutionDifferences };
 
 /** Analyzes each execution. If there are several, the first two are also compared. */
 export function analyzeExecutions(executions: readonly Execution[]): {
@@ -57,14 +36,6 @@ function summarizeExecution(order: CausalOrder, execution: Execution | undefined
     ...(execution !== undefined && execution.unreadable > 0 && { unreadable_clocks: execution.unreadable }),
     motifs: findMotifs(order),
   };
-}
-
-interface ExecutionDifferences {
-  between: [string, string];
-  hosts_only_in_first?: string[];
-  hosts_only_in_second?: string[];
-  events_only_in_first?: { host: string; event: string; count: number }[];
-  events_only_in_second?: { host: string; event: string; count: number }[];
 }
 
 const MAX_DIFFERENCES = 15;
@@ -112,28 +83,13 @@ function surplus(
   return more.slice(0, MAX_DIFFERENCES);
 }
 
-/** How often a communication pattern occurs, with the events of one example. */
-interface Motif {
-  count: number;
-  example?: string[];
-}
-
-/** The patterns that ShiViz searches for. */
-interface Motifs {
-  /** A host sends to a peer and gets a reply, with no other message from it reaching the peer in between. */
-  request_response: Motif;
-  /** A host sends to all peers, or to at least three, and receives nothing in between. */
-  broadcast: Motif;
-  /** A host receives from all peers, or from at least three, and sends nothing in between. */
-  gather: Motif;
-}
-
 const MIN_PEERS = 3;
 
 /** For each event, those at the other end of its messages in one direction. */
 type Partners = Map<ClockEvent, ClockEvent[]>;
 
-function findMotifs(order: CausalOrder): Motifs {
+/** Counts the patterns of communication that ShiViz searches for. */
+function findMotifs(order: CausalOrder): ExecutionAnswer['motifs'] {
   const sends: Partners = new Map();
   const receives: Partners = new Map();
   for (const { from, to } of order.messages) {

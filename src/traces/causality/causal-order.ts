@@ -2,15 +2,8 @@ import { partitionPoint } from '../../common/binary-search.ts';
 import { append, firstOfEach, groupBy, tally } from '../../common/collections.ts';
 import { increment, sum, sumBy } from '../../common/counting.ts';
 import { counted, plural } from '../../common/plural.ts';
+import type { ClockViolation } from '../answer-schema.ts';
 import { type ClockEvent, type Execution, findDecrease } from './vector-clock.ts';
-
-/** A violation of the vector clock rules. */
-export interface ClockViolation {
-  type: 'clock-backwards' | 'forgotten-merge' | 'duplicate-event' | 'unknown-host' | 'own-entry-missing';
-  /** As `host:counter`. */
-  events: string[];
-  summary: string;
-}
 
 /** A send event and its receive event. */
 interface InferredMessage {

@@ -4,7 +4,7 @@ import { counted } from '../../common/plural.ts';
 import type { Block, Detail, Text } from '../../pages/document.ts';
 import { placeServices } from '../../pages/map-layout.ts';
 import { formatDuration, type ServiceMapChart } from '../../pages/trace-charts.ts';
-import type { ServiceEdge } from '../flows.ts';
+import type { ServiceEdge } from '../answer-schema.ts';
 import { describeEdge } from '../render/flow-diagrams.ts';
 import { label, percent } from '../render/layout.ts';
 

@@ -9,9 +9,8 @@ import { sanitize } from '../../common/safety/safe-output.ts';
 import { absolutePattern } from '../../input/files/collect-paths.ts';
 import { streamName } from '../../input/files/open-inputs.ts';
 import { type Block, type Detail, type PageDocument, section, type Text } from '../../pages/document.ts';
-import type { TraceAnswer, TraceRow } from '../answer.ts';
+import type { Flows, TraceAnswer, TraceRow } from '../answer-schema.ts';
 import { reconstructTraceInput } from '../arguments.ts';
-import type { Flows } from '../flows.ts';
 import { loadAnnotations, matchLogRecords } from '../load-annotations.ts';
 import type { TraceRecord } from '../readers/log-records.ts';
 import { type Annotations, MAX_EVENTS, type SpanEvent } from '../readers/span-annotations.ts';
@@ -149,11 +148,11 @@ function verdict({ suspects = [], summary }: TraceAnswer): Block[] {
 
 function traceTable(rows: readonly TraceRow[]): Block {
   return {
-    head: ['Trace', 'Start', 'Root', 'Duration', 'Spans', 'Failed', 'Anomaly score'],
+    head: ['Trace', 'Start', 'Root', 'Duration', 'Spans', 'Failed', 'TraceAnomaly score'],
     table: rows.map(({ trace_id, start, root, duration_ms, spans, errors, anomaly_score }, i): Text[] => [
       { link: label(trace_id), opens: traceDetailId(i) },
       start ?? '',
-      label(`${root.service} ${root.operation}`, 120),
+      label(`${root?.service} ${root?.operation}`, 120),
       formatMs(duration_ms),
       String(spans),
       errors > 0 ? { badge: String(errors), tone: 'critical' } : '0',

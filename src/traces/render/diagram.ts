@@ -1,6 +1,6 @@
 import type { RunContext } from '../../common/run-context.ts';
 import { checkOutputPath, writeOutput } from '../../common/safety/output-file.ts';
-import type { Visualization } from '../answer.ts';
+import type { Visualization } from '../answer-schema.ts';
 import type { TraceArguments } from '../arguments.ts';
 import type { Reconstruction } from '../reconstruct-traces.ts';
 import { drawFlowSequence, drawFlowTree } from './flow-diagrams.ts';

@@ -3,7 +3,7 @@
 import { counted } from '../../common/plural.ts';
 import { walkEdges } from '../../pages/map-layout.ts';
 import { formatDuration } from '../../pages/trace-charts.ts';
-import type { ServiceEdge } from '../flows.ts';
+import type { ServiceEdge } from '../answer-schema.ts';
 import { label } from './layout.ts';
 import { maxLines, writeSequence } from './text-diagrams.ts';
 

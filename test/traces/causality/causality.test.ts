@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { analyzeExecutions, type ExecutionAnswer } from '../../../src/traces/causality/answer.ts';
+import type { ExecutionAnswer } from '../../../src/traces/answer-schema.ts';
+import { analyzeExecutions } from '../../../src/traces/causality/answer.ts';
 import { compileParser, parseWithRegex } from '../../../src/traces/causality/regex-parser.ts';
 import { looksLikeClockLog, parseBuiltInFormat } from '../../../src/traces/causality/text-formats.ts';
 import { answerOf } from '../fixtures.ts';
