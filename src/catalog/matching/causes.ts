@@ -1,6 +1,6 @@
 import { type Catalog, findPattern } from '../patterns/catalog.ts';
 import type { Signal } from '../patterns/names.ts';
-import type { Evidence } from './evidence.ts';
+import type { PatternEvidence } from './evidence.ts';
 import type { LoggedError } from './read-log.ts';
 
 /** What nearly any fault leads to: timeouts, failed connections and requests, retries and restarts. */
@@ -24,7 +24,7 @@ const EFFECT_SIGNALS: ReadonlySet<string> = new Set<Signal>([
 export function findCauses(
   catalog: Catalog,
   pattern: string,
-  evidence: readonly Evidence[],
+  evidence: readonly PatternEvidence[],
   supported: readonly string[],
 ): string[] | undefined {
   if (evidence.some(({ identifies }) => identifies === 'finding')) return undefined;

@@ -4,7 +4,7 @@ import type { PatternId, Signal } from '../patterns/names.ts';
 import type { SignalHit } from './read-log.ts';
 
 /** A part of the input that supports a pattern. */
-export interface Evidence {
+export interface PatternEvidence {
   pattern: string;
   /** In units of information. A fully matched phrase has about 4 to 8. */
   weight: number;
@@ -41,7 +41,7 @@ const FINDING_WEIGHTS: Readonly<Record<FindingEvidence['role'], number>> = {
 };
 
 /** Converts the findings of an analysis to evidence. */
-export function findingEvidence(findings: readonly FindingEvidence[]): Evidence[] {
+export function findingEvidence(findings: readonly FindingEvidence[]): PatternEvidence[] {
   return findings.map(({ id, pattern, role, confidence, title, evidence }) => ({
     pattern,
     weight: FINDING_WEIGHTS[role] * confidence,
@@ -111,11 +111,11 @@ export function signalEvidence(
   signals: Catalog['signals'],
   locate: (hit: SignalHit) => string,
   isTroubled = false,
-): Evidence[] {
+): PatternEvidence[] {
   const bySignal = groupBy(hits, ({ signal }) => signal);
   const tone = (signal: Signal): string | undefined => signals.get(signal)?.tone;
   const nothingBad = ![...bySignal.keys()].some((signal) => tone(signal) === 'bad');
-  const evidence: Evidence[] = [];
+  const evidence: PatternEvidence[] = [];
   for (const [signal, [hit, ...repeats]] of bySignal) {
     if (hit === undefined) continue;
     const count = 1 + repeats.length;
@@ -135,107 +135,4 @@ export function signalEvidence(
     }
   }
   return evidence;
-}
-
-/** Recognizes a sequence of signals that indicates a pattern although no single line does. */
-interface SequenceRule {
-  pattern: PatternId;
-  /** The name shown in the answer. */
-  name: string;
-  weight: number;
-  /** The hits that form the sequence, in order; empty if it is absent. */
-  find(hits: readonly SignalHit[]): readonly SignalHit[];
-}
-
-/** Every cluster starts with an election, so this signal is not a loss of leadership if it comes first. */
-const STARTUP_SIGNAL = 'election-started';
-/** How often a state must end to count as flapping. */
-const MIN_REPEATS = 2;
-
-const SEQUENCE_RULES: readonly SequenceRule[] = [
-  {
-    pattern: 'leader-election-churn',
-    name: 'repeated leader changes',
-    weight: 4,
-    find: (all) =>
-      repetition(
-        all,
-        ['leader-elected', 'role-primary'],
-        ['leader-lost', 'leader-stepped-down', 'election-started'],
-      ),
-  },
-  {
-    pattern: 'membership-flapping',
-    name: 'members repeatedly leave and rejoin',
-    weight: 4,
-    find: (all) =>
-      repetition(
-        all,
-        ['member-joined', 'peer-reachable'],
-        ['member-left', 'member-suspected', 'member-removed', 'peer-unreachable'],
-      ),
-  },
-  {
-    pattern: 'crash-loop',
-    name: 'the process restarts repeatedly',
-    weight: 8,
-    find: (all) =>
-      repetition(
-        all,
-        ['process-started'],
-        ['panic', 'startup-failed', 'process-exited', 'oom-killed', 'process-killed'],
-      ),
-  },
-  {
-    pattern: 'split-brain',
-    name: 'two nodes are leader at the same time',
-    weight: 5,
-    find: concurrentLeaders,
-  },
-];
-
-/** Evidence from sequences of signals in an excerpt. */
-export function sequenceEvidence(hits: readonly SignalHit[], locate: (hit: SignalHit) => string): Evidence[] {
-  const evidence: Evidence[] = [];
-  for (const { pattern, name, weight, find } of SEQUENCE_RULES) {
-    const last = find(hits).at(-1);
-    if (last !== undefined)
-      evidence.push({ pattern, weight, signal: name, quote: last.text, where: locate(last) });
-  }
-  return evidence;
-}
-
-/** The transitions between the `on` and `off` states, on any node. Empty unless the state ends repeatedly. */
-function repetition(all: readonly SignalHit[], on: readonly Signal[], off: readonly Signal[]): SignalHit[] {
-  const changes: SignalHit[] = [];
-  let state: boolean | undefined;
-  let ends = 0;
-  let line = -1;
-  for (const hit of all) {
-    const next = on.includes(hit.signal) ? true : off.includes(hit.signal) ? false : undefined;
-    if (next === undefined || next === state || hit.line === line) continue;
-    state = next;
-    line = hit.line;
-    changes.push(hit);
-    if (!next && (changes.length > 1 || hit.signal !== STARTUP_SIGNAL)) ends += 1;
-  }
-  return ends >= MIN_REPEATS ? changes : [];
-}
-
-/** Log streams that became primary with no step-down in between, if there are at least two. */
-function concurrentLeaders(all: readonly SignalHit[]): SignalHit[] {
-  const holders = new Map<string, SignalHit>();
-  for (const hit of all) {
-    const { signal, stream } = hit;
-    if (stream === '') continue;
-    if (signal === 'role-primary') holders.set(stream, hit);
-    else if (
-      signal === 'leader-stepped-down' ||
-      signal === 'leader-lost' ||
-      signal === 'role-replica' ||
-      signal === 'process-stopping'
-    )
-      holders.clear();
-  }
-  return holders.size >= 2 ? [...holders.values()] : [];
 }

@@ -1,7 +1,7 @@
 import { stem, type Vocabulary } from './vocabulary.ts';
 
 /** A meaningful word or multi-word term. */
-export interface Unit {
+export interface WordUnit {
   /** Its vocabulary concepts (`#lost`), or else its stem. A negated feature starts with `!`. */
   features: readonly string[];
 }
@@ -14,7 +14,7 @@ export interface TextRange {
 
 /** A sentence or line, reduced to its features. */
 export interface Passage extends TextRange {
-  units: readonly Unit[];
+  units: readonly WordUnit[];
   features: ReadonlySet<string>;
   /** Whether it requests a software change (`Add a limit of retries`) instead of reporting an event. */
   isRequest: boolean;
@@ -118,9 +118,9 @@ function stripPrefix(sentence: string): string {
   return sentence.slice(0, 200).replace(TITLE_PREFIX, '');
 }
 
-function toUnits(words: readonly Word[], vocabulary: Vocabulary): Unit[] {
+function toUnits(words: readonly Word[], vocabulary: Vocabulary): WordUnit[] {
   const stems = words.map((word) => word.stem);
-  const units: Unit[] = [];
+  const units: WordUnit[] = [];
   let negated = 0;
   let certain = 0;
   for (let i = 0; i < words.length; ) {
@@ -157,7 +157,7 @@ function toUnit(
   negated: boolean,
   certain: boolean,
   opposites: readonly string[],
-): Unit {
+): WordUnit {
   if (!negated) return { features: concepts };
   const inverted = [...opposites, ...concepts.map((concept) => `!${concept}`)];
   return { features: certain ? inverted : [...inverted, ...concepts] };

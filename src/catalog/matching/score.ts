@@ -3,16 +3,11 @@ import { increment } from '../../common/counting.ts';
 import { type Catalog, findPattern } from '../patterns/catalog.ts';
 import type { MatchArguments } from './arguments.ts';
 import { findCauses, findUnexplained } from './causes.ts';
-import {
-  type Evidence,
-  type FindingEvidence,
-  findingEvidence,
-  sequenceEvidence,
-  signalEvidence,
-} from './evidence.ts';
+import { type FindingEvidence, findingEvidence, type PatternEvidence, signalEvidence } from './evidence.ts';
 import type { Matcher } from './matcher.ts';
 import { findSignals, type LoggedError, readLog, type SignalHit } from './read-log.ts';
 import { readText } from './read-text.ts';
+import { sequenceEvidence } from './sequences.ts';
 import { symptomEvidence } from './symptom-evidence.ts';
 
 /** Longer input is truncated. */
@@ -60,11 +55,11 @@ export function scoreRequest(
   const inDescription = (hits: SignalHit[]) =>
     signalEvidence(hits, signalWeights, catalog.signals, () => 'symptoms');
   const inLog = ({ line }: SignalHit): string => `logs:${line}`;
-  const evidence: Evidence[] = [
+  const evidence: PatternEvidence[] = [
     ...symptomEvidence(matcher, description, passages),
     ...inDescription(quoted),
     ...inDescription(unquoted).map(
-      (each): Evidence => ({ ...each, weight: each.weight * UNQUOTED_SIGNAL_FACTOR, isWording: true }),
+      (each): PatternEvidence => ({ ...each, weight: each.weight * UNQUOTED_SIGNAL_FACTOR, isWording: true }),
     ),
     ...signalEvidence(log.hits, signalWeights, catalog.signals, inLog, log.hasWarnings || reports.length > 0),
     ...sequenceEvidence(log.hits, inLog),
@@ -84,15 +79,13 @@ export interface ScoredPattern {
   /** 0..1, non-increasing in rank order. */
   score: number;
   /** Strongest first. */
-  evidence: Evidence[];
+  evidence: PatternEvidence[];
   /** Set if it is an effect: the supported patterns that cause it, or none if nearly any fault does. */
   effectOf: string[] | undefined;
   /** The excerpt's errors that it does not explain, if they keep it from being a clear match. */
   unexplained: LoggedError[];
 }
 
-/** The share of a consequence's evidence that is credited to its cause. */
-const CAUSE_SHARE = 0.15;
 /** The lead, in units of information, at which a pattern has a probability of one half. */
 const EVEN_LEAD = 6;
 /** The lead is measured against the pattern at this rank, which is almost always a wrong one. */
@@ -123,17 +116,16 @@ const SPECIFIC = { units: 2, share: 0.75 };
 const CAUSE = { share: 0.5, gap: 3 };
 
 /**
- * Sums the evidence for each pattern. A pattern with evidence of its own gains from a matched consequence, which
- * puts a full disk above the crash it caused. The score is the probability that something failed and that it was
- * this pattern. The user's words can rank a pattern first, but only a quoted error, a log line or a finding makes it
- * a clear match. An effect ranks below its supported causes. It is no clear match, and neither is a pattern that
- * leaves the excerpt's errors unexplained.
+ * Scores each pattern by the sum of its evidence: the probability that something failed and that it was this pattern.
+ * The user's words can rank a pattern first, but only a quoted error, a log line or a finding makes it a clear match.
+ * An effect ranks below its supported causes. It is no clear match, and neither is a pattern that leaves the excerpt's
+ * errors unexplained.
  * @param fits see `WordFit.fit`; a pattern with neither a fit nor evidence is left out
  * @param requestShare the share of the description's sentences that request a change
  */
 export function scorePatterns(
   catalog: Catalog,
-  evidence: readonly Evidence[],
+  evidence: readonly PatternEvidence[],
   fits: ReadonlyMap<string, number>,
   requestShare = 0,
   errors: readonly LoggedError[] = [],
@@ -141,15 +133,9 @@ export function scorePatterns(
   const byPattern = groupBy(evidence, ({ pattern }) => pattern);
   const sums = new Map<string, number>();
   for (const { pattern, weight } of evidence) increment(sums, pattern, weight);
-  const totals: [pattern: string, total: number][] = [];
-  for (const [id, entry] of catalog.patterns) {
-    const own = sums.get(id) ?? 0;
-    const fit = fits.get(id);
-    if (own === 0 && fit === undefined) continue;
-    let consequence = 0;
-    for (const effect of entry.causes) consequence = Math.max(consequence, sums.get(effect) ?? 0);
-    totals.push([id, own + CAUSE_SHARE * Math.min(own, consequence) + (fit ?? 0)]);
-  }
+  const totals = [...catalog.patterns.keys()]
+    .filter((id) => sums.has(id) || fits.has(id))
+    .map((id): [pattern: string, total: number] => [id, (sums.get(id) ?? 0) + (fits.get(id) ?? 0)]);
   totals.sort(([a, totalA], [b, totalB]) => totalB - totalA || (a < b ? -1 : 1));
   const [top = '', first = 0] = totals[0] ?? [];
   const typical = totals[TYPICAL_RANK - 1]?.[1] ?? 0;
@@ -159,7 +145,7 @@ export function scorePatterns(
     (sums.get(id) ?? 0) >= Math.max(SPECIFIC.units, share * max);
   // A line that states the top pattern does not also prove another, unless the top one is only a typical effect.
   const stated = findPattern(catalog, top)?.typical_effect ? [] : (byPattern.get(top) ?? []);
-  const isProof = ({ identifies, weight, where }: Evidence) =>
+  const isProof = ({ identifies, weight, where }: PatternEvidence) =>
     identifies && weight >= SPECIFIC.units && !stated.some((each) => each.where === where);
   const supported = totals
     .filter(
@@ -192,14 +178,21 @@ function doubtful(score: number): number {
   return Math.min(score, MIN_WEAK_SCORE + slope * (score - MIN_WEAK_SCORE));
 }
 
-/** Moves each cause above its effects, with at least their score, and makes the scores non-increasing. */
+/**
+ * Moves each cause above its effects, with at least their score, and makes the scores non-increasing. What nearly any
+ * fault leads to goes below every weak or clear match that is no effect itself.
+ */
 function causesFirst(scored: readonly ScoredPattern[]): ScoredPattern[] {
+  const isCause = (other: ScoredPattern, { effectOf }: ScoredPattern) =>
+    effectOf?.length === 0
+      ? other.effectOf === undefined && other.score >= MIN_WEAK_SCORE
+      : effectOf?.includes(other.pattern);
   const ranked: ScoredPattern[] = [];
   const waiting = new Set(scored);
   const place = (next: ScoredPattern, minScore: number): void => {
     waiting.delete(next);
     const score = Math.max(next.score, minScore);
-    for (const other of waiting) if (next.effectOf?.includes(other.pattern)) place(other, score);
+    for (const other of waiting) if (isCause(other, next)) place(other, score);
     ranked.push({ ...next, score: Math.min(score, ranked.at(-1)?.score ?? 1) });
   };
   for (const next of waiting) place(next, 0);

@@ -1,6 +1,7 @@
 import { groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { findPattern } from '../patterns/catalog.ts';
-import type { Evidence } from './evidence.ts';
+import type { PatternEvidence } from './evidence.ts';
 import type { Matcher } from './matcher.ts';
 import type { Passage } from './read-text.ts';
 import type { PhraseMatch } from './symptom-index.ts';
@@ -11,10 +12,8 @@ const FURTHER_PHRASE_FACTOR = 0.75;
 const MIN_INFORMATIVE = 1;
 /** Penalty for each other subject that matches the same features. */
 const SHARED_COST = 0.25;
-/** A pattern gets a bonus if it explains more than this share of a text. Long reports never reach it. */
+/** A pattern's evidence counts up to double if it explains more than this share of a text. Long reports never reach it. */
 const MIN_EXPLAINED_SHARE = 0.4;
-/** The relative bonus for explaining the entire text. */
-const EXPLAINED_GAIN = 1;
 /**
  * An ordinary topic counts in full in a text of up to this many sentences, or one that opens with a request. In
  * longer texts it is discounted.
@@ -24,20 +23,21 @@ const BRIEF_PASSAGES = 2;
 const MIN_WEIGHT = 0.4;
 
 /** Evidence from a description, for failure patterns and for ordinary topics. */
-export function symptomEvidence(matcher: Matcher, text: string, passages: readonly Passage[]): Evidence[] {
+export function symptomEvidence(
+  matcher: Matcher,
+  text: string,
+  passages: readonly Passage[],
+): PatternEvidence[] {
   const matches = matcher.symptoms.match(passages);
   const explained = explainedShares(matcher, matches, passages);
   const brief = passages[0]?.isRequest === true || passages.length <= BRIEF_PASSAGES;
   const ordinaryShare = brief ? 1 : Math.sqrt(BRIEF_PASSAGES / passages.length);
-  return phraseEvidence(matches, (passage) => ({
-    quote: text.slice(passage.start, passage.end),
-    where: 'symptoms',
-  })).map((each) => ({
+  return phraseEvidence(matches, text).map((each) => ({
     ...each,
     isWording: true,
     weight:
       each.weight *
-      (1 + EXPLAINED_GAIN * (explained.get(each.pattern) ?? 0)) *
+      (1 + (explained.get(each.pattern) ?? 0)) *
       (findPattern(matcher.catalog, each.pattern) ? 1 : ordinaryShare),
   }));
 }
@@ -49,32 +49,23 @@ function explainedShares(
   passages: readonly Passage[],
 ): Map<string, number> {
   const features = new Set(passages.flatMap((passage) => [...passage.features]));
-  let all = 0;
-  for (const feature of features) all += matcher.symptoms.information(feature);
-  const matched = new Map<string, Set<string>>();
-  for (const match of matches) {
-    const known = matched.get(match.subject) ?? new Set<string>();
-    for (const feature of match.matched.keys()) known.add(feature);
-    matched.set(match.subject, known);
-  }
+  const informationOf = (some: Iterable<string>) =>
+    sumBy(some, (feature) => matcher.symptoms.information(feature));
+  const all = informationOf(features);
   const shares = new Map<string, number>();
-  for (const [subject, own] of matched) {
-    let sum = 0;
-    for (const feature of own) sum += matcher.symptoms.information(feature);
-    if (own.size > 1)
-      shares.set(subject, Math.max(0, (sum / all - MIN_EXPLAINED_SHARE) / (1 - MIN_EXPLAINED_SHARE)));
+  for (const [subject, own] of groupBy(matches, (match) => match.subject)) {
+    const matched = new Set(own.flatMap((match) => [...match.matched.keys()]));
+    const excess = informationOf(matched) / all - MIN_EXPLAINED_SHARE;
+    if (matched.size > 1) shares.set(subject, Math.max(0, excess / (1 - MIN_EXPLAINED_SHARE)));
   }
   return shares;
 }
 
 /** Converts matches to evidence. Overlapping phrases of a subject count once: each adds only its new features. */
-function phraseEvidence(
-  matches: readonly PhraseMatch[],
-  locate: (passage: Passage) => { quote: string; where: string },
-): Evidence[] {
+function phraseEvidence(matches: readonly PhraseMatch[], text: string): PatternEvidence[] {
   const shares = ambiguityDiscounts(matches);
   const bySubject = groupBy(matches, ({ subject }) => subject);
-  const evidence: Evidence[] = [];
+  const evidence: PatternEvidence[] = [];
   for (const [subject, own] of bySubject) {
     own.sort((a, b) => b.weight - a.weight);
     const counted = new Set<string>();
@@ -90,7 +81,8 @@ function phraseEvidence(
       const weight = match.weight * factor * (shares.get(match) ?? 1) * (all === 0 ? 0 : fresh / all);
       if (weight < MIN_WEIGHT) continue;
       factor *= FURTHER_PHRASE_FACTOR;
-      evidence.push({ pattern: subject, weight, signal: match.phrase, ...locate(match.passage) });
+      const quote = text.slice(match.passage.start, match.passage.end);
+      evidence.push({ pattern: subject, weight, signal: match.phrase, quote, where: 'symptoms' });
     }
   }
   return evidence;
@@ -98,19 +90,15 @@ function phraseEvidence(
 
 /** Discounts a match by the number of subjects that match the same informative features. */
 function ambiguityDiscounts(matches: readonly PhraseMatch[]): Map<PhraseMatch, number> {
-  const subjects = new Map<string, Set<string>>();
-  const keys = new Map<PhraseMatch, string>();
-  for (const match of matches) {
-    const informative: string[] = [];
-    for (const [feature, weight] of match.matched) if (weight >= MIN_INFORMATIVE) informative.push(feature);
-    const key = informative.sort().join(' ');
-    keys.set(match, key);
-    const known = subjects.get(key);
-    if (known === undefined) subjects.set(key, new Set([match.subject]));
-    else known.add(match.subject);
-  }
+  const informativeFeatures = ({ matched }: PhraseMatch) =>
+    [...matched]
+      .flatMap(([feature, weight]) => (weight >= MIN_INFORMATIVE ? feature : []))
+      .sort()
+      .join(' ');
   const shares = new Map<PhraseMatch, number>();
-  for (const [match, key] of keys)
-    shares.set(match, 1 / (1 + SHARED_COST * ((subjects.get(key)?.size ?? 1) - 1)));
+  for (const alike of groupBy(matches, informativeFeatures).values()) {
+    const rivals = new Set(alike.map(({ subject }) => subject)).size - 1;
+    for (const match of alike) shares.set(match, 1 / (1 + SHARED_COST * rivals));
+  }
   return shares;
 }

@@ -1,8 +1,8 @@
-import { append, maxBy } from '../../common/collections.ts';
-import { increment } from '../../common/counting.ts';
+import { append, maxBy, tally } from '../../common/collections.ts';
+import { increment, sum, sumBy } from '../../common/counting.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import type { OrdinaryEntry } from '../patterns/word-schema.ts';
-import { type Passage, readText, type Unit } from './read-text.ts';
+import { type Passage, readText, type WordUnit } from './read-text.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 /** A failure pattern, or an ordinary topic that is not a failure. */
@@ -15,10 +15,10 @@ interface ParsedPhrase {
   text: string;
   /** Whether it is a title or alias, whose words must be adjacent to count in full. */
   name: boolean;
-  units: readonly Unit[];
+  units: readonly WordUnit[];
 }
 
-interface Phrase extends ParsedPhrase {
+interface SymptomPhrase extends ParsedPhrase {
   subject: Subject;
   /** The information of each unit, and their sum. */
   weights: readonly number[];
@@ -66,7 +66,7 @@ const SINGLE_WORD_FACTOR = 0.35;
  * Each concept is weighted by its inverse document frequency over the subjects (Spärck Jones 1972).
  */
 export class SymptomIndex {
-  readonly #phrases: Phrase[] = [];
+  readonly #phrases: SymptomPhrase[] = [];
   /** Phrases and their units, by feature. */
   readonly #postings = new Map<string, { phrase: number; unit: number }[]>();
   readonly #frequencies = new Map<string, number>();
@@ -95,25 +95,16 @@ export class SymptomIndex {
   }
 
   #count({ id, ordinary }: Subject, phrases: readonly ParsedPhrase[]): void {
-    const counts = new Map<string, number>();
-    let size = 0;
-    for (const { units } of phrases) {
-      for (const feature of units.flatMap(({ features }) => features)) {
-        increment(counts, feature);
-        size += 1;
-      }
-    }
+    const features = phrases.flatMap(({ units }) => units.flatMap((unit) => unit.features));
+    const counts = tally(features);
     for (const [feature, count] of counts) {
-      this.#frequencies.set(
-        feature,
-        (this.#frequencies.get(feature) ?? 0) + count / (count + HALF_SATURATION_COUNT),
-      );
+      increment(this.#frequencies, feature, count / (count + HALF_SATURATION_COUNT));
       if (!ordinary) increment(this.#counts, feature, count);
     }
     if (ordinary) return;
     this.#words.set(id, counts);
-    this.#sizes.set(id, size);
-    this.#total += size;
+    this.#sizes.set(id, features.length);
+    this.#total += features.length;
   }
 
   #addPhrase(subject: Subject, { text, name, units }: ParsedPhrase): void {
@@ -123,7 +114,7 @@ export class SymptomIndex {
         ...unit.features.map((feature) => this.information(feature) * this.#affinity(subject, feature)),
       ),
     );
-    const total = weights.reduce((sum, weight) => sum + weight, 0);
+    const total = sum(weights);
     this.#phrases.push({ subject, text, name, units, weights, total });
     for (const [at, unit] of units.entries()) {
       for (const feature of unit.features) {
@@ -186,24 +177,23 @@ export class SymptomIndex {
     for (const [index, units] of matched) {
       const phrase = this.#phrases[index];
       if (phrase === undefined) continue;
-      let sum = 0;
-      const features = new Map<string, number>();
-      for (const [unit, feature] of units) {
-        const weight = phrase.weights[unit] ?? 0;
-        sum += weight;
-        features.set(feature, weight);
-      }
-      const coverage = sum / phrase.total;
+      const weighted = [...units].map(([unit, feature]): [string, number] => [
+        feature,
+        phrase.weights[unit] ?? 0,
+      ]);
+      const features = new Map(weighted);
+      const information = sumBy(weighted, ([, weight]) => weight);
+      const coverage = information / phrase.total;
       const alone = units.size === 1 && !this.#standalone.has(features.keys().next().value ?? '');
       if (coverage < MIN_COVERAGE || (alone && phrase.units.length > 1)) continue;
       const weight =
-        sum *
+        information *
         ((coverage - ZERO_WEIGHT_COVERAGE) / (1 - ZERO_WEIGHT_COVERAGE)) *
         factor *
         (alone ? SINGLE_WORD_FACTOR : 1) *
         (phrase.name && !isContiguous(phrase.units, window) ? SCATTERED_NAME_FACTOR : 1);
       const passage = maxBy(window, (each) =>
-        [...features].reduce((held, [feature, units]) => held + (each.features.has(feature) ? units : 0), 0),
+        sumBy(features, ([feature, held]) => (each.features.has(feature) ? held : 0)),
       );
       if (passage !== undefined)
         matches.set(index, {
@@ -233,7 +223,7 @@ function parsePhrases(
 }
 
 /** Whether the words of a name are adjacent, in any order, in one of the passages. */
-function isContiguous(name: readonly Unit[], window: readonly Passage[]): boolean {
+function isContiguous(name: readonly WordUnit[], window: readonly Passage[]): boolean {
   const wanted = new Set(name.flatMap(({ features }) => features));
   for (const { units } of window) {
     let run = 0;
@@ -246,6 +236,6 @@ function isContiguous(name: readonly Unit[], window: readonly Passage[]): boolea
 }
 
 /** Removes units with the same features, so that a concept that a phrase repeats needs only one match. */
-function distinct(units: readonly Unit[]): Unit[] {
+function distinct(units: readonly WordUnit[]): WordUnit[] {
   return [...new Map(units.map((unit) => [unit.features.join(' '), unit])).values()];
 }

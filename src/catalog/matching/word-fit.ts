@@ -1,4 +1,4 @@
-import { append } from '../../common/collections.ts';
+import { append, tally } from '../../common/collections.ts';
 import { increment } from '../../common/counting.ts';
 import type { Catalog } from '../patterns/catalog.ts';
 import { readText } from './read-text.ts';
@@ -104,15 +104,8 @@ class WordModel {
 }
 
 function countWords(texts: readonly string[], vocabulary: Vocabulary): WordCounts {
-  const counts = new Map<string, number>();
-  let total = 0;
-  for (const text of texts) {
-    for (const word of extractTerms(text, vocabulary)) {
-      increment(counts, word);
-      total += 1;
-    }
-  }
-  return { counts, total };
+  const words = texts.flatMap((text) => [...extractTerms(text, vocabulary)]);
+  return { counts: tally(words), total: words.length };
 }
 
 /** The distinct stems and concepts of a text, and the bigrams of each. */

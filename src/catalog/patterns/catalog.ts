@@ -1,4 +1,3 @@
-import { isObject, membersOf } from '../../common/json.ts';
 import type { CoordinationEntry } from './coordination-schema.ts';
 import type { PatternId, Signal } from './names.ts';
 import type { PatternEntry } from './pattern-schema.ts';
@@ -28,18 +27,14 @@ export function findPattern({ patterns }: Catalog, slug: string): PatternEntry |
 
 /** The catalog as one JSON file. It is validated at build time, not at startup. */
 interface CompiledCatalog extends Omit<Catalog, 'signals' | 'patterns'> {
-  format: typeof FORMAT;
   signals: SignalEntry[];
   patterns: PatternEntry[];
 }
-
-const FORMAT = 'dsdebug catalog 7';
 
 /** Serializes a catalog for `catalogFromJson`. */
 export function catalogToJson(catalog: Catalog): string {
   const compiled: CompiledCatalog = {
     ...catalog,
-    format: FORMAT,
     signals: [...catalog.signals.values()],
     phraseSummary: summarizePhrases(catalog.signals.values()),
     patterns: [...catalog.patterns.values()],
@@ -54,22 +49,12 @@ function escapeChar(char: string): string {
   return `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
-/** Parses the output of `catalogToJson`. @throws Error for any other input */
+/** Parses the output of `catalogToJson`. The same build writes the file and this code, so it is not checked. */
 export function catalogFromJson(json: string): Catalog {
-  const compiled: unknown = JSON.parse(json);
-  if (!isCompiledCatalog(compiled)) {
-    throw new Error(`The compiled catalog is not in format "${FORMAT}". Rebuild the project: npm run build.`);
-  }
-  const { format: _, signals, patterns, ...parts } = compiled;
+  const { signals, patterns, ...parts }: CompiledCatalog = JSON.parse(json);
   return {
     ...parts,
     signals: new Map(signals.map((entry) => [entry.signal, entry])),
     patterns: new Map(patterns.map((entry) => [entry.id, entry])),
   };
-}
-
-function isCompiledCatalog(value: unknown): value is CompiledCatalog {
-  const { format, signals, patterns, ordinary, words, products, coordination } = membersOf(value);
-  const hasLists = [signals, patterns, ordinary].every(Array.isArray);
-  return format === FORMAT && hasLists && [words, products, coordination].every(isObject);
 }

@@ -40,7 +40,6 @@ const MIN_ANCHOR_CHARS = 3;
 
 /** Characters that are always literal. */
 const PLAIN = /[^\\.<]+/y;
-const ALL_PLAIN = /^[^\\.<]+$/;
 
 /**
  * Parses one phrase. Text is literal and case-insensitive, a space matches any white space, `...` matches up to 80
@@ -49,14 +48,9 @@ const ALL_PLAIN = /^[^\\.<]+$/;
  * @throws PhraseError
  */
 export function parsePhrase(source: string): Phrase {
-  const segments = ALL_PLAIN.test(source) ? [literalSegment(source)] : parseSegments(source);
+  const segments = parseSegments(source);
   check(source, segments);
   return { source, segments };
-}
-
-/** Most phrases are a single literal. */
-function literalSegment(text: string): PhraseSegment {
-  return { parts: [{ kind: 'text', text: canonicalText(text) }], wordStart: true, wordEnd: true };
 }
 
 function parseSegments(source: string): PhraseSegment[] {

@@ -137,31 +137,24 @@ export function checkReferences(catalog: Catalog): string[] {
   const problems: string[] = [];
   for (const pattern of catalog.patterns.values()) {
     const name = `${pattern.category}/${pattern.id}.yaml`;
-    for (const key of ['signals', 'reasons'] as const)
-      pattern[key].forEach(({ signal }, index) => {
-        if (!catalog.signals.has(signal))
-          problems.push(`${name}: ${key}[${index}].signal: no signal ${signal} in signals/*.yaml`);
-      });
-    const slugs = [
-      ...pattern.causes.map((slug, index) => ({ slug, key: `causes[${index}]` })),
-      ...pattern.confusable.map(({ pattern: slug }, index) => ({
-        slug,
-        key: `confusable[${index}].pattern`,
-      })),
-    ];
-    pattern.cases.confusable.forEach(({ expect: slug }, index) => {
-      if (!catalog.patterns.has(slug))
-        problems.push(`${name}: cases.confusable[${index}].expect: no pattern ${slug} in the catalog`);
-    });
-    for (const { slug, key } of slugs) {
+    const checkSignal = (key: string, signal: Signal): void => {
+      if (!catalog.signals.has(signal))
+        problems.push(`${name}: ${key}: no signal ${signal} in signals/*.yaml`);
+    };
+    const checkPattern = (key: string, slug: PatternId): void => {
       if (slug === pattern.id) problems.push(`${name}: ${key}: names the pattern itself`);
       else if (!catalog.patterns.has(slug))
         problems.push(`${name}: ${key}: no pattern ${slug} in the catalog`);
-    }
-    pattern.stated.forEach(({ signals }, index) => {
-      for (const signal of signals.filter((each) => !catalog.signals.has(each)))
-        problems.push(`${name}: stated[${index}].signals: no signal ${signal} in signals/*.yaml`);
-    });
+    };
+    for (const key of ['signals', 'reasons'] as const)
+      for (const [i, { signal }] of pattern[key].entries()) checkSignal(`${key}[${i}].signal`, signal);
+    for (const [i, { signals }] of pattern.stated.entries())
+      for (const signal of signals) checkSignal(`stated[${i}].signals`, signal);
+    for (const [i, { expect }] of pattern.cases.confusable.entries())
+      checkPattern(`cases.confusable[${i}].expect`, expect);
+    for (const [i, slug] of pattern.causes.entries()) checkPattern(`causes[${i}]`, slug);
+    for (const [i, other] of pattern.confusable.entries())
+      checkPattern(`confusable[${i}].pattern`, other.pattern);
   }
   return problems;
 }

@@ -12,7 +12,7 @@ export interface PhraseUse {
   anchor: string;
 }
 
-export interface Rule extends CompiledPhrase, PhraseUse {}
+export interface IndexedPhrase extends CompiledPhrase, PhraseUse {}
 
 /**
  * Searches a line for many phrases at once by their anchors. A log contains the anchors of only a few dozen of the
@@ -20,7 +20,7 @@ export interface Rule extends CompiledPhrase, PhraseUse {}
  */
 export class PhraseIndex {
   readonly #uses: readonly PhraseUse[];
-  readonly #rules: (Rule | undefined)[];
+  readonly #rules: (IndexedPhrase | undefined)[];
   readonly #anchors: WordFinder;
   /** For each phrase, the number of the last search that decided it. */
   readonly #settled: Uint32Array;
@@ -34,7 +34,7 @@ export class PhraseIndex {
   }
 
   /** Calls `onFound` for each rule that matches the line, while `finder` holds its leftmost match. */
-  search(line: CanonicalLine, finder: PhraseFinder, onFound: (rule: Rule) => void): void {
+  search(line: CanonicalLine, finder: PhraseFinder, onFound: (rule: IndexedPhrase) => void): void {
     this.#search++;
     this.#anchors.search(line.codes, line.length, (index, anchorEnd) => {
       if (this.#settled[index] === this.#search) return;
@@ -47,7 +47,7 @@ export class PhraseIndex {
     });
   }
 
-  #makeRule(index: number): Rule | undefined {
+  #makeRule(index: number): IndexedPhrase | undefined {
     const use = this.#uses[index];
     if (use === undefined) return undefined;
     const { signal, cancels, anchor } = use;

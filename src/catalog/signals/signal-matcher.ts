@@ -6,7 +6,7 @@ import { matchingPhrases, summarizePhrases } from '../patterns/phrase-summary.ts
 import { CanonicalLine } from './canonical-line.ts';
 import { isInPath, isNegated, isQuotedData, quotedDataStart } from './exclusions.ts';
 import { PhraseFinder } from './phrase-finder.ts';
-import { PhraseIndex, type PhraseUse, type Rule } from './phrase-index.ts';
+import { type IndexedPhrase, PhraseIndex, type PhraseUse } from './phrase-index.ts';
 import { reportsEvent } from './reported-event.ts';
 import type { SignalAttrs, SignalMatch } from './signal.ts';
 
@@ -24,7 +24,7 @@ export class SignalMatcher {
   readonly #index: PhraseIndex;
   readonly #line = new CanonicalLine();
   readonly #finder = new PhraseFinder(this.#line);
-  readonly #onFound = (rule: Rule) => this.#addMatch(rule);
+  readonly #onFound = (rule: IndexedPhrase) => this.#addMatch(rule);
   #record: MatchedRecord = { raw: '', message: '', rest: undefined };
   #text = '';
   #lineOffset = 0;
@@ -93,7 +93,7 @@ export class SignalMatcher {
   }
 
   /** Adds the finder's match. A repeated signal keeps its earliest position and gains the new attributes. */
-  #addMatch(rule: Rule): void {
+  #addMatch(rule: IndexedPhrase): void {
     if (rule.cancels) {
       this.#canceled.add(rule.signal);
       return;

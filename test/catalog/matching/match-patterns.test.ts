@@ -324,6 +324,11 @@ describe('effects', () => {
     expect(textOf(answer)).toContain('Probably an effect of automated-deletion');
   });
 
+  it('of any fault rank below a pattern that the same line names', () => {
+    const logs = '10:00:02 ERROR dial tcp: lookup db on 10.96.0.10:53: read udp 10.96.0.10:53: i/o timeout';
+    expect(first({ symptoms: 'Checkout returns 502 now and then.', logs })?.pattern).toBe('dns-failure');
+  });
+
   it('are not marked if the input shows no cause', () => {
     const { verdict, matches } = match({ logs: LOOKUPS.join('\n') });
     expect([verdict, matches?.[0]?.effect]).toEqual(['match', undefined]);

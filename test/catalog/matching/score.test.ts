@@ -1,26 +1,26 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import {
-  type Evidence,
-  sequenceEvidence,
+  type PatternEvidence,
   signalEvidence,
   weighSignals,
 } from '../../../src/catalog/matching/evidence.ts';
 import type { SignalHit } from '../../../src/catalog/matching/read-log.ts';
 import { scorePatterns } from '../../../src/catalog/matching/score.ts';
+import { sequenceEvidence } from '../../../src/catalog/matching/sequences.ts';
 import { Vocabulary } from '../../../src/catalog/matching/vocabulary.ts';
 import { WordFit } from '../../../src/catalog/matching/word-fit.ts';
 import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
 
 const catalog = readCatalog(fileURLToPath(new URL('../../../patterns', import.meta.url)));
-const evidence = (pattern: string, weight: number): Evidence => ({
+const evidence = (pattern: string, weight: number): PatternEvidence => ({
   pattern,
   weight,
   signal: 'a sign',
   quote: 'a quote',
   where: 'symptoms',
 });
-const scored = (...found: Evidence[]) => scorePatterns(catalog, found, new Map());
+const scored = (...found: PatternEvidence[]) => scorePatterns(catalog, found, new Map());
 
 describe('scorePatterns', () => {
   it('puts the pattern with more evidence first, and scores it from 0 to 1', () => {

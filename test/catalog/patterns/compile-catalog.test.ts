@@ -35,7 +35,3 @@ it('writes nothing if a reference is dangling', () => {
     expect(existsSync(target)).toBe(false);
   });
 });
-
-it('rejects a file in another format', () => {
-  expect(() => catalogFromJson('{"signals":[]}')).toThrow(/not in format/);
-});
