@@ -34,7 +34,7 @@ export interface ExportResult {
   loss?: string | undefined;
 }
 
-type Source = Awaited<ReturnType<typeof openForExport>>;
+type ExportedDatabase = Awaited<ReturnType<typeof openForExport>>;
 type Write = (text: string) => void | Promise<void>;
 
 /**
@@ -50,7 +50,7 @@ export async function exportMemories(write: Write, replaced?: AsyncIterable<stri
       `There is no memory at ${location.path}, so nothing was exported. If it is stored elsewhere, set DSDEBUG_DB to that file.`,
     );
   }
-  let source: Source | undefined;
+  let source: ExportedDatabase | undefined;
   try {
     source = await openForExport(location);
     const result = await writeLines(source, write);
@@ -69,7 +69,7 @@ export async function exportMemories(write: Write, replaced?: AsyncIterable<stri
 }
 
 async function writeLines(
-  { db, integrity: { state, details } }: Source,
+  { db, integrity: { state, details } }: ExportedDatabase,
   write: Write,
 ): Promise<ExportResult> {
   let count = 0;

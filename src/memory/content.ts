@@ -5,7 +5,7 @@ import { REDACTED } from '../common/safety/secrets/redaction.ts';
 import { truncateText } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
 import { identifierParts } from './search/words.ts';
-import type { MemoryType, NewRecord, Outcome } from './store/record.ts';
+import type { MemoryOutcome, MemoryType, NewRecord } from './store/record.ts';
 import type { IndexedText } from './store/search-index.ts';
 
 /** Cleans text and masks secrets for storage. Masks the whole text (for multi-line keys) and then each line. */
@@ -50,14 +50,14 @@ function safeMember(key: string, value: string): string {
 const MAX_CONTENT_CHARS = 100_000;
 
 /** Content as stored, with the fields inferred from it if it is a JSON object. */
-export interface Content {
+export interface MemoryContent {
   text: string;
   isJson: boolean;
   /** Path of the module it is about. */
   module?: string;
   /** Inferred from the object's keys. */
   type?: MemoryType;
-  outcome?: Outcome;
+  outcome?: MemoryOutcome;
   title?: string;
 }
 
@@ -66,7 +66,7 @@ export interface Content {
  * `module` links to a module, `knownIssues` or `healthMetrics` makes it semantic, and `sessionId` makes it episodic
  * and, with a `resolution`, resolved. Throws a `UserError` if it is empty or too long.
  */
-export function readContent(given: unknown): Content {
+export function readContent(given: unknown): MemoryContent {
   const value = typeof given === 'string' ? parsedObject(given) : given;
   const content = isObject(value) ? jsonContent(value) : textContent(given);
   if (content.text.length > MAX_CONTENT_CHARS) {
@@ -77,7 +77,7 @@ export function readContent(given: unknown): Content {
   return content;
 }
 
-function textContent(given: unknown): Content {
+function textContent(given: unknown): MemoryContent {
   if (typeof given !== 'string') throw new UserError('"content" must be text or a JSON object');
   // Masking megabytes of text is slow, and such content is rejected anyway.
   const text = given.length > MAX_CONTENT_CHARS * 2 ? given : safeText(given);
@@ -85,13 +85,13 @@ function textContent(given: unknown): Content {
   return { text, isJson: false };
 }
 
-function jsonContent(given: Record<string, unknown>): Content {
+function jsonContent(given: Record<string, unknown>): MemoryContent {
   if (JSON.stringify(given).length > MAX_CONTENT_CHARS * 2)
     return { text: JSON.stringify(given), isJson: true };
   const value = safeJson(given);
   if (!isObject(value) || Object.keys(value).length === 0)
     throw new UserError('"content" is an empty object; expected what was learned');
-  const content: Content = { text: JSON.stringify(value), isJson: true };
+  const content: MemoryContent = { text: JSON.stringify(value), isJson: true };
   const module = nonBlank(value.module);
   if (module !== undefined) content.module = module;
   if ('sessionId' in value) content.type = 'episodic';

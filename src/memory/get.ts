@@ -17,14 +17,14 @@ import {
   replacedBy,
 } from './store/memories.ts';
 import type { Store } from './store/open.ts';
-import type { Link, MemoryRecord } from './store/record.ts';
+import type { MemoryLink, MemoryRecord } from './store/record.ts';
 
 const MAX_INCOMING = 20;
 const MAX_HISTORY = 20;
 const MAX_SESSIONS = 50;
 
 /** A link with the title of its target, if that is a memory or a pattern. */
-interface TitledLink extends Link {
+interface TitledLink extends MemoryLink {
   title?: string;
 }
 
@@ -64,7 +64,7 @@ function loadDetails(store: Store, id: string): MemoryDetails {
   };
 }
 
-function linkTitle({ kind, target }: Link, titles: ReadonlyMap<string, string>): string | undefined {
+function linkTitle({ kind, target }: MemoryLink, titles: ReadonlyMap<string, string>): string | undefined {
   if (kind === 'memory') return titles.get(target);
   return kind === 'pattern' ? findPattern(loadCatalog(), target)?.title : undefined;
 }

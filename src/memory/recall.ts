@@ -17,13 +17,13 @@ import {
 } from '../logs/templates/fingerprint.ts';
 import { readMemory } from './connection.ts';
 import { contentWords, lessonOf } from './content.ts';
-import { isStopWord, stem } from './search/words.ts';
+import { isStopWord } from './search/words.ts';
 import { searchMemory } from './search.ts';
 import { findBySeq } from './store/memories.ts';
 import type { Store } from './store/open.ts';
 import { findByTemplates, findWithNormal } from './store/recall-index.ts';
 import type { MemoryRecord } from './store/record.ts';
-import { documentFrequency, findCandidates } from './store/search-index.ts';
+import { findCandidates, rarestWords } from './store/search-index.ts';
 
 /** What is known of the current incident. */
 export interface RecallQuery {
@@ -32,7 +32,7 @@ export interface RecallQuery {
   phrasings: readonly string[];
 }
 
-interface Hit {
+interface RecallHit {
   memory: MemoryRecord;
   score: number;
   why: string;
@@ -107,7 +107,7 @@ function byFingerprint(
   { db }: Store,
   { incidents, changes, causes, place, isKnownByPlace }: Recognition,
   nowMs: number,
-): Hit[] {
+): RecallHit[] {
   const templates = changes.map(({ template }) => template);
   const current = weightIn(changes);
   return findBySeq(db, findByTemplates(db, templates, place, nowMs, CANDIDATES)).flatMap((memory) => {
@@ -134,12 +134,12 @@ function byFingerprint(
 }
 
 function isElsewhere(now: IncidentPlace, former: IncidentPlace): boolean {
-  const differ = (one?: string, other?: string): boolean =>
-    one !== undefined && other !== undefined && withoutPorts(one) !== withoutPorts(other);
+  const differ = (a?: string, b?: string): boolean =>
+    a !== undefined && b !== undefined && withoutPorts(a) !== withoutPorts(b);
   return differ(now.component, former.component) || differ(now.operation, former.operation);
 }
 
-type Line = Fingerprint['incident'][number];
+type IncidentLine = Fingerprint['incident'][number];
 
 /** A template is `error | message`, `label | message` or the message alone. */
 function messageOf(template: string): string {
@@ -150,7 +150,7 @@ function messageOf(template: string): string {
 const LABELED = /^[a-z-]{1,40} \| /;
 
 /** Returns the weight that a change has among `lines`, or 0. If only one of two lines has an error, their messages decide. */
-function weightIn(lines: readonly Line[]): (line: Line) => number {
+function weightIn(lines: readonly IncidentLine[]): (line: IncidentLine) => number {
   const find = templateFinder(lines, ({ template }) => template);
   const findMessage = templateFinder(lines, ({ template }) => messageOf(template));
   const isBare = (template: string): boolean => messageOf(template) === template;
@@ -166,11 +166,11 @@ function weightIn(lines: readonly Line[]): (line: Line) => number {
 }
 
 /** Weights are multiplied, so that an error outweighs the ordinary lines around it, and a stray line is no burst. */
-function commonWeight(lines: readonly Line[], theirs: (line: Line) => number): number {
+function commonWeight(lines: readonly IncidentLine[], theirs: (line: IncidentLine) => number): number {
   return sumBy(lines, (line) => line.weight * Math.min(line.weight, WEIGHT_TOLERANCE * theirs(line)));
 }
 
-function commonShare(lines: readonly Line[], theirs: (line: Line) => number): number {
+function commonShare(lines: readonly IncidentLine[], theirs: (line: IncidentLine) => number): number {
   return commonWeight(lines, theirs) / (commonWeight(lines, ({ weight }) => weight) || 1);
 }
 
@@ -185,22 +185,16 @@ const MAX_QUOTE_CHARS = 80;
 
 /** The memories that have the rarest words of some phrases. */
 function findQuoting({ db }: Store, phrases: readonly string[][], nowMs: number): MemoryRecord[] {
-  const probes = phrases.flatMap((words) =>
-    [...new Set(words.filter((word) => !isStopWord(word)))]
-      .map((word) => ({ word, memories: documentFrequency(db, stem(word)) }))
-      .filter(({ memories }) => memories > 0)
-      .sort((a, b) => a.memories - b.memories)
-      .slice(0, PROBE_WORDS)
-      .map(({ word }) => word),
-  );
-  if (probes.length === 0) return [];
+  const probes = phrases
+    .flatMap((words) => rarestWords(db, new Set(words.filter((word) => !isStopWord(word))), PROBE_WORDS))
+    .map(({ word }) => word);
   const { candidates } = findCandidates(db, [...new Set(probes)], { nowMs }, CANDIDATES);
   const seqs = candidates.map(({ seq }) => seq);
   return findBySeq(db, seqs);
 }
 
 /** A memory without a fingerprint fits if most of its evidence lines are among those of the incident. */
-function byEvidence(store: Store, lines: readonly string[], nowMs: number): Hit[] {
+function byEvidence(store: Store, lines: readonly string[], nowMs: number): RecallHit[] {
   const phrases = lines
     .map((line) => constantWords(line).slice(0, LONG_QUOTE_WORDS))
     .filter(({ length }) => length > 1);
@@ -225,7 +219,7 @@ function byEvidence(store: Store, lines: readonly string[], nowMs: number): Hit[
   });
 }
 
-function byQuote(store: Store, errors: readonly string[], nowMs: number): Hit[] {
+function byQuote(store: Store, errors: readonly string[], nowMs: number): RecallHit[] {
   const phrases = errors.map(constantWords).filter(({ length }) => length >= MIN_QUOTED_WORDS);
   return findQuoting(store, phrases, nowMs).flatMap((memory) => {
     const { title, symptoms, evidence, content, is_json } = memory;
@@ -252,7 +246,7 @@ function quotedPart(words: readonly string[], text: string): string | undefined 
   return undefined;
 }
 
-async function byWords(phrasings: readonly string[], nowMs: number): Promise<Hit[]> {
+async function byWords(phrasings: readonly string[], nowMs: number): Promise<RecallHit[]> {
   const [query, ...alternatives] = phrasings.filter((phrasing) => phrasing.trim() !== '');
   if (query === undefined) return [];
   const request = { query, alternatives, limit: 2 * MAX_RECALLED };
@@ -264,7 +258,7 @@ async function byWords(phrasings: readonly string[], nowMs: number): Promise<Hit
   );
 }
 
-function toRow({ memory, score, why }: Hit, isSame: boolean | undefined): RecalledMemory {
+function toRow({ memory, score, why }: RecallHit, isSame: boolean | undefined): RecalledMemory {
   const { id, title, status, outcome, helped, misled } = memory;
   // 1 without feedback. It approaches 0.5 for a memory that always misleads, and 1.5 for one that always helps.
   const trust = 0.5 + (helped + 1) / (helped + misled + 2);

@@ -4,13 +4,13 @@ import { readMemory } from './connection.ts';
 import { contentWords } from './content.ts';
 import { modulePath, readTags } from './fields.ts';
 import { readQuery, type SearchQuery } from './search/query.ts';
-import { bestSnippet, metadataBoost, type Ranked, rank } from './search/rank.ts';
+import { bestSnippet, type RankedMemory, rank } from './search/rank.ts';
 import type { MemoryFilter } from './store/filter.ts';
 import { findBySeq } from './store/memories.ts';
 import type { Store } from './store/open.ts';
 import type { MemoryRecord } from './store/record.ts';
 import {
-  type Candidate,
+  countHidden,
   countIndexed,
   countMemories,
   documentFrequency,
@@ -18,7 +18,6 @@ import {
   findNewest,
   verifyIndex,
 } from './store/search-index.ts';
-import { countHidden } from './store/shared-files.ts';
 
 /** How many full-text matches are reranked. */
 const CANDIDATES = 100;
@@ -95,18 +94,10 @@ function search(
     total: countIndexed(db),
     documents: (stem) => documentFrequency(db, stem),
   });
-  if (query.match.length === 0) return { hits: [], total: 0, stored };
   const { candidates, total } = findCandidates(db, query.match, filter, Math.max(CANDIDATES, limit));
-  const ranked = rank(candidates, query, (candidate: Candidate) => metadataBoost(candidate, nowMs)).slice(
-    0,
-    limit,
-  );
-  const records = new Map(
-    findBySeq(
-      db,
-      ranked.map(({ seq }) => seq),
-    ).map((record) => [record.seq, record]),
-  );
+  const ranked = rank(candidates, query, nowMs).slice(0, limit);
+  const seqs = ranked.map(({ seq }) => seq);
+  const records = new Map(findBySeq(db, seqs).map((record) => [record.seq, record]));
   const hits = ranked.flatMap((each) => {
     const memory = records.get(each.seq);
     return memory === undefined ? [] : [matchingHit(memory, each, query)];
@@ -124,11 +115,11 @@ function newestHit(memory: MemoryRecord): SearchHit {
 
 function matchingHit(
   memory: MemoryRecord,
-  { score, weak, matched, missing }: Ranked,
+  { score, weak, matched, missing }: RankedMemory,
   query: SearchQuery,
 ): SearchHit {
   const weights = new Map([...query.words.values()].map(({ stem, weight }) => [stem, weight]));
-  const words = (list: Ranked['matched']): string =>
+  const words = (list: RankedMemory['matched']): string =>
     list
       .slice(0, MAX_WHY_WORDS)
       .map(({ word }) => word)

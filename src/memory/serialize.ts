@@ -18,7 +18,7 @@ import {
   readWord,
 } from './fields.ts';
 import type { HistoryEntry } from './store/memories.ts';
-import { MEMORY_TYPES, type NewRecord, OUTCOMES, STATUSES } from './store/record.ts';
+import { evidenceLine, MEMORY_TYPES, type NewRecord, OUTCOMES, STATUSES } from './store/record.ts';
 
 const time = z.iso.datetime({ offset: true }).transform((text) => Date.parse(text));
 const texts = z.array(z.string()).default([]);
@@ -53,9 +53,7 @@ const serialized = z.strictObject({
   symptoms: texts,
   ruled_out: texts,
   expected: texts,
-  evidence: z
-    .array(z.object({ file: z.string(), line: z.number().optional(), text: z.string().optional() }))
-    .default([]),
+  evidence: z.array(evidenceLine).default([]),
   links: z.array(z.object({ rel: z.string(), to: z.string() })).default([]),
   created_at: time,
   updated_at: time,
@@ -115,16 +113,14 @@ export function serialize({ record, history }: MemoryWithHistory): z.input<typeo
 
 /** Validates JSON data, then cleans and masks it again. Throws if it is invalid; see `describeFault`. */
 export function deserialize(data: unknown): MemoryWithHistory {
-  const parsed = serialized.parse(data);
+  const { created_at, updated_at, started_at, ended_at, expires_at, history, ...parsed } =
+    serialized.parse(data);
   const content = readContent(parsed.content);
   const record: NewRecord = {
-    id: parsed.id,
-    type: parsed.type,
+    ...parsed,
     title: readTitle(parsed.title),
     content: content.text,
     is_json: content.isJson,
-    importance: parsed.importance,
-    status: parsed.status,
     outcome: parsed.outcome,
     project: readWord(parsed.project),
     system: readWord(parsed.system),
@@ -132,14 +128,12 @@ export function deserialize(data: unknown): MemoryWithHistory {
     // These two can grow beyond what one call may give, so they are read item by item.
     ruled_out: [...new Set(parsed.ruled_out.flatMap((phrase) => readPhrases([phrase])))],
     evidence: parsed.evidence.flatMap((item) => readEvidence([item])),
-    created_ms: parsed.created_at,
-    updated_ms: parsed.updated_at,
-    started_ms: parsed.started_at,
-    ended_ms: parsed.ended_at,
-    expires_ms: parsed.expires_at,
+    created_ms: created_at,
+    updated_ms: updated_at,
+    started_ms: started_at,
+    ended_ms: ended_at,
+    expires_ms: expires_at,
     superseded_by: parsed.superseded_by === undefined ? undefined : safeLine(parsed.superseded_by),
-    helped: parsed.helped,
-    misled: parsed.misled,
     expected: readExpected(parsed.expected),
     // Masking can make a text longer, so the limits are checked again.
     fingerprint: parsed.fingerprint && fingerprintSchema.parse(safeStrings(parsed.fingerprint)),
@@ -147,12 +141,10 @@ export function deserialize(data: unknown): MemoryWithHistory {
     tags: readTags(parsed.tags),
     links: distinctLinks(parsed.links.map(readLink)),
   };
-  const history = parsed.history.map(({ at, action, details }) => ({
-    at_ms: at,
-    action,
-    details: safeJson(details),
-  }));
-  return { record, history };
+  return {
+    record,
+    history: history.map(({ at, action, details }) => ({ at_ms: at, action, details: safeJson(details) })),
+  };
 }
 
 /** Why parsing failed. */

@@ -3,7 +3,7 @@ import { indexText } from './content.ts';
 import { isStopWord, stem, tokenize } from './search/words.ts';
 import type { Store } from './store/open.ts';
 import type { NewRecord } from './store/record.ts';
-import { documentFrequency, findCandidates } from './store/search-index.ts';
+import { findCandidates, rarestWords } from './store/search-index.ts';
 import { nameView } from './views.ts';
 
 /** A near-duplicate of a new memory. */
@@ -28,25 +28,13 @@ const MAX_SIMILAR = 3;
  */
 export function findSimilar({ db }: Store, record: NewRecord, nowMs: number): Similar[] {
   const own = wordsByStem(indexText(record));
+  const longest = [...own.values()].sort((a, b) => b.length - a.length).slice(0, LONGEST_WORDS);
   let postings = 0;
-  const probes = [...own]
-    .sort(([, a], [, b]) => b.length - a.length)
-    .slice(0, LONGEST_WORDS)
-    .map(([key, word]) => ({ word, documents: documentFrequency(db, key) }))
-    .filter(({ documents }) => documents > 0)
-    .sort((a, b) => a.documents - b.documents)
-    .slice(0, PROBES)
-    .filter(({ documents }) => {
-      postings += documents;
-      return postings <= MAX_POSTINGS;
-    });
-  if (probes.length === 0) return [];
-  const { candidates } = findCandidates(
-    db,
-    probes.map(({ word }) => word),
-    { include_expired: false, nowMs },
-    CANDIDATES,
-  );
+  const probes = rarestWords(db, longest, PROBES).flatMap(({ word, documents }) => {
+    postings += documents;
+    return postings <= MAX_POSTINGS ? word : [];
+  });
+  const { candidates } = findCandidates(db, probes, { nowMs }, CANDIDATES);
   return candidates
     .map((found) => ({ ...nameView(found), score: jaccard(own, wordsByStem(found)) }))
     .filter(({ score }) => score >= MIN_SCORE)

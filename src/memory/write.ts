@@ -1,27 +1,10 @@
 import { currentRoots } from '../common/project-folders.ts';
 import { UserError } from '../common/user-error.ts';
-import { baselineSchema, fingerprintSchema } from '../logs/templates/fingerprint.ts';
 import type { CreateArguments, UpdateArguments } from './arguments.ts';
 import { changeMemory, readMemory } from './connection.ts';
-import { type Content, indexText, readContent, safeLine, safeStrings } from './content.ts';
-import {
-  checkSpan,
-  distinctLinks,
-  draftMemory,
-  endsIncident,
-  inferStatus,
-  type MemoryTimes,
-  readEvidence,
-  readExpected,
-  readExpiry,
-  readLink,
-  readPhrases,
-  readTags,
-  readTimes,
-  readTitle,
-  readWord,
-  workingExpiry,
-} from './fields.ts';
+import { indexText, safeLine } from './content.ts';
+import { draftMemory, editMemory, endsIncident, type Learned } from './edit.ts';
+import { distinctLinks, readLink } from './fields.ts';
 import { requireMemoryById } from './get.ts';
 import { originOf } from './sharing/checkout.ts';
 import { findSimilar, type Similar } from './similar.ts';
@@ -30,16 +13,6 @@ import type { Store } from './store/open.ts';
 import type { MemoryRecord, NewRecord } from './store/record.ts';
 import { indexMemory } from './store/search-index.ts';
 import { markDeleted, sharingOf } from './store/shared-files.ts';
-
-/** What a memory takes from the analysis that it is linked to. */
-export type Learned = Partial<Pick<NewRecord, 'fingerprint' | 'baseline'>>;
-
-/** Stores what was learned, masked like all other text. A baseline keeps the fingerprint of its own system. */
-function learn(memory: NewRecord, { fingerprint, baseline }: Learned = {}): void {
-  if (baseline) memory.baseline = baselineSchema.parse(safeStrings(baseline));
-  if (fingerprint && (baseline || !memory.baseline))
-    memory.fingerprint = fingerprintSchema.parse(safeStrings(fingerprint));
-}
 
 export interface CreateAnswer {
   memory: NewRecord;
@@ -50,14 +23,14 @@ export interface CreateAnswer {
 
 /**
  * Stores a memory and commits it before returning. It supersedes the working memories that it `promotes`, and rules
- * out those that were refuted. A link `helped` or `misled` is feedback on that memory. Throws a `UserError` for an invalid field or an unknown id.
+ * out those that were refuted. A link `helped` or `misled` is feedback on that memory.
+ * Throws a `UserError` for an invalid field or an unknown id.
  */
 export async function createMemory(
   request: CreateArguments & { learned?: Learned },
   nowMs = Date.now(),
 ): Promise<CreateAnswer> {
   const draft = draftMemory(request, nowMs);
-  learn(draft, request.learned);
   const found = await readMemory((store) => findSimilar(store, draft, nowMs));
   const { value, warnings } = await changeMemory((store) => insert(store, draft, request, nowMs));
   const replaced = new Set(value.superseded);
@@ -76,7 +49,7 @@ function insert(
   nowMs: number,
 ): { memory: NewRecord; superseded: string[] } {
   const { db } = store;
-  for (const { kind, target } of draft.links) if (kind === 'memory') requireMemoryById(store, target);
+  requireLinked(store, request);
   const promoted = [...new Set(request.promotes ?? [])].map((id) => workingMemory(store, id));
   const startedMs = draft.started_ms ?? earliest(promoted);
   const memory: NewRecord = {
@@ -97,7 +70,7 @@ function insert(
   addHistory(db, memory.id, nowMs, 'created', { origin: originOf(currentRoots()) });
   for (const { rel, kind, target } of draft.links)
     if (kind === 'memory' && (rel === 'helped' || rel === 'misled'))
-      update(store, { id: target, feedback: rel, ...readTimes({}, nowMs) }, nowMs);
+      update(store, { id: target, feedback: rel }, nowMs);
   for (const old of replaced) {
     updateRow(db, { ...requireMemoryById(store, old.id), superseded_by: memory.id, updated_ms: nowMs });
     addHistory(db, old.id, nowMs, 'superseded', { by: memory.id });
@@ -121,7 +94,7 @@ function earliest(memories: readonly MemoryRecord[]): number | undefined {
   return memories.length > 0 ? Math.min(...memories.map(({ created_ms }) => created_ms)) : undefined;
 }
 
-type UpdateRequest = UpdateArguments & MemoryTimes & { learned?: Learned };
+type UpdateRequest = UpdateArguments & { learned?: Learned };
 
 export interface UpdateAnswer {
   memory: MemoryRecord;
@@ -134,11 +107,7 @@ export interface UpdateAnswer {
  * Updates a memory and records its previous values. Evidence, links and ruled-out explanations are appended, not
  * replaced. Throws a `UserError` for an unknown id or an invalid field.
  */
-export async function updateMemory(
-  args: UpdateArguments & { learned?: Learned },
-  nowMs = Date.now(),
-): Promise<UpdateAnswer> {
-  const request = { ...args, ...readTimes(args, nowMs) };
+export async function updateMemory(request: UpdateRequest, nowMs = Date.now()): Promise<UpdateAnswer> {
   const { value, warnings } = await changeMemory((store) => update(store, request, nowMs));
   return { ...value, warnings };
 }
@@ -152,7 +121,13 @@ function update(
   nowMs: number,
 ): { memory: MemoryRecord; changed: string[] } {
   const before = requireMemoryById(store, request.id);
-  const memory = changedMemory(store, before, request, nowMs);
+  const memory = editMemory(before, request, nowMs);
+  requireLinked(store, request);
+  if (request.feedback !== undefined) memory[request.feedback] += 1;
+  if (request.superseded_by !== undefined) {
+    checkExistingSuccessor(store, before, request.superseded_by);
+    memory.superseded_by = request.superseded_by.trim();
+  }
   const changed = changedFields(before, memory);
   if (changed.length === 0 && request.feedback === undefined && request.note === undefined) {
     throw new UserError(
@@ -179,76 +154,9 @@ function formerValue(before: MemoryRecord, name: keyof MemoryRecord): unknown {
   return (name === 'fingerprint' || name === 'baseline' ? before[name] && 'stored' : before[name]) ?? null;
 }
 
-function changedMemory(
-  store: Store,
-  before: MemoryRecord,
-  request: UpdateRequest,
-  nowMs: number,
-): MemoryRecord {
-  const memory: MemoryRecord = { ...before };
-  if (request.content !== undefined) {
-    const content = readContent(request.content);
-    memory.content = content.text;
-    memory.is_json = content.isJson;
-    // A title that was derived from the old content is derived again.
-    if (before.title === deriveTitle(readContent(before.content))) memory.title = deriveTitle(content);
-  }
-  if (request.title !== undefined) memory.title = readTitle(request.title);
-  if (request.importance !== undefined) memory.importance = request.importance;
-  if (request.tags) memory.tags = readTags(request.tags);
-  if (request.symptoms) memory.symptoms = readPhrases(request.symptoms);
-  if (request.project !== undefined) memory.project = readWord(request.project);
-  if (request.system !== undefined) memory.system = readWord(request.system);
-  if (request.ruled_out) memory.ruled_out = readPhrases([...before.ruled_out, ...request.ruled_out]);
-  if (request.evidence) memory.evidence = [...before.evidence, ...readEvidence(request.evidence)];
-  if (request.links) memory.links = appendLinks(store, before, request);
-  if (request.expected) memory.expected = readExpected(request.expected);
-  if (request.baseline === false) memory.baseline = undefined;
-  learn(memory, request.learned);
-  if (request.feedback !== undefined) memory[request.feedback] += 1;
-  if (request.superseded_by !== undefined) {
-    checkExistingSuccessor(store, before, request.superseded_by);
-    memory.superseded_by = request.superseded_by.trim();
-  }
-  updateLifecycle(memory, before, request, nowMs);
-  return memory;
-}
-
-function deriveTitle({ title, text }: Content): string {
-  return readTitle(title ?? text);
-}
-
-function appendLinks(
-  store: Store,
-  before: MemoryRecord,
-  { links = [] }: UpdateRequest,
-): MemoryRecord['links'] {
-  const given = links.map(readLink);
-  for (const { kind, target } of given) if (kind === 'memory') requireMemoryById(store, target);
-  return distinctLinks([...before.links, ...given]);
-}
-
-/** Updates type, outcome, status and times. A working memory that gets another type no longer expires. */
-function updateLifecycle(
-  memory: MemoryRecord,
-  before: MemoryRecord,
-  request: UpdateRequest,
-  nowMs: number,
-): void {
-  if (request.type !== undefined && request.type !== before.type) {
-    memory.type = request.type;
-    memory.expires_ms = request.type === 'working' ? workingExpiry(nowMs) : undefined;
-  }
-  if (request.expiresMs !== undefined) memory.expires_ms = readExpiry(request.expiresMs, nowMs);
-  if (request.outcome !== undefined) memory.outcome = request.outcome;
-  if (request.status !== undefined) memory.status = request.status;
-  else if (request.outcome !== undefined || request.evidence)
-    memory.status = inferStatus(memory, before.status);
-  if (request.startedMs !== undefined) memory.started_ms = request.startedMs;
-  if (request.endedMs !== undefined) memory.ended_ms = request.endedMs;
-  else if (endsIncident(memory.outcome) && !endsIncident(before.outcome)) memory.ended_ms = nowMs;
-  else if (memory.outcome === 'unresolved') memory.ended_ms = undefined;
-  checkSpan(memory.started_ms, memory.ended_ms);
+/** Throws a `UserError` for a link to a memory that does not exist. */
+function requireLinked(store: Store, { links = [] }: Pick<UpdateArguments, 'links'>): void {
+  for (const { kind, target } of links.map(readLink)) if (kind === 'memory') requireMemoryById(store, target);
 }
 
 function changedFields(before: MemoryRecord, after: MemoryRecord): (keyof MemoryRecord)[] {

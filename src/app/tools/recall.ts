@@ -7,8 +7,8 @@ import { ignoreUserError, UserError } from '../../common/user-error.ts';
 import type { AnalysisContext } from '../../diagnosis/memory/kept-analysis.ts';
 import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
 import type { UpdateArguments } from '../../memory/arguments.ts';
+import type { Learned } from '../../memory/edit.ts';
 import type { RecallQuery } from '../../memory/recall.ts';
-import type { Learned } from '../../memory/write.ts';
 
 /** The part of an answer that memories may take. */
 export const MEMORY_SHARE = 0.15;

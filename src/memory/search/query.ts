@@ -1,4 +1,5 @@
-import { identifierParts, isStopWord, stem, tokenize } from './words.ts';
+import { once } from '../../common/once.ts';
+import { identifierParts, isStopWord, stem, stemAll, tokenize } from './words.ts';
 
 /** Limits on the length of a phrasing and on the distinct words of a search. */
 const MAX_CHARS = 4000;
@@ -133,23 +134,11 @@ config configuration setting option
 fail error broken refuse reject
 `;
 
-let synonymsByStem: Map<string, Set<string>> | undefined;
+const stemmedGroups = once(() => GROUPS.trim().split('\n').map(stemAll));
 
-/** The synonyms of a stem, as stems. Ranking weighs them less than the word itself. */
-export function synonyms(word: string): Iterable<string> {
-  synonymsByStem ??= readGroups();
-  return synonymsByStem.get(word) ?? [];
-}
-
-function readGroups(): Map<string, Set<string>> {
-  const byStem = new Map<string, Set<string>>();
-  for (const line of GROUPS.trim().split('\n')) {
-    const group = line.split(' ').map(stem);
-    for (const word of group) {
-      const known = byStem.get(word) ?? new Set();
-      for (const other of group) if (other !== word) known.add(other);
-      byStem.set(word, known);
-    }
-  }
-  return byStem;
+/** The stems of all groups that have this one. Ranking weighs them less than the word itself. */
+export function synonyms(key: string): string[] {
+  return stemmedGroups()
+    .filter((group) => group.includes(key))
+    .flat();
 }

@@ -23,7 +23,7 @@ const MAX_LIST_CHARS = 100_000;
 const FILE_NAME = /^(mem-[0-9a-f]{12})\.(?:json|(helped|misled)-(\d{1,14}))$/;
 const CONFLICT_MARKER = /^<{7} /m;
 
-export interface Listing {
+export interface SharedListing {
   /** The path of each memory's file, by id. */
   files: Map<string, string>;
   feedback: Map<string, HistoryEntry[]>;
@@ -32,8 +32,8 @@ export interface Listing {
 }
 
 /** Lists a folder, if there is one. Throws if it cannot be read or has too many files. */
-export function listFiles(folder: string | undefined): Listing {
-  const listing: Listing = { files: new Map(), feedback: new Map(), misnamed: [] };
+export function listFiles(folder: string | undefined): SharedListing {
+  const listing: SharedListing = { files: new Map(), feedback: new Map(), misnamed: [] };
   const names = folder === undefined ? [] : readdirSync(folder);
   if (names.length > MAX_FILES) throw new Error(`it has more than ${MAX_FILES} files`);
   for (const name of names) {

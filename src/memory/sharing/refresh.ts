@@ -38,10 +38,10 @@ import {
   formatSharedFile,
   formatTombstone,
   hasText,
-  type Listing,
   listFiles,
   parseSharedFile,
   readSharedFile,
+  type SharedListing,
 } from './files.ts';
 import { mergeEdits } from './merge.ts';
 
@@ -100,7 +100,7 @@ function refreshProject(db: Database, project: Project): string[] {
 export function scanProject(
   db: Database,
   { root, folder, branch }: Project,
-): Listing & { problems: Map<string, string> } {
+): SharedListing & { problems: Map<string, string> } {
   const problems = new Map<string, string>();
   let listing = listFiles(undefined);
   try {

@@ -39,7 +39,7 @@ export interface SyncRequest {
 }
 
 /** `erased` is the user's copy of a memory that somebody else deleted. */
-interface Change {
+interface SyncChange {
   action: 'added' | 'updated' | 'feedback' | 'deleted' | 'erased';
   id: string;
   title?: string;
@@ -47,7 +47,7 @@ interface Change {
   conflicts?: string[];
 }
 
-interface Step extends Change {
+interface SyncStep extends SyncChange {
   file?: { name: string; text: string };
   /** Records the step, once its file is written. */
   record?: (db: Database) => void;
@@ -56,7 +56,7 @@ interface Step extends Change {
 export interface SyncAnswer {
   folder: string;
   project: string;
-  changes: Change[];
+  changes: SyncChange[];
   /** The folder's memories after the sync. */
   shared: number;
   /** Memories that stay private because they belong to another project or to none. */
@@ -103,7 +103,7 @@ function planSync(db: Database, project: Project, name: string, { ids }: SyncReq
   const chosen = new Set([...ids, ...belonging.map(({ id }) => id).filter((id) => !files.has(id))]);
   const present = idsInState(db, root, 'present').filter((id) => !problems.has(id));
   const isPrivate = (id: string): boolean => !chosen.has(id) && sharingOf(db, id) === 'private';
-  const steps: Step[] = [];
+  const steps: SyncStep[] = [];
   for (const id of new Set([...chosen, ...present])) {
     const edits = editsOf(db, id, root);
     const isDue = chosen.has(id) || edits !== undefined;
@@ -154,7 +154,7 @@ function conflictsIn(
   id: string,
   path: string | undefined,
   edits: string | undefined,
-): Pick<Change, 'conflicts'> {
+): Pick<SyncChange, 'conflicts'> {
   const file =
     path !== undefined &&
     edits !== undefined &&
@@ -169,8 +169,8 @@ function planDeletions(
   { root, branch }: Project,
   files: ReadonlyMap<string, string>,
   problems: Map<string, string>,
-): Step[] {
-  const steps: Step[] = [];
+): SyncStep[] {
+  const steps: SyncStep[] = [];
   for (const [id, path] of files) {
     const text = formatTombstone(id);
     // A deletion is written once. Git takes it to other branches, and may take it back.
@@ -212,7 +212,7 @@ function versionOf(path: string): string {
 }
 
 /** Each file is replaced atomically, so a sync that was interrupted is completed by the next one. */
-async function carryOut(steps: readonly Step[], root: string): Promise<void> {
+async function carryOut(steps: readonly SyncStep[], root: string): Promise<void> {
   for (const { file, record } of steps) {
     try {
       if (file) await replaceFile(join(makeFolder(root), file.name), (fd) => writeAll(fd, file.text), 0o666);

@@ -113,14 +113,8 @@ function toSql(value: NewRecord[keyof NewRecord]): SqlValue {
 
 function insertTagsAndLinks(db: Database, seq: number, { tags, links }: NewRecord): void {
   for (const tag of tags) db.run('INSERT OR IGNORE INTO tags (seq, tag) VALUES (?, ?)', seq, tag);
-  for (const { rel, kind, target } of links)
-    db.run(
-      'INSERT OR IGNORE INTO links (seq, rel, kind, target) VALUES (?, ?, ?, ?)',
-      seq,
-      rel,
-      kind,
-      target,
-    );
+  const sql = 'INSERT OR IGNORE INTO links (seq, rel, kind, target) VALUES (@seq, @rel, @kind, @target)';
+  for (const link of links) db.run(sql, { ...link, seq });
 }
 
 /** Drops links and `superseded_by` references to missing memories. Returns how many were dropped. */
@@ -152,13 +146,8 @@ export function replacedBy(db: Database, id: string): string[] {
 /** Row numbers of the memories that pass a filter, newest first. */
 export function findLatest(db: Database, filter: MemoryFilter, limit: number): number[] {
   const { sql, params } = filterClause(filter);
-  return db
-    .column(
-      `SELECT m.seq FROM memories m WHERE ${sql} ORDER BY m.created_ms DESC, m.seq DESC LIMIT ?`,
-      ...params,
-      limit,
-    )
-    .map(Number);
+  const query = `SELECT m.seq FROM memories m WHERE ${sql} ORDER BY m.created_ms DESC, m.seq DESC LIMIT ?`;
+  return db.column(query, ...params, limit).map(Number);
 }
 
 /** SQLite takes a negative LIMIT as none. */
@@ -187,13 +176,8 @@ export function addHistory(
   action: string,
   details?: unknown,
 ): void {
-  db.run(
-    'INSERT INTO history (memory_id, at_ms, action, details) VALUES (?, ?, ?, ?)',
-    memoryId,
-    atMs,
-    action,
-    details === undefined ? null : JSON.stringify(details),
-  );
+  const sql = 'INSERT INTO history (memory_id, at_ms, action, details) VALUES (?, ?, ?, ?)';
+  db.run(sql, memoryId, atMs, action, JSON.stringify(details) ?? null);
 }
 
 /** The history of a memory, newest first. */

@@ -1,8 +1,7 @@
 /** Finds the memories that may bear on an analysis, without reading the others. */
 
 import { createHash } from 'node:crypto';
-import type { IncidentPlace } from '../../logs/templates/fingerprint.ts';
-import { constantWords, type Fingerprint } from '../../logs/templates/fingerprint.ts';
+import { constantWords, type Fingerprint, type IncidentPlace } from '../../logs/templates/fingerprint.ts';
 import type { Database } from './database.ts';
 import { filterClause } from './filter.ts';
 
@@ -14,15 +13,15 @@ const KEY_WORDS = 3;
 /** The start and the end of a template, since a word of it may vary. They are stored, so a change needs a migration. */
 function keysOf(template: string): number[] {
   const words = constantWords(template);
-  return [words.slice(0, KEY_WORDS), words.slice(-KEY_WORDS)].map((part) =>
-    createHash('sha256').update(part.join(' ')).digest().readUIntBE(0, 6),
-  );
+  return [words.slice(0, KEY_WORDS), words.slice(-KEY_WORDS)].map((part) => hashKey(part.join(' ')));
 }
 
 function keysOfPlace(place: IncidentPlace | undefined): number[] {
-  return place
-    ? [createHash('sha256').update(`@${place.component} ${place.kind}`).digest().readUIntBE(0, 6)]
-    : [];
+  return place ? [hashKey(`@${place.component} ${place.kind}`)] : [];
+}
+
+function hashKey(text: string): number {
+  return createHash('sha256').update(text).digest().readUIntBE(0, 6);
 }
 
 /** Replaces the index entries of a memory's fingerprint. */

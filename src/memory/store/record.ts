@@ -5,10 +5,10 @@ export const MEMORY_TYPES = ['procedural', 'episodic', 'semantic', 'working'] as
 export type MemoryType = (typeof MEMORY_TYPES)[number];
 
 export const STATUSES = ['hypothesis', 'confirmed', 'refuted'] as const;
-export type Status = (typeof STATUSES)[number];
+export type MemoryStatus = (typeof STATUSES)[number];
 
 export const OUTCOMES = ['resolved', 'unresolved', 'mitigated', 'wrong-lead'] as const;
-export type Outcome = (typeof OUTCOMES)[number];
+export type MemoryOutcome = (typeof OUTCOMES)[number];
 
 /** The fields that say what a memory claims, and those that judge the claim. */
 export const CLAIM = ['title', 'content'];
@@ -22,15 +22,15 @@ const LINK_KINDS = ['pattern', 'memory', 'analysis', 'module', 'url'] as const;
 
 const link = z.object({ rel: z.string(), kind: z.enum(LINK_KINDS), target: z.string() });
 /** What a memory points to. */
-export type Link = z.infer<typeof link>;
+export type MemoryLink = z.infer<typeof link>;
 
-const evidence = z.object({
+export const evidenceLine = z.object({
   file: z.string(),
   line: z.number().optional(),
   text: z.string().optional(),
 });
 /** A line that supports a memory. */
-export type EvidenceLine = z.infer<typeof evidence>;
+export type MemoryEvidence = z.infer<typeof evidenceLine>;
 
 /** A column that holds JSON. */
 const json = <T extends z.ZodType>(value: T) =>
@@ -56,7 +56,7 @@ export const memoryRow = z.object({
   system: optional(z.string()),
   symptoms: list(z.string()),
   ruled_out: list(z.string()),
-  evidence: list(evidence),
+  evidence: list(evidenceLine),
   created_ms: z.number(),
   updated_ms: z.number(),
   started_ms: optional(z.number()),

@@ -1,3 +1,4 @@
+import { stem } from '../search/words.ts';
 import type { Database } from './database.ts';
 import type { SqlValue } from './driver.ts';
 import { filterClause, hasContentFilter, type MemoryFilter } from './filter.ts';
@@ -12,7 +13,7 @@ export interface IndexedText {
 }
 
 /** A full-text match before reranking. */
-export interface Candidate extends IndexedText {
+export interface FullTextMatch extends IndexedText {
   seq: number;
   id: string;
   shared: boolean;
@@ -33,21 +34,27 @@ const POOL_FACTOR = 3;
 const RANKED_CHARS = 3000;
 
 export function indexMemory(db: Database, seq: number, text: IndexedText): void {
-  db.run(
-    `INSERT OR REPLACE INTO words (rowid, title, symptoms, content, tags, parts)
-     VALUES (?, ?, ?, ?, ?, ?)`,
-    seq,
-    text.title,
-    text.symptoms,
-    text.content,
-    text.tags,
-    text.parts,
-  );
+  const sql = `INSERT OR REPLACE INTO words (rowid, title, symptoms, content, tags, parts)
+    VALUES (@seq, @title, @symptoms, @content, @tags, @parts)`;
+  db.run(sql, { ...text, seq });
 }
 
 /** The number of memories that contain a stem in any column. */
-export function documentFrequency(db: Database, stem: string): number {
-  return Number(db.value('SELECT doc FROM vocabulary WHERE term = ?', stem) ?? 0);
+export function documentFrequency(db: Database, term: string): number {
+  return Number(db.value('SELECT doc FROM vocabulary WHERE term = ?', term) ?? 0);
+}
+
+/** Up to `limit` of the words that some memory has, rarest first, with the number of those memories. */
+export function rarestWords(
+  db: Database,
+  words: Iterable<string>,
+  limit: number,
+): { word: string; documents: number }[] {
+  return [...words]
+    .map((word) => ({ word, documents: documentFrequency(db, stem(word)) }))
+    .filter(({ documents }) => documents > 0)
+    .sort((a, b) => a.documents - b.documents)
+    .slice(0, limit);
 }
 
 /** From this version on, a query that reads a damaged index page fails. Older versions can return no rows instead. */
@@ -70,8 +77,13 @@ export function countIndexed(db: Database): number {
   return Number(db.value('SELECT count(*) FROM main.memories'));
 }
 
+/** The number of shared memories that are not visible in this call. */
+export function countHidden(db: Database): number {
+  return Number(db.value('SELECT count(*) FROM hidden'));
+}
+
 export function countMemories(db: Database): number {
-  return countIndexed(db) - Number(db.value('SELECT count(*) FROM hidden'));
+  return countIndexed(db) - countHidden(db);
 }
 
 /**
@@ -83,7 +95,8 @@ export function findCandidates(
   words: readonly string[],
   filter: MemoryFilter,
   limit: number,
-): { candidates: Candidate[]; total: number } {
+): { candidates: FullTextMatch[]; total: number } {
+  if (words.length === 0) return { candidates: [], total: 0 };
   const match = words.map((word) => `"${word.replaceAll('"', '""')}"`).join(' OR ');
   const { from, params } = matchClause(filter);
   const pool = limit * POOL_FACTOR;
@@ -122,7 +135,7 @@ function matchClause(filter: MemoryFilter): { from: string; params: SqlValue[] }
  * Loads the best matches, weighted by importance, with the text and metadata that ranking needs. The text comes from
  * FTS5's content table, in which `c0` is the title.
  */
-function loadCandidates(db: Database, found: readonly unknown[], limit: number): Candidate[] {
+function loadCandidates(db: Database, found: readonly unknown[], limit: number): FullTextMatch[] {
   const rows = db.arrays(
     `WITH best AS MATERIALIZED (
        SELECT m.seq, wanted.value ->> 1 AS score, m.importance, m.status, m.created_ms, m.helped, m.misled, m.id, m.shared

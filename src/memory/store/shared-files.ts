@@ -4,7 +4,6 @@
  * Two checkouts may hold different versions; `is_loaded` marks those whose version is in the row.
  */
 
-import { z } from 'zod';
 import type { Database } from './database.ts';
 import { CLAIM, JUDGMENT, type MemoryRecord } from './record.ts';
 import { pathShortener } from './shorten-paths.ts';
@@ -104,11 +103,6 @@ export function sharingOf(db: Database, id: string): 'private' | 'shared' | 'del
   return states.length > 0 ? 'shared' : 'private';
 }
 
-/** The number of shared memories that are not visible in this call. */
-export function countHidden(db: Database): number {
-  return Number(db.value('SELECT count(*) FROM hidden'));
-}
-
 /** Whether a memory only came from a repository. Throws for format 1. */
 export function isSharedByOthers(db: Database, id: string): boolean {
   const sql = `SELECT 1 FROM history WHERE memory_id = ? AND action IN ('created', 'imported', 'shared')`;
@@ -195,10 +189,7 @@ export function recordEdits(db: Database, before: MemoryRecord, after: MemoryRec
 /** The unsynced fields of a memory as a JSON object, with null for those that were cleared. */
 export function editsOf(db: Database, id: string, root: string): string | undefined {
   const sql = 'SELECT edits FROM shared_files WHERE id = ? AND root = ? AND edits IS NOT NULL';
-  return z
-    .string()
-    .optional()
-    .parse(db.value(sql, id, root));
+  return db.value(sql, id, root)?.toString();
 }
 
 /** Drops edits, unless more were made since they were read. */
