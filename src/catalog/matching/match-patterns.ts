@@ -48,7 +48,10 @@ export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAns
     const match = summarizeIfUnmatched(explain(entryOf(matcher, each.pattern), each, shown));
     if (verdict !== 'weak') return match;
     const rival = entries[rank + 1] ?? entries[rank - 1];
-    return { ...match, check: distinguishingCheck(matcher.words, entryOf(matcher, each.pattern), rival) };
+    const check = distinguishingCheck(matcher.words, entryOf(matcher, each.pattern), rival);
+    // The check is what to do next, so it is shown before the details.
+    const { pattern, name, category, score, ...details } = match;
+    return { pattern, name, category, score, check, ...details };
   });
   const omissions = truncationNotes(request, records);
   return fitMatches(
