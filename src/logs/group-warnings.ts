@@ -3,7 +3,7 @@ import { listAndCount } from '../common/shorten.ts';
 const MAX_NAMES = 3;
 
 /** The warnings from reading one file. Each starts with the file's name. */
-export interface FileWarnings {
+interface FileWarnings {
   name: string;
   warnings: readonly string[];
 }

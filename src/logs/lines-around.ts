@@ -19,7 +19,7 @@ export interface LineWindow {
   last: number;
 }
 
-export interface FoundLines {
+interface FoundLines {
   /** By number, in ascending order. Secrets that only a table's header or another line reveals are masked. */
   texts: Map<number, string>;
   /** The last line that was reached. */

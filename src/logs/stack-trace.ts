@@ -4,7 +4,7 @@ import { leadingLevel } from './formats/text/levels.ts';
 import { linksTraces, pythonErrorOffset, startsPythonTrace } from './formats/traces/python.ts';
 
 /** A summary of a stack trace. */
-export interface StackTrace {
+interface StackTrace {
   /** The line that names the exception that was logged. */
   exception: string;
   /** The line that names its deepest cause; the same as `exception` where there is no chain. */

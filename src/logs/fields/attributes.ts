@@ -5,7 +5,7 @@ import { findMembers } from '../formats/json/members.ts';
 import { levelOfWord } from '../formats/text/levels.ts';
 
 /** A member of a record, at any depth. */
-export interface RecordField {
+interface RecordField {
   /** The keys that lead to it, joined by dots. */
   name: string;
   key: string;
@@ -85,7 +85,7 @@ export function withoutTraceIds(text: string): string {
 }
 
 /** A record with as much of its header as is known. */
-export type Headed = Pick<LogEvent, 'fields' | 'message'> &
+type Headed = Pick<LogEvent, 'fields' | 'message'> &
   Partial<Pick<LogEvent, 'node' | 'resource' | 'component'>>;
 
 /**

@@ -7,7 +7,7 @@ const HEADER =
 const METHOD = /^(?:method=|\{(?:"jsonrpc":"2\.0",)?(?:"id":[^,]{1,40},)?"method":)"([\w/]{1,80})"/;
 const METADATA = ' { metadata:';
 
-export interface McpLine {
+interface McpLine {
   timeMs: number;
   level: string;
   server: string;

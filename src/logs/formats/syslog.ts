@@ -77,7 +77,7 @@ function isOwnHeader(rest: string): boolean {
 
 function readSyslog(text: string, pos: number, context: FormatContext): ReadResult {
   const rest = text.slice(pos + 1);
-  // Syslog has no `AM` or `PM`.
+  // A time that ends in `AM` or `PM` is a program's own.
   if (!/^[^M] [A-Za-z\d:-]/.test(text.slice(pos - 1)) || isOwnHeader(rest)) return undefined;
   // After a weekday, only BusyBox's priority shows that the line is syslog.
   if (!/^[^ ]{1,20} {1,8}\d/.test(text) && !PRIORITY.test(rest)) return undefined;

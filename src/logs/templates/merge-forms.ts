@@ -27,7 +27,7 @@ const NAME_PREFIXES = new Set(
 const OPENING = new Set([':', '"', "'", '[', '<']);
 
 /** Forms that count as one template. */
-export interface MergedForm {
+interface MergedForm {
   /** Has a wildcard wherever the members differ. */
   tokens: readonly string[];
   /** Indices into the forms given, ascending. */

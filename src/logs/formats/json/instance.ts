@@ -5,7 +5,7 @@ import type { FormatContext } from '../format.ts';
 import { isAmbiguousNode } from './keys.ts';
 import { type Member, type Members, textOf } from './members.ts';
 
-export type Instance = Pick<LogEvent, 'node' | 'resource'>;
+type Instance = Pick<LogEvent, 'node' | 'resource'>;
 
 const NONE: Instance = { node: undefined, resource: undefined };
 /** Keys that only metadata has: those of Kubernetes, OpenTelemetry and the Elastic Common Schema. */

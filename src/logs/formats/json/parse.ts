@@ -1,24 +1,11 @@
-import {
-  BACKSLASH,
-  CLOSE_BRACE,
-  CLOSE_BRACKET,
-  COMMA,
-  codeAt,
-  OPEN_BRACE,
-  OPEN_BRACKET,
-  QUOTE,
-  SPACE,
-} from '../../../common/chars.ts';
 import { parseJson } from '../../../common/json.ts';
 import { quoteNonFinite, replaceOutsideStrings } from '../../../input/json/text.ts';
 
 /** Parses an object or an array, which may be followed by a comma. Undefined if it is invalid. */
 export function parseJsonLine(text: string): unknown {
-  let last = text.length - 1;
-  while (last > 0 && (codeAt(text, last) <= SPACE || codeAt(text, last) === COMMA)) last--;
-  const close = codeAt(text, last);
-  if (close !== CLOSE_BRACE && close !== CLOSE_BRACKET) return undefined;
-  return parseJson(last === text.length - 1 ? text : text.slice(0, last + 1));
+  const trimmed = text.trimEnd();
+  const json = trimmed.endsWith(',') ? trimmed.slice(0, -1).trimEnd() : trimmed;
+  return json.endsWith('}') || json.endsWith(']') ? parseJson(json) : undefined;
 }
 
 const TRAILING_COMMA = /,(?= ?[}\]])/g;
@@ -38,19 +25,19 @@ const MAX_DEPTH = 16;
  * after a comma, as when Elasticsearch continues with a stack trace on the next lines.
  */
 export function parseTruncatedJson(text: string): unknown {
-  if (codeAt(text, 0) !== OPEN_BRACE) return undefined;
+  if (!text.startsWith('{')) return undefined;
   const open: string[] = [];
   let inString = false;
   let at = 0;
   for (; at < text.length; at++) {
-    const c = codeAt(text, at);
+    const c = text[at];
     if (inString) {
-      if (c === BACKSLASH) at++;
-      else if (c === QUOTE) inString = false;
-    } else if (c === QUOTE) inString = true;
-    else if (c === OPEN_BRACE) open.push('}');
-    else if (c === OPEN_BRACKET) open.push(']');
-    else if (c === CLOSE_BRACE || c === CLOSE_BRACKET) open.pop();
+      if (c === '\\') at++;
+      else if (c === '"') inString = false;
+    } else if (c === '"') inString = true;
+    else if (c === '{') open.push('}');
+    else if (c === '[') open.push(']');
+    else if (c === '}' || c === ']') open.pop();
     if (open.length > MAX_DEPTH) return undefined;
   }
   if (!inString && !text.endsWith(',')) return undefined;

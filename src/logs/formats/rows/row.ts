@@ -140,7 +140,7 @@ export function compileRow(row: FormatRow): LogFormat {
     : { ...row, after, parse: parseAt };
 }
 
-/** The row's level and process win over those that the scanner finds. */
+/** Scans the rest of a header. The row's level and process win over those that are found there. */
 function readRestOfHeader(text: string, pos: number, parts: EventParts, context: FormatContext): ReadResult {
   const event =
     parts.timeMs === undefined
