@@ -43,7 +43,7 @@ describe('the server', () => {
     expect(client.getServerVersion()?.name).toBe('dsdebug');
     expect(Buffer.byteLength(client.getInstructions() ?? '')).toBeLessThanOrEqual(2048);
     const { tools } = await client.listTools();
-    expect(tools.slice(0, 2).map((tool) => tool.name)).toEqual(['analyze_logs', 'query_logs']);
+    expect(tools.slice(0, 2).map((tool) => tool.name)).toEqual(['analyze_logs', 'reconstruct_trace']);
     expect(bytes(tools)).toBeLessThanOrEqual(54_000);
     for (const tool of tools) {
       expect(tool.outputSchema).toBeDefined();
