@@ -46,7 +46,7 @@ export interface Resource {
   host: string | undefined;
   /** Whether the names come from metadata, which always means the writer. A program's own `host` may mean a peer. */
   isDeclared: boolean;
-  /** @internal Set if they come from the OTLP copies of other records in the file, which ties the two files to one node. */
+  /** Set if they come from the OTLP copies of other records in the file, which ties the two files to one node. */
   isFromExport?: true;
 }
 
@@ -68,7 +68,7 @@ export function lineNumberAt(
 export interface LogFile {
   /** Absolute path; of an archive member, the archive's path and its own; of a pipe, the path that was given. */
   path: string;
-  /** @internal The source of the bytes; by default the file at `path`. */
+  /** The source of the bytes; by default the file at `path`. */
   content?: Content;
   /** Path relative to the root of the analysis, with forward slashes. */
   name: string;
@@ -79,7 +79,7 @@ export interface LogFile {
   /** `name` without rotation and compression: `app.log.2.gz`, `app.log.1` and `app.log` are one log, `app.log`. */
   source?: string;
   /**
-   * @internal The lines whose records are also in an OTLP file, and are skipped here. If one instance exported them all,
+   * The lines whose records are also in an OTLP file, and are skipped here. If one instance exported them all,
    * it is the `writer` of the other records too.
    */
   exported?: { lines: ReadonlySet<number>; writer?: Pick<LogEvent, 'node' | 'resource'> } | undefined;
@@ -88,7 +88,7 @@ export interface LogFile {
    * set, and the logs between its sections. Ages count back from `takenMs`.
    */
   state?: { takenMs?: number; onlyLogs?: boolean };
-  /** @internal The lines that belong to thread dumps. `readEvents` skips them. */
+  /** The lines that belong to thread dumps. `readEvents` skips them. */
   dumpLines?: ReadonlySet<number>;
   /** The zone of timestamps that have none, if it was inferred from other logs (`UTC+02:00`). */
   timezone?: string;
