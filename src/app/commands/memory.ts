@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { toUtf8 } from '../../input/files/encoding.ts';
 import type { ToolSpec } from '../tools/define-tool.ts';
 import {
   memoryCreateTool,
@@ -62,7 +63,7 @@ function composedArguments(input: CommandInput): Record<string, unknown> {
   const short = Object.keys(LINK_OPTIONS).filter(input.flag);
   const links = [...input.all('link').map(parseLink), ...short.map((rel) => ({ rel, to: input.text(rel) }))];
   return {
-    ...(input.text('content') === '-' && { content: readFileSync(0, 'utf8') }),
+    ...(input.text('content') === '-' && { content: toUtf8(readFileSync(0)).toString() }),
     ...(input.flag('evidence') && { evidence: input.all('evidence').map(parseEvidence) }),
     ...(links.length > 0 && { links }),
   };
