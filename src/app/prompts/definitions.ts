@@ -63,8 +63,8 @@ const investigate: PromptSpec = {
     text: `${quoteSymptoms(symptoms)}Find the root cause. Work in this order, and show file and line for each claim.
 
 1. Search past incidents: memory_search with the symptoms, and two or three other phrasings as alternatives (including the error text you expect in the logs).
-2. Observe: analyze_logs { ${analyzeArguments(paths, symptoms)} }. Read the whole page: the verdict, the facts (objects, requests, nodes, leaders, links, work), the errors and warnings, and what came just before. A suspect is only a lead unless the verdict says "Root cause". Check in the Read line that every expected node was read, and read the notes and what was left out.
-3. Hypothesize: write down at least two explanations of its earliest change, using the facts and what came just before ("format": "fields" adds findings and alternatives, with a confidence of 0.9 for two sources that agree, 0.6 for one, 0.3 for a lead); for each, what the faulty node, its peers and its clients would have logged, and what would contradict it. Save them with memory_create, type working.
+2. Observe: analyze_logs { ${analyzeArguments(paths, symptoms)} }. Read the whole page: the verdict, the facts (objects, requests, nodes, leaders, links, work), the errors and warnings, and what came just before. A suspect is only a lead unless the verdict says "Root cause". Check that the Read line names or counts the logs of all expected nodes, and read the notes and what was left out.
+3. Hypothesize: write down at least two explanations of its earliest change, using the facts and what came just before ("detail": "full" adds findings and alternatives, with a confidence of 0.9 for two sources that agree, 0.6 for one, 0.3 for a lead); for each, what the faulty node, its peers and its clients would have logged, and what would contradict it. Save them with memory_create, type working.
 4. Test: try to refute the leading hypothesis with query_logs (the next call of the page first): the seconds before the onset on all nodes, the silent nodes, the lines each alternative predicts. Use reconstruct_trace for spans or trace ids, analyze_metrics for metrics, and compare_state for snapshots. If the fault has no onset (a flaky test, one bad replica, a few slow requests), use find_differences, and ask for a healthy run.
 5. Conclude: what broke first, where, when; what followed; what refuted the alternatives; what is unknown and which log or metric would settle it.
 6. Store the session: memory_create, type episodic, with symptoms as someone would search for them, evidence, outcome, and links to the analysis_id, the pattern and the module.`,
@@ -72,7 +72,7 @@ const investigate: PromptSpec = {
   }),
 };
 
-/** Each checklist with its prompt name, its title and the areas that `check` limits the analysis to. */
+/** Each checklist with its prompt name, its title and the areas that `check` limits the findings to. */
 const CHECKLISTS: readonly [checklist: string, prompt: string, title: string, areas: readonly string[]][] = [
   ['initial-assessment', 'first_assessment', 'First ten minutes of an incident', []],
   [
@@ -120,7 +120,7 @@ const checklistPrompts: readonly PromptSpec[] = CHECKLISTS.map(([checklist, name
   description: `Works through the checklist "${checklist}" on your logs.`,
   arguments: [PATHS, SYMPTOMS],
   build: ({ paths, symptoms }) => ({
-    text: `${quoteSymptoms(symptoms)}Work through the checklist below in order. Start with memory_search for the symptoms, then analyze_logs { ${analyzeArguments(paths, symptoms)}${areas.length > 0 ? `, "check": ${JSON.stringify(areas)}` : ''} }; if the cause is in another area, call it again without "check". For each item, cite the line that answers it, or say what evidence is missing. Decide by the listed observations, not by the noisiest error; test at least one alternative explanation. End with the root cause, the next action and how to verify it.`,
+    text: `${quoteSymptoms(symptoms)}Work through the checklist below in order. Start with memory_search for the symptoms, then analyze_logs { ${analyzeArguments(paths, symptoms)}${areas.length > 0 ? `, "check": ${JSON.stringify(areas)}` : ''} }.${areas.length > 0 ? ' "check" only limits which findings are listed; leave it out for those of other areas.' : ''} For each item, cite the line that answers it, or say what evidence is missing. Decide by the listed observations, not by the noisiest error; test at least one alternative explanation. End with the root cause, the next action and how to verify it.`,
     resource: `dsdebug://checklist/${checklist}`,
   }),
 }));
@@ -168,7 +168,7 @@ const verifyFix: PromptSpec = {
     text: `Verify a fix${symptoms === undefined ? '' : ` for: "${symptoms}"`}. A quiet log does not prove that it works.
 
 1. analyze_logs { ${analyzeArguments(paths, symptoms)}${before_paths === undefined ? '' : `, "before_paths": ${formatPaths(before_paths)}`}${baseline_paths === undefined ? '' : `, "baseline_paths": ${formatPaths(baseline_paths)}`} }.${before_paths === undefined ? ' Add "before_paths", the run that had the fault; ask if it is not known.' : ''} If there is no run yet, make one with: dsdebug record --out fixed -- COMMAND
-2. Read the outcome. Not exercised: repeat the run with as many requests as it says. Reduced or still there: report both figures and investigate again. Gone: check with query_logs that the original trigger occurred in this run, since the comparison cannot tell.
+2. Read the outcome. Not exercised: repeat the run with what the verdict says it lacked. Reduced or still there: report both figures and investigate again. Gone: check with query_logs that the original trigger occurred in this run, since the comparison cannot tell.
 3. For each row under Worse, read its lines with query_logs and say whether the fix explains it.
 4. If it is gone, make the page's memory_create call with your fix filled in, or memory_update if this incident has a memory.`,
   }),
