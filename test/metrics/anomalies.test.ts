@@ -169,6 +169,7 @@ describe('changes', () => {
     ['full availability', 'availability_percent', generate(200, () => 100)],
     ['two missing points', 'rps', noisy((i) => (i === 50 || i === 51 ? Number.NaN : 10))],
     ['a pause every night', 'rps', noisy((i) => (i % 40 >= 30 ? Number.NaN : 10))],
+    ['five rows that vary from the start', 'latency_ms', [13.7, 18.3, 10.2, 28.5, 14]],
     ['ten ordinary rows', 'latency_ms', [10, 12, 9, 14, 11, 10, 15, 9, 12, 13]],
     ['ten rows that drift a little', 'latency_ms', [10, 10, 11, 10, 11, 12, 11, 12, 12, 11]],
     ['very large values', 'bytes', noisy(() => 1e300)],

@@ -114,8 +114,10 @@ function testLevel(
     i === 0 ? baselineLength : first + i - 1,
   );
   // A wild first point has no level before it, and must not hide what follows.
-  if (baselineLength === 0) sizes.fill(median(sizes.subarray(0, first)), 0, first);
-  const interval = oddInterval(sizes, cuts, baselineLength > 0 ? sizeOf(median(usual)) : undefined);
+  const interval =
+    baselineLength > 0
+      ? oddInterval(sizes, cuts, sizeOf(median(usual)))
+      : oddInterval(sizes.slice().fill(median(sizes.subarray(0, first)), 0, first), cuts);
   if (interval === undefined) return undefined;
   const { from, to } = interval;
   const length = to - from;
@@ -143,7 +145,7 @@ function testLevel(
     : similar.filter((run) => Math.min(length, lengthOf(run)) > 1);
   const score = scoreAmong(sizes, interval, incidents, { minVariance, isCorrelated: !isSeveralfold });
   // Noise has a best interval of each width at each point, and the widths double. It has no plateaus.
-  const intervals = isPlateau ? cuts.length : values.length * Math.log2(values.length);
+  const intervals = cuts.length * (isPlateau ? 1 : Math.log2(values.length));
   const isSignificant =
     score >= limitFor(sensitivity.tried, intervals) && !isWithinSweep(rest, before, during);
   return { ...episode, isSignificant, precedents: similar.length };
