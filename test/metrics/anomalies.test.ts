@@ -41,6 +41,12 @@ describe('changes', () => {
       noisy((i) => ([20, 21, 50, 51, 170, 171].includes(i) ? 90 : 10)),
       { change: 'spike', note: 'similar at 2 other times' },
     ],
+    [
+      'a spike until it has settled',
+      'latency_ms',
+      noisy((i) => (i === 77 ? 900 : i === 78 ? 300 : 10)),
+      { change: 'spike', start: isoOf(77), end: isoOf(78) },
+    ],
     ['a leak', 'heap_bytes', noisy((i) => 100 + i), { change: 'trend' }],
     ['a leak without noise', 'heap_total_bytes', generate(200, (i) => 100 + i), { change: 'trend' }],
     ['a growing thread count', 'thread_count', generate(200, (i) => 10 + (i >> 2)), { change: 'trend' }],

@@ -172,6 +172,8 @@ function spanOf({ times }: Points, from: number, to: number): Pick<Anomaly, 'sta
 /** An episode that ends is a spike up to this many points or this share of the series, and a step if it is longer. */
 const SPIKE = { points: 5, share: 0.1 };
 
+/** An episode goes on while its series keeps this share of its height, and is this many spreads from its usual level. */
+const UNSETTLED = { share: 0.25, spreads: 6 };
 /** The drift of baseline files is the range of the medians of this many blocks. */
 const DRIFT_BLOCKS = 4;
 
@@ -186,7 +188,13 @@ function findShift(
   const episode = findEpisode(baseline ? concatenate([baseline, values]) : values, offset, sensitivity);
   if (episode === undefined) return undefined;
   const { before, precedents } = episode;
-  const [from, to] = [episode.from - offset, episode.to - offset];
+  const from = episode.from - offset;
+  const spread = robustSpread(baseline ?? values.subarray(0, from), before);
+  const isUnsettled = (value = before): boolean =>
+    (value - before) / (episode.during - before) > UNSETTLED.share &&
+    Math.abs(value - before) > UNSETTLED.spreads * spread;
+  let to = episode.to - offset;
+  while (isUnsettled(values[to])) to++;
   const own = values.subarray(from, to);
   // One or two ordinary points at the very end do not show that a long episode is over.
   const lasts = values.length - to <= Math.min(2, own.length / 10);
@@ -194,7 +202,7 @@ function findShift(
   const isTrend = isGradual(own, before) && (lasts || !isShort);
   const change = isTrend ? 'trend' : own.length === 1 || (isShort && !lasts) ? 'spike' : 'step';
   const { min, max } = extremesOf({ times: window.times, values: own });
-  const score = scoreOf(episode, robustSpread(baseline ?? values.subarray(0, from), before), sensitivity);
+  const score = scoreOf(episode, spread, sensitivity);
   // The series may have drifted between the baseline files and the window, as far as it does within them.
   const levels = reference && baseline ? blockMedians(baseline, Math.min(offset, DRIFT_BLOCKS)) : [0];
   const isDrift = Math.abs(episode.during - before) < 2 * (Math.max(...levels) - Math.min(...levels));
