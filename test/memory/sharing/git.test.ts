@@ -201,7 +201,7 @@ describe('a server', () => {
     await alice.exchange();
     bob.git('pull');
     const marked = [{ id, shared: true }];
-    expect(textOf(await search())).toContain('shared, episodic');
+    expect(textOf(await search())).toContain('shared: true');
     for (const [tool, args, answer] of [
       ['memory_search', {}, { results: marked }],
       ['memory_get', { id }, { memories: marked }],
