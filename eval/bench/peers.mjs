@@ -1,5 +1,4 @@
 // The programs that the benchmark compares with. Each function returns rows of its table.
-import { mkdirSync } from 'node:fs';
 import { measureCommand, versionOf } from './measure-command.mjs';
 import { medianCost } from './table.mjs';
 
@@ -54,8 +53,6 @@ export function ripgrepRows(file, kind) {
 /** lnav indexes the file and counts its records by level. It keeps its settings in `home`. */
 export function lnavRows(file, kind, home) {
   return peerRows('lnav', 'lnav', 'brew install lnav, or apt install lnav', () => {
-    // Without that folder, lnav writes its files into the working directory.
-    mkdirSync(home, { recursive: true });
     const sql = ';SELECT sum(records) FROM (SELECT count(*) AS records FROM all_logs GROUP BY log_level)';
     const command = ['env', `HOME=${home}`, `XDG_CONFIG_HOME=${home}`, 'lnav', '-n', '-c', sql, file];
     const cost = measure(command, 0, 1);
