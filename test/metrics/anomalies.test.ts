@@ -196,6 +196,12 @@ describe('changes', () => {
     expect(found).toBeGreaterThanOrEqual(46);
   });
 
+  it('finds a plateau in eight points among many series, although one point is on the way up', async () => {
+    const flat = generate(800, (k) => series(`m${k}`, [1, 1, 1, 1, 1, 1, 1, 1]));
+    const { anomalies } = await analyze([...flat, series('cpu', [5, 6, 7, 4, 40, 510, 500, 480])]);
+    expect(anomalies).toMatchObject([{ series: 'cpu', change: 'step' }]);
+  });
+
   it('trusts a declared kind over the name', async () => {
     const rising = generate(200, (i) => 100 + 10 * i);
     expect(await anomaliesOf('widgets', rising, {}, { kind: 'counter' })).toEqual([]);

@@ -143,7 +143,13 @@ function testLevel(
   const incidents = isPlateau
     ? findExcursions(heightsOf(sizes, interval, sizeOf(before), sizeOf(during)), SIMILAR_HEIGHT, 1)
     : similar.filter((run) => Math.min(length, lengthOf(run)) > 1);
-  const score = scoreAmong(sizes, interval, incidents, { minVariance, isCorrelated: !isSeveralfold });
+  const score = scoreAmong(
+    sizes,
+    interval,
+    incidents,
+    { minVariance, isCorrelated: !isSeveralfold },
+    isPlateau,
+  );
   // Noise has a best interval of each width at each point, and the widths double. It has no plateaus.
   const intervals = cuts.length * (isPlateau ? 1 : Math.log2(values.length));
   const isSignificant =
@@ -167,12 +173,16 @@ function heightsOf(
   return values.map((value) => (value - before) / (during - before)).fill(0, from, to);
 }
 
-/** The score of an interval, which other incidents must not hide. Those that adjoin it are part of it. */
+/**
+ * The score of an interval, which other incidents must not hide. Those that adjoin it are part of it.
+ * @param skipsEdge whether to leave out the point before it, which may be a mean of both levels
+ */
 function scoreAmong(
   sizes: Float64Array,
   interval: IndexRange,
   incidents: readonly IndexRange[],
   noise: Noise,
+  skipsEdge: boolean,
 ): number {
   const reach = lengthOf(interval) / 2;
   const isNear = (run: IndexRange): boolean =>
@@ -180,7 +190,9 @@ function scoreAmong(
   const parts = [interval, ...incidents.filter(isNear)];
   const [from, to] = [Math.min(...parts.map((run) => run.from)), Math.max(...parts.map((run) => run.to))];
   const far = incidents.filter((run) => !isNear(run));
-  const removed = sumBy(far, lengthOf) > MAX_INCIDENT_SHARE * (sizes.length - (to - from)) ? [] : far;
+  const others = sumBy(far, lengthOf) > MAX_INCIDENT_SHARE * (sizes.length - (to - from)) ? [] : far;
+  const edge = skipsEdge && from > MIN_BASELINE_POINTS ? [{ from: from - 1, to: from }] : [];
+  const removed = [...others, ...edge].sort((a, b) => a.from - b.from);
   const moved = sumBy(removed, (run) => (run.from < from ? lengthOf(run) : 0));
   return shiftScore(without(sizes, removed), { from: from - moved, to: to - moved }, noise);
 }
