@@ -37,13 +37,7 @@ const LAYERS = {
     ['changes', 'facts'],
     ['run', 'arguments.ts', 'answer-schema.ts'],
   ],
-  sql: [
-    ['query-sql.ts'],
-    ['answer.ts'],
-    ['load'],
-    ['run'],
-    ['arguments.ts', 'tables.ts', 'values.ts'],
-  ],
+  sql: [['query-sql.ts'], ['answer.ts'], ['load'], ['run'], ['arguments.ts', 'tables.ts', 'values.ts']],
   catalog: [['project'], ['matching'], ['signals'], ['patterns']],
   input: [['sources', 'recording'], ['captures', 'objects'], ['files', 'json', 'tables'], ['otlp']],
 };

@@ -4,7 +4,7 @@ import { UserError } from '../common/user-error.ts';
 import { formatValue, type HistoryValue, isList } from './value.ts';
 
 /** Whether an operation took effect (`ok`), did not (`fail`), or may have (`info`). */
-export type OperationOutcome = 'ok' | 'fail' | 'info';
+type OperationOutcome = 'ok' | 'fail' | 'info';
 
 /** One record of a history: an invocation or a completion. */
 export interface HistoryEvent {

@@ -5,7 +5,7 @@ const NUMBER = /^-?(?:0|[1-9]\d{0,99})(?:\.\d{1,100})?(?:[eE][+-]\d{1,3})?$/;
 const INTEGER = /^(-?\d+)(?:\.0+)?$/;
 
 /** The number that up to 15 digits without a leading zero spell. Most numbers do, and this is faster than `Number`. */
-export function smallCount(text: string): number | undefined {
+function smallCount(text: string): number | undefined {
   if (text.length === 0 || text.length > 15 || (text.length > 1 && text.charCodeAt(0) === 48))
     return undefined;
   let count = 0;

@@ -3,7 +3,7 @@ import type { Stratum } from '../input/captures/stratum.ts';
 import type { Request } from '../requests/request.ts';
 
 /** OpenTelemetry's span kinds. The default is `internal`. */
-export const SPAN_KINDS = ['internal', 'server', 'client', 'producer', 'consumer'] as const;
+const SPAN_KINDS = ['internal', 'server', 'client', 'producer', 'consumer'] as const;
 export type SpanKind = (typeof SPAN_KINDS)[number];
 
 export const UNKNOWN_SERVICE = 'unknown';

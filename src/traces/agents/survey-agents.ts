@@ -11,7 +11,7 @@ import { hasFailedChild, type SpanNode, type TraceTree } from '../tree.ts';
 /** The gravest first. `pending` is no fault if the run is still going on. */
 const TYPES = ['failed', 'repeated', 'no-result', 'failing-tool', 'pending'] as const;
 
-export type AgentRow = RowOf<z.output<typeof agentFields.agents>>;
+type AgentRow = RowOf<z.output<typeof agentFields.agents>>;
 export type AgentProblem = RowOf<z.output<typeof agentFields.agent_problems>>;
 
 export interface AgentReport {
@@ -187,30 +187,4 @@ function summarize(type: AgentProblem['type'], span: AgentSpan, count: number, c
     case 'pending':
       return `${agent}: ${what} had no result yet where the record ends (still running, or stopped there)`;
   }
-}
-
-/** One line of Markdown or text for an agent. */
-export function describeAgent(row: AgentRow): string {
-  const number = (count: number): string => count.toLocaleString('en-US');
-  const cached = row.cached_tokens ? ` (${number(row.cached_tokens)} cached)` : '';
-  const tokens = `${number(row.input_tokens)} input${cached} and ${number(row.output_tokens)} output tokens`;
-  const parts = [
-    row.runs > 0 && counted(row.runs, 'run'),
-    counted(row.model_calls, 'model call'),
-    counted(row.tool_calls, 'tool call'),
-    row.input_tokens + row.output_tokens > 0 ? tokens : 'no tokens recorded',
-  ];
-  return `${row.agent}${row.parent ? ` (under ${row.parent})` : ''}: ${parts.filter(Boolean).join(', ')}`;
-}
-
-export function describeProblem({
-  type,
-  summary,
-  result,
-  trace_id,
-  span_id,
-  file,
-  line,
-}: AgentProblem): string {
-  return `${type}, ${summary}${result ? `; first: "${result}"` : ''} (${file}:${line}, trace ${trace_id}, span ${span_id})`;
 }

@@ -48,7 +48,8 @@ export const PREFIX_ROWS: readonly FormatRow[] = [
   // stern: pod and container.
   {
     name: 'stern',
-    pattern: /(?<node>[a-z][a-z\d.-]{0,120}-[a-z\d.-]{1,20}) (?!\d{4}-)(?<component>[a-z\d][a-z\d-]{0,62}) (?=[{[\d])/y,
+    pattern:
+      /(?<node>[a-z][a-z\d.-]{0,120}-[a-z\d.-]{1,20}) (?!\d{4}-)(?<component>[a-z\d][a-z\d-]{0,62}) (?=[{[\d])/y,
     rest: 'line',
     needs: 'header',
     samples: [
