@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { OmissionList, omissionLines, renderOmissions } from '../../src/common/omission.ts';
+import { OmissionList, renderOmissions } from '../../src/common/omission.ts';
 import { PLAIN_STYLE } from '../../src/common/safety/markup.ts';
 
 describe('OmissionList', () => {
@@ -24,15 +24,7 @@ describe('omissions as Markdown', () => {
   const see = { tool: 'query_logs', arguments: { limit: 5 } };
   const omissions = [{ what: 'nodes', count: 2, see }, { what: 'details' }, { what: 'files', count: 1, see }];
 
-  it('take one line each', () => {
-    expect(omissionLines(omissions, PLAIN_STYLE)).toEqual([
-      '- nodes: 2; see `query_logs {"limit":5}`',
-      '- details',
-      '- files: 1; see `query_logs {"limit":5}`',
-    ]);
-  });
-
-  it('or one line for each call', () => {
+  it('take one line for each call', () => {
     expect(renderOmissions(omissions, PLAIN_STYLE)).toBe(
       'Left out:\n- nodes: 2, files: 1; see `query_logs {"limit":5}`\n- details',
     );

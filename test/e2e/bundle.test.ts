@@ -27,7 +27,7 @@ const CALLS = {
 
 /** An answer without its random analysis id and the time that it took. */
 const comparable = (answer: unknown): string =>
-  JSON.stringify(answer).replace(/an-[0-9a-f]{8}|\d+ ms"|"elapsed_ms":\d+/g, '');
+  JSON.stringify(answer).replace(/an-[0-9a-f]{8}|elapsed_ms"?: ?\d+/g, '');
 
 // The other tests of the tools load the modules one by one. The package ships them bundled.
 it('the bundled server lists and answers what the modules do', async () => {

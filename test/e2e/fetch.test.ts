@@ -12,7 +12,9 @@ describe('fetch_telemetry', () => {
       ...env,
       DSDEBUG_SOURCES: `prod=loki:${source.url}`,
     });
-    expect(textOf(await server.call('fetch_telemetry', {}))).toMatch(/\*\*prod\*\* \(loki, logs\).*LogQL/);
+    expect(textOf(await server.call('fetch_telemetry', {}))).toMatch(
+      /name: prod; kind: loki; signal: logs\n.*LogQL/,
+    );
     expect(source.requests).toEqual([]);
 
     const fetched = await server.call('fetch_telemetry', { source: 'prod', since, until, selector });

@@ -78,7 +78,7 @@ describe('a record in a log and in OTLP', () => {
     );
     const cwd = temporaryFolder({ 'logs.jsonl': OTLP, 'e2e.log': line() + others.join('') });
     const { stdout } = await runCommand(['query', '.', '--group-by', 'node'], { cwd });
-    expect(stdout).toMatch(new RegExp(` ${count + 1} +cart `));
+    expect(stdout).toContain(`key: cart; count: ${count + 1};`);
     expect(stdout).toContain('e2e.log: 1 record also arrived as OTLP');
     const around = await runCommand(['query', '.', '--around', 'e2e.log:2'], { cwd });
     expect(around.stdout).toContain('save failed');

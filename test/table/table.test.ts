@@ -152,22 +152,19 @@ describe('the limits', () => {
 });
 
 describe('the kept tables', () => {
-  async function keptAfter(sizes) {
+  /** Asking for a table that is gone adds one, so each is asked of a cache of its own. */
+  async function isKept(sizes, wanted) {
     const tables = new KeptTables();
-    for (const [key, bytes] of sizes.entries())
-      await tables.use(
-        `${key}`,
-        () => ({ bytes }),
-        async () => {},
-      );
-    const isKept = (key) =>
+    const use = (key, bytes) =>
       tables.use(
         `${key}`,
-        () => ({ bytes: -1 }),
-        async ({ bytes }) => bytes >= 0,
+        () => ({ bytes }),
+        async (kept) => kept.bytes,
       );
-    return Promise.all([...sizes.keys()].map(isKept));
+    for (const [key, bytes] of sizes.entries()) await use(key, bytes);
+    return (await use(wanted, 0)) > 0;
   }
+  const keptAfter = (sizes) => Promise.all(sizes.map((_, key) => isKept(sizes, key)));
 
   it('are at most four', async () => {
     expect(await keptAfter([1, 1, 1, 1, 1])).toEqual([false, true, true, true, true]);
