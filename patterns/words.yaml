@@ -30,6 +30,9 @@ dismissals:
   - "{not|isn't|aren't|wasn't} {full|exhausted|expired|overloaded|saturated}"
   - '{network|disk|disks|dns|hardware} {is|are|looks|look} {healthy|stable|good}'
   - '{firewall|firewalls|selinux|apparmor} {is|are|was|were} {off|disabled|open|stopped|turned off}'
+  - '{memory|heap|cpu|load} {is|was|stays|looks} {flat|stable|steady}'
+  - '{is|was} {my|our} {first|initial|original} {guess|theory|suspicion|hypothesis}'
+  - '{is|was} a red herring'
   - '{plenty of|enough free|lots of free}'
   - '{might be|may be the|could be the|could be a|may be a|is suspected to|is my guess|is our guess}'
 # Concepts that identify a failure on their own; a single word from any other concept is weak evidence.

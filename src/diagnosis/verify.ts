@@ -3,7 +3,7 @@
 import { distinct } from '../common/collections.ts';
 import { overlap } from '../common/interval.ts';
 import { readEvidence } from '../differences/read-evidence.ts';
-import type { Fault } from '../differences/verification/faults.ts';
+import type { EarlierFault } from '../differences/verification/faults.ts';
 import { EARLIER, RunPair } from '../differences/verification/run-pair.ts';
 import type { Sign } from '../differences/verification/sign.ts';
 import { type Findings, type Verification, verify } from '../differences/verification/verify.ts';
@@ -58,8 +58,8 @@ function findingsOf(earlier: Observed, later: Observed): Omit<Findings, 'doubts'
   const [oldFailures = [], newFailures = []] = [earlier, later].map((diagnosis) =>
     failuresOf(diagnosis).filter((statement) => !isTrigger(statement)),
   );
-  const ofFact = (statement: Statement): (Fault | Sign)[] => faultsOfFact(statement, earlier, later);
-  const ofChange = (change: Change): Fault => ({
+  const ofFact = (statement: Statement): (EarlierFault | Sign)[] => faultsOfFact(statement, earlier, later);
+  const ofChange = (change: Change): EarlierFault => ({
     type: 'lines',
     row: firstRow(change),
     period: change.period,
@@ -141,7 +141,7 @@ function subjectOf(statement: Statement): string {
 function requestFaults({
   requestFaults: faults,
   incident,
-}: Observed): Extract<Fault, { type: 'requests' }>[] {
+}: Observed): Extract<EarlierFault, { type: 'requests' }>[] {
   const during = faults.filter(
     (own) => harmOf(own) && (!incident?.period || overlap(own.period, incident.period)),
   );
@@ -161,14 +161,14 @@ function requestFaults({
 }
 
 /** A run without an incident may still have had a number that only grew, such as the size of a heap. */
-function lastingRise({ shifts, incident }: Observed): Fault[] {
+function lastingRise({ shifts, incident }: Observed): EarlierFault[] {
   const rise = shifts.find(({ before, during, after }) => during > before && after === undefined);
   return rise && !incident
     ? [{ type: 'number', row: rise.typicalRow, label: rise.label, period: rise.period }]
     : [];
 }
 
-function faultsOfFact(statement: Statement, earlier: Observed, later: Observed): (Fault | Sign)[] {
+function faultsOfFact(statement: Statement, earlier: Observed, later: Observed): (EarlierFault | Sign)[] {
   const { topic, nodes, period, text } = statement;
   const what = sentenceOf(statement);
   if (topic === 'objects') return objectSigns(earlier, later);

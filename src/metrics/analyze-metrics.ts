@@ -35,8 +35,8 @@ import { type Metrics, type MetricsContext, readMetrics } from './read/read-metr
 import type { Evidence } from './report/figures.ts';
 import { type Curve, findCurves, fitComplexity } from './scaling.ts';
 import type { Series } from './series.ts';
-import { type Signal, type TimeWindow, toSignal, usualInterval } from './signal.ts';
-import { type Check, checkRule, parseRule, type Rule } from './thresholds.ts';
+import { type MetricSignal, type TimeWindow, toSignal, usualInterval } from './signal.ts';
+import { type Check, checkRule, parseRule, type ThresholdRule } from './thresholds.ts';
 import { writeVerdict } from './verdict.ts';
 
 type MetricsRequest = MetricsArguments & TimeWindow;
@@ -68,7 +68,7 @@ export async function analyzeMetrics(request: MetricsRequest, context: MetricsCo
   return analyzeSeries(metrics, baseline, request, context);
 }
 
-function neededNames({ scale_by }: MetricsRequest, rules: readonly Rule[]): string[] {
+function neededNames({ scale_by }: MetricsRequest, rules: readonly ThresholdRule[]): string[] {
   return [...rules.map(({ name }) => name), ...(scale_by === undefined ? [] : [scale_by])];
 }
 
@@ -236,7 +236,7 @@ export async function analyzeSeries(
 const ALERT_STEPS = 3;
 const MAX_SUSPECTS = 5;
 
-function focusOf(signals: readonly Signal[], sinceMs: number | undefined): Focus {
+function focusOf(signals: readonly MetricSignal[], sinceMs: number | undefined): Focus {
   const { times = new Float64Array() } = maxBy(signals, (signal) => signal.times.at(-1) ?? -Infinity) ?? {};
   const episode =
     sinceMs === undefined
@@ -251,7 +251,7 @@ function focusOf(signals: readonly Signal[], sinceMs: number | undefined): Focus
  */
 function suspectRows(
   table: readonly Difference[],
-  signals: readonly Signal[],
+  signals: readonly MetricSignal[],
   map: SystemMap,
   focus: Focus,
 ): SuspectRow[] {
@@ -287,7 +287,7 @@ function isTooShort({ window, baseline }: Subject): boolean {
 }
 
 /** The subjects of some signals first, in their order, and then the others. */
-function inOrderOf(first: readonly Signal[], subjects: readonly Subject[]): Subject[] {
+function inOrderOf(first: readonly MetricSignal[], subjects: readonly Subject[]): Subject[] {
   const subjectOf = new Map(subjects.map((subject) => [subject.signal, subject]));
   return [...new Set([...first.flatMap((signal) => subjectOf.get(signal) ?? []), ...subjects])];
 }
@@ -335,14 +335,17 @@ function describeThinning(series: readonly Series[]): string[] {
 }
 
 /** Finds each series in the baseline files: by id, else by metric and node, else as the only one of its service. */
-function matchBaseline(signals: readonly Signal[], baseline: readonly Series[]): Map<Signal, Signal> {
+function matchBaseline(
+  signals: readonly MetricSignal[],
+  baseline: readonly Series[],
+): Map<MetricSignal, MetricSignal> {
   const keys: ((series: Series) => string)[] = [
     ({ id }) => id,
     ({ metric, node }) => JSON.stringify([metric, node]),
     ({ metric, group }) => JSON.stringify([metric, group]),
   ];
   const lookups = keys.map((keyOf) => ({ keyOf, index: groupBy(baseline, keyOf) }));
-  const matches = new Map<Signal, Signal>();
+  const matches = new Map<MetricSignal, MetricSignal>();
   for (const signal of signals) {
     const match = lookups
       .map(({ keyOf, index }) => soleItem(index.get(keyOf(signal.series)) ?? []))
@@ -357,7 +360,7 @@ function matchBaseline(signals: readonly Signal[], baseline: readonly Series[]):
 
 function checkBaseline(
   subjects: readonly Subject[],
-  references: ReadonlyMap<Signal, Signal> | undefined,
+  references: ReadonlyMap<MetricSignal, MetricSignal> | undefined,
 ): string[] {
   const lacking = subjects.filter(
     ({ baseline, isContinuous }) => baseline === undefined || (references && isContinuous),
@@ -381,7 +384,7 @@ function lastTimes({ series, isPartial }: Metrics): Map<string, number> {
   return ends;
 }
 
-function summarize(signals: readonly Signal[], searched: readonly Subject[]): MetricsAnswer['summary'] {
+function summarize(signals: readonly MetricSignal[], searched: readonly Subject[]): MetricsAnswer['summary'] {
   const series = signals.map((signal) => signal.series);
   const dated = series.filter(({ clock }) => clock === 'epoch');
   const compared = searched.find(({ baseline }) => baseline !== undefined);

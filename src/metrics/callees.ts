@@ -9,25 +9,28 @@ import { valueAt } from './correlations.ts';
 import { shortName, twoDecimals } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 import { serviceOf } from './series.ts';
-import type { Signal } from './signal.ts';
+import type { MetricSignal } from './signal.ts';
 
 const POINTS = { min: 20, max: 200 };
 /** Above the maximum, two series are copies of one, such as that of a shared host. */
 const R = { min: 0.3, max: 0.9999 };
 
 /** The other services whose traffic changes from point to point with that of the caller, each by one of its series. */
-function findCallees(caller: Signal, signals: readonly Signal[]): { signal: Signal; r: number }[] {
+function findCallees(
+  caller: MetricSignal,
+  signals: readonly MetricSignal[],
+): { signal: MetricSignal; r: number }[] {
   const traffic = signals.filter(({ role, values }) => role === 'traffic' && values.length >= POINTS.min);
   const services = groupBy(traffic, ({ series }) => serviceOf(series));
   const own = new Map(
     services.get(serviceOf(caller.series))?.map((signal) => [signal.series.metric, signal]),
   );
   services.delete(serviceOf(caller.series));
-  const correlate = (signal: Signal): number[] => {
+  const correlate = (signal: MetricSignal): number[] => {
     const mine = own.get(signal.series.metric);
     if (mine === undefined) return [];
     const times = [...mine.times.subarray(-POINTS.max)];
-    const changesOf = (measured: Signal): number[] =>
+    const changesOf = (measured: MetricSignal): number[] =>
       times.slice(1).map((time, i) => valueAt(measured, time) - valueAt(measured, times[i] ?? 0));
     return [sampleCorrelation(changesOf(mine), changesOf(signal))].filter((r) => r < R.max);
   };
@@ -45,7 +48,7 @@ const MAX_CALLERS = 3;
  */
 export function calleeRows(
   rows: ReadonlyMap<Anomaly, Difference>,
-  signals: readonly Signal[],
+  signals: readonly MetricSignal[],
   map: SystemMap,
 ): Difference[] {
   const waits = [...rows]

@@ -6,7 +6,7 @@ import { firstOfEach, maxBy } from '../common/collections.ts';
 import type { CorrelationRow } from './answer-schema.ts';
 import { shortName, twoDecimals } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
-import { type Signal, usualInterval } from './signal.ts';
+import { type MetricSignal, usualInterval } from './signal.ts';
 
 /** Only the pairs among this many series are tried. */
 const MAX_SERIES = 10;
@@ -83,7 +83,7 @@ function directionOf({ before, during = before }: Anomaly): number {
 }
 
 /** The value of the nearest point. */
-export function valueAt({ times, values }: Signal, time: number): number {
+export function valueAt({ times, values }: MetricSignal, time: number): number {
   const next = Math.min(countBelow(times, time), times.length - 1);
   const isEarlierNearer = time - (times[next - 1] ?? -Infinity) < (times[next] ?? 0) - time;
   return values[isEarlierNearer ? next - 1 : next] ?? 0;

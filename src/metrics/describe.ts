@@ -7,7 +7,7 @@ import type { Anomaly } from './detect/anomalies.ts';
 import { isOwnerKey, parseSelector } from './read/labels.ts';
 import { knownUnit, unitOfName } from './read/units.ts';
 import type { Series } from './series.ts';
-import type { Signal } from './signal.ts';
+import type { MetricSignal } from './signal.ts';
 
 /** Rounds to five significant digits, but never within the whole part. */
 export function rounded(value: number): number {
@@ -29,7 +29,7 @@ export function formatTime(time: number, { clock }: Series): string {
 }
 
 /** The unit of the analyzed values. */
-export function unitOf({ series, isRate }: Signal): string | undefined {
+export function unitOf({ series, isRate }: MetricSignal): string | undefined {
   return isRate ? `${series.unit ?? ''}/${series.clock === 'rows' ? 'row' : 's'}` : series.unit;
 }
 

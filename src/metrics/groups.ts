@@ -7,7 +7,7 @@ import type { GroupRow, Percentiles } from './answer-schema.ts';
 import { rounded, shortName, unitOf } from './describe.ts';
 import type { Subject } from './detect/anomalies.ts';
 import type { Series } from './series.ts';
-import { extremesOf, type Signal } from './signal.ts';
+import { extremesOf, type MetricSignal } from './signal.ts';
 
 /** Percentiles of several series are computed from at most about this many of their values. */
 const MAX_POOLED = 50_000;
@@ -53,7 +53,7 @@ function resample(sorted: Float64Array, count: number): Float64Array {
 
 /** A node whose median is far from those of its peers. */
 export interface Outlier {
-  readonly signal: Signal;
+  readonly signal: MetricSignal;
   readonly level: number;
   readonly peerLevel: number;
   readonly peers: number;
@@ -64,7 +64,7 @@ export function describeOutlier({ level, peerLevel, peers }: Outlier): string {
 }
 
 /** The series of one metric. Values in other units, and the quantiles of a summary, must not be pooled. */
-function metricOf(signal: Signal): string {
+function metricOf(signal: MetricSignal): string {
   const { metric, labels } = signal.series;
   const part = ['quantile', 'le'].find((name) => Object.hasOwn(labels, name));
   return part === undefined ? metric : `${metric}{${part}="${labels[part]}"}`;
@@ -129,7 +129,7 @@ export function findOutliers(subjects: readonly Subject[]): Outlier[] {
 }
 
 /** One reading of a counter shows only how long its process has run, and times have no ratio. */
-const isComparable = ({ series, isRate, meaning }: Signal): boolean =>
+const isComparable = ({ series, isRate, meaning }: MetricSignal): boolean =>
   !meaning && (isRate || series.kind !== 'counter');
 
 const INSTANCE_LABEL =

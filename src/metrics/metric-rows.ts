@@ -20,7 +20,7 @@ import {
 import { knownUnit, unitOfName } from './read/units.ts';
 import type { Series } from './series.ts';
 import { serviceOf } from './series.ts';
-import type { Signal } from './signal.ts';
+import type { MetricSignal } from './signal.ts';
 import { extremesOf, usualInterval } from './signal.ts';
 
 type Impact = Pick<Difference, 'measure' | 'harm' | 'scope' | 'times'>;
@@ -41,7 +41,7 @@ const HEAP = /heap|space|pool|generation|area/i;
 /** The row of each anomaly that can do harm. */
 export function anomalyRows(
   anomalies: readonly Anomaly[],
-  signals: readonly Signal[],
+  signals: readonly MetricSignal[],
 ): Map<Anomaly, Difference> {
   const reachOf = reaches(anomalies, signals);
   const byService = groupBy(signals, ({ series }) => serviceOf(series));
@@ -95,7 +95,10 @@ function placeOf(series: Series): Pick<Difference, 'component' | 'service' | 'fi
  * What a latency or a success rate does to all requests of its service, against the most that this metric does anywhere.
  * Where no series counts requests, all services weigh the same.
  */
-function reaches(anomalies: readonly Anomaly[], signals: readonly Signal[]): (anomaly: Anomaly) => number {
+function reaches(
+  anomalies: readonly Anomaly[],
+  signals: readonly MetricSignal[],
+): (anomaly: Anomaly) => number {
   const counts = groupBy(
     signals.filter(
       ({ role, series, values }) => role === 'traffic' && countsRequests(series.metric) && values.length > 0,
@@ -126,7 +129,7 @@ function reaches(anomalies: readonly Anomaly[], signals: readonly Signal[]): (an
  */
 function readGap(
   { signal, score, start, end, sharedWith = [] }: Anomaly,
-  ofService: readonly Signal[],
+  ofService: readonly MetricSignal[],
 ): Impact | undefined {
   const { node, metric } = signal.series;
   const own = ofService.filter(({ series }) => series.node === node);

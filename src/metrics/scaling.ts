@@ -15,14 +15,14 @@ import { UserError } from '../common/user-error.ts';
 import { COMPLEXITIES, type Complexity, type ScalingRow } from './answer-schema.ts';
 import { rounded, shortName, twoDecimals } from './describe.ts';
 import { matcherOf, suggestNames } from './find-series.ts';
-import { type Points, pointsWithin, type Signal, type TimeWindow, usualInterval } from './signal.ts';
+import { type MetricSignal, type Points, pointsWithin, type TimeWindow, usualInterval } from './signal.ts';
 
 /** The costs that were measured at each size. */
 export type Measurements = Map<number, number[]>;
 
 export interface Curve {
   readonly name: string;
-  readonly signals: readonly Signal[];
+  readonly signals: readonly MetricSignal[];
   measure(): Measurements;
 }
 
@@ -30,7 +30,7 @@ export interface Curve {
  * Pairs each series with the sizes that a series, column or label gives.
  * @throws UserError if nothing has that name, or no other series can be paired with it.
  */
-export function findCurves(signals: readonly Signal[], scaleBy: string, time: TimeWindow): Curve[] {
+export function findCurves(signals: readonly MetricSignal[], scaleBy: string, time: TimeWindow): Curve[] {
   const isSize = matcherOf([scaleBy]);
   const sizes = signals.filter(({ series }) => isSize(series));
   const curves =
@@ -51,11 +51,15 @@ export function findCurves(signals: readonly Signal[], scaleBy: string, time: Ti
   );
 }
 
-const within = (points: Points, { series }: Signal, time: TimeWindow): Points =>
+const within = (points: Points, { series }: MetricSignal, time: TimeWindow): Points =>
   pointsWithin(points, series.clock === 'epoch' ? time : {});
 
-function curvesBySeries(signals: readonly Signal[], sizes: readonly Signal[], time: TimeWindow): Curve[] {
-  const keys: ((signal: Signal) => string)[] = [
+function curvesBySeries(
+  signals: readonly MetricSignal[],
+  sizes: readonly MetricSignal[],
+  time: TimeWindow,
+): Curve[] {
+  const keys: ((signal: MetricSignal) => string)[] = [
     ({ series }) => JSON.stringify([series.file, series.node, series.labels]),
     ({ series }) => JSON.stringify([series.file, series.node]),
     ({ series }) => series.file,
@@ -91,7 +95,7 @@ function curvesBySeries(signals: readonly Signal[], sizes: readonly Signal[], ti
   return [...curves.filter(({ isOneSize }) => !isOneSize), ...pooled];
 }
 
-function pairByTime(signal: Signal, size: Points, time: TimeWindow): Measurements {
+function pairByTime(signal: MetricSignal, size: Points, time: TimeWindow): Measurements {
   // A total with one row per size is the result of a run, not a running counter.
   const isResult =
     signal.series.kind === 'unknown' && signal.isRate && size.values.length < 3 * new Set(size.values).size;
@@ -108,7 +112,7 @@ function pairByTime(signal: Signal, size: Points, time: TimeWindow): Measurement
   return measurements;
 }
 
-function curvesByLabel(signals: readonly Signal[], scaleBy: string, time: TimeWindow): Curve[] {
+function curvesByLabel(signals: readonly MetricSignal[], scaleBy: string, time: TimeWindow): Curve[] {
   const labeled = signals.flatMap((signal) => {
     const labels = Object.entries(signal.series.labels);
     const label = labels.find(([name]) => name.toLowerCase() === scaleBy.toLowerCase());

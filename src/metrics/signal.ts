@@ -18,7 +18,7 @@ export interface Reset {
 }
 
 /** A series as it is analyzed: a counter has become its rate per second, or per row if it has no times. */
-export interface Signal extends Points {
+export interface MetricSignal extends Points {
   readonly series: Series;
   readonly role: Role;
   readonly isRate: boolean;
@@ -38,7 +38,7 @@ export interface TimeWindow {
 }
 
 /** @param infersCounters whether a series of no declared kind may be taken for a counter */
-export function toSignal(series: Series, infersCounters = true): Signal {
+export function toSignal(series: Series, infersCounters = true): MetricSignal {
   const recorded = finitePoints(series);
   const isCounter =
     series.kind === 'counter' ||

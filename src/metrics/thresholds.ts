@@ -8,12 +8,19 @@ import type { ThresholdRow } from './answer-schema.ts';
 import { formatTime, rounded, shortName } from './describe.ts';
 import { matcherOf, suggestNames } from './find-series.ts';
 import { fullScaleOf, unitWordOf } from './metric-names.ts';
-import { extremesOf, type Points, pointsWithin, ratesOf, type Signal, type TimeWindow } from './signal.ts';
+import {
+  extremesOf,
+  type MetricSignal,
+  type Points,
+  pointsWithin,
+  ratesOf,
+  type TimeWindow,
+} from './signal.ts';
 
-type Comparison = (value: number, limit: number) => boolean;
+type LimitTest = (value: number, limit: number) => boolean;
 type Statistic = (points: Points) => number;
 
-export interface Rule {
+export interface ThresholdRule {
   readonly text: string;
   /** The name or glob of the series. */
   readonly name: string;
@@ -22,12 +29,12 @@ export interface Rule {
   /** The name of the statistic, in lower case. */
   readonly functionName: string;
   readonly isRate: boolean;
-  readonly complies: Comparison;
+  readonly complies: LimitTest;
   readonly limit: number;
   readonly unit: string;
 }
 
-const COMPARISONS = new Map<string, Comparison>([
+const COMPARISONS = new Map<string, LimitTest>([
   ['<', (value, limit) => value < limit],
   ['<=', (value, limit) => value <= limit],
   ['>', (value, limit) => value > limit],
@@ -57,7 +64,7 @@ const CALL = /^([a-z][\w.]*)\((.*)\)$/i;
 const EXPECTED = 'expected a rule such as p99(latency_ms)<250, max(cpu)<=90 or error_rate<0.01';
 
 /** @throws UserError if the rule is malformed. */
-export function parseRule(given: string): Rule {
+export function parseRule(given: string): ThresholdRule {
   const text = given.trim().replace(/\s+/g, ' ');
   const invalid = (problem: string): UserError =>
     new UserError(`"thresholds": '${text.slice(0, 80)}' ${problem}; ${EXPECTED}`);
@@ -117,8 +124,8 @@ function statisticNamed(given: string): Statistic | undefined {
  * @throws UserError if no series has that name, or the unit of the limit does not suit it.
  */
 export function checkRule(
-  rule: Rule,
-  signals: readonly Signal[],
+  rule: ThresholdRule,
+  signals: readonly MetricSignal[],
   time: TimeWindow,
   isPartial: boolean,
 ): { row: ThresholdRow; checks: Check[] } {
@@ -164,7 +171,10 @@ export function checkRule(
 }
 
 /** A histogram is read as one series for each statistic, so `p99(NAME)` refers to the series of its p99. */
-function histogramStatistics({ name, functionName }: Rule, signals: readonly Signal[]): Signal[] {
+function histogramStatistics(
+  { name, functionName }: ThresholdRule,
+  signals: readonly MetricSignal[],
+): MetricSignal[] {
   const wanted = functionName === 'avg' ? 'mean' : functionName === 'median' ? 'p50' : functionName;
   const isNamed = matcherOf([name], ({ derived }) => [derived?.from ?? '']);
   return signals.filter(({ series }) => series.derived?.statistic === wanted && isNamed(series));
@@ -172,10 +182,10 @@ function histogramStatistics({ name, functionName }: Rule, signals: readonly Sig
 
 /** A rule applied to one series. */
 export interface Check {
-  readonly rule: Rule;
+  readonly rule: ThresholdRule;
   /** In the unit of the series. */
   readonly limit: number;
-  readonly signal: Signal;
+  readonly signal: MetricSignal;
   readonly holds: boolean;
   /** The statistic, or the worst point. */
   readonly value: number;
@@ -184,7 +194,7 @@ export interface Check {
   readonly breach: number;
 }
 
-function checkSeries(rule: Rule, signal: Signal, time: TimeWindow): Check | undefined {
+function checkSeries(rule: ThresholdRule, signal: MetricSignal, time: TimeWindow): Check | undefined {
   const all = rule.isRate ? ratesOf(signal.recorded, signal.series) : signal.recorded;
   const points = pointsWithin(all, signal.series.clock === 'epoch' ? time : {});
   const limit = limitFor(rule, signal);
@@ -212,7 +222,7 @@ function checkSeries(rule: Rule, signal: Signal, time: TimeWindow): Check | unde
 }
 
 /** The limit in the unit of the series. */
-function limitFor({ text, limit, unit }: Rule, { series, recorded }: Signal): number {
+function limitFor({ text, limit, unit }: ThresholdRule, { series, recorded }: MetricSignal): number {
   if (unit === '') return limit;
   const [given, own] = [findUnit(unit), findUnit(unitWordOf(series))];
   if (given !== undefined && given.unit === own?.unit) return (limit * given.factor) / own.factor;

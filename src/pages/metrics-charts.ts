@@ -1,12 +1,12 @@
 /** The data of the metrics report's charts, as the browser gets it. Times are on the clock of their series. */
 
-export type Interval = [from: number, to: number];
+export type AxisRange = [from: number, to: number];
 
 /** A stretch of a series. A null value breaks the line. */
 export interface Trace {
   /** Milliseconds since the epoch or since the start, or row numbers. */
   clock: 'epoch' | 'elapsed' | 'rows';
-  range: Interval;
+  range: AxisRange;
   points: [time: number, value: number | null][];
 }
 
@@ -19,10 +19,10 @@ export interface SeriesChart {
   baselineRun: Trace | undefined;
   /** The baseline's level, and its usual range: the 5th to the 95th percentile. */
   level: number | undefined;
-  band: Interval | undefined;
+  band: AxisRange | undefined;
   /** The median of the peers, if the series stands out from them. */
   peerLevel: number | undefined;
-  anomalies: Interval[];
+  anomalies: AxisRange[];
   thresholds: { rule: string; limit: number }[];
   /** The ends of the time in question. */
   bounds: { name: 'since' | 'until'; time: number }[];

@@ -1,15 +1,15 @@
 /** The data of the trace page's charts. The browser draws them for a page, and the server for an SVG file. */
 
 /** Microseconds since the start of the trace. */
-export type Interval = [fromUs: number, toUs: number];
+export type MicrosRange = [fromUs: number, toUs: number];
 
 export interface WaterfallRow {
   service: string;
   operation: string;
   depth: number;
-  time: Interval;
+  time: MicrosRange;
   /** Its sections of the critical path. */
-  critical: Interval[];
+  critical: MicrosRange[];
   isFailed: boolean;
   /** The tooltip, which the filter searches too. */
   title: string;

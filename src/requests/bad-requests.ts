@@ -23,7 +23,7 @@ import {
   type MarkedSeries,
   MIN_BAD,
   ownTimeTests,
-  type Problem,
+  type RequestProblem,
   type RequestSeries,
   segmentSeries,
   type Test,
@@ -45,7 +45,7 @@ import {
 
 /** A period in which far more requests than usual were bad in one way. */
 export interface BadRequests {
-  readonly problem: Problem;
+  readonly problem: RequestProblem;
   /** The requests at which the error arose or the time was spent, in time order. */
   readonly origins: readonly [Request, ...Request[]];
   /** All requests of the operations that were tested, in order, and which of them are bad in this way, at any time. */

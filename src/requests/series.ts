@@ -12,9 +12,9 @@ import { isServed, stepsIn } from './request.ts';
 import { countOf, medianOf, weightOf } from './weights.ts';
 
 /** `calls`: it makes more of them. `queued`: it waited long for its consumer. `empty`: it succeeded with little. */
-export type Problem = 'failed' | 'rejected' | 'slow' | 'calls' | 'queued' | 'empty';
+export type RequestProblem = 'failed' | 'rejected' | 'slow' | 'calls' | 'queued' | 'empty';
 
-export function isRefusal(problem: Problem): boolean {
+export function isRefusal(problem: RequestProblem): boolean {
   return problem === 'failed' || problem === 'rejected';
 }
 
@@ -28,7 +28,7 @@ export interface Amount {
 
 /** One way in which a request can be bad. */
 export interface Test {
-  readonly problem: Problem;
+  readonly problem: RequestProblem;
   /** For a bad request, the request of its trace at which the error arose or the time was spent. */
   originOf(request: Request): Request | undefined;
   /** For a slow one: how many times the usual duration it takes at least. */

@@ -12,7 +12,7 @@ export class KeptTables<Kept extends { readonly bytes: number }> {
     max: MAX_TABLES,
     maxSize: MAX_BYTES,
     // The cap keeps the table that was used last, whatever its size.
-    sizeCalculation: ({ kept }) => Math.min(Math.ceil(kept.bytes) + 1, MAX_BYTES),
+    sizeCalculation: ({ kept }) => Math.min(Math.ceil(kept.bytes) || 1, MAX_BYTES),
   });
 
   /** Calls `run` with the table under a key, once earlier calls are done with it. */

@@ -11,14 +11,14 @@ export function distinguishingCheck(
   candidate: PatternEntry,
   rival: PatternEntry | undefined,
 ): string {
-  if (rival === undefined) return `Check whether ${candidate.expects[0]}.`;
+  if (rival === undefined) return `Look for its sign, "${candidate.expects[0]}".`;
   const tell = tellOf(candidate, rival) ?? tellOf(rival, candidate);
   if (tell !== undefined) return `Against ${rival.id}: ${tell}`;
   const expectation = maxBy(candidate.expects, (text) => {
     const fits = words.fit(text);
     return (fits.get(candidate.id) ?? 0) - (fits.get(rival.id) ?? 0);
   });
-  return `Against ${rival.id}: check whether ${expectation}.`;
+  return `Against ${rival.id}: look for its sign, "${expectation}".`;
 }
 
 function tellOf({ confusable }: PatternEntry, other: PatternEntry): string | undefined {

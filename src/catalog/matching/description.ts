@@ -1,6 +1,7 @@
+import type { TextRange } from '../../common/text-range.ts';
 import { expandPhrase } from '../patterns/phrase.ts';
 import type { WordsEntry } from '../patterns/word-schema.ts';
-import { splitSentences, type TextRange } from './read-text.ts';
+import { splitSentences } from './read-text.ts';
 
 /** A user's description, divided by how far each part can be trusted. */
 export interface Description {
@@ -22,6 +23,16 @@ const QUOTATION = new RegExp(`${IN_QUOTES.source}|${PASTED.source}`, 'gm');
 /** Words after which a sentence returns to what was seen: "maybe the disk, because writes hang". */
 const TURN = /\b(?:but|although|though|because|since|until|yet|however|while|when|after)\b|\)/gi;
 const CLAUSE_BOUNDARY = new RegExp(`${TURN.source}|\\b(?:and|so|then)\\b|[,:(]`, 'gi');
+
+/** A hidden quotation that the user did not see: `there is no "x"`, `we never saw "x"`. */
+const UNSEEN =
+  /(?:\b(?:no|not|never|nor|without)|n't)(?: (?:see|seen|saw|find|found|get|got|show|shows|log|logs|any|an?|the|error)){0,3} _/i;
+/** A search for a hidden quotation that found nothing. */
+const VAIN_SEARCH =
+  /\b(?:i |we )?(?:grep|search|look|check)\w{0,4} (?:\w{1,20} ){0,3}for _[^\n]{0,600}?\b(?:nothing|none|no|not|zero)\b/i;
+/** What precedes a quotation that is somebody's name for the fault, and no output: `they say it is "x"`. */
+const NAMING = /\b(?:it is|it's|it was|this is|called|calls? it)(?: an?)? $/i;
+const NAMING_CHARS = 16;
 
 /** Finds the guesses, the dismissed causes and the quoted errors in descriptions. */
 export class DescriptionReader {
@@ -45,20 +56,37 @@ export class DescriptionReader {
       }
     }
     observed += text.slice(observed.length);
-    return { observed, setAside, quotations: observed.match(QUOTATION) ?? [] };
+    const quotations = [...observed.matchAll(QUOTATION)]
+      .filter(({ index }) => !NAMING.test(observed.slice(Math.max(0, index - NAMING_CHARS), index)))
+      .map(([quotation]) => quotation);
+    return { observed, setAside, quotations };
   }
 
   /** The clauses of a sentence that dismiss a cause, and its guesses up to the next turn, in order. */
   *#unobserved(prose: string, sentence: TextRange): Generator<TextRange> {
     // The closing punctuation stays, so that the neighboring sentences remain apart.
     const length = prose.slice(sentence.start, sentence.end).replace(/[.;?!\n]$/, '').length;
-    for (const part of split(prose, { start: sentence.start, end: sentence.start + length }, TURN)) {
-      const guessAt = prose.slice(part.start, part.end).search(this.#guess);
-      const end = guessAt < 0 ? part.end : part.start + guessAt;
-      for (const clause of split(prose, { start: part.start, end }, CLAUSE_BOUNDARY))
-        if (this.#dismissal.test(prose.slice(clause.start, clause.end))) yield clause;
-      if (guessAt >= 0) yield { start: end, end: part.end };
-    }
+    const end = sentence.start + length;
+    const search = VAIN_SEARCH.exec(prose.slice(sentence.start, end));
+    const searchStart = search ? sentence.start + search.index : end;
+    yield* this.#inParts(prose, { start: sentence.start, end: searchStart });
+    if (search === null) return;
+    yield { start: searchStart, end: searchStart + search[0].length };
+    yield* this.#inParts(prose, { start: searchStart + search[0].length, end });
+  }
+
+  *#inParts(prose: string, range: TextRange): Generator<TextRange> {
+    for (const part of split(prose, range, TURN))
+      for (const clause of split(prose, part, CLAUSE_BOUNDARY)) {
+        const text = prose.slice(clause.start, clause.end);
+        const isDismissed = this.#dismissal.test(text) || UNSEEN.test(text);
+        const guessAt = text.search(this.#guess);
+        if (guessAt >= 0) {
+          yield { start: clause.start + (isDismissed ? 0 : guessAt), end: part.end };
+          break;
+        }
+        if (isDismissed) yield clause;
+      }
   }
 }
 

@@ -1,15 +1,10 @@
+import type { TextRange } from '../../common/text-range.ts';
 import { stem, type Vocabulary } from './vocabulary.ts';
 
 /** A meaningful word or multi-word term. */
 export interface WordUnit {
   /** Its vocabulary concepts (`#lost`), or else its stem. A negated feature starts with `!`. */
   features: readonly string[];
-}
-
-/** Offsets in a text; `end` is exclusive. */
-export interface TextRange {
-  start: number;
-  end: number;
 }
 
 /** A sentence or line, reduced to its features. */

@@ -1,5 +1,6 @@
 import { decodeBase64Text } from '../base64.ts';
 import { isObject } from '../json.ts';
+import type { TextRange } from '../text-range.ts';
 import { cleanText } from './clean-text.ts';
 import { findCardNumbers, isCardField } from './secrets/cards.ts';
 import { findClientPasswords, findStatementSecrets } from './secrets/commands.ts';
@@ -17,7 +18,7 @@ import {
   pairName,
   TYPE_WRAPPER,
 } from './secrets/neighbors.ts';
-import { matchRanges, REDACTED, redactRanges, type TextRange } from './secrets/redaction.ts';
+import { matchRanges, REDACTED, redactRanges } from './secrets/redaction.ts';
 import { findBlockSecrets } from './secrets/secret-names.ts';
 import { findRowSecrets } from './secrets/sql-rows.ts';
 import { findPrivateKeys, findVendorTokens } from './secrets/tokens.ts';

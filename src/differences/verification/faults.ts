@@ -13,10 +13,18 @@ import { withoutIncidentals } from '../evidence/fields.ts';
 import { itemOf, rowOf } from '../evidence/line-store.ts';
 import { stepsOf } from './operation.ts';
 import { EARLIER, LATER, type RunPair } from './run-pair.ts';
-import { type Comparison, judge, lackOfTime, MIN_FACTOR, periodOf, type Sign, type Trials } from './sign.ts';
+import {
+  type BeforeAndAfter,
+  judge,
+  lackOfTime,
+  MIN_FACTOR,
+  periodOf,
+  type Sign,
+  type Trials,
+} from './sign.ts';
 
 /** Rows are those of the earlier run's table. */
-export type Fault = { readonly period: Period | undefined } & (
+export type EarlierFault = { readonly period: Period | undefined } & (
   | {
       readonly type: 'requests';
       readonly problem: 'failed' | 'rejected' | 'slow';
@@ -41,12 +49,12 @@ export type Fault = { readonly period: Period | undefined } & (
   | { readonly type: 'nodes'; readonly what: string; readonly nodes: readonly string[] }
 );
 
-type FaultOf<Type> = Extract<Fault, { type: Type }>;
+type FaultOf<Type> = Extract<EarlierFault, { type: Type }>;
 
 const NAMES_SHOWN = 3;
 const VERBS = { failed: 'failed', rejected: 'was rejected' } as const;
 
-export function signsOf(pair: RunPair, fault: Fault): Sign[] {
+export function signsOf(pair: RunPair, fault: EarlierFault): Sign[] {
   switch (fault.type) {
     case 'requests':
       return ofRequests(pair, fault);
@@ -79,7 +87,12 @@ export function signsOf(pair: RunPair, fault: Fault): Sign[] {
 }
 
 /** @param lack overrides `gone` */
-function signOf(row: Comparison, sentence: string, judged: ReturnType<typeof judge>, lack?: string): Sign {
+function signOf(
+  row: BeforeAndAfter,
+  sentence: string,
+  judged: ReturnType<typeof judge>,
+  lack?: string,
+): Sign {
   const outcome = judged.outcome === 'gone' && lack !== undefined ? 'not exercised' : judged.outcome;
   const reason = outcome === 'not exercised' ? `${lack ?? judged.lack}; ` : '';
   return { ...row, outcome, sentence: reason + sentence };

@@ -8,13 +8,13 @@ import { logLikelihoodRatio } from '../../common/statistics/significance.ts';
 export type Outcome = 'gone' | 'reduced' | 'still there' | 'not exercised';
 
 /** Something in both runs, in words. Its texts are masked. */
-export interface Comparison {
+export interface BeforeAndAfter {
   readonly what: string;
   readonly before: string;
   readonly after: string;
 }
 
-export interface Sign extends Comparison {
+export interface Sign extends BeforeAndAfter {
   readonly outcome: Outcome;
   /** For the verdict, without the outcome and a full stop. */
   readonly sentence: string;

@@ -4,16 +4,16 @@ import { distinct, firstOfEach } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import { baseName } from '../../system/names.ts';
 import { itemOf } from '../evidence/line-store.ts';
-import { type Fault, signsOf } from './faults.ts';
+import { type EarlierFault, signsOf } from './faults.ts';
 import { EARLIER, LATER, type RunPair } from './run-pair.ts';
-import { type Comparison, MIN_FACTOR, type Outcome, type Sign } from './sign.ts';
+import { type BeforeAndAfter, MIN_FACTOR, type Outcome, type Sign } from './sign.ts';
 
 /** What the caller found in the two runs. It passes a sign where it can judge a fault by itself. */
 export interface Findings {
   /** Each must be shown to be gone. Empty if the earlier run has no incident. */
-  readonly main: readonly (Fault | Sign)[];
+  readonly main: readonly (EarlierFault | Sign)[];
   /** What else went wrong in the earlier run. It counts only if it is there again. */
-  readonly further: readonly (Fault | Sign)[];
+  readonly further: readonly (EarlierFault | Sign)[];
   /** The nodes of the earlier incident. */
   readonly nodes: readonly string[];
   /** A row of each kind of error and warning in the later run. `incident` is for those that make its incident. */
@@ -29,8 +29,8 @@ export interface Verification {
   /** It begins with the outcome, and has no full stop. */
   readonly sentence: string;
   /** The one that decides comes first. */
-  readonly rows: readonly Comparison[];
-  readonly worse: readonly Comparison[];
+  readonly rows: readonly BeforeAndAfter[];
+  readonly worse: readonly BeforeAndAfter[];
 }
 
 const MAX_ROWS = 5;
@@ -47,7 +47,7 @@ export function verify(pair: RunPair, findings: Findings): Verification {
     : failures[0]?.what;
   const { outcome, sign, reason } = decide(main, further, replacement, findings.doubts[0]);
   const signs = firstOfEach(distinct(sign ? [sign] : [], main, further.filter(isLeft)), ({ what }) => what);
-  const plain = ({ what, before, after }: Comparison): Comparison => ({ what, before, after });
+  const plain = ({ what, before, after }: BeforeAndAfter): BeforeAndAfter => ({ what, before, after });
   return {
     outcome,
     sentence: `${outcome.charAt(0).toUpperCase()}${outcome.slice(1)}: ${reason ?? sign?.sentence}`,
@@ -92,7 +92,7 @@ function decide(
 function grownComplaints(
   pair: RunPair,
   { complaints, nodes }: Findings,
-): (Comparison & { isSuccessor: boolean })[] {
+): (BeforeAndAfter & { isSuccessor: boolean })[] {
   const [earlier = 1, later = 1] = pair.lines.sides.map(({ rows }) => Math.max(1, rows.length));
   const services = new Set(['', ...nodes.map(baseName)]);
   return complaints.flatMap(({ row, grade }) => {

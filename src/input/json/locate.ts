@@ -1,6 +1,7 @@
 /** Finds the places of values in JSON that is in memory as text. */
 
 import { membersOf } from '../../common/json.ts';
+import type { TextRange } from '../../common/text-range.ts';
 import { JsonReader } from './reader.ts';
 import { endOfString } from './text.ts';
 
@@ -28,12 +29,6 @@ export function splitObjects(text: string): string[] {
   reader.push(bytes);
   reader.end();
   return parts;
-}
-
-/** Offsets into a text. `end` is exclusive. */
-export interface TextRange {
-  readonly start: number;
-  readonly end: number;
 }
 
 /** An object or array that is being read. */

@@ -3,7 +3,7 @@
 import protobuf, { type Reader } from 'protobufjs/minimal.js';
 import type { JsonObject } from '../../common/json.ts';
 import { errorMessage } from '../../common/problems.ts';
-import { LISTS, MESSAGES, type Signal } from './schema.ts';
+import { LISTS, MESSAGES, type OtlpSignal } from './schema.ts';
 
 /** The wire types of protobuf. */
 const [VARINT, FIXED_64, SIZED, FIXED_32] = [0, 1, 2, 5];
@@ -68,7 +68,7 @@ const ITEM_DEPTH = 3;
  */
 export function decodeExport(
   bytes: Buffer,
-  signal: Signal,
+  signal: OtlpSignal,
   budget: Budget = { objects: Infinity },
 ): { request: JsonObject; damage?: string } {
   const request: JsonObject = {};
@@ -126,10 +126,10 @@ function store(into: JsonObject, { name, isRepeated, scalar }: Field, value: unk
  * The signal of an export, from its first item, since the lists around the items have the same numbers in all three.
  * Only a span has times in the fields 7 and 8, and a log record has no text in field 1. Undefined without an item.
  */
-export function detectSignal(bytes: Buffer): Signal | undefined {
+export function detectSignal(bytes: Buffer): OtlpSignal | undefined {
   const reader = protobuf.Reader.create(bytes);
-  const enter = (end: number, depth: number): Signal | undefined => {
-    let signal: Signal | undefined = depth === ITEM_DEPTH ? 'logs' : undefined;
+  const enter = (end: number, depth: number): OtlpSignal | undefined => {
+    let signal: OtlpSignal | undefined = depth === ITEM_DEPTH ? 'logs' : undefined;
     while (reader.pos < end) {
       const tag = reader.uint32();
       const [number, wireType] = [tag >>> 3, tag & 7];

@@ -1,17 +1,17 @@
 /** The messages of OTLP 1.x, with the names that its JSON encoding gives their fields. */
 
 export const SIGNALS = ['traces', 'logs', 'metrics'] as const;
-export type Signal = (typeof SIGNALS)[number];
+export type OtlpSignal = (typeof SIGNALS)[number];
 
 /** The three nested lists of an export: resources, scopes and items. */
-export const LISTS: Readonly<Record<Signal, readonly [string, string, string]>> = {
+export const LISTS: Readonly<Record<OtlpSignal, readonly [string, string, string]>> = {
   traces: ['resourceSpans', 'scopeSpans', 'spans'],
   logs: ['resourceLogs', 'scopeLogs', 'logRecords'],
   metrics: ['resourceMetrics', 'scopeMetrics', 'metrics'],
 };
 
 /** The signal whose resources a member of an export lists. Protobuf's JSON also allows the names in snake case. */
-export const SIGNAL_OF_LIST: ReadonlyMap<string, Signal> = new Map(
+export const SIGNAL_OF_LIST: ReadonlyMap<string, OtlpSignal> = new Map(
   SIGNALS.flatMap((signal) => {
     const [name] = LISTS[signal];
     return [name, name.replace('resource', 'resource_').toLowerCase()].map((key) => [key, signal] as const);

@@ -1,5 +1,5 @@
 import type { ZodType } from 'zod';
-import type { Connection, RunResult, SqlParameters, Statement } from './driver.ts';
+import type { Connection, PreparedStatement, RunResult, SqlParameters } from './driver.ts';
 
 /** Queries and transactions on a connection of either driver. Each statement is prepared once. */
 export class Database {
@@ -8,7 +8,7 @@ export class Database {
   /** The folders whose shared memories are visible. In SQL, `project_roots()` is this list as JSON. */
   roots: readonly string[] = [];
   readonly #connection: Connection;
-  readonly #prepared = new Map<string, Statement>();
+  readonly #prepared = new Map<string, PreparedStatement>();
 
   constructor(connection: Connection, isSnapshot = false) {
     this.#connection = connection;
@@ -80,7 +80,7 @@ export class Database {
     this.#connection.close();
   }
 
-  #statement(sql: string): Statement {
+  #statement(sql: string): PreparedStatement {
     let statement = this.#prepared.get(sql);
     if (statement === undefined) {
       statement = this.#connection.prepare(sql);

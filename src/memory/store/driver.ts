@@ -34,7 +34,7 @@ export interface RunResult {
 /** One connection. Its errors are the binding's own; `storeFault` classifies those of both. */
 export interface Connection {
   exec(sql: string): void;
-  prepare(sql: string): Statement;
+  prepare(sql: string): PreparedStatement;
   /** Defines a deterministic SQL function with as many arguments as `compute` declares. A bigint is an SQL integer. */
   defineFunction(name: string, compute: (...values: unknown[]) => SqlValue | bigint): void;
   defineAggregate<State>(name: string, aggregate: Aggregate<State>): void;
@@ -50,7 +50,7 @@ interface Aggregate<State> {
   result(state: State): SqlValue;
 }
 
-export interface Statement {
+export interface PreparedStatement {
   run(parameters: SqlParameters): RunResult;
   /** All rows, as objects keyed by column name or as arrays. */
   all(parameters: SqlParameters, asArrays: boolean): unknown[];

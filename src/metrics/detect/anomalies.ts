@@ -8,9 +8,9 @@ import type { Difference } from '../../requests/difference.ts';
 import { fullScaleOf } from '../metric-names.ts';
 import {
   extremesOf,
+  type MetricSignal,
   type Points,
   pointsWithin,
-  type Signal,
   type TimeWindow,
   usualInterval,
 } from '../signal.ts';
@@ -30,7 +30,7 @@ import { findSawtooth, isGradual, type Sawtooth } from './sawtooth.ts';
 type AnomalyKind = 'step' | 'spike' | 'trend' | 'gap' | 'reset' | 'saturation';
 
 export interface Anomaly {
-  readonly signal: Signal;
+  readonly signal: MetricSignal;
   readonly change: AnomalyKind;
   /** On the clock of the series. */
   readonly start: number;
@@ -54,14 +54,14 @@ export interface Anomaly {
   /** The number of resets, or of missing points. */
   readonly count?: number;
   /** The other series with the same gap or reset. */
-  readonly sharedWith?: readonly Signal[];
+  readonly sharedWith?: readonly MetricSignal[];
   /** Its row in the table, if it can do harm. */
   readonly row?: Difference | undefined;
 }
 
 /** One series with what it is compared to. */
 export interface Subject {
-  readonly signal: Signal;
+  readonly signal: MetricSignal;
   /** The points in the time in question. */
   readonly window: Points & { readonly sorted: Float64Array };
   /** The points before it, or those of the baseline files. Undefined if there are too few. */
@@ -69,11 +69,15 @@ export interface Subject {
   /** Whether the baseline directly precedes the window. */
   readonly isContinuous: boolean;
   /** The series of the baseline files, if it is the baseline. */
-  readonly reference: Signal | undefined;
+  readonly reference: MetricSignal | undefined;
 }
 
 /** @param reference the same series in the baseline files */
-export function toSubject(signal: Signal, time: TimeWindow, reference: Signal | undefined): Subject {
+export function toSubject(
+  signal: MetricSignal,
+  time: TimeWindow,
+  reference: MetricSignal | undefined,
+): Subject {
   const window = pointsWithin(signal, time);
   const earlier = pointsWithin(signal, { untilMs: (time.sinceMs ?? -Infinity) - 0.5 });
   const baseline = [reference, earlier].find((points) => (points?.values.length ?? 0) >= MIN_BASELINE_POINTS);
@@ -155,7 +159,7 @@ function fromSawtooth(
   return { signal, change: 'trend', ...span, before, during, score, isSignificant: true, ...cycle };
 }
 
-function sensitivityOf(signal: Signal, tried: number): Sensitivity {
+function sensitivityOf(signal: MetricSignal, tried: number): Sensitivity {
   const full = signal.role === 'success' ? fullScaleOf(signal.series, extremesOf(signal).max) : undefined;
   // A success rate that falls from 99.9% to 98% has changed twentyfold.
   const magnitude = (level: number): number =>
@@ -271,7 +275,7 @@ function thinnedSpike(subject: Subject, sensitivity: Sensitivity): Anomaly | und
  * @param dataEnd the last time at which any series of the same file has a point
  */
 export function findInterruptions(
-  signal: Signal,
+  signal: MetricSignal,
   time: TimeWindow,
   dataEnd: number,
   tried: number,
@@ -307,7 +311,10 @@ export function findInterruptions(
 }
 
 /** Reports a gap or reset once for all series of a node that share it, and once in all if every node has the gap. */
-export function mergeInterruptions(anomalies: readonly Anomaly[], signals: readonly Signal[]): Anomaly[] {
+export function mergeInterruptions(
+  anomalies: readonly Anomaly[],
+  signals: readonly MetricSignal[],
+): Anomaly[] {
   const seriesOfFile = groupBy(signals, ({ series }) => series.file);
   const moment = ({ change, start, end, signal }: Anomaly): string =>
     `${change} ${start} ${end} ${signal.series.file}`;

@@ -4,7 +4,7 @@ import type { IndexRange } from '../../common/statistics/level-test.ts';
 import { median, quantileOfSorted } from '../../common/statistics/quantile.ts';
 import { densestInterval } from '../../common/statistics/robust.ts';
 import { fullScaleOf } from '../metric-names.ts';
-import { movesOf, type Signal } from '../signal.ts';
+import { type MetricSignal, movesOf } from '../signal.ts';
 import { findExcursions } from './episodes.ts';
 
 export interface Saturation extends IndexRange {
@@ -19,7 +19,7 @@ const NEARLY_FULL = 0.95;
 
 /** The limit is full scale for a utilization, and otherwise a maximum at which a varying series goes flat. */
 export function findSaturation(
-  signal: Signal,
+  signal: MetricSignal,
   { values, sorted }: { values: Float64Array; sorted: Float64Array },
   baseline: Float64Array | undefined,
 ): Saturation | undefined {

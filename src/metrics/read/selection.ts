@@ -88,7 +88,10 @@ function list(names: readonly string[]): string {
   return listFirst(names, NAMES_SHOWN, (name) => name.slice(0, MAX_SHOWN_CHARS));
 }
 
-/** Backtracks to the last star only, so the time is at most the product of the lengths. */
+/**
+ * Matches `*` and `?` in the name of a series, whose slashes and braces are plain text, unlike those of a path. It
+ * backtracks to the last star only, so the time is at most the product of the lengths.
+ */
 function matchesGlob(glob: string, text: string): boolean {
   let [at, star, resume] = [0, -1, 0];
   for (let i = 0; i < text.length; ) {

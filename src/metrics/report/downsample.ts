@@ -1,4 +1,4 @@
-import type { Interval, Trace } from '../../pages/metrics-charts.ts';
+import type { AxisRange, Trace } from '../../pages/metrics-charts.ts';
 import { type Points, pointsWithin, usualInterval } from '../signal.ts';
 
 /** About one for every two pixels of a chart. */
@@ -10,7 +10,7 @@ const BREAK = { intervals: 3.5, share: 0.01 };
  * The lowest and the highest point in each of equal parts of a range, in their order, so that a spike of one point
  * survives. The extremes that thinning dropped count too.
  */
-export function downsample(all: Points, [from, to]: Interval): Trace['points'] {
+export function downsample(all: Points, [from, to]: AxisRange): Trace['points'] {
   const { times, values, thinned } = pointsWithin(all, { sinceMs: from, untilMs: to });
   const [lows, highs] = [thinned?.min ?? values, thinned?.max ?? values];
   const maxPause = Math.max(BREAK.intervals * usualInterval(times), BREAK.share * (to - from));
@@ -23,7 +23,7 @@ export function downsample(all: Points, [from, to]: Interval): Trace['points'] {
       if ((lows[next] ?? 0) < (lows[low] ?? 0)) low = next;
       if ((highs[next] ?? 0) > (highs[high] ?? 0)) high = next;
     }
-    const extremes: Interval[] = [[times[low] ?? 0, lows[low] ?? 0]];
+    const extremes: AxisRange[] = [[times[low] ?? 0, lows[low] ?? 0]];
     if (highs[high] !== lows[low]) extremes.push([times[high] ?? 0, highs[high] ?? 0]);
     kept.push(...(high < low ? extremes.reverse() : extremes));
     const last = times[next - 1] ?? 0;

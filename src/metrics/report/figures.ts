@@ -3,14 +3,14 @@
 import { groupBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import { quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
-import type { Interval, ScalingChart, SeriesChart, Trace } from '../../pages/metrics-charts.ts';
+import type { AxisRange, ScalingChart, SeriesChart, Trace } from '../../pages/metrics-charts.ts';
 import type { ScalingRow } from '../answer-schema.ts';
 import { describeWithTime, rounded, shortName, unitOf } from '../describe.ts';
 import type { Anomaly, Subject } from '../detect/anomalies.ts';
 import { MIN_BASELINE_POINTS } from '../detect/episodes.ts';
 import { describeOutlier, type Outlier } from '../groups.ts';
 import { type Curve, fitModels } from '../scaling.ts';
-import { type Points, ratesOf, type Signal, type TimeWindow, usualInterval } from '../signal.ts';
+import { type MetricSignal, type Points, ratesOf, type TimeWindow, usualInterval } from '../signal.ts';
 import type { Check } from '../thresholds.ts';
 import { downsample } from './downsample.ts';
 
@@ -49,7 +49,7 @@ const ESTIMATE = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 2 })
 
 /** A reason to plot a series. A counter can be plotted twice: as its rate, and as recorded. */
 interface Topic {
-  readonly signal: Signal;
+  readonly signal: MetricSignal;
   readonly isRate: boolean;
   readonly anomaly?: Anomaly;
   readonly outlier?: Outlier;
@@ -103,7 +103,7 @@ export function seriesFigures({
   return { shown, total: charts.length };
 }
 
-function rangeOf(all: readonly Points[]): Interval {
+function rangeOf(all: readonly Points[]): AxisRange {
   return [
     all.reduce((first, { times }) => Math.min(first, times[0] ?? first), Infinity),
     all.reduce((last, { times }) => Math.max(last, times.at(-1) ?? last), -Infinity),
@@ -111,7 +111,7 @@ function rangeOf(all: readonly Points[]): Interval {
 }
 
 interface Context {
-  readonly range: Interval;
+  readonly range: AxisRange;
   readonly time: TimeWindow;
   /** Undefined if the plotted values are not those that were compared with a baseline. */
   readonly subject: Subject | undefined;
@@ -121,21 +121,21 @@ interface Context {
   readonly isPartial: boolean;
 }
 
-function plotSeries(signal: Signal, isRate: boolean, context: Context): Figure<SeriesChart> {
+function plotSeries(signal: MetricSignal, isRate: boolean, context: Context): Figure<SeriesChart> {
   const { range, time, subject, anomalies, outlier, checks, isPartial } = context;
   const { series, recorded } = signal;
   const points = isRate === signal.isRate ? signal : isRate ? ratesOf(recorded, series) : recorded;
-  const trace = (part: Interval): Trace => ({
+  const trace = (part: AxisRange): Trace => ({
     clock: series.clock,
     range: part,
     points: downsample(points, part),
   });
   const lastTime = Math.min(range[1], time.untilMs ?? Infinity);
-  const intervals = anomalies.map(({ start, end }): Interval => [start, end ?? lastTime]);
+  const intervals = anomalies.map(({ start, end }): AxisRange => [start, end ?? lastTime]);
   const moved = anomalies.find(({ change }) => change !== 'gap' && change !== 'reset');
   const usual = subject && usualValues(subject, moved);
   const level = moved?.before ?? (usual && quantileOfSorted(usual, 0.5));
-  const band: Interval | undefined = usual && [quantileOfSorted(usual, 0.05), quantileOfSorted(usual, 0.95)];
+  const band: AxisRange | undefined = usual && [quantileOfSorted(usual, 0.05), quantileOfSorted(usual, 0.95)];
   const closeUp = intervals[0] && closeUpOf(intervals[0], range, points);
   const run = subject?.reference;
   const sentences = [
@@ -185,7 +185,11 @@ function usualValues({ baseline, window }: Subject, moved: Anomaly | undefined):
   return usual.length >= MIN_BASELINE_POINTS ? usual.sort() : undefined;
 }
 
-function closeUpOf([start, end]: Interval, [first, last]: Interval, { times }: Points): Interval | undefined {
+function closeUpOf(
+  [start, end]: AxisRange,
+  [first, last]: AxisRange,
+  { times }: Points,
+): AxisRange | undefined {
   if (times.length < CLOSE_UP.points || end - start > CLOSE_UP.share * (last - first)) return undefined;
   const margin = Math.max(3 * (end - start), 30 * usualInterval(times));
   return [Math.max(first, start - margin), Math.min(last, end + margin)];

@@ -1,7 +1,7 @@
 /** One series against its baseline, its thresholds and its peers. */
 
 import { dot, line, type Markish, plot, pointerX, rect, ruleX, ruleY, text, tip } from '@observablehq/plot';
-import type { Interval, SeriesChart, Trace } from '../metrics-charts.ts';
+import type { AxisRange, SeriesChart, Trace } from '../metrics-charts.ts';
 import { formatNumber } from './metrics-numbers.ts';
 import { element, legend } from './page.ts';
 
@@ -65,7 +65,7 @@ export function drawSeries(target: HTMLElement, chart: SeriesChart, width: numbe
 }
 
 /** The axis starts at zero, unless that would flatten the series. */
-function domainOf(values: readonly number[]): Interval {
+function domainOf(values: readonly number[]): AxisRange {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   if (values.every((value) => value === 0)) return [0, 1];
   if (low === high) return [Math.min(0, 2 * low), Math.max(0, 2 * low)];
@@ -75,13 +75,13 @@ function domainOf(values: readonly number[]): Interval {
 function drawTrace(
   { clock, range, points }: Trace,
   { unit, level, band, peerLevel, thresholds = [] }: Partial<SeriesChart>,
-  domain: Interval,
+  domain: AxisRange,
   width: number,
   color: string,
   events: readonly Markish[],
 ): Element {
   const present = points.filter(([, value]) => value !== null);
-  const position = { x: ([time]: Interval) => time, y: ([, value]: Interval) => value };
+  const position = { x: ([time]: AxisRange) => time, y: ([, value]: AxisRange) => value };
   const rule = (values: readonly (number | undefined)[], stroke: string, strokeDasharray: string): Markish =>
     ruleY(
       values.filter((value) => value !== undefined),
@@ -130,7 +130,7 @@ function drawTrace(
         present,
         pointerX({
           ...position,
-          title: ([time, value]: Interval) => `${formatTime(time)}\n${formatNumber(value)} ${unit ?? ''}`,
+          title: ([time, value]: AxisRange) => `${formatTime(time)}\n${formatNumber(value)} ${unit ?? ''}`,
           fill: 'var(--ground)',
         }),
       ),
@@ -165,7 +165,7 @@ function eventMarks(
 }
 
 /** A 24-hour time as precise as the range needs, above the date where that changes. */
-function dateTicks([first, last]: Interval): (time: Date, index: number) => string {
+function dateTicks([first, last]: AxisRange): (time: Date, index: number) => string {
   const end = last - first < 15_000 ? 23 : last - first < 900_000 ? 19 : 16;
   let lastDay = '';
   return (time, index) => {

@@ -4,7 +4,7 @@ import { axisX, gridX, type Markish, type PlotOptions, plot, rect, text } from '
 import { truncateText } from '../../common/shorten.ts';
 import {
   formatDuration,
-  type Interval,
+  type MicrosRange,
   serviceColors,
   type WaterfallChart,
   type WaterfallRow,
@@ -23,7 +23,7 @@ const MAX_INDENT = 16;
 const MAX_LEGEND = 24;
 
 interface State {
-  view: Interval;
+  view: MicrosRange;
   filter: string;
   isCriticalOnly: boolean;
 }
@@ -103,7 +103,7 @@ function nameOf({ depth, isFailed, service, operation }: WaterfallRow): string {
 
 function drawRows(
   rows: readonly WaterfallRow[],
-  view: Interval,
+  view: MicrosRange,
   colors: ReadonlyMap<string, string>,
   width: number,
   marginLeft: number,
@@ -161,12 +161,12 @@ function drawRows(
 
 function barMarks(
   rows: readonly (WaterfallRow & { y: number })[],
-  view: Interval,
+  view: MicrosRange,
   colors: ReadonlyMap<string, string>,
   usPerPixel: number,
 ): Markish[] {
-  const isVisible = ([from, to]: Interval): boolean => to >= view[0] && from <= view[1];
-  const bar = ([from, to]: Interval, y: number, half: number) => {
+  const isVisible = ([from, to]: MicrosRange): boolean => to >= view[0] && from <= view[1];
+  const bar = ([from, to]: MicrosRange, y: number, half: number) => {
     const x1 = Math.min(from, view[1] - usPerPixel);
     return { x1, x2: Math.max(to, x1 + usPerPixel), y1: y + 0.5 - half, y2: y + 0.5 + half };
   };

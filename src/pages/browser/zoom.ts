@@ -1,6 +1,6 @@
 /** Zooms and pans a time axis by wheel, drag and keys. */
 
-import type { Interval } from '../trace-charts.ts';
+import type { MicrosRange } from '../trace-charts.ts';
 import { element } from './page.ts';
 
 interface Axis {
@@ -8,10 +8,10 @@ interface Axis {
   /** The pixels of the box that the axis covers. */
   left: number;
   width: number;
-  view: () => Interval;
-  setView: (view: Interval) => void;
+  view: () => MicrosRange;
+  setView: (view: MicrosRange) => void;
   /** The time of the row at an element, for a double click. */
-  timeOf: (target: Element) => Interval | undefined;
+  timeOf: (target: Element) => MicrosRange | undefined;
 }
 
 const MIN_VIEW_US = 1;

@@ -8,7 +8,7 @@ import { median } from '../../common/statistics/quantile.ts';
 import { logLikelihoodRatio } from '../../common/statistics/significance.ts';
 import { hostOf, instanceOf } from '../context.ts';
 import { entryOf, type Request } from '../request.ts';
-import type { Problem } from '../series.ts';
+import type { RequestProblem } from '../series.ts';
 import { FACTORS, slowFrom, type Usual } from '../series.ts';
 import type { Share } from '../split.ts';
 import { evenSample, shareOf } from '../split.ts';
@@ -30,7 +30,7 @@ export const UNDIVIDED: Blame = { own: 1, note: '' };
 /** @param bad requests of one operation, in order, with the same callee */
 export function blameFor(
   bad: readonly [Request, ...Request[]],
-  problem: Problem,
+  problem: RequestProblem,
   seen: RequestSurvey,
 ): Blame {
   const { usual } = seen;

@@ -9,7 +9,7 @@ import type { BadRequests } from '../bad-requests.ts';
 import { contextOf, valueInContext } from '../context.ts';
 import type { Difference, Measure } from '../difference.ts';
 import { entryOf, inOrder, type Request, stepsIn } from '../request.ts';
-import type { Amount, Problem } from '../series.ts';
+import type { Amount, RequestProblem } from '../series.ts';
 import {
   errorTests,
   FACTORS,
@@ -36,8 +36,8 @@ import {
 } from './excess.ts';
 
 /** Bad requests with how sure it is that they are no part of the system's normal. */
-interface Fault {
-  readonly problem: Problem;
+interface CountedFault {
+  readonly problem: RequestProblem;
   readonly excess: Excess;
   readonly counted: readonly Request[];
   readonly certainty: number;
@@ -49,7 +49,7 @@ const NO_HISTORY = 0.3;
 
 /** Each bad request counts once: in a period that passed the test, else against the baseline, else as a steady state. */
 export function faultRows(survey: RequestSurvey): Difference[] {
-  const withHistory = (wanted: boolean): Fault[] =>
+  const withHistory = (wanted: boolean): CountedFault[] =>
     survey.faults.flatMap((found) =>
       found.hasHistory === wanted && !isWarmUp(found) ? faultOf(found, survey) : [],
     );
@@ -75,7 +75,7 @@ function isWarmUp({ problem, hasHistory, isOngoing }: BadRequests): boolean {
   return !isRefusal(problem) && !hasHistory && !isOngoing;
 }
 
-function faultOf(tested: BadRequests, { byOperation }: RequestSurvey): Fault {
+function faultOf(tested: BadRequests, { byOperation }: RequestSurvey): CountedFault {
   const { problem, all, startMs, endMs, isOngoing, hasHistory, score } = tested;
   const excess: Excess = {
     ...tested,
@@ -93,14 +93,14 @@ function faultOf(tested: BadRequests, { byOperation }: RequestSurvey): Fault {
 }
 
 /** The baseline fixes the time of a change, so this needs fewer requests than a search for it. */
-function againstBaseline({ requests, byOperation, usual }: RequestSurvey): Fault[] {
+function againstBaseline({ requests, byOperation, usual }: RequestSurvey): CountedFault[] {
   if (!requests.some(({ trace }) => trace.isBaseline)) return [];
   const services = [...groupBy(requests, ({ operation }) => operation.service).values()];
   const groups = [...byOperation.values(), ...services.map((own) => own.sort(inOrder))];
   const series = groups.flatMap((all) =>
     [errorTests(all), ownTimeTests(all, usual)].flatMap((tests) => wholeSeries(all, tests)),
   );
-  return series.flatMap(({ all, test }): Fault | [] => {
+  return series.flatMap(({ all, test }): CountedFault | [] => {
     const excess = findRise(all, (request) => test.originOf(request) !== undefined, series.length);
     if (!excess) return [];
     // Any two runs differ significantly in some of their rare events.
@@ -116,11 +116,11 @@ const ERROR_BUDGET = 0.01;
 const MIN_STEADY = 20;
 
 /** Errors that fill the input and hit most of an operation's work, or are too few to have a beginning. */
-function steadyErrors({ byOperation, requests }: RequestSurvey, told: ReadonlySet<Request>): Fault[] {
+function steadyErrors({ byOperation, requests }: RequestSurvey, told: ReadonlySet<Request>): CountedFault[] {
   const isBad = (request: Request): boolean =>
     request.outcome === 'failed' && request.error !== undefined && !told.has(request);
   const isFew = countOf(requests.filter(({ parent }) => !parent)) < MIN_STEADY;
-  return [...byOperation.values()].flatMap((all): Fault | [] => {
+  return [...byOperation.values()].flatMap((all): CountedFault | [] => {
     const items = all.filter(({ trace }) => !trace.isBaseline);
     const before = all.slice(0, all.length - items.length);
     const origins = items.filter(isBad);
@@ -151,14 +151,14 @@ function steadyErrors({ byOperation, requests }: RequestSurvey, told: ReadonlySe
 const MAX_FAR = 20;
 
 /** Calls that mostly spend far longer in transit than other calls. The baseline is left out, as the fault may predate it. */
-function steadyTransit(survey: RequestSurvey): Fault[] {
+function steadyTransit(survey: RequestSurvey): CountedFault[] {
   const calls = survey.calls.filter((request) => isAnsweredCall(request) && !request.trace.isBaseline);
   const byCallee = [...groupBy(calls, ({ callee }) => callee).values()];
   const transitOf = (some: readonly Request[]): number => medianOf(some, ({ ownMs }) => ownMs);
   const limitMs = slowFrom(median(byCallee.map(transitOf)), FACTORS[2]);
   const far = byCallee.filter((own) => transitOf(own) > limitMs).slice(0, MAX_FAR);
   const isFar = ({ ownMs }: Request): boolean => ownMs > limitMs;
-  return far.flatMap((counted): Fault | [] => {
+  return far.flatMap((counted): CountedFault | [] => {
     const others = calls.filter(({ callee }) => callee !== counted[0]?.callee);
     const excess = compare([counted, others], isFar, 'other calls', byCallee.length);
     // A distant callee looks the same.
@@ -167,7 +167,7 @@ function steadyTransit(survey: RequestSurvey): Fault[] {
 }
 
 /** The instances that are slow all the time, against their peers. */
-function laggards(survey: RequestSurvey): Fault[] {
+function laggards(survey: RequestSurvey): CountedFault[] {
   return survey.laggards.map(({ slow, selector }) => {
     const { inside: during, outside: usual } = selector;
     const counted = distinct(slow.map(({ operation }) => operation)).flatMap(
@@ -198,7 +198,7 @@ type Origins = readonly [Request, ...Request[]];
 
 const MAX_SAMPLED = 200;
 
-function rowsOf(fault: Fault, survey: RequestSurvey): Difference[] {
+function rowsOf(fault: CountedFault, survey: RequestSurvey): Difference[] {
   const { problem, excess, counted, certainty, tested } = fault;
   const groups = largestFirst(
     excess.origins,
@@ -259,7 +259,7 @@ function rowsOf(fault: Fault, survey: RequestSurvey): Difference[] {
 }
 
 /** The services that fail with some requests, or wait for them. */
-function sufferersOf(origins: readonly Request[], problem: Problem): string[] {
+function sufferersOf(origins: readonly Request[], problem: RequestProblem): string[] {
   const services = new Set<string>();
   for (const origin of evenSample(origins, MAX_SAMPLED))
     for (let at: Request | undefined = origin; at; at = at.queueMs === undefined ? at.parent : undefined)
@@ -310,7 +310,7 @@ function readSlowness(
 }
 
 function readAmount(
-  problem: Problem,
+  problem: RequestProblem,
   origins: Origins,
   amount: Amount,
   { usual }: RequestSurvey,

@@ -1,7 +1,7 @@
 import { formatTime } from '../../common/iso.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { TimeRange } from '../../logs/times/parse-time.ts';
-import type { Connection, SqlValue, Statement } from '../../memory/store/driver.ts';
+import type { Connection, PreparedStatement, SqlValue } from '../../memory/store/driver.ts';
 import { TABLE_NAMES, TABLES, type TableName } from '../tables.ts';
 import type { LoadPart } from './parts.ts';
 
@@ -40,7 +40,7 @@ export class TableWriter {
   readonly foundNodes = { logs: new Set(), spans: new Set(), metrics: new Set() };
   readonly #connection: Connection;
   readonly #limits: LoadLimits;
-  readonly #inserts = new Map<TableName, Statement>();
+  readonly #inserts = new Map<TableName, PreparedStatement>();
   /** The names in `scope.nodes`, in lower case. */
   readonly #wanted: ReadonlySet<string | undefined> | undefined;
   #chars = 0;

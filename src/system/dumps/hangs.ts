@@ -8,7 +8,7 @@ import { brief, clauses, lines, type Problem } from '../objects/problem.ts';
 import type { Dump, Frame, Thread } from './dump.ts';
 
 export type Hang = Pick<Problem, 'pattern' | 'text' | 'evidence' | 'certainty'>;
-type Group = readonly [Thread, ...Thread[]];
+type ThreadGroup = readonly [Thread, ...Thread[]];
 
 /** Chosen, not fitted: a busy process has a few threads at a lock at any moment, and none for a minute. */
 const MIN_QUEUE = 5;
@@ -18,7 +18,7 @@ const SITE_CHARS = 90;
 const MAX_NAMED = 3;
 
 /** The groups of threads with equal stacks that may wait in application code: the blocked first, then the largest. */
-export function waitingGroups(dump: Dump): Group[] {
+export function waitingGroups(dump: Dump): ThreadGroup[] {
   const { threads } = dump;
   const waiting = threads.filter(
     ({ state, frames }) =>
@@ -58,7 +58,7 @@ function countUnclear({ threads }: Dump): number {
 }
 
 /** `6 threads are blocked on a monitor in Shop.lookup (Shop.java:13), behind thread "reload"`. */
-export function describeGroup(group: Group, dump: Dump): string {
+export function describeGroup(group: ThreadGroup, dump: Dump): string {
   const [holder] = group[0].holders ?? [];
   return `${counted(group.length, dump.noun)} ${describeWait(group)}${holder ? `, behind ${brief(holder.name, SITE_CHARS)}` : ''}`;
 }
@@ -132,9 +132,9 @@ export function findHang(dump: Dump): Hang | undefined {
 }
 
 /** The largest first. */
-function groupsOf(threads: readonly Thread[], keyOf: (thread: Thread) => unknown): Group[] {
+function groupsOf(threads: readonly Thread[], keyOf: (thread: Thread) => unknown): ThreadGroup[] {
   return [...groupBy(threads, keyOf).values()]
-    .flatMap(([first, ...rest]): Group[] => (first ? [[first, ...rest]] : []))
+    .flatMap(([first, ...rest]): ThreadGroup[] => (first ? [[first, ...rest]] : []))
     .sort((a, b) => b.length - a.length);
 }
 
@@ -147,7 +147,7 @@ function frameOf({ frames }: Thread): Frame | undefined {
   return frames.find(({ isApplication }) => isApplication) ?? frames[0];
 }
 
-function describeWait(group: Group): string {
+function describeWait(group: ThreadGroup): string {
   const [{ state, awaits, name }] = group;
   const kinds = distinct(group.map((waiter) => waiter.awaits ?? ''));
   const what =
@@ -185,7 +185,7 @@ function headOf(thread: Thread, known: Map<Thread, Thread>): Thread {
 }
 
 /** Threads of which each waits for the next, and the last for the first. A depth-first search without recursion. */
-function findCycle(blocked: readonly Thread[]): Group | undefined {
+function findCycle(blocked: readonly Thread[]): ThreadGroup | undefined {
   const [done, onPath] = [new Set<Thread>(), new Set<Thread>()];
   for (const start of blocked) {
     const path = [start];

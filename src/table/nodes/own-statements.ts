@@ -5,7 +5,7 @@ import { MIB } from '../../common/quantity.ts';
 import { UserError } from '../../common/user-error.ts';
 import { RecordReader } from '../record-reader.ts';
 import type { Form, Slot, Table } from '../table.ts';
-import { isOwnKey, type Statement, statementsIn } from './statements.ts';
+import { isOwnKey, type StatedIdentity, statementsIn } from './statements.ts';
 
 /** A stream gets an equal share of `TOTAL_ROWS`, but at least one row and at most `MAX_ROWS`. */
 const TOTAL_ROWS = 2_000;
@@ -21,9 +21,9 @@ const STATES = 1;
 const SILENT = 2;
 
 /** The statements of the streams that have any, by index. They come from the first row of each form that has one. */
-export function ownStatements(table: Table): Map<number, Statement[]> {
+export function ownStatements(table: Table): Map<number, StatedIdentity[]> {
   const reader = new RecordReader(table);
-  const found = new Map<number, Statement[]>();
+  const found = new Map<number, StatedIdentity[]>();
   for (const row of rowsToRead(table)) {
     const stream = table.stream[row] ?? 0;
     const statements = statementsIn(lineOf(reader, row).slice(0, LINE_CHARS));

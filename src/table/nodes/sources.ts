@@ -10,7 +10,7 @@ import type { Stream, Table } from '../table.ts';
 import { type StreamActivity, streamActivities } from './activity.ts';
 import { partOf } from './concatenated.ts';
 import { ownStatements } from './own-statements.ts';
-import type { Statement } from './statements.ts';
+import type { StatedIdentity } from './statements.ts';
 
 /** A stream that has rows, and what is known about its writer. */
 export interface StreamSource extends StreamActivity {
@@ -22,7 +22,7 @@ export interface StreamSource extends StreamActivity {
   readonly part: number | undefined;
   /** The node that its records name. */
   readonly label: string | undefined;
-  readonly statements: readonly Statement[];
+  readonly statements: readonly StatedIdentity[];
 }
 
 /** The sources of each node, by its name. */
@@ -61,7 +61,7 @@ export function isDeclared({ stream }: StreamSource): boolean {
 }
 
 /** The distinct values of one kind that some sources state as their own. */
-export function stated(sources: readonly StreamSource[], kind: Statement['kind']): string[] {
+export function stated(sources: readonly StreamSource[], kind: StatedIdentity['kind']): string[] {
   const values = new Set<string>();
   for (const { statements } of sources)
     for (const statement of statements) if (statement.kind === kind) values.add(statement.value);

@@ -5,7 +5,7 @@ import { parseRegexEntry } from '../../catalog/patterns/regex-entry.ts';
 import { allMatches } from '../../common/text-search.ts';
 import { hostOf, isAddress, isNodeAddress, maskIpv6, unmapped } from '../../system/address.ts';
 
-export interface Statement {
+export interface StatedIdentity {
   kind: 'address' | 'port' | 'name';
   /** In lower case. */
   value: string;
@@ -27,7 +27,7 @@ const OWN_PUNCTUATION =
 
 let phrases: { addresses: RegExp[]; ports: RegExp[] } | undefined;
 
-export function statementsIn(line: string): Statement[] {
+export function statementsIn(line: string): StatedIdentity[] {
   if (!OWN_WORD.test(line) && !OWN_PUNCTUATION.test(line)) return [];
   const masked = maskIpv6(line);
   const text = masked?.text ?? unmapped(line);
@@ -35,11 +35,11 @@ export function statementsIn(line: string): Statement[] {
   const ports = HAS_PORT.test(text) ? captured(text, 'ports') : [];
   const hosts = [...addresses, ...keyedValues(text).map(hostOf)].map((host) => masked?.restore(host) ?? host);
   return [
-    ...hosts.flatMap((value): Statement | [] => {
+    ...hosts.flatMap((value): StatedIdentity | [] => {
       if (isAddress(value)) return isOwnable(value) ? { kind: 'address', value } : [];
       return NAME.test(value) ? { kind: 'name', value } : [];
     }),
-    ...ports.map((value): Statement => ({ kind: 'port', value })),
+    ...ports.map((value): StatedIdentity => ({ kind: 'port', value })),
   ];
 }
 

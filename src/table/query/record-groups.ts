@@ -46,7 +46,7 @@ export function parseGrouping(groupBy: string | undefined, bucket: string | unde
 
 type Key = string | number | Kind;
 
-interface Group {
+interface RecordGroup {
   key: Key;
   count: number;
   /** Its earliest row. */
@@ -78,7 +78,7 @@ export class RecordGroups {
   readonly #access: FieldAccess;
   readonly #grouping: Grouping;
   readonly #keyOf: (row: number) => Key | undefined;
-  readonly #groups = new Map<Key, Group>();
+  readonly #groups = new Map<Key, RecordGroup>();
   /** Masked keys by field value: masking is too slow to repeat for every record. */
   readonly #fieldKeys = new Map<string, string>();
 
@@ -171,7 +171,7 @@ export class RecordGroups {
     return key;
   }
 
-  #toRow({ key, count, first, startMs, endMs, values, rows }: Group): GroupRow {
+  #toRow({ key, count, first, startMs, endMs, values, rows }: RecordGroup): GroupRow {
     const { table } = this.#access.loaded;
     const text =
       typeof key === 'number'

@@ -1,4 +1,4 @@
-import { formatDuration, type Interval, type WaterfallChart } from '../../pages/trace-charts.ts';
+import { formatDuration, type MicrosRange, type WaterfallChart } from '../../pages/trace-charts.ts';
 import { type DescribedTrace, timeExtent } from '../describe-trace.ts';
 import type { SpanNode } from '../tree.ts';
 import { chooseSpans, criticalSections, label } from './layout.ts';
@@ -13,7 +13,7 @@ export function waterfallChart(
 ): { chart: WaterfallChart; shown: SpanNode[] } {
   const { tree } = described;
   const extent = timeExtent(tree);
-  const interval = (startUs = 0, endUs = 0): Interval => [
+  const interval = (startUs = 0, endUs = 0): MicrosRange => [
     startUs - extent.startUs || 0,
     endUs - extent.startUs || 0,
   ];

@@ -86,6 +86,8 @@ describe('matchPatterns', () => {
   });
 
   it.each([
+    ['We grepped for "deadlock detected" and found 40 lines.', 'distributed-deadlock'],
+    ['It does not start: "no space left on device".', 'disk-full'],
     ['Two pods both think they are primary. Please add a check for that.', 'split-brain'],
     ['Add a node to the ring. Then acknowledged writes are missing on the new node.', 'lost-update'],
   ])('finds a failure next to a change request: %s', (symptoms, pattern) => {
@@ -227,6 +229,7 @@ describe('words alone', () => {
 
   it.each([
     ['weak', 'Postgres has too many clients already.'],
+    ['weak', 'My boss says it is "sorry, too many clients already".'],
     ['match', 'Postgres says "sorry, too many clients already".'],
     ['match', "It's failing with 'sorry, too many clients already'."],
     ['match', 'Logins fail with FATAL: sorry, too many clients already'],
@@ -254,6 +257,11 @@ describe('what is guessed or ruled out', () => {
     ['. ', 'We ruled out clock skew, DNS and memory leaks'],
     [', ', 'the firewall is off'],
     [', ', 'the disk isn’t full'],
+    ['. ', 'There is no "No space left on device" in the logs'],
+    ['. ', 'We never saw "deadlock detected"'],
+    ['. ', 'We grepped for "deadlock detected" and found nothing'],
+    ['. ', 'Split brain was our first theory'],
+    ['. ', 'Memory is flat'],
   ])('changes nothing, and is listed: %s%s', (separator, aside) => {
     const symptoms = `${SEEN}${separator}${aside}.`;
     expect(ranking(symptoms)).toEqual(ranking(`${SEEN}.`));
@@ -263,6 +271,8 @@ describe('what is guessed or ruled out', () => {
   it.each([
     ['Maybe it is DNS, but the same email was sent twice.', 'message-duplication'],
     ['The network is fine and the disk is full.', 'disk-full'],
+    ['We grepped for "deadlock detected" and found 40 lines.', 'distributed-deadlock'],
+    ['It does not start: "no space left on device".', 'disk-full'],
     ['Two pods both think they are primary.', 'split-brain'],
     ['It logs "write failed, probably fatal: no space left on device".', 'disk-full'],
   ])('leaves the observation: %s', (symptoms, pattern) => {

@@ -1,6 +1,7 @@
 // One number in ten passes the Luhn check, so digits alone cannot tell a card from an id, a time or an offset. A card
 // number is also grouped as on a card, or stands near a word about cards.
-import { matchRanges, type TextRange } from './redaction.ts';
+import type { TextRange } from '../../text-range.ts';
+import { matchRanges } from './redaction.ts';
 
 const DIGITS =
   /(?<![\w-]|\d\.)(?:\d{13,19}|\d{4}[ -]\d{6}[ -]\d{4,5}|\d{4}-\d{4}-\d{4}-\d{4}(?:-\d{3})?|(?<!(?:^|\s)\d{4} )\d{4} \d{4} \d{4} \d{4}(?! \d{4} \d{4}))(?!\w|[.-]\d)/g;

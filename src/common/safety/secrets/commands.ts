@@ -1,4 +1,5 @@
-import { type TextRange, textAt } from './redaction.ts';
+import type { TextRange } from '../../text-range.ts';
+import { textAt } from './redaction.ts';
 import { isPlaceholder, isSecretArgument, looksSecret, readArgument, type WrittenValue } from './values.ts';
 
 /** The flags that give a client its password. Long ones such as `--password` are found by their name. */

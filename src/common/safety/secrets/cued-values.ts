@@ -1,6 +1,6 @@
 // Words such as `key` and `session`, and `password` in a sentence, mostly precede something harmless. After such a cue
 // the form of the value decides.
-import type { TextRange } from './redaction.ts';
+import type { TextRange } from '../../text-range.ts';
 import { isNumber, readArgument, readValue } from './values.ts';
 
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;

@@ -1,4 +1,5 @@
-import { matchRanges, type TextRange, textAt } from './redaction.ts';
+import type { TextRange } from '../../text-range.ts';
+import { matchRanges, textAt } from './redaction.ts';
 import { isNumber, looksSecret } from './values.ts';
 
 /** Headers whose whole value is secret: a scheme and its parameters, or a list of cookies. */

@@ -1,7 +1,9 @@
 // Every value of a Kubernetes Secret is secret, whatever its name. kubectl prints `data` before `kind`, so in a stream
 // of lines or a truncated text the kind may be unknown. Values in base64 are then masked.
+
 import { decodeBase64Text, isBase64 } from '../../base64.ts';
-import { findInLines, type TextRange, textAt } from './redaction.ts';
+import type { TextRange } from '../../text-range.ts';
+import { findInLines, textAt } from './redaction.ts';
 import { isPlaceholder, readValue } from './values.ts';
 
 /** Whether a member of an object of this `kind` holds the values of a Secret. The items of a list have no kind. */

@@ -1,6 +1,7 @@
+import type { TextRange } from '../../text-range.ts';
 import { isCardField } from './cards.ts';
 import { isCuedField } from './cued-values.ts';
-import { type TextRange, textAt } from './redaction.ts';
+import { textAt } from './redaction.ts';
 import { ENCODING, KEY_QUALIFIERS, OTLP_HEADERS, PASSWORD_WORDS } from './secret-names.ts';
 import {
   endOfSecret,

@@ -1,7 +1,9 @@
 // Secrets whose name is itself a value: the item before them in a list, or another member of their object.
+
 import { decodeBase64Text } from '../../base64.ts';
+import type { TextRange } from '../../text-range.ts';
 import { isSecretField } from './named-values.ts';
-import { type TextRange, textAt } from './redaction.ts';
+import { textAt } from './redaction.ts';
 import { isSecretName } from './secret-names.ts';
 import { isPlaceholder, looksSecret, readValue, type WrittenValue } from './values.ts';
 

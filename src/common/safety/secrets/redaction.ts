@@ -1,11 +1,7 @@
+import type { TextRange } from '../../text-range.ts';
+
 /** The replacement for a secret. */
 export const REDACTED = '[REDACTED]';
-
-/** A part of a text, from `start` up to but excluding `end`. */
-export interface TextRange {
-  start: number;
-  end: number;
-}
 
 /** The ranges of the matches of a global expression that pass a test. A match with groups counts from its last group on. */
 export function matchRanges(

@@ -1,10 +1,12 @@
 // Answers are masked line by line. If a secret's name is on another line than its value, or is removed by
 // parsing, only the parser still sees both.
+
 import { LRUCache } from 'lru-cache';
+import type { TextRange } from '../../text-range.ts';
 import { unwrapLine } from './collected-line.ts';
 import { isCuedField } from './cued-values.ts';
 import { ManifestLines } from './kubernetes.ts';
-import { findInLines, redactRanges, type TextRange } from './redaction.ts';
+import { findInLines, redactRanges } from './redaction.ts';
 import { StatementLines } from './sql-rows.ts';
 import { isPlaceholder, looksSecret } from './values.ts';
 

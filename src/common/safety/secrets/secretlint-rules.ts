@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module';
-import type { TextRange } from './redaction.ts';
+import type { TextRange } from '../../text-range.ts';
 
 /** The part of secretlint's rule interface that is used here. Its own engine is asynchronous; the rules are not. */
 interface Preset {

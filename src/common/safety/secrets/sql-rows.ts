@@ -1,4 +1,5 @@
-import { type TextRange, textAt } from './redaction.ts';
+import type { TextRange } from '../../text-range.ts';
+import { textAt } from './redaction.ts';
 import { readValue } from './values.ts';
 
 /** The columns of an `INSERT`, or of a key in an error of PostgreSQL: `Key (token)=(x)`. */

@@ -1,4 +1,5 @@
-import { matchRanges, type TextRange } from './redaction.ts';
+import type { TextRange } from '../../text-range.ts';
+import { matchRanges } from './redaction.ts';
 import { scanWithSecretlint } from './secretlint-rules.ts';
 
 /** Tokens for which secretlint has no rule. It knows AWS key ids only together with harmless ids of users and roles. */

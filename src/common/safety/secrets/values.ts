@@ -1,4 +1,5 @@
-import { type TextRange, textAt } from './redaction.ts';
+import type { TextRange } from '../../text-range.ts';
+import { textAt } from './redaction.ts';
 
 /** A value after a key or a flag. The range excludes its quotes. */
 export interface WrittenValue extends TextRange {

@@ -22,7 +22,7 @@ const PROBLEMS = [
   ['member-suspected', 'unreachable'],
 ] as const satisfies readonly (readonly [Signal, string])[];
 
-export type Problem = (typeof PROBLEMS)[number][1];
+export type LinkProblem = (typeof PROBLEMS)[number][1];
 
 export const LOSS_SIGNALS: readonly Signal[] = PROBLEMS.map(([signal]) => signal);
 const RETURN_SIGNALS: readonly Signal[] = ['peer-reachable', 'connection-established', 'member-joined'];
@@ -42,7 +42,7 @@ export interface Link {
   readonly isWhole: boolean;
 }
 
-export function problemOf(run: Run, row: number): Problem | undefined {
+export function problemOf(run: Run, row: number): LinkProblem | undefined {
   const signals = run.signals.of(row);
   return PROBLEMS.find(([signal]) => signals.includes(signal))?.[1];
 }

@@ -4,7 +4,7 @@ import { distinct, groupBy } from '../../../common/collections.ts';
 import { lengthOf, overlap, type Period, spanOf } from '../../../common/interval.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
 import { countBefore, mergeRows, periodOf, type Rows, rowsWithin } from '../../run/time-order.ts';
-import { type Link, type Problem, problemOf } from './complaints.ts';
+import { type Link, type LinkProblem, problemOf } from './complaints.ts';
 import type { Life } from './lives.ts';
 import type { Phases } from './phases.ts';
 import { hasSignal } from './signal-rows.ts';
@@ -38,7 +38,7 @@ export interface Loss {
   readonly rows: Rows;
   readonly period: Period;
   /** The first that occurred comes first. */
-  readonly problems: readonly Problem[];
+  readonly problems: readonly LinkProblem[];
   /** When the last of the others had it back. Undefined unless all say so. */
   readonly returnMs: number | undefined;
   /** The most times that one of the others lost it. */

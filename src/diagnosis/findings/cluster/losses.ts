@@ -3,7 +3,7 @@
 import { distinct } from '../../../common/collections.ts';
 import { lengthOf, overlap, type Period } from '../../../common/interval.ts';
 import { listAndCount } from '../../../common/shorten.ts';
-import type { Problem } from '../../facts/cluster/complaints.ts';
+import type { LinkProblem } from '../../facts/cluster/complaints.ts';
 import { isReporterCutOff } from '../../facts/cluster/differences.ts';
 import { MIN_FLAPS, NAMES_SHOWN } from '../../facts/cluster/link-statements.ts';
 import { type Loss, reportersOf } from '../../facts/cluster/losses.ts';
@@ -135,7 +135,7 @@ function hasBystander({ nodes, loaded }: Run, { peer, period }: Loss, losses: re
   );
 }
 
-function has({ problems }: Loss, ...wanted: Problem[]): boolean {
+function has({ problems }: Loss, ...wanted: LinkProblem[]): boolean {
   return problems.some((problem) => wanted.includes(problem));
 }
 

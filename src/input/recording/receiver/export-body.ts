@@ -6,7 +6,7 @@ import { elementsOf, isObject, type JsonObject, membersOf } from '../../../commo
 import { errorCode, errorMessage } from '../../../common/problems.ts';
 import { MIB } from '../../../common/quantity.ts';
 import { decodeExport } from '../../otlp/protobuf.ts';
-import { LISTS, SIGNALS, type Signal } from '../../otlp/schema.ts';
+import { LISTS, type OtlpSignal, SIGNALS } from '../../otlp/schema.ts';
 import type { Payload } from './protocol.ts';
 import { MAX_BODY_BYTES, Refusal, tooLarge } from './refusal.ts';
 
@@ -28,7 +28,7 @@ interface Export extends ExportLine {
 }
 
 /** @throws Refusal if the export is damaged or too large */
-export function readExport({ bytes: sent, isJson, isGzip }: Payload, signal: Signal): Export {
+export function readExport({ bytes: sent, isJson, isGzip }: Payload, signal: OtlpSignal): Export {
   const bytes = isGzip ? unzip(sent) : sent;
   const damaged = (why: string): Refusal =>
     new Refusal(
@@ -70,7 +70,7 @@ function timeIn(item: JsonObject, keys: readonly string[]): number {
 }
 
 /** When the first span or log record of an export was ready to be sent. NaN if it has no time. */
-export function firstReadyMs({ request }: Export, signal: Signal): number {
+export function firstReadyMs({ request }: Export, signal: OtlpSignal): number {
   const first = LISTS[signal].reduce(
     (object, name) => membersOf(elementsOf(memberIn(object, name))[0]),
     request,
@@ -84,7 +84,7 @@ export function firstReadyMs({ request }: Export, signal: Signal): number {
  */
 export function splitExport<Key>(
   whole: Export,
-  signal: Signal,
+  signal: OtlpSignal,
   keyOf: (timeMs: number) => Key,
 ): Map<Key, ExportLine> {
   const keyOfItem = (item: JsonObject): Key => keyOf(timeIn(item, START_KEYS));

@@ -4,7 +4,7 @@
  * its handler, so the recording would pass for complete, and it has no limit on all messages that are arriving.
  */
 
-import type { Signal } from '../../otlp/schema.ts';
+import type { OtlpSignal } from '../../otlp/schema.ts';
 import { type ExportRequest, mediaType, type Protocol } from './protocol.ts';
 import { Refusal } from './refusal.ts';
 
@@ -12,7 +12,7 @@ import { Refusal } from './refusal.ts';
 const PREFIX_BYTES = 5;
 /** An empty response, which means that all of the export was accepted. */
 const ACCEPTED = Buffer.alloc(PREFIX_BYTES);
-const SIGNAL_OF_METHOD: ReadonlyMap<string, Signal> = new Map([
+const SIGNAL_OF_METHOD: ReadonlyMap<string, OtlpSignal> = new Map([
   ['/opentelemetry.proto.collector.trace.v1.TraceService/Export', 'traces'],
   ['/opentelemetry.proto.collector.logs.v1.LogsService/Export', 'logs'],
   ['/opentelemetry.proto.collector.metrics.v1.MetricsService/Export', 'metrics'],

@@ -2,7 +2,7 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2';
-import type { Signal } from '../../otlp/schema.ts';
+import type { OtlpSignal } from '../../otlp/schema.ts';
 import type { Refusal } from './refusal.ts';
 
 export type ExportRequest = IncomingMessage | Http2ServerRequest;
@@ -19,7 +19,7 @@ export interface Protocol {
   /** The bytes of a body that are not part of its export. */
   readonly prefixBytes: number;
   /** @throws Refusal if the path, the method or a header is not that of an export */
-  signalOf(request: ExportRequest): Signal;
+  signalOf(request: ExportRequest): OtlpSignal;
   /** The size that the sender announces for its export, or NaN. @param start the first chunk of the body */
   declaredBytes(request: ExportRequest, start: Buffer): number;
   /** @throws Refusal if the body is not framed as the protocol requires */

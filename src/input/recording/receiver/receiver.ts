@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorMessage } from '../../../common/problems.ts';
-import type { Signal } from '../../otlp/schema.ts';
+import type { OtlpSignal } from '../../otlp/schema.ts';
 import type { Folders } from '../folders.ts';
 import { firstReadyMs, readExport, splitExport } from './export-body.ts';
 import { GRPC, isGrpc } from './grpc.ts';
@@ -26,7 +26,7 @@ const NO_TLS =
 /** Receives OTLP over HTTP and gRPC, and acknowledges an export once it is a line of its signal's file. */
 export class Receiver {
   /** The spans, log records and metrics that were written. */
-  readonly counts: Record<Signal, number> = { traces: 0, logs: 0, metrics: 0 };
+  readonly counts: Record<OtlpSignal, number> = { traces: 0, logs: 0, metrics: 0 };
   refused = 0;
   readonly #folders: Folders;
   readonly #onProblem: (problem: string) => void;

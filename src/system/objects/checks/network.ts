@@ -9,7 +9,7 @@ import { type Cluster, matches } from '../cluster.ts';
 import { isDown, podSpecOf } from '../pods.ts';
 import { brief, type Check, clauses, type Problem } from '../problem.ts';
 
-type Rule = NonNullable<Spec['ingress']>[number] & NonNullable<Spec['egress']>[number];
+type PolicyRule = NonNullable<Spec['ingress']>[number] & NonNullable<Spec['egress']>[number];
 
 /** The other end of a connection, and the port that is called. */
 interface Peer {
@@ -43,7 +43,7 @@ function maySelect(selector: LabelSelector, namespace: string | undefined, clust
 }
 
 /** Whether a rule of a policy in a namespace may admit a peer. Address blocks and named ports count as admitting it. */
-function mayAdmit(rule: Rule, own: string | undefined, peer: Peer, cluster: Cluster): boolean {
+function mayAdmit(rule: PolicyRule, own: string | undefined, peer: Peer, cluster: Cluster): boolean {
   const { from = [], to = [], ports = [] } = rule;
   const fitsPort = ports.some(
     ({ port, endPort = Number(port), protocol = 'TCP' }) =>
@@ -93,7 +93,7 @@ export const blockedByPolicy: Check = ({ cluster }) => {
         policyTypes.includes(way) && matches(podSelector, cluster.labelsOf(pod)),
     );
     const rules = isolating.flatMap(
-      ({ spec }): Rule[] => (way === 'Ingress' ? spec?.ingress : spec?.egress) ?? [],
+      ({ spec }): PolicyRule[] => (way === 'Ingress' ? spec?.ingress : spec?.egress) ?? [],
     );
     return rules.some((rule) => mayAdmit(rule, namespace, peer, cluster)) ? undefined : isolating[0];
   };
