@@ -66,8 +66,9 @@ export const PREFIX_ROWS: readonly FormatRow[] = [
   {
     name: 'aws-tail',
     after: 'iso-time',
+    // A level is no stream. Trying it as one would parse the most common layout twice.
     pattern: new RegExp(
-      String.raw` (?!${STEP_WORD}|./)(?<stream>[A-Za-z\d][\w./@$[\]-]{1,159}) (?=[{[\dA-Z])`,
+      String.raw` (?!${STEP_WORD}|./|(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL) [[A-Z](?!\d))(?<stream>[A-Za-z\d][\w./@$[\]-]{1,159}) (?=[{[\dA-Z])`,
       'y',
     ),
     rest: 'line',
