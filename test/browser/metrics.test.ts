@@ -79,7 +79,7 @@ describe('the metrics report', () => {
 
   it('has no chart for healthy series', async () => {
     const page = await openPage(await write(writeSeries(60, { 'api:cpu': calm })));
-    expect(await page.locator('.lead').textContent()).toMatch(/^No anomaly.* run dsdebug analyze /);
+    expect(await page.locator('.lead').textContent()).toMatch(/^No anomaly.* analyze the logs /);
     expect(await page.locator('.chart').count()).toBe(0);
   });
 
