@@ -59,6 +59,6 @@ it('dsdebug memory create reads its content from standard input', () => {
     spawnCommand(['memory', 'create', '--content', '-', '--type', 'semantic'], { env, input }).status,
   ).toBe(0);
   expect(spawnCommand(['memory', 'get', '--module', 'src/plan.ts'], { env }).stdout).toContain(
-    'task-claim-race: RESOLVED',
+    'task-claim-race; state: RESOLVED',
   );
 });
