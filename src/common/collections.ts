@@ -15,7 +15,7 @@ export function maxBy<T>(items: Iterable<T>, valueOfItem: (item: T) => number): 
   return best?.item;
 }
 
-/** Groups items by key, preserving their order. */
+/** Groups items by key, preserving their order. It is `Map.groupBy`, which Node 20 lacks. */
 export function groupBy<Item, Key>(
   items: Iterable<Item>,
   keyOf: (item: Item, index: number) => Key,

@@ -77,6 +77,23 @@ describe('the analysis of a recording', () => {
     expect(page).not.toMatch(/fatal|000000Z/);
   });
 
+  it('lists the start of a service as just before a failure only if it came after the command', async () => {
+    const files = (commandAt: number) => ({
+      'db.log': logOf(200, (second) => [
+        `INFO checkpoint ${second} written`,
+        second > 105 && second < 125 && 'ERROR write failed',
+      ]),
+      'api.log': logOf(200, (second) => second >= 100 && `INFO order ${second} stored`),
+      'dsdebug-recording.json': manifestOf({
+        command_started_at: timeAt(commandAt),
+        command_ended_at: timeAt(200),
+        ended_at: timeAt(201),
+      }),
+    });
+    expect((await diagnoseFiles(files(50))).page).toContain('first line of api');
+    expect((await diagnoseFiles(files(102))).page).not.toContain('first line of api');
+  });
+
   it('takes the runs of a repeated command for neither nodes nor restarts', async () => {
     const files = [1, 2, 3, 4].flatMap((run) => [
       [`run-0${run}/dsdebug-recording.json`, manifestOf({ run, exit_status: 1, services: [] })],

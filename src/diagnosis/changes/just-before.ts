@@ -4,6 +4,7 @@ import { firstOfEach } from '../../common/collections.ts';
 import { baseName } from '../../system/names.ts';
 import { COMPLAINT } from '../run/gravity.ts';
 import { recordsOf } from '../run/omitted.ts';
+import { stagesOf } from '../run/recordings.ts';
 import { type NodeLog, type Run, writersOf } from '../run/run.ts';
 import { countBefore, type Rows, rowsWithin } from '../run/time-order.ts';
 import type { Setting } from './behavior.ts';
@@ -34,16 +35,25 @@ export function findPrecursors(setting: Setting, changes: readonly Change[], ons
   const window = { startMs: onsetMs - Math.max(REACH.minMs, REACH.buckets * axis.widthMs), endMs: onsetMs };
   const hasHistory = (row: number): boolean =>
     countBefore(table, run.rows, table.timeOf(row)) >= MIN_HISTORY * run.rows.length;
+  // The recorder starts a recording's services one after the other, which is no news.
+  const { isPreparing } = stagesOf(run);
   const instances = run.nodes.filter(
     ({ name, rows }) =>
       name !== undefined &&
+      !isPreparing(rows[0] ?? 0) &&
       rowsWithin(table, rows.subarray(0, 1), window).length > 0 &&
       hasHistory(rows[0] ?? 0),
   );
   const rare = changes.flatMap((change): Precursor | [] => {
     const rows = rowsWithin(table, change.log.rows, window);
     const [first] = rows;
-    if (first === undefined || isComplaint(change) || ROUTINE.has(change.behavior) || !hasHistory(first))
+    if (
+      first === undefined ||
+      isPreparing(first) ||
+      isComplaint(change) ||
+      ROUTINE.has(change.behavior) ||
+      !hasHistory(first)
+    )
       return [];
     const writers = writersOf(run, rows);
     const isRare = recordsOf(run, change.log.rows) <= MAX_REPEATS * Math.max(1, writers.length);

@@ -5,7 +5,9 @@ import { overlap } from '../../common/interval.ts';
 import type { FindingRow, RuledOutRow } from '../answer-schema.ts';
 import type { Observed } from '../observed.ts';
 import { findCauses } from './causes.ts';
-import { clusterFaults } from './cluster/cluster.ts';
+import { nameDowntimes } from './cluster/downtimes.ts';
+import { nameLeaderships } from './cluster/leaderships.ts';
+import { nameLosses } from './cluster/losses.ts';
 import type { Finding, Rule } from './finding.ts';
 import { alternativesOf, findingRow } from './finding-rows.ts';
 import { type ListedFindings, type ListingArguments, listFindings } from './listing.ts';
@@ -86,6 +88,12 @@ export async function nameFindings(
     alternative: ruledOut.find(({ pattern }) => pattern === first?.alternative),
     listing: listFindings(observed, findings, args),
   };
+}
+
+/** Changes of leader are named last, since an absent node may explain them. */
+function clusterFaults(observed: Observed): Finding[] {
+  const absences = [...nameDowntimes(observed), ...nameLosses(observed)];
+  return [...absences, ...nameLeaderships(observed, absences)];
 }
 
 /** Where nothing fails, a finding is a risk or background, and has done little harm. */

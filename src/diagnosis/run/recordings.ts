@@ -30,6 +30,8 @@ export function teardownsOf({ recordings }: Inputs): Period[] {
 
 /** Where a record lies in its recording. */
 interface Stages {
+  /** Whether a service logged it before the command was started. */
+  isPreparing(row: number): boolean;
   /** Whether a service logged it after the command had started, so that it is no part of a start-up. */
   isServing(row: number): boolean;
   /**
@@ -51,6 +53,7 @@ export const stagesOf: (run: Run) => Stages = memoizeWeakly(({ table, loaded }: 
     };
   });
   return {
+    isPreparing: (row) => table.timeOf(row) < (byStream[table.stream[row] ?? -1]?.readyMs ?? -Infinity),
     isServing: (row) => table.timeOf(row) >= (byStream[table.stream[row] ?? -1]?.readyMs ?? Infinity),
     isTeardown(row) {
       const teardown = byStream[table.stream[row] ?? -1]?.teardown;

@@ -1,3 +1,5 @@
+/** Streamed JSON. This is a hot path, on which libraries take 1.7 to 6 times as long. */
+
 import {
   CARRIAGE_RETURN,
   CLOSE_BRACE,

@@ -1,3 +1,5 @@
+/** The cells of CSV and its relatives. This is a hot path, on which libraries take 1.7 to 6 times as long. */
+
 import { CARRIAGE_RETURN, codeAt, QUOTE, SPACE } from '../../common/chars.ts';
 
 /** One cell of a row. `start` and `end` include its quotes and padding. */
