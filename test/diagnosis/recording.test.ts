@@ -80,6 +80,7 @@ describe('the analysis of a recording', () => {
   it('lists the start of a service as just before a failure only if it came after the command', async () => {
     const files = (commandAt: number) => ({
       'db.log': logOf(200, (second) => [
+        second === 0 && 'INFO settings loaded',
         `INFO checkpoint ${second} written`,
         second > 105 && second < 125 && 'ERROR write failed',
       ]),
@@ -90,8 +91,10 @@ describe('the analysis of a recording', () => {
         ended_at: timeAt(201),
       }),
     });
-    expect((await diagnoseFiles(files(50))).page).toContain('first line of api');
-    expect((await diagnoseFiles(files(102))).page).not.toContain('first line of api');
+    // Without a time in question, so few kinds would be shown as a list of all lines.
+    const asked = { since: timeAt(10) };
+    expect((await diagnoseFiles(files(50), asked)).page).toContain('first line of api');
+    expect((await diagnoseFiles(files(102), asked)).page).not.toContain('first line of api');
   });
 
   it('takes the runs of a repeated command for neither nodes nor restarts', async () => {
