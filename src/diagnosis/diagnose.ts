@@ -123,7 +123,7 @@ export async function diagnose(
       page: renderPage(page),
       findings: diagnosis.findings,
       severity: severityOfRun(diagnosis, earlierFindings),
-      hasFailedCommand: failedCommands(observed.setting.run).length > 0,
+      hasFailedCommand: failedCommands(observed.run).length > 0,
       hasIncident: diagnosis.incident !== undefined,
       gaps: gapsOf(diagnosis),
       isGone,
@@ -187,7 +187,7 @@ async function readEarlier(
       const diagnosis = await observe(run, question, baseline);
       // The comparison reads its records again, in the second half of the time.
       const access = new TableAccess(loaded, context);
-      return { ...diagnosis, setting: { ...diagnosis.setting, run: { ...run, access, context } } };
+      return { ...diagnosis, run: { ...run, access, context } };
     });
   } catch (error) {
     throw error instanceof UserError ? new UserError(`"before_paths": ${error.message}`) : error;

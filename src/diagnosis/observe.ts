@@ -4,7 +4,7 @@ import { overlap, type Period } from '../common/interval.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { Axis } from './changes/axis.ts';
 import type { Baseline } from './changes/baseline.ts';
-import { changeOf, type Setting } from './changes/behavior.ts';
+import { type ChangeContext, changeOf } from './changes/behavior.ts';
 import { findEpisodes } from './changes/episodes.ts';
 import { observeGrowth } from './changes/growth.ts';
 import { findIncident } from './changes/incident.ts';
@@ -73,20 +73,20 @@ export async function observe(
   await takeTurns();
   run.context.signal?.throwIfAborted();
 
-  const setting: Setting = {
+  const context: ChangeContext = {
     run,
     axis: new Axis(run.table, run.rows, run.omitted.records > 0),
     baseline,
     phaseOf,
   };
   const fit = symptomFit(question.symptom, run.kinds);
-  const changes = run.kinds.map((log) => changeOf(setting, log)).filter(isAsked);
-  const episodes = findEpisodes(setting, changes, fit);
-  const incident = findIncident(setting, statements, episodes, changes);
+  const changes = run.kinds.map((log) => changeOf(context, log)).filter(isAsked);
+  const episodes = findEpisodes(context, changes, fit);
+  const incident = findIncident(context, statements, episodes, changes);
   const { episode, period } = incident ?? {};
   const precursors = [
     episode && lineBeforeEach(run, episode.lead),
-    ...(period ? findPrecursors(setting, changes, period.startMs) : []),
+    ...(period ? findPrecursors(context, changes, period.startMs) : []),
   ].filter((precursor) => precursor !== undefined);
   const ofFacts = sources.flatMap((source) => source.differences ?? []);
   const origin = episode && errorOrigin(run, episode, ofFacts);
@@ -94,7 +94,7 @@ export async function observe(
   const suspects = incident ? findSuspects(run, differences, incident) : [];
   const suspected = new Set(suspects[0] && run.loaded.nodes.named(suspects[0].service));
   return {
-    setting,
+    ...context,
     question,
     interest: {
       lead: episode?.lead,
@@ -106,8 +106,8 @@ export async function observe(
     suspects,
     statements,
     changes,
-    stops: findStops(setting).filter(({ pause }) => isAsked({ period: pause })),
-    shifts: findShifts(setting).filter(isAsked),
+    stops: findStops(context).filter(({ pause }) => isAsked({ period: pause })),
+    shifts: findShifts(context).filter(isAsked),
     episodes,
     precursors,
     sources,

@@ -1,5 +1,5 @@
 import type { Suspect } from '../requests/suspects.ts';
-import type { Setting } from './changes/behavior.ts';
+import type { ChangeContext } from './changes/behavior.ts';
 import type { Change } from './changes/change.ts';
 import type { Episode } from './changes/episodes.ts';
 import type { GrowthFacts } from './changes/growth.ts';
@@ -18,8 +18,7 @@ import type { Question } from './run/question.ts';
 import type { Observations, Statement } from './run/statement.ts';
 
 /** All that was observed in the time in question. */
-export interface Observed {
-  readonly setting: Setting;
+export interface Observed extends ChangeContext {
   readonly question: Question;
   readonly interest: Interest;
   /** Undefined for a healthy run. */

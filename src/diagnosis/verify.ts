@@ -28,7 +28,7 @@ const MIN_REPEATS = 3;
 const CLUSTER_TOPICS: readonly Statement['topic'][] = ['nodes', 'links', 'leaders'];
 
 export async function verifyFix(earlier: Observed, later: Observed): Promise<Verification> {
-  const [old, run] = [earlier.setting.run, later.setting.run];
+  const [old, run] = [earlier.run, later.run];
   const gaps: string[] = [];
   const evidence = await readEvidence([sideOf(old, old.rows, run), sideOf(run, run.rows, run)], {
     timezone: later.question.timezone,
@@ -63,7 +63,7 @@ function findingsOf(earlier: Observed, later: Observed): Omit<Findings, 'doubts'
     type: 'lines',
     row: firstRow(change),
     period: change.period,
-    isExcused: (row, side) => (side === EARLIER ? earlier : later).setting.phaseOf(row) !== undefined,
+    isExcused: (row, side) => (side === EARLIER ? earlier : later).phaseOf(row) !== undefined,
   });
 
   const errors = complaintsOf(earlier, ERROR);
@@ -89,7 +89,7 @@ function findingsOf(earlier: Observed, later: Observed): Omit<Findings, 'doubts'
       ...(isLeadMain ? [] : ofLead),
       ...errors.filter((change) => change !== lead && isOfIncident(change)).map(ofChange),
     ],
-    nodes: distinct(chief?.nodes ?? [], lead ? writersOf(earlier.setting.run, lead.rows) : []),
+    nodes: distinct(chief?.nodes ?? [], lead ? writersOf(earlier.run, lead.rows) : []),
     complaints: distinct(
       [...inIncident].slice(0, MAX_KINDS),
       complaintsOf(later, ERROR),
@@ -202,13 +202,13 @@ function faultsOfFact(statement: Statement, earlier: Observed, later: Observed):
 function rowsOfAnomaly(anomaly: Anomaly): { rows: readonly number[]; steps: readonly number[] } {
   if (anomaly.type === 'diverged') return { rows: anomaly.rows, steps: anomaly.reports };
   const rows = anomaly.cases.map(({ row }) => row);
-  const deviating = new Set(anomaly.cases.map(({ story }) => story));
+  const deviating = new Set(anomaly.cases.map(({ item }) => item));
   // The first and the last ids may be cut off by the ends of the logs.
-  const ordinary = anomaly.family.stories.filter((story) => !deviating.has(story));
+  const ordinary = anomaly.family.items.filter((item) => !deviating.has(item));
   return { rows, steps: [...(ordinary[ordinary.length >> 1]?.rows ?? rows.slice(0, 1))] };
 }
 
-function brokenObjects({ setting: { run }, question }: Observed): BrokenObject[] {
+function brokenObjects({ run, question }: Observed): BrokenObject[] {
   const { cluster } = run.loaded.inputs.system;
   return cluster ? checkCluster(run, cluster, question).faults.map(({ fault }) => fault) : [];
 }
@@ -216,9 +216,7 @@ function brokenObjects({ setting: { run }, question }: Observed): BrokenObject[]
 /** An object is fine only if the later state lists its workload, and nothing of that workload is broken. */
 function objectSigns(earlier: Observed, later: Observed): Sign[] {
   const broken = brokenObjects(later);
-  const listed = later.setting.run.loaded.inputs.system.cluster?.objects.filter(
-    ({ form }) => form !== 'events',
-  );
+  const listed = later.run.loaded.inputs.system.cluster?.objects.filter(({ form }) => form !== 'events');
   const roots = brokenObjects(earlier).filter((fault) => isFirm(fault) && !fault.cause);
   return roots.map((fault): Sign => {
     const { kind, metadata } = fault.object;

@@ -17,7 +17,7 @@ const MISREAD_SHARE = 0.1;
 const MAX_NAMES_CHARS = 120;
 
 /** Why the result is partial, as clauses. Empty if it is complete. */
-export function gapsOf({ setting: { run }, sources, incident }: Observed): string[] {
+export function gapsOf({ run, sources, incident }: Observed): string[] {
   const reports = run.table.files.flatMap(({ log, report }) =>
     run.aside.files.has(log.name) ? [] : (report ?? []),
   );
@@ -34,7 +34,7 @@ export function gapsOf({ setting: { run }, sources, incident }: Observed): strin
 }
 
 /** A sentence on what the counts of an answer mean if its input is a reduced capture. None otherwise. */
-export function describeReduction({ setting: { run } }: Observed): string[] {
+export function describeReduction({ run }: Observed): string[] {
   if (run.omitted.records === 0) {
     // Only its spans were reduced.
     const isReduced = run.loaded.inputs.warnings.some((warning) => warning.startsWith('Reduced input:'));
@@ -45,7 +45,7 @@ export function describeReduction({ setting: { run } }: Observed): string[] {
   ];
 }
 
-export function warningsOf({ setting: { run }, question, sources }: Observed): string[] {
+export function warningsOf({ run, question, sources }: Observed): string[] {
   const { inputs, fileWarnings } = run.loaded;
   const ofLogs = groupWarnings(fileWarnings.filter(({ name }) => !run.aside.files.has(name)));
   const copies = `Left out ${counted(run.copies, 'record')} that the same node also has in another file. Queries count them`;
@@ -63,7 +63,7 @@ export function countsOf({ sources }: Observed): NonNullable<Observations['count
 }
 
 /** `7,385 records and 12 objects` */
-export function describeAmount(diagnosis: Observed, rows = diagnosis.setting.run.rows): string {
+export function describeAmount(diagnosis: Observed, rows = diagnosis.run.rows): string {
   const { spans = 0, series = 0, objects = 0, dumps = 0 } = countsOf(diagnosis);
   const parts = [
     counted(rows.length, 'record'),
@@ -77,7 +77,7 @@ export function describeAmount(diagnosis: Observed, rows = diagnosis.setting.run
 
 /** `Read 7,385 records, 2026-11-03 14:00:00 to 14:06:30 UTC: api.log, db-1.log` */
 export function describeReading(diagnosis: Observed): string {
-  const { period, table, loaded, clock } = diagnosis.setting.run;
+  const { period, table, loaded, clock } = diagnosis.run;
   const names = distinct(
     table.files.map(({ log }) => log.name),
     loaded.inputs.others.map(({ name }) => name),
@@ -97,9 +97,9 @@ export function describeReading(diagnosis: Observed): string {
 
 /** The warnings that the page has not said in fewer words. */
 export function notesOf(diagnosis: Observed): string[] {
-  const { setting, incident } = diagnosis;
+  const { run, incident } = diagnosis;
   // A plain file has a second warning, that its records have no time.
-  const plain = setting.run.table.files.flatMap(({ report }) =>
+  const plain = run.table.files.flatMap(({ report }) =>
     incident && report?.misread?.isPlain ? report.misread.reason : [],
   );
   return warningsOf(diagnosis).filter(
@@ -108,7 +108,7 @@ export function notesOf(diagnosis: Observed): string[] {
 }
 
 /** Why the absence of errors says little, as a clause. Undefined for ordinary logs. */
-export function blindSpotOf({ setting: { run }, sources }: Observed): string | undefined {
+export function blindSpotOf({ run, sources }: Observed): string | undefined {
   const half = run.rows.length / 2;
   if (half === 0) return sources.find(({ blindSpot }) => blindSpot)?.blindSpot;
   // A hang logs nothing, so quiet logs do not make up for a dump that could hide one.

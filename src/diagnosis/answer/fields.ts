@@ -38,13 +38,13 @@ const WEIGHTS: Readonly<Record<string, number>> = {
 
 /** While the answer is too large, its longest list loses its least important row. */
 export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: number): DiagnosisAnswer {
-  const { setting, changes, interest, cluster, state } = diagnosis;
-  const writer = new RowWriter(setting.run);
+  const { run, changes, interest, cluster, state } = diagnosis;
+  const writer = new RowWriter(run);
   const ranked = (keep: (change: Change) => boolean): Change[] =>
-    byRelevance(setting, changes.filter(keep), interest);
+    byRelevance(diagnosis, changes.filter(keep), interest);
   const background = ranked((change) => isBackground(change) && isComplaint(change));
   const { rows: changeRows, total } = changeRowsOf(diagnosis, writer, ranked);
-  const { formats = [], nodes = [], ...summary } = summaryOf(setting.run);
+  const { formats = [], nodes = [], ...summary } = summaryOf(run);
   const maxNames = Math.floor(maxBytes / BYTES_PER_NAME);
   const cutNames = new Set<string>();
   const few = (names: readonly string[]): string[] => {
@@ -141,8 +141,8 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
 }
 
 /** What no larger answer would show: the files that were not read in time, and the findings that were not asked for. */
-function unlistedOf({ setting, findings, listing }: Diagnosis, identity: Identity): Omission[] {
-  const { isUnfinished, unread } = setting.run.loaded;
+function unlistedOf({ run, findings, listing }: Diagnosis, identity: Identity): Omission[] {
+  const { isUnfinished, unread } = run.loaded;
   return [
     {
       what: 'files that the time budget left unfinished',
@@ -169,7 +169,7 @@ function largerCall({ listing }: Diagnosis, identity: Identity, maxBytes: number
 }
 
 function episodeRows(diagnosis: Diagnosis, writer: RowWriter): NonNullable<DiagnosisAnswer['episodes']> {
-  const { run } = diagnosis.setting;
+  const { run } = diagnosis;
   return diagnosis.episodes.slice(0, diagnosis.incident ? MAX_EPISODES : 0).map((episode, i) => {
     const rows = mergeRows(
       run.table,
@@ -201,7 +201,7 @@ function isBehind(finding: FindingRow, period: Period | undefined, nodes: readon
 
 /** The most important first: errors, then warnings, numbers, stops and ordinary lines. */
 function changeRowsOf(
-  { setting: { run }, episodes, incident, shifts, stops }: Diagnosis,
+  { run, episodes, incident, shifts, stops }: Diagnosis,
   writer: RowWriter,
   ranked: (keep: (change: Change) => boolean) => Change[],
 ): { rows: ChangeRow[]; total: number } {

@@ -38,10 +38,9 @@ export function analyzeAgain(
 
 /** The call that shows the lines around the first sign of the incident. */
 export function aroundIncident(
-  { incident, setting }: Diagnosis,
+  { incident, run }: Diagnosis,
   { id, isPiped }: Identity,
 ): SuggestedCall | undefined {
-  const { run } = setting;
   const place = incident?.episode ? run.placeOf(firstRow(incident.episode.lead)) : incident?.failure?.place;
   const isInLog = run.table.files.some(({ log }) => log.name === place?.file);
   if (id === undefined || isPiped || place === undefined || !isInLog) return undefined;

@@ -10,18 +10,12 @@ import { recordsOf } from '../run/omitted.ts';
 import type { Run } from '../run/run.ts';
 import { describeReading } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import { factRows } from './fact-rows.ts';
 import { findingRows, namesOfFindings } from './finding-lines.ts';
 import { aroundIncident, type Identity, listKinds } from './follow-ups.ts';
 import { storeFix } from './memory-rows.ts';
-import {
-  factRows,
-  measureRows,
-  type PageRow,
-  precursorRows,
-  recordRows,
-  SECTIONS,
-  type Section,
-} from './page-rows.ts';
+import { type PageRow, SECTIONS, type Section } from './page-rows.ts';
+import { measureRows, precursorRows, recordRows } from './record-rows.ts';
 import { RowWriter } from './row-writer.ts';
 import { isAllClear, verdictOf } from './verdict.ts';
 import { MAX_PASTE_RECORDS, wholeInputViews } from './whole-input.ts';
@@ -49,7 +43,7 @@ type Chosen = ReadonlyMap<PageRow, string>;
 
 /** @param maxBytes of the answer that holds the page. With undefined, it is as short as the run allows. */
 export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: number | undefined): Page {
-  const { run } = diagnosis.setting;
+  const { run } = diagnosis;
   const writer = new RowWriter(run);
   const verdict = sanitizeLine(verdictOf(diagnosis, writer));
   const isCalm = isAllClear(verdict);

@@ -38,10 +38,10 @@ export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
 }
 
 function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
-  const { incident, suspects, setting } = diagnosis;
+  const { incident, suspects, run } = diagnosis;
   const gaps = gapsOf(diagnosis);
   if (diagnosis.verification) return verdictOfFix(diagnosis.verification, gaps);
-  const failures = failedCommands(setting.run);
+  const failures = failedCommands(run);
   const cause = diagnosis.findings.find(({ confirmed }) => confirmed);
   const sentences = [
     gaps.length > 0 && `Partial result: ${gaps.slice(0, GAPS_NAMED).join('; ')}`,
@@ -130,7 +130,7 @@ export function describeEpisode(diagnosis: Diagnosis, { lead, changes }: Episode
 
 function describeLead(diagnosis: Diagnosis, lead: Change, writer: RowWriter, maxChars: number): string {
   const { rows, log } = lead;
-  const { run } = diagnosis.setting;
+  const { run } = diagnosis;
   const [records, all] = [recordsOf(run, rows), recordsOf(run, log.rows)];
   const names = writer.names(rows);
   const quote = withoutSource(writer.quote(firstRow(lead), maxChars));
@@ -145,9 +145,9 @@ function describeLead(diagnosis: Diagnosis, lead: Change, writer: RowWriter, max
   return `${names ? `${names} logged` : 'The log has'} ${rows.length > 1 ? many : `"${quote}"`}${describeTime(diagnosis, lead, writer)}${total}`;
 }
 
-function describeTime({ setting }: Diagnosis, { period, rows }: Change, { clock }: RowWriter): string {
+function describeTime({ run }: Diagnosis, { period, rows }: Change, { clock }: RowWriter): string {
   if (period === undefined) return '';
-  return lastsToEnd(setting.run, rows)
+  return lastsToEnd(run, rows)
     ? ` from ${clock.at(period.startMs)} until the end of the logs`
     : ` ${clock.during(period)}`;
 }
@@ -156,20 +156,19 @@ function describeTime({ setting }: Diagnosis, { period, rows }: Change, { clock 
 function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, writer: RowWriter): string {
   const rise = diagnosis.shifts.find(isLastingRise);
   if (rise !== undefined) return `No error stands out, but ${describeRise(rise, writer)}`;
-  const { question, setting } = diagnosis;
-  const asked = (rows: Rows): Rows => askedRows(setting.run, question, rows);
-  const amount =
-    `${describeAmount(diagnosis, asked(setting.run.rows))} ${describeAskedTime(question)}`.trim();
+  const { question, run } = diagnosis;
+  const asked = (rows: Rows): Rows => askedRows(run, question, rows);
+  const amount = `${describeAmount(diagnosis, asked(run.rows))} ${describeAskedTime(question)}`.trim();
   if (isDoubtful) return `Nothing stands out in the ${amount} that could be read`;
   const blindSpot = blindSpotOf(diagnosis);
   if (blindSpot !== undefined) return `Undecided: no error stands out in ${amount}, but ${blindSpot}`;
   const { failedSpans = 0 } = countsOf(diagnosis);
   const ofSpans = `${counted(failedSpans, 'span')} failed`;
   if (failedSpans > 0 && !diagnosis.changes.some(isError)) return `No incident in ${amount}: ${ofSpans}`;
-  if (diagnosis.setting.run.rows.length === 0) return `No failure found in ${amount}`;
+  if (diagnosis.run.rows.length === 0) return `No failure found in ${amount}`;
   // A kind that surges at another time has no change here, yet some of its records may lie in the time in question.
   const changes = new Map(diagnosis.changes.map((change) => [change.log, change]));
-  const complaints = setting.run.kinds
+  const complaints = run.kinds
     .map((log): Change => changes.get(log) ?? { behavior: 'steady', log, rows: log.rows, period: undefined })
     .filter((change) => isComplaint(change) && asked(change.log.rows).length > 0);
   if (complaints.length === 0) return `No failure found in ${amount}: no errors or warnings`;
@@ -179,10 +178,10 @@ function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, writer: RowWrit
     .map((change) => ({
       ...change,
       rows: asked(change.rows),
-      period: periodOf(setting.run.table, asked(change.rows)),
+      period: periodOf(run.table, asked(change.rows)),
     }))
     .sort(byStart);
-  const records = sumBy(errors, ({ log }) => recordsOf(setting.run, asked(log.rows)));
+  const records = sumBy(errors, ({ log }) => recordsOf(run, asked(log.rows)));
   const reasons = distinct(errors.map(({ behavior }) => HARMLESS[behavior] ?? `at ${behavior}`)).join(' or ');
   const ofErrors =
     records === 0
@@ -193,7 +192,7 @@ function describeCalm(diagnosis: Diagnosis, isDoubtful: boolean, writer: RowWrit
     startMs === undefined
       ? 'no new warnings'
       : `${counted(
-          sumBy(fresh, ({ rows }) => recordsOf(diagnosis.setting.run, rows)),
+          sumBy(fresh, ({ rows }) => recordsOf(diagnosis.run, rows)),
           'minor new warning',
         )}, the first at ${writer.clock.at(startMs)}`;
   return `${records + fresh.length === 0 ? 'No failure found' : 'No incident'} in ${amount}: ${ofErrors}; ${ofWarnings}`;

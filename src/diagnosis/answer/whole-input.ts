@@ -17,19 +17,18 @@ export const MAX_PASTE_RECORDS = 100;
 
 /** The ways to show the whole input, the fullest first: with only equal lines folded, and with a row for each kind. */
 export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRow[][] {
-  const { setting, changes } = diagnosis;
+  const { run, changes } = diagnosis;
   // With a time in question, some kinds are not among the changes.
-  if (changes.length !== setting.run.kinds.length || changes.length > MAX_ROWS || changes.length === 0)
-    return [];
+  if (changes.length !== run.kinds.length || changes.length > MAX_ROWS || changes.length === 0) return [];
   const wholeOf = (change: Change): Change => ({
     ...change,
     rows: change.log.rows,
-    period: periodOf(setting.run.table, change.log.rows),
+    period: periodOf(run.table, change.log.rows),
   });
   const byKind = changes
     .toSorted((a, b) => byStart(wholeOf(a), wholeOf(b)))
     .map((change) => (maxChars: number) => writer.wholeKind(change, maxChars));
-  const lines = setting.run.rows.length <= MAX_PASTE_RECORDS ? distinctLines(diagnosis, writer) : [];
+  const lines = run.rows.length <= MAX_PASTE_RECORDS ? distinctLines(diagnosis, writer) : [];
   // Many rows of each kind are a series of readings, and not an excerpt.
   const views =
     lines.length > 0 && lines.length <= MAX_LINES_OF_KIND * byKind.length ? [lines, byKind] : [byKind];
@@ -38,7 +37,7 @@ export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRo
     .map((texts) => texts.map((text, order) => ({ section: 'all', order, isEssential: true, text })));
 }
 
-function distinctLines({ setting: { run } }: Diagnosis, writer: RowWriter): PageRow['text'][] {
+function distinctLines({ run }: Diagnosis, writer: RowWriter): PageRow['text'][] {
   const equal = groupBy(run.rows, (row) => {
     const event = run.access.reader.event(row);
     return [event.level, compactText(event), ...furtherLines(event)].join('\n');

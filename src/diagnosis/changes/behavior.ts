@@ -15,7 +15,7 @@ import type { Baseline } from './baseline.ts';
 import type { Behavior, Change } from './change.ts';
 
 /** What the kinds of a run are judged against. */
-export interface Setting {
+export interface ChangeContext {
   readonly run: Run;
   readonly axis: Axis;
   readonly baseline: Baseline | undefined;
@@ -44,13 +44,13 @@ const MOSTLY = 0.9;
 const FLOOD = 0.25;
 const PROGRAM_FAULTS: readonly Signal[] = ['program-error', 'unreadable-data', 'panic'];
 
-export function changeOf(setting: Setting, log: KindLog): Change {
-  const [behavior, rows = log.rows] = behaviorOf(setting, log);
-  return { behavior, log, rows, period: periodOf(setting.run.table, rows) };
+export function changeOf(context: ChangeContext, log: KindLog): Change {
+  const [behavior, rows = log.rows] = behaviorOf(context, log);
+  return { behavior, log, rows, period: periodOf(context.run.table, rows) };
 }
 
-function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
-  const { run, axis, baseline } = setting;
+function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
+  const { run, axis, baseline } = context;
   const { rows } = log;
   if (log.expectedBy !== undefined) return ['expected'];
   const inBaseline = baseline?.expected(log);
@@ -59,13 +59,13 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
   const cells = axis.cellsOf(rows, run.omitted.of(log));
   const [first, last] = [cells[0], cells.at(-1)];
   if (first === undefined || last === undefined) return [isUsual ? 'usual' : 'untimed'];
-  const phase = excusingPhase(setting, log);
+  const phase = excusingPhase(context, log);
   if (phase !== undefined) return [phase];
   if (isUsual) return ['usual'];
   if (inBaseline === 0) return ['new'];
   if (log.gravity >= COMPLAINT && allRecords(run) < MIN_HISTORY) return ['new'];
 
-  const window = windowOf(setting, rows);
+  const window = windowOf(context, rows);
   if (window.length < MIN_WINDOW) return [log.gravity >= COMPLAINT ? 'new' : 'early'];
   const warmEnd = window.from + Math.ceil(WARM_UP * window.length);
   const later = cells.findIndex(({ bucket }) => bucket >= warmEnd);
@@ -76,7 +76,7 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
   const afterward = timedRows(run.table, rows).subarray(
     Math.max(
       0,
-      rows.findIndex((row) => setting.phaseOf(row) === undefined),
+      rows.findIndex((row) => context.phaseOf(row) === undefined),
     ),
   );
   if (
@@ -93,7 +93,7 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
     cells.length > recordsOf(run, rows) / 2;
   const spans = isScattered || (spansInput(cells, window) && !isBrief(run, rows));
   if (!spans && later === 0) return [expected > 0 ? 'surge' : 'new'];
-  const surge = findSurge(setting, rows, cells, window);
+  const surge = findSurge(context, rows, cells, window);
   if (surge !== undefined) return ['surge', surge];
   if (expected > 0) return ['surge'];
   const isFlood = log.gravity >= ERROR && recordsOf(run, rows) >= FLOOD * allRecords(run);
@@ -103,9 +103,9 @@ function behaviorOf(setting: Setting, log: KindLog): [Behavior, Rows?] {
 
 /**
  * The phase that the records of a kind are in, if all are in one. A restart may bring a new program, so it excuses an
- * error only if that is known to be of another sort, such as a lost connection.
+ * error only if that is known to be of another kind, such as a lost connection.
  */
-function excusingPhase({ run, phaseOf }: Setting, { rows, gravity }: KindLog): Phase | undefined {
+function excusingPhase({ run, phaseOf }: ChangeContext, { rows, gravity }: KindLog): Phase | undefined {
   const [first = 0] = rows;
   if (!rows.every((row) => phaseOf(row) !== undefined)) return undefined;
   const isOwnFault =
@@ -113,7 +113,7 @@ function excusingPhase({ run, phaseOf }: Setting, { rows, gravity }: KindLog): P
   return phaseOf(first) === 'planned restart' && isOwnFault ? undefined : phaseOf(first);
 }
 
-function windowOf({ run, axis }: Setting, rows: Rows): BucketRange {
+function windowOf({ run, axis }: ChangeContext, rows: Rows): BucketRange {
   const writers = nodesOf(run, rows);
   // A log that has little but this kind, such as a file of errors, begins and ends with it.
   if (sumBy(writers, (node) => node.rows.length) * MOSTLY < rows.length) return { from: 0, length: BUCKETS };
@@ -149,7 +149,7 @@ function isBrief(run: Run, rows: Rows): boolean {
 
 /** The records of the strongest rise after the warm-up. */
 function findSurge(
-  { run }: Setting,
+  { run }: ChangeContext,
   rows: Rows,
   cells: readonly BucketCell[],
   window: BucketRange,

@@ -6,7 +6,7 @@ import { type Period, spanOf } from '../../common/interval.ts';
 import type { KindLog } from '../run/run.ts';
 
 import { type Axis, BUCKETS } from './axis.ts';
-import { MIN_HISTORY, type Setting } from './behavior.ts';
+import { type ChangeContext, MIN_HISTORY } from './behavior.ts';
 import { byStart, type Change, isBackground, isComplaint, isError } from './change.ts';
 
 export interface Episode {
@@ -32,7 +32,7 @@ const SYMPTOM_WEIGHT = 1;
 
 /** The episodes of a run, the most relevant first. */
 export function findEpisodes(
-  setting: Setting,
+  context: ChangeContext,
   changes: readonly Change[],
   fit: (log: KindLog) => number,
 ): Episode[] {
@@ -40,9 +40,9 @@ export function findEpisodes(
   const relevance = ({ changes: own, weight }: Episode): number =>
     weight * (1 + SYMPTOM_WEIGHT * own.reduce((best, { log }) => Math.max(best, fit(log)), 0));
   // A short input is an excerpt of one incident.
-  const groups = setting.run.rows.length < MIN_HISTORY ? [complaints] : groupByStart(setting, complaints);
+  const groups = context.run.rows.length < MIN_HISTORY ? [complaints] : groupByStart(context, complaints);
   return groups
-    .flatMap((group) => episodeOf(setting.axis, group) ?? [])
+    .flatMap((group) => episodeOf(context.axis, group) ?? [])
     .map((episode) => ({ episode, hasError: episode.changes.some(isError), score: relevance(episode) }))
     .sort((a, b) => Number(b.hasError) - Number(a.hasError) || b.score - a.score)
     .map(({ episode }) => episode);
@@ -54,7 +54,7 @@ function weightOf({ log, rows }: Change): number {
 }
 
 /** A change joins a group if it begins before the first bursts of that group's changes are over. */
-function groupByStart({ run, axis }: Setting, changes: readonly Change[]): Change[][] {
+function groupByStart({ run, axis }: ChangeContext, changes: readonly Change[]): Change[][] {
   const groups: Change[][] = [];
   const [failing, untimed]: [Change[], Change[]] = [[], []];
   let reach = -Infinity;

@@ -12,7 +12,7 @@ import { recordsOf } from '../run/omitted.ts';
 import { nodesOf, type Run } from '../run/run.ts';
 import type { Statement } from '../run/statement.ts';
 import { BUCKETS } from './axis.ts';
-import { MIN_HISTORY, type Setting } from './behavior.ts';
+import { type ChangeContext, MIN_HISTORY } from './behavior.ts';
 import { byStart, type Change, firstRow, isError } from './change.ts';
 import { DWARFING, type Episode, episodeOf } from './episodes.ts';
 
@@ -41,27 +41,27 @@ const BUCKETS_BEFORE = 10;
 
 /** @param episodes the most relevant first */
 export function findIncident(
-  setting: Setting,
+  context: ChangeContext,
   statements: readonly Statement[],
   episodes: readonly Episode[],
   changes: readonly Change[],
 ): Incident | undefined {
-  const { run, axis } = setting;
+  const { run, axis } = context;
   const endMs = run.period?.endMs ?? Infinity;
   // A fault that is long over is less likely the one in question, but still comes before a slight one.
   const weightOf = (statement: Statement): number =>
     harmOf(statement) * Math.sqrt(timeliness(statement, { endMs }));
   const failure = maxBy(statements.filter(harmOf), weightOf);
-  const isStray = strayTest(setting, changes);
+  const isStray = strayTest(context, changes);
   const serious = episodes.filter(({ changes: own }) =>
-    own.some((change) => isSerious(setting, change) && !isStray(change)),
+    own.some((change) => isSerious(context, change) && !isStray(change)),
   );
   const [first] = serious;
   if (failure === undefined) return first && { failure, episode: first, period: first.period };
   const concurrent = episodes
     .flatMap(({ changes }) => changes)
-    .filter((change) => accompanies(setting, change, failure) && !isStray(change));
-  const episode = concurrent.some((change) => isSerious(setting, change))
+    .filter((change) => accompanies(context, change, failure) && !isStray(change));
+  const episode = concurrent.some((change) => isSerious(context, change))
     ? episodeOf(axis, concurrent.sort(byStart))
     : undefined;
   const isOutweighed = episode === undefined && harmOf(failure) < MIN_LEADING_HARM;
@@ -81,13 +81,13 @@ export function findIncident(
  * Where errors of several kinds trickle in all the time, a few more tell no incident, unless they come in a burst or are
  * fatal.
  */
-function strayTest(setting: Setting, changes: readonly Change[]): (change: Change) => boolean {
-  const { run, axis } = setting;
+function strayTest(context: ChangeContext, changes: readonly Change[]): (change: Change) => boolean {
+  const { run, axis } = context;
   const bucketsOf = ({ log }: Change): number[] => axis.cellsOf(log.rows).map(({ bucket }) => bucket);
   const isSparse = (change: Change): boolean =>
     change.period !== undefined &&
     recordsOf(run, change.log.rows) <= BUCKETS / 2 &&
-    !isBurst(setting, change);
+    !isBurst(context, change);
   const sparse = changes.filter((change) => isError(change) && isSparse(change));
   const buckets = new Set(sparse.flatMap(bucketsOf));
   const thirds = new Set([...buckets].map((bucket) => Math.floor((3 * bucket) / BUCKETS)));
@@ -97,7 +97,7 @@ function strayTest(setting: Setting, changes: readonly Change[]): (change: Chang
 }
 
 /** Whether a complaint is there during a failure. Only a new error may have begun long before it. */
-function accompanies({ run, axis }: Setting, change: Change, failure: Statement): boolean {
+function accompanies({ run, axis }: ChangeContext, change: Change, failure: Statement): boolean {
   const { period, behavior } = change;
   if (period === undefined) return !run.isTimed;
   // A failure without a time is a state, which holds at the end of the logs.
@@ -114,8 +114,8 @@ function harmOf({ failure }: Statement): number {
 }
 
 /** Whether a complaint that is not background makes an incident by itself. */
-function isSerious(setting: Setting, change: Change): boolean {
-  const { run } = setting;
+function isSerious(context: ChangeContext, change: Change): boolean {
+  const { run } = context;
   const { behavior, log, rows, period } = change;
   // Failed requests that are scattered over most of the input are judged like those that span it.
   const isScattered =
@@ -132,7 +132,7 @@ function isSerious(setting: Setting, change: Change): boolean {
   if (!run.isTimed || run.rows.length < MIN_HISTORY) return true;
   // A few lost connections or rejected requests are part of any system. The facts say whether they were more.
   const isBlip = log.kind.status !== undefined || run.signals.of(firstRow(change)).some(isAboutPeer);
-  return (log.isKnownFault && (isRepeated || !isBlip)) || (period !== undefined && isBurst(setting, change));
+  return (log.isKnownFault && (isRepeated || !isBlip)) || (period !== undefined && isBurst(context, change));
 }
 
 function statesOwnFault(run: Run, change: Change): boolean {
@@ -143,7 +143,7 @@ function statesOwnFault(run: Run, change: Change): boolean {
 }
 
 /** Whether records lie closer together than those of any of the kinds would if they were spread by chance. */
-function isBurst({ run, axis }: Setting, { rows, log }: Change): boolean {
+function isBurst({ run, axis }: ChangeContext, { rows, log }: Change): boolean {
   const cells = axis.cellsOf(rows, run.omitted.of(log));
   const share = ((cells.at(-1)?.bucket ?? 0) - (cells[0]?.bucket ?? 0) + 1) / BUCKETS;
   // Each node may log a line once for the same harmless reason.

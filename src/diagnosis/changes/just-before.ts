@@ -7,7 +7,7 @@ import { recordsOf } from '../run/omitted.ts';
 import { stagesOf } from '../run/recordings.ts';
 import { type NodeLog, type Run, writersOf } from '../run/run.ts';
 import { countBefore, type Rows, rowsWithin } from '../run/time-order.ts';
-import type { Setting } from './behavior.ts';
+import type { ChangeContext } from './behavior.ts';
 import { type Behavior, type Change, firstRow, isComplaint } from './change.ts';
 
 export interface Precursor {
@@ -29,8 +29,12 @@ const MIN_HISTORY = 0.1;
 const ROUTINE: ReadonlySet<Behavior> = new Set(['usual', 'steady', 'start-up']);
 
 /** The precursors of an onset, the nearest first. */
-export function findPrecursors(setting: Setting, changes: readonly Change[], onsetMs: number): Precursor[] {
-  const { run, axis } = setting;
+export function findPrecursors(
+  context: ChangeContext,
+  changes: readonly Change[],
+  onsetMs: number,
+): Precursor[] {
+  const { run, axis } = context;
   const { table } = run;
   const window = { startMs: onsetMs - Math.max(REACH.minMs, REACH.buckets * axis.widthMs), endMs: onsetMs };
   const hasHistory = (row: number): boolean =>

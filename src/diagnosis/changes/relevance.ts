@@ -2,7 +2,7 @@
 
 import { maxBy } from '../../common/collections.ts';
 import type { KindLog } from '../run/run.ts';
-import type { Setting } from './behavior.ts';
+import type { ChangeContext } from './behavior.ts';
 import { type Behavior, type Change, firstRow, isBackground, isComplaint, isError } from './change.ts';
 import { likeness, stemsOf } from './wording.ts';
 
@@ -38,10 +38,14 @@ const WORTH = {
 const MAX_VARIED = 40;
 const MAX_COMPARED = 300;
 
-export function byRelevance(setting: Setting, changes: readonly Change[], interest: Interest): Change[] {
-  const { run, axis } = setting;
+export function byRelevance(
+  context: ChangeContext,
+  changes: readonly Change[],
+  interest: Interest,
+): Change[] {
+  const { run, axis } = context;
   const scored = changes
-    .map((change) => ({ change, score: scoreOf(setting, change, interest), likeness: 0, crowd: 0 }))
+    .map((change) => ({ change, score: scoreOf(context, change, interest), likeness: 0, crowd: 0 }))
     .sort((a, b) => b.score - a.score);
   const pool = new Set(scored.slice(0, MAX_COMPARED));
   const momentOf = (change: Change): string =>
@@ -64,7 +68,7 @@ export function byRelevance(setting: Setting, changes: readonly Change[], intere
 }
 
 function scoreOf(
-  { run, axis }: Setting,
+  { run, axis }: ChangeContext,
   change: Change,
   { lead, onsetMs, suspected, fit }: Interest,
 ): number {

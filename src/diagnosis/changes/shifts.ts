@@ -12,7 +12,7 @@ import { type NamedSlot, namedSlots } from '../../table/named-slots.ts';
 import { unbiasedRows } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import { countBefore, mergeRows, periodOf, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
-import type { Setting } from './behavior.ts';
+import type { ChangeContext } from './behavior.ts';
 
 type LabeledNumber = Pick<NamedSlot, 'position' | 'factor' | 'unit'> & { readonly label: string };
 
@@ -51,13 +51,13 @@ const MIN_VARIANCE = 0.05;
 const COUNTER = { rises: 8, perFall: 4, shareAtZero: 0.25 };
 
 /** The largest shift of each kind, the largest first. */
-export function findShifts(setting: Setting): Shift[] {
-  const { run } = setting;
+export function findShifts(context: ChangeContext): Shift[] {
+  const { run } = context;
   const kinds = regularForms(run);
   return [...kinds]
     .flatMap(([log, own]) => {
       const shifts = seriesOf(run, log, own).flatMap(
-        (series) => shiftOf(setting, log, series, kinds.size) ?? [],
+        (series) => shiftOf(context, log, series, kinds.size) ?? [],
       );
       return maxBy(shifts, sizeOf) ?? [];
     })
@@ -129,11 +129,16 @@ export function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): Logged
   });
 }
 
-function shiftOf(setting: Setting, log: KindLog, series: LoggedNumbers, tried: number): Shift | undefined {
-  const { table } = setting.run;
-  const interval = oddBuckets(setting, series, tried);
+function shiftOf(
+  context: ChangeContext,
+  log: KindLog,
+  series: LoggedNumbers,
+  tried: number,
+): Shift | undefined {
+  const { table } = context.run;
+  const interval = oddBuckets(context, series, tried);
   if (interval === undefined) return undefined;
-  const cells = setting.axis.cellsOf(series.rows);
+  const cells = context.axis.cellsOf(series.rows);
   const [from, to] = [interval.from, interval.to].map(
     (edge) => cells.find(({ bucket }) => bucket >= edge)?.first,
   );
@@ -153,7 +158,7 @@ function shiftOf(setting: Setting, log: KindLog, series: LoggedNumbers, tried: n
 
 /** The buckets in which the mean logarithm of a number is farthest from that in the others, if chance cannot explain it. */
 function oddBuckets(
-  { run, axis }: Setting,
+  { run, axis }: ChangeContext,
   { rows, numberAt, label }: LoggedNumbers,
   tried: number,
 ): { from: number; to: number } | undefined {

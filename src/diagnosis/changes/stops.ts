@@ -6,7 +6,7 @@ import { COMPLAINT } from '../run/gravity.ts';
 import type { KindLog } from '../run/run.ts';
 import { countBefore, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
 import { BUCKETS } from './axis.ts';
-import type { Setting } from './behavior.ts';
+import type { ChangeContext } from './behavior.ts';
 
 export interface Stop {
   readonly log: KindLog;
@@ -29,16 +29,16 @@ const MIN_SHARE = 0.1;
 const MIN_WRITERS = 3;
 
 /** The stops of a run, the one with the most missing records first. */
-export function findStops(setting: Setting): Stop[] {
-  return setting.run.kinds
+export function findStops(context: ChangeContext): Stop[] {
+  return context.run.kinds
     .filter((log) => log.gravity < COMPLAINT && log.rows.length >= MIN_RECORDS)
-    .flatMap((log) => stopOf(setting, log, log.rows) ?? stopOfOne(setting, log) ?? [])
+    .flatMap((log) => stopOf(context, log, log.rows) ?? stopOfOne(context, log) ?? [])
     .sort((a, b) => b.rows.length - a.rows.length);
 }
 
 /** The only one of several regular writers that stops. */
-function stopOfOne(setting: Setting, log: KindLog): Stop | undefined {
-  const { run } = setting;
+function stopOfOne(context: ChangeContext, log: KindLog): Stop | undefined {
+  const { run } = context;
   // Omitted records are not counted by node.
   if (
     run.omitted.records > 0 ||
@@ -49,7 +49,7 @@ function stopOfOne(setting: Setting, log: KindLog): Stop | undefined {
   const lists = [...groupBy(log.rows, (row) => run.table.stream[row]).values()].map((own) =>
     Int32Array.from(own),
   );
-  const stop = soleItem(lists.flatMap((rows) => stopOf(setting, log, rows) ?? []));
+  const stop = soleItem(lists.flatMap((rows) => stopOf(context, log, rows) ?? []));
   if (stop === undefined) return undefined;
   const goesOn = (rows: Rows): boolean =>
     countBefore(run.table, rows, stop.pause.startMs) >= MIN_RECORDS &&
@@ -66,7 +66,7 @@ function stopOfOne(setting: Setting, log: KindLog): Stop | undefined {
     : undefined;
 }
 
-function stopOf({ run, axis, phaseOf }: Setting, log: KindLog, all: Rows): Stop | undefined {
+function stopOf({ run, axis, phaseOf }: ChangeContext, log: KindLog, all: Rows): Stop | undefined {
   const { table } = run;
   const rows = timedRows(table, all);
   const endMs = run.nodeOf(rows.at(-1) ?? 0).period?.endMs ?? 0;

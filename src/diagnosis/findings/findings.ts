@@ -62,7 +62,7 @@ export async function nameFindings(
   args: ListingArguments = {},
   mayConfirm = false,
 ): Promise<Findings> {
-  const { run } = observed.setting;
+  const { run } = observed;
   const found: Finding[] = [];
   for (const rule of RULES) found.push(...(await rule(observed)));
   const asked = found

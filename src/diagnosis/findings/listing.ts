@@ -49,11 +49,7 @@ function concise(finding: FindingRow, index: number): FindingRow {
 }
 
 /** A name may also be that of an object, a service or a server that has no log. */
-function nodesNamed(
-  { setting: { run }, statements }: Observed,
-  findings: readonly FindingRow[],
-  name: string,
-): string[] {
+function nodesNamed({ run, statements }: Observed, findings: readonly FindingRow[], name: string): string[] {
   const known = distinct(
     run.nodes.flatMap((node) => node.name ?? []),
     [...statements, ...findings].flatMap(({ nodes }) => nodes),

@@ -14,8 +14,8 @@ export function isRootCause(observed: Observed, finding: Finding, causes: Causes
   const isRoot = (other: Finding): boolean => other.role === undefined && causes.get(other)?.length === 0;
   if (!isRoot(finding) || !isBasicFault(finding) || finding.confidence < CONFIDENCE.agreed) return false;
   const all = [...causes.keys()];
-  const story = all.filter((other) => ancestorsOf(other, causes).has(finding));
-  const period = periodOf(story);
+  const chain = all.filter((other) => ancestorsOf(other, causes).has(finding));
+  const period = periodOf(chain);
   // Another basic fault of the same moment is a rival. Of the rest, only what began earlier is.
   const isRival = (other: Finding): boolean =>
     other !== finding &&
@@ -29,15 +29,15 @@ export function isRootCause(observed: Observed, finding: Finding, causes: Causes
 
   const fresh = observed.changes.filter((change) => isComplaint(change) && !isBackground(change));
   const errors = fresh.some(isError) ? fresh.filter(isError) : fresh;
-  const follows = followsFrom(observed, story, period);
+  const follows = followsFrom(observed, chain, period);
   const sizeOf = (changes: readonly Change[]): number => sumBy(changes, ({ rows }) => rows.length);
   return errors.length === 0 || 2 * sizeOf(errors.filter(follows)) > sizeOf(errors);
 }
 
 /** The time in which the effects of a fault may begin. */
-function periodOf(story: readonly Finding[]): Period {
+function periodOf(chain: readonly Finding[]): Period {
   return spanOf(
-    story.map(({ period, isLasting }) => ({
+    chain.map(({ period, isLasting }) => ({
       startMs: (period?.startMs ?? -Infinity) - NOTICE_MS,
       endMs: period === undefined || isLasting ? Infinity : period.endMs + AFTERMATH_MS,
     })),
@@ -49,11 +49,11 @@ function periodOf(story: readonly Finding[]): Period {
  * A defect in a program's code has a cause of its own.
  */
 function followsFrom(
-  { setting: { run } }: Observed,
-  story: readonly Finding[],
+  { run }: Observed,
+  chain: readonly Finding[],
   period: Period,
 ): (change: Change) => boolean {
-  const reaches = story.map((finding) => reachOf(run, finding));
+  const reaches = chain.map((finding) => reachOf(run, finding));
   return (change) =>
     (change.period === undefined || contains(period, change.period.startMs)) &&
     !run.signals.of(firstRow(change)).includes('program-error') &&

@@ -7,7 +7,7 @@ import type { LogEvent } from '../../logs/event.ts';
 import { furtherLines } from '../../table/quote-record.ts';
 import { recordBody } from '../../table/record-body.ts';
 import { Axis } from '../changes/axis.ts';
-import { changeOf, type Setting } from '../changes/behavior.ts';
+import { type ChangeContext, changeOf } from '../changes/behavior.ts';
 import { isBackground } from '../changes/change.ts';
 import { COMPLAINT } from '../run/gravity.ts';
 import { type KindLog, nodesOf, type Run } from '../run/run.ts';
@@ -33,7 +33,7 @@ const MIN_RATE = { records: 10, ms: 5_000 };
 export async function withExpected(run: Run, expectations: readonly Expectation[]): Promise<Run> {
   if (expectations.length === 0) return run;
   const { kinds: worded, sourceOf } = await findSources(run, expectations);
-  const setting = {
+  const context = {
     run,
     axis: new Axis(run.table, run.rows, run.omitted.records > 0),
     baseline: undefined,
@@ -45,7 +45,7 @@ export async function withExpected(run: Run, expectations: readonly Expectation[
       ([expectedBy, rows]): KindLog => ({ ...log, rows: Int32Array.from(rows), expectedBy }),
     );
     const expected = own.filter(({ expectedBy }) => expectedBy !== undefined);
-    if (expected.length > 0 && !expected.some((part) => isSharpRise(setting, part)))
+    if (expected.length > 0 && !expected.some((part) => isSharpRise(context, part)))
       parts.set(log, new Map(own.map((part) => [part.expectedBy, part])));
   }
   if (parts.size === 0) return run;
@@ -110,11 +110,11 @@ function textOf(event: LogEvent): string {
 }
 
 /** Whether a line rose tenfold, or outnumbers what its nodes usually log in that time. */
-function isSharpRise(setting: Setting, log: KindLog): boolean {
-  const change = changeOf(setting, { ...log, expectedBy: undefined });
+function isSharpRise(context: ChangeContext, log: KindLog): boolean {
+  const change = changeOf(context, { ...log, expectedBy: undefined });
   const { behavior, rows, period } = change;
   if (isBackground(change) || period === undefined || rows.length < MIN_RATE.records) return false;
-  const writers = nodesOf(setting.run, rows);
+  const writers = nodesOf(context.run, rows);
   const loggedMs = lengthOf(spanOf(writers.flatMap((node) => node.period ?? [])));
   const lengthMs = Math.max(lengthOf(period), MIN_RATE.ms);
   const rate = rows.length / lengthMs;

@@ -51,7 +51,7 @@ function nameOf({ id, isShared }: KnownNormal): string {
 }
 
 /** The sentences that say which memories shaped a result, without full stops. */
-export function describeNormals({ setting: { baseline }, changes }: Observed): string[] {
+export function describeNormals({ baseline, changes }: Observed): string[] {
   const expected = changes.filter(({ behavior }) => behavior === 'expected');
   const lines = counted(
     sumBy(expected, ({ rows }) => rows.length),

@@ -46,8 +46,7 @@ const NODE_EVENTS: Record<Downtime['type'], string> = {
 const DEVIATIONS: Partial<Record<Anomaly['type'], string>> = { repeated: 'twice', looping: 'repeating' };
 
 export function recognitionOf(observed: Observed, findings: readonly FindingRow[]): Recognition {
-  const { setting, incident, episodes, changes, shifts, stops } = observed;
-  const { run } = setting;
+  const { run, incident, episodes, changes, shifts, stops } = observed;
   const mask = hostMask(run);
   const tidy = (lines: readonly FingerprintLine[], limit: number): FingerprintLine[] =>
     firstOfEach(
@@ -128,8 +127,7 @@ function lineOfStop({ log }: Stop): FingerprintLine {
 
 /** What belongs to the incident besides its complaints. Whatever else is new in the logs may be so in any run. */
 function circumstances(observed: Observed): FingerprintLine[] {
-  const { setting, incident, changes, precursors, shifts, stops, cluster } = observed;
-  const { run, axis } = setting;
+  const { run, axis, incident, changes, precursors, shifts, stops, cluster } = observed;
   if (incident === undefined)
     return shifts.filter(isLastingRise).map((shift) => ({ ...lineOfShift(shift), weight: WEIGHT.rise }));
   const beginsInIt = (period: Period | undefined): boolean =>
@@ -152,7 +150,7 @@ function circumstances(observed: Observed): FingerprintLine[] {
 }
 
 /** Work that goes wrong without an error is as distinctive as an error. */
-function linesOfWork({ setting: { run }, work, incident }: Observed, label?: string): FingerprintLine[] {
+function linesOfWork({ run, work, incident }: Observed, label?: string): FingerprintLine[] {
   return (incident ? work.anomalies : []).flatMap((anomaly): FingerprintLine | [] => {
     const { type } = anomaly;
     const row = type === 'diverged' ? anomaly.rows[0] : anomaly.isFailure && anomaly.cases[0]?.row;

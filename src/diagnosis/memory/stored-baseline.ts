@@ -39,10 +39,7 @@ const ERROR_WORDS = 6;
 const QUOTE_CHARS = 120;
 
 /** If there are too many kinds, the complaints and the most frequent are kept. */
-export function asBaseline(
-  { setting: { run }, changes }: Observed,
-  findings: readonly FindingRow[],
-): StoredBaseline {
+export function asBaseline({ run, changes }: Observed, findings: readonly FindingRow[]): StoredBaseline {
   const lines = changes
     .toSorted(
       (a, b) => Number(isComplaint(b)) - Number(isComplaint(a)) || b.log.rows.length - a.log.rows.length,

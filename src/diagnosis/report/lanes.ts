@@ -6,7 +6,7 @@ import { isProblem, type Level } from '../../logs/event.ts';
 import type { Lane, Rates } from '../../pages/charts.ts';
 import type { Diagnosis } from '../answer/diagnosis.ts';
 import type { Downtime } from '../facts/cluster/downtimes.ts';
-import type { Life } from '../facts/cluster/lives.ts';
+import type { Lifetime } from '../facts/cluster/lifetimes.ts';
 import { countIn } from '../run/omitted.ts';
 import type { NodeLog, Run } from '../run/run.ts';
 import { rowsWithin } from '../run/time-order.ts';
@@ -20,27 +20,23 @@ const MIN_BIN_MS = 500;
 const MAX_STATES = 200;
 
 /** @param whole the period that holds all `views` */
-export function lanesOf(
-  { setting: { run }, cluster }: Diagnosis,
-  views: readonly Period[],
-  whole: Period,
-): Lane[] {
-  const lives = groupBy(cluster.lives, ({ node }) => node);
+export function lanesOf({ run, cluster }: Diagnosis, views: readonly Period[], whole: Period): Lane[] {
+  const lifetimes = groupBy(cluster.lifetimes, ({ node }) => node);
   const downtimes = groupBy(cluster.downtimes, ({ node }) => node);
-  const leading = cluster.leaderships.flatMap(({ reigns }) =>
-    reigns.flatMap(({ leader, startMs, endMs }, i) =>
-      startMs === undefined ? [] : { leader, startMs, endMs: endMs ?? reigns[i + 1]?.startMs ?? Infinity },
+  const leading = cluster.leaderships.flatMap(({ tenures }) =>
+    tenures.flatMap(({ leader, startMs, endMs }, i) =>
+      startMs === undefined ? [] : { leader, startMs, endMs: endMs ?? tenures[i + 1]?.startMs ?? Infinity },
     ),
   );
   return run.nodes.flatMap((node): Lane | [] => {
     if (node.period === undefined) return [];
-    const own = lives.get(node) ?? [];
+    const own = lifetimes.get(node) ?? [];
     const states: State[] = [
       ...(own.length > 0
-        ? own.flatMap((life) => lifeStates(life, whole))
+        ? own.flatMap((lifetime) => lifetimeStates(lifetime, whole))
         : [{ state: 'running' as const, ...node.period }]),
       ...(downtimes.get(node) ?? []).flatMap(silenceState),
-      // A reign ends with the process at the latest.
+      // A tenure ends with the process at the latest.
       ...leading
         .filter(({ leader }) => leader === node.name)
         .map(({ startMs, endMs }): State => {
@@ -67,7 +63,7 @@ export function clip<Item extends Period>(item: Item, within: Period): Item | un
 }
 
 /** A log that simply ends says nothing about its node afterward. */
-function lifeStates({ period, end, next }: Life, whole: Period): State[] {
+function lifetimeStates({ period, end, next }: Lifetime, whole: Period): State[] {
   const running: State = { state: 'running', ...period };
   if (end === undefined && next === undefined) return [running];
   const state = end?.how === 'stop' ? 'stopped' : 'down';

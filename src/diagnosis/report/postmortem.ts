@@ -66,8 +66,8 @@ export function buildPostmortem(draft: ReportDraft): PageDocument {
 }
 
 /** Only a confirmed root cause is named. Otherwise the title says where the incident shows. */
-function titleOf({ answer, diagnosis: { incident, setting } }: ReportDraft): string {
-  if (incident === undefined) return setting.run.rows.length > 0 ? 'Log report' : 'Telemetry report';
+function titleOf({ answer, diagnosis: { incident, run } }: ReportDraft): string {
+  if (incident === undefined) return run.rows.length > 0 ? 'Log report' : 'Telemetry report';
   const nodes = incident.failure ? sanitize([...incident.failure.nodes]) : answer.episodes?.[0]?.nodes;
   const subject = answer.findings.find(({ confirmed }) => confirmed)?.title ?? listNames(nodes ?? []);
   return subject === '' ? 'Incident report' : `Incident report: ${truncateText(subject, MAX_TITLE_CHARS)}`;
@@ -90,7 +90,7 @@ function suspects({ answer, diagnosis, lines }: ReportDraft): Block[] {
     listNames(suffering),
     lines.link(place),
   ]);
-  const map = mapFigure(diagnosis.setting.run.loaded.inputs.map, answer);
+  const map = mapFigure(diagnosis.run.loaded.inputs.map, answer);
   const label = 'Map of the system, with the suspects and those who suffer marked';
   return [
     ...(map ? [{ chart: 'serviceMap', label, data: sanitize(map.chart) }] : []),
@@ -129,8 +129,8 @@ function facts({ diagnosis, lines }: ReportDraft): Block[] {
   });
 }
 
-function precursors({ diagnosis: { precursors: all, setting, incident } }: ReportDraft): Block {
-  const writer = new RowWriter(setting.run);
+function precursors({ diagnosis: { precursors: all, run, incident } }: ReportDraft): Block {
+  const writer = new RowWriter(run);
   const onsetMs = incident?.period?.startMs ?? 0;
   const rows = all.slice(0, MAX_PRECURSORS).map((precursor) => writer.precursor(precursor, onsetMs));
   return { list: rows.reverse().map((row) => ({ code: sanitizeLine(row) })) };

@@ -25,7 +25,7 @@ const MIN_VIEW_MS = 1_000;
 /** The timeline charts, affected nodes first. With many nodes, the rest share one lane and get a folded chart. */
 export function timelineCharts(draft: ReportDraft): Block[] {
   const { diagnosis, answer } = draft;
-  const { run } = diagnosis.setting;
+  const { run } = diagnosis;
   if (run.rows.length === 0) return [];
   if (run.period === undefined)
     return [{ paragraph: { faint: 'The records have no times, so there is no timeline.' } }];

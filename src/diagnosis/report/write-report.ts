@@ -31,7 +31,7 @@ export async function writeReport(
   identity: Identity,
   call: ReportedCall,
 ): Promise<void> {
-  const { table, clock, context } = diagnosis.setting.run;
+  const { table, clock, context } = diagnosis.run;
   const lines = new ContextLines(table.files.map(({ log }) => log));
   const report = buildPostmortem({
     diagnosis,
@@ -53,7 +53,7 @@ async function commandsFor(
   { paths, timezone, date_order }: ReportedCall,
 ): Promise<ReportDraft['commands']> {
   if (paths.some((path) => streamName(path) !== undefined)) return [];
-  const { baseFolder } = diagnosis.setting.run.context;
+  const { baseFolder } = diagnosis.run.context;
   const absolute = sanitize(await Promise.all(paths.map((path) => absolutePattern(path, baseFolder))));
   const steps = [
     { why: 'The lines around the first sign:', step: aroundIncident(diagnosis, identity) },

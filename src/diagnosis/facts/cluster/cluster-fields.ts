@@ -7,9 +7,9 @@ import { iso } from '../../../common/iso.ts';
 import type { Place, Run } from '../../run/run.ts';
 import { problemOf } from './complaints.ts';
 import type { Downtime } from './downtimes.ts';
-import type { Life } from './lives.ts';
+import type { Lifetime } from './lifetimes.ts';
 import type { Loss } from './losses.ts';
-import type { Reign } from './reigns.ts';
+import type { Tenure } from './tenures.ts';
 
 export interface PeerRow {
   readonly from: string;
@@ -29,9 +29,9 @@ export interface TimelineRow extends Place {
 const MAX_ROWS = 100;
 
 export function peerRows(run: Run, losses: readonly Loss[]): PeerRow[] {
-  const spells = new Set(losses.flatMap((loss) => [...loss.spells, ...loss.answers]));
+  const reports = new Set(losses.flatMap((loss) => [...loss.reports, ...loss.answers]));
   const timeOf = (row: number | undefined): string => iso(run.table.timeOf(row ?? 0));
-  return [...spells].slice(0, MAX_ROWS).flatMap(({ link: { from, to }, rows }) =>
+  return [...reports].slice(0, MAX_ROWS).flatMap(({ link: { from, to }, rows }) =>
     [...groupBy(rows, (row) => problemOf(run, row))].flatMap(([problem, own]) =>
       from.name === undefined || problem === undefined
         ? []
@@ -49,33 +49,35 @@ export function peerRows(run: Run, losses: readonly Loss[]): PeerRow[] {
 
 export function timelineRows(
   run: Run,
-  lives: readonly Life[],
+  lifetimes: readonly Lifetime[],
   downtimes: readonly Downtime[],
-  reigns: readonly Reign[],
+  tenures: readonly Tenure[],
 ): TimelineRow[] {
   const rowOf = (node: string | undefined, row: number, event: string): TimelineRow[] =>
     node === undefined ? [] : [{ time: iso(run.table.timeOf(row)), node, event, ...run.placeOf(row) }];
-  const restartsOf = ({ node, end, next }: Life): TimelineRow[] => [
+  const restartsOf = ({ node, end, next }: Lifetime): TimelineRow[] => [
     ...(end ? rowOf(node.name, end.row, end.how === 'stop' ? 'stopped' : 'ended with an error') : []),
     ...(next?.start
       ? rowOf(node.name, next.start.row, end ? 'started again' : 'started again without a shutdown')
       : []),
   ];
   const troubled = new Set(downtimes.map(({ node }) => node));
-  const restarted = new Set(lives.map(({ next }) => next));
+  const restarted = new Set(lifetimes.map(({ next }) => next));
   return [
-    ...lives.filter(({ node }) => troubled.has(node)).flatMap(restartsOf),
+    ...lifetimes.filter(({ node }) => troubled.has(node)).flatMap(restartsOf),
     ...downtimes.flatMap(({ type, node, row, period }) =>
       type === 'silence' ? rowOf(node.name, row, `logged nothing for ${duration(lengthOf(period))}`) : [],
     ),
-    ...reigns.flatMap(({ leader, row, term, startMs }) =>
+    ...tenures.flatMap(({ leader, row, term, startMs }) =>
       startMs === undefined
         ? []
         : rowOf(leader, row, term === undefined ? 'leader' : `leader in term ${term}`),
     ),
-    ...lives.filter(({ node }) => !troubled.has(node)).flatMap(restartsOf),
-    ...lives.flatMap((life) =>
-      life.start && !restarted.has(life) ? rowOf(life.node.name, life.start.row, 'started') : [],
+    ...lifetimes.filter(({ node }) => !troubled.has(node)).flatMap(restartsOf),
+    ...lifetimes.flatMap((lifetime) =>
+      lifetime.start && !restarted.has(lifetime)
+        ? rowOf(lifetime.node.name, lifetime.start.row, 'started')
+        : [],
     ),
   ].slice(0, MAX_ROWS);
 }

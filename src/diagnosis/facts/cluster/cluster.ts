@@ -11,14 +11,14 @@ import { againstDownNodes, againstLostPeers } from './differences.ts';
 import { type Downtime, findDowntimes } from './downtimes.ts';
 import { describeOverlap, describeSuccession, describeVacancy } from './leader-statements.ts';
 import { type Leadership, leadershipOf, type Overlap, type Vacancy } from './leadership.ts';
+import { findLifetimes, type Lifetime } from './lifetimes.ts';
 import { describeLoss, describeSplit, withQuote } from './link-statements.ts';
-import { findLives, type Life } from './lives.ts';
 import { findLosses, type Loss } from './losses.ts';
 import { describeDowntimes, describePlanned, describeStability } from './node-statements.ts';
 import { PeerFinder } from './peer-finder.ts';
 import { findPhases, type Phases } from './phases.ts';
-import { findReigns } from './reigns.ts';
 import { findSplits, type Split } from './splits.ts';
+import { findTenures } from './tenures.ts';
 
 /** What can have a row on the page. */
 type Fact = Downtime | Loss | Split | Leadership | Overlap | Vacancy;
@@ -26,13 +26,13 @@ type Fact = Downtime | Loss | Split | Leadership | Overlap | Vacancy;
 /** The facts are those of the whole input, whatever period was asked about. */
 export interface ClusterFacts extends Observations {
   /** Node by node, in time order. */
-  readonly lives: readonly Life[];
+  readonly lifetimes: readonly Lifetime[];
   /** Unplanned ends, loops of restarts and silences. */
   readonly downtimes: readonly Downtime[];
   /** Those with the most reporters come first. */
   readonly losses: readonly Loss[];
   readonly splits: readonly Split[];
-  /** Those with the most reigns come first. */
+  /** Those with the most tenures come first. */
   readonly leaderships: readonly Leadership[];
   /** `statements` has only the gravest of these. Undefined for a slight fact. Nodes that fall silent together share one. */
   statementOf(fact: Fact): Statement | undefined;
@@ -51,17 +51,17 @@ const TOO_MANY =
 /** @throws the reason of the signal when aborted */
 export async function observeCluster(run: Run): Promise<ClusterFacts> {
   const peers = new PeerFinder(run);
-  const lives = await findLives(run, peers);
-  const phases = findPhases(run, lives);
+  const lifetimes = await findLifetimes(run, peers);
+  const phases = findPhases(run, lifetimes);
   const { links, isComplete } = await findLinks(run, peers);
   mapCalls(run, peers);
-  const losses = findLosses(run, links, lives, phases);
+  const losses = findLosses(run, links, lifetimes, phases);
   const chief = losses.slice(0, MAX_LOSSES);
-  const downtimes = findDowntimes(run, lives, losses, phases);
-  const groups = await findReigns(run, lives, downtimes, peers);
+  const downtimes = findDowntimes(run, lifetimes, losses, phases);
+  const groups = await findTenures(run, lifetimes, downtimes, peers);
   const leaderships = groups
     .toSorted((a, b) => b.length - a.length)
-    .map((reigns) => leadershipOf(run, reigns, phases));
+    .map((tenures) => leadershipOf(run, tenures, phases));
   const splits = findSplits(run, chief, links, groups);
 
   const allOfNodes = describeDowntimes(run, downtimes);
@@ -84,7 +84,7 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
     isTroubled && ofNodes.size === 0 && run.isWhole && !run.table.files.some(({ log }) => log.state);
   const described = new Map<Fact, Statement>([...told, ...allOfNodes, ...ofSplits, ...allOfLosses]);
   return {
-    lives,
+    lifetimes,
     downtimes,
     losses,
     splits,
@@ -94,7 +94,7 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
       ...new Set(told.values()),
       ...describeClockOffsets(run, phases),
       ...describePlanned(run, phases),
-      ...(isStable ? describeStability(lives) : []),
+      ...(isStable ? describeStability(lifetimes) : []),
     ],
     differences: [...againstDownNodes(run, ofNodes), ...againstLostPeers(run, ofLosses, downtimes)],
     warnings: [
@@ -104,7 +104,7 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
     ],
     phaseOf: phases.phaseOf,
     peers: peerRows(run, losses),
-    timeline: timelineRows(run, lives, downtimes, groups.flat()),
+    timeline: timelineRows(run, lifetimes, downtimes, groups.flat()),
   };
 }
 
@@ -119,9 +119,9 @@ function describeLeaders(
   { phaseOf }: Phases,
   isTroubled: boolean,
 ): [Fact, Statement][] {
-  const { reigns, overlaps, vacancies } = leadership;
+  const { tenures, overlaps, vacancies } = leadership;
   const odd = [...overlaps, ...vacancies].sort((a, b) => lengthOf(b.period) - lengthOf(a.period));
-  const hasChanged = reigns.slice(1).some(({ row }) => phaseOf(row) !== 'start-up');
+  const hasChanged = tenures.slice(1).some(({ row }) => phaseOf(row) !== 'start-up');
   if (!hasChanged && odd.length === 0 && !isTroubled) return [];
   const described = odd.map((fact): [Fact, Statement] => [
     fact,

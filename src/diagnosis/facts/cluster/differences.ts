@@ -68,10 +68,10 @@ function callersOf(run: Run, loss: Loss): string[] {
 }
 
 /** The name of a stopped container is unknown too, but that of a running node is not its own to lose. */
-function isLookupAtFault({ problems, meanwhile, answers }: Loss): boolean {
+function isLookupAtFault({ problems, activity, answers }: Loss): boolean {
   const onlyLookups =
     problems.includes('dns') && problems.every((problem) => problem === 'dns' || problem === 'unreachable');
-  return onlyLookups && meanwhile?.did === 'log' && answers.length === 0;
+  return onlyLookups && activity?.did === 'log' && answers.length === 0;
 }
 
 /**

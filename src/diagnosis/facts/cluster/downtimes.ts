@@ -4,7 +4,7 @@ import { groupBy, tally } from '../../../common/collections.ts';
 import { lengthOf, overlap, type Period, unionOf } from '../../../common/interval.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
 import { rowsWithin } from '../../run/time-order.ts';
-import { EXIT_SIGNALS, failsToStart, type Life, MIN_LOOP } from './lives.ts';
+import { EXIT_SIGNALS, failsToStart, type Lifetime, MIN_LOOP } from './lifetimes.ts';
 import type { Loss } from './losses.ts';
 import type { Phases } from './phases.ts';
 import { hasSignal } from './signal-rows.ts';
@@ -21,9 +21,9 @@ interface Common {
 
 export type Downtime = Common &
   (
-    | { readonly type: 'end'; readonly life: Life }
-    /** Each of `lives` was followed by another. */
-    | { readonly type: 'loop'; readonly lives: readonly Life[] }
+    | { readonly type: 'end'; readonly lifetime: Lifetime }
+    /** Each of `lifetimes` was followed by another. */
+    | { readonly type: 'loop'; readonly lifetimes: readonly Lifetime[] }
     /** It logs exits, and no starts that the catalog knows, while it refuses connections. */
     | { readonly type: 'exits'; readonly count: number }
     | { readonly type: 'silence'; readonly silence: Silence }
@@ -43,7 +43,7 @@ const MAX_EARLY_ENDS = 3;
 
 export function findDowntimes(
   run: Run,
-  lives: readonly Life[],
+  lifetimes: readonly Lifetime[],
   losses: readonly Loss[],
   phases: Phases,
 ): Downtime[] {
@@ -58,13 +58,13 @@ export function findDowntimes(
       period && lengthOf(period) >= MIN_ABSENCE_MS ? { ...period, endMs: period.endMs - MIN_ABSENCE_MS } : [],
     ),
   );
-  return [...groupBy(lives, ({ node }) => node)].flatMap(([node, own]) => {
+  return [...groupBy(lifetimes, ({ node }) => node)].flatMap(([node, own]) => {
     const lost = lossesOf.get(node.name) ?? [];
     const comeAndGo = (earlyEnds.get(serviceOf(node)) ?? 0) > MAX_EARLY_ENDS;
     const lossIn = (period: Period): Loss | undefined =>
       lost.find((loss) => overlap(loss.period, period, SLACK_MS));
     const silences = own
-      .flatMap((life) => findSilences(run, life, phases))
+      .flatMap((lifetime) => findSilences(run, lifetime, phases))
       .filter((silence) => lossIn(silence.period) || (isStriking(silence) && !comeAndGo))
       .map((silence): Downtime => {
         const { row, period } = silence;
@@ -72,12 +72,12 @@ export function findDowntimes(
       });
     const missedIn: MissedIn = (period, hasReturned) =>
       lossIn(period) ?? lostAddress(period, hasReturned, unknown);
-    const restarted = own.filter((life) => life.next && !phases.planned.has(life));
+    const restarted = own.filter((lifetime) => lifetime.next && !phases.planned.has(lifetime));
     const loop = restarted.length >= MIN_LOOP ? loopOf(restarted, missedIn) : exitsOf(run, node, lost);
     if (loop !== undefined) return [loop, ...silences];
     const ends = own
-      .filter((life) => !life.next || !phases.planned.has(life))
-      .flatMap((life) => endOf(run, life, missedIn, goesOn) ?? []);
+      .filter((lifetime) => !lifetime.next || !phases.planned.has(lifetime))
+      .flatMap((lifetime) => endOf(run, lifetime, missedIn, goesOn) ?? []);
     return [...ends, ...silences];
   });
 }
@@ -109,32 +109,32 @@ type MissedIn = (period: Period, hasReturned: boolean) => Loss | undefined;
 /** @param goesOn whether a log that has begun by a time goes on well after it. If none does, the nodes are jobs that ran in turn. */
 function endOf(
   run: Run,
-  life: Life,
+  lifetime: Lifetime,
   missedIn: MissedIn,
   goesOn: (timeMs: number) => boolean,
 ): Downtime | undefined {
-  const { node, end, next } = life;
+  const { node, end, next } = lifetime;
   const row = end?.row ?? next?.start?.row;
-  const startMs = end?.timeMs ?? life.period.endMs;
+  const startMs = end?.timeMs ?? lifetime.period.endMs;
   const endMs = next?.period.startMs ?? run.period?.endMs ?? startMs;
   if (row === undefined || (next === undefined && !run.isWhole)) return undefined;
   const loss = missedIn({ startMs, endMs }, next !== undefined);
   if (next === undefined) {
-    const isAbsent = loss ? endMs - life.period.endMs >= MIN_ABSENCE_MS : goesOn(life.period.endMs);
+    const isAbsent = loss ? endMs - lifetime.period.endMs >= MIN_ABSENCE_MS : goesOn(lifetime.period.endMs);
     // A worker that has done its job stops, and nobody misses it.
-    if (end?.how === 'stop' ? loss === undefined : !isAbsent && !failsToStart(life)) return undefined;
+    if (end?.how === 'stop' ? loss === undefined : !isAbsent && !failsToStart(lifetime)) return undefined;
   }
   // The last record of a quiet node may be much older than its end.
   const downMs = end ? startMs : Math.min(endMs, Math.max(startMs, loss?.period.startMs ?? endMs));
-  return { type: 'end', node, row, period: { startMs: downMs, endMs }, loss, life };
+  return { type: 'end', node, row, period: { startMs: downMs, endMs }, loss, lifetime };
 }
 
-function loopOf(lives: readonly Life[], missedIn: MissedIn): Downtime | undefined {
-  const [first, last] = [lives[0], lives.at(-1)?.next];
-  const row = lives.findLast(({ end }) => end)?.end?.row ?? first?.next?.start?.row;
+function loopOf(lifetimes: readonly Lifetime[], missedIn: MissedIn): Downtime | undefined {
+  const [first, last] = [lifetimes[0], lifetimes.at(-1)?.next];
+  const row = lifetimes.findLast(({ end }) => end)?.end?.row ?? first?.next?.start?.row;
   if (first?.next === undefined || last === undefined || row === undefined) return undefined;
   const period = { startMs: first.end?.timeMs ?? first.next.period.startMs, endMs: last.period.startMs };
-  return { type: 'loop', node: first.node, row, period, loss: missedIn(period, true), lives };
+  return { type: 'loop', node: first.node, row, period, loss: missedIn(period, true), lifetimes };
 }
 
 function exitsOf(run: Run, node: NodeLog, losses: readonly Loss[]): Downtime | undefined {

@@ -8,7 +8,7 @@ import { COMPLAINT } from '../../run/gravity.ts';
 import { lastsToEnd, type Run } from '../../run/run.ts';
 import type { Statement } from '../../run/statement.ts';
 import { type Loss, reportersOf } from './losses.ts';
-import { bystandersOf, type Split } from './splits.ts';
+import { type Split, uninvolvedReplicas } from './splits.ts';
 
 const HARM = { split: 0.8, bySeveral: 0.7, byOne: 0.45 };
 /** What one node alone says makes an incident if it says it this often and for this long. */
@@ -34,7 +34,7 @@ export function describeLoss(
   const reporters = reportersOf(loss);
   const sentence = whoLost(run, loss, peer);
   const side = split?.sides.length === 2 ? split.sides.find((own) => !own.includes(peer)) : undefined;
-  const calm = bystandersOf(run, loss, losses);
+  const calm = uninvolvedReplicas(run, loss, losses);
   const clauses = [
     sentence,
     describeSequel(run, loss),
@@ -83,14 +83,14 @@ export function whoLost(run: Run, loss: Loss, peer: string): string {
   if (!isWhole(loss)) return `${who} at ${start}${how}`;
   if (times >= MIN_FLAPS) {
     const back = returnMs === undefined ? '' : ` and last had it back at ${clock.at(returnMs)}`;
-    return `${who} ${loss.spells.length > 1 ? 'up to ' : ''}${times} times ${clock.during(period)}${how}${back}`;
+    return `${who} ${loss.reports.length > 1 ? 'up to ' : ''}${times} times ${clock.during(period)}${how}${back}`;
   }
   if (returnMs !== undefined) return `${who} at ${start}${how} and had it back at ${clock.at(returnMs)}`;
   return `${who} ${lastsToEnd(run, rows) ? `from ${start} until the end of the logs` : clock.during(period)}${how}`;
 }
 
-function isWhole({ spells }: Loss): boolean {
-  return spells.every(({ link }) => link.isWhole);
+function isWhole({ reports }: Loss): boolean {
+  return reports.every(({ link }) => link.isWhole);
 }
 
 function harmOf(run: Run, loss: Loss): number | undefined {
@@ -112,28 +112,28 @@ function describeProblems({ problems }: Loss): string {
   return telling.length > 0 ? ` (${telling.slice(0, PROBLEMS_SHOWN).join(', ')})` : '';
 }
 
-function describePeer({ clock }: Run, { peer, answers, meanwhile }: Loss): string | undefined {
-  const restartMs = meanwhile?.did === 'restart' ? meanwhile.startMs : Infinity;
+function describePeer({ clock }: Run, { peer, answers, activity }: Loss): string | undefined {
+  const restartMs = activity?.did === 'restart' ? activity.startMs : Infinity;
   const lost = distinct(answers.flatMap(({ link, period }) => (period.startMs < restartMs ? link.to : [])));
   const mutual = lost.length > 0 ? `also lost ${listAndCount(lost, NAMES_SHOWN)}` : undefined;
   if (restartMs < Infinity)
     return `${peer} ${mutual ? `${mutual}, and ` : ''}started again at ${clock.at(restartMs)}`;
-  if (meanwhile?.did === 'nothing') {
-    const { startMs, endMs } = meanwhile;
+  if (activity?.did === 'nothing') {
+    const { startMs, endMs } = activity;
     return `${peer} logged nothing ${endMs === undefined ? `after ${clock.at(startMs)}` : clock.during({ startMs, endMs })}`;
   }
   if (mutual) return `${peer} ${mutual}`;
-  return meanwhile && `${peer} logged meanwhile`;
+  return activity && `${peer} kept logging`;
 }
 
 /** For a loss without a known end. A line that is logged once says nothing about how long it lasted. */
 function describeSequel(run: Run, loss: Loss): string | undefined {
-  const { returnMs, period, rows, problems, spells, meanwhile } = loss;
+  const { returnMs, period, rows, problems, reports, activity } = loss;
   if (returnMs !== undefined || !isWhole(loss) || lastsToEnd(run, rows)) return undefined;
-  if (spells.some(({ link }) => run.table.timeOf(link.complaints.at(-1) ?? 0) > period.endMs))
+  if (reports.some(({ link }) => run.table.timeOf(link.complaints.at(-1) ?? 0) > period.endMs))
     return 'again later';
-  if (meanwhile?.did === 'restart') return undefined;
-  const { link, returnMs: backMs } = spells.find((spell) => (spell.returnMs ?? 0) >= period.endMs) ?? {};
+  if (activity?.did === 'restart') return undefined;
+  const { link, returnMs: backMs } = reports.find((report) => (report.returnMs ?? 0) >= period.endMs) ?? {};
   if (backMs !== undefined) return `${link?.from.name} had it back at ${run.clock.at(backMs)}`;
   const wasRetried =
     lengthOf(period) >= LASTING.ms / 2 && problems.some((problem) => problem !== 'unreachable');

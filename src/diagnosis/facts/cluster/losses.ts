@@ -5,12 +5,12 @@ import { lengthOf, overlap, type Period, spanOf } from '../../../common/interval
 import type { NodeLog, Run } from '../../run/run.ts';
 import { countBefore, mergeRows, periodOf, type Rows, rowsWithin } from '../../run/time-order.ts';
 import { type Link, type LinkProblem, problemOf } from './complaints.ts';
-import type { Life } from './lives.ts';
+import type { Lifetime } from './lifetimes.ts';
 import type { Phases } from './phases.ts';
 import { hasSignal } from './signal-rows.ts';
 
 /** Complaints of one node about one peer that follow each other closely. */
-interface Spell {
+interface LossReport {
   readonly link: Link;
   readonly rows: Rows;
   readonly period: Period;
@@ -21,7 +21,7 @@ interface Spell {
 }
 
 /** What the log of a lost node shows for that time. It tells a crash, a cut link and a pause apart. */
-type Meanwhile =
+type PeerActivity =
   | { readonly did: 'restart'; readonly startMs: number }
   | { readonly did: 'log' }
   /** `endMs` is undefined if it never logged again. */
@@ -31,10 +31,10 @@ export interface Loss {
   /** The node or server that was lost. */
   readonly peer: string;
   /** What the others said about it, the earliest first. */
-  readonly spells: readonly Spell[];
+  readonly reports: readonly LossReport[];
   /** What it said about those others at that time. */
-  readonly answers: readonly Spell[];
-  /** The complaints of `spells`. */
+  readonly answers: readonly LossReport[];
+  /** The complaints of `reports`. */
   readonly rows: Rows;
   readonly period: Period;
   /** The first that occurred comes first. */
@@ -44,7 +44,7 @@ export interface Loss {
   /** The most times that one of the others lost it. */
   readonly times: number;
   /** Undefined if it has no log, or if the loss is too short to tell. */
-  readonly meanwhile: Meanwhile | undefined;
+  readonly activity: PeerActivity | undefined;
 }
 
 /** Retries back off, so complaints this far apart can still be about one loss. */
@@ -64,52 +64,58 @@ export const MIN_COMPLAINTS = 3;
 const DECLARATIONS = ['peer-unreachable', 'member-suspected'] as const;
 
 /** The losses with the most reporters come first, then the longest. */
-export function findLosses(run: Run, links: readonly Link[], lives: readonly Life[], phases: Phases): Loss[] {
-  const byName = groupBy(lives, ({ node }) => node.name);
-  const livesOf = (spells: readonly Spell[]): Life[] => byName.get(spells[0]?.link.to ?? '') ?? [];
-  const spells = links.flatMap((link) =>
-    spellsOf(run, link, firstUpMs(run, byName.get(link.to)?.[0]), phases),
+export function findLosses(
+  run: Run,
+  links: readonly Link[],
+  lifetimes: readonly Lifetime[],
+  phases: Phases,
+): Loss[] {
+  const byName = groupBy(lifetimes, ({ node }) => node.name);
+  const lifetimesOf = (reports: readonly LossReport[]): Lifetime[] =>
+    byName.get(reports[0]?.link.to ?? '') ?? [];
+  const reports = links.flatMap((link) =>
+    reportsOf(run, link, firstUpMs(run, byName.get(link.to)?.[0]), phases),
   );
-  const byWriter = groupBy(spells, ({ link }) => link.from.name);
-  const groups = [...groupBy(spells, ({ link }) => link.to).values()].flatMap((own) =>
-    concurrent(run, own, livesOf(own)[0]?.node),
+  const byWriter = groupBy(reports, ({ link }) => link.from.name);
+  const groups = [...groupBy(reports, ({ link }) => link.to).values()].flatMap((own) =>
+    concurrent(run, own, lifetimesOf(own)[0]?.node),
   );
   // A server that has no log, and that is named once or twice, is as likely a client that went away.
-  const isNotable = (own: readonly Spell[]): boolean =>
-    livesOf(own).length > 0 || own.length > 1 || (own[0]?.rows.length ?? 0) >= MIN_COMPLAINTS;
+  const isNotable = (own: readonly LossReport[]): boolean =>
+    lifetimesOf(own).length > 0 || own.length > 1 || (own[0]?.rows.length ?? 0) >= MIN_COMPLAINTS;
   const losses = groups
     .filter(isNotable)
-    .flatMap((own) => lossOf(run, own, byWriter.get(own[0]?.link.to) ?? [], livesOf(own)) ?? [])
+    .flatMap((own) => lossOf(run, own, byWriter.get(own[0]?.link.to) ?? [], lifetimesOf(own)) ?? [])
     .sort((a, b) => reportersOf(b).length - reportersOf(a).length || lengthOf(b.period) - lengthOf(a.period));
   // A node that is cut off loses all others. That is told as part of its own loss. A loss that is more than that is kept
   // whole, so that it names all who report it.
-  const told = new Set<Spell>();
+  const told = new Set<LossReport>();
   return losses.filter((loss) => {
-    const untold = loss.spells.filter((spell) => !told.has(spell));
-    if (untold.length < loss.spells.length && !lossOf(run, untold, [], [])) return false;
-    for (const spell of loss.answers) told.add(spell);
+    const untold = loss.reports.filter((report) => !told.has(report));
+    if (untold.length < loss.reports.length && !lossOf(run, untold, [], [])) return false;
+    for (const report of loss.answers) told.add(report);
     return true;
   });
 }
 
-export function reportersOf({ spells }: Pick<Loss, 'spells'>): string[] {
-  return distinct(spells.flatMap(({ link }) => link.from.name ?? []));
+export function reportersOf({ reports }: Pick<Loss, 'reports'>): string[] {
+  return distinct(reports.flatMap(({ link }) => link.from.name ?? []));
 }
 
 /** Until when a node that starts with the others cannot be expected to answer. */
-function firstUpMs(run: Run, life: Life | undefined): number {
-  if (life?.start === undefined || life.period.endMs <= life.start.upMs) return -Infinity;
-  return life.start.upMs - (run.period?.startMs ?? 0) <= LATE_START_MS ? life.start.upMs : -Infinity;
+function firstUpMs(run: Run, lifetime: Lifetime | undefined): number {
+  if (lifetime?.start === undefined || lifetime.period.endMs <= lifetime.start.upMs) return -Infinity;
+  return lifetime.start.upMs - (run.period?.startMs ?? 0) <= LATE_START_MS ? lifetime.start.upMs : -Infinity;
 }
 
 /**
- * A spell begins with a complaint that no start-up, teardown or planned restart explains.
+ * A report begins with a complaint that no start-up, teardown or planned restart explains.
  * @param upMs when the peer was first up
  */
-function spellsOf(run: Run, link: Link, upMs: number, { phaseOf }: Phases): Spell[] {
+function reportsOf(run: Run, link: Link, upMs: number, { phaseOf }: Phases): LossReport[] {
   const { table } = run;
   const { complaints, returns } = link;
-  const spells: Spell[] = [];
+  const reports: LossReport[] = [];
   // A node that has just reached its peer again may still act on the old loss.
   const isStale = (timeMs: number): boolean =>
     timeMs - table.timeOf(returns[countBefore(table, returns, timeMs) - 1] ?? -1) < STALE_MS;
@@ -134,18 +140,18 @@ function spellsOf(run: Run, link: Link, upMs: number, { phaseOf }: Phases): Spel
     }
     if ((returnMs ?? Infinity) - downMs >= MARGIN_MS) times++;
     const period = { startMs: table.timeOf(complaints[first] ?? 0), endMs: timeMs };
-    if (times > 0) spells.push({ link, rows: complaints.subarray(first, at + 1), period, returnMs, times });
+    if (times > 0) reports.push({ link, rows: complaints.subarray(first, at + 1), period, returnMs, times });
     first = undefined;
   }
-  return spells;
+  return reports;
 }
 
-/** Spells are about one loss if they are close in time, or if the peer has given no sign of life since the first. */
-function concurrent(run: Run, spells: readonly Spell[], peer: NodeLog | undefined): Spell[][] {
-  const groups: Spell[][] = [];
+/** Reports are about one loss if they are close in time, or if the peer has given no sign of life since the first. */
+function concurrent(run: Run, reports: readonly LossReport[], peer: NodeLog | undefined): LossReport[][] {
+  const groups: LossReport[][] = [];
   let endMs = -Infinity;
-  for (const spell of spells.toSorted((a, b) => a.period.startMs - b.period.startMs)) {
-    const { startMs } = spell.period;
+  for (const report of reports.toSorted((a, b) => a.period.startMs - b.period.startMs)) {
+    const { startMs } = report.period;
     const first = groups.at(-1)?.[0];
     const staysAway =
       first !== undefined &&
@@ -153,8 +159,8 @@ function concurrent(run: Run, spells: readonly Spell[], peer: NodeLog | undefine
       peer !== undefined &&
       rowsWithin(run.table, peer.rows, { startMs: first.period.startMs, endMs: startMs }).length === 0;
     if (startMs > endMs + NOTICE_MS && !staysAway) groups.push([]);
-    groups.at(-1)?.push(spell);
-    endMs = Math.max(endMs, spell.period.endMs);
+    groups.at(-1)?.push(report);
+    endMs = Math.max(endMs, report.period.endMs);
   }
   return groups;
 }
@@ -162,53 +168,55 @@ function concurrent(run: Run, spells: readonly Spell[], peer: NodeLog | undefine
 /**
  * Undefined for a brief one, and for resets alone, which any client causes that goes away.
  * @param own the complaints of the peer
- * @param lives those of the peer
+ * @param lifetimes those of the peer
  */
 function lossOf(
   run: Run,
-  spells: readonly Spell[],
-  own: readonly Spell[],
-  lives: readonly Life[],
+  reports: readonly LossReport[],
+  own: readonly LossReport[],
+  lifetimes: readonly Lifetime[],
 ): Loss | undefined {
   const rows = mergeRows(
     run.table,
-    spells.map((spell) => spell.rows),
+    reports.map((report) => report.rows),
   );
-  const [peer, period] = [spells[0]?.link.to, periodOf(run.table, rows)];
+  const [peer, period] = [reports[0]?.link.to, periodOf(run.table, rows)];
   if (peer === undefined || period === undefined) return undefined;
   const samples = new Map<number | undefined, number>();
   for (const row of rows) samples.set(run.table.form[row], row);
   const problems = distinct([...samples.values()].flatMap((row) => problemOf(run, row) ?? []));
   const isDeclared = [...samples.values()].some((row) => hasSignal(run, row, DECLARATIONS));
-  const latestMs = spells.reduce((ms, spell) => Math.max(ms, spell.returnMs ?? Infinity), -Infinity);
+  const latestMs = reports.reduce((ms, report) => Math.max(ms, report.returnMs ?? Infinity), -Infinity);
   const returnMs = Number.isFinite(latestMs) ? latestMs : undefined;
   const lastedMs = isDeclared ? (returnMs ?? run.period?.endMs ?? 0) - period.startMs : lengthOf(period);
   const isSlight = rows.length < MIN_COMPLAINTS || problems.every((problem) => problem === 'reset');
   if (lastedMs < MIN_LOSS_MS || (!isDeclared && isSlight)) return undefined;
-  const reporters = new Set(reportersOf({ spells }));
+  const reporters = new Set(reportersOf({ reports }));
   const whole = spanOf([period, { startMs: period.startMs, endMs: returnMs ?? period.endMs }]);
   const answers = own.filter(
-    (spell) => reporters.has(spell.link.to) && overlap(spell.period, whole, NOTICE_MS),
+    (report) => reporters.has(report.link.to) && overlap(report.period, whole, NOTICE_MS),
   );
-  const times = spells.reduce((most, spell) => Math.max(most, spell.times), 1);
-  const meanwhile = meanwhileOf(run, lives, whole, isDeclared && returnMs === undefined);
-  return { peer, spells, answers, rows, period, problems, returnMs, times, meanwhile };
+  const times = reports.reduce((most, report) => Math.max(most, report.times), 1);
+  const activity = activityOf(run, lifetimes, whole, isDeclared && returnMs === undefined);
+  return { peer, reports, answers, rows, period, problems, returnMs, times, activity };
 }
 
 /** @param isOpen whether the loss may have lasted longer than the complaints */
-function meanwhileOf(
+function activityOf(
   { table, isWhole }: Run,
-  lives: readonly Life[],
+  lifetimes: readonly Lifetime[],
   { startMs, endMs }: Period,
   isOpen: boolean,
-): Meanwhile | undefined {
-  const rows = lives[0]?.node.rows;
+): PeerActivity | undefined {
+  const rows = lifetimes[0]?.node.rows;
   if (rows === undefined) return undefined;
   const during = { startMs: startMs + MARGIN_MS, endMs: endMs - MARGIN_MS };
   const at = countBefore(table, rows, during.startMs);
   const [lastMs, nextMs] = [table.timeOf(rows[at - 1] ?? -1), table.timeOf(rows[at] ?? -1)];
   const untilMs = Math.max(endMs + MIN_LOSS_MS, (isOpen && nextMs) || 0);
-  const restart = lives.slice(1).find(({ period }) => period.startMs >= startMs && period.startMs <= untilMs);
+  const restart = lifetimes
+    .slice(1)
+    .find(({ period }) => period.startMs >= startMs && period.startMs <= untilMs);
   if (restart !== undefined) return { did: 'restart', startMs: restart.period.startMs };
   if (lengthOf(during) < MARGIN_MS) return undefined;
   if (nextMs <= during.endMs) return { did: 'log' };

@@ -10,8 +10,8 @@ import type { Clock } from '../../run/clock.ts';
 import type { Run } from '../../run/run.ts';
 import type { Statement } from '../../run/statement.ts';
 import type { Downtime } from './downtimes.ts';
+import { failsToStart, type Lifetime } from './lifetimes.ts';
 import { NAMES_SHOWN, whoLost } from './link-statements.ts';
-import { failsToStart, type Life } from './lives.ts';
 import type { Phases } from './phases.ts';
 import { rarityOf } from './silences.ts';
 
@@ -55,10 +55,12 @@ function harmOf(run: Run, downtime: Downtime): number | undefined {
   const { type, loss, period } = downtime;
   if (type === 'exits') return HARM.loop;
   if (type === 'loop')
-    return loss || downtime.lives.some(({ end }) => end?.how === 'exit') ? HARM.loop : HARM.restart;
+    return loss || downtime.lifetimes.some(({ end }) => end?.how === 'exit') ? HARM.loop : HARM.restart;
   if (loss !== undefined) return HARM.lost;
   if (type === 'end')
-    return downtime.life.end ? { exit: HARM.exit, stop: undefined }[downtime.life.end.how] : HARM.restart;
+    return downtime.lifetime.end
+      ? { exit: HARM.exit, stop: undefined }[downtime.lifetime.end.how]
+      : HARM.restart;
   const { map } = run.loaded.inputs;
   const service = map.serviceOf(downtime.node.name ?? '');
   const hasReplicas = run.nodes.some(
@@ -74,14 +76,14 @@ function describe(run: Run, downtime: Downtime): string {
   const quote = (): string => `"${compactText(run.access.reader.event(row), QUOTE_CHARS)}"`;
   switch (downtime.type) {
     case 'end':
-      return describeEnd(clock, downtime.life, quote);
+      return describeEnd(clock, downtime.lifetime, quote);
     case 'exits':
       return `logged an exit ${downtime.count} times ${clock.during(period)}: ${quote()}`;
     case 'loop': {
-      const { lives } = downtime;
-      const starts = { startMs: lives[0]?.next?.period.startMs ?? period.startMs, endMs: period.endMs };
-      const ends = lives.some(({ end }) => end) ? `last after ${quote()}` : 'without logging a shutdown';
-      return `restarted ${lives.length} times ${clock.during(starts)}, ${ends}`;
+      const { lifetimes } = downtime;
+      const starts = { startMs: lifetimes[0]?.next?.period.startMs ?? period.startMs, endMs: period.endMs };
+      const ends = lifetimes.some(({ end }) => end) ? `last after ${quote()}` : 'without logging a shutdown';
+      return `restarted ${lifetimes.length} times ${clock.during(starts)}, ${ends}`;
     }
     case 'silence': {
       const { isFinal, usualMs } = downtime.silence;
@@ -94,22 +96,22 @@ function describe(run: Run, downtime: Downtime): string {
   }
 }
 
-function describeEnd(clock: Clock, life: Life, quote: () => string): string {
-  const { end, next, period } = life;
+function describeEnd(clock: Clock, lifetime: Lifetime, quote: () => string): string {
+  const { end, next, period } = lifetime;
   const again = next && clock.at(next.period.startMs);
   if (end === undefined)
     return `restarted at ${again} without logging a shutdown (last record before: ${clock.at(period.endMs)})`;
-  if (end.how === 'exit' && next === undefined && !failsToStart(life))
+  if (end.how === 'exit' && next === undefined && !failsToStart(lifetime))
     return `stopped logging at ${clock.at(period.endMs)} after ${quote()}`;
-  const verb = end.how === 'stop' ? 'shut down' : failsToStart(life) ? 'failed to start' : 'exited';
+  const verb = end.how === 'stop' ? 'shut down' : failsToStart(lifetime) ? 'failed to start' : 'exited';
   const sequel = again ? `started again at ${again}` : 'logged no new start';
   return `${verb} at ${clock.at(end.timeMs)} with ${quote()} and ${sequel}`;
 }
 
 /** It tells a cut link or a pause from a crash. It names only the nodes whose banner is known. */
-export function describeStability(lives: readonly Life[]): Statement[] {
-  const seen = lives.filter(({ start }) => start).flatMap(({ node }) => node.name ?? []);
-  if (seen.length < 2 || lives.some(({ next, end }) => next || end)) return [];
+export function describeStability(lifetimes: readonly Lifetime[]): Statement[] {
+  const seen = lifetimes.filter(({ start }) => start).flatMap(({ node }) => node.name ?? []);
+  if (seen.length < 2 || lifetimes.some(({ next, end }) => next || end)) return [];
   const text = `${listAndCount(seen, NAMES_SHOWN)} started once each and logged no shutdown`;
   return [{ topic: 'nodes', text, place: undefined, period: undefined, nodes: seen }];
 }

@@ -10,7 +10,7 @@ import type { NodeLog, Run } from '../../run/run.ts';
 import type { Phase } from '../../run/statement.ts';
 import { countBefore, rowsWithin, timedRows } from '../../run/time-order.ts';
 import { LOSS_SIGNALS } from './complaints.ts';
-import { failsToStart, type Life, MIN_LOOP } from './lives.ts';
+import { failsToStart, type Lifetime, MIN_LOOP } from './lifetimes.ts';
 import { hasSignal } from './signal-rows.ts';
 
 interface Stretch extends Period {
@@ -23,10 +23,10 @@ interface Stretch extends Period {
 
 export interface Phases {
   phaseOf(row: number): Phase | undefined;
-  /** The lives that ended in a planned restart. */
-  readonly restarts: readonly Life[];
-  /** Those, and the lives whose end was part of a start-up or a teardown. */
-  readonly planned: ReadonlySet<Life>;
+  /** The lifetimes that ended in a planned restart. */
+  readonly restarts: readonly Lifetime[];
+  /** Those, and the lifetimes whose end was part of a start-up or a teardown. */
+  readonly planned: ReadonlySet<Lifetime>;
 }
 
 /** How long peers take to find a node that is up, and to choose a leader. */
@@ -41,7 +41,7 @@ const MAX_PLANNED_DOWN_MS = 30_000;
 /** A stop this soon after a new error may be its result. */
 const CAUSE_MS = 5_000;
 /** A node that is stopped again and again this soon after its start is in a loop. */
-const MAX_LOOP_LIFE_MS = 120_000;
+const MAX_LOOP_LIFETIME_MS = 120_000;
 /** More lines about a transfer of leadership are routine. */
 const MAX_TRANSFER_LINES = 50;
 
@@ -55,18 +55,22 @@ const NEVER_EXPECTED: readonly Signal[] = [
 ];
 const FORMING: readonly Signal[] = [...LOSS_SIGNALS, 'leader-lost', 'election-started', 'quorum-lost'];
 
-export function findPhases(run: Run, lives: readonly Life[]): Phases {
-  const byNode = [...groupBy(lives, ({ node }) => node).values()];
-  const setUps = new Set(byNode.flatMap(([life]) => (life && isSetUp(run, life) ? life : [])));
-  const serving = byNode.map((own) => own.filter((life) => !setUps.has(life)));
+export function findPhases(run: Run, lifetimes: readonly Lifetime[]): Phases {
+  const byNode = [...groupBy(lifetimes, ({ node }) => node).values()];
+  const setUps = new Set(
+    byNode.flatMap(([lifetime]) => (lifetime && isSetUp(run, lifetime) ? lifetime : [])),
+  );
+  const serving = byNode.map((own) => own.filter((lifetime) => !setUps.has(lifetime)));
   const startUp = startUpOf(run, serving);
   const restarts = plannedRestarts(run, serving);
   const around = restarts.flatMap(aroundRestart);
-  const { stretches: teardown, stopped } = teardownOf(run, lives);
+  const { stretches: teardown, stopped } = teardownOf(run, lifetimes);
   const lookUp = lookUpIn(run, [...startUp, ...teardown, ...around, ...transfers(run)]);
   const { isServing, isTeardown } = stagesOf(run);
   const fatal = new Set(
-    lives.flatMap((life) => (life.end?.how === 'exit' && !stopped.includes(life) ? life.end.row : [])),
+    lifetimes.flatMap((lifetime) =>
+      lifetime.end?.how === 'exit' && !stopped.includes(lifetime) ? lifetime.end.row : [],
+    ),
   );
   return {
     phaseOf(row) {
@@ -96,8 +100,8 @@ function lookUpIn(run: Run, stretches: readonly Stretch[]): (row: number) => Pha
   };
 }
 
-/** Whether a first life only prepared the second, as when a database is initialized and then started for good. */
-function isSetUp(run: Run, { period, end, next }: Life): boolean {
+/** Whether a first lifetime only prepared the second, as when a database is initialized and then started for good. */
+function isSetUp(run: Run, { period, end, next }: Lifetime): boolean {
   if (next === undefined || end?.how === 'exit' || !cameUp(run, next)) return false;
   const setUpMs = next.period.startMs - period.startMs;
   const leftMs = (next.next?.period.startMs ?? run.period?.endMs ?? 0) - next.period.startMs;
@@ -105,32 +109,34 @@ function isSetUp(run: Run, { period, end, next }: Life): boolean {
 }
 
 /** Each node's first start, and for all nodes the time until the last of those that start together is up. */
-function startUpOf(run: Run, byNode: readonly (readonly Life[])[]): Stretch[] {
+function startUpOf(run: Run, byNode: readonly (readonly Lifetime[])[]): Stretch[] {
   const input = run.period;
   if (input === undefined) return [];
   const started = byNode
-    .flatMap(([life]) => (life?.start && cameUp(run, life) ? { life, upMs: life.start.upMs } : []))
-    .sort((a, b) => a.life.period.startMs - b.life.period.startMs);
+    .flatMap(([lifetime]) =>
+      lifetime?.start && cameUp(run, lifetime) ? { lifetime, upMs: lifetime.start.upMs } : [],
+    )
+    .sort((a, b) => a.lifetime.period.startMs - b.lifetime.period.startMs);
   const stretchesTo = (startMs: number, upMs: number): Stretch[] => [
     { phase: 'start-up', startMs, endMs: upMs },
     { phase: 'start-up', startMs, endMs: upMs + SETTLE_MS.start, isSettling: true },
   ];
   let allUpMs: number | undefined;
-  for (const { life, upMs } of started) {
-    const isInStep = life.period.startMs <= (allUpMs ?? input.startMs) + STEP_MS.start;
+  for (const { lifetime, upMs } of started) {
+    const isInStep = lifetime.period.startMs <= (allUpMs ?? input.startMs) + STEP_MS.start;
     // Workers that are started one after the other throughout a job form no cluster.
     if (isInStep && upMs - input.startMs <= lengthOf(input) / 3) allUpMs = Math.max(upMs, allUpMs ?? upMs);
   }
   return [
     ...(allUpMs === undefined ? [] : stretchesTo(input.startMs, allUpMs)),
-    ...started.flatMap(({ life: { node }, upMs }) =>
+    ...started.flatMap(({ lifetime: { node }, upMs }) =>
       stretchesTo(node.period?.startMs ?? upMs, upMs).map((stretch) => ({ ...stretch, node })),
     ),
   ];
 }
 
 /** Whether a process got past its start: it logged later on, or it was ready and the other logs go on. */
-function cameUp(run: Run, { start, end, next, period, rows }: Life): boolean {
+function cameUp(run: Run, { start, end, next, period, rows }: Lifetime): boolean {
   if (start === undefined) return false;
   const settledMs = start.upMs + SETTLE_MS.start;
   if (period.endMs > settledMs) return true;
@@ -139,26 +145,28 @@ function cameUp(run: Run, { start, end, next, period, rows }: Life): boolean {
   return next !== undefined || (run.period?.endMs ?? 0) > settledMs;
 }
 
-/** The lives that ended on purpose, and whose successor came up. */
-function plannedRestarts(run: Run, byNode: readonly (readonly Life[])[]): Life[] {
+/** The lifetimes that ended on purpose, and whose successor came up. */
+function plannedRestarts(run: Run, byNode: readonly (readonly Lifetime[])[]): Lifetime[] {
   const losses = once(() => run.signals.rowsWith(...LOSS_SIGNALS));
-  const isBrief = ({ period, next }: Life): boolean => {
+  const isBrief = ({ period, next }: Lifetime): boolean => {
     const overdue = { startMs: period.endMs + MAX_PLANNED_DOWN_MS, endMs: next?.period.startMs ?? 0 };
     return lengthOf(overdue) <= 0 || rowsWithin(run.table, losses(), overdue).length === 0;
   };
   const orderly = byNode.flatMap((own) => {
-    const stopped = own.filter((life) => life.next && life.end?.how === 'stop');
-    const short = stopped.filter(({ period }) => lengthOf(period) <= MAX_LOOP_LIFE_MS);
+    const stopped = own.filter((lifetime) => lifetime.next && lifetime.end?.how === 'stop');
+    const short = stopped.filter(({ period }) => lengthOf(period) <= MAX_LOOP_LIFETIME_MS);
     return short.length >= MIN_LOOP ? [] : stopped;
   });
   return [
-    ...orderly.filter((life) => !followsError(run, life) && life.next && !failsToStart(life.next)),
+    ...orderly.filter(
+      (lifetime) => !followsError(run, lifetime) && lifetime.next && !failsToStart(lifetime.next),
+    ),
     ...rollingRestart(run, byNode),
   ].filter(isBrief);
 }
 
 /** Once the node is up again, a new error of another node is more likely the result of what was deployed. */
-function aroundRestart({ node, period, end, next }: Life): Stretch[] {
+function aroundRestart({ node, period, end, next }: Lifetime): Stretch[] {
   const [phase, startMs] = ['planned restart', end?.timeMs ?? period.endMs] as const;
   const upMs = next?.start?.upMs ?? period.endMs;
   const endMs = upMs + SETTLE_MS.restart;
@@ -170,10 +178,10 @@ function aroundRestart({ node, period, end, next }: Life): Stretch[] {
 }
 
 /** Some software logs nothing when it is stopped. Its restarts were planned if several nodes took turns, once each. */
-function rollingRestart(run: Run, byNode: readonly (readonly Life[])[]): Life[] {
+function rollingRestart(run: Run, byNode: readonly (readonly Lifetime[])[]): Lifetime[] {
   const silent = new Set(Array.from(run.signals.rowsWith('stops-unannounced'), (row) => run.nodeOf(row)));
-  const restarted = byNode.flatMap(([life, ...later]) =>
-    life && later.length === 1 && life.end === undefined && silent.has(life.node) ? life : [],
+  const restarted = byNode.flatMap(([lifetime, ...later]) =>
+    lifetime && later.length === 1 && lifetime.end === undefined && silent.has(lifetime.node) ? lifetime : [],
   );
   const times = restarted.map(({ next }) => next?.period.startMs ?? 0).sort((a, b) => a - b);
   const tookTurns = times.every((timeMs, i) => timeMs - (times[i - 1] ?? -Infinity) >= SETTLE_MS.start);
@@ -181,7 +189,7 @@ function rollingRestart(run: Run, byNode: readonly (readonly Life[])[]): Life[] 
 }
 
 /** Whether a process logged an error just before its stop that nobody had logged until shortly before. */
-function followsError(run: Run, { rows, end }: Life, untilMs = Infinity): boolean {
+function followsError(run: Run, { rows, end }: Lifetime, untilMs = Infinity): boolean {
   const { table } = run;
   if (end === undefined) return false;
   const before = rowsWithin(table, rows, { startMs: end.timeMs - CAUSE_MS, endMs: end.timeMs });
@@ -194,24 +202,26 @@ function followsError(run: Run, { rows, end }: Life, untilMs = Infinity): boolea
 }
 
 /** Each node's last orderly stop, and for all nodes the time from the first of the stops with which the logs end. */
-function teardownOf(run: Run, lives: readonly Life[]): { stretches: Stretch[]; stopped: Life[] } {
+function teardownOf(run: Run, lifetimes: readonly Lifetime[]): { stretches: Stretch[]; stopped: Lifetime[] } {
   const endMs = run.period?.endMs ?? 0;
-  const stops = lives
-    .flatMap((life) => (life.end?.how === 'stop' && !life.next ? { life, timeMs: life.end.timeMs } : []))
+  const stops = lifetimes
+    .flatMap((lifetime) =>
+      lifetime.end?.how === 'stop' && !lifetime.next ? { lifetime, timeMs: lifetime.end.timeMs } : [],
+    )
     .sort((a, b) => b.timeMs - a.timeMs);
   let firstMs = Infinity;
-  for (const { life, timeMs } of run.isWhole ? stops : [])
-    if (life.period.endMs >= Math.min(firstMs, endMs) - STEP_MS.stop) firstMs = timeMs;
+  for (const { lifetime, timeMs } of run.isWhole ? stops : [])
+    if (lifetime.period.endMs >= Math.min(firstMs, endMs) - STEP_MS.stop) firstMs = timeMs;
   const orderly = stops.filter(
-    ({ life, timeMs }) => !followsError(run, life, timeMs > firstMs ? firstMs : Infinity),
+    ({ lifetime, timeMs }) => !followsError(run, lifetime, timeMs > firstMs ? firstMs : Infinity),
   );
   const isOrderly = orderly.some(({ timeMs }) => timeMs === firstMs);
   const own = orderly.map(
-    ({ life: { node }, timeMs }): Stretch => ({ phase: 'teardown', startMs: timeMs, endMs, node }),
+    ({ lifetime: { node }, timeMs }): Stretch => ({ phase: 'teardown', startMs: timeMs, endMs, node }),
   );
   return {
     stretches: isOrderly ? [{ phase: 'teardown', startMs: firstMs, endMs }] : own,
-    stopped: orderly.map(({ life }) => life),
+    stopped: orderly.map(({ lifetime }) => lifetime),
   };
 }
 

@@ -3,11 +3,11 @@
 import { lengthOf, type Period } from '../../../common/interval.ts';
 import type { Run } from '../../run/run.ts';
 import { countBefore, rowsWithin } from '../../run/time-order.ts';
-import type { Life } from './lives.ts';
+import type { Lifetime } from './lifetimes.ts';
 import type { Phases } from './phases.ts';
 
 export interface Silence {
-  readonly life: Life;
+  readonly lifetime: Lifetime;
   /** The last record before it. */
   readonly row: number;
   readonly period: Period;
@@ -33,13 +33,13 @@ const HABIT = { ms: 15_000, rows: 10 };
 const LOOK_BACK = 3;
 /** A node with more silences works in bursts. */
 const MAX_SILENCES = 3;
-/** A line that a node logged this often is part of its routine, and no farewell. */
+/** A line that a node logged this often is part of its routine, and no sign of its end. */
 const MIN_ROUTINE = 5;
 const MIN_OTHER_ROWS = 3;
 
-export function findSilences(run: Run, life: Life, phases: Phases): Silence[] {
+export function findSilences(run: Run, lifetime: Lifetime, phases: Phases): Silence[] {
   const { table } = run;
-  const { rows, next, end } = life;
+  const { rows, next, end } = lifetime;
   const isOpen = next === undefined && end === undefined && run.isWhole;
   const silences: Silence[] = [];
   for (let at = 0; at < rows.length && silences.length <= MAX_SILENCES; at++) {
@@ -49,11 +49,11 @@ export function findSilences(run: Run, life: Life, phases: Phases): Silence[] {
     const endMs = isFinal ? (isOpen && run.period?.endMs) || startMs : table.timeOf(rows[at + 1] ?? 0);
     if (endMs - startMs < MIN_SILENCE_MS || phases.phaseOf(row) !== undefined) continue;
     const period = { startMs, endMs };
-    if (run.omitted.between(life.node, period) > 0) continue;
-    const habit = habitBefore(run, life, at, lengthOf(period));
-    if (habit === undefined || !othersWentOn(run, period) || (isFinal && !isRoutine(run, life, row)))
+    if (run.omitted.between(lifetime.node, period) > 0) continue;
+    const habit = habitBefore(run, lifetime, at, lengthOf(period));
+    if (habit === undefined || !othersWentOn(run, period) || (isFinal && !isRoutine(run, lifetime, row)))
       continue;
-    silences.push({ life, row, period, isFinal, ...habit });
+    silences.push({ lifetime, row, period, isFinal, ...habit });
   }
   return silences.length > MAX_SILENCES ? [] : silences;
 }
@@ -61,7 +61,7 @@ export function findSilences(run: Run, life: Life, phases: Phases): Silence[] {
 /** Undefined if the node was not regular before. Its start, in which any process logs a lot, does not count. */
 function habitBefore(
   { table, omitted }: Run,
-  { node, rows, start }: Life,
+  { node, rows, start }: Lifetime,
   last: number,
   silenceMs: number,
 ): Pick<Silence, 'usualMs' | 'habitMs'> | undefined {
@@ -91,7 +91,7 @@ function othersWentOn({ table, rows, nodes, omitted }: Run, { startMs, endMs }: 
   );
 }
 
-function isRoutine(run: Run, { rows }: Life, row: number): boolean {
+function isRoutine(run: Run, { rows }: Lifetime, row: number): boolean {
   const log = run.kindOf(row);
   let count = run.omitted.within(log);
   return rows.findLastIndex((other) => run.kindOf(other) === log && ++count >= MIN_ROUTINE) >= 0;

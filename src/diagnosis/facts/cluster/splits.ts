@@ -6,8 +6,8 @@ import type { Run } from '../../run/run.ts';
 import { rowsWithin } from '../../run/time-order.ts';
 import { type Link, LOSS_SIGNALS } from './complaints.ts';
 import { type Loss, reportersOf } from './losses.ts';
-import type { Reign } from './reigns.ts';
 import { hasSignal } from './signal-rows.ts';
+import type { Tenure } from './tenures.ts';
 
 /** Groups of nodes that lost each other, in both directions. */
 export interface Split {
@@ -21,16 +21,16 @@ export interface Split {
 /** All pairs of the nodes are compared. */
 const MAX_NODES = 50;
 
-/** @param successions the reigns of each service */
+/** @param successions the tenures of each service */
 export function findSplits(
   run: Run,
   losses: readonly Loss[],
   links: readonly Link[],
-  successions: readonly (readonly Reign[])[],
+  successions: readonly (readonly Tenure[])[],
 ): Split[] {
   const groups = new Map<Loss, Loss[]>();
   for (const loss of losses.filter(
-    ({ answers, meanwhile }) => answers.length > 0 && meanwhile?.did !== 'restart',
+    ({ answers, activity }) => answers.length > 0 && activity?.did !== 'restart',
   )) {
     const isRelated = (other: Loss): boolean =>
       overlap(other.period, loss.period) &&
@@ -45,7 +45,7 @@ function splitOf(
   run: Run,
   losses: readonly Loss[],
   links: readonly Link[],
-  successions: readonly (readonly Reign[])[],
+  successions: readonly (readonly Tenure[])[],
 ): Split | undefined {
   const answered = (loss: Loss): string[] => loss.answers.map(({ link }) => link.to);
   const { map } = run.loaded.inputs;
@@ -65,14 +65,14 @@ function splitOf(
   const sides = [...new Map(reached.map((side) => [side.join('\n'), side])).values()];
   if (sides.flat().length !== nodes.length || sides.length === nodes.length) return undefined;
   const leaders = successions.map(
-    (reigns) => reigns.findLast(({ startMs = 0 }) => startMs < period.startMs)?.leader,
+    (tenures) => tenures.findLast(({ startMs = 0 }) => startMs < period.startMs)?.leader,
   );
   const leads = (side: readonly string[]): number => Number(side.some((node) => leaders.includes(node)));
   return { sides: sides.sort((a, b) => b.length - a.length || leads(a) - leads(b)), losses, period };
 }
 
 /** The other replicas of a lost node that logged at the time, complained of no connection, and were not lost themselves. */
-export function bystandersOf(run: Run, loss: Loss, losses: readonly Loss[]): string[] {
+export function uninvolvedReplicas(run: Run, loss: Loss, losses: readonly Loss[]): string[] {
   const { map } = run.loaded.inputs;
   const service = map.serviceOf(loss.peer);
   if (!reportersOf(loss).some((name) => map.serviceOf(name) === service)) return [];

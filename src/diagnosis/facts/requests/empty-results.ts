@@ -8,7 +8,7 @@ import { faultRows } from '../../../requests/table/fault-rows.ts';
 import { serviceOfNode } from '../../../table/requests/request-column.ts';
 import type { KindLog, Run } from '../../run/run.ts';
 import { timedRows } from '../../run/time-order.ts';
-import { type Found, NOTHING, type Setting, statementsOfRows } from './found.ts';
+import { type Found, NOTHING, type RequestContext, statementsOfRows } from './found.ts';
 import { requestMaker } from './line-sample.ts';
 
 /** Each line is parsed, so the most frequent kinds are left out if there are more. */
@@ -20,7 +20,7 @@ const KEY = /(?<![\w.])[\w.]{1,40}(?==)/g;
 const BYTES = /bytes|size|length/i;
 const SUCCESS = { outcome: 'ok', status: 0, upstream: undefined, durationMs: Number.NaN } as const;
 
-export function observeEmptyResults({ run, hasTime }: Setting): Found {
+export function observeEmptyResults({ run, hasTime }: RequestContext): Found {
   const kinds = run.kinds.filter(
     (log) => log.rows.length >= MIN_LINES && log.gravity <= 0 && countsResults(run, log),
   );

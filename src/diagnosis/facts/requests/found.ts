@@ -9,7 +9,7 @@ import { shortSentence } from '../short-sentence.ts';
 import { describeFault } from './describe-fault.ts';
 import { harmOf, type RequestFault } from './fault.ts';
 
-export interface Setting {
+export interface RequestContext {
   readonly run: Run;
   readonly clock: Clock;
   readonly baselineRequests: RequestCounts | undefined;

@@ -6,7 +6,7 @@ import { surveyRequests } from '../../../requests/survey.ts';
 import { countOf } from '../../../requests/weights.ts';
 import { serviceOfNode } from '../../../table/requests/request-column.ts';
 import { harmOf, type RequestFault, withoutRepeats } from './fault.ts';
-import { differenceOf, type Found, NOTHING, type Setting, statementOf } from './found.ts';
+import { differenceOf, type Found, NOTHING, type RequestContext, statementOf } from './found.ts';
 import { findLeads } from './leads.ts';
 import { countLines, type LineFault } from './line-faults.ts';
 import { evenly, sampleLines } from './line-sample.ts';
@@ -24,8 +24,8 @@ const KEPT = { answered: 0.6, reported: 0.15 };
 const GATEWAY_STATUS = /^status 50[234]$/;
 
 /** @param known the faults that spans show. Lines that tell of the same are left out. */
-export async function observeLines(setting: Setting, known: readonly RequestFault[]): Promise<Found> {
-  const { run, clock, baselineRequests, gaps, traced, hasTime, phaseOf } = setting;
+export async function observeLines(context: RequestContext, known: readonly RequestFault[]): Promise<Found> {
+  const { run, clock, baselineRequests, gaps, traced, hasTime, phaseOf } = context;
   const lines = await readRequestLines(run);
   if (!lines.isComplete) gaps.add('the time budget ran out before all request lines were counted');
   const sample = sampleLines(run, lines);
@@ -62,11 +62,11 @@ export async function observeLines(setting: Setting, known: readonly RequestFaul
   return {
     faults,
     statements: faults.map((fault) => statementOf(fault, clock, isExpected(fault))),
-    differences: faults.filter(isEvidence).map((fault) => rowOf(setting, fault)),
+    differences: faults.filter(isEvidence).map((fault) => rowOf(context, fault)),
   };
 }
 
-function rowOf({ run, clock }: Setting, fault: LineFault): Difference {
+function rowOf({ run, clock }: RequestContext, fault: LineFault): Difference {
   const { component, service, writer, errors } = fault;
   const row = differenceOf(fault, clock);
   const isReport = component === writer && GATEWAY_STATUS.test(errors[0] ?? '');

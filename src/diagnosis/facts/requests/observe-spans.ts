@@ -10,7 +10,7 @@ import {
   type Found,
   MEASURES,
   NOTHING,
-  type Setting,
+  type RequestContext,
   statementOf,
   statementsOfRows,
 } from './found.ts';
@@ -20,7 +20,7 @@ import { countSpans } from './span-faults.ts';
 import { tracedLines } from './traced-lines.ts';
 
 export async function observeSpans(
-  { run, clock, traced, hasTime }: Setting,
+  { run, clock, traced, hasTime }: RequestContext,
   { traces, store }: Spans,
 ): Promise<Found> {
   if (traced.size === 0) return NOTHING;

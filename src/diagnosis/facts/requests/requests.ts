@@ -10,7 +10,7 @@ import type { Observations, Phase } from '../../run/statement.ts';
 import { describeAgents, surveyAgents } from './agents.ts';
 import { observeEmptyResults } from './empty-results.ts';
 import type { RequestFault } from './fault.ts';
-import type { Setting } from './found.ts';
+import type { RequestContext } from './found.ts';
 import { observeLines } from './observe-lines.ts';
 import { observeSpans } from './observe-spans.ts';
 import type { Spans } from './read-spans.ts';
@@ -45,13 +45,13 @@ export async function observeRequests(
   for (const { requests, isBaseline } of spans.traces)
     for (const { operation } of isBaseline ? [] : requests) traced.add(operation.service);
   const clock = new Clock(run.period ?? spans.store.period()[0]);
-  const setting: Setting = { run, clock, baselineRequests, traced, gaps, hasTime, phaseOf };
-  const ofSpans = await observeSpans(setting, spans);
+  const context: RequestContext = { run, clock, baselineRequests, traced, gaps, hasTime, phaseOf };
+  const ofSpans = await observeSpans(context, spans);
   // The lines of reduced logs favor failed and slow requests, so their shares say nothing.
   const found =
     run.omitted.records > 0
       ? [ofSpans]
-      : [ofSpans, await observeLines(setting, ofSpans.faults), observeEmptyResults(setting)];
+      : [ofSpans, await observeLines(context, ofSpans.faults), observeEmptyResults(context)];
   const failedSpans = sumBy(spans.traces, ({ requests, isBaseline }) =>
     isBaseline ? 0 : sumBy(requests, ({ outcome }) => Number(outcome === 'failed')),
   );

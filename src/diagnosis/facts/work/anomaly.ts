@@ -1,12 +1,12 @@
 /** What the checks of work find, as data. `wording.ts` turns it into sentences. */
 
 import type { WorkField } from './fields.ts';
+import type { Family, WorkItem } from './items.ts';
 import type { WorkStep } from './lines.ts';
-import type { Family, Story } from './stories.ts';
 
 /** An id that deviates, and the row that shows it. */
 export interface Case {
-  readonly story: Story;
+  readonly item: WorkItem;
   readonly row: number;
 }
 

@@ -6,8 +6,8 @@ import { ERROR } from '../../run/gravity.ts';
 import { mergeRows, rowsWithin } from '../../run/time-order.ts';
 import type { IdAnomaly, Move } from './anomaly.ts';
 import type { WorkField } from './fields.ts';
+import type { Family, WorkItem } from './items.ts';
 import { does, type Lines, type WorkLayout, type WorkStep } from './lines.ts';
-import type { Family, Story } from './stories.ts';
 import { actionsIn, means } from './vocabulary.ts';
 
 interface Counter {
@@ -55,30 +55,30 @@ export class Counters {
   check(family: Family): IdAnomaly[] {
     const { run } = this.#lines;
     const hasCounter = (row: number): boolean => this.counterOf(this.#lines.layoutOf(row)) !== undefined;
-    const stories = family.stories.filter(({ rows }) => rows.length > 1 && rows.some(hasCounter));
+    const items = family.items.filter(({ rows }) => rows.length > 1 && rows.some(hasCounter));
     // Each node may lag behind the others, so a number goes back only within one log. Writes conflict across all.
     return [
-      ...this.#seriesOf(stories, (row) => run.nodeOf(row)).flatMap((series) => wentBack(family, series)),
-      ...this.#seriesOf(stories, () => undefined).flatMap((series) => this.#sameVersion(family, series)),
+      ...this.#seriesOf(items, (row) => run.nodeOf(row)).flatMap((series) => wentBack(family, series)),
+      ...this.#seriesOf(items, () => undefined).flatMap((series) => this.#sameVersion(family, series)),
     ];
   }
 
   /** @param viewOf the rows of an id that have the same view follow one another */
-  #seriesOf(stories: readonly Story[], viewOf: (row: number) => unknown): CounterValues[] {
+  #seriesOf(items: readonly WorkItem[], viewOf: (row: number) => unknown): CounterValues[] {
     const lines = this.#lines;
     const { table } = lines.run;
     // Each phase or attempt of a task has a progress of its own.
     const scopeOf = (row: number): string => lines.keyOf(row, 'part', 'step', 'attempt');
     const all = new Map<string, CounterValues>();
-    for (const story of stories) {
+    for (const item of items) {
       const previous = new Map<CounterValues, Map<unknown, { row: number; index: number; value: number }>>();
       let explainedAt = -1;
-      for (const [index, row] of story.rows.entries()) {
-        const [step, counter] = [story.steps[index], this.counterOf(lines.layoutOf(row))];
+      for (const [index, row] of item.rows.entries()) {
+        const [step, counter] = [item.steps[index], this.counterOf(lines.layoutOf(row))];
         if (step === undefined) continue;
         if (step.isSetback || (!counter && does(step, 'claim', 'take', 'start', 'release')))
           explainedAt = index;
-        if (counter === undefined || step.isSetback || !isOwner(lines, story, row)) continue;
+        if (counter === undefined || step.isSetback || !isOwner(lines, item, row)) continue;
         const key = this.#seriesKey(lines.layoutOf(row));
         const series = all.get(key) ?? { counter, step, moves: [] };
         all.set(key, series);
@@ -90,7 +90,7 @@ export class Counters {
         const isExplained =
           value <= last.value && (explainedAt > last.index || scopeOf(last.row) !== scopeOf(row));
         const { field } = counter;
-        series.moves.push({ story, field, earlier: last.row, row, from: last.value, to: value, isExplained });
+        series.moves.push({ item, field, earlier: last.row, row, from: last.value, to: value, isExplained });
       }
     }
     return [...all.values()].filter(({ moves }) => moves.length >= MIN_MOVES);
@@ -115,8 +115,8 @@ export class Counters {
         !this.#mayBeUndone(move),
     );
     if (conflicts.length === 0) return [];
-    const cases = firstOfEach(conflicts, ({ story }) => story);
-    const [among, rows] = [family.stories.length, conflicts.map(({ row }) => row)];
+    const cases = firstOfEach(conflicts, ({ item }) => item);
+    const [among, rows] = [family.items.length, conflicts.map(({ row }) => row)];
     return [
       { type: 'same-version', counter: counter.type, family, step, cases, among, rows, isFailure: true },
     ];
@@ -142,8 +142,8 @@ function wentBack(family: Family, { counter: { type }, step, moves }: CounterVal
     ({ to, isExplained }) => !isExplained && to > (type === 'version' ? 1 : 0),
   );
   if (unexplained.length === 0 || rises < Math.max(MIN_MOVES, REGULAR * (rises + falls.length))) return [];
-  const cases = firstOfEach(unexplained, ({ story }) => story);
-  const [among, rows] = [family.stories.length, unexplained.map(({ row }) => row)];
+  const cases = firstOfEach(unexplained, ({ item }) => item);
+  const [among, rows] = [family.items.length, unexplained.map(({ row }) => row)];
   return [{ type: 'went-back', counter: type, family, step, cases, among, rows, isFailure: true }];
 }
 
@@ -164,7 +164,7 @@ function counterOf({ fields, step }: WorkLayout): Counter | undefined {
 }
 
 /** Whether the number in a row belongs to this id. It does to the first id of the row, such as the document before its editor. */
-function isOwner(lines: Lines, { field, rows }: Story, row: number): boolean {
+function isOwner(lines: Lines, { field, rows }: WorkItem, row: number): boolean {
   const { table } = lines.run;
   const { ids } = lines.layoutOf(row);
   if (ids.length === 1) return true;

@@ -3,10 +3,10 @@
 import { groupBy, maxBy } from '../../../common/collections.ts';
 import { once } from '../../../common/once.ts';
 import type { DoubleClaim, IdAnomaly } from './anomaly.ts';
+import { type Family, MIN_IDS, type WorkItem } from './items.ts';
 import { does, type Lines, type WorkStep } from './lines.ts';
 import { partOf } from './repeats.ts';
 import { isCrowded, positionsOf } from './routine.ts';
-import { type Family, MIN_IDS, type Story } from './stories.ts';
 import { type Action, means } from './vocabulary.ts';
 
 /** If more of the tasks go to several workers, and have from the start, then they are shared on purpose. */
@@ -15,14 +15,14 @@ const MAX_SHARED = 0.5;
 const SHORTEST_LEASE_MS = 5_000;
 
 export function findTwoOwners(lines: Lines, family: Family): IdAnomaly[] {
-  const claimed = family.stories.filter(({ steps }) => steps.some(isClaim));
-  const all = claimed.flatMap((story) => doubleClaimOf(lines, story) ?? []);
+  const claimed = family.items.filter(({ steps }) => steps.some(isClaim));
+  const all = claimed.flatMap((item) => doubleClaimOf(lines, item) ?? []);
   const byStep = groupBy(all, ({ row }) => lines.layoutOf(row).step);
   const [step, cases = []] = maxBy(byStep, ([, own]) => own.length) ?? [];
   if (step === undefined) return [];
   const having = claimed.filter(({ steps }) => steps.includes(step));
-  const contested = new Set(cases.map(({ story }) => story));
-  const positions = positionsOf(having, (story) => contested.has(story));
+  const contested = new Set(cases.map(({ item }) => item));
+  const positions = positionsOf(having, (item) => contested.has(item));
   const isShared = cases.length > MAX_SHARED * having.length && !isCrowded(positions, having.length);
   // A claim excludes other workers however many tasks have two, unless each worker numbers its own tasks.
   const isOwnNumbering = having.length >= MIN_IDS && having[0]?.field.isNumber;
@@ -40,9 +40,9 @@ function isClaim(step: WorkStep): boolean {
  * gives way. Both must also finish it if they merely start it, which several may do, or take a plain number, which may
  * be of different jobs.
  */
-function doubleClaimOf(lines: Lines, story: Story): DoubleClaim | undefined {
+function doubleClaimOf(lines: Lines, item: WorkItem): DoubleClaim | undefined {
   const { table } = lines.run;
-  const { rows, steps } = story;
+  const { rows, steps } = item;
   if (steps.some((step) => step.actions.has('share'))) return undefined;
   const lastSteps = once(() => new Map(rows.map((row, i) => [ownerOf(lines, row), i])));
   const holders = new Map<WorkStep, number>();
@@ -57,10 +57,10 @@ function doubleClaimOf(lines: Lines, story: Story): DoubleClaim | undefined {
     const ends = [first, second].map((owner) => lastSteps().get(owner) ?? 0);
     const endsWith = (...anyOf: Action[]): number =>
       ends.filter((end) => end > i && does(steps[end] ?? step, ...anyOf)).length;
-    const isExclusive = does(step, 'claim') || (does(step, 'take') && !story.field.isNumber);
+    const isExclusive = does(step, 'claim') || (does(step, 'take') && !item.field.isNumber);
     if (endsWith('reject') > 0 || (!isExclusive && endsWith('finish', 'effect') < 2)) continue;
     const isConcurrent = (ends[0] ?? 0) > i || table.timeOf(row) - table.timeOf(earlier) < SHORTEST_LEASE_MS;
-    return { story, earlier, row, owners: [first, second], isConcurrent };
+    return { item, earlier, row, owners: [first, second], isConcurrent };
   }
   return undefined;
 }

@@ -1,8 +1,8 @@
 /** What the ids of a family usually do. */
 
 import { maxBy, tally } from '../../../common/collections.ts';
+import { type Family, MIN_IDS, type WorkItem } from './items.ts';
 import type { WorkStep } from './lines.ts';
-import { type Family, MIN_IDS, type Story } from './stories.ts';
 
 export interface Routine {
   readonly family: Family;
@@ -14,12 +14,12 @@ export interface Routine {
 
 /** A step is usual if this share of the ids takes it. */
 export const USUAL = 0.8;
-/** Chance alone gives a run that is this unlikely in one of a thousand sorts of id. */
+/** Chance alone gives a run that is this unlikely in one of a thousand types of id. */
 const SIGNIFICANT = 0.001;
 
 export function routineOf(family: Family): Routine {
-  const first = family.stories.length < MIN_IDS ? [] : earliest(family.stories);
-  const isUsual = (test: (story: Story) => boolean): boolean =>
+  const first = family.items.length < MIN_IDS ? [] : earliest(family.items);
+  const isUsual = (test: (item: WorkItem) => boolean): boolean =>
     first.filter(test).length >= USUAL * first.length;
   const having = tally(first.flatMap(({ steps }) => [...new Set(steps)]));
   const paths = first.map(({ steps }) =>

@@ -5,9 +5,9 @@ import type { Period } from '../../../common/interval.ts';
 import { quantile } from '../../../common/statistics/quantile.ts';
 import type { Run } from '../../run/run.ts';
 import type { IdAnomaly } from './anomaly.ts';
+import { firstOf, lastOf, rowsAt, type WorkItem } from './items.ts';
 import { does, type WorkStep } from './lines.ts';
 import { isCrowded, positionsOf, type Routine } from './routine.ts';
-import { firstOf, lastOf, rowsAt, type Story } from './stories.ts';
 
 /** An id has stopped once it has waited this many times as long as nearly all others do at its step. */
 const PATIENCE = 2;
@@ -16,47 +16,46 @@ const NEARLY_ALL = 0.95;
 const MIN_WAIT_MS = 2_000;
 
 export function findStopped(run: Run, { family, closing }: Routine): IdAnomaly[] {
-  const { stories } = family;
+  const { items } = family;
   if (closing === undefined || !run.isWhole) return [];
-  const open = new Set(stories.filter(({ steps }) => !steps.includes(closing)));
+  const open = new Set(items.filter(({ steps }) => !steps.includes(closing)));
   if (open.size === 0) return [];
-  const waits = waitsOf(run, stories, closing);
+  const waits = waitsOf(run, items, closing);
   const patienceAt = memoize((step: WorkStep) =>
     Math.max(MIN_WAIT_MS, PATIENCE * quantile(waits.get(step) ?? [0], NEARLY_ALL)),
   );
-  const watchOf = watcher(run, stories, closing);
+  const watchOf = watcher(run, items, closing);
   // An id in a queue has not stopped while the ids before it still leave that step.
   const leftMs = new Map<WorkStep, number>();
-  const stopped = new Set<Story>();
-  for (const story of stories) {
-    const { steps, rows } = story;
+  const stopped = new Set<WorkItem>();
+  for (const item of items) {
+    const { steps, rows } = item;
     const last = steps.at(-1) ?? closing;
     // A step that no finished id passes through is another ending, such as a refusal.
-    if (open.has(story) && waits.has(last) && !last.isSetback) {
-      const { startMs, endMs } = watchOf(story);
-      const sinceMs = Math.max(run.table.timeOf(lastOf(story)), leftMs.get(last) ?? 0);
-      if (run.table.timeOf(firstOf(story)) >= startMs && endMs - sinceMs > patienceAt(last))
-        stopped.add(story);
+    if (open.has(item) && waits.has(last) && !last.isSetback) {
+      const { startMs, endMs } = watchOf(item);
+      const sinceMs = Math.max(run.table.timeOf(lastOf(item)), leftMs.get(last) ?? 0);
+      if (run.table.timeOf(firstOf(item)) >= startMs && endMs - sinceMs > patienceAt(last)) stopped.add(item);
     }
     for (const [i, step] of steps.slice(0, -1).entries())
       leftMs.set(step, Math.max(leftMs.get(step) ?? 0, run.table.timeOf(rows[i + 1] ?? 0)));
   }
-  const positions = positionsOf(stories, (story) => stopped.has(story));
-  const isRare = stopped.size <= (1 - NEARLY_ALL) * stories.length;
+  const positions = positionsOf(items, (item) => stopped.has(item));
+  const isRare = stopped.size <= (1 - NEARLY_ALL) * items.length;
   const isAbandoned =
     does(closing, 'finish') &&
     [...stopped].some(({ steps }) => steps.some((step) => does(step, 'claim', 'take')));
-  const isFailure = isCrowded(positions, stories.length) || (isRare && isAbandoned);
+  const isFailure = isCrowded(positions, items.length) || (isRare && isAbandoned);
   if (!isFailure && !(isRare && stopped.size > 1)) return [];
-  const cases = [...stopped].map((story) => ({ story, row: lastOf(story) }));
-  const [among, others] = [stories.length, open.size - stopped.size];
+  const cases = [...stopped].map((item) => ({ item, row: lastOf(item) }));
+  const [among, others] = [items.length, open.size - stopped.size];
   return [{ type: 'stopped', family, step: closing, cases, among, others, isFailure }];
 }
 
 /** By step, how long the finished ids waited for their next one. */
-function waitsOf({ table }: Run, stories: readonly Story[], closing: WorkStep): Map<WorkStep, number[]> {
+function waitsOf({ table }: Run, items: readonly WorkItem[], closing: WorkStep): Map<WorkStep, number[]> {
   const waits = new Map<WorkStep, number[]>();
-  for (const { rows, steps } of stories)
+  for (const { rows, steps } of items)
     for (const [i, step] of steps.slice(0, Math.max(0, steps.indexOf(closing))).entries())
       append(waits, step, table.timeOf(rows[i + 1] ?? 0) - table.timeOf(rows[i] ?? 0));
   return waits;
@@ -66,15 +65,15 @@ function waitsOf({ table }: Run, stories: readonly Story[], closing: WorkStep): 
  * The time in which the logs would show the closing step of an id. That is the log of its last writer if that one closes
  * ids, and otherwise the time that the logs of all such nodes cover, since any of them might have got the id.
  */
-function watcher(run: Run, stories: readonly Story[], closing: WorkStep): (story: Story) => Period {
-  const closers = new Set(stories.flatMap((story) => rowsAt(story, closing).map(run.nodeOf)));
+function watcher(run: Run, items: readonly WorkItem[], closing: WorkStep): (item: WorkItem) => Period {
+  const closers = new Set(items.flatMap((item) => rowsAt(item, closing).map(run.nodeOf)));
   const shared = { startMs: -Infinity, endMs: Infinity };
   for (const { period = shared } of closers) {
     shared.startMs = Math.max(shared.startMs, period.startMs);
     shared.endMs = Math.min(shared.endMs, period.endMs);
   }
-  return (story) => {
-    const writer = run.nodeOf(lastOf(story));
+  return (item) => {
+    const writer = run.nodeOf(lastOf(item));
     return (closers.has(writer) && writer.period) || shared;
   };
 }

@@ -3,8 +3,8 @@
 import { median, quantile } from '../../../common/statistics/quantile.ts';
 import type { Run } from '../../run/run.ts';
 import type { CasePair, IdAnomaly } from './anomaly.ts';
+import { firstOf, MIN_IDS, rowsAt } from './items.ts';
 import { earliest, isCrowded, positionsOf, type Routine } from './routine.ts';
-import { firstOf, MIN_IDS, rowsAt } from './stories.ts';
 
 /** An id is late if it takes this many times as long as nearly all of the first ones, and long enough to be noticed. */
 const LATE_FACTOR = 5;
@@ -15,9 +15,9 @@ const RACE_MS = 1_000;
 
 export function findLate({ table }: Run, { family, closing }: Routine): IdAnomaly[] {
   if (closing === undefined) return [];
-  const finished = family.stories.flatMap((story): CasePair | [] => {
-    const [row] = rowsAt(story, closing);
-    return row === undefined ? [] : { story, earlier: firstOf(story), row };
+  const finished = family.items.flatMap((item): CasePair | [] => {
+    const [row] = rowsAt(item, closing);
+    return row === undefined ? [] : { item, earlier: firstOf(item), row };
   });
   if (finished.length < MIN_IDS) return [];
   const lengthOf = ({ earlier, row }: CasePair): number => table.timeOf(row) - table.timeOf(earlier);
@@ -39,9 +39,9 @@ export function findReordered(run: Run, { family, path }: Routine): IdAnomaly[] 
   for (const [i, step] of path.entries()) {
     const usuallyFirst = path[i - 1];
     if (usuallyFirst === undefined) continue;
-    const pairs = family.stories.flatMap((story): CasePair | [] => {
-      const [earlier, row] = [usuallyFirst, step].map((own) => story.rows[story.steps.indexOf(own)]);
-      return earlier === undefined || row === undefined ? [] : { story, earlier, row };
+    const pairs = family.items.flatMap((item): CasePair | [] => {
+      const [earlier, row] = [usuallyFirst, step].map((own) => item.rows[item.steps.indexOf(own)]);
+      return earlier === undefined || row === undefined ? [] : { item, earlier, row };
     });
     const positions = positionsOf(pairs, ({ earlier, row }) => {
       const slackMs = run.nodeOf(earlier) === run.nodeOf(row) ? 0 : RACE_MS;

@@ -12,8 +12,8 @@ import type { Statement } from '../../run/statement.ts';
 import { inTimeOrder, periodOf } from '../../run/time-order.ts';
 import type { Anomaly, Case, CasePair, Divergence, IdAnomaly } from './anomaly.ts';
 import { quoteAt } from './fields.ts';
+import { firstOf, rowsAt } from './items.ts';
 import type { Lines } from './lines.ts';
-import { firstOf, rowsAt } from './stories.ts';
 import { means } from './vocabulary.ts';
 
 /** What happened, which the verdict may say alone, what the row adds to it, and the row that is cited. */
@@ -61,15 +61,15 @@ export function statementOf(lines: Lines, anomaly: Anomaly): Statement {
 
 /** The rows whose times the statement gives. For a loop these are all its rounds. */
 function signsOf({ type, step, cases }: IdAnomaly): number[] {
-  return cases.flatMap(({ story, row }: Case) => (type === 'looping' ? rowsAt(story, step) : row));
+  return cases.flatMap(({ item, row }: Case) => (type === 'looping' ? rowsAt(item, step) : row));
 }
 
 function describeIds(run: Run, anomaly: IdAnomaly, when: string): Wording {
   const { cases, among, family, step } = anomaly;
   const noun = quoteLine(family.noun, NAME_CHARS);
   const ids = countedOf(cases.length, among, (family.isWork && noun) || `${noun} id`.trim());
-  const idOf = ({ story }: Case): string =>
-    `${story.field.isNumber ? `${noun} ` : ''}${quoteAt(run, firstOf(story), story.field)}`;
+  const idOf = ({ item }: Case): string =>
+    `${item.field.isNumber ? `${noun} ` : ''}${quoteAt(run, firstOf(item), item.field)}`;
   const example = exampleOf<Case>(anomaly);
   const id = `${cases.length > 1 ? 'e.g. ' : ''}${idOf(example)}`;
   const line = quoted(run, example.row);
@@ -77,7 +77,7 @@ function describeIds(run: Run, anomaly: IdAnomaly, when: string): Wording {
     duration(Math.abs(run.table.timeOf(row) - run.table.timeOf(earlier)));
   switch (anomaly.type) {
     case 'stopped': {
-      const finished = family.stories.find(({ steps }) => steps.includes(step)) ?? example.story;
+      const finished = family.items.find(({ steps }) => steps.includes(step)) ?? example.item;
       const closing = quoted(run, rowsAt(finished, step)[0] ?? 0);
       const others =
         anomaly.others > 0 ? ` (${anomaly.others} more ended otherwise or may be under way)` : '';

@@ -9,13 +9,13 @@ import type { Observations, Phase, Statement } from '../../run/statement.ts';
 import { findAbsent } from './absences.ts';
 import type { Anomaly, IdAnomaly } from './anomaly.ts';
 import { Counters } from './counters.ts';
+import { type Family, followIds } from './items.ts';
 import { Lines } from './lines.ts';
 import { findTwoOwners } from './owners.ts';
 import { findLooping, findRepeated } from './repeats.ts';
 import { findDivergence } from './replicas.ts';
 import { routineOf } from './routine.ts';
 import { findStopped } from './stops.ts';
-import { type Family, followIds } from './stories.ts';
 import { findLate, findReordered } from './timing.ts';
 import { HARM, statementOf } from './wording.ts';
 
@@ -43,7 +43,7 @@ export async function observeWork(
   const found: IdAnomaly[] = [];
   // Work that is under way when a node stops on purpose is dropped or done again.
   const isExcused = ({ cases }: IdAnomaly): boolean =>
-    cases.every(({ story }) => phaseOf(story.rows.at(-1) ?? 0) !== undefined);
+    cases.every(({ item }) => phaseOf(item.rows.at(-1) ?? 0) !== undefined);
   for (const family of families) {
     await takeTurns();
     signal?.throwIfAborted();
@@ -96,9 +96,9 @@ function byImportance(a: Anomaly, b: Anomaly): number {
 function withoutRetellings(anomalies: IdAnomaly[]): IdAnomaly[] {
   const told = new Set<number>();
   return anomalies.sort(byImportance).filter(({ cases }) => {
-    if (cases.filter(({ story }) => story.rows.some((row) => told.has(row))).length * 2 > cases.length)
+    if (cases.filter(({ item }) => item.rows.some((row) => told.has(row))).length * 2 > cases.length)
       return false;
-    for (const { story } of cases) for (const row of story.rows) told.add(row);
+    for (const { item } of cases) for (const row of item.rows) told.add(row);
     return true;
   });
 }

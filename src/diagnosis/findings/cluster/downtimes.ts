@@ -12,7 +12,7 @@ type DowntimeNaming = Pick<Finding, 'pattern' | 'severity' | 'confidence' | 'isL
 
 const QUICK_RESTART_MS = 3_000;
 
-export function nameDowntimes({ cluster, setting: { run } }: Observed): Finding[] {
+export function nameDowntimes({ cluster, run }: Observed): Finding[] {
   return cluster.downtimes.flatMap((downtime) => {
     const { failure, text = '', nodes = [] } = cluster.statementOf(downtime) ?? {};
     // Nodes that fall silent together wait for something else.
@@ -44,7 +44,7 @@ function nameOf(run: Run, downtime: Downtime): DowntimeNaming | undefined {
     return { pattern, alternative, severity: 'medium', confidence: CONFIDENCE.lead, isLasting };
   }
   if (type !== 'end') {
-    const last = type === 'loop' ? downtime.lives.at(-1)?.next : undefined;
+    const last = type === 'loop' ? downtime.lifetimes.at(-1)?.next : undefined;
     const isLasting = last?.end?.how === 'exit' || (run.isWhole && isNearEnd(run, downtime));
     // Exits without starts may be those of a part of the process.
     return {
@@ -54,7 +54,7 @@ function nameOf(run: Run, downtime: Downtime): DowntimeNaming | undefined {
       isLasting,
     };
   }
-  const { end, next } = downtime.life;
+  const { end, next } = downtime.lifetime;
   const isLasting = next === undefined;
   const crash = {
     pattern: 'node-crash',
@@ -78,6 +78,6 @@ function nameOf(run: Run, downtime: Downtime): DowntimeNaming | undefined {
 /** Whether less time is left after a loop than two of its rounds took. */
 function isNearEnd({ period: input }: Run, downtime: Extract<Downtime, { type: 'loop' | 'exits' }>): boolean {
   const { startMs, endMs } = downtime.period;
-  const rounds = downtime.type === 'loop' ? downtime.lives.length : downtime.count;
+  const rounds = downtime.type === 'loop' ? downtime.lifetimes.length : downtime.count;
   return (input?.endMs ?? Infinity) - endMs < (2 * (endMs - startMs)) / rounds;
 }

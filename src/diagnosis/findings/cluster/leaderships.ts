@@ -19,13 +19,10 @@ const MIN_ABSENCE_MS = 5_000;
 const ABSENCES = ['node-crash', 'process-pause', 'network-partition'];
 
 /** @param faults those of nodes and links */
-export function nameLeaderships(
-  { cluster, setting: { run } }: Observed,
-  faults: readonly Finding[],
-): Finding[] {
+export function nameLeaderships({ cluster, run }: Observed, faults: readonly Finding[]): Finding[] {
   const { map } = run.loaded.inputs;
   return cluster.leaderships.flatMap((leadership) => {
-    const service = map.serviceOf(leadership.reigns[0]?.leader ?? '');
+    const service = map.serviceOf(leadership.tenures[0]?.leader ?? '');
     const members = run.nodes.flatMap(({ name }) => (name && map.serviceOf(name) === service ? name : []));
     const named = (fact: Leadership | Overlap | Vacancy, name: LeadershipNaming): Finding[] => {
       const { failure, text, period, nodes = [] } = cluster.statementOf(fact) ?? {};
@@ -45,20 +42,20 @@ export function nameLeaderships(
 }
 
 /** A leader with an older term is deposed, and its peers refuse it. Without terms to tell them apart, both are obeyed. */
-function ofOverlap(run: Run, { shownBy, reign, next, period }: Overlap): LeadershipNaming {
-  const isDeposed = (next.term ?? -Infinity) > (reign.term ?? Infinity);
+function ofOverlap(run: Run, { shownBy, tenure, next, period }: Overlap): LeadershipNaming {
+  const isDeposed = (next.term ?? -Infinity) > (tenure.term ?? Infinity);
   return {
     pattern: isDeposed ? 'stale-leader' : 'split-brain',
     severity: isDeposed ? 'high' : 'critical',
     confidence: shownBy === 'resignation' ? CONFIDENCE.stated : CONFIDENCE.agreed,
-    culprits: shownBy === 'term' ? [reign.leader, next.leader] : [reign.leader],
+    culprits: shownBy === 'term' ? [tenure.leader, next.leader] : [tenure.leader],
     isLasting:
       run.isWhole &&
       shownBy !== 'resignation' &&
-      !reign.endMs &&
+      !tenure.endMs &&
       !next.endMs &&
       period.endMs >= (run.period?.endMs ?? 0) - MIN_ABSENCE_MS,
-    evidence: [next.row, reign.row],
+    evidence: [next.row, tenure.row],
   };
 }
 
@@ -74,10 +71,10 @@ function ofVacancy(run: Run, { next, row }: Vacancy): LeadershipNaming {
   };
 }
 
-function ofChurn({ reigns, electionsMs }: Leadership): LeadershipNaming {
-  const elected = reigns.flatMap((reign, i) =>
-    reign.startMs !== undefined && electionsMs.includes(reign.startMs)
-      ? { reign, previous: reigns[i - 1] }
+function ofChurn({ tenures, electionsMs }: Leadership): LeadershipNaming {
+  const elected = tenures.flatMap((tenure, i) =>
+    tenure.startMs !== undefined && electionsMs.includes(tenure.startMs)
+      ? { tenure, previous: tenures[i - 1] }
       : [],
   );
   return {
@@ -86,7 +83,7 @@ function ofChurn({ reigns, electionsMs }: Leadership): LeadershipNaming {
     confidence: CONFIDENCE.stated,
     culprits: distinct(elected.flatMap(({ previous }) => previous?.leader ?? [])),
     isLasting: false,
-    evidence: elected.map(({ reign }) => reign.row),
+    evidence: elected.map(({ tenure }) => tenure.row),
   };
 }
 

@@ -18,14 +18,14 @@ type LossNaming = Pick<Finding, 'pattern' | 'confidence'> & Partial<Finding>;
 /** Both ends of a cut link notice it within this time. */
 const NOTICE_MS = 5_000;
 
-export function nameLosses({ cluster, setting: { run } }: Observed): Finding[] {
+export function nameLosses({ cluster, run }: Observed): Finding[] {
   const { losses, splits, downtimes } = cluster;
   const wide = splits.filter((split) => cluster.statementOf(split));
   const named = new Set([
     ...wide.flatMap((split) => split.losses),
     ...downtimes.flatMap((downtime) => {
       const { type, loss } = downtime;
-      const hasWithdrawn = type === 'end' && downtime.life.end?.how === 'stop' && loss?.answers.length;
+      const hasWithdrawn = type === 'end' && downtime.lifetime.end?.how === 'stop' && loss?.answers.length;
       return (type !== 'silence' && !hasWithdrawn && loss) || [];
     }),
   ]);
@@ -48,7 +48,7 @@ export function nameLosses({ cluster, setting: { run } }: Observed): Finding[] {
         isLasting: isLasting(run, loss),
         evidence: distinct(
           firstComplaints(loss).slice(0, 1),
-          firstComplaints({ spells: answers }),
+          firstComplaints({ reports: answers }),
           firstComplaints(loss),
         ),
         evidenceCount: answers.reduce((count, answer) => count + answer.rows.length, rows.length),
@@ -59,17 +59,20 @@ export function nameLosses({ cluster, setting: { run } }: Observed): Finding[] {
 }
 
 /** The first complaint of each reporter. */
-export function firstComplaints({ spells }: Pick<Loss, 'spells'>): number[] {
-  return spells.flatMap(({ rows }) => rows[0] ?? []);
+export function firstComplaints({ reports }: Pick<Loss, 'reports'>): number[] {
+  return reports.flatMap(({ rows }) => rows[0] ?? []);
 }
 
 /** It ends with the last complaint, or when the last reporter says that it has the peer back. */
-function periodOf({ period, spells }: Loss): Period {
-  return { ...period, endMs: spells.reduce((ms, { returnMs = ms }) => Math.max(ms, returnMs), period.endMs) };
+function periodOf({ period, reports }: Loss): Period {
+  return {
+    ...period,
+    endMs: reports.reduce((ms, { returnMs = ms }) => Math.max(ms, returnMs), period.endMs),
+  };
 }
 
-function isLasting(run: Run, { returnMs, rows, meanwhile }: Loss): boolean {
-  const isGone = meanwhile?.did === 'nothing' && meanwhile.endMs === undefined;
+function isLasting(run: Run, { returnMs, rows, activity }: Loss): boolean {
+  const isGone = activity?.did === 'nothing' && activity.endMs === undefined;
   return returnMs === undefined && (isGone || lastsToEnd(run, rows));
 }
 
@@ -92,7 +95,7 @@ function ofSplit(run: Run, { sides, losses, period }: Split, sentence: string): 
 
 /** @param brokeHabit whether the peer logged regularly until it was lost */
 function nameOf(run: Run, loss: Loss, losses: readonly Loss[], brokeHabit: boolean): LossNaming | undefined {
-  const { answers, meanwhile, times } = loss;
+  const { answers, activity, times } = loss;
   // Such a line states its own fault.
   if (has(loss, 'tls') || (has(loss, 'dns') && !has(loss, 'refused', 'no route'))) return undefined;
   const isCutOff = isReporterCutOff(run, loss, losses);
@@ -107,25 +110,29 @@ function nameOf(run: Run, loss: Loss, losses: readonly Loss[], brokeHabit: boole
     if (isCutOff && has(loss, 'no route', 'connect timeout'))
       return { ...cutOff, confidence: CONFIDENCE.stated };
     if (losses.some((other) => isLostItself(loss, other))) return undefined;
-    if (isCutOff && meanwhile?.did !== 'nothing') return { ...cutOff, confidence: CONFIDENCE.lead };
+    if (isCutOff && activity?.did !== 'nothing') return { ...cutOff, confidence: CONFIDENCE.lead };
   }
-  if (meanwhile?.did === 'nothing') return ofSilentPeer(run, loss, meanwhile, brokeHabit);
+  if (activity?.did === 'nothing') return ofSilentPeer(run, loss, activity, brokeHabit);
   if (answers.length > 0) return ofMutualLoss(run, loss, losses);
-  return meanwhile?.did === 'log' ? ofRunningPeer(run, loss) : ofUnseenPeer(loss);
+  return activity?.did === 'log' ? ofRunningPeer(run, loss) : ofUnseenPeer(loss);
 }
 
 /** What a node says of its peers while several have lost it, and it runs, is about its own link. */
 function isLostItself(loss: Loss, other: Loss): boolean {
   return (
     reportersOf(loss).includes(other.peer) &&
-    other.meanwhile?.did === 'log' &&
+    other.activity?.did === 'log' &&
     reportersOf(other).length > 1 &&
     overlap(loss.period, other.period, NOTICE_MS)
   );
 }
 
 /** Whether a replica of a lost node neither lost a peer at that time nor was lost. */
-function hasBystander({ nodes, loaded }: Run, { peer, period }: Loss, losses: readonly Loss[]): boolean {
+function hasUninvolvedReplica(
+  { nodes, loaded }: Run,
+  { peer, period }: Loss,
+  losses: readonly Loss[],
+): boolean {
   const { map } = loaded.inputs;
   const involved = losses.flatMap((loss) =>
     overlap(loss.period, period) ? [loss.peer, ...reportersOf(loss)] : [],
@@ -177,26 +184,26 @@ function ofSilentPeer(
 }
 
 function ofMutualLoss(run: Run, loss: Loss, losses: readonly Loss[]): LossNaming {
-  const { peer, period, meanwhile } = loss;
+  const { peer, period, activity } = loss;
   const reporters = reportersOf(loss);
   // A process that wakes up finds its connections closed, and only then complains.
   if (!has(loss, 'no route', 'connect timeout') && wasStill(run, loss))
     return { pattern: 'process-pause', confidence: CONFIDENCE.stated, alternative: 'network-partition' };
   // Connections also close at both ends when a member is removed or replaced.
-  if (lengthOf(periodOf(loss)) < NOTICE_MS && meanwhile?.did !== 'restart')
+  if (lengthOf(periodOf(loss)) < NOTICE_MS && activity?.did !== 'restart')
     return { pattern: 'network-partition', confidence: CONFIDENCE.lead };
   if (reporters.length > 1) {
     const when = isLasting(run, loss)
       ? `from ${run.clock.at(period.startMs)} on`
       : run.clock.during(periodOf(loss));
-    const title = `${peer} was cut off from ${listAndCount(reporters, NAMES_SHOWN)} ${when}${meanwhile?.did === 'log' ? ', and kept logging' : ''}`;
+    const title = `${peer} was cut off from ${listAndCount(reporters, NAMES_SHOWN)} ${when}${activity?.did === 'log' ? ', and kept logging' : ''}`;
     return { pattern: 'network-partition', confidence: CONFIDENCE.agreed, title };
   }
   if (isReporterCutOff(run, loss, losses))
     return { pattern: 'network-partition', confidence: CONFIDENCE.stated, culprits: reporters };
   const culprits = [peer, ...reporters];
   // Where followers only talk to their leader, the loss of one link is all that an isolated follower shows.
-  return hasBystander(run, loss, losses)
+  return hasUninvolvedReplica(run, loss, losses)
     ? {
         pattern: 'asymmetric-partition',
         confidence: CONFIDENCE.stated,

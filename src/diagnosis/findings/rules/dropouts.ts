@@ -5,7 +5,7 @@ import { CONFIDENCE, type Finding } from '../finding.ts';
 import { coincide, fromRows, nameAll, quoteRow } from './from-rows.ts';
 
 /** A node that is cut off or has lost a role also stops some of its work, so this is a lead. */
-export function dropouts({ setting: { run }, stops, incident }: Observed): Finding[] {
+export function dropouts({ run, stops, incident }: Observed): Finding[] {
   const onset = incident?.period && { ...incident.period, endMs: incident.period.startMs };
   const stop = stops.find(
     ({ isOfOne, hasResumed, pause }) =>

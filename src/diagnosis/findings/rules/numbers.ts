@@ -23,7 +23,7 @@ const BY_WORD: Readonly<Record<string, PatternId>> = {
 
 /** The largest rise of each pattern. A name alone says little about a number, so these are leads. */
 export function risenNumbers(observed: Observed): Finding[] {
-  const { run } = observed.setting;
+  const { run } = observed;
   const rises = observed.shifts.flatMap((shift) => {
     const pattern = patternOf(shift);
     return pattern ? { shift, pattern } : [];
@@ -53,7 +53,7 @@ function patternOf({ label, unit, before, during: risen }: Shift): PatternId | u
   return unit === 'ms' ? 'latency-spike' : undefined;
 }
 
-export function memoryLeaks({ setting: { run }, growth }: Observed): Finding[] {
+export function memoryLeaks({ run, growth }: Observed): Finding[] {
   return growth.growths.map(({ rows, statement }) => ({
     ...fromRows(run, rows),
     pattern: 'memory-leak',

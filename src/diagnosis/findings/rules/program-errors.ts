@@ -18,7 +18,7 @@ const UNSPECIFIC: readonly Signal[] = ['request-failed', 'write-failed', 'retry'
 
 /** One for each episode whose first error is unexplained, or that has a plain error of a program. */
 export function programErrors(observed: Observed): Finding[] {
-  const { run, phaseOf } = observed.setting;
+  const { run, phaseOf } = observed;
   const { incident } = observed;
   const taken = matchedByProject(observed);
   const signalsOf = (change: Change): readonly Signal[] => run.signals.of(firstRow(change));

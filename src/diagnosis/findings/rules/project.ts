@@ -10,7 +10,7 @@ import { CONFIDENCE, type Finding } from '../finding.ts';
 import { during, fromRows, severityAt } from './from-rows.ts';
 
 export function projectFaults(observed: Observed): Finding[] {
-  const { run } = observed.setting;
+  const { run } = observed;
   const lead = observed.incident?.episode?.lead;
   return observed.project.matches.map((match): Finding => {
     const { pattern, rows, isUsual } = match;

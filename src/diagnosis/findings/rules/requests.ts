@@ -25,7 +25,7 @@ const BY_WAIT: Partial<Record<Measure, PatternId>> = {
 };
 
 /** Failed requests that went to no other service have no name of their own: their errors tell what happened. */
-export function requestFaults({ setting: { run }, requestFaults: faults, suspects }: Observed): Finding[] {
+export function requestFaults({ run, requestFaults: faults, suspects }: Observed): Finding[] {
   const [first] = suspects;
   const named = faults.filter(
     (fault) =>
@@ -65,7 +65,7 @@ function evidenceOf({ table }: Run, { place, routes }: RequestFault): Finding['e
 
 /** Retries are a storm if they alone come several times as fast as all that their writers logged before. */
 export function retryStorms(observed: Observed): Finding[] {
-  const { run } = observed.setting;
+  const { run } = observed;
   const retries = observed.changes.filter(
     (change) => !isBackground(change) && run.signals.of(firstRow(change)).includes('retry'),
   );

@@ -19,13 +19,13 @@ import { matchedByProject } from './project.ts';
 
 /** Lines are about separate faults if they are this long apart, and this many buckets. */
 const APART = { ms: 300_000, buckets: 5 };
-/** Of one stated fault, the spells with the most lines are kept. */
-const MAX_SPELLS = 4;
+/** Of one stated fault, the bursts with the most lines are kept. */
+const MAX_BURSTS = 4;
 
 const MANY_LINES = 20;
 
 export function statedFaults(observed: Observed): Finding[] {
-  const { run } = observed.setting;
+  const { run } = observed;
   const peers = new PeerFinder(run);
   const changes = new Map(observed.changes.map((change) => [change.log, change]));
   const taken = matchedByProject(observed);
@@ -43,8 +43,8 @@ export function statedFaults(observed: Observed): Finding[] {
       const describe = (rows: Rows): Finding =>
         findingOf(observed, pattern, stated, rows, readReports(run, peers, rows, stated.signals));
       const fresh = rowsOf(stated, (change) => !isBackground(change));
-      const spells = spellsOf(observed, fresh).filter(({ length }) => length >= stated.min_lines);
-      if (spells.length > 0) return spells.map(describe);
+      const bursts = burstsOf(observed, fresh).filter(({ length }) => length >= stated.min_lines);
+      if (bursts.length > 0) return bursts.map(describe);
       const usual = rowsOf(stated, ({ behavior }) => behavior === 'steady' || behavior === 'usual');
       if (usual.length < stated.min_lines) return [];
       return [{ ...describe(usual), severity: 'low', role: stated.risk ? 'risk' : 'background' }];
@@ -52,16 +52,16 @@ export function statedFaults(observed: Observed): Finding[] {
   );
 }
 
-function spellsOf({ setting: { run, axis } }: Observed, rows: Rows): Rows[] {
+function burstsOf({ run, axis }: Observed, rows: Rows): Rows[] {
   const apartMs = Math.max(APART.ms, APART.buckets * axis.widthMs);
   const timeAt = (i: number): number => run.table.timeOf(rows[i] ?? 0);
-  const spells: Rows[] = [];
+  const bursts: Rows[] = [];
   for (let [start, end] = [0, 1]; end <= rows.length; end++) {
     if (end < rows.length && !(timeAt(end) - timeAt(end - 1) > apartMs)) continue;
-    spells.push(rows.subarray(start, end));
+    bursts.push(rows.subarray(start, end));
     start = end;
   }
-  return spells.sort((a, b) => b.length - a.length).slice(0, MAX_SPELLS);
+  return bursts.sort((a, b) => b.length - a.length).slice(0, MAX_BURSTS);
 }
 
 function findingOf(
@@ -71,7 +71,7 @@ function findingOf(
   rows: Rows,
   reports: readonly Report[],
 ): Finding {
-  const { run } = observed.setting;
+  const { run } = observed;
   const facts = fromRows(run, rows);
   const culprits = culpritsOf(reports, stated.culprit);
   const writers = nameAll(facts.nodes, 'a process');
@@ -135,7 +135,7 @@ function sourcesOn(
   const calls = requestFaults.filter((fault) => fault.called === culprit && coincide(fault.period, period));
   return new Set([
     ...stating.map(({ writer }) => writer),
-    ...losses.flatMap(({ spells }) => spells.map(({ link }) => link.from.name)),
+    ...losses.flatMap(({ reports }) => reports.map(({ link }) => link.from.name)),
     ...calls.map(({ writer }) => writer),
   ]).size;
 }

@@ -2,7 +2,7 @@
 
 import type { PatternId } from '../../../catalog/patterns/names.ts';
 import type { Anomaly } from '../../facts/work/anomaly.ts';
-import type { Story } from '../../facts/work/stories.ts';
+import type { WorkItem } from '../../facts/work/items.ts';
 import type { Action } from '../../facts/work/vocabulary.ts';
 import type { Observed } from '../../observed.ts';
 import { ERROR } from '../../run/gravity.ts';
@@ -12,7 +12,7 @@ import { severityOfHarm } from './from-rows.ts';
 
 const CASES_CITED = 3;
 
-export function workFaults({ setting: { run }, work }: Observed): Finding[] {
+export function workFaults({ run, work }: Observed): Finding[] {
   return work.anomalies.flatMap((anomaly, i): Finding | [] => {
     const statement = work.statements[i];
     if (statement === undefined) return [];
@@ -40,13 +40,13 @@ export function workFaults({ setting: { run }, work }: Observed): Finding[] {
 function patternsOf(run: Run, anomaly: Anomaly): [PatternId, PatternId?] {
   switch (anomaly.type) {
     case 'stopped':
-      return anomaly.cases.some(({ story }) => wasTaken(story))
+      return anomaly.cases.some(({ item }) => wasTaken(item))
         ? ['orphaned-task', 'message-loss']
         : ['message-loss'];
     case 'repeated':
       return ['message-duplication'];
     case 'looping':
-      return anomaly.cases.some(({ story }) => story.rows.some((row) => run.kindOf(row).gravity >= ERROR))
+      return anomaly.cases.some(({ item }) => item.rows.some((row) => run.kindOf(row).gravity >= ERROR))
         ? ['poison-message', 'livelock']
         : ['livelock'];
     case 'absent':
@@ -69,7 +69,7 @@ function patternsOf(run: Run, anomaly: Anomaly): [PatternId, PatternId?] {
 }
 
 /** A task that a worker took and never finished is orphaned. Anything else that stops was lost on its way. */
-function wasTaken({ steps }: Story): boolean {
+function wasTaken({ steps }: WorkItem): boolean {
   const did = (...wanted: Action[]): boolean =>
     steps.some(({ actions }) => wanted.some((action) => actions.has(action)));
   return did('claim', 'take') && !did('finish', 'emit');

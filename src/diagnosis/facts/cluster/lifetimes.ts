@@ -1,4 +1,4 @@
-/** Cuts the log of each node into the lives of its processes, and says how each ended. */
+/** Cuts the log of each node into the lifetimes of its processes, and says how each ended. */
 
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import type { Period } from '../../../common/interval.ts';
@@ -11,7 +11,7 @@ import { hasSignal, isLogged } from './signal-rows.ts';
 import { type Start, startFinder } from './starts.ts';
 
 /** The records of one process, from its start to the next. */
-export interface Life {
+export interface Lifetime {
   readonly node: NodeLog;
   readonly rows: Rows;
   readonly period: Period;
@@ -19,7 +19,7 @@ export interface Life {
   readonly start: { readonly row: number; readonly upMs: number } | undefined;
   /** Undefined if its last records show no end. */
   readonly end: End | undefined;
-  readonly next: Life | undefined;
+  readonly next: Lifetime | undefined;
 }
 
 interface End {
@@ -29,7 +29,7 @@ interface End {
   readonly timeMs: number;
 }
 
-/** A supervisor's log has these about its children, so they end a life only in its very last records. */
+/** A supervisor's log has these about its children, so they end a lifetime only in its very last records. */
 export const EXIT_SIGNALS: readonly Signal[] = [
   'panic',
   'startup-failed',
@@ -39,7 +39,7 @@ export const EXIT_SIGNALS: readonly Signal[] = [
 ];
 
 /** How long a process goes on logging after it was told to stop, and after a fatal error. */
-const LAST_WORDS = { stopMs: 30_000, exitMs: 3_000 };
+const LOGGING_AFTER = { stopMs: 30_000, exitMs: 3_000 };
 /** A process that logs more ordinary records than this after an error has survived it. */
 const MAX_ROWS_AFTER_EXIT = 10;
 const MAX_STOP_LINES = 20;
@@ -49,13 +49,13 @@ const FAILED_START_MS = 5_000;
 /** A node that restarts this often is in a loop. */
 export const MIN_LOOP = 3;
 
-export function failsToStart({ start, end }: Life): boolean {
+export function failsToStart({ start, end }: Lifetime): boolean {
   return start !== undefined && end?.how === 'exit' && end.timeMs <= start.upMs + FAILED_START_MS;
 }
 
-/** The lives of all nodes that have a log, node by node and in time order. */
-export async function findLives(run: Run, peers: PeerFinder): Promise<Life[]> {
-  const lives: Life[] = [];
+/** The lifetimes of all nodes that have a log, node by node and in time order. */
+export async function findLifetimes(run: Run, peers: PeerFinder): Promise<Lifetime[]> {
+  const lifetimes: Lifetime[] = [];
   const hasState = run.table.files.some(({ log }) => log.state);
   const findStarts = startFinder(run);
   const repeated = repeatedLogs(run);
@@ -65,43 +65,49 @@ export async function findLives(run: Run, peers: PeerFinder): Promise<Life[]> {
     if (node === undefined || repeated.has(run.table.fileOf(node.rows[0] ?? 0).log.path)) return;
     const timed = timedRows(run.table, node.rows);
     const all = hasState ? timed.filter((row) => isLogged(run, row)) : timed;
-    lives.push(...livesOf(run, node, all, findStarts(all), peers));
+    lifetimes.push(...lifetimesOf(run, node, all, findStarts(all), peers));
   });
-  return lives;
+  return lifetimes;
 }
 
-function livesOf(run: Run, node: NodeLog, all: Rows, starts: readonly Start[], peers: PeerFinder): Life[] {
+function lifetimesOf(
+  run: Run,
+  node: NodeLog,
+  all: Rows,
+  starts: readonly Start[],
+  peers: PeerFinder,
+): Lifetime[] {
   const { table } = run;
-  const lives: Life[] = [];
+  const lifetimes: Lifetime[] = [];
   let until = all.length;
   for (const start of (starts[0]?.first === 0 ? starts : [undefined, ...starts]).toReversed()) {
     const rows = all.subarray(start?.first ?? 0, until);
     const period = periodOf(table, rows);
     until = start?.first ?? 0;
     if (period === undefined) continue;
-    lives.push({
+    lifetimes.push({
       node,
       rows,
       period,
       start: start && { row: all[start.sign] ?? 0, upMs: table.timeOf(all[start.up] ?? 0) },
       end: endOf(run, rows, period, peers),
-      next: lives.at(-1),
+      next: lifetimes.at(-1),
     });
   }
-  return lives.reverse();
+  return lifetimes.reverse();
 }
 
 /** Whichever comes first counts: errors during a shutdown are common, and so is a shutdown after a fatal error. */
 function endOf(run: Run, rows: Rows, { endMs }: Period, peers: PeerFinder): End | undefined {
   const { table } = run;
-  const recent = rowsWithin(table, rows, { startMs: endMs - LAST_WORDS.stopMs, endMs });
+  const recent = rowsWithin(table, rows, { startMs: endMs - LOGGING_AFTER.stopMs, endMs });
   const last = recent.subarray(recent.findLastIndex((row) => isReady(run, row)) + 1);
   const stop = last
     .filter((row) => hasSignal(run, row, ['process-stopping']))
     .subarray(-MAX_STOP_LINES)
     .find((row) => !namesOtherNode(run, row, peers));
   const stopAt = stop === undefined ? last.length : last.indexOf(stop);
-  const beforeMs = (stop === undefined ? endMs : table.timeOf(stop)) - LAST_WORDS.exitMs;
+  const beforeMs = (stop === undefined ? endMs : table.timeOf(stop)) - LOGGING_AFTER.exitMs;
   const exit = last
     .subarray(Math.max(0, stopAt - MAX_ROWS_AFTER_EXIT), stopAt + 1)
     .find((row) => table.timeOf(row) >= beforeMs && isFatal(run, row) && !namesOtherNode(run, row, peers));

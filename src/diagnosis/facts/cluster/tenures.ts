@@ -8,12 +8,12 @@ import type { LogEvent } from '../../../logs/event.ts';
 import { recordBody } from '../../../table/record-body.ts';
 import type { Run } from '../../run/run.ts';
 import type { Downtime } from './downtimes.ts';
-import type { Life } from './lives.ts';
+import type { Lifetime } from './lifetimes.ts';
 import type { PeerFinder } from './peer-finder.ts';
 import { hasSignal, readSignalRows } from './signal-rows.ts';
 
 /** The time in which one node led. */
-export interface Reign {
+export interface Tenure {
   readonly leader: string;
   readonly term: number | undefined;
   /** The first record that shows it. */
@@ -39,17 +39,17 @@ interface Claim {
 const RESIGNATIONS: readonly Signal[] = ['leader-stepped-down', 'role-replica', 'leader-lost'];
 const SIGNALS: readonly Signal[] = ['role-primary', 'leader-elected', 'leader-replaced', ...RESIGNATIONS];
 /** Leaders that follow each other faster than this lead different things, such as partitions or queues. */
-const MIN_REIGN_MS = 1_000;
+const MIN_TENURE_MS = 1_000;
 /** A line that names what is led is from a system with many groups, each of which counts its own terms. */
 const NAMES_GROUP = /partition|region|shard|range|group|tablet|queue|stream|channel|\br\d{1,9}\//i;
 
-/** The reigns of each service that has one leader at a time, in time order. */
-export async function findReigns(
+/** The tenures of each service that has one leader at a time, in time order. */
+export async function findTenures(
   run: Run,
-  lives: readonly Life[],
+  lifetimes: readonly Lifetime[],
   downtimes: readonly Downtime[],
   peers: PeerFinder,
-): Promise<Reign[][]> {
+): Promise<Tenure[][]> {
   const claims: Claim[] = [];
   const read = (event: LogEvent, matches: SignalMatch[]) => ({
     term: matches.find(({ attrs }) => attrs.term !== undefined)?.attrs.term,
@@ -73,7 +73,7 @@ export async function findReigns(
       add('resigns', writer);
   });
   const ends = [
-    ...lives.flatMap(({ node, end }) => (end ? { node, ...end } : [])),
+    ...lifetimes.flatMap(({ node, end }) => (end ? { node, ...end } : [])),
     ...downtimes.flatMap(({ type, node, row, period }) =>
       type === 'end' ? { node, row, timeMs: period.startMs } : [],
     ),
@@ -83,16 +83,16 @@ export async function findReigns(
       claims.push({ says: 'resigns', node: node.name, isOwn: false, term: undefined, row, timeMs });
   claims.sort((a, b) => a.timeMs - b.timeMs || a.row - b.row);
   const byService = groupBy(isComplete ? claims : [], ({ node }) => run.loaded.inputs.map.serviceOf(node));
-  return [...byService.values()].map(reignsOf).filter((reigns) => isOneGroup(run, reigns));
+  return [...byService.values()].map(tenuresOf).filter((tenures) => isOneGroup(run, tenures));
 }
 
-function reignsOf(claims: readonly Claim[]): Reign[] {
-  const reigns: Reign[] = [];
-  const latest = new Map<string, Reign>();
+function tenuresOf(claims: readonly Claim[]): Tenure[] {
+  const tenures: Tenure[] = [];
+  const latest = new Map<string, Tenure>();
   // A leader that is first named when it is replaced may be down by then.
   const downMs = new Map<string, number>();
   for (const { says, node, isOwn, term, row, timeMs } of claims) {
-    const [current, own] = [reigns.at(-1), latest.get(node)];
+    const [current, own] = [tenures.at(-1), latest.get(node)];
     if (says === 'resigns') {
       if (own) own.endMs ??= timeMs;
       if (!isOwn) downMs.set(node, timeMs);
@@ -105,7 +105,7 @@ function reignsOf(claims: readonly Claim[]): Reign[] {
     if (goesOn && isOwn && says === 'leads') own.claimMs = timeMs;
     if (goesOn || isStale || (says === 'led' && current !== undefined)) continue;
     const startMs = says === 'leads' ? timeMs : undefined;
-    const reign = {
+    const tenure = {
       leader: node,
       term,
       row,
@@ -113,23 +113,23 @@ function reignsOf(claims: readonly Claim[]): Reign[] {
       endMs: says === 'led' ? downMs.get(node) : undefined,
       claimMs: isOwn ? startMs : undefined,
     };
-    reigns.push(reign);
-    latest.set(node, reign);
+    tenures.push(tenure);
+    latest.set(node, tenure);
   }
-  return reigns;
+  return tenures;
 }
 
-function isOneGroup(run: Run, reigns: readonly Reign[]): boolean {
-  const follows = (reign: Reign, previous: Reign | undefined): boolean =>
+function isOneGroup(run: Run, tenures: readonly Tenure[]): boolean {
+  const follows = (tenure: Tenure, previous: Tenure | undefined): boolean =>
     previous === undefined ||
-    sharesTerm(run, previous, reign) ||
-    ((reign.startMs ?? 0) - (previous.startMs ?? -Infinity) >= MIN_REIGN_MS &&
-      (reign.term ?? Infinity) > (previous.term ?? -1));
-  return reigns.length > 0 && reigns.every((reign, i) => follows(reign, reigns[i - 1]));
+    sharesTerm(run, previous, tenure) ||
+    ((tenure.startMs ?? 0) - (previous.startMs ?? -Infinity) >= MIN_TENURE_MS &&
+      (tenure.term ?? Infinity) > (previous.term ?? -1));
+  return tenures.length > 0 && tenures.every((tenure, i) => follows(tenure, tenures[i - 1]));
 }
 
 /** Whether two nodes each say that they lead the same group in the same term. Logs of different times are of two runs. */
-export function sharesTerm(run: Run, a: Reign, b: Reign): boolean {
+export function sharesTerm(run: Run, a: Tenure, b: Tenure): boolean {
   if (a.term === undefined || a.term !== b.term || a.leader === b.leader) return false;
   const [first, second] = [a, b].map(({ leader, claimMs, row }) =>
     claimMs === undefined || NAMES_GROUP.test(recordBody(run.access.reader.event(row)).replaceAll(leader, ''))
