@@ -4,6 +4,7 @@ import { posix, relative, sep } from 'node:path';
 import { maxBy } from '../common/collections.ts';
 import { contains } from '../common/interval.ts';
 import { listAndCount } from '../common/shorten.ts';
+import { mergeRows, type Rows, rowsWithin } from '../common/time-order.ts';
 import { comparePeriods, compareRequests } from '../differences/compare.ts';
 import type { ItemField, ItemKind, Side } from '../differences/evidence/evidence.ts';
 import { withoutIncidentals } from '../differences/evidence/fields.ts';
@@ -17,7 +18,6 @@ import { baseName } from '../system/names.ts';
 import { harmOf, type RequestFault } from './facts/requests/fault.ts';
 import type { Run } from './run/run.ts';
 import type { Statement } from './run/statement.ts';
-import { mergeRows, type Rows, rowsWithin } from './run/time-order.ts';
 
 const MAX_ROWS = 3;
 const NAMES_SHOWN = 3;

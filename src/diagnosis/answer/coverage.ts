@@ -5,11 +5,11 @@ import { sumBy } from '../../common/counting.ts';
 import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
+import type { Rows } from '../../common/time-order.ts';
 import { groupWarnings } from '../../logs/group-warnings.ts';
 import { isAboutZone } from '../../table/query/query-source.ts';
 import type { Observed } from '../observed.ts';
 import type { Observations } from '../run/statement.ts';
-import type { Rows } from '../run/time-order.ts';
 
 /** Files that were not understood can change the result from this share of the bytes of all logs. Less is a warning. */
 const MISREAD_SHARE = 0.1;

@@ -4,6 +4,7 @@ import { distinct, memoize } from '../../common/collections.ts';
 import { duration } from '../../common/format-numbers.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
+import { periodOf, type Rows } from '../../common/time-order.ts';
 import { isProblem } from '../../logs/event.ts';
 import { parseStackTrace } from '../../logs/stack-trace.ts';
 import { furtherLines, quoteRecord } from '../../table/quote-record.ts';
@@ -17,7 +18,6 @@ import type { Clock } from '../run/clock.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { type Place, type Run, writersOf } from '../run/run.ts';
 import type { Phase } from '../run/statement.ts';
-import { periodOf, type Rows } from '../run/time-order.ts';
 
 const NAMES_SHOWN = 3;
 const MAX_NAMES_CHARS = 60;

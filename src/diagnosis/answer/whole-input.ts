@@ -1,11 +1,11 @@
 /** All of a short input as rows, in order, with its repeats folded. */
 
 import { groupBy } from '../../common/collections.ts';
+import { periodOf } from '../../common/time-order.ts';
 import { furtherLines } from '../../table/quote-record.ts';
 import { compactText } from '../../table/record-body.ts';
 import { byStart, type Change } from '../changes/change.ts';
 import { stagesOf } from '../run/recordings.ts';
-import { periodOf } from '../run/time-order.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
 import type { RowWriter } from './row-writer.ts';

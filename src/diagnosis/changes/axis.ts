@@ -2,9 +2,9 @@
 
 import { partitionPoint } from '../../common/binary-search.ts';
 import { increment, sum } from '../../common/counting.ts';
+import { countBefore, periodOf, type Rows, timedRows } from '../../common/time-order.ts';
 import type { Table } from '../../table/table.ts';
 import { type Batch, countIn } from '../run/omitted.ts';
-import { countBefore, periodOf, type Rows, timedRows } from '../run/time-order.ts';
 
 export const BUCKETS = 60;
 /** The greatest share of the axis that one idle stretch takes, so that a line from last week does not squeeze the rest. */

@@ -1,8 +1,8 @@
 import type { Period } from '../../common/interval.ts';
+import type { Rows } from '../../common/time-order.ts';
 import { COMPLAINT, ERROR } from '../run/gravity.ts';
 import type { KindLog } from '../run/run.ts';
 import type { Phase } from '../run/statement.ts';
-import type { Rows } from '../run/time-order.ts';
 
 /**
  * How a kind behaves. `new`: the logs have no earlier record of it. `surge`: it is far more frequent for a time, or comes

@@ -2,11 +2,11 @@
 
 import { firstOfEach, groupBy } from '../../common/collections.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
+import { periodOf, type Rows } from '../../common/time-order.ts';
 import { wordsOfName } from '../../logs/fields/names.ts';
 import { ownLine } from '../../logs/fields/record-values.ts';
 import type { Run } from '../run/run.ts';
 import type { Observations, Statement } from '../run/statement.ts';
-import { periodOf, type Rows } from '../run/time-order.ts';
 import { type LoggedNumbers, regularForms, seriesOf } from './shifts.ts';
 
 interface Growth {

@@ -1,12 +1,12 @@
 /** What happened shortly before an onset that is not routine: rare lines, new instances, and the line before each failure. */
 
 import { firstOfEach } from '../../common/collections.ts';
+import { countBefore, type Rows, rowsWithin } from '../../common/time-order.ts';
 import { baseName } from '../../system/names.ts';
 import { COMPLAINT } from '../run/gravity.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { stagesOf } from '../run/recordings.ts';
 import { type NodeLog, type Run, writersOf } from '../run/run.ts';
-import { countBefore, type Rows, rowsWithin } from '../run/time-order.ts';
 import type { ChangeContext } from './behavior.ts';
 import { type Behavior, type Change, firstRow, isComplaint } from './change.ts';
 

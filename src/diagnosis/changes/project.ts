@@ -8,10 +8,10 @@ import { lengthOf } from '../../common/interval.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
+import { inTimeOrder, periodOf, type Rows } from '../../common/time-order.ts';
 import { matchText } from '../../table/query/filters.ts';
 import { type Run, writersOf } from '../run/run.ts';
 import type { Observations, Statement } from '../run/statement.ts';
-import { inTimeOrder, periodOf, type Rows } from '../run/time-order.ts';
 import type { Baseline } from './baseline.ts';
 
 export interface ProjectMatch {

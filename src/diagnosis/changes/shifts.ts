@@ -8,10 +8,17 @@ import { isSecretName } from '../../common/safety/mask-secrets.ts';
 import { limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { oddInterval, shiftScore } from '../../common/statistics/level-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
+import {
+  countBefore,
+  mergeRows,
+  periodOf,
+  type Rows,
+  rowsWithin,
+  timedRows,
+} from '../../common/time-order.ts';
 import { type NamedSlot, namedSlots } from '../../table/named-slots.ts';
 import { unbiasedRows } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
-import { countBefore, mergeRows, periodOf, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
 import type { ChangeContext } from './behavior.ts';
 
 type LabeledNumber = Pick<NamedSlot, 'position' | 'factor' | 'unit'> & { readonly label: string };

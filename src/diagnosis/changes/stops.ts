@@ -2,9 +2,9 @@
 
 import { groupBy, soleItem } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
+import { countBefore, type Rows, rowsWithin, timedRows } from '../../common/time-order.ts';
 import { COMPLAINT } from '../run/gravity.ts';
 import type { KindLog } from '../run/run.ts';
-import { countBefore, type Rows, rowsWithin, timedRows } from '../run/time-order.ts';
 import { BUCKETS } from './axis.ts';
 import type { ChangeContext } from './behavior.ts';
 

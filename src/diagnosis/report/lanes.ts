@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../common/collections.ts';
 import { overlap, type Period } from '../../common/interval.ts';
+import { rowsWithin } from '../../common/time-order.ts';
 import { isProblem, type Level } from '../../logs/event.ts';
 import type { Lane, Rates } from '../../pages/charts.ts';
 import type { Diagnosis } from '../answer/diagnosis.ts';
@@ -9,7 +10,6 @@ import type { Downtime } from '../facts/cluster/downtimes.ts';
 import type { Lifetime } from '../facts/cluster/lifetimes.ts';
 import { countIn } from '../run/omitted.ts';
 import type { NodeLog, Run } from '../run/run.ts';
-import { rowsWithin } from '../run/time-order.ts';
 
 type State = Lane['states'][number];
 

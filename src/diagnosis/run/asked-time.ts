@@ -2,11 +2,11 @@
 
 import { overlap } from '../../common/interval.ts';
 import { iso } from '../../common/iso.ts';
+import { type Rows, rowsWithin, timedRows } from '../../common/time-order.ts';
 import { UserError } from '../../common/user-error.ts';
 import { describeRange } from '../../logs/times/time-range.ts';
 import type { Question } from './question.ts';
 import type { Run } from './run.ts';
-import { type Rows, rowsWithin, timedRows } from './time-order.ts';
 
 /** `since 2026-11-03T14:00:00.000Z`. Empty if the question is about all time. */
 export function describeAskedTime({ period: { startMs, endMs } }: Question): string {

@@ -1,9 +1,9 @@
 /** Finds records that a node has in two files: in its output and its error log, or where rotated logs overlap. */
 
 import { groupBy } from '../../common/collections.ts';
+import type { Rows } from '../../common/time-order.ts';
 import type { Table, TableFile } from '../../table/table.ts';
 import type { TableAccess } from '../../table/table-access.ts';
-import type { Rows } from './time-order.ts';
 
 /** This many records show whether the times of a file have fractions of a second. */
 const SAMPLED_ROWS = 8;

@@ -6,9 +6,9 @@ import type { SignalMatch } from '../../catalog/signals/signal.ts';
 import { SignalMatcher } from '../../catalog/signals/signal-matcher.ts';
 import { append } from '../../common/collections.ts';
 import { once } from '../../common/once.ts';
+import { mergeRows, type Rows } from '../../common/time-order.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import type { TableAccess } from '../../table/table-access.ts';
-import { mergeRows, type Rows } from './time-order.ts';
 
 const matcher = once(() => new SignalMatcher(loadCatalog()));
 

@@ -9,12 +9,12 @@ import { sumBy } from '../../common/counting.ts';
 import { ALL_TIME, contains, lengthOf, type Period, sharedMs, unionOf } from '../../common/interval.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { median } from '../../common/statistics/quantile.ts';
+import { periodOf, type Rows } from '../../common/time-order.ts';
 import type { OmittedTemplate, StepCounts } from '../../input/captures/counts.ts';
 import { readCounts } from '../../input/captures/read-counts.ts';
 import type { Kind } from '../../table/kinds.ts';
 import type { Table, TableFile } from '../../table/table.ts';
 import type { Aside } from './set-aside.ts';
-import { periodOf, type Rows } from './time-order.ts';
 
 /** What is needed here of the nodes and the kinds of a run. */
 interface NodeLog {

@@ -3,6 +3,7 @@
 import { distinct } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
 import type { RunContext } from '../../common/run-context.ts';
+import { inTimeOrder, periodOf, type Rows, splitRows, timedRows } from '../../common/time-order.ts';
 import { isProblem } from '../../logs/event.ts';
 import { errorLine } from '../../logs/stack-trace.ts';
 import { type Kind, kindsOf } from '../../table/kinds.ts';
@@ -15,7 +16,6 @@ import { FormSignals } from './form-signals.ts';
 import { type Severity, severityOf } from './gravity.ts';
 import { type Omitted, readOmitted } from './omitted.ts';
 import { type Aside, setAside } from './set-aside.ts';
-import { inTimeOrder, periodOf, type Rows, splitRows, timedRows } from './time-order.ts';
 
 /** A kind with all its records. */
 export interface KindLog extends Severity {

@@ -4,10 +4,10 @@ import { append, groupBy, maxBy } from '../../../common/collections.ts';
 import { duration } from '../../../common/format-numbers.ts';
 import { lengthOf } from '../../../common/interval.ts';
 import { median } from '../../../common/statistics/quantile.ts';
+import { timedRows } from '../../../common/time-order.ts';
 import { recordBody } from '../../../table/record-body.ts';
 import type { Run } from '../../run/run.ts';
 import type { Statement } from '../../run/statement.ts';
-import { timedRows } from '../../run/time-order.ts';
 import type { Phases } from './phases.ts';
 
 /** This many records of the rarest kinds are read. */

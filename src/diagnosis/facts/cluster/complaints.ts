@@ -2,8 +2,8 @@
 
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { memoize } from '../../../common/collections.ts';
+import { inTimeOrder, type Rows } from '../../../common/time-order.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
-import { inTimeOrder, type Rows } from '../../run/time-order.ts';
 import type { Mentions, PeerFinder } from './peer-finder.ts';
 import { hasSignal, readSignalRows } from './signal-rows.ts';
 

@@ -2,8 +2,8 @@
 
 import { groupBy, tally } from '../../../common/collections.ts';
 import { lengthOf, overlap, type Period, unionOf } from '../../../common/interval.ts';
+import { rowsWithin } from '../../../common/time-order.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
-import { rowsWithin } from '../../run/time-order.ts';
 import { EXIT_SIGNALS, failsToStart, type Lifetime, MIN_LOOP } from './lifetimes.ts';
 import type { Loss } from './losses.ts';
 import type { Phases } from './phases.ts';

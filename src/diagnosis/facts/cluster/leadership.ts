@@ -1,8 +1,8 @@
 /** Judges a succession of leaders: its elections, and the times with no leader or with two. */
 
 import { lengthOf, type Period } from '../../../common/interval.ts';
+import { type Rows, rowsWithin } from '../../../common/time-order.ts';
 import type { Run } from '../../run/run.ts';
-import { type Rows, rowsWithin } from '../../run/time-order.ts';
 import type { Phases } from './phases.ts';
 import { sharesTerm, type Tenure } from './tenures.ts';
 

@@ -2,10 +2,10 @@
 
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import type { Period } from '../../../common/interval.ts';
+import { periodOf, type Rows, rowsWithin, timedRows } from '../../../common/time-order.ts';
 import { ERROR } from '../../run/gravity.ts';
 import { repeatedLogs, stagesOf } from '../../run/recordings.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
-import { periodOf, type Rows, rowsWithin, timedRows } from '../../run/time-order.ts';
 import type { PeerFinder } from './peer-finder.ts';
 import { hasSignal, isLogged } from './signal-rows.ts';
 import { type Start, startFinder } from './starts.ts';

@@ -2,8 +2,8 @@
 
 import { distinct, groupBy } from '../../../common/collections.ts';
 import { lengthOf, overlap, type Period, spanOf } from '../../../common/interval.ts';
+import { countBefore, mergeRows, periodOf, type Rows, rowsWithin } from '../../../common/time-order.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
-import { countBefore, mergeRows, periodOf, type Rows, rowsWithin } from '../../run/time-order.ts';
 import { type Link, type LinkProblem, problemOf } from './complaints.ts';
 import type { Lifetime } from './lifetimes.ts';
 import type { Phases } from './phases.ts';

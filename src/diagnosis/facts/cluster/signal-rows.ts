@@ -2,10 +2,10 @@
 
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import type { SignalMatch } from '../../../catalog/signals/signal.ts';
+import { type Rows, timedRows } from '../../../common/time-order.ts';
 import type { LogEvent } from '../../../logs/event.ts';
 import { Hash, HashMap } from '../../../table/hashing.ts';
 import type { Run } from '../../run/run.ts';
-import { type Rows, timedRows } from '../../run/time-order.ts';
 
 /** Takes from a record what the caller needs. The result is plain data that does not depend on the time. */
 type Read<Reading> = (event: LogEvent, matches: SignalMatch[]) => Reading;

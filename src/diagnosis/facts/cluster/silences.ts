@@ -1,8 +1,8 @@
 /** Finds where a node that used to log regularly logged nothing, while others went on. */
 
 import { lengthOf, type Period } from '../../../common/interval.ts';
+import { countBefore, rowsWithin } from '../../../common/time-order.ts';
 import type { Run } from '../../run/run.ts';
-import { countBefore, rowsWithin } from '../../run/time-order.ts';
 import type { Lifetime } from './lifetimes.ts';
 import type { Phases } from './phases.ts';
 

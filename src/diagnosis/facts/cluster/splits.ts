@@ -2,8 +2,8 @@
 
 import { append, distinct } from '../../../common/collections.ts';
 import { overlap, type Period, spanOf } from '../../../common/interval.ts';
+import { rowsWithin } from '../../../common/time-order.ts';
 import type { Run } from '../../run/run.ts';
-import { rowsWithin } from '../../run/time-order.ts';
 import { type Link, LOSS_SIGNALS } from './complaints.ts';
 import { type Loss, reportersOf } from './losses.ts';
 import { hasSignal } from './signal-rows.ts';

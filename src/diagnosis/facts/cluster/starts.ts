@@ -4,8 +4,8 @@ import type { Signal } from '../../../catalog/patterns/names.ts';
 import { START_SIGNALS } from '../../../catalog/signals/signal.ts';
 import { partitionPoint } from '../../../common/binary-search.ts';
 import { tally } from '../../../common/collections.ts';
+import type { Rows } from '../../../common/time-order.ts';
 import type { Run } from '../../run/run.ts';
-import type { Rows } from '../../run/time-order.ts';
 import { hasSignal } from './signal-rows.ts';
 
 /** Positions in the rows of a node. */

@@ -1,5 +1,6 @@
 /** Work that succeeds with next to nothing, going by lines that report a number of results. No status shows that. */
 
+import { timedRows } from '../../../common/time-order.ts';
 import { isSizeName } from '../../../requests/attributes.ts';
 import { OperationTable } from '../../../requests/operations.ts';
 import type { Trace } from '../../../requests/request.ts';
@@ -7,7 +8,6 @@ import { surveyRequests } from '../../../requests/survey.ts';
 import { faultRows } from '../../../requests/table/fault-rows.ts';
 import { serviceOfNode } from '../../../table/requests/request-column.ts';
 import type { KindLog, Run } from '../../run/run.ts';
-import { timedRows } from '../../run/time-order.ts';
 import { type Found, NOTHING, type RequestContext, statementsOfRows } from './found.ts';
 import { requestMaker } from './line-sample.ts';
 

@@ -3,13 +3,13 @@
 import { append, memoize } from '../../../common/collections.ts';
 import { once } from '../../../common/once.ts';
 import { median } from '../../../common/statistics/quantile.ts';
+import type { Rows } from '../../../common/time-order.ts';
 import { eventAttributes } from '../../../logs/fields/attributes.ts';
 import { type Attribute, type AttributeRole, AttributeTable, roleOf } from '../../../requests/attributes.ts';
 import type { Request, Trace } from '../../../requests/request.ts';
 import { FACTORS, OPENING, slowFrom } from '../../../requests/series.ts';
 import type { RequestKind } from '../../../table/requests/request-column.ts';
 import type { Run } from '../../run/run.ts';
-import type { Rows } from '../../run/time-order.ts';
 import type { RequestLines } from './request-lines.ts';
 
 /** The names of the attributes for the node that logged a request, and for the server that it was sent to. */

@@ -1,8 +1,8 @@
 /** Finds requests that a node logged twice: in two files, such as its output and an export, or in two layouts. */
 
 import { append, groupBy } from '../../../common/collections.ts';
+import { inTimeOrder, periodOf, type Rows, rowsWithin } from '../../../common/time-order.ts';
 import type { Table } from '../../../table/table.ts';
-import { inTimeOrder, periodOf, type Rows, rowsWithin } from '../../run/time-order.ts';
 
 type KindOf = (row: number) => { node: string | undefined; source: string; status: number | undefined };
 

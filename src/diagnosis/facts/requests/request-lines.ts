@@ -1,10 +1,10 @@
 /** All requests that the rows of the table log, by operation. */
 
+import { type Rows, splitRows, timedRows } from '../../../common/time-order.ts';
 import { OperationTable } from '../../../requests/operations.ts';
 import type { Operation } from '../../../requests/request.ts';
 import { type RequestKind, readRequestColumn } from '../../../table/requests/request-column.ts';
 import type { Run } from '../../run/run.ts';
-import { type Rows, splitRows, timedRows } from '../../run/time-order.ts';
 import { withoutTwins } from './logged-twice.ts';
 
 export interface RequestLines {

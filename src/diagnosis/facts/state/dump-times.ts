@@ -2,10 +2,10 @@
 
 import { partitionPoint } from '../../../common/binary-search.ts';
 import { ALL_TIME, contains, type Period } from '../../../common/interval.ts';
+import { timedRows } from '../../../common/time-order.ts';
 import { localClock } from '../../../logs/times/zones.ts';
 import type { Dump } from '../../../system/dumps/dump.ts';
 import type { Run } from '../../run/run.ts';
-import { timedRows } from '../../run/time-order.ts';
 
 /** HotSpot states whole seconds. */
 const SLACK_MS = 1_000;

@@ -2,8 +2,8 @@
 
 import { firstOfEach, memoize } from '../../../common/collections.ts';
 import { once } from '../../../common/once.ts';
+import { mergeRows, rowsWithin } from '../../../common/time-order.ts';
 import { ERROR } from '../../run/gravity.ts';
-import { mergeRows, rowsWithin } from '../../run/time-order.ts';
 import type { IdAnomaly, Move } from './anomaly.ts';
 import type { WorkField } from './fields.ts';
 import type { Family, WorkItem } from './items.ts';

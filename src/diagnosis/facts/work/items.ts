@@ -1,9 +1,9 @@
 /** Collects the rows of each id. */
 
 import { groupIndexes } from '../../../common/group-indexes.ts';
+import { type Rows, timedRows } from '../../../common/time-order.ts';
 import { isWorkName } from '../../../logs/fields/names.ts';
 import { Hash, HashMap } from '../../../table/hashing.ts';
-import { type Rows, timedRows } from '../../run/time-order.ts';
 import { prefixOf, type WorkField } from './fields.ts';
 import type { Lines, WorkLayout, WorkStep } from './lines.ts';
 import { means } from './vocabulary.ts';

@@ -1,9 +1,9 @@
 /** Replicas whose reports of their state differ: at the same version, or for good after they had agreed. */
 
 import { append, groupBy, maxBy } from '../../../common/collections.ts';
+import { countBefore, mergeRows, type Rows, timedRows } from '../../../common/time-order.ts';
 import { isClockName, isGaugeName, roleOfField } from '../../../logs/fields/names.ts';
 import type { Run } from '../../run/run.ts';
-import { countBefore, mergeRows, type Rows, timedRows } from '../../run/time-order.ts';
 import type { Divergence } from './anomaly.ts';
 import type { WorkField } from './fields.ts';
 import { does, type Lines, type WorkLayout, type WorkStep } from './lines.ts';

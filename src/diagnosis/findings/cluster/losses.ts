@@ -3,6 +3,7 @@
 import { distinct } from '../../../common/collections.ts';
 import { lengthOf, overlap, type Period } from '../../../common/interval.ts';
 import { listAndCount } from '../../../common/shorten.ts';
+import { rowsWithin } from '../../../common/time-order.ts';
 import type { LinkProblem } from '../../facts/cluster/complaints.ts';
 import { isReporterCutOff } from '../../facts/cluster/differences.ts';
 import { MIN_FLAPS, NAMES_SHOWN } from '../../facts/cluster/link-statements.ts';
@@ -10,7 +11,6 @@ import { type Loss, reportersOf } from '../../facts/cluster/losses.ts';
 import type { Split } from '../../facts/cluster/splits.ts';
 import type { Observed } from '../../observed.ts';
 import { lastsToEnd, type Run } from '../../run/run.ts';
-import { rowsWithin } from '../../run/time-order.ts';
 import { CONFIDENCE, type Finding } from '../finding.ts';
 
 type LossNaming = Pick<Finding, 'pattern' | 'confidence'> & Partial<Finding>;

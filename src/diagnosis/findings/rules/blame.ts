@@ -4,10 +4,10 @@ import type { Signal } from '../../../catalog/patterns/names.ts';
 import type { Stated } from '../../../catalog/patterns/pattern-schema.ts';
 import type { SignalMatch } from '../../../catalog/signals/signal.ts';
 import { distinct, firstOfEach, groupBy } from '../../../common/collections.ts';
+import type { Rows } from '../../../common/time-order.ts';
 import type { LogEvent } from '../../../logs/event.ts';
 import type { PeerFinder } from '../../facts/cluster/peer-finder.ts';
 import type { Run } from '../../run/run.ts';
-import type { Rows } from '../../run/time-order.ts';
 
 /** What one line says about who is involved. */
 export interface Report {

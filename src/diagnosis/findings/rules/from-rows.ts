@@ -5,11 +5,11 @@ import { distinct } from '../../../common/collections.ts';
 import { overlap, type Period } from '../../../common/interval.ts';
 import { counted } from '../../../common/plural.ts';
 import { listAndCount } from '../../../common/shorten.ts';
+import { periodOf, type Rows } from '../../../common/time-order.ts';
 import { compactText } from '../../../table/record-body.ts';
 import { isError } from '../../changes/change.ts';
 import type { Observed } from '../../observed.ts';
 import { lastsToEnd, type Run, writersOf } from '../../run/run.ts';
-import { periodOf, type Rows } from '../../run/time-order.ts';
 import type { Finding } from '../finding.ts';
 
 const NAMES_SHOWN = 3;

@@ -5,6 +5,7 @@ import { distinct } from '../../../common/collections.ts';
 import { lengthOf } from '../../../common/interval.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
 import { MIN_FACTOR } from '../../../common/statistics/change-test.ts';
+import { countBefore, mergeRows, periodOf } from '../../../common/time-order.ts';
 import type { Measure } from '../../../requests/difference.ts';
 import { firstRow, isBackground } from '../../changes/change.ts';
 import { describeFault } from '../../facts/requests/describe-fault.ts';
@@ -12,7 +13,6 @@ import { harmOf, type RequestFault } from '../../facts/requests/fault.ts';
 import type { Observed } from '../../observed.ts';
 import { Clock } from '../../run/clock.ts';
 import { nodesOf, type Run } from '../../run/run.ts';
-import { countBefore, mergeRows, periodOf } from '../../run/time-order.ts';
 import { CONFIDENCE, type Finding } from '../finding.ts';
 import { during, fromRows, nameAll, severityAt, severityOfHarm } from './from-rows.ts';
 
