@@ -35,6 +35,17 @@ export function isFrame(line: string): boolean {
   return FRAME.test(line);
 }
 
+/** Whether a line is a frame, the source that Python shows below one, or a fixed sentence between frames. */
+export function isTraceFiller(line: string, lineBefore: string = ''): boolean {
+  const isSource = line.startsWith('    ') && lineBefore.startsWith('  File "');
+  return isFrame(line) || isSource || startsPythonTrace(line) || linksTraces(line);
+}
+
+/** Whether a line names the cause of the exception above it. */
+export function isCauseLine(line: string): boolean {
+  return CAUSED_BY.test(line);
+}
+
 /** The stack trace of a record, from its continuation lines or from a JSON field; undefined where it has none. */
 export function parseStackTrace(event: LogEvent): StackTrace | undefined {
   const { raw, rest } = event.own ?? event;

@@ -1,88 +1,183 @@
-/** The text of a record for an answer: masked, without its header, and shortened so that its message and its error stay. */
+/** The text of a record for an answer: masked, without its header, and whole if it is not too long. */
 
 import { isWordedAsFailure } from '../catalog/signals/failure-words.ts';
-import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
+import { quoteLine } from '../common/safety/quote-line.ts';
 import { truncateText } from '../common/shorten.ts';
-import { stemsIn } from '../common/stems.ts';
-import type { LogEvent } from '../logs/event.ts';
-import { isFrame, parseStackTrace } from '../logs/stack-trace.ts';
+import { isProblem, type LogEvent, lineNumberAt } from '../logs/event.ts';
+import { isErrorName } from '../logs/fields/attributes.ts';
+import { isTraceFiller, isTraceKey, parseStackTrace } from '../logs/stack-trace.ts';
+import { innerFailureOf } from './failure-lines.ts';
 import { compactText } from './record-body.ts';
 import { failureOf } from './scan/forms.ts';
 
-/** How much of a line is searched for its error. */
+/** A quote of a record up to this length is never cut. */
+export const MAX_RECORD_CHARS = 600;
+/** How much of a line is read. */
 const MAX_READ_CHARS = 2_000;
 /** Less room than this is not worth a further line of the record. */
 const MIN_REST_CHARS = 40;
-/** The shares of `maxChars` in a record with an exception, which tells more than its message. */
-const SHARES = { message: 0.6, wrapper: 0.35, cause: 0.9 };
+/** The share of a quote that its message keeps, however long its error is. */
+const MESSAGE_SHARE = 0.4;
 
-/** `message <- exception <- deepest cause at Store.java:88`, or `message | further lines`. */
-export function quoteRecord(event: LogEvent, maxChars: number = MAX_QUOTE_CHARS): string {
-  const body = compactText(event, MAX_READ_CHARS);
-  const failure = failureOf(event);
-  const [exception = '', cause = ''] = [failure.exception, failure.cause].map(
-    (line) => line && withoutPackages(quoteLine(line, MAX_READ_CHARS)),
-  );
-  const frame = sourceOf(parseStackTrace(event)?.frame);
-  const message = clip(body, maxChars);
-  // Where frames follow the message at once, the message is its own exception.
-  if (
-    cause === '' ||
-    includesText(message, cause) ||
-    cause.startsWith(withoutPackages(event.message).slice(0, MAX_QUOTE_CHARS))
-  ) {
-    const room = maxChars - message.length;
-    const rest = cause === '' && room >= MIN_REST_CHARS ? furtherLines(event).join(' | ') : '';
-    return message + (rest && ` | ${clip(rest, room)}`) + frame;
-  }
-  const isInMessage =
-    cause.includes(': ') && includesText(event.message, cause.slice(cause.indexOf(': ') + 2));
-  const room = isInMessage ? maxChars : Math.max(SHARES.message * maxChars, maxChars - cause.length);
-  const pairs = withoutPairOf(body, exception);
-  // The other members of a structured record are the first to go.
-  const head = clip(pairs.length > room && pairs.startsWith(event.message) ? event.message : pairs, room);
-  const wrapper =
-    exception === cause ? [] : [unlessSaid(ownPart(exception, cause), head, SHARES.wrapper * maxChars)];
-  return (
-    [head, ...wrapper, unlessSaid(cause, isInMessage ? event.message : head, SHARES.cause * maxChars)]
-      .filter(Boolean)
-      .join(' <- ') + frame
-  );
+/** What a quote is made of. All texts are masked. */
+interface Parts {
+  /** The first line, with its fields. */
+  readonly head: string;
+  /** The exception and its deepest cause. */
+  readonly errors: readonly string[];
+  /** ` at Store.java:88`, or nothing. */
+  readonly source: string;
+  /** The further line that states a failure of its own, or nothing. */
+  readonly inner: string;
 }
 
-const QUOTED_PAIR = / [\w.@-]{1,60}="(?:[^"\\]|\\.){0,2000}(?:"|…?$)/g;
+/**
+ * `message <- exception <- deepest cause at Store.java:88`, or `message | further lines`. One that is too long loses its
+ * frames, then the packages of its classes, then its fields, then the exception around its cause, and then its end.
+ */
+export function quoteRecord(event: LogEvent, maxChars: number = MAX_RECORD_CHARS): string {
+  const whole = partsOf(event);
+  const quote = join(whole);
+  if (quote.length <= maxChars) {
+    const room = maxChars - quote.length - ' | '.length;
+    // The lines between a record and a failure that only joined it say nothing about either.
+    const isWanted =
+      whole.source === '' && room >= MIN_REST_CHARS && (whole.inner === '' || isProblem(event.level));
+    const rest = isWanted ? furtherLines(event).filter((line) => !includesText(quote, line)) : [];
+    return rest.length > 0 ? `${quote} | ${truncateText(rest.join(' | '), room)}` : quote;
+  }
+  const steps = [withoutFrames, withoutPackages, withoutFields, withoutWrapper, withoutEnds];
+  const fit = (parts: Parts, step: (typeof steps)[number]): Parts =>
+    join(parts).length <= maxChars ? parts : step(parts, maxChars);
+  return truncateText(join(steps.reduce(fit, whole)), maxChars);
+}
+
+/** The number of the line that a quote rests on: that of its failure, if the start of the record does not tell of it. */
+export function quotedLineOf(event: LogEvent): number {
+  const ofTrace = isProblem(event.level) ? undefined : parseStackTrace(event)?.causeOffset;
+  return lineNumberAt(event, innerFailureOf(event)?.offset ?? ofTrace ?? 0);
+}
+
+function partsOf(event: LogEvent): Parts {
+  const trace = parseStackTrace(event);
+  const failure = failureOf(event);
+  const [exception = '', cause = '', inner = ''] = [
+    failure.exception,
+    failure.cause,
+    innerFailureOf(event)?.text,
+  ].map((line) => line && oneSpaced(quoteLine(line, MAX_READ_CHARS)));
+  const body = oneSpaced(compactText(event, MAX_READ_CHARS));
+  // Where frames follow the message at once, the message is its own exception.
+  const isMessage = (error: string): boolean =>
+    event.rest !== undefined && error === oneSpaced(event.message);
+  return {
+    head: trace === undefined ? body : body.replace(FIELD, (field) => (holdsTrace(field) ? '' : field)),
+    errors: [exception === cause ? '' : ownPart(exception, cause), cause].filter(
+      (error) => error !== '' && error !== inner && !isMessage(error),
+    ),
+    source: sourceOf(trace?.frame),
+    inner,
+  };
+}
+
+function join({ head, errors, source, inner }: Parts): string {
+  const chain = [head, ...errors.map((error) => unlessSaid(error, head))].filter(Boolean).join(' <- ');
+  return chain + source + (inner === '' || includesText(head, inner.replace(/^…/, '')) ? '' : ` | ${inner}`);
+}
+
+/** Nothing if the message has an error, and only its class if the message has its text. */
+function unlessSaid(error: string, message: string): string {
+  if (includesText(message, error)) return '';
+  const [, name, text = ''] = /^([\w.$]{1,200}): (.+)/.exec(error) ?? [];
+  return name !== undefined && includesText(message, text) ? name : error;
+}
+
+const WRAPPED = /: [\w.$]{1,200}(?:Exception|Error)\b/;
 /** This much of an error identifies it. */
 const ERROR_START_CHARS = 30;
 
-/** The text of a structured record without the member that holds its error, which is quoted apart. */
-function withoutPairOf(body: string, error: string): string {
-  const start = error.slice(0, ERROR_START_CHARS);
-  return body.replace(QUOTED_PAIR, (pair) => (includesText(withoutPackages(pair), start) ? '' : pair));
-}
-
-const WRAPPED = /: [\w$]{1,100}(?:Exception|Error)\b/;
-
-/** A wrapping exception without the exceptions that it repeats. */
+/** A wrapping exception without the cause that it repeats, and without the exceptions in between. */
 function ownPart(exception: string, cause: string): string {
-  const ends = [exception.search(WRAPPED), exception.indexOf(cause.slice(0, ERROR_START_CHARS))].filter(
-    (at) => at > 0,
-  );
-  return exception.slice(0, Math.min(exception.length, ...ends)).trimEnd();
+  const at = exception.indexOf(cause.slice(0, ERROR_START_CHARS));
+  if (at <= 0) return exception;
+  const wrapped = exception.search(WRAPPED);
+  return exception.slice(0, wrapped > 0 ? Math.min(at, wrapped) : at).replace(/:? ?$/, '');
 }
 
-/** Only the class of an exception if the message has its text. */
-function unlessSaid(error: string, message: string, maxChars: number): string {
-  const [, name, text = ''] = /^([\w$]{1,100}): (.+)/.exec(error) ?? [];
-  return name !== undefined && includesText(message, text) ? name : clip(error, maxChars);
+/** A frame of Java, .NET or Node.js in a trace that was written on one line. */
+const INLINE_FRAME = / ?(?:\\[nt]|[|↵] ?){0,3}\bat [\w$.<>/]{1,300} ?\([^()]{1,300}\)/g;
+
+function withoutFrames(parts: Parts): Parts {
+  return { ...mapTexts(parts, (text) => text.replace(INLINE_FRAME, '')), source: '' };
 }
 
 const PACKAGE = /\b(?:[a-z][a-z\d_]{0,40}\.){2,12}(?=[A-Z][a-z]|[A-Z]{2,8}[a-z])/g;
-
 const NAMESPACE = /\b(?:[A-Z]\w{1,40}\.){1,8}(?=[A-Z]\w{0,80}Exception\b)/g;
 
 /** `TimeoutException` for `org.apache.kafka.common.errors.TimeoutException`. */
-function withoutPackages(text: string): string {
-  return text.replace(PACKAGE, '').replace(NAMESPACE, '');
+function withoutPackages(parts: Parts): Parts {
+  return mapTexts(parts, (text) => text.replace(PACKAGE, '').replace(NAMESPACE, ''));
+}
+
+/** `key=value`, `key="a value"` or `[key=value]`, with the space before it. */
+const FIELD = /(?:^| )\[?[\w.@-]{1,60}=(?:"(?:[^"\\]|\\.){0,2000}(?:"\]?|$)|[^\s"]\S{0,2000})/g;
+
+function nameOf(field: string): string {
+  return field.slice(0, field.indexOf('=')).replace(/^ ?\[?/, '');
+}
+
+/** The exception, the cause and the frame of such a field are quoted apart. */
+function holdsTrace(field: string): boolean {
+  return isTraceKey(nameOf(field)) && field.includes('\\n');
+}
+
+/** Drops the longest fields until the quote fits. Those that state a failure stay, unless it is among the errors. */
+function withoutFields(parts: Parts, maxChars: number): Parts {
+  const { head, errors } = parts;
+  const found = [...head.matchAll(FIELD)].map(({ 0: text, index }) => ({
+    text,
+    start: index,
+    end: index + text.length,
+  }));
+  // A lone pair in the middle of a sentence is part of it.
+  const fields = found.filter(
+    ({ start, end }, i) => end === head.length || found[i - 1]?.end === start || found[i + 1]?.start === end,
+  );
+  const isFailure = (text: string): boolean =>
+    isErrorName(nameOf(text)) || isWordedAsFailure(text.slice(text.indexOf('=') + 1));
+  const isRepeated = (text: string): boolean =>
+    errors.some((error) => includesText(text, error.slice(0, ERROR_START_CHARS)));
+  const dispensable = [
+    ...fields.filter(({ text }) => !isFailure(text)).sort((a, b) => b.text.length - a.text.length),
+    ...fields.filter(({ text }) => isFailure(text) && isRepeated(text)),
+  ];
+  // A dropped field is blanked, so that the others keep their positions.
+  let blanked = head;
+  let lean = parts;
+  for (const { start, end } of dispensable) {
+    if (join(lean).length <= maxChars) break;
+    blanked = blanked.slice(0, start) + ' '.repeat(end - start) + blanked.slice(end);
+    lean = { ...parts, head: `${oneSpaced(blanked)} …`.trimStart() };
+  }
+  return lean;
+}
+
+function withoutWrapper(parts: Parts): Parts {
+  return { ...parts, errors: parts.errors.slice(-1) };
+}
+
+/** Cuts the message so that the failure after it has room. The caller cuts the end of that. */
+function withoutEnds(parts: Parts, maxChars: number): Parts {
+  const { head, inner } = parts;
+  const errors = inner === '' ? parts.errors : [];
+  const cut = { ...parts, errors, head: truncateText(head, maxChars) };
+  if (join(cut) === cut.head) return cut;
+  const room = maxChars - ' <- '.length - (errors[0] ?? inner).length;
+  return { ...cut, head: truncateText(head, Math.max(room, Math.floor(MESSAGE_SHARE * maxChars))) };
+}
+
+function mapTexts({ head, errors, source, inner }: Parts, change: (text: string) => string): Parts {
+  return { head: change(head), errors: errors.map(change), source, inner: change(inner) };
 }
 
 const FILE_AND_LINE = /([\w$-]{1,80}\.[a-z]{1,6})(?::|", line |:line )(\d{1,7})/;
@@ -103,39 +198,16 @@ const MAX_FURTHER_LINES = 40;
 /** The lines of a record after its first, masked, without the frames of a stack trace. */
 export function furtherLines(event: LogEvent): string[] {
   const { rest = [] } = event.own ?? event;
-  const lines = rest.filter((line) => /[\p{L}\d]/u.test(line) && !isFrame(line));
-  return lines.slice(0, MAX_FURTHER_LINES).map((line) => quoteLine(line).trim());
+  const lines = rest.filter((line, i) => /[\p{L}\d]/u.test(line) && !isTraceFiller(line, rest[i - 1]));
+  return lines.slice(0, MAX_FURTHER_LINES).map((line) => oneSpaced(quoteLine(line, MAX_RECORD_CHARS)));
 }
 
-/** A structured record has its error in quotes, with escapes. */
-function includesText(whole: string, part: string): boolean {
-  const [outer = '', inner = ''] = [whole, part].map((text) => text.replace(/[\\"…]/g, ''));
+/** Whether a quote has a text. A structured record has its error in quotation marks, with escapes. */
+export function includesText(quote: string, text: string): boolean {
+  const [outer = '', inner = ''] = [quote, text].map((own) => oneSpaced(own.replace(/[\\"…]/g, '')));
   return outer.includes(inner);
 }
 
-const LONG_ID = /\b([\da-f]{8})(?:-[\da-f-]{27}|[\da-f]{12,120})\b/g;
-const LONG_WORD = /[^\s"'(),=[\]{}]{45,}/g;
-
-/**
- * Shortens ids and the names of classes, and if need be long words. If that is not enough, it keeps the beginning, and the later stretch that has the
- * most failure words and words not yet said. An error text usually ends with its reason.
- */
-function clip(text: string, maxChars: number): string {
-  const plain = withoutPackages(text).replace(/\s+/g, ' ').replace(LONG_ID, '$1…');
-  if (plain.length <= maxChars) return plain;
-  const lean = plain.replace(LONG_WORD, (word) => `${word.slice(0, 12)}…${word.slice(-28)}`);
-  if (lean.length <= maxChars) return lean;
-  const space = lean.lastIndexOf(' ', maxChars / 2);
-  const head = lean.slice(0, space > maxChars / 4 ? space : Math.floor(maxChars / 2));
-  const said = stemsIn(head);
-  const room = Math.floor(maxChars) - head.length - 2;
-  let best = { worth: -1, at: head.length };
-  for (let at = head.length; at >= 0; at = lean.indexOf(' ', at + 1)) {
-    const part = lean.slice(at, at + room);
-    const fresh = [...stemsIn(part)].filter((stem) => !said.has(stem)).length;
-    // The stretch that follows the beginning needs no gap, which is worth two words.
-    const worth = fresh + 2 * part.split(' ').filter(isWordedAsFailure).length + (at === head.length ? 2 : 0);
-    if (worth > best.worth) best = { worth, at };
-  }
-  return head + (best.at > head.length ? ' …' : '') + truncateText(lean.slice(best.at), room);
+function oneSpaced(text: string): string {
+  return text.replace(/\s+/g, ' ').trim();
 }

@@ -37,7 +37,10 @@ export interface Form {
   readonly members: ReadonlyMap<string, string | undefined> | undefined;
   /** The lines of its first record that name the exception and its deepest cause. Not masked. */
   readonly exception: string | undefined;
+  /** It ends with the record's inner failure, if it has one. */
   readonly cause: string | undefined;
+  /** How many further lines of each record state a failure. */
+  readonly failureLines: number;
   /** What each of a row's values is. The time is not among them. */
   readonly slots: readonly Slot[];
   /** Whether each record is one line, whose fixed words and values determine all that the parsers find in it. */

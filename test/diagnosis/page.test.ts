@@ -145,7 +145,7 @@ describe('errors', () => {
     ].join('\n');
     const { page } = await diagnoseFiles(apiWith((second) => second === 600 && trace));
     expect(page).toContain(
-      'write failed <- StoreException: cannot commit <- TimeoutException: no reply in 5 s at Link.java:88',
+      'write failed <- com.acme.store.StoreException: cannot commit <- java.util.concurrent.TimeoutException: no reply in 5 s at Link.java:88',
     );
   });
 

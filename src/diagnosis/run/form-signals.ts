@@ -2,15 +2,12 @@
 
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import type { Signal } from '../../catalog/patterns/names.ts';
+import { catalogMatcher } from '../../catalog/signals/catalog-matcher.ts';
 import type { SignalMatch } from '../../catalog/signals/signal.ts';
-import { SignalMatcher } from '../../catalog/signals/signal-matcher.ts';
 import { append } from '../../common/collections.ts';
-import { once } from '../../common/once.ts';
 import { mergeRows, type Rows } from '../../common/time-order.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import type { TableAccess } from '../../table/table-access.ts';
-
-const matcher = once(() => new SignalMatcher(loadCatalog()));
 
 /** Whether the writer of a line with this signal only reports something of another node. */
 export function isAboutPeer(signal: Signal): boolean {
@@ -69,6 +66,6 @@ export class FormSignals {
   }
 
   matchesIn(event: LogEvent): SignalMatch[] {
-    return matcher().match(event);
+    return catalogMatcher().match(event);
   }
 }

@@ -13,6 +13,7 @@ import { createRequestReader } from '../../logs/requests/request-reader.ts';
 import { parseTarget } from '../../logs/requests/served-request.ts';
 import { errorLine, parseStackTrace } from '../../logs/stack-trace.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
+import { failureLinesOf, innerFailureOf } from '../failure-lines.ts';
 import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Slot, Table } from '../table.ts';
 import { isFailure, type LineScanner } from './line-scanner.ts';
@@ -64,16 +65,17 @@ export class Forms {
     hash.addText(`${level} ${format}`).addInt(status ?? 0);
     for (const value of members?.values() ?? []) hash.addText(value ?? '');
     // The line alone does not determine a record that has further lines, or that is part of a document.
-    let failure = isScanned ? undefined : failureOf(event);
+    let failure = isScanned ? undefined : failuresOf(event);
     if (failure !== undefined) {
       hash.addNumber(members ? 0 : shapeOf(event.message)).addInt(Number(event.rest !== undefined));
       for (const line of [failure.exception ?? '', failure.cause ?? ''])
         hash.addText(EXCEPTION_NAME.exec(line)?.[0] ?? '').addNumber(shapeOf(line));
+      hash.addInt(failure.failureLines).addNumber(shapeOf(failure.inner ?? ''));
     }
     const known = this.#known.get(hash);
     if (known !== undefined) return known;
     if (this.isFull) return this.#overflowForm(event, status);
-    failure ??= failureOf(event);
+    failure ??= failuresOf(event);
     const { low, high } = hash;
     const slots = this.#slotsWithout(findTime());
     return this.#add(hash.start(low, high), {
@@ -84,7 +86,8 @@ export class Forms {
       message: revealsSecret(event) ? REDACTED : shortened(event.message),
       members,
       exception: failure.exception && shortened(failure.exception),
-      cause: failure.cause && shortened(failure.cause),
+      cause: causeOf(failure),
+      failureLines: failure.failureLines,
       slots,
       isScanned,
       hasRest: event.rest !== undefined,
@@ -161,6 +164,7 @@ export class Forms {
         members: undefined,
         exception: undefined,
         cause: undefined,
+        failureLines: 0,
         slots: [],
         isScanned: false,
         hasRest: true,
@@ -204,6 +208,24 @@ export function failureOf(event: LogEvent): Pick<Form, 'exception' | 'cause'> {
   const offset = event.rest === undefined ? undefined : errorLine(event);
   const line = offset ? (event.own ?? event).rest?.[offset - 1]?.trim() : undefined;
   return { exception: errors[0] ?? line, cause: errors.at(-1) ?? line };
+}
+
+interface Failures extends Pick<Form, 'exception' | 'cause' | 'failureLines'> {
+  /** The text of `innerFailureOf`. */
+  readonly inner: string | undefined;
+}
+
+function failuresOf(event: LogEvent): Failures {
+  const { exception, cause } = failureOf(event);
+  const lines = failureLinesOf(event);
+  return { exception, cause, failureLines: lines.length, inner: innerFailureOf(event, lines)?.text };
+}
+
+/** A failure in a further line counts as a cause, so that its record is not of one kind with those that lack it. */
+function causeOf({ cause, inner }: Failures): string | undefined {
+  const both = cause !== undefined && inner !== undefined && cause !== inner;
+  const text = both ? `${cause} | ${inner}` : (cause ?? inner);
+  return text && shortened(text);
 }
 
 /** The status in a record's request line or in its columns, where no word may label it for the scanner. */

@@ -1,0 +1,7 @@
+/** The one matcher for the signals of the built-in catalog. Building its index is costly. */
+
+import { once } from '../../common/once.ts';
+import { loadCatalog } from '../patterns/load-catalog.ts';
+import { SignalMatcher } from './signal-matcher.ts';
+
+export const catalogMatcher: () => SignalMatcher = once(() => new SignalMatcher(loadCatalog()));
