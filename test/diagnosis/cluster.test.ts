@@ -195,7 +195,7 @@ describe('links', () => {
       'db-2.log': node({ 50: 'INFO compacted' }),
       'db-3.log': node(),
     });
-    expect(page).toContain('db-3 logged meanwhile; db-2 reported no loss');
+    expect(page).toContain('db-3 kept logging; db-2 reported no loss');
   });
 
   it('keeps apart the peers of one form, and names those without a log as they are spelled', async () => {
