@@ -28,6 +28,8 @@ export interface LogEvent {
   raw: string;
   /** The other physical lines of the record, in order (line + 1, line + 2, ...), capped by the reader. */
   rest: string[] | undefined;
+  /** Whether it has more lines than `rest` holds. */
+  isCut?: boolean;
   /** The lines as the program wrote them. Set if the file adds colors, an envelope or a header on each trace line. */
   own?: OwnLines | undefined;
   /** Whether `rest` is above the first line (line - 1, line - 2, ...), as in a file with the newest line first. */

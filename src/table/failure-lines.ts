@@ -18,17 +18,18 @@ export interface FailureLine {
   readonly offset: number;
   /** Not masked, unless it is an excerpt. */
   readonly text: string;
-  /** The level that it states itself. A part of a message has that of its record. */
+  /** The level that it states itself. A part of a message, and a mere detail of it, have that of their record. */
   readonly level: Level | undefined;
   /** The class of the exception that it names. */
   readonly exception: string | undefined;
   readonly isKnownFault: boolean;
 }
 
-/** The size of an excerpt of a long text, and how far each starts after the one before it. They overlap by any phrase. */
-const EXCERPT = { chars: 300, step: 150 };
-/** Any quote shows this much of a message. */
-const START_CHARS = 400;
+/** A long text is searched in windows of this size, which overlap by the length of any phrase. */
+const WINDOW = { chars: 120, step: 60 };
+const EXCERPT_CHARS = 300;
+/** A quote shows about this much of a message. */
+const START_CHARS = 580;
 const LEVEL_WORDS = 3;
 const MAX_SHAPES = 50_000;
 const EXCEPTION_CLASS = /\b[A-Z][A-Za-z\d]{1,80}(?:Exception|Error)(?=: |$)/;
@@ -43,7 +44,7 @@ export function failureLinesOf(event: LogEvent): FailureLine[] {
     // The lines around a phrase may show that it is a heading or quoted data.
     if (mayStateFault(line)) faults ??= catalogMatcher().match(event).filter(isFault);
     const isKnownFault = faults?.some(({ lineOffset }) => lineOffset === i + 1) === true;
-    if (isKnownFault || isWordedAsFailure(line)) lines.push(describe(line, i + 1, isKnownFault));
+    if (isKnownFault || isWordedAsFailure(line)) lines.push(describe(line, i + 1, isKnownFault, event.level));
   }
   return lines;
 }
@@ -59,7 +60,7 @@ export function innerFailureOf(
   if (lines.length === 0) return lateFailureOf(event);
   const trace = parseStackTrace(event);
   const { rest = [] } = event.own ?? event;
-  const isTraced = trace?.frame !== undefined;
+  const isTraced = trace !== undefined && (trace.frame !== undefined || trace.cause !== trace.exception);
   const errorOffset = errorLine(event);
   const isTold = ({ offset, text }: FailureLine): boolean => {
     const line = rest[offset - 1] ?? '';
@@ -72,7 +73,8 @@ export function innerFailureOf(
   const untold = lines.filter((line) => !isTold(line));
   const gravest =
     untold.find(
-      ({ exception, level }) => exception !== undefined || level === 'error' || level === 'fatal',
+      ({ exception, level }) =>
+        exception !== undefined || (level !== event.level && (level === 'error' || level === 'fatal')),
     ) ?? untold.find(({ isKnownFault }) => isKnownFault);
   return gravest ?? (isTraced || isProblem(event.level) ? undefined : untold[0]);
 }
@@ -82,18 +84,21 @@ function lateFailureOf(event: LogEvent): FailureLine | undefined {
   const { message, level } = event;
   if (message.length <= START_CHARS || isProblem(level) || !statesFailure(message)) return undefined;
   if (statesFailure(message.slice(0, START_CHARS)) || parseStackTrace(event)?.frame) return undefined;
-  return { ...describe(message, 0, mayStateFault(message)), level };
+  return { ...describe(message, 0, mayStateFault(message), level), level };
 }
 
-function describe(line: string, offset: number, isKnownFault: boolean): FailureLine {
+function describe(
+  line: string,
+  offset: number,
+  isKnownFault: boolean,
+  recordLevel: Level | undefined,
+): FailureLine {
   const text = withoutQuietStart(line.trim());
-  return {
-    offset,
-    text,
-    level: levelOfMessage(text) ?? levelInside(text, LEVEL_WORDS),
-    exception: EXCEPTION_CLASS.exec(text)?.[0],
-    isKnownFault,
-  };
+  const [exception] = EXCEPTION_CLASS.exec(text) ?? [];
+  const isDetail = /^\s/.test(line) && exception === undefined && !isKnownFault;
+  const level =
+    levelOfMessage(text) ?? levelInside(text, LEVEL_WORDS) ?? (isDetail ? recordLevel : undefined);
+  return { offset, text, level, exception, isKnownFault };
 }
 
 /** A text, or the part of it around its failure if no quote would reach that. */
@@ -101,15 +106,16 @@ function withoutQuietStart(text: string): string {
   if (text.length <= START_CHARS || statesFailure(text.slice(0, START_CHARS))) return text;
   // An excerpt may lack the name that shows a value to be secret.
   const masked = maskSecrets(text);
-  for (let at = 0; at < masked.length; at += EXCERPT.step) {
-    if (!statesFailure(masked.slice(at, at + EXCERPT.chars))) continue;
-    const start = at + 1 + masked.slice(at, at + EXCERPT.step / 2).indexOf(' ');
-    return `…${masked.slice(start, at + 2 * EXCERPT.chars)}`;
+  for (let at = 0; at < masked.length; at += WINDOW.step) {
+    if (!statesFailure(masked.slice(at, at + WINDOW.chars))) continue;
+    const start = at + 1 + masked.slice(at, at + WINDOW.step / 2).indexOf(' ');
+    return `…${masked.slice(start, at + EXCERPT_CHARS)}`;
   }
   return text;
 }
 
-function statesFailure(text: string): boolean {
+/** Whether a line is worded as a failure, or has a phrase of a known fault. */
+export function statesFailure(text: string): boolean {
   return isWordedAsFailure(text) || mayStateFault(text);
 }
 

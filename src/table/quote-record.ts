@@ -6,7 +6,7 @@ import { truncateText } from '../common/shorten.ts';
 import { isProblem, type LogEvent, lineNumberAt } from '../logs/event.ts';
 import { isErrorName } from '../logs/fields/attributes.ts';
 import { isTraceFiller, isTraceKey, parseStackTrace } from '../logs/stack-trace.ts';
-import { innerFailureOf } from './failure-lines.ts';
+import { type FailureLine, failureLinesOf, innerFailureOf, statesFailure } from './failure-lines.ts';
 import { compactText } from './record-body.ts';
 import { failureOf } from './scan/forms.ts';
 
@@ -40,10 +40,8 @@ export function quoteRecord(event: LogEvent, maxChars: number = MAX_RECORD_CHARS
   const quote = join(whole);
   if (quote.length <= maxChars) {
     const room = maxChars - quote.length - ' | '.length;
-    // The lines between a record and a failure that only joined it say nothing about either.
-    const isWanted =
-      whole.source === '' && room >= MIN_REST_CHARS && (whole.inner === '' || isProblem(event.level));
-    const rest = isWanted ? furtherLines(event).filter((line) => !includesText(quote, line)) : [];
+    const rest =
+      room < MIN_REST_CHARS ? [] : detailsOf(event, whole).filter((line) => !includesText(quote, line));
     return rest.length > 0 ? `${quote} | ${truncateText(rest.join(' | '), room)}` : quote;
   }
   const steps = [withoutFrames, withoutPackages, withoutFields, withoutWrapper, withoutEnds];
@@ -56,6 +54,18 @@ export function quoteRecord(event: LogEvent, maxChars: number = MAX_RECORD_CHARS
 export function quotedLineOf(event: LogEvent): number {
   const ofTrace = isProblem(event.level) ? undefined : parseStackTrace(event)?.causeOffset;
   return lineNumberAt(event, innerFailureOf(event)?.offset ?? ofTrace ?? 0);
+}
+
+/** The further lines of a record that state a failure, and that its quote neither has nor stands for. */
+export function unquotedFailures(event: LogEvent, quote: string): FailureLine[] {
+  const lines = failureLinesOf(event);
+  const { exception, cause } = failureOf(event);
+  // The quote has these, though perhaps shortened.
+  const told = [exception, cause, innerFailureOf(event, lines)?.text].filter((text) => text !== undefined);
+  const offsets = told.map((own) => lines.find(({ text }) => text.includes(own))?.offset);
+  return lines.filter(
+    ({ offset, text }) => !offsets.includes(offset) && !includesText(quote, quoteLine(text, MAX_READ_CHARS)),
+  );
 }
 
 function partsOf(event: LogEvent): Parts {
@@ -78,6 +88,16 @@ function partsOf(event: LogEvent): Parts {
     source: sourceOf(trace?.frame),
     inner,
   };
+}
+
+/** The further lines that a quote shows if it has room. Those of a stack trace are the rest of its cause's message. */
+function detailsOf(event: LogEvent, { source, inner }: Parts): string[] {
+  // The lines between a record and a failure that only joined it say nothing about either.
+  if (source === '')
+    return inner === '' || statesFailure(event.message) || isProblem(event.level) ? furtherLines(event) : [];
+  const after = (event.own ?? event).rest?.slice(parseStackTrace(event)?.causeOffset) ?? [];
+  const end = after.findIndex((line) => line === '' || /^\s/.test(line) || isTraceFiller(line));
+  return quoteLines(end < 0 ? after : after.slice(0, end));
 }
 
 function join({ head, errors, source, inner }: Parts): string {
@@ -182,9 +202,9 @@ function mapTexts({ head, errors, source, inner }: Parts, change: (text: string)
 
 const FILE_AND_LINE = /([\w$-]{1,80}\.[a-z]{1,6})(?::|", line |:line )(\d{1,7})/;
 
-/** A quote without the frame that it may end with. */
+/** A quote without its frame. */
 export function withoutSource(quote: string): string {
-  return quote.replace(/ at [\w$-]{1,80}\.[a-z]{1,6}:\d{1,7}$/, '');
+  return quote.replace(/ at [\w$-]{1,80}\.[a-z]{1,6}:\d{1,7}(?=$| \| )/, '');
 }
 
 /** ` at Store.java:88` for a frame, or nothing. */
@@ -197,7 +217,10 @@ const MAX_FURTHER_LINES = 40;
 
 /** The lines of a record after its first, masked, without the frames of a stack trace. */
 export function furtherLines(event: LogEvent): string[] {
-  const { rest = [] } = event.own ?? event;
+  return quoteLines((event.own ?? event).rest ?? []);
+}
+
+function quoteLines(rest: readonly string[]): string[] {
   const lines = rest.filter((line, i) => /[\p{L}\d]/u.test(line) && !isTraceFiller(line, rest[i - 1]));
   return lines.slice(0, MAX_FURTHER_LINES).map((line) => oneSpaced(quoteLine(line, MAX_RECORD_CHARS)));
 }

@@ -47,6 +47,8 @@ export interface Form {
   readonly isScanned: boolean;
   /** Whether its records may have further lines, such as a stack trace. */
   readonly hasRest: boolean;
+  /** Whether its records have more lines than were read. */
+  readonly isCut: boolean;
   /** Whether each record is a JSON object without an envelope, so that its members are its fields. */
   readonly isPlainJson: boolean;
   /** Whether it stands for all records beyond the limit on forms that have its level. */

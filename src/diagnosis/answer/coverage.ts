@@ -6,9 +6,12 @@ import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { Rows } from '../../common/time-order.ts';
+import { MAX_KEPT_LINES } from '../../logs/formats/records/open-record.ts';
 import { groupWarnings } from '../../logs/group-warnings.ts';
 import { isAboutZone } from '../../table/query/query-source.ts';
+import type { Form } from '../../table/table.ts';
 import type { Observed } from '../observed.ts';
+import type { Run } from '../run/run.ts';
 import type { Observations } from '../run/statement.ts';
 
 /** Files that were not understood can change the result from this share of the bytes of all logs. Less is a warning. */
@@ -28,9 +31,28 @@ export function gapsOf({ run, sources, incident }: Observed): string[] {
   const isMisread = misread.length > 0 && bytesOf(misread) >= MISREAD_SHARE * bytesOf(reports);
   return [
     ...run.loaded.notices.map((notice) => notice.replace(/^Partial: |\.$/g, '')),
+    ...limitsReached(run),
     ...(isMisread ? [`not understood: ${listAndCount(names, 1)}`] : []),
     ...sources.flatMap(({ gaps = [] }) => gaps),
   ];
+}
+
+/** The limits that left the text of some records unread. */
+function limitsReached({ table, rowsByForm, placeOf }: Run): string[] {
+  const rowsOf = (isLimited: (form: Form) => boolean): Rows[] =>
+    table.forms.filter(isLimited).flatMap(({ id }) => (rowsByForm[id]?.length ? [rowsByForm[id]] : []));
+  const unread = sumBy(
+    rowsOf(({ isOverflow }) => isOverflow),
+    ({ length }) => length,
+  );
+  const cut = rowsOf(({ isCut }) => isCut)[0]?.[0];
+  const place = cut === undefined ? undefined : placeOf(cut);
+  return [
+    unread > 0 &&
+      `the limit of ${counted(table.limits.forms, 'different line')} was reached, so ${counted(unread, 'record')} could only be counted; pass fewer files`,
+    place !== undefined &&
+      `only ${counted(MAX_KEPT_LINES, 'line')} of the record at ${place.file}:${place.line} were read`,
+  ].filter((clause) => clause !== false);
 }
 
 /** A sentence on what the counts of an answer mean if its input is a reduced capture. None otherwise. */

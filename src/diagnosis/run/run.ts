@@ -14,6 +14,7 @@ import { Clock } from './clock.ts';
 import { withoutCopies } from './copies.ts';
 import { FormSignals } from './form-signals.ts';
 import { type Severity, severityOf } from './gravity.ts';
+import { byInnerFailure, withInnerFailure } from './inner-failures.ts';
 import { type Omitted, readOmitted } from './omitted.ts';
 import { type Aside, setAside } from './set-aside.ts';
 
@@ -80,7 +81,7 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
   const firstRows = rowsByForm.flatMap((own) => own[0] ?? []).sort((a, b) => a - b);
   await access.forEach(firstRows, (row) => signals.learn(row));
 
-  const kinds = groupRows(rows, table.form, kindsOf(loaded), (kind, own) => {
+  const kinds = groupRows(rows, table.form, byInnerFailure(table.forms, kindsOf(loaded)), (kind, own) => {
     const [first = 0] = own;
     const { message, members } = table.formOf(first);
     // The output of a crash has no header, so it is part of the record before it, whatever that one's level.
@@ -89,7 +90,8 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
       !isProblem(kind.level) &&
       Boolean(errorLine(access.reader.event(first)));
     const judged: Kind = endsInError ? { ...kind, level: 'error' } : kind;
-    return { kind, rows: own, ...severityOf(judged, members ? kind.template : message, signals.of(first)) };
+    const severity = severityOf(judged, members ? kind.template : message, signals.of(first));
+    return { kind, rows: own, ...withInnerFailure(severity, first, access, signals.of(first)) };
   });
   const nodes = groupRows(rows, table.stream, loaded.nodes.byStream, (name, own) => ({
     name,

@@ -254,7 +254,10 @@ function describeCoverage(
     sentences.push(
       `Continued from ${placeOf(firstRow)}: the records before it are neither counted nor merged by time here.`,
     );
-  if ((grouping?.by === 'template' || grouping?.by === 'kind') && table.forms.at(-1)?.isOverflow)
+  if (
+    (grouping?.by === 'template' || grouping?.by === 'kind') &&
+    table.forms.some(({ isOverflow }) => isOverflow)
+  )
     sentences.push(
       `Partial: the logs have more than ${counted(table.limits.forms, 'different line')}, so later ones are counted as ${OTHER_TEMPLATE}, whatever their template.`,
     );

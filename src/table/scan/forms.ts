@@ -3,7 +3,7 @@
 import { isMaskedByContext, isSecretName, maskFields } from '../../common/safety/mask-secrets.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { detach } from '../../common/shorten.ts';
-import type { LogEvent } from '../../logs/event.ts';
+import { isProblem, type LogEvent } from '../../logs/event.ts';
 import { errorTexts, eventAttributes } from '../../logs/fields/attributes.ts';
 import { hasNoMessage, isJsonRecord, ownLine } from '../../logs/fields/record-values.ts';
 import { holdsLevel } from '../../logs/formats/json/content.ts';
@@ -13,7 +13,7 @@ import { createRequestReader } from '../../logs/requests/request-reader.ts';
 import { parseTarget } from '../../logs/requests/served-request.ts';
 import { errorLine, parseStackTrace } from '../../logs/stack-trace.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
-import { failureLinesOf, innerFailureOf } from '../failure-lines.ts';
+import { failureLinesOf, innerFailureOf, statesFailure } from '../failure-lines.ts';
 import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Slot, Table } from '../table.ts';
 import { isFailure, type LineScanner } from './line-scanner.ts';
@@ -24,6 +24,9 @@ const MAX_VALUE_CHARS = 80;
 const MAX_KEY_CHARS = 80;
 /** The template miner reads no further. */
 const MAX_MESSAGE_CHARS = 2_000;
+
+/** Beyond the limit on forms, this share of it is left for complaints. */
+const RESERVED_SHARE = 0.05;
 
 /** The slots that hold a line's time, from `first` to `last`. */
 export interface SlotRange {
@@ -70,12 +73,13 @@ export class Forms {
       hash.addNumber(members ? 0 : shapeOf(event.message)).addInt(Number(event.rest !== undefined));
       for (const line of [failure.exception ?? '', failure.cause ?? ''])
         hash.addText(EXCEPTION_NAME.exec(line)?.[0] ?? '').addNumber(shapeOf(line));
-      hash.addInt(failure.failureLines).addNumber(shapeOf(failure.inner ?? ''));
+      for (const line of [failure.inner ?? '', ...failure.lines]) hash.addNumber(shapeOf(line));
+      hash.addInt(Number(event.isCut === true));
     }
     const known = this.#known.get(hash);
     if (known !== undefined) return known;
-    if (this.isFull) return this.#overflowForm(event, status);
     failure ??= failuresOf(event);
+    if (this.isFull && !this.#isReservedFor(event, failure)) return this.#overflowForm(event, status);
     const { low, high } = hash;
     const slots = this.#slotsWithout(findTime());
     return this.#add(hash.start(low, high), {
@@ -87,10 +91,11 @@ export class Forms {
       members,
       exception: failure.exception && shortened(failure.exception),
       cause: causeOf(failure),
-      failureLines: failure.failureLines,
+      failureLines: failure.lines.length,
       slots,
       isScanned,
       hasRest: event.rest !== undefined,
+      isCut: event.isCut === true,
       isPlainJson: isPlainJson(event),
       isOverflow: false,
     });
@@ -151,6 +156,13 @@ export class Forms {
     return this.#slotLists.add(hash, all);
   }
 
+  /** Whether a record gets one of the forms that are kept for complaints once the limit has been reached. */
+  #isReservedFor({ level, message }: LogEvent, { cause, inner }: Failures): boolean {
+    const { forms, limits } = this.#table;
+    if (forms.length >= Math.floor((1 + RESERVED_SHARE) * limits.forms)) return false;
+    return isProblem(level) || (cause ?? inner) !== undefined || statesFailure(message);
+  }
+
   #overflowForm({ level, format }: LogEvent, status: number | undefined): Form {
     const hash = this.#hash.start(-1).addText(`${level} ${format} ${status}`);
     return (
@@ -168,6 +180,7 @@ export class Forms {
         slots: [],
         isScanned: false,
         hasRest: true,
+        isCut: false,
         isPlainJson: false,
         isOverflow: true,
       })
@@ -210,7 +223,9 @@ export function failureOf(event: LogEvent): Pick<Form, 'exception' | 'cause'> {
   return { exception: errors[0] ?? line, cause: errors.at(-1) ?? line };
 }
 
-interface Failures extends Pick<Form, 'exception' | 'cause' | 'failureLines'> {
+interface Failures extends Pick<Form, 'exception' | 'cause'> {
+  /** The texts of `failureLinesOf`. */
+  readonly lines: readonly string[];
   /** The text of `innerFailureOf`. */
   readonly inner: string | undefined;
 }
@@ -218,7 +233,12 @@ interface Failures extends Pick<Form, 'exception' | 'cause' | 'failureLines'> {
 function failuresOf(event: LogEvent): Failures {
   const { exception, cause } = failureOf(event);
   const lines = failureLinesOf(event);
-  return { exception, cause, failureLines: lines.length, inner: innerFailureOf(event, lines)?.text };
+  return {
+    exception,
+    cause,
+    lines: lines.map(({ text }) => text),
+    inner: innerFailureOf(event, lines)?.text,
+  };
 }
 
 /** A failure in a further line counts as a cause, so that its record is not of one kind with those that lack it. */

@@ -12,13 +12,14 @@ import { finishTracingPretty } from './tracing-pretty.ts';
 /** Shorter lines, such as braces and rulers, repeat in any output. */
 const MIN_REPEAT_CHARS = 30;
 /** Continuation lines kept per record. A Java trace gives its cause last, after hundreds of frames. */
-const MAX_KEPT_LINES = 1_000;
+export const MAX_KEPT_LINES = 10_000;
 
 /** Adds a physical line to a record; `own` is the line as its program wrote it. */
 export function appendLine(record: LogEvent, raw: string, line: number, own = stripEscapes(raw)): void {
   if (line < record.line) record.isTurned = true;
   if (own !== raw) record.own ??= { raw: record.raw, rest: record.rest?.slice(), lacksFields: false };
   const offset = Math.abs(line - record.line);
+  if (offset > MAX_KEPT_LINES && own.trim() !== '') record.isCut = true;
   addLine(record, raw, offset);
   if (record.own !== undefined) addLine(record.own, own, offset);
   if (record.message === '') record.message = own.trim();
