@@ -63,10 +63,10 @@ export const analyzeLogsInput = z.strictObject({
     .register(flag, { value: 'FILE' }),
   max_bytes: maxBytesParam
     .unwrap()
-    .describe('Answer size, up to 40000; default 4000 as text, 16000 as fields')
+    .describe('Answer size, up to 40000; default 8000 as text, 16000 as fields')
     .optional()
     .register(flag, {
-      help: 'Size limit of the answer, up to 40000 (default: 4000, or 16000 with --json or --detail full)',
+      help: 'Size limit of the answer, up to 40000 (default: 8000, or 16000 with --json or --detail full)',
     }),
 });
 

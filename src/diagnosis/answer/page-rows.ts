@@ -1,6 +1,6 @@
 /** A row that a page may have. It is only worded when its turn for room comes. */
 
-import type { Change } from '../changes/change.ts';
+import type { KindLog } from '../run/run.ts';
 import { TOPICS } from '../run/statement.ts';
 
 export const SECTIONS = [
@@ -12,6 +12,7 @@ export const SECTIONS = [
   'all',
   'complaints',
   'before',
+  'last',
   'other',
   'background',
   'notes',
@@ -23,13 +24,13 @@ export interface PageRow {
   readonly section: Section;
   /** Its position in the section. */
   readonly order: number;
-  /** Whether it may take the page beyond its usual size. */
-  readonly isEssential: boolean;
-  /** Whether it is left out even if there is room, unless the caller chose the size. */
-  readonly isCountedOnly?: boolean;
-  /** What it is counted as if it is left out. */
-  readonly noun?: 'error' | 'warning' | 'fact' | 'note' | undefined;
-  readonly change?: Change;
-  /** @param maxChars for a quoted line */
-  text(maxChars: number): string;
+  /** For a fact: whether it gets room before the records. */
+  readonly isEssential?: boolean;
+  /** What a fact or a note is counted as if it is left out. */
+  readonly noun?: 'fact' | 'note' | undefined;
+  /** The kinds whose records it counts. */
+  readonly kinds?: readonly KindLog[];
+  /** The record that it quotes. */
+  readonly quoted?: number;
+  text(): string;
 }

@@ -1,19 +1,21 @@
 /** The rows of the page that quote records. Each takes its count, times and nodes from one list of records alone. */
 
-import { distinct, memoize } from '../../common/collections.ts';
+import { distinct } from '../../common/collections.ts';
 import { duration } from '../../common/format-numbers.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
-import { periodOf, type Rows } from '../../common/time-order.ts';
+import { mergeRows, periodOf, type Rows } from '../../common/time-order.ts';
 import { isProblem } from '../../logs/event.ts';
 import { parseStackTrace } from '../../logs/stack-trace.ts';
-import { furtherLines, quoteRecord } from '../../table/quote-record.ts';
+import { quotedLineOf, quoteRecord } from '../../table/quote-record.ts';
 import type { Form } from '../../table/table.ts';
 import { countWords } from '../../table/word-counts.ts';
 import { type Change, firstRow, isBackground } from '../changes/change.ts';
+import type { Fold } from '../changes/folds.ts';
 import type { Precursor } from '../changes/just-before.ts';
 import type { Shift } from '../changes/shifts.ts';
 import type { Stop } from '../changes/stops.ts';
+import { wordsBeyond } from '../changes/wording.ts';
 import type { Clock } from '../run/clock.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { type Place, type Run, writersOf } from '../run/run.ts';
@@ -22,8 +24,9 @@ import type { Phase } from '../run/statement.ts';
 const NAMES_SHOWN = 3;
 const MAX_NAMES_CHARS = 60;
 const MAX_WORDINGS = 100;
-/** For a line that only says which kind is meant. */
-const SHORT_CHARS = 110;
+const WORDS_SHOWN = 12;
+/** A record of a paste may have many lines, such as a table or a report. */
+const MAX_PASTED_CHARS = 2_400;
 
 export class RowWriter {
   readonly clock: Clock;
@@ -44,35 +47,68 @@ export class RowWriter {
     return records > rows.length ? `about ${count(records)}` : count(records);
   }
 
+  /** The line that the quote of a record rests on, which need not be its first. */
+  placeOf(row: number): Place {
+    const place = this.#run.placeOf(row);
+    const event = this.#run.access.reader.event(row);
+    return { ...place, line: place.line + quotedLineOf(event) - event.line };
+  }
+
   /** `14:02:12-14:02:14 9x error api: write failed  api.log:18` */
-  change(change: Change, maxChars?: number): string {
-    const { rows, log, behavior } = change;
+  change(change: Change): string {
+    return this.fold({ change, others: [] });
+  }
+
+  /** Like `change`, with a count of the kinds that share its row. */
+  fold(fold: Fold): string {
+    const { rows, log, behavior } = fold.change;
     const note =
       rows.length < log.rows.length
         ? `${this.amount(log.rows)} in all`
-        : isBackground(change) && (log.expectedBy ? `expected by ${log.expectedBy}` : NOTES[behavior]);
-    return this.#records(
-      rows,
-      this.quote(firstRow(change), maxChars) + this.#variants(rows),
-      note || undefined,
-    );
+        : isBackground(fold.change) && (log.expectedBy ? `expected by ${log.expectedBy}` : NOTES[behavior]);
+    return this.#records(rows, this.#quoteKind(rows) + this.#folded(fold), note || undefined);
   }
 
-  /** Like `change`, but of all records of the kind. */
-  wholeKind(change: Change, maxChars: number): string {
-    const { log, rows, period } = change;
-    if (rows.length === log.rows.length || period === undefined) return this.change(change, maxChars);
+  /** Like `fold`, but of all records of the kind. */
+  wholeKind(fold: Fold): string {
+    const { log, rows, period } = fold.change;
+    if (rows.length === log.rows.length || period === undefined) return this.fold(fold);
     const note = `${this.amount(rows)} of them ${this.clock.during(period)}`;
-    return this.#records(log.rows, this.quote(firstRow(log), maxChars) + this.#variants(log.rows), note);
+    return this.#records(log.rows, this.#quoteKind(log.rows) + this.#folded(fold), note);
   }
 
   /** Records with the same text, and all its lines but the frames of a stack trace. */
   equalRecords(rows: Rows, phase: Phase | undefined): string {
+    const event = this.#run.access.reader.event(firstRow({ rows }));
+    const quote = quoteRecord(event, parseStackTrace(event) ? undefined : MAX_PASTED_CHARS);
+    return this.#records(rows, quote, phase && NOTES[phase]);
+  }
+
+  /** One record, with its time and its node. */
+  record(row: number): string {
+    return this.#records(Int32Array.of(row), this.quote(row));
+  }
+
+  #quoteKind(rows: Rows): string {
     const row = firstRow({ rows });
-    const quote = this.quote(row);
-    const event = this.#run.access.reader.event(row);
-    const further = parseStackTrace(event) ? [] : furtherLines(event).filter((line) => !quote.includes(line));
-    return this.#records(rows, [quote, ...further].join(' | '), phase && NOTES[phase]);
+    const { template, cause } = this.#run.kindOf(row).kind;
+    // The records that one failure follows may have any wording.
+    return this.quote(row) + (template === cause ? '' : this.#variants(rows));
+  }
+
+  /** What a row says of the other kinds that it stands for. Their records are not among its own count. */
+  #folded({ change, others, isBanner }: Fold): string {
+    if (others.length === 0) return '';
+    const rows = mergeRows(
+      this.#run.table,
+      others.map(({ log }) => log.rows),
+    );
+    const lines = `${this.amount(rows)} ${isBanner ? 'more start-up' : 'similar'} line${rows.length > 1 ? 's' : ''}`;
+    if (isBanner) return ` (and ${lines})`;
+    const names = this.names(rows);
+    const words = distinct(others.flatMap(({ log }) => wordsBeyond(log, change.log)));
+    const where = names === this.names(change.rows) || names === '' ? '' : ` on ${names}`;
+    return ` (and ${lines}${where}${words.length > 0 ? `, with ${listAndCount(words, WORDS_SHOWN)}` : ''})`;
   }
 
   #records(rows: Rows, text: string, note?: string): string {
@@ -89,7 +125,7 @@ export class RowWriter {
     return this.#row(head, text, row);
   }
 
-  precursor({ type, rows, notOn }: Precursor, onsetMs: number, maxChars?: number): string {
+  precursor({ type, rows, notOn }: Precursor, onsetMs: number): string {
     const row = firstRow({ rows });
     const leadMs = onsetMs - this.#run.table.timeOf(row);
     const head = [
@@ -106,7 +142,7 @@ export class RowWriter {
           : this.#who(rows),
       notOn.length > 0 && `(not ${listNodes(notOn)})`,
     ];
-    return this.#row(head, this.quote(row, maxChars), row);
+    return this.#row(head, this.quote(row), row);
   }
 
   stop({ rows, pause, hasResumed, isOfOne }: Stop): string {
@@ -119,7 +155,7 @@ export class RowWriter {
         `${when}, ${this.amount(rows)}x before`,
         isOfOne ? `on ${this.names(rows)} (others go on)` : this.#who(rows),
       ],
-      this.quote(row, SHORT_CHARS),
+      this.quote(row),
       row,
     );
   }
@@ -128,7 +164,7 @@ export class RowWriter {
     const { rows, period, label, before, during, after, typicalRow } = shift;
     const others = `${valueWithUnit(before, shift)} before${after === undefined ? '' : `, ${valueWithUnit(after, shift)} after`}`;
     const head = [this.clock.span(period), `${this.amount(rows)}x`, this.#who(rows)];
-    const text = `median of "${label}" ${valueWithUnit(during, shift)} (${others}) in: ${this.quote(typicalRow, SHORT_CHARS)}`;
+    const text = `median of "${label}" ${valueWithUnit(during, shift)} (${others}) in: ${this.quote(typicalRow)}`;
     return this.#row(head, text, typicalRow);
   }
 
@@ -144,14 +180,13 @@ export class RowWriter {
     return /^\d+ nodes$/.test(names) ? `on ${names}` : names;
   }
 
-  /** A row is worded several times while the page is fitted. */
-  readonly #variants = memoize((rows: Rows): string => {
+  #variants(rows: Rows): string {
     const isCountable = rows.length > 1 && recordsOf(this.#run, rows) === rows.length;
     const words = isCountable ? countWords(this.#run.access, Array.from(rows)) : [];
     if (words.length > 0) return ` (${words.map(([word, times]) => `${word} ${count(times)}x`).join(', ')})`;
     const others = this.#otherWords(rows);
     return others.length === 0 ? '' : ` (others have ${listAndCount(others, NAMES_SHOWN)})`;
-  });
+  }
 
   /** For each other wording of a kind, its first word without digits that the quoted record lacks. */
   #otherWords(rows: Rows): string[] {
@@ -167,7 +202,7 @@ export class RowWriter {
 
   #row(head: readonly (string | false | undefined)[], text: string, row: number): string {
     const start = head.filter(Boolean).join(' ');
-    return cite(start === '' ? text : `${start}: ${text}`, this.#run.placeOf(row));
+    return cite(start === '' ? text : `${start}: ${text}`, this.placeOf(row));
   }
 }
 

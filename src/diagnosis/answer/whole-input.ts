@@ -1,10 +1,11 @@
 /** All of a short input as rows, in order, with its repeats folded. */
 
-import { groupBy } from '../../common/collections.ts';
+import { distinct, groupBy } from '../../common/collections.ts';
 import { periodOf } from '../../common/time-order.ts';
-import { furtherLines } from '../../table/quote-record.ts';
+import { furtherLines, MAX_RECORD_CHARS } from '../../table/quote-record.ts';
 import { compactText } from '../../table/record-body.ts';
-import { byStart, type Change } from '../changes/change.ts';
+import { byStart, type Change, firstRow } from '../changes/change.ts';
+import { foldBanners } from '../changes/folds.ts';
 import { stagesOf } from '../run/recordings.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
@@ -15,36 +16,48 @@ const MAX_ROWS = 80;
 const MAX_LINES_OF_KIND = 11;
 export const MAX_PASTE_RECORDS = 100;
 
+type Line = Omit<PageRow, 'section' | 'order'>;
+
 /** The ways to show the whole input, the fullest first: with only equal lines folded, and with a row for each kind. */
 export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRow[][] {
-  const { run, changes } = diagnosis;
+  const { run, changes, incident, question } = diagnosis;
+  const isPaste = run.rows.length <= MAX_PASTE_RECORDS;
   // With a time in question, some kinds are not among the changes.
   if (changes.length !== run.kinds.length || changes.length > MAX_ROWS || changes.length === 0) return [];
+  // Reduced logs have no whole, and the routine of a healthy run answers no question.
+  if (run.omitted.records > 0 || !(isPaste || incident !== undefined || question.symptom !== '')) return [];
   const wholeOf = (change: Change): Change => ({
     ...change,
     rows: change.log.rows,
     period: periodOf(run.table, change.log.rows),
   });
-  const byKind = changes
-    .toSorted((a, b) => byStart(wholeOf(a), wholeOf(b)))
-    .map((change) => (maxChars: number) => writer.wholeKind(change, maxChars));
-  const lines = run.rows.length <= MAX_PASTE_RECORDS ? distinctLines(diagnosis, writer) : [];
+  const inOrder = changes.toSorted((a, b) => byStart(wholeOf(a), wholeOf(b)));
+  const byKind = foldBanners(diagnosis, inOrder, diagnosis.interest).map(
+    (fold): Line => ({
+      kinds: [fold.change, ...fold.others].map(({ log }) => log),
+      quoted: firstRow(fold.change.log),
+      text: () => writer.wholeKind(fold),
+    }),
+  );
+  const lines = isPaste ? distinctLines(diagnosis, writer) : [];
   // Many rows of each kind are a series of readings, and not an excerpt.
   const views =
-    lines.length > 0 && lines.length <= MAX_LINES_OF_KIND * byKind.length ? [lines, byKind] : [byKind];
+    lines.length > 0 && lines.length <= MAX_LINES_OF_KIND * changes.length ? [lines, byKind] : [byKind];
   return views
     .filter(({ length }) => length <= MAX_ROWS)
-    .map((texts) => texts.map((text, order) => ({ section: 'all', order, isEssential: true, text })));
+    .map((view) => view.map((line, order) => ({ ...line, section: 'all', order })));
 }
 
-function distinctLines({ run }: Diagnosis, writer: RowWriter): PageRow['text'][] {
+function distinctLines({ run }: Diagnosis, writer: RowWriter): Line[] {
   const equal = groupBy(run.rows, (row) => {
     const event = run.access.reader.event(row);
-    return [event.level, compactText(event), ...furtherLines(event)].join('\n');
+    const lines = [compactText(event, MAX_RECORD_CHARS), ...furtherLines(event)];
+    return [event.level, run.table.formOf(row).cause, ...lines].join('\n');
   });
   const { isTeardown } = stagesOf(run);
-  return [...equal.values()].map(
-    (rows) => () =>
-      writer.equalRecords(Int32Array.from(rows), rows.every(isTeardown) ? 'teardown' : undefined),
-  );
+  return [...equal.values()].map((rows) => ({
+    kinds: distinct(rows.map((row) => run.kindOf(row))),
+    quoted: rows[0] ?? 0,
+    text: () => writer.equalRecords(Int32Array.from(rows), rows.every(isTeardown) ? 'teardown' : undefined),
+  }));
 }

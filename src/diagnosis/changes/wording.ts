@@ -6,14 +6,26 @@ import { increment, sumBy } from '../../common/counting.ts';
 import { stemsIn } from '../../common/stems.ts';
 import type { KindLog } from '../run/run.ts';
 
-export const stemsOf: (log: KindLog) => ReadonlySet<string> = memoizeWeakly(({ kind }: KindLog) =>
-  stemsIn([kind.template, kind.exception, kind.cause].join(' ')),
+export const stemsOf: (log: KindLog) => ReadonlySet<string> = memoizeWeakly((log: KindLog) =>
+  stemsIn(textOf(log)),
 );
 
 /** The cosine of two kinds' sets of stems: 1 if they have the same words. */
 export function likeness(a: KindLog, b: KindLog): number {
   const [ours, theirs] = [stemsOf(a), stemsOf(b)];
   return sumBy(ours, (stem) => Number(theirs.has(stem))) / (Math.sqrt(ours.size * theirs.size) || 1);
+}
+
+/** The words of a kind whose stems another kind lacks. */
+export function wordsBeyond(log: KindLog, other: KindLog): string[] {
+  const known = stemsOf(other);
+  return textOf(log)
+    .split(/\W+/)
+    .filter((word) => [...stemsIn(word)].some((stem) => !known.has(stem)));
+}
+
+function textOf({ kind }: KindLog): string {
+  return [kind.template, kind.exception, kind.cause].join(' ');
 }
 
 /** How well a kind fits a symptom, from 0 to 1. A shared word counts less the more kinds have it. */

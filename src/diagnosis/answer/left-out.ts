@@ -1,0 +1,131 @@
+/** Counts what a page has no row for. Every line that is worded as a failure is in a row or in these counts. */
+
+import { isWordedAsFailure } from '../../catalog/signals/failure-words.ts';
+import { groupBy, memoize } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
+import { counted } from '../../common/plural.ts';
+import type { SuggestedCall } from '../../common/safety/markup.ts';
+import { sanitizeLine } from '../../common/safety/safe-output.ts';
+import { lineNumberAt } from '../../logs/event.ts';
+import { unquotedFailures } from '../../table/quote-record.ts';
+import type { Form } from '../../table/table.ts';
+import { type Change, isComplaint, isError } from '../changes/change.ts';
+import { COMPLAINT } from '../run/gravity.ts';
+import { recordsOf } from '../run/omitted.ts';
+import type { KindLog, Run } from '../run/run.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import { type Identity, listKinds } from './follow-ups.ts';
+import type { PageRow } from './page-rows.ts';
+
+/** The records of one form and kind that have lines of failure which the count of complaints does not cover. */
+interface Source {
+  readonly log: KindLog;
+  readonly form: Form;
+  readonly firstRow: number;
+  readonly records: number;
+  /** Whether its first line is worded as a failure without being a complaint, as at the level debug. */
+  readonly isWorded: boolean;
+}
+
+export class LeftOut {
+  readonly #run: Run;
+  readonly #identity: Identity;
+  readonly #textOf: (row: PageRow) => string;
+  readonly #complaints: readonly Change[];
+  readonly #sources: readonly Source[];
+
+  constructor({ run, changes }: Diagnosis, identity: Identity, textOf: (row: PageRow) => string) {
+    this.#run = run;
+    this.#identity = identity;
+    this.#textOf = textOf;
+    this.#complaints = changes.filter(isComplaint);
+    this.#sources = sourcesOf(run, new Set(changes.map(({ log }) => log)));
+  }
+
+  /** The closing line of a page that has some of the rows. None if it lacks nothing. */
+  describe(
+    rows: readonly PageRow[],
+    chosen: readonly PageRow[],
+  ): { text: string; call: SuggestedCall | undefined }[] {
+    const shown = groupBy(
+      chosen.flatMap((row) => row.kinds?.map((log) => ({ log, row })) ?? []),
+      ({ log }) => log,
+    );
+    const omitted = this.#complaints.filter(({ log }) => !shown.has(log));
+    const kinds = (['error', 'warning'] as const).flatMap((noun) => {
+      const own = omitted.filter((change) => isError(change) === (noun === 'error'));
+      const records = sumBy(own, ({ log }) => this.#recordsOf(log));
+      return own.length > 0
+        ? `${counted(own.length, 'kind')} of ${noun} (${counted(records, 'record')})`
+        : [];
+    });
+    const others = (['fact', 'note'] as const).flatMap((noun) => {
+      const missing =
+        sumBy(rows, (row) => Number(row.noun === noun)) - sumBy(chosen, (row) => Number(row.noun === noun));
+      return missing > 0 ? counted(missing, noun === 'fact' ? 'minor observation' : noun) : [];
+    });
+    const lines = this.#describeLines((log) => shown.get(log)?.map(({ row }) => row) ?? []);
+    const parts = [...kinds, ...lines, ...others];
+    if (parts.length === 0) return [];
+    const call = listKinds(omitted, this.#identity);
+    const needsRoom = others.length > 0 || (kinds.length > 0 && !call);
+    const sentences = [
+      `Left out: ${parts.join(', ')}.`,
+      needsRoom && 'Raise "max_bytes".',
+      call && 'To list the kinds:',
+    ];
+    return [{ text: sentences.filter(Boolean).join(' '), call }];
+  }
+
+  /** The other lines of failure, with the place of one of them. */
+  #describeLines(rowsOf: (log: KindLog) => readonly PageRow[]): string[] {
+    const hidden = this.#sources
+      .map((source) => ({ source, ...this.#hiddenIn(source, rowsOf(source.log)) }))
+      .filter(({ lines }) => lines > 0);
+    const [first] = hidden;
+    if (first === undefined) return [];
+    const total = sumBy(hidden, ({ source, lines }) => lines * source.records);
+    const { file, line } = this.#run.placeOf(first.source.firstRow);
+    const place = sanitizeLine(`${file}:${first.line ?? line}`);
+    return [`${counted(total, 'other line')} worded as a failure (${total > 1 ? 'such as ' : ''}${place})`];
+  }
+
+  /** How many such lines each record of a source has, given the rows of its kind, and the number of one if it is known. */
+  #hiddenIn(
+    { form, isWorded }: Source,
+    rows: readonly PageRow[],
+  ): { lines: number; line?: number | undefined } {
+    const own = rows.find(({ quoted }) => this.#run.table.form[quoted ?? -1] === form.id);
+    if (own !== undefined) return { lines: this.#unquoted(own).length, line: this.#unquoted(own)[0] };
+    // The records of a kind have the same exception and cause, so any row of it stands for those lines.
+    const told = rows.length === 0 ? 0 : new Set([form.exception, form.cause].filter(Boolean)).size;
+    return { lines: Number(isWorded) + Math.max(0, form.failureLines - told) };
+  }
+
+  /** The numbers of the lines of failure in a row's record that the row lacks. */
+  readonly #unquoted = memoize((row: PageRow): number[] => {
+    const event = this.#run.access.reader.event(row.quoted ?? 0);
+    return unquotedFailures(event, this.#textOf(row)).map(({ offset }) => lineNumberAt(event, offset));
+  });
+
+  readonly #recordsOf = memoize((log: KindLog): number => recordsOf(this.#run, log.rows));
+}
+
+function sourcesOf(run: Run, asked: ReadonlySet<KindLog>): Source[] {
+  return run.table.forms.flatMap((form) => {
+    const rows = run.rowsByForm[form.id] ?? [];
+    const [first] = rows;
+    if (first === undefined) return [];
+    const isWorded = run.kindOf(first).gravity < COMPLAINT && isWordedAsFailure(form.message);
+    if (!isWorded && form.failureLines === 0) return [];
+    return [...groupBy(rows, (row) => run.kindOf(row))]
+      .filter(([log]) => asked.has(log))
+      .map(([log, own]) => ({
+        log,
+        form,
+        firstRow: own[0] ?? 0,
+        records: own.length,
+        isWorded: isWorded && log.gravity < COMPLAINT,
+      }));
+  });
+}
