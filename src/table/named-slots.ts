@@ -1,8 +1,9 @@
 /** Names the variable words of a form, by the member or the words before each. */
 
 import { parseQuantity, type Quantity } from '../common/quantity.ts';
-
+import { roleOfField } from '../logs/fields/names.ts';
 import { recordBody } from './record-body.ts';
+import { parseAmount, partsOfDuration } from './scan/amounts.ts';
 import type { TableAccess } from './table-access.ts';
 
 export interface NamedSlot {
@@ -19,12 +20,21 @@ export interface NamedSlot {
   /** Converts the number to `unit`. */
   readonly factor: number;
   readonly unit: Quantity['unit'];
+  /** Set if it is a number in any spelling, or the first word of one: `12`, `2m9.5s`, `9,010 ms`. */
+  readonly measure: Measure | undefined;
+}
+
+/** A number that is the sum of the values from some slot on, each times its factor. */
+export interface Measure {
+  readonly factors: readonly number[];
+  readonly unit: Quantity['unit'];
 }
 
 const KEY = /([A-Za-z][\w.-]{0,40})\\?["']?(?:=|: ?)\\?["'[]?$/;
 const WORDS = /(?:[A-Za-z][A-Za-z'_-]{0,30}[ /]){0,1}[A-Za-z][A-Za-z'_-]{0,30}(?=[^A-Za-z\d]{1,3}$)/;
 const NAME_BYTES = 64;
 const UNIT_BYTES = 14;
+const DURATION_BYTES = 64;
 
 /** Empty if the values of the row cannot be found in its text again. */
 export function namedSlots(access: TableAccess, row: number): NamedSlot[] {
@@ -36,6 +46,7 @@ export function namedSlots(access: TableAccess, row: number): NamedSlot[] {
   const values = access.scanAgain(row);
   if (!slots.every(({ index }, position) => values[index] === table.valueAt(row, position))) return [];
   const bodyStart = scanner.bytes.indexOf(body.slice(0, NAME_BYTES));
+  let measuredUntil = 0;
   return slots.map(({ index, member, isNumber }, position) => {
     const [start = 0, end = 0] = [scanner.starts[index], scanner.ends[index]];
     const before = scanner.bytes.toString('utf8', Math.max(0, start - NAME_BYTES), start);
@@ -44,7 +55,20 @@ export function namedSlots(access: TableAccess, row: number): NamedSlot[] {
     const after = scanner.bytes.toString('utf8', end, end + UNIT_BYTES);
     const suffix =
       text.replace(/^[\d.]+/, '') || (member === undefined && /^ [a-zµ]+\b(?![=:])/i.exec(after)?.[0]);
+    const amount = isNumber ? undefined : parseAmount(text);
+    const isAmount = amount !== undefined && amount.value === values[index];
     const one = isNumber && suffix ? parseQuantity(`1${suffix.trim()}`) : undefined;
+    const parts =
+      member === undefined
+        ? partsOfDuration(scanner.bytes.toString('utf8', start, start + DURATION_BYTES))
+        : [];
+    const measure =
+      position < measuredUntil || !(isNumber || isAmount)
+        ? undefined
+        : amount?.unit
+          ? { factors: [1], unit: amount.unit }
+          : measureOf(parts, one, key);
+    if (measure !== undefined) measuredUntil = position + measure.factors.length;
     return {
       position,
       name: key ?? WORDS.exec(before)?.[0] ?? '',
@@ -54,6 +78,19 @@ export function namedSlots(access: TableAccess, row: number): NamedSlot[] {
       text,
       factor: one?.value ?? 1,
       unit: one?.unit ?? '',
+      measure,
     };
   });
+}
+
+/**
+ * @param parts the factors of the duration that begins at the slot, if one does
+ * @param one its unit otherwise
+ * @param key names the unit of a bare number: `duration_ms`
+ */
+function measureOf(parts: readonly number[], one: Quantity | undefined, key: string | undefined): Measure {
+  if (parts.length > 0) return { factors: parts, unit: 'ms' };
+  if (one !== undefined) return { factors: [one.value], unit: one.unit };
+  const role = roleOfField(key ?? '');
+  return role.kind === 'duration' ? { factors: [role.factorMs], unit: 'ms' } : { factors: [1], unit: '' };
 }

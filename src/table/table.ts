@@ -20,7 +20,7 @@ export interface Slot {
   readonly index: number;
   /** The dotted name of a JSON member whose whole value it is. */
   readonly member: string | undefined;
-  /** Whether the rows hold its number. Otherwise they hold a 52-bit hash of its text. */
+  /** Whether the rows hold its number. Otherwise they hold a 52-bit hash of its text, or an amount that `parseAmount` read. */
   readonly isNumber: boolean;
 }
 

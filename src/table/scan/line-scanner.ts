@@ -1,6 +1,7 @@
 /** The only code that touches every byte. It reduces a line to the hash of its form and the values of its variable words. */
 
 import { Hash } from '../hashing.ts';
+import { parseAmount } from './amounts.ts';
 import { type JsonMember, JsonMembers } from './json-member.ts';
 
 /** The variable words after this many are hashed into the last slot. */
@@ -24,7 +25,7 @@ const CLASSES = Uint8Array.from({ length: 256 }, (_, code) => {
 });
 
 /** What a slot adds to the form in place of its text. A number adds the hash of its unit too. */
-const [NUMBER, ID, EMPTY, LIST] = [0x101, 0x102, 0x103, 0x104];
+const [NUMBER, ID, EMPTY, LIST, AMOUNT, DURATION] = [0x101, 0x102, 0x103, 0x104, 0x105, 0x106];
 /** A double holds this many digits exactly. A longer number is an id. */
 const MAX_DIGITS = 15;
 const POWERS_OF_TEN = Float64Array.from({ length: MAX_DIGITS + 1 }, (_, power) => 10 ** power);
@@ -33,6 +34,13 @@ const UNIT_ENDINGS = Uint8Array.from({ length: 256 }, (_, code) =>
   Number('sBmh'.includes(String.fromCharCode(code))),
 );
 const MAX_UNIT_BYTES = 3;
+/** The first bytes of the units of time, none of which is a hexadecimal digit. */
+const TIME_UNIT_STARTS = Uint8Array.from({ length: 256 }, (_, code) =>
+  Number(Buffer.from('hmnsuµ').includes(code)),
+);
+/** A longer whole part is that of a time since the epoch. */
+const MAX_WHOLE_DIGITS = 8;
+const LETTER_P = 80;
 /** A short word of a capital and digits is a code, whose letter may be a level: `E0102`, `W1201`. */
 const MAX_CODE_BYTES = 9;
 /** No numeric level has more digits. */
@@ -52,7 +60,7 @@ export class LineScanner {
   slots = 0;
   /** Whether a JSON member came after the last slot. Its value is then unknown, though it may be the message. */
   lostMember = false;
-  /** A number without its sign and unit, or a 52-bit hash. */
+  /** A number without its sign and unit, the result of `parseAmount`, or a 52-bit hash. */
   readonly values = new Float64Array(MAX_SLOTS);
   readonly isNumber = new Uint8Array(MAX_SLOTS);
   readonly starts = new Int32Array(MAX_SLOTS);
@@ -136,7 +144,7 @@ export class LineScanner {
         lastWord = word;
         lastWordStart = start;
       } else {
-        word = this.#addSlot(start, at, word, check, undefined);
+        word = this.#addSlot(start, at, word, check, undefined, lastWord !== 0);
         check = at - start === 3 ? this.#takeStatus(lastWord, lastWordStart, start) : 0;
         // A version may stand between the word and the status, as in `HTTP/1.1" 503`, but no other number.
         if (at - start !== 3 || bytes[start + 1] !== DOT) lastWord = 0;
@@ -212,7 +220,7 @@ export class LineScanner {
       check = ((check << 5) - check + code) | 0;
     }
     // A signed number is not the value of its member, so its slot has no name.
-    if (start > from) this.hash.addInt(~this.#addSlot(start, at, word, check, undefined));
+    if (start > from) this.hash.addInt(~this.#addSlot(start, at, word, check, undefined, false));
     else this.#addMember(start, at, word, check, member);
     return at;
   }
@@ -233,14 +241,14 @@ export class LineScanner {
       else if (code === BACKSLASH) at++;
       else if (!isInString) depth += code === OPEN_BRACKET ? 1 : code === CLOSE_BRACKET ? -1 : 0;
     } while (depth > 0 && at < end);
-    this.#addSlot(start, at, word, check, member);
+    this.#addSlot(start, at, word, check, member, false);
     // A list of objects may hold records, which an empty one does not.
     this.hash.addInt(bytes[start + 1] === OPEN_BRACE ? LIST : ID);
     return at;
   }
 
   #addMember(start: number, end: number, word: number, check: number, member: JsonMember): void {
-    const type = this.#addSlot(start, end, word, check, member);
+    const type = this.#addSlot(start, end, word, check, member, !member.isTime);
     this.hash.low = Math.imul(this.hash.low ^ type, PRIME);
     if (type !== NUMBER || !(member.isStatus || member.isLevel)) return;
     const value = this.values[this.slots - 1] ?? 0;
@@ -248,8 +256,18 @@ export class LineScanner {
     if (member.isStatus && isFailure(value)) this.status ||= value;
   }
 
-  /** Adds a slot, and returns what stands for it in the form. `word` and `check` are two hashes of its text. */
-  #addSlot(start: number, end: number, word: number, check: number, member: JsonMember | undefined): number {
+  /**
+   * Adds a slot, and returns what stands for it in the form. `word` and `check` are two hashes of its text.
+   * @param isNamed whether it follows a word or a key, so that `00:02:09` is a duration and not the time of its line
+   */
+  #addSlot(
+    start: number,
+    end: number,
+    word: number,
+    check: number,
+    member: JsonMember | undefined,
+    isNamed: boolean,
+  ): number {
     const { bytes } = this;
     if (this.slots === MAX_SLOTS) {
       this.lostMember ||= member !== undefined;
@@ -277,7 +295,17 @@ export class LineScanner {
       return type;
     }
     this.isNumber[slot] = 0;
-    this.values[slot] = idOf(word, check);
+    const next = bytes[at] ?? 0;
+    const mayBeAmount =
+      at === start
+        ? next === LETTER_P
+        : TIME_UNIT_STARTS[next] === 1 ||
+          (dot < 0
+            ? isNamed && next === COLON && digits === 0
+            : next !== DOT && dot - start <= MAX_WHOLE_DIGITS);
+    const amount = mayBeAmount ? parseAmount(bytes.toString('utf8', start, end)) : undefined;
+    this.values[slot] = amount?.value ?? idOf(word, check);
+    if (amount !== undefined) return amount.unit === 'ms' ? DURATION : AMOUNT;
     if (start === end) return EMPTY;
     return member === undefined && end - start <= MAX_CODE_BYTES && isCode(bytes, start, end)
       ? ID + ((bytes[start] ?? 0) << 9)
