@@ -43,6 +43,28 @@ failures: [fail, error, exception, fatal, panic, refus, denied, unable, cannot, 
 work: [job, task, test, request, build, step, transaction, workflow, pipeline, batch]
 # Words near the start of a line that lists settings, written in the same way. Such lines are compared among replicas and runs.
 settings: [config, setting, option, flag, environment, starting, started, using, listening, initializ]
+# Values that say how something went. An entry is whole words. Case, `_`, `-`, `.` and camel case do not matter.
+outcomes:
+  # What a number counts, if any of them is a failure: `failed=3`, `3 errors`, `error_count: 3`.
+  failures: [failed, fail, fails, failure, failures, failing, errors, errored, error, errs, err, exceptions, exception, crashed, crashes, panics, unsuccessful, nok, ko]
+  # The same for what any service has a little of. These are failed work only if they set in.
+  setbacks: [rejected, rejections, refused, denied, declined, dropped, drops, discarded, lost, timeouts, timed out, timedout, aborted, invalid, corrupt, corrupted, unreachable, unavailable, unhealthy, undelivered, bounced, dead lettered]
+  # How the name of a code ends that is 0 on success.
+  codes: [exit, exit code, exit status, exit value, exitcode, exitstatus, return code, returncode, retcode, rc, errno, error code, error number, error no, errorcode, err code, errcode, grpc code, grpc status, grpc status code]
+  # How the name of an outcome ends. A number under such a name may be anything.
+  names: [status, state, result, outcome, conclusion, phase, verdict, health, disposition, code, ret, retval]
+  # Outcomes that are a failure, among them gRPC's codes for the faults of a server.
+  failed: [failed, fail, failure, error, errored, err, exception, fatal, panic, crashed, killed, unsuccessful, timeout, timed out, timedout, unavailable, deadline exceeded, internal, data loss, resource exhausted, not ok, nok, ko]
+  # Outcomes that may be the caller's doing.
+  refused: [rejected, refused, denied, declined, dropped, aborted, invalid, unauthenticated, unauthorized, forbidden, unhealthy, unreachable, failed precondition]
+  # How the name of a flag ends that is true on success.
+  successes: [ok, success, successful, succeeded, passed, healthy]
+  # What stands for no error.
+  nothing: [none, 'null', nil, 'no', 'false', ok, success, undefined, no error, noerror, n a]
+  # Words in a name, or before a number, that make it a setting, a condition or a matter of the past.
+  settings: [max, maximum, min, limit, threshold, allow, allowed, tolerate, tolerated, ignore, ignored, expect, expected, 'on', if, when, after, until, to, than, policy, mode, strategy, default, keep, retain, config, option, options, filter, query, params, args, previous, prev, old, from, last, want, desired, simulate, inject]
+  # How the name of a value ends that tells what happened, and so is no setting.
+  reports: [msg, message, event, action, reason, cause, type, kind, detail, details, response, reply, decision]
 concepts:
   # who
   leader: [leader, leaders, leadership, primary, master, masters, primaries, leads, leading, boss, writer instance, lease holder, leaseholder, chief, in charge, head node, coordinator node, master node, active node, controller leader]

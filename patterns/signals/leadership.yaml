@@ -1699,6 +1699,7 @@
   summary: A leader or member sent its heartbeat too late, or one took too long.
   tone: bad
   about: self
+  least_ms: 100
   phrases:
     any:
       - '{tick|heartbeat|announcement|timer} was delayed <ms>'

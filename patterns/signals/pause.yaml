@@ -2,6 +2,7 @@
   summary: A process or its watchdog detected a pause.
   tone: bad
   about: self
+  least_ms: 100
   phrases:
     keepalived:
       - 'A thread timer expired <s> seconds ago'
@@ -171,6 +172,7 @@
   summary: Garbage collection stopped or slowed a process.
   tone: bad
   about: self
+  least_ms: 100
   phrases:
     any:
       - 'GC overhead limit exceeded'

@@ -455,6 +455,7 @@
   summary: Writing or syncing to disk takes too long.
   tone: bad
   about: self
+  least_ms: 100
   phrases:
     any:
       - 'slow {disk|fsync|sync|flush|fdatasync|journal|wal|storage|i/o}'
@@ -1073,6 +1074,7 @@
   summary: A client timed out waiting for a connection or worker from its own pool.
   tone: bad
   about: self
+  least_ms: 100
   phrases:
     any:
       - '{PoolAcquireTimeoutException|GetConnectionTimeoutException|httpx.PoolTimeout|httpcore.PoolTimeout|SequelizeConnectionAcquireTimeoutError|MongoWaitQueueTimeoutError}'
@@ -1484,6 +1486,8 @@
   summary: An operation took longer than it should.
   tone: bad
   about: self
+  # Databases can log the duration of every statement. MongoDB and etcd call an operation slow from this one.
+  least_ms: 100
   phrases:
     any:
       - 'took too long'

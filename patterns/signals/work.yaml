@@ -535,6 +535,7 @@
   summary: Something waits for a lock that another holds.
   tone: bad
   about: self
+  least_ms: 100
   phrases:
     any:
       - 'waiting for lock'
@@ -1228,6 +1229,7 @@
   summary: Messages arrive much later than they were sent, or wait in a growing queue.
   tone: bad
   about: either
+  least_ms: 100
   phrases:
     any:
       - 'delivered late'

@@ -4,7 +4,7 @@ import { distinct } from '../common/collections.ts';
 import { overlap } from '../common/interval.ts';
 import { readEvidence } from '../differences/read-evidence.ts';
 import type { EarlierFault } from '../differences/verification/faults.ts';
-import { EARLIER, RunPair } from '../differences/verification/run-pair.ts';
+import { EARLIER, type RowTest, RunPair } from '../differences/verification/run-pair.ts';
 import type { Sign } from '../differences/verification/sign.ts';
 import { type Findings, type Verification, verify } from '../differences/verification/verify.ts';
 import { workloadOf } from '../system/names.ts';
@@ -59,10 +59,13 @@ function findingsOf(earlier: Observed, later: Observed): Omit<Findings, 'doubts'
     failuresOf(diagnosis).filter((statement) => !isTrigger(statement)),
   );
   const ofFact = (statement: Statement): (EarlierFault | Sign)[] => faultsOfFact(statement, earlier, later);
+  const failedTest = ({ log }: Change): RowTest | undefined =>
+    log.decidedBy && ((row, side) => (side === EARLIER ? earlier : later).run.hasBadValue(row));
   const ofChange = (change: Change): EarlierFault => ({
     type: 'lines',
     row: firstRow(change),
     period: change.period,
+    hasFailed: failedTest(change),
     isExcused: (row, side) => (side === EARLIER ? earlier : later).phaseOf(row) !== undefined,
   });
 
@@ -96,6 +99,7 @@ function findingsOf(earlier: Observed, later: Observed): Omit<Findings, 'doubts'
       complaintsOf(later, WARNING),
     ).map((change) => ({
       row: firstRow(change),
+      hasFailed: failedTest(change),
       grade: inIncident.has(change) ? 'incident' : isError(change) ? 'error' : 'warning',
     })),
     failures: newFailures

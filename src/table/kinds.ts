@@ -8,6 +8,7 @@ import { formOf, textOf, WILDCARD } from '../logs/templates/message-form.ts';
 import { TemplateMiner } from '../logs/templates/template-miner.ts';
 import type { LoadedTable } from './load-table.ts';
 import { formatPair } from './record-body.ts';
+import { withPlainDurations } from './scan/amounts.ts';
 import { FEW_VALUES } from './scan/forms.ts';
 import type { Form } from './table.ts';
 
@@ -19,6 +20,8 @@ export interface Kind {
   readonly exception: string | undefined;
   /** The deepest cause, if that is not the exception itself. */
   readonly cause: string | undefined;
+  /** Set by the diagnosis for the records whose values report a failure, such as `failed=3`. */
+  readonly outcome?: 'failed';
 }
 
 /** The template of the records beyond the limit on forms. */
@@ -51,7 +54,7 @@ function mineTemplates(forms: readonly Form[], counts: ArrayLike<number>): strin
   const miner = new TemplateMiner();
   const minedIds = forms.map((form, i) => {
     if (counts[i] === 0 || form.members !== undefined || form.isOverflow) return undefined;
-    const template = miner.add(form.message);
+    const template = miner.add(withPlainDurations(form.message));
     miner.count(template, (counts[i] ?? 1) - 1);
     return template.id;
   });
@@ -83,8 +86,9 @@ function toKinds(forms: readonly Form[], templates: readonly string[]): Kind[] {
 }
 
 /** A kind in one line: `error write failed (status 503) <- TimeoutException: <*>`. */
-export function describeKind({ level, template, status, exception, cause }: Kind): string {
-  const head = [level, template, status && `(status ${status})`].filter(Boolean).join(' ');
+export function describeKind({ level, template, status, exception, cause, outcome }: Kind): string {
+  const result = status ? `(status ${status})` : outcome && `(${outcome})`;
+  const head = [level, template, result].filter(Boolean).join(' ');
   const errors = [exception, cause].filter((error) => error && !template.includes(error));
   return [head, ...errors].join(' <- ');
 }

@@ -502,5 +502,5 @@ it('shows a counter that starts to grow after it was zero', async () => {
   const { page } = await diagnoseFiles({
     'app.log': logOf(600, (second) => `INFO stats events dropped: ${second < 400 ? 0 : second - 300}`),
   });
-  expect(page).toMatch(/08:06:40-08:09:59 200x: median of "dropped" \d+ \(0 before\)/);
+  expect(page).toMatch(/\(dropped: 0 in 400, 100 to 299 in 200 from 08:06:40\)/);
 });

@@ -56,6 +56,7 @@ export function readCatalog(folder: string): Catalog {
       failures: [],
       settings: [],
       work: [],
+      outcomes: {},
       concepts: {},
     },
     products: products ?? productsFile.parse({}),

@@ -43,6 +43,10 @@ const signalEntry = z
     about: z
       .enum(['self', 'peer', 'either'])
       .describe('Which node the signal applies to when the record names another node'),
+    least_ms: z
+      .literal([1, 10, 100, 1_000, 10_000])
+      .optional()
+      .describe('A phrase that captures a shorter duration matches only in a warning or an error'),
     phrases: z
       .record(slug, phrases)
       .refine(

@@ -8,6 +8,8 @@ const term = z
     'must be one to five lower-case words, after "not " where the opposite is meant',
   );
 
+const terms = z.array(term).min(1);
+
 const wordStart = z.string().regex(/^[a-z' ]{3,40}$/, 'must be lower-case words');
 
 const wording = z.string().regex(/^[a-z'{|} ]{3,300}$/, 'must be lower-case words, with choices as {a|b}');
@@ -36,6 +38,21 @@ export const wordsFile = z
       .array(wordStart)
       .min(1)
       .describe('The starts of words for a unit of work, whose failure is never background'),
+    outcomes: z
+      .strictObject({
+        failures: terms.describe('What a number counts, if any of them is a failure'),
+        setbacks: terms.describe('What a number counts, if any service has a few'),
+        codes: terms.describe('How the name of a code ends that is 0 on success'),
+        names: terms.describe('How the name of an outcome ends'),
+        failed: terms.describe('Outcomes that are a failure'),
+        refused: terms.describe("Outcomes that may be the caller's doing"),
+        successes: terms.describe('How the name of a flag ends that is true on success'),
+        nothing: terms.describe('What stands for no error'),
+        settings: terms.describe('Words that make a value a setting, a condition or a matter of the past'),
+        reports: terms.describe('How the name of a value ends that tells what happened'),
+      })
+      .partial()
+      .describe('The words of values that say how something went'),
     concepts: z
       .record(slug, z.array(term).min(1, 'needs at least one word'))
       .describe('Meaning → the words people use for it; a word may have several meanings'),

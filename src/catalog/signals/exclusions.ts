@@ -44,10 +44,10 @@ export function isInPath(line: string, start: number, end: number): boolean {
 
 /**
  * Prefixes of user input that runs to the end of the line: a PostgreSQL statement, a sudo command, an sshd user
- * name.
+ * name, a command in Redis's MONITOR.
  */
 const QUOTED_TO_END =
-  /(?:LOG:|\d ms) {2}(?:statement|(?:execute|parse|bind) [^\s:]{1,64}): |STATEMENT: {2}|DETAIL: {2}[Pp]arameters: |; COMMAND=|\]: Invalid user /;
+  /(?:LOG:|\d ms) {2}(?:statement|(?:execute|parse|bind) [^\s:]{1,64}): |STATEMENT: {2}|DETAIL: {2}[Pp]arameters: |; COMMAND=|\]: Invalid user |\d \[\d{1,4} [^\s\]]{3,80}\] (?=")/;
 
 /**
  * A JSON or logfmt key, before a quotation mark, whose value comes from a person, a caller or a model. A colon in

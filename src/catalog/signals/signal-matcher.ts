@@ -32,6 +32,7 @@ export class SignalMatcher {
   readonly #canceled = new Set<Signal>();
   readonly #bad = new Set<Signal>();
   readonly #byMessage = new Map<string, Signal>();
+  readonly #leastMs = new Map<Signal, number>();
 
   constructor({ signals, phraseSummary }: Pick<Catalog, 'signals' | 'phraseSummary'>) {
     const { anchors } = phraseSummary ?? summarizePhrases(signals.values());
@@ -40,6 +41,7 @@ export class SignalMatcher {
       uses.push({ source, signal, cancels, anchor: anchors[uses.length] ?? '' });
     for (const entry of signals.values()) {
       if (entry.tone === 'bad') this.#bad.add(entry.signal);
+      if (entry.least_ms !== undefined) this.#leastMs.set(entry.signal, entry.least_ms);
       for (const source of matchingPhrases(entry)) addPhrase(source, entry.signal, false);
       for (const message of entry.messages) this.#byMessage.set(message, entry.signal);
       for (const source of entry.unless) addPhrase(source, entry.signal, true);
@@ -49,6 +51,17 @@ export class SignalMatcher {
 
   /** The signals of a record, including its continuation lines: the first match of each, in order of position. */
   match(record: MatchedRecord): SignalMatch[] {
+    return this.matchAnyDuration(record).filter((match) => !this.isTooShort(match, record));
+  }
+
+  /** Whether a match has captured a duration that is too short for its signal. Undefined if no duration decides, as in a warning. */
+  isTooShort({ signal, attrs: { ms } }: SignalMatch, { level }: MatchedRecord): boolean | undefined {
+    const leastMs = isProblem(level) ? undefined : this.#leastMs.get(signal);
+    return leastMs === undefined || ms === undefined ? undefined : ms < leastMs;
+  }
+
+  /** Like `match`, with the matches whose duration is too short. */
+  matchAnyDuration(record: MatchedRecord): SignalMatch[] {
     const event = record.own === undefined ? record : { ...record, ...record.own };
     this.#record = event;
     this.#matches = [];

@@ -33,6 +33,9 @@ export function gapsOf({ run, sources, incident }: Observed): string[] {
     ...run.loaded.notices.map((notice) => notice.replace(/^Partial: |\.$/g, '')),
     ...limitsReached(run),
     ...(isMisread ? [`not understood: ${listAndCount(names, 1)}`] : []),
+    ...(run.unjudged > 0
+      ? [`the time ran out before the outcome of ${counted(run.unjudged, 'record')} was read`]
+      : []),
     ...sources.flatMap(({ gaps = [] }) => gaps),
   ];
 }

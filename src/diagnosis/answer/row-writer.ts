@@ -20,6 +20,7 @@ import type { Clock } from '../run/clock.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { type Place, type Run, writersOf } from '../run/run.ts';
 import type { Phase } from '../run/statement.ts';
+import { describeSplit, gravestRow } from './value-split.ts';
 
 const NAMES_SHOWN = 3;
 const MAX_NAMES_CHARS = 60;
@@ -66,7 +67,7 @@ export class RowWriter {
       rows.length < log.rows.length
         ? `${this.amount(log.rows)} in all`
         : isBackground(fold.change) && (log.expectedBy ? `expected by ${log.expectedBy}` : NOTES[behavior]);
-    return this.#records(rows, this.#quoteKind(rows) + this.#folded(fold), note || undefined);
+    return this.#ofKind(fold, rows, note || undefined);
   }
 
   /** Like `fold`, but of all records of the kind. */
@@ -74,7 +75,7 @@ export class RowWriter {
     const { log, rows, period } = fold.change;
     if (rows.length === log.rows.length || period === undefined) return this.fold(fold);
     const note = `${this.amount(rows)} of them ${this.clock.during(period)}`;
-    return this.#records(log.rows, this.#quoteKind(log.rows) + this.#folded(fold), note);
+    return this.#ofKind(fold, log.rows, note);
   }
 
   /** Records with the same text, and all its lines but the frames of a stack trace. */
@@ -89,11 +90,13 @@ export class RowWriter {
     return this.#records(Int32Array.of(row), this.quote(row));
   }
 
-  #quoteKind(rows: Rows): string {
-    const row = firstRow({ rows });
-    const { template, cause } = this.#run.kindOf(row).kind;
+  #ofKind(fold: Fold, rows: Rows, note?: string): string {
+    const { log } = fold.change;
+    const row = gravestRow(this.#run, { log, rows });
+    const split = describeSplit(this.#run, log);
     // The records that one failure follows may have any wording.
-    return this.quote(row) + (template === cause ? '' : this.#variants(rows));
+    const others = split ? ` (${split})` : log.kind.template === log.kind.cause ? '' : this.#variants(rows);
+    return this.#records(rows, this.quote(row) + others + this.#folded(fold), note, row);
   }
 
   /** What a row says of the other kinds that it stands for. Their records are not among its own count. */
@@ -111,8 +114,7 @@ export class RowWriter {
     return ` (and ${lines}${where}${words.length > 0 ? `, with ${listAndCount(words, WORDS_SHOWN)}` : ''})`;
   }
 
-  #records(rows: Rows, text: string, note?: string): string {
-    const row = firstRow({ rows });
+  #records(rows: Rows, text: string, note?: string, row: number = firstRow({ rows })): string {
     const period = periodOf(this.#run.table, rows);
     const { level } = this.#run.table.formOf(row);
     const head = [

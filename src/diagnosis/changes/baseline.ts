@@ -20,7 +20,7 @@ export interface Baseline {
 export function baselineOf(healthy: Run, run: Run): Baseline {
   const counts = new Map<string, number>();
   for (const { kind, rows } of healthy.kinds) increment(counts, describeKind(kind), recordsOf(healthy, rows));
-  for (const rows of healthy.rowsByForm)
+  for (const rows of healthy.rowsByVariant)
     if (rows[0] !== undefined) increment(counts, formKey(healthy, rows[0]), rows.length);
   return {
     run: healthy,
@@ -39,5 +39,8 @@ export function scaled(count: number, records: number, run: Run): number {
 
 function formKey(run: Run, row: number): string {
   const { level, status, message, members, cause = '' } = run.table.formOf(row);
-  return [level, status, shapeOf(message), shapeOf(cause), ...(members?.values() ?? [])].join('\n');
+  const { outcome } = run.kindOf(row).kind;
+  return [level, status ?? outcome, shapeOf(message), shapeOf(cause), ...(members?.values() ?? [])].join(
+    '\n',
+  );
 }

@@ -16,12 +16,16 @@ import {
   rowsWithin,
   timedRows,
 } from '../../common/time-order.ts';
-import { type NamedSlot, namedSlots } from '../../table/named-slots.ts';
+import { type Measure, namedSlots } from '../../table/named-slots.ts';
 import { unbiasedRows } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import type { ChangeContext } from './behavior.ts';
 
-type LabeledNumber = Pick<NamedSlot, 'position' | 'factor' | 'unit'> & { readonly label: string };
+interface LabeledNumber extends Measure {
+  readonly label: string;
+  /** That of its first slot. */
+  readonly position: number;
+}
 
 export interface Shift extends Pick<LabeledNumber, 'label' | 'unit'> {
   readonly log: KindLog;
@@ -73,7 +77,7 @@ export function findShifts(context: ChangeContext): Shift[] {
 
 /** The rows of each form, by kind, of the kinds that have enough records to show a trend. */
 export function regularForms(run: Run, maxForms: number = MAX_FORMS): Map<KindLog, Rows[]> {
-  const forms = run.rowsByForm
+  const forms = run.rowsByVariant
     .filter((rows) => rows.length > 0 && run.kindOf(rows[0] ?? 0).rows.length >= MIN_RECORDS)
     .sort((a, b) => b.length - a.length)
     .slice(0, maxForms);
@@ -104,11 +108,12 @@ function sizeOf({ before, during }: Shift): number {
 
 /** The first number of each name in a row. After mere words, one without a unit is mostly a name: `task 120`. */
 function labeledNumbers({ access }: Run, row: number): LabeledNumber[] {
-  const numbers = namedSlots(access, row).filter(
-    ({ name, isNumber, isKeyed, isInBody, unit }) =>
-      isNumber && isInBody && name !== '' && (isKeyed || unit !== '') && !isSecretName(name),
+  const numbers = namedSlots(access, row).flatMap(({ name, position, measure, isKeyed, isInBody }) =>
+    measure && isInBody && name !== '' && (isKeyed || measure.unit !== '') && !isSecretName(name)
+      ? { ...measure, position, label: name }
+      : [],
   );
-  return firstOfEach(numbers, ({ name }) => name).map((slot) => ({ ...slot, label: slot.name }));
+  return firstOfEach(numbers, ({ label }) => label);
 }
 
 export function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): LoggedNumbers[] {
@@ -127,8 +132,8 @@ export function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): Logged
       timedRows(table, isWhole(lists) ? log.rows : mergeRows(table, lists)),
     );
     const numberAt = (row: number): number => {
-      const { position = 0, factor = 1 } = byForm.get(table.form[row]) ?? {};
-      return table.valueAt(row, position) * factor;
+      const { position = 0, factors = [] } = byForm.get(table.form[row]) ?? {};
+      return factors.reduce((total, factor, i) => total + factor * table.valueAt(row, position + i), 0);
     };
     return own[0] && rows.length >= MIN_RECORDS
       ? { label: own[0].label, unit: own[0].unit, rows, numberAt }

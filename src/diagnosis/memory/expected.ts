@@ -3,6 +3,7 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { lengthOf, spanOf } from '../../common/interval.ts';
+import type { Rows } from '../../common/time-order.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { furtherLines } from '../../table/quote-record.ts';
 import { recordBody } from '../../table/record-body.ts';
@@ -53,13 +54,13 @@ export async function withExpected(run: Run, expectations: readonly Expectation[
     const log = run.kindOf(row);
     return parts.get(log)?.get(sourceOf(row)) ?? log;
   };
-  const rowsByForm = run.rowsByForm.map((rows) =>
-    rows[0] !== undefined && parts.has(run.kindOf(rows[0]))
-      ? rows.filter((row) => kindOf(row).expectedBy === undefined)
-      : rows,
-  );
+  const formOf = (row: number): number | undefined => run.table.form[row];
+  const forms = new Set([...parts.keys()].flatMap(({ rows }) => distinct(Array.from(rows, formOf))));
+  const unexpected = (rows: Rows): Rows =>
+    forms.has(formOf(rows[0] ?? -1)) ? rows.filter((row) => kindOf(row).expectedBy === undefined) : rows;
+  const [rowsByForm, rowsByVariant] = [run.rowsByForm.map(unexpected), run.rowsByVariant.map(unexpected)];
   const kinds = run.kinds.flatMap((log) => [...(parts.get(log)?.values() ?? [log])]);
-  return { ...run, kindOf, kinds, rowsByForm, signals: run.signals.within(rowsByForm) };
+  return { ...run, kindOf, kinds, rowsByForm, rowsByVariant, signals: run.signals.within(rowsByVariant) };
 }
 
 /** The kinds with the wording of an expected line, and the memory that expects a row, if any does. */
@@ -68,7 +69,9 @@ async function findSources(
   expectations: readonly Expectation[],
 ): Promise<{ kinds: KindLog[]; sourceOf: (row: number) => string | undefined }> {
   const { table, access } = run;
-  const forms = run.rowsByForm.filter(([row]) => row !== undefined && run.kindOf(row).gravity >= COMPLAINT);
+  const forms = run.rowsByVariant.filter(
+    ([row]) => row !== undefined && run.kindOf(row).gravity >= COMPLAINT,
+  );
   // A kind's template may have a wildcard for a word that tells the harmless line from others, so each form is tested.
   const byForm = new Map<number | undefined, Expectation[]>();
   const firstRows = forms.map(([row = 0]) => row).sort((a, b) => a - b);

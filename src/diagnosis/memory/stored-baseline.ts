@@ -97,7 +97,8 @@ export function rememberedBaseline(run: Run, stored: StoredBaseline): Baseline {
     const error = errorOf(kind);
     const same = alike.filter(({ detail = '' }) => {
       const [text = '', codes = ''] = detail.split('code=');
-      const hasStatus = kind.status === undefined || codes.split(',').includes(String(kind.status));
+      const code = kind.status ?? kind.outcome;
+      const hasStatus = code === undefined || codes.split(',').includes(String(code));
       return hasStatus && (error === undefined || wordsOf(text) === wordsOf(error));
     });
     // A baseline may lack the status or word the error otherwise, so the line is not known to be new.

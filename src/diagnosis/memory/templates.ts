@@ -20,7 +20,8 @@ export function errorOf({ template, exception, cause = exception }: Kind): strin
 
 /** Its error and its status: `TimeoutException: <*> code=503`. Empty if it has neither. */
 export function detailOf(kind: Kind): string {
-  return [errorOf(kind), kind.status && `code=${kind.status}`].filter(Boolean).join(' ');
+  const code = kind.status ?? kind.outcome;
+  return [errorOf(kind), code && `code=${code}`].filter(Boolean).join(' ');
 }
 
 /** The most frequent first. */

@@ -1,4 +1,4 @@
-/** Which of the catalog's signals the records of a table state. The phrases are tried once for each form. */
+/** Which of the catalog's signals the records of a table state. The phrases are tried once for each variant of a form. */
 
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import type { Signal } from '../../catalog/patterns/names.ts';
@@ -14,48 +14,62 @@ export function isAboutPeer(signal: Signal): boolean {
   return loadCatalog().signals.get(signal)?.about === 'peer';
 }
 
+/** The signals of a record, and the text of those phrases whose duration decides whether they match. */
+export function readSignals(event: LogEvent): { signals: Signal[]; timedPhrases: string[] } {
+  const matches = catalogMatcher().matchAnyDuration(event);
+  const { raw, rest } = event.own ?? event;
+  return {
+    signals: matches
+      .filter((match) => !catalogMatcher().isTooShort(match, event))
+      .map(({ signal }) => signal),
+    timedPhrases: matches
+      .filter((match) => catalogMatcher().isTooShort(match, event) !== undefined)
+      .map(({ lineOffset, start, end }) => (rest?.[lineOffset - 1] ?? raw).slice(start, end)),
+  };
+}
+
+/** What is needed here of the variants of a run's forms. */
+interface Stated {
+  /** The variant of each row. */
+  readonly column: Uint32Array;
+  readonly variants: readonly ({ readonly signals: readonly Signal[] } | undefined)[];
+}
+
 export class FormSignals {
   readonly #access: TableAccess;
-  readonly #rowsByForm: readonly Rows[];
-  readonly #byForm = new Map<number, Signal[]>();
-  readonly #forms = new Map<Signal, number[]>();
+  readonly #stated: Stated;
+  readonly #rowsByVariant: readonly Rows[];
+  readonly #variants = new Map<Signal, number[]>();
 
-  constructor(access: TableAccess, rowsByForm: readonly Rows[]) {
+  constructor(access: TableAccess, stated: Stated, rowsByVariant: readonly Rows[]) {
     this.#access = access;
-    this.#rowsByForm = rowsByForm;
+    this.#stated = stated;
+    this.#rowsByVariant = rowsByVariant;
+    for (const id of rowsByVariant.keys())
+      for (const signal of this.#ofVariant(id)) append(this.#variants, signal, id);
   }
 
-  /** Takes the signals of a row for those of its form. */
-  learn(row: number): void {
-    const { id, isOverflow } = this.#access.loaded.table.formOf(row);
-    for (const { signal } of isOverflow ? [] : this.matchesOf(row)) this.#add(id, signal);
+  /** The same signals for a part of each variant's rows. A variant without any then has none. */
+  within(rowsByVariant: readonly Rows[]): FormSignals {
+    return new FormSignals(this.#access, this.#stated, rowsByVariant);
   }
 
-  /** The same signals for a part of each form's rows. A form without any then has none. */
-  within(rowsByForm: readonly Rows[]): FormSignals {
-    const part = new FormSignals(this.#access, rowsByForm);
-    for (const [id, signals] of this.#byForm)
-      for (const signal of rowsByForm[id]?.length ? signals : []) part.#add(id, signal);
-    return part;
+  #ofVariant(id: number): readonly Signal[] {
+    return (this.#rowsByVariant[id]?.length ? this.#stated.variants[id]?.signals : undefined) ?? [];
   }
 
-  #add(id: number, signal: Signal): void {
-    append(this.#byForm, id, signal);
-    append(this.#forms, signal, id);
-  }
-
-  /** The signals of a row's form. */
+  /** The signals of a row's variant. */
   of(row: number): readonly Signal[] {
-    return this.#byForm.get(this.#access.loaded.table.form[row] ?? -1) ?? [];
+    return this.#ofVariant(this.#stated.column[row] ?? -1);
   }
 
-  /** The rows of each form that states any of the signals. */
+  /** The rows of each variant that states any of the signals. All rows of a list have one form. */
   formsWith(...signals: readonly Signal[]): Rows[] {
-    const ids = new Set(signals.flatMap((signal) => this.#forms.get(signal) ?? []));
-    return [...ids].flatMap((id) => [this.#rowsByForm[id] ?? new Int32Array()]);
+    const ids = new Set(signals.flatMap((signal) => this.#variants.get(signal) ?? []));
+    return [...ids].flatMap((id) => [this.#rowsByVariant[id] ?? new Int32Array()]);
   }
 
-  /** All rows whose form states any of the signals. */
+  /** All rows that state any of the signals. */
   rowsWith(...signals: readonly Signal[]): Rows {
     return mergeRows(this.#access.loaded.table, this.formsWith(...signals));
   }

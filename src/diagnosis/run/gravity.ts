@@ -34,11 +34,10 @@ export interface Severity {
 }
 
 const workWording = once(() => new RegExp(`\\b(?:${loadCatalog().words.work.join('|')})`, 'i'));
-/** In `job 0 failed`, the zero is no count. */
-function withoutZeroId(text: string): string {
-  return text.replace(/\b([a-z]{1,20}) 0 /gi, (match, word: string) =>
-    workWording().test(word) ? `${word} ` : match,
-  );
+
+/** Whether a text names a unit of work, such as a job or a request. */
+export function isAboutWork(text: string): boolean {
+  return workWording().test(text);
 }
 
 /** Not a count of zero, and not a state that was left. */
@@ -50,7 +49,7 @@ const RESTART: readonly Signal[] = ['crash-loop-noted', 'startup-failed', 'panic
 /**
  * Gravity adds up the level or the HTTP status, the wording, and whether there is an exception. The wording counts most
  * where there is no level.
- * @param text the message of one of its records. The template would not tell `0 failed` from `3 failed`.
+ * @param text what one of its records reports. The template would not tell `0 failed` from `3 failed`.
  */
 export function severityOf(
   { level, status, exception }: Kind,
@@ -62,10 +61,20 @@ export function severityOf(
   const isKnownFault = signals.some((signal) => loadCatalog().signals.get(signal)?.tone === 'bad');
   const isFailedWork =
     ofStatus === ERROR ||
-    (BAD_OUTCOME.test(withoutZeroId(text)) && (base >= ERROR || workWording().test(text))) ||
+    (BAD_OUTCOME.test(text) && (base >= ERROR || isAboutWork(text))) ||
     signals.some((signal) => RESTART.includes(signal) || (base >= ERROR && FAILED_WORK.includes(signal)));
   const isWorded = isKnownFault || (isFailedWork && status === undefined) || isWordedAsFailure(text);
   const wording = base > 0 ? 0.5 : level === undefined ? WARNING : COMPLAINT;
   const gravity = base + (isWorded ? wording : 0) + (exception === undefined ? 0 : 1);
   return { gravity, isKnownFault, isFailedWork };
+}
+
+/** The severity of a line whose values report a setback or a failure. They do not raise that of a debug line. */
+export function withOutcome(severity: Severity, { level }: Kind, isFailure: boolean): Severity {
+  if (level !== undefined && BY_LEVEL[level] < 0) return severity;
+  return {
+    ...severity,
+    gravity: Math.max(severity.gravity, isFailure ? ERROR : COMPLAINT),
+    isFailedWork: severity.isFailedWork || isFailure,
+  };
 }

@@ -4,23 +4,19 @@ import { distinct } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { inTimeOrder, periodOf, type Rows, splitRows, timedRows } from '../../common/time-order.ts';
-import { isProblem } from '../../logs/event.ts';
-import { errorLine } from '../../logs/stack-trace.ts';
-import { type Kind, kindsOf } from '../../table/kinds.ts';
 import type { LoadedTable } from '../../table/load-table.ts';
 import type { Table } from '../../table/table.ts';
 import { TableAccess } from '../../table/table-access.ts';
 import { Clock } from './clock.ts';
 import { withoutCopies } from './copies.ts';
 import { FormSignals } from './form-signals.ts';
-import { type Severity, severityOf } from './gravity.ts';
-import { byInnerFailure, withInnerFailure } from './inner-failures.ts';
+import { type JudgedKind, judgeKinds } from './judge-kinds.ts';
 import { type Omitted, readOmitted } from './omitted.ts';
 import { type Aside, setAside } from './set-aside.ts';
+import { splitForms } from './variants.ts';
 
-/** A kind with all its records. */
-export interface KindLog extends Severity {
-  readonly kind: Kind;
+/** A kind with all its records, or with those that are equally grave if they differ in that. */
+export interface KindLog extends JudgedKind {
   readonly rows: Rows;
   /** The memory that calls these records harmless. The kind's other records are then a `KindLog` of their own. */
   readonly expectedBy?: string | undefined;
@@ -51,6 +47,12 @@ export interface Run {
   readonly aside: Aside;
   /** By the id of the form. */
   readonly rowsByForm: readonly Rows[];
+  /** The id of each row's variant: the records of its form whose values are judged alike. */
+  readonly variant: Uint32Array;
+  /** By that id. */
+  readonly rowsByVariant: readonly Rows[];
+  /** How many records have a deciding value that was not read, because the time ran out. */
+  readonly unjudged: number;
   readonly kinds: readonly KindLog[];
   readonly nodes: readonly NodeLog[];
   readonly signals: FormSignals;
@@ -64,6 +66,8 @@ export interface Run {
   /** Whether every file was read to its end. Otherwise nothing can be said about how the logs end. */
   readonly isWhole: boolean;
   kindOf(row: number): KindLog;
+  /** Whether a record has a value that may report a failure, whatever its kind makes of that. */
+  hasBadValue(row: number): boolean;
   nodeOf(row: number): NodeLog;
   placeOf(row: number): Place;
 }
@@ -76,23 +80,10 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
   const rows = withoutCopies(access, inTimeOrder(table, logged));
   const formIds = Int32Array.from(table.forms.keys());
   const rowsByForm = splitRows(rows, table.form, formIds, formIds.length);
-  const signals = new FormSignals(access, rowsByForm);
-  // In the order of the files, so that each part of them is read once.
-  const firstRows = rowsByForm.flatMap((own) => own[0] ?? []).sort((a, b) => a - b);
-  await access.forEach(firstRows, (row) => signals.learn(row));
-
-  const kinds = groupRows(rows, table.form, byInnerFailure(table.forms, kindsOf(loaded)), (kind, own) => {
-    const [first = 0] = own;
-    const { message, members } = table.formOf(first);
-    // The output of a crash has no header, so it is part of the record before it, whatever that one's level.
-    const endsInError =
-      kind.exception !== undefined &&
-      !isProblem(kind.level) &&
-      Boolean(errorLine(access.reader.event(first)));
-    const judged: Kind = endsInError ? { ...kind, level: 'error' } : kind;
-    const severity = severityOf(judged, members ? kind.template : message, signals.of(first));
-    return { kind, rows: own, ...withInnerFailure(severity, first, access, signals.of(first)) };
-  });
+  const split = await splitForms(access, rowsByForm);
+  const rowsByVariant = split.variants.map((variant) => variant?.rows ?? new Int32Array());
+  const judged = judgeKinds(access, split);
+  const kinds = groupRows(rows, split.column, judged, (kind, own) => kind && { ...kind, rows: own });
   const nodes = groupRows(rows, table.stream, loaded.nodes.byStream, (name, own) => ({
     name,
     rows: own,
@@ -108,15 +99,20 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
     copies: logged.length - rows.length,
     aside,
     rowsByForm,
+    variant: split.column,
+    rowsByVariant,
+    unjudged: split.unjudged,
     kinds: kinds.groups,
     nodes: nodes.groups,
-    signals,
+    signals: new FormSignals(access, split, rowsByVariant),
     omitted: await readOmitted({ table, context, aside, kindOf: kinds.groupOf, nodeOf: nodes.groupOf }),
     period: periodOf(table, rows),
     isTimed: 2 * timed >= rows.length,
     clock: new Clock(periodOf(table, rows.subarray(0, Math.ceil(timed / 2)))),
     isWhole: loaded.unread.length === 0,
     kindOf: kinds.groupOf,
+    hasBadValue: (row) =>
+      split.variants[split.column[row] ?? -1]?.outcomes.some(({ weight }) => weight > 0) === true,
     nodeOf: nodes.groupOf,
     placeOf: (row) => ({ file: table.fileOf(row).log.name, line: table.line[row] ?? 0 }),
   };
@@ -130,7 +126,7 @@ function groupRows<Key, Group>(
   rows: Rows,
   column: Uint32Array,
   keys: readonly Key[],
-  describe: (key: Key, rows: Rows) => Group,
+  describe: (key: Key, rows: Rows) => Group | undefined,
 ): { groups: Group[]; groupOf: (row: number) => Group } {
   const unique = distinct(keys);
   const indexOf = new Map(unique.map((key, index) => [key, index]));

@@ -12,7 +12,7 @@ import type { ItemField, ItemKind } from '../evidence/evidence.ts';
 import { withoutIncidentals } from '../evidence/fields.ts';
 import { itemOf, rowOf } from '../evidence/line-store.ts';
 import { stepsOf } from './operation.ts';
-import { EARLIER, LATER, type RunPair } from './run-pair.ts';
+import { EARLIER, LATER, type RowTest, type RunPair } from './run-pair.ts';
 import {
   type BeforeAndAfter,
   judge,
@@ -33,7 +33,12 @@ export type EarlierFault = { readonly period: Period | undefined } & (
       readonly slowMs: number;
     }
   /** `isExcused` tells the records of a start-up or a shutdown. */
-  | { readonly type: 'lines'; readonly row: number; isExcused(row: number, side: number): boolean }
+  | {
+      readonly type: 'lines';
+      readonly row: number;
+      readonly hasFailed?: RowTest | undefined;
+      isExcused(row: number, side: number): boolean;
+    }
   /** A number in a kind of line, which was too high. */
   | { readonly type: 'number'; readonly row: number; readonly label: string }
   /** The metric that `text` names. */
@@ -207,15 +212,17 @@ function trialsOf(
   return { bad: items.filter(isBad).map(timeOf), all: items.map(timeOf) };
 }
 
-function ofLines(pair: RunPair, { row, period, isExcused }: FaultOf<'lines'>): Sign[] {
+function ofLines(pair: RunPair, { row, period, hasFailed, isExcused }: FaultOf<'lines'>): Sign[] {
   const [item, kind] = [itemOf(row, EARLIER), pair.kindOf(row, EARLIER)];
   const { outcome = 'ok' } = pair.lines.sideOf(item).requests.kindOf(row) ?? {};
   if (kind?.name && (outcome === 'failed' || outcome === 'rejected'))
     return ofRoute(pair, kind, { problem: outcome, slowMs: 0, period });
-  const all = [EARLIER, LATER].map((side) => pair.itemsOf(pair.linesLike(item), side));
+  const all = [EARLIER, LATER].map((side) => pair.itemsOf(pair.linesLike(item, hasFailed), side));
   const unexcused = all.map((items, side) => items.filter((own) => !isExcused(rowOf(own), side)));
   const [old = [], again = []] = unexcused[EARLIER]?.length ? unexcused : all;
-  const steps = stepsOf(pair, old, period?.startMs ?? -Infinity);
+  // A line that is also logged on success is its own step.
+  const isOwnStep = hasFailed && kind?.items.some((own) => !hasFailed(rowOf(own), own & 1));
+  const steps = isOwnStep && kind ? [kind] : stepsOf(pair, old, period?.startMs ?? -Infinity);
   const [step] = steps;
   const trials = (items: number[], side: number): Trials => ({
     bad: items.map(pair.lines.timeOf),

@@ -15,6 +15,9 @@ export const [EARLIER, LATER] = [0, 1];
 
 const QUOTE_CHARS = 70;
 
+/** For a line that is a fault only with some values, such as `failed=3`: whether a row of a side has one. */
+export type RowTest = (row: number, side: number) => boolean;
+
 export class RunPair {
   readonly lines: LineStore;
   readonly kinds: readonly ItemKind[];
@@ -52,8 +55,12 @@ export class RunPair {
   }
 
   /** The lines of both runs that read like an item, in any service and at any level. */
-  linesLike(item: number): Pick<ItemKind, 'store' | 'items'> {
-    return { store: this.lines, items: this.#byWording().get(this.#wordingOf(item)) ?? [] };
+  linesLike(item: number, hasFailed?: RowTest): Pick<ItemKind, 'store' | 'items'> {
+    const items = this.#byWording().get(this.#wordingOf(item)) ?? [];
+    return {
+      store: this.lines,
+      items: hasFailed ? items.filter((own) => hasFailed(rowOf(own), own & 1)) : items,
+    };
   }
 
   readonly #byWording = once(() => {

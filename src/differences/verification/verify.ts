@@ -5,7 +5,7 @@ import { counted } from '../../common/plural.ts';
 import { baseName } from '../../system/names.ts';
 import { itemOf } from '../evidence/line-store.ts';
 import { type EarlierFault, signsOf } from './faults.ts';
-import { EARLIER, LATER, type RunPair } from './run-pair.ts';
+import { EARLIER, LATER, type RowTest, type RunPair } from './run-pair.ts';
 import { type BeforeAndAfter, MIN_FACTOR, type Outcome, type Sign } from './sign.ts';
 
 /** What the caller found in the two runs. It passes a sign where it can judge a fault by itself. */
@@ -17,7 +17,11 @@ export interface Findings {
   /** The nodes of the earlier incident. */
   readonly nodes: readonly string[];
   /** A row of each kind of error and warning in the later run. `incident` is for those that make its incident. */
-  readonly complaints: readonly { readonly row: number; readonly grade: 'incident' | 'error' | 'warning' }[];
+  readonly complaints: readonly {
+    readonly row: number;
+    readonly hasFailed?: RowTest | undefined;
+    readonly grade: 'incident' | 'error' | 'warning';
+  }[];
   /** The failures of the later run that the earlier one lacks, as sentences. */
   readonly failures: readonly string[];
   /** Why the later run cannot show that anything is gone, as clauses. */
@@ -95,10 +99,10 @@ function grownComplaints(
 ): (BeforeAndAfter & { isSuccessor: boolean })[] {
   const [earlier = 1, later = 1] = pair.lines.sides.map(({ rows }) => Math.max(1, rows.length));
   const services = new Set(['', ...nodes.map(baseName)]);
-  return complaints.flatMap(({ row, grade }) => {
+  return complaints.flatMap(({ row, hasFailed, grade }) => {
     const item = itemOf(row, LATER);
     const [old = 0, now = 0] = [EARLIER, LATER].map(
-      (side) => pair.itemsOf(pair.linesLike(item), side).length,
+      (side) => pair.itemsOf(pair.linesLike(item, hasFailed), side).length,
     );
     if (now <= MIN_FACTOR * old * Math.max(1, later / earlier)) return [];
     return {

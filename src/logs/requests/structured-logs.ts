@@ -19,6 +19,8 @@ type Fielded = Pick<LogEvent, 'fields' | 'message'>;
 type FieldReader = (event: Fielded) => ServedRequest | undefined;
 
 const MAX_DEPTH = 3;
+/** As in `503 Service Unavailable`. */
+const REASON_PHRASE = /(?<=^\d{3}) [A-Za-z][\w '-]{0,60}$/;
 
 /**
  * Indexes the fields of a record by key and by full path, both in lower case and without `_`, `-`, `@` and `.`. So
@@ -145,7 +147,7 @@ function createHttpReader(
   // An application returns 502 when a service that it called did respond, with an error.
   const isApplication = !(upstream || service) && FRAMEWORK_FIELDS.some((name) => paths.has(name));
   return (event) => {
-    const code = Number(fieldText(event, status) ?? Number.NaN);
+    const code = Number(fieldText(event, status)?.replace(REASON_PHRASE, '') ?? Number.NaN);
     const target = path && parseTarget(`${fieldText(event, method) ?? ''} ${fieldText(event, path)}`);
     if (status ? !(code < 600 && (code >= 100 || (code === 0 && flags))) : !target) return undefined;
     const tried = fieldText(event, upstream) ?? '';

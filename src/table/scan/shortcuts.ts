@@ -228,11 +228,13 @@ export class Shortcuts {
 
   /** The slots that may hold the status of a request. */
   #statusSlots(event: LogEvent, slots: readonly number[]): number[] {
-    const { values, isNumber } = this.scanner;
+    const { scanner } = this;
     const status = requestStatus(event);
-    return status === undefined
-      ? []
-      : slots.filter((slot) => isNumber[slot] === 1 && values[slot] === status);
+    const holdsStatus = (slot: number): boolean =>
+      scanner.isNumber[slot] === 1
+        ? scanner.values[slot] === status
+        : scanner.textOf(slot).startsWith(`${status} `);
+    return status === undefined ? [] : slots.filter(holdsStatus);
   }
 
   /** Whether a slot is a string member with few values. Undefined if it is no member. */

@@ -30,6 +30,8 @@ export interface Family {
 export const MIN_IDS = 8;
 /** Following and checking 100,000 mentions takes about 0.2 s. */
 const MAX_MENTIONS = 1_000_000;
+/** Ids that are not known to name work are followed only if that costs next to nothing. */
+const MAX_OTHER_MENTIONS = 20_000;
 /** Two outputs of one logger stamp a record at most this far apart. */
 const COPY_MS = 2;
 
@@ -49,7 +51,7 @@ interface ItemSource {
 
 /**
  * Follows ids through all rows with a time. A type of id is followed whole or not at all.
- * @param hasCounter the ids of objects are collected only if some of their lines pass this test
+ * @param hasCounter the ids of objects are collected however many they are if some of their lines pass this test
  * @returns also the types that had too many mentions
  */
 export async function followIds(
@@ -62,12 +64,13 @@ export async function followIds(
   let capacity = 0;
   // The other types may name the same ids under another label.
   const wanted = idTypes.filter(({ isWanted }) => isWanted).sort((a, b) => a.mentions - b.mentions);
-  for (const idType of new Set(wanted.length > 0 ? [...wanted, ...idTypes] : [])) {
+  const isCheap = ({ mentions }: IdType): boolean => mentions <= MAX_OTHER_MENTIONS;
+  for (const idType of new Set([...wanted, ...(wanted.length > 0 ? idTypes : idTypes.filter(isCheap))])) {
     if (capacity + idType.mentions > MAX_MENTIONS) continue;
     capacity += idType.mentions;
     followed.add(idType);
   }
-  const byForm = sources.map((own) => own.filter(({ idType }) => followed.has(idType)));
+  const byVariant = sources.map((own) => own.filter(({ idType }) => followed.has(idType)));
 
   const rows = timedRows(table, lines.run.rows);
   const [mentionRows, mentionIds] = [new Int32Array(capacity), new Int32Array(capacity).fill(-1)];
@@ -76,7 +79,7 @@ export async function followIds(
   let count = 0;
   await access.forEach({ first: 0, end: capacity > 0 ? rows.length : 0 }, (i) => {
     const row = rows[i] ?? 0;
-    for (const source of byForm[table.form[row] ?? 0] ?? []) {
+    for (const source of byVariant[lines.run.variant[row] ?? 0] ?? []) {
       // Order 7 is not job 7, but the same text is the same id under any label.
       hash.start(source.field.isNumber ? source.idType.index : -1);
       hash.addNumber(table.valueAt(row, source.field.position));
@@ -89,7 +92,9 @@ export async function followIds(
   const mentions = members.map((mention) => mentionRows[mention] ?? 0);
   const recurs = (id: number): boolean => (starts[id + 1] ?? 0) - (starts[id] ?? 0) > 1;
   const recurring = new Set(
-    firstSources.flatMap(({ idType }, id) => (idType.isWanted && recurs(id) ? idType : [])),
+    firstSources.flatMap(({ idType }, id) =>
+      (idType.isWanted || isCheap(idType)) && recurs(id) ? idType : [],
+    ),
   );
   await access.forEach({ first: 0, end: firstSources.length }, (id) => {
     const source = firstSources[id];
@@ -111,7 +116,7 @@ function classifyIds(
   byPrefix.delete('');
   const idTypes = new Map<string, IdType>();
   const sources = layouts.map(
-    (layout, form) =>
+    (layout, variant) =>
       layout?.ids.map((field): ItemSource => {
         const named = isLabeled(field) ? field : byPrefix.get(prefixOf(field.sample));
         const noun = named?.noun ?? prefixOf(field.sample);
@@ -125,7 +130,7 @@ function classifyIds(
           items: [],
         };
         idType.isWanted ||= hasCounter(layout);
-        idType.mentions += run.rowsByForm[form]?.length ?? 0;
+        idType.mentions += run.rowsByVariant[variant]?.length ?? 0;
         idTypes.set(noun, idType);
         return { field, idType };
       }) ?? [],

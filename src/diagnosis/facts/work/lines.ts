@@ -13,7 +13,7 @@ export interface WorkStep {
   readonly isSetback: boolean;
 }
 
-/** What all rows of a form have in common. */
+/** What all rows of a variant of a form have in common. */
 export interface WorkLayout {
   readonly fields: readonly WorkField[];
   /** The fields that identify a piece of work or an object. */
@@ -30,7 +30,7 @@ const SETBACKS: readonly Action[] = ['fail', 'reject', 'retry', 'expire', 'reset
 
 export class Lines {
   readonly run: Run;
-  /** By the id of the form. */
+  /** By the id of the variant. */
   readonly layouts: (WorkLayout | undefined)[];
   /** The number of records whose forms did not fit. Their kinds have the fewest records for each form. */
   unread = 0;
@@ -40,13 +40,13 @@ export class Lines {
 
   private constructor(run: Run) {
     this.run = run;
-    this.layouts = new Array(run.table.forms.length).fill(undefined);
+    this.layouts = new Array(run.rowsByVariant.length).fill(undefined);
   }
 
   /** Reads one line of each form. A kind is read whole or not at all, so that the counts of a step are exact. */
   static async read(run: Run): Promise<Lines> {
     const lines = new Lines(run);
-    const firstRows = run.rowsByForm.flatMap((rows) => rows[0] ?? []);
+    const firstRows = run.rowsByVariant.flatMap((rows) => rows[0] ?? []);
     const withValues = firstRows.filter((row) => run.table.formOf(row).slots.length > 0);
     const byKind = [...groupBy(withValues, run.kindOf)].sort(
       ([a, formsOfA], [b, formsOfB]) => b.rows.length / formsOfB.length - a.rows.length / formsOfA.length,
@@ -65,7 +65,7 @@ export class Lines {
 
   /** @throws RangeError if the row's form was not read */
   layoutOf(row: number): WorkLayout {
-    const layout = this.layouts[this.run.table.form[row] ?? -1];
+    const layout = this.layouts[this.run.variant[row] ?? -1];
     if (layout === undefined) throw new RangeError('the form of this row was not read');
     return layout;
   }
@@ -86,14 +86,14 @@ export class Lines {
   }
 
   #learn(row: number): void {
-    const { id, message, members } = this.run.table.formOf(row);
+    const { message, members } = this.run.table.formOf(row);
     const fields = fieldsOf(this.run, row, this.#nameOf);
     const isEvent = (name: string): boolean =>
       means(this.#nameOf(name), 'event') && !means(this.#nameOf(name), 'id', 'former');
     const stated = [...(members ?? [])].flatMap(([name, value]) => (isEvent(name) && value) || []);
     const wording = withoutValues(members ? stated.join(' ') : message);
     const step = this.#step(this.run.kindOf(row), wording);
-    this.layouts[id] = { fields, ids: fields.filter(isId), wording, step };
+    this.layouts[this.run.variant[row] ?? 0] = { fields, ids: fields.filter(isId), wording, step };
   }
 
   /** A template may cover `Task claimed` and `Task completed`, so the actions tell its steps apart. */
@@ -126,5 +126,5 @@ function isId(field: WorkField): boolean {
   if (isNumber)
     return /^\d+$/.test(sample) && unit !== '%' && noun !== '' && means(field, 'id', 'task', 'record');
   if (isKeyed && means(field, 'event') && !means(field, 'id')) return false;
-  return means(field, 'id', 'task', 'object', 'record') || (!isKeyed && /^[A-Z]{2}/.test(prefixOf(sample)));
+  return means(field, 'id', 'task', 'object', 'record') || (!isKeyed && /^[A-Z]/.test(prefixOf(sample)));
 }

@@ -36,18 +36,19 @@ export function findDivergence(lines: Lines): Divergence[] {
 }
 
 function reportsOf(lines: Lines): Reports[] {
-  const { table, rowsByForm, nodes } = lines.run;
-  const byStep = new Map<WorkStep, { form: number; field: WorkField }[]>();
-  for (const [form, layout] of nodes.length > 1 ? lines.layouts.entries() : [])
+  const { table, rowsByVariant, nodes } = lines.run;
+  const byStep = new Map<WorkStep, { variant: number; field: WorkField }[]>();
+  for (const [variant, layout] of nodes.length > 1 ? lines.layouts.entries() : [])
     for (const field of layout?.fields ?? [])
       if (layout && isReport(layout.step) && (isHash(field) || isCount(field, layout)))
-        append(byStep, layout.step, { form, field });
+        append(byStep, layout.step, { variant, field });
   return [...byStep].flatMap(([step, all]) =>
     [...groupBy(all, ({ field }) => `${field.label} ${field.unit}`).values()].flatMap((own): Reports | [] => {
-      const positions = new Map(own.map(({ form, field }) => [form, field.position]));
-      const lists = [...positions.keys()].flatMap((form) => [rowsByForm[form] ?? new Int32Array()]);
+      const positions = new Map(own.map(({ variant, field }) => [variant, field.position]));
+      const lists = [...positions.keys()].flatMap((variant) => [rowsByVariant[variant] ?? new Int32Array()]);
       const rows = timedRows(table, mergeRows(table, lists));
-      const valueIn = (row: number): number => table.valueAt(row, positions.get(table.form[row] ?? 0) ?? 0);
+      const valueIn = (row: number): number =>
+        table.valueAt(row, positions.get(lines.run.variant[row] ?? 0) ?? 0);
       return own[0] ? { lines, step, field: own[0].field, rows, valueIn } : [];
     }),
   );

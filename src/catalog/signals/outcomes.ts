@@ -1,0 +1,193 @@
+/** Finds the values by which a text says how something went: `3 failed`, `exit code 137`, `status=ok`, `"error":null`. */
+
+import { once } from '../../common/once.ts';
+import { matchesAt } from '../../common/text-search.ts';
+import { isQuotedData } from './exclusions.ts';
+import { alternativesOf, Words } from './outcome-words.ts';
+
+/**
+ * How much a value says that something went wrong. `unclear`: it may mean anything, as in `code=7`. `setback`: any
+ * service has a few. `likely`: it is a failure if it is the result of work, and not a state or a total. `certain`: it
+ * names a failure.
+ */
+export const WEIGHTS = { fine: 0, unclear: 1, setback: 2, likely: 3, certain: 4 } as const;
+
+export interface Outcome {
+  /** Its key, or the words beside it. Not masked. */
+  readonly name: string;
+  /** The value as it is written, without quotes. Not masked. */
+  readonly text: string;
+  /** `detail` is the text of an error, or a list of errors. */
+  readonly type: 'count' | 'code' | 'word' | 'detail';
+  readonly weight: number;
+  /** The span of the name and the value in the text. */
+  readonly start: number;
+  readonly end: number;
+}
+
+type Judgment = Pick<Outcome, 'type' | 'weight'>;
+
+const NUMBER = String.raw`(?:\d{1,3}(?:[,.'_\u00a0\u202f]\d{3}){1,4}|\d{1,15}(?:\.\d{1,20})?)`;
+const WHOLE_NUMBER = new RegExp(`^(?:-?${NUMBER}|0x[\\da-f]{1,16})%?$`, 'i');
+/** Not a parameter of a URL, an option of a command, or a condition in SQL. */
+const NAME_START = String.raw`(?<![\w?&/.-]|\b(?:WHERE|SET|AND|OR) )`;
+const VALUE = new RegExp(
+  String.raw`\\?"([^"]{0,200})"?|'([^']{0,200})'|(\[[^\]]{0,200}\]?|-?${NUMBER}(?![\w%.:-])|[^\s,;)}\]"]{1,80})`,
+  'y',
+);
+/** After a colon, a number may also begin a reason: `write failed: 0 bytes written`. */
+const CLAUSE_END = /[,;|)}\]"\n]|\.? {0,8}$|\. | {1,8}(?:[(|/-]|[\w.]{1,40}[=:])/y;
+/** The word before a count. Any other makes the number a name: `job 3 failed`, `attempt 2 of 5 failed`. */
+const BEFORE_COUNT =
+  /(?<=^|\n {0,16}|[^\w\s#] {0,8}|(?:\b(?:with|and|but|has|had|have|done|complete|ok|[a-z]{2,20}ed)|\d [a-z]{1,20}) {1,8})/iy;
+const LAST_WORD = /(?<=([A-Za-z]{1,20}) )/y;
+const AMOUNT_WORD = /^(?:count|cnt|total|num|[a-z]{2,20}[^su]s)$/;
+const SHARE_WORD = /^(?:rate|ratio|percent|percentage|pct)$/;
+const ERROR_DETAIL = /(?:^| )(?:err|error|exception|failure)(s)?(?: (?:message|msg|type|reason))?$/;
+/** How shells and Python report SIGINT and SIGTERM, which stop a process on purpose. */
+const STOP_CODES: readonly number[] = [130, 143, -2, -15];
+/** gRPC's codes for the faults of a server (`google/rpc/code.proto`). */
+const GRPC_FAULTS: readonly number[] = [2, 4, 8, 12, 13, 14, 15];
+const MAX_OUTCOME_WORDS = 4;
+
+const patterns = once(() => {
+  const counted = alternativesOf('failures', 'setbacks');
+  const named = alternativesOf('codes', 'names', 'successes');
+  return {
+    anyWord: new RegExp(`${counted}|${named}`.replaceAll(' ', '.?'), 'i'),
+    key: new RegExp(String.raw`${NAME_START}([A-Za-z][\w.-]{0,60})\\?["']?(=|: {0,16})`, 'g'),
+    code: new RegExp(
+      String.raw`\b(${alternativesOf('codes')}|exit(?:ed|ing)(?: with)?(?: code| status)?)(?: is| was|:)? [[(]?(-?\d{1,10})(?![\w-]|[.:]\d| [a-z]{2,20}s\b)`,
+      'gi',
+    ),
+    state: new RegExp(
+      String.raw`\b(?:with|in|to|final) (${alternativesOf('names')}) ["'[]?(-?\w{1,40})`,
+      'gi',
+    ),
+    count: new RegExp(
+      String.raw`(?<![\w.,/-]|\d:|\d of )(${NUMBER})(?:(?:/| of | out of )${NUMBER})? ((?:[a-z]{2,20} ){0,2}?)(${counted})(?![\w-]|=|: ?\d)( [a-z]{2,20}s\b)?`,
+      'gi',
+    ),
+  };
+});
+
+/** The outcomes in a text, in their order. */
+export function readOutcomes(text: string): Outcome[] {
+  if (!patterns().anyWord.test(text)) return [];
+  const found: Outcome[] = [];
+  for (const outcome of [...inPhrases(text), ...inPairs(text), ...beforeWords(text)])
+    if (!found.some(({ start, end }) => start < outcome.end && outcome.start < end)) found.push(outcome);
+  return found.filter(({ start }) => !isQuotedData(text, start)).sort((a, b) => a.start - b.start);
+}
+
+/** `exited with code 1`, `errno 111`, `ended with status FAILED`. */
+function inPhrases(text: string): Outcome[] {
+  const { code, state } = patterns();
+  return [...text.matchAll(code), ...text.matchAll(state)].flatMap((match) => {
+    const [whole, name = '', value = ''] = match;
+    const judgment = judge(/^exit(?:ed|ing)/i.test(name) ? 'exit' : name, value);
+    return judgment
+      ? { ...judgment, name, text: value, start: match.index, end: match.index + whole.length }
+      : [];
+  });
+}
+
+/** `failed=3`, `"status": "ok"`, `Errors: 0`. */
+function inPairs(text: string): Outcome[] {
+  return [...text.matchAll(patterns().key)].flatMap((match) => {
+    const [key, name = '', separator] = match;
+    VALUE.lastIndex = match.index + key.length;
+    const [, quoted, singleQuoted, bare] = (patterns().anyWord.test(name) && VALUE.exec(text)) || [];
+    const value = (quoted ?? singleQuoted ?? bare)?.replace(/[.:\\]$/, '');
+    const end = VALUE.lastIndex;
+    const judgment = value === undefined ? undefined : judge(name, value);
+    if (value === undefined || judgment === undefined) return [];
+    const isProse = separator !== '=' && key.startsWith(`${name}:`);
+    const isReason = judgment.type === 'detail' ? judgment.weight > 0 : !matchesAt(CLAUSE_END, text, end);
+    if (isProse && isReason && judgment.type !== 'word') return [];
+    return { ...judgment, name, text: value, start: match.index, end };
+  });
+}
+
+/** `3 failed`, `3 of 500 jobs failed`, `with 2 errors`. */
+function beforeWords(text: string): Outcome[] {
+  return [...text.matchAll(patterns().count)].flatMap((match) => {
+    const [whole, value = '', between = '', name = '', things] = match;
+    const start = match.index;
+    LAST_WORD.lastIndex = start;
+    if (new Words(`${LAST_WORD.exec(text)?.[1]} ${between}`).has('settings')) return [];
+    const isPlural = things !== undefined || /s\b/.test(between + name);
+    // `200 OK error` and `5 ms failed` count nothing.
+    if (between !== '' && !/^(?:[a-z]{2,20} )?(?:[a-z]{3,20}s|have|were|new) (?:have |were )?$/.test(between))
+      if (Number(value) > 1 || /^[mn]s /.test(between)) return [];
+    if (!isPlural && !matchesAt(BEFORE_COUNT, text, start)) return [];
+    const weight = weightOfCount(new Words(name), value);
+    return { type: 'count', weight, name, text: value, start, end: start + whole.length };
+  });
+}
+
+/** Undefined if a value of this name says nothing about an outcome. */
+function judge(key: string, value: string): Judgment | undefined {
+  const name = new Words(key);
+  if (name.has('settings')) return undefined;
+  if (WHOLE_NUMBER.test(value)) return judgeNumber(name, value);
+  if (/^(?:true|false|yes|no)$/i.test(value)) {
+    if (!name.endsWith('successes') && !name.endsWith('failures') && !name.endsWith('failed'))
+      return undefined;
+    const isFine = /^[ty]/i.test(value) === (name.endsWith('successes') && !name.endsWith('failed'));
+    return { type: 'word', weight: isFine ? WEIGHTS.fine : WEIGHTS.likely };
+  }
+  const words = new Words(value);
+  if (name.endsWith('names') || name.endsWith('codes'))
+    return { type: 'word', weight: weightOfWords(name, words) };
+  const [detail, plural] = ERROR_DETAIL.exec(name.all.join(' ')) ?? (name.is('failures') ? ['', 's'] : []);
+  if (detail === undefined) return undefined;
+  if (words.all.length === 0 || words.is('nothing')) return { type: 'detail', weight: WEIGHTS.fine };
+  return { type: 'detail', weight: plural && value.startsWith('[') ? WEIGHTS.likely : WEIGHTS.unclear };
+}
+
+function judgeNumber(name: Words, value: string): Judgment | undefined {
+  const number = Number(value);
+  const last = name.all.at(-1) ?? '';
+  if (name.endsWith('codes')) return { type: 'code', weight: weightOfCode(name, number) };
+  // An HTTP status is part of the form.
+  if (name.endsWith('names'))
+    return number >= 100 && number < 600
+      ? undefined
+      : { type: 'code', weight: number === 0 ? WEIGHTS.fine : WEIGHTS.unclear };
+  if (!name.has('failures') && !name.has('setbacks')) return undefined;
+  const weight = weightOfCount(name, value);
+  // A fraction may be a measure of any size, such as the error of an estimate.
+  if (SHARE_WORD.test(last) || /%|^-|\.(?!\d{3}\b)|^0\./.test(value))
+    return { type: 'count', weight: Math.min(weight, WEIGHTS.unclear) };
+  const isCount = name.endsWith('failures') || name.endsWith('setbacks') || AMOUNT_WORD.test(last);
+  return isCount ? { type: 'count', weight } : undefined;
+}
+
+function weightOfCount(name: Words, value: string): number {
+  if (!/[1-9]/.test(value)) return WEIGHTS.fine;
+  return name.has('failures') ? WEIGHTS.likely : WEIGHTS.setback;
+}
+
+function weightOfCode({ all }: Words, code: number): number {
+  const isHttpSuccess =
+    code >= 200 && code < 400 && !all.some((word) => word.startsWith('exit')) && code !== 255;
+  const isStop = STOP_CODES.includes(code) && !all.some((word) => word.startsWith('err'));
+  if (code === 0 || isHttpSuccess || isStop) return WEIGHTS.fine;
+  const isOfCaller = all.includes('grpc') ? !GRPC_FAULTS.includes(code) : code >= 400 && code < 500;
+  return isOfCaller ? WEIGHTS.setback : WEIGHTS.likely;
+}
+
+/** `failed`, `TASK_FAILED`, `DeadlineExceeded`, `503 Service Unavailable`, `ECONNREFUSED`. */
+function weightOfWords(name: Words, words: Words): number {
+  const [first = ''] = words.all;
+  if (/^[1-5]\d\d$/.test(first))
+    return first >= '500' ? WEIGHTS.certain : first >= '400' ? WEIGHTS.setback : 0;
+  if (first === '' || words.startsWith('nothing') || (first === 'not' && !words.is('failed')))
+    return WEIGHTS.fine;
+  const says = (list: 'failed' | 'refused'): boolean =>
+    words.startsWith(list) || (words.all.length <= MAX_OUTCOME_WORDS && words.endsWith(list));
+  if (says('refused')) return WEIGHTS.setback;
+  if (says('failed')) return WEIGHTS.certain;
+  return name.endsWith('codes') ? WEIGHTS.unclear : WEIGHTS.fine;
+}

@@ -1,0 +1,41 @@
+/** Removes from a message the words of failure that report none. */
+
+import { Words } from './outcome-words.ts';
+import { readOutcomes, WEIGHTS } from './outcomes.ts';
+
+/** A single word as a value: `on_conflict=reject`, `--log-level=error`, `"policy": "abort"`. */
+const WORD_VALUE =
+  /(?<![\w.-])-{0,2}([A-Za-z][\w.-]{0,60})\\?["']?(=|: )(?:\\?["'][\w-]{1,40}\\?["']|[\w-]{1,40})/g;
+/** `== Errors ==`, `Failed jobs:`. */
+const HEADING = /^(?:[-=#*_~]{2,200} ?[a-z ]{1,40}[-=#*_~]{0,200}|[a-z]{1,20}(?: [a-z]{1,20}){0,2}:) ?$/i;
+/** In a heading, these name a topic. `Build failed:` and `Error:` still report. */
+const TOPIC = /\b(?:errors|failures|exceptions|(?:error|failure|failed) (?!to\b)[a-z]{1,20}(?:s|y|t|g)\b)/gi;
+/** The names of three or more columns. */
+const COLUMNS =
+  /^[| ]{0,8}(?:[a-z%][a-z_%/-]{0,20}(?: [a-z]{1,20})?(?: {0,40}[|\t] {0,40}| {2,40}|$)){3,30}$/i;
+/** `?status=failed` */
+const URL_QUERY = /[?&][\w.-]{1,40}=[^\s&"]{0,80}/g;
+/** What is left of a zero after the counts are gone is a name: `worker 0 failed`. */
+const ZERO_NAME = /(?<=[a-z] )0 (?=failed|crashed|timed out)/gi;
+
+/** A message without its harmless outcomes, the values of its settings and parameters, and the topic of a heading. */
+export function reportedWording(message: string): string {
+  if (COLUMNS.test(message)) return '';
+  let text = HEADING.test(message) ? message.replace(TOPIC, '') : message;
+  for (const { weight, start, end } of readOutcomes(text).reverse())
+    if (weight === WEIGHTS.fine) text = text.slice(0, start) + text.slice(end);
+  return text
+    .replace(URL_QUERY, '')
+    .replace(WORD_VALUE, (pair, key: string, separator: string) => (isSetting(key, separator) ? '' : pair))
+    .replace(ZERO_NAME, '');
+}
+
+/** After a colon there may be prose, so the name must then say that it is a setting. */
+function isSetting(key: string, separator: string): boolean {
+  const name = new Words(key);
+  if (separator !== '=') return name.all.length > 1 && name.has('settings') && !name.endsWith('failures');
+  return (
+    !(['names', 'reports', 'failures', 'codes'] as const).some((list) => name.endsWith(list)) ||
+    name.all[0] === 'on'
+  );
+}

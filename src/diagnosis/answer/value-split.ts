@@ -1,0 +1,135 @@
+/** For records that a value makes a complaint: which of them to quote, and how that value divides. */
+
+import { type Outcome, WEIGHTS } from '../../catalog/signals/outcomes.ts';
+import { maxBy, memoize, memoizeWeakly } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
+import { once } from '../../common/once.ts';
+import type { Rows } from '../../common/time-order.ts';
+import type { Change } from '../changes/change.ts';
+import type { KindLog, Run } from '../run/run.ts';
+import { outcomesOf, type Variant } from '../run/variants.ts';
+
+/** The records with one value, or with counts of one order of magnitude. */
+interface Band {
+  readonly weight: number;
+  records: number;
+  firstRow: number;
+  low: Value;
+  high: Value;
+}
+
+interface Value extends Pick<Outcome, 'text' | 'weight'> {
+  readonly row: number;
+  /** The size of a count. 0 for any other value. */
+  readonly size: number;
+}
+
+const MAX_BANDS = 4;
+/** No more records of a variant are parsed for their values. */
+const MAX_PARSED = 200;
+const VALUE_CHARS = 40;
+const UNREAD = 'other';
+
+/** The record to quote for a change: the first of those with the gravest value. */
+export function gravestRow(run: Run, { log, rows }: Pick<Change, 'log' | 'rows'>): number {
+  return log.decidedBy === undefined ? (rows[0] ?? 0) : splitOf(run)(log).gravestOf(rows);
+}
+
+/** `failed: 0 in 360, 450 in 30 from 14:02:12`, of all records of the line. Undefined unless they differ. */
+export function describeSplit(run: Run, log: KindLog): string | undefined {
+  // The values of omitted records are unknown.
+  return log.decidedBy === undefined || run.omitted.records > 0 ? undefined : splitOf(run)(log).text();
+}
+
+/** A row is worded several times while the page is fitted. */
+const splitOf = memoizeWeakly((run: Run) =>
+  memoize(({ decidedBy }: KindLog) => {
+    const { name = '', variants = [] } = decidedBy ?? {};
+    const readers = new Map(
+      variants.map((variant) => [run.variant[variant.rows[0] ?? 0], variantReader(run, variant, name)]),
+    );
+    const valueAt = (row: number): Value => readers.get(run.variant[row])?.(row) ?? valueIn(row, undefined);
+    const gravityAt = (row: number): number => {
+      const { weight, size } = valueAt(row);
+      return weight + size / (size + 1);
+    };
+    return {
+      gravestOf: memoize((rows: Rows) => maxBy(rows, gravityAt) ?? 0),
+      text: once(() => describeBands(run, name, bandsOf(run, variants, valueAt))),
+    };
+  }),
+);
+
+function describeBands(run: Run, name: string, bands: readonly Band[]): string | undefined {
+  const [first] = bands;
+  if (first === undefined || (bands.length === 1 && first.low.size === first.high.size)) return undefined;
+  const quote = ({ row, text }: Value): string =>
+    String(run.access.record(row).quote(name, text, VALUE_CHARS));
+  const shown = bands.length > MAX_BANDS ? [first, ...bands.slice(2 - MAX_BANDS)] : bands;
+  const parts = shown.map(({ low, high, records, weight, firstRow }) => {
+    const timeMs = run.table.timeOf(firstRow);
+    const since = weight > WEIGHTS.fine && bands.length > 1 && !Number.isNaN(timeMs);
+    const values = low.size === high.size ? quote(low) : `${quote(low)} to ${quote(high)}`;
+    const when = since ? ` ${records > 1 ? 'from' : 'at'} ${run.clock.at(timeMs)}` : '';
+    return `${values} in ${records.toLocaleString('en-US')}${when}`;
+  });
+  const others = sumBy(bands, (band) => (shown.includes(band) ? 0 : band.records));
+  const label = run.access.record(first.firstRow).quote('', name, VALUE_CHARS);
+  return `${label}: ${[...parts, ...(others > 0 ? [`others in ${others.toLocaleString('en-US')}`] : [])].join(', ')}`;
+}
+
+/** The most frequent harmless value first, and the gravest last. */
+function bandsOf({ table }: Run, variants: readonly Variant[], valueAt: (row: number) => Value): Band[] {
+  const bands = new Map<string | number, Band>();
+  for (const { rows } of variants)
+    for (const row of rows) {
+      const value = valueAt(row);
+      const key = value.size > 0 ? Math.floor(Math.log10(value.size)) : value.text;
+      const band = bands.get(key) ?? {
+        weight: value.weight,
+        records: 0,
+        firstRow: row,
+        low: value,
+        high: value,
+      };
+      if (band.records++ === 0) bands.set(key, band);
+      if (table.timeOf(row) < table.timeOf(band.firstRow)) band.firstRow = row;
+      if (value.size < band.low.size) band.low = value;
+      if (value.size > band.high.size) band.high = value;
+    }
+  const rank = ({ weight, records }: Band): number => (weight > WEIGHTS.fine ? records : -records);
+  return [...bands.values()].sort(
+    (a, b) => a.weight - b.weight || a.high.size - b.high.size || rank(a) - rank(b),
+  );
+}
+
+function variantReader({ table, access }: Run, variant: Variant, name: string): (row: number) => Value {
+  // `1 error`, `2 errors`
+  const isNamed = (outcome: Outcome): boolean => outcome.name.replace(/s$/, '') === name.replace(/s$/, '');
+  const outcome = variant.outcomes.find(isNamed);
+  const first = valueIn(variant.rows[0] ?? 0, outcome);
+  const { positions = [], type, weight = WEIGHTS.fine } = outcome ?? {};
+  const [position = 0] = positions;
+  if (positions.length === 0 || type === 'code' || (type === 'count' && weight === WEIGHTS.fine))
+    return () => first;
+  if (type === 'count' && positions.length === 1 && table.valueAt(first.row, position) === first.size)
+    return (row) => ({
+      row,
+      weight,
+      text: String(table.valueAt(row, position)),
+      size: table.valueAt(row, position),
+    });
+  const known = new Map<string, Value>();
+  return (row) => {
+    const key = positions.map((own) => table.valueAt(row, own)).join();
+    if (!known.has(key) && known.size < MAX_PARSED)
+      known.set(key, valueIn(row, outcomesOf(access, row).find(isNamed)));
+    return known.get(key) ?? { row, weight, text: UNREAD, size: 0 };
+  };
+}
+
+function valueIn(row: number, outcome: Outcome | undefined): Value {
+  const { text = '', weight = WEIGHTS.fine, type } = outcome ?? {};
+  const digits = text.replace(/(?<=[1-9]\d{0,14})[^\d](?=\d{3}(?!\d))|%/g, '');
+  return { row, weight, text: text || 'none', size: type === 'count' ? Math.abs(Number(digits)) || 0 : 0 };
+}
