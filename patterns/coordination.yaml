@@ -21,6 +21,8 @@ events:
   reset: [reset, resetting, restart, restarted, restarting, rollback, rolled back, rolling back, reverted, reverting, revert, restored, restoring, rewind, rewound, rewinding, replaying, reopened, recreated, deleted, undo, from scratch, starting over, replanned, replanning, truncated]
   # Work that several workers do on purpose.
   share: [broadcast, broadcasting, fanout, fan out, fanned out, fanning out, speculative, speculatively, hedged, hedging, redundant, shadow, backup copy, all workers, all agents, shared lock, read lock]
+  # Joining the writes that replicas made to one value.
+  merge: [merged, merging, converged, reconciled, gossiped, crdt, lww, remote update]
   # Not yet, or not at all.
   negate: [not, no, never, cannot, unable, couldn, didn, without, trying, attempting, requesting, waiting, awaiting, will, still, renewed, renewing, extended, extending, heartbeat]
   advance: [progress, complete, completed, done, finished, processed, downloaded, downloading, download, uploaded, uploading, upload, transferred, copied, copying, synced, syncing, migrated, imported, indexed, encoded, encoding, transcoding, rendered, rendering, advanced]
@@ -37,7 +39,7 @@ names:
   event: [event, evt, ev, action, act, op, operation, type, kind, status, state, outcome, transition, verb, what, msg, message, reason]
   task: [task, job, jid, subtask, item, workitem, work, unit, ticket, issue, order, assignment, activity, todo, chunk, batch, build, message, msg]
   # What a task produces. Its id is followed like that of a task.
-  deliverable: [payment, invoice, shipment, booking]
+  deliverable: [payment, invoice, shipment, booking, upload]
   # What each claim has of its own, whatever the task.
   lease: [lease, claim, token, receipt, handle, fence, ttl]
   worker: [worker, wid, agent, subagent, consumer, executor, runner, owner, holder, assignee, claimant, claimer, actor, bot, processor, replica, node, host, hostname, pod, instance, server, member, site, by, who]

@@ -307,7 +307,7 @@ describe('logs with very many wordings', () => {
 
   it('get a note if fewer do', async () => {
     const page = await pageWith(100);
-    expect(page).toMatch(/^No failure/);
+    expect(page).toMatch(/^No (?:failure|incident)/);
     expect(page).toContain('A limit was reached: ids and replicas were not checked');
   });
 });

@@ -15,6 +15,7 @@ const EVENTS = [
   'retry',
   'reset',
   'share',
+  'merge',
   'negate',
   'advance',
   'write',

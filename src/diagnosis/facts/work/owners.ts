@@ -2,6 +2,7 @@
 
 import { groupBy, maxBy } from '../../../common/collections.ts';
 import { once } from '../../../common/once.ts';
+import { isClockName } from '../../../logs/fields/names.ts';
 import type { DoubleClaim, IdAnomaly } from './anomaly.ts';
 import { type Family, MIN_IDS, type WorkItem } from './items.ts';
 import { does, type Lines, type WorkStep } from './lines.ts';
@@ -48,7 +49,7 @@ function doubleClaimOf(lines: Lines, item: WorkItem): DoubleClaim | undefined {
   const holders = new Map<WorkStep, number>();
   for (const [i, step] of steps.entries()) {
     if (does(step, 'finish', 'fail', 'release', 'expire', 'retry', 'reset')) holders.clear();
-    if (!isClaim(step)) continue;
+    if (!isClaim(step) || isReplicatedWrite(lines, item, rows[i] ?? 0)) continue;
     const [earlier, row = 0] = [holders.get(step), rows[i]];
     holders.set(step, row);
     if (earlier === undefined || partOf(lines, earlier) !== partOf(lines, row)) continue;
@@ -63,6 +64,14 @@ function doubleClaimOf(lines: Lines, item: WorkItem): DoubleClaim | undefined {
     return { item, earlier, row, owners: [first, second], isConcurrent };
   }
   return undefined;
+}
+
+/** Replicas may write one value at once, even to assign it, if the writes carry vector clocks or are merged later. */
+function isReplicatedWrite(lines: Lines, { steps }: WorkItem, row: number): boolean {
+  const { step, wording, fields } = lines.layoutOf(row);
+  if (!does(step, 'write') || does(step, 'claim')) return false;
+  const names = [...wording.split(' '), ...fields.flatMap(({ label }) => label.split('.'))];
+  return names.some(isClockName) || steps.some((other) => does(other, 'merge'));
 }
 
 /** The worker that a row names, or else its writer. */

@@ -4,7 +4,7 @@ import { append, maxBy, memoize, tally } from '../../../common/collections.ts';
 import type { CasePair, IdAnomaly } from './anomaly.ts';
 import { MIN_IDS, rowsAt, type WorkItem } from './items.ts';
 import { does, type Lines, type WorkStep } from './lines.ts';
-import { earliest, isCrowded, positionsOf, type Routine, USUAL } from './routine.ts';
+import { EXCEPTIONAL, earliest, isCrowded, positionsOf, type Routine, USUAL } from './routine.ts';
 
 /** If more of the ids repeat a step, and have from the start, then that is how the system works. */
 const MAX_SCATTERED = 0.2;
@@ -37,8 +37,9 @@ export function findRepeated(lines: Lines, { family, closing }: Routine): IdAnom
     });
     // If most repeats are of other parts or by further subscribers, then so may the rest be.
     if (cases.length === 0 || cases.length < USUAL * positions.length) return [];
-    const isFailure = hasOnset || does(step, 'effect');
-    if (!isFailure && (cases.length < MIN_RERUNS || !isDoneOnce(step))) return [];
+    const isFailure = family.isWork && (hasOnset || does(step, 'effect'));
+    const isRerun = family.isWork && cases.length >= MIN_RERUNS && isDoneOnce(step);
+    if (!isFailure && !isRerun && positions.length > EXCEPTIONAL * items.length) return [];
     return { type: 'repeated', family, step, cases, among: items.length, isFailure };
   });
   // Work that is done again repeats several steps, of which one tells it.

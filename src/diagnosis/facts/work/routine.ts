@@ -14,6 +14,8 @@ export interface Routine {
 
 /** A step is usual if this share of the ids takes it. */
 export const USUAL = 0.8;
+/** Among hundreds of ids that keep to their routine, even one that does not is worth a row. */
+export const EXCEPTIONAL = 0.01;
 /** Chance alone gives a run that is this unlikely in one of a thousand types of id. */
 const SIGNIFICANT = 0.001;
 

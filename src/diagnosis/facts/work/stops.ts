@@ -7,7 +7,7 @@ import type { Run } from '../../run/run.ts';
 import type { IdAnomaly } from './anomaly.ts';
 import { firstOf, lastOf, rowsAt, type WorkItem } from './items.ts';
 import { does, type WorkStep } from './lines.ts';
-import { isCrowded, positionsOf, type Routine } from './routine.ts';
+import { EXCEPTIONAL, isCrowded, positionsOf, type Routine } from './routine.ts';
 
 /** An id has stopped once it has waited this many times as long as nearly all others do at its step. */
 const PATIENCE = 2;
@@ -40,13 +40,15 @@ export function findStopped(run: Run, { family, closing }: Routine): IdAnomaly[]
     for (const [i, step] of steps.slice(0, -1).entries())
       leftMs.set(step, Math.max(leftMs.get(step) ?? 0, run.table.timeOf(rows[i + 1] ?? 0)));
   }
+  if (stopped.size === 0) return [];
   const positions = positionsOf(items, (item) => stopped.has(item));
   const isRare = stopped.size <= (1 - NEARLY_ALL) * items.length;
   const isAbandoned =
     does(closing, 'finish') &&
     [...stopped].some(({ steps }) => steps.some((step) => does(step, 'claim', 'take')));
-  const isFailure = isCrowded(positions, items.length) || (isRare && isAbandoned);
-  if (!isFailure && !(isRare && stopped.size > 1)) return [];
+  const isFailure = family.isWork && (isCrowded(positions, items.length) || (isRare && isAbandoned));
+  const isTold = stopped.size <= EXCEPTIONAL * items.length || (family.isWork && isRare && stopped.size > 1);
+  if (!isFailure && !isTold) return [];
   const cases = [...stopped].map((item) => ({ item, row: lastOf(item) }));
   const [among, others] = [items.length, open.size - stopped.size];
   return [{ type: 'stopped', family, step: closing, cases, among, others, isFailure }];

@@ -77,8 +77,10 @@ export async function observeWork(
 }
 
 function checkSteps(lines: Lines, family: Family): IdAnomaly[] {
-  if (!family.isWork) return [];
   const routine = routineOf(family);
+  // Other ids may still pass through the same steps once each.
+  if (!family.isWork)
+    return routine.closing ? [...findRepeated(lines, routine), ...findStopped(lines.run, routine)] : [];
   return [
     ...findTwoOwners(lines, family),
     ...[findRepeated, findLooping].flatMap((find) => find(lines, routine)),
