@@ -1,10 +1,11 @@
 import { decodeBase64Text } from '../base64.ts';
-import { isObject } from '../json.ts';
+import { isObject, membersOf } from '../json.ts';
 import type { TextRange } from '../text-range.ts';
 import { cleanText } from './clean-text.ts';
 import { findCardNumbers, isCardField } from './secrets/cards.ts';
 import { findClientPasswords, findStatementSecrets } from './secrets/commands.ts';
 import { findCuedValues } from './secrets/cued-values.ts';
+import { findEchoedValues } from './secrets/echoed-values.ts';
 import { findHttpSecrets, findUserInfo } from './secrets/http.ts';
 import { findSecretData, holdsSecretData } from './secrets/kubernetes.ts';
 import { findNamedValues, isSecretField, isSecretName } from './secrets/named-values.ts';
@@ -18,12 +19,17 @@ import {
   pairName,
   TYPE_WRAPPER,
 } from './secrets/neighbors.ts';
+import { findNestedValues, isHolderName, isNestedSecret } from './secrets/nested-values.ts';
 import { matchRanges, REDACTED, redactRanges } from './secrets/redaction.ts';
-import { findBlockSecrets } from './secrets/secret-names.ts';
+import { findBlockSecrets, isSecretName as isSecretColumn } from './secrets/secret-names.ts';
 import { findRowSecrets } from './secrets/sql-rows.ts';
 import { findPrivateKeys, findVendorTokens } from './secrets/tokens.ts';
 
 export { isSecretField, isSecretName };
+
+function findEchoes(text: string): TextRange[] {
+  return findEchoedValues(text, isSecretColumn);
+}
 
 const FINDERS: readonly ((text: string) => TextRange[])[] = [
   findPrivateKeys,
@@ -31,6 +37,8 @@ const FINDERS: readonly ((text: string) => TextRange[])[] = [
   findVendorTokens,
   findHttpSecrets,
   findNamedValues,
+  findNestedValues,
+  findEchoes,
   findCuedValues,
   findBlockSecrets,
   (text) => findRowSecrets(text, isSecretField),
@@ -112,7 +120,7 @@ export function maskSecrets(text: string): string {
 const MAX_DEPTH = 200;
 
 /**
- * Copies a JSON object and masks values that are secret by position: under a secret's name (`{"password": 1234}`), in
+ * Copies a JSON object and masks values that are secret by position: at any depth under a secret's name (`{"password": 1234}`), in
  * such a name/value pair, after such a name in a list, or in a Kubernetes Secret. Secrets inside a string are left to
  * {@link maskSecrets}.
  */
@@ -151,15 +159,28 @@ function maskValue(key: string, value: unknown, depth: number, listKind?: unknow
     return isSecretField(key, value) ? REDACTED : value;
   if (typeof value !== 'object' || value === null) return value;
   if (depth > MAX_DEPTH) return REDACTED;
-  if (!Array.isArray(value)) return maskMembers(value, key, depth, listKind);
-  const given = value.every((item) => typeof item === 'string') ? maskArguments(value) : value;
+  const inner = isHolderName(key) ? maskNested(key, '', value, depth) : value;
+  if (!Array.isArray(inner)) return maskMembers(membersOf(inner), key, depth, listKind);
+  const given = inner.every((item) => typeof item === 'string') ? maskArguments(inner) : inner;
   return given.map((item, i) =>
-    typeof value[i - 1] === 'string' &&
+    typeof inner[i - 1] === 'string' &&
     typeof item !== 'object' &&
-    isSecretNeighbor(value[i - 1], String(item))
+    isSecretNeighbor(inner[i - 1], String(item))
       ? REDACTED
       : maskValue(key, item, depth + 1, listKind),
   );
+}
+
+/** Copies a value under the name of a secret, with the secrets in it masked. */
+function maskNested(holder: string, member: string, value: unknown, depth: number): unknown {
+  if (typeof value !== 'object' || value === null)
+    return isNestedSecret(holder, member, String(value)) ? REDACTED : value;
+  if (depth > MAX_DEPTH) return REDACTED;
+  if (Array.isArray(value)) return value.map((item) => maskNested(holder, member, item, depth + 1));
+  // An inner holder is masked when `maskValue` gets to it.
+  const mask = (key: string, item: unknown): unknown =>
+    isHolderName(key) ? item : maskNested(holder, key, item, depth + 1);
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mask(key, item)]));
 }
 
 /** Masks arguments in the context of their neighbors: `["redis-cli", "-a", "x"]`. */
@@ -191,8 +212,8 @@ const MAX_REWRITTEN_SECRETS = 100;
 
 /** Masks, in a flattened form of a record, the secrets that only the structure of the original reveals. */
 export function maskRewritten(text: string, original: string): string {
-  const ranges = [findSecretData, findPairedSecrets, findListedSecrets].flatMap((find) =>
-    find(original).slice(0, MAX_REWRITTEN_SECRETS),
+  const ranges = [findSecretData, findPairedSecrets, findListedSecrets, findNestedValues, findEchoes].flatMap(
+    (find) => find(original).slice(0, MAX_REWRITTEN_SECRETS),
   );
   const secrets = ranges.map(({ start, end }) => original.slice(start, end));
   return removeSecrets(

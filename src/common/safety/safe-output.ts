@@ -32,15 +32,22 @@ function sanitizeField(text: string, field: string): string {
   return NAME_FIELD.test(field) ? cleanName(line || text) : line;
 }
 
-/**
- * Removes color codes first, because one can separate a key from its secret. Spelled-out ones stay unless a secret is
- * found.
- */
-function cleanAndMask(text: string): string {
-  const clean = cleanText(text);
+/** Removes color codes first, because one can separate a key from its secret. Undefined if there is no secret. */
+function maskCleaned(clean: string): string | undefined {
   const plain = clean.replace(SPELLED_COLOR, '');
   const masked = maskSecrets(plain);
-  return masked === plain ? clean : masked;
+  return masked === plain ? undefined : masked;
+}
+
+/** Spelled-out color codes stay unless a secret is found. */
+function cleanAndMask(text: string): string {
+  const clean = cleanText(text);
+  return maskCleaned(clean) ?? clean;
+}
+
+/** Masks the secrets that an answer would mask, even behind invisible characters. A text without one is not cleaned. */
+export function maskHidden(text: string): string {
+  return maskCleaned(cleanText(text)) ?? text;
 }
 
 /** Cleans and masks text, and folds it into one line. */

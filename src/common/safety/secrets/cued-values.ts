@@ -1,30 +1,41 @@
 // Words such as `key` and `session`, and `password` in a sentence, mostly precede something harmless. After such a cue
 // the form of the value decides.
 import type { TextRange } from '../../text-range.ts';
-import { isNumber, readArgument, readValue } from './values.ts';
+import { isNumber, isSecretArgument, readArgument, readValue } from './values.ts';
 
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
 /** A path, a URL, an address, a variable, a format, a call or another field. */
 const REFERENCE = /^[/~.$%<[({-]|:\/\/|@[\w-]{1,63}\.|^[\w.-]{1,60}(?:=[^=]|\(|:\d{1,9}$)/;
 
-/** Letters with digits or symbols, except the name of an algorithm. */
-function looksChosen(value: string): boolean {
+/** Digits, letters that are no word, or letters with digits or symbols, except the name of an algorithm. */
+export function looksChosen(value: string): boolean {
+  if (/^\d{4,40}$/.test(value) || /^[a-z]{0,40}[b-df-hj-np-tv-xz]{6}[a-z]{0,40}$/.test(value)) return true;
   if (value.length < 6 || REFERENCE.test(value) || /^(?:scram|sha|md5|argon|pbkdf|base64)/i.test(value))
     return false;
   return /[a-z].{0,3}[a-z]/i.test(value) && /[\d!@#$%^&*+]/.test(value.replace(/!$/, ''));
 }
 
 /** Random characters of both cases. Names consist mostly of words, and ids and hashes have one case. */
-function looksGenerated(value: string): boolean {
+export function looksGenerated(value: string): boolean {
   if (value.length < 12 || REFERENCE.test(value) || UUID.test(value)) return false;
   const rest = value.replace(/[A-Z]?[a-z]{4,}|[A-Z]{6,}|\d{4,}|[_./:-]/g, '');
   return rest.length * 2 > value.length && /[a-z]/.test(rest) && /[A-Z]/.test(rest) && /[^a-z]/i.test(value);
 }
 
 /** Random characters of any case, so a hash too. */
-function looksOpaque(value: string): boolean {
+export function looksOpaque(value: string): boolean {
   const run = /[a-z\d]{16,}/i.exec(value)?.[0] ?? '';
   return looksGenerated(value) || (/\d\D{1,9}\d/.test(run) && !isNumber(value) && !REFERENCE.test(value));
+}
+
+/** What `password` qualifies in a sentence, or what comes next if it stands alone. */
+const AFTER_PASSWORD =
+  /^(?:auth[a-z]{0,12}|log[io]n|grant|flow|hash(?:es)?|policy|rules?|reset|change|recovery|check|prompt|file|field|input|length|strength|manager|store|cache|callback|provider|encoder|support|mode|method|type|credentials?|expiry|fails?|failure|succeeds|works|took|sent|given|but|then|that|which|because|since|via|over|after|before|again|too|[a-z]{2,20}(?:ion|ity|ment|ly))$/i;
+
+/** Any word that does not continue the sentence. */
+function isNoProse(value: string): boolean {
+  const isWord = /^[a-z]{4,64}$/i.test(value) && !AFTER_PASSWORD.test(value);
+  return isWord && isSecretArgument({ text: value, isQuoted: false });
 }
 
 /** Keys that address data, and tokens that mark a position. */
@@ -41,12 +52,21 @@ const CUES: readonly (readonly [cue: RegExp, isSecret: (value: string) => boolea
     /\b(?:pass(?:word|phrase)|(?:api|secret|license)[ _-]?key)(?: is| was| set to| provided)?:? /gi,
     looksChosen,
   ],
+  [/(?<=\b(?:with|using|tried) )pass(?:word|phrase) /gi, isNoProse],
+  // `your one-time code is 482913`
+  [
+    /\b(?:t?otp|passcode|(?:one-time|verification|security|login|confirmation|reset|recovery|2fa|mfa|otp|sms) code)(?: is| was)?:? /gi,
+    (value) => /^\d{4,10}$/.test(value) || looksGenerated(value),
+  ],
   // `token x`
   [new RegExp(`${NOUN}(?: is)? `, 'gi'), looksGenerated],
   // `password for root: x`, `Unseal Key 1: x`
   [new RegExp(`${NOUN}(?: [^\\s:=]{1,40}){0,6}: `, 'gi'), looksGenerated],
-  // `stripeKey: x`, `session_id=x`
-  [new RegExp(`(?:(?<=[a-z][_.-]?)key|salt|session(?:[_. -]?id)?|\\bsid)${ASSIGNED}`, 'gi'), looksGenerated],
+  // `stripeKey: x`, `session_id=x`, and the `code` of OAuth
+  [
+    new RegExp(`(?:(?<=[a-z][_.-]?)key|\\bcode|salt|session(?:[_. -]?id)?|\\bsid)${ASSIGNED}`, 'gi'),
+    looksGenerated,
+  ],
   // `STRIPE_KEY=x`, `DB_PASSWORD_PROD=x`
   [
     new RegExp(
@@ -55,10 +75,16 @@ const CUES: readonly (readonly [cue: RegExp, isSecret: (value: string) => boolea
     ),
     looksOpaque,
   ],
-  // A key in a URL, and the session cookies of web frameworks.
-  [new RegExp(`(?:[?&]key|[jJ]SESSIONID|sessionid|SESSID|\\.sid|_session)${ASSIGNED}`, 'g'), looksOpaque],
+  // A key or a grant in a URL, and the session cookies of web frameworks.
+  [
+    new RegExp(
+      `(?:(?:[?&#]|&amp;|\\\\u0026)(?:key|code|ticket)|[jJ]SESSIONID|sessionid|SESSID|\\.sid|_session)${ASSIGNED}`,
+      'g',
+    ),
+    looksOpaque,
+  ],
 ];
-const CUE_HINT = /key|pass|token|secret|credential|sess|sid|salt/i;
+const CUE_HINT = /key|pass|token|secret|credential|sess|sid|salt|code|otp|ticket/i;
 const PREFIX_CHARS = 24;
 
 /** Finds the values that look like a credential and follow a word that may name one. */

@@ -1,4 +1,5 @@
 import type { TextRange } from '../../text-range.ts';
+import { looksGenerated, looksOpaque } from './cued-values.ts';
 import { matchRanges, textAt } from './redaction.ts';
 import { isNumber, looksSecret } from './values.ts';
 
@@ -18,6 +19,13 @@ const ENCODED_SIGNATURE = /%(?:26|3F)(?:x-amz-|x-goog-)?(?:signature|sig)%3D((?:
 const WEBHOOK =
   /(?:hooks\.slack\.com\/(?:services|workflows)|discord(?:app)?\.com\/api\/webhooks)\/([\w/-]{8,500})/g;
 
+/** Links that act for a user, whose token is the next part of the path or the one after a short id. */
+const ACCOUNT_LINK =
+  /\/(?:(?:(?:re)?set|forgot|change|recover)[_-]?password|passwords?[/_-]?(?:resets?|recovery)|magic[_-]?link|(?:verify|confirm)[_-]?(?:email|account)|email[/_-](?:verif|confirm)[a-z]{0,7})\/(?:[\w-]{1,11}\/){0,2}([\w.~%=-]{12,2000})/gi;
+/** These also precede the id of an order or a job. */
+const ACTION_LINK =
+  /\/(?:reset|verify|confirm|activat(?:e|ion)|invit(?:es?|ations?)|unsubscribe|magic|login|token)\/(?:[\w-]{1,11}\/){0,2}([\w.~%=-]{12,2000})/gi;
+
 /** Finds credentials in HTTP headers and in the paths and queries of URLs. */
 export function findHttpSecrets(text: string): TextRange[] {
   return [
@@ -26,6 +34,8 @@ export function findHttpSecrets(text: string): TextRange[] {
     ...matchRanges(text, SIGNATURE),
     ...matchRanges(text, ENCODED_SIGNATURE),
     ...matchRanges(text, WEBHOOK),
+    ...matchRanges(text, ACCOUNT_LINK, (value) => looksOpaque(value.replaceAll('-', ''))),
+    ...matchRanges(text, ACTION_LINK, looksGenerated),
   ];
 }
 

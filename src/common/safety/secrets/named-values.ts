@@ -1,8 +1,9 @@
 import type { TextRange } from '../../text-range.ts';
 import { isCardField } from './cards.ts';
 import { isCuedField } from './cued-values.ts';
+import { isNestedField } from './nested-values.ts';
 import { textAt } from './redaction.ts';
-import { ENCODING, KEY_QUALIFIERS, OTLP_HEADERS, PASSWORD_WORDS } from './secret-names.ts';
+import { ENCODING, KEY_QUALIFIERS, ONE_TIME_CODES, OTLP_HEADERS, PASSWORD_WORDS } from './secret-names.ts';
 import {
   endOfSecret,
   isNumber,
@@ -18,7 +19,8 @@ import {
 
 /** The endings of secret names. `pass`, `pw` and `auth` have other meanings too: see {@link classifyName}. */
 const NAMES = [
-  `${PASSWORD_WORDS}(?:[_-]?(?:confirmation|hash)|\\d)?`,
+  `${PASSWORD_WORDS}(?:[_-]?(?:confirmation|hash|digest)|_?m?\\d)?`,
+  `${ONE_TIME_CODES}|pin(?:[_-]?code)?`,
   `(?:${KEY_QUALIFIERS}|shared[_-]?access)[_.-]?key(?:[_-]?base)?`,
   'secret|token|credentials?|erlang[_-]?cookie|client-key-data|dockerconfigjson|tls\\.key|cvv2?',
   `${OTLP_HEADERS}|pass|pwd?|auth`,
@@ -39,7 +41,8 @@ const CREDENTIAL_TOKEN = /(?:(?:access|api|auth|refresh|bearer|secret|security|c
 const SETTING_START = /(?:(?:^|\n|\\n) {2,40}| \| )[\w.-]{0,40}$/;
 const TEST_COUNT = /\b(?:fail|skip|total|error)[a-z]{0,4}[=:] ?\d/i;
 
-const ASSIGNMENT = /(?:\\{0,7}["']|""|%5[dD])?\]?(?:[ \t]{4,40}|\s{0,3})(?:=>|:=|=|:[ \t]{4,40}|:)\s{0,3}/y;
+const ASSIGNMENT =
+  /(?:\\{0,7}["']|""|%5[dD])?\]?(?:[ \t]{4,40}|\s{0,3})(?:=>|:=|=|\\{1,4}u003d|:[ \t]{4,40}|:)\s{0,3}/y;
 /** From the name to the value of a pair, as Kubernetes, OTLP, Jaeger and XML properties have them. */
 const PAIR =
   /(?:<\/name>|\\{0,7}["'])?(?:[\s,|]|\\{1,2}n){0,40}(?:\\{0,3}"type\\{0,3}": ?\\{0,3}"string\\{0,3}", ?)?(?:<|\\{0,7}["']|[\w.]{1,60}\.)?value(?:\\{0,7}["'])?(?:>| ?[:=] ?(?!\{)|:? ?(?=\{)|(?=\.string))/iy;
@@ -60,14 +63,17 @@ const ENCODED_VALUE = /(?![/~.])(?:[^\s"'\\&%:<>[\]]|%(?!2[26]))+/y;
  * - `token`: a number is a counter or a position.
  * - `pass`: a password, or a stage or a count.
  * - `auth`: credentials as Docker and npm store them, or the name of a method or a state.
+ * - `digits`: a code that a user types, or else a version or a pin of a chip.
  */
-type SecretKind = 'password' | 'token' | 'pass' | 'auth';
+type SecretKind = 'password' | 'token' | 'pass' | 'auth' | 'digits';
 
 /** Classifies a name, given the text before it; undefined if it does not name a secret. */
 function classifyName(name: string, before: string): SecretKind | undefined {
   const lower = name.toLowerCase();
   if (lower === 'token') return CREDENTIAL_TOKEN.test(before) ? 'password' : 'token';
   if (lower.startsWith('credential')) return 'token';
+  if (/^(?:[th]?otp|pin)/.test(lower))
+    return /[a-z]$/i.test(before) && !/^[A-Z][a-z]/.test(name) ? undefined : 'digits';
   if (lower === 'auth') return /(?:master|redis(?:cli)?_)$/i.test(before) ? 'password' : 'auth';
   if (lower !== 'pass' && lower !== 'pw' && lower !== 'pwd') return 'password';
   if (OWNER.test(before)) return 'password';
@@ -97,13 +103,14 @@ export function isSecretField(key: string, value: string | number): boolean {
   const kind = classifyKey(key);
   const text = String(value);
   return kind === undefined
-    ? isCardField(key, text) || isCuedField(key, text)
+    ? isCardField(key, text) || isCuedField(key, text) || isNestedField(key, text)
     : isSecretValue(kind, key, text);
 }
 
 function isSecretValue(kind: SecretKind, name: string, value: string): boolean {
   if (isPlaceholder(value) || isStatus(value)) return false;
   if (kind === 'auth') return isCredentialPair(value);
+  if (kind === 'digits') return /^(?=.{0,11}\d)[A-Z\d]{4,12}$/.test(value);
   if (isNumber(value)) return kind !== 'token' && value.length >= (kind === 'pass' ? 4 : 3);
   // This is also the name of a file, and of the option that gives its path.
   if (/tls\.key$/i.test(name)) return /^[A-Za-z\d+][A-Za-z\d+/=]{15,}$/.test(value);

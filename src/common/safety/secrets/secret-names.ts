@@ -5,7 +5,9 @@ import { LRUCache } from 'lru-cache';
 import type { TextRange } from '../../text-range.ts';
 import { unwrapLine } from './collected-line.ts';
 import { isCuedField } from './cued-values.ts';
+import { EchoLines } from './echoed-values.ts';
 import { ManifestLines } from './kubernetes.ts';
+import { NestedLines } from './nested-values.ts';
 import { findInLines, redactRanges } from './redaction.ts';
 import { StatementLines } from './sql-rows.ts';
 import { isPlaceholder, looksSecret } from './values.ts';
@@ -13,6 +15,9 @@ import { isPlaceholder, looksSecret } from './values.ts';
 /** Words for a password, and the words before `key` that make it a secret. Masking of answers uses them too. */
 export const PASSWORD_WORDS = 'pass(?:word|wd|phrase|code)';
 export const KEY_QUALIFIERS = 'api|access|secret|private|account|encryption|signing|auth|master|session|hmac';
+/** Codes that stand in for a password once, and the proofs that OAuth and SAML exchange for a session. */
+export const ONE_TIME_CODES =
+  '[th]?otp(?:[_-]?code)?|(?:authorization|verification|recovery|backup|mfa|2fa|oauth)[_-]?code|code[_-]?verifier|client[_-]?assertion|samlresponse';
 /** The headers of an OpenTelemetry exporter carry its credentials, under names that each vendor chooses. */
 export const OTLP_HEADERS = 'otlp[_.](?:[a-z]{4,7}[_.])?headers';
 /** What may follow a secret's name to say how its value is encoded. */
@@ -23,7 +28,7 @@ export const ENCODING = '(?:[_.-]?(?:b64|base64|encoded))?';
  * masking of answers also looks at the value, and so can accept ambiguous names such as `auth`.
  */
 const SECRET_NAME = new RegExp(
-  `(?:${PASSWORD_WORDS}(?:.?hash)?|(?<![a-z])(?:pass|pwd)|secret|token|credentials?|authorization|cookie|` +
+  `(?:${PASSWORD_WORDS}(?:.?(?:hash|digest))?|(?<![a-z])(?:pass|pwd|${ONE_TIME_CODES})|secret|token|credentials?|authorization|cookie|` +
     `(?:${KEY_QUALIFIERS}).?key(?:.base)?|(?<!dis)card.?(?:number|num|no)|credit.?card|cvv)${ENCODING}\\)?$`,
   'i',
 );
@@ -101,13 +106,14 @@ function announcedBy(line: string): RegExp | undefined {
   return name !== undefined && isSecretName(name) ? VALUE_ELEMENT : undefined;
 }
 
-/** Finds the lines of secret block scalars in a text, whose line breaks may be escaped. */
+/** Finds the lines of secret block scalars, lists and objects in a text, whose line breaks may be escaped. */
 export function findBlockSecrets(text: string): TextRange[] {
-  if (!/: [|>]/.test(text)) return [];
-  const blocks = new BlockLines();
+  if (!/: [|>]|:(?:\n|\\n)/.test(text)) return [];
+  const [blocks, nested] = [new BlockLines(), new NestedLines()];
   let name: string | undefined;
   return findInLines(text, (line) => {
-    const range = blocks.find(line, name);
+    const inNested = nested.find(line);
+    const range = blocks.find(line, name) ?? inNested;
     name = NAME_LINE.exec(line)?.[1];
     return range;
   });
@@ -175,12 +181,15 @@ function isSecretCell(column: string, value: string): boolean {
 
 /**
  * Masks the values of name/value pairs that are printed over several lines, as Kubernetes and OTLP have them, of
- * neighbors in such a list, of block scalars, of private keys, of Kubernetes Secrets and in the rows of an `INSERT`.
+ * neighbors in such a list, of block scalars, of lists and objects, of private keys, of Kubernetes Secrets, in the rows of
+ * an `INSERT`, and those that a driver or a validator repeats.
  */
 class WriterLines {
   readonly #statement = new StatementLines();
   readonly #manifest = new ManifestLines();
+  readonly #echo = new EchoLines();
   readonly #blocks = new BlockLines();
+  readonly #nested = new NestedLines();
   readonly #announced = new AnnouncedLines();
   /** The name of the pair whose value may come next. */
   #name: string | undefined;
@@ -189,8 +198,8 @@ class WriterLines {
   /** Whether the lines so far may make the next one a secret. */
   get isOpen(): boolean {
     const isInPair = this.#name !== undefined || this.#followsName;
-    const isInBlock = this.#blocks.isOpen || this.#announced.isOpen;
-    return isInPair || isInBlock || this.#statement.isOpen || this.#manifest.isOpen;
+    const isInBlock = this.#blocks.isOpen || this.#nested.isOpen || this.#announced.isOpen;
+    return isInPair || isInBlock || this.#statement.isOpen || this.#echo.isOpen || this.#manifest.isOpen;
   }
 
   /** Takes each line in order and returns it, with the value masked if the line before named a secret. */
@@ -199,8 +208,9 @@ class WriterLines {
     this.#name = undefined;
     const inBlock = this.#blocks.find(text, name);
     const announced = this.#announced.find(text);
-    const cells = this.#statement.find(text, isSecretCell);
-    const secret = this.#manifest.find(text) ?? inBlock ?? announced ?? this.#findItem(text);
+    const inNested = this.#nested.find(text);
+    const cells = [...this.#statement.find(text, isSecretCell), ...this.#echo.find(text, isSecretName)];
+    const secret = this.#manifest.find(text) ?? inBlock ?? announced ?? this.#findItem(text) ?? inNested;
     if (secret !== undefined) return redactRanges(text, [secret]);
     if (cells.length > 0) return redactRanges(text, cells);
     const first = text[0];

@@ -21,7 +21,7 @@ const END_OF_SECRET =
   /[\s"']|\\[nrtu"'\\]|<\/|[,;&](?:[\w.%[\]-]{1,60}(?: [A-Z][A-Za-z]{1,9})?[=:]|[\s"'\\&([{<]|$)|&[a-z]{2,4};/y;
 
 const PLACEHOLDER =
-  /^(?:\*+|x{3,}|null|nil|none|undefined|true|false|yes|no|empty|hidden|masked|redacted|%[a-z]|\.{2,}|…|\?|[|>][+-]?|<\*>|\[REDACTED\]|\[[A-Z]{0,8}…)$/i;
+  /^(?:\*+|x{3,}|null|nil|none|undefined|true|false|yes|no|empty|hidden|masked|redacted|%[a-z]|\$\d{1,2}|\.{2,}|…|\?|[|>][+-]?|<\*>|\[REDACTED\]|\[[A-Z]{0,8}…)$/i;
 const STATUS =
   /^(?:ok|on|off|n\/a|(?:dis|en)abled|expired|(?:in)?valid|missing|required|revoked|failed|failure|success|denied|rejected|accepted|unset|done|completed?)[.!]?$/i;
 const NUMBER = /^(?:-?\d{1,40}|0x[\da-f]{1,16})$/i;
@@ -90,9 +90,15 @@ const MORE_WORDS = /(?: [^\s"'\\,;:=()[\]{}|]{1,64}(?! ?=)){1,24}(?=$|[\r\n",;]|
 /** Extends an unquoted value over the words after it, unless they read as a sentence. */
 export function withMoreWords(text: string, value: WrittenValue): WrittenValue {
   const more = textAt(MORE_WORDS, text, value.end);
-  const words = `${value.text}${more}`.split(' ');
-  const isSentence = value.text === '' || words.some((word) => PROSE.test(word) || isStatus(word));
-  return isSentence ? value : unquoted(value.start, words.join(' '));
+  const words = `${value.text}${more}`;
+  // A statement goes on after its parameter: `password = ? WHERE`.
+  const isParameter = /^(?:\?|%s|\$\d{1,2})?$/.test(value.text);
+  return isParameter || isSentence(words) ? value : unquoted(value.start, words);
+}
+
+/** Whether words are prose, and not a passphrase. */
+export function isSentence(words: string): boolean {
+  return words.split(' ').some((word) => PROSE.test(word) || isStatus(word));
 }
 
 /** Whether a value is empty, a mask, a placeholder or the header of a YAML block. */
@@ -116,7 +122,7 @@ export function looksSecret(value: string): boolean {
 }
 
 /** Whether the argument in a secret's position is a secret, and not another option, a usage text or prose. */
-export function isSecretArgument({ text, isQuoted }: WrittenValue): boolean {
+export function isSecretArgument({ text, isQuoted }: Pick<WrittenValue, 'text' | 'isQuoted'>): boolean {
   if (isPlaceholder(text)) return false;
   if (isQuoted) return !/^[,:}\]]\s?$|^\s/.test(text);
   return (
