@@ -3,6 +3,7 @@
 import type { FieldValue } from '../logs/fields/record-values.ts';
 import { parseTarget } from '../logs/requests/served-request.ts';
 import { Hash, HashMap } from './hashing.ts';
+import { secretPositions } from './secret-slots.ts';
 import type { Form } from './table.ts';
 import type { Dependency, TableAccess } from './table-access.ts';
 
@@ -42,7 +43,7 @@ export class FieldColumn {
     this.#plans = new Array(access.loaded.table.forms.length);
   }
 
-  /** The value as it is written. Not masked. */
+  /** The value as it is written, with its secrets masked, so that no filter, group or statistic reveals them. */
   valueOf(row: number): FieldValue | undefined {
     const { table } = this.#access.loaded;
     const plan = this.#planOf(row);
@@ -73,7 +74,9 @@ export class FieldColumn {
   }
 
   #parse(row: number): FieldValue | undefined {
-    return this.#access.record(row).field(this.name);
+    const record = this.#access.record(row);
+    const value = record.field(this.name);
+    return value === undefined ? undefined : record.masked(this.name, value);
   }
 
   #planOf(row: number): Plan | false {
@@ -81,7 +84,10 @@ export class FieldColumn {
     const known = this.#plans[id] ?? 0;
     if (typeof known !== 'number') return known;
     const form = this.#access.loaded.table.formOf(row);
-    const plan = this.#firstPlan(form, row, known) ?? known + 1;
+    const found = this.#firstPlan(form, row, known);
+    // Whether such a number is masked depends on its row.
+    const isSecret = (position: number): boolean => secretPositions(this.#access, row).includes(position);
+    const plan = typeof found === 'object' && found.positions.some(isSecret) ? false : (found ?? known + 1);
     this.#plans[id] = plan;
     return typeof plan !== 'number' && plan;
   }

@@ -4,6 +4,7 @@ import { parseQuantity, type Quantity } from '../common/quantity.ts';
 import { roleOfField } from '../logs/fields/names.ts';
 import { recordBody } from './record-body.ts';
 import { parseAmount, partsOfDuration } from './scan/amounts.ts';
+import { secretPositions } from './secret-slots.ts';
 import type { TableAccess } from './table-access.ts';
 
 export interface NamedSlot {
@@ -36,18 +37,20 @@ const NAME_BYTES = 64;
 const UNIT_BYTES = 14;
 const DURATION_BYTES = 64;
 
-/** Empty if the values of the row cannot be found in its text again. */
+/** Numbers that are secrets are left out. Empty if the values of the row cannot be found in its text again. */
 export function namedSlots(access: TableAccess, row: number): NamedSlot[] {
   const { table, scanner } = access.loaded;
   const { slots } = table.formOf(row);
   if (slots.length === 0) return [];
   const event = access.reader.event(row);
   const body = recordBody(event);
+  const secrets = secretPositions(access, row);
   const values = access.scanAgain(row);
   if (!slots.every(({ index }, position) => values[index] === table.valueAt(row, position))) return [];
   const bodyStart = scanner.bytes.indexOf(body.slice(0, NAME_BYTES));
   let measuredUntil = 0;
-  return slots.map(({ index, member, isNumber }, position) => {
+  return slots.flatMap(({ index, member, isNumber }, position): NamedSlot | [] => {
+    if (secrets.includes(position)) return [];
     const [start = 0, end = 0] = [scanner.starts[index], scanner.ends[index]];
     const before = scanner.bytes.toString('utf8', Math.max(0, start - NAME_BYTES), start);
     const key = member ?? KEY.exec(before)?.[1];

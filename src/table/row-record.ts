@@ -1,4 +1,4 @@
-import { isMaskedByContext, isSecretField } from '../common/safety/mask-secrets.ts';
+import { isMaskedByContext, isSecretField, maskRewritten } from '../common/safety/mask-secrets.ts';
 import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
 import { REDACTED } from '../common/safety/secrets/redaction.ts';
 import { continueCell, opensCell } from '../input/tables/cells.ts';
@@ -15,16 +15,24 @@ export class RowRecord {
   readonly node: string | undefined;
   /** Set for a row of a CSV or TSV file. */
   readonly header: TableHeader | undefined;
+  readonly #mask: (text: string) => string;
   #values: RecordValues | undefined;
 
-  constructor(event: LogEvent, file: string, node: string | undefined, header?: TableHeader) {
+  constructor(
+    event: LogEvent,
+    file: string,
+    node: string | undefined,
+    header: TableHeader | undefined,
+    mask: (text: string) => string,
+  ) {
     this.event = event;
     this.file = file;
     this.node = node;
     this.header = header;
+    this.#mask = mask;
   }
 
-  /** A field by name, in any case, with dots for nesting (`http.status`). Not masked: use `quote` to show it. */
+  /** A field by name, in any case, with dots for nesting (`http.status`). Not masked: see `masked` and `quote`. */
   field(name: string): FieldValue | undefined {
     const member = this.header === undefined ? jsonMember(this.event, name) : undefined;
     return member ?? this.#read().get(name);
@@ -40,17 +48,25 @@ export class RowRecord {
   }
 
   /**
-   * A value as an answer may show it. Out of context a secret looks like any other word, so the value is also
+   * A value with its secrets masked. Out of context a secret looks like any other word, so the value is also
    * masked if its field name marks a secret, or if masking its line removes it (`Cookie: sid=...`).
    */
-  quote(name: string, value: FieldValue, maxChars: number = MAX_QUOTE_CHARS): FieldValue {
+  masked(name: string, value: FieldValue): FieldValue {
     if (typeof value === 'boolean') return value;
-    if (name.split('.').some((part) => isSecretField(part, value))) return REDACTED;
-    const line = ownLine(this.event);
-    if (typeof value === 'number') return isMaskedByContext(String(value), line) ? REDACTED : value;
+    if ([name, ...name.split('.')].some((part) => isSecretField(part, value))) return REDACTED;
+    const [line, text] = [ownLine(this.event), String(value)];
     // In a JSON line the value may be escaped, and appear literally only in the message.
-    if (isMaskedByContext(value, line.includes(value) ? line : this.event.message)) return REDACTED;
-    return quoteLine(value, maxChars);
+    const context = line.includes(text) ? line : this.event.message;
+    if (this.#mask(context) !== context && isMaskedByContext(text, context)) return REDACTED;
+    if (typeof value === 'number') return value;
+    // The text of a list or an object is written anew, without what stood around it.
+    return this.#mask(context === line || this.#mask(line) === line ? value : maskRewritten(value, line));
+  }
+
+  /** A value as an answer may show it: masked, on one line and shortened. */
+  quote(name: string, value: FieldValue, maxChars: number = MAX_QUOTE_CHARS): FieldValue {
+    const masked = this.masked(name, value);
+    return typeof masked === 'string' && masked !== REDACTED ? quoteLine(masked, maxChars) : masked;
   }
 
   #read(): RecordValues {

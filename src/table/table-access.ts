@@ -3,6 +3,7 @@
 import type { RunContext } from '../common/run-context.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import type { LogEvent } from '../logs/event.ts';
+import { LineMasker } from './line-masker.ts';
 import { type LoadedTable, nodeOf } from './load-table.ts';
 import { RecordReader } from './record-reader.ts';
 import { RowRecord } from './row-record.ts';
@@ -30,6 +31,7 @@ export class TableAccess {
   readonly loaded: LoadedTable;
   readonly reader: RecordReader;
   readonly #context: RunContext;
+  readonly #masker = new LineMasker();
 
   constructor(loaded: LoadedTable, context: RunContext) {
     this.loaded = loaded;
@@ -37,13 +39,16 @@ export class TableAccess {
     this.#context = context;
   }
 
+  /** A line or a value with its secrets masked. It is fast enough for every row. */
+  readonly mask = (text: string): string => this.#masker.mask(text);
+
   record(row: number): RowRecord {
     return this.#recordOf(row, this.reader.event(row));
   }
 
   #recordOf(row: number, event: LogEvent): RowRecord {
     const { log, pipeline } = this.loaded.table.fileOf(row);
-    return new RowRecord(event, log.name, nodeOf(this.loaded, row), pipeline.header);
+    return new RowRecord(event, log.name, nodeOf(this.loaded, row), pipeline.header, this.mask);
   }
 
   /**

@@ -77,7 +77,8 @@ function slotFields(
     };
     const labelOf = (item: number): string => {
       const { access } = sideOf(item);
-      const text = namedSlots(access, rowOf(item))[slots.get(formOf(item))?.position ?? 0]?.text ?? '';
+      const wanted = slots.get(formOf(item))?.position;
+      const text = namedSlots(access, rowOf(item)).find(({ position }) => position === wanted)?.text ?? '';
       const value = access.record(rowOf(item)).quote(name, text, MAX_VALUE_CHARS);
       return isKeyed ? `${quoteLine(name)}=${value}` : String(value);
     };

@@ -1,10 +1,14 @@
 /** The spans of one or two sides as evidence. An item is a position in the list of all their requests. */
 
-import { groupBy, memoize } from '../../common/collections.ts';
+import { groupBy, memoize, memoizeWeakly } from '../../common/collections.ts';
 import { duration } from '../../common/format-numbers.ts';
 import { once } from '../../common/once.ts';
+import { isSecretField } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
+import { maskHidden } from '../../common/safety/safe-output.ts';
+import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { FieldValue } from '../../logs/fields/record-values.ts';
+import type { Attribute } from '../../requests/attributes.ts';
 import { nameOf, type Operation, type Request, type Trace } from '../../requests/request.ts';
 import { Hash } from '../../table/hashing.ts';
 import type { ItemField, ItemKind, SourceFile, Store } from './evidence.ts';
@@ -71,8 +75,20 @@ function describeSpan({ operation, durationMs, outcome, error, trace }: Request,
   return `${quoteLine(parts.filter(Boolean).join(' '), QUOTE_CHARS)} (trace ${quoteLine(trace.writtenId ?? '', 64)})`;
 }
 
+/** Masked, so that neither a condition nor a median reveals a secret. */
+const masked = memoizeWeakly((attribute: Attribute): Attribute => {
+  const { name, value } = attribute;
+  const lead = `${name}: `;
+  const pair = maskHidden(lead + value);
+  const isSecret =
+    [name, name.slice(name.lastIndexOf('.') + 1)].some((key) => isSecretField(key, value)) ||
+    !pair.startsWith(lead);
+  return { ...attribute, value: isSecret ? REDACTED : pair.slice(lead.length) };
+});
+
 function attributeOf({ attributes, resource }: Request, name: string): string | undefined {
-  return (attributes.find((own) => own.name === name) ?? resource.find((own) => own.name === name))?.value;
+  const attribute = attributes.find((own) => own.name === name) ?? resource.find((own) => own.name === name);
+  return attribute && masked(attribute).value;
 }
 
 function instanceOf({ resource, operation }: Request): string {
@@ -98,8 +114,11 @@ function fieldOf(span: Request, name: string): FieldValue | undefined {
 function spanFields(spanOf: (item: number) => Request, items: readonly number[]): ItemField[] {
   const isNumeric = new Map<string, boolean>();
   for (const item of items)
-    for (const { name, value } of [...spanOf(item).resource, ...spanOf(item).attributes])
-      isNumeric.set(name, isNumeric.get(name) !== false && Number.isFinite(Number(value)));
+    for (const own of [...spanOf(item).resource, ...spanOf(item).attributes])
+      isNumeric.set(
+        own.name,
+        isNumeric.get(own.name) !== false && Number.isFinite(Number(masked(own).value)),
+      );
   const ofText = (
     name: string,
     isNumber: boolean,

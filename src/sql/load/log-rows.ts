@@ -95,7 +95,8 @@ export class LogRows {
       const key = this.#masker.text(name);
       if (typeof value === 'object') {
         const maskText = (text: string): string => this.#masker.text(text);
-        masked[key] = mapStrings(maskFields({ [name]: value })[name], maskText, maskText);
+        const own = maskFields({ [name]: record === undefined ? value : maskedIn(record, value) })[name];
+        masked[key] = mapStrings(own, maskText, maskText);
       } else if (record?.quote(name, String(value)) === REDACTED) masked[key] = REDACTED;
       else {
         const text = record === undefined ? String(value) : maskRewritten(String(value), record.event.raw);
@@ -104,6 +105,13 @@ export class LogRows {
     }
     return masked;
   }
+}
+
+/** A list or an object without the items that masking removes from its record, such as the parameters of a statement. */
+function maskedIn(record: RowRecord, value: unknown): unknown {
+  const mask = (_: string, item: unknown): unknown =>
+    typeof item === 'string' || typeof item === 'number' ? record.masked('', item) : item;
+  return JSON.parse(JSON.stringify(value, mask));
 }
 
 type MaskedText = ReturnType<typeof maskedText>;

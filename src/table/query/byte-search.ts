@@ -1,5 +1,6 @@
 /** Rules out rows whose bytes lack the words that a search needs, so that they are neither decoded nor parsed. */
 
+import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { MAX_SCANNED_BYTES } from '../scan/file-scan.ts';
 import type { TableFile } from '../table.ts';
 import type { TableAccess } from '../table-access.ts';
@@ -7,6 +8,11 @@ import type { TableAccess } from '../table-access.ts';
 const WINDOW_BYTES = 256 * 1024;
 /** No envelope escapes or splits these. */
 const PLAIN_WORD = /[A-Za-z\d]+/g;
+
+/** A search sees masked text, in which a word may come from a mask and not from the file. */
+function isOfFile(word: string): boolean {
+  return !REDACTED.includes(word.toUpperCase());
+}
 
 export class ByteSearch {
   readonly #access: TableAccess;
@@ -23,7 +29,7 @@ export class ByteSearch {
   /** @param required a record that matches has all the words of one of these, in any case */
   constructor(access: TableAccess, required: readonly string[]) {
     const longest = required.map((text) =>
-      (text.match(PLAIN_WORD) ?? []).reduce((a, b) => (b.length > a.length ? b : a), ''),
+      (text.match(PLAIN_WORD) ?? []).filter(isOfFile).reduce((a, b) => (b.length > a.length ? b : a), ''),
     );
     this.#access = access;
     this.#words = longest.includes('') ? undefined : new RegExp(longest.join('|'), 'gi');

@@ -37,7 +37,7 @@ export class FieldAccess extends TableAccess {
       const value = field.valueOf(row);
       if (value === undefined) continue;
       candidates++;
-      examples.add(this.record(row).quote(name, value, 40));
+      examples.add(typeof value === 'string' ? quoteLine(value, 40) : value);
     }
     if (examples.size === 0) return this.describeMissing([name], rows);
     return `Field '${quoteLine(name, MAX_NAME_CHARS)}' has values such as ${[...examples].join(', ')}.`;

@@ -1,8 +1,6 @@
 /** The percentiles of a numeric field. */
 
 import type { Quantity } from '../../common/quantity.ts';
-import { isSecretName } from '../../common/safety/mask-secrets.ts';
-import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
 import type { OverallStats, StatsRow } from './answer-schema.ts';
 import type { FieldAccess } from './field-access.ts';
@@ -14,7 +12,6 @@ export class FieldSummary {
   /** Values that were not numbers, or had another kind of unit than the first. */
   skipped = 0;
   readonly #access: FieldAccess;
-  readonly #isSecret: boolean;
   readonly #withUnit: (quantity: Quantity) => Quantity;
   readonly #values: number[] = [];
   #unit: Quantity['unit'] = '';
@@ -23,15 +20,13 @@ export class FieldSummary {
     this.field = field;
     this.#access = access;
     this.#withUnit = unitFromName(field);
-    this.#isSecret = isSecretName(field);
   }
 
   /** Adds the value of a row and returns it, if it has one. */
   add(row: number): number | undefined {
     const value = this.#access.field(this.field).quantityOf(row);
     if (value === undefined) return undefined;
-    const isMasked = this.#isSecret && this.#access.record(row).quote(this.field, value) === REDACTED;
-    const written = isMasked ? undefined : toQuantity(value);
+    const written = toQuantity(value);
     const quantity = written && Number.isFinite(written.value) ? this.#withUnit(written) : undefined;
     this.#unit ||= quantity?.unit ?? '';
     if (quantity === undefined || (quantity.unit !== '' && quantity.unit !== this.#unit)) {

@@ -13,6 +13,7 @@ import type { QueryArguments } from './arguments.ts';
 import { ByteSearch } from './byte-search.ts';
 import type { FieldAccess } from './field-access.ts';
 import { FieldCondition } from './field-conditions.ts';
+import { maskPart } from './masked-part.ts';
 import { matchTemplate } from './template-filter.ts';
 
 type RowTest = (row: number) => boolean;
@@ -129,16 +130,18 @@ function traceSearch(traceId: string): Search {
   return { test, required: [wanted] };
 }
 
-/** A test of whether the message or any line of a record matches. */
+/** A test of whether the message or any line of a record matches. It sees masked text, or counts would spell out a secret. */
 export function matchText(access: TableAccess, { test, required }: Search): RowTest {
-  const { loaded, reader } = access;
+  const { loaded, reader, mask } = access;
   const bytes = new ByteSearch(access, required);
   const mayHide: (boolean | undefined)[] = new Array(loaded.table.forms.length);
   return (row) => {
     const { id, isScanned, hasRest, message } = loaded.table.formOf(row);
     // The bytes may hide a word: behind an escape, around a color code, or in a line that a container runtime split.
-    mayHide[id] ??= hasRest || test(message);
+    mayHide[id] ??= hasRest || test(mask(message));
     if (!mayHide[id] && !bytes.mayMatch(row)) return false;
-    return (isScanned && test(reader.firstLine(row))) || matchesRecord(reader.event(row), test);
+    if (isScanned && test(mask(reader.firstLine(row)))) return true;
+    const event = reader.event(row);
+    return matchesRecord(event, (text) => test(maskPart(access, event, text)));
   };
 }

@@ -229,7 +229,9 @@ async function pageOf(
   }
   if (missing.length > 0) answer.warnings?.unshift(access.describeMissing(missing, rows));
   sortByTime(access.loaded.table, rows);
-  const options = { offset, limit: args.limit, fields, search: filters.search };
+  const { search } = filters;
+  const onMasked = search && { ...search, test: (line: string): boolean => search.test(access.mask(line)) };
+  const options = { offset, limit: args.limit, fields, search: onMasked };
   const page = query.asLines
     ? await linesPage(access, rows, options, answer)
     : recordsPage(access, rows, options);

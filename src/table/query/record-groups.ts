@@ -2,7 +2,6 @@
 
 import { formatTime } from '../../common/iso.ts';
 import { unknownValue } from '../../common/nearest-name.ts';
-import { isSecretField } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { detach } from '../../common/shorten.ts';
 import { parseBucket } from '../../common/units.ts';
@@ -79,7 +78,7 @@ export class RecordGroups {
   readonly #grouping: Grouping;
   readonly #keyOf: (row: number) => Key | undefined;
   readonly #groups = new Map<Key, RecordGroup>();
-  /** Masked keys by field value: masking is too slow to repeat for every record. */
+  /** Keys by field value: quoting is too slow to repeat for every record. */
   readonly #fieldKeys = new Map<string, string>();
 
   constructor(access: FieldAccess, grouping: Grouping) {
@@ -164,8 +163,7 @@ export class RecordGroups {
     if (key === undefined) {
       // No new group can be created, so the value is either a key already or never shown.
       if (this.#groups.size >= MAX_GROUPS) return value;
-      const isPlain = typeof found !== 'string' && !isSecretField(name, value);
-      key = isPlain ? value : detach(String(this.#access.record(row).quote(name, value)));
+      key = typeof found === 'string' ? detach(quoteLine(value)) : value;
       if (this.#fieldKeys.size < MAX_GROUPS) this.#fieldKeys.set(detach(value), key);
     }
     return key;

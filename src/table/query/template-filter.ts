@@ -3,6 +3,7 @@ import { matchesParts } from '../../common/text-search.ts';
 import { templatesOf } from '../kinds.ts';
 import type { TableAccess } from '../table-access.ts';
 import { ByteSearch } from './byte-search.ts';
+import { maskPart } from './masked-part.ts';
 
 /** A token of `shapeOf`, and a list of those that it counts as one wildcard. */
 const TOKEN = /[\w.\u0080-\uffff-]+/g;
@@ -10,7 +11,7 @@ const HOLES = /\0(?:(?:[:,/]+|, )\0)*/g;
 
 /**
  * A test for a template as shown in answers. Its fixed parts must occur in order, and `<*>` or a mask matches
- * anything. Spaces between words do not matter. A truncated template (`…`) matches as a prefix.
+ * anything. Spaces between words do not matter. A truncated template (`…`) matches as a prefix. It sees masked text.
  */
 export function matchTemplate(access: TableAccess, template: string): (row: number) => boolean {
   const open = template
@@ -28,16 +29,21 @@ export function matchTemplate(access: TableAccess, template: string): (row: numb
     const { id, message, members, isOverflow } = loaded.table.formOf(row);
     // A message that matches without its variable tokens does so whatever they are.
     byForm[id] ??= matches(
-      members !== undefined || isOverflow ? (templatesOf(loaded)[id] ?? '') : withoutVariables(message),
+      members !== undefined || isOverflow
+        ? (templatesOf(loaded)[id] ?? '')
+        : withoutVariables(access.mask(message)),
     );
     if (byForm[id] || !bytes.mayMatch(row)) return byForm[id];
     const event = reader.event(row);
-    return matches(event.message) || matches(event.raw);
+    return [event.message, event.raw].some((text) => matches(maskPart(access, event, text)));
   };
 }
 
 function withoutVariables(message: string): string {
-  return message.replace(TOKEN, (token) => (/\d/.test(token) ? '\0' : token)).replace(HOLES, '\0');
+  return message
+    .replaceAll(REDACTED, '0')
+    .replace(TOKEN, (token) => (/\d/.test(token) ? '\0' : token))
+    .replace(HOLES, '\0');
 }
 
 /** Removes whitespace and collapses repeated punctuation, in which templates and lines may differ. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { maskHidden } from '../../../src/common/safety/safe-output.ts';
 import type { FieldValue } from '../../../src/logs/fields/record-values.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { FieldCondition } from '../../../src/table/query/field-conditions.ts';
@@ -16,7 +17,7 @@ function json(members: object): string {
 function parseRecord(line: string): RowRecord {
   const [event] = eventsOfText(`${line}\n`).events;
   if (event === undefined) throw new Error('no record');
-  return new RowRecord(event, 'app.log', 'n1');
+  return new RowRecord(event, 'app.log', 'n1', undefined, maskHidden);
 }
 
 const LONG_ID = json({ id: 0 }).replace('"id":0', '"id":9007199254740993');

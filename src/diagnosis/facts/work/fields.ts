@@ -1,5 +1,6 @@
 /** Names the values of a form by reading one of its lines. All its rows have them in the same places. */
 
+import { secretPositions } from '../../../table/secret-slots.ts';
 import type { Run } from '../../run/run.ts';
 import { type FieldName, means } from './vocabulary.ts';
 
@@ -34,6 +35,7 @@ const MAX_SAMPLE_CHARS = 80;
  */
 export function fieldsOf(run: Run, row: number, nameOf: (label: string) => FieldName): WorkField[] {
   const { table, loaded } = run;
+  const secrets = secretPositions(run.access, row);
   const { bytes, starts, ends, values } = scanned(run, row);
   return table.formOf(row).slots.flatMap(({ index, member, isNumber }, position): WorkField | [] => {
     // The scanner may have learned since that one of the slots is a message.
@@ -44,7 +46,7 @@ export function fieldsOf(run: Run, row: number, nameOf: (label: string) => Field
       (before.endsWith('[') && SUBSCRIPT.exec(before)) || LABEL.exec(before) || [];
     // The first word of `"msg":"a1 failed"` is not the id of a message.
     const label = member ?? (before.endsWith('"') && means(nameOf(word), 'event') ? '' : word);
-    if (nameOf(label).isSecret) return [];
+    if (nameOf(label).isSecret || secrets.includes(position)) return [];
     const sample = bytes.toString('utf8', start, Math.min(end, start + MAX_SAMPLE_CHARS));
     const unit = UNIT.exec(bytes.toString('latin1', end, end + CONTEXT_CHARS))?.[0].trim() ?? '';
     const isKeyed = member !== undefined || separator === '=';

@@ -1,4 +1,5 @@
 import { sumBy } from '../../../common/counting.ts';
+import { isSecretField } from '../../../common/safety/mask-secrets.ts';
 import { listFirst } from '../../../common/shorten.ts';
 import { UserError } from '../../../common/user-error.ts';
 import type { DecimalMark } from '../../../input/tables/numbers.ts';
@@ -23,6 +24,7 @@ const STATE_NAME =
 const NOTE_NAME = /^(?:notes?|comments?|remarks?|annotations?)$/;
 const MAX_TEXT_COLUMNS = 200;
 const NAMES_SHOWN = 5;
+const SAMPLE_PASSWORD = '482913';
 
 /** What the columns of a table mean. Columns are indexes into a row. */
 export interface ColumnRoles {
@@ -47,6 +49,11 @@ interface ColumnSample extends SampledColumn {
   readonly texts: number;
   /** A cell such as `1,234`, if nothing in the table says how to read it. */
   readonly ambiguous: string | undefined;
+}
+
+/** A password of digits is no measurement, and its statistics would reveal it. */
+function isSecret({ name, cells }: ColumnSample): boolean {
+  return isSecretField(name, SAMPLE_PASSWORD) && cells.some((cell) => isSecretField(name, cell));
 }
 
 /** Whether a column is named only for being the value. */
@@ -82,7 +89,8 @@ export function classifyColumns(
   const isUnused = ({ role, name, numbers, texts }: ColumnSample): boolean =>
     role === 'ignored' || (isLong && numbers + texts === 0 && !isValueName(name) && !isOwnerKey(name));
   const rest = samples.filter(
-    (column) => !others.has(column.index) && !isRowIndex(column, header) && !isUnused(column),
+    (column) =>
+      !others.has(column.index) && !isRowIndex(column, header) && !isUnused(column) && !isSecret(column),
   );
   const isLabel = ({ name, key, role, numbers, texts, cells }: ColumnSample): boolean => {
     if (role !== undefined) return role === 'label' || role === 'instance';
