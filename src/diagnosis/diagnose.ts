@@ -26,7 +26,7 @@ import { baselineOf } from './changes/baseline.ts';
 import { nameFindings } from './findings/findings.ts';
 import type { AnalysisContext, KeptAnalysis } from './memory/kept-analysis.ts';
 import { applyNormals } from './memory/normals.ts';
-import { recognitionOf } from './memory/recognition.ts';
+import { recognitionOf, recognitionOfEarlier } from './memory/recognition.ts';
 import { register } from './memory/register.ts';
 import { asBaseline } from './memory/stored-baseline.ts';
 import { observe } from './observe.ts';
@@ -127,7 +127,8 @@ export async function diagnose(
       hasIncident: diagnosis.incident !== undefined,
       gaps: gapsOf(diagnosis),
       isGone,
-      recognition: isGone ? recognitionOf(earlier, earlierFindings) : recognition,
+      recognition:
+        (earlier && recognitionOfEarlier(earlier, earlierFindings, observed, isGone)) ?? recognition,
       asBaseline: asBaseline(observed, named.findings),
     };
     if (knownId === undefined) context.analyses.put(kept);

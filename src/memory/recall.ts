@@ -15,6 +15,7 @@ import {
   templateTest,
   withoutPorts,
 } from '../logs/templates/fingerprint.ts';
+import { WILDCARD } from '../logs/templates/message-form.ts';
 import { readMemory } from './connection.ts';
 import { contentWords, lessonOf } from './content.ts';
 import { isStopWord } from './search/words.ts';
@@ -48,6 +49,10 @@ const MIN_COMMON_WEIGHT = 4;
 const WEIGHT_TOLERANCE = 2;
 /** Different faults of one system have many of the same effects, so it counts if the analyses disagree on the cause. */
 const AGREEMENT = { otherCause: 0.6, oneCause: 0.8 };
+/** Two failures of one check differ in a word or two, so a line that is only alike counts for this much of the score. */
+const REWORDED = 0.7;
+const MAX_REWORDED_SCORE = 0.95;
+const MAX_FORMER_CHARS = 120;
 const MIN_SCORE = 0.3;
 /** A quoted error says less than a fingerprint, and words less than an error. A pattern only fills a list. */
 const SCORE = { place: 0.65, quote: 0.6, words: 0.55, pattern: MIN_SCORE };
@@ -110,6 +115,7 @@ function byFingerprint(
 ): RecallHit[] {
   const templates = changes.map(({ template }) => template);
   const current = weightIn(changes);
+  const wordings = new Set(templates.map(wordingOf));
   return findBySeq(db, findByTemplates(db, templates, place, nowMs, CANDIDATES)).flatMap((memory) => {
     const { incident: stored = [], cause, place: former } = memory.fingerprint ?? {};
     const isPlaced = isKnownByPlace && place !== undefined && former !== undefined;
@@ -128,8 +134,17 @@ function byFingerprint(
       const where = [place.component, place.operation].filter(Boolean).join(' ');
       return { memory, score: SCORE.place, why: `it has the same first suspect: ${where} (${place.kind})` };
     }
-    const recurring = stored.filter((line) => current(line) > 0).length;
-    return { memory, score, why: `the logs have ${recurring} of its ${counted(stored.length, 'change')}` };
+    const recurring = stored.filter((line) => current(line) > 0);
+    const reworded = recurring.filter(({ template }) => !wordings.has(wordingOf(template)));
+    const doubt = (1 - REWORDED) * (commonWeight(reworded, current) / commonWeight(stored, current));
+    const found = `the logs have ${recurring.length} of its ${counted(stored.length, 'change')}`;
+    if (reworded.length === 0) return { memory, score, why: found };
+    const example = truncateText(reworded[0]?.template ?? '', MAX_FORMER_CHARS);
+    return {
+      memory,
+      score: Math.min(score * (1 - doubt), MAX_REWORDED_SCORE),
+      why: `${found}, ${reworded.length} in other words; it had "${example}"`,
+    };
   });
 }
 
@@ -144,6 +159,12 @@ type IncidentLine = Fingerprint['incident'][number];
 /** A template is `error | message`, `label | message` or the message alone. */
 function messageOf(template: string): string {
   return template.split(' | ').at(-1) ?? template;
+}
+
+/** The words and comparisons of a template in their order, with its status. */
+function wordingOf(template: string): string {
+  const marks = template.replaceAll(WILDCARD, '').match(/[<>!]|\bcode=\d{3}\b/g) ?? [];
+  return [...constantWords(template), ...marks].join(' ');
 }
 
 /** A label such as `twice` says what happened to an ordinary line, which means nothing without it. */

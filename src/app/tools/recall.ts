@@ -69,12 +69,12 @@ async function learnFromAnalysis(
         `${id} is no longer available, so no fingerprint was stored. Analyze the logs again, and link the new id with memory_update.`,
       ],
     };
-  const { findings, hasIncident, isGone, gaps, recognition, asBaseline } = kept;
+  const { findings, hasIncident, gaps, recognition, asBaseline } = kept;
   const [incident = []] = recognition.incidents;
   const warnings = [...(kept.warnings ?? [])];
-  if (!baseline && expected === undefined && !hasIncident && findings.length === 0 && !isGone)
+  if (!baseline && expected === undefined && incident.length === 0 && recognition.place === undefined)
     warnings.push(
-      `${id} shows no incident, so this memory will hardly be recognized from logs. Give "symptoms", and quote a line in "evidence".`,
+      `${id} shows no ${hasIncident ? 'line that identifies its ' : ''}incident, so this memory will hardly be recognized from logs. Give "symptoms", and quote a line in "evidence".`,
     );
   if (!baseline)
     return {

@@ -21,7 +21,7 @@ export interface KeptAnalysis extends AnalyzedFiles {
   readonly gaps: readonly string[];
   /** Whether it verified that a fault is gone. */
   readonly isGone: boolean;
-  /** What a memory that is linked to it can store. If the fault is gone, the incident is that of the earlier run. */
+  /** What a memory that is linked to it can store. If a fix left no incident, it is that of the earlier run. */
   readonly recognition: Recognition;
   readonly asBaseline: StoredBaseline;
   /** For a rebuilt analysis: how it may differ from the original. */

@@ -20,6 +20,7 @@ import type { Stop } from '../changes/stops.ts';
 import type { Downtime } from '../facts/cluster/downtimes.ts';
 import type { Anomaly } from '../facts/work/anomaly.ts';
 import type { Observed } from '../observed.ts';
+import { failedCommands } from '../run/recordings.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import { isPhase } from '../run/statement.ts';
 import { allTemplates, detailOf, usualTemplates } from './templates.ts';
@@ -45,7 +46,12 @@ const NODE_EVENTS: Record<Downtime['type'], string> = {
 };
 const DEVIATIONS: Partial<Record<Anomaly['type'], string>> = { repeated: 'twice', looping: 'repeating' };
 
-export function recognitionOf(observed: Observed, findings: readonly FindingRow[]): Recognition {
+/** @param remaining given for the earlier run of a verification: the changes of the later run */
+export function recognitionOf(
+  observed: Observed,
+  findings: readonly FindingRow[],
+  remaining?: readonly Change[],
+): Recognition {
   const { run, incident, episodes, changes, shifts, stops } = observed;
   const mask = hostMask(run);
   const tidy = (lines: readonly FingerprintLine[], limit: number): FingerprintLine[] =>
@@ -63,7 +69,11 @@ export function recognitionOf(observed: Observed, findings: readonly FindingRow[
     .filter(({ lead }) => isError(lead) && !chief?.changes.includes(lead))
     .slice(0, OTHER_EPISODES);
   const roots = findings.filter(({ role }) => role === 'root-cause');
-  const around = [...(chief?.changes ?? []).map(lineOfChange), ...circumstances(observed)];
+  // If no error began at some time, a faulty run is told by the errors that it has throughout.
+  const isFaulty = remaining !== undefined || failedCommands(run).length > 0;
+  const standing = chief?.changes.some(isError) ? [] : standingErrors(changes, isFaulty, remaining ?? []);
+  const told = distinct(chief?.changes ?? [], isFaulty && !isKnownByOthers(observed) ? standing : []);
+  const around = [...told.map(lineOfChange), ...circumstances(observed)];
   const own = [...linesOfWork(observed), ...around];
   // Earlier releases labeled broken work with the pattern of its finding.
   const relabeled = roots[0] ? linesOfWork(observed, roots[0].pattern) : [];
@@ -71,6 +81,7 @@ export function recognitionOf(observed: Observed, findings: readonly FindingRow[
     own,
     ...(relabeled.length > 0 ? [[...relabeled, ...around]] : []),
     ...others.map((episode) => episode.changes.map(lineOfChange)),
+    ...(standing.length > 0 ? [standing.map(lineOfChange)] : []),
   ].map((lines) => tidy(lines, MAX_INCIDENT_LINES));
   const moved = [
     // Stored fingerprints may have lines of start-up and teardown, whose absence would count against them.
@@ -98,6 +109,38 @@ export function recognitionOf(observed: Observed, findings: readonly FindingRow[
       citedMessages(run, roots[0]),
     ),
   };
+}
+
+/** What a memory keeps of a verification: the fault of the earlier run, unless the later one still has an incident. */
+export function recognitionOfEarlier(
+  earlier: Observed,
+  findings: readonly FindingRow[],
+  later: Observed,
+  isGone: boolean,
+): Recognition | undefined {
+  if (!isGone && later.incident !== undefined) return undefined;
+  const fixed = recognitionOf(earlier, findings, later.changes);
+  return isGone || fixed.incidents[0]?.length ? fixed : recognitionOf(earlier, findings, []);
+}
+
+/** The errors that are not known to be usual. Those of a start or a stop count only if a faulty run has no others. */
+function standingErrors(
+  changes: readonly Change[],
+  isFaulty: boolean,
+  remaining: readonly Change[],
+): Change[] {
+  const wordsOf = ({ log }: Change): string => constantWords(textOf(log)).join();
+  const usual = new Set(remaining.filter(isError).map(wordsOf));
+  const errors = changes.filter(
+    (change) => isError(change) && change.behavior !== 'usual' && !usual.has(wordsOf(change)),
+  );
+  const running = errors.filter(({ behavior }) => !isPhase(behavior));
+  return running.length === 0 && isFaulty ? errors : running;
+}
+
+/** Whether a fact other than the exit status of a command tells the incident. */
+function isKnownByOthers({ incident, processes }: Observed): boolean {
+  return incident?.failure !== undefined && !processes.statements.includes(incident.failure);
 }
 
 function hostMask({ nodes }: Run): (template: string) => string {
