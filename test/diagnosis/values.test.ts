@@ -67,6 +67,17 @@ describe('a value in a message', () => {
     expect(await pageOf(text(turning(early, late)))).toMatch(CALM),
   );
 
+  it('reads a count beside a code that has a new value in every record', () =>
+    expectIncident(
+      logOf(300, (s) => `INFO sync done result=${1_000 + s} failed=${s < 200 ? 0 : 7}`),
+      'failed: 0 in 200, 7',
+    ));
+
+  it('gives no code the records of another, however many there are', async () => {
+    const page = await pageOf(logOf(300, (s) => `INFO hook ran rc=${s < 200 ? 0 : s - 199}`));
+    expect(page).toMatch(/\(rc: 0 in 200, \d+ in 1 at [\d:]+, \d+ in 1 at [\d:]+, others in 98\)/);
+  });
+
   it('takes no state that goes round for an error code', () =>
     expectNothing(logOf(300, (s) => `INFO door moved state=${s % 3}`)));
 

@@ -110,8 +110,7 @@ function variantReader({ table, access }: Run, variant: Variant, name: string): 
   const first = valueIn(variant.rows[0] ?? 0, outcome);
   const { positions = [], type, weight = WEIGHTS.fine } = outcome ?? {};
   const [position = 0] = positions;
-  if (positions.length === 0 || type === 'code' || (type === 'count' && weight === WEIGHTS.fine))
-    return () => first;
+  if (positions.length === 0 || (type === 'count' && weight === WEIGHTS.fine)) return () => first;
   if (type === 'count' && positions.length === 1 && table.valueAt(first.row, position) === first.size)
     return (row) => ({
       row,

@@ -45,7 +45,7 @@ export interface SplitForms {
 /** A value of a form that decides, and what counts of it. */
 interface Decider {
   readonly position: number;
-  readonly by: 'value' | 'zero' | 'magnitude';
+  readonly by: Outcome['type'] | 'duration';
 }
 
 /** What the first record of a variant says. Records with the same key belong to it. */
@@ -57,8 +57,10 @@ interface Reading extends Omit<Variant, 'rows'> {
   readonly deciders: readonly Decider[] | undefined;
 }
 
-/** A value with more variety than this is no outcome, or has an id in it. Further ones are taken to be like the last. */
-const MAX_COMBINATIONS = 64;
+/** A value with more variety than this has an id in it, or is a measure. All further ones are judged as one. */
+const MAX_VALUES = { code: 16, word: 64, detail: 64 } as const;
+/** Further combinations of a form's values are taken to be like the last. */
+const MAX_COMBINATIONS = 256;
 const MAX_TEXTS = 10_000;
 const MAX_TEXT_CHARS = 2_000;
 const MAX_FURTHER_LINES = 40;
@@ -103,7 +105,7 @@ export async function splitForms(access: TableAccess, rowsByForm: readonly Rows[
 class Parts {
   readonly readings: Reading[];
   readonly #access: TableAccess;
-  readonly #deciders: readonly Decider[] | undefined;
+  readonly #deciders: readonly { position: number; classOf(value: number): number }[] | undefined;
   readonly #byKey = new Map<string, number>();
   readonly #byText = new Map<string, number>();
   readonly #byValues = new HashMap<number>();
@@ -113,7 +115,7 @@ class Parts {
   constructor(access: TableAccess, first: Reading) {
     this.readings = [first];
     this.#access = access;
-    this.#deciders = first.deciders;
+    this.#deciders = first.deciders?.map(({ position, by }) => ({ position, classOf: classifier(by) }));
     this.#byKey.set(first.key, 0);
   }
 
@@ -122,12 +124,7 @@ class Parts {
     if (this.#deciders === undefined) return this.#indexByText(row);
     const { table } = this.#access.loaded;
     const hash = this.#hash.start(0);
-    for (const { position, by } of this.#deciders) {
-      const value = table.valueAt(row, position);
-      hash.addNumber(
-        by === 'value' ? value : by === 'zero' ? Math.sign(value) : Math.floor(Math.log10(value)),
-      );
-    }
+    for (const { position, classOf } of this.#deciders) hash.addNumber(classOf(table.valueAt(row, position)));
     const known = this.#byValues.get(hash);
     if (known !== undefined) return known;
     if (this.#byValues.size >= MAX_COMBINATIONS) return this.#last ?? 0;
@@ -154,6 +151,18 @@ class Parts {
   }
 }
 
+/** Returns a function that gives the same number for the values of a slot that are judged alike. */
+function classifier(by: Decider['by']): (value: number) => number {
+  if (by === 'count') return Math.sign;
+  // The least duration of a signal is a power of ten, and so is the ratio of any two units below a minute.
+  if (by === 'duration') return (value) => Math.floor(Math.log10(value));
+  const seen = new Set([0]);
+  return (value) => {
+    if (seen.size <= MAX_VALUES[by]) seen.add(value);
+    return seen.has(value) ? value : -1;
+  };
+}
+
 /** @param hasOthers whether the row's form has other rows, so that it matters where its values are */
 function read(access: TableAccess, row: number, hasOthers: boolean): Reading {
   const form = access.loaded.table.formOf(row);
@@ -163,11 +172,8 @@ function read(access: TableAccess, row: number, hasOthers: boolean): Reading {
   const place = hasOthers && found.length + timedPhrases.length > 0 ? placer(access, row) : () => [];
   const outcomes = found.map((outcome) => ({ ...outcome, positions: place(outcome.text, outcome) }));
   const places = [
-    ...outcomes.map(
-      ({ type, positions }) => ({ positions, by: type === 'count' ? 'zero' : 'value' }) as const,
-    ),
-    // The least duration of a signal is a power of ten, and so is the ratio of any two units below a minute.
-    ...timedPhrases.map((phrase) => ({ positions: place(phrase), by: 'magnitude' }) as const),
+    ...outcomes.map(({ type, positions }) => ({ positions, by: type })),
+    ...timedPhrases.map((phrase) => ({ positions: place(phrase), by: 'duration' }) as const),
   ];
   const keyOf = ({ type, weight, text, positions }: PlacedOutcome): string =>
     type === 'code' || (type === 'word' && weight > 0) || (type === 'count' && !positions)
