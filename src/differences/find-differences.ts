@@ -5,11 +5,11 @@ import { distinct, memoize } from '../common/collections.ts';
 import { listAndCount } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
 import { commonFolder } from '../input/files/collect-paths.ts';
-import { groupWarnings } from '../logs/group-warnings.ts';
+import type { WarningTopic } from '../logs/event.ts';
 import { checkTimezone } from '../logs/times/parse-time.ts';
+import { listFileWarnings } from '../table/file-warnings.ts';
 import { type LoadedTable, type TableContext, withTable } from '../table/load-table.ts';
 import { FieldCondition } from '../table/query/field-conditions.ts';
-import { isAboutZone } from '../table/query/query-source.ts';
 import { TableAccess } from '../table/table-access.ts';
 import { buildAnswer } from './answer.ts';
 import type { DifferenceAnswer, DifferenceArguments } from './arguments.ts';
@@ -45,9 +45,7 @@ export async function findDifferences(
   const sides = tables.map((loaded, side) =>
     sideOf(loaded, root, context, (file) => (unit === 'folder' && runOf(side, file)) || ''),
   );
-  const gaps = tables.flatMap(({ notices }) =>
-    notices.map((notice) => notice.replace(/^Partial: |\.$/g, '')),
-  );
+  const gaps = tables.flatMap((loaded) => loaded.gaps);
   const warnings = tables.flatMap((loaded) => loaded.inputs.warnings);
   const evidence = await readEvidence(sides, { timezone, context, gaps, warnings, runOf });
 
@@ -71,11 +69,12 @@ export async function findDifferences(
     if (outside.length > 0)
       warnings.push(`${listAndCount(outside, NAMES_SHOWN)}: in no run's folder, not compared.`);
   }
-  const ofRecords = tables
-    .flatMap(({ inputs, fileWarnings }) =>
-      groupWarnings(fileWarnings.filter(({ name }) => !inputs.others.some((other) => other.name === name))),
-    )
-    .filter((warning) => !isAboutZone(warning) && !IS_UNTIMED.test(warning));
+  const ofRecords = tables.flatMap(({ inputs, fileWarnings }) =>
+    listFileWarnings(
+      fileWarnings.filter(({ name }) => !inputs.others.some((other) => other.name === name)),
+      IGNORED_TOPICS,
+    ),
+  );
   return buildAnswer(
     { root, unit, comparison, gaps: distinct(gaps), warnings: distinct(warnings, ofRecords) },
     args,
@@ -84,7 +83,7 @@ export async function findDifferences(
 
 const NAMES_SHOWN = 3;
 /** The output of a test runner has neither times nor a format, and is compared all the same. */
-const IS_UNTIMED = /no record has a timestamp|in no known format/;
+const IGNORED_TOPICS: readonly WarningTopic[] = ['assumed-zone', 'no-times', 'plain-lines'];
 
 function checkChoice({ baseline_paths, where, unit }: DifferenceArguments): void {
   if ((baseline_paths === undefined) === (where === undefined))

@@ -136,7 +136,12 @@ export interface FileReport {
   formats: Map<string, number>;
   /** Truncated lines, an inferred year or zone, a corrupt archive and the like. Each warning names the file. */
   warnings: string[];
+  /** The topics of those warnings that have one. */
+  topics?: ReadonlyMap<string, WarningTopic>;
 }
+
+/** What a warning about a file says, where some answers say that in their own words or have no use for it. */
+export type WarningTopic = 'assumed-zone' | 'plain-lines' | 'no-times';
 
 /** Whether a level is a warning or worse. */
 export function isProblem(level: Level | undefined): boolean {

@@ -1,7 +1,7 @@
 import { SettingLines } from '../common/safety/mask-settings.ts';
 import { isUnterminated } from '../input/files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from '../input/files/read-lines.ts';
-import type { EventReceiver, FileReport, LogEvent, LogFile } from './event.ts';
+import type { EventReceiver, FileReport, LogEvent, LogFile, WarningTopic } from './event.ts';
 import { createContext, createFileContext } from './file-context.ts';
 import { oversizedWarnings } from './formats/envelopes/partial-lines.ts';
 import type { FormatContext } from './formats/format.ts';
@@ -55,6 +55,7 @@ export async function readEvents(
   state?.end();
   joiner.end();
   const report = createReport(joiner, lines);
+  const ofTimes = timestampWarnings(file, dates, context, options);
   const read: FileReport = {
     ...report,
     ...(context.skipped && { skipped: context.skipped }),
@@ -64,8 +65,9 @@ export async function readEvents(
       ...(state ?? texts).warnings,
       ...oversizedWarnings(file.name, joiner.oversized),
       ...documentWarnings(file.name, context),
-      ...timestampWarnings(file, dates, context, options),
+      ...ofTimes.warnings,
     ],
+    topics: ofTimes.topics,
   };
   return state === undefined ? judgeReading(file.name, read, joiner.doubts) : read;
 }
@@ -124,7 +126,7 @@ export function eventsOfText(
   texts.end();
   joiner.end();
   const report = createReport(joiner, { lines: lines.length, bytes: Buffer.byteLength(text), endsMidLine });
-  report.warnings = timeWarnings('text', context, options);
+  report.warnings = timeWarnings('text', context, options).warnings;
   return { events, report };
 }
 
@@ -136,14 +138,17 @@ function createReport(
   return { lines, bytes, endsMidLine, events, unparsed, formats, warnings: [] };
 }
 
+export type TimestampWarnings = Required<Pick<FileReport, 'warnings' | 'topics'>>;
+
 /** Warns of what had to be assumed to read a file's timestamps. */
 export function timestampWarnings(
   file: LogFile,
   dates: LogFile['dates'],
   context: FormatContext,
   options: Pick<ReadEventsOptions, 'timezone'>,
-): string[] {
-  return [...dateWarnings(file, dates, context), ...timeWarnings(file.name, context, options, file)];
+): TimestampWarnings {
+  const { warnings, topics } = timeWarnings(file.name, context, options, file);
+  return { warnings: [...dateWarnings(file, dates, context), ...warnings], topics };
 }
 
 function dateWarnings(file: LogFile, dates: LogFile['dates'], { time }: FormatContext): string[] {
@@ -164,15 +169,18 @@ function timeWarnings(
   context: FormatContext,
   options: ReadEventsOptions,
   { timezone: inferredZone, writtenMs }: Pick<LogFile, 'timezone' | 'writtenMs'> = {},
-): string[] {
+): TimestampWarnings {
   const { sawZoneless, sawYearless, sawDateless } = context.time;
   const warnings: string[] = [];
-  if (sawZoneless && options.timezone === undefined)
-    warnings.push(
+  const topics = new Map<string, WarningTopic>();
+  if (sawZoneless && options.timezone === undefined) {
+    const warning =
       inferredZone === undefined
         ? `${name}: timestamps have no time zone and were read as ${DEFAULT_ZONE}; set "timezone" if they are local time.`
-        : `${name}: timestamps have no time zone and were read as ${inferredZone}, which aligns them with the other logs or the file's modification time; set "timezone" if that is wrong.`,
-    );
+        : `${name}: timestamps have no time zone and were read as ${inferredZone}, which aligns them with the other logs or the file's modification time; set "timezone" if that is wrong.`;
+    warnings.push(warning);
+    if (inferredZone === undefined) topics.set(warning, 'assumed-zone');
+  }
   if (sawYearless)
     warnings.push(
       `${name}: timestamps have no year; it was inferred from ${writtenMs === undefined ? "the file's modification time or its dated lines" : 'the other logs'}.`,
@@ -182,5 +190,5 @@ function timeWarnings(
       `${name}: timestamps have no date; it was inferred from the file's modification time or from dated lines at its end, and may be wrong.`,
     );
 
-  return warnings;
+  return { warnings, topics };
 }

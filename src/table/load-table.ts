@@ -5,7 +5,7 @@ import { counted } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { listAndCount } from '../common/shorten.ts';
 import { type FileVersions, fileVersions, hasOnlyGrown } from '../logs/file-versions.ts';
-import { groupWarnings } from '../logs/group-warnings.ts';
+import { type FileWarnings, listFileWarnings } from './file-warnings.ts';
 import type { KeptTables } from './kept-tables.ts';
 import { type NodeNames, nameNodes } from './nodes/name-nodes.ts';
 import { type Inputs, openInputs, type TableRequest } from './open-inputs.ts';
@@ -31,12 +31,12 @@ export interface LoadedTable {
   isUnfinished: boolean;
   /** The names of the files that the time budget or the limit on rows left partly or wholly unread. */
   unread: string[];
-  /** Sentences that say what the table lacks. Each starts with "Partial". */
-  notices: string[];
+  /** What the table lacks, as clauses. Any makes a result partial. */
+  gaps: string[];
   /** What the reading of the files found. */
   warnings: string[];
   /** Those of `warnings` that are about the records of one file, before they are grouped. */
-  fileWarnings: { name: string; warnings: string[] }[];
+  fileWarnings: FileWarnings[];
 }
 
 const NAMES_SHOWN = 3;
@@ -117,7 +117,7 @@ function describe(inputs: Inputs, scan: TableScan): LoadedTable {
   const unread = scan.unread.map(({ name }) => name);
   const damaged = table.files.flatMap(({ log, report }) => (report?.isIncomplete ? log.name : []));
   const missing = `${listAndCount(unread, NAMES_SHOWN)} ${unread.length === 1 ? 'was' : 'were'} not read to the end`;
-  const notices = [
+  const gaps = [
     isFull &&
       `the limit of ${counted(table.limits.rows, 'record')} was reached, so ${missing}; pass fewer files`,
     !isFull && unread.length > 0 && `the time budget ran out, so ${missing}; repeat the call to read on`,
@@ -128,7 +128,10 @@ function describe(inputs: Inputs, scan: TableScan): LoadedTable {
   ];
   const byFile = table.files.map((file) => ({
     name: file.log.name,
-    warnings: [...(file.report?.warnings ?? []), ...timeWarnings(table, file)],
+    warnings: [
+      ...(file.report?.warnings ?? []).map((text) => ({ text, topic: file.report?.topics?.get(text) })),
+      ...timeWarnings(table, file),
+    ],
   }));
   return {
     table,
@@ -137,10 +140,15 @@ function describe(inputs: Inputs, scan: TableScan): LoadedTable {
     scanner: scan.scanner,
     isUnfinished: !isFull && unread.length > 0,
     unread,
-    notices: notices.flatMap((notice) => (notice ? `Partial: ${notice}.` : [])),
-    warnings: [...inputs.warnings, ...groupWarnings(byFile)],
+    gaps: gaps.filter((gap) => gap !== false),
+    warnings: [...inputs.warnings, ...listFileWarnings(byFile)],
     fileWarnings: byFile,
   };
+}
+
+/** A sentence for each gap of a table. */
+export function noticesOf({ gaps }: LoadedTable): string[] {
+  return gaps.map((gap) => `Partial: ${gap}.`);
 }
 
 /** The name of the node that wrote a row. */

@@ -30,7 +30,16 @@ export interface TableRequest {
 export interface Inputs
   extends Pick<
     FoundFiles,
-    'root' | 'files' | 'others' | 'skipped' | 'warnings' | 'gaps' | 'recordings' | 'unread' | 'isLate'
+    | 'root'
+    | 'files'
+    | 'others'
+    | 'skipped'
+    | 'warnings'
+    | 'gaps'
+    | 'captures'
+    | 'recordings'
+    | 'unread'
+    | 'isLate'
   > {
   /** What the objects among the files state about the system. */
   map: SystemMap;
@@ -43,6 +52,7 @@ const NOTHING_ELSE = {
   skipped: [],
   warnings: [],
   gaps: [],
+  captures: [],
   recordings: [],
   unread: 0,
   isLate: false,

@@ -3,6 +3,7 @@
 import { DAY_MS } from '../logs/times/calendar.ts';
 import { strayWarnings } from '../logs/times/stray-times.ts';
 import { TimeOrder } from '../logs/times/time-order.ts';
+import type { FileWarning } from './file-warnings.ts';
 import type { Table, TableFile } from './table.ts';
 
 /** Threads write slightly out of order, but by no more than this. */
@@ -10,7 +11,7 @@ const JITTER_MS = 1_000;
 /** A shorter step forward is neither a stray time nor a change to daylight saving time. */
 const LONG_STEP_MS = 1_800_000;
 
-export function timeWarnings(table: Table, file: TableFile): string[] {
+export function timeWarnings(table: Table, file: TableFile): FileWarning[] {
   const { firstRow, endRow, log, isNewestFirst } = file;
   // Events are listed by object, not by time.
   if (log.state || isOrdinary(table, file)) return [];
@@ -26,13 +27,13 @@ export function timeWarnings(table: Table, file: TableFile): string[] {
     });
   }
   const strays = strayWarnings(log.name, order.findStrays());
-  if (strays.length > 0) return strays;
+  if (strays.length > 0) return strays.map((text) => ({ text }));
   const warnings = order.timeWarnings(log.name);
   if (order.firstStepBack !== undefined && !isNewestFirst)
     warnings.push(
       `${log.name}: time steps back at line ${order.firstStepBack}, so the file is out of order. Records are listed by time; "around" shows them as written.`,
     );
-  return warnings;
+  return warnings.map((text) => ({ text, topic: order.isUntimed ? 'no-times' : undefined }));
 }
 
 /** Whether a file's times advance in short steps and end in the past, as most do. */

@@ -3,7 +3,7 @@ import { sanitizeLine } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
 import { checkTimezone } from '../../logs/times/parse-time.ts';
 import { lineTemplates } from '../../table/line-templates.ts';
-import { withTable } from '../../table/load-table.ts';
+import { noticesOf, withTable } from '../../table/load-table.ts';
 import type { CommandInput, CommandSpec, Terminal } from './define-command.ts';
 import { inCommandLineTerms } from './translate.ts';
 
@@ -29,7 +29,7 @@ export const command: CommandSpec = {
       const damaged = loaded.table.files.flatMap(({ report }) =>
         report?.isIncomplete ? report.warnings.slice(0, 1) : [],
       );
-      for (const warning of [...loaded.inputs.warnings, ...damaged, ...loaded.notices])
+      for (const warning of [...loaded.inputs.warnings, ...damaged, ...noticesOf(loaded)])
         terminal.err(`dsdebug: ${warning}\n`);
       const { ids, texts } = lineTemplates(loaded);
       (input.flag('jsonl') ? writeRows : writeTable)(ids, texts.map(sanitizeLine), terminal);

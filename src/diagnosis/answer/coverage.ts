@@ -6,9 +6,9 @@ import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { Rows } from '../../common/time-order.ts';
+import type { WarningTopic } from '../../logs/event.ts';
 import { MAX_KEPT_LINES } from '../../logs/formats/records/open-record.ts';
-import { groupWarnings } from '../../logs/group-warnings.ts';
-import { isAboutZone } from '../../table/query/query-source.ts';
+import { listFileWarnings } from '../../table/file-warnings.ts';
 import type { Form } from '../../table/table.ts';
 import type { Observed } from '../observed.ts';
 import type { Run } from '../run/run.ts';
@@ -30,7 +30,7 @@ export function gapsOf({ run, sources, incident }: Observed): string[] {
   const names = misread.map((report) => `${report.misread?.file} (${report.misread?.reason})`);
   const isMisread = misread.length > 0 && bytesOf(misread) >= MISREAD_SHARE * bytesOf(reports);
   return [
-    ...run.loaded.notices.map((notice) => notice.replace(/^Partial: |\.$/g, '')),
+    ...run.loaded.gaps,
     ...limitsReached(run),
     ...(isMisread ? [`not understood: ${listAndCount(names, 1)}`] : []),
     ...(run.unjudged > 0
@@ -62,7 +62,7 @@ function limitsReached({ table, rowsByForm, placeOf }: Run): string[] {
 export function describeReduction({ run }: Observed): string[] {
   if (run.omitted.records === 0) {
     // Only its spans were reduced.
-    const isReduced = run.loaded.inputs.warnings.some((warning) => warning.startsWith('Reduced input:'));
+    const isReduced = run.loaded.inputs.captures.some(({ manifest }) => manifest?.reduced !== undefined);
     return isReduced ? ['The spans are examples: only counts marked "about" are of all requests'] : [];
   }
   return [
@@ -70,9 +70,15 @@ export function describeReduction({ run }: Observed): string[] {
   ];
 }
 
-export function warningsOf({ run, question, sources }: Observed): string[] {
+export function warningsOf(
+  { run, question, sources }: Observed,
+  without: readonly WarningTopic[] = [],
+): string[] {
   const { inputs, fileWarnings } = run.loaded;
-  const ofLogs = groupWarnings(fileWarnings.filter(({ name }) => !run.aside.files.has(name)));
+  const ofLogs = listFileWarnings(
+    fileWarnings.filter(({ name }) => !run.aside.files.has(name)),
+    without,
+  );
   const copies = `Left out ${counted(run.copies, 'record')} that the same node also has in another file. Queries count them`;
   return [
     ...inputs.warnings,
@@ -113,7 +119,10 @@ export function describeReading(diagnosis: Observed): string {
     iso(ms).slice(0, 19).replace('T', ' '),
   );
   const isOneDay = start.slice(0, 10) === end.slice(0, 10);
-  const zone = loaded.warnings.some(isAboutZone) ? 'UTC (assumed)' : 'UTC';
+  const isZoneAssumed = loaded.fileWarnings.some(({ warnings }) =>
+    warnings.some(({ topic }) => topic === 'assumed-zone'),
+  );
+  const zone = isZoneAssumed ? 'UTC (assumed)' : 'UTC';
   const times = isOneDay
     ? `${start} to ${end.slice(11)} ${zone}`
     : `${start} to ${end} ${zone} (times without a date are on ${clock.day})`;
@@ -122,14 +131,8 @@ export function describeReading(diagnosis: Observed): string {
 
 /** The warnings that the page has not said in fewer words. */
 export function notesOf(diagnosis: Observed): string[] {
-  const { run, incident } = diagnosis;
-  // A plain file has a second warning, that its records have no time.
-  const plain = run.table.files.flatMap(({ report }) =>
-    incident && report?.misread?.isPlain ? report.misread.reason : [],
-  );
-  return warningsOf(diagnosis).filter(
-    (warning) => !isAboutZone(warning) && !plain.some((reason) => warning.includes(reason)),
-  );
+  // Plain lines were all read, and so only matter to an all-clear.
+  return warningsOf(diagnosis, diagnosis.incident ? ['assumed-zone', 'plain-lines'] : ['assumed-zone']);
 }
 
 /** Why the absence of errors says little, as a clause. Undefined for ordinary logs. */

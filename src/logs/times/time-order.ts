@@ -80,10 +80,15 @@ export class TimeOrder {
     return isNewestFirst ? undefined : this.#firstStepBack;
   }
 
+  /** Whether there are several records, and none has a time. */
+  get isUntimed(): boolean {
+    return this.#timed === 0 && this.#untimed >= MIN_UNTIMED;
+  }
+
   /** Warns of missing and doubtful times. Each warning starts with the file's name. */
   timeWarnings(name: string): string[] {
     const found: string[] = [];
-    if (this.#timed === 0 && this.#untimed >= MIN_UNTIMED) {
+    if (this.isUntimed) {
       found.push(
         `${name}: no record has a timestamp; file order is kept, but the records cannot be ordered against other files. Provide logs with timestamps if available.`,
       );

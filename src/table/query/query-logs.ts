@@ -126,7 +126,7 @@ async function queryRecords(access: FieldAccess, source: QuerySource, query: Que
       ...assumedUnits(tests),
       ...rangeWarnings,
       ...(source.isAnalyzed || query.grouping?.by === 'file' ? [] : otherFileWarnings(unqueried(loaded))),
-      ...(query.grouping?.by === 'file' && !source.isAnalyzed && loaded.notices.length === 0
+      ...(query.grouping?.by === 'file' && !source.isAnalyzed && loaded.gaps.length === 0
         ? []
         : input.warnings),
     ],

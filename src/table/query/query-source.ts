@@ -6,7 +6,8 @@ import { latestTimeMs } from '../../logs/file-context.ts';
 import type { RequestedRange, TimeRange } from '../../logs/times/parse-time.ts';
 import { withoutStrays } from '../../logs/times/stray-times.ts';
 import { rangeWithin } from '../../logs/times/time-range.ts';
-import type { LoadedTable } from '../load-table.ts';
+import { listFileWarnings } from '../file-warnings.ts';
+import { type LoadedTable, noticesOf } from '../load-table.ts';
 import type { TableRequest } from '../open-inputs.ts';
 import type { Table, TableFile } from '../table.ts';
 
@@ -18,11 +19,6 @@ export interface QuerySource {
   describeChanges(files: readonly LogFile[]): { notice: string; warning: string } | undefined;
 }
 
-/** Whether a warning says that a file's times have no zone. That matters only to a query that selects by time. */
-export function isAboutZone(warning: string): boolean {
-  return warning.includes(': timestamps have no time zone and were read as UTC;');
-}
-
 /** The notices and warnings about the input. The warnings of an analysis are not repeated. */
 export function describeInput(
   source: QuerySource,
@@ -31,8 +27,10 @@ export function describeInput(
 ): { notices: string[]; warnings: string[] } {
   const changes = source.describeChanges(loaded.inputs.files);
   const isRepeat = source.isAnalyzed && changes === undefined;
-  const warnings = isRepeat ? [] : loaded.warnings.filter((warning) => hasRange || !isAboutZone(warning));
-  const notices = loaded.notices.map((notice) =>
+  // The zone matters only to a query that selects by time.
+  const ofFiles = listFileWarnings(loaded.fileWarnings, hasRange ? [] : ['assumed-zone']);
+  const warnings = isRepeat ? [] : [...loaded.inputs.warnings, ...ofFiles];
+  const notices = noticesOf(loaded).map((notice) =>
     isRepeat ? notice.replace('(see "warnings")', '(see the warnings of the analysis)') : notice,
   );
   return changes === undefined

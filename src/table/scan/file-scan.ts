@@ -13,7 +13,7 @@ import { isPartialCriLine, oversizedWarnings } from '../../logs/formats/envelope
 import type { FormatContext } from '../../logs/formats/format.ts';
 import { type LoneRecord, parserState, readAlone } from '../../logs/formats/records/lone-record.ts';
 import { judgeReading } from '../../logs/misreading.ts';
-import { documentWarnings } from '../../logs/read-events.ts';
+import { documentWarnings, type TimestampWarnings } from '../../logs/read-events.ts';
 import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Table, TableFile, Writer } from '../table.ts';
 import { type PipelineOptions, RecordPipeline } from './record-pipeline.ts';
@@ -138,11 +138,12 @@ export class FileScan implements LineSource {
    * @param problem why it was not read to its end
    * @param warnings about its times
    */
-  finish(problem: string | undefined, warnings: () => string[]): void {
+  finish(problem: string | undefined, warnOfTimes: () => TimestampWarnings): void {
     const { pipeline, log, firstRow, endOffset } = this.file;
     const { joiner } = pipeline;
     pipeline.end();
     this.file.endRow = this.#table.rows;
+    const { warnings, topics } = warnOfTimes();
     const report: FileReport = {
       lines: this.lines,
       bytes: endOffset,
@@ -158,8 +159,9 @@ export class FileScan implements LineSource {
         ...pipeline.warnings,
         ...oversizedWarnings(log.name, joiner.oversized),
         ...documentWarnings(log.name, this.context),
-        ...warnings(),
+        ...warnings,
       ],
+      topics,
     };
     this.file.report = log.state ? report : judgeReading(log.name, report, joiner.doubts);
   }
