@@ -41,6 +41,11 @@ export function isTraceFiller(line: string, lineBefore: string = ''): boolean {
   return isFrame(line) || isSource || startsPythonTrace(line) || linksTraces(line);
 }
 
+/** Whether a line is the second of a frame of Go. The first names the function, and looks like any other text. */
+export function isGoLocation(line: string): boolean {
+  return line.startsWith('\t') && line.includes('.go:') && isFrame(line);
+}
+
 /** Whether a line names the cause of the exception above it. */
 export function isCauseLine(line: string): boolean {
   return CAUSED_BY.test(line);

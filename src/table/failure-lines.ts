@@ -6,6 +6,7 @@
 import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
 import { catalogMatcher } from '../catalog/signals/catalog-matcher.ts';
 import { isWordedAsFailure } from '../catalog/signals/failure-words.ts';
+import { reportedWording } from '../catalog/signals/reported-wording.ts';
 import type { SignalMatch } from '../catalog/signals/signal.ts';
 import { maskSecrets } from '../common/safety/mask-secrets.ts';
 import { isProblem, type Level, type LogEvent } from '../logs/event.ts';
@@ -44,7 +45,7 @@ export function failureLinesOf(event: LogEvent): FailureLine[] {
     // The lines around a phrase may show that it is a heading or quoted data.
     if (mayStateFault(line)) faults ??= catalogMatcher().match(event).filter(isFault);
     const isKnownFault = faults?.some(({ lineOffset }) => lineOffset === i + 1) === true;
-    if (isKnownFault || isWordedAsFailure(line)) lines.push(describe(line, i + 1, isKnownFault, event.level));
+    if (isKnownFault || reportsFailure(line)) lines.push(describe(line, i + 1, isKnownFault, event.level));
   }
   return lines;
 }
@@ -112,6 +113,20 @@ function withoutQuietStart(text: string): string {
     return `…${masked.slice(start, at + EXCERPT_CHARS)}`;
   }
   return text;
+}
+
+/** Whether a line is worded as a failure, other than in a heading or the value of a setting. */
+export function reportsFailure(text: string): boolean {
+  return isWordedAsFailure(text) && (text.length > START_CHARS || isWordedAsFailure(reportedWording(text)));
+}
+
+/** The lines that are not the first to have one of some texts, such as the exception and the cause of their record. */
+export function linesBeyond(
+  lines: readonly FailureLine[],
+  texts: readonly (string | undefined)[],
+): FailureLine[] {
+  const told = texts.map((own) => own && lines.find(({ text }) => text.includes(own)));
+  return lines.filter((line) => !told.includes(line));
 }
 
 /** Whether a line is worded as a failure, or has a phrase of a known fault. */

@@ -5,8 +5,14 @@ import { quoteLine } from '../common/safety/quote-line.ts';
 import { truncateText } from '../common/shorten.ts';
 import { isProblem, type LogEvent, lineNumberAt } from '../logs/event.ts';
 import { isErrorName } from '../logs/fields/attributes.ts';
-import { isTraceFiller, isTraceKey, parseStackTrace } from '../logs/stack-trace.ts';
-import { type FailureLine, failureLinesOf, innerFailureOf, statesFailure } from './failure-lines.ts';
+import { isGoLocation, isTraceFiller, isTraceKey, parseStackTrace } from '../logs/stack-trace.ts';
+import {
+  type FailureLine,
+  failureLinesOf,
+  innerFailureOf,
+  linesBeyond,
+  statesFailure,
+} from './failure-lines.ts';
 import { compactText } from './record-body.ts';
 import { failureOf } from './scan/forms.ts';
 
@@ -61,11 +67,8 @@ export function unquotedFailures(event: LogEvent, quote: string): FailureLine[] 
   const lines = failureLinesOf(event);
   const { exception, cause } = failureOf(event);
   // The quote has these, though perhaps shortened.
-  const told = [exception, cause, innerFailureOf(event, lines)?.text].filter((text) => text !== undefined);
-  const offsets = told.map((own) => lines.find(({ text }) => text.includes(own))?.offset);
-  return lines.filter(
-    ({ offset, text }) => !offsets.includes(offset) && !includesText(quote, quoteLine(text, MAX_READ_CHARS)),
-  );
+  const others = linesBeyond(lines, [exception, cause, innerFailureOf(event, lines)?.text]);
+  return others.filter(({ text }) => !includesText(quote, quoteLine(text, MAX_READ_CHARS)));
 }
 
 function partsOf(event: LogEvent): Parts {
@@ -92,11 +95,15 @@ function partsOf(event: LogEvent): Parts {
 
 /** The further lines that a quote shows if it has room. Those of a stack trace are the rest of its cause's message. */
 function detailsOf(event: LogEvent, { source, inner }: Parts): string[] {
-  // The lines between a record and a failure that only joined it say nothing about either.
-  if (source === '')
-    return inner === '' || statesFailure(event.message) || isProblem(event.level) ? furtherLines(event) : [];
+  if (source === '') {
+    // The lines between a record and a failure that only joined it say nothing about either.
+    const isJoined = inner !== '' && !statesFailure(event.message) && !isProblem(event.level);
+    return isJoined ? quoteLines(failureLinesOf(event).map(({ text }) => text)) : furtherLines(event);
+  }
   const after = (event.own ?? event).rest?.slice(parseStackTrace(event)?.causeOffset) ?? [];
-  const end = after.findIndex((line) => line === '' || /^\s/.test(line) || isTraceFiller(line));
+  const end = after.findIndex(
+    (line, i) => line === '' || /^\s/.test(line) || isTraceFiller(line) || isGoLocation(after[i + 1] ?? ''),
+  );
   return quoteLines(end < 0 ? after : after.slice(0, end));
 }
 

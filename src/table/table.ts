@@ -39,8 +39,12 @@ export interface Form {
   readonly exception: string | undefined;
   /** It ends with the record's inner failure, if it has one. */
   readonly cause: string | undefined;
+  /** Whether the fixed words of its first line are worded as a failure. */
+  readonly isWorded: boolean;
   /** How many further lines of each record state a failure. */
   readonly failureLines: number;
+  /** How many of those are neither its exception nor its cause. */
+  readonly otherFailureLines: number;
   /** What each of a row's values is. The time is not among them. */
   readonly slots: readonly Slot[];
   /** Whether each record is one line, whose fixed words and values determine all that the parsers find in it. */

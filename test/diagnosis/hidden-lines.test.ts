@@ -3,9 +3,11 @@ import { diagnoseFiles, timeAt } from './diagnose-files.ts';
 import { type Random, randomFrom } from './random.ts';
 
 const SECONDS = 400;
-const SEEDS = Array.from({ length: 30 }, (_, i) => i + 1);
-/** The oracle: a plain search of the bytes. Each planted line has a word of its own before its wording. */
-const FAILURE = /\b([a-z]{8}) (?:failed|was refused|timed out|is corrupt|threw [\w.]+Error)/;
+const SEEDS = Array.from({ length: Number(process.env.SEEDS ?? 30) }, (_, i) => i + 1);
+/** The oracle: a plain search of the bytes. */
+const FAILURE = /failed|refused|timed out|corrupt|Error/;
+/** Each planted line begins with words that no other has. */
+const OWN_WORDS = /\b[a-z]{8} [a-z]{8}\b/;
 const WORDINGS = ['failed', 'was refused', 'timed out', 'is corrupt', 'threw java.lang.LinkageError'];
 
 type Format = (second: number, level: string, message: string, detail?: string) => string;
@@ -40,6 +42,7 @@ function plant(random: Random): string {
     (second) => [format(second, 'error', 'write stopped'), 'java.io.IOException: closed', frame, failure()],
     () => [...Array.from({ length: 60 }, (_, i) => `[tick] queued=${i}`), failure()],
     () => some(failure),
+    (second) => [format(second, 'info', 'handled call in 12 ms', failure())],
   ];
   const spacing = [8, 40, 150][random(3)];
   const lines = Array.from({ length: SECONDS }, (_, second) => [
@@ -56,17 +59,26 @@ function countLeftOut(page: string): number {
   return counts.reduce((sum, [, count]) => sum + Number(count), 0);
 }
 
+/** The number of records that a row counts beside the one that it quotes, although their fields differ. */
+function countAlike(page: string): number {
+  const rows = page.split('\n').filter((row) => /: handled call [^|]+$/.test(row) && FAILURE.test(row));
+  return rows.reduce((sum, row) => sum + Number(/ (\d+)x/.exec(row)?.[1] ?? 1) - 1, 0);
+}
+
 describe('each line that is worded as a failure', () => {
-  it.each(SEEDS)('is on the page or counted as left out, with seed %i', async (seed) => {
+  it.each(SEEDS)('is quoted or counted, with seed %i', async (seed) => {
     const random = randomFrom(seed);
     const files = { 'api.log': plant(random), 'db.log': plant(random) };
     const size = [undefined, undefined, 2000][random(3)];
     const { page } = await diagnoseFiles(files, { format: 'text', max_bytes: size });
     const planted = Object.values(files)
       .flatMap((text) => text.split('\n'))
-      .flatMap((line) => FAILURE.exec(line)?.[0] ?? []);
-    const absent = planted.filter((text) => !page.includes(text.slice(0, 12)));
+      .filter((line) => FAILURE.test(line));
+    const absent = planted.filter((line) => !page.includes(OWN_WORDS.exec(line)?.[0] ?? line));
     expect(planted.length).toBeGreaterThan(1);
-    expect(countLeftOut(page), `${absent.join('\n')}\n${page}`).toBeGreaterThanOrEqual(absent.length);
+    expect(countLeftOut(page) + countAlike(page), `${absent.join('\n')}\n${page}`).toBeGreaterThanOrEqual(
+      absent.length,
+    );
+    expect(countLeftOut(page), page).toBeLessThanOrEqual(2 * planted.length);
   });
 });

@@ -1,17 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { diagnoseFiles, timeAt } from './diagnose-files.ts';
+import { randomFrom } from './random.ts';
 
 const SECONDS = 900;
 const NODES = ['api-1', 'api-2', 'db-1'];
 const BURSTS = ['ERROR ledger write rejected', 'WARN cache refill is late', 'ERROR quota lookup broke down'];
-
-function randomFrom(seed) {
-  let state = seed * 7919;
-  return (below) => {
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    return Math.floor((state / 2 ** 32) * below);
-  };
-}
 
 /** Regular traffic with two bursts, a surge of a steady warning, a pause and a restart, each at a random place. */
 function plant(seed) {

@@ -1,6 +1,5 @@
 /** Counts what a page has no row for. Every line that is worded as a failure is in a row or in these counts. */
 
-import { isWordedAsFailure } from '../../catalog/signals/failure-words.ts';
 import { groupBy, memoize } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
@@ -9,6 +8,7 @@ import { sanitizeLine } from '../../common/safety/safe-output.ts';
 import { lineNumberAt } from '../../logs/event.ts';
 import { unquotedFailures } from '../../table/quote-record.ts';
 import type { Form } from '../../table/table.ts';
+import { findWordedMembers } from '../../table/worded-members.ts';
 import { type Change, isComplaint, isError } from '../changes/change.ts';
 import { COMPLAINT } from '../run/gravity.ts';
 import { recordsOf } from '../run/omitted.ts';
@@ -25,6 +25,8 @@ interface Source {
   readonly records: number;
   /** Whether its first line is worded as a failure without being a complaint, as at the level debug. */
   readonly isWorded: boolean;
+  /** Whether a record of its kind is among them. */
+  has(row: number): boolean;
 }
 
 export class LeftOut {
@@ -92,14 +94,13 @@ export class LeftOut {
 
   /** How many such lines each record of a source has, given the rows of its kind, and the number of one if it is known. */
   #hiddenIn(
-    { form, isWorded }: Source,
+    { form, isWorded, has }: Source,
     rows: readonly PageRow[],
   ): { lines: number; line?: number | undefined } {
-    const own = rows.find(({ quoted }) => this.#run.table.form[quoted ?? -1] === form.id);
+    const own = rows.find(({ quoted }) => quoted !== undefined && has(quoted));
     if (own !== undefined) return { lines: this.#unquoted(own).length, line: this.#unquoted(own)[0] };
     // The records of a kind have the same exception and cause, so any row of it stands for those lines.
-    const told = rows.length === 0 ? 0 : new Set([form.exception, form.cause].filter(Boolean)).size;
-    return { lines: Number(isWorded) + Math.max(0, form.failureLines - told) };
+    return { lines: Number(isWorded) + (rows.length > 0 ? form.otherFailureLines : form.failureLines) };
   }
 
   /** The numbers of the lines of failure in a row's record that the row lacks. */
@@ -112,20 +113,23 @@ export class LeftOut {
 }
 
 function sourcesOf(run: Run, asked: ReadonlySet<KindLog>): Source[] {
+  const wordedRows = findWordedMembers(run.access, run.rowsByForm);
+  const varying = new Set([...wordedRows].map((row) => run.table.formOf(row)));
   return run.table.forms.flatMap((form) => {
-    const rows = run.rowsByForm[form.id] ?? [];
-    const [first] = rows;
-    if (first === undefined) return [];
-    const isWorded = run.kindOf(first).gravity < COMPLAINT && isWordedAsFailure(form.message);
-    if (!isWorded && form.failureLines === 0) return [];
-    return [...groupBy(rows, (row) => run.kindOf(row))]
+    if (!form.isWorded && form.failureLines === 0 && !varying.has(form)) return [];
+    const isWorded = (row: number): boolean =>
+      run.kindOf(row).gravity < COMPLAINT && (form.isWorded || wordedRows.has(row));
+    return [...groupBy(run.rowsByForm[form.id] ?? [], (row) => run.kindOf(row))]
       .filter(([log]) => asked.has(log))
-      .map(([log, own]) => ({
-        log,
-        form,
-        firstRow: own[0] ?? 0,
-        records: own.length,
-        isWorded: isWorded && log.gravity < COMPLAINT,
-      }));
+      .flatMap(([log, rows]) =>
+        [...groupBy(rows, isWorded)].map(([worded, own]) => ({
+          log,
+          form,
+          firstRow: own[0] ?? 0,
+          records: own.length,
+          isWorded: worded,
+          has: (row: number) => run.table.form[row] === form.id && isWorded(row) === worded,
+        })),
+      );
   });
 }

@@ -114,10 +114,11 @@ function precursorRows(
   }));
 }
 
-/** The last lines of the logs that end early, but none that another row quotes. Without an incident, no planned stop. */
+/** The last lines of the logs that end early, but none of a kind that has a row. Without an incident, no planned stop. */
 function lastRows(diagnosis: Diagnosis, others: readonly PageRow[], writer: RowWriter): PageRow[] {
   const { run, incident, interest, question, phaseOf } = diagnosis;
   const quoted = new Set(others.map((row) => row.quoted));
+  const counted = new Set(others.flatMap(({ kinds = [] }) => kinds));
   const isTold = (rows: readonly number[]): boolean => {
     const last = rows.at(-1) ?? 0;
     const timeMs = run.table.timeOf(last);
@@ -130,7 +131,7 @@ function lastRows(diagnosis: Diagnosis, others: readonly PageRow[], writer: RowW
     .filter(isTold)
     .slice(0, MOST.earlyEnds)
     .flat()
-    .filter((row) => !quoted.has(row))
+    .filter((row) => !quoted.has(row) && !counted.has(run.kindOf(row)))
     .map((row, order) => ({ section: 'last', order, text: () => writer.record(row) }));
 }
 

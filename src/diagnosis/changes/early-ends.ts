@@ -16,7 +16,7 @@ const LAST_RECORDS = 3;
 const ROUTINE_ENDS = 3;
 
 /** For each such node its last few records, one of each kind. The node that ends nearest to a time comes first. */
-export function findEarlyEnds({ run, axis }: ChangeContext, nearMs: number): number[][] {
+export function findEarlyEnds({ run, axis, phaseOf }: ChangeContext, nearMs: number): number[][] {
   const endMs = run.period?.endMs;
   if (!run.isWhole || endMs === undefined) return [];
   const distanceOf = ({ period }: NodeLog): number => Math.abs((period?.endMs ?? 0) - nearMs);
@@ -28,8 +28,11 @@ export function findEarlyEnds({ run, axis }: ChangeContext, nearMs: number): num
   return early
     .filter((node) => (endings.get(lastKindOf(node)) ?? 0) < ROUTINE_ENDS)
     .sort((a, b) => distanceOf(a) - distanceOf(b))
-    .map(({ rows }) => {
-      const last = Array.from(timedRows(run.table, rows).subarray(-LAST_RECORDS)).reverse();
+    .map(({ rows, period }) => {
+      // Of a log that has nothing but its start, the last line tells how far that came.
+      const isBrief = period !== undefined && period.endMs - period.startMs < MIN_REMAINING_MS;
+      const count = isBrief || phaseOf(rows.at(-1) ?? 0) === 'start-up' ? 1 : LAST_RECORDS;
+      const last = Array.from(timedRows(run.table, rows).subarray(-count)).reverse();
       return firstOfEach(last, (row) => run.kindOf(row), 1).reverse();
     });
 }

@@ -1,6 +1,7 @@
 /** Kinds that take one row together: near-duplicates, and the lines of a start-up banner. */
 
-import { groupBy } from '../../common/collections.ts';
+import { distinct, groupBy } from '../../common/collections.ts';
+import type { KindLog } from '../run/run.ts';
 import type { ChangeContext } from './behavior.ts';
 import { byStart, type Change, firstRow, isBackground, isComplaint, isError } from './change.ts';
 import type { Interest } from './relevance.ts';
@@ -45,15 +46,19 @@ export function foldAlike(changes: readonly Change[]): Fold[] {
 
 /** A different cause or status is a different failure, however long the message that they share. */
 function isNearDuplicate(a: Change, b: Change): boolean {
-  const [first, second] = [a.log.kind, b.log.kind];
   return (
-    first.status === second.status &&
-    (first.cause ?? first.exception) === (second.cause ?? second.exception) &&
+    a.log.kind.status === b.log.kind.status &&
     isError(a) === isError(b) &&
     isBackground(a) === isBackground(b) &&
     a.log.isKnownFault === b.log.isKnownFault &&
-    likeness(a.log, b.log) >= MIN_LIKENESS
+    likeness(a.log, b.log) >= MIN_LIKENESS &&
+    causeOf(a.log) === causeOf(b.log)
   );
+}
+
+/** The words of a kind's cause, each once, since an error that joins several may repeat one any number of times. */
+function causeOf({ kind }: KindLog): string {
+  return distinct((kind.cause ?? kind.exception ?? '').split(/\W+/).filter(Boolean)).join(' ');
 }
 
 /** Folds the ordinary lines that a node logs only as it starts into the first of them. The order stays. */

@@ -13,7 +13,14 @@ import { createRequestReader } from '../../logs/requests/request-reader.ts';
 import { parseTarget } from '../../logs/requests/served-request.ts';
 import { errorLine, parseStackTrace } from '../../logs/stack-trace.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
-import { failureLinesOf, innerFailureOf, statesFailure } from '../failure-lines.ts';
+import {
+  type FailureLine,
+  failureLinesOf,
+  innerFailureOf,
+  linesBeyond,
+  reportsFailure,
+  statesFailure,
+} from '../failure-lines.ts';
 import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Slot, Table } from '../table.ts';
 import { isFailure, type LineScanner } from './line-scanner.ts';
@@ -73,7 +80,8 @@ export class Forms {
       hash.addNumber(members ? 0 : shapeOf(event.message)).addInt(Number(event.rest !== undefined));
       for (const line of [failure.exception ?? '', failure.cause ?? ''])
         hash.addText(EXCEPTION_NAME.exec(line)?.[0] ?? '').addNumber(shapeOf(line));
-      for (const line of [failure.inner ?? '', ...failure.lines]) hash.addNumber(shapeOf(line));
+      hash.addNumber(shapeOf(failure.inner ?? ''));
+      for (const { text } of failure.lines) hash.addNumber(shapeOf(text));
       hash.addInt(Number(event.isCut === true));
     }
     const known = this.#known.get(hash);
@@ -91,7 +99,9 @@ export class Forms {
       members,
       exception: failure.exception && shortened(failure.exception),
       cause: causeOf(failure),
+      isWorded: fixedTextsOf(event).some(reportsFailure),
       failureLines: failure.lines.length,
+      otherFailureLines: linesBeyond(failure.lines, [failure.exception, failure.cause, failure.inner]).length,
       slots,
       isScanned,
       hasRest: event.rest !== undefined,
@@ -176,7 +186,9 @@ export class Forms {
         members: undefined,
         exception: undefined,
         cause: undefined,
+        isWorded: false,
         failureLines: 0,
+        otherFailureLines: 0,
         slots: [],
         isScanned: false,
         hasRest: true,
@@ -204,6 +216,15 @@ function revealsSecret(event: LogEvent): boolean {
   return lastWord !== undefined && isSecretName(lastWord) && isMaskedByContext(event.message, line);
 }
 
+/** The message of a record, and the prose in its fields unless those are JSON, where it may vary within a form. */
+function fixedTextsOf(event: LogEvent): string[] {
+  const values = isJsonRecord(event) ? [] : Object.values(event.fields ?? {});
+  return [
+    event.message,
+    ...values.flatMap((value) => (typeof value === 'string' && value.includes(' ') ? value : [])),
+  ];
+}
+
 function isPlainJson(event: LogEvent): boolean {
   return event.own === undefined && event.raw.startsWith('{') && isJsonRecord(event);
 }
@@ -224,8 +245,7 @@ export function failureOf(event: LogEvent): Pick<Form, 'exception' | 'cause'> {
 }
 
 interface Failures extends Pick<Form, 'exception' | 'cause'> {
-  /** The texts of `failureLinesOf`. */
-  readonly lines: readonly string[];
+  readonly lines: readonly FailureLine[];
   /** The text of `innerFailureOf`. */
   readonly inner: string | undefined;
 }
@@ -236,7 +256,7 @@ function failuresOf(event: LogEvent): Failures {
   return {
     exception,
     cause,
-    lines: lines.map(({ text }) => text),
+    lines,
     inner: innerFailureOf(event, lines)?.text,
   };
 }
