@@ -40,7 +40,7 @@ telling: [split-brain, deadlock, livelock, poison, stampede, metastable, undead,
 # How a log line says that something did not work. Each entry is the start of a word: `refus` finds `refused` and `refusing`.
 failures: [fail, error, exception, fatal, panic, refus, denied, unable, cannot, "can't", could not, "couldn't", not found, not respond, not avail, not connect, not enough, not reach, disconnect, timed out, lost, kill, unreachable, unavailable, abort, crash, invalid, exceed, reject, corrupt, broken]
 # Units of work, written in the same way. A line that says that one of them failed is an incident even if it is always there.
-work: [job, task, test, request, build, step, transaction, workflow, pipeline, batch]
+work: [job, task, test, request, command, build, step, transaction, workflow, pipeline, batch]
 # Words near the start of a line that lists settings, written in the same way. Such lines are compared among replicas and runs.
 settings: [config, setting, option, flag, environment, starting, started, using, listening, initializ]
 # Values that say how something went. An entry is whole words. Case, `_`, `-`, `.` and camel case do not matter.

@@ -60,7 +60,13 @@ export const analyzeLogsOutput = z.object({
     })
     .optional(),
   /** The components at fault, the likeliest first. `suffering` are those that only fail because of one. */
-  suspects: rows({ component: string, why: texts, ...place, suffering: strings }),
+  suspects: rows({
+    component: string,
+    why: texts,
+    file: optionalString,
+    line: optionalNumber,
+    suffering: strings,
+  }),
   /** What is not in its desired state, the deepest first. */
   objects: rows({ object: string, problem: string, ...place }),
   /** The other rows of the page's facts. `topic` is the title of their section. */

@@ -1,9 +1,9 @@
 /** The rows of the page that compare: bad requests with good ones, the run with its baseline, and replicas' settings. */
 
 import { posix, relative, sep } from 'node:path';
+import { isWordedAsFailure } from '../catalog/signals/failure-words.ts';
 import { maxBy } from '../common/collections.ts';
 import { contains } from '../common/interval.ts';
-import { listAndCount } from '../common/shorten.ts';
 import { mergeRows, type Rows, rowsWithin } from '../common/time-order.ts';
 import { comparePeriods, compareRequests } from '../differences/compare.ts';
 import type { ItemField, ItemKind, Side } from '../differences/evidence/evidence.ts';
@@ -13,14 +13,22 @@ import { evidenceOf } from '../differences/read-evidence.ts';
 import { type ContrastRow, showing } from '../differences/rows.ts';
 import { compareSettings, MAX_PER_NODE } from '../differences/settings.ts';
 import { roleOf } from '../requests/attributes.ts';
+import type { RequestFault } from '../requests/faults/fault.ts';
+import { harmOf } from '../requests/faults/fault.ts';
 import type { Trace } from '../requests/request.ts';
 import { baseName } from '../system/names.ts';
-import { harmOf, type RequestFault } from './facts/requests/fault.ts';
-import type { Run } from './run/run.ts';
-import type { Statement } from './run/statement.ts';
+import type { FactBase } from './run/observations.ts';
+import { UNPLACED } from './run/observations.ts';
+import type { Place, Run } from './run/run.ts';
+
+export type DifferenceFact = FactBase &
+  (
+    | { readonly type: 'bad-requests'; readonly problem: RequestFault['problem']; readonly row: ContrastRow }
+    | { readonly type: 'against-baseline'; readonly row: ContrastRow }
+    | { readonly type: 'odd-setting'; readonly setting: ReturnType<typeof compareSettings>[number] }
+  );
 
 const MAX_ROWS = 3;
-const NAMES_SHOWN = 3;
 /** The lines of a request may be this far from the time of its request line. */
 const REQUEST_MS = 5_000;
 /** Joining more records into requests would take longer than reading them. `find_differences` has no such limit. */
@@ -35,7 +43,7 @@ interface Compared {
 }
 
 /** The first row of each comparison gets room before the further ones of any. */
-export async function observeDifferences(compared: Compared): Promise<Statement[]> {
+export async function observeDifferences(compared: Compared): Promise<DifferenceFact[]> {
   // Reduced logs differ from any others by what was selected.
   if (compared.run.omitted.records > 0 || compared.healthy?.omitted.records) return [];
   const lists = [await ofRequests(compared), await ofBaseline(compared), await ofReplicas(compared.run)];
@@ -51,16 +59,12 @@ export function sideOf({ access, loaded }: Run, rows: Rows, root: Run): Side {
   return { access, rows, prefix, nodes: loaded.nodes.byStream.map((name) => name ?? '') };
 }
 
-function statementOf(
-  text: string,
-  { file, line }: Pick<ContrastRow, 'file' | 'line'>,
-  nodes: string[] = [],
-): Statement {
-  return { topic: 'differences', text, place: { file, line }, period: undefined, nodes };
+function at({ file, line }: Place): FactBase {
+  return { ...UNPLACED, place: { file, line } };
 }
 
 /** What the requests of the gravest fault share, against the good ones of the same routes and time. */
-async function ofRequests({ run, traces, faults }: Compared): Promise<Statement[]> {
+async function ofRequests({ run, traces, faults }: Compared): Promise<DifferenceFact[]> {
   const fault = maxBy(faults.filter(harmOf), harmOf);
   if (fault === undefined || fault.during.bad === fault.during.all || fault.isEstimate || !fault.routes[0])
     return [];
@@ -72,29 +76,43 @@ async function ofRequests({ run, traces, faults }: Compared): Promise<Statement[
   if (rows.length > MAX_JOINED_ROWS) return [];
   const own = traces.filter(({ isBaseline }) => !isBaseline);
   const evidence = await evidenceOf([sideOf(run, rows, run)], own, run.context);
-  const requests = new Requests(evidence.kinds, judgeOf(fault, evidence.kinds));
-  // How a request ended is no reason for it, and the row of the requests has its attribute already.
-  const isGiven = (_: ItemKind, { name, labels }: ItemField): boolean =>
-    roleOf(name) === 'outcome' ||
-    [...labels.values()].flat().some((label) => apart?.values.some((value) => label.endsWith(`=${value}`)));
+  const tested = kindsOfRoutes(fault, evidence.kinds);
+  // The errors that a failed request logs restate its failure, and have rows of their own.
+  const kinds = evidence.kinds.filter((kind) => tested.has(kind) || !kind.isProblem);
+  const requests = new Requests(kinds, judgeOf(fault, tested));
+  const isGiven = (kind: ItemKind, field: ItemField): boolean => {
+    const labels = [...field.labels.values()].flat();
+    // The row of the requests has its attribute already.
+    const isTold = labels.some((label) => apart?.values.some((value) => label.endsWith(`=${value}`)));
+    return isTold || isOutcome(field, labels, tested.has(kind));
+  };
   const found = await compareRequests(evidence, requests, isGiven);
   return found.rows.slice(0, found.detectable === undefined ? 0 : 1).map((make) => {
     const row = make();
-    return statementOf(`${problem} requests ${row.bad}, others ${row.good}: ${row.what}: ${row.text}`, row);
+    return { type: 'bad-requests', problem, row, ...at(row) };
   });
 }
 
-function judgeOf(
-  { problem, writer, routes, period, limitMs, times }: RequestFault,
-  kinds: readonly ItemKind[],
-): Judge {
+/**
+ * How a request ended is no reason for it. In its own line, that includes the numbers without a key, such as the status
+ * and the size of the answer.
+ */
+function isOutcome({ name, isNumber }: ItemField, labels: readonly string[], isOwnLine: boolean): boolean {
+  const isKeyed = labels.some((label) => label.startsWith(`${name}=`));
+  return roleOf(name) === 'outcome' || labels.some(isWordedAsFailure) || (isOwnLine && isNumber && !isKeyed);
+}
+
+function kindsOfRoutes({ writer, routes }: RequestFault, kinds: readonly ItemKind[]): Set<ItemKind> {
   const names = new Set(routes.flatMap((route) => [route, withoutIncidentals(route)]));
   const ofRoutes = kinds.filter(
     ({ owner, name }) => baseName(owner) === baseName(writer) && name !== '' && names.has(name),
   );
   // A request with a span is counted by that, and not again by its line.
   const ofSpans = ofRoutes.filter(({ store }) => store.noun === 'span');
-  const tested = new Set(ofSpans.length > 0 ? ofSpans : ofRoutes);
+  return new Set(ofSpans.length > 0 ? ofSpans : ofRoutes);
+}
+
+function judgeOf({ problem, period, limitMs, times }: RequestFault, tested: ReadonlySet<ItemKind>): Judge {
   const [outcomeOf, durationOf] = ['outcome', 'duration_ms'].map((name) =>
     [...tested][0]?.store.requests?.field(name, true),
   );
@@ -108,7 +126,7 @@ function judgeOf(
 }
 
 /** Errors and warnings are left out, since they have rows of their own. */
-async function ofBaseline({ run, healthy, traces }: Compared): Promise<Statement[]> {
+async function ofBaseline({ run, healthy, traces }: Compared): Promise<DifferenceFact[]> {
   if (healthy === undefined) return [];
   const evidence = await evidenceOf(
     [sideOf(run, run.rows, run), sideOf(healthy, healthy.rows, run)],
@@ -121,11 +139,11 @@ async function ofBaseline({ run, healthy, traces }: Compared): Promise<Statement
   });
   return rows.slice(0, MAX_ROWS).map((make) => {
     const row = make();
-    return statementOf(`here ${row.bad}, in the baseline ${row.good}: ${row.what}: ${row.text}`, row);
+    return { type: 'against-baseline', row, ...at(row) };
   });
 }
 
-async function ofReplicas(run: Run): Promise<Statement[]> {
+async function ofReplicas(run: Run): Promise<DifferenceFact[]> {
   const rare = run.kinds.filter(({ rows }) => rows.length <= MAX_PER_NODE * run.nodes.length);
   if (run.nodes.length < 2 || rare.length === 0) return [];
   const rows = mergeRows(
@@ -135,9 +153,10 @@ async function ofReplicas(run: Run): Promise<Statement[]> {
   const { lines, kinds, sides } = await evidenceOf([sideOf(run, rows, run)], [], run.context);
   return compareSettings(lines, kinds, lines.nodeOf)
     .slice(0, MAX_ROWS - 1)
-    .map(({ key, odd, others }) => {
-      const names = listAndCount(others, NAMES_SHOWN, ({ party }) => party);
-      const text = `${odd.party} logged ${key}=${odd.value}, but ${names} ${key}=${others[0]?.value}`;
-      return statementOf(text, showing([odd.example], sides), [odd.party]);
-    });
+    .map((setting) => ({
+      type: 'odd-setting',
+      setting,
+      ...at(showing([setting.odd.example], sides)),
+      nodes: [setting.odd.party],
+    }));
 }

@@ -16,21 +16,22 @@ import { rangeInTable } from '../table/query/query-source.ts';
 import { readRequestColumn } from '../table/requests/request-column.ts';
 import { RequestCounts } from '../table/requests/request-counts.ts';
 import { TableAccess } from '../table/table-access.ts';
+import { isEmpty } from './answer/calm-verdict.ts';
 import { gapsOf } from './answer/coverage.ts';
 import { buildFields } from './answer/fields.ts';
+import { findingsOf } from './answer/findings.ts';
 import { buildPage, type Page, pageAnswer, renderPage } from './answer/page.ts';
 import { severityOfRun } from './answer/severity.ts';
 import type { DiagnosisAnswer } from './answer-schema.ts';
 import type { AnalyzeArguments } from './arguments.ts';
 import { baselineOf } from './changes/baseline.ts';
-import { nameFindings } from './findings/findings.ts';
+import type { Judged } from './faults/judge.ts';
 import type { AnalysisContext, KeptAnalysis } from './memory/kept-analysis.ts';
 import { applyNormals } from './memory/normals.ts';
 import { recognitionOf, recognitionOfEarlier } from './memory/recognition.ts';
 import { register } from './memory/register.ts';
 import { asBaseline } from './memory/stored-baseline.ts';
 import { observe } from './observe.ts';
-import type { Observed } from './observed.ts';
 import { checkAskedTime } from './run/asked-time.ts';
 import { failedCommands } from './run/recordings.ts';
 import { openRun, type Run } from './run/run.ts';
@@ -87,8 +88,8 @@ export async function diagnose(
     const verification = earlier && (await (await import('./verify.ts')).verifyFix(earlier, observed));
     const isGone = earlier !== undefined && verification?.outcome === 'gone';
     // What was not read may have come first, and the verdict on a fix only says whether it worked.
-    const named = await nameFindings(observed, args, gapsOf(observed).length === 0 && !earlier);
-    const earlierFindings = earlier ? (await nameFindings(earlier)).findings : [];
+    const named = findingsOf(observed, args, gapsOf(observed).length === 0 && !earlier);
+    const earlierFindings = earlier ? findingsOf(earlier).findings : [];
     const maxBytes = args.max_bytes ?? (args.detail === 'full' ? DEFAULT_MAX_BYTES : undefined);
     const recognition = recognitionOf(observed, named.findings);
     const query = { recognition, phrasings: [question.symptom] };
@@ -124,6 +125,7 @@ export async function diagnose(
       findings: diagnosis.findings,
       severity: severityOfRun(diagnosis, earlierFindings),
       hasFailedCommand: failedCommands(observed.run).length > 0,
+      isEmpty: isEmpty(observed),
       hasIncident: diagnosis.incident !== undefined,
       gaps: gapsOf(diagnosis),
       isGone,
@@ -169,7 +171,7 @@ async function readEarlier(
   { symptom = '' }: AnalyzeArguments,
   normals: readonly KnownNormal[],
   context: AnalysisContext,
-): Promise<Observed> {
+): Promise<Judged> {
   const { deadlineMs } = context;
   const half = {
     ...context,
@@ -206,10 +208,6 @@ export function rehearse(paths: readonly string[], context: TableContext): Promi
       baselineRequests: undefined,
     };
     const observed = await observe(await openRun(loaded, context), question, undefined);
-    return buildPage(
-      { ...observed, ...(await nameFindings(observed)) },
-      { id: undefined, root: '' },
-      undefined,
-    );
+    return buildPage({ ...observed, ...findingsOf(observed) }, { id: undefined, root: '' }, undefined);
   });
 }

@@ -7,33 +7,29 @@ import type { Baseline } from './changes/baseline.ts';
 import { type ChangeContext, changeOf } from './changes/behavior.ts';
 import { findEpisodes } from './changes/episodes.ts';
 import { observeGrowth } from './changes/growth.ts';
-import { findIncident } from './changes/incident.ts';
-import { findPrecursors, lineBeforeEach } from './changes/just-before.ts';
 import { observeProject } from './changes/project.ts';
 import { findShifts } from './changes/shifts.ts';
 import { findStops } from './changes/stops.ts';
 import { symptomFit } from './changes/wording.ts';
 import { observeDifferences } from './comparisons.ts';
+import { observeAgents } from './facts/agents.ts';
 import { observeCluster } from './facts/cluster/cluster.ts';
 import { observeMetrics } from './facts/metrics/metrics.ts';
 import { observeProcesses } from './facts/processes.ts';
-import { readSpans } from './facts/requests/read-spans.ts';
-import { observeRequests } from './facts/requests/requests.ts';
+import { faultsIn, observeRequests } from './facts/requests.ts';
 import { observeState } from './facts/state/state.ts';
 import { observeWork } from './facts/work/work.ts';
-import type { Observed } from './observed.ts';
+import type { Judged } from './faults/judge.ts';
+import { judge } from './faults/judge.ts';
+import type { Fact } from './observed.ts';
+import { Clock } from './run/clock.ts';
+import type { Observations, Phase } from './run/observations.ts';
 import type { Question } from './run/question.ts';
 import type { Run } from './run/run.ts';
-import type { Observations, Phase } from './run/statement.ts';
-import { errorOrigin } from './suspects/error-origin.ts';
-import { findSuspects } from './suspects/suspects.ts';
+import { readSpans } from './run/spans.ts';
 
 /** @throws the reason of the signal when aborted */
-export async function observe(
-  run: Run,
-  question: Question,
-  baseline: Baseline | undefined,
-): Promise<Observed> {
+export async function observe(run: Run, question: Question, baseline: Baseline | undefined): Promise<Judged> {
   const isAsked = ({ period }: { period: Period | undefined }): boolean =>
     period === undefined || overlap(period, question.period);
   // First, since the spans add to the map that the other facts read.
@@ -46,77 +42,48 @@ export async function observe(
     return state.isBeforeReady(row) ? 'start-up' : cluster.phaseOf(row);
   };
   const requests = await observeRequests(run, question, spans, phaseOf);
-  const work = await observeWork(run, phaseOf);
-  const growth = observeGrowth(run);
   const project = await observeProject(run, baseline);
-  const processes = observeProcesses(run);
-  const sources: Observations[] = [
-    processes,
+  const metrics = await observeMetrics(run, question, requests.traced);
+  const compared = { run, healthy: baseline?.run, traces: spans.traces, faults: faultsIn(requests.facts) };
+  const sources: Observations<Fact>[] = [
+    observeProcesses(run),
     state,
     requests,
+    observeAgents(spans.store, question.period),
     cluster,
-    work,
-    growth,
+    await observeWork(run, phaseOf),
+    observeGrowth(run),
     project,
-    await observeMetrics(run, question, requests.traced),
-    {
-      statements: await observeDifferences({
-        run,
-        healthy: baseline?.run,
-        traces: spans.traces,
-        faults: requests.faults,
-      }),
-    },
-    { statements: baseline?.statements ?? [] },
+    metrics,
+    { facts: [...(await observeDifferences(compared)), ...(baseline?.facts ?? [])] },
   ];
-  const statements = sources.flatMap((source) => source.statements).filter(isAsked);
   await takeTurns();
   run.context.signal?.throwIfAborted();
-
+  // Without logs, the other inputs say which day the times of an answer are on.
+  const nowMs = run.loaded.inputs.system.cluster?.clock.nowMs;
+  const dated =
+    spans.store.period()[0] ?? metrics.period ?? (nowMs ? { startMs: nowMs, endMs: nowMs } : undefined);
   const context: ChangeContext = {
-    run,
+    run: run.period ? run : { ...run, clock: new Clock(dated) },
     axis: new Axis(run.table, run.rows, run.omitted.records > 0),
     baseline,
     phaseOf,
+    fit: symptomFit(question.symptom, run.kinds),
   };
-  const fit = symptomFit(question.symptom, run.kinds);
   const changes = run.kinds.map((log) => changeOf(context, log)).filter(isAsked);
-  const episodes = findEpisodes(context, changes, fit);
-  const incident = findIncident(context, statements, episodes, changes);
-  const { episode, period } = incident ?? {};
-  const precursors = [
-    episode && lineBeforeEach(run, episode.lead),
-    ...(period ? findPrecursors(context, changes, period.startMs) : []),
-  ].filter((precursor) => precursor !== undefined);
-  const ofFacts = sources.flatMap((source) => source.differences ?? []);
-  const origin = episode && errorOrigin(run, episode, ofFacts);
-  const differences = origin ? [...ofFacts, origin] : ofFacts;
-  const suspects = incident ? findSuspects(run, differences, incident) : [];
-  const suspected = new Set(suspects[0] && run.loaded.nodes.named(suspects[0].service));
-  return {
+  return judge({
     ...context,
     question,
-    interest: {
-      lead: episode?.lead,
-      onsetMs: period?.startMs ?? episodes[0]?.period?.startMs,
-      suspected,
-      fit,
-    },
-    incident,
-    suspects,
-    statements,
+    facts: sources.flatMap(({ facts }) => facts).filter(isAsked),
     changes,
     stops: findStops(context).filter(({ pause }) => isAsked({ period: pause })),
     shifts: findShifts(context).filter(isAsked),
-    episodes,
-    precursors,
+    episodes: findEpisodes(context, changes),
     sources,
-    processes,
     cluster,
     state,
-    work,
-    growth,
     project,
-    requestFaults: requests.faults,
-  };
+    requests,
+    metrics,
+  });
 }

@@ -1,42 +1,57 @@
-import type { Suspect } from '../requests/suspects.ts';
+/** All that was observed in the time in question. Nothing in it is judged or worded yet. */
+
+import type { BaselineFact } from './changes/baseline.ts';
 import type { ChangeContext } from './changes/behavior.ts';
 import type { Change } from './changes/change.ts';
 import type { Episode } from './changes/episodes.ts';
-import type { GrowthFacts } from './changes/growth.ts';
-import type { Incident } from './changes/incident.ts';
-import type { Precursor } from './changes/just-before.ts';
-import type { ProjectFacts } from './changes/project.ts';
-import type { Interest } from './changes/relevance.ts';
+import type { GrowthFact } from './changes/growth.ts';
+import type { ProjectFacts, ProjectMatch } from './changes/project.ts';
 import type { Shift } from './changes/shifts.ts';
 import type { Stop } from './changes/stops.ts';
-import type { ClusterFacts } from './facts/cluster/cluster.ts';
-import type { ProcessFacts } from './facts/processes.ts';
-import type { RequestFault } from './facts/requests/fault.ts';
-import type { StateFacts } from './facts/state/state.ts';
-import type { WorkObservations } from './facts/work/work.ts';
+import type { DifferenceFact } from './comparisons.ts';
+import type { AgentFact } from './facts/agents.ts';
+import type { ClusterFact, ClusterFacts } from './facts/cluster/cluster.ts';
+import type { MetricFact, MetricFacts } from './facts/metrics/metrics.ts';
+import type { ProcessFact } from './facts/processes.ts';
+import type { RequestFact, RequestFacts } from './facts/requests.ts';
+import type { StateFact, StateFacts } from './facts/state/state.ts';
+import type { WorkFact } from './facts/work/work.ts';
+import type { Coverage } from './run/observations.ts';
 import type { Question } from './run/question.ts';
-import type { Observations, Statement } from './run/statement.ts';
 
-/** All that was observed in the time in question. */
+/** What has a row among the facts of a page. */
+export type Fact =
+  | ProjectMatch
+  | ProcessFact
+  | StateFact
+  | AgentFact
+  | RequestFact
+  | ClusterFact
+  | WorkFact
+  | GrowthFact
+  | MetricFact
+  | DifferenceFact
+  | BaselineFact;
+
 export interface Observed extends ChangeContext {
   readonly question: Question;
-  readonly interest: Interest;
-  /** Undefined for a healthy run. */
-  readonly incident: Incident | undefined;
-  readonly suspects: readonly Suspect[];
-  readonly statements: readonly Statement[];
+  readonly facts: readonly Fact[];
   /** One for each kind. */
   readonly changes: readonly Change[];
   readonly stops: readonly Stop[];
   readonly shifts: readonly Shift[];
+  /** The most relevant first. */
   readonly episodes: readonly Episode[];
-  readonly precursors: readonly Precursor[];
-  readonly sources: readonly Observations[];
-  readonly processes: ProcessFacts;
+  readonly sources: readonly Coverage[];
   readonly cluster: ClusterFacts;
   readonly state: StateFacts;
-  readonly work: WorkObservations;
-  readonly growth: GrowthFacts;
   readonly project: ProjectFacts;
-  readonly requestFaults: readonly RequestFault[];
+  readonly requests: RequestFacts;
+  readonly metrics: MetricFacts;
+}
+
+export type FactOf<Type extends Fact['type']> = Fact & { readonly type: Type };
+
+export function factsOf<Type extends Fact['type']>({ facts }: Observed, ...types: Type[]): FactOf<Type>[] {
+  return facts.filter((fact): fact is FactOf<Type> => types.some((type) => type === fact.type));
 }

@@ -7,27 +7,35 @@ import type { EarlierFault } from '../differences/verification/faults.ts';
 import { EARLIER, type RowTest, RunPair } from '../differences/verification/run-pair.ts';
 import type { Sign } from '../differences/verification/sign.ts';
 import { type Findings, type Verification, verify } from '../differences/verification/verify.ts';
+import { harmOf } from '../requests/faults/fault.ts';
 import { workloadOf } from '../system/names.ts';
-import { type Fault as BrokenObject, describeObject, isFirm } from '../system/objects/find-problems.ts';
+import { describeObject, isFirm } from '../system/objects/find-problems.ts';
 import { gapsOf } from './answer/coverage.ts';
+import type { Topic } from './answer/sentences/describe-fact.ts';
+import { describeFact, topicOf } from './answer/sentences/describe-fact.ts';
 import { type Change, firstRow, isBackground, isError } from './changes/change.ts';
 import { sideOf } from './comparisons.ts';
-import { harmOf } from './facts/requests/fault.ts';
-import { checkCluster } from './facts/state/faults.ts';
+import { faultsIn } from './facts/requests.ts';
 import type { Anomaly } from './facts/work/anomaly.ts';
-import type { Observed } from './observed.ts';
+import type { Fault } from './faults/fault.ts';
+import { isShownByFact, partsOf } from './faults/fault.ts';
+import type { Judged } from './faults/judge.ts';
+import { factsOf } from './observed.ts';
 import { ERROR, WARNING } from './run/gravity.ts';
+import { isPhase } from './run/observations.ts';
 import { failedCommands } from './run/recordings.ts';
 import { writersOf } from './run/run.ts';
-import { isPhase, type Statement } from './run/statement.ts';
+
+/** A fact that makes an incident. */
+type Failure = Fault['fact'];
 
 /** The most kinds of error, and of warning, of one run that are compared. */
 const MAX_KINDS = 20;
 /** From this many records on, a complaint shows a rate. The start of an incident is often logged once. */
 const MIN_REPEATS = 3;
-const CLUSTER_TOPICS: readonly Statement['topic'][] = ['nodes', 'links', 'leaders'];
+const CLUSTER_TOPICS: readonly (Topic | undefined)[] = ['nodes', 'links', 'leaders'];
 
-export async function verifyFix(earlier: Observed, later: Observed): Promise<Verification> {
+export async function verifyFix(earlier: Judged, later: Judged): Promise<Verification> {
   const [old, run] = [earlier.run, later.run];
   const gaps: string[] = [];
   const evidence = await readEvidence([sideOf(old, old.rows, run), sideOf(run, run.rows, run)], {
@@ -46,19 +54,20 @@ export async function verifyFix(earlier: Observed, later: Observed): Promise<Ver
       : []),
     ...gaps,
   ];
-  return verify(new RunPair(evidence, later.question.period), { ...findingsOf(earlier, later), doubts });
+  return verify(new RunPair(evidence, later.question.period), { ...signsOf(earlier, later), doubts });
 }
 
-function findingsOf(earlier: Observed, later: Observed): Omit<Findings, 'doubts'> {
-  const { failure, episode } = earlier.incident ?? {};
-  const ofWork = failuresOf(earlier).find(({ topic }) => topic === 'work');
+function signsOf(earlier: Judged, later: Judged): Omit<Findings, 'doubts'> {
+  const { episode } = earlier.incident ?? {};
+  const failure = earlier.incident?.failure?.fact;
+  const ofWork = failuresOf(earlier).find(({ type }) => type === 'work');
   // If work went wrong over a lost link, the test of a fix cuts the link again.
-  const isTrigger = ({ topic }: Statement): boolean => topic === 'links' && ofWork !== undefined;
+  const isTrigger = (fact: Failure): boolean => topicOf(fact) === 'links' && ofWork !== undefined;
   const chief = failure && isTrigger(failure) ? ofWork : failure;
   const [oldFailures = [], newFailures = []] = [earlier, later].map((diagnosis) =>
-    failuresOf(diagnosis).filter((statement) => !isTrigger(statement)),
+    failuresOf(diagnosis).filter((fact) => !isTrigger(fact)),
   );
-  const ofFact = (statement: Statement): (EarlierFault | Sign)[] => faultsOfFact(statement, earlier, later);
+  const ofFact = (fact: Failure): (EarlierFault | Sign)[] => faultsOfFact(fact, earlier, later);
   const failedTest = ({ log }: Change): RowTest | undefined =>
     log.decidedBy && ((row, side) => (side === EARLIER ? earlier : later).run.hasBadValue(row));
   const ofChange = (change: Change): EarlierFault => ({
@@ -88,7 +97,7 @@ function findingsOf(earlier: Observed, later: Observed): Omit<Findings, 'doubts'
   return {
     main: main.length > 0 ? main : lastingRise(earlier),
     further: [
-      ...oldFailures.filter((statement) => statement !== chief).flatMap(ofFact),
+      ...oldFailures.filter((fact) => fact !== chief).flatMap(ofFact),
       ...(isLeadMain ? [] : ofLead),
       ...errors.filter((change) => change !== lead && isOfIncident(change)).map(ofChange),
     ],
@@ -103,56 +112,52 @@ function findingsOf(earlier: Observed, later: Observed): Omit<Findings, 'doubts'
       grade: inIncident.has(change) ? 'incident' : isError(change) ? 'error' : 'warning',
     })),
     failures: newFailures
-      .filter(({ topic }) => topic !== 'metrics' || earlier.sources.some(({ counts }) => counts?.series))
-      .filter((statement) => !oldFailures.some((old) => isSame(old, statement)))
-      .map(sentenceOf),
+      .filter((fact) => topicOf(fact) !== 'metrics' || earlier.sources.some(({ counts }) => counts?.series))
+      .filter((fact) => !oldFailures.some((old) => isSame(old, fact)))
+      .map((fact) => describeFact(later.run, fact).sentence),
   };
 }
 
-function failuresOf({ statements }: Observed): Statement[] {
-  return statements.filter(({ failure }) => failure);
+function failuresOf({ faults }: Judged): Failure[] {
+  return partsOf(faults).flatMap((fault) => (isShownByFact(fault) ? fault.fact : []));
 }
 
 /** Those of a start or a stop are left out. The ones that are not background come first. */
-function complaintsOf({ changes }: Observed, minGravity: number): Change[] {
+function complaintsOf({ changes }: Judged, minGravity: number): Change[] {
   return changes
     .filter((change) => change.log.gravity >= minGravity && !isPhase(change.behavior))
     .sort((a, b) => Number(isBackground(a)) - Number(isBackground(b)) || b.rows.length - a.rows.length)
     .slice(0, MAX_KINDS);
 }
 
-function sentenceOf({ failure, text }: Statement): string {
-  return failure?.sentence ?? text;
-}
-
 /** A fault of a cluster may hit another node in each run, and show as a node, a link or a leader that is lost. */
-function isSame(old: Statement, now: Statement): boolean {
-  if (CLUSTER_TOPICS.includes(old.topic)) return CLUSTER_TOPICS.includes(now.topic);
-  if (old.topic === 'objects')
+function isSame(old: Failure, now: Failure): boolean {
+  if (CLUSTER_TOPICS.includes(topicOf(old))) return CLUSTER_TOPICS.includes(topicOf(now));
+  if (old.type === 'object')
     return (
-      now.topic === 'objects' &&
-      old.nodes.some((name) => now.nodes.map(workloadOf).includes(workloadOf(name)))
+      now.type === 'object' && old.nodes.some((name) => now.nodes.map(workloadOf).includes(workloadOf(name)))
     );
-  return old.topic === now.topic && (old.topic !== 'requests' || subjectOf(old) === subjectOf(now));
+  return topicOf(old) === topicOf(now) && subjectOf(old) === subjectOf(now);
 }
 
-/** A sentence up to its first count: `POST /orders on api failed`. */
-function subjectOf(statement: Statement): string {
-  return sentenceOf(statement).split(/ \d/)[0] ?? '';
+/** Which requests went wrong, and how. */
+function subjectOf(fact: Failure): string | undefined {
+  if (fact.type === 'request-change') return [fact.difference.service, fact.difference.measure].join('\n');
+  if (fact.type !== 'requests') return undefined;
+  const { problem, writer, called, routes } = fact.fault;
+  return [problem, writer, called, routes[0]].join('\n');
 }
 
 /** Those of the incident whose routes are known. One without an onset counts only if it is the incident. */
-function requestFaults({
-  requestFaults: faults,
-  incident,
-}: Observed): Extract<EarlierFault, { type: 'requests' }>[] {
-  const during = faults.filter(
+function requestFaults({ requests, incident }: Judged): Extract<EarlierFault, { type: 'requests' }>[] {
+  const during = faultsIn(requests.facts).filter(
     (own) => harmOf(own) && (!incident?.period || overlap(own.period, incident.period)),
   );
   return during
     .sort((a, b) => harmOf(b) - harmOf(a))
     .filter(
-      ({ routes, before, place }) => routes[0] && (before || place.line === incident?.failure?.place?.line),
+      ({ routes, before, place }) =>
+        routes[0] && (before || place.line === incident?.failure?.fact.place?.line),
     )
     .map(({ problem, writer, routes, period, limitMs, times, before }) => ({
       type: 'requests',
@@ -165,41 +170,35 @@ function requestFaults({
 }
 
 /** A run without an incident may still have had a number that only grew, such as the size of a heap. */
-function lastingRise({ shifts, incident }: Observed): EarlierFault[] {
+function lastingRise({ shifts, incident }: Judged): EarlierFault[] {
   const rise = shifts.find(({ before, during, after }) => during > before && after === undefined);
   return rise && !incident
     ? [{ type: 'number', row: rise.typicalRow, label: rise.label, period: rise.period }]
     : [];
 }
 
-function faultsOfFact(statement: Statement, earlier: Observed, later: Observed): (EarlierFault | Sign)[] {
-  const { topic, nodes, period, text } = statement;
-  const what = sentenceOf(statement);
-  if (topic === 'objects') return objectSigns(earlier, later);
-  const again = failuresOf(later).find((other) => isSame(statement, other));
+function faultsOfFact(fact: Failure, earlier: Judged, later: Judged): (EarlierFault | Sign)[] {
+  const { type, nodes, period } = fact;
+  const { sentence: what, row: text } = describeFact(earlier.run, fact);
+  if (type === 'object') return objectSigns(earlier, later);
+  const again = failuresOf(later).find((other) => isSame(fact, other));
   const sign = (outcome: Sign['outcome'], after: string): Sign[] => [
     { what, before: 'found', after, outcome, sentence: again ? after : `${after}. Before: ${what}` },
   ];
   // Requests are counted by their routes, where these are known.
-  const isCounted = earlier.requestFaults.some(
-    ({ place, routes }) => place.line === statement.place?.line && routes[0],
-  );
-  if (topic === 'requests' && isCounted) return [];
-  if (again) return sign('still there', sentenceOf(again));
-  if (CLUSTER_TOPICS.includes(topic)) return [{ type: 'nodes', what, nodes, period }];
-  if (topic === 'metrics') return [{ type: 'metric', service: nodes[0] ?? '', text, period }];
-  if (topic === 'dumps') {
+  if (type === 'requests' && fact.fault.routes[0]) return [];
+  if (again) return sign('still there', describeFact(later.run, again).sentence);
+  if (CLUSTER_TOPICS.includes(topicOf(fact))) return [{ type: 'nodes', what, nodes, period }];
+  if (topicOf(fact) === 'metrics') return [{ type: 'metric', service: nodes[0] ?? '', text, period }];
+  if (type === 'hang') {
     if (later.state.blindSpot !== undefined) return sign('not exercised', later.state.blindSpot);
-    const names = later.statements.flatMap((other) =>
-      other.topic === 'dumps' ? other.nodes.map(workloadOf) : [],
-    );
+    const names = factsOf(later, 'threads').flatMap((other) => other.nodes.map(workloadOf));
     return nodes.every((name) => names.includes(workloadOf(name)))
       ? sign('gone', 'no hang in the new dump')
       : sign('not exercised', 'this run has no dump under the same name');
   }
-  const anomaly = earlier.work.anomalies[earlier.work.statements.indexOf(statement)];
-  return anomaly
-    ? [{ type: 'work', what, period, ...rowsOfAnomaly(anomaly) }]
+  return type === 'work'
+    ? [{ type: 'work', what, period, ...rowsOfAnomaly(fact.anomaly) }]
     : sign('not exercised', 'not found, but nothing shows that the same work ran again');
 }
 
@@ -212,16 +211,13 @@ function rowsOfAnomaly(anomaly: Anomaly): { rows: readonly number[]; steps: read
   return { rows, steps: [...(ordinary[ordinary.length >> 1]?.rows ?? rows.slice(0, 1))] };
 }
 
-function brokenObjects({ run, question }: Observed): BrokenObject[] {
-  const { cluster } = run.loaded.inputs.system;
-  return cluster ? checkCluster(run, cluster, question).faults.map(({ fault }) => fault) : [];
-}
-
 /** An object is fine only if the later state lists its workload, and nothing of that workload is broken. */
-function objectSigns(earlier: Observed, later: Observed): Sign[] {
-  const broken = brokenObjects(later);
+function objectSigns(earlier: Judged, later: Judged): Sign[] {
+  const broken = factsOf(later, 'object').map(({ fault }) => fault);
   const listed = later.run.loaded.inputs.system.cluster?.objects.filter(({ form }) => form !== 'events');
-  const roots = brokenObjects(earlier).filter((fault) => isFirm(fault) && !fault.cause);
+  const roots = factsOf(earlier, 'object')
+    .map(({ fault }) => fault)
+    .filter((fault) => isFirm(fault) && !fault.cause);
   return roots.map((fault): Sign => {
     const { kind, metadata } = fault.object;
     const names = new Set([metadata.name, ...fault.culprits].map(workloadOf));

@@ -25,7 +25,7 @@ export type Measure =
   | 'replica'
   | 'state';
 
-export interface Difference {
+export interface Measurement {
   readonly measure: Measure;
   /** A service, an instance, a host or an outside peer. */
   readonly component: string;
@@ -45,12 +45,16 @@ export interface Difference {
    * source share, and the share of the requests that it is about.
    */
   readonly times?: { readonly before: number; readonly during: number; readonly share?: number } | undefined;
-  /** One sentence with its numbers, masked. */
-  readonly why: string;
+
   readonly file: string;
   readonly line: number;
   /** The services that are known to fail or wait because of it. */
   readonly suffering?: readonly string[];
   /** The requests that it is about, if it passed their test. */
   readonly fault?: BadRequests | undefined;
+}
+
+export interface Difference extends Measurement {
+  /** One sentence with its numbers, masked. */
+  readonly why: string;
 }

@@ -3,15 +3,15 @@
 import { distinct, firstOfEach, groupBy, maxBy, memoize, soleItem } from '../common/collections.ts';
 import { type Interval, overlap } from '../common/interval.ts';
 import type { SystemMap } from '../system/map.ts';
-import type { Difference } from './difference.ts';
+import type { Difference, Measurement } from './difference.ts';
 
-export interface Suspect {
+export interface Suspect<Row extends Measurement = Difference> {
   readonly component: string;
   readonly service: string;
   /** From 0 to 1. */
   readonly score: number;
   /** The weightiest first. */
-  readonly reasons: readonly [Difference, ...Difference[]];
+  readonly reasons: readonly [Row | Difference, ...(Row | Difference)[]];
   /** The services that are abnormal only because of it. */
   readonly suffering: readonly string[];
 }
@@ -26,8 +26,8 @@ export interface Focus {
   readonly episode?: Interval | undefined;
 }
 
-interface Weighed {
-  readonly row: Difference;
+interface Weighed<Row extends Measurement = Measurement> {
+  readonly row: Row;
   weight: number;
   readonly suffering: string[];
 }
@@ -43,7 +43,7 @@ const MAX_ROWS = 300;
 /** What a row keeps of its weight if another explains it, if it is long over, outside the episode, and if it follows another. */
 const KEPT = { explained: 0.05, past: 0.2, elsewhen: 0.3, follower: 0.75 };
 /** What a circumstance keeps of its weight if nothing suffers. */
-const ALONE: Partial<Record<Difference['measure'], number>> = {
+const ALONE: Partial<Record<Measurement['measure'], number>> = {
   saturation: 0.5,
   resource: 0.2,
   traffic: 0.2,
@@ -54,10 +54,14 @@ const RECENT_MS = 60_000;
 const SLACK_MS = 15_000;
 
 /** The components at fault, the likeliest first. */
-export function rankSuspects(table: readonly Difference[], topology: Topology, focus: Focus): Suspect[] {
+export function rankSuspects<Row extends Measurement>(
+  table: readonly Row[],
+  topology: Topology,
+  focus: Focus,
+): Suspect<Row>[] {
   const rows = table
     .map(
-      (row): Weighed => ({
+      (row): Weighed<Row> => ({
         row,
         weight: row.harm * timeliness(row, focus),
         suffering: [...(row.suffering ?? [])],
@@ -77,7 +81,7 @@ export function rankSuspects(table: readonly Difference[], topology: Topology, f
 }
 
 /** What is over fades, to one half after about as long as it lasted. */
-export function timeliness({ period }: Pick<Difference, 'period'>, { endMs, episode }: Focus): number {
+export function timeliness({ period }: Pick<Measurement, 'period'>, { endMs, episode }: Focus): number {
   if (period === undefined || (episode && overlap(period, episode, SLACK_MS))) return 1;
   const lastMs = Math.min(period.endMs ?? endMs, endMs);
   const halfLifeMs = lastMs - period.startMs + RECENT_MS;
@@ -85,15 +89,15 @@ export function timeliness({ period }: Pick<Difference, 'period'>, { endMs, epis
   return recency * (episode ? KEPT.elsewhen : 1);
 }
 
-function areConcurrent({ period: a }: Difference, { period: b }: Difference): boolean {
+function areConcurrent({ period: a }: Measurement, { period: b }: Measurement): boolean {
   return !a || !b || overlap(a, b, SLACK_MS);
 }
 
-function beginsLater({ period: a }: Difference, { period: b }: Difference): boolean {
+function beginsLater({ period: a }: Measurement, { period: b }: Measurement): boolean {
   return a !== undefined && b !== undefined && a.startMs > b.startMs + SLACK_MS;
 }
 
-function isJustBefore(a: Difference, b: Difference): boolean {
+function isJustBefore(a: Measurement, b: Measurement): boolean {
   return (
     !beginsLater(a, b) && (a.period?.startMs ?? -Infinity) >= (b.period?.startMs ?? Infinity) - RECENT_MS
   );
@@ -126,7 +130,7 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
     for (const callee of reached) for (const next of topology.calleesOf(callee)) reached.add(next);
     return reached;
   });
-  const shareOf = (cause: Difference, effect: Difference): number => {
+  const shareOf = (cause: Measurement, effect: Measurement): number => {
     if (cause.service === effect.service || cause.scope === 'other-end' || !areConcurrent(cause, effect))
       return 0;
     if (
@@ -181,7 +185,7 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
 }
 
 /** How much of a caller's difference one of its callee can explain. A request may call it more than once. */
-function explainedShare(cause: Difference, effect: Difference): number {
+function explainedShare(cause: Measurement, effect: Measurement): number {
   const comparable = Math.min(1, (2 * cause.harm) / effect.harm);
   if (cause.times && effect.times && cause.measure !== 'errors' && effect.measure !== 'errors') {
     const [ours = 0, theirs = 0] = [cause.times, effect.times].map(({ before, during }) => during - before);
@@ -214,7 +218,7 @@ function weighCircumstances(rows: readonly Weighed[], explainers: ReadonlySet<We
 }
 
 /** The rows of each service. Findings and objects name their own components, which stay apart. */
-function byComponent(rows: readonly Weighed[]): Weighed[][] {
+function byComponent<Row extends Measurement>(rows: readonly Weighed<Row>[]): Weighed<Row>[][] {
   return [...groupBy(rows, ({ row }) => row.service).values()].flatMap((own) => {
     const stated = distinct(own.flatMap(({ row }) => (row.measure === 'state' ? row.component : [])));
     return [
@@ -223,7 +227,7 @@ function byComponent(rows: readonly Weighed[]): Weighed[][] {
   });
 }
 
-function suspectOf(rows: readonly Weighed[]): Suspect | [] {
+function suspectOf<Row extends Measurement>(rows: readonly Weighed<Row>[]): Suspect<Row> | [] {
   const [first, ...others] = rows;
   if (first === undefined) return [];
   const { service } = first.row;
@@ -254,16 +258,20 @@ function suspectOf(rows: readonly Weighed[]): Suspect | [] {
 const HOST_CHANCE = { alone: 0.15, abnormal: 0.6 };
 
 /** Puts a host first if all services that are abnormal by themselves run on it and began together, and others do not run on it. */
-function withSharedHost(suspects: readonly Suspect[], topology: Topology, { endMs }: Focus): Suspect[] {
+function withSharedHost<Row extends Measurement>(
+  suspects: readonly Suspect<Row>[],
+  topology: Topology,
+  { endMs }: Focus,
+): Suspect<Row>[] {
   const harmed = suspects.filter(({ reasons }) =>
     reasons.some(({ scope }) => scope === 'own' || scope === 'inclusive'),
   );
   const abnormal = harmed.filter(({ score }) => 3 * score >= (harmed[0]?.score ?? 0));
-  const hostOf = ({ component }: Suspect): string | undefined => soleItem(topology.hostsOf(component));
+  const hostOf = ({ component }: Suspect<Row>): string | undefined => soleItem(topology.hostsOf(component));
   const [first] = abnormal;
   const host = first && hostOf(first);
   const { startMs = 0, endMs: lastMs = endMs } = first?.reasons[0].period ?? {};
-  const isTimely = ({ reasons: [{ period }] }: Suspect): boolean =>
+  const isTimely = ({ reasons: [{ period }] }: Suspect<Row>): boolean =>
     (period?.startMs ?? 0) <= startMs + Math.max(SLACK_MS, (lastMs - startMs) / 3);
   const hosted = abnormal.filter((suspect) => hostOf(suspect) === host && isTimely(suspect));
   if (!first || !host || hosted.length < 2 || hosted.length < 0.75 * abnormal.length) return [...suspects];
@@ -272,7 +280,7 @@ function withSharedHost(suspects: readonly Suspect[], topology: Topology, { endM
     return [...suspects];
   const names = hosted.map(({ service }) => service);
   const why = `it runs ${hosted.length} of the ${abnormal.length} abnormal services: ${names.slice(0, 5).join(', ')}`;
-  const shared: Suspect = {
+  const shared: Suspect<Row> = {
     component: host,
     service: host,
     score: suspects[0]?.score ?? first.score,

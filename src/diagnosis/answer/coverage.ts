@@ -10,9 +10,9 @@ import type { WarningTopic } from '../../logs/event.ts';
 import { MAX_KEPT_LINES } from '../../logs/formats/records/open-record.ts';
 import { listFileWarnings } from '../../table/file-warnings.ts';
 import type { Form } from '../../table/table.ts';
-import type { Observed } from '../observed.ts';
+import type { Judged } from '../faults/judge.ts';
+import type { Coverage } from '../run/observations.ts';
 import type { Run } from '../run/run.ts';
-import type { Observations } from '../run/statement.ts';
 
 /** Files that were not understood can change the result from this share of the bytes of all logs. Less is a warning. */
 const MISREAD_SHARE = 0.1;
@@ -20,7 +20,7 @@ const MISREAD_SHARE = 0.1;
 const MAX_NAMES_CHARS = 120;
 
 /** Why the result is partial, as clauses. Empty if it is complete. */
-export function gapsOf({ run, sources, incident }: Observed): string[] {
+export function gapsOf({ run, sources, incident }: Judged): string[] {
   const reports = run.table.files.flatMap(({ log, report }) =>
     run.aside.files.has(log.name) ? [] : (report ?? []),
   );
@@ -59,7 +59,7 @@ function limitsReached({ table, rowsByForm, placeOf }: Run): string[] {
 }
 
 /** A sentence on what the counts of an answer mean if its input is a reduced capture. None otherwise. */
-export function describeReduction({ run }: Observed): string[] {
+export function describeReduction({ run }: Judged): string[] {
   if (run.omitted.records === 0) {
     // Only its spans were reduced.
     const isReduced = run.loaded.inputs.captures.some(({ manifest }) => manifest?.reduced !== undefined);
@@ -71,7 +71,7 @@ export function describeReduction({ run }: Observed): string[] {
 }
 
 export function warningsOf(
-  { run, question, sources }: Observed,
+  { run, question, sources }: Judged,
   without: readonly WarningTopic[] = [],
 ): string[] {
   const { inputs, fileWarnings } = run.loaded;
@@ -89,12 +89,12 @@ export function warningsOf(
 }
 
 /** The numbers of spans, series, objects and dumps that were read. */
-export function countsOf({ sources }: Observed): NonNullable<Observations['counts']> {
+export function countsOf({ sources }: Judged): NonNullable<Coverage['counts']> {
   return Object.assign({}, ...sources.map(({ counts }) => counts));
 }
 
 /** `7,385 records and 12 objects` */
-export function describeAmount(diagnosis: Observed, rows = diagnosis.run.rows): string {
+export function describeAmount(diagnosis: Judged, rows = diagnosis.run.rows): string {
   const { spans = 0, series = 0, objects = 0, dumps = 0 } = countsOf(diagnosis);
   const parts = [
     counted(rows.length, 'record'),
@@ -107,7 +107,7 @@ export function describeAmount(diagnosis: Observed, rows = diagnosis.run.rows): 
 }
 
 /** `Read 7,385 records, 2026-11-03 14:00:00 to 14:06:30 UTC: api.log, db-1.log` */
-export function describeReading(diagnosis: Observed): string {
+export function describeReading(diagnosis: Judged): string {
   const { period, table, loaded, clock } = diagnosis.run;
   const names = distinct(
     table.files.map(({ log }) => log.name),
@@ -130,13 +130,13 @@ export function describeReading(diagnosis: Observed): string {
 }
 
 /** The warnings that the page has not said in fewer words. */
-export function notesOf(diagnosis: Observed): string[] {
+export function notesOf(diagnosis: Judged): string[] {
   // Plain lines were all read, and so only matter to an all-clear.
   return warningsOf(diagnosis, diagnosis.incident ? ['assumed-zone', 'plain-lines'] : ['assumed-zone']);
 }
 
 /** Why the absence of errors says little, as a clause. Undefined for ordinary logs. */
-export function blindSpotOf({ run, sources }: Observed): string | undefined {
+export function blindSpotOf({ run, sources }: Judged): string | undefined {
   const half = run.rows.length / 2;
   if (half === 0) return sources.find(({ blindSpot }) => blindSpot)?.blindSpot;
   // A hang logs nothing, so quiet logs do not make up for a dump that could hide one.

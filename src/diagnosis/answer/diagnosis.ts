@@ -1,10 +1,10 @@
 import type { RecalledMemory } from '../../common/answer-fields.ts';
 import type { Verification } from '../../differences/verification/verify.ts';
-import type { Findings } from '../findings/findings.ts';
-import type { Observed } from '../observed.ts';
+import type { Judged } from '../faults/judge.ts';
+import type { Findings } from './findings.ts';
 
 /** What was observed, with its names. The page, the fields and the report are three views of it. */
-export interface Diagnosis extends Observed, Findings {
+export interface Diagnosis extends Judged, Findings {
   /** Set if the run was compared with one that had a fault. */
   readonly verification?: Verification;
   /** Past investigations of this very failure. */

@@ -1,21 +1,24 @@
 /** The rows of a page that state facts, in the order in which they get room. */
 
 import { distinct, groupBy } from '../../common/collections.ts';
-import { listAndCount, truncateText } from '../../common/shorten.ts';
-import type { Difference } from '../../requests/difference.ts';
-import type { Suspect } from '../../requests/suspects.ts';
-import type { Statement, Topic } from '../run/statement.ts';
+import { partsOf } from '../faults/fault.ts';
+import type { Judged } from '../faults/judge.ts';
+import type { Suspect } from '../faults/suspects.ts';
+import type { Fact } from '../observed.ts';
+import type { Run } from '../run/run.ts';
 import { notesOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import { titleOf } from './finding-rows.ts';
 import { describeMemory } from './memory-rows.ts';
 import type { PageRow } from './page-rows.ts';
 import { cite } from './row-writer.ts';
+import type { Topic } from './sentences/describe-fact.ts';
+import { describeFact, TOPICS, topicOf } from './sentences/describe-fact.ts';
+import { nameAll } from './sentences/wording.ts';
 
 /** How many rows of a section get room before the records have their turn. */
-const FIRST = { statements: 2, objects: 4, notes: 2 };
+const FIRST = { facts: 2, objects: 4, notes: 2 };
 const MAX_REASONS = 2;
-const MAX_HINT_CHARS = 70;
-const NAMES_SHOWN = 3;
 
 const UNSEEN_TRIGGER =
   'The logs do not show whether the same input or disturbance triggered the work this time.';
@@ -57,9 +60,9 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
       text: () => describeMemory(memory),
     }),
   );
-  const byTopic = [...groupBy(diagnosis.statements, ({ topic }) => topic)];
-  const statements = byTopic.flatMap(([topic, own]) =>
-    own.map((statement, order) => statementRow(topic, statement, order, diagnosis)),
+
+  const facts = [...factsByTopic(diagnosis)].flatMap(([topic, own]) =>
+    own.map((fact, order) => factRow(topic, fact, order, diagnosis)),
   );
   const notes = notesOf(diagnosis).map(
     (warning, order): PageRow => ({
@@ -75,39 +78,53 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
       ...verificationRows(diagnosis),
       ...memories.slice(0, 1),
       ...suspects,
-      ...statements.filter(({ isEssential }) => isEssential),
+      ...facts.filter(({ isEssential }) => isEssential),
     ],
     further: [
       ...memories.slice(1),
       ...notes.slice(0, FIRST.notes),
-      ...statements.filter(({ isEssential }) => !isEssential).sort((a, b) => a.order - b.order),
+      ...facts.filter(({ isEssential }) => !isEssential).sort((a, b) => a.order - b.order),
       ...notes.slice(FIRST.notes),
     ],
   };
 }
 
-function statementRow(
-  topic: Topic,
-  { text, place }: Statement,
-  order: number,
-  { incident }: Diagnosis,
-): PageRow {
+/** The facts of each section that has any, the most harmful first. */
+export function factsByTopic({ facts, faults }: Judged): Map<Topic, Fact[]> {
+  const harms = new Map(partsOf(faults).map(({ fact, harm }) => [fact, harm]));
+  const byTopic = groupBy(facts, topicOf);
+  return new Map(
+    TOPICS.flatMap((topic): [Topic, Fact[]][] => {
+      const own = byTopic.get(topic);
+      // Objects come in the order of their depth, and leaders in that of time.
+      const isFixed = topic === 'objects' || topic === 'leaders';
+      if (!isFixed) own?.sort((a, b) => (harms.get(b) ?? 0) - (harms.get(a) ?? 0));
+      return own ? [[topic, own]] : [];
+    }),
+  );
+}
+
+function factRow(topic: Topic, fact: Fact, order: number, { run, incident }: Diagnosis): PageRow {
   const isEssential =
     (incident !== undefined || topic === 'processes') &&
-    order < (topic === 'objects' ? FIRST.objects : FIRST.statements);
-  return { section: topic, order, isEssential, noun: 'fact', text: () => cite(text, place) };
+    order < (topic === 'objects' ? FIRST.objects : FIRST.facts);
+  return {
+    section: topic,
+    order,
+    isEssential,
+    noun: 'fact',
+    text: () => cite(describeFact(run, fact).row, fact.place),
+  };
 }
 
-/** A reason that the page states among its facts is only hinted at. */
-function describeSuspect({ component, reasons, suffering }: Suspect, { statements }: Diagnosis): string {
-  const told = ({ why }: Difference): string =>
-    statements.some(({ text }) => text.includes(why)) ? startOf(why) : why;
-  const affected = suffering.length > 0 ? [`affects ${listAndCount(suffering, NAMES_SHOWN)}`] : [];
-  const clauses = distinct(reasons.slice(0, MAX_REASONS).map(told), affected);
-  return cite(`${component}: ${clauses.join('; ')}`, reasons[0]);
+export function describeReason(run: Run, reason: Suspect['reasons'][number]): string {
+  if ('fact' in reason)
+    return 'pattern' in reason ? titleOf(run, reason) : describeFact(run, reason.fact).row;
+  return reason.why;
 }
 
-/** A reason without its times and details. */
-function startOf(why: string): string {
-  return truncateText(why.split(/ (?:at|from|since) [\d-]{0,10} ?\d\d:|; | \(/)[0] ?? why, MAX_HINT_CHARS);
+function describeSuspect({ component, reasons, suffering, place }: Suspect, { run }: Diagnosis): string {
+  const affected = suffering.length > 0 ? [`affects ${nameAll(suffering)}`] : [];
+  const clauses = reasons.slice(0, MAX_REASONS).map((reason) => describeReason(run, reason));
+  return cite(`${component}: ${distinct(clauses, affected).join('; ')}`, place);
 }

@@ -1,6 +1,7 @@
 /** A diagnosis as data, for programs. */
 
-import { maxBy } from '../../common/collections.ts';
+import type { RowOf } from '../../common/answer-fields.ts';
+import { distinct, maxBy } from '../../common/collections.ts';
 import { contains, type Period } from '../../common/interval.ts';
 import { formatTime } from '../../common/iso.ts';
 import type { Omission } from '../../common/omission.ts';
@@ -8,16 +9,23 @@ import type { SuggestedCall } from '../../common/safety/markup.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { MAX_ANSWER_BYTES } from '../../common/size/fit-to-size.ts';
 import { mergeRows, type Rows } from '../../common/time-order.ts';
-import type { ChangeRow, DiagnosisAnswer, FindingRow } from '../answer-schema.ts';
+import { describeObject } from '../../system/objects/find-problems.ts';
+import type { ChangeRow, DiagnosisAnswer } from '../answer-schema.ts';
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import { byRelevance } from '../changes/relevance.ts';
-import { NOTICE_MS } from '../findings/causes.ts';
+import { NOTICE_MS } from '../faults/causes.ts';
+import type { Fault } from '../faults/fault.ts';
+import type { FactOf } from '../observed.ts';
+import { factsOf } from '../observed.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { lastsToEnd, writersOf } from '../run/run.ts';
+import { peerRows, timelineRows } from './cluster-fields.ts';
 import { countsOf, warningsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import { describeReason, factsByTopic } from './fact-rows.ts';
 import { analyzeAgain, type Identity, listKinds } from './follow-ups.ts';
 import { RowWriter, valueWithUnit } from './row-writer.ts';
+import { describeFact, describeProblem } from './sentences/describe-fact.ts';
 import { summaryOf } from './summary.ts';
 import { describeEpisode, verdictOf } from './verdict.ts';
 
@@ -38,7 +46,7 @@ const WEIGHTS: Readonly<Record<string, number>> = {
 
 /** While the answer is too large, its longest list loses its least important row. */
 export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: number): DiagnosisAnswer {
-  const { run, changes, interest, cluster, state } = diagnosis;
+  const { run, changes, interest, cluster } = diagnosis;
   const writer = new RowWriter(run);
   const ranked = (keep: (change: Change) => boolean): Change[] =>
     byRelevance(diagnosis, changes.filter(keep), interest);
@@ -51,18 +59,20 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
     for (const name of names.slice(maxNames)) cutNames.add(name);
     return names.slice(0, maxNames);
   };
+  const facts = [...factsByTopic(diagnosis)].flatMap(([topic, own]) =>
+    topic === 'objects' ? [] : own.map((fact) => ({ topic, fact })),
+  );
   const lists = {
-    suspects: diagnosis.suspects.map(({ component, reasons, suffering }) => ({
+    suspects: diagnosis.suspects.map(({ component, reasons, suffering, place }) => ({
       component,
-      why: reasons.slice(0, 3).map(({ why }) => why),
-      file: reasons[0].file,
-      line: reasons[0].line,
+      why: distinct(reasons.slice(0, 3).map((reason) => describeReason(run, reason))),
+      ...place,
       suffering: [...suffering],
     })),
-    objects: [...state.objects],
-    facts: diagnosis.statements.flatMap(({ topic, text, place }) =>
-      topic === 'objects' ? [] : { topic, text, ...place },
-    ),
+    objects: factsOf(diagnosis, 'object').map(objectRow),
+    facts: facts
+      .slice(0, MAX_ROWS)
+      .map(({ topic, fact }) => ({ topic, text: describeFact(run, fact).row, ...fact.place })),
     episodes: episodeRows(diagnosis, writer),
     findings: diagnosis.listing.rows.map((row) => ({
       ...row,
@@ -72,14 +82,15 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
     ruled_out: diagnosis.listing.rows[0]?.id === 'F1' ? [...diagnosis.ruledOut] : [],
     changes: changeRows,
     steady: background.slice(0, MAX_STEADY).map((change) => writer.change(change)),
-    peers: [...cluster.peers],
-    timeline: [...cluster.timeline],
+    peers: peerRows(run, cluster.losses),
+    timeline: timelineRows(run, cluster),
     warnings: warningsOf(diagnosis),
     formats,
     nodes,
   };
   const known: Record<string, number> = {
     changes: total,
+    facts: facts.length,
     findings: diagnosis.listing.total,
     steady: background.length,
     episodes: diagnosis.episodes.length,
@@ -140,6 +151,14 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
   return build();
 }
 
+function objectRow(fact: FactOf<'object'>): RowOf<DiagnosisAnswer['objects']> {
+  const { fault, rollout } = fact;
+  const [{ file, line }] = fault.evidence;
+  const change =
+    rollout && !fault.cause ? `; last change of ${describeObject(rollout)}: ${rollout.text}` : '';
+  return { object: describeObject(fault), problem: describeProblem(fact) + change, file, line };
+}
+
 /** What no larger answer would show: the files that were not read in time, and the findings that were not asked for. */
 function unlistedOf({ run, findings, listing }: Diagnosis, identity: Identity): Omission[] {
   const { isUnfinished, unread } = run.loaded;
@@ -181,21 +200,24 @@ function episodeRows(diagnosis: Diagnosis, writer: RowWriter): NonNullable<Diagn
       start: formatTime(episode.period?.startMs),
       end: lastsToEnd(run, rows) ? null : formatTime(episode.period?.endMs),
       nodes,
-      summary: describeEpisode(diagnosis, episode, writer),
-      finding: diagnosis.listing.rows.find((finding) => isBehind(finding, episode.period, nodes))?.id,
+      summary: describeEpisode(run, episode, writer),
+      finding: diagnosis.listing.rows.find((finding) =>
+        isBehind(diagnosis.faultById.get(finding.id), episode.period, nodes),
+      )?.id,
     };
   });
 }
 
 /** Whether complaints begin in the time of a finding, on a node that it affects. */
-function isBehind(finding: FindingRow, period: Period | undefined, nodes: readonly string[]): boolean {
-  const { start, end, role, culprits } = finding;
-  const time = { startMs: start ? Date.parse(start) : -Infinity, endMs: end ? Date.parse(end) : undefined };
+function isBehind(fault: Fault | undefined, period: Period | undefined, nodes: readonly string[]): boolean {
+  if (fault === undefined || fault.role !== undefined) return false;
+  const time = {
+    startMs: fault.period?.startMs ?? -Infinity,
+    endMs: fault.isLasting ? undefined : fault.period?.endMs,
+  };
   return (
-    role !== 'background' &&
-    role !== 'risk' &&
     (period === undefined || contains(time, period.startMs, NOTICE_MS)) &&
-    (nodes.length === 0 || [...culprits, ...finding.nodes].some((node) => nodes.includes(node)))
+    (nodes.length === 0 || [...fault.culprits, ...fault.nodes].some((node) => nodes.includes(node)))
   );
 }
 

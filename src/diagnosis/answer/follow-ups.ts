@@ -41,7 +41,9 @@ export function aroundIncident(
   { incident, run }: Diagnosis,
   { id, isPiped }: Identity,
 ): SuggestedCall | undefined {
-  const place = incident?.episode ? run.placeOf(firstRow(incident.episode.lead)) : incident?.failure?.place;
+  const place = incident?.episode
+    ? run.placeOf(firstRow(incident.episode.lead))
+    : incident?.failure?.fact.place;
   const isInLog = run.table.files.some(({ log }) => log.name === place?.file);
   if (id === undefined || isPiped || place === undefined || !isInLog) return undefined;
   return {

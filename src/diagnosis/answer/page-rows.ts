@@ -1,7 +1,7 @@
 /** A row that a page may have. It is only worded when its turn for room comes. */
 
 import type { KindLog } from '../run/run.ts';
-import { TOPICS } from '../run/statement.ts';
+import { TOPICS } from './sentences/describe-fact.ts';
 
 export const SECTIONS = [
   'verification',

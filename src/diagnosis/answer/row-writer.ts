@@ -17,9 +17,9 @@ import type { Shift } from '../changes/shifts.ts';
 import type { Stop } from '../changes/stops.ts';
 import { wordsBeyond } from '../changes/wording.ts';
 import type { Clock } from '../run/clock.ts';
+import type { Phase } from '../run/observations.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { type Place, type Run, writersOf } from '../run/run.ts';
-import type { Phase } from '../run/statement.ts';
 import { describeSplit, gravestRow } from './value-split.ts';
 
 const NAMES_SHOWN = 3;

@@ -5,7 +5,7 @@ import { sumBy } from '../../common/counting.ts';
 import type { FindingRow } from '../answer-schema.ts';
 import { isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
-import type { Incident } from '../changes/incident.ts';
+import type { Incident } from '../faults/incident.ts';
 import type { Diagnosis } from './diagnosis.ts';
 
 /** An incident is an outage from this harm of its failure, or from this many errors. */
@@ -32,5 +32,5 @@ export function severityOfRun(
 function severityOfIncident({ failure }: Incident, episodes: readonly Episode[]): Severity {
   const isFlood = ({ changes }: Episode): boolean =>
     sumBy(changes.filter(isError), ({ rows }) => rows.length) >= OUTAGE.errors;
-  return (failure?.failure?.harm ?? 0) >= OUTAGE.harm || episodes.some(isFlood) ? 'high' : 'medium';
+  return (failure?.harm ?? 0) >= OUTAGE.harm || episodes.some(isFlood) ? 'high' : 'medium';
 }

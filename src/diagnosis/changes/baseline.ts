@@ -3,9 +3,9 @@
 import { increment } from '../../common/counting.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
 import { describeKind } from '../../table/kinds.ts';
+import type { FactBase } from '../run/observations.ts';
 import { allRecords, recordsOf } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
-import type { Statement } from '../run/statement.ts';
 
 export interface Baseline {
   /** How many records of a kind the healthy run leads one to expect. Undefined if it cannot tell. */
@@ -14,8 +14,19 @@ export interface Baseline {
   readonly run?: Run;
   /** If it was stored: the memory that holds it, and what differs from it besides the counts of kinds. */
   readonly source?: string;
-  readonly statements?: readonly Statement[];
+  readonly facts?: readonly BaselineFact[];
 }
+
+export type BaselineFact = FactBase & { readonly template: string } & (
+    | {
+        readonly type: 'longer-duration';
+        readonly label: string;
+        readonly beforeMs: number;
+        readonly nowMs: number;
+      }
+    /** The run has no such line, and the baseline `count` of them. */
+    | { readonly type: 'missing-line'; readonly count: number }
+  );
 
 export function baselineOf(healthy: Run, run: Run): Baseline {
   const counts = new Map<string, number>();

@@ -7,9 +7,9 @@ import { ALL_TIME, lengthOf, spanOf } from '../../common/interval.ts';
 import { findShifts, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { periodOf, type Rows, rowsWithin, timedRows } from '../../common/time-order.ts';
 import { COMPLAINT, ERROR } from '../run/gravity.ts';
+import type { Phase } from '../run/observations.ts';
 import { allRecords, recordsOf } from '../run/omitted.ts';
 import { type KindLog, nodesOf, type Run } from '../run/run.ts';
-import type { Phase } from '../run/statement.ts';
 import { type Axis, BUCKETS, type BucketCell } from './axis.ts';
 import type { Baseline } from './baseline.ts';
 import type { Behavior, Change } from './change.ts';
@@ -20,6 +20,8 @@ export interface ChangeContext {
   readonly axis: Axis;
   readonly baseline: Baseline | undefined;
   phaseOf(row: number): Phase | undefined;
+  /** How well a kind fits the symptom, from 0 to 1. */
+  fit(log: KindLog): number;
 }
 
 /** The buckets in which the writers of a kind logged anything. */
@@ -40,8 +42,6 @@ const MIN_SURGE = 8;
 /** A log that covers fewer buckets has no past to compare with. */
 const MIN_WINDOW = 6;
 const MOSTLY = 0.9;
-/** An error that makes up this share of all records is no background, however it is worded. */
-const FLOOD = 0.25;
 const PROGRAM_FAULTS: readonly Signal[] = ['program-error', 'unreadable-data', 'panic'];
 
 export function changeOf(context: ChangeContext, log: KindLog): Change {
@@ -66,10 +66,12 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   if (log.gravity >= COMPLAINT && allRecords(run) < MIN_HISTORY) return ['new'];
 
   const window = windowOf(context, rows);
-  if (window.length < MIN_WINDOW) return [log.gravity >= COMPLAINT ? 'new' : 'early'];
+  // Only a logged start excuses a complaint, and not its place at the beginning of the logs.
+  const atFirst = log.gravity >= COMPLAINT ? 'new' : 'early';
+  if (window.length < MIN_WINDOW) return [atFirst];
   const warmEnd = window.from + Math.ceil(WARM_UP * window.length);
   const later = cells.findIndex(({ bucket }) => bucket >= warmEnd);
-  if (later < 0) return ['early'];
+  if (later < 0) return [atFirst];
   if (later > 0 && comesBack(cells.slice(later - 1), window))
     return ['surge', timedRows(run.table, rows).subarray(cells[later]?.first)];
   // What a complaint does during start-up says nothing about whether it is normal afterward.
@@ -96,9 +98,8 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   const surge = findSurge(context, rows, cells, window);
   if (surge !== undefined) return ['surge', surge];
   if (expected > 0) return ['surge'];
-  const isFlood = log.gravity >= ERROR && recordsOf(run, rows) >= FLOOD * allRecords(run);
-  if (spans) return [log.isFailedWork || isFlood ? 'failing' : 'steady'];
-  return [log.gravity >= COMPLAINT ? 'new' : 'early'];
+  if (!spans) return [atFirst];
+  return [log.isFailedWork || (log.gravity >= ERROR && context.fit(log) > 0) ? 'failing' : 'steady'];
 }
 
 /**

@@ -1,13 +1,14 @@
 import type { Period } from '../../common/interval.ts';
 import type { Rows } from '../../common/time-order.ts';
 import { COMPLAINT, ERROR } from '../run/gravity.ts';
+import type { Phase } from '../run/observations.ts';
 import type { KindLog } from '../run/run.ts';
-import type { Phase } from '../run/statement.ts';
 
 /**
  * How a kind behaves. `new`: the logs have no earlier record of it. `surge`: it is far more frequent for a time, or comes
- * back. `failing`: it spans the input, but reports failed work or a restart. `steady`: it spans the input. `usual`: the
- * baseline has it as well. `early`: it occurs only where the logs begin. `untimed`: its records have no time.
+ * back. `failing`: it spans the input, but reports failed work or a restart, or is an error that fits the symptom.
+ * `steady`: it spans the input. `usual`: the
+ * baseline has it as well. `early`: an ordinary line that occurs only where the logs begin. `untimed`: its records have no time.
  */
 export type Behavior = 'new' | 'surge' | 'failing' | 'untimed' | 'steady' | 'usual' | 'early' | Phase;
 

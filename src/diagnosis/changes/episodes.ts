@@ -3,11 +3,10 @@
 import { maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { type Period, spanOf } from '../../common/interval.ts';
-import type { KindLog } from '../run/run.ts';
-
+import type { Run } from '../run/run.ts';
 import { type Axis, BUCKETS } from './axis.ts';
 import { type ChangeContext, MIN_HISTORY } from './behavior.ts';
-import { byStart, type Change, isBackground, isComplaint, isError } from './change.ts';
+import { byStart, type Change, firstRow, isBackground, isComplaint, isError } from './change.ts';
 
 export interface Episode {
   /** In the order of their first records. */
@@ -16,6 +15,7 @@ export interface Episode {
   readonly lead: Change;
   /** From the onset to the last record. Undefined if the records have no time. */
   readonly period: Period | undefined;
+  /** It grows with the gravity and the number of its records, and with its fit to the symptom. */
   readonly weight: number;
 }
 
@@ -24,28 +24,32 @@ const NEAR = 3;
 /** The onset is in the first moment in which this share begins of what begins in the heaviest moment. */
 const ONSET_SHARE = 1 / 3;
 /** So many times as many records dwarf others. */
-export const DWARFING = 10;
+const DWARFING = 10;
 /** The wording of a warning adds this much to its gravity. */
 const ABOUT_AS_GRAVE = 0.5;
 /** The best fit with the symptom multiplies the weight of an episode by one more than this. */
 const SYMPTOM_WEIGHT = 1;
 
 /** The episodes of a run, the most relevant first. */
-export function findEpisodes(
-  context: ChangeContext,
-  changes: readonly Change[],
-  fit: (log: KindLog) => number,
-): Episode[] {
+export function findEpisodes(context: ChangeContext, changes: readonly Change[]): Episode[] {
   const complaints = changes.filter((change) => isComplaint(change) && !isBackground(change)).sort(byStart);
-  const relevance = ({ changes: own, weight }: Episode): number =>
-    weight * (1 + SYMPTOM_WEIGHT * own.reduce((best, { log }) => Math.max(best, fit(log)), 0));
   // A short input is an excerpt of one incident.
-  const groups = context.run.rows.length < MIN_HISTORY ? [complaints] : groupByStart(context, complaints);
+  const groups =
+    context.run.rows.length < MIN_HISTORY
+      ? [asWritten(context.run, complaints)]
+      : groupByStart(context, complaints);
+  const hasError = ({ changes: own }: Episode): number => Number(own.some(isError));
   return groups
-    .flatMap((group) => episodeOf(context.axis, group) ?? [])
-    .map((episode) => ({ episode, hasError: episode.changes.some(isError), score: relevance(episode) }))
-    .sort((a, b) => Number(b.hasError) - Number(a.hasError) || b.score - a.score)
-    .map(({ episode }) => episode);
+    .flatMap((group) => episodeOf(context, group) ?? [])
+    .sort((a, b) => hasError(b) - hasError(a) || b.weight - a.weight);
+}
+
+/** Within one file, a record without a time comes where it stands. */
+function asWritten({ table }: Run, changes: Change[]): Change[] {
+  const isOneFile = table.files.length === 1 && !table.files[0]?.isNewestFirst;
+  return isOneFile && changes.some(({ period }) => !period)
+    ? changes.sort((a, b) => firstRow(a) - firstRow(b))
+    : changes;
 }
 
 /** Grave and frequent lines weigh more. The power keeps many slight complaints from outvoting one grave one. */
@@ -72,7 +76,7 @@ function groupByStart({ run, axis }: ChangeContext, changes: readonly Change[]):
 }
 
 /** @param changes in the order of their first records */
-export function episodeOf(axis: Axis, changes: readonly Change[]): Episode | undefined {
+export function episodeOf({ axis, fit }: ChangeContext, changes: readonly Change[]): Episode | undefined {
   const onsetMs = onsetOf(axis, changes);
   const since = changes.filter(({ period }) => period === undefined || period.startMs >= onsetMs);
   // An error before the onset still leads: what follows it is more likely its effect than the reverse.
@@ -84,16 +88,19 @@ export function episodeOf(axis: Axis, changes: readonly Change[]): Episode | und
   if (lead === undefined) return undefined;
   const periods = [lead, ...since].flatMap(({ period }) => period ?? []);
   const period = periods.length > 0 ? spanOf(periods) : undefined;
-  return { changes, lead, period, weight: sumBy(changes, weightOf) };
+  const bestFit = changes.reduce((best, { log }) => Math.max(best, fit(log)), 0);
+  return { changes, lead, period, weight: sumBy(changes, weightOf) * (1 + SYMPTOM_WEIGHT * bestFit) };
 }
 
-/** The first error that begins anything. Where many slight ones come before a flood, being first means nothing. */
+/** The first error that begins anything. Before a flood, being first means nothing for many slight errors or a few failed requests. */
 function leadingError(axis: Axis, errors: readonly Change[]): Change | undefined {
   const begun = errors.filter((change) => !isScattered(axis, change));
   const flood = maxBy(begun, ({ rows }) => rows.length);
   if (flood === undefined) return errors[0];
   const earlier = begun.slice(0, begun.indexOf(flood));
-  return earlier.length > DWARFING && earlier.every(({ rows }) => DWARFING * rows.length <= flood.rows.length)
+  const areSlight =
+    earlier.length > DWARFING || (!flood.log.kind.status && earlier.every(({ log }) => log.kind.status));
+  return areSlight && earlier.every(({ rows }) => DWARFING * rows.length <= flood.rows.length)
     ? flood
     : begun[0];
 }

@@ -1,22 +1,21 @@
 /** The memory of a process that keeps growing for as long as it is logged. */
 
 import { firstOfEach, groupBy } from '../../common/collections.ts';
-import { quoteLine } from '../../common/safety/quote-line.ts';
+import type { Period } from '../../common/interval.ts';
 import { periodOf, type Rows } from '../../common/time-order.ts';
 import { wordsOfName } from '../../logs/fields/names.ts';
 import { ownLine } from '../../logs/fields/record-values.ts';
+import type { FactBase, Observations } from '../run/observations.ts';
 import type { Run } from '../run/run.ts';
-import type { Observations, Statement } from '../run/statement.ts';
+import { writersOf } from '../run/run.ts';
 import { type LoggedNumbers, regularForms, seriesOf } from './shifts.ts';
 
-interface Growth {
+export interface GrowthFact extends FactBase {
+  readonly type: 'growth';
+  readonly series: LoggedNumbers;
   /** The records of one node that have the number. */
   readonly rows: Rows;
-  readonly statement: Statement;
-}
-
-export interface GrowthFacts extends Observations {
-  readonly growths: readonly Growth[];
+  readonly period: Period;
 }
 
 const MEMORY = ['heap', 'rss', 'resident', 'memory'];
@@ -32,10 +31,8 @@ const PARTS = 6;
 const MIN_STEP = 0.3;
 const MIN_FACTOR = 2;
 const MIN_RISE_BYTES = 32 * 2 ** 20;
-/** Nothing need have failed yet. */
-const HARM = 0.2;
 
-export function observeGrowth(run: Run): GrowthFacts {
+export function observeGrowth(run: Run): Observations<GrowthFact> {
   const found = [...regularForms(run)]
     .filter(([{ rows }]) => MENTIONS_MEMORY.test(ownLine(run.access.reader.event(rows[0] ?? 0))))
     .flatMap(([log, forms]) => seriesOf(run, log, forms))
@@ -45,8 +42,7 @@ export function observeGrowth(run: Run): GrowthFacts {
         (rows) => growthOf(run, series, Int32Array.from(rows)) ?? [],
       ),
     );
-  const growths = firstOfEach(found, ({ rows }) => run.nodeOf(rows[0] ?? 0));
-  return { growths, statements: growths.map(({ statement }) => statement) };
+  return { facts: firstOfEach(found, ({ rows }) => run.nodeOf(rows[0] ?? 0)) };
 }
 
 function isMemoryInUse({ label }: LoggedNumbers): boolean {
@@ -54,7 +50,8 @@ function isMemoryInUse({ label }: LoggedNumbers): boolean {
   return words.some((word) => MEMORY.includes(word)) && !words.some((word) => NOT_IN_USE.includes(word));
 }
 
-function growthOf(run: Run, { label, unit, numberAt }: LoggedNumbers, rows: Rows): Growth | undefined {
+function growthOf(run: Run, series: LoggedNumbers, rows: Rows): GrowthFact | undefined {
+  const { label, unit, numberAt } = series;
   const period = periodOf(run.table, rows);
   if (period === undefined || rows.length < 2 * PARTS) return undefined;
   const floors = Array.from({ length: PARTS }, (_, i) =>
@@ -69,18 +66,12 @@ function growthOf(run: Run, { label, unit, numberAt }: LoggedNumbers, rows: Rows
   if (!isSteady || last < MIN_FACTOR * first || (last - first) * bytesPerUnit < MIN_RISE_BYTES)
     return undefined;
 
-  const [firstRow = 0, lastRow = 0] = [rows[0], rows.at(-1)];
-  const { name } = run.nodeOf(firstRow);
-  const valueAt = (row: number): string =>
-    unit === '' ? String(numberAt(row)) : `${Math.round(numberAt(row) / 2 ** 20)} MB`;
-  const text = `${quoteLine(label)}${name ? ` of ${name}` : ''} grew steadily from ${valueAt(firstRow)} to ${valueAt(lastRow)}, ${run.clock.during(period)}`;
-  const statement: Statement = {
-    topic: 'metrics',
-    text,
-    place: run.placeOf(lastRow),
+  return {
+    type: 'growth',
+    series,
+    rows,
+    place: run.placeOf(rows.at(-1) ?? 0),
     period,
-    nodes: name ? [name] : [],
-    failure: { sentence: text, harm: HARM },
+    nodes: writersOf(run, rows),
   };
-  return { rows, statement };
 }

@@ -5,16 +5,15 @@ import type { ProjectPattern } from '../../catalog/project/project-pattern.ts';
 import { distinct } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { lengthOf } from '../../common/interval.ts';
-import { counted } from '../../common/plural.ts';
-import { quoteLine } from '../../common/safety/quote-line.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { inTimeOrder, periodOf, type Rows } from '../../common/time-order.ts';
 import { matchText } from '../../table/query/filters.ts';
+import type { FactBase, Observations } from '../run/observations.ts';
 import { type Run, writersOf } from '../run/run.ts';
-import type { Observations, Statement } from '../run/statement.ts';
 import type { Baseline } from './baseline.ts';
 
-export interface ProjectMatch {
+export interface ProjectMatch extends FactBase {
+  readonly type: 'project';
   readonly pattern: ProjectPattern;
   /** Never empty. */
   readonly rows: Rows;
@@ -22,19 +21,18 @@ export interface ProjectMatch {
   readonly isUsual: boolean;
 }
 
-export interface ProjectFacts extends Observations {
+export interface ProjectFacts extends Observations<ProjectMatch> {
+  /** With those that are usual. */
   readonly matches: readonly ProjectMatch[];
 }
 
 /** Lines that are spread over this share of the input are logged all the time. */
 const THROUGHOUT = 0.8;
-/** The project calls it a failure, but the line alone does not show how much it hurts. */
-const HARM = 0.3;
 
 /** @throws the reason of the signal when aborted */
 export async function observeProject(run: Run, baseline: Baseline | undefined): Promise<ProjectFacts> {
   const { patterns, warnings } = await loadProjectPatterns(run.context);
-  if (patterns.length === 0) return { statements: [], matches: [], warnings };
+  if (patterns.length === 0) return { facts: [], matches: [], warnings };
   const searches = patterns.map((pattern) => ({
     pattern,
     matches: matchText(run.access, pattern.search),
@@ -49,10 +47,18 @@ export async function observeProject(run: Run, baseline: Baseline | undefined): 
     .filter(({ found }) => found.length > 0)
     .map(({ pattern, found }): ProjectMatch => {
       const own = inTimeOrder(run.table, Int32Array.from(found));
-      return { pattern, rows: own, isUsual: isThroughout(run, own) || isInBaseline(run, own, baseline) };
+      return {
+        type: 'project',
+        pattern,
+        rows: own,
+        isUsual: isThroughout(run, own) || isInBaseline(run, own, baseline),
+        place: run.placeOf(own[0] ?? 0),
+        period: periodOf(run.table, own),
+        nodes: writersOf(run, own),
+      };
     });
   return {
-    statements: matches.filter(({ isUsual }) => !isUsual).map((match) => statementOf(run, match)),
+    facts: matches.filter(({ isUsual }) => !isUsual),
     matches,
     gaps: tested < rows.length ? ["the time ran out before the project's patterns were tested"] : [],
     warnings,
@@ -71,18 +77,4 @@ function isInBaseline(run: Run, rows: Rows, baseline: Baseline | undefined): boo
     sumBy(kinds, (log) => log.rows.length) === rows.length &&
     kinds.every((log) => log.rows.length <= MIN_FACTOR * (baseline?.expected(log) ?? 0))
   );
-}
-
-function statementOf(run: Run, { pattern, rows }: ProjectMatch): Statement {
-  const period = periodOf(run.table, rows);
-  const when = period ? ` ${run.clock.during(period)}` : '';
-  const text = `The project pattern "${quoteLine(pattern.title)}" matched ${counted(rows.length, 'record')}${when}`;
-  return {
-    topic: 'project',
-    text,
-    place: run.placeOf(rows[0] ?? 0),
-    period,
-    nodes: writersOf(run, rows),
-    failure: { sentence: text, harm: HARM },
-  };
 }

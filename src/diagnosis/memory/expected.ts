@@ -35,6 +35,7 @@ export async function withExpected(run: Run, expectations: readonly Expectation[
   if (expectations.length === 0) return run;
   const { kinds: worded, sourceOf } = await findSources(run, expectations);
   const context = {
+    fit: () => 0,
     run,
     axis: new Axis(run.table, run.rows, run.omitted.records > 0),
     baseline: undefined,

@@ -16,6 +16,8 @@ export interface KeptAnalysis extends AnalyzedFiles {
   readonly severity: Severity | undefined;
   /** Whether it is of a recording whose command failed or was killed. */
   readonly hasFailedCommand: boolean;
+  /** Whether it read nothing that could show a failure. */
+  readonly isEmpty: boolean;
   readonly hasIncident: boolean;
   /** Why the result is partial, as clauses. */
   readonly gaps: readonly string[];

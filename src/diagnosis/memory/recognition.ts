@@ -11,6 +11,7 @@ import {
   withoutPorts,
 } from '../../logs/templates/fingerprint.ts';
 import { WILDCARD } from '../../logs/templates/message-form.ts';
+import type { Measurement } from '../../requests/difference.ts';
 import { workloadOf } from '../../system/names.ts';
 import { quoteRecord } from '../../table/quote-record.ts';
 import type { FindingRow } from '../answer-schema.ts';
@@ -19,10 +20,13 @@ import { isLastingRise, isMeasure, type Shift } from '../changes/shifts.ts';
 import type { Stop } from '../changes/stops.ts';
 import type { Downtime } from '../facts/cluster/downtimes.ts';
 import type { Anomaly } from '../facts/work/anomaly.ts';
-import type { Observed } from '../observed.ts';
+import { partsOf } from '../faults/fault.ts';
+import type { Judged } from '../faults/judge.ts';
+import { MEASURED } from '../faults/suspects.ts';
+import { factsOf } from '../observed.ts';
+import { isPhase } from '../run/observations.ts';
 import { failedCommands } from '../run/recordings.ts';
 import type { KindLog, Run } from '../run/run.ts';
-import { isPhase } from '../run/statement.ts';
 import { allTemplates, detailOf, usualTemplates } from './templates.ts';
 
 type FingerprintLine = Fingerprint['incident'][number];
@@ -48,7 +52,7 @@ const DEVIATIONS: Partial<Record<Anomaly['type'], string>> = { repeated: 'twice'
 
 /** @param remaining given for the earlier run of a verification: the changes of the later run */
 export function recognitionOf(
-  observed: Observed,
+  observed: Judged,
   findings: readonly FindingRow[],
   remaining?: readonly Change[],
 ): Recognition {
@@ -113,9 +117,9 @@ export function recognitionOf(
 
 /** What a memory keeps of a verification: the fault of the earlier run, unless the later one still has an incident. */
 export function recognitionOfEarlier(
-  earlier: Observed,
+  earlier: Judged,
   findings: readonly FindingRow[],
-  later: Observed,
+  later: Judged,
   isGone: boolean,
 ): Recognition | undefined {
   if (!isGone && later.incident !== undefined) return undefined;
@@ -139,8 +143,9 @@ function standingErrors(
 }
 
 /** Whether a fact other than the exit status of a command tells the incident. */
-function isKnownByOthers({ incident, processes }: Observed): boolean {
-  return incident?.failure !== undefined && !processes.statements.includes(incident.failure);
+function isKnownByOthers({ incident }: Judged): boolean {
+  const type = incident?.failure?.fact.type;
+  return type !== undefined && type !== 'service-exit' && type !== 'processes';
 }
 
 function hostMask({ nodes }: Run): (template: string) => string {
@@ -169,8 +174,8 @@ function lineOfStop({ log }: Stop): FingerprintLine {
 }
 
 /** What belongs to the incident besides its complaints. Whatever else is new in the logs may be so in any run. */
-function circumstances(observed: Observed): FingerprintLine[] {
-  const { run, axis, incident, changes, precursors, shifts, stops, cluster } = observed;
+function circumstances(observed: Judged): FingerprintLine[] {
+  const { run, axis, incident, changes, precursors, shifts, stops, faults } = observed;
   if (incident === undefined)
     return shifts.filter(isLastingRise).map((shift) => ({ ...lineOfShift(shift), weight: WEIGHT.rise }));
   const beginsInIt = (period: Period | undefined): boolean =>
@@ -181,9 +186,9 @@ function circumstances(observed: Observed): FingerprintLine[] {
   const isTold = (change: Change): boolean =>
     !isComplaint(change) && !isBackground(change) && (before.has(change.log) || beginsInIt(change.period));
   return [
-    ...cluster.downtimes.flatMap((downtime): FingerprintLine | [] =>
-      cluster.statementOf(downtime)?.failure
-        ? { change: 'stopped', template: `node ${NODE_EVENTS[downtime.type]}`, weight: WEIGHT.node }
+    ...partsOf(faults).flatMap(({ fact }): FingerprintLine | [] =>
+      fact.type === 'downtime'
+        ? { change: 'stopped', template: `node ${NODE_EVENTS[fact.downtime.type]}`, weight: WEIGHT.node }
         : [],
     ),
     ...changes.filter(isTold).map(lineOfChange),
@@ -193,8 +198,9 @@ function circumstances(observed: Observed): FingerprintLine[] {
 }
 
 /** Work that goes wrong without an error is as distinctive as an error. */
-function linesOfWork({ run, work, incident }: Observed, label?: string): FingerprintLine[] {
-  return (incident ? work.anomalies : []).flatMap((anomaly): FingerprintLine | [] => {
+function linesOfWork(judged: Judged, label?: string): FingerprintLine[] {
+  const { run, incident } = judged;
+  return (incident ? factsOf(judged, 'work') : []).flatMap(({ anomaly }): FingerprintLine | [] => {
     const { type } = anomaly;
     const row = type === 'diverged' ? anomaly.rows[0] : anomaly.isFailure && anomaly.cases[0]?.row;
     if (typeof row !== 'number') return [];
@@ -206,27 +212,30 @@ function linesOfWork({ run, work, incident }: Observed, label?: string): Fingerp
   });
 }
 
-function placeOf(
-  { suspects: [suspect] }: Observed,
-  [finding]: readonly FindingRow[],
-): IncidentPlace | undefined {
+function placeOf(judged: Judged, [finding]: readonly FindingRow[]): IncidentPlace | undefined {
+  const suspect = judged.suspects[0] ?? judged.origins[0];
   if (suspect === undefined) return undefined;
-  const [{ fault, measure }] = suspect.reasons;
-  const operation = fault?.origins[0]?.operation.name;
+  const deviation = deviationOf(judged);
+  const operation = deviation?.fault?.origins[0]?.operation.name;
   return {
     component: withoutPorts(suspect.service).split(/,? /).map(workloadOf).join(' '),
     ...(operation !== undefined && { operation }),
-    kind: measure === 'state' ? (finding?.pattern ?? measure) : measure,
+    kind: deviation?.measure ?? finding?.pattern ?? 'state',
   };
 }
 
+/** The measure that places the incident, unless a fault does. */
+function deviationOf({ suspects, origins }: Judged): Measurement | undefined {
+  const reason = (suspects[0] ?? origins[0])?.reasons[0];
+  return reason && 'measure' in reason ? reason : undefined;
+}
+
 /** Whether a broken object or a measure tells the incident, and not what was logged. */
-function isKnownByPlace({ incident, suspects: [suspect] }: Observed): boolean {
-  const { topic = 'requests' } = incident?.failure ?? {};
-  if (topic !== 'requests' && topic !== 'metrics') return topic === 'objects';
-  const measure = suspect?.reasons[0].measure;
-  const isLogged = measure === 'errors' || measure === 'state';
-  return !isLogged || (incident?.failure !== undefined && !incident.episode?.changes.some(isError));
+function isKnownByPlace(judged: Judged): boolean {
+  const { failure, episode } = judged.incident ?? {};
+  if (failure && !MEASURED.includes(failure.fact.type)) return failure.fact.type === 'object';
+  const { measure = 'errors' } = deviationOf(judged) ?? {};
+  return measure !== 'errors' || (failure !== undefined && !episode?.changes.some(isError));
 }
 
 /** The messages of the log records that a finding cites. */

@@ -2,7 +2,6 @@
 
 import { maxBy, memoize } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import { truncateText } from '../../common/shorten.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import {
@@ -15,13 +14,14 @@ import {
   templateTest,
 } from '../../logs/templates/fingerprint.ts';
 import type { FindingRow } from '../answer-schema.ts';
+import type { BaselineFact } from '../changes/baseline.ts';
 import { type Baseline, scaled } from '../changes/baseline.ts';
 import { isComplaint } from '../changes/change.ts';
 import { type LoggedNumbers, regularForms, seriesOf } from '../changes/shifts.ts';
 import type { Observed } from '../observed.ts';
+import { isPhase, UNPLACED } from '../run/observations.ts';
 import { recordsOf } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
-import { isPhase, type Statement } from '../run/statement.ts';
 import { allTemplates, detailOf, errorOf } from './templates.ts';
 
 type StoredLine = StoredBaseline['lines'][number];
@@ -36,7 +36,6 @@ const MIN_MISSED = 15;
 const MIN_DELAY_MS = 10;
 /** Stored errors may be cut, so only their first words are compared. */
 const ERROR_WORDS = 6;
-const QUOTE_CHARS = 120;
 
 /** If there are too many kinds, the complaints and the most frequent are kept. */
 export function asBaseline({ run, changes }: Observed, findings: readonly FindingRow[]): StoredBaseline {
@@ -109,15 +108,11 @@ export function rememberedBaseline(run: Run, stored: StoredBaseline): Baseline {
       run,
     );
   };
-  return { expected, statements: [...longerDuration(run, stored), ...missedLine(run, stored)] };
-}
-
-function difference(text: string, place?: Statement['place']): Statement[] {
-  return [{ topic: 'differences', text, place, period: undefined, nodes: [] }];
+  return { expected, facts: [...longerDuration(run, stored), ...missedLine(run, stored)] };
 }
 
 /** The duration that grew most, if it grew severalfold. */
-function longerDuration(run: Run, { durations }: StoredBaseline): Statement[] {
+function longerDuration(run: Run, { durations }: StoredBaseline): BaselineFact[] {
   const find = templateFinder(durations, ({ template }) => template);
   const longer = (durations.length > 0 ? durationsOf(run) : []).flatMap(({ log, label, rows, numberAt }) => {
     const former = find(log.kind.template).find(({ field }) => field === label);
@@ -129,16 +124,15 @@ function longerDuration(run: Run, { durations }: StoredBaseline): Statement[] {
   });
   const worst = maxBy(longer, ({ before, now }) => now - before);
   if (worst === undefined) return [];
-  const [now, before] = [worst.now, worst.before].map((ms) => Number(ms.toFixed(1)));
-  const quote = truncateText(worst.log.kind.template, QUOTE_CHARS);
-  return difference(
-    `the median of "${worst.label}" is ${now} ms, and was about ${before} ms in the baseline: ${quote}`,
-    run.placeOf(worst.rows[0] ?? 0),
-  );
+  const { log, label, rows, before: beforeMs, now: nowMs } = worst;
+  const place = run.placeOf(rows[0] ?? 0);
+  return [
+    { ...UNPLACED, type: 'longer-duration', template: log.kind.template, label, beforeMs, nowMs, place },
+  ];
 }
 
 /** The most frequent of the healthy run's regular lines that the run does not have. */
-function missedLine(run: Run, { lines }: StoredBaseline): Statement[] {
+function missedLine(run: Run, { lines }: StoredBaseline): BaselineFact[] {
   const templates = allTemplates(run);
   if (!run.isWhole || new Set(run.kinds.map(({ kind }) => kind.template)).size > templates.length) return [];
   const has = templateTest(templates);
@@ -147,8 +141,5 @@ function missedLine(run: Run, { lines }: StoredBaseline): Statement[] {
       count >= MIN_MISSED && changes === undefined && constantWords(template).length > 1 && !has(template),
   );
   const first = maxBy(missed, ({ count }) => count);
-  if (first === undefined) return [];
-  return difference(
-    `no line like "${truncateText(first.template, QUOTE_CHARS)}"; the baseline has ${first.count}`,
-  );
+  return first ? [{ ...UNPLACED, type: 'missing-line', template: first.template, count: first.count }] : [];
 }

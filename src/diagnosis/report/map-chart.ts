@@ -16,17 +16,21 @@ interface MapFigure {
 
 const MAX_EDGES = 40;
 
-/** Undefined without a suspect, or if nothing links it to another component. */
+/**
+ * Undefined without a suspect, or if nothing links it to another component.
+ * @param components those that each suspect stands for
+ */
 export function mapFigure(
   map: SystemMap,
   { suspects = [], peers = [] }: DiagnosisAnswer,
+  components: readonly (readonly string[])[],
 ): MapFigure | undefined {
   // The members of a cluster that cannot reach each other are drawn one by one.
   const members = new Set(
     peers.flatMap(({ from, to }) => (map.serviceOf(from) === map.serviceOf(to) ? [from, to] : [])),
   );
   const drawn = (name: string): string => (members.has(name) ? name : map.serviceOf(name));
-  const blamed = suspects.map(({ component }) => componentsIn(component).map(drawn));
+  const blamed = components.map((names) => distinct(names.map(drawn)));
   const [first = []] = blamed;
   const suffering = (suspects[0]?.suffering ?? []).flatMap((name) => {
     const own = map.instancesOf(name).filter((one) => members.has(one));
@@ -77,14 +81,4 @@ export function mapFigure(
     },
     hidden: all.length - edges.length,
   };
-}
-
-/** The components of a suspect: those of a list, or the users or the host of an object. */
-function componentsIn(suspect: string): string[] {
-  const names =
-    suspect
-      .replace(/ and \d{1,9} more$/, '')
-      .split(/ (?:of|on) /)
-      .at(-1) ?? suspect;
-  return distinct(names.split(', ').map((name) => name.replace(/^Service /, '')));
 }

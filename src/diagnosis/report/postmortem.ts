@@ -1,13 +1,14 @@
 /** A diagnosis as the draft of a postmortem. The HTML and the Markdown report are both rendered from it. */
 
-import { groupBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import { inPlainTerms } from '../../common/safety/command-line.ts';
 import { sanitize, sanitizeLine } from '../../common/safety/safe-output.ts';
 import { truncateText } from '../../common/shorten.ts';
 import { type Block, type Line, type PageDocument, section, type Text } from '../../pages/document.ts';
 import { describeReading, gapsOf } from '../answer/coverage.ts';
+import { factsByTopic } from '../answer/fact-rows.ts';
 import { count, RowWriter } from '../answer/row-writer.ts';
+import { describeFact } from '../answer/sentences/describe-fact.ts';
 import type { ChangeRow } from '../answer-schema.ts';
 import { describePeriod, isFailure, listNames, type ReportDraft } from './draft.ts';
 import {
@@ -23,6 +24,7 @@ import { describeChange, timelineCharts } from './timeline-chart.ts';
 
 /** Further rows are folded. */
 const OPEN = { events: 25, changes: 10 };
+const MAX_FACTS = 200;
 const MAX_PRECURSORS = 10;
 const MAX_TITLE_CHARS = 100;
 
@@ -84,13 +86,17 @@ function comparison({ answer: { verification } }: ReportDraft): Block {
 
 /** The map, then each suspect with its reasons. */
 function suspects({ answer, diagnosis, lines }: ReportDraft): Block[] {
-  const table = (answer.suspects ?? []).map(({ component, why, suffering = [], ...place }, i): Text[] => [
+  const table = (answer.suspects ?? []).map(({ component, why, suffering = [], file, line }, i): Text[] => [
     [`${i + 1} `, { strong: component }],
     why.join('; '),
     listNames(suffering),
-    lines.link(place),
+    file && line ? lines.link({ file, line }) : '',
   ]);
-  const map = mapFigure(diagnosis.run.loaded.inputs.map, answer);
+  const map = mapFigure(
+    diagnosis.run.loaded.inputs.map,
+    answer,
+    sanitize(diagnosis.suspects.map(({ nodes }) => [...nodes])),
+  );
   const label = 'Map of the system, with the suspects and those who suffer marked';
   return [
     ...(map ? [{ chart: 'serviceMap', label, data: sanitize(map.chart) }] : []),
@@ -116,10 +122,13 @@ function events({ answer: { timeline = [] }, clock, lines }: ReportDraft): Block
   ];
 }
 
-/** The statements of the page, by topic. */
+/** The facts of the page, by topic. */
 function facts({ diagnosis, lines }: ReportDraft): Block[] {
-  return [...groupBy(diagnosis.statements, ({ topic }) => topic)].flatMap(([topic, own]) => {
-    const list = own.map(
+  return [...factsByTopic(diagnosis)].flatMap(([topic, own]) => {
+    const rows = own
+      .slice(0, MAX_FACTS)
+      .map((fact) => ({ text: describeFact(diagnosis.run, fact).row, place: fact.place }));
+    const list = rows.map(
       ({ text, place }): Text => [
         sanitizeLine(text),
         ...(place ? [' ', lines.link(sanitize({ file: place.file, line: place.line }))] : []),

@@ -85,12 +85,15 @@ function spansOf(whole: Period, { answer }: ReportDraft): TimelineChart['spans']
 }
 
 /** Sorts lanes: culprits, suspects, affected nodes, nodes with a change, the rest. */
-function orderLanes(lanes: readonly Lane[], { answer }: ReportDraft): { ordered: Lane[]; affected: number } {
-  const { findings, suspects = [], changes = [] } = answer;
+function orderLanes(
+  lanes: readonly Lane[],
+  { answer, diagnosis }: ReportDraft,
+): { ordered: Lane[]; affected: number } {
+  const { findings, changes = [] } = answer;
   const failures = findings.filter(isFailure);
   const tiers = [
     failures.flatMap(({ confirmed, culprits }) => (confirmed ? culprits : [])),
-    ...suspects.map(({ component }) => component.split(', ')),
+    ...diagnosis.suspects.map(({ nodes }) => nodes),
     failures.flatMap(({ culprits, nodes }) => [...culprits, ...nodes]),
     changes.filter(isComplaint).flatMap(({ nodes }) => nodes),
     changes.flatMap(({ nodes }) => nodes),

@@ -1,4 +1,4 @@
-/** Times as a page words them: to the second, in UTC, and with a date unless they are on the main day of the run. */
+/** Times as a page words them: to the second, in UTC, and with a date unless a time or a whole period is on the main day of the run. */
 
 import { clock } from '../../common/format-numbers.ts';
 import type { Period } from '../../common/interval.ts';
@@ -15,8 +15,11 @@ export class Clock {
 
   /** `14:02:10`, or `11-02 23:59:58`. */
   at(timeMs: number): string {
+    return iso(timeMs).slice(0, 10) === this.day ? clock(timeMs) : this.#dated(timeMs);
+  }
+
+  #dated(timeMs: number): string {
     const day = iso(timeMs).slice(0, 10);
-    if (day === this.day) return clock(timeMs);
     return `${day.slice(0, 4) === this.day?.slice(0, 4) ? day.slice(5) : day} ${clock(timeMs)}`;
   }
 
@@ -24,14 +27,19 @@ export class Clock {
   span({ startMs, endMs }: Period): string {
     const [start, end] = [this.at(startMs), this.at(endMs)];
     if (start === end) return start;
-    return iso(startMs).slice(0, 10) === iso(endMs).slice(0, 10)
+    return isOneDay(startMs, endMs)
       ? `${start}-${clock(endMs)}`
-      : `${start} to ${end}`;
+      : `${this.#dated(startMs)} to ${this.#dated(endMs)}`;
   }
 
   /** For a sentence: `from 14:02:10 to 14:02:41`, or `at 14:02:10`. */
   during({ startMs, endMs }: Period): string {
     const [start, end] = [this.at(startMs), this.at(endMs)];
+    if (!isOneDay(startMs, endMs)) return `from ${this.#dated(startMs)} to ${this.#dated(endMs)}`;
     return start === end ? `at ${start}` : `from ${start} to ${end}`;
   }
+}
+
+function isOneDay(startMs: number, endMs: number): boolean {
+  return iso(startMs).slice(0, 10) === iso(endMs).slice(0, 10);
 }

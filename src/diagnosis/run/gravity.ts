@@ -29,7 +29,7 @@ export interface Severity {
   readonly gravity: number;
   /** Whether it states a fault that the catalog knows. */
   readonly isKnownFault: boolean;
-  /** Whether it is an error about something that failed, says so of a request, a job or a test, or says that something keeps restarting. */
+  /** Whether it says that a request, a job, a test or a command failed, or that something crashes or restarts. */
   readonly isFailedWork: boolean;
 }
 
@@ -61,7 +61,7 @@ export function severityOf(
   const isKnownFault = signals.some((signal) => loadCatalog().signals.get(signal)?.tone === 'bad');
   const isFailedWork =
     ofStatus === ERROR ||
-    (BAD_OUTCOME.test(text) && (base >= ERROR || isAboutWork(text))) ||
+    (BAD_OUTCOME.test(text) && (isAboutWork(text) || (base >= ERROR && /crashed|restarting/i.test(text)))) ||
     signals.some((signal) => RESTART.includes(signal) || (base >= ERROR && FAILED_WORK.includes(signal)));
   const isWorded = isKnownFault || (isFailedWork && status === undefined) || isWordedAsFailure(text);
   const wording = base > 0 ? 0.5 : level === undefined ? WARNING : COMPLAINT;

@@ -4,7 +4,7 @@ import type { RequestCounts } from '../../table/requests/request-counts.ts';
 
 /** What the caller asked about. */
 export interface Question {
-  /** Empty if there is none. It may order rows, and must decide nothing else. */
+  /** Empty if there is none. It orders rows and brings errors that match it to the front, and hides nothing. */
   readonly symptom: string;
   /** The time in question. All records are read regardless, since those around it show what is normal. */
   readonly period: Period;

@@ -35,7 +35,8 @@ interface Stages {
   /** Whether a service logged it after the command had started, so that it is no part of a start-up. */
   isServing(row: number): boolean;
   /**
-   * Whether it comes after the command's end. The log of a service that crashed has no teardown: its caller may have
+   * Whether it comes after the recorder began to stop the processes.
+   * The log of a service that crashed has no teardown: its caller may have
    * failed and exited before its last lines were read.
    */
   isTeardown(row: number): boolean;
@@ -44,22 +45,17 @@ interface Stages {
 export const stagesOf: (run: Run) => Stages = memoizeWeakly(({ table, loaded }: Run): Stages => {
   const byFolder = new Map(loaded.inputs.recordings.map((recording) => [recording.folder, recording]));
   const byStream = table.streams.map(({ file: { log } }) => {
-    const { readyMs, teardown, command, services = [] } = byFolder.get(dirname(log.path)) ?? {};
+    const { readyMs, stopMs, command, services = [] } = byFolder.get(dirname(log.path)) ?? {};
     return {
       readyMs: log.path === command?.log ? undefined : readyMs,
-      teardown: services.some((service) => service.log === log.path && hasCrashed(service))
+      stopMs: services.some((service) => service.log === log.path && hasCrashed(service))
         ? undefined
-        : teardown,
+        : stopMs,
     };
   });
   return {
     isPreparing: (row) => table.timeOf(row) < (byStream[table.stream[row] ?? -1]?.readyMs ?? -Infinity),
     isServing: (row) => table.timeOf(row) >= (byStream[table.stream[row] ?? -1]?.readyMs ?? Infinity),
-    isTeardown(row) {
-      const teardown = byStream[table.stream[row] ?? -1]?.teardown;
-      return (
-        teardown !== undefined && table.timeOf(row) > teardown.startMs && table.timeOf(row) <= teardown.endMs
-      );
-    },
+    isTeardown: (row) => table.timeOf(row) >= (byStream[table.stream[row] ?? -1]?.stopMs ?? Infinity),
   };
 });

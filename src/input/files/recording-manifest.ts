@@ -42,6 +42,8 @@ export interface RecordingManifest extends Ending {
   command_ended_at?: string;
   /** When the recorder got its first signal. */
   interrupted_at?: string;
+  /** When it began to stop the processes that were still running. */
+  stopping_at?: string;
   ended_at?: string;
   services?: readonly ServiceRecord[];
   /** The number of a repeated command's run; 0 for the time outside the runs. */
@@ -71,6 +73,8 @@ export interface RecordingState {
   readonly readyMs?: number;
   /** From the end of the command, or from Ctrl-C, to the end of the recording. */
   readonly teardown?: Period;
+  /** From when the recorder stopped or interrupted its processes. Undefined if it did neither. */
+  readonly stopMs?: number;
   /** Whether it is one folder of a repeated command. */
   readonly isRepeat?: boolean;
   readonly command?: ProcessState;
@@ -122,6 +126,10 @@ function describe(file: Located): RecordingState {
     startMs: Math.min(commandMs ?? Infinity, interruptedMs ?? Infinity),
     endMs: timeOf(end) ?? 0,
   };
+  // A manifest without `stopping_at` only shows that its services were stopped some time after the command.
+  const wasStopped = objectsIn(manifest.services).some(({ stopped }) => stopped === true);
+  const stoppingMs = timeOf(manifest.stopping_at) ?? (wasStopped ? commandMs : undefined);
+  const stopMs = Math.min(stoppingMs ?? Infinity, interruptedMs ?? Infinity);
   const log = asString(manifest.command_log);
   const readyMs = manifest.services ? timeOf(manifest.command_started_at) : undefined;
   return {
@@ -131,6 +139,7 @@ function describe(file: Located): RecordingState {
     isRepeat: manifest.run !== undefined,
     ...(readyMs !== undefined && { readyMs }),
     ...(teardown.startMs <= teardown.endMs && { teardown }),
+    ...(stopMs <= teardown.endMs && { stopMs }),
     ...(log && {
       command: processOf(folder, basename(log, '.log'), { ...manifest, ended_at: manifest.command_ended_at }),
     }),

@@ -48,6 +48,7 @@ export class Recorder {
   readonly #services: Service[] = [];
   readonly #interruption = new AbortController();
   #interruptedAt: string | undefined;
+  #stoppingAt: string | undefined;
   #signals = 0;
   #command: RecordedProcess | undefined;
   #timer: NodeJS.Timeout | undefined;
@@ -73,6 +74,7 @@ export class Recorder {
   get outcome(): ProcessOutcomes {
     return {
       ...(this.#interruptedAt !== undefined && { interrupted_at: this.#interruptedAt }),
+      ...(this.#stoppingAt !== undefined && { stopping_at: this.#stoppingAt }),
       ...(this.#services.length > 0 && { services: this.#services.map(({ record }) => record) }),
     };
   }
@@ -108,6 +110,7 @@ export class Recorder {
   async runCommand(show?: Show): Promise<CommandOutcome> {
     const { command } = this.#settings;
     const startedAt = new Date().toISOString();
+    this.#stoppingAt = undefined;
     const tree = await startTree(command, this.#environment(), show ? 'inherit' : 'ignore');
     // Not earlier, so that a command that cannot start leaves the folder empty for another try.
     this.folders.begin(command);
@@ -125,7 +128,11 @@ export class Recorder {
 
   /** Ends what the command left running, and saves the rest of its output. */
   async endCommand(): Promise<void> {
-    if (await this.#command?.stop()) this.#report('stopped the processes that the command left running');
+    const stoppingAt = new Date().toISOString();
+    if (await this.#command?.stop()) {
+      this.#stoppingAt = stoppingAt;
+      this.#report('stopped the processes that the command left running');
+    }
     this.#command = undefined;
     this.#readFollowed();
   }
@@ -141,6 +148,7 @@ export class Recorder {
 
   /** Stops the services, the last first, and then stops receiving. */
   async close(): Promise<void> {
+    if (this.#services.length > 0) this.#stoppingAt ??= new Date().toISOString();
     for (const service of this.#services.toReversed()) await service.stop();
     clearInterval(this.#timer);
     this.#readFollowed();

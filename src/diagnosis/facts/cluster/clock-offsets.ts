@@ -1,13 +1,12 @@
 /** Nodes whose clocks seem to be off, because they log the same events as others by a constant time earlier or later. */
 
 import { append, groupBy, maxBy } from '../../../common/collections.ts';
-import { duration } from '../../../common/format-numbers.ts';
 import { lengthOf } from '../../../common/interval.ts';
 import { median } from '../../../common/statistics/quantile.ts';
 import { timedRows } from '../../../common/time-order.ts';
 import { recordBody } from '../../../table/record-body.ts';
+import type { FactBase } from '../../run/observations.ts';
 import type { Run } from '../../run/run.ts';
-import type { Statement } from '../../run/statement.ts';
 import type { Phases } from './phases.ts';
 
 /** This many records of the rarest kinds are read. */
@@ -19,6 +18,13 @@ const MIN_MOMENTS = 3;
 const MOMENT_MS = 5_000;
 const MAX_TOLD = 2;
 
+export interface ClockOffset extends FactBase {
+  readonly type: 'clock-offset';
+  /** How much later than the others the node logged so many events. */
+  readonly lagMs: number;
+  readonly events: number;
+}
+
 /** How much later than the other nodes one logged an event. */
 interface Lag {
   readonly row: number;
@@ -26,7 +32,7 @@ interface Lag {
 }
 
 /** Times are only reported, never corrected. With two nodes either clock may be the wrong one, and the later is named. */
-export function describeClockOffsets(run: Run, { phaseOf }: Phases): Statement[] {
+export function findClockOffsets(run: Run, { phaseOf }: Phases): ClockOffset[] {
   const { table } = run;
   const lags = new Map<string, Lag[]>();
   for (const rows of sharedEvents(run, (row) => phaseOf(row) === undefined)) {
@@ -35,7 +41,7 @@ export function describeClockOffsets(run: Run, { phaseOf }: Phases): Statement[]
     for (const row of rows)
       append(lags, run.nodeOf(row).name ?? '', { row, lagMs: table.timeOf(row) - usualMs });
   }
-  const statements = [...lags].flatMap(([node, own]): Statement | [] => {
+  const offsets = [...lags].flatMap(([node, own]): ClockOffset | [] => {
     const like = ({ lagMs }: Lag): Lag[] =>
       own.filter((other) => Math.abs(other.lagMs - lagMs) <= TOLERANCE_MS);
     const [first, ...others] = maxBy(own.map(like), ({ length }) => length) ?? [];
@@ -46,11 +52,16 @@ export function describeClockOffsets(run: Run, { phaseOf }: Phases): Statement[]
     const agreeing = [first, ...others];
     const moments = new Set(agreeing.map(({ row }) => Math.floor(table.timeOf(row) / MOMENT_MS)));
     if (moments.size < MIN_MOMENTS || 2 * agreeing.length <= own.length) return [];
-    const [when, clock] = first.lagMs > 0 ? ['later', 'ahead'] : ['earlier', 'behind'];
-    const text = `${node} logged ${agreeing.length} events ${duration(Math.abs(first.lagMs))} ${when} than other nodes did, so its clock may be ${clock}; times are as logged`;
-    return { topic: 'nodes', text, place: run.placeOf(first.row), period: undefined, nodes: [node] };
+    return {
+      type: 'clock-offset',
+      lagMs: first.lagMs,
+      events: agreeing.length,
+      place: run.placeOf(first.row),
+      period: undefined,
+      nodes: [node],
+    };
   });
-  return statements.slice(0, MAX_TOLD);
+  return offsets.slice(0, MAX_TOLD);
 }
 
 /** The rows of each text that has a number or an id, and that several nodes log once each. */

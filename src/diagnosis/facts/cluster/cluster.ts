@@ -1,49 +1,59 @@
 /** The facts about a cluster: what happened to its nodes, who led, and who lost whom. */
 
-import { lengthOf } from '../../../common/interval.ts';
+import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
+import type { Period } from '../../../common/interval.ts';
 import { counted } from '../../../common/plural.ts';
+import type { FactBase, Observations, Phase } from '../../run/observations.ts';
 import type { Run } from '../../run/run.ts';
-import type { Observations, Phase, Statement } from '../../run/statement.ts';
-import { describeClockOffsets } from './clock-offsets.ts';
-import { type PeerRow, peerRows, type TimelineRow, timelineRows } from './cluster-fields.ts';
+import type { ClockOffset } from './clock-offsets.ts';
+import { findClockOffsets } from './clock-offsets.ts';
 import { findLinks, mapCalls } from './complaints.ts';
-import { againstDownNodes, againstLostPeers } from './differences.ts';
-import { type Downtime, findDowntimes } from './downtimes.ts';
-import { describeOverlap, describeSuccession, describeVacancy } from './leader-statements.ts';
-import { type Leadership, leadershipOf, type Overlap, type Vacancy } from './leadership.ts';
-import { findLifetimes, type Lifetime } from './lifetimes.ts';
-import { describeLoss, describeSplit, withQuote } from './link-statements.ts';
-import { findLosses, type Loss } from './losses.ts';
-import { describeDowntimes, describePlanned, describeStability } from './node-statements.ts';
+import type { Downtime } from './downtimes.ts';
+import { findDowntimes } from './downtimes.ts';
+import type { Leadership, Overlap, Vacancy } from './leadership.ts';
+import { leadershipOf } from './leadership.ts';
+import type { Lifetime } from './lifetimes.ts';
+import { findLifetimes } from './lifetimes.ts';
+import type { Loss } from './losses.ts';
+import { findLosses, reportersOf } from './losses.ts';
 import { PeerFinder } from './peer-finder.ts';
-import { findPhases, type Phases } from './phases.ts';
-import { findSplits, type Split } from './splits.ts';
+import type { Phases } from './phases.ts';
+import { findPhases } from './phases.ts';
+import type { Split } from './splits.ts';
+import { findSplits, uninvolvedReplicas } from './splits.ts';
 import { findTenures } from './tenures.ts';
 
-/** What can have a row on the page. */
-type Fact = Downtime | Loss | Split | Leadership | Overlap | Vacancy;
+export type ClusterFact =
+  | ClockOffset
+  | (FactBase & {
+      readonly period: Period;
+    } /** Nodes that fall silent in the same seconds share one. They wait for the same thing. */ & (
+        | { readonly type: 'downtime'; readonly downtime: Downtime }
+        /** They explain complaints that the page calls harmless. */
+        | { readonly type: 'planned-restarts'; readonly restarts: readonly Lifetime[] }
+        /** `uninvolved` are the replicas that reported no loss, and were not lost. */
+        | { readonly type: 'loss'; readonly loss: Loss; readonly uninvolved: readonly string[] }
+        | { readonly type: 'split'; readonly split: Split }
+        | { readonly type: 'two-leaders'; readonly overlap: Overlap }
+        | { readonly type: 'no-leader'; readonly vacancy: Vacancy }
+      ))
+  | (FactBase & { readonly type: 'leaders'; readonly leadership: Leadership });
 
 /** The facts are those of the whole input, whatever period was asked about. */
-export interface ClusterFacts extends Observations {
+export interface ClusterFacts extends Observations<ClusterFact> {
   /** Node by node, in time order. */
   readonly lifetimes: readonly Lifetime[];
   /** Unplanned ends, loops of restarts and silences. */
   readonly downtimes: readonly Downtime[];
   /** Those with the most reporters come first. */
   readonly losses: readonly Loss[];
-  readonly splits: readonly Split[];
   /** Those with the most tenures come first. */
   readonly leaderships: readonly Leadership[];
-  /** `statements` has only the gravest of these. Undefined for a slight fact. Nodes that fall silent together share one. */
-  statementOf(fact: Fact): Statement | undefined;
   /** Undefined for a record at which no complaint is to be expected. */
   phaseOf(row: number): Phase | undefined;
-  readonly peers: readonly PeerRow[];
-  readonly timeline: readonly TimelineRow[];
 }
 
-/** No page has room for more rows of one topic. */
-const MAX_STATEMENTS = 8;
+/** All pairs of losses are compared. */
 const MAX_LOSSES = 50;
 const TOO_MANY =
   'Not all complaints about connections were read, so links may have failed more often and for longer.';
@@ -62,83 +72,102 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
   const leaderships = groups
     .toSorted((a, b) => b.length - a.length)
     .map((tenures) => leadershipOf(run, tenures, phases));
-  const splits = findSplits(run, chief, links, groups);
-
-  const allOfNodes = describeDowntimes(run, downtimes);
-  const ofNodes = gravest(allOfNodes);
-  const ofSplits = splits.flatMap((split): [Split, Statement][] => {
-    const statement = describeSplit(run, split);
-    return statement ? [[split, statement]] : [];
-  });
-  const allOfLosses = chief.map((loss): [Loss, Statement] => [loss, describeLoss(run, loss, chief, splits)]);
-  const ofLosses = gravest(allOfLosses);
-  const told = new Map<Fact, Statement>([...ofNodes, ...gravest(ofSplits), ...ofLosses]);
-  const [first] = ofLosses;
-  if (first) told.set(first[0], withQuote(run, ...first));
-  const isTroubled = [...told.values()].some(({ failure }) => failure);
-  for (const [i, leadership] of leaderships.slice(0, MAX_STATEMENTS).entries())
-    for (const [fact, statement] of describeLeaders(run, leadership, phases, isTroubled && i === 0))
-      told.set(fact, statement);
-  // The log of a pod shows only its last start, and its object counts the restarts.
-  const isStable =
-    isTroubled && ofNodes.size === 0 && run.isWhole && !run.table.files.some(({ log }) => log.state);
-  const described = new Map<Fact, Statement>([...told, ...allOfNodes, ...ofSplits, ...allOfLosses]);
+  const isTroubled = downtimes.length + losses.length > 0;
+  const untold = `Not listed: ${counted(losses.length - chief.length, 'more lost link')}, shorter or with fewer reporters.`;
   return {
     lifetimes,
     downtimes,
     losses,
-    splits,
     leaderships,
-    statementOf: (fact) => described.get(fact),
-    statements: [
-      ...new Set(told.values()),
-      ...describeClockOffsets(run, phases),
-      ...describePlanned(run, phases),
-      ...(isStable ? describeStability(lifetimes) : []),
+    facts: [
+      ...downtimeFacts(run, downtimes),
+      ...findClockOffsets(run, phases),
+      ...plannedFacts(run, phases),
+      ...findSplits(run, chief, links, groups).flatMap((split) => splitFact(run, split)),
+      ...chief.map((loss) => lossFact(run, loss, chief)),
+      ...leaderships.flatMap((leadership, i) => leaderFacts(run, leadership, phases, isTroubled && i === 0)),
     ],
-    differences: [...againstDownNodes(run, ofNodes), ...againstLostPeers(run, ofLosses, downtimes)],
-    warnings: [
-      ...(isComplete ? [] : [TOO_MANY]),
-      ...noteUntold(allOfNodes.length - ofNodes.size, 'outage'),
-      ...noteUntold(losses.length - ofLosses.size, 'lost link'),
-    ],
+    warnings: [...(isComplete ? [] : [TOO_MANY]), ...(losses.length > chief.length ? [untold] : [])],
     phaseOf: phases.phaseOf,
-    peers: peerRows(run, losses),
-    timeline: timelineRows(run, lifetimes, downtimes, groups.flat()),
   };
 }
 
-function noteUntold(count: number, noun: string): string[] {
-  return count > 0 ? [`Not listed: ${counted(count, `more ${noun}`)}, later or less grave.`] : [];
+function downtimeFacts(run: Run, downtimes: readonly Downtime[]): ClusterFact[] {
+  const groups = groupBy(
+    downtimes.toSorted((a, b) => a.period.startMs - b.period.startMs),
+    (downtime) =>
+      downtime.type === 'silence' && !downtime.loss ? run.clock.span(downtime.period) : downtime,
+  );
+  return [...groups.values()].flatMap((same) => {
+    const downtime = maxBy(same, (own) => (own.type === 'silence' ? own.silence.usualMs : 0));
+    if (downtime === undefined) return [];
+    const nodes = same.flatMap(({ node }) => node.name ?? []);
+    return { type: 'downtime', downtime, place: run.placeOf(downtime.row), period: downtime.period, nodes };
+  });
+}
+
+function plannedFacts(run: Run, phases: Phases): ClusterFact[] {
+  const restarts = phases.restarts.toSorted(
+    (a, b) => (a.next?.period.startMs ?? 0) - (b.next?.period.startMs ?? 0),
+  );
+  const [first, last] = [restarts[0], restarts.at(-1)];
+  if (first?.next === undefined || last?.next === undefined) return [];
+  return [
+    {
+      type: 'planned-restarts',
+      restarts,
+      place: run.placeOf(first.end?.row ?? first.next.start?.row ?? 0),
+      period: { startMs: first.end?.timeMs ?? first.next.period.startMs, endMs: last.next.period.startMs },
+      nodes: restarts.flatMap(({ node }) => node.name ?? []),
+    },
+  ];
+}
+
+/** None if one node was cut off, since its loss says all. */
+function splitFact(run: Run, split: Split): ClusterFact | [] {
+  const { sides, losses, period } = split;
+  const place = run.placeOf(losses[0]?.rows[0] ?? 0);
+  return losses.length > 1 ? { type: 'split', split, place, period, nodes: sides.toReversed().flat() } : [];
+}
+
+function lossFact(run: Run, loss: Loss, losses: readonly Loss[]): ClusterFact {
+  const { peer, period, rows } = loss;
+  const [place, nodes] = [run.placeOf(rows[0] ?? 0), [peer, ...reportersOf(loss)]];
+  return { type: 'loss', loss, uninvolved: uninvolvedReplicas(run, loss, losses), place, period, nodes };
 }
 
 /** @param isTroubled whether something failed, so that it is worth saying that a leader stayed */
-function describeLeaders(
+function leaderFacts(
   run: Run,
   leadership: Leadership,
   { phaseOf }: Phases,
   isTroubled: boolean,
-): [Fact, Statement][] {
-  const { tenures, overlaps, vacancies } = leadership;
-  const odd = [...overlaps, ...vacancies].sort((a, b) => lengthOf(b.period) - lengthOf(a.period));
+): ClusterFact[] {
+  const { tenures, electionsMs, overlaps, vacancies } = leadership;
   const hasChanged = tenures.slice(1).some(({ row }) => phaseOf(row) !== 'start-up');
-  if (!hasChanged && odd.length === 0 && !isTroubled) return [];
-  const described = odd.map((fact): [Fact, Statement] => [
-    fact,
-    'shownBy' in fact ? describeOverlap(run, fact) : describeVacancy(run, fact),
-  ]);
-  described.sort(([, a], [, b]) => harmOf(b) - harmOf(a));
-  return [[leadership, describeSuccession(run, leadership)], ...described.slice(0, MAX_STATEMENTS - 1)];
-}
-
-/** The facts with the first few statements by harm, then by time. */
-function gravest<Told extends Fact>(described: [Told, Statement][]): Map<Told, Statement> {
-  const startOf = ({ period }: Statement): number => period?.startMs ?? 0;
-  described.sort(([, a], [, b]) => harmOf(b) - harmOf(a) || startOf(a) - startOf(b));
-  const kept = new Set([...new Set(described.map(([, statement]) => statement))].slice(0, MAX_STATEMENTS));
-  return new Map(described.filter(([, statement]) => kept.has(statement)));
-}
-
-function harmOf({ failure }: Statement): number {
-  return failure?.harm ?? 0;
+  if (!hasChanged && overlaps.length + vacancies.length === 0 && !isTroubled) return [];
+  const [startMs, endMs = 0] = [electionsMs[0], electionsMs.at(-1)];
+  return [
+    {
+      type: 'leaders',
+      leadership,
+      place: run.placeOf((tenures[1] ?? tenures[0])?.row ?? 0),
+      period: startMs === undefined ? undefined : { startMs, endMs },
+      nodes: distinct(tenures.map(({ leader }) => leader)),
+    },
+    ...overlaps.map((overlap): ClusterFact => {
+      const { tenure, next, period } = overlap;
+      return {
+        type: 'two-leaders',
+        overlap,
+        place: run.placeOf(next.row),
+        period,
+        nodes: [tenure.leader, next.leader],
+      };
+    }),
+    ...vacancies.map((vacancy): ClusterFact => {
+      const { tenure, row, period } = vacancy;
+      return { type: 'no-leader', vacancy, place: run.placeOf(row), period, nodes: [tenure.leader] };
+    }),
+  ];
 }

@@ -8,7 +8,7 @@ import { EXIT_SIGNALS, failsToStart, type Lifetime, MIN_LOOP } from './lifetimes
 import type { Loss } from './losses.ts';
 import type { Phases } from './phases.ts';
 import { hasSignal } from './signal-rows.ts';
-import { findSilences, rarityOf, type Silence } from './silences.ts';
+import { findSilences, type Silence } from './silences.ts';
 
 interface Common {
   readonly node: NodeLog;
@@ -34,10 +34,6 @@ const SLACK_MS = 5_000;
 /** A log that ends closer to the end of the input may just have been copied earlier. */
 const MIN_ABSENCE_MS = 8_000;
 
-/** A silence that no peer noticed is told if it is this many times the usual wait. */
-const MIN_RARITY = 10;
-/** A node that resumes after this many times as long as it had worked was idle. */
-const IDLE = 5;
 /** Where more logs of a service than this end early, its nodes are workers that come and go. */
 const MAX_EARLY_ENDS = 3;
 
@@ -65,10 +61,17 @@ export function findDowntimes(
       lost.find((loss) => overlap(loss.period, period, SLACK_MS));
     const silences = own
       .flatMap((lifetime) => findSilences(run, lifetime, phases))
-      .filter((silence) => lossIn(silence.period) || (isStriking(silence) && !comeAndGo))
+      .filter((silence) => lossIn(silence.period) || !(silence.isFinal && comeAndGo))
       .map((silence): Downtime => {
         const { row, period } = silence;
-        return { type: 'silence', node, row, period, loss: lossIn(period), silence };
+        return {
+          type: 'silence',
+          node,
+          row,
+          period,
+          loss: silence.isAlone ? lossIn(period) : undefined,
+          silence,
+        };
       });
     const missedIn: MissedIn = (period, hasReturned) =>
       lossIn(period) ?? lostAddress(period, hasReturned, unknown);
@@ -80,11 +83,6 @@ export function findDowntimes(
       .flatMap((lifetime) => endOf(run, lifetime, missedIn, goesOn) ?? []);
     return [...ends, ...silences];
   });
-}
-
-function isStriking(silence: Silence): boolean {
-  const { isFinal, period, habitMs } = silence;
-  return rarityOf(silence) >= MIN_RARITY && (isFinal || lengthOf(period) < IDLE * habitMs);
 }
 
 /**

@@ -59,7 +59,9 @@ const STALE_MS = 100;
 /** A node whose log begins with its start this soon after the other logs is just the last to be started. */
 const LATE_START_MS = 60_000;
 /** Fewer failed attempts happen on any network. */
-export const MIN_COMPLAINTS = 3;
+const MIN_COMPLAINTS = 3;
+/** A single return between complaints may be no more than a new entry in a list of members. */
+export const MIN_FLAPS = 3;
 /** These say that a peer is gone. They are logged once, whereas a failed attempt is logged again and again. */
 const DECLARATIONS = ['peer-unreachable', 'member-suspected'] as const;
 

@@ -1,4 +1,4 @@
-/** Finds where a node that used to log regularly logged nothing, while others went on. */
+/** Finds where a node that used to log regularly logged nothing. */
 
 import { lengthOf, type Period } from '../../../common/interval.ts';
 import { countBefore, rowsWithin } from '../../../common/time-order.ts';
@@ -13,6 +13,10 @@ export interface Silence {
   readonly period: Period;
   /** Whether it lasts until the end of the logs. */
   readonly isFinal: boolean;
+  /** Whether other nodes logged during it. */
+  readonly isAlone: boolean;
+  /** Whether the last record before it is one that the node often logs, and so no sign that it was done. */
+  readonly isAbrupt: boolean;
   /** The longest wait between two records in the time before. */
   readonly usualMs: number;
   /** The length of that time. */
@@ -33,7 +37,7 @@ const HABIT = { ms: 15_000, rows: 10 };
 const LOOK_BACK = 3;
 /** A node with more silences works in bursts. */
 const MAX_SILENCES = 3;
-/** A line that a node logged this often is part of its routine, and no sign of its end. */
+/** A line that a node logged this often is part of its routine. */
 const MIN_ROUTINE = 5;
 const MIN_OTHER_ROWS = 3;
 
@@ -51,9 +55,9 @@ export function findSilences(run: Run, lifetime: Lifetime, phases: Phases): Sile
     const period = { startMs, endMs };
     if (run.omitted.between(lifetime.node, period) > 0) continue;
     const habit = habitBefore(run, lifetime, at, lengthOf(period));
-    if (habit === undefined || !othersWentOn(run, period) || (isFinal && !isRoutine(run, lifetime, row)))
-      continue;
-    silences.push({ lifetime, row, period, isFinal, ...habit });
+    if (habit === undefined) continue;
+    const [isAlone, isAbrupt] = [othersWentOn(run, period), isRoutine(run, lifetime, row)];
+    silences.push({ lifetime, row, period, isFinal, isAlone, isAbrupt, ...habit });
   }
   return silences.length > MAX_SILENCES ? [] : silences;
 }

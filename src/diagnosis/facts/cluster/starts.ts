@@ -63,7 +63,7 @@ class StartFinder {
   }
 
   find(): Start[] {
-    const bursts = this.#bursts().slice(0, MAX_BURSTS);
+    const bursts = this.#bursts();
     const counts = tally(bursts.map(([at]) => this.#kind(at)));
     const starts: Start[] = [];
     let model: number | undefined;
@@ -80,16 +80,16 @@ class StartFinder {
       }
       model ??= sign;
     }
-    if (starts.some(({ first }) => first > 0)) return starts;
-    const unannounced = this.#reopenings();
-    return [...starts, ...(unannounced.length > 0 ? unannounced : this.#pidChanges())];
+    return starts;
   }
 
   #bursts(): Burst[] {
     const bursts: Burst[] = [];
     let open: Burst | undefined;
     for (const at of this.#marks) {
+      if (bursts.length >= MAX_BURSTS) break;
       if (this.#has(at, END_SIGNALS)) open = undefined;
+      else if (!this.#statesStart(at)) continue;
       else if (open && this.#continues(open, at)) open.push(at);
       else {
         open = [at];
@@ -97,6 +97,14 @@ class StartFinder {
       }
     }
     return bursts;
+  }
+
+  /** The records of a form may differ in a member that holds the message, so the record itself must say it. */
+  #statesStart(at: number): boolean {
+    const { table, signals } = this.#run;
+    const row = this.#rows[at] ?? 0;
+    const hasMembers = table.formOf(row).slots.some(({ member }) => member !== undefined);
+    return !hasMembers || signals.matchesOf(row).some(({ signal }) => START_SIGNALS.includes(signal));
   }
 
   #continues(burst: Burst, at: number): boolean {
@@ -198,39 +206,6 @@ class StartFinder {
     const mark = this.#marks[before - 1];
     if (mark === undefined || !this.#has(mark, END_SIGNALS)) return false;
     return this.#time(first - 1) - this.#time(mark) <= BURST_GAP_MS;
-  }
-
-  /** For software whose banner the catalog lacks: the first line of the log comes again after an end and a silence. */
-  #reopenings(): Start[] {
-    if (this.#marks.length === 0 || this.#kind(0).rows.length > (MAX_RARE + 1) * this.#run.nodes.length)
-      return [];
-    const starts: Start[] = [];
-    for (let sign = 1; sign < this.#rows.length; sign++) {
-      if (this.#kind(sign) !== this.#kind(0)) continue;
-      const first = this.#firstRecord(sign, starts.at(-1)?.up ?? 0);
-      if (this.#waitBefore(first) >= WORKERS_MS && this.#followsEnd(first))
-        starts.push({ first, sign, up: sign });
-    }
-    return starts;
-  }
-
-  /** Where one process id gives way to another for good. A log in which several take turns has none. */
-  #pidChanges(): Start[] {
-    const last = this.#rows.length - 1;
-    if (last < 2 * PID_SAMPLES || this.#pid(0) === this.#pid(last)) return [];
-    const samples = Array.from({ length: PID_SAMPLES }, (_, i) => Math.round((i * last) / (PID_SAMPLES - 1)));
-    const pids = samples.map((at) => this.#pid(at));
-    const changes = samples.flatMap((_, i) => (i > 0 && pids[i] !== pids[i - 1] ? i : []));
-    if (pids.includes(undefined) || changes.length >= MAX_RARE || new Set(pids).size <= changes.length)
-      return [];
-    return changes.flatMap((i) => {
-      const [from = 0, to = 0] = [samples[i - 1], samples[i]];
-      const first = from + partitionPoint(to - from, (step) => this.#pid(from + step) === pids[i - 1]);
-      const isClean = samples.every(
-        (_, step) => this.#pid(first - 1 - step) === pids[i - 1] && this.#pid(first + step) === pids[i],
-      );
-      return isClean ? { first, sign: first, up: first } : [];
-    });
   }
 
   /** A banner may differ in its version or its process id, but not in its logger. A server may listen on several ports. */

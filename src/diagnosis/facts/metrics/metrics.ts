@@ -1,15 +1,27 @@
 /** The metrics among the inputs: the few anomalies that matter, and what they have against each component. */
 
+import type { Period } from '../../../common/interval.ts';
 import type { RunContext } from '../../../common/run-context.ts';
 import { readText } from '../../../input/files/read-bytes.ts';
 import type { LogFile } from '../../../logs/event.ts';
 import { fileHead } from '../../../logs/formats/probe/file-ends.ts';
 import type { Inputs } from '../../../table/open-inputs.ts';
 import { withMixedLogs } from '../../../table/other-telemetry.ts';
+import type { Observations } from '../../run/observations.ts';
 import type { Question } from '../../run/question.ts';
 import type { Run } from '../../run/run.ts';
-import type { Observations } from '../../run/statement.ts';
-import { tellSteps } from './steps.ts';
+import type { Anomalies, AnomalyFact } from './anomalies.ts';
+import type { StepFact } from './steps.ts';
+import { findSteps } from './steps.ts';
+
+export type MetricFact = AnomalyFact | StepFact;
+
+export interface MetricFacts
+  extends Observations<MetricFact>,
+    Partial<Omit<Anomalies, keyof Observations<MetricFact>>> {
+  /** What the series with dates cover. */
+  readonly period?: Period | undefined;
+}
 
 const METRICS_KEYS = ['"resourceMetrics"', '"resource_metrics"'];
 /** A key may lie across two chunks. */
@@ -20,18 +32,24 @@ export async function observeMetrics(
   run: Run,
   question: Question,
   traced: ReadonlySet<string>,
-): Promise<Observations> {
+): Promise<MetricFacts> {
   const files = await metricFiles(withMixedLogs(run.loaded), run.context);
-  if (files.length === 0) return { statements: [] };
-  const [{ surveyMetrics }, { tellAnomalies }] = await Promise.all([
+  if (files.length === 0) return { facts: [] };
+  const [{ surveyMetrics }, { chooseAnomalies }] = await Promise.all([
     import('./survey.ts'),
     import('./anomalies.ts'),
   ]);
   const healthy = question.baseline ? await metricFiles(question.baseline, run.context) : [];
   const { survey, ...coverage } = await surveyMetrics(run, question, files, healthy);
-  if (survey === undefined) return { ...coverage, statements: [] };
-  const [tested, steps] = [tellAnomalies(run, survey, traced), tellSteps(survey.series)];
-  return { ...coverage, ...tested, ...steps, statements: [...tested.statements, ...steps.statements] };
+  if (survey === undefined) return { ...coverage, facts: [] };
+  const [tested, steps] = [chooseAnomalies(run, survey, traced), findSteps(survey.series)];
+  return {
+    ...coverage,
+    ...tested,
+    ...steps,
+    period: survey.period,
+    facts: [...tested.facts, ...steps.facts],
+  };
 }
 
 async function metricFiles({ others }: Inputs, context: RunContext): Promise<LogFile[]> {

@@ -10,10 +10,10 @@ import { analyzeSeries } from '../../../metrics/analyze-metrics.ts';
 import type { Anomaly } from '../../../metrics/detect/anomalies.ts';
 import { type Metrics, readMetricsFiles } from '../../../metrics/read/read-metrics.ts';
 import type { Difference } from '../../../requests/difference.ts';
+import type { Coverage } from '../../run/observations.ts';
 import type { Question } from '../../run/question.ts';
 import { teardownsOf } from '../../run/recordings.ts';
 import type { Run } from '../../run/run.ts';
-import type { Observations } from '../../run/statement.ts';
 
 export interface MetricSurvey {
   readonly series: Metrics['series'];
@@ -25,7 +25,7 @@ export interface MetricSurvey {
   readonly period: Period | undefined;
 }
 
-type Surveyed = Pick<Observations, 'gaps' | 'warnings' | 'counts'> & { survey?: MetricSurvey };
+type Surveyed = Coverage & { survey?: MetricSurvey };
 
 /** A file that cannot be used is a warning. There is no survey if no series has a point in the time in question. */
 export async function surveyMetrics(

@@ -1,29 +1,27 @@
-/** Words what the dumps of each process show: its hang, its threads by state, and the groups that wait. */
+/** What the dumps of each process show: its hang, its threads by state, and the groups that wait. */
 
 import { soleItem } from '../../../common/collections.ts';
 import { overlap } from '../../../common/interval.ts';
 import { counted } from '../../../common/plural.ts';
-import type { Difference } from '../../../requests/difference.ts';
-import { countStates, describeGroup, flawOf, waitingGroups } from '../../../system/dumps/hangs.ts';
+import { flawOf, waitingGroups } from '../../../system/dumps/hangs.ts';
 import { type DumpedProcess, processesOf } from '../../../system/dumps/processes.ts';
-import { isFirm } from '../../../system/objects/find-problems.ts';
+import type { Fault } from '../../../system/objects/find-problems.ts';
 import { describeAskedTime } from '../../run/asked-time.ts';
+import type { FactBase, Observations } from '../../run/observations.ts';
 import type { Question } from '../../run/question.ts';
 import { type Place, type Run, writersOf } from '../../run/run.ts';
-import type { Observations, Statement } from '../../run/statement.ts';
-import { shortSentence } from '../short-sentence.ts';
 import { dumpPeriods } from './dump-times.ts';
-import type { NamedProblem } from './named-problem.ts';
 
-/**
- * By the certainty of a hang. A deadlock is deeper than the probes that fail because of it, and a queue may have its
- * cause elsewhere.
- */
-const HARM = { stated: 1, likely: 0.7, weak: 0.15, leftover: 0.15 };
+export type DumpFact = FactBase & { readonly process: DumpedProcess } & (
+    | { readonly type: 'hang'; readonly fault: Fault }
+    | { readonly type: 'threads' }
+    | { readonly type: 'waiting-threads'; readonly group: ReturnType<typeof waitingGroups>[number] }
+  );
+
 /** Of each process. */
 const MAX_GROUPS = 4;
 
-export function observeDumps(run: Run, question: Question): Observations & { problems: NamedProblem[] } {
+export function observeDumps(run: Run, question: Question): Observations<DumpFact> {
   const all = run.aside.dumps.dumps;
   const periodOf = describeAskedTime(question) === '' ? undefined : dumpPeriods(run, question.timezone);
   const dumps = periodOf ? all.filter((dump) => overlap(periodOf(dump), question.period)) : all;
@@ -31,13 +29,11 @@ export function observeDumps(run: Run, question: Question): Observations & { pro
   const processes = processesOf(dumps, (file) => soleWriter(run, file));
   const blindSpot = dumps.length === 0 ? 'no dump is from that time' : processes.flatMap(blindSpotOf)[0];
   return {
-    statements: [
-      ...processes.flatMap(hangStatement),
-      ...processes.map(statesStatement),
-      ...processes.flatMap(groupStatements),
+    facts: [
+      ...processes.flatMap(hangOf),
+      ...processes.map((process): DumpFact => ({ type: 'threads', ...about(process, process.dump.place) })),
+      ...processes.flatMap(waitingThreads),
     ],
-    differences: processes.flatMap((process) => differenceOf(run, process)),
-    problems: processes.flatMap(problemOf),
     warnings: dumps.length < all.length ? [outside] : [],
     ...(blindSpot !== undefined && { blindSpot }),
     counts: { dumps: dumps.length },
@@ -57,55 +53,20 @@ function soleWriter(run: Run, name: string): string | undefined {
   return soleItem(writersOf(run, rows));
 }
 
-function statementOf({ name }: DumpedProcess, text: string, { file, line }: Place): Statement {
-  return { topic: 'dumps', text, place: { file, line }, period: undefined, nodes: [name] };
+function about(process: DumpedProcess, { file, line }: Place): FactBase & { process: DumpedProcess } {
+  return { process, place: { file, line }, period: undefined, nodes: [process.name] };
 }
 
-function hangStatement(process: DumpedProcess): Statement | [] {
-  const { name, fault } = process;
-  if (fault === undefined) return [];
-  const sentence = `${name} ${fault.text}`;
-  const failure = isFirm(fault)
-    ? { sentence: shortSentence(sentence), harm: HARM[fault.certainty] }
-    : undefined;
-  return { ...statementOf(process, sentence, fault.evidence[0]), failure };
-}
-
-function problemOf({ name, fault }: DumpedProcess): NamedProblem | [] {
-  if (fault === undefined) return [];
-  const text = `${name} ${fault.text}`;
-  return { ...fault, text, culprits: [name], period: undefined, isCited: false, isOver: false };
-}
-
-function statesStatement(process: DumpedProcess): Statement {
-  const { name, dump, dumpCount } = process;
-  const among = dumpCount > 1 ? `, in one of ${dumpCount} dumps` : '';
-  const flaw = dump.flaw === undefined ? '' : `; the dump ${dump.flaw}`;
-  return statementOf(process, `${name}: ${countStates([dump])}${among}${flaw}`, dump.place);
+function hangOf(process: DumpedProcess): DumpFact | [] {
+  const { fault } = process;
+  return fault ? { type: 'hang', fault, ...about(process, fault.evidence[0]) } : [];
 }
 
 /** The group that a hang already cites is not repeated. */
-function groupStatements(process: DumpedProcess): Statement[] {
-  const { name, dump, fault } = process;
-  const cited = new Set(fault?.evidence.map(({ line }) => line));
-  return waitingGroups(dump)
+function waitingThreads(process: DumpedProcess): DumpFact[] {
+  const cited = new Set(process.fault?.evidence.map(({ line }) => line));
+  return waitingGroups(process.dump)
     .filter((group) => !group.some(({ place }) => cited.has(place.line)))
     .slice(0, MAX_GROUPS)
-    .map((group) => statementOf(process, `${name}: ${describeGroup(group, dump)}`, group[0].place));
-}
-
-function differenceOf(run: Run, { name, fault }: DumpedProcess): Difference | [] {
-  if (fault === undefined) return [];
-  const [{ file, line }] = fault.evidence;
-  return {
-    measure: 'state',
-    component: name,
-    service: run.loaded.inputs.map.serviceOf(name),
-    harm: HARM[fault.certainty],
-    scope: 'own',
-    period: undefined,
-    why: `${name} ${fault.text}`,
-    file,
-    line,
-  };
+    .map((group) => ({ type: 'waiting-threads', group, ...about(process, group[0].place) }));
 }

@@ -2,17 +2,15 @@
 
 import type { Cluster } from '../../../system/objects/cluster.ts';
 import { firstReadyTimes } from '../../../system/objects/pods.ts';
+import type { Observations } from '../../run/observations.ts';
 import type { Question } from '../../run/question.ts';
 import type { Run } from '../../run/run.ts';
-import type { Observations } from '../../run/statement.ts';
-import type { NamedProblem } from './named-problem.ts';
-import type { ObjectRow } from './objects.ts';
+import type { DumpFact } from './dumps.ts';
+import type { ObjectFact } from './objects.ts';
 
-export interface StateFacts extends Observations {
-  /** What is not in its desired state, the deepest first. */
-  readonly objects: readonly ObjectRow[];
-  /** The hangs in dumps, and the faults of objects that no deeper one explains. */
-  readonly problems: readonly NamedProblem[];
+export type StateFact = DumpFact | ObjectFact;
+
+export interface StateFacts extends Observations<StateFact> {
   /** Whether a row was logged by a pod before it first became ready, which it still is. */
   isBeforeReady(row: number): boolean;
 }
@@ -28,18 +26,14 @@ export async function observeState(run: Run, question: Question): Promise<StateF
   const ofDumps =
     dumps.dumps.length > 0 ? (await import('./dumps.ts')).observeDumps(run, question) : undefined;
   const ofObjects = cluster && (await import('./objects.ts')).observeObjects(run, cluster, question);
-  const sources = [ofDumps ?? [], ofObjects ?? []].flat();
   return {
-    statements: sources.flatMap(({ statements }) => statements),
-    differences: sources.flatMap(({ differences = [] }) => differences),
-    objects: ofObjects?.objects ?? [],
-    problems: sources.flatMap(({ problems }) => problems),
+    facts: [...(ofDumps?.facts ?? []), ...(ofObjects ?? [])],
     isBeforeReady: cluster ? beforeReady(run, cluster) : () => false,
     ...(ofDumps?.blindSpot !== undefined && { blindSpot: ofDumps.blindSpot }),
     ...(cluster?.objects.length === 0 && cluster.intended.length > 0 && { blindSpot: ONLY_MANIFESTS }),
     gaps: [...system.gaps, ...dumps.gaps],
     warnings: [...system.warnings, ...dumps.warnings, ...(ofDumps?.warnings ?? [])],
-    counts: Object.assign({}, ...sources.map(({ counts }) => counts)),
+    counts: { ...ofDumps?.counts, ...(cluster && { objects: cluster.objects.length }) },
   };
 }
 

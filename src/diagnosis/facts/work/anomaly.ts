@@ -1,4 +1,4 @@
-/** What the checks of work find, as data. `wording.ts` turns it into sentences. */
+/** What the checks of work find, as data. */
 
 import type { WorkField } from './fields.ts';
 import type { Family, WorkItem } from './items.ts';

@@ -1,15 +1,17 @@
 /** The `work` fact: what became of the ids in the logs, and whether replicas agree. */
 
+import type { Period } from '../../../common/interval.ts';
 import { counted } from '../../../common/plural.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
 import { takeTurns } from '../../../common/take-turns.ts';
-import type { Difference } from '../../../requests/difference.ts';
+import { inTimeOrder, periodOf } from '../../../common/time-order.ts';
+import type { FactBase, Observations, Phase } from '../../run/observations.ts';
 import type { Run } from '../../run/run.ts';
-import type { Observations, Phase, Statement } from '../../run/statement.ts';
+import { writersOf } from '../../run/run.ts';
 import { findAbsent } from './absences.ts';
-import type { Anomaly, IdAnomaly } from './anomaly.ts';
+import type { Anomaly, Case, IdAnomaly } from './anomaly.ts';
 import { Counters } from './counters.ts';
-import { type Family, followIds } from './items.ts';
+import { type Family, followIds, rowsAt } from './items.ts';
 import { Lines } from './lines.ts';
 import { findTwoOwners } from './owners.ts';
 import { findLooping, findRepeated } from './repeats.ts';
@@ -17,12 +19,27 @@ import { findDivergence } from './replicas.ts';
 import { routineOf } from './routine.ts';
 import { findStopped } from './stops.ts';
 import { findLate, findReordered } from './timing.ts';
-import { HARM, statementOf } from './wording.ts';
 
-export interface WorkObservations extends Observations {
-  /** What each of the statements says, as data. */
-  readonly anomalies: readonly Anomaly[];
+export interface WorkFact extends FactBase {
+  readonly type: 'work';
+  readonly anomaly: Anomaly;
+  readonly period: Period;
+  readonly lines: Lines;
 }
+
+/** The order of the facts. Wrong data ranks above work that waits, and all below an outage. */
+export const WORK_HARM: Record<Anomaly['type'], number> = {
+  'two-owners': 0.5,
+  'same-version': 0.5,
+  diverged: 0.5,
+  repeated: 0.45,
+  looping: 0.4,
+  absent: 0.4,
+  stopped: 0.35,
+  'went-back': 0.3,
+  reordered: 0.2,
+  late: 0.2,
+};
 
 /** A limit that leaves more than this share of the records unchecked makes the result partial. */
 const MATERIAL = 0.5;
@@ -31,12 +48,12 @@ const MATERIAL = 0.5;
 export async function observeWork(
   run: Run,
   phaseOf: (row: number) => Phase | undefined,
-): Promise<WorkObservations> {
+): Promise<Observations<WorkFact>> {
   const { signal, deadlineMs = Infinity } = run.context;
-  const outOfTime = { statements: [], anomalies: [], gaps: ['the time ran out before ids were followed'] };
+  const outOfTime = { facts: [], gaps: ['the time ran out before ids were followed'] };
   if (performance.now() > deadlineMs) return outOfTime;
   // Among selected records, ids would seem to stop and counters to skip.
-  if (run.omitted.records > 0) return { statements: [], anomalies: [] };
+  if (run.omitted.records > 0) return { facts: [] };
   const lines = await Lines.read(run);
   const counters = new Counters(lines);
   const { families, skipped } = await followIds(lines, (layout) => counters.counterOf(layout) !== undefined);
@@ -55,7 +72,7 @@ export async function observeWork(
     );
   }
   const anomalies = [...findDivergence(lines), ...withoutRetellings(found)].sort(byImportance);
-  const statements = anomalies.map((anomaly) => statementOf(lines, anomaly));
+
   const limits = [
     {
       records: lines.unread,
@@ -68,9 +85,7 @@ export async function observeWork(
   ].filter(({ records }) => records > 0);
   const isMaterial = ({ records }: { records: number }): boolean => records > MATERIAL * run.rows.length;
   return {
-    anomalies,
-    statements,
-    differences: anomalies.flatMap((anomaly, i) => differenceOf(run, anomaly, statements[i]) ?? []),
+    facts: anomalies.map((anomaly) => factOf(lines, anomaly)),
     gaps: limits.filter(isMaterial).map(({ text }) => text),
     warnings: limits.filter((limit) => !isMaterial(limit)).map(({ text }) => `A limit was reached: ${text}.`),
   };
@@ -90,7 +105,7 @@ function checkSteps(lines: Lines, family: Family): IdAnomaly[] {
 
 function byImportance(a: Anomaly, b: Anomaly): number {
   const weightOf = (anomaly: Anomaly): number =>
-    HARM[anomaly.type] + Number(anomaly.type === 'diverged' || anomaly.isFailure);
+    WORK_HARM[anomaly.type] + Number(anomaly.type === 'diverged' || anomaly.isFailure);
   return weightOf(b) - weightOf(a);
 }
 
@@ -105,19 +120,33 @@ function withoutRetellings(anomalies: IdAnomaly[]): IdAnomaly[] {
   });
 }
 
-/** Only a replica that differs from all its peers is plainly at fault. */
-function differenceOf(run: Run, anomaly: Anomaly, statement: Statement | undefined): Difference | undefined {
-  if (anomaly.type !== 'diverged' || anomaly.odd === undefined || statement === undefined) return undefined;
-  const { name } = run.nodeOf(anomaly.odd);
-  if (name === undefined) return undefined;
-  return {
-    measure: 'replica',
-    component: name,
-    service: name,
-    harm: HARM.diverged,
-    scope: 'own',
-    period: statement.period,
-    why: statement.text,
-    ...run.placeOf(anomaly.odd),
+function factOf(lines: Lines, anomaly: Anomaly): WorkFact {
+  const { run } = lines;
+  const rows = signsOf(anomaly);
+  // Only rows with a time are checked.
+  const period = periodOf(run.table, inTimeOrder(run.table, Int32Array.from(rows))) ?? {
+    startMs: 0,
+    endMs: 0,
   };
+  const cited =
+    anomaly.type === 'diverged'
+      ? (anomaly.odd ?? anomaly.reports[0])
+      : anomaly.type === 'absent'
+        ? anomaly.lastSeen.row
+        : rows[0];
+  return {
+    type: 'work',
+    anomaly,
+    lines,
+    place: run.placeOf(cited ?? 0),
+    period,
+    nodes: writersOf(run, rows),
+  };
+}
+
+/** The rows whose times the fact gives. For a loop these are all its rounds. */
+function signsOf(anomaly: Anomaly): readonly number[] {
+  if ('rows' in anomaly) return anomaly.rows;
+  const { type, step, cases } = anomaly;
+  return cases.flatMap(({ item, row }: Case) => (type === 'looping' ? rowsAt(item, step) : row));
 }

@@ -1,0 +1,107 @@
+/** The verdict on a run without an incident. */
+
+import { distinct, maxBy } from '../../common/collections.ts';
+import { sum, sumBy } from '../../common/counting.ts';
+import { counted, plural } from '../../common/plural.ts';
+import { periodOf } from '../../common/time-order.ts';
+import type { Behavior, Change } from '../changes/change.ts';
+import { byStart, firstRow, isError } from '../changes/change.ts';
+import type { Shift } from '../changes/shifts.ts';
+import { isLastingRise } from '../changes/shifts.ts';
+import type { Judged } from '../faults/judge.ts';
+import { factsOf } from '../observed.ts';
+import { askedRows, describeAskedTime } from '../run/asked-time.ts';
+import { COMPLAINT } from '../run/gravity.ts';
+import { recordsOf } from '../run/omitted.ts';
+import type { Run } from '../run/run.ts';
+import { blindSpotOf, countsOf, describeAmount } from './coverage.ts';
+import type { RowWriter } from './row-writer.ts';
+import { valueWithUnit } from './row-writer.ts';
+import { describeFact } from './sentences/describe-fact.ts';
+import { quoted, SHORT_QUOTE_CHARS } from './sentences/wording.ts';
+
+const EXCUSES: Partial<Record<Behavior, string>> = {
+  usual: 'in the baseline too',
+  expected: 'as expected',
+  'start-up': 'at a logged start',
+  teardown: 'after a logged stop',
+  'planned restart': 'during a planned restart',
+};
+/** Facts that rule out "No failure", although they may have done no harm. */
+const NOTABLE = ['downtime', 'loss', 'work', 'request-change'] as const;
+
+/** Whether the time in question has nothing that could show a failure. */
+export function isEmpty(judged: Judged): boolean {
+  const { run, question } = judged;
+  const { failedSpans: _, ...counts } = countsOf(judged);
+  return askedRows(run, question, run.rows).length + sum(Object.values(counts)) === 0;
+}
+
+/** @param isDoubtful whether the verdict has already said something that rules out an all-clear */
+export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWriter): string[] {
+  const { run, question, metrics } = judged;
+  const rise = judged.shifts.find(isLastingRise);
+  if (rise !== undefined) return [`No error stands out, but ${describeRise(rise, writer)}`];
+  const amount =
+    `${describeAmount(judged, askedRows(run, question, run.rows))} ${describeAskedTime(question)}`.trim();
+  if (isDoubtful) return [`Nothing stands out in the ${amount} that could be read`];
+  const change = run.rows.length === 0 && metrics.doubtful && describeFact(run, metrics.doubtful).row;
+  const blindSpot =
+    blindSpotOf(judged) ?? (change && `the metrics do not tell whether this did harm: ${change}`);
+  if (blindSpot) return [`Undecided: no error stands out in ${amount}, but ${blindSpot}`];
+  if (isEmpty(judged)) return [`Undecided: the input has no records ${describeAskedTime(question)}`.trim()];
+  const complaints = complaintsOf(judged);
+  const [excused = [], steady = []] = [true, false].map((isExcused) =>
+    complaints.filter((own) => isError(own) && own.behavior in EXCUSES === isExcused),
+  );
+  const { failedSpans = 0 } = countsOf(judged);
+  const notable = factsOf(judged, ...NOTABLE).slice(0, 1);
+  if (complaints.length + failedSpans + notable.length === 0)
+    return [`No failure found in ${amount}${run.rows.length > 0 ? ': no errors or warnings' : ''}`];
+  const records = (own: readonly Change[]): number => sumBy(own, ({ rows }) => recordsOf(run, rows));
+  const errors = (own: readonly Change[]): string =>
+    `${counted(records(own), 'error')} ${plural(records(own), 'occurs', 'occur')}`;
+  const chief = maxBy(steady, ({ rows }) => rows.length);
+  const clauses = [
+    chief &&
+      `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, firstRow(chief), SHORT_QUOTE_CHARS)}`,
+    failedSpans > 0 && `${counted(failedSpans, 'span')} failed`,
+    excused.length > 0 &&
+      `${errors(excused)} ${distinct(excused.map(({ behavior }) => EXCUSES[behavior])).join(' or ')}`,
+    steady.length + excused.length === 0 && run.rows.length > 0 && 'no errors',
+    run.rows.length > 0 &&
+      describeWarnings(
+        run,
+        complaints.filter((own) => !isError(own)),
+      ),
+  ];
+  return [
+    `${chief || failedSpans > 0 ? 'No change' : 'No incident'} in ${amount}: ${clauses.filter(Boolean).join('; ')}`,
+    ...notable.map((fact) => `Unusual: ${describeFact(run, fact).sentence}`),
+  ];
+}
+
+/** Each with its records in the time in question. A kind that surges at another time is steady in this one. */
+function complaintsOf({ run, question, changes }: Judged): Change[] {
+  const byKind = new Map(changes.map((change) => [change.log, change]));
+  return run.kinds.flatMap((log): Change | [] => {
+    const { behavior = 'steady', rows: own = log.rows } = byKind.get(log) ?? {};
+    const rows = log.gravity >= COMPLAINT ? askedRows(run, question, own) : undefined;
+    return rows?.length ? { behavior, log, rows, period: periodOf(run.table, rows) } : [];
+  });
+}
+
+function describeWarnings(run: Run, warnings: readonly Change[]): string {
+  const fresh = warnings.filter(({ behavior }) => behavior === 'new' || behavior === 'surge').sort(byStart);
+  const startMs = fresh[0]?.period?.startMs;
+  if (startMs === undefined) return 'no new warnings';
+  const records = sumBy(fresh, ({ rows }) => recordsOf(run, rows));
+  return `${counted(records, 'minor new warning')}, the first at ${run.clock.at(startMs)}`;
+}
+
+function describeRise(shift: Shift, writer: RowWriter): string {
+  const { label, rows, period, before, during } = shift;
+  const names = writer.names(rows);
+  const medians = `${valueWithUnit(during, shift)} ${writer.clock.during(period)}, and ${valueWithUnit(before, shift)} before`;
+  return `the median of "${label}"${names && ` on ${names}`} was ${medians}`;
+}

@@ -1,0 +1,37 @@
+/** What the runs of agents in the spans did, and what went wrong with their calls. */
+
+import { distinct } from '../../common/collections.ts';
+import type { Period } from '../../common/interval.ts';
+import type { AgentProblem, AgentReport } from '../../traces/agents/survey-agents.ts';
+import { AgentSurvey } from '../../traces/agents/survey-agents.ts';
+import type { Span } from '../../traces/span.ts';
+import type { SpanStore } from '../../traces/span-store.ts';
+import { buildTree } from '../../traces/tree.ts';
+import type { FactBase, Observations } from '../run/observations.ts';
+import { UNPLACED } from '../run/observations.ts';
+
+export type AgentFact = FactBase &
+  (
+    | { readonly type: 'agent-problem'; readonly problem: AgentProblem }
+    | { readonly type: 'agent-work'; readonly agents: AgentReport['agents'] }
+  );
+
+/** The problems of the traces that overlap a period or have no times, the gravest first, and then the amount of work. */
+export function observeAgents(store: SpanStore, { startMs, endMs }: Period): Observations<AgentFact> {
+  const survey = new AgentSurvey();
+  const isInPeriod = ({ startUs, durationUs }: Span): boolean =>
+    !(startUs / 1000 > endMs || (startUs + (durationUs || 0)) / 1000 < startMs);
+  for (const number of store.hasSteps ? store.traceNumbers() : []) {
+    const spans = store.getSpans(number);
+    if (spans.some(isInPeriod)) survey.add(buildTree(spans));
+  }
+  const { agents = [], problems = [] } = survey.report() ?? {};
+  const facts = problems.map((problem): AgentFact => {
+    const { agent, file, line } = problem;
+    return { type: 'agent-problem', problem, place: { file, line }, period: undefined, nodes: [agent] };
+  });
+  const nodes = distinct(agents.map(({ agent }) => agent));
+  return {
+    facts: agents.length > 0 ? [...facts, { ...UNPLACED, type: 'agent-work', agents, nodes }] : facts,
+  };
+}

@@ -1,0 +1,204 @@
+/** Which requests failed or were slow, where and for whom, from spans and from request lines. */
+
+import { firstOfEach } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
+import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
+import type { Difference } from '../../requests/difference.ts';
+import type { RequestFault } from '../../requests/faults/fault.ts';
+import { harmOf } from '../../requests/faults/fault.ts';
+import { findLineFaults, measurementOfLines } from '../../requests/faults/line-faults.ts';
+import { evenly } from '../../requests/faults/line-sample.ts';
+import type { RequestLines } from '../../requests/faults/request-lines.ts';
+import { findSpanFaults } from '../../requests/faults/span-faults.ts';
+import type { Request, Trace } from '../../requests/request.ts';
+import { inOrder } from '../../requests/request.ts';
+import { surveyRequests } from '../../requests/survey.ts';
+import { serviceOfNode } from '../../table/requests/request-column.ts';
+import type { Deviation, FactBase, Observations, Phase } from '../run/observations.ts';
+import type { Question } from '../run/question.ts';
+import { readRequestLines } from '../run/request-lines.ts';
+import type { Run } from '../run/run.ts';
+import type { Spans } from '../run/spans.ts';
+import { tracedLines } from '../run/traced-lines.ts';
+import { findEmptyResults } from './empty-results.ts';
+
+export type RequestFact = FactBase &
+  (
+    | {
+        readonly type: 'requests';
+        readonly fault: RequestFault;
+        /** Whether most of them belong to a start-up, a teardown or a planned restart. */
+        readonly isExpected: boolean;
+      }
+    /** A difference that is no bad request, such as a missing call. */
+    | { readonly type: 'request-change'; readonly difference: Difference }
+    /** Failed requests of traces that are too few or too scattered for any test. */
+    | {
+        readonly type: 'failed-traces';
+        readonly first: Request;
+        readonly count: number;
+        readonly all: number;
+      }
+  );
+
+export interface RequestFacts extends Observations<RequestFact> {
+  readonly ofSpans: readonly Deviation<RequestFact>[];
+  readonly ofLines: readonly Deviation<RequestFact>[];
+  /** The services that have spans, which show better than any other source how they are doing. */
+  readonly traced: ReadonlySet<string>;
+}
+
+interface Found {
+  readonly facts: readonly RequestFact[];
+  readonly deviations: readonly Deviation<RequestFact>[];
+}
+
+interface RequestContext {
+  readonly run: Run;
+  readonly question: Question;
+  readonly traced: ReadonlySet<string>;
+  /** Whether to begin another family of tests. */
+  hasTime(): boolean;
+  phaseOf(row: number): Phase | undefined;
+}
+
+const NOTHING: Found = { facts: [], deviations: [] };
+/** The time past the budget in which what was read is still tested. */
+const GRACE_MS = 3_000;
+/** A difference that is no bad request is stated from this harm on. */
+const NOTABLE = 0.2;
+/** The phases of this many bad requests decide whether they were to be expected. */
+const PHASES_CHECKED = 50;
+
+export async function observeRequests(
+  run: Run,
+  question: Question,
+  spans: Spans,
+  phaseOf: RequestContext['phaseOf'],
+): Promise<RequestFacts> {
+  const { signal, deadlineMs = Infinity } = run.context;
+  const gaps = new Set(spans.gaps);
+  const hasTime = (): boolean => {
+    signal?.throwIfAborted();
+    const isLate = performance.now() > deadlineMs + GRACE_MS;
+    if (isLate) gaps.add('the time budget ran out before all tests of requests were made');
+    return !isLate;
+  };
+  const [traced, own] = [new Set<string>(), spans.traces.filter(({ isBaseline }) => !isBaseline)];
+  for (const { requests } of own) for (const { operation } of requests) traced.add(operation.service);
+  const context = { run, question, traced, hasTime, phaseOf };
+  const ofSpans = traced.size > 0 ? await observeSpans(context, spans) : NOTHING;
+  // The lines of reduced logs favor failed and slow requests, so their shares say nothing.
+  const lines = run.omitted.records > 0 ? undefined : await readRequestLines(run);
+  if (lines?.isComplete === false) gaps.add('the time budget ran out before all request lines were counted');
+  const ofLines = lines ? observeLines(context, lines, faultsIn(ofSpans.facts)) : NOTHING;
+  const empty = lines ? findEmptyResults(run, hasTime) : [];
+  const failedSpans = sumBy(own, ({ requests }) =>
+    sumBy(requests, ({ outcome }) => Number(outcome === 'failed')),
+  );
+  return {
+    facts: [...ofSpans.facts, ...ofLines.facts, ...changesIn(empty, run.period?.endMs ?? 0)],
+    ofSpans: ofSpans.deviations,
+    ofLines: [...ofLines.deviations, ...empty.filter(({ component }) => component !== '')],
+    gaps: [...gaps],
+    warnings: spans.warnings,
+    counts: { spans: spans.count, failedSpans },
+    traced,
+  };
+}
+
+export function faultsIn(facts: readonly RequestFact[]): RequestFault[] {
+  return facts.flatMap((fact) => (fact.type === 'requests' ? fact.fault : []));
+}
+
+async function observeSpans({ run, hasTime }: RequestContext, { traces, store }: Spans): Promise<Found> {
+  const survey = surveyRequests(traces, hasTime);
+  const { faults, table, further, steady } = findSpanFaults(
+    survey,
+    await tracedLines(run),
+    store.sampling > 1,
+  );
+  const isFailing = faults.some((fault) => fault.problem === 'failed' && harmOf(fault) > 0);
+  return {
+    facts: [
+      ...faults.map((fault) => factOf(fault)),
+      ...changesIn(further, survey.span.endMs),
+      ...(isFailing ? [] : failedTraces(traces)),
+    ],
+    deviations: [...table, ...Array.from(steady, ([fault, row]) => ({ ...row, fact: factOf(fault) }))],
+  };
+}
+
+function observeLines(
+  { run, question, traced, hasTime, phaseOf }: RequestContext,
+  lines: RequestLines,
+  known: readonly RequestFault[],
+): Found {
+  const found = findLineFaults(lines, known, hasTime).map((counted) => {
+    const { problem, writer, called, routes, rows } = counted;
+    const service = serviceOfNode(run.loaded, writer);
+    const baseline =
+      problem === 'slow' ? undefined : question.baselineRequests?.shareOf(problem, service, called, routes);
+    const checked = evenly(rows, PHASES_CHECKED);
+    const isExpected = 2 * checked.filter((row) => phaseOf(row) !== undefined).length > checked.length;
+    return { fault: { ...counted, baseline }, isExpected };
+  });
+  return {
+    facts: found.map(({ fault, isExpected }) => factOf(fault, isExpected)),
+    deviations: found.flatMap(({ fault, isExpected }) => {
+      const isNews = !traced.has(fault.service) || fault.apart?.role === 'instance';
+      return isNews && !isExpected && fault.component !== ''
+        ? { ...measurementOfLines(lines, fault), fact: factOf(fault) }
+        : [];
+    }),
+  };
+}
+
+function factOf(fault: RequestFault, isExpected = false): RequestFact {
+  const { place, period, writer, called = '' } = fault;
+  return { type: 'requests', fault, isExpected, place, period, nodes: [writer, called].filter(Boolean) };
+}
+
+/**
+ * The differences that do harm by themselves.
+ * @param endMs the time of the last request
+ */
+function changesIn(rows: readonly Difference[], endMs: number): RequestFact[] {
+  const notable = rows.filter(
+    ({ harm, scope }) => harm >= NOTABLE && scope !== 'circumstance' && scope !== 'other-end',
+  );
+  return firstOfEach(notable, ({ why }) => why).map((difference) => {
+    const { component, period, file, line } = difference;
+    return {
+      type: 'request-change',
+      difference,
+      place: { file, line },
+      period: period && { startMs: period.startMs, endMs: period.endMs ?? endMs },
+      nodes: [component].filter(Boolean),
+    };
+  });
+}
+
+/** Nothing if a baseline has failed requests about as often. */
+function failedTraces(traces: readonly Trace[]): RequestFact[] {
+  const [own = [], usual = []] = [false, true].map((ofBaseline) =>
+    traces.flatMap(({ requests, isBaseline }) => (isBaseline === ofBaseline && requests[0]) || []),
+  );
+  const [failed = [], usuallyFailed = []] = [own, usual].map((entries) =>
+    entries.filter(({ outcome }) => outcome === 'failed').sort(inOrder),
+  );
+  const [entry] = failed;
+  if (!entry || failed.length / own.length <= (MIN_FACTOR * usuallyFailed.length) / usual.length) return [];
+  const first = entry.trace.requests.find(({ outcome, error }) => outcome === 'failed' && error) ?? entry;
+  return [
+    {
+      type: 'failed-traces',
+      first,
+      count: failed.length,
+      all: own.length,
+      place: { file: first.file, line: first.line },
+      period: { startMs: entry.timeMs, endMs: (failed.at(-1) ?? entry).timeMs },
+      nodes: [first.operation.service],
+    },
+  ];
+}

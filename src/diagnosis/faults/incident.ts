@@ -1,0 +1,90 @@
+/** Finds the time of the gravest fault, and the complaints that go with it. */
+
+import { maxBy } from '../../common/collections.ts';
+import type { Period } from '../../common/interval.ts';
+import { lengthOf, overlap, spanOf } from '../../common/interval.ts';
+import { timeliness } from '../../requests/suspects.ts';
+import { BUCKETS } from '../changes/axis.ts';
+import type { ChangeContext } from '../changes/behavior.ts';
+import type { Change } from '../changes/change.ts';
+import { byStart, isError } from '../changes/change.ts';
+import type { Episode } from '../changes/episodes.ts';
+import { episodeOf } from '../changes/episodes.ts';
+import type { Observed } from '../observed.ts';
+import { AFTERMATH_MS } from './causes.ts';
+import type { Fault } from './fault.ts';
+import { isShownByFact } from './fault.ts';
+import { isSerious } from './rules/episodes.ts';
+
+export interface Incident {
+  /** The fault with the most harm that a fact shows in this time. Undefined if there are only complaints. */
+  readonly failure: Fault | undefined;
+  readonly episode: Episode | undefined;
+  readonly period: Period | undefined;
+  /** Whether it was there all the time. */
+  readonly isSteady: boolean;
+}
+
+/** What a fault without an onset keeps of its weight. */
+const STEADY = 0.7;
+/** A fact and a complaint are of one time if they are at most this many buckets apart. */
+const NEAR = 2;
+const MIN_SLACK_MS = 30_000;
+/** The complaints of a failure may begin this many buckets before it shows in a fact. */
+const BUCKETS_BEFORE = 10;
+
+/** Undefined if no fault does harm. */
+export function incidentOf(observed: Observed, faults: readonly Fault[]): Incident | undefined {
+  const endMs = observed.run.period?.endMs ?? Infinity;
+  // A failure that is long over is less likely the one in question, but still comes before a slight one.
+  const weightOf = (fault: Fault): number =>
+    fault.harm *
+    (fault.isSteady ? STEADY : 1) *
+    (isShownByFact(fault) ? Math.sqrt(timeliness(fault, { endMs })) : 1);
+  const gravest = maxBy(
+    faults.filter(({ harm }) => harm > 0),
+    weightOf,
+  );
+  if (gravest === undefined) return undefined;
+  const { fact, isSteady = false } = gravest;
+  if (fact.type !== 'episode') return aroundFailure(observed, gravest);
+  const { episode } = fact;
+  // A failure that was always there accompanies everything, and says nothing about what began at some time.
+  const concurrent = faults.filter(
+    (fault) =>
+      isShownByFact(fault) && (isSteady || !fault.isSteady) && accompanies(observed, episode.lead, fault),
+  );
+  const failure = maxBy(concurrent, weightOf);
+  return failure ? aroundFailure(observed, failure) : { failure, episode, period: episode.period, isSteady };
+}
+
+function aroundFailure(observed: Observed, failure: Fault): Incident {
+  const concurrent = observed.episodes
+    .flatMap(({ changes }) => changes)
+    .filter((change) => accompanies(observed, change, failure));
+  const episode = concurrent.some((change) => isSerious(observed, change))
+    ? episodeOf(observed, concurrent.sort(byStart))
+    : undefined;
+  const periods = [failure.fact.period, episode?.period].filter((period) => period !== undefined);
+  const period = periods.length > 0 ? spanOf(periods) : undefined;
+  return { failure, episode, period, isSteady: failure.isSteady === true };
+}
+
+/** Whether a complaint is there during a failure. Only a new error may have begun long before it. */
+function accompanies({ run, axis }: ChangeContext, change: Change, { fact }: Fault): boolean {
+  const { period, behavior } = change;
+  if (period === undefined) return !run.isTimed;
+  // A failure without a time is a state, which holds at the end of the logs.
+  if (fact.period === undefined) return axis.bucketAt(period.endMs) >= BUCKETS - 1 - BUCKETS_BEFORE;
+  const lead = axis.bucketAt(fact.period.startMs) - axis.bucketAt(period.startMs);
+  const mayLead = lead <= BUCKETS_BEFORE || (behavior === 'new' && isError(change));
+  // A few old records can make the buckets far longer than the failure.
+  const slackMs = Math.min(NEAR * axis.widthMs, Math.max(MIN_SLACK_MS, lengthOf(fact.period)));
+  return mayLead && overlap(period, fact.period, slackMs);
+}
+
+/** Whether a fault belongs to the time of an incident. */
+export function isPartOf({ period, isSteady }: Incident, fault: Fault): boolean {
+  if (fault.role !== undefined || (fault.isSteady && !isSteady)) return false;
+  return !period || !fault.period || overlap(fault.period, period, AFTERMATH_MS);
+}
