@@ -27,7 +27,7 @@ function writeLogs(mib, nodes, format, fileOf) {
   const pending = new Map();
   const bytes = mib * 2 ** 20;
   let lines = 0;
-  for (let written = 0; written < bytes; ) {
+  for (let written = 0; written < bytes;) {
     const ms = START_MS + Math.floor((written / bytes) * SPAN_MS);
     const isFault = isFaultAt(ms) && random.below(FAULT_EVERY) === 0;
     const node = isFault && random.below(2) === 0 ? CULPRIT : `node-${1 + random.below(nodes)}`;

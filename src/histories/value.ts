@@ -1,11 +1,6 @@
 /** A value read from EDN or JSON. Keywords, symbols and map keys are strings. */
 export type HistoryValue =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly HistoryValue[]
-  | ReadonlyMap<string, HistoryValue>;
+  null | boolean | number | string | readonly HistoryValue[] | ReadonlyMap<string, HistoryValue>;
 
 /** A string that is the same exactly for equal values. */
 export function canonicalize(value: HistoryValue): string {

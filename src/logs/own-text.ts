@@ -58,7 +58,7 @@ function asWritten(text: string, line: string): string | undefined {
 
 /** The first string in a line of JSON whose value has a text, from the start of that text's line in it. */
 function stringWith(text: string, line: string): string | undefined {
-  for (let start = line.indexOf('"'); start >= 0 && text !== ''; ) {
+  for (let start = line.indexOf('"'); start >= 0 && text !== '';) {
     const end = endOfString(line, start);
     if (end - start > text.length && unquote(line.slice(start, end)).includes(text)) {
       const string = line.slice(start + 1, end - 1);

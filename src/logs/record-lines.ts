@@ -165,7 +165,7 @@ export class RecordLines {
 function reverseRecords(lines: readonly KeptLine[]): KeptLine[] {
   if (opensDocument(lines[0]?.text ?? '', lines[1]?.text)) return [...lines];
   const records: KeptLine[][] = [];
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const end = endOfBlock(lines, at) ?? at + 1;
     records.push(lines.slice(at, end));
     at = end;

@@ -32,7 +32,7 @@ export class LineMasker {
 
   #shapeOf(text: string): Hash {
     const hash = this.#hash.start(text.length);
-    for (let at = 0; at < text.length; ) {
+    for (let at = 0; at < text.length;) {
       const start = at;
       let seen = 0;
       for (let own = classAt(text, at); own !== 0; own = classAt(text, ++at)) seen |= own;

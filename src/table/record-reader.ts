@@ -196,7 +196,7 @@ export class RecordReader {
     const encoding = encodingOf(bytes);
     this.#decoder.hasNul = bytes.includes(0);
     const lines: string[] = [];
-    for (let start = 0; start < bytes.length && lines.length < most; ) {
+    for (let start = 0; start < bytes.length && lines.length < most;) {
       const feed = bytes.indexOf(NEWLINE, start);
       const stop = feed < 0 ? bytes.length : feed;
       lines.push(this.#decoder.decode(bytes, start, stop, 0, encoding));

@@ -32,11 +32,7 @@ type AnomalyType =
   | 'late-async'
   | 'clock-skew';
 type ViolationType =
-  | 'clock-backwards'
-  | 'forgotten-merge'
-  | 'duplicate-event'
-  | 'unknown-host'
-  | 'own-entry-missing';
+  'clock-backwards' | 'forgotten-merge' | 'duplicate-event' | 'unknown-host' | 'own-entry-missing';
 
 const work = { service: string, operation: text };
 const outline = { trace_id: string, start: optionalString, duration_ms: number, services: texts };
@@ -229,8 +225,7 @@ export const reconstructTraceOutput = z.object({
 
 /** The analysis of logs with vector clocks. */
 export type CausalityAnswer =
-  | ExecutionAnswer
-  | { executions: ExecutionAnswer[]; differences?: ExecutionDifferences };
+  ExecutionAnswer | { executions: ExecutionAnswer[]; differences?: ExecutionDifferences };
 export type TraceAnswer = Omit<z.output<typeof reconstructTraceOutput>, 'causality'> & {
   causality?: CausalityAnswer;
 };

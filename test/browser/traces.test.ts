@@ -46,7 +46,7 @@ function write(content: unknown, ...options: string[]): string {
   return path;
 }
 
-// biome-ignore lint/performance/useDomNodeTextContent: only the visible text, without the data of charts
+/** The visible text, without the data of charts. */
 const textOf = (page: Page, selector: string) => page.locator(selector).first().innerText();
 const dialogText = (page: Page) => textOf(page, 'dialog[open]');
 const expectRows = (page: Page, within = 'main') =>

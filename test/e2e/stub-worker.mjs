@@ -32,7 +32,7 @@ const BEHAVIORS = {
       BEHAVIORS.spin(control);
     }),
   allocate() {
-    for (const kept = []; ; ) kept.push(new Array(100_000).fill(kept.length));
+    for (const kept = []; ;) kept.push(new Array(100_000).fill(kept.length));
   },
 };
 

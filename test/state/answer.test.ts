@@ -47,7 +47,7 @@ describe('size', () => {
   it('reaches every difference once through the suggested calls', async () => {
     const baseFolder = writeFiles({ 'a.json': entries(70, 1), 'b.json': entries(70, 2) });
     const seen = [];
-    for (let args = { paths: ['.'], limit: 50, max_bytes: 2000 }; args !== undefined; ) {
+    for (let args = { paths: ['.'], limit: 50, max_bytes: 2000 }; args !== undefined;) {
       const answer = await compareState(args, { baseFolder });
       expect(bytes(answer)).toBeLessThanOrEqual(2000);
       seen.push(...answer.differences.map(({ path }) => path));

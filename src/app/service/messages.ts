@@ -2,9 +2,7 @@ import type { InputOf, OutputOf, RequestName } from './service.ts';
 
 /** What the server's thread sends to its worker. */
 export type ToWorker =
-  | RunMessage
-  | { type: 'cancel'; id: number }
-  | { type: 'warm-up'; canceled: Int32Array };
+  RunMessage | { type: 'cancel'; id: number } | { type: 'warm-up'; canceled: Int32Array };
 
 export interface RunMessage {
   type: 'run';

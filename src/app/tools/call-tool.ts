@@ -27,8 +27,7 @@ interface ToolAnswer<Data = object> {
 
 /** An answer or an error message for the caller. `unexpected` is set if the error is a bug in this program. */
 export type ToolOutcome<Data = object> =
-  | { ok: true; answer: ToolAnswer<Data> }
-  | { ok: false; message: string; unexpected?: unknown };
+  { ok: true; answer: ToolAnswer<Data> } | { ok: false; message: string; unexpected?: unknown };
 
 /** Runs one tool: checks the arguments, calls the handler, sanitizes the answer and renders it. Never throws. */
 export async function callTool<Output extends z.ZodObject>(

@@ -118,7 +118,7 @@ function toUnits(words: readonly Word[], vocabulary: Vocabulary): WordUnit[] {
   const units: WordUnit[] = [];
   let negated = 0;
   let certain = 0;
-  for (let i = 0; i < words.length; ) {
+  for (let i = 0; i < words.length;) {
     const term = vocabulary.termAt(stems, i);
     const negator = term.length > 1 ? 0 : vocabulary.negatorAt(stems, i);
     if (negator > 0 || words[i]?.negates) {

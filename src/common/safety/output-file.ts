@@ -136,7 +136,7 @@ export function announceTemporaryFile(path: string, exists: boolean): void {
 /** Writes all of a text to a file descriptor, or throws: a single write may store only a part and report no error. */
 export async function writeAll(fd: number, text: string): Promise<void> {
   const bytes = Buffer.from(text);
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     try {
       offset += (await writeSome(fd, bytes, offset)).bytesWritten;
     } catch (error) {

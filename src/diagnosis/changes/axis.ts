@@ -91,7 +91,7 @@ export class Axis {
   #cellsOfRows(rows: Rows): BucketCell[] {
     const timed = timedRows(this.#table, rows);
     const cells: BucketCell[] = [];
-    for (let first = 0; first < timed.length; ) {
+    for (let first = 0; first < timed.length;) {
       const bucket = this.bucketAt(this.#table.timeOf(timed[first] ?? 0));
       const end = countBefore(this.#table, timed, this.#edges[bucket] ?? Infinity);
       cells.push({ bucket, first, count: end - first });

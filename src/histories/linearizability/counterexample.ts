@@ -45,7 +45,7 @@ export async function shrink(
     break;
   }
   for (let size = Math.ceil(kept.length / 2); ; size = Math.ceil(size / 2)) {
-    for (let from = 0; from < kept.length && kept.length > 1 && !budget.isExpired; ) {
+    for (let from = 0; from < kept.length && kept.length > 1 && !budget.isExpired;) {
       if (budget.shouldYield) await budget.pause();
       const fewer = [...kept.slice(0, from), ...kept.slice(from + size)];
       if (fewer.length > 0 && fails(fewer)) kept = fewer;

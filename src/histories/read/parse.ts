@@ -41,7 +41,7 @@ function readRecords(text: string): HistoryEvent[] {
   const isJson = /^[\s[{(]*"/.test(text);
   const events: HistoryEvent[] = [];
   let line = 1;
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     BETWEEN_RECORDS.lastIndex = at;
     const skipped = BETWEEN_RECORDS.exec(text)?.[0];
     if (skipped === undefined && text[at] !== '{') throw syntaxError(line, 'it has text outside a record');

@@ -207,7 +207,7 @@ function shortenCycle(
   const first = dependencies.findIndex(({ kind }) => kind === defining);
   const short: TransactionDependency[] = [];
   const steps = [...dependencies.slice(first), ...dependencies.slice(0, first)];
-  for (let at = 0; at < steps.length; ) {
+  for (let at = 0; at < steps.length;) {
     const step = steps[at];
     if (step === undefined) break;
     const next = steps.findIndex(({ kind }, i) => i > at && kind === defining);

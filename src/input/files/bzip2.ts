@@ -53,7 +53,7 @@ export async function decompressBzip2(
     while (await readAhead()) {
       bits ??= bitIterator(nextBuffer);
       const work = new Int32Array(bzip2.header(bits) * BLOCK_SIZE_UNIT);
-      for (let checksum: number | null = 0; checksum !== null; ) {
+      for (let checksum: number | null = 0; checksum !== null;) {
         await Promise.all([readAhead(), setImmediate()]);
         checksum = decodeBlock(bits, onByte, work, checksum);
         flush();

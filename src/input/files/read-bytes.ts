@@ -96,7 +96,7 @@ async function readPlain(
   options: ReadBytesOptions,
 ): Promise<string | undefined> {
   const buffer = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, content.size));
-  for (let position = 0; position < content.size; ) {
+  for (let position = 0; position < content.size;) {
     const chunk = await content.read(buffer, position);
     if (chunk.length === 0)
       return 'shrank while it was being read (rotated or truncated); the available part was read';
@@ -114,7 +114,7 @@ async function readCompressed(
   options: ReadBytesOptions,
 ): Promise<void> {
   async function* chunks(): AsyncGenerator<Buffer, void> {
-    for (let position = 0; position < content.size; ) {
+    for (let position = 0; position < content.size;) {
       options.signal?.throwIfAborted();
       const length = Math.min(
         compression === 'gzip' ? CHUNK_BYTES : SMALL_CHUNK_BYTES,

@@ -45,7 +45,7 @@ export class Spool {
     this.checkRoom(chunk.length);
     try {
       const fd = this.#file();
-      for (let done = 0; done < chunk.length; )
+      for (let done = 0; done < chunk.length;)
         done += writeSync(fd, chunk, done, chunk.length - done, this.size + done);
     } catch (error) {
       throw new SpoolError(

@@ -57,7 +57,7 @@ async function* decodeFrame(magic: Buffer, input: ByteQueue): AsyncGenerator<Uin
     blocks.push(block);
   });
   decoder.push(header);
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     await takeTurns();
     const blockHeader = await input.take(3);
     const bits = blockHeader.readUIntLE(0, 3);

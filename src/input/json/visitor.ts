@@ -10,13 +10,7 @@ export const ELEMENT = '*';
  * - `unclosed`: the input ends between the elements of an array of documents.
  */
 export type JsonFault =
-  | 'scalar'
-  | 'container'
-  | 'punctuation'
-  | 'unmatched'
-  | 'cut'
-  | 'truncated'
-  | 'unclosed';
+  'scalar' | 'container' | 'punctuation' | 'unmatched' | 'cut' | 'truncated' | 'unclosed';
 
 /** What the grammar calls for next. A closing bracket may stand for a comma. */
 export type JsonToken = 'value' | 'name' | 'colon' | 'comma';

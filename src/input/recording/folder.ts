@@ -81,7 +81,7 @@ export class RecordingFolder {
     file.fd ??= openSync(this.#pathOf(name), this.#files.has(name) ? 'r+' : 'wx', 0o600);
     this.#files.set(name, file);
     try {
-      for (let done = 0; done < bytes.length; )
+      for (let done = 0; done < bytes.length;)
         done += writeSync(file.fd, bytes, done, bytes.length - done, file.bytes + done);
     } catch (error) {
       // If this fails too, the next write starts at the same position, and readers skip a partial last line.

@@ -21,7 +21,7 @@ export interface Cell {
  */
 export function splitCells(row: string, delimiter: string, maxCells = Number.POSITIVE_INFINITY): Cell[] {
   const cells: Cell[] = [];
-  for (let start = 0; start <= row.length && cells.length < maxCells; ) {
+  for (let start = 0; start <= row.length && cells.length < maxCells;) {
     const first = skipPadding(row, start);
     const cell = quotedCell(row, start, first, delimiter) ?? plainCell(row, start, first, delimiter);
     cells.push(cell);

@@ -40,7 +40,7 @@ export async function openStore(location: StoreLocation): Promise<Store> {
   const driver = await loadDriver();
   const notices: string[] = [];
   const deadlineMs = performance.now() + OPEN_RETRY_MS;
-  for (let repairs = 0; ; ) {
+  for (let repairs = 0; ;) {
     try {
       refuseForeign(location);
       return openOnce(driver, location.path, notices);

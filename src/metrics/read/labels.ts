@@ -72,7 +72,7 @@ const QUOTED = /^"(?:[^"\\]|\\.)*"$/s;
 export function parseLabels(text: string): Map<string, string> | undefined {
   if (text.length > MAX_LABEL_CHARS) return undefined;
   const labels = new Map<string, string>();
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const end = findUnquoted(text, ',;', start);
     const pair = text.slice(start, end).trim();
     start = end + 1;

@@ -205,7 +205,7 @@ class ExpositionReader {
 /** The end of the metric name and its labels. */
 function endOfName(text: string): number {
   let at = 0;
-  for (let code = text.charCodeAt(0); code > SPACE && code !== OPEN_BRACE; ) code = text.charCodeAt(++at);
+  for (let code = text.charCodeAt(0); code > SPACE && code !== OPEN_BRACE;) code = text.charCodeAt(++at);
   const brace = skipSpaces(text, at);
   if (text.charCodeAt(brace) !== OPEN_BRACE) return at;
   let isQuoted = false;

@@ -94,7 +94,7 @@ function list(names: readonly string[]): string {
  */
 function matchesGlob(glob: string, text: string): boolean {
   let [at, star, resume] = [0, -1, 0];
-  for (let i = 0; i < text.length; ) {
+  for (let i = 0; i < text.length;) {
     if (glob[at] === '*') [star, resume] = [at++, i];
     else if (glob[at] === text[i] || glob[at] === '?') [at, i] = [at + 1, i + 1];
     else if (star < 0) return false;

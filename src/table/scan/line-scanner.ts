@@ -83,7 +83,7 @@ export class LineScanner {
     this.slots = this.status = 0;
     this.lostMember = false;
     this.hash.start(seed);
-    for (let at = this.#text(start, false); at < end; ) at = this.#text(this.#object(at), false);
+    for (let at = this.#text(start, false); at < end;) at = this.#text(this.#object(at), false);
   }
 
   /** The text of a slot, as it is written. */

@@ -75,7 +75,7 @@ function parseEvents(
   let unreadable = 0;
   let line = firstLine;
   let at = 0;
-  for (const matcher = event.matcher(text); matcher.find(); ) {
+  for (const matcher = event.matcher(text); matcher.find();) {
     line += countLines(text.slice(at, matcher.start()));
     at = matcher.start();
     const host = matcher.group('host')?.trim() ?? '';

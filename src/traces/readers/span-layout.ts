@@ -19,14 +19,7 @@ import { isZipkinSpan } from './zipkin.ts';
  * which spans are built.
  */
 export type SpanLayout =
-  | 'nested'
-  | 'bare'
-  | 'in-log'
-  | 'printed'
-  | 'table'
-  | 'unknown'
-  | 'transcript'
-  | 'mcp-log';
+  'nested' | 'bare' | 'in-log' | 'printed' | 'table' | 'unknown' | 'transcript' | 'mcp-log';
 
 /** A file is a log if the documents in this many bytes are something other than spans. */
 const HEAD_BYTES = 64 * 1024;

@@ -109,7 +109,7 @@ describe('the memory tools', () => {
     ] as const)
       expect(bytes((await call(tool, args)).structuredContent)).toBeLessThanOrEqual(maxBytes);
     let text = '';
-    for (let offset: unknown = 0; offset !== undefined; ) {
+    for (let offset: unknown = 0; offset !== undefined;) {
       const { structuredContent } = await call('memory_get', { id: ids[0], offset });
       const { memories, omissions } = JSON.parse(JSON.stringify(structuredContent));
       text += memories[0].content;

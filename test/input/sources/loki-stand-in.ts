@@ -42,7 +42,7 @@ function parseQuery(query: string): (record: LokiRecord) => boolean {
     at = pattern.lastIndex;
     return match;
   };
-  for (let isOpen = true; isOpen; ) {
+  for (let isOpen = true; isOpen;) {
     const [, name, operator, text, end] = next(MATCHER);
     const value = unquote(text);
     const pattern = operator.endsWith('~') ? new RegExp(`^(?:${value})$`, 's') : undefined;

@@ -41,7 +41,7 @@ export function findClientPasswords(text: string): TextRange[] {
   if (!/[\s"']-/.test(text)) return [];
   const ranges: TextRange[] = [];
   PROGRAM.lastIndex = 0;
-  for (let match = PROGRAM.exec(text); match !== null; ) {
+  for (let match = PROGRAM.exec(text); match !== null;) {
     const client = CLIENT_BY_PROGRAM.get(match[0]);
     const start = PROGRAM.lastIndex;
     match = PROGRAM.exec(text);

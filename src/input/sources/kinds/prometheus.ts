@@ -144,7 +144,7 @@ class Prometheus implements SourceReader {
     const warnings =
       query.stepMs === undefined ? [] : [`The expression was evaluated every ${unitMs / 1000} s.`];
     let partMs = align(FIRST_PART_MS);
-    for (let room = request.maxRecords; fromMs < untilMs && room > 0; ) {
+    for (let room = request.maxRecords; fromMs < untilMs && room > 0;) {
       const { answer, toMs } = await slices.run(
         async (sizeMs) => {
           const endMs = fromMs + sizeMs - (sizeMs % unitMs);

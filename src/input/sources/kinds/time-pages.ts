@@ -52,7 +52,7 @@ export async function* pageByTime<Row extends { timeNs: bigint }>(
       : { rows: await store.readTimestamp(startNs, batch), isFull: true, endNs: startNs + 1n };
   };
   const msUntil = (timeNs: bigint): number => Math.ceil(Number(timeNs - startNs) / 1e6);
-  for (let room = maxRecords; startNs < untilNs && room > 0; ) {
+  for (let room = maxRecords; startNs < untilNs && room > 0;) {
     const part = await ranges.run(readPart, Math.min(msUntil(untilNs), horizonMs));
     horizonMs = part.isFull ? HORIZON_FACTOR * msUntil(part.endNs) : Infinity;
     const written = part.rows.slice(0, skip).filter(({ timeNs }) => timeNs === startNs).length;

@@ -56,7 +56,7 @@ export async function* searchWindow(store: TraceStore, request: FetchRequest): A
   const slices = new SliceSize(untilUs - sinceUs, unitUs, (error) => serverSaid(error, TOO_LONG));
   let { fromUs } = cursor;
   let partUs = untilUs - fromUs;
-  for (let room = request.maxRecords; fromUs < untilUs && room > 0; ) {
+  for (let room = request.maxRecords; fromUs < untilUs && room > 0;) {
     const endOf = (sizeUs: number): number =>
       fromUs + sizeUs >= untilUs ? untilUs : fromUs + sizeUs - ((fromUs + sizeUs) % unitUs);
     const part = await slices.run((sizeUs) => searchPart(store, fromUs, endOf(sizeUs)), partUs);

@@ -204,7 +204,7 @@ function messageStripper({ level, component, format }: LogEvent): HeaderStripper
 /** Where `header` ends in `text`, or -1. Numbers may differ, as times do, unless they are part of a name. */
 function headerEnd(header: string, text: string): number {
   let at = 0;
-  for (let i = 0; i < header.length; ) {
+  for (let i = 0; i < header.length;) {
     if (isDigit(codeAt(header, i)) && isDigit(codeAt(text, at))) {
       const expected = header.slice(i, digitsEnd(header, i));
       const found = text.slice(at, digitsEnd(text, at));

@@ -22,8 +22,7 @@ interface Reference {
 export function referencesOf(user: ApiObject): Reference[] {
   const { volumes = [], serviceAccountName, imagePullSecrets = [] } = podSpecOf(user);
   type Given =
-    | { name?: string | undefined; key?: string | undefined; optional?: boolean | undefined }
-    | undefined;
+    { name?: string | undefined; key?: string | undefined; optional?: boolean | undefined } | undefined;
   const to = (kind: string, given: Given): Reference[] =>
     given?.name && !given.optional ? [{ user, kind, name: given.name, key: given.key }] : [];
   // The kubelet ignores a missing pull secret unless the pull fails.

@@ -115,7 +115,7 @@ export class ClickHouseClient {
     const at = (part: number): bigint => sinceNs + ((untilNs - sinceNs) * BigInt(part)) / BigInt(MAX_PARTS);
     const size = new SliceSize(MAX_PARTS, 1, isServerLimit);
     const all: Row[][] = [];
-    for (let done = 0; done < MAX_PARTS; )
+    for (let done = 0; done < MAX_PARTS;)
       await size.run(async (parts) => {
         all.push(await this.all(sql(at(done), at(done + parts)), row, { mayShrink: true }));
         done += parts;

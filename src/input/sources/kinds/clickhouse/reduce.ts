@@ -144,7 +144,7 @@ export async function* fetchReduced(
 ): AsyncGenerator<FetchedPage> {
   const size = new SliceSize(first.maxMs ?? Infinity, MIN_STEP_MS, isServerLimit);
   let recordsLeft = maxRecords;
-  for (let plan = first; plan.bounds.length > 1; ) {
+  for (let plan = first; plan.bounds.length > 1;) {
     const [fromMs = 0, toMs = 0] = plan.bounds;
     const startMs = fromMs + plan.doneMs;
     const endMs = Math.min(toMs, startMs + size.size);

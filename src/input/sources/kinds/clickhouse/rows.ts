@@ -92,7 +92,7 @@ export async function* fetchRows(
         : 0;
       // Only the rows of one timestamp exceed a slice. They are read in several queries.
       const most = slice.rows > size.size ? size.size : Number.MAX_SAFE_INTEGER;
-      for (let end = received; received === end; ) {
+      for (let end = received; received === end;) {
         const limit = Math.min(maxRecords - pager.rows + 2, most);
         end += limit;
         askedRows = Math.min(limit, slice.rows);
