@@ -93,7 +93,7 @@ describe('a history', () => {
     ['{"process": 0, "type": "ok"}', /Line 1 has no valid 'f'/],
     ['\n{:process 0, :f :read, :value 1}', /Line 2 has no valid 'type'/],
     ['{:process 0, :type :ok, :f :read, :value ]}', /unmatched/],
-    ['{:process 0, :type :ok, :f :read, :value}', /Line 1 .*a key without a value/],
+    ['{:process 0, :type :ok, :f :read, :value}', /Line 1 .*an even number of forms/],
     [`${'['.repeat(3)}{:a ${'['.repeat(100_000)}`, /nested more than 200 deep/],
     ['{"process": 0, "type": "ok", "f": read}', /Line 1 is neither EDN nor JSON/],
     ['{:process 0, :type :ok, :f :read}\nstray', /Line 2 .*outside a record/],

@@ -11,9 +11,6 @@ const BRACKET = /[[\]{}()]|"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\.|;.*/g;
 /** A string, or an integer that a float may not hold. */
 const LONG_INTEGER = /"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|(?<![\w.+-])(-?\d{16,400})N?(?![\w.-])/g;
 
-/** Put at the end of each EDN map. The parser drops a last key without a value, so this shows only as a missing value. */
-const MISSING_VALUE = 'dsdebug/missing';
-
 const EDN_OPTIONS = {
   mapAs: 'map',
   setAs: 'array',
@@ -53,25 +50,14 @@ export function parseValue(text: string, isJson: boolean, line: number): History
     return digits === undefined || isKeyword || Number.isSafeInteger(Number(digits)) ? token : `"${digits}"`;
   });
   try {
-    return isJson
-      ? jsonToValue(JSON.parse(exact))
-      : ednToValue(parseEDNString(markMapEnds(exact), EDN_OPTIONS));
+    return isJson ? jsonToValue(JSON.parse(exact)) : ednToValue(parseEDNString(exact, EDN_OPTIONS));
   } catch (error) {
     // The message of `JSON.parse` may quote a part of a secret, which masking would not recognize.
     throw syntaxError(line, isJson ? 'the record is malformed' : errorMessage(error));
   }
 }
 
-function markMapEnds(edn: string): string {
-  const isMap: boolean[] = [];
-  return edn.replace(BRACKET, (token, at: number) => {
-    if (token === '{') isMap.push(edn[at - 1] !== '#');
-    return token === '}' && isMap.pop() ? ` ${MISSING_VALUE}}` : token;
-  });
-}
-
 function ednToValue(edn: unknown): HistoryValue {
-  if (edn === MISSING_VALUE) throw new Error('a map has a key without a value');
   if (Array.isArray(edn)) return edn.map(ednToValue);
   if (edn instanceof Map)
     return new Map(Array.from(edn, ([key, member]) => [formatValue(ednToValue(key)), ednToValue(member)]));
