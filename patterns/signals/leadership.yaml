@@ -319,6 +319,7 @@
     - 'preferred replica'
     - 'current []}'
     - 'not elected leader'
+    - '{failed|unable|attempting|trying|waiting|about|not} {to transition|transition} to leader'
   cases:
     says:
       - 'INFO  master.ActiveMasterManager: Registered as active master=master-2,16000,1700000000000'
@@ -1250,7 +1251,10 @@
   unless:
     - '[group_id:<n>, {kafka/'
     - 'not promoted'
-    - 'not becoming {primary|leader|master}'
+    - '{failed|unable|attempting|trying|waiting|about|going|wants|eligible} to {become|transition|promote|switch}'
+    - '{not|cannot} {promote|promoting|become|becoming|transition|transitioning}'
+    - '{try|trying|before} becoming'
+    - '{becoming|to} {leader|primary|master} {failed|aborted}'
   cases:
     says:
       - 'front2 ucarp[23]: [WARNING] Switching to state: MASTER'
@@ -1267,6 +1271,10 @@
       - 'MASTER <-> REPLICA sync started'
       - 'no action. I am (db3), a secondary, and following a leader (db1)'
       - 'I REPL [replexec-5] not becoming primary, we received insufficient votes'
+      - 'INFO attempting to become the leader'
+      - 'WARN could not transition to primary'
+      - 'INFO not promoting self: no quorum'
+      - 'WARN becoming leader failed: the lease is taken'
 
 - signal: role-replica
   summary: This node took the role of replica, follower or standby.

@@ -4,6 +4,7 @@ import { memoizeWeakly } from '../common/collections.ts';
 import { increment } from '../common/counting.ts';
 import { maskSecrets } from '../common/safety/mask-secrets.ts';
 import type { Level } from '../logs/event.ts';
+import { isFrame } from '../logs/stack-trace.ts';
 import { formOf, textOf, WILDCARD } from '../logs/templates/message-form.ts';
 import { TemplateMiner } from '../logs/templates/template-miner.ts';
 import type { LoadedTable } from './load-table.ts';
@@ -54,7 +55,7 @@ function mineTemplates(forms: readonly Form[], counts: ArrayLike<number>): strin
   const miner = new TemplateMiner();
   const minedIds = forms.map((form, i) => {
     if (counts[i] === 0 || form.members !== undefined || form.isOverflow) return undefined;
-    const template = miner.add(withPlainDurations(form.message));
+    const template = miner.add(withPlainDurations(withoutFrames(form.message)));
     miner.count(template, (counts[i] ?? 1) - 1);
     return template.id;
   });
@@ -66,6 +67,15 @@ function mineTemplates(forms: readonly Form[], counts: ArrayLike<number>): strin
     if (counts[i] === 0) return '';
     return members === undefined ? OTHER_TEMPLATE : memberTemplate(members, fewValued);
   });
+}
+
+/** A message may hold a stack trace. The same error has another one for each caller. */
+function withoutFrames(message: string): string {
+  if (!message.includes('\n')) return message;
+  return message
+    .split('\n')
+    .filter((line, i) => i === 0 || !isFrame(line))
+    .join('\n');
 }
 
 function toKinds(forms: readonly Form[], templates: readonly string[]): Kind[] {

@@ -209,11 +209,6 @@ function mapTexts({ head, errors, source, inner }: Parts, change: (text: string)
 
 const FILE_AND_LINE = /([\w$-]{1,80}\.[a-z]{1,6})(?::|", line |:line )(\d{1,7})/;
 
-/** A quote without its frame. */
-export function withoutSource(quote: string): string {
-  return quote.replace(/ at [\w$-]{1,80}\.[a-z]{1,6}:\d{1,7}(?=$| \| )/, '');
-}
-
 /** ` at Store.java:88` for a frame, or nothing. */
 function sourceOf(frame: string | undefined): string {
   const [, file, line] = FILE_AND_LINE.exec(quoteLine(frame ?? '')) ?? [];
@@ -233,7 +228,7 @@ function quoteLines(rest: readonly string[]): string[] {
 }
 
 /** Whether a quote has a text. A structured record has its error in quotation marks, with escapes. */
-export function includesText(quote: string, text: string): boolean {
+function includesText(quote: string, text: string): boolean {
   const [outer = '', inner = ''] = [quote, text].map((own) => oneSpaced(own.replace(/[\\"…]/g, '')));
   return outer.includes(inner);
 }

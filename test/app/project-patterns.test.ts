@@ -130,7 +130,7 @@ describe('a project pattern in an analysis', () => {
       },
     ]);
     expect(findings[0].evidence[0].line).toBe(602);
-    expect(verdict).toContain(`Root cause: project pattern "${TITLE}"`);
+    expect(verdict).toContain(`Root cause: The project pattern "${TITLE}"`);
     expect(warnings[0]).toContain('b.yaml');
   });
 

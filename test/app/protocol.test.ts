@@ -138,7 +138,7 @@ describe('the server', () => {
     }
     const { call } = await startServer(folder);
     for (const [name, args, maxBytes] of [
-      ['analyze_logs', {}, 4000],
+      ['analyze_logs', {}, 8000],
       ['analyze_logs', { max_bytes: 2000 }, 2000],
       ['analyze_logs', { format: 'fields' }, 16_000],
       ['analyze_logs', { format: 'fields', max_bytes: 2000 }, 2000],

@@ -31,11 +31,20 @@ describe('nodes', () => {
       'db.log': node({ 120: START }, [100, 120]),
       'api.log': node(during(100, 119, refused('db'))),
     });
-    expect(page).toContain('db restarted at 08:02:00 without logging a shutdown');
+    expect(page).toContain('db logged a new start at 08:02:00 with no shutdown before it');
     expect(suspects?.map(({ component }) => component)).toEqual(['db']);
     expect(timeline).toContainEqual(
       expect.objectContaining({ node: 'db', event: 'started again without a shutdown' }),
     );
+  });
+
+  it.each([
+    'INFO checkpoint starting: time',
+    'INFO worker pool report\n  server starting\n  server is ready',
+    'INFO waiting for db-2, which is starting up',
+  ])('takes %j for no start of the node', async (line) => {
+    const { page } = await diagnoseFiles({ 'db.log': node({ 120: line }) });
+    expect(page).not.toContain('new start');
   });
 
   it('takes the start of a component for no restart', async () => {
@@ -43,7 +52,7 @@ describe('nodes', () => {
     expect(verdict).toMatch(CALM);
   });
 
-  it('finds a restart by the process id alone, unless processes take turns', async () => {
+  it('takes a new process id without a start for no restart', async () => {
     const log = (pidAt: (second: number) => number) =>
       Array.from({ length: 200 }, (_, second) =>
         JSON.stringify({
@@ -53,8 +62,8 @@ describe('nodes', () => {
           msg: 'tick',
         }),
       ).join('\n');
-    const restarted = await diagnoseFiles({ 'db.log': log((second) => (second < 120 ? 4100 : 4200)) });
-    expect(restarted.verdict).toContain('db restarted');
+    const replaced = await diagnoseFiles({ 'db.log': log((second) => (second < 120 ? 4100 : 4200)) });
+    expect(replaced.verdict).toMatch(CALM);
     const workers = await diagnoseFiles({ 'db.log': log((second) => 4100 + (second % 2)) });
     expect(workers.verdict).toMatch(CALM);
   });
@@ -64,10 +73,12 @@ describe('nodes', () => {
     const { verdict } = await diagnoseFiles({
       'db.log': logOf(300, (second) => cycle[second % 30] ?? false),
     });
-    expect(verdict).toMatch(/db restarted 9 times from 08:00:30 to 08:04:30, last after "panic: bad page"/);
+    expect(verdict).toMatch(
+      /db logged a new start 9 times from 08:00:30 to 08:04:30, last after "panic: bad page"/,
+    );
   });
 
-  it('takes a long rest after brief work for no silence', async () => {
+  it('states a long rest, which is no incident without a sign of harm', async () => {
     const working = (seconds: number) =>
       diagnoseFiles({
         'db.log': logOf(
@@ -76,11 +87,11 @@ describe('nodes', () => {
         ),
         'api.log': logOf(900, (second) => `INFO served page ${second}`),
       });
-    expect((await working(400)).page).toContain('db logged nothing');
-    expect((await working(60)).page).not.toContain('db logged nothing');
+    for (const seconds of [60, 400])
+      expect((await working(seconds)).verdict).toMatch(/^No incident.*Unusual: db logged nothing from/);
   });
 
-  it('says that a node stopped logging only if another was running', async () => {
+  it('tells the end of a node only if another was running', async () => {
     const job = (from: number, to: number) =>
       logOf(
         to + 1,
@@ -88,8 +99,12 @@ describe('nodes', () => {
       );
     const besides = async (other: string) =>
       (await diagnoseFiles({ 'a.log': job(0, 60), 'b.log': other })).page;
-    expect(await besides(job(0, 200))).toContain('a stopped logging');
-    expect(await besides(job(140, 200))).not.toContain('a stopped logging');
+    expect(await besides(job(0, 200))).toContain(
+      'a logged "panic: bad page" at 08:01:00 and nothing after that',
+    );
+    expect(await besides(job(140, 200))).not.toContain(
+      'a logged "panic: bad page" at 08:01:00 and nothing after that',
+    );
   });
 
   it('tells the silence of a regular replica, but not a gap of a few seconds', async () => {
@@ -115,7 +130,7 @@ describe('phases', () => {
       'db.log': node({ 0: 'INFO server starting', 1: 'ERROR panic: bad page' }, [2, 300]),
       'api.log': node(),
     });
-    expect(verdict).toContain('db failed to start at 08:00:01');
+    expect(verdict).toBe('db logged "panic: bad page" at 08:00:01 and nothing after that.');
   });
 
   it('expects complaints during a planned restart, but not for minutes', async () => {
@@ -127,7 +142,7 @@ describe('phases', () => {
     const brief = await restart(110);
     expect(brief.verdict).toMatch(CALM);
     expect(brief.page).toContain('1 restart after an orderly stop: db 08:01:40-08:01:50');
-    expect((await restart(220)).verdict).toContain('db shut down at 08:01:40');
+    expect((await restart(220)).verdict).toContain('db logged a shutdown at 08:01:40');
   });
 
   it('expects no new error of another node once a restarted node is up', async () => {
@@ -146,7 +161,7 @@ describe('phases', () => {
       });
     expect((await stop(293)).verdict).toMatch(CALM);
     expect((await stop(200)).verdict).toContain(
-      'api lost it from 08:03:21 until the end of the logs (refused)',
+      'api reported it (refused) 99 times from 08:03:21 to 08:04:59',
     );
   });
 
@@ -166,7 +181,7 @@ describe('links', () => {
       'db-3.log': node({ ...during(100, 115, noRoute('db-1')), ...during(116, 130, noRoute('db-2')) }),
     });
     expect(page).toContain(
-      'db-1, db-2 lost db-3 from 08:01:40 to 08:02:10 (no route); then the complaints stop; db-3 also lost db-1, db-2',
+      'db-1, db-2 reported db-3 (no route) 61 times from 08:01:40 to 08:02:10; db-3 reported db-1, db-2 31 times',
     );
     expect(suspects?.[0]?.component).toBe('db-3');
     expect(peers?.[0]).toMatchObject({ from: 'db-1', to: 'db-3', problem: 'no route', count: 31 });
@@ -183,10 +198,10 @@ describe('links', () => {
       'db-3.log': node({ 2: leads(2), ...losing(1, 2, 4) }),
       'db-4.log': node(losing(1, 2, 3)),
     });
-    expect(page).toContain('db-1, db-2, db-4 lost db-3');
-    expect(page).toContain('db-1, db-2, db-3 lost db-4');
+    expect(page).toContain('db-1, db-2, db-4 reported db-3');
+    expect(page).toContain('db-1, db-2, db-3 reported db-4');
     expect(page).toMatch(/first: "dial tcp db-\d:7000: connect: no route to host"/);
-    expect(suspects?.[0]?.component).toBe('db-3');
+    expect(suspects?.[0]?.component).toBe('db-4, db-3');
   });
 
   it('tells one direction, and who reported nothing', async () => {
@@ -237,9 +252,9 @@ describe('losses', () => {
       ...during(200, 210, refused('db')),
     });
     const silent = await diagnoseFiles({ 'api.log': api, 'db.log': node({}, [55, 300]) });
-    expect(silent.page).toContain('api lost db from 08:01:00 to 08:03:30');
+    expect(silent.page).toContain('api reported db (refused) 22 times from 08:01:00 to 08:03:30');
     const alive = await diagnoseFiles({ 'api.log': api, 'db.log': node() });
-    expect(alive.page).toContain('api lost db from 08:01:00 to 08:01:10');
+    expect(alive.page).toContain('api reported db (refused) 11 times from 08:01:00 to 08:01:10');
   });
 
   it('says that a lost node started again', async () => {
@@ -247,8 +262,7 @@ describe('losses', () => {
       'db.log': node({ 120: START }, [100, 120]),
       'api.log': node(during(100, 103, 'WARN peer db is unreachable')),
     });
-    expect(page).toContain('db started again at 08:02:00');
-    expect(page).not.toContain('no recovery seen');
+    expect(page).toContain('db logged a new start at 08:02:00; first:');
   });
 
   it('counts the losses of a link that comes and goes', async () => {
@@ -262,9 +276,11 @@ describe('losses', () => {
           ),
         ),
       });
-    expect((await flaps([100, 120, 140])).page).toContain('api lost db 3 times from 08:01:40 to 08:02:25');
+    expect((await flaps([100, 120, 140])).page).toContain(
+      '18 times from 08:01:40 to 08:02:25; the link was logged as up again 2 times in between',
+    );
     expect((await flaps([100])).page).toContain(
-      'api lost db at 08:01:40 (no route) and had it back at 08:01:46',
+      '6 times from 08:01:40 to 08:01:45; the link from api was logged as up by 08:01:46',
     );
   });
 
@@ -281,9 +297,9 @@ describe('losses', () => {
     };
     const { verdict, suspects } = await diagnoseNodes(files);
     expect(verdict).toContain(
-      '2 sides lost each other from 08:01:40 to 08:02:09: [db-1, db-2, db-3], [db-4, db-5]',
+      '2 sides reported each other from 08:01:40 to 08:02:09: [db-1, db-2, db-3], [db-4, db-5]',
     );
-    expect(suspects?.map(({ component }) => component)).toEqual(['db-4', 'db-5']);
+    expect(suspects?.map(({ component }) => component)).toEqual(['db-4, db-5']);
     const ragged = await diagnoseNodes({ ...files, 'db-1.log': cutFrom('db-2', 'db-4', 'db-5') });
     expect(ragged.page).not.toContain('sides');
   });
@@ -297,55 +313,86 @@ describe('losses', () => {
     };
     const { page, summary } = await diagnoseFiles(files);
     expect(summary?.nodes).toHaveLength(2);
-    expect(page).not.toContain('restarted');
+    expect(page).not.toContain('new start');
   });
 });
 
 describe('suspects from logs', () => {
-  const first = async (files: Record<string, string>) =>
-    (await diagnoseNodes(files)).suspects?.[0]?.component;
+  const suspected = async (files: Record<string, string>) =>
+    (await diagnoseNodes(files)).suspects?.map(({ component }) => component);
 
-  it('suspects a peer whose name is not found only if it stopped logging', async () => {
-    const api = node(during(100, 160, 'ERROR dial tcp: lookup db on 10.0.0.2:53: no such host'));
-    expect(await first({ 'api.log': api, 'db.log': node() })).not.toBe('db');
-    expect(await first({ 'api.log': api, 'db.log': node({}, [100, 170]) })).toBe('db');
-  });
-
-  it('names each of two replicas that crashed', async () => {
+  it('are none where only one source tells of a fault', async () => {
     const crashed = node({ 120: START }, [100, 120]);
-    const { suspects } = await diagnoseNodes({
-      'db-1.log': node(),
-      'db-2.log': crashed,
-      'db-3.log': crashed,
-    });
-    expect(suspects?.map(({ component }) => component)).toEqual(['db-2', 'db-3']);
-  });
-
-  it('suspects a replica that alone loses a peer and is lost itself', async () => {
-    const files = {
-      'store.log': node(),
-      'db-1.log': node(during(100, 130, noRoute('store'))),
-      'db-2.log': node(),
-    };
-    expect(await first({ ...files, 'api.log': node(during(100, 130, noRoute('db-1'))) })).toBe('db-1');
-    expect(await first({ ...files, 'api.log': node() })).toBe('store');
-  });
-
-  it('suspects the node that warns of its own disk', async () => {
     const slow = node(during(100, 130, 'WARN slow fdatasync took 2.5s'));
-    expect(await first({ 'db-1.log': node(), 'db-2.log': slow })).toBe('db-2');
-    expect(await first({ 'db-1.log': slow, 'db-2.log': slow })).toBeUndefined();
+    for (const files of [
+      { 'db-1.log': node(), 'db-2.log': crashed },
+      { 'db-1.log': node(), 'db-2.log': slow },
+      { 'store.log': node(), 'db.log': node(during(100, 130, noRoute('store'))) },
+      { 'db.log': node(), 'api.log': node(during(100, 130, 'ERROR the ledger is unbalanced')) },
+    ]) {
+      const { suspects, page, findings } = await diagnoseNodes(files);
+      expect([suspects, findings?.[0]?.confidence < 0.9]).toEqual([undefined, true]);
+      expect(page).not.toMatch(/Fits:|suspect/i);
+    }
+  });
+
+  it('are the replicas that crashed and that a caller missed', async () => {
+    const crashed = node({ 120: START }, [100, 120]);
+    const missing = Object.fromEntries(
+      Array.from({ length: 20 }, (_, i) => [100 + i, [refused('db-2'), refused('db-3')]]),
+    );
+    const files = { 'db-1.log': node(), 'db-2.log': crashed, 'db-3.log': crashed, 'api.log': node(missing) };
+    expect(await suspected(files)).toEqual(['db-2', 'db-3']);
+  });
+
+  it('are not the nodes that only report a silent one', async () => {
+    const witness = node(during(100, 130, 'WARN peer db-3 is unreachable'));
+    const files = { 'db-1.log': witness, 'db-2.log': witness, 'db-3.log': node({}, [95, 135]) };
+    const { suspects = [], page } = await diagnoseNodes(files);
+    expect(suspects.filter(({ component }) => component !== 'db-3')).toEqual([]);
+    expect(page).toContain('db-3 logged nothing from 08:01:34 to 08:02:15');
   });
 });
 
 describe('leaders', () => {
+  const FAILS = { 200: 'ERROR the ledger is unbalanced' };
+
+  it.each([
+    'failed to become the leader',
+    'attempting to become the leader',
+    'not promoting self: no quorum',
+    'could not transition to primary',
+  ])('has none in "%s"', async (line) => {
+    const { page } = await diagnoseFiles({ 'db-1.log': node({ 190: `INFO ${line}`, ...FAILS }) });
+    expect(page).not.toContain('Leaders');
+  });
+
+  it('leaves out a candidate that a peer names, if its own log has no win', async () => {
+    const named = 'INFO raft.node: db-1 changed leader from db-1 to db-2 at term 3';
+    const { page } = await diagnoseFiles({
+      'db-1.log': node({ 2: leads(2), 100: named, 102: leads(4), ...FAILS }),
+      'db-2.log': node(),
+    });
+    expect(page).toContain('db-1 (term 2) from 08:00:02, then db-1 (term 4) from 08:01:42');
+  });
+
+  it('puts the leaders of one cluster in one row, however their hosts are named', async () => {
+    const named = (leader: string, term: number) =>
+      `INFO raft.node: x elected leader ${leader} at term ${term}`;
+    const { page } = await diagnoseFiles({
+      'north.log': node({ 2: leads(2), 100: named('south', 3), ...FAILS }),
+      'south.log': node({ 2: named('north', 2), 100: leads(3) }),
+    });
+    expect(page).toContain('north (term 2) from 08:00:02, then south (term 3) from 08:01:40');
+  });
+
   it('tells who led when, and the time without a leader', async () => {
     const { page } = await diagnoseFiles({
       'db-1.log': node({ 2: leads(2), 100: 'INFO became follower at term 2' }),
       'db-2.log': node({ 110: 'INFO db-2 is starting a new election at term 2', 130: leads(3) }),
     });
     expect(page).toContain('db-1 (term 2) from 08:00:02, then db-2 (term 3) from 08:02:10');
-    expect(page).toContain('No leader followed db-1 from 08:01:40 to 08:02:10');
+    expect(page).toContain('No successor to the leader db-1 was logged from 08:01:40 to 08:02:10');
   });
 
   it('tells two leaders only if the first goes on claiming it', async () => {

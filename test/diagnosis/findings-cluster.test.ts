@@ -53,9 +53,9 @@ describe('partitions', () => {
     expect(names).toEqual(['asymmetric-partition db2,db3 0.6']);
   });
 
-  it('gives both names and what would tell where only one side complains', async () => {
+  it('leaves the name open where only one side complains', async () => {
     const { page, ruled_out } = await diagnoseFiles(aboutThird(during(100, 130, noRoute('db3')), node()));
-    expect(page).toMatch(/Fits: network-partition or asymmetric-partition \(db3\)\. In a full partition/);
+    expect(page).not.toContain('Fits:');
     expect(ruled_out?.[0]).toMatchObject({ pattern: 'asymmetric-partition', status: 'open' });
   });
 

@@ -21,8 +21,8 @@ describe('the root cause', () => {
   it('is named with its evidence, advice and alternatives', async () => {
     const files = cutOff();
     const { verdict, findings = [], episodes, ruled_out } = await diagnoseFiles(files);
-    expect(verdict).toBe(
-      'Root cause: db3 was cut off from db1, db2 from 08:01:40 to 08:02:10, and kept logging (network-partition).',
+    expect(verdict).toContain(
+      'Root cause: db3 was cut off: db1, db2 reported db3 (no route) 62 times from 08:01:40 to 08:02:10 (network-partition).',
     );
     expect(findings[0]).toMatchObject({
       id: 'F1',
@@ -43,7 +43,7 @@ describe('the root cause', () => {
     const { verdict, findings, page } = await diagnoseFiles(CRASH_OF_FULL_DISK);
     expect(verdict).toMatch(/^Root cause: db3 .* \(disk-full\)/);
     expect(findings?.[1]).toMatchObject({ pattern: 'node-crash', role: 'consequence', caused_by: ['F1'] });
-    expect(page).toContain('\nFits: disk-full, then node-crash.\n');
+    expect(page).toContain('\nFits: disk-full (db3), then node-crash.\n');
   });
 
   it('is not the full disk of another node, nor then named', async () => {

@@ -30,8 +30,10 @@ describe('the verdict', () => {
     const { verdict, suspects } = await diagnoseFiles(
       apiWith((second) => between(second, 600, 608) && 'ERROR ledger is sealed'),
     );
-    expect(verdict).toBe('api logged "ledger is sealed" 9 times from 08:10:00 to 08:10:08.');
-    expect(suspects).toMatchObject([{ component: 'api' }]);
+    expect(verdict).toBe(
+      'api logged "ledger is sealed" 9 times from 08:10:00 to 08:10:08; none in the last 4 min 51 s.',
+    );
+    expect(suspects).toBeUndefined();
   });
 
   it('leads with the first error, and not with the more frequent one that follows', async () => {
@@ -42,27 +44,27 @@ describe('the verdict', () => {
       ]),
     );
     expect(verdict).toMatch(
-      /^api logged "reply is not valid JSON" at 08:10:00, followed by 1 other kind of error/,
+      /^api logged "reply is not valid JSON" at 08:10:00\. The same episode has 1 other kind of error/,
     );
   });
 
-  it('says "until the end of the logs" only of logs that were read to their end', async () => {
-    const files = apiWith((second) => second >= 300 && 'ERROR ledger is sealed');
-    expect((await diagnoseFiles(files)).verdict).toContain('from 08:05:00 until the end of the logs');
+  it('says that errors have ended only of logs that were read to their end', async () => {
+    const files = apiWith((second) => between(second, 100, 120) && 'ERROR ledger is sealed');
+    expect((await diagnoseFiles(files)).verdict).toContain('none in the last');
     const { verdict } = await diagnoseFiles(
       { ...files, 'db.log': logOf(900, routine) },
       {},
-      { tableLimits: { ...TABLE_LIMITS, rows: 1000 } },
+      { tableLimits: { ...TABLE_LIMITS, rows: 500 } },
     );
     expect(verdict).toMatch(/^Partial result: .*ledger is sealed/);
-    expect(verdict).not.toContain('until the end');
+    expect(verdict).not.toContain('none in the last');
   });
 
   it('gives a healthy run a short all-clear that names its files', async () => {
     const { page, suspects, episodes } = await diagnoseFiles(
       apiWith((second) => second % 30 === 0 && 'WARN page size is deprecated'),
     );
-    expect(page).toMatch(/^No failure found in 930 records: no errors; no new warnings\./);
+    expect(page).toMatch(/^No incident in 930 records: no errors; no new warnings\./);
     expect(page).toContain('08:00:00 to 08:14:59 UTC: api.log');
     expect(page.length).toBeLessThan(600);
     expect([suspects, episodes]).toEqual([undefined, undefined]);
@@ -91,11 +93,42 @@ describe('the verdict', () => {
   });
 });
 
+describe('the position of an error', () => {
+  it.each([
+    ['the first', 0, 4],
+    ['the last', 896, 899],
+  ])('does not excuse it in %s seconds of a log without a start or a stop', async (_, from, to) => {
+    const { verdict } = await diagnoseFiles(
+      apiWith((second) => between(second, from, to) && 'ERROR ledger is sealed'),
+    );
+    expect(verdict).toMatch(/^api logged "ledger is sealed"/);
+  });
+});
+
+describe('an input without records', () => {
+  it('is undecided if a table has only its header', async () => {
+    const { verdict } = await diagnoseFiles({ 'export.csv': 'timestamp,level,host,message\n' });
+    expect(verdict).toMatch(/^Undecided/);
+  });
+
+  it('is undecided if the time in question has none', async () => {
+    const time = { since: '2026-11-03T08:05:00.200Z', until: '2026-11-03T08:05:00.400Z' };
+    expect(
+      (
+        await diagnoseFiles(
+          apiWith(() => false),
+          time,
+        )
+      ).verdict,
+    ).toMatch(/^Undecided/);
+  });
+});
+
 describe('a kind that spans the input', () => {
   it.each([
     ['a failed job', 'WARN job export failed'],
     ['a job with the number 0', 'WARN export job 0 failed'],
-    ['an error about something that failed', 'ERROR payment export failed'],
+    ['a failed command', 'ERROR export command failed'],
     ['a job that restarts', 'INFO Job export switched from RUNNING to RESTARTING'],
   ])('is an incident if it is %s', async (_, line) => {
     const { verdict, page } = await diagnoseFiles(apiWith((second) => second % 20 === 0 && line));
@@ -103,14 +136,30 @@ describe('a kind that spans the input', () => {
     expect(page).not.toContain('Background');
   });
 
-  it.each(['ERROR avatar has no thumbnail', 'INFO job export done, 0 failed'])(
-    'is none if it is "%s"',
-    async (line) => {
-      expect((await diagnoseFiles(apiWith((second) => second % 20 === 0 && line))).verdict).toMatch(
-        /^No (incident|failure)/,
-      );
-    },
-  );
+  it.each([
+    ['ERROR avatar has no thumbnail', /^No change in 945 records: 45 errors occur throughout, like "avatar/],
+    [
+      'ERROR open() "/srv/www/touch-icon.png" failed (2: No such file or directory), request: "GET /"',
+      /^No change/,
+    ],
+    ['INFO job export done, 0 failed', /^No failure/],
+  ])('is none if it is %j', async (line, expected) => {
+    expect((await diagnoseFiles(apiWith((second) => second % 20 === 0 && line))).verdict).toMatch(expected);
+  });
+
+  it('leads the verdict if it is an error that matches the symptom', async () => {
+    const files = apiWith((second) => second % 20 === 0 && 'ERROR avatar has no thumbnail');
+    const about = async (symptom: string) => (await diagnoseFiles(files, { symptom })).verdict;
+    expect(await about('Avatars are missing')).toMatch(/^api logged "avatar has no thumbnail" 45 times/);
+    expect(await about('Checkout is slow')).toMatch(/^No change/);
+  });
+
+  it('yields to a burst, however much more frequent it is', async () => {
+    const { verdict } = await diagnoseFiles(
+      apiWith((second) => ['ERROR job export failed', between(second, 600, 602) && 'ERROR ledger is sealed']),
+    );
+    expect(verdict).toMatch(/^api logged "ledger is sealed" 3 times/);
+  });
 
   it('is not one that begins late in a log beside a longer one', async () => {
     const { changes } = await diagnoseFiles({
@@ -361,7 +410,7 @@ describe('a change of leader', () => {
     });
 
   it.each([
-    [200, 400, /No leader followed db-1 from 08:03:20 to 08:06:40/],
+    [200, 400, /No successor to the leader db-1 was logged from 08:03:20 to 08:06:40/],
     [400, 200, /Two leaders from 08:03:20 to 08:06:40: db-2 took over while db-1/],
     [400, 402, /^No failure/],
   ])('with a step down at %i s and an election at %i s', async (stepsDownAt, electedAt, expected) => {
@@ -419,8 +468,9 @@ describe('errors that trickle in all the time', () => {
     [500, 700].includes(second) && 'ERROR unexpected end of input',
   ];
 
-  it('are no incident, but are shown', async () => {
-    expect((await diagnoseFiles(apiWith(trickle))).page).toMatch(/^No incident.*unexpected end of input/s);
+  it('yield to an error that is new', async () => {
+    const { page } = await diagnoseFiles(apiWith(trickle));
+    expect(page).toMatch(/^api logged "unexpected end of input" 2 times.*13x error: cache read failed/s);
   });
 
   it('do not hide a burst', async () => {

@@ -34,7 +34,10 @@ const diagnose = (fields?: object, api = API) =>
 describe('the analysis of a recording', () => {
   it('takes what follows the command for teardown, and states how each process ended', async () => {
     const { verdict, page, suspects } = await diagnose();
-    expect([verdict, suspects]).toEqual([expect.stringMatching(/^No incident.* at teardown/), undefined]);
+    expect([verdict, suspects]).toEqual([
+      expect.stringMatching(/^No incident.* after a logged stop/),
+      undefined,
+    ]);
     expect(page).toContain(
       'the command (pytest.log) exited with status 0 at 08:01:00; api exited with status 1 when stopped by the recorder',
     );
@@ -63,7 +66,7 @@ describe('the analysis of a recording', () => {
       `INFO order ${second} stored`,
     ]);
     expect((await diagnose({ command_started_at: timeAt(5) }, api)).verdict).toMatch(
-      /^No incident.* at start-up/,
+      /^No incident.* at a logged start/,
     );
     expect((await diagnose({}, api)).verdict).toMatch(/^api logged .*connection refused/);
   });

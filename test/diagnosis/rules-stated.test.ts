@@ -54,9 +54,11 @@ describe('a fault that a line states', () => {
     expect(findings).toMatchObject([{ pattern: 'slow-disk', role: 'background', severity: 'low' }]);
   });
 
-  it('is no finding if it occurs only where the log begins', async () => {
+  it('is no finding if it occurs only during a logged start', async () => {
     const text = log('WARN getaddrinfo ENOTFOUND billing', (second) => second < 3);
-    expect(await findingsOf({ 'api.log': text })).toEqual([]);
+    expect(await findingsOf({ 'api.log': text })).toMatchObject([{ pattern: 'dns-failure' }]);
+    const start = '2026-11-03T08:00:00.000Z INFO server starting\n';
+    expect(await findingsOf({ 'api.log': start + text })).toEqual([]);
   });
 
   it('is two findings if its lines are far apart', async () => {

@@ -121,7 +121,7 @@ describe('objects', () => {
       return (await diagnoseState([pod('orders-0', { status: { conditions } })], { 'orders-0.log': log }))
         .verdict;
     };
-    expect(await verdictAt(7_110)).toMatch(/^No incident.*start-up/);
+    expect(await verdictAt(7_110)).toMatch(/^No incident.*at a logged start/);
     expect(await verdictAt(3_000)).toContain('seed row exists');
   });
 });

@@ -78,6 +78,12 @@ describe('a value in a message', () => {
     expect(page).toMatch(/\(rc: 0 in 200, \d+ in 1 at [\d:]+, \d+ in 1 at [\d:]+, others in 98\)/);
   });
 
+  it('ends the failures of a running total with its last rise', async () => {
+    const total = (s: number) => Math.min(Math.max(0, s - 99), 10);
+    const page = await pageOf(logOf(300, (s) => `INFO writer stats ok=${30 * s} failed=${total(s)}`));
+    expect(page.split('\n')[0]).toContain('from 08:01:40 to 08:01:49 (190 at other times)');
+  });
+
   it('takes no state that goes round for an error code', () =>
     expectNothing(logOf(300, (s) => `INFO door moved state=${s % 3}`)));
 

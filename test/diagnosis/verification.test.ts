@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { isAllClear } from '../../src/diagnosis/answer/verdict.ts';
 import { diagnoseFiles, logOf, timeAt } from './diagnose-files.ts';
 
 type Files = Record<string, string>;
@@ -8,11 +7,11 @@ type Files = Record<string, string>;
 async function compare(before: Files, after: Files, args: object = {}) {
   const under = (folder: string, files: Files) =>
     Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text]);
-  const { verdict, verification, page } = await diagnoseFiles(
+  const { verdict, verification, page, context, analysis_id } = await diagnoseFiles(
     Object.fromEntries([...under('before', before), ...under('after', after)]),
     { paths: ['after'], before_paths: ['before'], ...args },
   );
-  return { verdict, page, ...verification };
+  return { verdict, page, ...verification, isGone: context.analyses.get(analysis_id)?.isGone };
 }
 
 describe('an error in a step with an id', () => {
@@ -53,8 +52,8 @@ describe('an error in a step with an id', () => {
   });
 
   it('passes --fail-on only if it is gone', async () => {
-    expect(isAllClear((await compare(broken, orders())).verdict)).toBe(true);
-    expect(isAllClear((await compare(broken, orders({ seconds: 150 }))).verdict)).toBe(false);
+    expect((await compare(broken, orders())).isGone).toBe(true);
+    expect((await compare(broken, orders({ seconds: 150 }))).isGone).toBe(false);
   });
 
   it('applies "since" to this run alone', async () => {

@@ -106,7 +106,7 @@ describe('the timing of ids', () => {
 
   it('states a period of late ids, which is no incident', async () => {
     const page = await pageOf(mailedAfter((order) => (within(order, 50, 60) ? 15 : 1)));
-    expect(page).toMatch(/^No failure/);
+    expect(page).toMatch(/^No incident.*Unusual: /);
     expect(page).toContain('10 of 75 orders took over 5 s');
   });
 
@@ -165,7 +165,7 @@ describe('tasks with two owners', () => {
 
   it('states a much later claim, which may be a takeover and is no incident', async () => {
     const page = await pageOf(claims(80));
-    expect(page).toMatch(/^No failure/);
+    expect(page).toMatch(/^No incident.*Unusual: /);
     expect(page).toContain('task-40 by worker-1, and 40 s later by worker-2');
   });
 
@@ -248,12 +248,12 @@ describe('replicas', () => {
       ]),
     );
 
-  it('finds different hashes at one version, and suspects the odd replica', async () => {
-    const { page, suspects } = await diagnoseFiles(
+  it('finds different hashes at one version, and names the odd replica', async () => {
+    const { page, findings } = await diagnoseFiles(
       replicas((s, isThird) => `synced version=${s} state_hash=${isThird && s >= 80 ? 'ff' : 'aa'}${s}e`),
     );
     expect(page).toContain('disagreed on the state_hash of 4 of 20 shared versions, from 08:01:20');
-    expect(suspects).toMatchObject([{ component: 'db-3' }]);
+    expect(findings?.[0]?.culprits).toEqual(['db-3']);
   });
 
   it('says nothing of a replica that lags', () =>

@@ -21,7 +21,7 @@ describe('fetch_telemetry', () => {
     expect(fetched.structuredContent).toMatchObject({ complete: true, records: lines.length });
     const paths = [fetched.structuredContent?.path];
     expect(textOf(await server.call('analyze_logs', { paths }))).toMatch(
-      /^Root cause: etcd3\S* was cut off .*\(network-partition\)/,
+      /^Root cause: etcd3\S* was cut off: .*\(network-partition\)/,
     );
 
     const other = await startServer(temporaryFolder(), env);

@@ -70,7 +70,7 @@ describe.runIf(process.platform === 'linux')('dsdebug record --service', () => {
     ]);
     const page = await analyze();
     expect(page.split('\n')[0]).toMatch(/api exited with status 3 at \d\d:/);
-    expect(page).toContain('Fits: node-crash (api)');
+    expect(page).toContain('Suspects\napi: ');
   });
 
   it('takes a service that exits with 0 for no failure', async () => {

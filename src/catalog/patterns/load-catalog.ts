@@ -3,8 +3,6 @@ import { fileURLToPath } from 'node:url';
 import { builtFile, packageFile } from '../../common/package-files.ts';
 import { type Catalog, catalogFromJson } from './catalog.ts';
 
-export type { Catalog } from './catalog.ts';
-
 const compiled = builtFile('catalogue.json');
 const sources = packageFile('patterns');
 /** Only a run from source needs the YAML parser. The built program starts without it. */

@@ -2,13 +2,16 @@
 
 import { distinct, maxBy } from '../../common/collections.ts';
 import { sum, sumBy } from '../../common/counting.ts';
+import { contains } from '../../common/interval.ts';
 import { counted, plural } from '../../common/plural.ts';
 import { periodOf } from '../../common/time-order.ts';
 import type { Behavior, Change } from '../changes/change.ts';
-import { byStart, firstRow, isError } from '../changes/change.ts';
+import { byStart, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import type { Shift } from '../changes/shifts.ts';
 import { isLastingRise } from '../changes/shifts.ts';
+import { AFTERMATH_MS } from '../faults/causes.ts';
 import type { Judged } from '../faults/judge.ts';
+import type { FactOf } from '../observed.ts';
 import { factsOf } from '../observed.ts';
 import { askedRows, describeAskedTime } from '../run/asked-time.ts';
 import { COMPLAINT } from '../run/gravity.ts';
@@ -42,6 +45,8 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   const { run, question, metrics } = judged;
   const rise = judged.shifts.find(isLastingRise);
   if (rise !== undefined) return [`No error stands out, but ${describeRise(rise, writer)}`];
+  const noticed = factsOf(judged, 'downtime', 'leaders').find((fact) => isNoticed(judged, fact));
+  if (noticed !== undefined) return [`No error stands out. ${describeFact(run, noticed).sentence}`];
   const amount =
     `${describeAmount(judged, askedRows(run, question, run.rows))} ${describeAskedTime(question)}`.trim();
   if (isDoubtful) return [`Nothing stands out in the ${amount} that could be read`];
@@ -55,6 +60,7 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
     complaints.filter((own) => isError(own) && own.behavior in EXCUSES === isExcused),
   );
   const { failedSpans = 0 } = countsOf(judged);
+  const { areFailuresUsual } = judged.requests;
   const notable = factsOf(judged, ...NOTABLE).slice(0, 1);
   if (complaints.length + failedSpans + notable.length === 0)
     return [`No failure found in ${amount}${run.rows.length > 0 ? ': no errors or warnings' : ''}`];
@@ -65,7 +71,8 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   const clauses = [
     chief &&
       `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, firstRow(chief), SHORT_QUOTE_CHARS)}`,
-    failedSpans > 0 && `${counted(failedSpans, 'span')} failed`,
+    failedSpans > 0 &&
+      `${counted(failedSpans, 'span')} failed${areFailuresUsual ? ', as in the baseline' : ''}`,
     excused.length > 0 &&
       `${errors(excused)} ${distinct(excused.map(({ behavior }) => EXCUSES[behavior])).join(' or ')}`,
     steady.length + excused.length === 0 && run.rows.length > 0 && 'no errors',
@@ -76,9 +83,20 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
       ),
   ];
   return [
-    `${chief || failedSpans > 0 ? 'No change' : 'No incident'} in ${amount}: ${clauses.filter(Boolean).join('; ')}`,
+    `${chief || (failedSpans > 0 && !areFailuresUsual) ? 'No change' : 'No incident'} in ${amount}: ${clauses.filter(Boolean).join('; ')}`,
     ...notable.map((fact) => `Unusual: ${describeFact(run, fact).sentence}`),
   ];
+}
+
+/** Whether a new warning begins or ends at a silence or an election. Alone, each is part of many healthy runs. */
+function isNoticed({ changes }: Judged, fact: FactOf<'downtime' | 'leaders'>): boolean {
+  const periods =
+    fact.type === 'leaders'
+      ? fact.leadership.electionsMs.map((timeMs) => ({ startMs: timeMs, endMs: timeMs }))
+      : [fact.downtime].flatMap(({ type, period }) => (type === 'silence' ? period : []));
+  const fresh = changes.filter((change) => isComplaint(change) && !isBackground(change));
+  const times = fresh.flatMap(({ period }) => (period ? [period.startMs, period.endMs] : []));
+  return periods.some((period) => times.some((timeMs) => contains(period, timeMs, AFTERMATH_MS)));
 }
 
 /** Each with its records in the time in question. A kind that surges at another time is steady in this one. */

@@ -3,6 +3,7 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { partsOf } from '../faults/fault.ts';
 import type { Judged } from '../faults/judge.ts';
+import { coincide } from '../faults/rules/from-rows.ts';
 import type { Suspect } from '../faults/suspects.ts';
 import type { Fact } from '../observed.ts';
 import type { Run } from '../run/run.ts';
@@ -89,16 +90,17 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
   };
 }
 
-/** The facts of each section that has any, the most harmful first. */
-export function factsByTopic({ facts, faults }: Judged): Map<Topic, Fact[]> {
+/** The facts of each section that has any, the most harmful first, and then those of the incident's time. */
+export function factsByTopic({ facts, faults, incident }: Judged): Map<Topic, Fact[]> {
   const harms = new Map(partsOf(faults).map(({ fact, harm }) => [fact, harm]));
+  const isNear = ({ period }: Fact): number => Number(coincide(period, incident?.period));
   const byTopic = groupBy(facts, topicOf);
   return new Map(
     TOPICS.flatMap((topic): [Topic, Fact[]][] => {
       const own = byTopic.get(topic);
       // Objects come in the order of their depth, and leaders in that of time.
       const isFixed = topic === 'objects' || topic === 'leaders';
-      if (!isFixed) own?.sort((a, b) => (harms.get(b) ?? 0) - (harms.get(a) ?? 0));
+      if (!isFixed) own?.sort((a, b) => (harms.get(b) ?? 0) - (harms.get(a) ?? 0) || isNear(b) - isNear(a));
       return own ? [[topic, own]] : [];
     }),
   );

@@ -12,10 +12,11 @@ import type { Change } from '../changes/change.ts';
 import { firstRow, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
 import type { Fault } from '../faults/fault.ts';
-import { isShownByFact } from '../faults/fault.ts';
+import { isShownByFact, partsOf } from '../faults/fault.ts';
 import type { Incident } from '../faults/incident.ts';
 import { isPartOf } from '../faults/incident.ts';
 import { describeNormals } from '../memory/normals.ts';
+import { isAboutPeer } from '../run/form-signals.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { failedCommands } from '../run/recordings.ts';
 import type { Run } from '../run/run.ts';
@@ -30,7 +31,7 @@ import { during } from './sentences/wording.ts';
 import { gravestRow } from './value-split.ts';
 
 /** The page has the whole quote a few rows further down. */
-const QUOTE_CHARS = { alone: 200, second: 140 };
+const QUOTE_CHARS = { first: 200, further: 140 };
 /** A third sentence is added only within this length. */
 const MAX_INCIDENT_CHARS = 400;
 /** More records are not read to see whether they are all equal. */
@@ -82,13 +83,13 @@ function describeIncident(diagnosis: Diagnosis, incident: Incident, writer: RowW
     suspects: [suspect],
   } = diagnosis;
   const subjects = subjectsOf(diagnosis, incident);
-  const maxChars = subjects.length > 1 ? QUOTE_CHARS.second : QUOTE_CHARS.alone;
+  const firstQuoted = subjects.find((subject) => !('fact' in subject));
   const describe = (subject: Subject): string => {
     if ('fact' in subject) return describeFact(run, subject.fact).sentence;
     const { episode } = incident;
     return subjects.length === 1 && subject === episode?.lead
       ? describeEpisode(run, episode, writer)
-      : describeRows(run, subject.rows, writer, maxChars);
+      : describeRows(run, subject.rows, writer, QUOTE_CHARS[subject === firstQuoted ? 'first' : 'further']);
   };
   const cause = findings.find(({ confirmed }) => confirmed);
   if (cause !== undefined)
@@ -124,23 +125,47 @@ function subjectsOf({ run, faults, changes }: Diagnosis, incident: Incident): Su
     if (episode && fact.rows.includes(firstRow(episode.lead))) return lead;
     return changes.find(({ log }) => log === run.kindOf(fact.rows[0] ?? 0));
   };
-  const subjects = [own[0] && subjectOf(own[0]), lead, failure].filter((subject) => subject !== undefined);
-  // The row of a node's end has the reports about it.
+  // A complaint about a peer says less than the fact that it leads to.
+  const isAboutFailure = episode !== undefined && run.signals.of(firstRow(episode.lead)).some(isAboutPeer);
+  const subjects = [
+    own[0] && subjectOf(own[0]),
+    ...(isAboutFailure ? [failure, lead] : [lead, failure]),
+  ].filter((subject) => subject !== undefined);
+  const fuller = subjects.map((subject) => withDowntime(subject, faults));
+  const quoted = new Set(fuller.map(quotedRowOf));
+  const isQuoted = (subject: Subject): boolean =>
+    'rows' in subject && subject.rows.length === 1 && quoted.has(subject.rows[0]);
   const keyOf = (subject: Subject): unknown => {
     if (!('fact' in subject)) return subject;
     const { fact } = subject;
-    if (fact.type === 'loss' || fact.type === 'downtime')
-      return (fact.type === 'loss' ? fact : fact.downtime).loss ?? fact;
-    return topicOf(fact) ?? fact;
+    return fact.type === 'loss' || fact.type === 'downtime' ? fact : (topicOf(fact) ?? fact);
   };
-  return firstOfEach(subjects, keyOf);
+  return firstOfEach(
+    fuller.filter((subject) => !isQuoted(subject)),
+    keyOf,
+  );
+}
+
+/** The sentence about a node's end has the reports about it too, so it replaces theirs. */
+function withDowntime(subject: Subject, faults: readonly Fault[]): Subject {
+  const loss = 'fact' in subject && subject.fact.type === 'loss' && subject.fact.loss;
+  const isItsEnd = ({ fact }: Fault): boolean => fact.type === 'downtime' && fact.downtime.loss === loss;
+  return partsOf(faults).find(isItsEnd) ?? subject;
+}
+
+/** The record that tells the end of a process. */
+function quotedRowOf(subject: Subject): number | undefined {
+  if (!('fact' in subject)) return undefined;
+  const { fact } = subject;
+  if (fact.type === 'downtime') return fact.downtime.type === 'silence' ? undefined : fact.downtime.row;
+  return fact.type === 'service-exit' ? fact.row : undefined;
 }
 
 /** `api logged "write failed" 9 times from 14:02:12 to 14:02:14`, and how many other kinds of error it has. */
 export function describeEpisode(run: Run, { lead, changes }: Episode, writer: RowWriter): string {
   const errors = changes.filter((change) => change !== lead && isError(change)).length;
   const others = errors > 0 ? `. The same episode has ${counted(errors, 'other kind')} of error` : '';
-  return describeRows(run, lead.rows, writer, QUOTE_CHARS.alone) + others;
+  return describeRows(run, lead.rows, writer, QUOTE_CHARS.first) + others;
 }
 
 /** @param rows of one kind */

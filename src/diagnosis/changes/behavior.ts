@@ -13,6 +13,7 @@ import { type KindLog, nodesOf, type Run } from '../run/run.ts';
 import { type Axis, BUCKETS, type BucketCell } from './axis.ts';
 import type { Baseline } from './baseline.ts';
 import type { Behavior, Change } from './change.ts';
+import { untilLastRise } from './totals.ts';
 
 /** What the kinds of a run are judged against. */
 export interface ChangeContext {
@@ -62,6 +63,9 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   const phase = excusingPhase(context, log);
   if (phase !== undefined) return [phase];
   if (isUsual) return ['usual'];
+  const rising = untilLastRise(run, log);
+  if (rising !== undefined)
+    return ['surge', rowsWithin(run.table, rows, periodOf(run.table, rising) ?? ALL_TIME)];
   if (inBaseline === 0) return ['new'];
   if (log.gravity >= COMPLAINT && allRecords(run) < MIN_HISTORY) return ['new'];
 

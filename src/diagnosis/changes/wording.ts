@@ -28,11 +28,21 @@ function textOf({ kind }: KindLog): string {
   return [kind.template, kind.exception, kind.cause].join(' ');
 }
 
-/** How well a kind fits a symptom, from 0 to 1. A shared word counts less the more kinds have it. */
-export function symptomFit(symptom: string, kinds: readonly KindLog[]): (log: KindLog) => number {
+function askedIn(symptom: string): string[] {
   const { fillers, negators } = loadCatalog().words;
   const ignored = stemsIn([...fillers, ...negators].join(' '));
-  const asked = [...stemsIn(symptom)].filter((stem) => !ignored.has(stem));
+  return [...stemsIn(symptom)].filter((stem) => !ignored.has(stem));
+}
+
+/** Whether a symptom has a word of a name. */
+export function isNamedIn(symptom: string, name: string): boolean {
+  const stems = stemsIn(name);
+  return askedIn(symptom).some((stem) => stems.has(stem));
+}
+
+/** How well a kind fits a symptom, from 0 to 1. A shared word counts less the more kinds have it. */
+export function symptomFit(symptom: string, kinds: readonly KindLog[]): (log: KindLog) => number {
+  const asked = askedIn(symptom);
   if (asked.length === 0) return () => 0;
   const uses = new Map<string, number>();
   for (const log of kinds) for (const stem of asked) if (stemsOf(log).has(stem)) increment(uses, stem);

@@ -46,6 +46,8 @@ export interface RequestFacts extends Observations<RequestFact> {
   readonly ofLines: readonly Deviation<RequestFact>[];
   /** The services that have spans, which show better than any other source how they are doing. */
   readonly traced: ReadonlySet<string>;
+  /** Whether spans of the baseline fail about as often. */
+  readonly areFailuresUsual: boolean;
 }
 
 interface Found {
@@ -93,9 +95,8 @@ export async function observeRequests(
   if (lines?.isComplete === false) gaps.add('the time budget ran out before all request lines were counted');
   const ofLines = lines ? observeLines(context, lines, faultsIn(ofSpans.facts)) : NOTHING;
   const empty = lines ? findEmptyResults(run, hasTime) : [];
-  const failedSpans = sumBy(own, ({ requests }) =>
-    sumBy(requests, ({ outcome }) => Number(outcome === 'failed')),
-  );
+  const usual = spans.traces.filter(({ isBaseline }) => isBaseline);
+  const failedSpans = failedIn(own);
   return {
     facts: [...ofSpans.facts, ...ofLines.facts, ...changesIn(empty, run.period?.endMs ?? 0)],
     ofSpans: ofSpans.deviations,
@@ -104,7 +105,13 @@ export async function observeRequests(
     warnings: spans.warnings,
     counts: { spans: spans.count, failedSpans },
     traced,
+    areFailuresUsual:
+      failedSpans * usual.length <= MIN_FACTOR * failedIn(usual) * own.length && usual.length > 0,
   };
+}
+
+function failedIn(traces: readonly Trace[]): number {
+  return sumBy(traces, ({ requests }) => sumBy(requests, ({ outcome }) => Number(outcome === 'failed')));
 }
 
 export function faultsIn(facts: readonly RequestFact[]): RequestFault[] {

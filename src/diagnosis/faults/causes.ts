@@ -73,6 +73,9 @@ const OF_ONE_NODE = [
 ];
 
 function explains(run: Run, cause: Fault, effect: Fault): boolean {
+  // A snapshot or the recorder shows where a fault is. One line does not move it elsewhere.
+  if (effect.component && !cause.component && cause.confidence < CONFIDENCE.agreed && isSymptom(effect))
+    return false;
   // What is less sure explains what is surer only if it is a basic fault, and more than a lead.
   const isWeak = cause.confidence === CONFIDENCE.lead || !isBasicFault(cause);
   if (isWeak && effect.confidence > cause.confidence && !(isSymptom(effect) && isBasicFault(cause)))

@@ -10,6 +10,7 @@ import type { Change } from '../changes/change.ts';
 import { byStart, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
 import { episodeOf } from '../changes/episodes.ts';
+import { isNamedIn } from '../changes/wording.ts';
 import type { Observed } from '../observed.ts';
 import { AFTERMATH_MS } from './causes.ts';
 import type { Fault } from './fault.ts';
@@ -27,6 +28,8 @@ export interface Incident {
 
 /** What a fault without an onset keeps of its weight. */
 const STEADY = 0.7;
+/** What complaints and bad requests keep of their weight if the symptom names other bad requests instead. */
+const UNASKED = 0.5;
 /** A fact and a complaint are of one time if they are at most this many buckets apart. */
 const NEAR = 2;
 const MIN_SLACK_MS = 30_000;
@@ -36,10 +39,18 @@ const BUCKETS_BEFORE = 10;
 /** Undefined if no fault does harm. */
 export function incidentOf(observed: Observed, faults: readonly Fault[]): Incident | undefined {
   const endMs = observed.run.period?.endMs ?? Infinity;
+  const isAsked = ({ fact }: Fault): boolean =>
+    fact.type === 'requests' && isNamedIn(observed.question.symptom, fact.fault.routes[0] ?? '');
+  const hasAsked = faults.some(isAsked);
+  const isUnasked = (fault: Fault): boolean =>
+    fault.fact.type === 'episode'
+      ? observed.fit(fault.fact.episode.lead.log) === 0
+      : fault.fact.type === 'requests' && !isAsked(fault);
   // A failure that is long over is less likely the one in question, but still comes before a slight one.
   const weightOf = (fault: Fault): number =>
     fault.harm *
     (fault.isSteady ? STEADY : 1) *
+    (hasAsked && isUnasked(fault) ? UNASKED : 1) *
     (isShownByFact(fault) ? Math.sqrt(timeliness(fault, { endMs })) : 1);
   const gravest = maxBy(
     faults.filter(({ harm }) => harm > 0),
@@ -61,7 +72,10 @@ export function incidentOf(observed: Observed, faults: readonly Fault[]): Incide
 function aroundFailure(observed: Observed, failure: Fault): Incident {
   const concurrent = observed.episodes
     .flatMap(({ changes }) => changes)
-    .filter((change) => accompanies(observed, change, failure));
+    .filter(
+      (change) =>
+        (failure.isSteady || change.behavior !== 'failing') && accompanies(observed, change, failure),
+    );
   const episode = concurrent.some((change) => isSerious(observed, change))
     ? episodeOf(observed, concurrent.sort(byStart))
     : undefined;

@@ -131,6 +131,7 @@ function inOrder(causes: Causes, incident: Incident | undefined): Fault[] {
     ({ confidence }) => confidence > CONFIDENCE.lead,
     ({ severity }) => severity === 'critical' || severity === 'high',
     ({ severity }) => severity !== 'low',
+    ({ component }) => component !== undefined,
     (fault) => !isSymptom(fault) && fault.pattern !== 'program-error',
     isBasicFault,
     ({ deeper = 0 }) => -deeper,

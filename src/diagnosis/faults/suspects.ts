@@ -8,7 +8,7 @@ import { rankSuspects } from '../../requests/suspects.ts';
 import type { Fact, Observed } from '../observed.ts';
 import type { Deviation } from '../run/observations.ts';
 import type { Place, Run } from '../run/run.ts';
-import { reachOf } from './causes.ts';
+import { isBasicFault, reachOf } from './causes.ts';
 import type { Fault } from './fault.ts';
 import { CONFIDENCE } from './fault.ts';
 import type { Incident } from './incident.ts';
@@ -29,7 +29,7 @@ export interface Suspect {
 /** Where the slow or failed requests and the anomalies of an incident arise. */
 export interface Origin extends Suspect {
   readonly reasons: readonly [Deviation<Fact>, ...Deviation<Fact>[]];
-  /** Whether spans or metrics show it, and not only the lines of requests. */
+  /** Whether the input has spans or metrics of it, and not only lines. */
   readonly isMeasured: boolean;
 }
 
@@ -46,8 +46,13 @@ const BY_WAIT: Partial<Record<Measure, PatternId>> = {
 
 /** A service may be slow or fail because of one that it calls, so the deviations are traced along the calls. */
 export function findOrigins({ run, requests, metrics }: Observed, { period }: Incident): Origin[] {
-  const measured = new Set<Deviation<Fact>>([...requests.ofSpans, ...(metrics.deviations ?? [])]);
-  const deviations = [...measured, ...requests.ofLines];
+  const ofTraced = requests.ofLines.filter(({ component }) => requests.traced.has(component));
+  const measured = new Set<Deviation<Fact>>([
+    ...requests.ofSpans,
+    ...(metrics.deviations ?? []),
+    ...ofTraced,
+  ]);
+  const deviations = distinct<Deviation<Fact>>([...measured], requests.ofLines);
   // Spans and metrics may go on after the logs, or come without any.
   const endMs = deviations.reduce(
     (latestMs, own) => Math.max(latestMs, own.period?.endMs ?? own.period?.startMs ?? latestMs),
@@ -81,7 +86,7 @@ export function atOrigin(fault: Fault, [origin]: readonly Origin[]): Fault {
 export const MEASURED: readonly Fault['fact']['type'][] = ['requests', 'request-change', 'metric'];
 
 /**
- * The components of faults, in their order. One that only follows from an earlier suspect, or calls it, is left out.
+ * The components of faults, in their order. One that only follows from an earlier suspect, or calls it, is listed as suffering.
  * @param faults those of the incident that nothing else explains
  */
 export function suspectsOf(
@@ -90,25 +95,33 @@ export function suspectsOf(
   origins: readonly Origin[],
 ): Suspect[] {
   const measured = origins.filter(({ isMeasured }) => isMeasured);
-  const all = distinct<Suspect>(
-    faults.flatMap((fault) =>
-      MEASURED.includes(fault.fact.type) ? measured : (suspectOf(run, fault) ?? []),
-    ),
-    measured,
+  const suspectsIn = (own: readonly Fault[]): Suspect[] =>
+    own.flatMap((fault) =>
+      MEASURED.includes(fault.fact.type) ? measured : (suspectOf(run, fault, faults) ?? []),
+    );
+  // Of a deadlock or a failed call, a line only says who noticed it. Spans and metrics show whose work it hits.
+  const placed = faults.filter(
+    (fault) => fault.component || isBasicFault(fault) || MEASURED.includes(fault.fact.type),
   );
+  const all = distinct<Suspect>(suspectsIn(placed), measured, suspectsIn(faults));
+  const isOrigin = ({ reasons }: Suspect): boolean => measured.some((origin) => origin.reasons === reasons);
   const isExplained = (suspect: Suspect, earlier: Suspect): boolean =>
     suspect.nodes.every((node) => earlier.nodes.includes(node)) ||
-    (measured.some((origin) => origin === suspect) &&
-      !measured.some((origin) => origin === earlier) &&
+    (isOrigin(suspect) &&
+      !isOrigin(earlier) &&
       reachOf(run, { culprits: earlier.nodes, nodes: earlier.suffering })(suspect.service));
   const suspects: Suspect[] = [];
-  for (const suspect of all)
-    if (suspects.length < MAX_SUSPECTS && !suspects.some((earlier) => isExplained(suspect, earlier)))
-      suspects.push(suspect);
-  return suspects;
+  for (const suspect of all) {
+    const at = suspects.findIndex((earlier) => isExplained(suspect, earlier));
+    const cause = suspects[at];
+    if (cause === undefined) suspects.push(suspect);
+    else if (!cause.nodes.includes(suspect.service) && cause.service !== suspect.service)
+      suspects[at] = { ...cause, suffering: distinct(cause.suffering, [suspect.service]) };
+  }
+  return suspects.slice(0, MAX_SUSPECTS);
 }
 
-function suspectOf(run: Run, fault: Fault): Suspect | undefined {
+function suspectOf(run: Run, fault: Fault, all: readonly Fault[]): Suspect | undefined {
   const { component, culprits, nodes, confidence, fact } = fault;
   if (component === undefined && (confidence < CONFIDENCE.agreed || culprits.length === 0)) return undefined;
   const servicesOf = (names: readonly string[]): string[] =>
@@ -120,6 +133,9 @@ function suspectOf(run: Run, fault: Fault): Suspect | undefined {
     nodes: culprits,
     suffering: component?.suffering ?? servicesOf(nodes).filter((service) => !own.includes(service)),
     place: fact.place,
-    reasons: [fault],
+    reasons: distinct(
+      [fault],
+      all.filter((other) => component && other.component?.name === name),
+    ),
   };
 }

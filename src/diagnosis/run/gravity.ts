@@ -43,8 +43,18 @@ export function isAboutWork(text: string): boolean {
 /** Not a count of zero, and not a state that was left. */
 const BAD_OUTCOME =
   /(?<![\w/.-]|\b(?:0|no|from|from state) )(?:failed|timed out|crashed|restarting)\b(?!=|: ?0\b)/i;
+/** The work that an outcome belongs to is named within this many characters of it. */
+const CLAUSE_CHARS = 50;
 const FAILED_WORK: readonly Signal[] = ['request-failed', 'write-failed', 'retries-exhausted'];
 const RESTART: readonly Signal[] = ['crash-loop-noted', 'startup-failed', 'panic', 'oom-killed'];
+
+function saysWorkFailed(text: string, isError: boolean): boolean {
+  const found = BAD_OUTCOME.exec(text);
+  if (found === null) return false;
+  const before = text.slice(Math.max(0, found.index - CLAUSE_CHARS), found.index);
+  const [after = ''] = text.slice(found.index, found.index + CLAUSE_CHARS).split(',', 1);
+  return isAboutWork(before + after) || (isError && /^(?:crashed|restarting)/i.test(found[0]));
+}
 
 /**
  * Gravity adds up the level or the HTTP status, the wording, and whether there is an exception. The wording counts most
@@ -61,7 +71,7 @@ export function severityOf(
   const isKnownFault = signals.some((signal) => loadCatalog().signals.get(signal)?.tone === 'bad');
   const isFailedWork =
     ofStatus === ERROR ||
-    (BAD_OUTCOME.test(text) && (isAboutWork(text) || (base >= ERROR && /crashed|restarting/i.test(text)))) ||
+    saysWorkFailed(text, base >= ERROR) ||
     signals.some((signal) => RESTART.includes(signal) || (base >= ERROR && FAILED_WORK.includes(signal)));
   const isWorded = isKnownFault || (isFailedWork && status === undefined) || isWordedAsFailure(text);
   const wording = base > 0 ? 0.5 : level === undefined ? WARNING : COMPLAINT;

@@ -35,8 +35,7 @@ interface Stages {
   /** Whether a service logged it after the command had started, so that it is no part of a start-up. */
   isServing(row: number): boolean;
   /**
-   * Whether it comes after the recorder began to stop the processes.
-   * The log of a service that crashed has no teardown: its caller may have
+   * Whether it comes after the recorder began to stop the processes. The log of a service that crashed has no teardown: its caller may have
    * failed and exited before its last lines were read.
    */
   isTeardown(row: number): boolean;

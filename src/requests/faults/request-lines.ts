@@ -5,7 +5,7 @@ import type { SystemMap } from '../../system/map.ts';
 import type { Operation, Request, Trace } from '../request.ts';
 
 /** All that many request lines have in common. Its texts are not masked. */
-export interface LineKind {
+interface LineKind {
   /** The service that logged them, or the node if it has no replicas. Empty if nothing names it. */
   readonly writer: string;
   readonly node: string | undefined;

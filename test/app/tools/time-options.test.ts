@@ -131,7 +131,7 @@ describe('a time of day in since and until', () => {
 
 describe('the verdict on a calm time', () => {
   it.each([
-    ['12:30', '12:39', /^No incident in 10 records since .* until .*: the one error occurs throughout/],
+    ['12:30', '12:39', /^No change in 10 records since .* until .*: 1 error occurs throughout/],
     ['12:31', '12:39', /^No failure found in 9 records since .* until .*: no errors or warnings/],
   ])('counts only the records from %s to %s', async (since, until, verdict) => {
     const lines = minutes('2025-11-03T12:00:00Z', 300).map(

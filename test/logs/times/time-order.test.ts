@@ -58,7 +58,7 @@ describe('local times', () => {
     'show no fault when daylight saving time %s, and a warning asks for the zone',
     async (_, log) => {
       expect(await analyze(log)).toEqual({
-        verdict: expect.stringMatching(/^No failure found/),
+        verdict: expect.stringMatching(/^No (failure|incident)/),
         warnings: expect.stringContaining('daylight saving'),
       });
     },

@@ -225,9 +225,10 @@ describe('groups', () => {
       },
     ],
   ])('show answers that collapse for one tenant, in %s', async (_, files) => {
-    const { suspects } = await diagnoseFiles(files);
-    expect(suspects).toMatchObject([{ component: 'search' }]);
-    expect(suspects[0].why[0]).toMatch(/succeed with results=0 \(usually 1\d\).* only where tenant=acme$/);
+    const { facts } = await diagnoseFiles(files);
+    expect(facts[0].text).toMatch(
+      /search .*succeed with results=0 \(usually 1\d\).* only where tenant=acme$/,
+    );
   });
 });
 

@@ -328,7 +328,7 @@ describe("the deadlock section of InnoDB's status", () => {
 
   it('counts only if it has content', async () => {
     expect((await analyze(status(''))).verdict).toContain('No failure found');
-    expect((await analyze(status('*** (1) TRANSACTION:\n'))).verdict).toContain('new warning');
+    expect((await analyze(status('*** (1) TRANSACTION:\n'))).verdict).toContain('LATEST DETECTED DEADLOCK');
   });
 });
 

@@ -248,9 +248,9 @@ describe('what is shown and not accused', () => {
   it('includes a Service without pods in a list that may be filtered', async () => {
     const state = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [WEB, service('db')] }, null, 2);
     expect((await analyzeFiles({ 'state.json': state })).verdict).not.toMatch(ALARM);
-    expect((await analyzeFiles({ 'state.txt': `$ kubectl get all -o json\n${state}` })).verdict).toMatch(
-      ALARM,
-    );
+    expect(
+      (await analyzeFiles({ 'state.txt': `$ kubectl get all -o json\n${state}` })).suspects,
+    ).toHaveLength(1);
   });
 });
 

@@ -41,7 +41,8 @@ function whatHappened({ clock, table }: Run, downtime: Downtime, quote: string):
       const again = next && clock.at(startOf(next));
       if (end === undefined)
         return `logged a new start at ${again} with no shutdown before it (previous record: ${clock.at(own.endMs)})`;
-      const sequel = again ? `a new start at ${again}` : `nothing after ${clock.at(own.endMs)}`;
+      const last = clock.at(own.endMs) === clock.at(end.timeMs) ? 'that' : clock.at(own.endMs);
+      const sequel = again ? `a new start at ${again}` : `nothing after ${last}`;
       return `logged ${end.how === 'stop' ? 'a shutdown' : quote} at ${clock.at(end.timeMs)}${end.how === 'stop' ? ` (${quote})` : ''} and ${sequel}`;
     }
     case 'exits':

@@ -53,7 +53,7 @@ export function describeFailedTraces(
   { first, count, all, period }: FactOf<'failed-traces'>,
   run: Run,
 ): Wording {
-  const sentence = `${ratio({ bad: count, all })} traced requests failed${during(run, period)}, the first in ${quoteLine(nameOf(first.operation))}`;
+  const sentence = `${ratio({ bad: count, all })} traced requests failed${during(run, period)}, ${count > 1 ? 'the first ' : ''}in ${quoteLine(nameOf(first.operation))}`;
   return plain(first.error ? `${sentence}: "${quoteLine(first.error)}"` : sentence);
 }
 

@@ -3,7 +3,7 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import type { SignalMatch } from '../../../catalog/signals/signal.ts';
 import { groupBy } from '../../../common/collections.ts';
-import { overlap } from '../../../common/interval.ts';
+import { contains, overlap } from '../../../common/interval.ts';
 import type { LogEvent } from '../../../logs/event.ts';
 import { recordBody } from '../../../table/record-body.ts';
 import type { Run } from '../../run/run.ts';
@@ -31,6 +31,8 @@ interface Claim {
   readonly says: 'leads' | 'led' | 'resigns';
   readonly node: string;
   readonly isOwn: boolean;
+  /** The node that logged it. */
+  readonly writer?: string | undefined;
   readonly term: number | undefined;
   readonly row: number;
   readonly timeMs: number;
@@ -64,7 +66,7 @@ export async function findTenures(
     const writer = run.nodeOf(row).name;
     const add = (says: Claim['says'], node: string | undefined): void => {
       if (node !== undefined)
-        claims.push({ says, node, isOwn: node === writer, term, row, timeMs: run.table.timeOf(row) });
+        claims.push({ says, node, isOwn: node === writer, writer, term, row, timeMs: run.table.timeOf(row) });
     };
     if (hasSignal(run, row, ['role-primary'])) add('leads', writer);
     else if (named !== undefined)
@@ -82,8 +84,44 @@ export async function findTenures(
     if (node.name !== undefined)
       claims.push({ says: 'resigns', node: node.name, isOwn: false, term: undefined, row, timeMs });
   claims.sort((a, b) => a.timeMs - b.timeMs || a.row - b.row);
-  const byService = groupBy(isComplete ? claims : [], ({ node }) => run.loaded.inputs.map.serviceOf(node));
-  return [...byService.values()].map(tenuresOf).filter((tenures) => isOneGroup(run, tenures));
+  return groupsOf(run, isComplete ? claims : [])
+    .map((own) => tenuresOf(withoutRumors(run, own)))
+    .filter((tenures) => isOneGroup(run, tenures));
+}
+
+/** The claims of each service. Two nodes that have both led, and of which one names the other as leader, are of one. */
+function groupsOf(run: Run, claims: readonly Claim[]): Claim[][] {
+  const { map } = run.loaded.inputs;
+  const winners = winnersOf(claims);
+  const joined = new Map<string, string>();
+  const groupOf = (node: string): string => {
+    let service = map.serviceOf(node);
+    for (let next = joined.get(service); next !== undefined; next = joined.get(service)) service = next;
+    return service;
+  };
+  for (const { says, node, writer = node } of claims)
+    if (says === 'leads' && winners.has(writer) && groupOf(writer) !== groupOf(node))
+      joined.set(groupOf(writer), groupOf(node));
+  return [...groupBy(claims, ({ node }) => groupOf(node)).values()];
+}
+
+function winnersOf(claims: readonly Claim[]): Set<string> {
+  return new Set(claims.flatMap(({ says, isOwn, node }) => (says === 'leads' && isOwn ? node : [])));
+}
+
+/**
+ * A node may name a candidate as its leader. Where nodes log their own wins, one whose log has no win did not win.
+ * The first leader may have won before its log begins.
+ */
+function withoutRumors(run: Run, claims: readonly Claim[]): readonly Claim[] {
+  if (winnersOf(claims).size === 0) return claims;
+  const periods = new Map(run.nodes.map(({ name, period }) => [name, period]));
+  const first = claims.find(({ says }) => says === 'leads');
+  return claims.filter((claim) => {
+    const { says, isOwn, node, timeMs } = claim;
+    const period = periods.get(node);
+    return says !== 'leads' || isOwn || claim === first || !period || !contains(period, timeMs);
+  });
 }
 
 function tenuresOf(claims: readonly Claim[]): Tenure[] {

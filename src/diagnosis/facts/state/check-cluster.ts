@@ -14,7 +14,7 @@ import { lastsToEnd, type Run } from '../../run/run.ts';
 import { readCrashErrors } from './crash-errors.ts';
 
 /** An object that is not in its desired state. */
-export interface ObjectFault {
+interface ObjectFault {
   readonly fault: Fault;
   /** Whether a complaint at the end of the logs names it. */
   readonly isCited: boolean;

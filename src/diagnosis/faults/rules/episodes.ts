@@ -19,8 +19,8 @@ import { aboutRows } from './from-rows.ts';
 
 /** From this many records on, a known fault counts even if each of them alone is slight. */
 const MIN_REPEATS = 5;
-/** The harm of an episode nears this as its weight grows. It is half of it at the weight of one plain error. */
-const HARM = { errors: 0.6, warnings: 0.24 };
+/** The harm of an episode nears this as its weight grows. It is half of it at the weight of one plain error, which so leads over any number of failures that were always there. */
+const HARM = { errors: 0.6, warnings: 0.24, steady: 0.18 };
 const ONE_ERROR = 9;
 /** So many records of a new error add this much harm, which puts them before any failure that was always there. */
 const FLOOD = { records: 100, harm: 0.25 };
@@ -32,7 +32,7 @@ export function episodeFaults(observed: Observed): Fault[] {
     const { changes, lead, period, weight } = episode;
     const isSteady = changes.every(({ behavior }) => behavior === 'failing');
     const isFlood = !isSteady && isError(lead) && recordsOf(run, lead.rows) >= FLOOD.records;
-    const most = HARM[changes.some(isError) ? 'errors' : 'warnings'];
+    const most = HARM[isSteady ? 'steady' : changes.some(isError) ? 'errors' : 'warnings'];
     const harm = (most * weight) / (weight + ONE_ERROR) + (isFlood ? FLOOD.harm : 0);
     return faultOf({ type: 'episode', episode, ...aboutRows(run, lead.rows), period }, { harm, isSteady });
   });

@@ -11,6 +11,7 @@ import type { FactBase } from '../../run/observations.ts';
 import type { Run } from '../../run/run.ts';
 import { lastsToEnd, writersOf } from '../../run/run.ts';
 import type { Fault } from '../fault.ts';
+import { isShownByFact } from '../fault.ts';
 
 /** The effects of a fault may begin this long after its last line. */
 const EFFECT_MS = 30_000;
@@ -32,6 +33,14 @@ export function fromRows(run: Run, rows: Rows): Pick<Fault, 'isLasting' | 'evide
 /** Whether two things are of one time. What has no time may be of any. */
 export function coincide(a: Period | undefined, b: Period | undefined): boolean {
   return a === undefined || b === undefined || overlap(a, b, EFFECT_MS);
+}
+
+/** Whether a fact shows that something failed at a time. A few failures that are always there show nothing. */
+export function isConfirmed(failures: readonly Fault[], period: Period | undefined): boolean {
+  return failures.some(
+    (failure) =>
+      isShownByFact(failure) && failure.fact.type !== 'failed-traces' && coincide(failure.period, period),
+  );
 }
 
 /** A fault has its full severity only if something failed at its time. */

@@ -6,8 +6,8 @@ import { type Change, firstRow, isError } from '../../changes/change.ts';
 import { isLogged } from '../../facts/cluster/signal-rows.ts';
 import type { Observed } from '../../observed.ts';
 import { isAboutPeer } from '../../run/form-signals.ts';
-import { CONFIDENCE, type Fault, faultOf, isShownByFact } from '../fault.ts';
-import { aboutRows, coincide, fromRows } from './from-rows.ts';
+import { CONFIDENCE, type Fault, faultOf } from '../fault.ts';
+import { aboutRows, fromRows, isConfirmed } from './from-rows.ts';
 import { matchedByProject } from './project.ts';
 
 const MAX_EPISODES = 5;
@@ -38,10 +38,11 @@ export function programErrors(observed: Observed, failures: readonly Fault[]): F
     } = error;
     const [fact, own] = [{ type: 'error', rows, ...aboutRows(run, rows) } as const, fromRows(run, rows)];
     const isPlain = isOfProgram(error) || kind.exception !== undefined || kind.level === 'fatal';
+    const isSteady = error.behavior === 'failing';
     // Healthy systems log exceptions too.
     const hasHarmed =
-      failures.some((failure) => isShownByFact(failure) && coincide(failure.period, fact.period)) ||
-      (rank === 0 && (kind.level === 'fatal' || own.isLasting));
+      isConfirmed(failures, fact.period) ||
+      (rank === 0 && (kind.level === 'fatal' || (own.isLasting && !isSteady)));
     const isExcused = rows.every((row) => phaseOf(row) !== undefined);
     return faultOf(fact, {
       ...own,
@@ -49,6 +50,7 @@ export function programErrors(observed: Observed, failures: readonly Fault[]): F
       severity: isPlain && hasHarmed && !isExcused ? 'high' : 'medium',
       confidence: isPlain ? CONFIDENCE.stated : CONFIDENCE.lead,
       culprits: fact.nodes,
+      isSteady,
     });
   });
 }

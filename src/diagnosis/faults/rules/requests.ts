@@ -21,7 +21,7 @@ const MIN_RETRIES = 100;
 const BELOW_ERRORS = 0.4;
 /** Requests and objects say more about a failure than a metric does. */
 const MAX_METRIC_HARM = 0.5;
-const FEW_FAILED_HARM = 0.2;
+const FEW_FAILED_HARM = 0.1;
 /** Bad requests that cover this share of the logs were always there. */
 const THROUGHOUT = 0.9;
 
@@ -36,7 +36,7 @@ export function requestFaults(observed: Observed): Fault[] {
     .slice(0, MAX_NAMED);
   return [
     ...bad.map((fact) => {
-      const { problem, period, before, during, after } = fact.fault;
+      const { problem, period, before, during, after, baseline } = fact.fault;
       const nodes = distinct(fact.nodes.map((name) => quoteLine(name)));
       return faultOf(fact, {
         pattern: named.includes(fact)
@@ -49,7 +49,8 @@ export function requestFaults(observed: Observed): Fault[] {
         nodes,
         isLasting: run.isWhole && !after?.all,
         isSteady:
-          !before || (run.period !== undefined && lengthOf(period) >= THROUGHOUT * lengthOf(run.period)),
+          !baseline?.all &&
+          (!before || lengthOf(period) >= THROUGHOUT * (run.period ? lengthOf(run.period) : Infinity)),
         evidence: evidenceOf(run, fact.fault),
         evidenceCount: Math.round(during.bad),
       });

@@ -13,9 +13,9 @@ import { faultsIn } from '../../facts/requests.ts';
 import type { Observed } from '../../observed.ts';
 import { ERROR } from '../../run/gravity.ts';
 import { isSymptom } from '../causes.ts';
-import { CONFIDENCE, type Fault, faultOf, isShownByFact } from '../fault.ts';
+import { CONFIDENCE, type Fault, faultOf } from '../fault.ts';
 import { culpritsOf, type Report, readReports } from './blame.ts';
-import { aboutRows, coincide, fromRows, severityAt } from './from-rows.ts';
+import { aboutRows, coincide, fromRows, isConfirmed, severityAt } from './from-rows.ts';
 import { matchedByProject } from './project.ts';
 
 /** Lines are about separate faults if they are this long apart, and this many buckets. */
@@ -41,8 +41,11 @@ export function statedFaults(observed: Observed, failures: readonly Fault[]): Fa
   };
   return [...loadCatalog().patterns.values()].flatMap((pattern) =>
     pattern.stated.flatMap((stated): Fault[] => {
-      const describe = (rows: Rows): Fault =>
-        statedFault(observed, failures, pattern, stated, rows, readReports(run, peers, rows, stated.signals));
+      const describe = (rows: Rows): Fault => {
+        const reports = readReports(run, peers, rows, stated.signals);
+        const isSteady = rows.every((row) => changes.get(run.kindOf(row))?.behavior === 'failing');
+        return statedFault(observed, failures, { pattern, stated, rows, reports, isSteady });
+      };
       const fresh = rowsOf(stated, (change) => !isBackground(change));
       const bursts = burstsOf(observed, fresh).filter(({ length }) => length >= stated.min_lines);
       if (bursts.length > 0) return bursts.map(describe);
@@ -65,14 +68,18 @@ function burstsOf({ run, axis }: Observed, rows: Rows): Rows[] {
   return bursts.sort((a, b) => b.length - a.length).slice(0, MAX_BURSTS);
 }
 
-function statedFault(
-  observed: Observed,
-  failures: readonly Fault[],
-  pattern: PatternEntry,
-  stated: Stated,
-  rows: Rows,
-  reports: readonly Report[],
-): Fault {
+/** The lines of one burst that state a pattern. */
+interface Burst {
+  readonly pattern: PatternEntry;
+  readonly stated: Stated;
+  readonly rows: Rows;
+  readonly reports: readonly Report[];
+  /** Whether such lines span the input. */
+  readonly isSteady: boolean;
+}
+
+function statedFault(observed: Observed, failures: readonly Fault[], burst: Burst): Fault {
+  const { pattern, stated, rows, reports, isSteady } = burst;
   const { run } = observed;
   const [facts, own] = [aboutRows(run, rows), fromRows(run, rows)];
   const culprits = culpritsOf(reports, stated.culprit);
@@ -93,8 +100,8 @@ function statedFault(
   // Any system has warnings that pass, and a few failed calls. Only a fact shows that they did harm.
   const isSlight =
     ((isWarning && !own.isLasting && run.rows.length >= MIN_HISTORY) ||
-      (isSymptom({ pattern: pattern.id }) && rows.length < MANY_LINES)) &&
-    !failures.some((failure) => isShownByFact(failure) && coincide(failure.period, facts.period));
+      (isSymptom({ pattern: pattern.id }) && (isSteady || rows.length < MANY_LINES))) &&
+    !isConfirmed(failures, facts.period);
   return faultOf(
     { type: 'stated', rows, title, subjects, ...facts },
     {
@@ -106,6 +113,7 @@ function statedFault(
           ? 'low'
           : severityAt(failures, facts.period, isSlight ? 'medium' : pattern.severity),
       confidence: CONFIDENCE[isLoose ? 'lead' : isAgreed ? 'agreed' : 'stated'],
+      isSteady,
       culprits,
       nodes: distinct(culprits, facts.nodes),
       role: stated.risk ? 'risk' : undefined,
