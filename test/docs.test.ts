@@ -116,7 +116,7 @@ describe('the manual', () => {
   });
 
   it('says which patterns no finding names', () => {
-    const code = ['src/diagnosis/findings', 'src/system'].flatMap(sourcesOf).join('\n');
+    const code = ['src/diagnosis/faults', 'src/system'].flatMap(sourcesOf).join('\n');
     const unnamed = PATTERNS.filter(
       ({ category, slug }) =>
         !code.includes(`'${slug}'`) && !/^stated:/m.test(read(`patterns/${category}/${slug}.yaml`)),
