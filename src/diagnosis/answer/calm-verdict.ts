@@ -9,6 +9,7 @@ import type { Behavior, Change } from '../changes/change.ts';
 import { byStart, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import type { Shift } from '../changes/shifts.ts';
 import { isLastingRise } from '../changes/shifts.ts';
+import { untilLastRise } from '../changes/totals.ts';
 import { AFTERMATH_MS } from '../faults/causes.ts';
 import type { Judged } from '../faults/judge.ts';
 import type { FactOf } from '../observed.ts';
@@ -103,7 +104,7 @@ function isNoticed({ changes }: Judged, fact: FactOf<'downtime' | 'leaders'>): b
 function complaintsOf({ run, question, changes }: Judged): Change[] {
   const byKind = new Map(changes.map((change) => [change.log, change]));
   return run.kinds.flatMap((log): Change | [] => {
-    const { behavior = 'steady', rows: own = log.rows } = byKind.get(log) ?? {};
+    const { behavior = 'steady', rows: own = untilLastRise(run, log) ?? log.rows } = byKind.get(log) ?? {};
     const rows = log.gravity >= COMPLAINT ? askedRows(run, question, own) : undefined;
     return rows?.length ? { behavior, log, rows, period: periodOf(run.table, rows) } : [];
   });
