@@ -50,7 +50,7 @@ outcomes:
   # The same for what any service has a little of. These are failed work only if they set in.
   setbacks: [rejected, rejections, refused, denied, declined, dropped, drops, discarded, lost, timeouts, timed out, timedout, aborted, invalid, corrupt, corrupted, unreachable, unavailable, unhealthy, undelivered, bounced, dead lettered]
   # How the name of a code ends that is 0 on success.
-  codes: [exit, exit code, exit status, exit value, exitcode, exitstatus, return code, returncode, retcode, rc, errno, error code, error number, error no, errorcode, err code, errcode, grpc code, grpc status, grpc status code]
+  codes: [exit, exit code, exit status, exit value, exitcode, exitstatus, return code, returncode, retcode, rc, errno, error code, error number, error no, errorcode, err code, errcode, grpc code, grpc status, grpc status code, hr, hresult]
   # How the name of an outcome ends. A number under such a name may be anything.
   names: [status, state, result, outcome, conclusion, phase, verdict, health, disposition, code, ret, retval]
   # Outcomes that are a failure, among them gRPC's codes for the faults of a server.
@@ -63,6 +63,8 @@ outcomes:
   nothing: [none, 'null', nil, 'no', 'false', ok, success, undefined, no error, noerror, n a]
   # Words in a name, or before a number, that make it a setting, a condition or a matter of the past.
   settings: [max, maximum, min, limit, threshold, allow, allowed, tolerate, tolerated, ignore, ignored, expect, expected, 'on', if, when, after, until, to, than, policy, mode, strategy, default, keep, retain, config, option, options, filter, query, params, args, previous, prev, old, from, last, want, desired, simulate, inject]
+  # Words of a line that may always have a failure's value: it gives totals, or its process exits with 1 at every stop.
+  routine: [stats, statistics, counters, metrics, cumulative, lifetime, uptime, since, so far, logical replication launcher]
   # How the name of a value ends that tells what happened, and so is no setting.
   reports: [msg, message, event, action, reason, cause, type, kind, detail, details, response, reply, decision]
 concepts:

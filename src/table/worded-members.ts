@@ -1,6 +1,8 @@
 /** Finds the JSON records in which the value of a member is worded as a failure. Such values are not part of the form. */
 
+import { memoize } from '../common/collections.ts';
 import type { Rows } from '../common/time-order.ts';
+import { wordsOfName } from '../logs/fields/names.ts';
 import { reportsFailure } from './failure-lines.ts';
 import type { TableAccess } from './table-access.ts';
 
@@ -14,39 +16,55 @@ interface Member {
   readonly position: number;
   /** Its slot in the scanner. */
   readonly index: number;
-  /** By the hash of a value, whether it is worded as a failure. */
-  readonly known: Map<number, boolean>;
+  /** How many of its values were read in this form. */
+  values: number;
   hasProse: boolean;
 }
 
-/** @param rowsByForm the rows to search, in one list for each form */
+/**
+ * A form that is worded as a failure itself is not searched.
+ * @param rowsByForm the rows to search, in one list for each form
+ */
 export function findWordedMembers(access: TableAccess, rowsByForm: readonly Rows[]): Set<number> {
   const { table, scanner } = access.loaded;
   const found = new Set<number>();
+  /** By the hash of a value, whether it is worded as a failure. Forms share most of their values, such as hosts. */
+  const known = new Map<number, boolean>();
+  const isId = memoize((name: string) => wordsOfName(name).at(-1) === 'id');
   let reads = 0;
   const learn = (row: number, members: readonly Member[]): Member[] => {
     access.scanAgain(row);
     for (const member of members) {
+      const value = table.valueAt(row, member.position);
+      if (known.has(value)) continue;
       const text = scanner.textOf(member.index).slice(0, MAX_VALUE_CHARS);
       // A single word is an outcome, which is judged with its name, or the value of a setting.
       const isProse = text.includes(' ');
-      member.known.set(table.valueAt(row, member.position), isProse && reportsFailure(text));
+      known.set(value, isProse && reportsFailure(text));
+      member.values++;
       member.hasProse ||= isProse;
     }
-    return members.filter(({ hasProse, known }) => hasProse || known.size <= MAX_SINGLE_WORDS);
+    return members.filter(({ hasProse, values }) => hasProse || values <= MAX_SINGLE_WORDS);
   };
   for (const rows of rowsByForm) {
-    let members = (table.forms[table.form[rows[0] ?? -1] ?? -1]?.slots ?? []).flatMap(
-      ({ member, isNumber, index }, position): Member | [] =>
-        member === undefined || isNumber ? [] : { position, index, known: new Map(), hasProse: false },
+    const form = table.forms[table.form[rows[0] ?? -1] ?? -1];
+    if (form === undefined || form.isWorded) continue;
+    let members = form.slots.flatMap(({ member, isNumber, index }, position): Member | [] =>
+      member === undefined || isNumber || isId(member) ? [] : { position, index, values: 0, hasProse: false },
     );
-    for (const row of rows) {
-      if (members.length === 0) break;
-      const verdictOf = ({ known, position }: Member): boolean | undefined =>
-        known.get(table.valueAt(row, position));
-      if (members.some((member) => verdictOf(member) === undefined) && reads++ < MAX_READS)
+    for (let i = 0; i < rows.length && members.length > 0; i++) {
+      const row = rows[i] ?? 0;
+      let [isNew, isWorded] = [false, false];
+      for (const { position } of members) {
+        const verdict = known.get(table.valueAt(row, position));
+        isNew ||= verdict === undefined;
+        isWorded ||= verdict === true;
+      }
+      if (isNew && reads++ < MAX_READS) {
         members = learn(row, members);
-      if (members.some(verdictOf)) found.add(row);
+        isWorded = members.some(({ position }) => known.get(table.valueAt(row, position)));
+      }
+      if (isWorded) found.add(row);
     }
   }
   return found;

@@ -42,6 +42,10 @@ describe('a value in a message', () => {
     ['child exited with status 0', 'child exited with status 2', 'exited with status: 0 in 200, 2'],
     ['hook ran rc=0', 'hook ran rc=-9', 'rc: 0 in 200, -9'],
     ['write returned errno 0', 'write returned errno 28', 'errno: 0 in 200, 28'],
+    ['flush ended hr=0x00000000', 'flush ended hr=0x80070070', 'hr: 0x00000000 in 200, 0x80070070'],
+    ['flush gave HRESULT 0x0', 'flush gave HRESULT 0x80004005', 'HRESULT: 0x0 in 200, 0x80004005'],
+    ["upload result: {'success': True}", "upload result: {'success': False}", 'success: True in 200, False'],
+    ['upload result=Reply(ok=True)', 'upload result=Reply(ok=False)', 'ok: True in 200, False'],
     ['call ended code=0', 'call ended code=14', 'code: 0 in 200, 14'],
     ['call ended code=OK', 'call ended code=Unavailable', 'code: OK in 200, Unavailable'],
     ['sync ended status=ok', 'sync ended status=failed', 'status: ok in 200, failed'],
@@ -59,6 +63,9 @@ describe('a value in a message', () => {
     ['sync done max_errors=0', 'sync done max_errors=5'],
     ['sync done error_line=0', 'sync done error_line=17'],
     ['child ended rc=0', 'child ended rc=143'],
+    ['rolled over hr=0', 'rolled over hr=1'],
+    ['flush ended hr=0x00000000', 'flush ended hr=0x00000001'],
+    ["lookup result: {'cached': True}", "lookup result: {'cached': False}"],
     ['sync ended status=ok', 'sync ended status=skipped'],
     ['sync ended status=ok', 'sync ended status=no_error'],
     ['listed /jobs?status=done', 'listed /jobs?status=failed&page=2'],
@@ -148,6 +155,74 @@ describe('a value in a message', () => {
   });
 });
 
+describe('errors and warnings that differ in a value', () => {
+  const pageWith = (usual: string, odd: string) =>
+    pageOf(logOf(300, (s) => (s === 5 ? odd : s < 60 ? usual : `INFO tick ${s}`)));
+
+  it.each([
+    ['ERROR batch done: 1 failed', 'ERROR batch done: 5000 failed', 'failed: 1 in 59 from 08:00:00, 5000'],
+    ['ERROR write failed errno=11', 'ERROR write failed errno=28', 'errno: 11 in 59 from 08:00:00, 28'],
+    [
+      'WARN slow query took 120 ms',
+      'WARN slow query took 95 s',
+      'query took: 120 ms in 59 from 08:00:00, 95 s',
+    ],
+    ['ERROR gave up elapsed=1.5s', 'ERROR gave up elapsed=41.5s', 'elapsed: 1.5 s in 59 from 08:00:00, 42 s'],
+  ])('quote the gravest: %s, %s', async (usual, odd, split) =>
+    expect(await pageWith(usual, odd)).toContain(
+      `${odd.replace(/^\w+ /, '')} (${split} in 1 at 08:00:05)  api.log:6`,
+    ),
+  );
+
+  it('show each code in the order of its onset', async () =>
+    expect(
+      await pageOf(
+        logOf(50, (s) => `ERROR job ${s} failed with exit code ${[1, 137, 2, 3, 9][Math.floor(s / 10)]}`),
+      ),
+    ).toMatch(
+      /\(exit code: 1 in 10 from 08:00:00, 137 in 10 from 08:00:10, 2 in 10 .*, 3 in 10 .*, 9 in 10 from 08:00:40\)/,
+    ));
+
+  it('keep the other words in which they differ', async () => {
+    const line = (s: number) =>
+      `ERROR the nightly export ${s} to ${['disk', 'tape', 'cloud', 'vault', 'mirror', 'cellar'][s % 6]} ended with rc=${s < 50 ? 1 : 2}`;
+    expect(await pageOf(logOf(60, line))).toMatch(/\(rc: 1 in 50 .*\) \(.*tape/);
+  });
+
+  it.each([
+    ['ERROR write failed errno=28 block=1', 'ERROR write failed errno=28 block=9000'],
+    ['WARN slow query took 120 ms', 'WARN slow query took 190 ms'],
+    ['WARN bad input, parsed in 1 ms', 'WARN bad input, parsed in 20 ms'],
+  ])('quote the first otherwise: %s, %s', async (usual, odd) =>
+    expect(await pageWith(usual, odd)).toContain(`${usual.replace(/^\w+ /, '')}  api.log:1`),
+  );
+});
+
+describe('a value that is the same in every record', () => {
+  const always = (message: string) => ({ 'api.log': logOf(300, () => `INFO ${message}`) });
+
+  it.each([
+    ['sync done ok=0 failed=500', 'sync failed'],
+    ['backup exited with code 137', 'backup exited'],
+    ['hook ran rc=2', 'hook fails'],
+    ['payment processed success=false', 'payment fails'],
+  ])('is an error: %s', async (message, symptom) => {
+    expect((await diagnoseFiles(always(message))).page).toMatch(/^No change.*300 errors/);
+    expect((await diagnoseFiles(always(message), { symptom })).page).not.toMatch(CALM);
+  });
+
+  it.each([
+    'writer stats ok=900 failed=3',
+    'failures since start: sent=9 failed=3',
+    'poll returned errno=11',
+    'flush sent=9 dropped=1',
+    'door moved state=2',
+    'background worker "logical replication launcher" (PID 70) exited with exit code 1',
+  ])('is none: %s', async (message) =>
+    expect((await diagnoseFiles(always(message))).page).toMatch(/^No (?:failure|incident).*no errors/),
+  );
+});
+
 describe('a value in a structured record', () => {
   it.each([
     [{ status: 'ok' }, { status: 'failed' }, 'status: ok in 200, failed'],
@@ -226,6 +301,9 @@ describe('words of failure that report none', () => {
     'loaded restartPolicy: fail',
     '=== Error summary ===',
     'Failed jobs:',
+    'Failed tests: none',
+    'Errors found: None.',
+    'ran 9, failed hosts: [], skipped hosts: a',
     'name   done   failed   errors',
   ])('ignores "%s"', (message) => expectNothing(among(message)));
 
@@ -233,6 +311,9 @@ describe('words of failure that report none', () => {
     'closed link reason=refused',
     'filter chose action=reject',
     '=== Build failed ===',
+    'Failed tests: login',
+    'Failed tests: none of them ran',
+    'Failed to load users: null',
     'link to db: refused',
   ])('keeps "%s"', async (message) => expect(await pageOf(among(message))).not.toMatch(/^No failure/));
 
@@ -283,6 +364,17 @@ describe('a duration', () => {
       (await pageOf(text(turning(`export took ${early}`, `export took ${late}`)))).split('\n')[0],
     ).toMatch(new RegExp(`median of "export took".* ${median}`)),
   );
+
+  it.each(['µs', 'ms'])('rises if it creeps up in %s and then leaps', async (unit) =>
+    expect(
+      await pageOf(logOf(300, (s) => `INFO query done took=${s < 200 ? 300 + s + unit : '6.2s'}`)),
+    ).toMatch(/^No error stands out, but the median of "took"/),
+  );
+
+  it.each([
+    ['a total', logOf(300, (s) => `INFO collector spent=${7 * s}ms`)],
+    ['an uptime with a gap', logOf(900, (s) => (s < 50 || s > 800) && `INFO alive uptime=${s}s`)],
+  ])('does not rise if it is %s', async (_, log) => expect(await pageOf(log)).not.toContain('median'));
 
   it.each([
     [{ duration_ms: 12 }, { duration_ms: 9_000 }],

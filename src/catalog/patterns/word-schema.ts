@@ -49,6 +49,7 @@ export const wordsFile = z
         successes: terms.describe('How the name of a flag ends that is true on success'),
         nothing: terms.describe('What stands for no error'),
         settings: terms.describe('Words that make a value a setting, a condition or a matter of the past'),
+        routine: terms.describe('Words of a line that may always have the value of a failure'),
         reports: terms.describe('How the name of a value ends that tells what happened'),
       })
       .partial()

@@ -48,6 +48,8 @@ const ERROR_DETAIL = /(?:^| )(?:err|error|exception|failure)(s)?(?: (?:message|m
 const STOP_CODES: readonly number[] = [130, 143, -2, -15];
 /** gRPC's codes for the faults of a server (`google/rpc/code.proto`). */
 const GRPC_FAULTS: readonly number[] = [2, 4, 8, 12, 13, 14, 15];
+/** Linux's EINTR, EAGAIN and EINPROGRESS, which ask the caller to try again. */
+const RETRY_ERRNOS: readonly number[] = [4, 11, 115];
 const MAX_OUTCOME_WORDS = 4;
 
 const patterns = once(() => {
@@ -57,7 +59,7 @@ const patterns = once(() => {
     anyWord: new RegExp(`${counted}|${named}`.replaceAll(' ', '.?'), 'i'),
     key: new RegExp(String.raw`${NAME_START}([A-Za-z][\w.-]{0,60})\\?["']?(=|: {0,16})`, 'g'),
     code: new RegExp(
-      String.raw`\b(${alternativesOf('codes')}|exit(?:ed|ing)(?: with)?(?: code| status)?)(?: is| was|:)? [[(]?(-?\d{1,10})(?![\w-]|[.:]\d| [a-z]{2,20}s\b)`,
+      String.raw`\b(${alternativesOf('codes')}|exit(?:ed|ing)(?: with)?(?: code| status)?)(?: is| was|:)? [[(]?(0x[\da-f]{1,16}|-?\d{1,10})(?![\w-]|[.:]\d| [a-z]{2,20}s\b)`,
       'gi',
     ),
     state: new RegExp(
@@ -102,6 +104,8 @@ function inPairs(text: string): Outcome[] {
     const end = VALUE.lastIndex;
     const judgment = value === undefined ? undefined : judge(name, value);
     if (value === undefined || judgment === undefined) return [];
+    // The outcome is then one of its members: `result: {'success': False}`.
+    if (judgment.type === 'word' && /[{=]/.test(bare ?? '')) return [];
     const isProse = separator !== '=' && key.startsWith(`${name}:`);
     const isReason = judgment.type === 'detail' ? judgment.weight > 0 : !matchesAt(CLAUSE_END, text, end);
     if (isProse && isReason && judgment.type !== 'word') return [];
@@ -129,7 +133,8 @@ function beforeWords(text: string): Outcome[] {
 /** Undefined if a value of this name says nothing about an outcome. */
 function judge(key: string, value: string): Judgment | undefined {
   const name = new Words(key);
-  if (name.has('settings')) return undefined;
+  // Unless it is hexadecimal, `hr` is an hour.
+  if (name.has('settings') || (name.all.at(-1) === 'hr' && !/^0x/i.test(value))) return undefined;
   if (WHOLE_NUMBER.test(value)) return judgeNumber(name, value);
   if (/^(?:true|false|yes|no)$/i.test(value)) {
     if (!name.endsWith('successes') && !name.endsWith('failures') && !name.endsWith('failed'))
@@ -170,6 +175,9 @@ function weightOfCount(name: Words, value: string): number {
 }
 
 function weightOfCode({ all }: Words, code: number): number {
+  // An HRESULT is a failure if its highest bit is set.
+  if (all.includes('hr') || all.includes('hresult')) return (code | 0) < 0 ? WEIGHTS.likely : WEIGHTS.fine;
+  if (all.includes('errno') && RETRY_ERRNOS.includes(code)) return WEIGHTS.setback;
   const isHttpSuccess =
     code >= 200 && code < 400 && !all.some((word) => word.startsWith('exit')) && code !== 255;
   const isStop = STOP_CODES.includes(code) && !all.some((word) => word.startsWith('err'));

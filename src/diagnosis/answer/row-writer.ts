@@ -95,7 +95,8 @@ export class RowWriter {
     const row = gravestRow(this.#run, { log, rows });
     const split = describeSplit(this.#run, log);
     // The records that one failure follows may have any wording.
-    const others = split ? ` (${split})` : log.kind.template === log.kind.cause ? '' : this.#variants(rows);
+    const words = log.kind.template === log.kind.cause ? '' : this.#variants(rows, row, split);
+    const others = split ? ` (${split})${words}` : words;
     return this.#records(rows, this.quote(row) + others + this.#folded(fold), note, row);
   }
 
@@ -182,18 +183,21 @@ export class RowWriter {
     return /^\d+ nodes$/.test(names) ? `on ${names}` : names;
   }
 
-  #variants(rows: Rows): string {
+  /** @param split how their values divide, whose words are not repeated */
+  #variants(rows: Rows, quoted: number, split = ''): string {
+    const told = split.split(/[\s,:]+/);
     const isCountable = rows.length > 1 && recordsOf(this.#run, rows) === rows.length;
     const words = isCountable ? countWords(this.#run.access, Array.from(rows)) : [];
-    if (words.length > 0) return ` (${words.map(([word, times]) => `${word} ${count(times)}x`).join(', ')})`;
-    const others = this.#otherWords(rows);
+    if (words.some(([word]) => !told.includes(word)))
+      return ` (${words.map(([word, times]) => `${word} ${count(times)}x`).join(', ')})`;
+    const others = this.#otherWords(rows, quoted).filter((word) => !told.includes(word));
     return others.length === 0 ? '' : ` (others have ${listAndCount(others, NAMES_SHOWN)})`;
   }
 
   /** For each other wording of a kind, its first word without digits that the quoted record lacks. */
-  #otherWords(rows: Rows): string[] {
+  #otherWords(rows: Rows, row: number): string[] {
     const { table } = this.#run;
-    const forms = new Set<Form>();
+    const forms = new Set<Form>([table.formOf(row)]);
     for (let i = 0; i < rows.length && forms.size < MAX_WORDINGS; i++) forms.add(table.formOf(rows[i] ?? 0));
     const [quoted = [], ...others] = [...forms].map(({ message }) =>
       quoteLine(message).split(/[\s,;="'()[\]…]+/),

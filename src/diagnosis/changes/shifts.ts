@@ -60,6 +60,8 @@ const MIN_VARIANCE = 0.05;
  * Its growth is a change only if it was zero in this share of its records.
  */
 const COUNTER = { rises: 8, perFall: 4, shareAtZero: 0.25 };
+/** The factor is above that of any usual backoff. */
+const LEAP = { factor: 4, gapError: 0.05 };
 
 /** The largest shift of each kind, the largest first. */
 export function findShifts(context: ChangeContext): Shift[] {
@@ -116,28 +118,36 @@ function labeledNumbers({ access }: Run, row: number): LabeledNumber[] {
   return firstOfEach(numbers, ({ label }) => label);
 }
 
-export function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): LoggedNumbers[] {
+/** Each labeled number of some forms, with the rows of those that have it. */
+export function numbersOf(
+  run: Run,
+  forms: readonly Rows[],
+): (Omit<LoggedNumbers, 'rows'> & { lists: Rows[] })[] {
   const { table } = run;
   const numbers = forms.flatMap((rows) =>
     labeledNumbers(run, rows[0] ?? 0).map((number) => ({ ...number, rows })),
   );
-  const isWhole = (lists: readonly Rows[]): boolean =>
-    sum(lists.map(({ length }) => length)) === log.rows.length;
   return [...groupBy(numbers, ({ label, unit }) => `${label} ${unit}`).values()].flatMap((own) => {
     const byForm = new Map(own.map((number) => [table.form[number.rows[0] ?? 0], number]));
-    const lists = own.map(({ rows }) => rows);
-    const rows = unbiasedRows(
-      run,
-      log,
-      timedRows(table, isWhole(lists) ? log.rows : mergeRows(table, lists)),
-    );
     const numberAt = (row: number): number => {
       const { position = 0, factors = [] } = byForm.get(table.form[row]) ?? {};
       return factors.reduce((total, factor, i) => total + factor * table.valueAt(row, position + i), 0);
     };
-    return own[0] && rows.length >= MIN_RECORDS
-      ? { label: own[0].label, unit: own[0].unit, rows, numberAt }
+    return own[0]
+      ? { label: own[0].label, unit: own[0].unit, lists: own.map(({ rows }) => rows), numberAt }
       : [];
+  });
+}
+
+export function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): LoggedNumbers[] {
+  return numbersOf(run, forms).flatMap(({ lists, ...number }) => {
+    const isWhole = sum(lists.map(({ length }) => length)) === log.rows.length;
+    const rows = unbiasedRows(
+      run,
+      log,
+      timedRows(run.table, isWhole ? log.rows : mergeRows(run.table, lists)),
+    );
+    return rows.length >= MIN_RECORDS ? { ...number, rows } : [];
   });
 }
 
@@ -171,14 +181,15 @@ function shiftOf(
 /** The buckets in which the mean logarithm of a number is farthest from that in the others, if chance cannot explain it. */
 function oddBuckets(
   { run, axis }: ChangeContext,
-  { rows, numberAt, label }: LoggedNumbers,
+  { rows, numberAt, label, unit }: LoggedNumbers,
   tried: number,
 ): { from: number; to: number } | undefined {
   const stride = Math.ceil(rows.length / TESTED_RECORDS);
   const tested = Array.from({ length: Math.ceil(rows.length / stride) }, (_, i) => rows[i * stride] ?? 0);
   const sizes = Float64Array.from(tested, (row) => Math.log1p(Math.abs(numberAt(row))));
   const streams = tested.map((row) => run.table.stream[row]);
-  if (isCounter(sizes, streams) && !isGauge(label)) return undefined;
+  if (isCounter(sizes, streams) && !isGauge(label) && !(unit === 'ms' && leaps(run, tested, numberAt)))
+    return undefined;
   const buckets = tested.map((row) => axis.bucketAt(run.table.timeOf(row)));
   const cuts = buckets.flatMap((bucket, i) => (bucket === buckets[i + 1] ? [] : i + 1));
   const interval = oddInterval(sizes, cuts);
@@ -187,6 +198,25 @@ function oddBuckets(
   return score >= limitFor(tried, cuts.length)
     ? { from: buckets[interval.from] ?? 0, to: (buckets[interval.to - 1] ?? 0) + 1 }
     : undefined;
+}
+
+/**
+ * Whether a duration is suddenly several times as long as it has ever been in its stream. A total of time is not, once it
+ * has grown for a while, except that an uptime grows by as much as a gap in its records.
+ */
+function leaps({ table }: Run, rows: readonly number[], msAt: (row: number) => number): boolean {
+  const streams = groupBy(rows, (row) => table.stream[row]);
+  return [...streams.values()].some((own) => {
+    let [longestMs, rises] = [0, 0];
+    return own.some((row, i) => {
+      const [ms, previous = row] = [msAt(row), own[i - 1]];
+      const gapMs = table.timeOf(row) - table.timeOf(previous);
+      const isUptime = Math.abs(ms - msAt(previous) - gapMs) <= LEAP.gapError * gapMs;
+      const isLeap = rises >= COUNTER.rises && ms >= LEAP.factor * longestMs && !isUptime;
+      if (ms > longestMs) [longestMs, rises] = [ms, rises + 1];
+      return isLeap;
+    });
+  });
 }
 
 /** Whether a number keeps growing in the streams that write it, and is seldom zero. */

@@ -1,5 +1,6 @@
 /** Judges each variant of a form, and parts the records of a kind that are not equally grave. */
 
+import { Words } from '../../catalog/signals/outcome-words.ts';
 import { WEIGHTS } from '../../catalog/signals/outcomes.ts';
 import { reportedWording } from '../../catalog/signals/reported-wording.ts';
 import { append, groupBy, maxBy } from '../../common/collections.ts';
@@ -12,7 +13,12 @@ import { COMPLAINT, ERROR, isAboutWork, type Severity, severityOf, withOutcome }
 import { byInnerFailure, withInnerFailure } from './inner-failures.ts';
 import type { PlacedOutcome, SplitForms, Variant } from './variants.ts';
 
-export interface JudgedKind extends Severity {
+export interface JudgedKind extends Judgment {
+  /** Those that make up its records. */
+  readonly variants: readonly Variant[];
+}
+
+interface Judgment extends Severity {
   readonly kind: Kind;
   /** Set if a value makes these records a complaint: its name, and all records of the line, whatever their outcome. */
   readonly decidedBy?: { readonly name: string; readonly variants: readonly Variant[] } | undefined;
@@ -44,7 +50,7 @@ export function judgeKinds(access: TableAccess, { variants }: SplitForms): (Judg
     const line = lineOf(ownKinds[form] ?? kind, variant);
     return { id, variant, kind, line, worst: maxBy(adverse, ({ weight }) => weight) };
   });
-  const byKind = new Map<Kind, { member: Member; judged: JudgedKind }[]>();
+  const byKind = new Map<Kind, { member: Member; judged: Judgment }[]>();
   for (const line of groupBy(members, (member) => member.line).values()) {
     const judge = judgeOfLine(access, line);
     for (const member of line) append(byKind, member.kind, { member, judged: judge(member) });
@@ -53,7 +59,8 @@ export function judgeKinds(access: TableAccess, { variants }: SplitForms): (Judg
   for (const own of byKind.values())
     for (const part of groupBy(own, ({ judged }) => gradeOf(judged)).values()) {
       const gravest = maxBy(part, ({ judged }) => judged.gravity + Number(judged.isFailedWork))?.judged;
-      for (const { member } of part) result[member.id] = gravest;
+      const whole = gravest && { ...gravest, variants: part.map(({ member }) => member.variant) };
+      for (const { member } of part) result[member.id] = whole;
     }
   return result;
 }
@@ -65,13 +72,13 @@ function lineOf({ level, template }: Kind, variant: Variant): string {
 }
 
 /** Errors stay together, whatever else they say. */
-function gradeOf({ gravity, isFailedWork, kind }: JudgedKind): string {
+function gradeOf({ gravity, isFailedWork, kind }: Judgment): string {
   if (gravity < COMPLAINT) return 'ordinary';
   return gravity >= ERROR ? `error ${kind.outcome}` : `complaint ${kind.outcome} ${isFailedWork}`;
 }
 
 /** Whether a value is a failure depends on what the same line says at other times. */
-function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Member) => JudgedKind {
+function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Member) => Judgment {
   const { table } = access.loaded;
   const variants = line.map(({ variant }) => variant);
   const isLesser = (weight: number) => (member: Member) => (member.worst?.weight ?? 0) < weight;
@@ -82,6 +89,7 @@ function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Mem
     return onsets.get(weight) === true;
   };
   const hasFine = line.some(({ worst }) => worst === undefined);
+  const recurs = sumBy(variants, ({ rows }) => rows.length) >= MIN_REPEATS;
   return ({ kind, variant, worst }) => {
     const [first = 0] = variant.rows;
     const text = table.formOf(first).members ? kind.template : variant.message;
@@ -103,12 +111,15 @@ function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Mem
       (weight === WEIGHTS.likely && (hasFine || namesWork)) ||
       (type === 'detail' && hasFine && namesWork) ||
       (onsets.get(weight) ?? setsIn(weight));
-    // A code that is always there is judged by the phrases of the catalog, which know the harmless ones.
+    // A line that never reports anything else is an error too, although not failed work.
+    const isError = isFailure || (weight === WEIGHTS.likely && recurs && !new Words(text).has('routine'));
+    // Any other code that is always there is judged by the phrases of the catalog, which know the harmless ones.
     const isSetback = weight >= WEIGHTS.setback && (type !== 'code' || hasFine);
-    if (!isFailure && !isSetback) return { kind, ...severity };
+    if (!isError && !isSetback) return { kind, ...severity };
     return {
       kind: { ...kind, outcome: 'failed' },
-      ...withOutcome(severity, kind, isFailure),
+      ...withOutcome(severity, kind, isError),
+      ...(!isFailure && { isFailedWork: severity.isFailedWork }),
       decidedBy: { name, variants },
     };
   };
