@@ -1,6 +1,7 @@
 /** The memories that an analysis or a pattern match brings up, and what they say is normal. */
 
 import type { RecalledMemory } from '../common/answer-fields.ts';
+import { groupBy } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
 import { counted } from '../common/plural.ts';
 import { truncateText } from '../common/shorten.ts';
@@ -115,7 +116,7 @@ function byFingerprint(
 ): RecallHit[] {
   const templates = changes.map(({ template }) => template);
   const current = weightIn(changes);
-  const wordings = new Set(templates.map(wordingOf));
+  const wordings = groupBy(changes, ({ template }) => wordingOf(template));
   return findBySeq(db, findByTemplates(db, templates, place, nowMs, CANDIDATES)).flatMap((memory) => {
     const { incident: stored = [], cause, place: former } = memory.fingerprint ?? {};
     const isPlaced = isKnownByPlace && place !== undefined && former !== undefined;
@@ -136,14 +137,22 @@ function byFingerprint(
     }
     const recurring = stored.filter((line) => current(line) > 0);
     const reworded = recurring.filter(({ template }) => !wordings.has(wordingOf(template)));
-    const doubt = (1 - REWORDED) * (commonWeight(reworded, current) / commonWeight(stored, current));
+    const recoded = recurring.filter((line) =>
+      wordings.get(wordingOf(line.template))?.every((now) => hasOtherCodes(line, now)),
+    );
+    const alike = [...reworded, ...recoded];
+    const doubt = (1 - REWORDED) * (commonWeight(alike, current) / commonWeight(stored, current));
     const found = `the logs have ${recurring.length} of its ${counted(stored.length, 'change')}`;
-    if (reworded.length === 0) return { memory, score, why: found };
-    const example = truncateText(reworded[0]?.template ?? '', MAX_FORMER_CHARS);
+    if (alike.length === 0) return { memory, score, why: found };
+    const example = truncateText(alike[0]?.template ?? '', MAX_FORMER_CHARS);
+    const difference =
+      reworded.length > 0
+        ? `${reworded.length} in other words; it had`
+        : `${recoded.length} with other codes; it had ${recoded[0]?.codes?.join(' or ')} in`;
     return {
       memory,
       score: Math.min(score * (1 - doubt), MAX_REWORDED_SCORE),
-      why: `${found}, ${reworded.length} in other words; it had "${example}"`,
+      why: `${found}, ${difference} "${example}"`,
     };
   });
 }
@@ -155,6 +164,11 @@ function isElsewhere(now: IncidentPlace, former: IncidentPlace): boolean {
 }
 
 type IncidentLine = Fingerprint['incident'][number];
+
+/** A line that was stored without codes may have had any. */
+function hasOtherCodes({ codes: former = [] }: IncidentLine, { codes = [] }: IncidentLine): boolean {
+  return former.length > 0 && codes.length > 0 && !former.some((code) => codes.includes(code));
+}
 
 /** A template is `error | message`, `label | message` or the message alone. */
 function messageOf(template: string): string {

@@ -1,6 +1,6 @@
 /** What identifies the incident and the system of an analysis, without times, ids or host names. */
 
-import { distinct, firstOfEach } from '../../common/collections.ts';
+import { distinct, firstOfEach, groupBy, memoize } from '../../common/collections.ts';
 import { overlap, type Period } from '../../common/interval.ts';
 import {
   constantWords,
@@ -27,6 +27,7 @@ import { factsOf } from '../observed.ts';
 import { isPhase } from '../run/observations.ts';
 import { failedCommands } from '../run/recordings.ts';
 import type { KindLog, Run } from '../run/run.ts';
+import { codesOfChanges } from './failure-codes.ts';
 import { allTemplates, detailOf, usualTemplates } from './templates.ts';
 
 type FingerprintLine = Fingerprint['incident'][number];
@@ -58,12 +59,13 @@ export function recognitionOf(
 ): Recognition {
   const { run, incident, episodes, changes, shifts, stops } = observed;
   const mask = hostMask(run);
+  const withCodes = codeReader(observed);
   const tidy = (lines: readonly FingerprintLine[], limit: number): FingerprintLine[] =>
     firstOfEach(
       lines
         .toSorted((a, b) => b.weight - a.weight)
         .slice(0, MAX_CHANGES)
-        .map((line) => ({ ...line, template: mask(line.template) }))
+        .map((line) => ({ ...withCodes(line), template: mask(line.template) }))
         .filter(({ template }) => constantWords(template).length > 1),
       ({ change, template }) => `${change} ${constantWords(template)}`,
     ).slice(0, limit);
@@ -146,6 +148,20 @@ function standingErrors(
 function isKnownByOthers({ incident }: Judged): boolean {
   const type = incident?.failure?.fact.type;
   return type !== undefined && type !== 'service-exit' && type !== 'processes';
+}
+
+/** Adds its codes to the line of a complaint. Kinds with the same words are one line, in which the usual ones count last. */
+function codeReader({ run, changes }: Judged): (line: FingerprintLine) => FingerprintLine {
+  const byWords = groupBy(changes.filter(isComplaint), ({ log }) => constantWords(textOf(log)).join());
+  const codesOf = memoize((words: string): string[] => {
+    const all = byWords.get(words) ?? [];
+    const unusual = all.filter((change) => !isBackground(change));
+    return codesOfChanges(run, unusual.length > 0 ? unusual : all);
+  });
+  return (line) => {
+    const codes = line.change === 'logged' ? codesOf(constantWords(line.template).join()) : [];
+    return codes.length > 0 ? { ...line, codes } : line;
+  };
 }
 
 function hostMask({ nodes }: Run): (template: string) => string {

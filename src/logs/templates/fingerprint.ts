@@ -6,6 +6,7 @@ import { groupBy, memoize, tally } from '../../common/collections.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 
 export const MAX_INCIDENT_LINES = 24;
+export const MAX_CODES = 4;
 export const MAX_SYSTEM_LINES = 40;
 export const MAX_BASELINE_LINES = 3_000;
 export const MAX_BASELINE_DURATIONS = 200;
@@ -30,7 +31,15 @@ export function withoutPorts(text: string): string {
 export const fingerprintSchema = z.object({
   /** Its changes, the most telling first. `logged` is new or more frequent; `weight` is relative to the others. */
   incident: z
-    .array(z.object({ change: z.enum(['logged', 'stopped', 'value']), template, weight: count }))
+    .array(
+      z.object({
+        change: z.enum(['logged', 'stopped', 'value']),
+        template,
+        weight: count,
+        /** The exit codes, error numbers and statuses of its records. Earlier releases did not store them, and ignore them. */
+        codes: z.array(name).max(MAX_CODES).optional(),
+      }),
+    )
     .max(MAX_INCIDENT_LINES),
   /** The pattern of its root cause, if the analysis named one. */
   cause: name.optional(),

@@ -143,6 +143,22 @@ describe('another failure of the same test', () => {
     expect((await recalled(failure(now), failure(former)))?.score ?? 0).toBeLessThan(1);
   });
 
+  it.each([
+    ['the worker exited with code 137', 'the worker exited with code 2', '137'],
+    ['expected status 200, got 503', 'expected status 200, got 401', '200 503'],
+    ['cannot write the file: errno=28', 'cannot write the file: errno=13', '28'],
+  ])('tells %j from %j, but not from itself', async (former, now, codes) => {
+    const { score, why } = await recalled(failure(now), failure(former));
+    expect(score).toBeLessThan(0.8);
+    expect(why).toContain(`with other codes; it had ${codes} in`);
+    expect(await recalled(failure(former), failure(former))).toMatchObject({ score: 1 });
+  });
+
+  it('is certain if only counts and durations differ', async () => {
+    const exited = (n: number) => failure(`worker ${n} exited with code 137 after ${n} ms and ${n} jobs`);
+    expect(await recalled(exited(503), exited(401))).toMatchObject({ score: 1 });
+  });
+
   it('is certain if only ids differ', async () => {
     expect(await recalled(stored.replace('035c63e7', '9576a838'))).toMatchObject({ score: 1 });
   });
