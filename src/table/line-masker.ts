@@ -5,6 +5,7 @@ import { Hash, HashMap } from './hashing.ts';
 
 const MAX_SHAPES = 500_000;
 const [DIGIT, HEX_LETTER] = [1, 2];
+const PERCENT = 0x25;
 const CLASSES = Uint8Array.from({ length: 128 }, (_, code) => {
   const character = String.fromCharCode(code);
   return /\d/.test(character) ? DIGIT : /[a-f]/.test(character) ? HEX_LETTER : 0;
@@ -38,6 +39,9 @@ export class LineMasker {
       for (let own = classAt(text, at); own !== 0; own = classAt(text, ++at)) seen |= own;
       if ((seen & DIGIT) !== 0) hash.addInt(-4 * (at - start) - seen);
       else for (let i = start; i < at; i++) hash.addInt(text.charCodeAt(i));
+      // The digits of a percent escape stand for punctuation.
+      if (text.charCodeAt(at) === PERCENT)
+        hash.addInt(text.charCodeAt(at + 1)).addInt(text.charCodeAt(at + 2));
       if (at < text.length) hash.addInt(text.charCodeAt(at++));
     }
     return hash;

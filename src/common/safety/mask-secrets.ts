@@ -20,6 +20,7 @@ import {
   TYPE_WRAPPER,
 } from './secrets/neighbors.ts';
 import { findNestedValues, isHolderName, isNestedSecret } from './secrets/nested-values.ts';
+import { findPercentEncoded } from './secrets/percent-encoded.ts';
 import { matchRanges, REDACTED, redactRanges } from './secrets/redaction.ts';
 import { findBlockSecrets, isSecretName as isSecretColumn } from './secrets/secret-names.ts';
 import { findRowSecrets } from './secrets/sql-rows.ts';
@@ -31,7 +32,9 @@ function findEchoes(text: string): TextRange[] {
   return findEchoedValues(text, isSecretColumn);
 }
 
-const FINDERS: readonly ((text: string) => TextRange[])[] = [
+type Finder = (text: string) => TextRange[];
+
+const PLAIN_FINDERS: readonly Finder[] = [
   findPrivateKeys,
   findUserInfo,
   findVendorTokens,
@@ -49,8 +52,12 @@ const FINDERS: readonly ((text: string) => TextRange[])[] = [
   findValuesAboveNames,
   findSecretData,
   findCardNumbers,
-  findEncodedSecrets,
   findListedArguments,
+];
+const FINDERS: readonly Finder[] = [
+  ...PLAIN_FINDERS,
+  findEncodedSecrets,
+  (text) => findPercentEncoded(text, (decoded) => PLAIN_FINDERS.flatMap((find) => find(decoded))),
 ];
 
 const BASE64_RUN = /(?<![A-Za-z\d+/])[A-Za-z\d+/]{16,}={0,2}/g;
@@ -136,14 +143,23 @@ function maskMembers(
   listKind?: unknown,
 ): Record<string, unknown> {
   const members: [string, unknown][] = Object.entries(object);
-  const label = members.find(([key]) => PAIR_NAME.test(key))?.[1];
+  const labels = members.flatMap(([key, value]) => {
+    const label: unknown = Array.isArray(value) && /path$/i.test(key) ? value.at(-1) : value;
+    return typeof label === 'string' && PAIR_NAME.test(key) ? pairName(label) : [];
+  });
   const kind = 'kind' in object ? object.kind : listKind;
   const mask = (key: string, value: unknown): unknown => {
     if (holdsSecretData(kind, key) && isObject(value))
       return Object.fromEntries(Object.keys(value).map((name) => [name, REDACTED]));
     if (typeof value !== 'object' && isCardField(`${parentKey}.${key}`, String(value))) return REDACTED;
-    if (typeof label === 'string' && PAIR_VALUE.test(key))
-      return maskValue(pairName(label), value, depth + 1);
+    if (labels.length > 0 && PAIR_VALUE.test(key)) {
+      const isTelling = (name: string): boolean =>
+        typeof value === 'object'
+          ? isSecretName(name) || isHolderName(name)
+          : isSecretField(name, String(value));
+      const label = labels.find(isTelling) ?? labels[0] ?? '';
+      return maskValue(label, value, depth + 1);
+    }
     return maskValue(
       TYPE_WRAPPER.test(key) ? parentKey : key,
       value,
@@ -185,7 +201,7 @@ function maskNested(holder: string, member: string, value: unknown, depth: numbe
 
 /** Masks arguments in the context of their neighbors: `["redis-cli", "-a", "x"]`. */
 export function maskArguments(items: readonly string[]): readonly string[] {
-  if (!items.some((item) => item.startsWith('-'))) return items;
+  if (!items.some((item) => item.startsWith('-') || /^auth$/i.test(item))) return items;
   const masked = maskSecrets(JSON.stringify(items));
   try {
     const parsed: unknown = JSON.parse(masked);

@@ -67,6 +67,33 @@ Field error in object 'user' on field 'password': rejected value [«swordfish»]
 "password" with value "«swordfish»" fails to match the pattern
 invalid value "«swordfish»" for flag -db-password: too short
 api_key must have 32 characters, got '«swordfish»'
+{"errors":[{"type":"field","value":"«swordfish»","msg":"Invalid value","path":"password"},{"value":"ten","path":"age"}]}
+{"value":"«swordfish»","param":"user.apiKey","name":"ValidatorError"}
+{"name":"DB_PASSWORD","note":"its name: old, name: new","value":"«swordfish»"}
+{"rejectedValue":"«swordfish»","field":"password"}
+{"value":"«swordfish»","path":["body","password"]}
+{"op":"replace","path":"/db/password","value":"«swordfish»"}
+errors: [ { value: '«swordfish»', property: 'password' }, { value: 'ten', property: 'age' } ]
+invalid field=password value=«swordfish» field=age value=ten
+Duplicate entry '«swordfish»' for key 'users.api_key'
+{"err":"Error 1062: Duplicate entry '«7-sword'fish»' for key 'users_reset_token_unique'"}
+Incorrect string value: '«swordfish»' for column 'password' at row 1
+Violation of UNIQUE KEY constraint 'UQ_users_api_key'. Cannot insert duplicate key in object 'dbo.users'. The duplicate key value is («swordfish»).
+truncated in table 'shop.dbo.users', column 'password'. Truncated value: '«swordfish»'.
+dump failed Credentials{user=bob, value=«swordfish»} for shop
+BasicCredentials(user=bob, value=«swordfish») ApiKey[id=7, key=«${HEX}»]
+main.Credentials{User:"bob", Value:"«swordfish»"}
+Secret { name: "shop", value: "«swordfish»" } AccessToken("«${RANDOM}»")
+next=%2Fcallback%3Fcode%3D«${RANDOM}»%26state%3Dx failed
+next=%252Fcb%253fcode%253d«${RANDOM}»%2526state%253dx
+to=%2Freset-password%2F«${RANDOM}»&lang=en
+body=%7B%22password%22%3A%22«sword%21fish»%22%2C%22user%22%3A%22bob%22%7D
+unknown command 'AUTHX', args: ["AUTH","«swordfish»"]
+sent ['AUTH', 'alice', '«swordfish»'] and (b'AUTH', b'«swordfish»')
+{"log":"[\"auth\",\"«hunter22»\"]"}
+["HELLO","3","AUTH","alice","«swordfish»","SETNAME","shop"]
+command: { name: 'auth', args: [ '«swordfish»' ] }
+failed cmd=[auth «swordfish»]
 `);
 
 /** Texts that resemble them. */
@@ -107,4 +134,17 @@ UPDATE u SET password = $1¶SELECT 1 FROM u WHERE name = $1¶DETAIL:  parameters
 port¶  Input should be a valid integer [type=int_parsing, input_value='http', input_type=str]
 password¶  Field required [type=missing, input_value={'user': 'alice'}, input_type=dict]
 invalid token, expected ')' but got 'select'
+{"errors":[{"value":"ten","path":"age"},{"msg":"required","path":"password"}]}
+{"path":"/oauth/token","value":503}
+{"field":"password_length","value":"1024"}
+field=age value=ten field=password msg=required
+Duplicate entry 'alice' for key 'users.name' Duplicate entry '7' for key 'tokens.PRIMARY'
+Duplicate entry 'order-7731' for key 'orders.idempotency_key'
+at com.shop.Vault.getCredentials(Vault.java:1234) at Shop.Vault.GetSecret(String name)
+main.GetSecret(0xc000a1b2c3d4e5f6, 0x1234)
+Credentials{user=alice, region=eu-west-1, expired=true} Token{type=IDENT, value=select}
+Secret{Name:shop, Labels:map[app:checkout]}
+next=%2Fitems%3Fcode%3DSUMMER2026%26lang%3Den at 100%3d
+services ["auth","billing"] ["auth","worker-1"] ["AUTH","ORDERS"] ["auth","cart","db22xx"," web"]
+[auth] started [AUTH failed] (auth required) [auth worker-12]
 `);

@@ -1,5 +1,7 @@
 import type { TextRange } from '../../text-range.ts';
+import { looksChosen, looksGenerated } from './cued-values.ts';
 import { textAt } from './redaction.ts';
+import { readScalars } from './scalars.ts';
 import { isPlaceholder, isSecretArgument, looksSecret, readArgument, type WrittenValue } from './values.ts';
 
 /** The flags that give a client its password. Long ones such as `--password` are found by their name. */
@@ -90,10 +92,40 @@ const REDIS_AUTH = /(?<![\w-])AUTH (?:(?:PLAIN|LOGIN) )?|"(?:auth|AUTH)\\?" (?=\
 const NEXT_ARGUMENT = /(?:\\{0,7}["'])? /y;
 const END_OF_COMMAND = /$|\\?["']|\\[rn]|[\r\n]/y;
 
+/** A list that begins with `AUTH` or `HELLO 3 AUTH`, or the list of arguments after that name, as ioredis prints it. */
+const AUTH_LIST =
+  /[[(](?=\s{0,40}(?:b?\\{0,7}["'])?(?:hello[\\"', b]{1,20}\d[\\"', b]{1,20})?auth[\\"', ])|\bauth\\{0,7}["'],\s{0,40}\\{0,7}["']?args\\{0,7}["']?: ?(?=\[)/gi;
+const COMMAND_BEFORE = /(?:arg[sv]|arguments|command|cmd)[\\"':= ]{1,10}$/i;
+/** `worker-1`, `api-v2`, `oauth2`. */
+const NUMBERED_NAME = /^[a-z][a-z_.-]{1,60}(?:[_.-]v?\d{1,3}|\d)$/;
+const MAX_LIST_CHARS = 600;
+
+/** Finds the password of an `AUTH` that is printed as a list. In a list of services or tags, `auth` is an ordinary item. */
+function findListedAuth(text: string): TextRange[] {
+  return [...text.matchAll(AUTH_LIST)].flatMap(({ 0: lead, index }) => {
+    const isApart = lead.length > 1;
+    const from = isApart ? index + lead.length : index;
+    const { scalars } = readScalars(text.slice(from, from + MAX_LIST_CHARS), 0);
+    const at = isApart ? -1 : scalars.findIndex((item) => /^auth$/i.test(item.text));
+    const given = scalars.slice(at + 1);
+    // `HELLO` may have further options after the user and the password.
+    const password = at > 0 ? given[1] : given.length <= 2 ? given.at(-1) : undefined;
+    if (password === undefined || !isSecretArgument(password)) return [];
+    const isCommand = isApart || at > 0 || COMMAND_BEFORE.test(text.slice(Math.max(0, index - 20), index));
+    const isLikely =
+      scalars[0]?.text === 'AUTH'
+        ? password.isQuoted && /[a-z\d]/.test(password.text)
+        : password.isQuoted && looksChosen(password.text) && !NUMBERED_NAME.test(password.text);
+    return isCommand || isLikely || looksGenerated(password.text)
+      ? { start: from + password.start, end: from + password.end }
+      : [];
+  });
+}
+
 /** Finds secrets that a statement or a command takes by position. */
 export function findStatementSecrets(text: string): TextRange[] {
   if (!STATEMENT_HINT.test(text)) return [];
-  const ranges: TextRange[] = [];
+  const ranges = findListedAuth(text);
   for (const pattern of [...STATEMENTS, REDIS_AUTH]) {
     pattern.lastIndex = 0;
     while (pattern.test(text)) {

@@ -2,6 +2,7 @@
 // of the column or field.
 import type { TextRange } from '../../text-range.ts';
 import { textAt } from './redaction.ts';
+import { findRefusedValues } from './refused-rows.ts';
 import { readScalars, type Scalar } from './scalars.ts';
 import { isPlaceholder, readValue } from './values.ts';
 
@@ -136,9 +137,10 @@ function findRejected(text: string, isSecret: NameTest): TextRange[] {
   return ranges;
 }
 
-/** Finds the secrets that a driver or a validator repeats. */
+/** Finds the secrets that a database, a driver or a validator repeats. */
 export function findEchoedValues(text: string, isSecret: NameTest): TextRange[] {
-  return NAME_HINT.test(text) ? [...findParameters(text, isSecret), ...findRejected(text, isSecret)] : [];
+  if (!NAME_HINT.test(text)) return [];
+  return [findParameters, findRejected, findRefusedValues].flatMap((find) => find(text, isSecret));
 }
 
 /** A statement's parameters, or a field's error, are at most so many lines below it. */

@@ -5,11 +5,13 @@ import type { TextRange } from '../../text-range.ts';
 import { isSecretField } from './named-values.ts';
 import { textAt } from './redaction.ts';
 import { isSecretName } from './secret-names.ts';
-import { isPlaceholder, looksSecret, readValue, type WrittenValue } from './values.ts';
+import { endOfSecret, isPlaceholder, looksSecret, readValue, type WrittenValue } from './values.ts';
 
-/** The members of a pair. */
-export const PAIR_NAME = /^(?:(?:variable|parameter|option|setting|config)_?)?(?:name|key)$/i;
-export const PAIR_VALUE = /^(?:(?:variable|parameter|option|setting|config)_?)?value$|^setting$/i;
+/** The members of a pair. Validators and JSON Patch call its name a path, a field or a property. */
+export const PAIR_NAME =
+  /^(?:(?:variable|parameter|option|setting|config)_?)?(?:name|key)$|^(?:path|param|(?:field|property)(?:_?(?:name|path))?)$/i;
+export const PAIR_VALUE =
+  /^(?:(?:variable|parameter|option|setting|config|field|rejected|invalid|attempted)_?)?value$|^setting$/i;
 
 /** What follows `password` in a list of columns or of required fields. */
 const FIELD_NAME =
@@ -84,32 +86,63 @@ export function findValuesAboveNames(text: string): TextRange[] {
   );
 }
 
-const MEMBER_OR_BRACE = /[{}]|["'](\w{3,20})\\{0,7}["'] ?: ?/g;
+/** Node.js, Go, Java and logfmt print the names of members without quotes. */
+const MEMBER_OR_BRACE = /[{}]|["'](\w{3,20})\\{0,7}["'] ?(?::|=>) ?|(?<![^{,(\s])(\w{3,20})(?:: ?|=)/g;
 const QUOTED_NAME = /\\{0,7}["'][^\s"'\\]{1,400}(?=\\{0,7}["'])/y;
+/** A name without quotes, or a path as a list, whose last item counts. */
+const OTHER_NAME = /[\w./-]{1,200}|\[[\w\s"'\\,.-]{1,200}\]/y;
+/** The most members of one object that may name its value. */
+const MAX_NAMES = 16;
 /** OTLP wraps a value in objects that name its type. */
 export const TYPE_WRAPPER = /^(?:(?:string|int|bytes|array)_?value|values)$/i;
 
-/** Finds the values of JSON objects whose `name` or `key` is a secret's, in any order and among other members. */
+function nameAt(text: string, at: number): string {
+  const quoted = textAt(QUOTED_NAME, text, at).replace(/^\\*["']/, '');
+  return pairName(
+    quoted ||
+      (textAt(OTHER_NAME, text, at)
+        .match(/[\w./-]+/g)
+        ?.at(-1) ??
+        ''),
+  );
+}
+
+/** Finds the values of objects whose `name`, `key` or `path` is a secret's, in any order and among other members. */
 export function findPairedSecrets(text: string): TextRange[] {
-  if (!/(?:value|setting)\\{0,7}["'] ?:/i.test(text)) return [];
+  if (!/(?:value|setting)\\{0,7}["']? ?[:=]/i.test(text)) return [];
   const ranges: TextRange[] = [];
-  const open: { name?: string; values: WrittenValue[]; wraps?: WrittenValue[] | undefined }[] = [
-    { values: [] },
+  const open: { names: Map<string, string>; values: WrittenValue[]; wraps?: WrittenValue[] | undefined }[] = [
+    { names: new Map(), values: [] },
   ];
+  /** The end of the last value without quotes, in which no other begins. */
+  let readUntil = 0;
   const close = (): void => {
-    const { name, values = [] } = open.pop() ?? {};
-    for (const value of values) if (name !== undefined && isSecretField(name, value.text)) ranges.push(value);
+    const { names = [], values = [] } = open.pop() ?? {};
+    for (const value of values)
+      if ([...names.values()].some((name) => isSecretField(name, value.text)))
+        ranges.push({ start: value.start, end: endOfSecret(text, value) });
   };
-  for (const { 0: token, 1: member = '', index } of text.matchAll(MEMBER_OR_BRACE)) {
+  for (const { 0: token, 1: quoted, 2: bare = '', index } of text.matchAll(MEMBER_OR_BRACE)) {
+    const member = quoted ?? bare;
     const object = open.at(-1);
-    if (token === '{') open.push({ values: [], wraps: object?.wraps });
+    if (token === '{') open.push({ names: new Map(), values: [], wraps: object?.wraps });
     else if (token === '}') close();
     else if (object !== undefined) {
       const at = index + token.length;
-      if (PAIR_NAME.test(member))
-        object.name = pairName(textAt(QUOTED_NAME, text, at).replace(/^\\*["']/, ''));
+      if (PAIR_NAME.test(member)) {
+        // Without braces, a name that comes again begins the next pair.
+        if (open.length === 1 && quoted === undefined && object.names.has(token)) {
+          close();
+          open.push({ names: new Map([[token, nameAt(text, at)]]), values: [] });
+        } else if (object.names.size < MAX_NAMES) object.names.set(token, nameAt(text, at));
+      }
       if (PAIR_VALUE.test(member)) object.wraps = object.values;
-      if (PAIR_VALUE.test(member) || TYPE_WRAPPER.test(member)) object.wraps?.push(readValue(text, at));
+      if (PAIR_VALUE.test(member) || TYPE_WRAPPER.test(member)) {
+        const value = at < readUntil ? undefined : readValue(text, at);
+        if (value === undefined) continue;
+        object.wraps?.push(value);
+        if (!value.isQuoted && value.text !== '') readUntil = endOfSecret(text, value);
+      }
     }
   }
   while (open.length > 0) close();

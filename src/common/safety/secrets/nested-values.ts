@@ -1,6 +1,6 @@
 // A list or an object under a secret's name holds secrets, and also members that describe them.
 import type { TextRange } from '../../text-range.ts';
-import { looksChosen, looksOpaque } from './cued-values.ts';
+import { looksChosen, looksGenerated, looksOpaque } from './cued-values.ts';
 import { textAt } from './redaction.ts';
 import { readScalars } from './scalars.ts';
 import { isNumber, isPlaceholder, isSentence, isStatus } from './values.ts';
@@ -14,6 +14,10 @@ const HOLDER = new RegExp(
   String.raw`(${HOLDER_WORDS})(?:\\{0,7}["'])? ?(?:=>|[:=])\s{0,3}(?:&?[A-Z][\w.]{0,60}|map)?(?=[[{(])(?!\[[A-Z]{0,8}…)`,
   'gi',
 );
+/** An object that is printed with its type: `Credentials{`, `ApiKey(`, `Secret {`. A method begins in lower case. */
+const TYPE = /(?<![\w$])[A-Z]\w{2,60}(?:(?=[[{(])| (?=\{))(?!\[REDAC|\[[A-Z]{0,8}…)/g;
+/** The members that hold what the type names. */
+const CONTENT = /^(?:value|key|raw|text|plain(?:text)?)$/i;
 /** The same as a flat name: `secrets.stripe=`, `api_keys[0]=`. */
 const PATH = new RegExp(
   String.raw`(?:${HOLDER_WORDS})(?:\.[\w-]{1,60}|\[[\w-]{1,60}\]){1,4}(?=(=|\\{0,7}["']: ?))`,
@@ -68,10 +72,28 @@ export function isNestedField(name: string, value: string): boolean {
   return (isCollection || looksOpaque(value)) && isNestedSecret(holder, member, value);
 }
 
+/** Finds the secrets in objects whose type names one. Such objects and calls hold much else, so more must speak for it. */
+function findInTypes(text: string): TextRange[] {
+  const ranges: TextRange[] = [];
+  TYPE.lastIndex = 0;
+  for (let match = TYPE.exec(text); match !== null; match = TYPE.exec(text)) {
+    const type = match[0].trimEnd();
+    if (!isHolderName(type)) continue;
+    const { scalars, end } = readScalars(text, TYPE.lastIndex);
+    for (const scalar of scalars) {
+      const member = scalar.path.at(-1) ?? '';
+      const isLikely = CONTENT.test(member) || (member === '' ? looksGenerated : looksOpaque)(scalar.text);
+      if (isLikely && isNestedSecret(type, member, scalar.text)) ranges.push(scalar);
+    }
+    TYPE.lastIndex = end;
+  }
+  return ranges;
+}
+
 /** Finds the secrets in lists and objects, and under flat names that stand for them. */
 export function findNestedValues(text: string): TextRange[] {
   if (!/pass|secret|cred|token|auth|cookies|key|codes/i.test(text)) return [];
-  const ranges: TextRange[] = [];
+  const ranges = findInTypes(text);
   HOLDER.lastIndex = 0;
   for (let match = HOLDER.exec(text); match !== null; match = HOLDER.exec(text)) {
     // The arguments of an exception say why the secret could not be read.

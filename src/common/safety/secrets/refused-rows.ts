@@ -1,0 +1,26 @@
+// A database that refuses a row repeats the value at fault, and names its column or index elsewhere in the message.
+import type { TextRange } from '../../text-range.ts';
+import { isPlaceholder } from './values.ts';
+
+/** Each has the groups `name` and `value`. */
+const REFUSALS: readonly RegExp[] = [
+  // MySQL and MariaDB
+  /(?:Duplicate entry|value:) \\{0,7}'(?=(?<value>[^\n]{1,500}?)\\{0,7}' for (?:key|column) \\{0,7}['`](?<name>[\w.`$-]{1,200}))/dgi,
+  // SQL Server
+  /\b(?:constraint|index) '(?=(?<name>[\w.$-]{1,200})'\.[^()\n]{0,200} duplicate key value is \((?<value>[^\n]{1,500}?)\)(?:[."\\\n]|$))/dg,
+  /\bcolumn '(?=(?<name>[\w$-]{1,200})'\. Truncated value: '(?<value>[^\n]{1,500}?)'(?:[."\\\n]|$))/dg,
+];
+const HINT = /' for [kc]|key value is|Truncated value/;
+/** What the name of an index has after that of its last column. */
+const INDEX_SUFFIX = /_(?:[\da-f]{8}_)?(?:unique|uniq|uq|uk|key|idx|u?index|\d{1,3})$/i;
+
+/** Finds the values of secret columns in the errors of constraints. */
+export function findRefusedValues(text: string, isSecret: (name: string) => boolean): TextRange[] {
+  if (!HINT.test(text)) return [];
+  return REFUSALS.flatMap((pattern) => [...text.matchAll(pattern)]).flatMap(({ groups, indices }) => {
+    const { name = '', value = '' } = groups ?? {};
+    const [start = 0, end = 0] = indices?.groups?.value ?? [];
+    const hasSecret = isSecret(name) || isSecret(name.replace(INDEX_SUFFIX, ''));
+    return hasSecret && !isPlaceholder(value) ? { start, end } : [];
+  });
+}
