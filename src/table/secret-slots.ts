@@ -1,7 +1,9 @@
 /** Finds the numbers in the table that are secrets, so that no median, range or comparison gives them away. */
 
 import { memoizeWeakly } from '../common/collections.ts';
+import { increment } from '../common/counting.ts';
 import { PAIR_NAME, PAIR_VALUE } from '../common/safety/secrets/neighbors.ts';
+import { mayMaskNumbers } from '../common/safety/secrets/number-cues.ts';
 import { Hash, HashMap } from './hashing.ts';
 import type { LoadedTable } from './load-table.ts';
 import type { Form } from './table.ts';
@@ -9,7 +11,7 @@ import type { TableAccess } from './table-access.ts';
 
 /** A very short password is not masked, but a longer one in a later row is. These are valid as a port. */
 const PROBES = ['54321', '54322'] as const;
-/** The most names of pairs that are tried for one form. */
+/** The most names of pairs that are tried for one slot. */
 const MAX_NAMES = 1_000;
 
 const knownOf = memoizeWeakly((_: LoadedTable) => new Map<Form, readonly number[]>());
@@ -20,7 +22,7 @@ export function secretPositions(access: TableAccess, row: number): readonly numb
   const known = knownOf(access.loaded);
   let positions = known.get(form);
   if (positions === undefined) {
-    const rows = namePosition(form) < 0 ? [row] : (rowsByName(access.loaded).get(form) ?? [row]);
+    const rows = namePositions(form).length === 0 ? [row] : (rowsByName(access.loaded).get(form) ?? [row]);
     positions = [...new Set(rows.flatMap((own) => maskedPositions(access, own)))];
     known.set(form, positions);
   }
@@ -36,7 +38,10 @@ function maskedPositions(access: TableAccess, row: number): number[] {
   access.scanAgain(row);
   const lineWith = (indexes: readonly number[], probe: string): string =>
     scanner.lineWith(indexes, (text) => text.replace(/^[\d.]+/, probe));
-  const [line, probed] = [lineWith([], ''), lineWith(numbers, PROBES[0])];
+  const line = lineWith([], '');
+  const written = numbers.map((index) => scanner.textOf(index));
+  if (!mayMaskNumbers(line, written)) return [];
+  const probed = lineWith(numbers, PROBES[0]);
   const masked = access.mask(line);
   if (masked === line && access.mask(probed) === probed) return [];
   return slots.flatMap(({ index, isNumber }, position) => {
@@ -46,28 +51,32 @@ function maskedPositions(access: TableAccess, row: number): number[] {
   });
 }
 
-/** In `{"name": "DB_PASSWORD", "value": 1234}` one slot decides whether another is a secret. Its position, or -1. */
-function namePosition({ slots }: Form): number {
+/** In `{"name": "DB_PASSWORD", "value": 1234}` one slot decides whether another is a secret. The positions of such slots. */
+function namePositions({ slots }: Form): number[] {
   const isMember = (member: string | undefined, pattern: RegExp): boolean =>
     member !== undefined && pattern.test(member.slice(member.lastIndexOf('.') + 1));
   return slots.some(({ member, isNumber }) => isNumber && isMember(member, PAIR_VALUE))
-    ? slots.findIndex(({ member }) => isMember(member, PAIR_NAME))
-    : -1;
+    ? slots.flatMap(({ member }, position) => (isMember(member, PAIR_NAME) ? position : []))
+    : [];
 }
 
 /** For each form with a pair, the first row of each name. */
 const rowsByName = memoizeWeakly(({ table }: LoadedTable): Map<Form, number[]> => {
-  const positions = table.forms.map(namePosition);
+  const positions = table.forms.map(namePositions);
   const [seen, hash] = [new HashMap<true>(), new Hash()];
   const firstRows = new Map<Form, number[]>();
+  const counts = new Map<string, number>();
   for (let row = 0; row < table.rows; row++) {
     const form = table.formOf(row);
-    const position = positions[form.id] ?? -1;
-    if (position < 0 || seen.get(hash.start(form.id).addNumber(table.valueAt(row, position)))) continue;
-    const rows = firstRows.get(form) ?? [];
-    if (rows.length >= MAX_NAMES) continue;
-    seen.add(hash, true);
-    firstRows.set(form, [...rows, row]);
+    for (const position of positions[form.id] ?? []) {
+      if (seen.get(hash.start(form.id).addInt(position).addNumber(table.valueAt(row, position)))) continue;
+      const slot = `${form.id} ${position}`;
+      if ((counts.get(slot) ?? 0) >= MAX_NAMES) continue;
+      increment(counts, slot);
+      seen.add(hash, true);
+      const rows = firstRows.get(form) ?? [];
+      if (rows.at(-1) !== row) firstRows.set(form, [...rows, row]);
+    }
   }
   return firstRows;
 });
