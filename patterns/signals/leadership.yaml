@@ -319,6 +319,7 @@
     - 'preferred replica'
     - 'current []}'
     - 'not elected leader'
+    - 'never {became|elected|won}'
     - '{failed|unable|attempting|trying|waiting|about|not} {to transition|transition} to leader'
   cases:
     says:
@@ -1254,6 +1255,7 @@
     - '{failed|unable|attempting|trying|waiting|about|going|wants|eligible} to {become|transition|promote|switch}'
     - '{not|cannot} {promote|promoting|become|becoming|transition|transitioning}'
     - '{try|trying|before} becoming'
+    - 'never {became|promoted}'
     - '{becoming|to} {leader|primary|master} {failed|aborted}'
   cases:
     says:

@@ -15,7 +15,7 @@ interface StackTrace {
   frame: string | undefined;
 }
 
-const CAUSED_BY = /^\s{0,16}(?:Caused by: |\[cause\]: |---> )/;
+export const CAUSED_BY = /^\s{0,16}(?:Caused by: |\[cause\]: |---> )/;
 const EXCEPTION_LINE =
   /^\s{0,8}[\w.$:\\]{0,200}(?:Exception|Error|Throwable|Fault)[\w$]{0,40}(?:[:;(]| \[| \(|$)/;
 /** A frame of Java, .NET or Node.js; of Python; of Go; of Ruby or PHP. */

@@ -5,7 +5,14 @@ import { quoteLine } from '../common/safety/quote-line.ts';
 import { truncateText } from '../common/shorten.ts';
 import { isProblem, type LogEvent, lineNumberAt } from '../logs/event.ts';
 import { isErrorName } from '../logs/fields/attributes.ts';
-import { isGoLocation, isTraceFiller, isTraceKey, parseStackTrace } from '../logs/stack-trace.ts';
+import {
+  CAUSED_BY,
+  isCauseLine,
+  isGoLocation,
+  isTraceFiller,
+  isTraceKey,
+  parseStackTrace,
+} from '../logs/stack-trace.ts';
 import {
   type FailureLine,
   failureLinesOf,
@@ -93,8 +100,8 @@ function partsOf(event: LogEvent): Parts {
   };
 }
 
-/** The further lines that a quote shows if it has room. Those of a stack trace are the rest of its cause's message. */
-function detailsOf(event: LogEvent, { source, inner }: Parts): string[] {
+/** The further lines that a quote shows if it has room. Those of a stack trace are the rest of its cause's message, and the causes in between. */
+function detailsOf(event: LogEvent, { source, inner, errors }: Parts): string[] {
   if (source === '') {
     // The lines between a record and a failure that only joined it say nothing about either.
     const isJoined = inner !== '' && !statesFailure(event.message) && !isProblem(event.level);
@@ -104,7 +111,13 @@ function detailsOf(event: LogEvent, { source, inner }: Parts): string[] {
   const end = after.findIndex(
     (line, i) => line === '' || /^\s/.test(line) || isTraceFiller(line) || isGoLocation(after[i + 1] ?? ''),
   );
-  return quoteLines(end < 0 ? after : after.slice(0, end));
+  const deepest = errors.at(-1)?.slice(0, ERROR_START_CHARS);
+  const causes = ((event.own ?? event).rest ?? [])
+    .filter(isCauseLine)
+    .map((line) => line.replace(CAUSED_BY, ''));
+  // A wrapper that repeats the deepest cause adds nothing.
+  const others = quoteLines(causes).filter((line) => deepest === undefined || !includesText(line, deepest));
+  return [...quoteLines(end < 0 ? after : after.slice(0, end)), ...others];
 }
 
 function join({ head, errors, source, inner }: Parts): string {

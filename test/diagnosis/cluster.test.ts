@@ -47,6 +47,19 @@ describe('nodes', () => {
     expect(page).not.toContain('new start');
   });
 
+  it('tells a start that ends a silence, or that repeats the first one whole', async () => {
+    const banner = 'INFO Starting server v1.2.3';
+    const back = logOf(300, (second) =>
+      second === 150 ? banner : (second < 100 || second > 150) && 'INFO tick',
+    );
+    expect((await diagnoseFiles({ 'db.log': back })).verdict).toContain('db logged a new start at 08:02:30');
+    const again = logOf(
+      300,
+      (second) => [banner, 'INFO Server listening on :8080'][second % 60] ?? 'INFO tick',
+    );
+    expect((await diagnoseFiles({ 'db.log': again })).verdict).toContain('db logged a new start 4 times');
+  });
+
   it('takes the start of a component for no restart', async () => {
     const { verdict } = await diagnoseFiles({ 'db.log': node({ 120: 'INFO starting metrics server' }) });
     expect(verdict).toMatch(CALM);
@@ -163,6 +176,24 @@ describe('phases', () => {
     expect((await stop(200)).verdict).toContain(
       'api reported it (refused) 99 times from 08:03:21 to 08:04:59',
     );
+  });
+
+  it.each([
+    ['a failed job after a stop', { 297: STOP, 298: 'ERROR job 7 failed: KeyError' }, ''],
+    [
+      'the symptom after a stop',
+      { 297: STOP, 298: 'ERROR 12 records were not flushed' },
+      'Records are not flushed',
+    ],
+    [
+      'the symptom at a start',
+      { 0: [START[0], 'ERROR migration 42 is invalid', START[1]] },
+      'A migration is missing',
+    ],
+  ])('does not excuse %s', async (_, lines, symptom) => {
+    const files = { 'db.log': node(lines) };
+    expect((await diagnoseFiles(files, symptom ? { symptom } : {})).verdict).toMatch(/^db logged "/);
+    if (symptom) expect((await diagnoseFiles(files)).verdict).toMatch(CALM);
   });
 
   it('takes a stop that follows an error for no teardown', async () => {
@@ -362,6 +393,7 @@ describe('leaders', () => {
     'attempting to become the leader',
     'not promoting self: no quorum',
     'could not transition to primary',
+    'db-1 never became leader at term 3',
   ])('has none in "%s"', async (line) => {
     const { page } = await diagnoseFiles({ 'db-1.log': node({ 190: `INFO ${line}`, ...FAILS }) });
     expect(page).not.toContain('Leaders');

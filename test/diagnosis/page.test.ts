@@ -93,6 +93,31 @@ describe('the verdict', () => {
   });
 });
 
+describe('a known fault', () => {
+  it('has a row even at the level debug', async () => {
+    const { page } = await diagnoseFiles(
+      apiWith((second) => second === 600 && 'DEBUG write failed: No space left on device'),
+    );
+    expect(page).toMatch(/^No incident.*08:10:00: write failed: No space left on device/s);
+  });
+});
+
+describe('a chain of causes', () => {
+  it('keeps the causes in between', async () => {
+    const trace = [
+      'ERROR save failed',
+      'java.lang.RuntimeException: could not save',
+      '\tat a.B.c(B.java:1)',
+      'Caused by: java.sql.SQLException: the tablespace is full',
+      '\tat a.B.d(B.java:2)',
+      'Caused by: java.io.IOException: write error',
+      '\tat a.B.e(B.java:3)',
+    ];
+    const { verdict } = await diagnoseFiles(apiWith((second) => second === 600 && trace.join('\n')));
+    expect(verdict).toContain('write error at B.java:3 | java.sql.SQLException: the tablespace is full');
+  });
+});
+
 describe('the position of an error', () => {
   it.each([
     ['the first', 0, 4],
@@ -128,6 +153,7 @@ describe('a kind that spans the input', () => {
   it.each([
     ['a failed job', 'WARN job export failed'],
     ['a job with the number 0', 'WARN export job 0 failed'],
+    ['a task that raises', 'ERROR Task export raised KeyError'],
     ['a failed command', 'ERROR export command failed'],
     ['a job that restarts', 'INFO Job export switched from RUNNING to RESTARTING'],
   ])('is an incident if it is %s', async (_, line) => {

@@ -6,7 +6,8 @@ import { sumBy } from '../../common/counting.ts';
 import { ALL_TIME, lengthOf, spanOf } from '../../common/interval.ts';
 import { findShifts, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { periodOf, type Rows, rowsWithin, timedRows } from '../../common/time-order.ts';
-import { COMPLAINT, ERROR } from '../run/gravity.ts';
+import { isAboutPeer } from '../run/form-signals.ts';
+import { COMPLAINT, ERROR, isAboutWork } from '../run/gravity.ts';
 import type { Phase } from '../run/observations.ts';
 import { allRecords, recordsOf } from '../run/omitted.ts';
 import { type KindLog, nodesOf, type Run } from '../run/run.ts';
@@ -61,7 +62,7 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   const [first, last] = [cells[0], cells.at(-1)];
   if (first === undefined || last === undefined) return [isUsual ? 'usual' : 'untimed'];
   const phase = excusingPhase(context, log);
-  if (phase !== undefined) return [phase];
+  if (phase !== undefined) return [!isUsual && outlivesExcuse(context, log) ? 'failing' : phase];
   if (isUsual) return ['usual'];
   const rising = untilLastRise(run, log);
   if (rising !== undefined)
@@ -116,6 +117,13 @@ function excusingPhase({ run, phaseOf }: ChangeContext, { rows, gravity }: KindL
   const isOwnFault =
     gravity >= ERROR && run.signals.of(first).every((signal) => PROGRAM_FAULTS.includes(signal));
   return phaseOf(first) === 'planned restart' && isOwnFault ? undefined : phaseOf(first);
+}
+
+/** A start or a stop explains a peer that is away and the requests that fail for it, but no failed job and no symptom. */
+function outlivesExcuse({ run, fit }: ChangeContext, log: KindLog): boolean {
+  const signals = run.signals.of(log.rows[0] ?? 0);
+  if (log.gravity < ERROR || log.kind.status !== undefined || signals.some(isAboutPeer)) return false;
+  return fit(log) > 0 || (log.isFailedWork && isAboutWork(log.kind.template));
 }
 
 function windowOf({ run, axis }: ChangeContext, rows: Rows): BucketRange {

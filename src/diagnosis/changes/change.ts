@@ -6,9 +6,9 @@ import type { KindLog } from '../run/run.ts';
 
 /**
  * How a kind behaves. `new`: the logs have no earlier record of it. `surge`: it is far more frequent for a time, or comes
- * back. `failing`: it spans the input, but reports failed work or a restart, or is an error that fits the symptom.
- * `steady`: it spans the input. `usual`: the
- * baseline has it as well. `early`: an ordinary line that occurs only where the logs begin. `untimed`: its records have no time.
+ * back. `failing`: it spans the input or belongs to a start or a stop, but reports failed work or a restart, or is an
+ * error that fits the symptom. `steady`: it spans the input. `usual`: the baseline
+ * has it as well. `early`: an ordinary line that occurs only where the logs begin. `untimed`: its records have no time.
  */
 export type Behavior = 'new' | 'surge' | 'failing' | 'untimed' | 'steady' | 'usual' | 'early' | Phase;
 

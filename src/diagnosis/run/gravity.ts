@@ -49,6 +49,8 @@ const FAILED_WORK: readonly Signal[] = ['request-failed', 'write-failed', 'retri
 const RESTART: readonly Signal[] = ['crash-loop-noted', 'startup-failed', 'panic', 'oom-killed'];
 
 function saysWorkFailed(text: string, isError: boolean): boolean {
+  // `Task billing.charge raised KeyError`
+  if (isError && isAboutWork(/^[a-z]{1,20}(?= )/i.exec(text)?.[0] ?? '')) return true;
   const found = BAD_OUTCOME.exec(text);
   if (found === null) return false;
   const before = text.slice(Math.max(0, found.index - CLAUSE_CHARS), found.index);
@@ -76,7 +78,12 @@ export function severityOf(
   const isWorded = isKnownFault || (isFailedWork && status === undefined) || isWordedAsFailure(text);
   const wording = base > 0 ? 0.5 : level === undefined ? WARNING : COMPLAINT;
   const gravity = base + (isWorded ? wording : 0) + (exception === undefined ? 0 : 1);
-  return { gravity, isKnownFault, isFailedWork };
+  // A full disk is one at any level.
+  return {
+    gravity: isKnownFault && level === 'debug' ? Math.max(gravity, COMPLAINT) : gravity,
+    isKnownFault,
+    isFailedWork,
+  };
 }
 
 /** The severity of a line whose values report a setback or a failure. They do not raise that of a debug line. */

@@ -39,6 +39,7 @@ const MIN_DOWN_MS = 2_000;
 const MIN_UNIQUE_PID = 100;
 /** This many waits between records show what is usual. */
 const USUAL_WAITS = 20;
+const SILENCE_FACTOR = 10;
 const MAX_BURSTS = 500;
 const PID_SAMPLES = 12;
 
@@ -153,21 +154,27 @@ class StartFinder {
     const hasNewPid = pid !== undefined && oldPid !== undefined && pid !== oldPid;
     if (hasNewPid && !this.#followsEnd(first) && this.#logsAgain(oldPid, sign)) return false;
     const hasBanner = burst.some((at) => this.#has(at, ['process-started']));
+    const isReady = burst.some((at) => this.#has(at, ['process-ready']));
     if (model === undefined) {
-      const isReady = burst.some((at) => this.#has(at, ['process-ready']));
+      const cameBack = wasDown && (isReady || this.#endsSilence(first));
       const isOneProcess = this.#pid(first - 2) === oldPid && this.#pid(sign + 1) === pid;
-      return this.#followsEnd(first) || (hasBanner && ((hasNewPid && isOneProcess) || (wasDown && isReady)));
+      return this.#followsEnd(first) || (hasBanner && ((hasNewPid && isOneProcess) || cameBack));
     }
     if (!burst.some((at) => this.#isSameLine(at, model)))
       return wasDown && hasBanner && this.#followsEnd(first);
     if (hasNewPid || this.#followsEnd(first)) return true;
-    return hasBanner ? isRare || wasDown : wasDown && isUnusual;
+    return hasBanner ? isRare || wasDown || (isReady && burst.length > 1) : wasDown && isUnusual;
   }
 
-  #isUnusualWait(first: number, floor: number): boolean {
+  /** Whether a log that was regular had fallen silent before a record. */
+  #endsSilence(first: number): boolean {
+    return first > USUAL_WAITS && this.#isUnusualWait(first, 0, SILENCE_FACTOR);
+  }
+
+  #isUnusualWait(first: number, floor: number, factor: number = 2): boolean {
     const length = Math.min(first - 1 - floor, USUAL_WAITS);
     const earlier = Array.from({ length }, (_, i) => this.#waitBefore(first - 1 - i));
-    return this.#waitBefore(first) > 2 * Math.max(0, ...earlier);
+    return this.#waitBefore(first) > factor * Math.max(0, ...earlier);
   }
 
   #hasSeveralPrograms(first: number): boolean {
