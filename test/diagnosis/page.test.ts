@@ -102,6 +102,16 @@ describe('a known fault', () => {
   });
 });
 
+describe('a reason that begins like a harmless value', () => {
+  it.each(['open failed: No such thing', 'call failed: null pointer', 'write failed: 0 bytes written'])(
+    'hides no line: %s',
+    async (line) => {
+      const { page } = await diagnoseFiles(apiWith((second) => second === 600 && `DEBUG ${line}`));
+      expect(page).toContain('Left out: 1 other line worded as a failure');
+    },
+  );
+});
+
 describe('a chain of causes', () => {
   it('keeps the causes in between', async () => {
     const trace = [
@@ -153,6 +163,10 @@ describe('a kind that spans the input', () => {
   it.each([
     ['a failed job', 'WARN job export failed'],
     ['a job with the number 0', 'WARN export job 0 failed'],
+    [
+      'a job with a long name',
+      'INFO Job export (15913835e7ed14fb9c2d47df2b51660b) switched from state RUNNING to RESTARTING',
+    ],
     ['a task that raises', 'ERROR Task export raised KeyError'],
     ['a failed command', 'ERROR export command failed'],
     ['a job that restarts', 'INFO Job export switched from RUNNING to RESTARTING'],

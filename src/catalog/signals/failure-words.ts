@@ -8,7 +8,7 @@ const failureWording = once(() => {
   // Not in a path or a longer name, and not a counter or a setting: `/errors`, `on_error`, `failed=0`, `0 failed`,
   // `errors.tolerance = none`.
   return new RegExp(
-    `(?<![\\w/.-]|\\b(?:0|no|without) )(?:${phrases})(?![\\w"']{0,12}(?:=|: ?(?:0|false|null)\\b)|\\w{0,12}\\.[\\w.]{1,60} ?=)`,
+    `(?<![\\w/.-]|\\b(?:0|no|without) )(?:${phrases})(?![\\w"']{0,12}(?:=|: ?(?:0|false|null)\\b(?! [a-z]{1,20}(?: |$)))|\\w{0,12}\\.[\\w.]{1,60} ?=)`,
     'i',
   );
 });

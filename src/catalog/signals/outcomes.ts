@@ -109,6 +109,9 @@ function inPairs(text: string): Outcome[] {
     const isProse = separator !== '=' && key.startsWith(`${name}:`);
     const isReason = judgment.type === 'detail' ? judgment.weight > 0 : !matchesAt(CLAUSE_END, text, end);
     if (isProse && isReason && judgment.type !== 'word') return [];
+    // `open failed: No such file` and `call failed: null pointer` begin a reason too.
+    const isOfFailure = /(?:failed|error)$/i.test(name) && judgment.weight === WEIGHTS.fine;
+    if (isProse && isOfFailure && !matchesAt(CLAUSE_END, text, end)) return [];
     return { ...judgment, name, text: value, start: match.index, end };
   });
 }

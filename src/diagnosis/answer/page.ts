@@ -27,7 +27,7 @@ export interface Page {
 /** The size of the answer that holds a page, unless the caller sets one. */
 const MAX_PAGE_BYTES = 8_000;
 /** An input that is no paste is listed whole only within this share of the size, since most of it is routine. */
-const WHOLE_SHARE = 0.6;
+const WHOLE_SHARE = 0.7;
 /** After this many rows that did not fit, no smaller one is looked for. */
 const MAX_MISSES = 12;
 

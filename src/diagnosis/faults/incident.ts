@@ -28,8 +28,9 @@ export interface Incident {
 
 /** What a fault without an onset keeps of its weight. */
 const STEADY = 0.7;
-/** What complaints and bad requests keep of their weight if the symptom names other bad requests instead. */
+/** What bad requests keep of their weight if the symptom names others. */
 const UNASKED = 0.5;
+const FAR_GRAVER = 2;
 /** A fact and a complaint are of one time if they are at most this many buckets apart. */
 const NEAR = 2;
 const MIN_SLACK_MS = 30_000;
@@ -42,15 +43,11 @@ export function incidentOf(observed: Observed, faults: readonly Fault[]): Incide
   const isAsked = ({ fact }: Fault): boolean =>
     fact.type === 'requests' && isNamedIn(observed.question.symptom, fact.fault.routes[0] ?? '');
   const hasAsked = faults.some(isAsked);
-  const isUnasked = (fault: Fault): boolean =>
-    fault.fact.type === 'episode'
-      ? observed.fit(fault.fact.episode.lead.log) === 0
-      : fault.fact.type === 'requests' && !isAsked(fault);
   // A failure that is long over is less likely the one in question, but still comes before a slight one.
   const weightOf = (fault: Fault): number =>
     fault.harm *
     (fault.isSteady ? STEADY : 1) *
-    (hasAsked && isUnasked(fault) ? UNASKED : 1) *
+    (hasAsked && fault.fact.type === 'requests' && !isAsked(fault) ? UNASKED : 1) *
     (isShownByFact(fault) ? Math.sqrt(timeliness(fault, { endMs })) : 1);
   const gravest = maxBy(
     faults.filter(({ harm }) => harm > 0),
@@ -66,7 +63,12 @@ export function incidentOf(observed: Observed, faults: readonly Fault[]): Incide
       isShownByFact(fault) && (isSteady || !fault.isSteady) && accompanies(observed, episode.lead, fault),
   );
   const failure = maxBy(concurrent, weightOf);
-  return failure ? aroundFailure(observed, failure) : { failure, episode, period: episode.period, isSteady };
+  if (failure === undefined) return { failure, episode, period: episode.period, isSteady };
+  // Complaints do not lend their weight to a failure that is far slighter than another.
+  const graver = faults.filter(
+    (fault) => isShownByFact(fault) && weightOf(fault) > FAR_GRAVER * weightOf(failure),
+  );
+  return aroundFailure(observed, maxBy(graver, weightOf) ?? failure);
 }
 
 function aroundFailure(observed: Observed, failure: Fault): Incident {

@@ -46,12 +46,20 @@ const BAD_OUTCOME =
 /** The work that an outcome belongs to is named within this many characters of it. */
 const CLAUSE_CHARS = 50;
 const FAILED_WORK: readonly Signal[] = ['request-failed', 'write-failed', 'retries-exhausted'];
+/** No level makes these routine, and no start or stop explains them. */
+export const ALWAYS_GRAVE: readonly Signal[] = [
+  'no-space',
+  'disk-error',
+  'out-of-memory',
+  'oom-killed',
+  'data-corruption',
+];
 const RESTART: readonly Signal[] = ['crash-loop-noted', 'startup-failed', 'panic', 'oom-killed'];
 
 function saysWorkFailed(text: string, isError: boolean): boolean {
-  // `Task billing.charge raised KeyError`
-  if (isError && isAboutWork(/^[a-z]{1,20}(?= )/i.exec(text)?.[0] ?? '')) return true;
   const found = BAD_OUTCOME.exec(text);
+  // `Task billing.charge raised KeyError`
+  if (isAboutWork(/^[a-z]{1,20}(?= )/i.exec(text)?.[0] ?? '')) return isError || found !== null;
   if (found === null) return false;
   const before = text.slice(Math.max(0, found.index - CLAUSE_CHARS), found.index);
   const [after = ''] = text.slice(found.index, found.index + CLAUSE_CHARS).split(',', 1);
@@ -78,12 +86,8 @@ export function severityOf(
   const isWorded = isKnownFault || (isFailedWork && status === undefined) || isWordedAsFailure(text);
   const wording = base > 0 ? 0.5 : level === undefined ? WARNING : COMPLAINT;
   const gravity = base + (isWorded ? wording : 0) + (exception === undefined ? 0 : 1);
-  // A full disk is one at any level.
-  return {
-    gravity: isKnownFault && level === 'debug' ? Math.max(gravity, COMPLAINT) : gravity,
-    isKnownFault,
-    isFailedWork,
-  };
+  const isGrave = signals.some((signal) => ALWAYS_GRAVE.includes(signal));
+  return { gravity: isGrave ? Math.max(gravity, COMPLAINT) : gravity, isKnownFault, isFailedWork };
 }
 
 /** The severity of a line whose values report a setback or a failure. They do not raise that of a debug line. */

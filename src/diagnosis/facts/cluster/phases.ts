@@ -5,7 +5,7 @@ import { append, groupBy } from '../../../common/collections.ts';
 import { lengthOf, type Period, unionOf } from '../../../common/interval.ts';
 import { once } from '../../../common/once.ts';
 import { countBefore, rowsWithin, timedRows } from '../../../common/time-order.ts';
-import { ERROR } from '../../run/gravity.ts';
+import { ALWAYS_GRAVE, ERROR } from '../../run/gravity.ts';
 import type { Phase } from '../../run/observations.ts';
 import { stagesOf } from '../../run/recordings.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
@@ -45,14 +45,6 @@ const MAX_LOOP_LIFETIME_MS = 120_000;
 /** More lines about a transfer of leadership are routine. */
 const MAX_TRANSFER_LINES = 50;
 
-/** No start or stop explains these. */
-const NEVER_EXPECTED: readonly Signal[] = [
-  'no-space',
-  'disk-error',
-  'out-of-memory',
-  'oom-killed',
-  'data-corruption',
-];
 const FORMING: readonly Signal[] = [...LOSS_SIGNALS, 'leader-lost', 'election-started', 'quorum-lost'];
 
 export function findPhases(run: Run, lifetimes: readonly Lifetime[]): Phases {
@@ -76,7 +68,7 @@ export function findPhases(run: Run, lifetimes: readonly Lifetime[]): Phases {
     phaseOf(row) {
       const phase = isTeardown(row) ? 'teardown' : lookUp(row);
       if (phase === 'start-up' && isServing(row)) return undefined;
-      return phase === undefined || fatal.has(row) || hasSignal(run, row, NEVER_EXPECTED) ? undefined : phase;
+      return phase === undefined || fatal.has(row) || hasSignal(run, row, ALWAYS_GRAVE) ? undefined : phase;
     },
     restarts,
     planned: new Set([...setUps, ...restarts, ...stopped]),

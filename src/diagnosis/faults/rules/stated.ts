@@ -6,7 +6,7 @@ import { distinct } from '../../../common/collections.ts';
 import { ALL_TIME, type Period } from '../../../common/interval.ts';
 import { mergeRows, type Rows, rowsWithin } from '../../../common/time-order.ts';
 import { MIN_HISTORY } from '../../changes/behavior.ts';
-import { type Change, isBackground } from '../../changes/change.ts';
+import { type Change, isBackground, isComplaint } from '../../changes/change.ts';
 import { PeerFinder } from '../../facts/cluster/peer-finder.ts';
 import { isLogged } from '../../facts/cluster/signal-rows.ts';
 import { faultsIn } from '../../facts/requests.ts';
@@ -34,7 +34,8 @@ export function statedFaults(observed: Observed, failures: readonly Fault[]): Fa
     const lists = run.signals.formsWith(...signals).flatMap((rows) => {
       const [first] = rows;
       const change = first !== undefined && isLogged(run, first) && changes.get(run.kindOf(first));
-      if (!change || !isWanted(change)) return [];
+      if (!change || !isWanted(change) || (change.log.kind.level === 'debug' && !isComplaint(change)))
+        return [];
       return change.behavior === 'surge' ? rowsWithin(run.table, rows, change.period ?? ALL_TIME) : rows;
     });
     return mergeRows(run.table, lists).filter((row) => !taken.has(row));
