@@ -42,13 +42,9 @@ export function recordRows(diagnosis: Diagnosis, writer: RowWriter): RecordRows 
   const errors = foldAlike(ranked(isError)).map(rowOf);
   const warnings = foldAlike(ranked((change) => isWarning(change) && !isBackground(change))).map(rowOf);
   const background = foldAlike(ranked((change) => isWarning(change) && isBackground(change)));
-  // The warnings of a start or a stop are only counted, unless the incident is of their time.
+  // Without an incident, the warnings of a start or a stop are only counted.
   const usual = background
-    .filter(
-      ({ change }) =>
-        !isPhase(change.behavior) ||
-        (incident?.period && change.period && overlap(change.period, incident.period)),
-    )
+    .filter(({ change }) => incident !== undefined || !isPhase(change.behavior))
     .slice(0, MOST.background);
 
   const precursors = ofEachNodeFirst(run, diagnosis.precursors).slice(0, MOST.precursors);

@@ -99,8 +99,14 @@ function accompanies({ run, axis }: ChangeContext, change: Change, { fact }: Fau
   return mayLead && overlap(period, fact.period, slackMs);
 }
 
+/** Errors may begin long before requests go wrong. Other bad requests of that earlier time are another incident. */
+export function periodOfRequests({ failure, period }: Incident): Period | undefined {
+  return failure?.fact.type === 'requests' ? failure.period : period;
+}
+
 /** Whether a fault belongs to the time of an incident. */
-export function isPartOf({ period, isSteady }: Incident, fault: Fault): boolean {
-  if (fault.role !== undefined || (fault.isSteady && !isSteady)) return false;
+export function isPartOf(incident: Incident, fault: Fault): boolean {
+  if (fault.role !== undefined || (fault.isSteady && !incident.isSteady)) return false;
+  const period = fault.fact.type === 'requests' ? periodOfRequests(incident) : incident.period;
   return !period || !fault.period || overlap(fault.period, period, AFTERMATH_MS);
 }

@@ -12,6 +12,7 @@ import { isBasicFault, reachOf } from './causes.ts';
 import type { Fault } from './fault.ts';
 import { CONFIDENCE } from './fault.ts';
 import type { Incident } from './incident.ts';
+import { periodOfRequests } from './incident.ts';
 
 export interface Suspect {
   /** As the input spells it. It may list several, or name an object with its user. */
@@ -45,7 +46,8 @@ const BY_WAIT: Partial<Record<Measure, PatternId>> = {
 };
 
 /** A service may be slow or fail because of one that it calls, so the deviations are traced along the calls. */
-export function findOrigins({ run, requests, metrics }: Observed, { period }: Incident): Origin[] {
+export function findOrigins({ run, requests, metrics }: Observed, incident: Incident): Origin[] {
+  const period = periodOfRequests(incident);
   const ofTraced = requests.ofLines.filter(({ component }) => requests.traced.has(component));
   const measured = new Set<Deviation<Fact>>([
     ...requests.ofSpans,
