@@ -6,7 +6,7 @@ import { contains } from '../../common/interval.ts';
 import { counted, plural } from '../../common/plural.ts';
 import { periodOf } from '../../common/time-order.ts';
 import type { Behavior, Change } from '../changes/change.ts';
-import { byStart, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
+import { byStart, isBackground, isComplaint, isError } from '../changes/change.ts';
 import type { Shift } from '../changes/shifts.ts';
 import { isLastingRise } from '../changes/shifts.ts';
 import { untilLastRise } from '../changes/totals.ts';
@@ -23,6 +23,7 @@ import type { RowWriter } from './row-writer.ts';
 import { valueWithUnit } from './row-writer.ts';
 import { describeFact } from './sentences/describe-fact.ts';
 import { quoted, SHORT_QUOTE_CHARS } from './sentences/wording.ts';
+import { gravestRow } from './value-split.ts';
 
 const EXCUSES: Partial<Record<Behavior, string>> = {
   usual: 'in the baseline too',
@@ -71,7 +72,7 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   const chief = maxBy(steady, ({ rows }) => rows.length);
   const clauses = [
     chief &&
-      `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, firstRow(chief), SHORT_QUOTE_CHARS)}`,
+      `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, gravestRow(run, chief), SHORT_QUOTE_CHARS)}`,
     failedSpans > 0 &&
       `${counted(failedSpans, 'span')} failed${areFailuresUsual ? ', as in the baseline' : ''}`,
     excused.length > 0 &&

@@ -83,7 +83,7 @@ function describeIncident(diagnosis: Diagnosis, incident: Incident, writer: RowW
     suspects: [suspect],
   } = diagnosis;
   const subjects = subjectsOf(diagnosis, incident);
-  const firstQuoted = subjects.find((subject) => !('fact' in subject));
+  const firstQuoted = subjects.find((subject) => subject === incident.episode?.lead) ?? subjects[0];
   const describe = (subject: Subject): string => {
     if ('fact' in subject) return describeFact(run, subject.fact).sentence;
     const { episode } = incident;
