@@ -11,7 +11,7 @@ const LAYERS = {
   '.': [
     ['cli.ts', 'index.ts'],
     ['app'],
-    ['sql'],
+    ['sql', 'experiments'],
     ['diagnosis', 'memory'],
     ['differences'],
     ['analyses'],
@@ -39,7 +39,7 @@ const LAYERS = {
   ],
   sql: [['query-sql.ts'], ['answer.ts'], ['load'], ['run'], ['arguments.ts', 'tables.ts', 'values.ts']],
   catalog: [['project'], ['matching'], ['signals'], ['patterns']],
-  input: [['sources', 'recording'], ['captures', 'objects'], ['files', 'json', 'tables'], ['otlp']],
+  input: [['sources'], ['captures', 'objects'], ['files', 'json', 'tables'], ['otlp']],
 };
 /** The entry points: the command line, the library, worker threads, the SQL process, and the build step that compiles the catalog. */
 const ENTRY_POINTS = [
@@ -76,17 +76,17 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^node:readline/, /^$/, 'too slow for logs: src/input/files reads lines'],
   [
     /^node:child_process$/,
-    /^(input\/sources\/kinds\/containers\/program|input\/recording\/process-tree|sql\/run\/processes)\.ts$/,
+    /^(input\/sources\/kinds\/containers\/program|experiments\/recording\/process-tree|sql\/run\/processes)\.ts$/,
     'only kubectl, docker, a recorded command and the SQL process are started',
   ],
   [/^luxon$/, /^logs\/times\//, 'zones are resolved in one place'],
   [/^undici$/, /^input\/sources\/(http|dispatcher)\.ts$/, 'all requests go through one client'],
   [/^protobufjs\b/, /^input\/otlp\/protobuf\.ts$/, 'protobuf is decoded in one place'],
-  [/^node:http2?$/, /^input\/recording\/receiver\//, 'only a recording listens'],
+  [/^node:http2?$/, /^experiments\/recording\/receiver\//, 'only a recording listens'],
   [/^node:(https|dgram|tls)$/, /^$/, 'all requests go through one client'],
   [
     /^node:net$/,
-    /^(system\/address|input\/recording\/(service|receiver\/shared-port))\.ts$/,
+    /^(system\/address|experiments\/recording\/(service|receiver\/shared-port))\.ts$/,
     'only a recording uses sockets',
   ],
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],

@@ -11,7 +11,7 @@ import { exportOf, span } from '../input/otlp/messages.ts';
 import { CLI, spawnCommand } from './built-program.ts';
 import { isRunning, manifestIn, RECORD, startRecording } from './recording.ts';
 
-const PROGRAM = fileURLToPath(new URL('../input/recording/sdk-program.mjs', import.meta.url));
+const PROGRAM = fileURLToPath(new URL('../experiments/recording/sdk-program.mjs', import.meta.url));
 const isLinux = process.platform === 'linux';
 
 const start = async (...command: string[]) => {

@@ -10,7 +10,7 @@ const python = () => [
   join(fromConda('opentelemetry-sdk', 'opentelemetry-exporter-otlp'), 'bin/python'),
   join(import.meta.dirname, 'record-program.py'),
 ];
-const node = () => [process.execPath, join(import.meta.dirname, '../input/recording/sdk-program.mjs')];
+const node = () => [process.execPath, join(import.meta.dirname, '../experiments/recording/sdk-program.mjs')];
 /** The longer interval leaves only the export at shutdown. */
 const ENV = { OTEL_METRIC_EXPORT_INTERVAL: '600000' };
 

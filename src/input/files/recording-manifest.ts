@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import * as z from 'zod';
 import type { Period } from '../../common/interval.ts';
 import { asNumber, asString, elementsOf, isObject, type JsonObject, objectsIn } from '../../common/json.ts';
 import { fileContent, type Located, type OpenContent, openContent, readPart } from './content.ts';
@@ -30,6 +31,31 @@ export interface ServiceRecord extends Ending {
   stopped?: true;
 }
 
+/** A fault that was to be injected into a run, with the keys that its user gave. */
+const faultRecord = z.object({
+  action: z.enum(['hold', 'cut', 'pause', 'isolate', 'kill']),
+  /** With secrets masked. */
+  on: z.string(),
+  nth: z.number().optional(),
+  from: z.string().optional(),
+  to: z.string().optional(),
+  reply: z.boolean().optional(),
+  ms: z.number().optional(),
+  target: z.string().optional(),
+  fired: z.boolean(),
+  fired_at: z.string().optional(),
+  /** When its effect was over. For `kill`, when the service was ready again. */
+  ended_at: z.string().optional(),
+  /** What it fired at: `worker -> db #3: HSET job:7`, or `worker: a line of output`. */
+  at: z.string().optional(),
+  /** The service that it paused, isolated or killed, or both ends of the connection that it held or cut. */
+  hit: z.array(z.string()).optional(),
+  /** If it did not fire: how many messages matched, and those most like `on`. */
+  matches: z.number().optional(),
+  nearest: z.array(z.string()).optional(),
+});
+export type FaultRecord = z.infer<typeof faultRecord>;
+
 /** Its `Ending` is that of the command. */
 export interface RecordingManifest extends Ending {
   format: 1;
@@ -48,6 +74,15 @@ export interface RecordingManifest extends Ending {
   services?: readonly ServiceRecord[];
   /** The number of a repeated command's run; 0 for the time outside the runs. */
   run?: number;
+  /** The same in all folders of one repeated command. */
+  recording?: string;
+  faults?: readonly FaultRecord[];
+  /** Set if the recorder ended the command after this many seconds. The run has then failed. */
+  timed_out?: number;
+  /** Set if the command only printed the cached result of an earlier run. Its status is then no evidence. */
+  replayed?: true;
+  /** What the recording lacks, as clauses. */
+  missing?: readonly string[];
   /** False until the recorder has ended without losing anything. */
   complete: boolean;
 }
@@ -77,6 +112,7 @@ export interface RecordingState {
   readonly stopMs?: number;
   /** Whether it is one folder of a repeated command. */
   readonly isRepeat?: boolean;
+  readonly faults?: readonly FaultRecord[];
   readonly command?: ProcessState;
   readonly services?: readonly ProcessState[];
 }
@@ -117,9 +153,11 @@ function describe(file: Located): RecordingState {
   if (!isObject(manifest) || manifest.format !== 1)
     return { folder, gap: `the manifest in ${name} cannot be read, so the recording may be incomplete` };
   const { complete, ended_at: end, exit_status: status, signal } = manifest;
-  const why = end === undefined ? 'its recorder was killed or is still running' : 'some data was not saved';
+  const [missing = 'some data was not saved'] = elementsOf(manifest.missing).map(String);
+  const why = end === undefined ? 'its recorder was killed or is still running' : missing;
   const isDue = end !== undefined && manifest.run === undefined && elementsOf(manifest.command).length > 0;
-  const failed = signal === undefined ? `failed with exit status ${status}` : `was killed by ${signal}`;
+  const ended = signal === undefined ? `failed with exit status ${status}` : `was killed by ${signal}`;
+  const failed = manifest.timed_out === undefined ? ended : `did not end within ${manifest.timed_out} s`;
   const failure = status === undefined ? isDue && 'was never started' : status !== 0 && failed;
   const [commandMs, interruptedMs] = [timeOf(manifest.command_ended_at), timeOf(manifest.interrupted_at)];
   const teardown = {
@@ -137,6 +175,7 @@ function describe(file: Located): RecordingState {
     ...(complete !== true && { gap: `the recording in ${name} is incomplete (${why})` }),
     ...(failure && { failure: `command recorded in ${name} ${failure}` }),
     isRepeat: manifest.run !== undefined,
+    faults: objectsIn(manifest.faults).flatMap((fault) => faultRecord.safeParse(fault).data ?? []),
     ...(readyMs !== undefined && { readyMs }),
     ...(teardown.startMs <= teardown.endMs && { teardown }),
     ...(stopMs <= teardown.endMs && { stopMs }),

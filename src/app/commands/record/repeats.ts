@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import { counted } from '../../../common/plural.ts';
 import { shellQuote } from '../../../common/safety/command-line.ts';
+import { SUBFOLDERS } from '../../../experiments/recording/folders.ts';
+import type { Recorder } from '../../../experiments/recording/recorder.ts';
 import { describeEnding } from '../../../input/files/recording-manifest.ts';
-import { SUBFOLDERS } from '../../../input/recording/folders.ts';
-import type { Recorder } from '../../../input/recording/recorder.ts';
 import type { Terminal } from '../define-command.ts';
 import { runProgram } from '../program.ts';
 

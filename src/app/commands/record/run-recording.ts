@@ -3,7 +3,11 @@
 import { once } from 'node:events';
 import { counted } from '../../../common/plural.ts';
 import { shellQuote } from '../../../common/safety/command-line.ts';
-import { type CommandOutcome, Recorder, type RecordingSettings } from '../../../input/recording/recorder.ts';
+import {
+  type CommandOutcome,
+  Recorder,
+  type RecordingSettings,
+} from '../../../experiments/recording/recorder.ts';
 import type { Terminal } from '../define-command.ts';
 import { asOperand, Repeats } from './repeats.ts';
 import { StatusLine } from './status-line.ts';

@@ -3,8 +3,8 @@
 import { resolve, sep } from 'node:path';
 import { distinct } from '../../../common/collections.ts';
 import { UserError } from '../../../common/user-error.ts';
-import type { RecordingSettings } from '../../../input/recording/recorder.ts';
-import type { ServiceSpec } from '../../../input/recording/service.ts';
+import type { RecordingSettings } from '../../../experiments/recording/recorder.ts';
+import type { ServiceSpec } from '../../../experiments/recording/service.ts';
 import type { CommandInput } from '../define-command.ts';
 
 const MAX_PORT = 65_535;

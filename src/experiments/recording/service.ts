@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { UserError } from '../../common/user-error.ts';
-import { describeEnding, type ServiceRecord } from '../files/recording-manifest.ts';
+import { describeEnding, type ServiceRecord } from '../../input/files/recording-manifest.ts';
 import type { Sink } from './folders.ts';
 import { OutputLog } from './output-log.ts';
 import { startTree } from './process-tree.ts';

@@ -2,7 +2,7 @@
 
 import { parse } from 'node:path';
 import { errorReason } from '../../common/problems.ts';
-import type { Ending } from '../files/recording-manifest.ts';
+import type { Ending } from '../../input/files/recording-manifest.ts';
 import type { ProcessOutcomes } from './folder.ts';
 import { Folders } from './folders.ts';
 import { FollowedFile } from './followed-file.ts';

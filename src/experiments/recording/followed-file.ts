@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { errorReason } from '../../common/problems.ts';
 import { MIB } from '../../common/quantity.ts';
 import { UserError } from '../../common/user-error.ts';
-import { readRotation } from '../files/rotation.ts';
+import { readRotation } from '../../input/files/rotation.ts';
 import type { Sink } from './folders.ts';
 
 /** A longer line is saved in parts. */

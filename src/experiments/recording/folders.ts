@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { partitionPoint } from '../../common/binary-search.ts';
 import { errorCode, errorReason } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
-import { GIT_IGNORE, RECORDING_MANIFEST } from '../files/recording-manifest.ts';
+import { GIT_IGNORE, RECORDING_MANIFEST } from '../../input/files/recording-manifest.ts';
 import { RecordingFolder } from './folder.ts';
 
 /** The subfolders of a repeated command. `services` has what they log before the first run and after the last. */

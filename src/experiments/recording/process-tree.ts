@@ -8,7 +8,7 @@ import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorCode, errorReason } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { Ending } from '../files/recording-manifest.ts';
+import type { Ending } from '../../input/files/recording-manifest.ts';
 
 /** Descendants inherit this variable, which identifies those that leave the process group. */
 const MARK = 'DSDEBUG_RECORDING';

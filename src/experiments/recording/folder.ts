@@ -2,7 +2,7 @@ import { closeSync, ftruncateSync, mkdirSync, openSync, renameSync, writeFileSyn
 import { dirname, join } from 'node:path';
 import { errorReason } from '../../common/problems.ts';
 import { maskArguments, maskSecrets } from '../../common/safety/mask-secrets.ts';
-import { RECORDING_MANIFEST, type RecordingManifest } from '../files/recording-manifest.ts';
+import { RECORDING_MANIFEST, type RecordingManifest } from '../../input/files/recording-manifest.ts';
 
 /** What the manifest says about the processes. */
 export type ProcessOutcomes = Omit<

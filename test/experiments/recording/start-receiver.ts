@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
-import { Folders } from '../../../src/input/recording/folders.ts';
-import { Receiver } from '../../../src/input/recording/receiver/receiver.ts';
-import { temporaryFolder } from '../files/temporary-folder.ts';
+import { Folders } from '../../../src/experiments/recording/folders.ts';
+import { Receiver } from '../../../src/experiments/recording/receiver/receiver.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 /** A receiver on a free port, which is closed after the test. */
 export async function startReceiver(isRepeated = false) {

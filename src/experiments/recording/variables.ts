@@ -1,7 +1,7 @@
 /** The environment that makes an OpenTelemetry SDK export to a recording. */
 
 import { append } from '../../common/collections.ts';
-import { SIGNALS } from '../otlp/schema.ts';
+import { SIGNALS } from '../../input/otlp/schema.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,8 +1,8 @@
 /** OTLP over HTTP: JSON or protobuf, with or without gzip. */
 
 import { finished, type Readable, type Writable } from 'node:stream';
-import { encodeStatus } from '../../otlp/protobuf.ts';
-import { SIGNALS } from '../../otlp/schema.ts';
+import { encodeStatus } from '../../../input/otlp/protobuf.ts';
+import { SIGNALS } from '../../../input/otlp/schema.ts';
 import { type ExportRequest, mediaType, type Protocol } from './protocol.ts';
 import { Refusal } from './refusal.ts';
 

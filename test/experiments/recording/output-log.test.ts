@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { Folders } from '../../../src/input/recording/folders.ts';
-import { OutputLog, programName } from '../../../src/input/recording/output-log.ts';
-import { temporaryFolder } from '../files/temporary-folder.ts';
+import { Folders } from '../../../src/experiments/recording/folders.ts';
+import { OutputLog, programName } from '../../../src/experiments/recording/output-log.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 /** The files for some output that arrives byte by byte, with `T` for each time. */
 function save(command: string, text: string): Record<string, string> {

@@ -3,7 +3,7 @@ import {
   exporterVariables,
   exporterWarnings,
   instanceVariable,
-} from '../../../src/input/recording/variables.ts';
+} from '../../../src/experiments/recording/variables.ts';
 
 const ENDPOINT = 'http://127.0.0.1:4318';
 

@@ -2,7 +2,7 @@ import { basename, extname } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import { stripVTControlCharacters } from 'node:util';
 import { MIB } from '../../common/quantity.ts';
-import { formatNanos, toNanos } from '../captures/log-entry.ts';
+import { formatNanos, toNanos } from '../../input/captures/log-entry.ts';
 import type { Sink } from './folders.ts';
 
 /** A longer line is split. */

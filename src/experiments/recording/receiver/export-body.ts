@@ -5,8 +5,8 @@ import { groupBy } from '../../../common/collections.ts';
 import { elementsOf, isObject, type JsonObject, membersOf } from '../../../common/json.ts';
 import { errorCode, errorMessage } from '../../../common/problems.ts';
 import { MIB } from '../../../common/quantity.ts';
-import { decodeExport } from '../../otlp/protobuf.ts';
-import { LISTS, type OtlpSignal, SIGNALS } from '../../otlp/schema.ts';
+import { decodeExport } from '../../../input/otlp/protobuf.ts';
+import { LISTS, type OtlpSignal, SIGNALS } from '../../../input/otlp/schema.ts';
 import type { Payload } from './protocol.ts';
 import { MAX_BODY_BYTES, Refusal, tooLarge } from './refusal.ts';
 

@@ -2,7 +2,7 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2';
-import type { OtlpSignal } from '../../otlp/schema.ts';
+import type { OtlpSignal } from '../../../input/otlp/schema.ts';
 import type { Refusal } from './refusal.ts';
 
 export type ExportRequest = IncomingMessage | Http2ServerRequest;

@@ -1,0 +1,33 @@
+/** What a tap needs of a protocol: where its messages begin, and their words. */
+
+/** The end of a connection that sent some bytes. */
+export type Side = 'client' | 'server';
+
+/** A fault sees this much of a message. A longer one counts as complete once this much has arrived. */
+export const MAX_MESSAGE_BYTES = 64 * 1024;
+
+export interface Message {
+  /**
+   * Its words as they were sent, joined by single spaces, without the protocol's framing. Credentials that only the
+   * protocol shows to be such are replaced. Other secrets are not masked yet.
+   */
+  readonly words: string;
+  /** Where its bytes begin in the chunk that completed it. 0 if they began in an earlier chunk. */
+  readonly start: number;
+  /** Set for a request: what it asks for, without its arguments, such as `HSET`, `SELECT` or `PUT /tasks/lint`. */
+  readonly operation?: string | undefined;
+  /** Set for a reply: the message that it answers. */
+  readonly request?: Message | undefined;
+  /** Set for a reply that reports a fault of the server, or that turns the request down. */
+  readonly outcome?: 'failed' | 'rejected' | undefined;
+}
+
+/** Reads both directions of one connection. It never changes or holds back a byte, and its memory is bounded. */
+export interface Dissector {
+  /** The messages that a chunk completes, in their order. It does not throw. */
+  read(side: Side, chunk: Buffer): Message[];
+  /** The message that the end of a side's bytes completes, if any. */
+  end(side: Side): Message[];
+  /** Whether a side has sent the start of a message that is not complete yet. */
+  isInMessage(side: Side): boolean;
+}
