@@ -38,6 +38,7 @@ const LAYERS = {
     ['run', 'arguments.ts', 'answer-schema.ts'],
   ],
   sql: [['query-sql.ts'], ['answer.ts'], ['load'], ['run'], ['arguments.ts', 'tables.ts', 'values.ts']],
+  experiments: [['runs.ts'], ['recording'], ['system.ts'], ['faults'], ['taps'], ['clock.ts']],
   catalog: [['project'], ['matching'], ['signals'], ['patterns']],
   input: [['sources'], ['captures', 'objects'], ['files', 'json', 'tables'], ['otlp']],
 };
@@ -76,8 +77,8 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^node:readline/, /^$/, 'too slow for logs: src/input/files reads lines'],
   [
     /^node:child_process$/,
-    /^(input\/sources\/kinds\/containers\/program|experiments\/recording\/process-tree|sql\/run\/processes)\.ts$/,
-    'only kubectl, docker, a recorded command and the SQL process are started',
+    /^(input\/sources\/kinds\/containers\/program|experiments\/(recording\/(process-tree|terminal)|taps\/socket-owner)|sql\/run\/processes)\.ts$/,
+    'only kubectl, docker, the processes of a recording and the SQL process are started',
   ],
   [/^luxon$/, /^logs\/times\//, 'zones are resolved in one place'],
   [/^undici$/, /^input\/sources\/(http|dispatcher)\.ts$/, 'all requests go through one client'],
@@ -86,7 +87,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^node:(https|dgram|tls)$/, /^$/, 'all requests go through one client'],
   [
     /^node:net$/,
-    /^(system\/address|experiments\/recording\/(service|receiver\/shared-port))\.ts$/,
+    /^(system\/address|experiments\/(recording\/(recorder|receiver\/shared-port)|taps\/[\w-]+))\.ts$/,
     'only a recording uses sockets',
   ],
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],

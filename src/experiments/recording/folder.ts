@@ -52,7 +52,7 @@ export class RecordingFolder {
   /** Says how the run ended, if it began. A write that is cut short leaves invalid JSON, which also counts as incomplete. */
   finish(outcome: ProcessOutcomes): void {
     this.#closeFiles();
-    const complete = !this.hasFailedWrite && !this.hasLostExports;
+    const complete = !this.hasFailedWrite && !this.hasLostExports && outcome.missing === undefined;
     if (this.#manifest)
       this.#writeManifest({ ...this.#manifest, ended_at: new Date().toISOString(), ...outcome, complete });
   }

@@ -1,9 +1,9 @@
-import { basename, extname } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import { stripVTControlCharacters } from 'node:util';
 import { MIB } from '../../common/quantity.ts';
-import { formatNanos, toNanos } from '../../input/captures/log-entry.ts';
+import { nowMs, stamp } from '../clock.ts';
 import type { Sink } from './folders.ts';
+import { isCompose } from './program-name.ts';
 
 /** A longer line is split. */
 const MAX_LINE_CHARS = MIB;
@@ -11,9 +11,6 @@ const MAX_SERVICES = 200;
 /** A line of a container, or Compose's report that it exited. */
 const COMPOSE_LINE = /^(\w[\w.-]{0,127})(?: {1,128}\|(?: |$)|(?= exited with code \d))/;
 const ATTACHING = 'Attaching to ';
-/** Words of a command line that only start the program that matters. */
-const LAUNCHER =
-  /^(?:-.*|node|python[\d.]{0,5}|ruby|java|dotnet|deno|bun|tsx|go|cargo|npm|npx|pnpm|yarn|uv|poetry|run|exec|start|sh|bash|env|docker|podman)$/;
 
 /**
  * Saves the output of a command, with the time of arrival before each line, as `docker logs --timestamps` does. The lines
@@ -47,14 +44,19 @@ export class OutputLog {
         const end = last.length > MAX_LINE_CHARS ? last.length : last.lastIndexOf('\r', last.length - 2);
         if (end > 0) lines.push(last.slice(0, end));
         partial = last.slice(Math.max(0, end));
-        this.save(lines);
+        this.#save(lines);
       },
-      end: () => this.save([partial + decoder.end()].filter((line) => line !== '')),
+      end: () => this.#save([partial + decoder.end()].filter((line) => line !== '')),
     };
   }
 
-  save(lines: readonly string[]): void {
-    const stamp = formatNanos(toNanos(Date.now()));
+  /** Adds a line of the recorder's own. */
+  note(line: string): void {
+    this.#sink.appendLog(this.name, `${stamp(nowMs())} ${line}\n`);
+  }
+
+  #save(lines: readonly string[]): void {
+    const time = stamp(nowMs());
     const texts = new Map<string, string>();
     for (const written of lines) {
       // Only the first part of a container's line has its name.
@@ -69,7 +71,7 @@ export class OutputLog {
         const isService = service !== '' && this.#services.has(service);
         if (isService) name = service;
         const text = isService && prefix !== service ? line.slice(prefix.length) : line;
-        texts.set(name, `${texts.get(name) ?? ''}${stamp} ${text}\n`);
+        texts.set(name, `${texts.get(name) ?? ''}${time} ${text}\n`);
         this.#onLine?.(line);
       }
     }
@@ -85,16 +87,4 @@ export class OutputLog {
 function redrawnParts(line: string): string[] {
   const parts = line.split('\r').flatMap((part) => stripVTControlCharacters(part).trimEnd() || []);
   return parts.length > 0 ? parts : [''];
-}
-
-function isCompose(command: readonly string[]): boolean {
-  return command.slice(0, 3).some((word) => /^(?:docker-|podman-)?compose$/.test(basename(word)));
-}
-
-/** `server` for `node src/server.js`, and `e2e` for `npm run e2e`. */
-export function programName(command: readonly string[]): string {
-  if (isCompose(command)) return 'compose';
-  const word = command.find((each) => !LAUNCHER.test(basename(each))) ?? '';
-  const name = basename(word, extname(word)).replaceAll(':', '-');
-  return !word.includes(' ') && /^\w[\w-]{0,63}$/.test(name) ? name : 'output';
 }

@@ -15,7 +15,7 @@ const AFTER_STOP_MS = 2_000;
 /** Shows a chunk of output, and calls back when it may be given the next. */
 export type Show = (stream: 'stdout' | 'stderr', chunk: Buffer, done: () => void) => void;
 
-export interface RecordedProcess extends Pick<ProcessTree, 'signal' | 'stop'> {
+export interface RecordedProcess extends Pick<ProcessTree, 'signal' | 'signalAll' | 'has' | 'stop'> {
   /** Resolves once what the process wrote before its exit is saved. */
   readonly exited: Promise<Ending>;
 }
@@ -40,6 +40,8 @@ export function recordOutput(tree: ProcessTree, log: OutputLog, show?: Show): Re
       return ending;
     }),
     signal: tree.signal,
+    signalAll: tree.signalAll,
+    has: tree.has,
     async stop() {
       const wasRunning = await tree.stop();
       await drain(AFTER_STOP_MS);

@@ -1,42 +1,56 @@
-/** Runs the parts of a recording: the receiver, the followed files, the services, and the command. */
+/** Runs the parts of a recording: the receiver, the followed files, the services with their taps, and the command. */
 
+import type { Socket } from 'node:net';
 import { parse } from 'node:path';
 import { errorReason } from '../../common/problems.ts';
-import type { Ending } from '../../input/files/recording-manifest.ts';
+import type { Ending, FaultRecord } from '../../input/files/recording-manifest.ts';
+import type { Fault } from '../faults/fault.ts';
+import { Injector } from '../faults/injector.ts';
+import type { System } from '../system.ts';
+import { findOwner } from '../taps/socket-owner.ts';
+import { Wire } from '../taps/wire.ts';
+import { WIRE_LOG, WireLog } from '../taps/wire-log.ts';
 import type { ProcessOutcomes } from './folder.ts';
 import { Folders } from './folders.ts';
 import { FollowedFile } from './followed-file.ts';
-import { OutputLog, programName } from './output-log.ts';
+import { OutputLog } from './output-log.ts';
 import { startTree } from './process-tree.ts';
+import { programName, UNNAMED } from './program-name.ts';
 import { Receiver } from './receiver/receiver.ts';
 import { type RecordedProcess, recordOutput, type Show } from './recorded-process.ts';
-import { Service, type ServiceSpec } from './service.ts';
+import { Service, type Surroundings } from './service.ts';
+import { isReplayedResult, uncachedVariables } from './test-caches.ts';
 import { exporterVariables, exporterWarnings } from './variables.ts';
 
 /** Compose stops at the first Ctrl-C and kills at the second, so only the third is replaced with SIGKILL. */
 const FORWARDED_SIGNALS = 2;
 const MAX_PROBLEMS_SHOWN = 20;
 const FOLLOW_MS = 50;
+/** The exit status that `timeout` gives. */
+const TIMED_OUT = 124;
 
 export interface RecordingSettings {
   readonly out: string;
+  /** Where OTLP is received. */
   readonly host: string;
   readonly port: number;
-  readonly command: readonly string[];
-  readonly services: readonly ServiceSpec[];
-  readonly readyTimeoutMs: number;
-  readonly follow: readonly string[];
-  /** The number of runs, each with a folder of its own. */
-  readonly repeat: number | undefined;
+  readonly system: System;
+  /** Whether each run has a folder of its own. */
+  readonly isRepeated: boolean;
 }
 
 /** How a run of the command ended. */
 export type CommandOutcome = Ending &
-  Pick<ProcessOutcomes, 'command_log' | 'command_started_at' | 'command_ended_at'>;
+  Pick<
+    ProcessOutcomes,
+    'command_log' | 'command_started_at' | 'command_ended_at' | 'faults' | 'timed_out' | 'replayed'
+  >;
 
 export class Recorder {
   readonly folders: Folders;
   readonly receiver: Receiver;
+  readonly wireLog: WireLog;
+  readonly system: System;
   /** What the processes get in addition to this one's environment. */
   variables: Record<string, string> = {};
   hasRunCommand = false;
@@ -45,24 +59,47 @@ export class Recorder {
   readonly #problems = new Set<string>();
   readonly #log: OutputLog;
   readonly #followed: FollowedFile[];
-  readonly #services: Service[] = [];
+  readonly #services: Service[];
+  readonly #wire: Wire;
   readonly #interruption = new AbortController();
+  #injector: Injector | undefined;
   #interruptedAt: string | undefined;
   #stoppingAt: string | undefined;
+  #isReplayed = false;
   #signals = 0;
   #command: RecordedProcess | undefined;
   #timer: NodeJS.Timeout | undefined;
 
   /** @param say shows a message to the user @throws UserError if the folder or a followed file cannot be used */
   constructor(settings: RecordingSettings, say: (message: string) => void) {
-    const { out, command, services, follow, repeat } = settings;
+    const { out, system, isRepeated } = settings;
+    const { services, follow, command, readyTimeoutMs } = system;
     this.#settings = settings;
+    this.system = system;
     this.#say = say;
-    this.folders = new Folders(out, repeat !== undefined, (problem) => this.#report(problem));
+    this.folders = new Folders(out, isRepeated, (problem) => this.#report(problem));
     this.receiver = new Receiver(this.folders, (problem) => this.#report(problem));
-    const unique = uniqueNames(services.map(({ name }) => name));
+    this.wireLog = new WireLog((lines) => this.folders.current.append(`${WIRE_LOG}.log`, lines));
+    this.#wire = new Wire((passage) => this.wireLog.add(passage));
+    const unique = uniqueNames(services.flatMap(({ name, tap }) => (tap ? [name, WIRE_LOG] : name)));
     this.#followed = follow.map((path) => new FollowedFile(path, unique(parse(path).name), this.folders));
-    this.#log = new OutputLog(this.folders, unique(programName(command)), command);
+    const words = typeof command === 'string' ? command.split(/\s+/) : command;
+    this.#log = new OutputLog(this.folders, unique(programName(words)), words, (line) => {
+      this.#isReplayed ||= isReplayedResult(line);
+      this.#injector?.onLine(this.#log.name, line);
+    });
+    const around: Surroundings = {
+      sink: this.folders,
+      wire: this.#wire,
+      readyTimeoutMs,
+      interruption: this.interruption,
+      say,
+      nameClient: (client) => this.#nameClient(client),
+      environment: () => this.#environment(),
+      onStart: () => this.begin(),
+      onLine: (writer, line) => this.#injector?.onLine(writer, line),
+    };
+    this.#services = services.map((spec) => new Service(spec, around));
   }
 
   /** Aborted by the first signal. */
@@ -72,16 +109,20 @@ export class Recorder {
 
   /** What the manifest says about all but the command. */
   get outcome(): ProcessOutcomes {
+    const services = this.#services.flatMap(({ record }) => record ?? []);
+    const missing = this.#followed.flatMap(({ wasFound, path }) => (wasFound ? [] : `${path} never existed`));
     return {
       ...(this.#interruptedAt !== undefined && { interrupted_at: this.#interruptedAt }),
       ...(this.#stoppingAt !== undefined && { stopping_at: this.#stoppingAt }),
-      ...(this.#services.length > 0 && { services: this.#services.map(({ record }) => record) }),
+      ...(services.length > 0 && { services }),
+      ...(missing.length > 0 && { missing }),
     };
   }
 
-  /** @throws UserError if the address cannot be used */
+  /** @throws UserError if the address or the port of a service cannot be used */
   async listen(): Promise<void> {
     const { out, host, port } = this.#settings;
+    for (const service of this.#services) await service.checkPorts();
     const endpoint = await this.receiver.listen(host, port);
     this.#say(`recording into ${out}; OTLP endpoint ${endpoint}`);
     for (const warning of exporterWarnings(endpoint, process.env)) this.#say(warning);
@@ -89,17 +130,38 @@ export class Recorder {
     this.#timer = setInterval(() => this.#readFollowed(), FOLLOW_MS);
   }
 
+  /** Writes the first manifest of the current folder. A recording that never gets that far leaves its folder empty. */
+  begin(): void {
+    this.folders.begin([this.system.command].flat());
+  }
+
   /** Starts each service once the one before it is ready. @throws UserError if one does not get ready */
   async startServices(): Promise<void> {
-    for (const spec of this.#settings.services) {
-      if (this.interruption.aborted) return;
-      const service = new Service(spec, this.folders);
-      await service.start(this.#environment(), this.#say);
-      this.#services.push(service);
-      this.folders.begin(this.#settings.command);
-      await service.waitUntilReady(this.#settings.readyTimeoutMs, this.interruption);
-    }
-    this.#readFollowed();
+    for (const service of this.#services) if (!this.interruption.aborted) await service.start();
+    this.flush();
+  }
+
+  /** Stops the services, the last first. */
+  async stopServices(): Promise<void> {
+    if (this.#services.some(({ record }) => record)) this.#stoppingAt ??= new Date().toISOString();
+    for (const service of this.#services.toReversed()) await service.stop();
+    this.flush();
+  }
+
+  /** Lets faults fire during some activity, and ends them afterward. */
+  async withFaults<Result>(
+    faults: readonly Fault[],
+    activity: () => Promise<Result>,
+  ): Promise<[Result, FaultRecord[]]> {
+    if (faults.length === 0) return [await activity(), []];
+    const injector = await Injector.arm(faults, this.#services);
+    this.#injector = injector;
+    this.#wire.watcher = (passage) => injector.onMessage(passage);
+    const result = activity();
+    await result.catch(() => {});
+    [this.#injector, this.#wire.watcher] = [undefined, undefined];
+    const records = await injector.end();
+    return [await result, records];
   }
 
   /**
@@ -107,23 +169,9 @@ export class Recorder {
    * @param show gets its output. With it, the command also reads this process's input.
    * @throws UserError if it cannot be started
    */
-  async runCommand(show?: Show): Promise<CommandOutcome> {
-    const { command } = this.#settings;
-    const startedAt = new Date().toISOString();
-    this.#stoppingAt = undefined;
-    const tree = await startTree(command, this.#environment(), show ? 'inherit' : 'ignore');
-    // Not earlier, so that a command that cannot start leaves the folder empty for another try.
-    this.folders.begin(command);
-    this.hasRunCommand = true;
-    this.#command = recordOutput(tree, this.#log, show);
-    if (this.interruption.aborted) tree.signal('SIGINT');
-    const ending = await this.#command.exited;
-    return {
-      command_log: `${this.#log.name}.log`,
-      command_started_at: startedAt,
-      command_ended_at: new Date().toISOString(),
-      ...ending,
-    };
+  async runCommand(faults: readonly Fault[], show?: Show): Promise<CommandOutcome> {
+    const [outcome, records] = await this.withFaults(faults, () => this.#run(show));
+    return { ...outcome, ...(records.length > 0 && { faults: records }) };
   }
 
   /** Ends what the command left running, and saves the rest of its output. */
@@ -134,6 +182,12 @@ export class Recorder {
       this.#report('stopped the processes that the command left running');
     }
     this.#command = undefined;
+    this.flush();
+  }
+
+  /** Saves what is still held back, into the current folder. */
+  flush(): void {
+    this.wireLog.flush();
     this.#readFollowed();
   }
 
@@ -146,22 +200,59 @@ export class Recorder {
     this.#interruption.abort();
   }
 
-  /** Stops the services, the last first, and then stops receiving. */
+  /** Stops the services, and then stops receiving. */
   async close(): Promise<void> {
-    if (this.#services.length > 0) this.#stoppingAt ??= new Date().toISOString();
-    for (const service of this.#services.toReversed()) await service.stop();
+    await this.stopServices();
     clearInterval(this.#timer);
-    this.#readFollowed();
-    for (const file of this.#followed) {
-      file.close();
-      if (!file.wasFound && this.#timer) this.#say(`${file.path} never existed, so nothing of it was saved`);
-    }
+    for (const file of this.#followed) file.close();
     await this.receiver.close();
+  }
+
+  async #run(show: Show | undefined): Promise<CommandOutcome> {
+    const { command, folder, timeoutMs } = this.system;
+    const startedAt = new Date().toISOString();
+    [this.#stoppingAt, this.#isReplayed] = [undefined, false];
+    const tree = await startTree(command, {
+      env: this.#environment(),
+      folder,
+      stdin: show ? 'inherit' : 'ignore',
+    });
+    this.begin();
+    this.hasRunCommand = true;
+    this.#command = recordOutput(tree, this.#log, show);
+    if (this.interruption.aborted) tree.signal('SIGINT');
+    let late: Pick<CommandOutcome, 'timed_out' | 'exit_status'> | undefined;
+    const giveUp = (seconds: number): void => {
+      late = { timed_out: seconds, exit_status: TIMED_OUT };
+      this.#log.note(`ERROR dsdebug: the command did not end within ${seconds} s`);
+      void tree.stop();
+    };
+    const timer = timeoutMs === undefined ? undefined : setTimeout(giveUp, timeoutMs, timeoutMs / 1_000);
+    const ending = await this.#command.exited;
+    clearTimeout(timer);
+    return {
+      command_log: `${this.#log.name}.log`,
+      command_started_at: startedAt,
+      command_ended_at: new Date().toISOString(),
+      ...(late ?? ending),
+      ...(this.#isReplayed && (late ?? ending).exit_status === 0 ? { replayed: true } : {}),
+    };
+  }
+
+  /** A service has its name, any other process that of its program, and one that is not found its address. */
+  async #nameClient({ remoteAddress, remotePort = 0, localPort = 0 }: Socket): Promise<string> {
+    const owner = await findOwner({ local: remotePort, remote: localPort });
+    const address = `${remoteAddress}:${remotePort}`;
+    if (owner === undefined) return address;
+    const service = this.#services.find((own) => own.has(owner));
+    const name = service?.name ?? programName(owner.command);
+    if (service !== undefined || name !== UNNAMED) return name;
+    return this.#command?.has(owner) ? this.#log.name : address;
   }
 
   #environment(): NodeJS.ProcessEnv {
     // Python holds back its output in a pipe, so its lines would get late times.
-    return { PYTHONUNBUFFERED: '1', ...process.env, ...this.variables };
+    return { PYTHONUNBUFFERED: '1', ...process.env, ...uncachedVariables(process.env), ...this.variables };
   }
 
   #readFollowed(): void {

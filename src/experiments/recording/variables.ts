@@ -7,18 +7,21 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 const PREFIX = 'OTEL_EXPORTER_OTLP_';
 const INSTANCE_ID = 'service.instance.id';
+/** An SDK drops what its queue cannot hold, by default from 2,048 spans or log records. */
+const QUEUE_SIZE = '262144';
 const LOOPBACK = new Set(['localhost', '127.0.0.1', '[::1]']);
 
-/** The variables to add to an environment. For OpenTelemetry, an empty variable is not set. */
+/** The variables to add to an environment. For OpenTelemetry, an empty variable is not set. Each SDK keeps its own protocol. */
 export function exporterVariables(endpoint: string, env: Environment): Record<string, string> {
   const wanted = {
     [`${PREFIX}ENDPOINT`]: endpoint,
-    [`${PREFIX}PROTOCOL`]: 'http/protobuf',
     OTEL_TRACES_EXPORTER: 'otlp',
     OTEL_LOGS_EXPORTER: 'otlp',
     OTEL_METRICS_EXPORTER: 'otlp',
     OTEL_BSP_SCHEDULE_DELAY: '200',
     OTEL_BLRP_SCHEDULE_DELAY: '200',
+    OTEL_BSP_MAX_QUEUE_SIZE: QUEUE_SIZE,
+    OTEL_BLRP_MAX_QUEUE_SIZE: QUEUE_SIZE,
     OTEL_METRIC_EXPORT_INTERVAL: '1000',
     // The JavaScript SDK rejects a timeout that is longer than the interval.
     ...(!env.OTEL_METRIC_EXPORT_INTERVAL && { OTEL_METRIC_EXPORT_TIMEOUT: '1000' }),

@@ -4,13 +4,17 @@ import { join } from 'node:path';
 import { counted } from '../../../common/plural.ts';
 import { shellQuote } from '../../../common/safety/command-line.ts';
 import { SUBFOLDERS } from '../../../experiments/recording/folders.ts';
-import type { Recorder } from '../../../experiments/recording/recorder.ts';
+import type { CommandOutcome, Recorder } from '../../../experiments/recording/recorder.ts';
+import type { FinishedRun } from '../../../experiments/runs.ts';
+import { Runs } from '../../../experiments/runs.ts';
 import { describeEnding } from '../../../input/files/recording-manifest.ts';
 import type { Terminal } from '../define-command.ts';
 import { runProgram } from '../program.ts';
+import { describeFaults } from './describe-faults.ts';
 
 /** The chance of passing all runs at the failure rate that is said to be ruled out. */
 const CHANCE = 0.05;
+const BAR_CHARS = 20;
 
 export class Repeats {
   readonly #recorder: Recorder;
@@ -19,6 +23,7 @@ export class Repeats {
   readonly #say: (message: string) => void;
   /** The folders of the finished runs. */
   readonly #runs: Record<'failed' | 'passed', string[]> = { failed: [], passed: [] };
+  readonly #outcomes: CommandOutcome[] = [];
   /** For each service that ended with an error, the first run that lacked it at its end. */
   readonly #crashes = new Map<string, number>();
 
@@ -42,49 +47,55 @@ export class Repeats {
     return `${this.#finished} of ${counted(this.#wanted, 'run')}: ${failed.length} failed, ${passed.length} passed`;
   }
 
+  /** `██████░░░░ 3 of 5 runs: 1 failed, 2 passed` */
+  get bar(): string {
+    const done = Math.round((BAR_CHARS * this.#finished) / this.#wanted);
+    return `${'█'.repeat(done)}${'░'.repeat(BAR_CHARS - done)} ${this.progress}`;
+  }
+
   get #finished(): number {
     return this.#runs.failed.length + this.#runs.passed.length;
   }
 
   /** A run that a signal cuts short stays `unfinished`. @throws UserError if the command cannot be started */
-  async runAll(hasServices: boolean): Promise<void> {
-    const recorder = this.#recorder;
-    const { folders, receiver, interruption } = recorder;
+  async runAll(): Promise<void> {
+    const { interruption, system } = this.#recorder;
+    const runs = new Runs(this.#recorder);
+    await runs.begin();
     try {
-      for (let number = 1; number <= this.#wanted && !interruption.aborted; number++) {
-        const folder = folders.startRun();
-        const outcome = await recorder.runCommand();
-        const isFinished = !interruption.aborted;
-        // Where nothing is left that could send, the wait would take longer than many tests do.
-        if (hasServices || number === 1 || receiver.hasReceived)
-          await receiver.settle(number === this.#wanted || !isFinished);
-        await recorder.endCommand();
-        // A run counts in the comparison even if it printed nothing.
-        folder.append(outcome.command_log ?? '', '');
-        folder.finish({ run: number, ...outcome, ...recorder.outcome });
-        if (!isFinished) return;
-        const result = outcome.exit_status === 0 ? 'passed' : 'failed';
-        const name = `run-${String(number).padStart(Math.max(2, String(this.#wanted).length), '0')}`;
-        folder.moveTo(join(this.#out, SUBFOLDERS[result], name));
-        this.#runs[result].push(folder.path);
-        for (const { name, exit_status: status } of recorder.outcome.services ?? [])
-          if (status && !this.#crashes.has(name)) this.#crashes.set(name, number);
-        this.#say(`${name} ${result === 'passed' ? result : describeEnding(outcome)} (${this.progress})`);
+      while (this.#finished < this.#wanted && !interruption.aborted) {
+        const run = await runs.run(system.faults, this.#finished + 1 === this.#wanted);
+        if (run !== undefined) this.#keep(run);
       }
     } finally {
-      if (hasServices) folders.endRuns();
+      runs.end();
     }
+  }
+
+  #keep({ number, folder, outcome, crashed }: FinishedRun): void {
+    const result = outcome.exit_status === 0 ? 'passed' : 'failed';
+    const name = `run-${String(number).padStart(Math.max(2, String(this.#wanted).length), '0')}`;
+    folder.moveTo(join(this.#out, SUBFOLDERS[result], name));
+    this.#runs[result].push(folder.path);
+    this.#outcomes.push(outcome);
+    // With a restart for each run, a crash does not reach the next.
+    for (const service of this.#recorder.system.fresh ? [] : crashed)
+      if (!this.#crashes.has(service.name)) this.#crashes.set(service.name, number);
+    const ending = outcome.timed_out ? `did not end within ${outcome.timed_out} s` : describeEnding(outcome);
+    if (result === 'failed') this.#say(`${name} ${ending} (${this.progress})`);
   }
 
   /** Prints the counts, and the differences if there are runs of both sorts. */
   async printResult(terminal: Terminal): Promise<void> {
     const { failed, passed } = this.#runs;
+    const replayed = this.#outcomes.filter((outcome) => outcome.replayed).length;
+    const faults = describeFaults(this.#outcomes.map((outcome) => outcome.faults ?? []));
     const sentences = [
       ...(this.isComplete ? [] : [`Interrupted after ${this.#finished} of ${counted(this.#wanted, 'run')}.`]),
-      ...(this.#finished > 0 ? [describeResult(failed.length, passed.length)] : []),
+      ...(this.#finished > 0 ? [describeResult(failed.length, passed.length, replayed)] : []),
       ...Array.from(this.#crashes, ([name, run]) => `Service ${name} was down from run ${run} on.`),
     ];
-    terminal.out(`${sentences.join(' ')}\n`);
+    terminal.out(`${[...faults, sentences.join(' ')].join('\n')}\n`);
     if (failed[0] === undefined) return;
     if (passed.length > 0) {
       const { command: diff } = await import('../diff.ts');
@@ -97,7 +108,9 @@ export class Repeats {
   }
 }
 
-function describeResult(failed: number, passed: number): string {
+function describeResult(failed: number, passed: number, replayed: number): string {
+  if (replayed > 0)
+    return `${counted(failed, 'run')} failed and ${passed} passed, but ${replayed} of those only replayed a cached result, so this shows no failure rate. Turn off the cache of the test runner.`;
   const all = failed + passed === 1 ? 'The one run' : `All ${counted(failed + passed, 'run')}`;
   if (passed === 0) return `${all} failed, so there is no passing run to compare with.`;
   if (failed > 0) return `${counted(failed, 'run')} failed and ${passed} passed.`;

@@ -3,24 +3,23 @@
 import { once } from 'node:events';
 import { counted } from '../../../common/plural.ts';
 import { shellQuote } from '../../../common/safety/command-line.ts';
-import {
-  type CommandOutcome,
-  Recorder,
-  type RecordingSettings,
-} from '../../../experiments/recording/recorder.ts';
+import { type CommandOutcome, Recorder } from '../../../experiments/recording/recorder.ts';
 import type { Terminal } from '../define-command.ts';
+import { describeFaults } from './describe-faults.ts';
 import { asOperand, Repeats } from './repeats.ts';
+import type { RecordSettings } from './settings.ts';
 import { StatusLine } from './status-line.ts';
 
 const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'];
 const INTERRUPTED = 130;
 
 /** @returns the command's exit status, or 1 if one of its repeats failed; 2 if that is 0 and something was not written */
-export async function record(settings: RecordingSettings, terminal: Terminal): Promise<number> {
-  const { out, command, services, repeat } = settings;
+export async function record(settings: RecordSettings, terminal: Terminal): Promise<number> {
+  const { out, repeat } = settings;
+  const { command } = settings.system;
   const status = new StatusLine(
     terminal.progress,
-    () => repeats?.progress ?? `Recording: ${describeCounts(recorder)}`,
+    () => repeats?.bar ?? `Recording: ${describeCounts(recorder)}`,
   );
   const say = (message: string): void => {
     status.clear();
@@ -37,10 +36,12 @@ export async function record(settings: RecordingSettings, terminal: Terminal): P
     for (const signal of SIGNALS) process.on(signal, onSignal);
     await recorder.listen();
     status.start();
-    await recorder.startServices();
-    if (repeats) await repeats.runAll(services.length > 0);
-    else if (command.length === 0) await waitForSignal(recorder, terminal, say);
-    else if (!recorder.interruption.aborted) outcome = await runOnce(recorder, status);
+    if (repeats) await repeats.runAll();
+    else {
+      await recorder.startServices();
+      if (command.length === 0) outcome = await waitForSignal(recorder, terminal, say);
+      else if (!recorder.interruption.aborted) outcome = await runOnce(recorder, status);
+    }
   } finally {
     await recorder.close();
     status.stop();
@@ -51,8 +52,12 @@ export async function record(settings: RecordingSettings, terminal: Terminal): P
       ...recorder.outcome,
     });
   }
+  for (const line of describeFaults([outcome.faults ?? []])) terminal.err(`${line}\n`);
+  if (outcome.timed_out) say(`the command did not end within ${outcome.timed_out} s`);
+  if (outcome.replayed)
+    say('the command only replayed a cached result. Turn off the cache of the test runner.');
   say(`recorded ${describeCounts(recorder)}`);
-  if (!recorder.receiver.hasReceived)
+  if (!recorder.receiver.hasReceived && recorder.wireLog.messages === 0)
     say(
       'no OTLP arrived. For spans, a program needs an OpenTelemetry SDK with an OTLP exporter, and must export before it ends.',
     );
@@ -61,6 +66,7 @@ export async function record(settings: RecordingSettings, terminal: Terminal): P
   if (hasFailedWrite) say('the recording is incomplete, because some of it could not be written');
   else if (all.some((folder) => folder.hasLostExports))
     say('the recording is incomplete, because exports were refused');
+  for (const clause of recorder.outcome.missing ?? []) say(`the recording is incomplete, because ${clause}`);
   if (repeats) await repeats.printResult(terminal);
   else if (!base.isEmpty) terminal.err(`Next: dsdebug analyze ${shellQuote(asOperand(out))}\n`);
   const isCutShort = repeats ? !repeats.isComplete : command.length > 0 && outcome.exit_status === undefined;
@@ -69,7 +75,7 @@ export async function record(settings: RecordingSettings, terminal: Terminal): P
 }
 
 async function runOnce(recorder: Recorder, status: StatusLine): Promise<CommandOutcome> {
-  const outcome = await recorder.runCommand((name, chunk, done) => {
+  const outcome = await recorder.runCommand(recorder.system.faults, (name, chunk, done) => {
     if (process[name].isTTY) status.yieldTo(chunk);
     // Unlike 'drain', the callback also follows a write that failed.
     process[name].write(chunk, done);
@@ -83,23 +89,29 @@ async function waitForSignal(
   recorder: Recorder,
   terminal: Terminal,
   say: (message: string) => void,
-): Promise<void> {
-  recorder.folders.begin([]);
+): Promise<CommandOutcome> {
+  recorder.begin();
   say('set these variables for your programs, and press Ctrl-C when they are done:');
   terminal.out(
     Object.entries(recorder.variables)
       .map(([name, value]) => `export ${name}=${shellQuote(value)}\n`)
       .join(''),
   );
-  if (!recorder.interruption.aborted) await once(recorder.interruption, 'abort');
+  const { interruption, system } = recorder;
+  const [, faults] = await recorder.withFaults(
+    system.faults,
+    async () => interruption.aborted || once(interruption, 'abort'),
+  );
   await recorder.receiver.settle(true);
+  return faults.length > 0 ? { faults } : {};
 }
 
-function describeCounts({ receiver: { counts, refused }, folders: { lines } }: Recorder): string {
+function describeCounts({ receiver: { counts, refused }, folders: { lines }, wireLog }: Recorder): string {
   return [
     counted(counts.traces, 'span'),
     counted(counts.logs, 'log record'),
     counted(counts.metrics, 'metric'),
+    ...(wireLog.messages > 0 ? [counted(wireLog.messages, 'message')] : []),
     ...(lines > 0 ? [`${counted(lines, 'line')} of output`] : []),
     ...(refused > 0 ? [`${counted(refused, 'request')} refused`] : []),
   ].join(', ');

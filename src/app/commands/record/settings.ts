@@ -4,73 +4,130 @@ import { resolve, sep } from 'node:path';
 import { distinct } from '../../../common/collections.ts';
 import { UserError } from '../../../common/user-error.ts';
 import type { RecordingSettings } from '../../../experiments/recording/recorder.ts';
-import type { ServiceSpec } from '../../../experiments/recording/service.ts';
+import {
+  checkSystem,
+  MAX_PORT,
+  MAX_SECONDS,
+  NO_SYSTEM,
+  parseFault,
+  parseTap,
+  readSystemFile,
+  SERVICE_NAME,
+  type ServiceSpec,
+  type System,
+  type TapSpec,
+} from '../../../experiments/system.ts';
 import type { CommandInput } from '../define-command.ts';
 
-const MAX_PORT = 65_535;
 const MAX_RUNS = 10_000;
-const MAX_READY_SECONDS = 86_400;
-/** The name of a service is also that of a file, and a value in a list of attributes. */
-const NAMED = /^(\w[\w.-]{0,63})=/;
+
+export interface RecordSettings extends RecordingSettings {
+  /** The number of runs, if the command is repeated. */
+  readonly repeat: number | undefined;
+}
 
 /** @throws UserError if an option cannot be used */
-export function readSettings(input: CommandInput): RecordingSettings {
+export async function readSettings(input: CommandInput): Promise<RecordSettings> {
   // An empty address would mean all interfaces.
-  for (const name of ['out', 'host', 'follow'])
+  for (const name of ['out', 'host', 'follow', 'system'])
     if (input.all(name).some((value) => value.trim() === ''))
       throw new UserError(`--${name} is empty; give a value or leave it out`);
   const now = new Date().toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
   const out = input.text('out') ?? `recording-${now}`;
-  const follow = distinct(input.all('follow').map((path) => resolve(path)));
-  if (follow.some((path) => path.startsWith(resolve(out) + sep)))
+  const system = readSystem(input);
+  await checkSystem(system);
+  if (system.follow.some((path) => path.startsWith(resolve(out) + sep)))
     throw new UserError(
       '--follow names a file in the folder of --out. Let the program write its log elsewhere.',
     );
   const repeat = input.text('repeat');
-  if (repeat !== undefined && input.positionals.length === 0)
+  if (repeat !== undefined && system.command.length === 0)
     throw new UserError('--repeat needs a command: dsdebug record --repeat N -- COMMAND...');
   return {
     out,
     host: input.text('host') ?? '127.0.0.1',
     port: wholeNumber('--port', input.text('port') ?? '4318', 0, MAX_PORT),
-    command: input.positionals,
-    services: readServices(input),
-    readyTimeoutMs:
-      1_000 * wholeNumber('--ready-timeout', input.text('ready-timeout') ?? '60', 1, MAX_READY_SECONDS),
-    follow,
+    system,
+    isRepeated: repeat !== undefined,
     repeat: repeat === undefined ? undefined : wholeNumber('--repeat', repeat, 1, MAX_RUNS),
   };
 }
 
-function readServices(input: CommandInput): ServiceSpec[] {
+/** The system of the file, with what the other options add or override. */
+function readSystem(input: CommandInput): System {
+  const path = input.text('system');
+  const file = path === undefined ? NO_SYSTEM : readSystemFile(path);
+  return {
+    ...file,
+    ...(input.positionals.length > 0 && { command: input.positionals, folder: undefined }),
+    services: readServices(input, file.services),
+    fresh: input.flag('fresh') || file.fresh,
+    faults: [...file.faults, ...input.all('fault').map(parseFault)],
+    follow: distinct(
+      file.follow,
+      input.all('follow').map((name) => resolve(name)),
+    ),
+    timeoutMs: milliseconds(input, 'timeout') ?? file.timeoutMs,
+    readyTimeoutMs: milliseconds(input, 'ready-timeout') ?? file.readyTimeoutMs,
+  };
+}
+
+function readServices(input: CommandInput, ofFile: readonly ServiceSpec[]): ServiceSpec[] {
   const commands = valuesByName(input, 'service', "NAME=COMMAND, such as api='python api.py'");
   const signs = valuesByName(input, 'ready', "NAME=PORT or NAME=TEXT, such as db=5432 or api='Listening on'");
+  const taps = valuesByName(input, 'tap', 'NAME=PORT or NAME=PORT:TO_PORT, such as db=6379');
+  const known = new Map(ofFile.map((service) => [service.name, service]));
+  // A server that is only tapped is there before any service starts.
+  const running = [...taps.keys()].filter((name) => !known.has(name) && !commands.has(name));
+  const names = distinct(running, [...known.keys()], [...commands.keys()]);
   for (const name of signs.keys())
-    if (!commands.has(name))
+    if (!names.includes(name))
       throw new UserError(`--ready names ${name}, but there is no --service ${name}=COMMAND`);
-  return Array.from(commands, ([name, command]) => {
-    const sign = signs.get(name);
+  return names.map((name) => {
+    const [own, sign, tap] = [known.get(name), signs.get(name), taps.get(name)];
     const isPort = sign !== undefined && /^\d+$/.test(sign);
     return {
       name,
-      command,
-      ready: isPort ? wholeNumber(`the port of --ready ${name}`, sign, 1, MAX_PORT) : sign,
+      command: commands.get(name) ?? own?.command,
+      folder: commands.has(name) ? undefined : own?.folder,
+      ready: isPort ? wholeNumber(`the port of --ready ${name}`, sign, 1, MAX_PORT) : (sign ?? own?.ready),
+      tap: tap === undefined ? own?.tap : readTap(name, tap),
     };
   });
+}
+
+function readTap(name: string, text: string): TapSpec {
+  const tap = parseTap(text);
+  if (tap === undefined)
+    throw new UserError(
+      `--tap ${name} must be PORT or PORT:TO_PORT, from 1 to ${MAX_PORT}, but got "${text}"`,
+    );
+  return tap;
+}
+
+function milliseconds(input: CommandInput, option: string): number | undefined {
+  const text = input.text(option);
+  if (text === undefined) return undefined;
+  if (!(Number(text) > 0 && Number(text) <= MAX_SECONDS))
+    throw new UserError(
+      `--${option} must be a number of seconds above 0 and up to ${MAX_SECONDS}, but got "${text}"`,
+    );
+  return 1_000 * Number(text);
 }
 
 /** The values of an option of the form `NAME=VALUE`. Names that differ only in case would share a file. */
 function valuesByName(input: CommandInput, option: string, form: string): Map<string, string> {
   const values = new Map<string, string>();
   for (const given of input.all(option)) {
-    const [start = '', name] = NAMED.exec(given) ?? [];
-    if (name === undefined || given.slice(start.length).trim() === '')
+    const name = given.slice(0, Math.max(0, given.indexOf('=')));
+    const value = given.slice(name.length + 1);
+    if (!SERVICE_NAME.test(name) || value.trim() === '')
       throw new UserError(
         `--${option} must be ${form}, but got "${given}". A name has letters, digits, "_", "-" and ".".`,
       );
     if ([...values.keys()].some((other) => other.toLowerCase() === name.toLowerCase()))
       throw new UserError(`--${option} names ${name} twice; give each service a name of its own, once`);
-    values.set(name, given.slice(start.length));
+    values.set(name, value);
   }
   return values;
 }

@@ -59,6 +59,11 @@ export const HTTP: Protocol = {
   statusName: ({ status }) => String(status),
 };
 
+/** An exporter whose endpoint is set in its code posts to that address as it is, without the path of its signal. */
+export function looksLikeExport(request: ExportRequest): boolean {
+  return request.method === 'POST' && [JSON_TYPE, PROTOBUF_TYPE].includes(mediaType(request));
+}
+
 function encodingOf({ headers }: ExportRequest): string {
   return headers['content-encoding']?.toLowerCase() || 'identity';
 }

@@ -4,7 +4,7 @@ import type { OtlpSignal } from '../../../input/otlp/schema.ts';
 import type { Folders } from '../folders.ts';
 import { firstReadyMs, readExport, splitExport } from './export-body.ts';
 import { GRPC, isGrpc } from './grpc.ts';
-import { HTTP } from './http.ts';
+import { HTTP, looksLikeExport } from './http.ts';
 import type { ExportRequest, ExportResponse, Protocol } from './protocol.ts';
 import { MAX_BODY_BYTES, Refusal, tooLarge } from './refusal.ts';
 import { listen, type SharedPort } from './shared-port.ts';
@@ -81,8 +81,12 @@ export class Receiver {
     } catch (error) {
       refusal = error instanceof Refusal ? error : new Refusal(500, errorMessage(error));
       const problem = `refused a request (${protocol.statusName(refusal)}): ${refusal.message}`;
+      const isMisdirected = refusal.status === 404 && looksLikeExport(request);
       // The folder reports its own problems.
-      this.#countRefusal(!NOT_AN_EXPORT.has(refusal.status), refusal.status === 503 ? undefined : problem);
+      this.#countRefusal(
+        isMisdirected || !NOT_AN_EXPORT.has(refusal.status),
+        refusal.status === 503 ? undefined : problem,
+      );
     }
     this.#pending--;
     protocol.reply(request, response, refusal);

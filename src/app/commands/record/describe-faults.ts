@@ -1,0 +1,37 @@
+/** Says what became of the faults of some runs. */
+
+import { counted } from '../../../common/plural.ts';
+import type { FaultRecord } from '../../../input/files/recording-manifest.ts';
+
+/**
+ * A line for each fault, first those that did not always fire, each with its nearest messages.
+ * @param runs each with the same faults
+ */
+export function describeFaults(runs: readonly (readonly FaultRecord[])[]): string[] {
+  const byFault = (runs[0] ?? []).map((_, i) => runs.flatMap((faults) => faults[i] ?? []));
+  const hasMissed = (records: readonly FaultRecord[]): number => Number(records.some(({ fired }) => !fired));
+  return byFault.sort((a, b) => hasMissed(b) - hasMissed(a)).flatMap(describe);
+}
+
+function describe(records: readonly FaultRecord[]): string[] {
+  const missed = records.filter(({ fired }) => !fired);
+  const [record] = [...missed, ...records];
+  if (record === undefined) return [];
+  const { action, on, at, nearest = [] } = record;
+  const name = `The ${action} on "${on}"`;
+  const among = (count: number): string =>
+    records.length > 1 ? ` in ${count} of ${records.length} runs` : '';
+  if (missed.length === 0) return [`${name} fired${among(records.length)}, at ${at}`];
+  return [
+    `${name} did not fire${among(missed.length)}: ${whyNot(record)}.${nearest.length > 0 ? ' The nearest:' : ''}`,
+    ...nearest.map((line) => `  ${line}`),
+  ];
+}
+
+function whyNot({ action, matches = 0, nth = 1, reply, from, to, target }: FaultRecord): string {
+  if (matches >= nth) return reply ? 'its message got no answer' : 'its target was not running';
+  if (matches > 0) return `"nth" is ${nth}, and it had ${counted(matches, 'match', 'matches')}`;
+  const needsService = action !== 'hold' && action !== 'cut' && target === undefined;
+  const ends = `${from ? ` from ${from}` : needsService ? ' from a service' : ''}${to ? ` to ${to}` : ''}`;
+  return `nothing${ends} matched`;
+}

@@ -1,0 +1,46 @@
+/** The options that describe a system and its recording. */
+
+import type { CommandSpec } from '../define-command.ts';
+
+export const SYSTEM_OPTIONS: CommandSpec['options'] = {
+  out: { type: 'string', value: 'FOLDER', help: 'A new or empty folder (default: recording-DATE-TIME)' },
+  port: {
+    type: 'string',
+    value: 'N',
+    help: 'Port for OTLP over HTTP and gRPC; 0 picks a free one (default: 4318)',
+  },
+  host: { type: 'string', value: 'ADDRESS', help: 'Address to listen on for OTLP (default: 127.0.0.1)' },
+  system: {
+    type: 'string',
+    value: 'FILE',
+    help: 'A YAML file with services, command and faults; other options add to it or override it',
+  },
+  service: {
+    type: 'string',
+    value: 'NAME=COMMAND',
+    help: 'Run this in the shell beside the command, into NAME.log; repeatable, started in order',
+  },
+  ready: {
+    type: 'string',
+    value: 'NAME=PORT|TEXT',
+    help: 'Wait until the service opens this port or prints this text (default: until its output pauses)',
+  },
+  'ready-timeout': {
+    type: 'string',
+    value: 'SECONDS',
+    help: 'How long to wait for each service (default: 60)',
+  },
+  timeout: { type: 'string', value: 'SECONDS', help: 'End a run that takes longer, and count it as failed' },
+  tap: {
+    type: 'string',
+    value: 'NAME=PORT[:TO_PORT]',
+    help: 'Save the messages to this port in wire.log; the service listens on $PORT, or on TO_PORT; repeatable',
+  },
+  fault: {
+    type: 'string',
+    value: 'FAULT',
+    help: `Inject a hold, cut, pause, isolate or kill, such as '{action: hold, ms: 250, on: "PUT /tasks"}'; repeatable`,
+  },
+  follow: { type: 'string', value: 'FILE', help: 'Save what is appended to this log file; repeatable' },
+  fresh: { type: 'boolean', help: 'Restart the services for each run' },
+};

@@ -1,0 +1,34 @@
+/** Names a process after the program that its command line is about. */
+
+import { basename, extname } from 'node:path';
+
+/** The name of a command line that tells none. */
+export const UNNAMED = 'output';
+
+/** Programs that run another, and the words with which they do. */
+const LAUNCHERS = new Set(
+  [
+    'node deno bun tsx npm npx pnpm yarn ruby bundle java dotnet go cargo perl php uv poetry pipenv docker podman',
+    'sh bash dash zsh env exec run start sudo nohup setsid nice ionice taskset stdbuf time timeout gtimeout xvfb-run',
+  ].flatMap((names) => names.split(' ')),
+);
+/** An option, a variable, a version of Python, or the duration, number or signal that a launcher takes. */
+const LAUNCHER_WORD =
+  /^(?:-.*|\w{1,100}=.*|python[\d.]{0,5}|[\d.,-]{1,20}[smhd]?|(?:SIG)?(?:TERM|KILL|INT|QUIT|HUP))$/s;
+
+export function isCompose(command: readonly string[]): boolean {
+  return command.slice(0, 3).some((word) => /^(?:docker-|podman-)?compose$/.test(basename(word)));
+}
+
+/** `server` for `node src/server.js`, and `e2e` for `timeout 60 npm run e2e`. */
+export function programName(command: readonly string[]): string {
+  if (isCompose(command)) return 'compose';
+  const isLauncher = (word: string): boolean => {
+    const file = basename(word, '.exe');
+    return LAUNCHERS.has(file) || LAUNCHER_WORD.test(file) || LAUNCHER_WORD.test(word);
+  };
+  // `cd api && npm test` is about its last command.
+  const word = command.slice(command.lastIndexOf('&&') + 1).find((each) => !isLauncher(each)) ?? '';
+  const name = basename(word, extname(word)).replaceAll(':', '-');
+  return !word.includes(' ') && /^\w[\w-]{0,63}$/.test(name) ? name : UNNAMED;
+}

@@ -1,0 +1,76 @@
+/** Runs the command of a recording again and again, each time into a folder of its own. */
+
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ServiceRecord } from '../input/files/recording-manifest.ts';
+import type { Fault } from './faults/fault.ts';
+import type { RecordingFolder } from './recording/folder.ts';
+import type { CommandOutcome, Recorder } from './recording/recorder.ts';
+
+/** How long services get to log and send what the end of a run set off. */
+const AFTERMATH_MS = 50;
+
+export interface FinishedRun {
+  /** From 1. */
+  readonly number: number;
+  /** It is `unfinished` until the caller moves it. */
+  readonly folder: RecordingFolder;
+  readonly outcome: CommandOutcome;
+  /** The services that had ended with an error by themselves. */
+  readonly crashed: readonly ServiceRecord[];
+}
+
+export class Runs {
+  readonly #recorder: Recorder;
+  readonly #id = randomUUID();
+  #count = 0;
+
+  constructor(recorder: Recorder) {
+    this.#recorder = recorder;
+  }
+
+  /** Starts the services, unless each run has its own. @throws UserError if one does not get ready */
+  async begin(): Promise<void> {
+    if (!this.#recorder.system.fresh) await this.#recorder.startServices();
+  }
+
+  /**
+   * @param isLast whether the senders of telemetry are stopped afterward
+   * @returns undefined if a signal cut the run short
+   * @throws UserError if the command or a service cannot be started
+   */
+  async run(faults: readonly Fault[], isLast: boolean): Promise<FinishedRun | undefined> {
+    const recorder = this.#recorder;
+    const { folders, receiver, interruption, system } = recorder;
+    const number = ++this.#count;
+    recorder.flush();
+    const folder = folders.startRun();
+    let outcome: CommandOutcome = {};
+    let isFinished = false;
+    try {
+      if (system.fresh) await recorder.startServices();
+      if (!interruption.aborted) outcome = await recorder.runCommand(faults);
+      isFinished = !interruption.aborted;
+      // Where no telemetry has come, the wait for it would take longer than many tests do.
+      if (number === 1 || receiver.hasReceived) await receiver.settle(isLast || system.fresh || !isFinished);
+      else if (system.services.length > 0) await sleep(AFTERMATH_MS);
+    } finally {
+      await recorder.endCommand();
+      if (system.fresh) await recorder.stopServices();
+      // A run counts in a comparison even if it printed nothing.
+      if (outcome.command_log !== undefined) folder.append(outcome.command_log, '');
+      folder.finish({ run: number, recording: this.#id, ...outcome, ...recorder.outcome });
+    }
+    const crashed = (recorder.outcome.services ?? []).filter(
+      ({ exit_status, stopped }) => exit_status && !stopped,
+    );
+    return isFinished ? { number, folder, outcome, crashed } : undefined;
+  }
+
+  /** What the services log from now on belongs to no run. */
+  end(): void {
+    const { system, folders } = this.#recorder;
+    this.#recorder.flush();
+    if (system.services.length > 0 && !system.fresh) folders.endRuns();
+  }
+}

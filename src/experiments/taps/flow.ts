@@ -1,0 +1,180 @@
+/** Forwards one direction of a connection. Bytes may be delayed, but are never changed or reordered. */
+
+import type { Socket } from 'node:net';
+import { type Direction, Passage } from './passage.ts';
+import { type Dissector, MAX_MESSAGE_BYTES, type Message, type Side } from './protocols/dissector.ts';
+
+/** The sender is not read while more than this waits. */
+const MAX_QUEUED_BYTES = 256 * 1024;
+/** While faults are armed, the start of a message waits this long for its rest, so that a fault can hold all of it. */
+const LINGER_MS = 20;
+const NO_BYTES = Buffer.alloc(0);
+
+/** What the two flows of a connection share. */
+export interface Link {
+  readonly number: number;
+  readonly names: Readonly<Record<Side, string>>;
+  readonly sockets: Readonly<Record<Side, Socket>>;
+  readonly dissector: Dissector;
+  readonly requests: WeakMap<Message, Passage>;
+  isWatched(): boolean;
+  isIsolated(): boolean;
+  /** Called when a message is the next to be delivered. It may be held or cut then. */
+  onTurn(passage: Passage): void;
+  /** Called when it was delivered or cut. */
+  onLeft(passage: Passage): void;
+}
+
+/** Bytes, which may complete a message, or the way in which the sender ended. */
+type Item = { bytes: Buffer; passage?: Passage; hadTurn?: boolean } | 'end' | 'reset';
+
+export class Flow implements Direction {
+  readonly connection: number;
+  readonly from: string;
+  readonly to: string;
+  readonly #link: Link;
+  readonly #side: Side;
+  readonly #source: Socket;
+  readonly #target: Socket;
+  #queue: Item[] = [];
+  #queuedBytes = 0;
+  #holds = 0;
+  /** The start of a message, and the timer that gives up waiting for its rest. */
+  #start: Buffer[] = [];
+  #startBytes = 0;
+  #timer: NodeJS.Timeout | undefined;
+  #mayLinger = true;
+
+  constructor(link: Link, side: Side) {
+    const other = side === 'client' ? 'server' : 'client';
+    this.connection = link.number;
+    this.from = link.names[side];
+    this.to = link.names[other];
+    this.#link = link;
+    this.#side = side;
+    this.#source = link.sockets[side];
+    this.#target = link.sockets[other];
+    this.#source.on('data', (chunk: Buffer) => this.#receive(chunk));
+    this.#source.on('end', () => this.#finish('end'));
+    this.#source.on('close', (hadError) => hadError && this.#finish('reset'));
+    this.#target.on('drain', () => this.pump());
+    this.#target.on('close', () => this.pump());
+    this.#source.resume();
+  }
+
+  hold(): () => void {
+    this.#holds++;
+    return () => {
+      this.#holds--;
+      this.pump();
+    };
+  }
+
+  cut(): void {
+    // What was delivered before this message must still go out.
+    while (this.#target.writableCorked) this.#target.uncork();
+    this.#source.destroy();
+    this.#target.destroy();
+  }
+
+  /** Delivers what nothing holds back. */
+  pump(): void {
+    const [queue, target] = [this.#queue, this.#target];
+    let done = 0;
+    target.cork();
+    for (const item of queue) {
+      if (target.destroyed || !this.#deliver(item)) break;
+      done++;
+    }
+    target.uncork();
+    if (target.destroyed) [this.#queue, this.#queuedBytes] = [[], 0];
+    else queue.splice(0, done);
+    const isFull = this.#queuedBytes > MAX_QUEUED_BYTES || target.writableNeedDrain;
+    if (isFull) this.#source.pause();
+    else this.#source.resume();
+  }
+
+  /** @returns whether the item has left the queue */
+  #deliver(item: Item): boolean {
+    if (this.#holds > 0 || this.#link.isIsolated()) {
+      if (typeof item === 'object' && item.passage) item.passage.fate = 'held';
+      return false;
+    }
+    if (typeof item === 'string') {
+      this.#close(item);
+      return true;
+    }
+    const { bytes, passage, hadTurn } = item;
+    if (passage && !hadTurn) {
+      item.hadTurn = true;
+      this.#link.onTurn(passage);
+      if (this.#target.destroyed) passage.fate = 'cut';
+      else if (this.#holds > 0) return this.#deliver(item);
+    }
+    this.#queuedBytes -= bytes.length;
+    if (passage?.fate !== 'cut' && bytes.length > 0) this.#target.write(bytes);
+    if (passage) this.#link.onLeft(passage);
+    return true;
+  }
+
+  /** An end leaves the other direction open. A reset follows the bytes that are still to be written. */
+  #close(how: 'end' | 'reset'): void {
+    const target = this.#target;
+    if (how === 'end') target.end();
+    else if (target.writableLength > 0 || target.writableEnded) target.end(() => target.destroy());
+    else target.resetAndDestroy();
+  }
+
+  #receive(chunk: Buffer): void {
+    const { dissector } = this.#link;
+    const messages = dissector.read(this.#side, chunk);
+    if (messages.length === 0 && this.#shouldLinger(chunk)) {
+      this.#start.push(chunk);
+      this.#startBytes += chunk.length;
+      this.#timer ??= setTimeout(() => this.#stopLingering(), LINGER_MS);
+      return;
+    }
+    this.#mayLinger = messages.length > 0 || (this.#mayLinger && this.#start.length === 0);
+    this.#enqueue(chunk, messages);
+    this.pump();
+  }
+
+  #shouldLinger({ length }: Buffer): boolean {
+    const isSmall = this.#startBytes + length < MAX_MESSAGE_BYTES;
+    return (
+      this.#mayLinger && isSmall && this.#link.isWatched() && this.#link.dissector.isInMessage(this.#side)
+    );
+  }
+
+  #stopLingering(): void {
+    this.#mayLinger = false;
+    this.#enqueue(NO_BYTES, []);
+    this.pump();
+  }
+
+  #finish(how: 'end' | 'reset'): void {
+    this.#enqueue(NO_BYTES, how === 'end' ? this.#link.dissector.end(this.#side) : []);
+    this.#queue.push(how);
+    this.pump();
+  }
+
+  /** Queues a chunk, after the bytes that lingered, in one piece for each message. */
+  #enqueue(chunk: Buffer, messages: readonly Message[]): void {
+    const offset = this.#startBytes;
+    const all = offset > 0 ? Buffer.concat([...this.#start, chunk]) : chunk;
+    clearTimeout(this.#timer);
+    [this.#start, this.#startBytes, this.#timer] = [[], 0, undefined];
+    const startOf = (message: Message | undefined): number =>
+      message === undefined ? all.length : message.start && message.start + offset;
+    let at = startOf(messages[0]);
+    if (at > 0) this.#queue.push({ bytes: all.subarray(0, at) });
+    for (const [i, message] of messages.entries()) {
+      const end = Math.max(at, startOf(messages[i + 1]));
+      const passage = new Passage(this, message, message.request && this.#link.requests.get(message.request));
+      if (message.request === undefined) this.#link.requests.set(message, passage);
+      this.#queue.push({ bytes: all.subarray(at, end), passage });
+      at = end;
+    }
+    this.#queuedBytes += all.length;
+  }
+}

@@ -1,0 +1,49 @@
+/** Writes a line for each tapped message. */
+
+import { quoteLine } from '../../common/safety/quote-line.ts';
+import { stamp } from '../clock.ts';
+import type { Passage } from './passage.ts';
+
+export const WIRE_LOG = 'wire';
+const MAX_WORDS_CHARS = 1_000;
+const MAX_OPERATION_CHARS = 200;
+/** Lines are worded and written after their messages have gone on: this much later, or once there are this many. */
+const BATCH = { ms: 10, messages: 256 };
+
+export class WireLog {
+  messages = 0;
+  readonly #append: (lines: string) => void;
+  #batch: Passage[] = [];
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(append: (lines: string) => void) {
+    this.#append = append;
+  }
+
+  add(passage: Passage): void {
+    this.messages++;
+    if (this.#batch.push(passage) >= BATCH.messages) this.flush();
+    else this.#timer ??= setTimeout(() => this.flush(), BATCH.ms);
+  }
+
+  flush(): void {
+    const lines = this.#batch.map(lineOf).join('');
+    clearTimeout(this.#timer);
+    [this.#batch, this.#timer] = [[], undefined];
+    if (lines !== '') this.#append(lines);
+  }
+}
+
+/** `TIME db -> worker #3: OK (answered in 0.41 ms: SET) (held 250 ms)`. A duration is the one that the asker saw. */
+function lineOf({ route, message, request, arrivedMs, leftMs = arrivedMs, fate }: Passage): string {
+  let line = `${stamp(leftMs)} ${route}: ${quoteLine(message.words, MAX_WORDS_CHARS)}`;
+  if (request !== undefined) {
+    const operation = quoteLine(request.message.operation ?? 'request', MAX_OPERATION_CHARS).replace(
+      /[()]/g,
+      '',
+    );
+    line += ` (${message.outcome ?? 'answered'} in ${Number((leftMs - request.arrivedMs).toFixed(2))} ms: ${operation})`;
+  }
+  if (fate !== undefined) line += fate === 'cut' ? ' (cut)' : ` (held ${Math.round(leftMs - arrivedMs)} ms)`;
+  return `${line}\n`;
+}
