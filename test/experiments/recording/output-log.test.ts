@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Folders } from '../../../src/experiments/recording/folders.ts';
-import { OutputLog, programName } from '../../../src/experiments/recording/output-log.ts';
+import { OutputLog } from '../../../src/experiments/recording/output-log.ts';
+import { programName } from '../../../src/experiments/recording/program-name.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 /** The files for some output that arrives byte by byte, with `T` for each time. */
@@ -13,7 +14,7 @@ function save(command: string, text: string): Record<string, string> {
   for (const byte of Buffer.from(text)) stream.write(Buffer.of(byte));
   stream.end();
   folders.base.finish({});
-  const read = (name: string): string => readFileSync(join(out, name), 'utf8').replace(/^\S{29}Z/gm, 'T');
+  const read = (name: string): string => readFileSync(join(out, name), 'utf8').replace(/^\S{26}Z/gm, 'T');
   return Object.fromEntries(readdirSync(out).map((name) => [name, read(name)]));
 }
 
@@ -53,4 +54,14 @@ it('splits it when a script runs Compose, but leaves tables whole', () => {
     'db.log': 'T up\n',
     'web-2.log': 'T up\n',
   });
+});
+
+it.each([
+  ['timeout -k 5 60 node test_x.mjs', 'test_x'],
+  ['env CI=1 nice -n 5 python3.12 -B tests/run.py', 'run'],
+  ['cd api && bundle exec rspec', 'rspec'],
+  ['/usr/bin/time stdbuf -oL ./worker', 'worker'],
+  ['node', 'output'],
+])('names %j after the program that it runs', (command, name) => {
+  expect(programName(command.split(' '))).toBe(name);
 });
