@@ -79,6 +79,8 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
     /^(input\/sources\/kinds\/containers\/program|experiments\/recording\/process-tree|sql\/run\/processes)\.ts$/,
     'only kubectl, docker, a recorded command and the SQL process are started',
   ],
+  [/^hpack\.js$/, /^experiments\/taps\/protocols\/http2\.ts$/, 'header blocks are decoded in one place'],
+  [/^(ws|ioredis|pg)$/, /^$/, 'these clients are for the tests of taps'],
   [/^luxon$/, /^logs\/times\//, 'zones are resolved in one place'],
   [/^undici$/, /^input\/sources\/(http|dispatcher)\.ts$/, 'all requests go through one client'],
   [/^protobufjs\b/, /^input\/otlp\/protobuf\.ts$/, 'protobuf is decoded in one place'],

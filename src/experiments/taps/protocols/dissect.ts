@@ -1,20 +1,67 @@
-import type { Dissector } from './dissector.ts';
+import { chunks } from './chunks.ts';
+import { detect } from './detect.ts';
+import type { Dissector, Message, Side } from './dissector.ts';
+import { Input, NO_BYTES, type Protocol } from './input.ts';
+
+/** Runs the parsers of a protocol. Once either fails, the rest of the connection is chunks. */
+function parse(protocol: Protocol): Dissector {
+  const inputs = { client: new Input(), server: new Input() };
+  const parsers = { client: protocol.client(inputs.client), server: protocol.server(inputs.server) };
+  let fallback: Dissector | undefined;
+
+  function read(side: Side, chunk?: Buffer): Message[] {
+    if (fallback) return fallback.read(side, chunk ?? NO_BYTES);
+    const messages: Message[] = [];
+    try {
+      inputs[side].feed(parsers[side], chunk, messages);
+    } catch {
+      fallback = chunks();
+      const { start } = inputs[side];
+      for (const message of read(side, chunk?.subarray(start))) messages.push({ ...message, start });
+    }
+    return messages;
+  }
+
+  return { read, end: (side) => read(side), isInMessage: (side) => !fallback && inputs[side].isInMessage };
+}
 
 /** A dissector for a new connection. */
 export function dissect(): Dissector {
+  let chosen: Dissector | undefined;
+  /** The first bytes, while they are too few to tell the protocol. */
+  const early = { client: NO_BYTES, server: NO_BYTES };
+
+  function readEarly(side: Side, dissector: Dissector): Message[] {
+    const bytes = early[side];
+    early[side] = NO_BYTES;
+    return bytes.length > 0 ? dissector.read(side, bytes) : [];
+  }
+
+  function choose(side: Side, chunk: Buffer): Message[] {
+    const offset = early[side].length;
+    early[side] = Buffer.concat([early[side], chunk]);
+    const protocol = detect(side, early[side]);
+    if (protocol === 'undecided') return [];
+    chosen = protocol === 'unknown' ? chunks() : parse(protocol);
+    // Changed in place, because a reply refers to its request by identity.
+    return readEarly(side, chosen).map((message) =>
+      Object.assign(message, { start: Math.max(0, message.start - offset) }),
+    );
+  }
+
   return {
-    read: (_, chunk) => [
-      {
-        words: chunk
-          .toString('latin1', 0, 65536)
-          .replace(/[*$]\d+\r\n/g, '')
-          .split(/[^\x21-\x7e]+/)
-          .filter(Boolean)
-          .join(' '),
-        start: 0,
-      },
-    ],
-    end: () => [],
-    isInMessage: () => false,
+    read(side, chunk) {
+      if (chunk.length === 0) return [];
+      // An answer to bytes that told no protocol shows that there is none.
+      if (!chosen && early[side === 'client' ? 'server' : 'client'].length > 0) chosen = chunks();
+      if (!chosen) return choose(side, chunk);
+      if (early[side].length === 0) return chosen.read(side, chunk);
+      return [...readEarly(side, chosen), ...chosen.read(side, chunk)];
+    },
+    end(side) {
+      if (early[side].length > 0) chosen ??= chunks();
+      return chosen ? [...readEarly(side, chosen), ...chosen.end(side)] : [];
+    },
+    isInMessage: (side) => (chosen ? chosen.isInMessage(side) : early[side].length > 0),
   };
 }

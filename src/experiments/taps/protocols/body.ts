@@ -1,0 +1,75 @@
+/** What HTTP/1.1, HTTP/2 and WebSocket share: bodies, their compression, and the meaning of heads. */
+import { brotliDecompressSync, constants, unzipSync, type ZlibOptions } from 'node:zlib';
+import { MAX_MESSAGE_BYTES, type Message } from './dissector.ts';
+import { sizeWords, wordsOf } from './words.ts';
+
+type Decompress = (bytes: Buffer, options: ZlibOptions) => Buffer;
+
+const MAX_DECOMPRESSED_BYTES = 4 * MAX_MESSAGE_BYTES;
+const brotli: Decompress = (bytes, options) =>
+  brotliDecompressSync(bytes, { ...options, finishFlush: constants.BROTLI_OPERATION_FLUSH });
+const DECOMPRESSORS = new Map<string, Decompress>([
+  ['gzip', unzipSync],
+  ['deflate', unzipSync],
+  ['br', brotli],
+]);
+
+/** The start of a body that arrives in parts. */
+export class Body {
+  /** Of all parts, kept or not. */
+  size = 0;
+  private parts: Buffer[] = [];
+
+  add(bytes: Buffer): void {
+    const room = MAX_MESSAGE_BYTES - this.size;
+    if (room > 0 && bytes.length > 0) this.parts.push(Buffer.copyBytesFrom(bytes, 0, room));
+    this.size += bytes.length;
+  }
+
+  /** Returns what was kept, and starts again. */
+  take(): Buffer {
+    const { parts } = this;
+    this.parts = [];
+    this.size = 0;
+    return parts.length === 1 && parts[0] ? parts[0] : Buffer.concat(parts);
+  }
+}
+
+/** Decompresses the bytes, or a start of them whose result is small enough. Undefined if they are not valid. */
+export function decompressStart(
+  bytes: Buffer,
+  decompress: Decompress,
+): { plain: Buffer; isWhole: boolean } | undefined {
+  const options = { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: MAX_DECOMPRESSED_BYTES };
+  for (let length = bytes.length; length > 0; length >>= 2) {
+    try {
+      return { plain: decompress(bytes.subarray(0, length), options), isWhole: length === bytes.length };
+    } catch (error) {
+      if (!(error instanceof RangeError)) break;
+    }
+  }
+  return undefined;
+}
+
+/** The words of a body, or its size if its encoding cannot be read. */
+export function bodyWords(bytes: Buffer, encoding = 'identity'): string {
+  if (bytes.length === 0) return '';
+  if (encoding === 'identity') return wordsOf(bytes);
+  const decompress = DECOMPRESSORS.get(encoding);
+  const plain = decompress && decompressStart(bytes, decompress)?.plain;
+  return plain?.length ? wordsOf(plain) : sizeWords(bytes.length);
+}
+
+/** Whether a media type is one of responses that go on for long, whose head should not wait for the body. */
+export function isStreamType(type = ''): boolean {
+  return /event-stream|ndjson|jsonl|json-seq|stream\+json|stream=|x-mixed-replace/.test(type);
+}
+
+export function httpOperation(method: string, target: string): string {
+  return `${method} ${target.split('?', 1)[0]}`;
+}
+
+export function httpOutcome(status: number): Message['outcome'] {
+  if (status >= 500) return 'failed';
+  return status >= 400 ? 'rejected' : undefined;
+}

@@ -1,0 +1,59 @@
+/** Bytes of no known protocol: each chunk is a message, with its size and its printable words. */
+import { REDACTED } from '../../../common/safety/secrets/redaction.ts';
+import type { Dissector, Message, Side } from './dissector.ts';
+import { joinWords, sizeWords, wordsOf } from './words.ts';
+
+/** A word after which credentials follow: a SASL mechanism, or a command of a protocol whose parser has failed. */
+const BEFORE_CREDENTIALS = /(?<!EX)PLAIN|\b(?:AUTH2?|auth2?|SETUSER|setuser|requirepass|masterauth)\b/;
+const AMQP_HEADER_BYTES = 8;
+
+/** Whether bytes begin with MQTT's CONNECT: its type, a length of one to four bytes, and the name of the protocol. */
+export function isMqttConnect(bytes: Buffer): boolean {
+  return bytes[0] === 0x10 && /MQTT|MQIsdp/.test(bytes.toString('latin1', 4, 13));
+}
+
+function isEncrypted(bytes: Buffer): boolean {
+  const isTlsHandshake = bytes[0] === 0x16 && (bytes[1] ?? 3) === 3;
+  return isTlsHandshake || bytes.toString('latin1', 0, 4) === 'SSH-';
+}
+
+export function chunks(): Dissector {
+  let isSizeOnly: boolean | undefined;
+  let lastSide: Side | undefined;
+  let clientBytes = 0;
+  /** The client's words are masked until the server has answered this many times. */
+  let secretTurns = 0;
+
+  function describe(side: Side, chunk: Buffer): string {
+    if (side === 'server') {
+      if (lastSide === 'client' && clientBytes > AMQP_HEADER_BYTES && secretTurns > 0) secretTurns--;
+      return wordsOf(chunk);
+    }
+    const isFirst = clientBytes === 0;
+    clientBytes += chunk.length;
+    if (secretTurns > 0) return REDACTED;
+    const isAmqp = isFirst && chunk.toString('latin1', 0, 4) === 'AMQP';
+    if (isAmqp || (isFirst && isMqttConnect(chunk))) {
+      secretTurns = 1;
+      return joinWords([isAmqp ? 'AMQP' : 'MQTT CONNECT', chunk.length > AMQP_HEADER_BYTES ? REDACTED : '']);
+    }
+    const words = wordsOf(chunk);
+    const match = BEFORE_CREDENTIALS.exec(words);
+    if (!match) return words;
+    // Kafka names the mechanism in one request, and sends the password in the next.
+    secretTurns = match[0] === 'PLAIN' ? 2 : 1;
+    return `${words.slice(0, match.index + match[0].length)} ${REDACTED}`;
+  }
+
+  return {
+    read(side, chunk): Message[] {
+      if (chunk.length === 0) return [];
+      isSizeOnly ??= isEncrypted(chunk);
+      const words = joinWords([sizeWords(chunk.length), isSizeOnly ? '' : describe(side, chunk)]);
+      lastSide = side;
+      return [{ words, start: 0 }];
+    },
+    end: () => [],
+    isInMessage: () => false,
+  };
+}

@@ -1,0 +1,44 @@
+import { MAX_MESSAGE_BYTES, type Side } from './dissector.ts';
+import { http1, REQUEST_LINE } from './http1.ts';
+import { http2, PREFACE } from './http2.ts';
+import { LINE_FEED, type Protocol } from './input.ts';
+import { lines } from './lines.ts';
+import { isStartup, postgres } from './postgres.ts';
+import { resp } from './resp.ts';
+
+/** Commands that begin an inline session of RESP. In lowercase, `get` and `set` are memcached's. */
+const INLINE_COMMAND =
+  /^(?:ping|auth|hello|info|monitor|select|multi|p?subscribe|config|client|acl|echo|keys|del|h[gs]et|[lr]push)(?: |$)/i;
+const SHARED_COMMAND = /^(?:GET|SET|INCR|DECR) /;
+/** Binary handshakes are told apart by this many bytes. */
+const SIGNATURE_BYTES = 13;
+
+/** The protocol that the first bytes of a connection belong to, or `undecided` if that takes more of them. */
+export function detect(side: Side, bytes: Buffer): Protocol | 'unknown' | 'undecided' {
+  if (side === 'client' && bytes[0] === 0 && !bytes[1]) {
+    if (bytes.length < 8) return 'undecided';
+    return isStartup(bytes) ? postgres() : 'unknown';
+  }
+  if (side === 'client' && bytes[0] === 0x10 && bytes.length < SIGNATURE_BYTES) return 'undecided';
+  // A server of HTTP/2 may send its SETTINGS frame before the client's preface has arrived.
+  if (side === 'server' && bytes.subarray(0, 2).every((byte) => byte === 0)) {
+    if (bytes.length < 9) return 'undecided';
+    return bytes.readUInt16BE(3) === 0x0400 && bytes.readUInt32BE(5) === 0 ? http2() : 'unknown';
+  }
+  const end = bytes.subarray(0, MAX_MESSAGE_BYTES).indexOf(LINE_FEED);
+  const line = bytes.toString('latin1', 0, end < 0 ? MAX_MESSAGE_BYTES : end).trimEnd();
+  if (end === 0 || /^[^ -~]|[^\t -~\x80-\xff]|^SSH-/.test(line)) return 'unknown';
+  if (end < 0) {
+    const isUnframedJson = line.startsWith('{') && line.endsWith('}');
+    if (isUnframedJson) return 'unknown';
+    if (bytes.length < MAX_MESSAGE_BYTES) return 'undecided';
+  }
+  // The length at the start of a binary packet may look like a very short line.
+  if (end === 1) return 'unknown';
+  if (side === 'server') return lines(line);
+  if (PREFACE.startsWith(`${line}\r`)) return http2();
+  if (REQUEST_LINE.test(line)) return http1();
+  return /^\*\d+$/.test(line) || INLINE_COMMAND.test(line) || SHARED_COMMAND.test(line)
+    ? resp()
+    : lines(line);
+}
