@@ -12,8 +12,8 @@ export function nowMs(): number {
   return originMs + elapsedMs;
 }
 
-/** ISO 8601 with microseconds. */
-export function stamp(timeMs: number): string {
+/** ISO 8601 with microseconds. @param digits of the fraction, of which those after the sixth are zeros */
+export function stamp(timeMs: number, digits: 6 | 9): string {
   const micros = String(Math.floor((timeMs % 1) * 1_000)).padStart(3, '0');
-  return `${new Date(Math.floor(timeMs)).toISOString().slice(0, -1)}${micros}Z`;
+  return `${new Date(Math.floor(timeMs)).toISOString().slice(0, -1)}${micros.padEnd(digits - 3, '0')}Z`;
 }

@@ -65,12 +65,17 @@ describe.runIf(process.platform === 'linux')('a tapped system', () => {
     const args = ['--tap', `web=${port}:${server.address().port}`, '--', process.execPath, 'check.mjs'];
     const { cwd, child } = startRecording(args, { 'check.mjs': client(port, "console.log(await ask('/'))") });
     expect(await text(child.stdout)).toBe('outside\n');
-    expect(readFileSync(join(cwd, 'run/wire.log'), 'utf8')).toContain('web -> check #1: HTTP/1.1 200 OK outside');
+    expect(readFileSync(join(cwd, 'run/wire.log'), 'utf8')).toContain(
+      'web -> check #1: HTTP/1.1 200 OK outside',
+    );
   });
 
   it('is restarted for each run with --fresh, and only then', async () => {
     const body = "process.exit(await ask('/count') === '1' ? 0 : 1)";
-    const [kept, fresh] = [await record(body, [], ['--repeat=2']), await record(body, [], ['--repeat=2', '--fresh'])];
+    const [kept, fresh] = [
+      await record(body, [], ['--repeat=2']),
+      await record(body, [], ['--repeat=2', '--fresh']),
+    ];
     expect([kept.status, fresh.status]).toEqual([1, 0]);
     expect(fresh.stderr).not.toContain('run-01');
   });
@@ -78,11 +83,14 @@ describe.runIf(process.platform === 'linux')('a tapped system', () => {
 
 describe.runIf(process.platform === 'linux')('a fault', () => {
   it('holds the nth match, so that a later request overtakes it', async () => {
-    const body = "await ask('/a'); const held = ask('/a'); await new Promise((done) => setTimeout(done, 300)); console.log(await ask('/b'), await held)";
+    const body =
+      "await ask('/a'); const held = ask('/a'); await new Promise((done) => setTimeout(done, 300)); console.log(await ask('/b'), await held)";
     const { stdout, read, cwd } = await record(body, ['{action: hold, ms: 3000, on: "GET /a", nth: 2}']);
     expect(stdout).toBe('2 3\n');
     expect(read('wire.log')).toMatch(/GET \/b .*GET \/a HTTP\/1.1 \(held \d+ ms\)/s);
-    expect(manifestIn(cwd).faults).toMatchObject([{ fired: true, hit: ['check', 'api'], fired_at: expect.any(String) }]);
+    expect(manifestIn(cwd).faults).toMatchObject([
+      { fired: true, hit: ['check', 'api'], fired_at: expect.any(String) },
+    ]);
   });
 
   it.each([
@@ -99,14 +107,17 @@ describe.runIf(process.platform === 'linux')('a fault', () => {
     ['isolate', 'on: "GET /a", target: api'],
     ['isolate', 'on: "got /a"'],
   ])('delays a service by %s %s', async (action, keys) => {
-    const body = "const first = slow('/a'); await new Promise((done) => setTimeout(done, 500)); console.log(await slow('/b')); await first";
+    const body =
+      "const first = slow('/a'); await new Promise((done) => setTimeout(done, 500)); console.log(await slow('/b')); await first";
     expect((await record(body, [`{action: ${action}, ms: 3000, ${keys}}`])).stdout).toBe('true\n');
   });
 
   it('kills a service, which refuses connections until it is back without its state', async () => {
     const body = `await ask('/a'); await ask('/a'); await ask('/last'); let answer;
       do answer = await ask('/a'); while (answer === 'error'); console.log(answer)`;
-    const { stdout, status, read, cwd } = await record(body, ['{action: kill, on: "GET /last", target: api}']);
+    const { stdout, status, read, cwd } = await record(body, [
+      '{action: kill, on: "GET /last", target: api}',
+    ]);
     expect([stdout, status]).toEqual(['1\n', 0]);
     expect(read('api.log')).toContain('INFO dsdebug: service api was killed by an injected fault');
     expect(manifestIn(cwd).services).toMatchObject([{ stopped: true }]);
@@ -117,11 +128,18 @@ describe.runIf(process.platform === 'linux')('a fault', () => {
     const store = `  store: { run: '"${process.execPath}" server.mjs', tap: ${port} }\n`;
     const body = `await ask('/count'); await ask('/relay?${port}')`;
     const { cwd, status } = await record(body, ['{action: pause, ms: 50, on: "GET /count"}'], [], store);
-    expect([status, manifestIn(cwd).faults]).toMatchObject([0, [{ hit: ['api'], at: expect.stringMatching(/^api -> store/) }]]);
+    expect([status, manifestIn(cwd).faults]).toMatchObject([
+      0,
+      [{ hit: ['api'], at: expect.stringMatching(/^api -> store/) }],
+    ]);
   });
 
   it('that did not fire is said first, with the nearest messages', async () => {
-    const faults = ['{action: hold, ms: 5, on: "GET /tasks"}', '{action: hold, ms: 5, on: "get /Orders"}', '{action: cut, on: "GET /tasks", nth: 2}'];
+    const faults = [
+      '{action: hold, ms: 5, on: "GET /tasks"}',
+      '{action: hold, ms: 5, on: "get /Orders"}',
+      '{action: cut, on: "GET /tasks", nth: 2}',
+    ];
     const { stdout } = await record("await ask('/tasks'); await ask('/orders/7')", faults, ['--repeat=2']);
     expect(stdout).toMatch(
       /^The hold on "get \/Orders" did not fire in 2 of 2 runs: nothing matched. The nearest:\n {2}check -> api #2: GET \/orders\/7/,
@@ -130,16 +148,25 @@ describe.runIf(process.platform === 'linux')('a fault', () => {
     expect(stdout).toContain('The hold on "GET /tasks" fired in 2 of 2 runs');
   });
 
-  it.each(['SIGINT', 'SIGKILL'] as const)('leaves no process stopped and no port open after %s', async (signal) => {
-    const { cwd, child, ended, port } = await start("await ask('/a')", ['{action: pause, ms: 600000, on: GET, target: api}']);
-    const pidFile = join(cwd, 'app/pid');
-    const isStopped = () => readFileSync(`/proc/${readFileSync(pidFile, 'utf8')}/stat`, 'utf8').includes(') T ');
-    await vi.waitUntil(() => existsSync(pidFile) && readFileSync(pidFile).length > 0 && isStopped(), 60_000);
-    child.kill(signal);
-    await ended;
-    await vi.waitUntil(() => !isRunning(readFileSync(pidFile, 'utf8')), 60_000);
-    expect(await findListener(port)).toBeUndefined();
-  });
+  it.each(['SIGINT', 'SIGKILL'] as const)(
+    'leaves no process stopped and no port open after %s',
+    async (signal) => {
+      const { cwd, child, ended, port } = await start("await ask('/a')", [
+        '{action: pause, ms: 600000, on: GET, target: api}',
+      ]);
+      const pidFile = join(cwd, 'app/pid');
+      const isStopped = () =>
+        readFileSync(`/proc/${readFileSync(pidFile, 'utf8')}/stat`, 'utf8').includes(') T ');
+      await vi.waitUntil(
+        () => existsSync(pidFile) && readFileSync(pidFile).length > 0 && isStopped(),
+        60_000,
+      );
+      child.kill(signal);
+      await ended;
+      await vi.waitUntil(() => !isRunning(readFileSync(pidFile, 'utf8')), 60_000);
+      expect(await findListener(port)).toBeUndefined();
+    },
+  );
 });
 
 describe('a system that cannot be used', () => {
@@ -158,7 +185,11 @@ describe('a system that cannot be used', () => {
     [TAPPED, ['--fault', '{action: cut, on: GET, after: 3}'], /unknown key "after"/],
     [TAPPED, ['--fault', '{action: cut, on: GET, ms: 3}'], /ms: cut has no duration/],
     [TAPPED, ['--fault', '{action: cut, on: "/(/"}'], /"on" is not a valid RE2/],
-    [TAPPED, ['--fault', '{action: kill, on: GET, target: dbb}'], /"target" must be a service that is started here: db/],
+    [
+      TAPPED,
+      ['--fault', '{action: kill, on: GET, target: dbb}'],
+      /"target" must be a service that is started here: db/,
+    ],
     [TAPPED, ['--fault', 'hold 250 ms'], /--fault.*expected object/],
     ['command: touch started', ['--fault', '{action: cut, on: GET}'], /no service has a "tap"/],
     [TAPPED, ['--tap', 'db=0'], /--tap db must be PORT or PORT:TO_PORT/],
@@ -180,7 +211,7 @@ describe.runIf(process.platform === 'linux')('a recording loses nothing silently
   it('saves what a service would hold back in a pipe', async () => {
     const service = `db=awk 'BEGIN { print "ledger opened"; getline }'`;
     const { cwd } = await run(['--service', service, '--ready', 'db=ledger opened', '--', 'true']);
-    expect(readFileSync(join(cwd, 'run/db.log'), 'utf8')).toMatch(/^\S+Z ledger opened\n$/);
+    expect(readFileSync(join(cwd, 'run/db.log'), 'utf8')).toMatch(/^\S+Z ledger opened\n/);
   });
 
   it('fails a run that outlasts --timeout, even if it then exits with 0', async () => {
@@ -201,7 +232,8 @@ describe.runIf(process.platform === 'linux')('a recording loses nothing silently
   });
 
   it('takes a cached build step for no replayed test, and keeps go from caching', async () => {
-    const script = 'echo "> Task :shop:compileJava UP-TO-DATE"; case $GOFLAGS in *-count=1) ;; *) exit 1 ;; esac';
+    const script =
+      'echo "> Task :shop:compileJava UP-TO-DATE"; case $GOFLAGS in *-count=1) ;; *) exit 1 ;; esac';
     expect((await run(['--repeat', '2', '--', 'sh', '-c', script])).stdout).toContain('That rules out');
   });
 

@@ -52,11 +52,11 @@ export class OutputLog {
 
   /** Adds a line of the recorder's own. */
   note(line: string): void {
-    this.#sink.appendLog(this.name, `${stamp(nowMs())} ${line}\n`);
+    this.#sink.appendLog(this.name, `${stamp(nowMs(), 9)} ${line}\n`);
   }
 
   #save(lines: readonly string[]): void {
-    const time = stamp(nowMs());
+    const time = stamp(nowMs(), 9);
     const texts = new Map<string, string>();
     for (const written of lines) {
       // Only the first part of a container's line has its name.

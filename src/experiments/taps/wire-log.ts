@@ -36,7 +36,7 @@ export class WireLog {
 
 /** `TIME db -> worker #3: OK (answered in 0.41 ms: SET) (held 250 ms)`. A duration is the one that the asker saw. */
 function lineOf({ route, message, request, arrivedMs, leftMs = arrivedMs, fate }: Passage): string {
-  let line = `${stamp(leftMs)} ${route}: ${quoteLine(message.words, MAX_WORDS_CHARS)}`;
+  let line = `${stamp(leftMs, 6)} ${route}: ${quoteLine(message.words, MAX_WORDS_CHARS)}`;
   if (request !== undefined) {
     const operation = quoteLine(request.message.operation ?? 'request', MAX_OPERATION_CHARS).replace(
       /[()]/g,

@@ -14,7 +14,7 @@ function save(command: string, text: string): Record<string, string> {
   for (const byte of Buffer.from(text)) stream.write(Buffer.of(byte));
   stream.end();
   folders.base.finish({});
-  const read = (name: string): string => readFileSync(join(out, name), 'utf8').replace(/^\S{26}Z/gm, 'T');
+  const read = (name: string): string => readFileSync(join(out, name), 'utf8').replace(/^\S{29}Z/gm, 'T');
   return Object.fromEntries(readdirSync(out).map((name) => [name, read(name)]));
 }
 

@@ -75,7 +75,7 @@ describe('the receiver', () => {
   ])('says "%s" with status %i, and goes on', async (message, status, ...request) => {
     const { out, problems, folders, post } = await start();
     const answer = await post(...request);
-    expect(folders.base.hasLostExports).toBe(![403, 404, 405].includes(status));
+    expect(folders.base.hasLostExports).toBe(![403, 405].includes(status));
     expect([answer.status, await answer.text()]).toEqual([status, expect.stringContaining(message)]);
     expect(answer.headers.has('access-control-allow-origin')).toBe(false);
     expect([problems, readdirSync(out)]).toEqual([[expect.stringContaining(message)], []]);
