@@ -3,10 +3,21 @@
 import { distinct } from '../common/collections.ts';
 import { overlap } from '../common/interval.ts';
 import { readEvidence } from '../differences/read-evidence.ts';
+import {
+  DISTURBANCES,
+  hasFailed,
+  injectedTrigger,
+  isEvidence,
+  lackOfDisturbance,
+  lackOfEvidence,
+  recurs,
+  type Trial,
+  verifyByExperiment,
+} from '../differences/verification/experiment.ts';
 import type { EarlierFault } from '../differences/verification/faults.ts';
 import { EARLIER, type RowTest, RunPair } from '../differences/verification/run-pair.ts';
 import type { Sign } from '../differences/verification/sign.ts';
-import { type Findings, type Verification, verify } from '../differences/verification/verify.ts';
+import { type Findings, MIN_REPEATS, type Verification, verify } from '../differences/verification/verify.ts';
 import { harmOf } from '../requests/faults/fault.ts';
 import { workloadOf } from '../system/names.ts';
 import { describeObject, isFirm } from '../system/objects/find-problems.ts';
@@ -17,9 +28,11 @@ import { type Change, firstRow, isBackground, isError } from './changes/change.t
 import { sideOf } from './comparisons.ts';
 import { faultsIn } from './facts/requests.ts';
 import type { Anomaly } from './facts/work/anomaly.ts';
+import { disturbanceAt, disturbanceOf, findDisturbances } from './faults/disturbances.ts';
 import type { Fault } from './faults/fault.ts';
 import { isShownByFact, partsOf } from './faults/fault.ts';
 import type { Judged } from './faults/judge.ts';
+import { trialsOf } from './faults/trials.ts';
 import { factsOf } from './observed.ts';
 import { ERROR, WARNING } from './run/gravity.ts';
 import { isPhase } from './run/observations.ts';
@@ -31,11 +44,21 @@ type Failure = Fault['fact'];
 
 /** The most kinds of error, and of warning, of one run that are compared. */
 const MAX_KINDS = 20;
-/** From this many records on, a complaint shows a rate. The start of an incident is often logged once. */
-const MIN_REPEATS = 3;
 const CLUSTER_TOPICS: readonly (Topic | undefined)[] = ['nodes', 'links', 'leaders'];
 
 export async function verifyFix(earlier: Judged, later: Judged): Promise<Verification> {
+  const [before, after] = [trialsOf(earlier), trialsOf(later)];
+  if (!before.some(hasFailed) || after.length === 0) return verifyByLogs(earlier, later, before, after);
+  const unreadable = later.run.loaded.inputs.recordings.find(({ isUnreadable }) => isUnreadable);
+  return verifyByExperiment(before, after, unreadable?.gap);
+}
+
+async function verifyByLogs(
+  earlier: Judged,
+  later: Judged,
+  before: readonly Trial[],
+  after: readonly Trial[],
+): Promise<Verification> {
   const [old, run] = [earlier.run, later.run];
   const gaps: string[] = [];
   const evidence = await readEvidence([sideOf(old, old.rows, run), sideOf(run, run.rows, run)], {
@@ -45,6 +68,15 @@ export async function verifyFix(earlier: Judged, later: Judged): Promise<Verific
     warnings: [],
     runOf: (side) => side,
   });
+  const injected = injectedTrigger(before);
+  // Alone, a disturbance is the fault. Beside work that went wrong it is the trigger, which the test of a fix repeats.
+  const [shown = [], shownNow = []] = [earlier, later].map((own) =>
+    failuresOf(earlier).some(({ type }) => type === 'work')
+      ? findDisturbances(own).map(({ name }) => name)
+      : [],
+  );
+  const logged = DISTURBANCES.find((name) => shown.includes(name));
+  const isTriggerSeen = (injected ?? logged) !== undefined;
   const doubts = [
     ...failedCommands(run).map((failure) => `the ${failure}`),
     ...gapsOf(later).map((gap) => `this run was read only in part: ${gap}`),
@@ -53,16 +85,33 @@ export async function verifyFix(earlier: Judged, later: Judged): Promise<Verific
       ? ['only the selected records of a reduced capture were compared']
       : []),
     ...gaps,
+    ...(after.some(({ outcome }) => outcome === 'replayed') && !after.some(isEvidence)
+      ? [lackOfEvidence(after)]
+      : []),
+    ...(injected && !after.some(injected.isIn) ? [injected.lack] : []),
+    ...(!injected && logged && !recurs(logged, shownNow) ? [lackOfDisturbance(logged)] : []),
   ];
-  return verify(new RunPair(evidence, later.question.period), { ...signsOf(earlier, later), doubts });
+  return verify(new RunPair(evidence, later.question.period), {
+    ...signsOf(earlier, later, isTriggerSeen),
+    doubts,
+    isTriggerSeen,
+  });
 }
 
-function signsOf(earlier: Judged, later: Judged): Omit<Findings, 'doubts'> {
+/** @param isTriggered whether disturbances are the trigger, and so no fault */
+function signsOf(
+  earlier: Judged,
+  later: Judged,
+  isTriggered: boolean,
+): Omit<Findings, 'doubts' | 'isTriggerSeen'> {
   const { episode } = earlier.incident ?? {};
   const failure = earlier.incident?.failure?.fact;
   const ofWork = failuresOf(earlier).find(({ type }) => type === 'work');
-  // If work went wrong over a lost link, the test of a fix cuts the link again.
-  const isTrigger = (fact: Failure): boolean => topicOf(fact) === 'links' && ofWork !== undefined;
+  const isTrigger = (fact: Failure): boolean => isTriggered && disturbanceOf(fact) !== undefined;
+  const isFaultIn =
+    ({ run }: Judged) =>
+    (change: Change): boolean =>
+      !(isTriggered && disturbanceAt(run, firstRow(change)));
   const chief = failure && isTrigger(failure) ? ofWork : failure;
   const [oldFailures = [], newFailures = []] = [earlier, later].map((diagnosis) =>
     failuresOf(diagnosis).filter((fact) => !isTrigger(fact)),
@@ -78,10 +127,11 @@ function signsOf(earlier: Judged, later: Judged): Omit<Findings, 'doubts'> {
     isExcused: (row, side) => (side === EARLIER ? earlier : later).phaseOf(row) !== undefined,
   });
 
-  const errors = complaintsOf(earlier, ERROR);
+  const errors = complaintsOf(earlier, ERROR).filter(isFaultIn(earlier));
+  // The start of an incident is often logged once.
   const repeated = episode?.changes.find((change) => isError(change) && change.rows.length >= MIN_REPEATS);
   const lead = repeated ?? episode?.lead ?? (failure ? undefined : errors[0]);
-  const ofLead = lead && chief === failure ? [ofChange(lead)] : [];
+  const ofLead = lead && (!chief || chief === failure) && isFaultIn(earlier)(lead) ? [ofChange(lead)] : [];
   const [requests, ofChief] = [requestFaults(earlier), chief ? ofFact(chief) : []];
   const main = [...ofChief, ...requests];
   // Failed requests count the work better than the lines of their errors do.
@@ -94,6 +144,10 @@ function signsOf(earlier: Judged, later: Judged): Omit<Findings, 'doubts'> {
   const inIncident = new Set(later.incident?.episode?.changes.filter(isError));
   const [newLead] = later.incident?.failure ? [] : [later.incident?.episode?.lead];
   if (newLead) inIncident.add(newLead);
+  const gradeOf = (change: Change): Findings['complaints'][number]['grade'] => {
+    if (inIncident.has(change)) return change.log.kind.level === 'fatal' ? 'fatal' : 'incident';
+    return isError(change) ? 'error' : 'warning';
+  };
   return {
     main: main.length > 0 ? main : lastingRise(earlier),
     further: [
@@ -106,11 +160,13 @@ function signsOf(earlier: Judged, later: Judged): Omit<Findings, 'doubts'> {
       [...inIncident].slice(0, MAX_KINDS),
       complaintsOf(later, ERROR),
       complaintsOf(later, WARNING),
-    ).map((change) => ({
-      row: firstRow(change),
-      hasFailed: failedTest(change),
-      grade: inIncident.has(change) ? 'incident' : isError(change) ? 'error' : 'warning',
-    })),
+    )
+      .filter(isFaultIn(later))
+      .map((change) => ({
+        row: firstRow(change),
+        hasFailed: failedTest(change),
+        grade: gradeOf(change),
+      })),
     failures: newFailures
       .filter((fact) => topicOf(fact) !== 'metrics' || earlier.sources.some(({ counts }) => counts?.series))
       .filter((fact) => !oldFailures.some((old) => isSame(old, fact)))

@@ -69,6 +69,20 @@ describe('an error in a step with an id', () => {
     });
   });
 
+  it('may be a new error that is as rare', async () => {
+    const once = (error: string, seconds = 1_500) => ({
+      'api.log': logOf(seconds, (s) => [
+        s === 300 && error !== '' && `${error} request_id=r${s}x`,
+        `INFO request method=POST path=/pay status=200 request_id=r${s}x`,
+      ]),
+    });
+    const before = once('ERROR payment failed', 400);
+    expect((await compare(before, once(''))).outcome).toBe('gone');
+    expect((await compare(before, once('ERROR could not charge'))).verdict).toMatch(
+      /^Not exercised: a new error is about as rare/,
+    );
+  });
+
   it('is never gone in a run that was not understood', async () => {
     const { verdict, outcome } = await compare(broken, { ...orders(), 'x.log': 'a b c\n'.repeat(5_000) });
     expect([outcome, verdict]).toEqual(['not exercised', expect.stringMatching(/^Partial result/)]);
@@ -168,7 +182,41 @@ describe('bad requests', () => {
         )
       ).outcome,
     ).not.toBe('gone');
-    expect((await compare(failing, slow)).verdict).toContain('a new error took its place');
+    expect((await compare(failing, slow)).verdict).toMatch(/^Still there: POST \/import took over 300 ms/);
+  });
+
+  it.each([
+    ['still there', 'given up by its client', (s: number) => (s % 2 ? 'status=499 duration_ms=30' : OK)],
+    ['still there', 'was rejected', (s: number) => (s % 2 ? 'status=429 duration_ms=30' : OK)],
+    ['still there', 'took over', () => 'status=200 duration_ms=9000'],
+    ['reduced', 'given up by its client', (s: number) => (s % 60 ? OK : 'status=499 duration_ms=30')],
+    ['gone', 'failed 0 of 200', (s: number) => (s === 90 ? 'status=499 duration_ms=30' : OK)],
+    ['gone', 'failed 0 of 200', () => 'status=200 duration_ms=90'],
+  ])('are %s if they end in another way: %s', async (outcome, reason, ending) => {
+    expect(await compare(failing, requests(ending))).toMatchObject({
+      outcome,
+      verdict: expect.stringContaining(reason),
+    });
+  });
+
+  it('are not fixed if the client now gives up on the slow ones', async () => {
+    const after = requests((s) => (s % 2 ? 'status=499 duration_ms=100' : OK));
+    expect((await compare(slow, after)).outcome).toBe('still there');
+  });
+
+  it.each([
+    ['gone', 'ERROR could not refresh the list of countries', 1],
+    ['gone', 'ERROR TypeError: cannot read properties of undefined', 1],
+    ['gone', 'ERROR mail to the admin bounced', 2],
+    ['still there', 'ERROR mail to the admin bounced', 30],
+    ['still there', 'FATAL the ledger is lost', 1],
+  ])('are %s beside "%s", %i times', async (outcome, error, times) => {
+    const errors = logOf(600, (s) => s >= 400 && s < 400 + times && error);
+    const lines = (requests(() => OK)['api.log'] + errors).split('\n').filter(Boolean).sort();
+    expect(await compare(failing, { 'api.log': `${lines.join('\n')}\n` })).toMatchObject({
+      outcome,
+      worse: [{ before: '0 times' }],
+    });
   });
 
   it('may be slow ones', async () => {
@@ -262,8 +310,9 @@ describe('a node that was lost', () => {
 });
 
 describe('orders that never end', () => {
-  const orders = (isShipped: (second: number) => boolean) => ({
+  const orders = (isShipped: (second: number) => boolean, disturbance = '') => ({
     'shop.log': logOf(400, (s) => [
+      s === 200 && disturbance,
       `INFO order received order_id=o-${s}`,
       isShipped(s) && `INFO order shipped order_id=o-${s}`,
     ]),
@@ -277,6 +326,29 @@ describe('orders that never end', () => {
   ])('are %s', async (outcome, after) => {
     expect((await compare(broken, after)).outcome).toBe(outcome);
   });
+
+  it.each(['WARN lost lease token=2', 'ERROR peer db-3 is unreachable'])(
+    'need their trigger again: %s',
+    async (line) => {
+      const before = orders((s) => s < 200 || s > 260, line);
+      expect(
+        (
+          await compare(
+            before,
+            orders(() => true, line),
+          )
+        ).outcome,
+      ).toBe('gone');
+      expect(
+        (
+          await compare(
+            before,
+            orders(() => true),
+          )
+        ).verdict,
+      ).toMatch(/^Not exercised: the earlier logs show a lost/);
+    },
+  );
 });
 
 describe('a broken object', () => {

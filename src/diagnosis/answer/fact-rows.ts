@@ -27,13 +27,13 @@ const UNSEEN_TRIGGER =
 /** The verdict has told the first sign already. */
 function verificationRows({ verification }: Diagnosis): PageRow[] {
   if (verification === undefined) return [];
-  const { outcome, rows, worse } = verification;
+  const { outcome, rows, worse, isTriggerSeen } = verification;
   const describe = ({ what, before, after }: (typeof rows)[number]): string =>
     `${what}: now ${after}; before ${before}`;
   return [
     ...rows.slice(1).map(describe),
     ...worse.map((row) => `Worse: ${describe(row)}`),
-    ...(outcome === 'gone' ? [UNSEEN_TRIGGER] : []),
+    ...(outcome === 'gone' && !isTriggerSeen ? [UNSEEN_TRIGGER] : []),
   ].map((text, order) => ({
     section: 'verification',
     order,

@@ -11,6 +11,7 @@ import { baseName } from '../../system/names.ts';
 import type { ItemField, ItemKind } from '../evidence/evidence.ts';
 import { withoutIncidentals } from '../evidence/fields.ts';
 import { itemOf, rowOf } from '../evidence/line-store.ts';
+import { endingsOf, otherEnding } from './endings.ts';
 import { stepsOf } from './operation.ts';
 import { EARLIER, LATER, type RowTest, type RunPair } from './run-pair.ts';
 import {
@@ -157,29 +158,17 @@ function ofRoute(
   kind: ItemKind,
   { problem, slowMs, period }: Pick<FaultOf<'requests'>, 'problem' | 'slowMs' | 'period'>,
 ): Sign[] {
-  const { store } = kind;
-  const requestsOf = (item: number) => pair.lines.sideOf(item).requests;
-  const [outcomeOf, durationOf] =
-    store === pair.lines
-      ? [
-          (item: number) => requestsOf(item).kindOf(rowOf(item))?.outcome,
-          (item: number) => requestsOf(item).durationOf(rowOf(item)),
-        ]
-      : ['outcome', 'duration_ms'].map((name) => store.requests?.field(name, true));
+  const { outcomeOf, durationOf, statusOf } = endingsOf(pair, kind);
   const isBad = (item: number): boolean =>
-    problem === 'slow' ? Number(durationOf?.(item)) > slowMs : outcomeOf?.(item) === problem;
-  const statusOf =
-    store === pair.lines
-      ? (item: number) => requestsOf(item).kindOf(rowOf(item))?.status
-      : store.requests?.field('status', true);
-  const isRedirect = (item: number): boolean => Math.floor(Number(statusOf?.(item)) / 100) === 3;
+    problem === 'slow' ? durationOf(item) > slowMs : outcomeOf(item) === problem;
+  const isRedirect = (item: number): boolean => Math.floor(statusOf(item) / 100) === 3;
   const isRedirectUsual = pair.itemsOf(kind, EARLIER).some(isRedirect);
   // A request that is turned away or sent elsewhere does not reach the fault, and one without a duration may have been slow.
   const isTrial = (item: number): boolean =>
     isBad(item) ||
-    (outcomeOf?.(item) === 'ok' &&
+    (outcomeOf(item) === 'ok' &&
       (isRedirectUsual || !isRedirect(item)) &&
-      (problem !== 'slow' || Number(durationOf?.(item)) >= 0));
+      (problem !== 'slow' || durationOf(item) >= 0));
   const [earlier, later] = [
     trialsOf(pair, kind, EARLIER, isBad, isTrial),
     trialsOf(pair, kind, LATER, isBad, isTrial),
@@ -197,7 +186,8 @@ function ofRoute(
   const sentence = `${what} ${after} times, before ${before}`;
   const lack =
     lackOfSteps(pair, [kind]) ?? lackOfReplica(pair, pair.itemsOf(kind, EARLIER).filter(isBad), kind);
-  return [signOf({ what, before, after }, sentence, judged, lack)];
+  const others = otherEnding(pair, kind, isBad, earlier.bad.length);
+  return [signOf({ what, before, after }, sentence, judged, lack), ...others];
 }
 
 function trialsOf(
@@ -243,7 +233,8 @@ function ofLines(pair: RunPair, { row, period, hasFailed, isExcused }: FaultOf<'
   const lack = step
     ? (lackOfSteps(pair, steps) ?? lackOfReplica(pair, old, step))
     : 'the logs do not tell which operation failed, and so whether it ran again';
-  return [signOf({ what, before, after }, sentence, judged, lack)];
+  const others = step?.name && step.store.requests ? otherEnding(pair, step, () => false, old.length) : [];
+  return [{ ...signOf({ what, before, after }, sentence, judged, lack), count: old.length }, ...others];
 }
 
 /** A value is bad if it is nearer to the median during the fault than to the one before it. */

@@ -18,6 +18,8 @@ export interface Sign extends BeforeAndAfter {
   readonly outcome: Outcome;
   /** For the verdict, without the outcome and a full stop. */
   readonly sentence: string;
+  /** For a kind of error: how often the earlier run had it. */
+  readonly count?: number;
 }
 
 /** The times at which an operation ran in one run. NaN stands for a record without a time. */
@@ -114,6 +116,6 @@ function rateOf({ bad, all }: Share): number {
   return all > 0 ? bad / all : 0;
 }
 
-function isHigher(a: Share, b: Share): boolean {
+export function isHigher(a: Share, b: Share): boolean {
   return rateOf(a) > rateOf(b) && b.all > 0 && logLikelihoodRatio(a.bad, a.all, b.bad, b.all) >= SIGNIFICANT;
 }

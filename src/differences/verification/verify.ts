@@ -1,6 +1,7 @@
 /** Decides whether the incident of an earlier run is gone in a later one. */
 
 import { distinct, firstOfEach } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import { baseName } from '../../system/names.ts';
 import { itemOf } from '../evidence/line-store.ts';
@@ -16,16 +17,17 @@ export interface Findings {
   readonly further: readonly (EarlierFault | Sign)[];
   /** The nodes of the earlier incident. */
   readonly nodes: readonly string[];
-  /** A row of each kind of error and warning in the later run. `incident` is for those that make its incident. */
+  /** A row of each kind of error and warning in the later run. `incident` is for those that make its incident, unless they are fatal. */
   readonly complaints: readonly {
     readonly row: number;
     readonly hasFailed?: RowTest | undefined;
-    readonly grade: 'incident' | 'error' | 'warning';
+    readonly grade: 'fatal' | 'incident' | 'error' | 'warning';
   }[];
   /** The failures of the later run that the earlier one lacks, as sentences. */
   readonly failures: readonly string[];
   /** Why the later run cannot show that anything is gone, as clauses. */
   readonly doubts: readonly string[];
+  readonly isTriggerSeen: boolean;
 }
 
 export interface Verification {
@@ -35,9 +37,17 @@ export interface Verification {
   /** The one that decides comes first. */
   readonly rows: readonly BeforeAndAfter[];
   readonly worse: readonly BeforeAndAfter[];
+  /** Whether it is known what triggered the fault, so that `gone` says that this came again. */
+  readonly isTriggerSeen: boolean;
 }
 
-const MAX_ROWS = 5;
+export const MAX_ROWS = 5;
+/** From this many records on, a complaint shows a rate. Any run may have a stray error or two. */
+export const MIN_REPEATS = 3;
+
+export function sentenceOf(outcome: Outcome, reason: string): string {
+  return `${outcome.charAt(0).toUpperCase()}${outcome.slice(1)}: ${reason}`;
+}
 
 export function verify(pair: RunPair, findings: Findings): Verification {
   const [main = [], further = []] = [findings.main, findings.further].map((faults) =>
@@ -45,18 +55,24 @@ export function verify(pair: RunPair, findings: Findings): Verification {
   );
   const grown = grownComplaints(pair, findings);
   const failures = findings.failures.map((what) => ({ what, before: 'not found', after: 'found' }));
-  const successor = grown.find(({ isSuccessor }) => isSuccessor);
-  const replacement = successor
-    ? `${successor.what} came ${successor.after}, before ${successor.before}`
-    : failures[0]?.what;
-  const { outcome, sign, reason } = decide(main, further, replacement, findings.doubts[0]);
+  const successors = grown.filter(({ isSuccessor }) => isSuccessor);
+  const [successor] = successors.map(({ what, before, after }) => `${what} came ${after}, before ${before}`);
+  const errors = sumBy(successors, ({ count }) => count);
+  const isStray = errors < MIN_REPEATS && !successors.some(({ isFatal }) => isFatal);
+  const replacement = (isStray ? undefined : successor) ?? failures[0]?.what;
+  const isAsRare = main.some(({ count = Infinity }) => count < MIN_FACTOR * errors);
+  const doubt =
+    findings.doubts[0] ??
+    (isAsRare ? `a new error is about as rare as the fault, and may be the same: ${successor}` : undefined);
+  const { outcome, sign, reason } = decide(main, further, replacement, doubt);
   const signs = firstOfEach(distinct(sign ? [sign] : [], main, further.filter(isLeft)), ({ what }) => what);
   const plain = ({ what, before, after }: BeforeAndAfter): BeforeAndAfter => ({ what, before, after });
   return {
     outcome,
-    sentence: `${outcome.charAt(0).toUpperCase()}${outcome.slice(1)}: ${reason ?? sign?.sentence}`,
+    sentence: sentenceOf(outcome, reason ?? sign?.sentence ?? ''),
     rows: signs.slice(0, MAX_ROWS).map(plain),
     worse: [...failures, ...grown].slice(0, MAX_ROWS).map(plain),
+    isTriggerSeen: findings.isTriggerSeen,
   };
 }
 
@@ -90,13 +106,13 @@ function decide(
 }
 
 /**
- * The complaints that are new or far more frequent. One takes the place of the fault if it makes an incident, or is an
+ * The complaints that are new or far more frequent. One may take the place of the fault if it makes an incident, or is an
  * error of the same services.
  */
 function grownComplaints(
   pair: RunPair,
   { complaints, nodes }: Findings,
-): (BeforeAndAfter & { isSuccessor: boolean })[] {
+): (BeforeAndAfter & { count: number; isSuccessor: boolean; isFatal: boolean })[] {
   const [earlier = 1, later = 1] = pair.lines.sides.map(({ rows }) => Math.max(1, rows.length));
   const services = new Set(['', ...nodes.map(baseName)]);
   return complaints.flatMap(({ row, hasFailed, grade }) => {
@@ -109,8 +125,10 @@ function grownComplaints(
       what: `lines like ${pair.quote(item)}`,
       before: counted(old, 'time'),
       after: counted(now, 'time'),
+      count: now,
       isSuccessor:
-        grade === 'incident' || (grade === 'error' && services.has(pair.kindOf(row, LATER)?.owner ?? '')),
+        grade === 'error' ? services.has(pair.kindOf(row, LATER)?.owner ?? '') : grade !== 'warning',
+      isFatal: grade === 'fatal',
     };
   });
 }

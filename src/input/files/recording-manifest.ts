@@ -1,10 +1,12 @@
 /** The manifest of a recording: what ran, how it ended, and whether all of it was saved. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import * as z from 'zod';
+import { memoize } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
 import { asNumber, asString, elementsOf, isObject, type JsonObject, objectsIn } from '../../common/json.ts';
+import type { Failures } from '../../common/statistics/fisher.ts';
 import { fileContent, type Located, type OpenContent, openContent, readPart } from './content.ts';
 
 export const RECORDING_MANIFEST = 'dsdebug-recording.json';
@@ -97,6 +99,15 @@ export interface ProcessState extends Ending {
   readonly wasStopped: boolean;
 }
 
+/** One run of a recorded command. */
+export interface CommandRun {
+  readonly outcome: 'passed' | 'failed' | 'replayed' | 'unfinished';
+  readonly commandLine: string;
+  readonly isTimedOut: boolean;
+  /** Set for a repeated command. `saved` counts the runs in the folders around it, whether they are inputs or not. */
+  readonly series?: { readonly id: string; readonly number: number; readonly saved: Failures };
+}
+
 /** What a manifest tells an analysis. */
 export interface RecordingState {
   readonly folder: string;
@@ -114,6 +125,9 @@ export interface RecordingState {
   readonly isRepeat?: boolean;
   readonly faults?: readonly FaultRecord[];
   readonly command?: ProcessState;
+  /** Undefined without a command, and for the time outside the runs. */
+  readonly commandRun?: CommandRun;
+  readonly isUnreadable?: true;
   readonly services?: readonly ProcessState[];
 }
 
@@ -143,15 +157,49 @@ export function readRecordings(
     if (existsSync(path)) manifests.set(path, { path, content: fileContent(path, mayRead) });
   }
   for (const file of files) if (basename(file.path) === RECORDING_MANIFEST) manifests.set(file.path, file);
-  return Array.from(manifests.values(), describe);
+  const savedIn = memoize((root: string): Failures => {
+    const [failed = 0, passed = 0] = ['failed', 'passed'].map((name) => countRuns(join(root, name), mayRead));
+    return { failed, runs: failed + passed };
+  });
+  return Array.from(manifests.values(), (file) => describe(file, savedIn));
 }
 
-function describe(file: Located): RecordingState {
+/** 0 if the folder is missing, in an archive, or not to be read. */
+function countRuns(folder: string, mayRead?: (realPath: string) => boolean): number {
+  try {
+    if (mayRead?.(realpathSync(folder)) === false) return 0;
+    return readdirSync(folder).filter((name) => existsSync(join(folder, name, RECORDING_MANIFEST))).length;
+  } catch {
+    return 0;
+  }
+}
+
+function commandRunOf(manifest: JsonObject, folder: string, savedIn: (root: string) => Failures): CommandRun {
+  const [status, number] = [asNumber(manifest.exit_status), asNumber(manifest.run)];
+  const isTimedOut = manifest.timed_out !== undefined;
+  const isCutShort =
+    (timeOf(manifest.interrupted_at) ?? Infinity) < (timeOf(manifest.command_ended_at) ?? Infinity);
+  const isUnfinished = isCutShort || (status === undefined && !isTimedOut);
+  const passed = manifest.replayed === true ? 'replayed' : 'passed';
+  const root = basename(folder) === 'unfinished' ? dirname(folder) : dirname(dirname(folder));
+  return {
+    outcome: isUnfinished ? 'unfinished' : status !== 0 || isTimedOut ? 'failed' : passed,
+    commandLine: elementsOf(manifest.command).join(' '),
+    isTimedOut,
+    ...(number && { series: { id: asString(manifest.recording) ?? root, number, saved: savedIn(root) } }),
+  };
+}
+
+function describe(file: Located, savedIn: (root: string) => Failures): RecordingState {
   const folder = dirname(file.path);
   const name = basename(folder);
   const manifest = parse(file);
   if (!isObject(manifest) || manifest.format !== 1)
-    return { folder, gap: `the manifest in ${name} cannot be read, so the recording may be incomplete` };
+    return {
+      folder,
+      isUnreadable: true,
+      gap: `the manifest in ${name} cannot be read, so the recording may be incomplete`,
+    };
   const { complete, ended_at: end, exit_status: status, signal } = manifest;
   const [missing = 'some data was not saved'] = elementsOf(manifest.missing).map(String);
   const why = end === undefined ? 'its recorder was killed or is still running' : missing;
@@ -169,12 +217,14 @@ function describe(file: Located): RecordingState {
   const stoppingMs = timeOf(manifest.stopping_at) ?? (wasStopped ? commandMs : undefined);
   const stopMs = Math.min(stoppingMs ?? Infinity, interruptedMs ?? Infinity);
   const log = asString(manifest.command_log);
+  const hasRun = manifest.run !== 0 && elementsOf(manifest.command).length > 0;
   const readyMs = manifest.services ? timeOf(manifest.command_started_at) : undefined;
   return {
     folder,
     ...(complete !== true && { gap: `the recording in ${name} is incomplete (${why})` }),
     ...(failure && { failure: `command recorded in ${name} ${failure}` }),
     isRepeat: manifest.run !== undefined,
+    ...(hasRun && { commandRun: commandRunOf(manifest, folder, savedIn) }),
     faults: objectsIn(manifest.faults).flatMap((fault) => faultRecord.safeParse(fault).data ?? []),
     ...(readyMs !== undefined && { readyMs }),
     ...(teardown.startMs <= teardown.endMs && { teardown }),

@@ -44,7 +44,7 @@ export interface RequestColumn {
 }
 
 /** nginx's status for a request whose client disconnected. */
-const CLIENT_CLOSED = 499;
+export const CLIENT_CLOSED = 499;
 
 /**
  * It is read once in a call.
