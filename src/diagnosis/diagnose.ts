@@ -125,7 +125,8 @@ export async function diagnose(
       findings: diagnosis.findings,
       severity: severityOfRun(diagnosis, earlierFindings),
       hasFailedCommand: failedCommands(observed.run).length > 0,
-      isEmpty: isEmpty(observed),
+      // A test may print nothing when it passes.
+      isEmpty: !isGone && isEmpty(observed),
       hasIncident: diagnosis.incident !== undefined,
       gaps: gapsOf(diagnosis),
       isGone,

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { runCommand } from '../app/run-command.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { diagnoseFiles, logOf, timeAt } from './diagnose-files.ts';
 
 type Files = Record<string, string>;
@@ -226,6 +228,14 @@ describe('two single recordings', () => {
 
   it('do not take a lost link for the crash', async () => {
     expect(await outcomeOf(ended(137), { worker: ['WARN peer db-3 is unreachable'] })).toBe('not exercised');
+  });
+
+  it('pass --fail-on although the test prints nothing', async () => {
+    const silent = { ...recording('after', false), 'after/test.log': '\n', 'after/worker.log': '' };
+    const cwd = temporaryFolder({ ...recording('before', true), ...silent });
+    expect(
+      (await runCommand(['analyze', 'after', '--before=before', '--fail-on=high'], { cwd })).status,
+    ).toBe(0);
   });
 
   it('point out another command', async () => {

@@ -168,7 +168,7 @@ const verifyFix: PromptSpec = {
     text: `Verify a fix${symptoms === undefined ? '' : ` for: "${symptoms}"`}. A quiet log does not prove that it works.
 
 1. analyze_logs { ${analyzeArguments(paths, symptoms)}${before_paths === undefined ? '' : `, "before_paths": ${formatPaths(before_paths)}`}${baseline_paths === undefined ? '' : `, "baseline_paths": ${formatPaths(baseline_paths)}`} }.${before_paths === undefined ? ' Add "before_paths", the run that had the fault; ask if it is not known.' : ''} If there is no run yet, make one with: dsdebug record --out fixed -- COMMAND
-2. Read the outcome. Not exercised: repeat the run with what the verdict says it lacked. Reduced or still there: report both figures and investigate again. Gone: check with query_logs that the original trigger occurred in this run, since the comparison cannot tell.
+2. Read the outcome. Not exercised: repeat the run with what the verdict says it lacked. Reduced or still there: report both figures and investigate again. Gone: unless the verdict names the trigger, check with query_logs that it occurred in this run.
 3. For each row under Worse, read its lines with query_logs and say whether the fix explains it.
 4. If it is gone, make the page's memory_create call with your fix filled in, or memory_update if this incident has a memory.`,
   }),
