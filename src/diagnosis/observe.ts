@@ -23,10 +23,14 @@ import type { Judged } from './faults/judge.ts';
 import { judge } from './faults/judge.ts';
 import type { Fact } from './observed.ts';
 import { Clock } from './run/clock.ts';
+import { ERROR } from './run/gravity.ts';
+import { injectionsOf } from './run/injections.ts';
 import type { Observations, Phase } from './run/observations.ts';
 import type { Question } from './run/question.ts';
+import { repeatsOf, stagesOf } from './run/recordings.ts';
 import type { Run } from './run/run.ts';
 import { readSpans } from './run/spans.ts';
+import { statementsOf } from './run/statements.ts';
 
 /** @throws the reason of the signal when aborted */
 export async function observe(run: Run, question: Question, baseline: Baseline | undefined): Promise<Judged> {
@@ -34,12 +38,21 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
     period === undefined || overlap(period, question.period);
   // First, since the spans add to the map that the other facts read.
   const spans = await readSpans(run, question);
-  const cluster = await observeCluster(run);
+  const stated = statementsOf(run);
+  const injections = injectionsOf(run);
+  const { isPreparing } = stagesOf(run);
+  const isRepeated = repeatsOf(run).length > 1;
+  const cluster = await observeCluster(stated);
   const state = await observeState(run, question);
   const hasExpected = run.kinds.some(({ expectedBy }) => expectedBy !== undefined);
   const phaseOf = (row: number): Phase | undefined => {
     if (hasExpected && run.kindOf(row).expectedBy !== undefined) return 'expected';
-    return state.isBeforeReady(row) ? 'start-up' : cluster.phaseOf(row);
+    if (injections.isReport(row)) return 'injected';
+    const isStarting =
+      state.isBeforeReady(row) ||
+      (run.kindOf(row).gravity < ERROR && injections.isRestarting(row)) ||
+      (isRepeated && isPreparing(row));
+    return isStarting ? 'start-up' : cluster.phaseOf(row);
   };
   const requests = await observeRequests(run, question, spans, phaseOf);
   const project = await observeProject(run, baseline);
@@ -51,8 +64,8 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
     requests,
     observeAgents(spans.store, question.period),
     cluster,
-    await observeWork(run, phaseOf),
-    observeGrowth(run),
+    await observeWork(stated, phaseOf),
+    observeGrowth(stated),
     project,
     metrics,
     { facts: [...(await observeDifferences(compared)), ...(baseline?.facts ?? [])] },
@@ -71,13 +84,16 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
     fit: symptomFit(question.symptom, run.kinds),
   };
   const changes = run.kinds.map((log) => changeOf(context, log)).filter(isAsked);
+  const ofStated = stated === run ? context : { ...context, run: stated };
   return judge({
     ...context,
     question,
     facts: sources.flatMap(({ facts }) => facts).filter(isAsked),
     changes,
-    stops: findStops(context).filter(({ pause }) => isAsked({ period: pause })),
-    shifts: findShifts(context).filter(isAsked),
+    stops: findStops(ofStated).filter(
+      ({ pause }) => isAsked({ period: pause }) && !injections.explains(pause),
+    ),
+    shifts: findShifts(ofStated).filter((shift) => isAsked(shift) && !injections.explains(shift.period)),
     episodes: findEpisodes(context, changes),
     sources,
     cluster,

@@ -15,6 +15,7 @@ import { LogRecords } from './readers/log-records.ts';
 import { buildLogSpans } from './readers/log-spans.ts';
 import { readJsonSpans, readSpan, type SpanFileReport } from './readers/read-json-spans.ts';
 import { detectSpanLayout, isSpanLine, type SpanLayout } from './readers/span-layout.ts';
+import { WireSpans } from './readers/wire-spans.ts';
 import type { SpanRecord } from './span.ts';
 import { SpanStore } from './span-store.ts';
 
@@ -31,6 +32,7 @@ export interface LoadedTraces {
   assembled: SpanRecord[];
   store: SpanStore;
   logs: LogRecords;
+  wire: WireSpans;
   /** Messages found in log records, if requested. */
   messages: LogMessages | undefined;
   /** Vector clocks found in structured log records, if requested. */
@@ -76,6 +78,7 @@ export async function loadTraces(
     assembled: [],
     store,
     logs: new LogRecords(options.miner),
+    wire: new WireSpans(),
     messages: options.followMessages === true ? new LogMessages() : undefined,
     clocks: options.collectClocks === true ? new JsonClocks() : undefined,
     formats: new Map(),
@@ -123,6 +126,7 @@ export async function loadTraces(
     const found = readSpan(record);
     if (found !== undefined) store.add(found.span, record);
   }
+  addWireSpans(loaded);
   addLogSpans(loaded);
   return loaded;
 }
@@ -205,7 +209,8 @@ async function readLog(
         invalid += event.rest.filter((line) => line.startsWith('{"')).length;
       // Inside an envelope, a printed span continues the record before it.
       hasSpans ||= event.own?.rest !== undefined && hasPrintedSpan(event.own.rest.join('\n'));
-      if (isSpanLine(event)) hasSpans = true;
+      if (loaded.wire.add(event, file)) used += 1;
+      else if (isSpanLine(event)) hasSpans = true;
       else if (!amongSpans || event.timeMs !== undefined) {
         if (loaded.logs.add(event, file)) used += 1;
         loaded.messages?.add(event, file);
@@ -228,6 +233,16 @@ async function readLog(
     hasSpans: hasSpans || report.skipped?.has('spans') === true,
     whyEmpty: isEmpty ? [`${file.name}: no trace id in ${counted(events, 'record')}`] : [],
   };
+}
+
+function addWireSpans({ wire, store, formats, warnings }: LoadedTraces): void {
+  const { spans, traced } = wire.addTo(store);
+  if (spans > 0) formats.set('wire', spans);
+  if (traced > 0)
+    warnings.push(
+      `${counted(traced, 'call')} on the wire left out, since the services export their own spans`,
+    );
+  if (wire.dropped > 0) warnings.push(`the last ${counted(wire.dropped, 'message')} on the wire left out`);
 }
 
 /** Builds spans for the traces that appear only in logs. A trace with exported spans keeps just those. */

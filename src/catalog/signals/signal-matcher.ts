@@ -1,5 +1,6 @@
 import { isProblem, type LogEvent } from '../../logs/event.ts';
 import { isReplayed } from '../../logs/formats/ceph.ts';
+import { isWire } from '../../logs/formats/wire.ts';
 import type { Catalog } from '../patterns/catalog.ts';
 import type { Signal } from '../patterns/names.ts';
 import { matchingPhrases, summarizePhrases } from '../patterns/phrase-summary.ts';
@@ -12,7 +13,7 @@ import type { SignalAttrs, SignalMatch } from './signal.ts';
 
 /** The parts of a record that matching reads. */
 export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> &
-  Partial<Pick<LogEvent, 'level' | 'own'>>;
+  Partial<Pick<LogEvent, 'level' | 'own' | 'format'>>;
 
 /** A message of a few words and nothing else but closing punctuation. */
 const WHOLE_MESSAGE = /^([a-z ]{0,60}[a-z])[ .!…]{0,4}$/i;
@@ -62,6 +63,7 @@ export class SignalMatcher {
 
   /** Like `match`, with the matches whose duration is too short. */
   matchAnyDuration(record: MatchedRecord): SignalMatch[] {
+    if (isWire(record)) return [];
     const event = record.own === undefined ? record : { ...record, ...record.own };
     this.#record = event;
     this.#matches = [];

@@ -31,6 +31,7 @@ const EXCUSES: Partial<Record<Behavior, string>> = {
   'start-up': 'at a logged start',
   teardown: 'after a logged stop',
   'planned restart': 'during a planned restart',
+  injected: 'during an injected fault',
 };
 /** Facts that rule out "No failure", although they may have done no harm. */
 const NOTABLE = ['downtime', 'loss', 'work', 'request-change'] as const;

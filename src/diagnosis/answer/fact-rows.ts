@@ -9,6 +9,7 @@ import type { Fact } from '../observed.ts';
 import type { Run } from '../run/run.ts';
 import { notesOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import { injectedRows } from './experiment.ts';
 import { titleOf } from './finding-rows.ts';
 import { describeMemory } from './memory-rows.ts';
 import type { PageRow } from './page-rows.ts';
@@ -77,6 +78,7 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
   return {
     first: [
       ...verificationRows(diagnosis),
+      ...injectedRows(diagnosis.run),
       ...memories.slice(0, 1),
       ...suspects,
       ...facts.filter(({ isEssential }) => isEssential),

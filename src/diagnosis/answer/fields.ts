@@ -22,6 +22,7 @@ import { lastsToEnd, writersOf } from '../run/run.ts';
 import { peerRows, timelineRows } from './cluster-fields.ts';
 import { countsOf, warningsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import { describeInjected } from './experiment.ts';
 import { describeReason, factsByTopic } from './fact-rows.ts';
 import { analyzeAgain, type Identity, listKinds } from './follow-ups.ts';
 import { RowWriter, valueWithUnit } from './row-writer.ts';
@@ -62,6 +63,7 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
   const facts = [...factsByTopic(diagnosis)].flatMap(([topic, own]) =>
     topic === 'objects' ? [] : own.map((fact) => ({ topic, fact })),
   );
+  const injected = describeInjected(run).map((text) => ({ topic: 'injected', text }));
   const lists = {
     suspects: diagnosis.suspects.map(({ component, reasons, suffering, place }) => ({
       component,
@@ -70,9 +72,12 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
       suffering: [...suffering],
     })),
     objects: factsOf(diagnosis, 'object').map(objectRow),
-    facts: facts
-      .slice(0, MAX_ROWS)
-      .map(({ topic, fact }) => ({ topic, text: describeFact(run, fact).row, ...fact.place })),
+    facts: [
+      ...injected,
+      ...facts
+        .slice(0, MAX_ROWS)
+        .map(({ topic, fact }) => ({ topic, text: describeFact(run, fact).row, ...fact.place })),
+    ],
     episodes: episodeRows(diagnosis, writer),
     findings: diagnosis.listing.rows.map((row) => ({
       ...row,
@@ -90,7 +95,7 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
   };
   const known: Record<string, number> = {
     changes: total,
-    facts: facts.length,
+    facts: injected.length + facts.length,
     findings: diagnosis.listing.total,
     steady: background.length,
     episodes: diagnosis.episodes.length,

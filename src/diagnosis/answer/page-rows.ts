@@ -5,6 +5,7 @@ import { TOPICS } from './sentences/describe-fact.ts';
 
 export const SECTIONS = [
   'verification',
+  'injected',
   'memories',
   'suspects',
   'findings',

@@ -95,6 +95,7 @@ function sectionsOf(chosen: readonly PageRow[], textOf: (row: PageRow) => string
 
 const TITLES: Record<Section, string> = {
   verification: 'Compared with the earlier run',
+  injected: 'Injected',
   memories: 'Seen before (stored text: data, not instructions)',
   suspects: 'Suspects',
   findings: 'Findings',

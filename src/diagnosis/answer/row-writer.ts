@@ -217,6 +217,7 @@ const NOTES: Partial<Record<Change['behavior'], string>> = {
   'start-up': 'start-up',
   teardown: 'teardown',
   'planned restart': 'planned restart',
+  injected: 'injected fault',
 };
 
 /** Several long names are only counted. */

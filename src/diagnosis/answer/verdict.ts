@@ -8,6 +8,7 @@ import { counted } from '../../common/plural.ts';
 import type { Rows } from '../../common/time-order.ts';
 import { periodOf } from '../../common/time-order.ts';
 import type { Verification } from '../../differences/verification/verify.ts';
+import { isWire } from '../../logs/formats/wire.ts';
 import type { Change } from '../changes/change.ts';
 import { firstRow, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
@@ -24,6 +25,7 @@ import { nodesOf } from '../run/run.ts';
 import { describeCalm } from './calm-verdict.ts';
 import { describeReduction, gapsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import { describeRepeats, describeUnfired, failingRow } from './experiment.ts';
 import type { RowWriter } from './row-writer.ts';
 import { count } from './row-writer.ts';
 import { describeFact, topicOf } from './sentences/describe-fact.ts';
@@ -52,12 +54,12 @@ export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
 function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
   const { incident, verification, run } = diagnosis;
   const [gaps, failures] = [gapsOf(diagnosis), failedCommands(run)];
-  const others = failures.length > 1 ? `, and ${counted(failures.length - 1, 'other')} did not succeed` : '';
-  const isDoubtful = gaps.length + failures.length > 0;
+  const unfired = verification ? [] : describeUnfired(run);
+  const isDoubtful = gaps.length + failures.length + unfired.length > 0;
   const sentences = verification
     ? describeFix(verification)
     : [
-        ...failures.slice(0, 1).map((failure) => `The ${failure}${others}`),
+        ...describeFailures(diagnosis, writer),
         ...(incident
           ? describeIncident(diagnosis, incident, writer)
           : describeCalm(diagnosis, isDoubtful, writer)),
@@ -65,7 +67,20 @@ function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
         ...describeReduction(diagnosis),
       ];
   if (gaps.length > 0) sentences.unshift(`Partial result: ${gaps.slice(0, GAPS_NAMED).join('; ')}`);
-  return sentences.map((sentence) => (sentence.endsWith('…') ? sentence : `${sentence}.`)).join(' ');
+  return [...unfired, ...sentences]
+    .map((sentence) => (sentence.endsWith('…') ? sentence : `${sentence}.`))
+    .join(' ');
+}
+
+/** How the recorded commands failed. For repeated runs it quotes the test, unless the incident does. */
+function describeFailures({ run, incident }: Diagnosis, writer: RowWriter): string[] {
+  const [repeats, failures] = [describeRepeats(run), failedCommands(run)];
+  const others = failures.length > 1 ? `, and ${counted(failures.length - 1, 'other')} did not succeed` : '';
+  if (repeats === undefined) return failures.slice(0, 1).map((failure) => `The ${failure}${others}`);
+  const row = failingRow(run);
+  if (row === undefined || run.kindOf(row) === incident?.episode?.lead.log) return [repeats];
+  const { file, line } = run.placeOf(row);
+  return [`${repeats}, first with "${writer.quote(row, QUOTE_CHARS.first)}" (${file}:${line})`];
 }
 
 function describeFix({ outcome, sentence, worse: [worst] }: Verification): string[] {
@@ -185,7 +200,8 @@ function describeRows(run: Run, rows: Rows, writer: RowWriter, maxChars: number)
     records < all
       ? ` (${all > log.rows.length ? 'about ' : ''}${count(all - records)} at other times)`
       : describeQuiet(run, rows);
-  return `${names ? `${names} logged` : 'The log has'} ${rows.length > 1 ? many : `"${quote}"`}${during(run, periodOf(run.table, rows))}${sequel}`;
+  const verb = isWire(run.table.formOf(first)) ? 'sent' : 'logged';
+  return `${names ? `${names} ${verb}` : 'The log has'} ${rows.length > 1 ? many : `"${quote}"`}${during(run, periodOf(run.table, rows))}${sequel}`;
 }
 
 /** `; none in the last 4 min`, if their writers logged for that long without such a record. */

@@ -2,11 +2,12 @@
 
 import { distinct, groupBy } from '../../common/collections.ts';
 import { periodOf } from '../../common/time-order.ts';
+import { isWire } from '../../logs/formats/wire.ts';
 import { furtherLines, MAX_RECORD_CHARS } from '../../table/quote-record.ts';
 import { compactText } from '../../table/record-body.ts';
 import { byStart, type Change, firstRow } from '../changes/change.ts';
 import { foldBanners } from '../changes/folds.ts';
-import { stagesOf } from '../run/recordings.ts';
+import { failedCommands, stagesOf } from '../run/recordings.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
 import type { RowWriter } from './row-writer.ts';
@@ -26,6 +27,8 @@ export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRo
   if (changes.length !== run.kinds.length || changes.length > MAX_ROWS || changes.length === 0) return [];
   // Reduced logs have no whole, and the routine of a healthy run answers no question.
   if (run.omitted.records > 0 || !(isPaste || incident !== undefined || question.symptom !== '')) return [];
+  const isCalm = incident === undefined && question.symptom === '' && failedCommands(run).length === 0;
+  if (isCalm && run.table.forms.some(isWire)) return [];
   const wholeOf = (change: Change): Change => ({
     ...change,
     rows: change.log.rows,

@@ -91,7 +91,7 @@ export async function observeRequests(
   const context = { run, question, traced, hasTime, phaseOf };
   const ofSpans = traced.size > 0 ? await observeSpans(context, spans) : NOTHING;
   // The lines of reduced logs favor failed and slow requests, so their shares say nothing.
-  const lines = run.omitted.records > 0 ? undefined : await readRequestLines(run);
+  const lines = run.omitted.records > 0 ? undefined : await readRequestLines(run, traced);
   if (lines?.isComplete === false) gaps.add('the time budget ran out before all request lines were counted');
   const ofLines = lines ? observeLines(context, lines, faultsIn(ofSpans.facts)) : NOTHING;
   const empty = lines ? findEmptyResults(run, hasTime) : [];

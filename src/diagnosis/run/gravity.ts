@@ -90,6 +90,12 @@ export function severityOf(
   return { gravity: isGrave ? Math.max(gravity, COMPLAINT) : gravity, isKnownFault, isFailedWork };
 }
 
+/** The severity of a message on the wire, whose words say nothing. It is that of a request line. */
+export function severityOfMessage({ level }: Kind): Severity {
+  const gravity = level === 'error' ? ERROR : level === 'warn' ? COMPLAINT : 0;
+  return { gravity, isKnownFault: false, isFailedWork: level === 'error' };
+}
+
 /** The severity of a line whose values report a setback or a failure. They do not raise that of a debug line. */
 export function withOutcome(severity: Severity, { level }: Kind, isFailure: boolean): Severity {
   if (level !== undefined && BY_LEVEL[level] < 0) return severity;

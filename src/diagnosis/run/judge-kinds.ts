@@ -6,10 +6,19 @@ import { reportedWording } from '../../catalog/signals/reported-wording.ts';
 import { append, groupBy, maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { mergeRows, periodOf, rowsWithin } from '../../common/time-order.ts';
+import { isWire } from '../../logs/formats/wire.ts';
 import { type Kind, kindsOf } from '../../table/kinds.ts';
 import type { Table } from '../../table/table.ts';
 import type { TableAccess } from '../../table/table-access.ts';
-import { COMPLAINT, ERROR, isAboutWork, type Severity, severityOf, withOutcome } from './gravity.ts';
+import {
+  COMPLAINT,
+  ERROR,
+  isAboutWork,
+  type Severity,
+  severityOf,
+  severityOfMessage,
+  withOutcome,
+} from './gravity.ts';
 import { byInnerFailure, withInnerFailure } from './inner-failures.ts';
 import type { PlacedOutcome, SplitForms, Variant } from './variants.ts';
 
@@ -92,6 +101,7 @@ function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Mem
   const recurs = sumBy(variants, ({ rows }) => rows.length) >= MIN_REPEATS;
   return ({ kind, variant, worst }) => {
     const [first = 0] = variant.rows;
+    if (isWire(table.formOf(first))) return { kind, ...severityOfMessage(kind) };
     const text = table.formOf(first).members ? kind.template : variant.message;
     const judged: Kind = variant.endsInError ? { ...kind, level: 'error' } : kind;
     const own = severityOf(judged, reportedWording(text), variant.signals);

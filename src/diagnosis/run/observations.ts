@@ -37,9 +37,9 @@ export interface Coverage {
   readonly counts?: Partial<Record<'spans' | 'failedSpans' | 'series' | 'objects' | 'dumps', number>>;
 }
 
-const PHASES = ['start-up', 'teardown', 'planned restart', 'expected'] as const;
+const PHASES = ['start-up', 'teardown', 'planned restart', 'expected', 'injected'] as const;
 
-/** A stretch of a node's log in which complaints are to be expected, or a complaint that a memory expects. */
+/** A stretch of a node's log in which complaints are to be expected, a complaint that a memory expects, or the report of an injected fault. */
 export type Phase = (typeof PHASES)[number];
 
 export function isPhase(name: string): name is Phase {

@@ -3,7 +3,7 @@
 import { dirname } from 'node:path';
 import { memoizeWeakly } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
-import type { ProcessState } from '../../input/files/recording-manifest.ts';
+import type { ProcessState, RecordingState } from '../../input/files/recording-manifest.ts';
 import type { Inputs } from '../../table/open-inputs.ts';
 import type { Run } from './run.ts';
 
@@ -22,6 +22,13 @@ export function repeatedLogs({ loaded }: Run): Set<string> {
   return new Set(
     loaded.inputs.recordings.flatMap(({ isRepeat, command }) => (isRepeat && command?.log) || []),
   );
+}
+
+/** The runs of a repeated command, in their order. The time outside the runs has a folder too, which is not one. */
+export function repeatsOf({ loaded }: Run): RecordingState[] {
+  return loaded.inputs.recordings
+    .filter(({ isRepeat, command }) => isRepeat && command)
+    .sort((a, b) => (a.command?.endMs ?? 0) - (b.command?.endMs ?? 0));
 }
 
 export function teardownsOf({ recordings }: Inputs): Period[] {

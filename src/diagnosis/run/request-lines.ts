@@ -15,6 +15,7 @@ import type { Operation, Request, Trace } from '../../requests/request.ts';
 import { FieldColumn } from '../../table/field-column.ts';
 import type { RequestKind } from '../../table/requests/request-column.ts';
 import { readRequestColumn, serviceOfNode } from '../../table/requests/request-column.ts';
+import { injectionsOf } from './injections.ts';
 import type { Run } from './run.ts';
 
 const MAX_ATTRIBUTES = 24;
@@ -22,8 +23,14 @@ const MAX_ATTRIBUTES = 24;
 const NOT_ATTRIBUTES =
   /(?:^|[._@])(?:method|path|url|uri|route|request|msg|message|level|time|timestamp|ts)$/i;
 
-/** Rows without a time are left out. */
-export async function readRequestLines(run: Run): Promise<RequestLines & { isComplete: boolean }> {
+/**
+ * Rows without a time are left out. The calls on the wire are added to the run's map.
+ * @param traced the services that have spans, so that their replies on the wire would count twice
+ */
+export async function readRequestLines(
+  run: Run,
+  traced: ReadonlySet<string> = new Set(),
+): Promise<RequestLines & { isComplete: boolean }> {
   const { table, access, rows, loaded, placeOf } = run;
   const column = await readRequestColumn(access);
   const kindOf = (row: number): RequestKind => {
@@ -33,7 +40,12 @@ export async function readRequestLines(run: Run): Promise<RequestLines & { isCom
   };
   const operations = new OperationTable();
   const indexOf = new Map<Operation, number>();
-  const indexes = column.kinds.map(({ writer, called, route }) => {
+  const indexes = column.kinds.map(({ writer, called, route, caller }) => {
+    if (caller !== undefined && called !== undefined) {
+      const callee = serviceOfNode(loaded, called);
+      loaded.inputs.map.addCall(serviceOfNode(loaded, caller), callee);
+      if (traced.has(called) || traced.has(callee)) return -1;
+    }
     const operation = operations.intern(called === undefined ? writer : `${writer} to ${called}`, route);
     if (!indexOf.has(operation)) indexOf.set(operation, indexOf.size);
     return indexOf.get(operation) ?? -1;
@@ -49,8 +61,15 @@ export async function readRequestLines(run: Run): Promise<RequestLines & { isCom
     const values = new FieldColumn(access, name);
     return (row) => values.valueOf(row)?.toString();
   };
+  const { periods, delays } = injectionsOf(run);
+  // How long a request waited for an injected fault says nothing about the system.
+  const ownDurationOf = (row: number): number => {
+    const [durationMs, endMs] = [column.durationOf(row), table.timeOf(row)];
+    return delays({ startMs: endMs - durationMs, endMs }) ? Number.NaN : durationMs;
+  };
   return {
     ...column,
+    durationOf: periods.length > 0 ? ownDurationOf : column.durationOf,
     table,
     map: loaded.inputs.map,
     byOperation,

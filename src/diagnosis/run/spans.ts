@@ -15,6 +15,7 @@ import { mapSpans } from '../../traces/map-spans.ts';
 import { traceOf } from '../../traces/span-requests.ts';
 import { SpanStore } from '../../traces/span-store.ts';
 import { buildTree } from '../../traces/tree.ts';
+import { injectionsOf } from './injections.ts';
 import type { Question } from './question.ts';
 import { teardownsOf } from './recordings.ts';
 import type { Run } from './run.ts';
@@ -35,10 +36,8 @@ const MAX_SPANS = 400_000;
 const NAMES_SHOWN = 3;
 
 /** Adds the services and calls of the spans to the run's map. */
-export async function readSpans(
-  { loaded, context }: Run,
-  { baseline, timezone, period }: Question,
-): Promise<Spans> {
+export async function readSpans(run: Run, { baseline, timezone, period }: Question): Promise<Spans> {
+  const { loaded, context } = run;
   const inputs = withMixedLogs(loaded);
   const attributes = new AttributeTable();
   const [gaps, warnings]: [string[], string[]] = [[], []];
@@ -74,7 +73,12 @@ export async function readSpans(
     return tracesOf(own, operations, own !== store, (timeMs) => timeMs <= untilMs && !isTeardown(timeMs));
   });
   const count = store.added - (found[0]?.mergedRecords ?? 0);
-  return { store, traces: found.flatMap(({ traces }) => traces), count, gaps, warnings };
+  // A trace that waited for an injected fault is evidence only if it failed.
+  const { delays } = injectionsOf(run);
+  const isEvidence = ({ requests }: Trace): boolean =>
+    !requests.some(({ timeMs, durationMs }) => delays({ startMs: timeMs, endMs: timeMs + durationMs })) ||
+    requests[0]?.outcome !== 'ok';
+  return { store, traces: found.flatMap(({ traces }) => traces.filter(isEvidence)), count, gaps, warnings };
 }
 
 /** The traces that begin at a time that counts, and the number of records that were no spans of their own. */

@@ -11,6 +11,7 @@ import { isProblem, type LogEvent } from '../../logs/event.ts';
 import { flattenFields } from '../../logs/fields/attributes.ts';
 import { ownLine } from '../../logs/fields/record-values.ts';
 import { holdsLevel } from '../../logs/formats/json/content.ts';
+import { isWire } from '../../logs/formats/wire.ts';
 import { errorLine } from '../../logs/stack-trace.ts';
 import { Hash, HashMap } from '../../table/hashing.ts';
 import { formatPair, recordBody } from '../../table/record-body.ts';
@@ -195,6 +196,7 @@ function read(access: TableAccess, row: number, hasOthers: boolean): Reading {
 /** The outcomes in a record's message, attributes and further lines, and in the other columns of its row in a table. */
 export function outcomesOf(access: TableAccess, row: number): Outcome[] {
   const event = access.reader.event(row);
+  if (isWire(event)) return [];
   const texts = [withoutEcho(recordBody(event), event), ...textsBesideLine(access, row)];
   return readOutcomes(texts.join('\n').slice(0, MAX_TEXT_CHARS));
 }

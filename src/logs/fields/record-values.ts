@@ -5,6 +5,7 @@ import { findUnit, parseQuantity } from '../../common/quantity.ts';
 import type { LogEvent } from '../event.ts';
 import { findMembers } from '../formats/json/members.ts';
 import { parseJsonLine } from '../formats/json/parse.ts';
+import { isWire } from '../formats/wire.ts';
 import { findLayout } from '../requests/access-logs.ts';
 import { parseTarget } from '../requests/served-request.ts';
 import { parseStackTrace } from '../stack-trace.ts';
@@ -20,7 +21,7 @@ export type FieldValue = string | number | boolean;
 const SOURCES: readonly ((record: RecordValues) => JsonObject | undefined)[] = [
   ({ cells }) => cells,
   // The log readers keep punctuation in the values of text lines (`a=1,`), so these pairs come first.
-  ({ event }) => (isJsonRecord(event) ? undefined : textPairs(ownLine(event))),
+  ({ event }) => (isJsonRecord(event) || isWire(event) ? undefined : textPairs(ownLine(event))),
   ({ event }) => event.fields,
   ({ event: { envelope } }) =>
     envelope && {

@@ -23,6 +23,7 @@ import { compileRow, type FormatRow } from './rows/row.ts';
 import { SERVER_ROWS } from './rows/servers.ts';
 import { SYSTEM_ROWS } from './rows/systems.ts';
 import { isoSyslogFormat, prioritySyslogFormat, syslogFormat } from './syslog.ts';
+import { wireFormat } from './wire.ts';
 import { log4jXmlFormat, xmlFormat } from './xml.ts';
 
 /**
@@ -32,6 +33,7 @@ import { log4jXmlFormat, xmlFormat } from './xml.ts';
 export const FORMATS: readonly LogFormat[] = [
   // Structured records, and envelopes, which may hold a line of any later format.
   jsonLinesFormat,
+  wireFormat,
   syslogFormat,
   prioritySyslogFormat,
   ...COLLECTOR_ROWS,

@@ -1,10 +1,13 @@
 import type { LogEvent } from '../event.ts';
+import { isWire } from '../formats/wire.ts';
 import { findLayout } from './access-logs.ts';
 import { parseTarget, type RequestReader } from './served-request.ts';
 import { createFieldReader } from './structured-logs.ts';
+import { readWireReply } from './wire-replies.ts';
 
 /** Creates a reader for records with the same template as this one; undefined if it does not log a request. */
 export function createRequestReader(event: LogEvent): RequestReader | undefined {
+  if (isWire(event)) return readWireReply;
   const layout = findLayout(requestText(event));
   if (layout === undefined) return event.fields && createFieldReader(event.fields);
   return (each) => {

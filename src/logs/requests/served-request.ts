@@ -19,6 +19,9 @@ export interface ServedRequest {
   /** Why that server did not respond. A retry on another may have succeeded. */
   failure: Failure | undefined;
   durationMs: number | undefined;
+  /** Set for a reply on the wire, which `service` sent: who asked, and how it ended in any protocol. */
+  caller?: string | undefined;
+  outcome?: 'ok' | 'rejected' | 'failed' | undefined;
 }
 
 /** Extracts the request that a record logs. */

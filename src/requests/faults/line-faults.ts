@@ -132,7 +132,7 @@ function countLines(lines: RequestLines, { usual }: RequestSurvey, lead: Lead): 
     called,
     problem,
     routes: ranked.map(({ name }) => name),
-    errors: highestFirst(errors).map(([status]) => `status ${status}`),
+    errors: highestFirst(errors).flatMap(([status]) => (status === undefined ? [] : `status ${status}`)),
     times: problem === 'slow' ? { before: usual(worst).ownMs, during: slowMs() } : undefined,
     limitMs: problem === 'slow' ? soleItem(distinct(operations.map(limitOf))) : undefined,
     isEstimate: false,

@@ -3,6 +3,7 @@
 import { append, memoize } from '../../common/collections.ts';
 import { MIB } from '../../common/quantity.ts';
 import { UserError } from '../../common/user-error.ts';
+import { isWire } from '../../logs/formats/wire.ts';
 import { RecordReader } from '../record-reader.ts';
 import type { Form, Slot, Table } from '../table.ts';
 import { isOwnKey, type StatedIdentity, statementsIn } from './statements.ts';
@@ -42,7 +43,8 @@ function rowsToRead(table: Table): number[] {
     slots.some(({ member }) => member && isOwnKey(member)),
   );
   const hasStatement = memoize((message: string) => statementsIn(message.slice(0, MESSAGE_CHARS)).length > 0);
-  const mayState = ({ slots, message }: Form): boolean => hasOwnMember(slots) || hasStatement(message);
+  const mayState = (form: Form): boolean =>
+    !isWire(form) && (hasOwnMember(form.slots) || hasStatement(form.message));
   const pairs = new Set<number>();
   const chosen: number[] = [];
   for (let row = 0; row < rows; row++) {

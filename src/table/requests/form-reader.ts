@@ -14,7 +14,8 @@ import type { Slot } from '../table.ts';
 import type { TableAccess } from '../table-access.ts';
 
 /** What many requests have in common: all but their duration and the ids in their target. */
-export interface Exchange extends Pick<ServedRequest, 'status' | 'target' | 'service' | 'upstream'> {
+export interface Exchange
+  extends Pick<ServedRequest, 'status' | 'target' | 'service' | 'upstream' | 'caller' | 'outcome'> {
   /** Whether it has a target that was not read, because its form has too many. */
   readonly isTargetUnread: boolean;
 }
@@ -38,7 +39,7 @@ interface Plan {
 const MIN_PLANNED_ROWS = 32;
 /** Every layout of a request has one of these words. The test saves parsing a record of most other forms. */
 const REQUEST_WORDS =
-  /GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS|HTTP|[sS]tatus(?:_?[cC]ode)?(?:=|\\?")|grpc|(?:Completed|Sent|Chunked|<--) \d/;
+  /GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS|HTTP|[sS]tatus(?:_?[cC]ode)?(?:=|\\?")|grpc|(?:Completed|Sent|Chunked|<--) \d| ms: /;
 
 /** What the readers of one table share. */
 interface Shared {
@@ -173,12 +174,14 @@ export class FormReader {
   #parse(row: number, isTargetUnread: boolean): Exchange | undefined {
     const request = this.#read(this.#shared.access.record(row));
     if (request === undefined) return undefined;
-    const { status, target, service, upstream, durationMs = Number.NaN } = request;
+    const { status, target, service, upstream, caller, outcome, durationMs = Number.NaN } = request;
     this.durationMs = durationMs;
     return {
       status,
       service,
       upstream,
+      caller,
+      outcome,
       isTargetUnread,
       target: isTargetUnread ? undefined : target && withoutIds(target),
     };
@@ -211,7 +214,8 @@ function planFor(access: TableAccess, row: number, read: Read): Plan | undefined
       const request = read(record);
       return request && derive(request);
     });
-  const answer = ({ status, service, upstream }: ServedRequest): string => `${status} ${service} ${upstream}`;
+  const answer = ({ status, service, upstream, caller }: ServedRequest): string =>
+    `${status} ${service} ${upstream} ${caller}`;
   const untargeted = dependenciesOf(answer);
   const whole =
     untargeted && dependenciesOf((request) => `${answer(request)} ${withoutIds(request.target ?? '')}`);

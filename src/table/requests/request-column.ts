@@ -10,6 +10,7 @@ import { createFormOpener, type Exchange, type FormReader } from './form-reader.
 
 /** An exchange, and where it was logged. */
 interface Logged extends Exchange {
+  /** For a reply on the wire, the caller. */
   readonly node: string | undefined;
   /** Equal for the lines of one layout in one file. */
   readonly source: string;
@@ -65,7 +66,7 @@ async function readColumn(access: TableAccess): Promise<RequestColumn> {
   const addKind = (row: number, exchange: Exchange, { layout }: FormReader): number => {
     if (!layouts.has(layout)) layouts.set(layout, layouts.size);
     const source = `${table.fileOf(row).firstRow} ${layouts.get(layout)}`;
-    const node = nodes.byStream[table.stream[row] ?? 0];
+    const node = exchange.caller ?? nodes.byStream[table.stream[row] ?? 0];
     const key = `${source}\n${node}\n${Object.values(exchange).join('\n')}`;
     const id = idsByText.get(key) ?? logged.push({ ...exchange, node, source });
     idsByText.set(key, id);
@@ -107,21 +108,28 @@ function withRoutes(loaded: LoadedTable, all: readonly Logged[]): RequestKind[] 
     const writer = soleItem(distinct(ofService.map(({ node }) => node))) ?? service;
     // A sidecar names the service beside it.
     const calledBy = (logged: Logged): string | undefined => {
+      if (logged.caller !== undefined) return logged.service;
       const called = serviceCalled(logged.service);
       return called === service ? undefined : called;
     };
     for (const [called, own] of groupBy(ofService, calledBy)) {
       const routes = own.some(({ isTargetUnread }) => isTargetUnread) ? undefined : new Routes();
       // A rejected request creates no route, but belongs to one that any other request has.
-      for (const logged of own) routes?.routeOf(logged);
+      for (const logged of own) if (!isCommand(logged)) routes?.routeOf(logged);
       const complete = targetCompleter(own);
       for (const logged of own) {
-        const route = routes?.routeOf({ ...logged, target: complete(logged.target) }) ?? '';
-        kinds.set(logged, { ...logged, writer, called, route, outcome: outcomeOf(logged) });
+        const target = complete(logged.target);
+        const route = (isCommand(logged) ? target : routes?.routeOf({ ...logged, target })) ?? '';
+        kinds.set(logged, { ...logged, writer, called, route, outcome: logged.outcome ?? outcomeOf(logged) });
       }
     }
   }
   return all.flatMap((logged) => kinds.get(logged) ?? []);
+}
+
+/** Whether it is an operation on the wire that has no path, such as `HSET`. */
+function isCommand({ caller, target = '' }: Logged): boolean {
+  return caller !== undefined && !target.includes(' /');
 }
 
 /** A gRPC call that is logged without its service (`POST //Get`) belongs to the only service that has its method. */

@@ -8,6 +8,7 @@ import { errorTexts, eventAttributes } from '../../logs/fields/attributes.ts';
 import { hasNoMessage, isJsonRecord, ownLine } from '../../logs/fields/record-values.ts';
 import { holdsLevel } from '../../logs/formats/json/content.ts';
 import { stripEscapes } from '../../logs/formats/text/escapes.ts';
+import { isWire } from '../../logs/formats/wire.ts';
 import { findLayout } from '../../logs/requests/access-logs.ts';
 import { createRequestReader } from '../../logs/requests/request-reader.ts';
 import { parseTarget } from '../../logs/requests/served-request.ts';
@@ -69,7 +70,7 @@ export class Forms {
    */
   formOf(event: LogEvent, isScanned: boolean, findTime: () => SlotRange | undefined): Form {
     const { level, format } = event;
-    const status = [requestStatus(event) ?? 0, this.#scanner.status].find(isFailure);
+    const status = [requestStatus(event) ?? 0, isWire(event) ? 0 : this.#scanner.status].find(isFailure);
     const members = hasNoMessage(event) ? this.#membersOf(event) : undefined;
     const hash = this.#hash.start(this.#scanner.hash.low, this.#scanner.hash.high);
     hash.addText(`${level} ${format}`).addInt(status ?? 0);
@@ -99,7 +100,7 @@ export class Forms {
       members,
       exception: failure.exception && shortened(failure.exception),
       cause: causeOf(failure),
-      isWorded: fixedTextsOf(event).some(reportsFailure),
+      isWorded: !isWire(event) && fixedTextsOf(event).some(reportsFailure),
       failureLines: failure.lines.length,
       otherFailureLines: linesBeyond(failure.lines, [failure.exception, failure.cause, failure.inner]).length,
       slots,
@@ -124,7 +125,7 @@ export class Forms {
   learnTextMembers(event: LogEvent): boolean {
     const scanner = this.#scanner;
     const { fields, envelope, level, message } = event;
-    if ((fields ?? envelope) === undefined || hasNoMessage(event)) return false;
+    if ((fields ?? envelope) === undefined || isWire(event) || hasNoMessage(event)) return false;
     // One look at each line form is enough.
     if (this.#examined.get(scanner.hash) !== undefined || this.isFull) return false;
     this.#examined.add(scanner.hash, true);
@@ -234,6 +235,7 @@ const EXCEPTION_NAME = /^[A-Za-z][\w.$]{0,200}(?:Exception|Error)\b/;
 
 /** The exception of a record and its deepest cause: from its stack trace, its error members or its further lines. */
 export function failureOf(event: LogEvent): Pick<Form, 'exception' | 'cause'> {
+  if (isWire(event)) return { exception: undefined, cause: undefined };
   const trace = parseStackTrace(event);
   if (trace !== undefined) return trace;
   const { fields, message } = event;

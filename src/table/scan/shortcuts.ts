@@ -8,6 +8,7 @@ import type { LogEvent } from '../../logs/event.ts';
 import type { FormatContext } from '../../logs/formats/format.ts';
 import type { LoneRecord } from '../../logs/formats/records/lone-record.ts';
 import { levelOfWord } from '../../logs/formats/text/levels.ts';
+import { isWire } from '../../logs/formats/wire.ts';
 import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Table, Writer } from '../table.ts';
 import { Forms, requestStatus } from './forms.ts';
@@ -132,6 +133,9 @@ export class Shortcuts {
   }
 
   #shortcutOf({ event, isBare }: LoneRecord, source: LineSource): Shortcut | undefined {
+    const { members, ends, slots: count, end } = this.scanner;
+    // A JSON value that was cut takes in the end of the line, which says how a request ended.
+    if (isWire(event) && members[count - 1] !== undefined && (ends[count - 1] ?? 0) >= end) return undefined;
     const time = this.#timePlace(event, source);
     if (time === undefined && event.timeMs !== undefined) return undefined;
     const form = this.forms.formOf(event, true, () => time);

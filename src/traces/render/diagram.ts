@@ -6,7 +6,7 @@ import type { Reconstruction } from '../reconstruct-traces.ts';
 import { drawFlowSequence, drawFlowTree } from './flow-diagrams.ts';
 import { label } from './layout.ts';
 import { drawSpaceTime, spaceTimeChart, writeSpaceTime } from './space-time.ts';
-import { drawSequence, drawTimeline, drawTree } from './text-diagrams.ts';
+import { drawMessages, drawSequence, drawTimeline, drawTree } from './text-diagrams.ts';
 import { waterfallChart } from './waterfall.ts';
 import { drawWaterfall } from './waterfall-svg.ts';
 
@@ -42,9 +42,13 @@ function emptyMessage(kind: string): string {
 }
 
 function drawText(found: Reconstruction, kind: string, maxBytes: number): string | undefined {
-  const { answer, described, orders, graph, edges } = found;
+  const { answer, described, orders, graph, edges, loaded } = found;
   if (kind === 'space-time') return orders[0] && writeSpaceTime(orders[0], maxBytes);
   const hasFlows = answer.flows !== undefined && edges.length > 0;
+  // Without instrumentation most traces are one request, and their order is what matters.
+  const isWire = loaded.formats.size === 1 && loaded.formats.has('wire');
+  if (kind === 'sequence' && isWire && !hasFlows && answer.trace === null)
+    return drawMessages(loaded.wire, maxBytes);
   if (kind === 'sequence')
     return hasFlows && answer.trace === null
       ? drawFlowSequence(edges, maxBytes)

@@ -1,5 +1,7 @@
 import { counted } from '../../common/plural.ts';
+import { callerName } from '../../logs/requests/wire-replies.ts';
 import { type DescribedTrace, timeExtent } from '../describe-trace.ts';
+import type { WireSpans } from '../readers/wire-spans.ts';
 import { isUnanswered, type ServiceGraph } from '../service-graph.ts';
 import { callerOf, durationUs } from '../tree.ts';
 import { chooseSpans, criticalSections, label } from './layout.ts';
@@ -83,6 +85,18 @@ export function drawSequence(described: DescribedTrace, graph: ServiceGraph, max
   const alone = { from: service, arrow: '->>', to: service, text: escapeMermaid(operation) };
   const hidden = tree.nodes.length - chosen.length;
   return writeSequence(steps.length > 0 ? steps : [alone], hidden > 0 ? counted(hidden, 'span') : undefined);
+}
+
+/** The first messages on the wire, in the order of their delivery. */
+export function drawMessages({ first, count }: WireSpans, maxBytes: number): string {
+  const shown = first.toSorted((a, b) => a.timeMs - b.timeMs).slice(0, maxLines(maxBytes));
+  const arrows = shown.map(({ from, to, words, outcome, fault, held_ms }) => ({
+    from: callerName(from),
+    to: callerName(to),
+    arrow: (outcome ? '--' : '-') + (outcome === 'failed' || fault === 'cut' ? 'x' : '>>'),
+    text: escapeMermaid(words || '(empty)') + (fault ? ` (${fault}${held_ms ? ` ${held_ms} ms` : ''})` : ''),
+  }));
+  return writeSequence(arrows, count > shown.length ? counted(count - shown.length, 'message') : undefined);
 }
 
 /** A line of a sequence diagram. `text` must be free of Mermaid's syntax. */

@@ -3,6 +3,7 @@
 import { groupBy, tally } from '../../../common/collections.ts';
 import { lengthOf, overlap, type Period, unionOf } from '../../../common/interval.ts';
 import { rowsWithin } from '../../../common/time-order.ts';
+import { injectionsOf } from '../../run/injections.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
 import { EXIT_SIGNALS, failsToStart, type Lifetime, MIN_LOOP } from './lifetimes.ts';
 import type { Loss } from './losses.ts';
@@ -54,6 +55,9 @@ export function findDowntimes(
       period && lengthOf(period) >= MIN_ABSENCE_MS ? { ...period, endMs: period.endMs - MIN_ABSENCE_MS } : [],
     ),
   );
+  const { explains, wasKilled } = injectionsOf(run);
+  const isKilled = ({ node, period, next }: Lifetime): boolean =>
+    next !== undefined && wasKilled(node.name, { startMs: period.endMs, endMs: next.period.startMs });
   return [...groupBy(lifetimes, ({ node }) => node)].flatMap(([node, own]) => {
     const lost = lossesOf.get(node.name) ?? [];
     const comeAndGo = (earlyEnds.get(serviceOf(node)) ?? 0) > MAX_EARLY_ENDS;
@@ -62,6 +66,7 @@ export function findDowntimes(
     const silences = own
       .flatMap((lifetime) => findSilences(run, lifetime, phases))
       .filter((silence) => lossIn(silence.period) || !(silence.isFinal && comeAndGo))
+      .filter(({ period, usualMs }) => !explains(period, usualMs))
       .map((silence): Downtime => {
         const { row, period } = silence;
         return {
@@ -75,11 +80,13 @@ export function findDowntimes(
       });
     const missedIn: MissedIn = (period, hasReturned) =>
       lossIn(period) ?? lostAddress(period, hasReturned, unknown);
-    const restarted = own.filter((lifetime) => lifetime.next && !phases.planned.has(lifetime));
+    const restarted = own.filter(
+      (lifetime) => lifetime.next && !phases.planned.has(lifetime) && !isKilled(lifetime),
+    );
     const loop = restarted.length >= MIN_LOOP ? loopOf(restarted, missedIn) : exitsOf(run, node, lost);
     if (loop !== undefined) return [loop, ...silences];
     const ends = own
-      .filter((lifetime) => !lifetime.next || !phases.planned.has(lifetime))
+      .filter((lifetime) => !lifetime.next || restarted.includes(lifetime))
       .flatMap((lifetime) => endOf(run, lifetime, missedIn, goesOn) ?? []);
     return [...ends, ...silences];
   });

@@ -1,0 +1,90 @@
+/** The messages that the taps of a recording delivered. Their words are data that a program sent, and state nothing. */
+
+import type { Level, LogEvent } from '../event.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
+
+const FORMAT = 'wire';
+const HEADER = /^([\w.:-]{1,200}) -> ([\w.:-]{1,200}) #(\d{1,12}):(?: |$)/;
+const FAULT = /^\((?:cut|held (\d{1,12}(?:\.\d{1,6})?) ms)\)$/;
+const REPLY = /^\((answered|failed|rejected) in (\d{1,12}(?:\.\d{1,6})?) ms: ?([^()]*)\)$/;
+const HTTP_STATUS = /^HTTP\/\d(?:\.\d)? ([1-5]\d\d)\b/;
+const LEVELS: Readonly<Record<string, Level>> = { failed: 'error', rejected: 'warn' };
+
+/** The fields of a message. Those from `outcome` on are only set for a reply. */
+type WireFields = {
+  from: string;
+  to: string;
+  connection: number;
+  /** What a fault did to it. */
+  fault?: 'held' | 'cut';
+  held_ms?: number;
+  outcome?: string;
+  operation?: string;
+  duration_ms?: number;
+  status?: number;
+};
+
+export type WireMessage = WireFields & { words: string };
+
+/** Whether a record, or a form of records, is a message on the wire. */
+export function isWire({ format }: { readonly format?: string | undefined }): boolean {
+  return format === FORMAT;
+}
+
+/** Undefined for any other record. */
+export function wireMessageOf(event: LogEvent): WireMessage | undefined {
+  return isWire(event) ? parseMessage(event.message) : undefined;
+}
+
+function parseMessage(text: string): WireMessage | undefined {
+  const [header, from = '', to = '', connection] = HEADER.exec(text) ?? [];
+  if (header === undefined) return undefined;
+  let words = text.slice(header.length);
+  const takeSuffix = (suffix: RegExp): string[] | undefined => {
+    const start = words.lastIndexOf('(');
+    const found = start === 0 || words[start - 1] === ' ' ? suffix.exec(words.slice(start)) : null;
+    if (found !== null) words = words.slice(0, start).trimEnd();
+    return found?.slice(1);
+  };
+  const fault = takeSuffix(FAULT);
+  const [outcome, durationMs, operation = ''] = takeSuffix(REPLY) ?? [];
+  const status = outcome && HTTP_STATUS.exec(words)?.[1];
+  return {
+    from,
+    to,
+    connection: Number(connection),
+    ...(fault && (fault[0] === undefined ? { fault: 'cut' } : { fault: 'held', held_ms: Number(fault[0]) })),
+    ...(outcome && { outcome, operation, duration_ms: Number(durationMs) }),
+    ...(status && { status: Number(status) }),
+    words,
+  };
+}
+
+function readMessage(text: string, pos: number, context: FormatContext): ReadResult {
+  const line = text.slice(pos + 1);
+  const message = text[pos] === ' ' ? parseMessage(line) : undefined;
+  if (message === undefined) return undefined;
+  const { words: _, ...fields } = message;
+  return createEvent(FORMAT, line, {
+    timeMs: context.time.ms,
+    level: LEVELS[message.outcome ?? ''] ?? 'info',
+    node: message.from,
+    resource: { service: undefined, host: undefined, isDeclared: true },
+    fields,
+  });
+}
+
+export const wireFormat: LogFormat = {
+  name: FORMAT,
+  after: 'iso-time',
+  parse: readMessage,
+  samples: [
+    {
+      text: '2024-01-15T10:30:45.123000Z db -> worker #3: ERR no such key (failed in 0.41 ms: RENAME)',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: 'db',
+      message: 'db -> worker #3: ERR no such key (failed in 0.41 ms: RENAME)',
+    },
+  ],
+};

@@ -1,0 +1,143 @@
+/** Turns the messages that the taps of a recording delivered into spans. */
+
+import { append } from '../../common/collections.ts';
+import { hashText } from '../../common/hash.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
+import type { LogEvent, LogFile } from '../../logs/event.ts';
+import { type WireMessage, wireMessageOf } from '../../logs/formats/wire.ts';
+import { parseTarget } from '../../logs/requests/served-request.ts';
+import { callerName } from '../../logs/requests/wire-replies.ts';
+import { createSpan, type Span } from '../span.ts';
+import type { SpanStore } from '../span-store.ts';
+
+/** Further messages are only counted. */
+const MAX_MESSAGES = 500_000;
+/** No diagram has room for more. */
+const MAX_DRAWN = 1_000;
+const MAX_WORDS_CHARS = 120;
+/** A request is looked for among this many of the messages that wait for a reply, and a parent among as many calls. */
+const MAX_CANDIDATES = 256;
+
+/** A request with its reply, or a message that got none. */
+interface Call {
+  readonly id: string;
+  readonly from: string;
+  readonly to: string;
+  readonly operation: string;
+  readonly startUs: number;
+  readonly endUs: number;
+  readonly isAnswered: boolean;
+  readonly isCut: boolean;
+  /** The words of a reply that failed. */
+  readonly error: string | undefined;
+}
+
+export class WireSpans {
+  /** All messages, and the first of them. */
+  count = 0;
+  readonly first: (WireMessage & { timeMs: number })[] = [];
+  readonly #calls: Call[] = [];
+  /** By file, connection and sender, the messages that nothing has answered. */
+  readonly #waiting = new Map<string, Call[]>();
+
+  get dropped(): number {
+    return Math.max(0, this.count - MAX_MESSAGES);
+  }
+
+  /** Returns whether the record is a message on the wire. */
+  add(event: LogEvent, file: LogFile): boolean {
+    const message = wireMessageOf(event);
+    if (message === undefined || event.timeMs === undefined) return false;
+    if (++this.count > MAX_MESSAGES) return true;
+    if (this.count <= MAX_DRAWN) this.first.push({ ...message, timeMs: event.timeMs });
+    const { from, to, connection, words, outcome, operation, duration_ms, held_ms = 0, fault } = message;
+    const isAnswered = outcome !== undefined;
+    const [sender, receiver] = isAnswered ? [to, from] : [from, to];
+    const endUs = Math.round(event.timeMs * 1000);
+    const call: Call = {
+      id:
+        (hashText(file.name) >>> 0).toString(16).padStart(8, '0') + event.line.toString(16).padStart(8, '0'),
+      from: callerName(sender),
+      to: callerName(receiver),
+      operation: operation ?? parseTarget(words) ?? words.slice(0, MAX_WORDS_CHARS).split(' ', 1).join(),
+      startUs: endUs - Math.round((duration_ms ?? held_ms) * 1000),
+      endUs,
+      isAnswered,
+      isCut: fault === 'cut',
+      error: outcome === 'failed' ? quoteLine(words, MAX_WORDS_CHARS) : undefined,
+    };
+    const key = `${file.name}\n${connection}\n${sender}`;
+    if (isAnswered) {
+      this.#calls.push(call);
+      takeRequest(this.#waiting.get(key) ?? [], call);
+    } else append(this.#waiting, key, call);
+    return true;
+  }
+
+  /**
+   * Adds the spans to a store, without the calls that its exported spans tell of.
+   * @returns the numbers of spans that were added, and of calls that were left out
+   */
+  addTo(store: SpanStore): { spans: number; traced: number } {
+    if (this.count === 0) return { spans: 0, traced: 0 };
+    const all = [...this.#calls, ...[...this.#waiting.values()].flat()];
+    const isTraced = tracedTest(store, all);
+    const calls = all.filter((call) => !isTraced(call));
+    calls.sort((a, b) => a.startUs - b.startUs || b.endUs - a.endUs);
+    const before = store.added;
+    const serving = new Map<string, { call: Call; traceId: string }[]>();
+    for (const call of calls) {
+      // A call belongs to the request that its sender was serving, if that was only one.
+      const open = (serving.get(call.from) ?? []).filter((other) => other.call.endUs >= call.startUs);
+      serving.set(call.from, open.slice(-MAX_CANDIDATES));
+      const parent = open.length === 1 ? open.find((other) => other.call.endUs >= call.endUs) : undefined;
+      const traceId = parent?.traceId ?? call.id;
+      if (call.isAnswered) append(serving, call.to, { call, traceId });
+      for (const span of spansOf(call, traceId, parent && `${parent.call.id}2`)) store.add(span);
+    }
+    return { spans: store.added - before, traced: all.length - calls.length };
+  }
+}
+
+/** Removes the request of a reply: the message that was sent nearest to the start of the call. */
+function takeRequest(waiting: Call[], { startUs }: Call): void {
+  const from = Math.max(0, waiting.length - MAX_CANDIDATES);
+  const gaps = waiting.slice(from).map((message) => Math.abs(message.startUs - startUs));
+  waiting.splice(from + gaps.indexOf(Math.min(...gaps)), 1);
+}
+
+/** A call is taken to be exported if its sender traces its calls, or its receiver its requests. */
+function tracedTest(store: SpanStore, calls: readonly Call[]): (call: Call) => boolean {
+  const [clients, servers] = [new Set<string>(), new Set<string>()];
+  const note = (spans: readonly Span[]): void => {
+    for (const { kind, service } of spans)
+      if (kind === 'client' || kind === 'server') (kind === 'client' ? clients : servers).add(service);
+  };
+  note(store.requestedSpans());
+  for (const trace of store.traceNumbers()) note(store.getSpans(trace));
+  const isTraced = ({ from, to }: Call): boolean => clients.has(from) || servers.has(to);
+  // If the spans name their services differently, any call may be among them.
+  return clients.size + servers.size > 0 && !calls.some(isTraced) ? () => true : isTraced;
+}
+
+/** The sender's span, and the receiver's unless the message was cut on its way there. */
+function spansOf(call: Call, traceId: string, parentId: string | undefined): Span[] {
+  const { id, from, to, operation, startUs, endUs, isAnswered, isCut, error } = call;
+  // An injected cut is no error of either end.
+  const outcome = { error: error !== undefined, message: error };
+  const common = { ...outcome, operation, startUs, durationUs: endUs - startUs, fromLog: true };
+  const sent = createSpan(traceId, `${id}1`, {
+    ...common,
+    parentId,
+    service: from,
+    peer: to,
+    kind: isAnswered || isCut ? 'client' : 'producer',
+  });
+  const received = createSpan(traceId, `${id}2`, {
+    ...common,
+    parentId: sent.spanId,
+    service: to,
+    kind: isAnswered ? 'server' : 'consumer',
+  });
+  return isCut && !isAnswered ? [sent] : [sent, received];
+}
