@@ -7,7 +7,7 @@ import { furtherLines, MAX_RECORD_CHARS } from '../../table/quote-record.ts';
 import { compactText } from '../../table/record-body.ts';
 import { byStart, type Change, firstRow } from '../changes/change.ts';
 import { foldBanners } from '../changes/folds.ts';
-import { failedCommands, stagesOf } from '../run/recordings.ts';
+import { failedCommands, repeatsOf, stagesOf } from '../run/recordings.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
 import type { RowWriter } from './row-writer.ts';
@@ -42,7 +42,8 @@ export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRo
       text: () => writer.wholeKind(fold),
     }),
   );
-  const lines = isPaste ? distinctLines(diagnosis, writer) : [];
+  // Repeated runs say the same with other durations.
+  const lines = isPaste && repeatsOf(run).length < 2 ? distinctLines(diagnosis, writer) : [];
   // Many rows of each kind are a series of readings, and not an excerpt.
   const views =
     lines.length > 0 && lines.length <= MAX_LINES_OF_KIND * changes.length ? [lines, byKind] : [byKind];
