@@ -42,6 +42,8 @@ export interface LoadedTraces {
   /** The number of traces whose call structure was inferred from log lines. */
   inferredTraces: number;
   warnings: string[];
+  /** Those of the warnings that name a log without trace ids. */
+  untraced: string[];
   /** Files not read completely before the deadline. */
   unread: LogFile[];
 }
@@ -84,6 +86,7 @@ export async function loadTraces(
     formats: new Map(),
     inferredTraces: 0,
     warnings: [...found.warnings],
+    untraced: [],
     unread: [],
   };
   const totalBytes = sumBy(files, (file) => file.bytes);
@@ -126,6 +129,9 @@ export async function loadTraces(
     const found = readSpan(record);
     if (found !== undefined) store.add(found.span, record);
   }
+  // Beside messages on the wire, logs without trace ids are the rule.
+  if (loaded.wire.count > 0)
+    loaded.warnings = loaded.warnings.filter((text) => !loaded.untraced.includes(text));
   addWireSpans(loaded);
   addLogSpans(loaded);
   return loaded;
@@ -163,6 +169,7 @@ async function readSpansOrLog(file: LogFile, loaded: LoadedTraces, reading: Span
     if (spans > 0) return;
   }
   loaded.warnings.push(...log.whyEmpty);
+  loaded.untraced.push(...log.whyEmpty);
 }
 
 async function readOnlySpans(file: LogFile, loaded: LoadedTraces, reading: SpanReadOptions): Promise<void> {

@@ -51,6 +51,7 @@ describe('an injected fault', () => {
     const { page, findings, suspects, facts } = await diagnose(killed(), [fired('kill', 40, 60)]);
     expect(page).toMatch(/^No incident in .*20 errors occur during an injected fault/);
     expect(page).toContain('Injected\n08:00:40.000 killed db at api -> db #3: HSET job:7\n');
+    expect(page).not.toContain('Left out');
     expect(facts?.map(({ topic }) => topic)).toEqual(['injected', 'processes']);
     expect([findings ?? [], suspects ?? []]).toEqual([[], []]);
   });

@@ -9,7 +9,7 @@ const SCRIPT = `EVAL --[[ Move a job to failed. ]] if not lock then return redis
 const queue = (s: number) => [
   s === 0 && `worker-1 -> db #3: ${SCRIPT}`,
   s === 0 && 'db -> worker-1 #3: OK (answered in 0.3 ms: EVAL)',
-  `worker-1 -> db #3: EVALSHA 9f3c1a bull:mail:failed bull:mail:stalled job:${s} {"error":"TypeError: x is undefined","status":500,"failed":3}`,
+  `worker-1 -> db #3: EVALSHA 9f3c1a bull:mail:failed bull:mail:stalled job:${s} {"error":"TypeError: x is undefined","failedReason":"upload failed with an error","status":500,"failed":3}`,
   'db -> worker-1 #3: 1 (answered in 0.41 ms: EVALSHA)',
   `worker-${1 + (s % 2)} -> db #4: SET note job-${s >> 1} claimed by worker-${1 + (s % 2)} to=x`,
   `db -> worker-${1 + (s % 2)} #4: OK (answered in 0.2 ms: SET)`,
@@ -134,7 +134,11 @@ describe('messages on the wire in reconstruct_trace', () => {
   }) => flows.edges.map(({ from, to, count, errors }) => `${from}>${to} ${count} ${errors}`).sort();
 
   it('gives flows, and nests a call in the only request that its sender serves', async () => {
-    const answer = await trace({ 'wire.log': wireOf(NESTED) }, '--analyze-flow');
+    const answer = await trace(
+      { 'wire.log': wireOf(NESTED), 'api.log': logOf(2, () => 'INFO up') },
+      '--analyze-flow',
+    );
+    expect(answer.warnings).toBeUndefined();
     expect(edgesOf(answer)).toEqual(['api>db 1 1', 'db>worker 1 0', 'test>api 1 1']);
     expect(answer.summary.traces).toBe(2);
   });

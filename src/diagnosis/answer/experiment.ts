@@ -42,7 +42,8 @@ export function describeUnfired(run: Run): string[] {
     const { matches = 0, nth = 1, nearest = [] } = fault;
     const runs = records.length > 1 ? ` in any of ${records.length} runs` : '';
     const matched = `${matches === 0 ? 'no message' : counted(matches, 'message')} matched`;
-    const wanted = nth > 1 ? `, and it waits for match ${nth}` : '';
+    const unanswered = fault.reply && matches >= nth ? ', but no reply came' : '';
+    const wanted = nth > Math.max(1, matches) ? `, and it waits for match ${nth}` : unanswered;
     const quotes = nearest.slice(0, NEAREST_SHOWN).map((text) => `"${quoteLine(text, QUOTE_CHARS.nearest)}"`);
     const hint = quotes.length > 0 ? `. Nearest: ${quotes.join(', ')}` : '';
     return `The ${describePlan(fault)} did not fire${runs}: ${matched}${wanted}${hint}`;

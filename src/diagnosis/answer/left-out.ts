@@ -5,7 +5,9 @@ import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import type { SuggestedCall } from '../../common/safety/markup.ts';
 import { sanitizeLine } from '../../common/safety/safe-output.ts';
+import { isKillNote } from '../../input/files/recording-manifest.ts';
 import { lineNumberAt } from '../../logs/event.ts';
+import { isWire } from '../../logs/formats/wire.ts';
 import { unquotedFailures } from '../../table/quote-record.ts';
 import type { Form } from '../../table/table.ts';
 import { findWordedMembers } from '../../table/worded-members.ts';
@@ -113,10 +115,13 @@ export class LeftOut {
 }
 
 function sourcesOf(run: Run, asked: ReadonlySet<KindLog>): Source[] {
-  const wordedRows = findWordedMembers(run.access, run.rowsByForm);
+  const wordedRows = findWordedMembers(
+    run.access,
+    run.rowsByForm.map((rows, id) => (isWire(run.table.forms[id] ?? {}) ? rows.subarray(0, 0) : rows)),
+  );
   const varying = new Set([...wordedRows].map((row) => run.table.formOf(row)));
   return run.table.forms.flatMap((form) => {
-    if (!form.isWorded && form.failureLines === 0 && !varying.has(form)) return [];
+    if ((!form.isWorded && form.failureLines === 0 && !varying.has(form)) || isKillNote(form)) return [];
     const isWorded = (row: number): boolean =>
       run.kindOf(row).gravity < COMPLAINT && (form.isWorded || wordedRows.has(row));
     return [...groupBy(run.rowsByForm[form.id] ?? [], (row) => run.kindOf(row))]

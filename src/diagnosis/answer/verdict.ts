@@ -19,7 +19,7 @@ import { isPartOf } from '../faults/incident.ts';
 import { describeNormals } from '../memory/normals.ts';
 import { isAboutPeer } from '../run/form-signals.ts';
 import { recordsOf } from '../run/omitted.ts';
-import { failedCommands } from '../run/recordings.ts';
+import { failedCommands, repeatedLogs } from '../run/recordings.ts';
 import type { Run } from '../run/run.ts';
 import { nodesOf } from '../run/run.ts';
 import { describeCalm } from './calm-verdict.ts';
@@ -78,7 +78,9 @@ function describeFailures({ run, incident }: Diagnosis, writer: RowWriter): stri
   const others = failures.length > 1 ? `, and ${counted(failures.length - 1, 'other')} did not succeed` : '';
   if (repeats === undefined) return failures.slice(0, 1).map((failure) => `The ${failure}${others}`);
   const row = failingRow(run);
-  if (row === undefined || run.kindOf(row) === incident?.episode?.lead.log) return [repeats];
+  const lead = incident?.episode?.lead;
+  const isQuoted = lead !== undefined && repeatedLogs(run).has(run.table.fileOf(firstRow(lead)).log.path);
+  if (row === undefined || (isQuoted && isError(lead))) return [repeats];
   const { file, line } = run.placeOf(row);
   return [`${repeats}, first with "${writer.quote(row, QUOTE_CHARS.first)}" (${file}:${line})`];
 }

@@ -5,7 +5,7 @@ import { countBefore, type Rows, rowsWithin } from '../../common/time-order.ts';
 import { baseName } from '../../system/names.ts';
 import { COMPLAINT } from '../run/gravity.ts';
 import { recordsOf } from '../run/omitted.ts';
-import { stagesOf } from '../run/recordings.ts';
+import { repeatsOf, stagesOf } from '../run/recordings.ts';
 import { type NodeLog, type Run, writersOf } from '../run/run.ts';
 import type { ChangeContext } from './behavior.ts';
 import { type Behavior, type Change, firstRow, isComplaint } from './change.ts';
@@ -40,7 +40,7 @@ export function findPrecursors(
   const hasHistory = (row: number): boolean =>
     countBefore(table, run.rows, table.timeOf(row)) >= MIN_HISTORY * run.rows.length;
   // The recorder starts a recording's services one after the other, which is no news.
-  const { isPreparing } = stagesOf(run);
+  const { isPreparing, isTeardown } = stagesOf(run);
   const instances = run.nodes.filter(
     ({ name, rows }) =>
       name !== undefined &&
@@ -54,6 +54,8 @@ export function findPrecursors(
     if (
       first === undefined ||
       isPreparing(first) ||
+      // It is the end of an earlier run.
+      (isTeardown(first) && repeatsOf(run).length > 1) ||
       isComplaint(change) ||
       ROUTINE.has(change.behavior) ||
       !hasHistory(first)

@@ -90,7 +90,7 @@ export function severityOf(
   return { gravity: isGrave ? Math.max(gravity, COMPLAINT) : gravity, isKnownFault, isFailedWork };
 }
 
-/** The severity of a message on the wire, whose words say nothing. It is that of a request line. */
+/** The severity of a record whose words are no complaint, such as a message on the wire. A reply counts like a request line. */
 export function severityOfMessage({ level }: Kind): Severity {
   const gravity = level === 'error' ? ERROR : level === 'warn' ? COMPLAINT : 0;
   return { gravity, isKnownFault: false, isFailedWork: level === 'error' };

@@ -3,7 +3,7 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { memoizeWeakly } from '../../common/collections.ts';
 import { contains, overlap, type Period } from '../../common/interval.ts';
-import type { FaultRecord } from '../../input/files/recording-manifest.ts';
+import { type FaultRecord, isKillNote } from '../../input/files/recording-manifest.ts';
 import { isAboutPeer } from './form-signals.ts';
 import { ALWAYS_GRAVE } from './gravity.ts';
 import type { Run } from './run.ts';
@@ -32,9 +32,6 @@ interface Injections {
 
 /** A program reports a fault, and carries on after it, within this time. */
 const NOTICE_MS = 1_000;
-/** The manifest has whole milliseconds, and is written after the fault has begun. */
-const LEAD_MS = 50;
-const KILL_NOTE = /\bservice \S{1,200} was killed by an injected fault$/;
 
 export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): Injections => {
   const { table, loaded } = run;
@@ -44,7 +41,7 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
       // A fault without an end outlasted its run, unless it takes no time.
       const lastMs = fault.action === 'cut' ? startMs : (teardown?.endMs ?? startMs + (fault.ms ?? 0));
       const endMs = Date.parse(fault.ended_at ?? '') || lastMs;
-      return fault.fired && startMs <= endMs ? { fault, startMs: startMs - LEAD_MS, endMs } : [];
+      return fault.fired && startMs <= endMs ? { fault, startMs, endMs } : [];
     }),
   );
   const hits = ({ fault: { hit = [] } }: Injection, node: string | undefined): boolean =>
@@ -59,7 +56,7 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
       const timeMs = table.timeOf(row);
       const during = periods.filter(({ startMs, endMs }) => timeMs >= startMs && timeMs <= endMs + NOTICE_MS);
       if (during.length === 0) return false;
-      if (KILL_NOTE.test(table.formOf(row).message)) return true;
+      if (isKillNote(table.formOf(row))) return true;
       // Anybody may miss a process, but only its two ends notice what happens to a connection.
       const isConcerned = (own: Injection): boolean =>
         !['hold', 'cut'].includes(own.fault.action) || hits(own, writerOf(row));

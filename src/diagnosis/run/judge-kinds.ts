@@ -6,6 +6,7 @@ import { reportedWording } from '../../catalog/signals/reported-wording.ts';
 import { append, groupBy, maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { mergeRows, periodOf, rowsWithin } from '../../common/time-order.ts';
+import { isKillNote } from '../../input/files/recording-manifest.ts';
 import { isWire } from '../../logs/formats/wire.ts';
 import { type Kind, kindsOf } from '../../table/kinds.ts';
 import type { Table } from '../../table/table.ts';
@@ -101,8 +102,9 @@ function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Mem
   const recurs = sumBy(variants, ({ rows }) => rows.length) >= MIN_REPEATS;
   return ({ kind, variant, worst }) => {
     const [first = 0] = variant.rows;
-    if (isWire(table.formOf(first))) return { kind, ...severityOfMessage(kind) };
-    const text = table.formOf(first).members ? kind.template : variant.message;
+    const form = table.formOf(first);
+    if (isWire(form) || isKillNote(form)) return { kind, ...severityOfMessage(kind) };
+    const text = form.members ? kind.template : variant.message;
     const judged: Kind = variant.endsInError ? { ...kind, level: 'error' } : kind;
     const own = severityOf(judged, reportedWording(text), variant.signals);
     const severity = withInnerFailure(own, first, access, variant.signals);

@@ -122,6 +122,11 @@ export function describeEnding({ exit_status: status, signal }: Ending): string 
   return signal === undefined ? `exited with status ${status}` : `was killed by ${signal}`;
 }
 
+/** Whether a line is the one that the recorder adds to the log of a service that it kills. */
+export function isKillNote({ message }: { readonly message: string }): boolean {
+  return message.endsWith(' was killed by an injected fault');
+}
+
 /** Whether a file describes a recording or its folder, and so is no input. */
 export function isRecordingMetadata(path: string): boolean {
   return [RECORDING_MANIFEST, GIT_IGNORE].includes(basename(path));
