@@ -56,6 +56,16 @@ describe('an injected fault', () => {
     expect([findings ?? [], suspects ?? []]).toEqual([[], []]);
   });
 
+  it('marks its reports in a list of all lines', async () => {
+    const log = logOf(
+      50,
+      (s) => (s === 40 || s === 49) && `ERROR connect to db:${s} failed: connection refused`,
+    );
+    const { page } = await diagnose({ 'api.log': log }, [fired('kill', 40, 41)]);
+    expect(page).toMatch(/08:00:40 [^\n]*\(injected fault\)/);
+    expect(page).not.toMatch(/08:00:49 [^\n]*\(injected fault\)/);
+  });
+
   it('excuses nothing at another time', async () => {
     const { findings } = await diagnose(killed(), [fired('kill', 10, 11)]);
     expect(findings?.map(({ pattern }) => pattern)).toContain('node-crash');

@@ -7,6 +7,8 @@ import { furtherLines, MAX_RECORD_CHARS } from '../../table/quote-record.ts';
 import { compactText } from '../../table/record-body.ts';
 import { byStart, type Change, firstRow } from '../changes/change.ts';
 import { foldBanners } from '../changes/folds.ts';
+import { injectionsOf } from '../run/injections.ts';
+import type { Phase } from '../run/observations.ts';
 import { failedCommands, repeatsOf, stagesOf } from '../run/recordings.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
@@ -59,9 +61,13 @@ function distinctLines({ run }: Diagnosis, writer: RowWriter): Line[] {
     return [event.level, run.table.formOf(row).cause, ...lines].join('\n');
   });
   const { isTeardown } = stagesOf(run);
+  const phaseOf = (rows: readonly number[]): Phase | undefined => {
+    if (rows.every(injectionsOf(run).isReport)) return 'injected';
+    return rows.every(isTeardown) ? 'teardown' : undefined;
+  };
   return [...equal.values()].map((rows) => ({
     kinds: distinct(rows.map((row) => run.kindOf(row))),
     quoted: rows[0] ?? 0,
-    text: () => writer.equalRecords(Int32Array.from(rows), rows.every(isTeardown) ? 'teardown' : undefined),
+    text: () => writer.equalRecords(Int32Array.from(rows), phaseOf(rows)),
   }));
 }
