@@ -2,11 +2,14 @@
 
 import { distinct, groupBy } from '../../common/collections.ts';
 import { periodOf } from '../../common/time-order.ts';
+import { isWire } from '../../logs/formats/wire.ts';
 import { furtherLines, MAX_RECORD_CHARS } from '../../table/quote-record.ts';
 import { compactText } from '../../table/record-body.ts';
 import { byStart, type Change, firstRow } from '../changes/change.ts';
 import { foldBanners } from '../changes/folds.ts';
-import { stagesOf } from '../run/recordings.ts';
+import { injectionsOf } from '../run/injections.ts';
+import type { Phase } from '../run/observations.ts';
+import { failedCommands, repeatsOf, stagesOf } from '../run/recordings.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
 import type { RowWriter } from './row-writer.ts';
@@ -26,6 +29,8 @@ export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRo
   if (changes.length !== run.kinds.length || changes.length > MAX_ROWS || changes.length === 0) return [];
   // Reduced logs have no whole, and the routine of a healthy run answers no question.
   if (run.omitted.records > 0 || !(isPaste || incident !== undefined || question.symptom !== '')) return [];
+  const isCalm = incident === undefined && question.symptom === '' && failedCommands(run).length === 0;
+  if (isCalm && run.table.forms.some(isWire)) return [];
   const wholeOf = (change: Change): Change => ({
     ...change,
     rows: change.log.rows,
@@ -39,7 +44,8 @@ export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRo
       text: () => writer.wholeKind(fold),
     }),
   );
-  const lines = isPaste ? distinctLines(diagnosis, writer) : [];
+  // Repeated runs say the same with other durations.
+  const lines = isPaste && repeatsOf(run).length < 2 ? distinctLines(diagnosis, writer) : [];
   // Many rows of each kind are a series of readings, and not an excerpt.
   const views =
     lines.length > 0 && lines.length <= MAX_LINES_OF_KIND * changes.length ? [lines, byKind] : [byKind];
@@ -55,9 +61,13 @@ function distinctLines({ run }: Diagnosis, writer: RowWriter): Line[] {
     return [event.level, run.table.formOf(row).cause, ...lines].join('\n');
   });
   const { isTeardown } = stagesOf(run);
+  const phaseOf = (rows: readonly number[]): Phase | undefined => {
+    if (rows.every(injectionsOf(run).isReport)) return 'injected';
+    return rows.every(isTeardown) ? 'teardown' : undefined;
+  };
   return [...equal.values()].map((rows) => ({
     kinds: distinct(rows.map((row) => run.kindOf(row))),
     quoted: rows[0] ?? 0,
-    text: () => writer.equalRecords(Int32Array.from(rows), rows.every(isTeardown) ? 'teardown' : undefined),
+    text: () => writer.equalRecords(Int32Array.from(rows), phaseOf(rows)),
   }));
 }
