@@ -28,11 +28,7 @@ export function detect(side: Side, bytes: Buffer): Protocol | 'unknown' | 'undec
   const end = bytes.subarray(0, MAX_MESSAGE_BYTES).indexOf(LINE_FEED);
   const line = bytes.toString('latin1', 0, end < 0 ? MAX_MESSAGE_BYTES : end).trimEnd();
   if (end === 0 || /^[^ -~]|[^\t -~\x80-\xff]|^SSH-/.test(line)) return 'unknown';
-  if (end < 0) {
-    const isUnframedJson = line.startsWith('{') && line.endsWith('}');
-    if (isUnframedJson) return 'unknown';
-    if (bytes.length < MAX_MESSAGE_BYTES) return 'undecided';
-  }
+  if (end < 0) return bytes.length < MAX_MESSAGE_BYTES ? 'undecided' : 'unknown';
   // The length at the start of a binary packet may look like a very short line.
   if (end === 1) return 'unknown';
   if (side === 'server') return lines(line);

@@ -35,7 +35,7 @@ export function* readGrpc(input: Input, encoding: string | undefined, emit: (wor
 
 export function grpcStatus(code: string, message = ''): Pick<Message, 'words' | 'outcome'> {
   const name = STATUSES[Number(code)] ?? 'UNKNOWN';
+  if (name === 'OK') return { words: 'gRPC OK' };
   const words = joinWords(['gRPC', name, wordsOf(Buffer.from(percentDecode(message)))]);
-  if (name === 'OK') return { words };
   return { words, outcome: FAULTS.has(name) ? 'failed' : 'rejected' };
 }
