@@ -209,13 +209,13 @@ export const SAMPLES: Record<string, { turns: Turn[]; lines: string[] }> = {
   NATS: {
     turns: [
       server('INFO {"port":1}\r\n'),
-      client('CONNECT {"pass":"pw"}\r\nPUB a.b 7\r\nPING\r\nx\r\nPING\r\n'),
+      client('CONNECT {"pass":"pw"}\r\nPUB login 7\r\nPING\r\nx\r\nPING\r\n'),
       server('MSG a.b 1 2\r\nhi\r\nPONG\r\n'),
     ],
     lines: [
       '< INFO {"port":1}',
       '> CONNECT [REDACTED]',
-      '> PUB a.b 7 PING x',
+      '> PUB login 7 PING x',
       '> PING {PING}',
       '< MSG a.b 1 2 hi',
       '< PONG @PING',

@@ -18,11 +18,20 @@ interface Dialect {
   readonly continued?: RegExp;
   /** A line that is followed by data, and its length. */
   readonly data?: RegExp;
+  /** A login that may go on in further lines. */
+  readonly longLogin?: RegExp;
   readonly failed?: RegExp;
   readonly rejected?: RegExp;
   /** Whether a command begins with a tag. */
   readonly isTagged?: boolean;
 }
+
+/** The start of a line whose rest is a credential. */
+const LOGIN =
+  /^(?:AUTH (?:PLAIN|LOGIN|XOAUTH2|OAUTHBEARER|CRAM-MD5)\b|(?:AUTH|LOGIN|PASS|APOP|ACCT|CONNECT) |passcode:)/i;
+const TAGGED_LOGIN = /^[^ ]+ (?:LOGIN|AUTHENTICATE) /i;
+/** The server's lines that do not end a login. */
+const LOGIN_GOES_ON = /^(?:334|\+(?: |$)|\* )/;
 
 const NATS: Dialect = {
   first: /^(?:INFO|CONNECT) \{/,
@@ -44,6 +53,7 @@ const SMTP_OR_FTP: Dialect = {
   first: /^220[ -]/,
   aside: /^(?![2-5]\d\d(?: |$))/,
   continued: /^\d{3}-/,
+  longLogin: /^AUTH /i,
   failed: /^4\d\d/,
   rejected: /^5\d\d/,
 };
@@ -51,17 +61,16 @@ const IMAP: Dialect = {
   first: /^\* (?:OK|PREAUTH)/,
   aside: /^[*+]/,
   rejected: /^[^ ]+ (?:NO|BAD) /,
+  longLogin: TAGGED_LOGIN,
   isTagged: true,
 };
-const POP: Dialect = { first: /^\+OK/, aside: /^(?!\+OK|-ERR|\+(?: |$))/, rejected: /^-ERR/ };
+const POP: Dialect = {
+  first: /^\+OK/,
+  aside: /^(?!\+OK|-ERR|\+(?: |$))/,
+  longLogin: /^AUTH /i,
+  rejected: /^-ERR/,
+};
 const OTHER: Dialect = { first: /^/ };
-
-/** The start of a line whose rest is a credential. */
-const LOGIN =
-  /^(?:AUTH (?:PLAIN|LOGIN|XOAUTH2|OAUTHBEARER|CRAM-MD5)\b|(?:AUTH|PASS|APOP|ACCT|CONNECT) |passcode:|(?:[^ ]+ )?(?:LOGIN|AUTHENTICATE) )/i;
-/** A login that may go on in further lines, and the server's lines that do not end it. */
-const LONG_LOGIN = /^(?:AUTH|(?:[^ ]+ )?(?:LOGIN|AUTHENTICATE)) /i;
-const LOGIN_GOES_ON = /^(?:334|\+(?: |$)|\* )/;
 
 export function lines(firstLine: string): Protocol {
   const dialect =
@@ -74,10 +83,11 @@ export function lines(firstLine: string): Protocol {
   function onClient(input: Input, line: string, words: string): void {
     const isContent = isInMail && line !== '.';
     const isSecret = isLoggingIn;
-    const login = isContent ? undefined : LOGIN.exec(line)?.[0];
+    const login = isContent ? undefined : (dialect.isTagged ? TAGGED_LOGIN : LOGIN).exec(line)?.[0];
     isInMail = isContent;
-    isLoggingIn ||= login !== undefined && LONG_LOGIN.test(line);
-    let masked = dialect === OTHER ? commandWords(words.split(' ')) : words;
+    isLoggingIn ||= login !== undefined && dialect.longLogin?.test(line) === true;
+    // These may also be inline commands of RESP.
+    let masked = dialect === OTHER || dialect === MEMCACHED ? commandWords(words.split(' ')) : words;
     if (isSecret) masked = REDACTED;
     else if (login && login !== line) masked = `${login.trimEnd()} ${REDACTED}`;
     const verb = masked.split(' ', 2)[dialect.isTagged ? 1 : 0] ?? '';

@@ -1,7 +1,7 @@
 import type { Message } from './dissector.ts';
 
 /** About this many bytes of requests are remembered on a connection. */
-const MAX_WEIGHT = 8 * 1024 * 1024;
+const MAX_WEIGHT = 2 * 1024 * 1024;
 const WEIGHT_OF_ENTRY = 128;
 
 /** The requests that await replies, in their order. If there are too many, the oldest are only counted. */

@@ -12,7 +12,7 @@ export function wordsOf(bytes: Buffer): string {
   const end = bytes.length > 1024 ? lastWholeCharacter(bytes) : bytes.length;
   const isText = isUtf8(end < bytes.length ? bytes.subarray(0, end) : bytes);
   const table = isText ? IN_TEXT : IN_BINARY;
-  const keepsLetters = Number(isText);
+  const keepsLetters = isText ? 1 : 0;
   let length = 0;
   let last = 0;
   let beforeLast = 0;
@@ -22,7 +22,8 @@ export function wordsOf(bytes: Buffer): string {
     const isInWord = (SPACE - byte) >>> 31;
     const endsWord = last & ~isInWord;
     scratch[length] = byte;
-    length += isInWord + endsWord * (2 * (beforeLast | keepsLetters) - 1);
+    const isKept = beforeLast | keepsLetters;
+    length = (length + isInWord + (endsWord & isKept) - (endsWord & ~isKept)) | 0;
     beforeLast = last;
     last = isInWord;
   }
