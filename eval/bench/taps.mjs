@@ -30,6 +30,7 @@ async function serve(answerPort, hashPort) {
   createServer(options, digest).listen(hashPort, HOST);
 }
 
+const print = (line) => process.stdout.write(`${line}\n`);
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
 
 /** The median and the mean of a round trip, in microseconds. */
@@ -47,7 +48,11 @@ async function roundTrips(port) {
 }
 
 async function stream(port, head) {
-  const [socket, hash, block] = [connect({ port, host: HOST, allowHalfOpen: true }), createHash('sha1'), randomBytes(2 ** 20)];
+  const [socket, hash, block] = [
+    connect({ port, host: HOST, allowHalfOpen: true }),
+    createHash('sha1'),
+    randomBytes(2 ** 20),
+  ];
   const chunks = [head, ...Array(MEBIBYTES).fill(block)];
   for (const chunk of chunks) hash.update(chunk);
   const startMs = performance.now();
@@ -57,32 +62,44 @@ async function stream(port, head) {
 }
 
 async function main() {
-  const [direct, hashPort, viaSocat, viaTap, hashTap] = await Promise.all(Array.from({ length: 5 }, freePort));
+  const [direct, hashPort, viaSocat, viaTap, hashTap] = await Promise.all(
+    Array.from({ length: 5 }, freePort),
+  );
   const waitFor = async (port) => {
     while (!(await findListener(port))) await sleep(50);
   };
   const out = mkdtempSync(join(tmpdir(), 'dsdebug-taps-'));
   const server = fork(fileURLToPath(import.meta.url), [direct, hashPort]);
   await waitFor(hashPort);
-  const socat = spawn('socat', [`TCP-LISTEN:${viaSocat},bind=${HOST},fork,nodelay`, `TCP:${HOST}:${direct},nodelay`]);
+  const socat = spawn('socat', [
+    `TCP-LISTEN:${viaSocat},bind=${HOST},fork,nodelay`,
+    `TCP:${HOST}:${direct},nodelay`,
+  ]);
   const hasSocat = await once(socat, 'spawn').then(Boolean, () => false);
   const taps = ['--tap', `db=${viaTap}:${direct}`, '--tap', `store=${hashTap}:${hashPort}`];
-  const recorder = spawn(process.execPath, [CLI, 'record', '--port', '0', '--out', out, ...taps], { stdio: 'ignore' });
+  const recorder = spawn(process.execPath, [CLI, 'record', '--port', '0', '--out', out, ...taps], {
+    stdio: 'ignore',
+  });
   await waitFor(hashTap);
 
-  const ways = Object.entries({ direct, ...(hasSocat && { socat: viaSocat }), tap: viaTap }).map(([name, port]) => ({ name, port, rounds: [] }));
-  for (let round = 0; round < ROUNDS; round++) for (const way of ways) way.rounds.push(await roundTrips(way.port));
+  const ways = Object.entries({ direct, ...(hasSocat && { socat: viaSocat }), tap: viaTap }).map(
+    ([name, port]) => ({ name, port, rounds: [] }),
+  );
+  for (let round = 0; round < ROUNDS; round++)
+    for (const way of ways) way.rounds.push(await roundTrips(way.port));
   for (const { name, rounds } of ways) {
     const figures = ['median', 'mean'].map((key) => {
       const [own, plain] = [rounds, ways[0].rounds].map((all) => median(all.map((round) => round[key])));
       return `${key} ${own.toFixed(0)} µs (adds ${(own - plain).toFixed(0)})`;
     });
-    console.log(`${name}: ${figures.join(', ')}`);
+    print(`${name}: ${figures.join(', ')}`);
   }
-  console.log(`1 GiB of random bytes: ${await stream(hashTap, '')}`);
-  console.log(`1 GiB as one HTTP body: ${await stream(hashTap, `PUT /blob HTTP/1.1\r\nContent-Length: ${MEBIBYTES * 2 ** 20}\r\n\r\n`)}`);
+  print(`1 GiB of random bytes: ${await stream(hashTap, '')}`);
+  print(
+    `1 GiB as one HTTP body: ${await stream(hashTap, `PUT /blob HTTP/1.1\r\nContent-Length: ${MEBIBYTES * 2 ** 20}\r\n\r\n`)}`,
+  );
   const [, peakKib] = /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${recorder.pid}/status`, 'utf8'));
-  console.log(`peak memory of the recorder: ${Math.round(peakKib / 1_024)} MiB`);
+  print(`peak memory of the recorder: ${Math.round(peakKib / 1_024)} MiB`);
 
   for (const child of [recorder, socat, server]) child.kill();
   await once(recorder, 'exit');

@@ -44,7 +44,10 @@ async function collecting() {
 describe('a tap', () => {
   it.each([
     ['random bytes', () => randomBytes(8 << 20)],
-    ['a protocol that breaks off', () => Buffer.concat([Buffer.from('*2\r\n$3\r\nGET\r\n$x'), randomBytes(1 << 20)])],
+    [
+      'a protocol that breaks off',
+      () => Buffer.concat([Buffer.from('*2\r\n$3\r\nGET\r\n$x'), randomBytes(1 << 20)]),
+    ],
     ['many small messages', () => Buffer.from(command('GET', 'a').repeat(20_000))],
   ])('forwards %s unchanged, with or without a watcher', async (_, make) => {
     const { wire, open } = await tapped(echo);
@@ -66,7 +69,8 @@ describe('a tap', () => {
     const client = open().on('error', () => {});
     const chunk = randomBytes(1 << 20);
     let sent = 0;
-    const isTaken = () => Promise.race([new Promise((done) => client.write(chunk, () => done(true))), quiet()]);
+    const isTaken = () =>
+      Promise.race([new Promise((done) => client.write(chunk, () => done(true))), quiet()]);
     const quiet = () => new Promise((done) => setTimeout(done, 500, false));
     while (sent < 500 && (await isTaken())) sent++;
     expect(sent).toBeLessThan(100);
@@ -106,7 +110,10 @@ describe('a tap', () => {
     const client = open().on('error', () => {});
     client.resume().write(command('SET', 'a', '1') + command('SET', 'b', '2') + command('SET', 'c', '3'));
     await vi.waitUntil(() => got.text !== '' && (client.readableEnded || client.destroyed), 60_000);
-    expect([got.text, passages.map(({ fate }) => fate)]).toEqual([command('SET', 'a', '1'), [undefined, 'cut']]);
+    expect([got.text, passages.map(({ fate }) => fate)]).toEqual([
+      command('SET', 'a', '1'),
+      [undefined, 'cut'],
+    ]);
   });
 
   it('does not wait for the rest of a message that never comes', async () => {
@@ -146,6 +153,9 @@ describe('the owner of a connection', () => {
       '  TCP    127.0.0.1:50712        127.0.0.1:6379         HERGESTELLT      4120',
       '  TCP    [::1]:50713            [::1]:6379             WARTEND          0',
     ].join('\r\n');
-    expect([50712, 50713].map((local) => pidInNetstat(listing, { local, remote: 6379 }))).toEqual([4120, undefined]);
+    expect([50712, 50713].map((local) => pidInNetstat(listing, { local, remote: 6379 }))).toEqual([
+      4120,
+      undefined,
+    ]);
   });
 });

@@ -96,7 +96,7 @@ export class Repeats {
       ...Array.from(this.#crashes, ([name, run]) => `Service ${name} was down from run ${run} on.`),
     ];
     terminal.out(`${[...faults, sentences.join(' ')].join('\n')}\n`);
-    if (failed[0] === undefined) return;
+    if (failed.length === 0) return;
     if (passed.length > 0) {
       const { command: diff } = await import('../diff.ts');
       const [bad, good] = [SUBFOLDERS.failed, SUBFOLDERS.passed].map((name) =>
@@ -104,7 +104,7 @@ export class Repeats {
       );
       await runProgram([diff], ['diff', bad ?? '', '--baseline', good ?? '', '--unit', 'folder'], terminal);
     }
-    terminal.err(`Next: dsdebug analyze ${shellQuote(asOperand(failed[0]))}\n`);
+    terminal.err(`Next: dsdebug analyze ${shellQuote(this.#out)}\n`);
   }
 }
 
