@@ -15,3 +15,11 @@ const V8_11_FLAGS = [
 export function tuneEngine(): void {
   if (process.versions.v8.startsWith('11.')) for (const flag of V8_11_FLAGS) setFlagsFromString(flag);
 }
+
+/**
+ * Keeps the young generation at its first size. A tap makes nothing but garbage, and the buffers that it has read are only
+ * freed when that generation is full.
+ */
+export function collectEarly(): void {
+  setFlagsFromString('--semi-space-growth-factor=1');
+}

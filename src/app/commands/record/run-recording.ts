@@ -5,6 +5,7 @@ import { counted } from '../../../common/plural.ts';
 import { shellQuote } from '../../../common/safety/command-line.ts';
 import { type CommandOutcome, Recorder } from '../../../experiments/recording/recorder.ts';
 import type { Terminal } from '../define-command.ts';
+import { collectEarly } from '../tune-engine.ts';
 import { describeFaults } from './describe-faults.ts';
 import { asOperand, Repeats } from './repeats.ts';
 import type { RecordSettings } from './settings.ts';
@@ -17,6 +18,7 @@ const INTERRUPTED = 130;
 export async function record(settings: RecordSettings, terminal: Terminal): Promise<number> {
   const { out, repeat } = settings;
   const { command } = settings.system;
+  if (settings.system.services.some(({ tap }) => tap)) collectEarly();
   const status = new StatusLine(
     terminal.progress,
     () => repeats?.bar ?? `Recording: ${describeCounts(recorder)}`,
