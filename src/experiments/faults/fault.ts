@@ -13,7 +13,7 @@ export function hitsProcess(action: Action): action is 'pause' | 'isolate' | 'ki
   return action !== 'hold' && action !== 'cut';
 }
 
-export function isDelay(action: Action): boolean {
+function isDelay(action: Action): boolean {
   return action !== 'cut' && action !== 'kill';
 }
 
